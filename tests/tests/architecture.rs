@@ -27,7 +27,10 @@ const ARROWS: [(&str, &[&str]); 25] = [
     ("scenario", &["types", "sentence", "hash", "sorted", "raft", "kv", "sim", "check", "console"]),
     (
         "evidence",
-        &["types", "sentence", "encoding", "hash", "table", "sorted", "check", "scenario"],
+        &[
+            "types", "sentence", "encoding", "hash", "table", "sorted", "raft", "kv", "sim",
+            "check", "history", "scenario",
+        ],
     ),
     ("document", &["encoding", "sentence", "history", "scenario", "evidence"]),
     (

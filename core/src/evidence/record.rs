@@ -2,6 +2,7 @@
 //! from 0 or have -1 for "none", so indexes and terms are signed.
 
 use super::entries::EntryNumber;
+use super::log::LogChange;
 use crate::types::NodeId;
 
 /// A line of a trace, or of a log that was understood.
@@ -13,8 +14,17 @@ pub struct Record {
     pub line: u32,
     /// Whether it was concluded from text that may mean something else. Judges ignore guesses.
     pub is_guess: bool,
+    /// Whether it comes from a life that the tester has ended. It says nothing of the server now.
+    pub is_after_death: bool,
     /// What it tells.
     pub what: What,
+}
+
+impl Record {
+    /// A fact of a server that is alive.
+    pub fn new(time: u64, line: u32, what: What) -> Self {
+        Self { time, line, is_guess: false, is_after_death: false, what }
+    }
 }
 
 /// What a line tells.
@@ -61,6 +71,33 @@ pub enum What {
         /// The command, with its term if that is known.
         entry: Option<EntryNumber>,
     },
+    /// A server gives its service a snapshot in place of the commands up to an index.
+    Restored {
+        /// The server.
+        server: NodeId,
+        /// The index of the last entry in the snapshot.
+        index: i64,
+    },
+    /// A server tells the tester its term and whether it leads: the result of `GetState`.
+    Told {
+        /// The server.
+        server: NodeId,
+        /// The term that it names.
+        term: i64,
+        /// Whether it says that it leads.
+        is_leader: bool,
+    },
+    /// A leader accepts a command: the result of `Start`.
+    Proposed {
+        /// The server.
+        server: NodeId,
+        /// The index that it names.
+        index: Option<i64>,
+        /// The command, with the term that the server names.
+        entry: EntryNumber,
+    },
+    /// The run cannot go on.
+    Stalled(Box<Stall>),
     /// A server's log now begins after this index.
     Compacted {
         /// The server.
@@ -81,8 +118,6 @@ pub enum What {
         from: Option<NodeId>,
         /// The receiver.
         to: Option<NodeId>,
-        /// Which life of the sender sends it.
-        life: Option<u32>,
         /// What it carries.
         content: Box<Content>,
     },
@@ -123,8 +158,6 @@ pub enum What {
     Started {
         /// The server.
         server: NodeId,
-        /// Which of its lives begins, counted from 1.
-        life: Option<u32>,
     },
     /// The tester cuts or mends one direction between two servers.
     Linked {
@@ -141,6 +174,32 @@ pub enum What {
         /// The server that says it, if that is known.
         server: Option<NodeId>,
     },
+}
+
+/// Why a run cannot go on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stall {
+    /// The kind of reason.
+    pub why: StallReason,
+    /// The server that causes it.
+    pub server: Option<NodeId>,
+    /// Its place in the source, such as `raft.go:313`; empty if unknown.
+    pub at: String,
+    /// The places in the source that wait for the lock.
+    pub waiting: Vec<String>,
+    /// The message of a panic.
+    pub text: String,
+}
+
+/// The kinds of reasons why a run cannot go on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StallReason {
+    /// A server waits while it holds its lock.
+    Lock,
+    /// A loop never sleeps.
+    Spin,
+    /// The program has panicked.
+    Panic,
 }
 
 /// A server's role (Figure 4).
@@ -170,7 +229,7 @@ pub struct State {
     pub term: Option<i64>,
     /// The server that it voted for in this term. A number that no server has means nobody.
     pub vote: Option<i64>,
-    /// Its role.
+    /// Its role. In a run that was read, a number remains only if its meaning could not be learned.
     pub role: Option<RoleMark>,
     /// The highest index that it knows committed.
     pub commit: Option<i64>,
@@ -180,8 +239,14 @@ pub struct State {
     pub last: Option<i64>,
     /// The index of the last entry in its snapshot.
     pub base: Option<i64>,
-    /// The entries that it holds in memory, the first one often a placeholder.
-    pub log: Option<Box<[EntryNumber]>>,
+    /// How its log has changed since it last showed it in this life.
+    pub log: Option<LogChange>,
+    /// A leader's `nextIndex` for each server, in the order of their numbers.
+    pub next: Option<Box<[i64]>>,
+    /// A leader's `matchIndex` for each server.
+    pub matched: Option<Box<[i64]>>,
+    /// The place in the source where it released its lock, such as `raft.go:212`.
+    pub at: Option<Box<str>>,
 }
 
 /// The requests of Raft.
@@ -218,6 +283,8 @@ pub struct Content {
     pub commit: Option<i64>,
     /// `entries`; none if the program did not show them.
     pub entries: Option<Box<[EntryNumber]>>,
+    /// The number of entries. It is above the length of `entries` if only the first were shown.
+    pub count: Option<u32>,
     /// A fingerprint of all members, to tell whether two messages are the same.
     pub print: u64,
 }

@@ -1,15 +1,18 @@
 //! The runs of a file: one for each test.
 
 use super::record::Record;
+use crate::history::History;
 use crate::types::NodeId;
 
 /// The run of one test.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub struct TestRun {
     /// The name of the test, such as `TestReElection3A`; empty if it is unknown.
     pub name: String,
     /// How the test ended; none if the file does not say.
-    pub verdict: Option<Verdict>,
+    pub result: Option<TestResult>,
+    /// The seed of the run, if it has one.
+    pub seed: Option<u64>,
     /// The number of servers.
     pub servers: u32,
     /// The number of the first server in the source: 0 or 1.
@@ -20,6 +23,10 @@ pub struct TestRun {
     pub names: Names,
     /// The lines, in the order of the file. Times never decrease.
     pub records: Vec<Record>,
+    /// The calls of clients, with times in microseconds. Empty in a test of Raft alone.
+    pub history: History,
+    /// Whether every message between servers is among the records. Never true of a text log.
+    pub has_all_messages: bool,
 }
 
 impl TestRun {
@@ -38,7 +45,7 @@ impl TestRun {
 
 /// How a test ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Verdict {
+pub struct TestResult {
     /// Whether it passed.
     pub is_passed: bool,
     /// What the tester complained of, in its own words; often empty.
@@ -70,8 +77,8 @@ pub struct Names {
     pub applied: String,
     /// Such as `log`.
     pub log: String,
-    /// The handler of RequestVote.
+    /// The place of the handler of RequestVote, such as `raft.go:171`.
     pub request_vote: String,
-    /// The handler of AppendEntries.
+    /// The place of the handler of AppendEntries.
     pub append_entries: String,
 }

@@ -1,0 +1,36 @@
+//! A trace or a log after it was read.
+
+use super::entries::Entries;
+use super::lines::Lines;
+use super::run::TestRun;
+
+/// The maximum number of servers in a run.
+pub const SERVERS_MAX: u32 = 64;
+
+/// A file that was read.
+#[derive(Clone, Debug, Default)]
+pub struct Evidence {
+    /// The runs, in the order of the file.
+    pub runs: Vec<TestRun>,
+    /// The entries that the runs name.
+    pub entries: Entries,
+    /// The text of the file.
+    pub lines: Lines,
+    /// What the file was taken for, and how much of it was understood.
+    pub reading: Reading,
+}
+
+/// What a file was taken for, and how much of it was understood.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reading {
+    /// `trace`, or the style of a text: `dslogs`, `raft-course`, `node-braces`, `etcd`, `any`.
+    pub style: &'static str,
+    /// The number of lines that are not empty.
+    pub lines: u32,
+    /// The number of those that have a known server or belong to the tester. At most `lines`.
+    pub understood: u32,
+    /// The number of lines of a text that name a term.
+    pub with_term: u32,
+    /// The first line that was not understood.
+    pub first_unread: Option<u32>,
+}

@@ -1,0 +1,39 @@
+//! The text of a file, kept so that each fact can be shown with its line.
+
+/// The maximum number of bytes of a line that are kept for display. A longer one ends with `…`.
+pub const LINE_KEPT: usize = 2000;
+
+/// The lines of a file, without their line breaks.
+#[derive(Clone, Debug, Default)]
+pub struct Lines {
+    text: String,
+    /// For each line, the offset of its end in `text`.
+    ends: Vec<usize>,
+}
+
+impl Lines {
+    /// Adds the next line.
+    pub fn push(&mut self, line: &str) {
+        self.text.push_str(&line[..line.floor_char_boundary(LINE_KEPT)]);
+        if line.len() > LINE_KEPT {
+            self.text.push('…');
+        }
+        self.ends.push(self.text.len());
+    }
+
+    /// The number of lines.
+    pub fn count(&self) -> u32 {
+        u32::try_from(self.ends.len()).unwrap_or(u32::MAX)
+    }
+
+    /// The line with this number, counted from 1; empty if there is none.
+    pub fn get(&self, number: u32) -> &str {
+        let end_of = |back| self.ends.get((number as usize).checked_sub(back)?).copied();
+        end_of(1).map_or("", |end| &self.text[end_of(2).unwrap_or(0)..end])
+    }
+
+    /// All lines, with their numbers.
+    pub fn iter(&self) -> impl Iterator<Item = (u32, &str)> {
+        (1..=self.count()).map(|number| (number, self.get(number)))
+    }
+}
