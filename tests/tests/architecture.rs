@@ -52,7 +52,7 @@ const ARROWS: [(&str, &[&str]); 25] = [
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
 /// `engine` may import the core, from `wasm/pkg`.
-const PAGE_ARROWS: [(&str, &str); 14] = [
+const PAGE_ARROWS: [(&str, &str); 15] = [
     ("i18n", ""),
     ("engine", "i18n"),
     ("narration", "i18n engine"),
@@ -69,10 +69,11 @@ const PAGE_ARROWS: [(&str, &str); 14] = [
         "i18n engine narration simulation ui cluster diagrams lessons panels controller \
          embed/api.ts embed/reserved-height.ts",
     ),
+    ("own-raft", "i18n engine narration simulation ui cluster diagrams panels"),
     (
         "page",
         "i18n engine narration simulation ui cluster diagrams lessons panels controller embed \
-         dialogs",
+         dialogs own-raft",
     ),
     ("main.ts", "engine page"),
 ];

@@ -1,0 +1,25 @@
+/** A source of runs: it takes a program that was dropped, runs it, and gives the room its trace. */
+import type { Language } from '../i18n/language.ts';
+
+/** A dropped file whose name ends in `.wasm`, `.js` or `.mjs`. */
+export interface Program {
+  readonly name: string;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+}
+
+/** What the room does for a source. */
+export interface SourceHost {
+  /** Reads, judges and shows a trace in place of the one before. It reports its own errors and never rejects. */
+  show(trace: Blob): Promise<void>;
+}
+
+/**
+ * The controls of a source: one wrapping row below the room's header, which also shows the source's progress and
+ * errors. The room sets `language`, and removes the element when another file is opened.
+ */
+export type SourceControls = HTMLElement & { language: Language };
+
+export interface RunSource {
+  claims(program: Program): boolean;
+  open(program: Program, host: SourceHost): SourceControls;
+}

@@ -1,0 +1,5 @@
+/** The sources of runs, each fetched when a program is dropped. The first that claims a program gets it. */
+import type { RunSource } from './source.ts';
+
+export const SOURCES: readonly (() => Promise<RunSource>)[] = [
+];
