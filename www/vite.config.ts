@@ -9,6 +9,7 @@ import { offline } from './scripts/offline.mjs';
 import { SITE, siteUrl } from './scripts/site-url.mjs';
 import { slim } from './scripts/slim.mjs';
 import { galleryStrips } from './scripts/strips.mjs';
+import { tap } from './scripts/tap.mjs';
 
 /** The panels around the cluster, and modules that only they use. They load after the cluster, as one file. */
 const PANELS =
@@ -20,7 +21,7 @@ const COMMON =
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), galleryStrips(), siteUrl(), halves(), hints(), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), galleryStrips(), siteUrl(), halves(), hints(), offline()],
   define: { KVRAFT_SITE: JSON.stringify(SITE) },
   server: {
     fs: { allow: ['.', '../wasm/pkg'] },

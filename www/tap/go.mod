@@ -1,0 +1,3 @@
+module kvraft-tap
+
+go 1.18

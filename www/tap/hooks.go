@@ -1,0 +1,191 @@
+package main
+
+// The calls to the probe in the functions that the course prescribes.
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"regexp"
+	"strings"
+)
+
+func (l *lab) instrument(o *options) error {
+	if missing := hookNetwork(l.labrpc, o.virtual); missing != nil {
+		return fmt.Errorf("not found in %s: %s. Nothing was run; restore the course's labrpc.go, or use kvraft-lock.go",
+			l.labrpc.folder, strings.Join(missing, ", "))
+	}
+	if err := l.hookDaemons(); err != nil {
+		return err
+	}
+	found := false
+	for _, p := range l.packages {
+		if p == l.labrpc || p.name == "labgob" || p.name == "porcupine" {
+			continue
+		}
+		found = found || l.hookRaft(p)
+		for _, fn := range p.functions() {
+			hookTester(fn, o.wasm)
+		}
+		for _, f := range p.files {
+			f.hookStatements(o.virtual)
+		}
+	}
+	if !found {
+		return fmt.Errorf("not found in %s or its imports: a type Raft with func Make(peers []*labrpc.ClientEnd, me int, …). Nothing was run", l.target.folder)
+	}
+	isTest := regexp.MustCompile(`^Test([^a-z.][^.]*)?$`)
+	isOperation := regexp.MustCompile(`^Clerk\.(Get string>string(,[^,]+,[^,]+)?|(Put|Append) string,string>|Put string,string,[^,]+>[^,]+)$`)
+	for _, fn := range l.target.functions() {
+		if fn.isTest() && isTest.MatchString(fn.name) && fn.signature() == "*testing.T>" && fn.params[0] != "nil" {
+			fn.prepend(fmt.Sprintf("if kvrafttap.Test(%s, %s) { return }", fn.params[0], fn.name))
+			l.tests = append(l.tests, fn.name)
+		}
+		if isOperation.MatchString(fn.name + " " + fn.signature()) {
+			fn.wrap(fmt.Sprintf("done := kvrafttap.Operation(self, %q, ARGS); CALL; done(RESULTS)", fn.Name.Name))
+		}
+	}
+	return nil
+}
+
+// hookNetwork returns the places that it has not found.
+func hookNetwork(p *pkg, virtual bool) (missing []string) {
+	with := func(name string, params int, hook func(*function)) {
+		if fn := p.function(name); fn != nil && len(fn.params) == params {
+			hook(fn)
+		} else {
+			missing = append(missing, name)
+		}
+	}
+	with("ClientEnd.Call", 3, func(fn *function) {
+		fn.wrap("r0 = kvrafttap.Call(self.endname, ARGS, self.Call_)")
+		fn.tail += "func (e *ClientEnd) TappedName() interface{} { return e.endname }\n"
+	})
+	with("Network.Connect", 2, func(fn *function) { fn.wrap("CALL; kvrafttap.Connect(self, ARGS)") })
+	with("Network.Enable", 2, func(fn *function) { fn.wrap("CALL; kvrafttap.Enable(ARGS)") })
+	with("Network.DeleteServer", 1, func(fn *function) { fn.wrap("CALL; kvrafttap.DeleteServer(ARGS)") })
+	with("Service.dispatch", 2, func(fn *function) {
+		calls := callsIn(fn.Body, "Call")
+		if len(calls) != 1 {
+			missing = append(missing, "the call of the handler in Service.dispatch")
+			return
+		}
+		fn.prepend(fmt.Sprintf("%s, kvrafttapMessage := kvrafttap.Untag(%[1]s)", fn.params[0]))
+		fn.replace(calls[0].Fun, "kvrafttapMessage.Handle")
+		fn.insert(calls[0].Lparen+1, fn.source(calls[0].Fun)+", ")
+	})
+	if virtual && p.function("Network.ProcessReq") != nil {
+		with("Network.ProcessReq", 1, hookDice)
+	} else if virtual {
+		with("Network.processReq", 1, hookDice)
+	}
+	return missing
+}
+
+// hookDice gives the network our dice. A branch that depends on them is a delay if it waits, and otherwise a loss: of
+// the request before the handler is called, of the response after it.
+func hookDice(fn *function) {
+	fn.prepend("kvrafttapDice := kvrafttap.Travel(" + fn.params[0] + ".svcMeth); _ = kvrafttapDice")
+	dispatch := callsIn(fn.Body, "dispatch")
+	ast.Inspect(fn.Body, func(n ast.Node) bool {
+		if strings.HasPrefix(fn.imported(n), "math/rand.") {
+			fn.replace(n.(*ast.SelectorExpr).X, "kvrafttapDice")
+			fn.tail += "var _ = " + fn.source(n) + "\n"
+		}
+		branch, ok := n.(*ast.IfStmt)
+		if !ok || len(dispatch) == 0 || !strings.Contains(fn.source(branch.Cond), "rand.") {
+			return true
+		}
+		if waits := append(callsIn(branch.Body, "AfterFunc"), callsIn(branch.Body, "Sleep")...); len(waits) > 0 && len(waits[0].Args) > 0 {
+			fn.surround(waits[0].Args[0], "kvrafttapDice.Delay(", ")")
+		} else if branch.Pos() < dispatch[0].Pos() {
+			fn.surround(branch.Cond, "(", ") && kvrafttapDice.LosesRequest()")
+		} else {
+			fn.surround(branch.Cond, "(", ") && kvrafttapDice.LosesResponse()")
+		}
+		return true
+	})
+}
+
+// hookRaft returns whether this is the package of Raft.
+func (l *lab) hookRaft(p *pkg) bool {
+	maker := p.function("Make")
+	if maker == nil || !strings.HasPrefix(maker.signature(), "[]*labrpc.ClientEnd,int,") || len(maker.returned) != 1 || p.function("Raft.Start") == nil {
+		return false
+	}
+	handlers, locks, conditional := "", 0, false
+	for _, fn := range p.functions() {
+		switch fn.name + " " + fn.signature() {
+		case "Raft.GetState >int,bool":
+			fn.wrap("CALL; kvrafttap.GetState(self, RESULTS)")
+		case "Raft.Start any>int,int,bool", "Raft.CondInstallSnapshot int,int,[]byte>bool":
+			fn.wrap("CALL; kvrafttap." + fn.Name.Name + "(self, ARGS, RESULTS)")
+		case "Raft.Kill >":
+			fn.prepend("kvrafttap.Kill(" + fn.self + ")")
+		}
+		if among(" Raft.RequestVote Raft.AppendEntries ", fn.name) {
+			handlers += fmt.Sprintf("%q, %q,", fn.Name.Name, fn.place(fn.FuncDecl))
+		}
+		if strings.HasPrefix(fn.name, "Raft.") {
+			locks += len(callsIn(fn.Body, "Lock")) + len(callsIn(fn.Body, "lock"))
+		}
+	}
+	for _, fn := range l.target.functions() {
+		conditional = conditional || !strings.HasPrefix(fn.name, "Raft.") && callsIn(fn.Body, "CondInstallSnapshot") != nil
+	}
+	maker.tail += fmt.Sprintf("var kvrafttapSource = kvrafttap.Source{Raft: (*Raft)(nil), Roles: []interface{}{%s}, Handlers: []string{%s}, Locks: %v, Conditional: %v}\n",
+		roleConstants(p), handlers, locks > 0, conditional)
+	maker.wrap("life := kvrafttap.Begin(kvrafttapSource, ARGS); CALL; life.Made(r0)")
+	return true
+}
+
+// roleConstants returns the constants for follower, candidate and leader, if there is exactly one of each.
+func roleConstants(p *pkg) string {
+	var found []string
+	for i, role := range []string{"follow(er)?", "candidater?", "leader"} {
+		pattern := regexp.MustCompile(`(?i)^(raft|rf|server|node|peer|role|state|status|st|[rsk_])*` + role + `_?(role|state|status)?$`)
+		for _, f := range p.files {
+			for _, declaration := range f.tree.Decls {
+				if d, ok := declaration.(*ast.GenDecl); ok && d.Tok == token.CONST && !f.isTest() {
+					for _, spec := range d.Specs {
+						for _, name := range spec.(*ast.ValueSpec).Names {
+							if pattern.MatchString(name.Name) {
+								found = append(found, name.Name)
+							}
+						}
+					}
+				}
+			}
+		}
+		if len(found) != i+1 {
+			return ""
+		}
+	}
+	return strings.Join(found, ", ")
+}
+
+// The tester's methods that cause a fault, and the probe's functions that can switch it off.
+var faults = map[string]string{
+	"disconnect int>": "SkipsCut", "DisconnectAll int>": "SkipsCut",
+	"partition []int,[]int>": "SkipsPartition", "Partition []int,[]int>": "SkipsPartition",
+	"crash1 int>": "SkipsCrash", "ShutdownServer int>": "SkipsCrash",
+	"start1 int>": "SkipsStart", "start1 int,func(int, chan ApplyMsg)>": "SkipsStart",
+	"StartServer int>": "SkipsStart", "StartServer int>error": "SkipsStart",
+}
+
+func hookTester(fn *function, wasm bool) {
+	if strings.HasPrefix(fn.name, "Persister.Save") && fn.name != "Persister.SaveSnapshot" {
+		fn.prepend("defer kvrafttap.Persist(" + fn.self + ")")
+	}
+	if among(" config.cleanup Config.Cleanup ", fn.name) {
+		fn.prepend("kvrafttap.Cleanup()")
+	}
+	receiver, _, _ := strings.Cut(fn.name, ".")
+	if skips := faults[fn.Name.Name+" "+fn.signature()]; wasm && skips != "" && among(" config ServerGrp ", receiver) {
+		args := "a0"
+		if skips == "SkipsPartition" {
+			args = "ARGS"
+		}
+		fn.wrap("if !kvrafttap." + skips + "(" + args + ") { CALL }")
+	}
+}

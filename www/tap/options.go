@@ -1,0 +1,140 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"runtime"
+	"strconv"
+	"strings"
+)
+
+const usage = `Usage, in the folder of your tests: go run kvraft-tap.go [flags]
+
+Runs the tests, and writes what the servers did to raft.jsonl. None of your files changes.
+
+  -run 3B     only the tests whose name matches, as in go test
+  -virtual    in virtual time, where sleeping takes no time (Go 1.25 or newer)
+  -seeds N    N runs of each test; stops at the first failure or violation, and keeps its trace
+  -seed N     the first seed (default 0)
+  -jobs N     the runs at once, with -seeds (default: one for each processor)
+  -wasm       builds raft.test.wasm, in which a seed repeats exactly (Go 1.25 or newer)
+  -o FILE     another name for raft.jsonl or raft.test.wasm
+
+Other flags are those of go test, such as -race, -v, -count and -timeout.
+`
+
+type options struct {
+	help, virtual, wasm, failfast bool
+	seeds, seed, jobs, count      int
+	run, skip                     *regexp.Regexp
+	folder, out, tags             string
+	buildFlags, testFlags         []string
+}
+
+// The flags of go test that belong to the test program, and those of the build that are followed by a value.
+const (
+	testSwitches = " v short fullpath benchmem "
+	testValues   = " timeout parallel shuffle outputdir cpuprofile memprofile memprofilerate blockprofile" +
+		" blockprofilerate mutexprofile mutexprofilefraction trace "
+	buildValues = " tags gcflags ldflags asmflags mod modfile p vet pgo toolexec buildmode compiler pkgdir "
+	ownValues   = " run skip seeds seed jobs count o "
+	// These run something other than each test once, or need the files as they are on disk.
+	refused = " c json list bench fuzz cpu exec overlay cover covermode coverpkg coverprofile "
+)
+
+func among(list, name string) bool { return strings.Contains(list, " "+name+" ") }
+
+func parseOptions(args []string) (*options, error) {
+	o := &options{folder: ".", count: 1, jobs: runtime.NumCPU(), run: regexp.MustCompile("")}
+	for i := 0; i < len(args); i++ {
+		if !strings.HasPrefix(args[i], "-") {
+			o.folder = args[i]
+			continue
+		}
+		name, value, hasValue := strings.Cut(strings.TrimPrefix(strings.TrimLeft(args[i], "-"), "test."), "=")
+		if name == "args" {
+			o.testFlags = append(o.testFlags, args[i+1:]...)
+			break
+		}
+		if !hasValue {
+			value = "true"
+			if among(testValues+buildValues+ownValues, name) {
+				if i++; i == len(args) {
+					return nil, fmt.Errorf("-%s needs a value", name)
+				}
+				value = args[i]
+			}
+		}
+		if err := o.set(name, value); err != nil {
+			return nil, fmt.Errorf("-%s: %v", name, err)
+		}
+	}
+	if o.wasm && o.seeds > 0 {
+		return nil, errors.New("-wasm only builds the module; give the seeds to kvraft-lab wasm, or choose them in the page")
+	}
+	o.virtual = o.virtual || o.wasm
+	if o.out == "" && o.wasm {
+		o.out = "raft.test.wasm"
+	} else if o.out == "" {
+		o.out = "raft.jsonl"
+	}
+	return o, nil
+}
+
+func (o *options) set(name, value string) (err error) {
+	switches := map[string]*bool{"h": &o.help, "help": &o.help, "virtual": &o.virtual, "wasm": &o.wasm, "failfast": &o.failfast}
+	counts := map[string]*int{"seeds": &o.seeds, "seed": &o.seed, "jobs": &o.jobs, "count": &o.count}
+	switch {
+	case switches[name] != nil:
+		if *switches[name], err = strconv.ParseBool(value); err != nil {
+			return fmt.Errorf("found %q; expected true or false", value)
+		}
+	case counts[name] != nil:
+		least := 1
+		if name == "seed" {
+			least = 0
+		}
+		if *counts[name], err = strconv.Atoi(value); err != nil || *counts[name] < least || *counts[name] > 1e9 {
+			return fmt.Errorf("found %q; expected a number from %d to 1000000000", value, least)
+		}
+	case name == "run":
+		o.run, err = regexp.Compile(value)
+	case name == "skip":
+		o.skip, err = regexp.Compile(value)
+	case name == "o":
+		o.out = value
+	case among(refused, name):
+		return errors.New("the tap cannot do this; use go test itself")
+	case among(testSwitches+testValues, name):
+		o.testFlags = append(o.testFlags, "-test."+name+"="+value)
+	default:
+		if name == "tags" {
+			o.tags = value
+		}
+		o.buildFlags = append(o.buildFlags, "-"+name+"="+value)
+	}
+	return err
+}
+
+// fitTo gives up what this version of Go cannot do.
+func (o *options) fitTo(goMinor int) error {
+	if goMinor >= 25 || !o.virtual {
+		return nil
+	}
+	if o.wasm {
+		return fmt.Errorf("-wasm needs Go 1.25 or newer, and this is Go 1.%d", goMinor)
+	}
+	fmt.Printf("Virtual time needs Go 1.25 or newer, and this is Go 1.%d. The tests run in real time.\n", goMinor)
+	o.virtual = false
+	return nil
+}
+
+func (o *options) choose(tests []string) (chosen []string) {
+	for _, test := range tests {
+		if o.run.MatchString(test) && (o.skip == nil || !o.skip.MatchString(test)) {
+			chosen = append(chosen, test)
+		}
+	}
+	return chosen
+}

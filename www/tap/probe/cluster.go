@@ -1,0 +1,223 @@
+package probe
+
+import (
+	"reflect"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// A cluster is the servers on one network. It is one run of the trace.
+type cluster struct {
+	network   any
+	servers   []*Life     // the latest life of each server; nil before its first
+	numbers   map[any]int // by a server's name on the network
+	ends      map[any]*end
+	cut       map[[2]int]bool // the links as the trace shows them
+	connected bool            // whether the tester has enabled any end
+	over      bool            // whether tracing has ended
+	calls     []*call
+	clerks    map[any]*call // the latest call of each
+	clients   int
+}
+
+// An end is a labrpc.ClientEnd.
+type end struct {
+	owner   *Life // nil for a client's
+	target  any
+	enabled bool
+}
+
+// A Life is a server from one call of Make to its crash.
+type Life struct {
+	cluster        *cluster
+	server, number int
+	ends           []*end
+	ended          int32 // atomic: crashed or frozen, or 0
+	doomed, spared bool  // whether its crash was let through, or switched off
+	told           int64 // atomic: the last result of GetState
+	view           *view
+	guard          *guard
+}
+
+const (
+	crashed = 1 + iota
+	frozen  // its process would have been killed, so its goroutines stop
+)
+
+var current = &cluster{}
+
+// The lives, by the addresses of their Raft, Persister and apply channel.
+var owners sync.Map
+
+func ownerOf(thing any) *Life {
+	v := reflect.ValueOf(thing)
+	if v.Kind() != reflect.Ptr && v.Kind() != reflect.Chan {
+		return nil
+	}
+	found, _ := owners.Load(v.UnsafePointer())
+	life, _ := found.(*Life)
+	return life
+}
+
+func (life *Life) own(thing any) {
+	if v := reflect.ValueOf(thing); v.Kind() == reflect.Ptr || v.Kind() == reflect.Chan {
+		owners.Store(v.UnsafePointer(), life)
+	}
+}
+
+func (life *Life) alive() bool { return life != nil && atomic.LoadInt32(&life.ended) == 0 }
+
+func (life *Life) event(kind string) line {
+	return event(kind).number("s", life.server).number("life", life.number)
+}
+
+func (c *cluster) write(l line) {
+	if !c.over {
+		write(l)
+	}
+}
+
+func (c *cluster) lockAndWrite(l line) {
+	mu.Lock()
+	defer mu.Unlock()
+	c.write(l)
+}
+
+// Connect is called by Network.Connect.
+func Connect(network, name, target any) {
+	mu.Lock()
+	defer mu.Unlock()
+	if network != current.network {
+		current.writeCalls()
+		current.over = true
+		current = &cluster{
+			network: network, numbers: map[any]int{}, ends: map[any]*end{}, cut: map[[2]int]bool{}, clerks: map[any]*call{},
+		}
+	}
+	current.ends[name] = &end{target: target}
+}
+
+// Enable is called by Network.Enable.
+func Enable(name any, enabled bool) {
+	mu.Lock()
+	defer mu.Unlock()
+	if e := current.ends[name]; e != nil {
+		e.enabled = enabled
+		current.connected = current.connected || enabled
+		current.showLink(e)
+	}
+}
+
+func (c *cluster) showLink(e *end) {
+	if !c.connected || !e.owner.alive() {
+		return
+	}
+	link := [2]int{e.owner.server, c.numbers[e.target]}
+	if link[0] != link[1] && c.cut[link] == e.enabled {
+		c.cut[link] = !e.enabled
+		kind := "cut"
+		if e.enabled {
+			kind = "mend"
+		}
+		c.write(event(kind).number("from", link[0]).number("to", link[1]))
+	}
+}
+
+// DeleteServer is called by Network.DeleteServer.
+func DeleteServer(name any) {
+	mu.Lock()
+	defer mu.Unlock()
+	if server, known := current.numbers[name]; known {
+		current.servers[server].crash()
+	}
+}
+
+// Kill is called by Raft.Kill.
+func Kill(raft any) {
+	mu.Lock()
+	defer mu.Unlock()
+	ownerOf(raft).crash()
+}
+
+func (life *Life) crash() {
+	if life.alive() {
+		atomic.StoreInt32(&life.ended, crashed)
+		life.cluster.write(life.event("crash"))
+	}
+}
+
+// Cleanup is called when the tester begins to shut the cluster down, which is no part of the run.
+func Cleanup() {
+	mu.Lock()
+	defer mu.Unlock()
+	current.over = true
+}
+
+// Source is what the tap has read in the source of the Raft package.
+type Source struct {
+	Raft        any      // a nil *Raft
+	Roles       []any    // the constants for follower, candidate and leader, if they were found
+	Handlers    []string // names of handlers, each followed by its place
+	Locks       bool     // whether the code uses locks
+	Conditional bool     // whether a snapshot counts only once CondInstallSnapshot accepts it
+}
+
+// Begin is called before Make. It returns nil for a server that is not traced.
+func Begin(source Source, peers any, me int, others ...any) *Life {
+	if Virtual {
+		Sleep(10 * time.Microsecond) // Servers that seed their dice with the clock need different times.
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	c := current
+	life := &Life{cluster: c, server: me, number: 1, told: -1}
+	for list, i := reflect.ValueOf(peers), 0; i < list.Len(); i++ {
+		if list.Index(i).IsNil() {
+			return nil
+		}
+		e := c.ends[list.Index(i).Interface().(interface{ TappedName() any }).TappedName()]
+		if e == nil {
+			return nil
+		}
+		life.ends = append(life.ends, e)
+	}
+	if me < 0 || me >= len(life.ends) {
+		return nil
+	}
+	life.view = newView(source, len(life.ends))
+	if c.servers == nil {
+		c.servers = make([]*Life, len(life.ends))
+		for i, e := range life.ends {
+			c.numbers[e.target] = i
+		}
+		beginRun(line{}.number("servers", len(c.servers)).text("messages", "all").object("names", life.view.names()))
+	}
+	if number, known := c.numbers[life.ends[me].target]; !known || number != me {
+		note("This test has several Raft groups. Only the first is traced.")
+		return nil
+	}
+	if before := c.servers[me]; before != nil {
+		before.crash()
+		life.number = before.number + 1
+	}
+	c.servers[me] = life
+	c.write(life.event("start"))
+	for _, e := range life.ends {
+		e.owner = life
+		c.showLink(e)
+	}
+	for _, thing := range others {
+		life.own(thing)
+	}
+	return life
+}
+
+// Made is called with the result of Make.
+func (life *Life) Made(raft any) {
+	if life != nil && reflect.TypeOf(raft) == reflect.TypeOf(life.view.source.Raft) {
+		life.own(raft)
+		life.view.raft = reflect.ValueOf(raft).UnsafePointer()
+		life.bindLock()
+	}
+}

@@ -1,0 +1,113 @@
+package probe
+
+import (
+	"bytes"
+	"reflect"
+	"strconv"
+	"strings"
+)
+
+// A Message is a request and its response.
+type Message struct {
+	cluster  *cluster
+	number   int
+	sender   *Life // nil for a client
+	to       int
+	position int  // its link, and its number on that link
+	answered line // the response as the handler left it
+}
+
+// The messages under way, and the number of all. Guarded by mu.
+var (
+	messages = map[int]*Message{}
+	sent     int
+)
+
+// Call runs ClientEnd.Call. The number of the message travels behind the name of the method, where the tester does not
+// count its bytes.
+func Call(name any, method string, args, reply any, call func(string, any, any) bool) bool {
+	m := send(name, method, args)
+	if m == nil {
+		return call(method, args, reply)
+	}
+	ok := call(method+"#"+strconv.Itoa(m.number), args, reply)
+	m.sender.stopIfFrozen()
+	kind, fields := "lost", line(nil)
+	if ok {
+		kind = "back"
+		fields, _ = fieldsOf(reflect.ValueOf(reply))
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	l := m.event(kind, m.sender)
+	if ok && !bytes.Equal(fields, m.answered) {
+		l = l.object("reply", fields) // gob leaves old values in a reply that is used twice
+	}
+	m.cluster.write(l)
+	if m.answered != nil {
+		delete(messages, m.number)
+	}
+	return ok
+}
+
+func (m *Message) event(kind string, life *Life) line {
+	if life == nil {
+		return event(kind).number("m", m.number)
+	}
+	return life.event(kind).number("m", m.number)
+}
+
+func send(name any, method string, args any) *Message {
+	fields, count := fieldsOf(reflect.ValueOf(args))
+	mu.Lock()
+	defer mu.Unlock()
+	c := current
+	e := c.ends[name]
+	if e == nil {
+		return nil
+	}
+	to, known := c.numbers[e.target]
+	if !known {
+		return nil
+	}
+	sent++
+	m := &Message{cluster: c, number: sent, sender: e.owner, to: to}
+	from := nobody
+	if e.owner != nil {
+		from = e.owner.server
+	}
+	m.position = nextPosition(lostRequest, from, to)
+	messages[sent] = m
+	c.showLink(e)
+	l := m.event("send", m.sender).number("to", to).text("rpc", method).object("args", fields)
+	if count > entriesShown {
+		l = l.number("count", count)
+	}
+	c.write(l)
+	return m
+}
+
+// Untag splits the name of a method from its message, which is nil if it is not traced.
+func Untag(tagged string) (string, *Message) {
+	method, tag, _ := strings.Cut(tagged, "#")
+	number, _ := strconv.Atoi(tag)
+	mu.Lock()
+	defer mu.Unlock()
+	return method, messages[number]
+}
+
+// Handle calls a handler with its receiver, arguments and reply.
+func (m *Message) Handle(handler func([]reflect.Value) []reflect.Value, in []reflect.Value) []reflect.Value {
+	if m == nil {
+		return handler(in)
+	}
+	life := ownerOf(in[0].Interface())
+	m.cluster.lockAndWrite(m.event("receive", life))
+	results := handler(in)
+	fields, _ := fieldsOf(in[len(in)-1])
+	mu.Lock()
+	defer mu.Unlock()
+	m.answered = fields
+	m.cluster.write(m.event("answer", life).object("reply", fields))
+	return results
+}

@@ -1,0 +1,75 @@
+package probe
+
+import (
+	"fmt"
+	"io"
+	"log"
+	"os"
+	"strings"
+)
+
+// The bytes that are kept of one line of output.
+const sayLimit = 1000
+
+// The output since the last line break. Guarded by mu.
+var unfinished string
+
+func init() { log.SetOutput(Tee(os.Stderr)) }
+
+type tee struct{ io.Writer }
+
+// Tee returns a writer that also puts its lines into the trace.
+func Tee(w io.Writer) io.Writer {
+	if _, already := w.(tee); already || w == io.Discard {
+		return w
+	}
+	return tee{w}
+}
+
+func (w tee) Write(p []byte) (int, error) {
+	mu.Lock()
+	lines := strings.Split(unfinished+string(p), "\n")
+	unfinished = clip(lines[len(lines)-1])
+	for _, text := range lines[:len(lines)-1] {
+		if text != "" && trace.written <= traceLimit {
+			say(clip(text))
+		}
+	}
+	mu.Unlock()
+	return w.Writer.Write(p)
+}
+
+func clip(text string) string {
+	if len(text) > sayLimit {
+		return strings.ToValidUTF8(text[:sayLimit], "") + "…"
+	}
+	return text
+}
+
+func say(text string) {
+	if trace.opened {
+		write(event("say").text("text", text))
+	} else {
+		trace.early = append(trace.early, text)
+	}
+}
+
+var noted = map[string]bool{}
+
+// note tells the student something about the tap, once. The caller holds mu.
+func note(text string) {
+	if !noted[text] {
+		noted[text] = true
+		say("kvraft-tap: " + text)
+		fmt.Fprintln(os.Stderr, "kvraft-tap:", text)
+	}
+}
+
+// Print replaces fmt.Print.
+func Print(a ...any) (int, error) { return fmt.Fprint(tee{os.Stdout}, a...) }
+
+// Println replaces fmt.Println.
+func Println(a ...any) (int, error) { return fmt.Fprintln(tee{os.Stdout}, a...) }
+
+// Printf replaces fmt.Printf.
+func Printf(format string, a ...any) (int, error) { return fmt.Fprintf(tee{os.Stdout}, format, a...) }

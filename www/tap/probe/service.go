@@ -1,0 +1,135 @@
+package probe
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"sync/atomic"
+)
+
+// GetState is called with the results of Raft.GetState. Repetitions are left out, because services poll it.
+func GetState(raft any, term int, leader bool) {
+	result := int64(term) * 2
+	if leader {
+		result++
+	}
+	if life := ownerOf(raft); life != nil && atomic.SwapInt64(&life.told, result) != result {
+		life.cluster.lockAndWrite(life.event("told").number("term", term).truth("leader", leader))
+	}
+}
+
+// Start is called with the argument and the results of Raft.Start.
+func Start(raft, command any, index, term int, accepted bool) {
+	if life := ownerOf(raft); life != nil && accepted {
+		life.cluster.lockAndWrite(life.event("propose").number("index", index).number("term", term).command(command))
+	}
+}
+
+// CondInstallSnapshot is called with the arguments and the result of that method, in the editions that have it.
+func CondInstallSnapshot(raft any, term, index int, snapshot []byte, accepted bool) {
+	if life := ownerOf(raft); life != nil && accepted && life.view.source.Conditional {
+		life.cluster.lockAndWrite(life.event("apply").number("index", index).truth("snapshot", true))
+	}
+}
+
+// Persist is called by the methods that write to a Persister.
+func Persist(persister any) {
+	if life := ownerOf(persister); life != nil {
+		life.cluster.lockAndWrite(life.event("persist"))
+	}
+}
+
+// Took is called when a value was received from something that may be an apply channel. A channel of the tap's own in
+// between would be simpler, but its buffer would hide deadlocks.
+func Took(channel, message any) {
+	life, v := ownerOf(channel), reflect.Indirect(reflect.ValueOf(message))
+	if life == nil || v.Kind() != reflect.Struct {
+		return
+	}
+	indexOf := func(kind string) (int, bool) {
+		valid, index := v.FieldByName(kind+"Valid"), v.FieldByName(kind+"Index")
+		if valid.Kind() == reflect.Bool && valid.Bool() && index.CanInt() {
+			return int(index.Int()), true
+		}
+		return 0, false
+	}
+	if index, valid := indexOf("Snapshot"); valid {
+		if !life.view.source.Conditional {
+			life.cluster.lockAndWrite(life.event("apply").number("index", index).truth("snapshot", true))
+		}
+	} else if index, valid := indexOf("Command"); valid && v.FieldByName("Command").IsValid() {
+		life.cluster.lockAndWrite(life.event("apply").number("index", index).command(v.FieldByName("Command").Interface()))
+	}
+}
+
+// A call is an operation of a Clerk.
+type call struct {
+	client   int
+	line     line
+	returned bool
+}
+
+// Operation is called before a Clerk's Get, Put or Append, and its result with their results.
+func Operation(clerk any, method string, args ...any) func(results ...any) {
+	op := strings.ToLower(method)
+	mu.Lock()
+	defer mu.Unlock()
+	c, this := current, &call{}
+	if c.clerks == nil || c.over {
+		return func(...any) {}
+	}
+	if before := c.clerks[clerk]; before != nil && before.returned {
+		this.client = before.client
+	} else {
+		c.clients++
+		this.client = c.clients
+	}
+	this.line = event("call").number("client", this.client).number("call", now()).text("op", op).text("key", args[0].(string))
+	if len(args) > 1 {
+		this.line = this.line.text("value", fmt.Sprint(args[1]))
+	}
+	if len(args) > 2 {
+		this.line = this.line.value("version", reflect.ValueOf(args[2]))
+	}
+	c.clerks[clerk], c.calls = this, append(c.calls, this)
+	return func(results ...any) {
+		answer := answerOf(op, results)
+		mu.Lock()
+		defer mu.Unlock()
+		if !c.over {
+			this.returned = true
+			this.line = append(this.line.number("return", now()), answer...)
+			trace.written += len(this.line)
+		}
+	}
+}
+
+func answerOf(op string, results []any) (l line) {
+	status := "OK"
+	if len(results) == 3 || op == "put" && len(results) == 1 {
+		status = fmt.Sprint(results[len(results)-1])
+	}
+	switch {
+	case status == "OK" && op == "get":
+		value := line{}.text("value", fmt.Sprint(results[0]))
+		if len(results) == 3 {
+			value = value.value("version", reflect.ValueOf(results[1]))
+		}
+		return l.object("answer", value)
+	case status == "OK", status == "ErrNoKey", status == "ErrVersion" && op == "put":
+		return l.text("answer", status)
+	}
+	return l.text("answer", "maybe")
+}
+
+// writeCalls writes the whole history at once: a part of it, cut off by a panic, could show a read without its write.
+func (c *cluster) writeCalls() {
+	c.over = true
+	if len(c.calls) > 0 && !trace.opened {
+		beginRun(nil)
+	}
+	for _, each := range c.calls {
+		write(each.line)
+	}
+	c.calls = nil
+}

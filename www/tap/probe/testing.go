@@ -1,0 +1,107 @@
+package probe
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"time"
+)
+
+var inBubble func(*testing.T, func(*testing.T))
+
+// The first complaint of the tester. Guarded by mu.
+var complaint string
+
+// Test is called first in each test. It runs the test under observation and returns true; in that inner call it
+// returns false.
+func Test(t *testing.T, test func(*testing.T)) (ran bool) {
+	mu.Lock()
+	ran = trace.test == ""
+	if ran {
+		trace.test = t.Name()
+	}
+	mu.Unlock()
+	if !ran {
+		return false
+	}
+	if !Virtual {
+		observe(t, test)
+		return true
+	}
+	defer func() {
+		// The labs leave goroutines behind, which synctest reports as a deadlock.
+		if problem := recover(); problem != nil && !strings.HasPrefix(fmt.Sprint(problem), "deadlock") {
+			panic(problem)
+		}
+	}()
+	inBubble(t, func(t *testing.T) {
+		// Many solutions seed their dice with the clock, which begins at the same moment in every bubble.
+		time.Sleep(time.Duration(mix(seed) % uint64(time.Hour)))
+		observe(t, test)
+	})
+	return true
+}
+
+func observe(t *testing.T, test func(*testing.T)) {
+	mu.Lock()
+	trace.began = time.Now()
+	mu.Unlock()
+	go watch()
+	defer func() {
+		if problem := recover(); problem != nil {
+			panic(problem) // The trace of a panic is completed from outside, in whichever goroutine it happens.
+		}
+		ok := !t.Failed()
+		mu.Lock()
+		defer mu.Unlock()
+		finish(ok)
+	}()
+	test(t)
+}
+
+// finish writes the end of the trace. The caller holds mu.
+func finish(ok bool) {
+	if !trace.opened {
+		beginRun(nil)
+	}
+	current.writeCalls()
+	l := event("test").text("name", trace.test).truth("ok", ok)
+	if !ok && complaint != "" {
+		l = l.text("text", complaint)
+	}
+	write(l)
+	trace.closed = true
+}
+
+// abort ends a test that cannot go on. The caller holds mu.
+func abort(why string) {
+	if complaint == "" {
+		complaint = why
+	}
+	finish(false)
+	fmt.Fprintf(os.Stderr, "--- FAIL: %s\n    %s\n", trace.test, why)
+	os.Exit(1)
+}
+
+// Complain formats and remembers the arguments of t.Fatal.
+func Complain(a ...any) string { return Complainf("%s", strings.TrimSuffix(fmt.Sprintln(a...), "\n")) }
+
+// Complainf formats and remembers the arguments of t.Fatalf.
+func Complainf(format string, a ...any) string {
+	text := fmt.Sprintf(format, a...)
+	mu.Lock()
+	defer mu.Unlock()
+	if complaint == "" {
+		complaint = clip(strings.TrimSpace(text))
+	}
+	return text
+}
+
+// Exiting ends the trace before log.Fatal ends the process.
+func Exiting(text string) string {
+	mu.Lock()
+	defer mu.Unlock()
+	finish(false)
+	return text
+}

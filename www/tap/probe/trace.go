@@ -1,0 +1,145 @@
+// Package probe is the part of the tap that is compiled into the lab's tests. It writes the trace of one test.
+//
+// It is compiled at the language version of the lab's go.mod, so it has no generics.
+package probe
+
+import (
+	"fmt"
+	"os"
+	"runtime"
+	"strconv"
+	"sync"
+	"time"
+)
+
+type any = interface{}
+
+const (
+	inWasm = runtime.GOARCH == "wasm"
+	// The bytes of trace after which a test goes on untraced.
+	traceLimit = 200 << 20
+)
+
+// mu guards the trace and all that is known of the cluster. No code of the lab runs while it is held.
+var mu sync.Mutex
+
+var trace struct {
+	test    string
+	began   time.Time
+	written int
+	opened  bool     // whether a run line has been written
+	closed  bool     // whether the test line has been written
+	early   []string // the program's output before the run line
+}
+
+var out = openTrace()
+var seed, _ = strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64)
+
+func openTrace() *os.File {
+	if inWasm {
+		stdout := os.Stdout
+		os.Stdout = os.Stderr
+		return stdout
+	}
+	name := os.Getenv("KVRAFT_TRACE")
+	if name == "" {
+		name = os.DevNull
+	}
+	file, err := os.Create(name)
+	stopAt(err)
+	return file
+}
+
+func stopAt(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "kvraft-tap:", err)
+		os.Exit(2)
+	}
+}
+
+// A line is the members of a JSON object, each with a comma before it.
+type line []byte
+
+func event(kind string) line { return make(line, 0, 160).text("e", kind) }
+
+func (l line) key(name string) line { return append(append(append(l, ',', '"'), name...), '"', ':') }
+
+func (l line) number(name string, n int) line { return strconv.AppendInt(l.key(name), int64(n), 10) }
+
+func (l line) truth(name string, b bool) line { return strconv.AppendBool(l.key(name), b) }
+
+func (l line) text(name, text string) line { return quote(l.key(name), text) }
+
+func (l line) object(name string, members line) line {
+	if len(members) > 0 {
+		members = members[1:]
+	}
+	return append(append(append(l.key(name), '{'), members...), '}')
+}
+
+func (l line) list(name string, length int, item func(line, int) line) line {
+	l = append(l.key(name), '[')
+	for i := 0; i < length; i++ {
+		if i > 0 {
+			l = append(l, ',')
+		}
+		l = item(l, i)
+	}
+	return append(l, ']')
+}
+
+func quote(l line, text string) line {
+	l = append(l, '"')
+	for _, r := range text {
+		switch {
+		case r == '"' || r == '\\':
+			l = append(l, '\\', byte(r))
+		case r < ' ':
+			l = append(l, fmt.Sprintf(`\u%04x`, r)...)
+		default:
+			l = append(l, string(r)...)
+		}
+	}
+	return append(l, '"')
+}
+
+// now is the time of the test in microseconds. The caller holds mu.
+func now() int {
+	// A goroutine from before the test has the real clock, which is decades from the virtual one.
+	if passed := time.Since(trace.began); passed >= 0 && passed < 24*time.Hour {
+		latest = int(passed.Microseconds())
+	}
+	return latest
+}
+
+var latest int
+
+// write has no buffer, because a panic can end the process at any moment. The caller holds mu.
+func write(l line) {
+	if trace.closed {
+		return
+	}
+	whole := append(append(make(line, 0, len(l)+24).number("t", now()), l...), '}', '\n')
+	whole[0] = '{'
+	_, err := out.Write(whole)
+	stopAt(err)
+	trace.written += len(whole)
+	if trace.written > traceLimit && !current.over {
+		current.over = true
+		note("The trace of this test has reached 200 MB. The rest of the test is not traced.")
+	}
+}
+
+// beginRun writes a run line with these further members. The caller holds mu.
+func beginRun(members line) {
+	l := event("run").number("version", 1).text("test", trace.test).text("unit", "us").number("first", 0)
+	if Virtual {
+		l = l.number("seed", int(seed))
+	}
+	write(append(l, members...))
+	trace.opened = true
+	for _, text := range trace.early {
+		say(text)
+	}
+	trace.early = nil
+}

@@ -1,0 +1,153 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+// A runner starts a process for each test, so that a panic or log.Fatal ends only that test, and goroutines that one
+// test leaves behind do not appear in the trace of the next.
+type runner struct {
+	*options
+	ctx              context.Context
+	lab              *lab
+	program, scratch string
+	judge            judge
+}
+
+type result struct {
+	test   string
+	seed   int
+	passed bool
+	trace  []byte
+	output string // its end
+}
+
+// A tail keeps the last megabytes of a test's output.
+type tail struct{ bytes.Buffer }
+
+func (t *tail) Write(p []byte) (int, error) {
+	if t.Len() > 8<<20 {
+		t.Next(4 << 20)
+	}
+	return t.Buffer.Write(p)
+}
+
+// runTest leaves the trace in the named file, too.
+func (r *runner) runTest(test string, seed int, name string, show io.Writer) (result, error) {
+	if err := os.WriteFile(name, nil, 0600); err != nil {
+		return result{}, err
+	}
+	var output tail
+	cmd := exec.CommandContext(r.ctx, r.program, append([]string{"-test.run=^" + test + "$", "-test.timeout=10m"}, r.testFlags...)...)
+	cmd.Dir = r.lab.target.folder
+	cmd.Env = append(os.Environ(), "KVRAFT_TRACE="+name, fmt.Sprint("KVRAFT_SEED=", seed))
+	cmd.Stdout = io.MultiWriter(&output, show)
+	cmd.Stderr = cmd.Stdout
+	failure := cmd.Run()
+	if cmd.ProcessState == nil && r.ctx.Err() == nil {
+		return result{}, failure
+	}
+	trace, err := os.ReadFile(name)
+	done := result{test, seed, failure == nil, trace[:bytes.LastIndexByte(trace, '\n')+1], output.String()}
+	if err == nil && !done.passed && r.ctx.Err() == nil {
+		done.explain(failure, filepath.ToSlash(r.lab.root))
+		err = os.WriteFile(name, done.trace, 0600)
+	}
+	return done, err
+}
+
+type object = map[string]interface{}
+
+func (done *result) add(line object) {
+	text, _ := json.Marshal(line)
+	done.trace = append(append(done.trace, text...), '\n')
+}
+
+// explain completes the trace of a failed test with what only its output tells: a panic, a timeout or a data race.
+func (done *result) explain(failure error, root string) {
+	if len(done.trace) == 0 {
+		done.add(object{"e": "run", "version": 1, "test": done.test})
+	}
+	var last struct{ E, Text string }
+	lastAt := bytes.LastIndexByte(done.trace[:len(done.trace)-1], '\n') + 1
+	if json.Unmarshal(done.trace[lastAt:], &last) == nil && last.E == "test" {
+		if last.Text != "" {
+			return
+		}
+		done.trace = done.trace[:lastAt]
+	}
+	text := failure.Error()
+	if at := regexp.MustCompile(`(?m)^(panic|fatal error): .*`).FindStringIndex(done.output); at != nil {
+		text, _, _ = strings.Cut(done.output[at[0]:at[1]], " [recovered")
+		if !strings.HasPrefix(text, "panic: test timed out") {
+			stall := object{"e": "stall", "why": "panic", "text": text}
+			if place := firstPlace(done.output[at[1]:], root); place != "" {
+				stall["at"] = place
+			}
+			done.add(stall)
+		}
+	} else if _, report, found := strings.Cut(done.output, "WARNING: DATA RACE"); found {
+		text = strings.TrimSuffix("data race at "+firstPlace(report, root), " at ")
+	} else if logged := regexp.MustCompile(`(?m)^ +(\w+\.go:\d+: .*)`).FindStringSubmatch(done.output); logged != nil {
+		text = logged[1]
+	}
+	done.add(object{"e": "test", "name": done.test, "ok": false, "text": text})
+}
+
+// firstPlace returns the innermost line of the lab in a stack trace.
+func firstPlace(stack, root string) string {
+	for _, frame := range regexp.MustCompile(regexp.QuoteMeta(root)+`(/.*\.go:\d+)`).FindAllStringSubmatch(stack, 50) {
+		if !strings.Contains(frame[1], "/labrpc/") && !strings.Contains(frame[1], "/labgob/") {
+			return path.Base(frame[1])
+		}
+	}
+	return ""
+}
+
+// record runs the tests as go test would, and keeps all their traces.
+func (r *runner) record(tests []string) (clean bool, err error) {
+	out, err := os.Create(r.out)
+	if err != nil {
+		return false, err
+	}
+	defer out.Close()
+	runs, failed := 0, 0
+	for ; runs < r.count*len(tests) && r.ctx.Err() == nil && (failed == 0 || !r.failfast); runs++ {
+		done, err := r.runTest(tests[runs%len(tests)], r.seed+runs/len(tests), filepath.Join(r.scratch, "raft.jsonl"), os.Stdout)
+		if err == nil {
+			_, err = out.Write(done.trace)
+		}
+		if err != nil {
+			return false, err
+		}
+		if !done.passed {
+			failed++
+		}
+	}
+	fmt.Printf("\n%d of %s passed. %s\n", runs-failed, counted(runs, "test"), r.judge.describe())
+	report, violated, err := r.judge.check(r.out)
+	fmt.Print(report)
+	r.pointToTrace()
+	return failed == 0 && !violated && r.ctx.Err() == nil, err
+}
+
+func (r *runner) pointToTrace() {
+	fmt.Printf("The trace is in %s. Drop it on the page of KVRaft Lab to see the run.\n", r.out)
+}
+
+func counted(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprint(n, " ", noun)
+}
