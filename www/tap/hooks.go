@@ -20,15 +20,13 @@ func (l *lab) instrument(o *options) error {
 	}
 	found := false
 	for _, p := range l.packages {
-		if p == l.labrpc || p.name == "labgob" || p.name == "porcupine" {
-			continue
-		}
 		found = found || l.hookRaft(p)
 		for _, fn := range p.functions() {
 			hookTester(fn, o.wasm)
 		}
 		for _, f := range p.files {
-			f.hookStatements(o.virtual)
+			// The checkers of histories have long loops that need no sleep.
+			f.hookStatements(o.virtual && !among(" labrpc porcupine linearizability ", p.name))
 		}
 	}
 	if !found {

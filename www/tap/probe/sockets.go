@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"sync"
+	"time"
 )
 
 type socket struct {
@@ -27,8 +28,12 @@ func socketAt(name string) *socket {
 	return sockets[name]
 }
 
-// Listen replaces net.Listen.
-func Listen(network, name string) (net.Listener, error) { return socketAt(name), nil }
+// Listen replaces net.Listen. The tester adds its services only after it has begun to listen, and relies on the time
+// that a process takes to connect.
+func Listen(network, name string) (net.Listener, error) {
+	time.Sleep(25 * time.Millisecond)
+	return socketAt(name), nil
+}
 
 // Dial replaces net.Dial. It waits for the listener.
 func Dial(network, name string) (net.Conn, error) {
