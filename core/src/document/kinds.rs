@@ -28,6 +28,8 @@ pub enum Document {
     },
     /// A history of clients' calls, for [`history::Reader`](crate::history::Reader).
     History,
+    /// A trace or a log of somebody's own Raft, for [`evidence::Reader`](crate::evidence::Reader).
+    Evidence,
 }
 
 /// Why a text cannot be opened.

@@ -7,6 +7,7 @@
 //! | [`Document::Link`] | it contains `#r=`, in an address, a tag, Markdown or a mail; or it is the part after `#r=` |
 //! | [`Document::Address`] | it names a scenario of the page: an address with `scenario=`, a tag |
 //! | [`Document::History`] | [`history`] can read it |
+//! | [`Document::Evidence`] | it has lines of a trace, or of the log of a Raft |
 //!
 //! A code fence around the text, white space in a link, and signs after a link that cannot be part
 //! of it are ignored.
@@ -18,7 +19,7 @@ mod link;
 pub use kinds::{Document, Unknown};
 
 use crate::encoding;
-use crate::history;
+use crate::{evidence, history};
 use serde_json::{Deserializer, Value};
 
 /// Recognises the content of a file.
@@ -33,6 +34,7 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
         None => Err(Unknown::Empty),
         Some('{') => object(text),
         Some('[' | '(') if is_history(text) => Ok(Document::History),
+        Some(_) if evidence::is_trace(text) => Ok(Document::Evidence),
         Some(_) => match link::find(text) {
             Some(found) => found.map_err(Unknown::Link),
             None if is_history(text) => Ok(Document::History),
@@ -59,7 +61,9 @@ fn object(text: &str) -> Result<Document, Unknown> {
     }
     let first = Deserializer::from_str(text).into_iter::<Value>().next();
     let has = |name: &str| matches!(&first, Some(Ok(value)) if value.get(name).is_some());
-    if has("op") && has("client") || has("type") && has("process") {
+    if has("e") {
+        Ok(Document::Evidence)
+    } else if has("op") && has("client") || has("type") && has("process") {
         Ok(Document::History)
     } else if has("tag") && has("event") {
         Err(Unknown::Trace)

@@ -2,6 +2,7 @@
 
 use crate::hash::fingerprint;
 use crate::table::Table;
+use std::fmt;
 
 /// The number of an entry in [`Entries`]. Equal entries have equal numbers.
 pub type EntryNumber = u32;
@@ -13,6 +14,23 @@ pub struct Entry {
     pub term: Option<i64>,
     /// Its command as the program prints it, cut after [`TEXT_MAX`] characters; empty if unknown.
     pub text: Box<str>,
+}
+
+impl Entry {
+    /// Whether its command is known. Go prints that of a placeholder or a no-op as `<nil>`.
+    pub fn has_command(&self) -> bool {
+        !matches!(&*self.text, "" | "<nil>" | "nil")
+    }
+}
+
+impl fmt::Display for Entry {
+    /// Writes it as a trace does: `TERM:TEXT`, or the part that is known.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.term {
+            Some(term) => write!(f, "{term}:{}", self.text),
+            None => f.write_str(&self.text),
+        }
+    }
 }
 
 /// The maximum number of characters of a command that are kept.

@@ -48,9 +48,15 @@ impl Log {
         Some(self.from? + signed(self.items.len()) - 1)
     }
 
+    /// The entries from an index on, with their indexes.
+    pub fn since(&self, index: i64) -> impl Iterator<Item = (i64, EntryNumber)> {
+        let start = self.first().map_or(0, |first| first.max(index));
+        (start..=i64::MAX).map_while(|index| Some((index, self.get(index)?)))
+    }
+
     /// The entry at an index.
     pub fn get(&self, index: i64) -> Option<EntryNumber> {
-        self.entries().get(usize::try_from(index - self.first()?).ok()?).copied()
+        self.entries().get(usize::try_from(index.checked_sub(self.first()?)?).ok()?).copied()
     }
 }
 

@@ -7,24 +7,46 @@
 //! The format `raft.jsonl` is described in
 //! [the manual](https://github.com/kvraft-lab/kvraft-lab/blob/main/www/docs/en/trace-format.md).
 
+/// Declares words as constants, and a list of them all.
+macro_rules! words {
+    ($(#[$doc:meta])* $all:ident: $($name:ident $code:literal $english:literal)*) => {
+        $(pub(super) const $name: &Word = &Word::new($code, $english);)*
+
+        $(#[$doc])*
+        pub const $all: &[&Word] = &[$($name),*];
+    };
+}
+
 mod entries;
+
+mod error;
 
 mod file;
 
 mod finding;
 
+mod judges;
+
 mod lines;
 
 mod log;
+
+mod reader;
 
 mod record;
 
 mod run;
 
+mod trace;
+
 pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
+pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
+pub use judges::{CAUSES, FINDING_WORDS, review};
 pub use lines::{LINE_KEPT, Lines};
 pub use log::{Log, LogChange};
+pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
 pub use run::{Clock, Names, TestResult, TestRun};
+pub use trace::is_trace;

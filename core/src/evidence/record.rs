@@ -176,6 +176,16 @@ pub enum What {
     },
 }
 
+impl What {
+    /// Whether it shows that the program takes snapshots.
+    pub(super) fn tells_of_snapshot(&self) -> bool {
+        matches!(self, Self::Compacted { .. } | Self::Restored { .. })
+            || matches!(self, Self::Sent { content, .. } if content.rpc == Some(Rpc::Snapshot))
+            || matches!(self, Self::Shown { state, .. }
+                if state.base > Some(0) || state.log.as_ref().is_some_and(|log| log.from > Some(1)))
+    }
+}
+
 /// Why a run cannot go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stall {

@@ -1,6 +1,6 @@
 //! The runs of a file: one for each test.
 
-use super::record::Record;
+use super::record::{Record, What};
 use crate::history::History;
 use crate::types::NodeId;
 
@@ -35,6 +35,11 @@ impl TestRun {
         let number = u32::try_from(number).ok()?;
         let is_there = (self.first..self.first + self.servers).contains(&number);
         is_there.then_some(NodeId(number))
+    }
+
+    /// Whether it has ended in a deadlock, an endless loop or a panic.
+    pub fn is_stalled(&self) -> bool {
+        self.records.iter().any(|record| matches!(record.what, What::Stalled(_)))
     }
 
     /// The servers, by the numbers of the source.

@@ -205,6 +205,13 @@ impl Reader {
         self.take(text)
     }
 
+    /// Reads an operation that is on this line of a file with other content.
+    #[cfg(feature = "json")]
+    pub(crate) fn numbered_line(&mut self, number: u64, line: &str) -> Result<(), LineError> {
+        self.events.is_strict = true;
+        json::read(line, number, &mut self.events).map_err(|kind| LineError { line: number, kind })
+    }
+
     /// Reads the next bytes of a file, divided anywhere; see [`crate::encoding`]. Lines before the
     /// history, as on a console, are skipped. An answer that is impossible for its operation is an
     /// error here, while [`Reader::line`] leaves it to the judge.

@@ -1,9 +1,13 @@
-//! `kvraft-lab check`: checks whether client histories are linearizable, or whether recordings
-//! solve a challenge.
+//! `kvraft-lab check`: checks whether client histories are linearizable, whether a traced Raft
+//! keeps its promises, or whether recordings solve a challenge.
 
+use super::review;
 use kvraft_core::check::linearizability::{
     Call, Counterexample, Culprit, Judged, Judgement, MissingKey, Outcome, Point, judge_calls_with,
 };
+use kvraft_core::document::{self, Document};
+use kvraft_core::encoding::Decoder;
+use kvraft_core::evidence::{self, Evidence, ReadError};
 use kvraft_core::history::{History, Limits, LineError, Reader, Wrong, answer_value};
 use serde_json::{Map, Value, json};
 use std::fs::File;
@@ -11,8 +15,14 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-/// Check client histories: is there an order of the operations, each at one moment between its call
-/// and its return, that explains every answer?
+/// Check client histories, or a trace or log of your own Raft.
+///
+/// A trace (`raft.jsonl`) or the output of `go test`: prints each test, and the first promise of
+/// Raft that it breaks. Exits with 1 if a promise is broken or a test has failed, else 2 if no
+/// promise could be checked, else 0.
+///
+/// A history: is there an order of the operations, each at one moment between its call and its
+/// return, that explains every answer?
 ///
 /// Reads JSON Lines (see the documentation of `kvraft_core::history`), histories of Jepsen,
 /// Maelstrom and Elle (`history.edn`, `history.txt`, JSON, the console's log), and the page or log
@@ -24,7 +34,7 @@ use std::process::ExitCode;
 /// the goals.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The histories; `-` is standard input.
+    /// The histories, traces or logs; `-` is standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Check recordings against a challenge of the page, or against a challenge file.
@@ -68,7 +78,7 @@ const RAN_OUT: u8 = 2;
 const UNREADABLE: u8 = 65;
 
 /// The number of bytes that are read at a time.
-const PIECE: usize = 1 << 16;
+const PIECE: u64 = 1 << 18;
 
 /// Checks every file.
 pub fn run(arguments: &Arguments) -> ExitCode {
@@ -95,17 +105,45 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     ExitCode::from(order.into_iter().find(|code| codes.contains(code)).unwrap_or(YES))
 }
 
-/// Why a file contains no history.
+/// What a file contains.
+enum Content {
+    History(History),
+    Evidence(Evidence),
+}
+
+/// Why a file cannot be checked.
 enum Failure {
     File(io::Error),
-    Line(LineError),
+    Line { line: u64, words: String, is_too_long: bool },
+}
+
+impl From<LineError> for Failure {
+    fn from(LineError { line, kind }: LineError) -> Self {
+        Self::Line { line, words: kind.to_string(), is_too_long: kind == Wrong::TooLong }
+    }
+}
+
+impl From<ReadError> for Failure {
+    fn from(error: ReadError) -> Self {
+        let words = error.sentence().to_string();
+        Self::Line { line: error.line.into(), words, is_too_long: error.is_too_long() }
+    }
 }
 
 /// The exit code and the output for one file.
 fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
     let name = file.display().to_string();
     match read(file) {
-        Ok(history) => {
+        Ok(Content::Evidence(evidence)) => {
+            let reviews = review::reviews(&evidence);
+            let text = if arguments.json {
+                review::in_json(&name, &evidence, &reviews).to_string()
+            } else {
+                format!("{name}: {}", review::in_words(&evidence, &reviews))
+            };
+            (review::exit_code(&evidence, &reviews), text)
+        }
+        Ok(Content::History(history)) => {
             let missing = arguments.missing_key.into();
             let judged = judge_calls_with(&history.calls, arguments.budget, missing);
             let code = match &judged.judgement {
@@ -120,8 +158,8 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
             };
             (code, text)
         }
-        Err(Failure::Line(LineError { line, kind: Wrong::TooLong })) => {
-            let words = format!("gave up at line {line}: {}", Wrong::TooLong);
+        Err(Failure::Line { line, words, is_too_long: true }) => {
+            let words = format!("gave up at line {line}: {words}");
             let value =
                 json!({ "file": name, "verdict": "unknown", "line": line, "reason": words });
             let text = format!("{name}: unknown: {words}");
@@ -130,7 +168,7 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
         Err(failure) => {
             let (line, words) = match failure {
                 Failure::File(error) => (None, error.to_string()),
-                Failure::Line(error) => (Some(error.line), error.kind.to_string()),
+                Failure::Line { line, words, .. } => (Some(line), words),
             };
             if arguments.json {
                 let value = json!({ "file": name, "error": words, "line": line });
@@ -142,24 +180,33 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
     }
 }
 
-/// Reads a file in pieces, because it may be long.
-fn read(file: &Path) -> Result<History, Failure> {
+/// Reads a file in pieces, because it may be long. Its beginning tells what it is.
+fn read(file: &Path) -> Result<Content, Failure> {
     let mut input: Box<dyn Read> = if file.as_os_str() == "-" {
         Box::new(io::stdin())
     } else {
         Box::new(File::open(file).map_err(Failure::File)?)
     };
-    let mut reader = Reader::new(Limits::default());
-    let mut piece = vec![0; PIECE];
-    loop {
-        match input.read(&mut piece) {
-            Ok(0) => break,
-            Ok(count) => reader.bytes(&piece[..count]).map_err(Failure::Line)?,
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-            Err(error) => return Err(Failure::File(error)),
+    let mut next = || {
+        let mut piece = Vec::new();
+        input.by_ref().take(PIECE).read_to_end(&mut piece).map(|_| piece).map_err(Failure::File)
+    };
+    let mut piece = next()?;
+    let beginning = Decoder::default().decode(&piece).unwrap_or_default();
+    if document::recognize(&beginning) == Ok(Document::Evidence) {
+        let mut reader = evidence::Reader::default();
+        while !piece.is_empty() {
+            reader.bytes(&piece)?;
+            piece = next()?;
         }
+        return Ok(Content::Evidence(reader.end()?));
     }
-    reader.end().map_err(Failure::Line)
+    let mut reader = Reader::new(Limits::default());
+    while !piece.is_empty() {
+        reader.bytes(&piece)?;
+        piece = next()?;
+    }
+    Ok(Content::History(reader.end()?))
 }
 
 fn in_words(history: &History, judged: &Judged) -> String {

@@ -10,6 +10,7 @@ mod lab;
 mod merge;
 mod replay;
 mod results;
+mod review;
 mod run;
 mod schema;
 mod shrink;

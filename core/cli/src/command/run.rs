@@ -108,6 +108,9 @@ fn scenario(document: Document) -> Result<Scenario, String> {
                 "an address without `#r=` carries no run, and the gallery has no `{scenario}`"
             )),
         },
+        Document::Evidence => {
+            Err("This is a trace or a log of a Raft; `kvraft-lab check` reads it.".to_owned())
+        }
         Document::History => {
             Err("this is a client history; `kvraft-lab check` judges it".to_owned())
         }

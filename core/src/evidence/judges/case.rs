@@ -1,0 +1,206 @@
+//! A run as the judges look at it: its facts, with each response joined to its request.
+
+use super::words;
+use crate::evidence::entries::{Entries, EntryNumber};
+use crate::evidence::record::{Content, Record, Rpc, State, What};
+use crate::evidence::run::TestRun;
+use crate::sentence::Word;
+use crate::types::NodeId;
+use std::collections::BTreeMap;
+
+/// A run under review.
+pub(super) struct Case<'a> {
+    pub(super) run: &'a TestRun,
+    pub(super) entries: &'a Entries,
+    pub(super) exchanges: Vec<Exchange<'a>>,
+    /// For each record, the position in `exchanges` of its message.
+    of_record: Vec<Option<usize>>,
+    pub(super) has_snapshots: bool,
+    /// Whether starts are traced. Otherwise a restart looks like a server that goes back.
+    pub(super) has_lives: bool,
+}
+
+/// A request between two servers, and the positions of the records that tell its way.
+pub(super) struct Exchange<'a> {
+    pub(super) from: NodeId,
+    pub(super) to: NodeId,
+    pub(super) request: &'a Content,
+    pub(super) sent: usize,
+    pub(super) received: Option<usize>,
+    pub(super) answered: Option<usize>,
+    pub(super) returned: Option<usize>,
+    /// The response, with the first record that shows it.
+    pub(super) response: Option<(usize, &'a Content)>,
+}
+
+impl Exchange<'_> {
+    pub(super) fn is(&self, rpc: Rpc) -> bool {
+        self.request.rpc == Some(rpc)
+    }
+
+    pub(super) fn is_from_leader(&self) -> bool {
+        self.is(Rpc::Append) || self.is(Rpc::Snapshot)
+    }
+
+    /// Whether the response certainly says yes. One with a later term is a no, whatever it says.
+    pub(super) fn is_granted(&self) -> bool {
+        self.response.is_some_and(|(_, response)| {
+            response.is_granted == Some(true) && response.term <= self.request.term
+        })
+    }
+
+    /// Whether the response certainly says no.
+    pub(super) fn is_refused(&self) -> bool {
+        self.response.is_some_and(|(_, response)| response.is_granted == Some(false))
+    }
+
+    /// The record that shows the response.
+    pub(super) fn shown(&self) -> usize {
+        self.response.map_or(self.sent, |(at, _)| at)
+    }
+
+    /// The last index that a leader's request covers.
+    pub(super) fn end(&self) -> Option<i64> {
+        let count = if self.is(Rpc::Snapshot) { 0 } else { self.request.count? };
+        Some(self.request.index? + i64::from(count))
+    }
+}
+
+impl<'a> Case<'a> {
+    pub(super) fn new(run: &'a TestRun, entries: &'a Entries) -> Self {
+        let mut case = Self {
+            run,
+            entries,
+            exchanges: Vec::new(),
+            of_record: Vec::new(),
+            has_snapshots: run.records.iter().any(|record| record.what.tells_of_snapshot()),
+            has_lives: false,
+        };
+        case.has_lives = case.has(|what| matches!(what, What::Started { .. }));
+        let mut numbers = BTreeMap::new();
+        for (at, record) in run.records.iter().enumerate() {
+            let exchange = if record.is_guess { None } else { case.join(at, record, &mut numbers) };
+            case.of_record.push(exchange);
+        }
+        case
+    }
+
+    fn join(
+        &mut self,
+        at: usize,
+        Record { what, .. }: &'a Record,
+        numbers: &mut BTreeMap<u64, usize>,
+    ) -> Option<usize> {
+        if let What::Sent { message, from, to, content } = what {
+            numbers.remove(message);
+            self.exchanges.push(Exchange {
+                from: (*from)?,
+                to: (*to)?,
+                request: content,
+                sent: at,
+                received: None,
+                answered: None,
+                returned: None,
+                response: None,
+            });
+            numbers.insert(*message, self.exchanges.len() - 1);
+            return Some(self.exchanges.len() - 1);
+        }
+        let (What::Received { message, .. }
+        | What::Answered { message, .. }
+        | What::Returned { message, .. }
+        | What::Lost { message }) = what
+        else {
+            return None;
+        };
+        let position = *numbers.get(message)?;
+        let exchange = &mut self.exchanges[position];
+        if let What::Answered { reply, .. } | What::Returned { reply, .. } = what {
+            let is_back = matches!(what, What::Returned { .. });
+            if is_back { &mut exchange.returned } else { &mut exchange.answered }.get_or_insert(at);
+            exchange.response = exchange.response.or(reply.as_deref().map(|reply| (at, reply)));
+        } else if matches!(what, What::Received { .. }) {
+            exchange.received.get_or_insert(at);
+        }
+        Some(position)
+    }
+
+    /// The records that may be judged, with their positions: no guesses, and no ended lives.
+    pub(super) fn facts(&self) -> impl Iterator<Item = (usize, &'a What)> + use<'a> {
+        let records = self.run.records.iter().enumerate();
+        let certain = records.filter(|(_, record)| !record.is_guess && !record.is_after_death);
+        certain.map(|(at, record)| (at, &record.what))
+    }
+
+    pub(super) fn has(&self, fits: impl Fn(&What) -> bool) -> bool {
+        self.facts().any(|(_, what)| fits(what))
+    }
+
+    pub(super) fn shows(&self, fits: impl Fn(&State) -> bool) -> bool {
+        self.has(|what| matches!(what, What::Shown { state, .. } if fits(state)))
+    }
+
+    /// The message that a record is about.
+    pub(super) fn exchange(&self, at: usize) -> Option<&Exchange<'a>> {
+        self.of_record[at].map(|position| &self.exchanges[position])
+    }
+
+    /// The request that leaves in a record.
+    pub(super) fn sent(&self, at: usize) -> Option<&Exchange<'a>> {
+        self.exchange(at).filter(|exchange| exchange.sent == at)
+    }
+
+    /// The request that is first known to be handled in a record.
+    pub(super) fn handled(&self, at: usize) -> Option<&Exchange<'a>> {
+        self.exchange(at).filter(|exchange| exchange.answered.or(exchange.returned) == Some(at))
+    }
+
+    /// Whether all requests of this kind are traced and understood.
+    pub(super) fn has_all(&self, rpc: Rpc) -> bool {
+        let mut requests = self.exchanges.iter().filter(|exchange| exchange.is(rpc)).peekable();
+        self.run.has_all_messages
+            && requests.peek().is_some()
+            && requests.all(|exchange| exchange.request.term.is_some())
+    }
+
+    /// The time of a record, in milliseconds.
+    pub(super) fn ms(&self, at: usize) -> u64 {
+        self.run.records[at].time / 1000
+    }
+
+    pub(super) fn majority(&self) -> usize {
+        self.run.servers as usize / 2 + 1
+    }
+
+    /// Whether the test has passed; none if that is unknown.
+    pub(super) fn is_passed(&self) -> Option<bool> {
+        self.run.result.as_ref().map(|result| result.is_passed)
+    }
+
+    /// The place in the source that a record names; empty if none.
+    pub(super) fn place(&self, at: usize) -> &'a str {
+        let What::Shown { state, .. } = &self.run.records[at].what else { return "" };
+        state.at.as_deref().unwrap_or_default()
+    }
+
+    pub(super) fn term_of(&self, entry: EntryNumber) -> Option<i64> {
+        self.entries.get(entry).term
+    }
+
+    /// Whether two entries certainly differ.
+    pub(super) fn differ(&self, one: EntryNumber, other: EntryNumber) -> bool {
+        let (one, other) = (self.entries.get(one), self.entries.get(other));
+        one.term.zip(other.term).is_some_and(|(one, other)| one != other)
+            || one.has_command() && other.has_command() && one.text != other.text
+    }
+
+    /// Why a mistake with snapshots is no cause, if it is none.
+    pub(super) fn unless_snapshots(&self) -> Option<&'static Word> {
+        (self.run.has_all_messages && !self.has_snapshots).then_some(words::NO_SNAPSHOT)
+    }
+}
+
+/// The program's name for a variable, or that of Figure 2.
+pub(super) fn name_or<'a>(name: &'a str, usual: &'a str) -> &'a str {
+    if name.is_empty() { usual } else { name }
+}

@@ -1,0 +1,260 @@
+//! A committed entry is on a majority, never changes, and is in the log of every later leader
+//! (§5.3, §5.4).
+
+use super::case::{Case, Exchange, name_or};
+use super::copies::Copies;
+use super::docket::{self, Docket, entry_id, say};
+use super::logs::{log_end, removal};
+use super::servers::{Servers, Step};
+use super::{causes, words};
+use crate::check::{Breach, Property};
+use crate::evidence::entries::EntryNumber;
+use crate::evidence::finding::{Finding, Statement};
+use crate::evidence::record::{Role, Rpc, What};
+use crate::sorted::SortedMap;
+use crate::types::NodeId;
+use std::collections::BTreeMap;
+
+/// The first sign that an entry is committed.
+#[derive(Clone, Copy)]
+struct Commit {
+    entry: EntryNumber,
+    server: NodeId,
+    /// The server's term. Never below the term in which the entry was committed.
+    term: Option<i64>,
+    at: usize,
+}
+
+struct Judge<'a> {
+    case: &'a Case<'a>,
+    docket: &'a mut Docket,
+    servers: Servers,
+    copies: Copies,
+    committed: BTreeMap<i64, Commit>,
+    /// The `matchIndex` that each server has shown last.
+    matched: SortedMap<NodeId, &'a [i64]>,
+}
+
+pub(super) fn judge<'a>(case: &'a Case<'a>, docket: &'a mut Docket) {
+    let mut judge = Judge {
+        case,
+        docket,
+        servers: Servers::default(),
+        copies: Copies::new(case),
+        committed: BTreeMap::new(),
+        matched: SortedMap::new(),
+    };
+    let mut has_entries = false;
+    for (at, what) in case.facts() {
+        judge.copies.see_message(case, at);
+        let Some(step) = judge.servers.step(case, at, what) else { continue };
+        has_entries |= !judge.servers.get(step.server).log.entries().is_empty();
+        if !has_entries && step.now.last.is_some() && step.now.commit > step.now.last {
+            // The program counts its commit index in another way than its log.
+            return;
+        }
+        judge.copies.see_step(case, &step, &judge.servers);
+        if let What::Shown { state, .. } = what
+            && let Some(matched) = &state.matched
+        {
+            judge.check_matched(&step, matched);
+        }
+        judge.check_removal(&step);
+        judge.check_new_leader(&step);
+        if step.now.commit > step.before.commit {
+            judge.check_majority(&step);
+            judge.check_commit(&step);
+        }
+    }
+}
+
+impl<'a> Judge<'a> {
+    /// Explains a step that moves the commit index too far.
+    fn wrong_commit(&self, step: &Step, headline: Statement) -> Finding {
+        let (name, value) = (name_or(&self.case.run.names.commit, "commitIndex"), step.now.commit);
+        Finding::new(step.now.at, step.server, headline, words::LOOK_COMMIT)
+            .with_clue(
+                value.map(|value| say(words::VALUE_WAS, &[("name", &name), ("value", &value)])),
+            )
+            .in_source(self.case.place(step.now.at))
+            .shown_by(step.now.at, words::COMMITS)
+    }
+
+    fn check_commit(&mut self, step: &Step) -> Option<()> {
+        let (case, Step { server, before, now, .. }) = (self.case, *step);
+        let (commit, last) = (now.commit?, now.last?);
+        // A server may raise its commit index for a snapshot before it replaces its log.
+        let is_installing =
+            |exchange: &&Exchange<'_>| exchange.to == server && exchange.is(Rpc::Snapshot);
+        let recent = (0..now.at).rev().take(if case.has_snapshots { 200 } else { 0 });
+        if recent
+            .filter_map(|at| case.exchange(at))
+            .filter(is_installing)
+            .any(|one| one.end() == now.commit)
+        {
+            return None;
+        }
+        if commit > last && !case.has_snapshots {
+            let headline = say(
+                words::COMMIT_BEYOND,
+                &[("server", &server), ("index", &commit), ("last", &last)],
+            );
+            let found = self.wrong_commit(step, headline).caused_by(&[causes::TRUSTS_COMMIT]);
+            self.docket.violation(Property::StateOrder, || found);
+        }
+        let new = self.servers.get(server).log.since(before.commit.map_or(0, |before| before + 1));
+        for (index, entry) in new.take_while(|(index, _)| *index <= commit) {
+            self.docket.checked(Property::CommittedImmutable);
+            let first = *self.committed.entry(index).or_insert(Commit {
+                entry,
+                server,
+                term: now.term,
+                at: now.at,
+            });
+            if case.differ(first.entry, entry) {
+                let (command, other) = (case.entries.get(entry), case.entries.get(first.entry));
+                let headline = say(
+                    words::COMMITTED_OTHER,
+                    &[
+                        ("server", &server),
+                        ("command", command),
+                        ("index", &index),
+                        ("first", &first.server),
+                        ("other", other),
+                    ],
+                );
+                let found = self
+                    .wrong_commit(step, headline)
+                    .shown_by(first.at, words::COMMITS)
+                    .caused_by(&[causes::TRUSTS_COMMIT, causes::NO_PREV_CHECK, causes::COUNTS_OLD])
+                    .or_by(causes::OFFSET, case.unless_snapshots());
+                self.docket.violation(Property::CommittedImmutable, || found);
+                break;
+            }
+        }
+        Some(())
+    }
+
+    fn check_majority(&mut self, step: &Step) -> Option<()> {
+        let (case, server, term, index) =
+            (self.case, step.server, step.now.term?, step.now.commit?);
+        let log = &self.servers.get(server).log;
+        let entry = log.get(index)?;
+        if !self.copies.is_complete || self.committed.range(index..).next().is_some() {
+            return None;
+        }
+        self.docket.checked(Property::CommittedOnQuorum);
+        let holders_of = |entry| self.copies.holders(case, &self.servers, term, entry);
+        let holders = holders_of((index, entry));
+        if holders.len() < case.majority() {
+            let holders = holders.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+            let headline = say(
+                words::COMMITTED_EARLY,
+                &[("server", &server), ("index", &index), ("holders", &holders)],
+            );
+            let follows = (step.now.role == Some(Role::Follower)).then_some(words::IT_FOLLOWED);
+            let found = self
+                .wrong_commit(step, headline)
+                .or_by(causes::HALF, follows)
+                .or_by(causes::MATCH_FROM_LOG, follows)
+                .or_by(causes::OLD_RESPONSE, follows)
+                .or_by(causes::TRUSTS_COMMIT, step.keeps_leading().map(|_| words::IT_LED));
+            self.docket.violation(Property::CommittedOnQuorum, || found);
+            return None;
+        }
+        // Figure 8. An old entry is safe if all have it, or if a majority has a later one of this term.
+        let old = case.term_of(entry).filter(|old| Some(*old) < step.keeps_leading())?;
+        let own = log.since(index).find(|(_, entry)| case.term_of(*entry) == Some(term));
+        let is_safe = holders.len() == case.run.servers as usize
+            || own.is_some_and(|own| holders_of(own).len() >= case.majority());
+        if !is_safe {
+            let headline = say(
+                words::OLD_TERM_COUNTED,
+                &[("server", &server), ("term", &term), ("index", &index), ("old", &old)],
+            );
+            self.docket.note(self.wrong_commit(step, headline).caused_by(&[causes::COUNTS_OLD]));
+        }
+        Some(())
+    }
+
+    fn check_removal(&mut self, step: &Step) -> Option<()> {
+        let (case, (index, entry)) = (self.case, step.removed?);
+        let commit =
+            *self.committed.get(&index).filter(|first| !case.differ(first.entry, entry))?;
+        // The leader of an earlier term may still overwrite a copy that the commit did not count.
+        let is_bound = step.before.term? >= commit.term? && case.term_of(entry).is_some();
+        // Without lives, a restart looks like a removal; it may lose what was not yet persisted.
+        if is_bound && (case.has_lives || step.now.commit >= Some(index)) {
+            let headline =
+                say(words::COMMITTED_CUT, &[("server", &step.server), ("index", &index)]);
+            self.docket.violation(Property::CommittedImmutable, || {
+                removal(case, step, headline).shown_by(commit.at, words::COMMITS)
+            });
+        }
+        Some(())
+    }
+
+    fn check_new_leader(&mut self, step: &Step) -> Option<()> {
+        let (case, term, log) =
+            (self.case, step.begins_leading()?, &self.servers.get(step.server).log);
+        // By Log Matching, the last committed entry vouches for those before it.
+        let is_earlier = |(_, commit): &(_, &Commit)| commit.term.is_some_and(|then| then < term);
+        let (&index, commit) = self.committed.range(log.first()?..).rev().find(is_earlier)?;
+        self.docket.checked(Property::LeaderCompleteness);
+        if log.get(index).is_some_and(|entry| !case.differ(entry, commit.entry)) {
+            return None;
+        }
+        let breach = Breach::CommittedMissing {
+            leader: step.server,
+            term: docket::term(term),
+            committed: entry_id(index, case.term_of(commit.entry)?),
+            committed_in: docket::term(commit.term?),
+        };
+        let is_own = case.term_of(commit.entry) == commit.term;
+        let (look, place) = if is_own {
+            (words::LOOK_GRANT, &*case.run.names.request_vote)
+        } else {
+            (words::LOOK_COMMIT, case.place(commit.at))
+        };
+        self.docket.violation(Property::LeaderCompleteness, || {
+            Finding::new(step.now.at, step.server, breach, look)
+                .with_clue(log_end(case, step))
+                .in_source(place)
+                .shown_by(commit.at, words::COMMITS)
+                .shown_by(step.now.at, words::LEADS)
+                .or_by(causes::COUNTS_OLD, is_own.then_some(words::OWN_TERM))
+                .caused_by(&[causes::LOG_COMPARED, causes::ALWAYS_CUT, causes::NO_PERSIST])
+        });
+        Some(())
+    }
+
+    fn check_matched(&mut self, step: &Step, matched: &'a [i64]) -> Option<()> {
+        let (case, leader) = (self.case, step.server);
+        let before = self.matched.insert(leader, matched)?;
+        let term = step.keeps_leading().filter(|_| self.copies.is_complete)?;
+        for (server, (&index, before)) in case.run.ids().zip(matched.iter().zip(before)) {
+            // A wrong belief about committed entries does no harm.
+            let is_news = index > *before && Some(index) > step.before.commit && server != leader;
+            let entry = self.servers.get(leader).log.get(index);
+            let Some(entry) = entry.filter(|_| is_news) else { continue };
+            self.docket.checked(Property::LeaderKnowledge);
+            if self.copies.holders(case, &self.servers, term, (index, entry)).contains(&server) {
+                continue;
+            }
+            self.docket.violation(Property::LeaderKnowledge, || {
+                let headline = say(
+                    words::MATCH_WRONG,
+                    &[("leader", &leader), ("server", &server), ("index", &index)],
+                );
+                let name = format!("matchIndex[{}]", server.0);
+                Finding::new(step.now.at, leader, headline, words::LOOK_RESPONSE)
+                    .with_clue(say(words::VALUE_WAS, &[("name", &name), ("value", &index)]))
+                    .in_source(case.place(step.now.at))
+                    .shown_by(self.servers.get(server).now.at, words::ITS_STATE)
+                    .shown_by(step.now.at, words::HERE)
+                    .caused_by(&[causes::MATCH_FROM_LOG, causes::OLD_RESPONSE])
+            });
+        }
+        Some(())
+    }
+}

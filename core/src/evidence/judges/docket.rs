@@ -1,0 +1,115 @@
+//! Collects what the judges find.
+
+use crate::check::{Breach, Property};
+use crate::evidence::finding::{Cause, Finding, Statement, Suspect};
+use crate::sentence::{Fact, Sentence, Word};
+use crate::types::{EntryId, LogIndex, NodeId, Term};
+use std::fmt::Display;
+
+/// The number of violations of one promise that are explained. The rest are only counted.
+const KEPT: u64 = 3;
+
+/// The findings so far.
+#[derive(Default)]
+pub(super) struct Docket {
+    pub(super) checks: [u64; Property::ALL.len()],
+    pub(super) breaches: [u64; Property::ALL.len()],
+    pub(super) violations: Vec<Finding>,
+    pub(super) notes: Vec<Finding>,
+}
+
+impl Docket {
+    pub(super) fn checked(&mut self, property: Property) {
+        self.checks[property as usize] += 1;
+    }
+
+    /// Counts a violation. Explaining one may read the whole run, so only the first are explained.
+    pub(super) fn violation(&mut self, property: Property, explain: impl FnOnce() -> Finding) {
+        self.breaches[property as usize] += 1;
+        if self.breaches[property as usize] <= KEPT {
+            self.violations.push(Finding { property: Some(property), ..explain() });
+        }
+    }
+
+    /// Keeps the first note of each kind.
+    pub(super) fn note(&mut self, note: Finding) {
+        if self.notes.iter().all(|known| known.headline.code != note.headline.code) {
+            self.notes.push(note);
+        }
+    }
+
+    /// Reports a violation if it is certain, and otherwise a note.
+    pub(super) fn violation_if(&mut self, is_certain: bool, property: Property, found: Finding) {
+        if is_certain { self.violation(property, || found) } else { self.note(found) }
+    }
+}
+
+/// A sentence with its facts.
+pub(super) fn say(word: &'static Word, facts: &[(&'static str, &dyn Display)]) -> Statement {
+    let facts = facts.iter().map(|(name, value)| (*name, Fact::name(value)));
+    Statement { code: word.code, sentence: Sentence::new(word.english, facts.collect()) }
+}
+
+impl From<Breach> for Statement {
+    fn from(breach: Breach) -> Self {
+        Self { code: breach.code(), sentence: breach.sentence() }
+    }
+}
+
+pub(super) fn term(number: i64) -> Term {
+    Term(number.max(0).cast_unsigned())
+}
+
+pub(super) fn index(number: i64) -> LogIndex {
+    LogIndex(number.max(0).cast_unsigned())
+}
+
+pub(super) fn entry_id(at: i64, of_term: i64) -> EntryId {
+    EntryId::new(index(at), term(of_term))
+}
+
+impl Finding {
+    pub(super) fn new(
+        record: usize,
+        server: impl Into<Option<NodeId>>,
+        headline: impl Into<Statement>,
+        look: &'static Word,
+    ) -> Self {
+        Self {
+            property: None,
+            record,
+            server: server.into(),
+            headline: headline.into(),
+            clue: None,
+            look,
+            at: None,
+            proof: Vec::new(),
+            causes: Vec::new(),
+        }
+    }
+
+    pub(super) fn with_clue(self, clue: impl Into<Option<Statement>>) -> Self {
+        Self { clue: clue.into(), ..self }
+    }
+
+    /// Names the place in the source, unless it is empty or one is named already.
+    pub(super) fn in_source(self, at: &str) -> Self {
+        Self { at: self.at.or_else(|| (!at.is_empty()).then(|| at.to_owned())), ..self }
+    }
+
+    pub(super) fn shown_by(mut self, record: usize, label: &'static Word) -> Self {
+        if let Err(position) = self.proof.binary_search_by_key(&record, |(at, _)| *at) {
+            self.proof.insert(position, (record, label));
+        }
+        self
+    }
+
+    pub(super) fn caused_by(self, causes: &[&'static Cause]) -> Self {
+        causes.iter().fold(self, |finding, cause| finding.or_by(cause, None))
+    }
+
+    pub(super) fn or_by(mut self, cause: &'static Cause, ruled_out: Option<&'static Word>) -> Self {
+        self.causes.push(Suspect { cause, ruled_out });
+        self
+    }
+}

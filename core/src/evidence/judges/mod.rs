@@ -1,0 +1,96 @@
+//! The judges of a run that was read. Each goes through the records once.
+//!
+//! A false accusation is worse than a missed one. So a judge uses no guesses and nothing from a
+//! life that has ended, and it concludes from a missing record only where the trace says that it is
+//! complete.
+
+mod applies;
+mod calls;
+mod case;
+mod causes;
+mod commits;
+mod copies;
+mod disks;
+mod docket;
+mod habits;
+mod leaders;
+mod logs;
+mod order;
+mod progress;
+mod servers;
+mod votes;
+mod words;
+
+pub use causes::CAUSES;
+pub use words::FINDING_WORDS;
+
+use super::entries::Entries;
+use super::finding::{Review, Standing};
+use super::run::TestRun;
+use crate::check::Property;
+use crate::sentence::Word;
+use crate::sorted::sort_few;
+use case::Case;
+use docket::Docket;
+
+/// Judges a run.
+pub fn review(run: &TestRun, entries: &Entries) -> Review {
+    let (case, mut docket) = (Case::new(run, entries), Docket::default());
+    votes::judge(&case, &mut docket);
+    leaders::judge(&case, &mut docket);
+    logs::judge(&case, &mut docket);
+    commits::judge(&case, &mut docket);
+    applies::judge(&case, &mut docket);
+    order::judge(&case, &mut docket);
+    disks::judge(&case, &mut docket);
+    progress::judge(&case, &mut docket);
+    calls::judge(&case, &mut docket);
+    habits::judge(&case, &mut docket);
+
+    let Docket { checks, breaches, mut violations, mut notes } = docket;
+    for findings in [&mut violations, &mut notes] {
+        sort_few(findings, |one, other| one.record < other.record);
+    }
+    let promises = promises(&case).map(|(property, reason)| {
+        let standing = match (breaches[property as usize], checks[property as usize]) {
+            (0, 0) => Standing::Untold(reason),
+            (0, checks) => Standing::Holds(checks),
+            (breaches, _) => Standing::Broken(breaches),
+        };
+        (property, standing)
+    });
+    Review { promises: promises.into(), violations, notes }
+}
+
+/// Each promise, with the reason to give if its judge has found nothing to check.
+fn promises(case: &Case<'_>) -> [(Property, &'static Word); 16] {
+    let is_entry = |entry: &_| case.term_of(*entry) > Some(0);
+    let no_logs = if !case.shows(|state| state.log.as_ref().is_some_and(|log| log.from.is_some())) {
+        Some(words::NO_LOGS)
+    } else if case.shows(|state| state.log.iter().flat_map(|log| &log.entries).any(is_entry)) {
+        None
+    } else {
+        Some(words::NO_ENTRIES)
+    };
+    let no_entries = no_logs.filter(|reason| *reason == words::NO_ENTRIES);
+    let no_messages = (!case.run.has_all_messages).then_some(words::NO_MESSAGES);
+    let no_calls = case.run.history.calls.is_empty().then_some(words::NO_CALLS);
+    [
+        (Property::OneVote, words::NO_VOTES),
+        (Property::ElectionSafety, words::NO_LEADERS),
+        (Property::MajorityElects, no_messages.unwrap_or(words::NO_LEADERS)),
+        (Property::LogMatching, no_logs.unwrap_or(words::NO_LOGS)),
+        (Property::LeaderAppendOnly, no_logs.unwrap_or(words::NO_LEADERS)),
+        (Property::LeaderCompleteness, no_logs.unwrap_or(words::NO_LATER_LEADER)),
+        (Property::CommittedOnQuorum, no_logs.or(no_messages).unwrap_or(words::NO_COMMITS)),
+        (Property::CommittedImmutable, no_logs.unwrap_or(words::NO_COMMITS)),
+        (Property::LeaderKnowledge, no_logs.or(no_messages).unwrap_or(words::NO_MATCH)),
+        (Property::StateMachineSafety, no_entries.unwrap_or(words::NO_APPLIES)),
+        (Property::StateOrder, words::NO_LIVES),
+        (Property::DurablePromises, words::NO_DISKS),
+        (Property::LeaderElected, no_messages.unwrap_or(words::NO_CALM)),
+        (Property::QuietTerms, no_messages.unwrap_or(words::NO_CALM)),
+        (Property::FollowersCatchUp, no_messages.unwrap_or(words::NO_LEADERS)),
+        (Property::Linearizability, no_calls.unwrap_or(words::NO_BUDGET)),
+    ]
+}

@@ -1,0 +1,172 @@
+//! With nothing in the way, a leader is elected, stays, and brings its followers up to date.
+//!
+//! A busy machine can delay a correct program. So slowness is a violation only in a test that has
+//! failed, and otherwise a note.
+
+use super::case::Case;
+use super::docket::{Docket, say};
+use super::{causes, words};
+use crate::check::{Breach, Property};
+use crate::evidence::finding::Finding;
+use crate::evidence::record::{Rpc, What};
+use crate::evidence::run::Clock;
+use crate::types::{NodeId, Tick};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The shortest time without a fault that is judged, in ms.
+const CALM: u64 = 2000;
+/// The time in which a leader must be elected. The labs' tester gives up after 4.5 to 5.5 s.
+const ELECTION: u64 = 4000;
+/// A response that takes longer than this, in ms, counts as a fault.
+const PROMPT: u64 = 100;
+/// The number of leaders, one after the other without a fault, that are too many.
+const LEADERS: usize = 4;
+/// The number of equal refusals for a note, and for a violation.
+const REFUSALS: (u32, u32) = (20, 50);
+
+pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
+    if case.has_all(Rpc::Vote) && case.run.clock == Clock::Exact {
+        calm_stretches(case, docket);
+    }
+    refusals(case, docket);
+}
+
+/// The tester's faults that are in force.
+#[derive(Default)]
+struct Faults {
+    down: BTreeSet<NodeId>,
+    cut: BTreeSet<(NodeId, NodeId)>,
+}
+
+impl Faults {
+    fn reaches(&self, from: NodeId, to: NodeId) -> bool {
+        !self.down.contains(&from)
+            && !self.down.contains(&to)
+            && (from == to || !self.cut.contains(&(from, to)))
+    }
+
+    /// A majority whose servers reach each other, and have no link with any other.
+    fn majority(&self, case: &Case<'_>) -> Option<Vec<NodeId>> {
+        let side_of = |one| case.run.ids().filter(|other| self.reaches(one, *other)).collect();
+        let side: Vec<_> =
+            case.run.ids().map(side_of).find(|side: &Vec<_>| side.len() >= case.majority())?;
+        let is_clean = |one: &NodeId| {
+            let both_ways = |other| [self.reaches(*one, other), self.reaches(other, *one)];
+            case.run.ids().all(|other| both_ways(other) == [side.contains(&other); 2])
+        };
+        side.iter().all(is_clean).then_some(side)
+    }
+}
+
+fn calm_stretches(case: &Case<'_>, docket: &mut Docket) {
+    let (mut faults, mut since) = (Faults::default(), 0);
+    let end = case.run.records.len().saturating_sub(1);
+    for (at, what) in case.facts() {
+        let is_hindered = case.sent(at).is_some_and(|exchange| {
+            faults.reaches(exchange.from, exchange.to)
+                && case.ms(exchange.returned.unwrap_or(end)) - case.ms(at) > PROMPT
+        });
+        let is_fault =
+            matches!(what, What::Crashed { .. } | What::Started { .. } | What::Linked { .. });
+        if is_fault || is_hindered || at == end {
+            check_stretch(case, (std::mem::replace(&mut since, at), at), &faults, docket);
+        }
+        if let What::Crashed { server } = what {
+            faults.down.insert(*server);
+        } else if let What::Started { server } = what {
+            faults.down.remove(server);
+        } else if let What::Linked { from, to, is_up } = *what {
+            if is_up {
+                faults.cut.remove(&(from, to))
+            } else {
+                faults.cut.insert((from, to))
+            };
+        }
+    }
+}
+
+fn check_stretch(
+    case: &Case<'_>,
+    (start, end): (usize, usize),
+    faults: &Faults,
+    docket: &mut Docket,
+) {
+    let (since, length) = (Tick(case.ms(start)), case.ms(end) - case.ms(start));
+    let Some(side) = (length >= CALM).then(|| faults.majority(case)).flatten() else { return };
+    let alive = (start..end).filter(|at| !case.run.records[*at].is_after_death);
+    let requests = alive.filter_map(|at| case.sent(at)).filter(|one| side.contains(&one.from));
+    // A request with an unknown name may be a heartbeat.
+    let of_leaders = requests.filter(|one| !one.is(Rpc::Vote) && !one.is(Rpc::PreVote));
+    let terms: BTreeSet<_> = of_leaders.map(|one| one.request.term).collect();
+    if !terms.is_empty() {
+        docket.checked(Property::LeaderElected);
+        docket.checked(Property::QuietTerms);
+    }
+    let (property, breach, usual): (_, _, &[_]) = if terms.is_empty() && length >= ELECTION {
+        let usual = &[causes::TIMER_ON_REFUSAL, causes::SAME_TIMEOUT, causes::SERIAL_CALLS];
+        (Property::LeaderElected, Breach::NoLeader { since }, usual)
+    } else if terms.len() > LEADERS {
+        let elections = u32::try_from(terms.len() - 1).unwrap_or(u32::MAX);
+        let usual = &[causes::TIMER_NOT_RESET, causes::SERIAL_CALLS];
+        (Property::QuietTerms, Breach::ElectionsWithoutEnd { since, elections }, usual)
+    } else {
+        return;
+    };
+    let found = Finding::new(end, None, breach, words::LOOK_TIMER).caused_by(usual);
+    let found = found.shown_by(start, words::CALM).shown_by(end, words::HERE);
+    docket.violation_if(case.is_passed() == Some(false), property, found);
+}
+
+/// Equal refusals, each of a request that was sent after the one before had come back.
+#[derive(Clone, Copy)]
+struct Streak {
+    count: u32,
+    /// The records in which the first and the last came back.
+    span: (usize, usize),
+}
+
+fn refusals(case: &Case<'_>, docket: &mut Docket) -> Option<()> {
+    // For a leader, a follower and a term: the streak of each `prevLogIndex` since the last success.
+    let mut streaks = BTreeMap::<_, BTreeMap<i64, Streak>>::new();
+    let mut longest: Option<Streak> = None;
+    for (at, _) in case.facts() {
+        let exchange =
+            case.exchange(at).filter(|one| one.returned == Some(at) && one.is_from_leader());
+        let Some(exchange) = exchange else { continue };
+        let (Some((_, response)), Some(index)) = (exchange.response, exchange.request.index) else {
+            continue;
+        };
+        let pair = (exchange.from, exchange.to, exchange.request.term);
+        if !exchange.is_refused() || exchange.is(Rpc::Snapshot) {
+            docket.checked(Property::FollowersCatchUp);
+            streaks.remove(&pair);
+        } else if response.term <= exchange.request.term && exchange.request.count != Some(0) {
+            let first = Streak { count: 1, span: (at, at) };
+            let streak = streaks.entry(pair).or_default().entry(index).or_insert(first);
+            if exchange.sent > streak.span.1 {
+                (streak.count, streak.span.1) = (streak.count + 1, at);
+            }
+            longest = longest.filter(|longest| longest.count >= streak.count).or(Some(*streak));
+        }
+    }
+    let Streak { count, span } = longest.filter(|streak| streak.count >= REFUSALS.0)?;
+    let (first, last) = (case.exchange(span.0)?, case.exchange(span.1)?);
+    let headline = say(
+        words::SAME_REFUSAL,
+        &[("server", &last.to), ("leader", &last.from), ("count", &count)],
+    );
+    let found = Finding::new(span.1, last.from, headline, words::LOOK_RESPONSE)
+        .with_clue(say(
+            words::VALUE_WAS,
+            &[("name", &"PrevLogIndex"), ("value", &last.request.index?)],
+        ))
+        .shown_by(first.sent, words::REQUEST)
+        .shown_by(first.shown(), words::REFUSAL)
+        .shown_by(last.sent, words::REQUEST)
+        .shown_by(last.shown(), words::REFUSAL)
+        .caused_by(&[causes::BACKUP])
+        .or_by(causes::OFFSET, case.unless_snapshots());
+    let is_endless = count >= REFUSALS.1 && case.is_passed() != Some(true);
+    docket.violation_if(is_endless, Property::FollowersCatchUp, found);
+    Some(())
+}

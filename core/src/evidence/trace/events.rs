@@ -1,0 +1,305 @@
+//! Turns the lines of one run into records.
+
+use super::header::Header;
+use super::lives::Lives;
+use super::logs::ShownLog;
+use super::object::{Member, Object};
+use super::{fields, indexes, roles};
+use crate::evidence::entries::Entries;
+use crate::evidence::error::{self, ReadError};
+use crate::evidence::record::{Record, Role, Stall, StallReason, State, What};
+use crate::evidence::run::{Clock, TestResult, TestRun};
+use crate::history;
+use crate::sorted::SortedMap;
+use crate::types::NodeId;
+use std::collections::BTreeMap;
+
+/// A first time above this, in microseconds, is taken for a date: the run then begins there.
+const HOUR: u64 = 3_600_000_000;
+
+/// A run while it is read.
+#[derive(Debug, Default)]
+pub(super) struct OpenRun {
+    run: TestRun,
+    header: Header,
+    lives: Lives,
+    logs: SortedMap<NodeId, ShownLog>,
+    /// For each request without a response: its receiver, and the life that handles it.
+    handlers: BTreeMap<u64, (NodeId, Option<u32>)>,
+    calls: history::Reader,
+    /// The time at which the run began; none until a line has a time.
+    origin: Option<u64>,
+    time: u64,
+    line: u32,
+}
+
+impl OpenRun {
+    pub(super) fn new(line: &Object<'_>) -> Result<Self, ReadError> {
+        let (header, run) = Header::read(line)?;
+        Ok(Self { run, header, ..Self::default() })
+    }
+
+    pub(super) fn has_result(&self) -> bool {
+        self.run.result.is_some()
+    }
+
+    /// Keeps a line that is not part of the format.
+    pub(super) fn text(&mut self, number: u32) {
+        self.line = number;
+        self.push(What::Said { server: None }, false);
+    }
+
+    /// Reads a line. Returns whether its kind is known.
+    pub(super) fn event(
+        &mut self,
+        (number, kind): (u32, &str),
+        line: &Object<'_>,
+        entries: &mut Entries,
+    ) -> Result<bool, ReadError> {
+        self.line = number;
+        if let Some(time) = line.read(&["t"], |time| self.header.time(time))? {
+            let origin = *self.origin.get_or_insert(if time > HOUR { time } else { 0 });
+            self.time = self.time.max(time.saturating_sub(origin));
+        }
+        match kind {
+            "state" | "entries" | "leader" | "candidate" | "follower" | "vote" | "commit"
+            | "apply" | "snapshot" | "persist" | "told" | "propose" => {
+                self.of_server(kind, line, entries)?;
+            }
+            "send" => self.send(line, entries)?,
+            "receive" | "recv" => self.handle(line, false)?,
+            "answer" | "done" => self.handle(line, true)?,
+            "back" | "lost" => self.back(line, kind == "lost")?,
+            "crash" | "start" => self.life(line, kind == "start")?,
+            "cut" | "mend" => self.link(line, kind == "mend")?,
+            "link" if line.get(&["from"]).and(line.get(&["to"])).is_some() => {
+                self.link(line, line.required(&["on"])?.truth()?)?;
+            }
+            "call" => self.call(line)?,
+            "stall" => self.stall(line)?,
+            "test" => self.test(line)?,
+            _ => {
+                let server = self.server(line, &["s"]).ok().flatten();
+                self.push(What::Said { server }, false);
+                return Ok(kind == "say" || kind == "decision");
+            }
+        }
+        Ok(true)
+    }
+
+    fn push(&mut self, what: What, is_after_death: bool) {
+        self.run.records.push(Record { is_after_death, ..Record::new(self.time, self.line, what) });
+    }
+
+    fn server(&mut self, line: &Object<'_>, names: &[&str]) -> Result<Option<NodeId>, ReadError> {
+        line.read(names, |member| self.header.server(member))
+    }
+
+    fn start(&mut self, server: NodeId, life: Option<u32>) {
+        if self.lives.start(server, life) {
+            self.logs.remove(&server);
+            self.push(What::Started { server }, false);
+        }
+    }
+
+    /// The `life` of a line. A new one begins with its first line, even without a `start`.
+    fn told_life(&mut self, server: NodeId, line: &Object<'_>) -> Result<Option<u32>, ReadError> {
+        let life = line.read(&["life"], Member::count)?.filter(|life| *life > 0);
+        if life.is_some() {
+            self.start(server, life);
+        }
+        Ok(life)
+    }
+
+    fn is_dead(&mut self, server: NodeId, line: &Object<'_>) -> Result<bool, ReadError> {
+        let told = self.told_life(server, line)?;
+        let life = self.lives.of_line(server, told);
+        Ok(self.lives.is_over(server, life))
+    }
+
+    fn life(&mut self, line: &Object<'_>, is_start: bool) -> Result<(), ReadError> {
+        let server = self.header.server(line.required(&["s"])?)?;
+        let life = line.read(&["life"], Member::count)?;
+        if is_start {
+            self.start(server, life);
+        } else if !life.is_some_and(|life| self.lives.is_over(server, life))
+            && (self.lives.crash(server) || self.time > 0 && life.is_none())
+        {
+            self.push(What::Crashed { server }, false);
+        }
+        Ok(())
+    }
+
+    fn of_server(
+        &mut self,
+        kind: &str,
+        line: &Object<'_>,
+        entries: &mut Entries,
+    ) -> Result<(), ReadError> {
+        let server = self.header.server(line.required(&["s"])?)?;
+        let is_dead = self.is_dead(server, line)?;
+        let term = line.number(fields::TERM)?;
+        let index = || line.required(&["index"])?.number();
+        let what = match kind {
+            "state" | "entries" => {
+                let mut state =
+                    if kind == "state" { fields::state(line)? } else { State::default() };
+                let log = self.logs.get_or_default(server);
+                state.log = match kind {
+                    _ if is_dead => None,
+                    "state" => log.state(line, entries)?,
+                    _ => Some(log.entries(line, entries)?),
+                };
+                What::Shown { server, state: Box::new(state) }
+            }
+            "leader" => What::Role { server, role: Role::Leader, term },
+            "candidate" => What::Role { server, role: Role::Candidate, term },
+            "follower" => What::Role { server, role: Role::Follower, term },
+            "vote" => What::Voted {
+                server,
+                candidate: self.header.server(line.required(&["to"])?)?,
+                term,
+            },
+            "commit" => What::Committed { server, index: index()? },
+            "apply" if line.read(&["snapshot"], Member::truth)? == Some(true) => {
+                What::Restored { server, index: index()? }
+            }
+            "apply" => {
+                let entry = Some(fields::command(line, entries)?);
+                What::Applied { server, index: index()?, entry }
+            }
+            "snapshot" => What::Compacted { server, index: index()? },
+            "told" => What::Told {
+                server,
+                term: line.required(fields::TERM)?.number()?,
+                is_leader: line.required(&["leader"])?.truth()?,
+            },
+            "propose" => {
+                let entry = fields::command(line, entries)?;
+                What::Proposed { server, index: line.number(&["index"])?, entry }
+            }
+            _ => What::Persisted { server },
+        };
+        self.push(what, is_dead);
+        Ok(())
+    }
+
+    fn send(&mut self, line: &Object<'_>, entries: &mut Entries) -> Result<(), ReadError> {
+        let message = line.required(&["m"])?.count()?;
+        let (from, to) = (self.server(line, &["s", "from"])?, self.server(line, &["to"])?);
+        let rpc = fields::rpc(&line.text(&["rpc", "kind"])?);
+        let args = line.read(&["args"], Member::object)?;
+        let mut content = fields::request(rpc, args.as_ref().unwrap_or(line), entries);
+        content.count = content.count.max(line.read(&["count"], Member::count)?);
+        let is_dead = from.map_or(Ok(false), |from| self.is_dead(from, line))?;
+        if let Some(to) = to {
+            self.handlers.insert(message, (to, None));
+        }
+        self.push(What::Sent { message, from, to, content: Box::new(content) }, is_dead);
+        Ok(())
+    }
+
+    /// The beginning or the end of a handler.
+    fn handle(&mut self, line: &Object<'_>, is_end: bool) -> Result<(), ReadError> {
+        let message = line.required(&["m"])?.count()?;
+        let (receiver, begun_in) = self.handlers.remove(&message).unzip();
+        let server = self.server(line, &["s"])?.or(receiver);
+        let mut is_dead = false;
+        if let Some(server) = server {
+            let told = self.told_life(server, line)?;
+            let life = begun_in.flatten().unwrap_or_else(|| self.lives.of_handler(server, told));
+            is_dead = self.lives.is_over(server, life);
+            if !is_end {
+                self.handlers.insert(message, (server, Some(life)));
+            }
+        }
+        let what = if is_end {
+            let own = line.read(&["reply"], Member::object)?;
+            let reply = fields::response(own.as_ref().unwrap_or(line));
+            let is_told = own.is_some() || reply.term.is_some() || reply.is_granted.is_some();
+            What::Answered { message, server, reply: is_told.then(|| Box::new(reply)) }
+        } else {
+            What::Received { message, server }
+        };
+        self.push(what, is_dead);
+        Ok(())
+    }
+
+    fn back(&mut self, line: &Object<'_>, is_lost: bool) -> Result<(), ReadError> {
+        let message = line.required(&["m"])?.count()?;
+        let reply =
+            line.read(&["reply"], |reply| Ok(Box::new(fields::response(&reply.object()?))))?;
+        let is_lost = is_lost || line.read(&["ok"], Member::truth)? == Some(false);
+        let what = if is_lost { What::Lost { message } } else { What::Returned { message, reply } };
+        self.push(what, false);
+        Ok(())
+    }
+
+    fn link(&mut self, line: &Object<'_>, is_up: bool) -> Result<(), ReadError> {
+        let from = self.header.server(line.required(&["from"])?)?;
+        let to = self.header.server(line.required(&["to"])?)?;
+        self.push(What::Linked { from, to, is_up }, false);
+        Ok(())
+    }
+
+    fn call(&mut self, line: &Object<'_>) -> Result<(), ReadError> {
+        let mut members = Vec::new();
+        for member @ Member { name, json } in line.members().filter(|member| !member.is_null()) {
+            match name {
+                "e" | "t" | "s" | "life" => {}
+                "call" | "return" => {
+                    let time = self.header.time(member)?.saturating_sub(self.origin.unwrap_or(0));
+                    members.push(format!("\"{name}\":{time}"));
+                }
+                _ => members.push(format!("\"{name}\":{json}")),
+            }
+        }
+        let read =
+            self.calls.numbered_line(self.line.into(), &format!("{{{}}}", members.join(",")));
+        read.map_err(|wrong| ReadError::new(error::CALL).with("reason", &wrong.kind))?;
+        self.text(self.line);
+        Ok(())
+    }
+
+    fn stall(&mut self, line: &Object<'_>) -> Result<(), ReadError> {
+        use StallReason::{Lock, Panic, Spin};
+        let places = |list: Member<'_>| list.list(|at| Ok(at.text()?.into_owned()));
+        let stall = Stall {
+            why: line.required(&["why"])?.one_of(&[
+                ("lock", Lock),
+                ("spin", Spin),
+                ("panic", Panic),
+            ])?,
+            server: self.server(line, &["s"])?,
+            at: line.text(&["at"])?,
+            waiting: line.read(&["waiting"], places)?.unwrap_or_default(),
+            text: line.text(&["text"])?,
+        };
+        self.push(What::Stalled(Box::new(stall)), false);
+        Ok(())
+    }
+
+    fn test(&mut self, line: &Object<'_>) -> Result<(), ReadError> {
+        if self.run.name.is_empty() {
+            self.run.name = line.text(&["name"])?;
+        }
+        if let Some(is_passed) = line.read(&["ok"], Member::truth)? {
+            self.run.result = Some(TestResult { is_passed, text: line.text(&["text"])? });
+        }
+        self.text(self.line);
+        Ok(())
+    }
+
+    /// The run, with all that can be learned only from the whole of it.
+    pub(super) fn close(self, entries: &Entries) -> TestRun {
+        let (first, servers) = self.header.cluster();
+        let mut run = TestRun { first, servers, history: self.calls.finish(), ..self.run };
+        if self.origin.is_none() {
+            run.clock = Clock::Lines;
+            run.records.iter_mut().zip(0..).for_each(|(record, at)| record.time = at * 1000);
+        }
+        roles::name(&mut run.records);
+        indexes::place(&mut run.records, entries);
+        run
+    }
+}

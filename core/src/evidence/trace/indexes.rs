@@ -1,0 +1,148 @@
+//! Learns at which index each shown log begins.
+//!
+//! Programs keep a placeholder before the first entry or do not, count from 0 or 1, and change
+//! their habit after a snapshot. Their messages tell the index of each entry that they carry, so a
+//! list is placed by the entries that it has in common with them. A list that contradicts the
+//! program's habit stays without indexes, and no judge looks at it.
+
+use super::tally::Tally;
+use crate::evidence::entries::{Entries, EntryNumber};
+use crate::evidence::log::{LogChange, signed};
+use crate::evidence::record::{Record, Rpc, State, What};
+use crate::sorted::SortedMap;
+use crate::types::NodeId;
+use std::collections::BTreeMap;
+
+/// The number of items at the beginning of a list that are looked up.
+const ANCHORS: usize = 4;
+
+/// A server's list in its current life.
+#[derive(Debug, Default)]
+struct List {
+    items: Vec<EntryNumber>,
+    base: Option<i64>,
+    /// The index of the first item, if the trace tells it.
+    told: Option<i64>,
+    is_shown: bool,
+}
+
+/// What is known of the way in which a program counts.
+struct Habits<'a> {
+    entries: &'a Entries,
+    /// The index of each entry with a command; none for one that occurs at several.
+    indexes: BTreeMap<EntryNumber, Option<i64>>,
+    has_messages: bool,
+    /// The distance from `base` to the first item: before the first snapshot, and after it.
+    offsets: [Tally; 2],
+    /// Whether a list may have lost its beginning to a snapshot.
+    compacts: bool,
+    counts_from_zero: bool,
+    uses_placeholder: bool,
+}
+
+/// Sets `from` and `has_placeholder` of each change of a log.
+pub(super) fn place(records: &mut [Record], entries: &Entries) {
+    let mut habits = Habits::of(records, entries);
+    let mut lists = SortedMap::<NodeId, List>::new();
+    for record in records.iter_mut().filter(|record| !record.is_after_death) {
+        if let What::Started { server } = &record.what {
+            lists.remove(server);
+        } else if let What::Shown { server, state } = &mut record.what {
+            habits.place(lists.get_or_default(*server), state);
+        }
+    }
+}
+
+impl<'a> Habits<'a> {
+    fn of(records: &[Record], entries: &'a Entries) -> Self {
+        let mut habits = Self {
+            entries,
+            indexes: BTreeMap::new(),
+            has_messages: false,
+            offsets: Default::default(),
+            compacts: false,
+            counts_from_zero: false,
+            uses_placeholder: false,
+        };
+        for Record { what, .. } in records {
+            habits.compacts |= what.tells_of_snapshot();
+            if let What::Sent { content, .. } = what
+                && let (Some(Rpc::Append), Some(prev), Some(list)) =
+                    (content.rpc, content.index, &content.entries)
+            {
+                habits.learn(prev + 1, list);
+            }
+        }
+        habits.has_messages = !habits.indexes.is_empty();
+        habits
+    }
+
+    fn learn(&mut self, from: i64, list: &[EntryNumber]) {
+        for (entry, index) in list.iter().zip(from..) {
+            if self.entries.get(*entry).has_command() {
+                let known = self.indexes.entry(*entry).or_insert(Some(index));
+                *known = known.filter(|known| *known == index);
+            }
+        }
+    }
+
+    /// The index of the first item, if the first entries agree on it.
+    fn anchor(&self, items: &[EntryNumber]) -> Option<i64> {
+        // A placeholder may keep the command of any entry.
+        let first = items.iter().zip(0..).skip(usize::from(self.uses_placeholder)).take(ANCHORS);
+        let mut found = first.filter_map(|(item, at)| Some((*self.indexes.get(item)?)? - at));
+        found.next().filter(|from| found.all(|other| other == *from))
+    }
+
+    fn place(&mut self, list: &mut List, state: &mut State) {
+        self.counts_from_zero |= state.commit == Some(-1);
+        let has_moved = state.base.is_some() && state.base != list.base;
+        list.base = state.base.or(list.base);
+        if has_moved && list.is_shown && state.log.is_none() {
+            let keep = list.items.len();
+            state.log = Some(LogChange { keep, from: list.told, ..LogChange::default() });
+        }
+        let Some(change) = &mut state.log else { return };
+        let has_new_front =
+            change.keep < list.items.len().min(1 + usize::from(self.uses_placeholder));
+        self.compacts |= has_new_front && change.keep + change.entries.len() < list.items.len();
+        list.items.truncate(change.keep);
+        list.items.extend_from_slice(&change.entries);
+        list.is_shown = true;
+        list.told = change.from.or(state.last.map(|last| last + 1 - signed(list.items.len())));
+
+        let first = list.items.first().map(|first| self.entries.get(*first));
+        let is_blank = first.is_some_and(|first| first.term <= Some(0) && !first.has_command())
+            || first.is_some_and(|first| matches!(first.term, Some(..=0)));
+        self.uses_placeholder |= is_blank;
+        change.from = self.first_index(list, is_blank);
+        change.has_placeholder = is_blank
+            || list
+                .base
+                .map_or(self.uses_placeholder, |base| base > 0 && change.from <= Some(base));
+        if let (false, Some(from)) = (self.has_messages, change.from) {
+            self.learn(from + signed(change.keep), &change.entries);
+        }
+    }
+
+    fn first_index(&mut self, list: &List, is_blank: bool) -> Option<i64> {
+        let anchor = self.anchor(&list.items);
+        if let Some(told) = list.told {
+            // A placeholder that carries an index may keep a stale one.
+            let is_stale = list.base.is_some_and(|base| told + signed(list.items.len()) <= base);
+            return Some(told).filter(|_| !is_stale);
+        }
+        self.compacts |= anchor > Some(1);
+        if list.base.is_none() && self.compacts {
+            return anchor;
+        }
+        let base = list.base.unwrap_or(0).max(0);
+        let offsets = &mut self.offsets[usize::from(base > 0)];
+        if let Some(anchor) = anchor {
+            offsets.add(anchor - base);
+        }
+        let usual = (base == 0).then_some(i64::from(!is_blank && !self.counts_from_zero));
+        let from = base + usual.filter(|_| is_blank).or(offsets.winner()).or(usual)?;
+        Some(from).filter(|from| base == 0 || anchor.is_none_or(|anchor| anchor == *from))
+    }
+}

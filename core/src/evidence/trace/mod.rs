@@ -1,0 +1,116 @@
+//! Reads `raft.jsonl`: finds the lines of the format, and divides them into runs.
+
+mod events;
+
+mod fields;
+
+mod header;
+
+mod indexes;
+
+mod lives;
+
+mod logs;
+
+mod object;
+
+mod roles;
+
+mod tally;
+
+use super::error::{self, ReadError};
+use super::file::Evidence;
+use events::OpenRun;
+use object::Object;
+
+/// A trace while it is read.
+#[derive(Debug, Default)]
+pub(super) struct Trace {
+    evidence: Evidence,
+    /// None until the first line of the format.
+    open: Option<OpenRun>,
+    /// The error of a line that ends too early. It is none if no line of its run follows.
+    cut_off: Option<ReadError>,
+}
+
+impl Trace {
+    pub(super) fn line(&mut self, number: u32, text: &str) -> Result<(), ReadError> {
+        let text = bare(text);
+        if text.is_empty() {
+            return Ok(());
+        }
+        let mut is_known = false;
+        match text.starts_with('{').then(|| Object::parse(text.trim_end_matches(','))) {
+            Some(Ok(line)) if let Some(kind) = line.get(&["e"]) => {
+                let kind = kind.printed();
+                if let Some(error) = self.cut_off.take().filter(|_| kind != "run" && kind != "test")
+                {
+                    return Err(error);
+                }
+                is_known =
+                    self.event(number, &kind, &line).map_err(|error| error.in_line(number))?;
+            }
+            Some(Err(wrong)) if is_event(text) => {
+                let error = ReadError::new(error::SYNTAX).with("column", &wrong.column());
+                if !wrong.is_eof() {
+                    return Err(error.in_line(number));
+                }
+                self.cut_off.get_or_insert(error.in_line(number));
+            }
+            // An object over several lines, as formatters write it.
+            None if self.open.is_none() && text.starts_with("\"e\"") => {
+                return Err(ReadError::new(error::SYNTAX).with("column", &1).in_line(number));
+            }
+            Some(_) | None => self.open.iter_mut().for_each(|open| open.text(number)),
+        }
+        let reading = &mut self.evidence.reading;
+        reading.lines += 1;
+        reading.understood += u32::from(is_known);
+        reading.first_unread = reading.first_unread.or((!is_known).then_some(number));
+        Ok(())
+    }
+
+    fn event(&mut self, number: u32, kind: &str, line: &Object<'_>) -> Result<bool, ReadError> {
+        if kind == "run" {
+            self.close();
+            self.open = Some(OpenRun::new(line)?);
+            return Ok(true);
+        }
+        if kind == "test" && self.open.as_ref().is_some_and(OpenRun::has_result) {
+            self.close();
+        }
+        self.open.get_or_insert_default().event((number, kind), line, &mut self.evidence.entries)
+    }
+
+    fn close(&mut self) {
+        let run = self.open.take().map(|open| open.close(&self.evidence.entries));
+        self.evidence.runs.extend(run);
+    }
+
+    /// The runs, without the text of their lines; none if no line was one of a trace.
+    pub(super) fn end(mut self) -> Result<Option<Evidence>, ReadError> {
+        if self.open.is_none() {
+            return self.cut_off.map_or(Ok(None), Err);
+        }
+        self.close();
+        self.evidence.reading.style = "trace";
+        Ok(Some(self.evidence))
+    }
+}
+
+fn bare(line: &str) -> &str {
+    line.trim_matches(|c: char| {
+        c.is_whitespace() || ['\u{feff}', '\u{200b}', '\u{1a}'].contains(&c)
+    })
+}
+
+/// Whether a line is meant as one of a trace. It need not be well-formed.
+fn is_event(line: &str) -> bool {
+    let value = line.split_once("\"e\"").and_then(|(_, rest)| rest.trim_start().strip_prefix(':'));
+    line.starts_with('{') && value.is_some_and(|value| value.trim_start().starts_with('"'))
+}
+
+/// Whether a text has a line of a trace near its beginning.
+pub fn is_trace(text: &str) -> bool {
+    text.lines().take(1000).any(|line| is_event(bare(line)))
+}
