@@ -32,6 +32,7 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
     let text = bare(text);
     match text.chars().next() {
         None => Err(Unknown::Empty),
+        Some('{') if text.starts_with("{Node ") => Ok(Document::Evidence),
         Some('{') => object(text),
         Some('[' | '(') if is_history(text) => Ok(Document::History),
         Some(_) if evidence::is_trace(text) => Ok(Document::Evidence),
@@ -39,6 +40,7 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
             Some(found) => found.map_err(Unknown::Link),
             None if is_history(text) => Ok(Document::History),
             None if text.starts_with("(?<tick>") => Err(Unknown::Trace),
+            None if evidence::is_log(text) => Ok(Document::Evidence),
             None => Err(Unknown::Begins(beginning(text))),
         },
     }

@@ -37,6 +37,8 @@ mod record;
 
 mod run;
 
+mod text;
+
 mod trace;
 
 pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
@@ -49,4 +51,5 @@ pub use log::{Log, LogChange};
 pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
 pub use run::{Clock, Names, TestResult, TestRun};
+pub use text::is_log;
 pub use trace::is_trace;

@@ -99,8 +99,12 @@ impl Reader {
         if self.lines.iter().all(|(_, line)| line.trim().is_empty()) {
             return Err(ReadError::new(error::EMPTY).in_line(1));
         }
-        let traced = self.trace.end()?;
-        Ok(Evidence { lines: self.lines, ..traced.unwrap_or_default() })
+        let evidence = self.trace.end()?.unwrap_or_else(|| {
+            let mut log = Evidence::default();
+            (log.runs, log.reading) = super::text::read(&self.lines, &mut log.entries);
+            log
+        });
+        Ok(Evidence { lines: self.lines, ..evidence })
     }
 }
 
