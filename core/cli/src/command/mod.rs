@@ -15,6 +15,8 @@ mod run;
 mod schema;
 mod shrink;
 mod trace;
+mod wasi;
+mod wasm;
 
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
@@ -38,6 +40,7 @@ enum Subcommands {
     Shrink(shrink::Arguments),
     Trace(trace::Arguments),
     Check(check::Arguments),
+    Wasm(wasm::Arguments),
     Digest(digest::Arguments),
     Schema(schema::Arguments),
     Gallery(gallery::Arguments),
@@ -56,6 +59,7 @@ pub fn run() -> ExitCode {
             Subcommands::Shrink(arguments) => shrink::run(&arguments),
             Subcommands::Trace(arguments) => trace::run(&arguments),
             Subcommands::Check(arguments) => check::run(&arguments),
+            Subcommands::Wasm(arguments) => wasm::run(&arguments),
             Subcommands::Digest(arguments) => digest::run(&arguments),
             Subcommands::Schema(arguments) => schema::run(&arguments),
             Subcommands::Gallery(arguments) => gallery::run(&arguments),

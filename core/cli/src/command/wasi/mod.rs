@@ -1,0 +1,165 @@
+//! Runs a WebAssembly module for WASI (preview 1) in a world that repeats: its clock counts calls,
+//! its random numbers come from a seed, and it has no files and no network.
+
+mod system;
+
+use std::fmt;
+use system::System;
+use wasmi::{CompilationMode, Config, Engine, Instance, Linker, Module, Store, TrapCode};
+
+const WASI: &str = "wasi_snapshot_preview1";
+
+/// The maximum size of a module, in bytes.
+pub const MODULE_MAX: usize = 64 << 20;
+
+/// What a module may use.
+#[derive(Clone, Copy, Debug)]
+pub struct Limits {
+    /// About the number of instructions for one call.
+    pub fuel: u64,
+    /// The bytes of its memory.
+    pub memory: usize,
+    /// The bytes of output that were not taken yet.
+    pub output: usize,
+}
+
+/// All that a process can learn of its world.
+pub struct Setup {
+    pub arguments: Vec<String>,
+    /// Each variable as `NAME=value`.
+    pub environment: Vec<String>,
+    pub seed: u64,
+    pub limits: Limits,
+}
+
+/// Why a call did not return.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Stop {
+    Invalid(String),
+    Exited(i32),
+    Trapped(String),
+    Fuel(u64),
+    Memory(usize),
+    Output(usize),
+    /// It failed after it had asked for a file.
+    Files,
+}
+
+impl fmt::Display for Stop {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("The module ")?;
+        match self {
+            Self::Invalid(why) => write!(f, "cannot be run: {why}."),
+            Self::Exited(code) => write!(f, "ended with exit code {code}."),
+            Self::Trapped(why) => write!(f, "crashed: {why}."),
+            Self::Fuel(fuel) => {
+                write!(f, "was stopped after {} million instructions.", fuel / 1_000_000)
+            }
+            Self::Memory(bytes) => write!(f, "needs more than {} MiB of memory.", bytes >> 20),
+            Self::Output(bytes) => write!(f, "was stopped after {} MiB of output.", bytes >> 20),
+            Self::Files => f.write_str("asked for a file, and has no files here."),
+        }
+    }
+}
+
+fn invalid(error: impl fmt::Display) -> Stop {
+    Stop::Invalid(error.to_string())
+}
+
+/// A module that can be started many times.
+pub struct Program {
+    module: Module,
+    linker: Linker<System>,
+}
+
+impl Program {
+    pub fn load(bytes: &[u8]) -> Result<Self, Stop> {
+        if !bytes.starts_with(b"\0asm") {
+            return Err(invalid("it is not WebAssembly"));
+        }
+        if bytes.len() > MODULE_MAX {
+            return Err(invalid(format!("it is larger than {} MiB", MODULE_MAX >> 20)));
+        }
+        let mut config = Config::default();
+        // A test calls a small part of what Go links into it.
+        config.consume_fuel(true).compilation_mode(CompilationMode::Lazy);
+        config.set_max_recursion_depth(10_000).set_max_stack_height(64 << 20);
+        let engine = Engine::new(&config);
+        let module = Module::new(&engine, bytes).map_err(invalid)?;
+        let mut linker = Linker::new(&engine);
+        // Go imports some functions twice.
+        linker.allow_shadowing(true);
+        for import in module.imports() {
+            let (from, name) = (import.module(), import.name().to_owned());
+            let Some(signature) = import.ty().func().filter(|_| from == WASI) else {
+                return Err(invalid(format!(
+                    "it imports {name:?} from {from:?}, which is not WASI"
+                )));
+            };
+            linker
+                .func_new(WASI, import.name(), signature.clone(), move |caller, given, results| {
+                    system::serve(&name, caller, given, results)
+                })
+                .map_err(invalid)?;
+        }
+        Ok(Self { module, linker })
+    }
+
+    /// The content of a custom section.
+    pub fn section(&self, name: &str) -> Option<&[u8]> {
+        Some(self.module.custom_sections().find(|section| section.name() == name)?.data())
+    }
+
+    pub fn start(&self, setup: Setup) -> Result<Process, Stop> {
+        let fuel = setup.limits.fuel;
+        let mut store = Store::new(self.module.engine(), System::new(setup));
+        store.limiter(|system| &mut system.limiter);
+        store.set_fuel(fuel).map_err(invalid)?;
+        let instance =
+            self.linker.instantiate_and_start(&mut store, &self.module).map_err(invalid)?;
+        Ok(Process { store, instance })
+    }
+}
+
+/// A module with its memory and its streams.
+pub struct Process {
+    store: Store<System>,
+    instance: Instance,
+}
+
+impl Process {
+    /// Adds `input` to the standard input, and calls an export that has no parameters.
+    pub fn call(&mut self, name: &str, input: &[u8]) -> Result<(), Stop> {
+        let function = self.instance.get_typed_func::<(), ()>(&self.store, name);
+        let function = function.map_err(|_| invalid(format!("it exports no function `{name}`")))?;
+        self.store.data_mut().input.extend(input);
+        self.store.set_fuel(self.store.data().setup.limits.fuel).map_err(invalid)?;
+        function.call(&mut self.store, ()).map_err(|error| self.explain(&error))
+    }
+
+    /// Takes what was written to the standard output, and to the standard error.
+    pub fn take_output(&mut self) -> [Vec<u8>; 2] {
+        std::mem::take(&mut self.store.data_mut().output)
+    }
+
+    /// A module is not stopped when it is refused memory or a file. It fails in its own way soon
+    /// after, and the refusal is the better explanation.
+    fn explain(&self, error: &wasmi::Error) -> Stop {
+        let system = self.store.data();
+        let limits = system.setup.limits;
+        let memory = self.instance.get_memory(&self.store, "memory");
+        let used = memory.map_or(0, |memory| memory.data_size(&self.store));
+        let says = |words| String::from_utf8_lossy(&system.output[1]).contains(words);
+        match error.i32_exit_status() {
+            Some(0) => Stop::Exited(0),
+            _ if system.room() == 0 => Stop::Output(limits.output),
+            _ if used > limits.memory / 8 * 7 || says("out of memory") => {
+                Stop::Memory(limits.memory)
+            }
+            _ if error.as_trap_code() == Some(TrapCode::OutOfFuel) => Stop::Fuel(limits.fuel),
+            _ if system.wants_files || says("Bad file number") => Stop::Files,
+            Some(code) => Stop::Exited(code),
+            None => Stop::Trapped(error.to_string()),
+        }
+    }
+}

@@ -1,0 +1,241 @@
+//! `kvraft-lab wasm`: somebody's own Go tests as WebAssembly, with seeds that repeat.
+
+mod shrink;
+mod suite;
+mod ticket;
+
+use super::explore::seeds;
+use super::wasi::{Limits, Stop};
+use super::{FOUND, USAGE, review, say, unreadable};
+use clap::value_parser;
+use indicatif::{ProgressBar, ProgressStyle};
+use serde_json::json;
+use std::fs::{self, File};
+use std::io::{BufRead, BufReader, Read};
+use std::ops::Range;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::thread;
+use std::time::Instant;
+use suite::{Suite, Trial};
+use ticket::{SEED_MAX, Ticket};
+
+/// The exit code for a run without a result.
+const STOPPED: u8 = 2;
+const MEMORY_MAX: usize = 1 << 30;
+const OUTPUT_MAX: usize = 128 << 20;
+
+/// Run your own Go tests, built as WebAssembly, with seeds that repeat on every machine.
+///
+/// Stops at the first run that is not clean. Exits with 1 if a test fails or a promise is broken; 2
+/// if a run reaches a limit; 64 for wrong arguments; 65 for a module that cannot be run.
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// The file that `go run kvraft-tap.go -wasm` has built.
+    module: PathBuf,
+    /// Run only this test, or those that have this in their name. May be given several times.
+    #[arg(long = "test", value_name = "NAME")]
+    tests: Vec<String>,
+    /// The seeds, without the last one.
+    #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "0..1")]
+    seeds: Range<u64>,
+    /// One seed.
+    #[arg(long, conflicts_with = "seeds")]
+    seed: Option<u64>,
+    /// Repeat a run: its name as this command prints it, a link of the page, or the file of its
+    /// trace.
+    #[arg(long, value_name = "RUN", conflicts_with_all = ["tests", "seeds", "seed"])]
+    replay: Option<String>,
+    /// Switch off the losses, delays, cuts and crashes that the failure does not need.
+    #[arg(long)]
+    shrink: bool,
+    /// The maximum number of runs for shrinking.
+    #[arg(long, value_name = "N", default_value_t = 100, requires = "shrink")]
+    tries: u32,
+    /// Write the trace of the last run to this file.
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// Stop a run after about this many million instructions.
+    #[arg(long, value_name = "MILLIONS", default_value_t = 200_000, value_parser = value_parser!(u32).range(1..))]
+    fuel: u32,
+    /// Print the names of the tests, and run none.
+    #[arg(long)]
+    list: bool,
+    /// Print the last run as `check --json` does, with `tried`, `replay`, `stopped` and `story`.
+    #[arg(long, conflicts_with = "list")]
+    json: bool,
+}
+
+/// The runs to make: each of the tests with one seed after the other.
+struct Plan {
+    tests: Vec<String>,
+    seeds: Range<u64>,
+    only: Option<Vec<String>>,
+}
+
+/// Runs the tests.
+pub fn run(arguments: &Arguments) -> ExitCode {
+    let failed = |error: String| unreadable(&format!("{}: {error}", arguments.module.display()));
+    let suite = match Suite::open(&arguments.module) {
+        Ok(suite) => suite,
+        Err(error) => return failed(error),
+    };
+    match plan(arguments, &suite) {
+        Ok(plan) if arguments.list => {
+            say(&plan.tests.join("\n"));
+            ExitCode::SUCCESS
+        }
+        Ok(plan) => execute(arguments, &suite, &plan).unwrap_or_else(failed),
+        Err(error) => {
+            eprintln!("{error}");
+            ExitCode::from(USAGE)
+        }
+    }
+}
+
+fn plan(arguments: &Arguments, suite: &Suite) -> Result<Plan, String> {
+    let replay = arguments.replay.as_deref().map(|given| replayed(given, suite)).transpose()?;
+    let seed = replay.as_ref().map(|ticket| ticket.seed).or(arguments.seed);
+    let seeds = seed.map_or(arguments.seeds.clone(), |seed| seed..seed.saturating_add(1));
+    if seeds.end > SEED_MAX + 1 {
+        return Err(format!("A seed is at most {SEED_MAX}."));
+    }
+    let wanted =
+        replay.as_ref().map_or(arguments.tests.clone(), |ticket| vec![ticket.test.clone()]);
+    let fits = |name: &String, part: &String| {
+        if suite.tests.contains(part) { name == part } else { name.contains(part) }
+    };
+    if let Some(part) = wanted.iter().find(|part| !suite.tests.iter().any(|name| fits(name, part)))
+    {
+        return Err(format!(
+            "No test has {part:?} in its name; the module has {}.",
+            suite.tests.join(", ")
+        ));
+    }
+    let mut tests = suite.tests.clone();
+    tests.retain(|name| wanted.is_empty() || wanted.iter().any(|part| fits(name, part)));
+    Ok(Plan { tests, seeds, only: replay.and_then(|ticket| ticket.only) })
+}
+
+fn replayed(given: &str, suite: &Suite) -> Result<Ticket, String> {
+    let in_file = || {
+        Ticket::find(&BufReader::new(File::open(given).ok()?.take(1 << 20)).lines().next()?.ok()?)
+    };
+    let ticket = Ticket::find(given).or_else(in_file).ok_or_else(|| {
+        format!(
+            "{given:?} names no run; expected TEST.SEED.MODULE, a link, or the trace of a module."
+        )
+    })?;
+    if ticket.module != suite.hash {
+        eprintln!(
+            "The run is for module {:08x}. This file is another build, so the same seed may \
+             give another run.",
+            ticket.module
+        );
+    }
+    Ok(ticket)
+}
+
+fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode, String> {
+    let limits = Limits {
+        fuel: u64::from(arguments.fuel) * 1_000_000,
+        memory: MEMORY_MAX,
+        output: OUTPUT_MAX,
+    };
+    let start = Instant::now();
+    let (mut trial, tried) = search(suite, plan, limits)?;
+    let clean = tried - u64::from(!trial.is_clean());
+    if !arguments.json {
+        say(&format!("clean runs: {clean} of {tried}, in {:.1} s", start.elapsed().as_secs_f64()));
+    }
+    let mut story = Vec::new();
+    if arguments.shrink && trial.has_failed() {
+        let bar = bar(arguments.tries.into());
+        (trial, story) = shrink::shrink(suite, trial, limits, arguments.tries, |faults| {
+            bar.set_message(format!("shrinking, {faults} faults"));
+            bar.inc(1);
+        })?;
+    }
+    let (name, ticket) = (arguments.module.display().to_string(), trial.ticket.to_string());
+    let stopped = trial.stop.as_ref().map(|stop| format!("{stop} {}", advice(stop)));
+    if arguments.json {
+        let mut value = review::in_json(&name, &trial.evidence, &trial.reviews);
+        if stopped.is_some() && !trial.has_failed() {
+            value["verdict"] = json!("unknown");
+        }
+        for (key, member) in [
+            ("tried", json!(tried)),
+            ("replay", json!(ticket)),
+            ("stopped", json!(stopped)),
+            ("story", json!(story)),
+        ] {
+            value[key] = member;
+        }
+        say(&value.to_string());
+    } else if tried == 1 || !trial.is_clean() {
+        let findings = trial.run().map(|_| review::in_words(&trial.evidence, &trial.reviews));
+        findings.iter().chain(&stopped).chain(&story).for_each(|text| say(text));
+        say(&format!("To repeat it: kvraft-lab wasm {name} --replay {ticket}"));
+    }
+    if let Some(path) = &arguments.out
+        && let Err(error) = fs::write(path, &trial.trace)
+    {
+        return Ok(unreadable(&format!("{}: {error}", path.display())));
+    }
+    Ok(ExitCode::from(if trial.has_failed() { FOUND } else { stopped.map_or(0, |_| STOPPED) }))
+}
+
+/// The first run that is not clean, or else the last; and the number of runs up to it. Neither
+/// depends on the number of processors.
+fn search(suite: &Suite, plan: &Plan, limits: Limits) -> Result<(Trial, u64), String> {
+    /// Each thread may use all the memory that a module is allowed.
+    const THREADS_MAX: usize = 4;
+    let threads = thread::available_parallelism().map_or(1, usize::from).min(THREADS_MAX);
+    let bar = bar((plan.seeds.end - plan.seeds.start).saturating_mul(plan.tests.len() as u64));
+    let ticket = |test: &String, seed| Ticket {
+        test: test.clone(),
+        seed,
+        module: suite.hash,
+        only: plan.only.clone(),
+    };
+    let mut tickets =
+        plan.seeds.clone().flat_map(|seed| plan.tests.iter().map(move |test| ticket(test, seed)));
+    let (mut last, mut tried) = (None, 0);
+    loop {
+        let batch: Vec<_> = thread::scope(|scope| {
+            let begin = |ticket| scope.spawn(move || suite.run(ticket, limits));
+            let running: Vec<_> = tickets.by_ref().take(threads).map(begin).collect();
+            running.into_iter().map(|thread| thread.join().expect("a run does not panic")).collect()
+        });
+        if batch.is_empty() {
+            return Ok((last.expect("a plan has a test and a seed"), tried));
+        }
+        for trial in batch {
+            let trial = trial?;
+            tried += 1;
+            if !trial.is_clean() {
+                return Ok((trial, tried));
+            }
+            bar.set_message(trial.ticket.test.clone());
+            bar.inc(1);
+            last = Some(trial);
+        }
+    }
+}
+
+fn bar(runs: u64) -> ProgressBar {
+    let style = ProgressStyle::with_template("{wide_bar} {pos}/{len} {msg}, {eta} left");
+    let bar = ProgressBar::new(runs).with_style(style.expect("the template is right"));
+    bar.tick();
+    bar
+}
+
+fn advice(stop: &Stop) -> &'static str {
+    match stop {
+        Stop::Fuel(_) => "If the test is only long, raise `--fuel`.",
+        Stop::Memory(_) => "Look for a list or goroutines that grow without end.",
+        Stop::Output(_) => "Switch your debug prints off.",
+        Stop::Files => "Print to the standard output instead.",
+        Stop::Invalid(_) | Stop::Exited(_) | Stop::Trapped(_) => "The test has no result.",
+    }
+}

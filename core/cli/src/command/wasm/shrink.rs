@@ -1,0 +1,188 @@
+//! Switches off the faults that a failure does not need, and tells those that are left.
+
+use super::suite::{Suite, Trial};
+use super::ticket::Ticket;
+use crate::command::wasi::Limits;
+use kvraft_core::check::Property;
+use kvraft_core::evidence::{Finding, Record, Rpc, What};
+use serde_json::Value;
+
+/// What a smaller run must still show.
+enum Goal {
+    Broken(Option<Property>),
+    /// The test fails with these words. Its cuts and crashes stay, because it expects their
+    /// effects.
+    Complaint(String),
+}
+
+/// A complaint without the servers, terms and indexes of one run.
+fn gist(complaint: &str) -> String {
+    complaint.replace(|c: char| c.is_ascii_digit(), "")
+}
+
+impl Goal {
+    fn violation<'a>(&self, trial: &'a Trial) -> Option<(&'a Finding, &'a Record)> {
+        let Self::Broken(property) = self else { return None };
+        let finding = trial.violations().iter().find(|finding| finding.property == *property)?;
+        Some((finding, trial.run()?.records.get(finding.record)?))
+    }
+
+    /// The lines of the trace up to the failure; none if the run does not fail in this way.
+    fn lines<'a>(&self, trial: &'a Trial) -> Option<impl Iterator<Item = &'a str>> {
+        let count = match self {
+            Self::Broken(_) => self.violation(trial)?.1.line as usize,
+            Self::Complaint(words) => (gist(trial.complaint()?) == *words).then_some(usize::MAX)?,
+        };
+        Some(trial.trace.lines().take(count))
+    }
+
+    /// The tester's decisions before the failure.
+    fn faults(&self, trial: &Trial) -> Option<Vec<Value>> {
+        let lines = self.lines(trial)?.filter(|line| line.contains("\"e\":\"decision\""));
+        Some(lines.filter_map(|line| serde_json::from_str(line).ok()).collect())
+    }
+
+    /// The numbers of those that may be switched off.
+    fn numbers(&self, trial: &Trial) -> Option<Vec<u64>> {
+        let is_free = |fault: &&Value| {
+            matches!(self, Self::Broken(_)) || fault["what"] == "loss" || fault["what"] == "delay"
+        };
+        Some(
+            self.faults(trial)?
+                .iter()
+                .filter(is_free)
+                .filter_map(|fault| fault["n"].as_u64())
+                .collect(),
+        )
+    }
+}
+
+/// The smallest run that was found in a number of tries, and its story. `progress` hears the number
+/// of faults of each try.
+pub fn shrink(
+    suite: &Suite,
+    failed: Trial,
+    limits: Limits,
+    tries: u32,
+    progress: impl Fn(usize),
+) -> Result<(Trial, Vec<String>), String> {
+    let goal = match failed.violations().first() {
+        Some(finding) => Goal::Broken(finding.property),
+        None => Goal::Complaint(gist(failed.complaint().unwrap_or_default())),
+    };
+    let before = goal.faults(&failed).unwrap_or_default().len();
+    // A try that has not failed long after the original did is given up.
+    let length: usize = goal.lines(&failed).into_iter().flatten().map(str::len).sum();
+    let short = Limits { output: limits.output.min(2 * length + (32 << 10)), ..limits };
+    let mut best = None;
+    let is_finished = reduce(goal.numbers(&failed).unwrap_or_default(), tries, |faults| {
+        progress(faults.len());
+        let pinned = matches!(goal, Goal::Complaint(_)).then(|| "tester".to_owned());
+        let only = Some(pinned.into_iter().chain(faults.iter().map(u64::to_string)).collect());
+        let trial = suite.run(Ticket { only, ..failed.ticket.clone() }, short).ok()?;
+        let used = goal.numbers(&trial)?;
+        best = Some(trial.ticket);
+        Some(used)
+    });
+    let best = best.map_or(Ok(failed), |ticket| suite.run(ticket, limits))?;
+    let faults = goal.faults(&best).unwrap_or_default();
+    let more = if is_finished { "" } else { " More `--tries` may find fewer." };
+    let mut story = vec![format!(
+        "Faults before the failure: {before} at first, {} after shrinking.{more}",
+        faults.len()
+    )];
+    let line = |micros: u64, text: &str| format!("{:>8} ms  {text}", micros / 1000);
+    story.extend(
+        faults.iter().map(|fault| line(fault["t"].as_u64().unwrap_or(0), &in_words(fault, &best))),
+    );
+    story.extend(match goal.violation(&best) {
+        Some((finding, record)) => Some(line(record.time, &finding.headline.sentence.to_string())),
+        None => best
+            .run()
+            .and_then(|run| run.records.last())
+            .map(|last| line(last.time, "The test fails.")),
+    });
+    Ok((best, story))
+}
+
+/// Delta debugging: leaves out ever smaller stretches of the faults. If a list still fails, `fails`
+/// returns those of it that took effect. Returns whether no single fault can be left out.
+fn reduce(
+    mut faults: Vec<u64>,
+    tries: u32,
+    mut fails: impl FnMut(&[u64]) -> Option<Vec<u64>>,
+) -> bool {
+    // From the end, because a run stays the same up to the first fault that is left out.
+    let (mut stretch, mut end, mut has_shrunk) = (faults.len(), faults.len(), false);
+    for _ in 0..tries {
+        if faults.is_empty() || end == 0 && stretch == 1 && !has_shrunk {
+            return true;
+        }
+        if end == 0 {
+            (stretch, end, has_shrunk) =
+                (stretch.min(faults.len()).div_ceil(2), faults.len(), false);
+        }
+        let start = end.saturating_sub(stretch);
+        if let Some(used) = fails(&[&faults[..start], &faults[end..]].concat()) {
+            (faults, has_shrunk) = (used, true);
+        }
+        end = start.min(faults.len());
+    }
+    faults.is_empty()
+}
+
+fn in_words(fault: &Value, trial: &Trial) -> String {
+    let name =
+        |member: &str| fault[member].as_u64().map_or("a client".to_owned(), |id| format!("S{id}"));
+    let (from, to, number) = (name("s"), name("to"), fault["m"].as_u64());
+    let rpc = trial.run().into_iter().flat_map(|run| &run.records).find_map(|record| {
+        let What::Sent { message, content, .. } = &record.what else { return None };
+        content.rpc.filter(|_| Some(*message) == number)
+    });
+    let rpc = match rpc {
+        Some(Rpc::Vote) => "RequestVote",
+        Some(Rpc::PreVote) => "PreVote",
+        Some(Rpc::Append) => "AppendEntries",
+        Some(Rpc::Snapshot) => "InstallSnapshot",
+        Some(Rpc::Other) | None => "request",
+    };
+    let message = if fault["reply"] == true {
+        format!("The response of {to} to the {rpc} of {from}")
+    } else {
+        format!("The {rpc} from {from} to {to}")
+    };
+    match fault["what"].as_str() {
+        Some("crash") => format!("The tester crashes {from}."),
+        Some("cut") if fault["s"].is_null() => "The tester partitions the servers.".to_owned(),
+        Some("cut") => format!("The tester isolates {from}."),
+        Some("delay") => format!("{message} is delayed by {} ms.", fault["ms"]),
+        _ => format!("{message} is lost."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::reduce;
+
+    #[test]
+    fn only_the_faults_that_are_needed_remain() {
+        for needed in [&[][..], &[0], &[99], &[3, 50, 51, 98]] {
+            let mut best = None;
+            let is_finished = reduce((0..100).collect(), 100, |faults| {
+                let fails = needed.iter().all(|fault| faults.contains(fault));
+                fails.then(|| best.insert(faults.to_vec()).clone())
+            });
+            assert_eq!((is_finished, best.as_deref()), (true, Some(needed)));
+        }
+    }
+
+    #[test]
+    fn the_tries_are_limited() {
+        let mut tries = 0;
+        let is_finished = reduce((0..100).collect(), 5, |_| {
+            tries += 1;
+            None
+        });
+        assert_eq!((is_finished, tries), (false, 5));
+    }
+}

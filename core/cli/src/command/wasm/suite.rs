@@ -1,0 +1,127 @@
+//! A module of tests that the tap has built, and one run of it. `www/src/own-raft/wasm/test-run.ts`
+//! writes the same trace, to the byte.
+
+use super::ticket::{self, Ticket};
+use crate::command::review;
+use crate::command::wasi::{Limits, MODULE_MAX, Program, Setup, Stop};
+use kvraft_core::evidence::{self, Evidence, Finding, Review, TestRun};
+use serde_json::{Value, json};
+use std::fs::File;
+use std::io::Read;
+use std::path::Path;
+
+pub struct Suite {
+    program: Program,
+    pub hash: u32,
+    /// The names of the tests, in the order of the source.
+    pub tests: Vec<String>,
+}
+
+/// One run, judged.
+pub struct Trial {
+    pub ticket: Ticket,
+    pub trace: String,
+    pub evidence: Evidence,
+    pub reviews: Vec<Review>,
+    /// Why the run has no result. This says nothing against the Raft in it.
+    pub stop: Option<Stop>,
+}
+
+impl Trial {
+    pub fn run(&self) -> Option<&TestRun> {
+        self.evidence.runs.first()
+    }
+
+    /// What a failed test complains of.
+    pub fn complaint(&self) -> Option<&str> {
+        Some(&self.run()?.result.as_ref().filter(|result| !result.is_passed)?.text)
+    }
+
+    pub fn has_failed(&self) -> bool {
+        !self.violations().is_empty() || self.complaint().is_some()
+    }
+
+    pub fn is_clean(&self) -> bool {
+        !self.has_failed() && self.stop.is_none()
+    }
+
+    pub fn violations(&self) -> &[Finding] {
+        self.reviews.first().map_or(&[], |review| &review.violations)
+    }
+}
+
+impl Suite {
+    pub fn open(path: &Path) -> Result<Self, String> {
+        let mut bytes = Vec::new();
+        let read = File::open(path)
+            .and_then(|file| file.take(MODULE_MAX as u64 + 1).read_to_end(&mut bytes));
+        read.map_err(|error| error.to_string())?;
+        let program = Program::load(&bytes).map_err(|stop| stop.to_string())?;
+        let section = program.section("kvraft-tap").unwrap_or_default();
+        let section: Value = serde_json::from_slice(section).unwrap_or_default();
+        let names = section["tests"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        let tests: Vec<String> =
+            names.filter(|name| ticket::is_test(name)).map(str::to_owned).collect();
+        if section["version"] != 1 || tests.is_empty() {
+            return Err("The module has no list of tests that this version can read. \
+                 Build it with `go run kvraft-tap.go -wasm`."
+                .to_owned());
+        }
+        Ok(Self { program, hash: ticket::hash(&bytes), tests })
+    }
+
+    pub fn run(&self, ticket: Ticket, limits: Limits) -> Result<Trial, String> {
+        let Ticket { test, seed, only, .. } = &ticket;
+        let off = only.as_ref().map(|faults| format!("!{}", faults.join(","))).unwrap_or_default();
+        let setup = Setup {
+            arguments: vec!["raft.test".to_owned(), format!("-test.run=^{test}$")],
+            environment: vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")],
+            seed: *seed,
+            limits,
+        };
+        let mut process = self.program.start(setup).map_err(|stop| stop.to_string())?;
+        let stop = process.call("_start", &[]).err().unwrap_or(Stop::Exited(0));
+        if matches!(stop, Stop::Invalid(_)) {
+            return Err(stop.to_string());
+        }
+        let [output, errors] = process.take_output();
+        drop(process);
+        let Some(rest) = output.strip_prefix(b"{") else {
+            let (trace, evidence, reviews) = Default::default();
+            return Ok(Trial { ticket, trace, evidence, reviews, stop: Some(stop) });
+        };
+        let mut trace = format!("{{\"wasm\":\"{ticket}\",{}", String::from_utf8_lossy(rest));
+        let mut stop = Some(stop).filter(|_| !trace.contains("\"e\":\"test\""));
+        if let Some(Stop::Exited(_)) = stop
+            && let Some(lines) = panic_lines(&String::from_utf8_lossy(&errors))
+        {
+            trace += &lines;
+            stop = None;
+        }
+        let evidence =
+            evidence::read(&trace).map_err(|error| format!("The trace of {ticket}: {error}"))?;
+        let reviews = review::reviews(&evidence);
+        Ok(Trial { ticket, trace, evidence, reviews, stop })
+    }
+}
+
+/// The end of the trace of a program that has panicked, from Go's last words.
+fn panic_lines(errors: &str) -> Option<String> {
+    const FOREIGN: [&str; 6] =
+        ["/runtime/", "/testing/", "/sync/", "/reflect/", "/internal/", "/labrpc/"];
+    let mut lines = errors.split('\n');
+    let text =
+        json!(lines.find(|line| line.starts_with("panic: ") || line.starts_with("fatal error: "))?);
+    let is_own = |line: &&str| {
+        let path = line.replacen('\t', "/", 1);
+        line.starts_with('\t')
+            && line.contains(".go:")
+            && !FOREIGN.iter().any(|folder| path.contains(folder))
+    };
+    let at = lines.find(is_own).and_then(|line| line.rsplit(['/', '\t']).next()?.split(' ').next());
+    let at = json!(at.unwrap_or_default());
+    Some(format!(
+        "{{\"e\":\"stall\",\"why\":\"panic\",\"text\":{text},\"at\":{at}}}\n\
+         {{\"e\":\"test\",\"ok\":false,\"text\":{text}}}\n"
+    ))
+}
