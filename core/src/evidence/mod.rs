@@ -33,6 +33,8 @@ mod log;
 
 mod reader;
 
+pub mod picture;
+
 mod record;
 
 mod run;
@@ -40,6 +42,8 @@ mod run;
 mod text;
 
 mod trace;
+
+mod scenario;
 
 pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
 pub use error::{READ_ERRORS, ReadError};
@@ -53,3 +57,5 @@ pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State
 pub use run::{Clock, Names, TestResult, TestRun};
 pub use text::is_log;
 pub use trace::is_trace;
+
+pub use scenario::same_on_correct_raft;

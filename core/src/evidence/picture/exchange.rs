@@ -1,0 +1,111 @@
+//! The records that belong to one request and its response.
+
+use crate::evidence::record::{Content, What};
+use crate::evidence::run::TestRun;
+use crate::types::NodeId;
+use std::collections::BTreeMap;
+
+/// A request and its response. Each step is a position in the run's records; none if it was not
+/// traced.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Exchange {
+    /// The sender of the request; none for a client.
+    pub from: Option<NodeId>,
+    /// Its receiver.
+    pub to: Option<NodeId>,
+    /// The request leaves.
+    pub sent: usize,
+    /// It arrives.
+    pub received: Option<usize>,
+    /// It was handled.
+    pub answered: Option<usize>,
+    /// The response arrives.
+    pub returned: Option<usize>,
+    /// The sender learns that there is no response.
+    pub lost: Option<usize>,
+}
+
+impl Exchange {
+    /// What the request carries.
+    pub fn request<'a>(&self, run: &'a TestRun) -> Option<&'a Content> {
+        let What::Sent { content, .. } = &run.records[self.sent].what else { return None };
+        Some(content)
+    }
+
+    /// What the response carries, wherever the trace says it.
+    pub fn reply<'a>(&self, run: &'a TestRun) -> Option<&'a Content> {
+        [self.answered, self.returned].into_iter().flatten().find_map(|at| {
+            let (What::Answered { reply, .. } | What::Returned { reply, .. }) =
+                &run.records[at].what
+            else {
+                return None;
+            };
+            reply.as_deref()
+        })
+    }
+
+    /// The first record that shows that the request was handled.
+    pub fn handled(&self) -> Option<usize> {
+        self.answered.or(self.returned)
+    }
+
+    /// The first record that shows that the request has arrived.
+    pub fn arrived(&self) -> Option<usize> {
+        self.received.or(self.handled())
+    }
+}
+
+/// All exchanges of a run, in the order of their requests.
+#[derive(Clone, Debug, Default)]
+pub struct Exchanges {
+    list: Vec<Exchange>,
+    /// For each record, the position of its exchange in `list`.
+    of_record: Vec<Option<usize>>,
+}
+
+impl Exchanges {
+    /// Pairs the records of a run. Of a step that is traced twice, the first counts.
+    pub fn new(run: &TestRun) -> Self {
+        let mut list: Vec<Exchange> = Vec::new();
+        let mut numbered = BTreeMap::new();
+        let mut pair = |at: usize, what: &What| {
+            if let What::Sent { message, from, to, .. } = *what {
+                numbered.insert(message, list.len());
+                list.push(Exchange { from, to, sent: at, ..Exchange::default() });
+                return Some(list.len() - 1);
+            }
+            let (What::Received { message, .. }
+            | What::Answered { message, .. }
+            | What::Returned { message, .. }
+            | What::Lost { message }) = what
+            else {
+                return None;
+            };
+            let place = *numbered.get(message)?;
+            let exchange = &mut list[place];
+            #[expect(clippy::wildcard_enum_match_arm, reason = "only `Lost` is left")]
+            let (step, server) = match *what {
+                What::Received { server, .. } => (&mut exchange.received, server),
+                What::Answered { server, .. } => (&mut exchange.answered, server),
+                What::Returned { .. } => (&mut exchange.returned, None),
+                _ => (&mut exchange.lost, None),
+            };
+            step.get_or_insert(at);
+            exchange.to = exchange.to.or(server);
+            Some(place)
+        };
+        let records = run.records.iter().enumerate();
+        let of_record = records.map(|(at, record)| pair(at, &record.what)).collect();
+        Self { list, of_record }
+    }
+
+    /// The exchange that a record belongs to.
+    pub fn of(&self, record: usize) -> Option<&Exchange> {
+        self.list.get((*self.of_record.get(record)?)?)
+    }
+
+    /// The exchanges whose requests have left up to a record, including it.
+    pub fn until(&self, record: usize) -> &[Exchange] {
+        &self.list[..self.list.partition_point(|exchange| exchange.sent <= record)]
+    }
+}

@@ -1,0 +1,15 @@
+//! A recorded run at any of its moments, for views. Each fact may be unknown, and a known one names
+//! the record that it comes from. A picture includes guesses, so no judge reads it.
+
+mod exchange;
+mod moment;
+mod replay;
+mod server;
+
+#[cfg(test)]
+mod tests;
+
+pub use exchange::{Exchange, Exchanges};
+pub use moment::{Phase, Picture};
+pub use replay::{PhaseChange, Replay};
+pub use server::{Known, SeenEntry, ServerPicture};
