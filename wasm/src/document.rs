@@ -11,10 +11,10 @@ use wasm_bindgen::prelude::*;
 /// A recognised document.
 #[derive(Debug, Serialize, Tsify)]
 pub struct DocumentView {
-    /// `scenario`, `link`, `address` or `history`.
+    /// `scenario`, `link`, `address`, `history`, or `evidence` for a trace or a log.
     pub kind: &'static str,
     /// For a scenario its JSON, for a link the part after `#r=`, for an address the name in it;
-    /// empty for a history.
+    /// empty for the others.
     pub text: String,
     /// The tick in an address.
     #[tsify(optional)]
@@ -33,6 +33,7 @@ pub fn recognize(bytes: &[u8]) -> Result<Ts<DocumentView>, JsValue> {
         Document::Scenario(json) => ("scenario", json, None),
         Document::Link { run, page } => ("link", run + &page, None),
         Document::Address { scenario, at } => ("address", scenario, at),
+        Document::Evidence => ("evidence", String::new(), None),
         _ => ("history", String::new(), None),
     };
     to_js(&DocumentView { kind, text, at: at.map(number) })

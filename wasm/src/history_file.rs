@@ -8,7 +8,7 @@ use crate::view::{self, OperationView, OutcomeName};
 use kvraft_core::check::linearizability::{
     Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, judge_keys,
 };
-use kvraft_core::history::{Limits, LineError, Reader, Wrong};
+use kvraft_core::history::{History, Limits, LineError, Reader, Wrong};
 use kvraft_core::kv::Answer;
 use kvraft_core::sentence::{Fact, Facts, Sentence, Word};
 use tsify::Ts;
@@ -47,34 +47,7 @@ impl HistoryFile {
         let mut reader = Reader::new(LIMITS);
         let read = reader.bytes(bytes).and_then(|()| reader.end());
         let history = read.map_err(|error| LabError::from(&error))?;
-        // The picture needs the calls in the order of their times.
-        let mut order: Vec<usize> = (0..history.calls.len()).collect();
-        order.sort_by_key(|&at| history.calls[at].call);
-        let calls: Vec<Call> = order.iter().map(|&at| history.calls[at].clone()).collect();
-        let lines = order.iter().map(|&at| history.lines[at]).collect();
-        let ends = calls.iter().filter_map(|call| call.returned);
-        let mut moments: Vec<u64> = calls.iter().map(|call| call.call).chain(ends).collect();
-        moments.sort_unstable();
-        moments.dedup();
-        let mut clients: Vec<u64> = calls.iter().map(|call| call.process).collect();
-        clients.sort_unstable();
-        clients.dedup();
-        let keys = judge_keys(&calls, STEPS, MissingKey::AsShown);
-        let (mut key_of, mut points) = (vec![0; calls.len()], vec![None; calls.len()]);
-        for (key, one) in (0..).zip(&keys) {
-            for &at in &one.operations {
-                key_of[at] = key;
-            }
-            let order = match &one.judged.judgement {
-                Judgement::Linearizable(order) => order,
-                Judgement::Illegal(found) => &found.prefix,
-                Judgement::Unknown { .. } => continue,
-            };
-            for point in order {
-                points[point.operation] = Some(point.at);
-            }
-        }
-        Ok(Self { calls, lines, moments, clients, keys, key_of, points })
+        Ok(Self::judged(&history))
     }
 
     /// The number of clients. They are numbered from 1.
@@ -175,6 +148,38 @@ impl HistoryFile {
 }
 
 impl HistoryFile {
+    /// Judges every key of a history.
+    pub(crate) fn judged(history: &History) -> Self {
+        // The picture needs the calls in the order of their times.
+        let mut order: Vec<usize> = (0..history.calls.len()).collect();
+        order.sort_by_key(|&at| history.calls[at].call);
+        let calls: Vec<Call> = order.iter().map(|&at| history.calls[at].clone()).collect();
+        let lines = order.iter().map(|&at| history.lines[at]).collect();
+        let ends = calls.iter().filter_map(|call| call.returned);
+        let mut moments: Vec<u64> = calls.iter().map(|call| call.call).chain(ends).collect();
+        moments.sort_unstable();
+        moments.dedup();
+        let mut clients: Vec<u64> = calls.iter().map(|call| call.process).collect();
+        clients.sort_unstable();
+        clients.dedup();
+        let keys = judge_keys(&calls, STEPS, MissingKey::AsShown);
+        let (mut key_of, mut points) = (vec![0; calls.len()], vec![None; calls.len()]);
+        for (key, one) in (0..).zip(&keys) {
+            for &at in &one.operations {
+                key_of[at] = key;
+            }
+            let order = match &one.judged.judgement {
+                Judgement::Linearizable(order) => order,
+                Judgement::Illegal(found) => &found.prefix,
+                Judgement::Unknown { .. } => continue,
+            };
+            for point in order {
+                points[point.operation] = Some(point.at);
+            }
+        }
+        Self { calls, lines, moments, clients, keys, key_of, points }
+    }
+
     fn found(&self, key: u32) -> Option<&Counterexample> {
         match &self.keys.get(key as usize)?.judged.judgement {
             Judgement::Illegal(found) => Some(found),

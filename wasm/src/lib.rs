@@ -12,6 +12,8 @@ pub mod document;
 pub mod error;
 pub mod event;
 #[cfg(feature = "tools")]
+pub mod evidence;
+#[cfg(feature = "tools")]
 pub mod explore;
 mod frame;
 pub mod history;

@@ -1,0 +1,136 @@
+//! Reads a file piece by piece.
+
+use super::review::ReviewView;
+use super::run::RecordedRun;
+use crate::error::LabError;
+use crate::session::to_js;
+use kvraft_core::evidence::{Clock, Evidence, ReadError, Reader, TestRun, review};
+use kvraft_core::sentence::{Fact, Sentence};
+use serde::Serialize;
+use std::rc::Rc;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::*;
+
+/// Reads a trace or a log. Its methods throw a `LabError` that names the line.
+#[wasm_bindgen]
+#[derive(Default)]
+pub struct EvidenceReader(Reader);
+
+#[wasm_bindgen]
+impl EvidenceReader {
+    /// A reader at the beginning of a file.
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Reads the next piece, which may end anywhere.
+    pub fn bytes(&mut self, bytes: &[u8]) -> Result<(), JsValue> {
+        self.0.bytes(bytes).map_err(|error| thrown(&error))
+    }
+
+    /// Ends the file. The reader can then read another one.
+    pub fn end(&mut self) -> Result<EvidenceFile, JsValue> {
+        let evidence = std::mem::take(&mut self.0).end().map_err(|error| thrown(&error))?;
+        Ok(EvidenceFile(Rc::new(evidence)))
+    }
+}
+
+fn thrown(error: &ReadError) -> JsValue {
+    let Sentence { template, mut facts } = error.sentence();
+    facts.push(("line", Fact::Number(error.line.into())));
+    facts.push(("problem", Fact::Other { code: error.code(), template }));
+    LabError::new("trace-line", Sentence::new("Line {line}: {problem}", facts)).into()
+}
+
+/// What a file was taken for, and its runs.
+#[derive(Debug, Serialize, Tsify)]
+pub struct ReadingView {
+    /// `trace`, or the style of a text.
+    style: &'static str,
+    /// The number of lines that are not empty.
+    lines: u32,
+    understood: u32,
+    with_term: u32,
+    first_unread: Option<u32>,
+    runs: Vec<TestView>,
+}
+
+/// The run of one test.
+#[derive(Debug, Serialize, Tsify)]
+pub struct TestView {
+    name: String,
+    passed: Option<bool>,
+    /// What the tester said.
+    complaint: String,
+    seed: Option<String>,
+    servers: u32,
+    /// The number of the first server.
+    first: u32,
+    records: usize,
+    calls: usize,
+    #[tsify(type = "'exact' | 'coarse' | 'lines'")]
+    clock: &'static str,
+}
+
+impl From<&TestRun> for TestView {
+    fn from(run: &TestRun) -> Self {
+        Self {
+            name: run.name.clone(),
+            passed: run.result.as_ref().map(|result| result.is_passed),
+            complaint: run.result.as_ref().map(|result| result.text.clone()).unwrap_or_default(),
+            seed: run.seed.map(|seed| seed.to_string()),
+            servers: run.servers,
+            first: run.first,
+            records: run.records.len(),
+            calls: run.history.calls.len(),
+            clock: match run.clock {
+                Clock::Exact => "exact",
+                Clock::Coarse(_) => "coarse",
+                Clock::Lines => "lines",
+            },
+        }
+    }
+}
+
+/// A file that was read.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct EvidenceFile(Rc<Evidence>);
+
+#[wasm_bindgen]
+impl EvidenceFile {
+    /// What it was taken for, and its runs.
+    pub fn reading(&self) -> Result<Ts<ReadingView>, JsValue> {
+        let Evidence { reading, runs, .. } = &*self.0;
+        to_js(&ReadingView {
+            style: reading.style,
+            lines: reading.lines,
+            understood: reading.understood,
+            with_term: reading.with_term,
+            first_unread: reading.first_unread,
+            runs: runs.iter().map(TestView::from).collect(),
+        })
+    }
+
+    /// The text of a line, counted from 1; empty if there is none.
+    pub fn line(&self, number: u32) -> String {
+        self.0.lines.get(number).to_owned()
+    }
+
+    /// Judges a run, counted from 0.
+    pub fn review(&self, run: usize) -> Result<Ts<ReviewView>, JsValue> {
+        let run = self.test(run)?;
+        to_js(&ReviewView::new(&review(run, &self.0.entries), run))
+    }
+
+    /// Prepares a run for the views.
+    pub fn open(&self, run: usize) -> Result<RecordedRun, JsValue> {
+        self.test(run)?;
+        Ok(RecordedRun::new(Rc::clone(&self.0), run))
+    }
+
+    fn test(&self, run: usize) -> Result<&TestRun, LabError> {
+        self.0.runs.get(run).ok_or_else(|| LabError::invalid("run", &"the file has fewer runs"))
+    }
+}

@@ -1,0 +1,22 @@
+//! Traces and logs of other people's Raft: reading, reviews, and runs for the views. Servers have
+//! the numbers of the source unless a comment says otherwise, and times are in ms.
+
+mod diagram;
+mod file;
+mod line;
+mod moment;
+mod review;
+mod run;
+
+pub use self::file::{EvidenceFile, EvidenceReader};
+pub use self::run::RecordedRun;
+
+/// A number of a trace for JavaScript.
+#[expect(clippy::cast_precision_loss, reason = "it is only shown")]
+fn signed(number: i64) -> f64 {
+    number as f64
+}
+
+fn milliseconds(microseconds: u64) -> f64 {
+    crate::frame::number(microseconds) / 1000.0
+}

@@ -1,0 +1,126 @@
+//! What the judges say of a run.
+
+use crate::error::by_name;
+use kvraft_core::check::Property;
+use kvraft_core::evidence::{Finding, Review, Standing, Statement, TestRun, What};
+use kvraft_core::sentence::{Sentence, Word};
+use serde::Serialize;
+use tsify::Tsify;
+
+/// An English text, with the code and the facts that translate it.
+#[derive(Debug, Serialize, Tsify)]
+pub struct PhraseView {
+    code: &'static str,
+    text: String,
+    #[serde(serialize_with = "by_name")]
+    #[tsify(type = "Record<string, string | string[]>")]
+    facts: Sentence,
+}
+
+impl From<&Statement> for PhraseView {
+    fn from(Statement { code, sentence }: &Statement) -> Self {
+        Self { code, text: sentence.to_string(), facts: sentence.clone() }
+    }
+}
+
+impl From<&Word> for PhraseView {
+    fn from(word: &Word) -> Self {
+        Self::from(&Statement { code: word.code, sentence: Sentence::plain(word.english) })
+    }
+}
+
+/// All that the judges say of one run.
+#[derive(Debug, Serialize, Tsify)]
+pub struct ReviewView {
+    promises: Vec<PromiseView>,
+    /// The violations, then the notes.
+    findings: Vec<DiagnosisView>,
+}
+
+/// The answer of one judge.
+#[derive(Debug, Serialize, Tsify)]
+pub struct PromiseView {
+    property: &'static str,
+    #[tsify(type = "'holds' | 'broken' | 'untold'")]
+    standing: &'static str,
+    /// The number of checks if it holds, of violations if it is broken.
+    count: u64,
+    /// Why it cannot be told.
+    why: Option<PhraseView>,
+}
+
+/// A violation, or without a property a note.
+#[derive(Debug, Serialize, Tsify)]
+pub struct DiagnosisView {
+    property: Option<&'static str>,
+    record: usize,
+    server: Option<u32>,
+    headline: PhraseView,
+    clue: Option<PhraseView>,
+    look: PhraseView,
+    /// The place in the source.
+    at: Option<String>,
+    /// The records that prove it, each with what it shows.
+    proof: Vec<(usize, PhraseView)>,
+    /// Their lines in the file.
+    lines: Vec<u32>,
+    causes: Vec<CauseView>,
+    /// Present if the run cannot go on: the places in the source that wait for a lock.
+    waiting: Option<Vec<String>>,
+}
+
+/// A usual cause of a finding.
+#[derive(Debug, Serialize, Tsify)]
+pub struct CauseView {
+    title: PhraseView,
+    /// A few lines of Go.
+    shape: &'static str,
+    ruled_out: Option<PhraseView>,
+}
+
+impl ReviewView {
+    pub(super) fn new(review: &Review, run: &TestRun) -> Self {
+        let promise = |&(property, standing): &(Property, Standing)| {
+            let (standing, count, why) = match standing {
+                Standing::Holds(checks) => ("holds", checks, None),
+                Standing::Broken(times) => ("broken", times, None),
+                Standing::Untold(why) => ("untold", 0, Some(why.into())),
+            };
+            PromiseView { property: property.id(), standing, count, why }
+        };
+        let findings = review.violations.iter().chain(&review.notes);
+        Self {
+            promises: review.promises.iter().map(promise).collect(),
+            findings: findings.map(|finding| diagnosis(finding, run)).collect(),
+        }
+    }
+}
+
+fn diagnosis(finding: &Finding, run: &TestRun) -> DiagnosisView {
+    let causes = finding.causes.iter().map(|suspect| CauseView {
+        title: (&suspect.cause.title).into(),
+        shape: suspect.cause.shape,
+        ruled_out: suspect.ruled_out.map(PhraseView::from),
+    });
+    let waiting = match run.records.get(finding.record).map(|record| &record.what) {
+        Some(What::Stalled(stall)) if finding.property.is_none() => Some(stall.waiting.clone()),
+        _ => None,
+    };
+    DiagnosisView {
+        property: finding.property.map(Property::id),
+        record: finding.record,
+        server: finding.server.map(|server| server.0),
+        headline: (&finding.headline).into(),
+        clue: finding.clue.as_ref().map(PhraseView::from),
+        look: finding.look.into(),
+        at: finding.at.clone(),
+        proof: finding.proof.iter().map(|&(record, word)| (record, word.into())).collect(),
+        lines: finding
+            .proof
+            .iter()
+            .filter_map(|(at, _)| Some(run.records.get(*at)?.line))
+            .collect(),
+        causes: causes.collect(),
+        waiting,
+    }
+}
