@@ -544,4 +544,17 @@ export const ringStyles = css`
       stroke: CanvasText;
     }
   }
+  /* A recorded run has no timers, and often several walls in a small picture. */
+  :host([recorded]) .track {
+    display: none;
+  }
+  :host([recorded]) .wall {
+    stroke: var(--muted);
+    stroke-width: 2;
+    stroke-dasharray: 7 4;
+  }
+  .server.unsure .body {
+    stroke-width: 1;
+    stroke-dasharray: 1 3;
+  }
 `;

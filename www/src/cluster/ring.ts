@@ -252,7 +252,7 @@ export class KvraftRing extends LitElement {
   #factsKey(view: ClusterView): string {
     const parts: string[] = [];
     for (const s of view.servers) {
-      const key = `${s.role} ${s.status} ${s.term} ${s.lastIndex} ${s.commitIndex} ${s.pendingWrites} ${s.votes} ${s.asksFirst} ${s.voters} ${s.learners} ${s.clock} ${Object.values(s.disk).join()}`;
+      const key = `${s.role} ${s.status} ${s.term} ${s.lastIndex} ${s.commitIndex} ${s.pendingWrites} ${s.votes} ${s.asksFirst} ${s.voters} ${s.learners} ${s.clock} ${Object.values(s.labels ?? s.disk).join()}`;
       const before = this.#changed.get(s.id);
       if (before === undefined || before.key !== key || view.now < before.tick) {
         this.#changed.set(s.id, { key, tick: before === undefined ? -FRESH : view.now });
@@ -381,10 +381,10 @@ export class KvraftRing extends LitElement {
         @pointercancel=${() => this.#hand.cancel()}
         @contextmenu=${(event: MouseEvent) => this.acts && this.#hand.context(event)}
       >
-        ${linkHits(scene, view.cuts, t)}
+        ${view.first === undefined ? linkHits(scene, view.cuts, t) : nothing}
         ${scene.walls.map((wall) => {
           const d = curve(wall.from, wall.bend, wall.to);
-          const names = wall.side.map((id) => `S${id}`).join(' ');
+          const names = wall.side.map((id) => partyName(id, view.first)).join(' ');
           return svg`<g data-wall=${wall.side.join(' ')} role="img" aria-label=${t('ring.side', { servers: names })}>
             <path class="wall-gap" d=${d}></path><path class="wall" d=${d}></path>
           </g>`;
@@ -392,7 +392,7 @@ export class KvraftRing extends LitElement {
         ${scene.broken.map(
           (
             link,
-          ) => svg`<g data-cut="${link.from} ${link.to}" role="img" aria-label="${partyName(link.from)} ${link.both ? '⇎' : '↛'} ${partyName(link.to)}">
+          ) => svg`<g data-cut="${link.from} ${link.to}" role="img" aria-label="${partyName(link.from, view.first)} ${link.both ? '⇎' : '↛'} ${partyName(link.to, view.first)}">
             <path class="broken" d=${curve(link.start, link.bend ?? link.middle, link.end)}></path>
             <path class="broken-mark" transform=${brokenTransform(link)} d=${link.both ? 'M-6 -6L6 6M6 -6L-6 6' : 'M-6 -6L6 6M6 -6L-6 6M12 -5l6 5l-6 5'}></path>
           </g>`,
@@ -667,7 +667,7 @@ export class KvraftRing extends LitElement {
     this.#over = message?.id;
     this.#picture?.classList.toggle('over', message !== undefined);
     if (message === undefined) this.tip = undefined;
-    else this.tip = { message: message.id, text: describe(message, this.t), ...this.#at(event) };
+    else this.tip = { message: message.id, text: message.text ?? describe(message, this.t), ...this.#at(event) };
   }
 
   #left(): void {

@@ -13,6 +13,7 @@ import {
 import type { TextKey, Translate } from '../i18n/translate.ts';
 import { labelLines, scaleOf, type Place } from './geometry.ts';
 import { isDense, logShares } from './ring-layout.ts';
+import { partyName } from '../narration/message-text.ts';
 import { hueOf } from '../ui/tokens.ts';
 
 export interface NodeState {
@@ -42,7 +43,8 @@ export function serverNode(
   const standing = standingOf(server, leaderOf(view));
   // On small servers, colour and number replace the word "term".
   const little = r < 22;
-  const words = wordsOf(server, standing, little, t);
+  const name = partyName(server.id, view.first);
+  const words = wordsOf(server, name, standing, little, t);
   // Among many servers only those that differ have labels; the accessible name always has the text.
   const plain =
     isDense(view.servers.length) &&
@@ -53,7 +55,7 @@ export function serverNode(
   const leads = server.role === 'leader' && server.status === 'up';
   const candidate = server.role === 'candidate' && server.status !== 'crashed';
   return svg`<g
-    class="server ${little ? 'little' : ''} ${state.selected ? 'selected' : ''} ${state.fresh ? 'fresh' : ''}"
+    class="server ${little ? 'little' : ''} ${state.selected ? 'selected' : ''} ${state.fresh ? 'fresh' : ''}${server.isUnsure ? ' unsure' : ''}"
     role="button"
     tabindex=${state.focusable ? 0 : -1}
     transform=${at}
@@ -63,8 +65,8 @@ export function serverNode(
     data-status=${server.status}
     data-term=${server.term}
     data-hue=${hueOf(server.term)}
-    aria-haspopup="menu"
-    aria-expanded=${state.menuOpen}
+    aria-haspopup=${server.labels ? nothing : 'menu'}
+    aria-expanded=${server.labels ? nothing : state.menuOpen}
     aria-label=${words.name}
   >
     <circle class="hit" r=${r + 9}></circle>
@@ -75,7 +77,7 @@ export function serverNode(
     <circle class="body" r=${r}></circle>
     ${standing === 'learner' ? svg`<circle class="inner" r=${r - 5}></circle>` : nothing}
     ${server.status === 'crashed' ? crossOut(r) : nothing}
-    <text class="name" y="1">S${server.id} </text>
+    <text class="name" y="1">${name} </text>
     ${
       little ? nothing : svg`<text class="term" y=${16.5 * k}>${words.term} </text>`
     }
@@ -100,16 +102,16 @@ export function serverNode(
     data-hue=${hueOf(server.term)}
     transform=${at}
   >
-    ${little ? svg`<text class="term" y=${r * 0.62}>${server.term}</text>` : nothing}
+    ${little ? svg`<text class="term" y=${r * 0.62}>${server.labels?.term ?? server.term}</text>` : nothing}
     ${server.pendingWrites > 0 ? disk(server.pendingWrites, r) : nothing}
     ${server.clock === 100 ? nothing : clockBadge(server.clock, r)}
     ${hasFault(server.disk) ? diskBadge(server.disk, r) : nothing}
   </g>`;
 }
 
-function wordsOf(server: ServerNode, standing: Standing, little: boolean, t: Translate) {
-  const term = t('ring.term', { term: server.term });
-  const log = t('ring.log', { last: server.lastIndex, commit: server.commitIndex });
+function wordsOf(server: ServerNode, name: string, standing: Standing, little: boolean, t: Translate) {
+  const term = t('ring.term', server.labels ?? { term: server.term });
+  const log = t('ring.log', server.labels ?? { last: server.lastIndex, commit: server.commitIndex });
   const part: TextKey =
     standing === 'voter' || server.role !== 'follower'
       ? server.asksFirst
@@ -121,7 +123,7 @@ function wordsOf(server: ServerNode, standing: Standing, little: boolean, t: Tra
       ? t('status.crashed')
       : server.status === 'paused'
         ? `${t(part)} · ${t('status.paused')}`
-        : t(part);
+        : (server.labels?.role ?? t(part));
   const more = [
     ...(server.role === 'candidate' ? majoritiesOf(server, server.votes) : []).map(({ have, needed }) =>
       t('ring.votes', { have, majority: needed }),
@@ -135,7 +137,7 @@ function wordsOf(server: ServerNode, standing: Standing, little: boolean, t: Tra
   ].filter((text) => text !== '');
   // The accessible name begins with the visible words, in their order (WCAG 2.5.3).
   const facts = little ? `${role} ${term}` : `${term} ${role}`;
-  return { term, log, role, name: [`S${server.id} ${facts} ${log}`, ...more].join(', ') };
+  return { term, log, role, name: [`${name} ${facts} ${log}`, ...more].join(', ') };
 }
 
 /** The length of the log relative to the longest one, and the part that the server knows to be committed. */

@@ -72,6 +72,7 @@ export function paintAxis(pen: Pen, plot: Plot, colors: Colors): void {
   pen.line(plot.left, y + 0.5, plot.right, y + 0.5, { color: colors.faint, width: 1 });
   const axis = axisAlong(plot);
   paintGaps(pen, plot, colors);
+  let written = '';
   let free = Number.NEGATIVE_INFINITY;
   for (const tick of axis.minor) {
     const x = Math.round(xOf(plot, tick)) + 0.5;
@@ -79,12 +80,13 @@ export function paintAxis(pen: Pen, plot: Plot, colors: Colors): void {
   }
   for (const tick of axis.ticks) {
     const x = Math.round(xOf(plot, tick)) + 0.5;
-    const text = tickText(tick, stepOf(tick, axis.step));
+    const text = plot.clock?.timeAt(tick) ?? tickText(tick, stepOf(tick, axis.step));
     const reach = text.length * HALF_LETTER;
     const at = Math.max(plot.left + reach - 8, Math.min(plot.right - reach, x));
     pen.line(x, y, x, y + 6, { color: colors.muted, width: 1 });
     // Skip numbers that would overlap, which happens beside breaks.
-    if (at - reach < free) continue;
+    if (at - reach < free || text === written) continue;
+    written = text;
     free = at + reach + 6;
     pen.text(text, at, y + 19, { color: colors.muted, size: 11, anchor: 'middle' });
   }

@@ -21,6 +21,8 @@ export type LaneState =
   | 'leader'
   | 'crashed'
   | 'paused'
+  /** A server of a recorded run whose role is not known. */
+  | 'unknown'
   /** A client without a pending call, and with one. */
   | 'idle'
   | 'busy';
@@ -29,6 +31,9 @@ export interface Stretch {
   readonly tick: number;
   readonly term: number;
   readonly doing: LaneState;
+  /** In a recorded run: whether the server can reach no other, and whether its role is a guess. */
+  readonly isIsolated?: boolean;
+  readonly isGuess?: boolean;
 }
 
 /** The source of the events: the core's chronicle of the current branch. */
@@ -103,6 +108,9 @@ export class Store {
   get lastTick(): number {
     return this.count === 0 ? 0 : (this.tick[this.count - 1] ?? 0);
   }
+
+  /** In a recorded run: whether an event was concluded from text that may mean something else. */
+  isGuess?(at: number): boolean;
 
   /** The states of a lane, oldest first. */
   stretches(lane: number): readonly Stretch[] {

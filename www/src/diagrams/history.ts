@@ -76,7 +76,7 @@ export class KvraftHistory extends TimePlot {
 
   protected begin(engine: Engine | undefined): void {
     this.#source?.free();
-    this.#source = engine === undefined ? undefined : (this.look.file?.open() ?? historyOf(engine));
+    this.#source = this.look.file?.open() ?? (engine && historyOf(engine));
     this.store.clear();
     this.shown = undefined;
     this.keys = [];

@@ -14,6 +14,12 @@ export interface Lane {
 /** The lane that many clients share. */
 export const CROWD = -1000;
 
+/** The times of an axis that is in the order of a trace's lines, so that its ticks are not milliseconds. */
+export interface AxisClock {
+  timeAt(tick: number): string;
+  lengthOf(span: Span): string;
+}
+
 export interface Plot {
   readonly width: number;
   readonly height: number;
@@ -28,6 +34,7 @@ export interface Plot {
   readonly span: Span;
   /** Converts time to positions. */
   readonly ruler: Ruler;
+  readonly clock?: AxisClock | undefined;
 }
 
 /** The room for names on the left, marks at the top, and the axis at the bottom. */
@@ -42,12 +49,13 @@ export interface Cast {
   readonly clients: number;
   /** The parties whose lanes are hidden. */
   readonly hidden?: ReadonlySet<number>;
+  readonly clock?: AxisClock | undefined;
 }
 
 /** The lanes of a cluster in a box; `roof` is free room at the top. */
 export function plotOf(cast: Cast, width: number, height: number, span: Span, roof = 0, folds = Folds.NONE): Plot {
   const shown = partiesOf(cast).filter((party) => cast.hidden?.has(party) !== true);
-  return plotted(shown, width, height, span, roof, folds);
+  return { ...plotted(shown, width, height, span, roof, folds), clock: cast.clock };
 }
 
 /** The same with a lane for each client, however many there are. */

@@ -1,6 +1,6 @@
 /** Paints folded quiet stretches as breaks across all lanes, and unfolded ones with a handle to fold them again. */
 import { timeText } from '../i18n/translate.ts';
-import { xOf, type Plot } from './lanes.ts';
+import { xOf, type AxisClock, type Plot } from './lanes.ts';
 import type { Palette } from './canvas-colors.ts';
 import type { Pen } from './canvas-and-svg-pen.ts';
 import { lengthOf, type Span } from './viewport.ts';
@@ -35,7 +35,7 @@ const FLOOR = 7;
 const ROOF = 16;
 
 /** The label of a stretch: its length. */
-export const lengthText = (span: Span): string => timeText(Math.round(lengthOf(span)));
+export const lengthText = (span: Span, clock?: AxisClock): string => clock?.lengthOf(span) ?? timeText(Math.round(lengthOf(span)));
 
 const widthOf = (words: string): number => words.length * LETTER;
 
@@ -46,7 +46,7 @@ export function paintFolds(pen: Pen, plot: Plot, colors: Colors, opened: readonl
   for (const fold of folds.within(plot.span)) {
     const x = xOf(plot, fold.from);
     paintBreak(pen, plot, colors, x, breadth);
-    const words = lengthText(fold);
+    const words = lengthText(fold, plot.clock);
     const half = widthOf(words) / 2;
     const middle = Math.max(plot.left + half, Math.min(plot.right - half, x + breadth / 2));
     // Skip labels that would overlap.
@@ -87,7 +87,7 @@ export function handlesOf(plot: Plot, opened: readonly Span[]): readonly Handle[
   for (const span of opened) {
     const from = Math.max(plot.left, xOf(plot, span.from));
     const to = Math.min(plot.right, xOf(plot, span.to));
-    const full = lengthText(span);
+    const full = lengthText(span, plot.clock);
     const words = widthOf(full) + 26 < to - from ? full : '';
     const half = (widthOf(words) + 22) / 2;
     if (to - from < 16) continue;

@@ -22,10 +22,11 @@ import {
   STAR,
 } from './symbols.ts';
 import { GRANTED, KIND, KINDS, MESSAGE, traitsOf } from '../engine/event-codes.ts';
+import { partyName } from '../narration/message-text.ts';
 import type { Store, Stretch } from './event-store.ts';
 
 export const partyText = (party: number, words: Words): string =>
-  party === CROWD ? words.crowd : party < 0 ? `C${-party}` : `S${party}`;
+  party === CROWD ? words.crowd : partyName(party, words.first);
 
 /** The state of each lane: its role as a shape, its term as colour and number. */
 export function paintLanes(pen: Pen, picture: Picture, until: number): void {
@@ -43,6 +44,9 @@ export function paintLanes(pen: Pen, picture: Picture, until: number): void {
       if (x2 <= x1 || (x2 - x1 < 0.5 && x1 < drawn + 1)) continue;
       drawn = x1;
       paintStretch(pen, picture, stretch, x1, x2, y, stretches[i - 1]?.term !== stretch.term);
+      const { surface, muted } = picture.palette.colors;
+      if (stretch.isIsolated) pen.rect(x1, y - 7, x2 - x1, 14, surface, 0.62);
+      if (stretch.isGuess && 24 < x2 - x1) label(pen, '?', (x1 + x2) / 2, y - 9, muted, surface);
     }
   }
 }
@@ -105,6 +109,9 @@ function paintStretch(
       return;
     case 'idle':
       return;
+    case 'unknown':
+      pen.line(x1, y, x2, y, { color, width: 1, dash: [4, 4] });
+      break;
     case 'follower':
       pen.rect(x1, y - 1.5, width, 3, color);
       break;
@@ -170,6 +177,7 @@ export function strokeOf(store: Store, palette: Palette, sent: number): Stroke {
     kind === MESSAGE.timeoutNow ||
     kind === MESSAGE.request ||
     (kind === MESSAGE.appendEntries && 0 < (store.index[sent] ?? 0));
+  if (store.isGuess?.(sent)) return { color, width: 1, dash: [6, 4] };
   return heavy ? { color, width: 1.6 } : { color, width: 1, alpha: 0.62 };
 }
 
@@ -209,7 +217,7 @@ function paintGlyph(
       return;
     case MESSAGE.appendEntries: {
       const count = store.index[sent] ?? 0;
-      if (count === 0) return;
+      if (count <= 0) return;
       pen.shape(SQUARE, x, y, color);
       words(count < 100 ? String(count) : '…', colors['on-term']);
       return;

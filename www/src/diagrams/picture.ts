@@ -21,6 +21,8 @@ export interface Picture {
 
 /** The diagram's texts in the reader's language. */
 export interface Words {
+  /** The number in the name of the first server, if it is not 1. */
+  readonly first?: number | undefined;
   readonly crowd: string;
   readonly cut: string;
   readonly healed: string;

@@ -28,6 +28,9 @@ export const LEAST = 400;
 /** The number of events after a message's arrival in which to look for its response. */
 const ANSWERED = 24;
 
+/** The index of a response to a heartbeat in a recorded run, where it may leave much later. */
+export const ECHO = -2;
+
 const sendingOf = (store: Events, ended: number): number => store.sending(store.message[ended] ?? 0);
 
 /** Whether the message sent at an index is a heartbeat or the response to one. */
@@ -35,6 +38,7 @@ export function isRoutine(store: Events, sent: number): boolean {
   const what = (store.more[sent] ?? 0) % GRANTED;
   if (what === MESSAGE.appendEntries) return store.index[sent] === 0;
   if (what !== MESSAGE.appendResponse) return false;
+  if (store.index[sent] === ECHO) return true;
   for (let i = sent - 1; Math.max(0, sent - ANSWERED) <= i && store.tick[i] === store.tick[sent]; i--) {
     if (store.kind[i] !== KIND.delivered || store.lane[i] !== store.lane[sent]) continue;
     const asked = sendingOf(store, i);

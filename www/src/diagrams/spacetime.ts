@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Engine, EventView } from '../engine/engine.ts';
 import { MESSAGE_KINDS } from '../engine/frame.ts';
-import { timeText, type TextKey } from '../i18n/translate.ts';
+import type { TextKey } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { narrate } from '../narration/event-text.ts';
 import { NEVER, coneOf, lanesOf, type Cone } from './causality.ts';
@@ -148,7 +148,7 @@ export class KvraftSpacetime extends TimePlot {
 
   #cast(): Cast {
     const { view } = this.look;
-    return { servers: view.servers.length, clients: view.clients.length, hidden: this.without };
+    return { servers: view.servers.length, clients: view.clients.length, hidden: this.without, clock: this.look.recorded };
   }
 
   protected plot(): Plot {
@@ -173,7 +173,8 @@ export class KvraftSpacetime extends TimePlot {
 
   #words(): Words {
     const { say } = this;
-    return { crowd: say('st.crowd'), cut: say('st.cut'), healed: say('st.healed'), violation: say('st.violation') };
+    const { first } = this.look.view;
+    return { first, crowd: say('st.crowd'), cut: say('st.cut'), healed: say('st.healed'), violation: say('st.violation') };
   }
 
   protected paintBase(pen: Pen, on: CanvasRenderingContext2D): void {
@@ -229,12 +230,16 @@ export class KvraftSpacetime extends TimePlot {
     if (scratch !== undefined) on.drawImage(scratch, plot.left, 0, width / ratio, height / ratio);
   }
 
+  /** Paints notes above the diagram, on the screen and in files. */
+  protected annotate?(pen: Pen, picture: Picture): void;
+
   protected paintOver(pen: Pen): void {
     const picture = this.#picture();
     if (picture === undefined) return;
     const { plot } = picture;
     pen.clip(plot.left - 6, 0, plot.right - plot.left + 12, plot.bottom);
     this.#paintUnderWay(pen, picture);
+    this.annotate?.(pen, picture);
     const event = this.#hovered ?? this.#focused;
     if (event !== undefined) this.#paintCone(pen, picture, event - this.store.first);
     pen.unclip();
@@ -442,14 +447,14 @@ export class KvraftSpacetime extends TimePlot {
     const plot = this.plot();
     const tick = store.tick[at] ?? 0;
     this.told = {
-      text: this.#textOf(at),
-      time: timeText(tick),
+      text: this.textOf(at),
+      time: this.timeText(tick),
       x: xOf(plot, tick),
       y: heights(plot)(store.lane[at] ?? 0) ?? plot.top,
     };
   }
 
-  #textOf(at: number): string {
+  protected textOf(at: number): string {
     const { store, say, t } = this;
     const kind = store.kind[at] ?? 0;
     const [lane, peer] = [store.lane[at] ?? 0, store.peer[at] ?? 0];
@@ -620,8 +625,8 @@ export class KvraftSpacetime extends TimePlot {
     this.reveal(tick);
     this.#tell(at);
     this.says = say('st.event', {
-      lane: partyName(store.lane[at] ?? 0),
-      time: timeText(tick),
+      lane: partyName(store.lane[at] ?? 0, this.look.view.first),
+      time: this.timeText(tick),
       text: this.told?.text ?? '',
     });
     this.refresh();
@@ -775,8 +780,8 @@ export class KvraftSpacetime extends TimePlot {
       servers: view.servers.length,
       clients: view.clients.length,
       seed,
-      from: timeText(this.span.from),
-      to: timeText(this.span.to),
+      from: this.timeText(this.span.from),
+      to: this.timeText(this.span.to),
     });
   }
 
@@ -787,6 +792,7 @@ export class KvraftSpacetime extends TimePlot {
     const detail = detailOf(this.store, inSight(this.store, plot));
     // A file can hold a few thousand lines, so the level `thin` is drawn as lines.
     paintAll(pen, picture, detail === 'thin' ? 'lines' : detail, Math.min(this.look.end, this.look.now + 1));
+    this.annotate?.(pen, picture);
   }
 }
 

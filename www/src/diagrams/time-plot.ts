@@ -9,7 +9,7 @@ import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { timeText, translator, type Language, type Translate } from '../i18n/translate.ts';
 import { Folding } from './fold-state.ts';
 import { Ruler } from './folded-scale.ts';
-import type { Plot } from './lanes.ts';
+import type { AxisClock, Plot } from './lanes.ts';
 import { foldAt, lengthText, paintFoldFocus } from './paint-folds.ts';
 import { readPalette, type Palette } from './canvas-colors.ts';
 import { CanvasPen, SvgPen, type Pen } from './canvas-and-svg-pen.ts';
@@ -23,6 +23,8 @@ export interface Look {
   readonly engine: Engine | undefined;
   /** A history from a file, shown in place of the run's. */
   readonly file?: FileHistory | undefined;
+  /** A recorded run, shown in place of the engine's. */
+  readonly recorded?: AxisClock | undefined;
   readonly view: ClusterView;
   /** The virtual time, including the fraction of the current tick. */
   readonly now: number;
@@ -38,7 +40,7 @@ export interface Look {
   readonly story: string;
 }
 
-const NOTHING: Look = {
+export const NOTHING: Look = {
   engine: undefined,
   view: EMPTY_VIEW,
   now: 0,
@@ -123,7 +125,7 @@ export abstract class TimePlot extends LitElement {
   #handle: number | undefined;
   #timeJumpCount = -1;
   /** The source of the picture: a run, or a file. */
-  #shown: Engine | FileHistory | undefined;
+  #shown: Engine | FileHistory | AxisClock | undefined;
   readonly #pointers = new Map<number, { x: number; y: number }>();
   #start: { x: number; y: number; moved: boolean } | undefined;
   readonly #observer = new ResizeObserver(() => this.#measure());
@@ -208,7 +210,7 @@ export abstract class TimePlot extends LitElement {
   /** Updates the diagram; call it once per frame while it is shown. */
   show(look: Look): void {
     this.look = look;
-    const shown = look.file ?? look.engine;
+    const shown = look.file ?? look.recorded ?? look.engine;
     if (shown !== this.#shown) {
       this.#shown = shown;
       this.begin(look.engine);
@@ -258,7 +260,7 @@ export abstract class TimePlot extends LitElement {
   }
 
   #draw(): void {
-    if (this.look.engine === undefined || this.width === 0 || this.height === 0) return;
+    if (this.#shown === undefined || this.width === 0 || this.height === 0) return;
     if (this.read(this.look)) this.stale = true;
     const before = this.span;
     this.#aim();
@@ -378,7 +380,7 @@ export abstract class TimePlot extends LitElement {
     // The beginning of the stretch stays in place, or the nearest visible tick.
     const inSight = Math.max(span.from, Math.min(span.to, this.tickOf(this.left() + 40)));
     this.#refold(isFolded ? span.from : inSight);
-    this.says = this.say(isFolded ? 'st.fold.opened' : 'st.fold.closed', { time: lengthText(span) });
+    this.says = this.say(isFolded ? 'st.fold.opened' : 'st.fold.closed', { time: lengthText(span, this.look.recorded) });
     const { now } = this.look;
     this.following &&= this.span.from <= now && now <= this.span.to;
     this.restyle();
@@ -408,7 +410,7 @@ export abstract class TimePlot extends LitElement {
   }
 
   #foldText(span: Span, isFolded: boolean): string {
-    const facts = { time: lengthText(span), from: timeText(Math.round(span.from)), to: timeText(Math.round(span.to)) };
+    const facts = { time: lengthText(span, this.look.recorded), from: this.timeText(Math.round(span.from)), to: this.timeText(Math.round(span.to)) };
     return this.say(isFolded ? 'st.fold.break' : 'st.fold.open', { ...facts, what: this.quietText() });
   }
 
@@ -476,7 +478,7 @@ export abstract class TimePlot extends LitElement {
     const inside = this.left() - 1 <= x && x <= this.right() + 1;
     cursor.hidden = !inside || this.look.file !== undefined;
     cursor.style.transform = `translateX(${(x * this.scale).toFixed(1)}px)`;
-    const text = timeText(now);
+    const text = this.timeText(now);
     const label = cursor.firstElementChild as HTMLElement;
     if (label.textContent !== text) label.textContent = text;
     const reach = 4 * text.length;
@@ -495,6 +497,10 @@ export abstract class TimePlot extends LitElement {
     const above = (y - gap) * scale - high;
     const top = above < 2 ? (y + below) * scale : above;
     tip.style.transform = `translate(${left.toFixed(0)}px, ${top.toFixed(0)}px)`;
+  }
+
+  protected timeText(tick: number): string {
+    return this.look.recorded?.timeAt(tick) ?? timeText(tick);
   }
 
   protected xAt(tick: number): number {
@@ -681,9 +687,9 @@ export abstract class TimePlot extends LitElement {
     const title = look.story === '' ? `${this.label()} · ${this.t('header.seed')} ${look.seed}` : look.story;
     pen.text(title, 40, 50, { color: colors.ink, size: 24, weight: 700 });
     const part = say('st.title.part', {
-      from: timeText(this.span.from),
-      to: timeText(this.span.to),
-      now: timeText(look.now),
+      from: this.timeText(this.span.from),
+      to: this.timeText(this.span.to),
+      now: this.timeText(look.now),
     });
     pen.text(`${part} · ${say('st.title')}`, 40, 76, { color: colors.muted, size: 14 });
     const signs = this.slideSigns();

@@ -72,6 +72,10 @@ export interface ServerNode {
   /** The speed of its clock, in percent. */
   readonly clock: number;
   readonly disk: DiskFaults;
+  /** In a recorded run: texts in place of the numbers and the role, which may be unknown or guessed. */
+  readonly labels?: Readonly<Record<'term' | 'role' | 'last' | 'commit', string>>;
+  /** In a recorded run: whether its role is unknown or guessed. */
+  readonly isUnsure?: boolean;
 }
 
 export interface DiskFaults {
@@ -106,6 +110,8 @@ export interface MessageInFlight {
   readonly duplicate: boolean;
   /** The message was stopped by hand and stays where it is. */
   readonly held: boolean;
+  /** In a recorded run: its description, with only the fields that are known. */
+  readonly text?: string;
 }
 
 /** A cut in one direction: no message from `from` reaches `to`. */
@@ -117,6 +123,8 @@ export interface Cut {
 /** The cluster at one moment. */
 export interface ClusterView {
   readonly now: number;
+  /** In a run that can only be looked at: the number in the name of the first server. Ids always count from 1. */
+  readonly first?: number;
   readonly servers: readonly ServerNode[];
   readonly clients: readonly ClientNode[];
   readonly messages: readonly MessageInFlight[];

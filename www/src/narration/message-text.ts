@@ -60,8 +60,9 @@ export function glyphOf(message: MessageInFlight, view: ClusterView): Glyph {
   }
 }
 
-export function partyName(party: Party): string {
-  return party < 0 ? `C${-party}` : `S${party}`;
+/** `first` is the number in the name of the first server. */
+export function partyName(party: Party, first = 1): string {
+  return party < 0 ? `C${-party}` : `S${party + first - 1}`;
 }
 
 export function messageName(message: MessageInFlight): TextKey {

@@ -39,6 +39,18 @@ export type ReadLogs = (from: number, to: number) => LogsView | undefined;
 /** Returns a client's call, if it is among its latest. */
 export type ReadCall = (client: number, number: number) => OperationView | undefined;
 
+/** The differences of a recorded run, whose logs are known only in part. */
+export interface PartialLogs {
+  /** The index in the first row: 0 or 1. Rows are read from 1 on in either case. */
+  readonly firstIndex: number;
+  /** The words for a missing entry up to `last_index`, for one after `durable_index`, and for a table without rows. */
+  readonly unknown: string;
+  readonly copy: string;
+  readonly empty: string;
+}
+
+type Peer = Pick<ServerView['peers'][number], 'server' | 'next_index' | 'match_index'>;
+
 /** A cell of the table: an index and a server; 0 is the column of the command. */
 interface Cell {
   readonly index: number;
@@ -51,6 +63,7 @@ export class KvraftLogs extends LitElement {
     read: { attribute: false },
     view: { attribute: false },
     leader: { attribute: false },
+    partial: { attribute: false },
     timeJumpCount: { attribute: false },
     selection: { attribute: false },
     following: { state: true },
@@ -64,7 +77,8 @@ export class KvraftLogs extends LitElement {
   /** The cluster at the last change of a log, a commit index or an applied index. */
   declare view: ClusterView;
   /** The leader's state, for its marks about the followers. */
-  declare leader: ServerView | undefined;
+  declare leader: { readonly id: number; readonly peers: readonly Peer[] } | undefined;
+  declare partial: PartialLogs | undefined;
   /** Changes with every jump in time and every new run; after these, no change is highlighted. */
   declare timeJumpCount: number;
   declare selection: Selection | undefined;
@@ -179,7 +193,7 @@ export class KvraftLogs extends LitElement {
               ${servers.map(
                 (log) =>
                   html`<th scope="col" class=${log.server === this.leader?.id ? 'leads' : ''}>
-                    S${log.server}
+                    S${this.#number(log.server)}
                   </th>`,
               )}
               <th class="command" scope="col">${t('logs.command')}</th>
@@ -200,7 +214,7 @@ export class KvraftLogs extends LitElement {
             ${spacer(extent.below, servers.length)}
           </tbody>
         </table>
-        ${last === 0 ? html`<p class="empty muted">${t('logs.empty')}</p>` : nothing}
+        ${last === 0 ? html`<p class="empty muted">${this.partial?.empty ?? t('logs.empty')}</p>` : nothing}
       </div>
       <footer data-testid="log-footer">${this.#card() ?? this.#legend()}</footer>
     `;
@@ -240,12 +254,13 @@ export class KvraftLogs extends LitElement {
     index: number,
     from: number,
     to: number,
-    peers: ReadonlyMap<number, ServerView['peers'][number]>,
+    peers: ReadonlyMap<number, Peer>,
   ): TemplateResult {
     const { t } = this;
     const { servers } = this.#logs;
     const row = rowOf(this.#logs, index);
-    const differs = row.broken ? 'broken' : row.splits ? 'splits' : '';
+    // Logs that were seen at different times prove no violation.
+    const differs = row.broken && this.partial === undefined ? 'broken' : row.splits ? 'splits' : '';
     return html`<tr
       data-index=${index}
       aria-rowindex=${index + 1}
@@ -259,7 +274,7 @@ export class KvraftLogs extends LitElement {
                   ? nothing
                   : html`<span class="differs" title=${t(`logs.row.${differs}`)}>≠</span
                       ><span class="hidden-text">${t(`logs.row.${differs}`)}</span>`
-              }${index}
+              }${index + this.#offset}
             </th>`
           : html`<td></td>`
       }
@@ -274,7 +289,7 @@ export class KvraftLogs extends LitElement {
 
   /** The row that represents all entries that no log contains any longer. */
   #goneRow(gone: number, servers: number): TemplateResult {
-    const text = this.t('logs.snapshot.row', { first: 1, last: gone });
+    const text = this.t('logs.snapshot.row', { first: 1 + this.#offset, last: gone + this.#offset });
     return html`<tr class="gone" data-index=${gone} aria-rowindex=${gone + 1}>
       <td colspan=${servers + 2} id=${nameOf({ index: gone, server: 0 })}>
         <span class="stub" data-testid="compacted"><b>${text}</b></span>
@@ -289,9 +304,9 @@ export class KvraftLogs extends LitElement {
     return html`<td
       class="gone"
       rowspan=${Math.min(last, to) - from + 1}
-      aria-label=${this.t('logs.cell.snapshot', { server: log.server, last })}
+      aria-label=${this.t('logs.cell.snapshot', { server: this.#number(log.server), last: last + this.#offset })}
     >
-      <span class="stub" data-testid="compacted"><b>…${last}</b></span>
+      <span class="stub" data-testid="compacted"><b>…${last + this.#offset}</b></span>
     </td>`;
   }
 
@@ -299,7 +314,7 @@ export class KvraftLogs extends LitElement {
     log: LogView,
     row: Row,
     entry: EntryView | undefined,
-    peer: ServerView['peers'][number] | undefined,
+    peer: Peer | undefined,
   ): TemplateResult {
     const { t } = this;
     const { index } = row;
@@ -312,7 +327,7 @@ export class KvraftLogs extends LitElement {
       const look = entryLookOf(row, log, entry);
       const durable = index <= log.durable_index;
       words.push(t('ring.term', { term: entry.term }), wordOf(look, t));
-      if (!durable) words.push(t('logs.cell.volatile'));
+      if (!durable) words.push(this.partial?.copy ?? t('logs.cell.volatile'));
       if (changesMembers(entry)) words.push(t('logs.cell.members'));
       const looks = [
         'cell',
@@ -323,6 +338,9 @@ export class KvraftLogs extends LitElement {
         this.#isSelected(index, entry.term) ? 'selected' : '',
       ];
       cell = html`<span class=${looks.join(' ')} data-hue=${hueOf(entry.term)}>${entry.term}</span>`;
+    } else if (this.partial !== undefined && index <= Math.min(this.#last, log.last_index)) {
+      words.push(this.partial.unknown);
+      cell = html`<span class="muted">?</span>`;
     }
     if (peer?.match_index === index) {
       marks.push('match');
@@ -335,9 +353,19 @@ export class KvraftLogs extends LitElement {
     if (this.cursor?.index === index && this.cursor.server === server) marks.push('cursor');
     const label =
       words.length === 0
-        ? t('logs.cell.none', { server })
-        : t('logs.cell.at', { server, words: words.join(', ') });
+        ? t('logs.cell.none', { server: this.#number(server) })
+        : t('logs.cell.at', { server: this.#number(server), words: words.join(', ') });
     return html`<td class=${marks.join(' ')} id=${nameOf(at)} data-log=${server} aria-label=${label}>${cell}</td>`;
+  }
+
+  /** The number in a server's name. */
+  #number(server: number): number {
+    return server + (this.view.first ?? 1) - 1;
+  }
+
+  /** The difference between the index that a row shows and its number. */
+  get #offset(): number {
+    return (this.partial?.firstIndex ?? 1) - 1;
   }
 
   #isSelected(index: number, term: number): boolean {
@@ -370,7 +398,7 @@ export class KvraftLogs extends LitElement {
   #card(): TemplateResult | undefined {
     const shown = this.#shown;
     const ref = shown === undefined ? undefined : this.#entryAt(shown);
-    if (ref === undefined) return undefined;
+    if (ref === undefined || this.partial !== undefined) return undefined;
     const fate = fateOf(this.#logs, rowOf(this.#logs, ref.index), ref.term);
     if (fate === undefined) return undefined;
     const { client, number } = fate.entry;
@@ -401,7 +429,12 @@ export class KvraftLogs extends LitElement {
       ${sign('applied', 'logs.applied')}
       ${seen.has('known') ? sign('known', 'logs.known') : nothing}
       ${sign('unaware', 'logs.unaware')} ${sign('', 'logs.uncommitted')}
-      ${sign('dashed', 'logs.volatile')} ${sign('dot', 'logs.match')}
+      ${
+        this.partial === undefined
+          ? sign('dashed', 'logs.volatile')
+          : html`<span><i class="dashed"></i>${this.partial.copy}</span><span>? ${this.partial.unknown}</span>`
+      }
+      ${sign('dot', 'logs.match')}
       <span>▸ ${t('logs.next')}</span>
       ${seen.has('snapshot') ? sign('hatched', 'logs.snapshot') : nothing}
       ${seen.has('members') ? sign('round', 'logs.members') : nothing}
@@ -480,8 +513,8 @@ export class KvraftLogs extends LitElement {
       input.reportValidity();
       return;
     }
-    this.goTo(Number(typed));
-    input.value = String(this.cursor?.index ?? '');
+    this.goTo(Number(typed) - this.#offset);
+    input.value = String((this.cursor?.index ?? 1) + this.#offset);
     this.renderRoot.querySelector<HTMLElement>('table')?.focus();
   }
 

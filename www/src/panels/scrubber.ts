@@ -56,6 +56,9 @@ export class KvraftScrubber extends LitElement {
   /** The number of signs that fit side by side. */
   declare room: number;
 
+  /** Writes a tick. A log without times counts lines instead. */
+  timeText = timeText;
+
   #now = 0;
   #seen = 0;
   #drawn = { now: -1, end: -1 };
@@ -127,7 +130,7 @@ export class KvraftScrubber extends LitElement {
     const key = now < end ? 'time.value.past' : 'time.value';
     put(slider, 'aria-valuemax', String(end));
     put(slider, 'aria-valuenow', String(now));
-    put(slider, 'aria-valuetext', this.t(key, { now: timeText(now), end: timeText(end) }));
+    put(slider, 'aria-valuetext', this.t(key, { now: this.timeText(now), end: this.timeText(end) }));
   }
 
   override render(): TemplateResult {
@@ -208,10 +211,10 @@ export class KvraftScrubber extends LitElement {
     const named = this.bookmarks.filter((each) => isNear(each.tick / this.#length));
     const spots = this.#spots.filter((spot) => spot.some((sign) => isNear(sign.at)));
     const lines = [
-      ...named.map(({ name, tick: its }) => [name, timeText(its)].join(' · ')),
+      ...named.map(({ name, tick: its }) => [name, this.timeText(its)].join(' · ')),
       ...spots.flat().map((sign) => this.#meaning(sign)),
     ];
-    return lines.length === 0 ? [timeText(tick)] : lines;
+    return lines.length === 0 ? [this.timeText(tick)] : lines;
   }
 
   /** The meaning of a sign: what happened, to which servers, and when. */
@@ -220,7 +223,7 @@ export class KvraftScrubber extends LitElement {
     const who = kind === 'violation' || servers.length === 0 ? '' : ` ${servers.join(', ')}`;
     const often = marks.length === Math.max(1, servers.length) ? '' : ` × ${marks.length}`;
     const [first, last] = [marks[0]?.tick ?? 0, marks.at(-1)?.tick ?? 0];
-    const when = first === last ? timeText(first) : `${timeText(first)} – ${timeText(last)}`;
+    const when = first === last ? this.timeText(first) : `${this.timeText(first)} – ${this.timeText(last)}`;
     return `${this.t(`mark.${kind}`)}${who}${often} · ${when}`;
   }
 
