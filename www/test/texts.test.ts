@@ -45,7 +45,7 @@ function namesIn(text: Compiled): { readonly shown: readonly string[]; readonly 
 
 test('every catalog exists in both languages', () => {
   expect(FILES.length).toBeGreaterThan(20);
-  expect(readdirSync(new URL('zh-cn/', FOLDER)).filter((name) => name !== 'errors.ts' && name !== 'breaches.ts')).toEqual(FILES);
+  expect(readdirSync(new URL('zh-cn/', FOLDER)).filter((name) => !['errors.ts', 'breaches.ts', 'findings.ts'].includes(name))).toEqual(FILES);
 });
 
 test.each(FILES)('%s: both languages have the same keys, and fill in the same facts', async (file) => {

@@ -193,6 +193,18 @@ export const appStyles = css`
     margin: 0;
     padding: 0.25rem var(--gap-2);
   }
+  :host([own]) {
+    display: block;
+    height: auto;
+    min-height: 100dvh;
+    padding: 0;
+  }
+  :host([own]) > :not(kvraft-own-raft, .drop) {
+    display: none !important;
+  }
+  button.own {
+    border-color: var(--ink);
+  }
   .drop {
     position: fixed;
     inset: 0.75rem;

@@ -25,7 +25,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { stageStyles } from './stages.styles.ts';
 import { tokens } from '../ui/tokens.ts';
 import { clusterPanel, type ClusterActions, type ClusterState } from '../cluster/cluster-panel.ts';
-import { brokenBar, noteBar, FIND, noticeBar, pageHeader, storyBar } from './header.ts';
+import { brokenBar, noteBar, FIND, noticeBar, pageHeader, preferences, storyBar } from './header.ts';
 import { ringKey } from '../cluster/ring-key.ts';
 import '../panels/narrator.ts';
 import '../cluster/ring.ts';
@@ -41,6 +41,7 @@ import { Opener } from './opener.ts';
 import { DialogHost } from './dialog-host.ts';
 import { LessonHost } from './lesson-host.ts';
 import { FileDrop } from './file-drop.ts';
+import { OwnRaftHost } from './own-raft-host.ts';
 import { PageActions } from './page-actions.ts';
 import { dialogActions, dialogs } from './dialogs.ts';
 import { RunKeeper } from './keep-run.ts';
@@ -81,6 +82,7 @@ export class KvraftApp extends LitElement implements PageState {
     guide: { state: true },
     guided: { reflect: true },
     inspecting: { reflect: true, type: Boolean },
+    own: { reflect: true, type: Boolean },
     names: { state: true },
     panelsLoaded: { state: true },
   };
@@ -100,6 +102,7 @@ export class KvraftApp extends LitElement implements PageState {
   declare allEvents: boolean;
   declare searching: boolean;
   declare guide: Guide | undefined;
+  declare own: boolean;
   declare names: boolean;
   declare panelsLoaded: boolean;
   /** The search hits. */
@@ -122,7 +125,8 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #opener = new Opener(this, this.#lab);
   readonly #dialogs = new DialogHost(this);
   readonly #lessons = new LessonHost(this, this.#lab, this.#opener, () => void this.#dialogs.open('learn'));
-  readonly #drop = new FileDrop(this, (bytes, name) => void this.openScenario(bytes, name));
+  readonly #ownRaft = new OwnRaftHost(this, this.#lab, this.#opener);
+  readonly #drop = new FileDrop(this, (file, item) => void this.#ownRaft.drop(file, item));
   readonly #actions = new PageActions(this, this.#lab, this.#presenter, this.#part, this.#opener, this.#dialogs);
   readonly #dialogActions = dialogActions({
     page: this,
@@ -242,13 +246,17 @@ export class KvraftApp extends LitElement implements PageState {
     return this.#opener.open(brought, name, tell);
   }
 
+  openOwnRaft(file?: File): Promise<void> {
+    return this.#ownRaft.open(file);
+  }
+
   override connectedCallback(): void {
     super.connectedCallback();
     this.#connected = new AbortController();
     const { signal } = this.#connected;
     const page = this.ownerDocument;
     page.addEventListener('keydown', this.#onKey, { signal });
-    window.addEventListener('hashchange', this.#opener.followAddress, { signal });
+    window.addEventListener('hashchange', this.#ownRaft.followAddress, { signal });
     window.addEventListener('beforeprint', this.#onPrint, { signal });
   }
 
@@ -388,6 +396,7 @@ export class KvraftApp extends LitElement implements PageState {
       <kvraft-help .t=${t}></kvraft-help>
       <kvraft-palette .t=${t} .language=${this.language} .host=${this.#actions.palette}></kvraft-palette>
       ${dialogs(this, lab, this.#dialogActions, this.#dialogs.onToggle, t)}
+      ${this.#ownRaft.render(preferences(this, this.#actions.header, t))}
       ${this.#drop.hovers ? html`<div class="drop" aria-hidden="true">${t('story.drop-here')}</div>` : nothing}
     `;
   }
@@ -497,13 +506,13 @@ export class KvraftApp extends LitElement implements PageState {
       const carried = origin.kind === 'file' ? origin.link : undefined;
       const link = carried && writeLink(carried, this.#lab.bookmarks.list);
       const query = writeOptions(location.search, { ...choicesFor(origin, start, this.#lab.settings), lang, theme });
-      reflect(query, link);
+      reflect(query, this.own ? undefined : link);
       playback.invalidate();
     }
   }
 
   readonly #onKey = (event: KeyboardEvent): void => {
-    if (!this.#dialogs.isModalOpen) onPageKey(event, this, this.#actions.runs);
+    if (!this.own && !this.#dialogs.isModalOpen) onPageKey(event, this, this.#actions.runs);
   };
 }
 

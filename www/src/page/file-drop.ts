@@ -6,10 +6,10 @@ export class FileDrop implements ReactiveController {
   /** Whether a file is being dragged over the page. */
   hovers = false;
   readonly #page: PageState;
-  readonly #open: (bytes: Uint8Array, name: string) => void;
+  readonly #open: (file: File, item: DataTransferItem | undefined) => void;
   #connected = new AbortController();
 
-  constructor(page: PageState, open: (bytes: Uint8Array, name: string) => void) {
+  constructor(page: PageState, open: (file: File, item: DataTransferItem | undefined) => void) {
     this.#page = page;
     this.#open = open;
     page.addController(this);
@@ -41,7 +41,7 @@ export class FileDrop implements ReactiveController {
     const file = event.dataTransfer?.files[0];
     if (file === undefined) return;
     event.preventDefault();
-    void file.arrayBuffer().then((bytes) => this.#open(new Uint8Array(bytes), file.name));
+    this.#open(file, event.dataTransfer?.items[0]);
   }
 
   #show(hovers: boolean): void {

@@ -27,7 +27,6 @@ export interface HeaderActions {
 }
 
 export function pageHeader(state: HeaderState, act: HeaderActions, t: Translate): TemplateResult {
-  const theme = t(`header.theme.${state.theme}`);
   return html`<header>
     <h1>${t('title')}</h1>
     <button
@@ -51,6 +50,23 @@ export function pageHeader(state: HeaderState, act: HeaderActions, t: Translate)
     >
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg>
     </button>
+    ${preferences(state, act, t)}
+    <button
+      class="plain"
+      data-testid="help-button"
+      aria-label=${`? ${t('header.help')}`}
+      title=${t('header.help')}
+      @click=${() => act.run('help')}
+    >
+      <b aria-hidden="true">?</b>
+    </button>
+  </header>`;
+}
+
+/** The buttons for language and theme. */
+export function preferences(state: Pick<HeaderState, 'language' | 'theme'>, act: HeaderActions, t: Translate): TemplateResult {
+  const theme = t(`header.theme.${state.theme}`);
+  return html`
     <button
       class="plain"
       data-testid="language"
@@ -69,16 +85,7 @@ export function pageHeader(state: HeaderState, act: HeaderActions, t: Translate)
     >
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${ICONS[state.theme]}></path></svg>
     </button>
-    <button
-      class="plain"
-      data-testid="help-button"
-      aria-label=${`? ${t('header.help')}`}
-      title=${t('header.help')}
-      @click=${() => act.run('help')}
-    >
-      <b aria-hidden="true">?</b>
-    </button>
-  </header>`;
+  `;
 }
 
 function runSettings(state: HeaderState, act: HeaderActions, t: Translate): TemplateResult {
@@ -94,6 +101,7 @@ function runSettings(state: HeaderState, act: HeaderActions, t: Translate): Temp
         ${t(label)}
       </button>`,
     )}
+    <button class="own" data-testid="own-raft" @click=${() => act.run('own-raft')}>${t('header.own')}</button>
     <label
       ><span class="name">${t('header.servers')}</span>
       <select data-testid="servers" aria-label=${t('header.servers')} @change=${chosen}>

@@ -34,7 +34,7 @@ export class Opener {
     }
     page.trouble = undefined;
     page.selection = undefined;
-    const waits = this.#calm.matches || page.historyFile !== undefined || this.#lab.guide?.place === 'lesson';
+    const waits = this.#calm.matches || page.own || page.historyFile !== undefined || this.#lab.guide?.place === 'lesson';
     if (!waits) this.#lab.playback.play();
     return undefined;
   }
@@ -44,6 +44,7 @@ export class Opener {
     const open = (): void | Promise<void> => {
       const { kind, text, at } = this.#lab.recognize(brought);
       if (kind === 'history') return this.#openHistory(brought, name);
+      if (kind === 'evidence') return this.#page.openOwnRaft(new File([brought as BlobPart], name));
       if (kind === 'address') return this.#openNamed(text, at);
       this.closeHistory();
       if (kind === 'link') this.playLink(text);

@@ -51,6 +51,7 @@ export class PageActions {
         lab.playback.invalidate();
       },
       print: () => window.print(),
+      'own-raft': () => void page.openOwnRaft(),
       'new-seed': () => {
         lab.newSeed();
         page.selection = undefined;

@@ -49,4 +49,8 @@ export interface PageState extends ReactiveControllerHost {
 
   /** Shows a panel: on a phone in place of the others, on a desktop beside the cluster. */
   choose(tab: Tab): void;
+  /** Whether the room for the reader's own Raft is shown in place of the laboratory. */
+  own: boolean;
+  /** Shows that room, with a file if one is given. */
+  openOwnRaft(file?: File): Promise<void>;
 }

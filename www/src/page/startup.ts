@@ -53,6 +53,7 @@ export async function startPage(
   const still =
     matchMedia('(prefers-reduced-motion: reduce)').matches ||
     (back ? !kept.playing : at !== undefined) ||
+    page.own ||
     page.guide?.kind === 'lesson';
   if (still) lab.playback.pause();
   else if (ready) lab.playback.play();

@@ -41,6 +41,7 @@ export const ACTIONS = {
   print: { keys: ['Ctrl P'], isNative: true },
   'new-seed': { keys: [] },
   level: { keys: [] },
+  'own-raft': { keys: [] },
 } as const satisfies Readonly<Record<string, Action>>;
 
 export type ActionId = keyof typeof ACTIONS;

@@ -1,0 +1,214 @@
+/** One recorded run, in the shapes that the views of a simulated run read. A moment is the position of a record. */
+import type { LaneState, Stretch } from '../diagrams/event-store.ts';
+import type { LogsView } from '../engine/engine.ts';
+import { GRANTED } from '../engine/event-codes.ts';
+import type { Evidence, JudgedRun, KnownServerView, MomentView, RecordedRun } from '../engine/evidence.ts';
+import { EMPTY_VIEW, MESSAGE_KINDS, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
+import { grouped, timeText } from '../i18n/translate.ts';
+import type { KvraftLogs } from '../panels/logs.ts';
+import { lineWords, type LineWords } from './line-text.ts';
+import type { Speech } from './speech.ts';
+
+const UNKNOWN = '–';
+/** The table of logs has no rows beyond this index. */
+const INDEX_MAX = 2 ** 30;
+/** The columns of a phase are defined in wasm/src/evidence/run.rs. */
+const PHASE = 6;
+const DOING: readonly LaneState[] = ['follower', 'candidate', 'leader', 'crashed', 'unknown'];
+
+/** The position of the last of some ascending numbers that is not above a value; 0 if there is none. */
+export function lastUpTo(numbers: ArrayLike<number>, value: number): number {
+  let [low, high] = [0, numbers.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((numbers[middle] ?? 0) <= value) low = middle + 1;
+    else high = middle;
+  }
+  return Math.max(0, low - 1);
+}
+
+export class Recording {
+  readonly run: JudgedRun;
+  readonly core: RecordedRun;
+  /** Whether its lines are the reader's own text, not a trace. */
+  readonly isText: boolean;
+  readonly #times: Float64Array;
+
+  constructor(evidence: Evidence, run: JudgedRun) {
+    this.run = run;
+    this.core = evidence.file.open(run.at);
+    this.isText = evidence.style !== 'trace';
+    this.#times = this.core.times();
+  }
+
+  get last(): number {
+    return Math.max(0, this.run.records - 1);
+  }
+
+  timeOf(record: number): number {
+    return this.#times[record] ?? 0;
+  }
+
+  /** The last record of a millisecond, or before it. */
+  recordAt(time: number): number {
+    return lastUpTo(this.#times, Math.floor(time) + 0.9995);
+  }
+
+  /** The time of a record, as exact as the file has it. */
+  when(record: number, { say }: Speech): string {
+    if (this.run.clock === 'lines') return say('line', { line: grouped(this.core.line(record)?.line ?? 0) });
+    return (this.run.clock === 'coarse' ? '≈ ' : '') + timeText(this.timeOf(record));
+  }
+
+  /** The time between two records; their number of lines if there is no clock, or if it has not moved. */
+  between(from: number, to: number, { say }: Speech): string {
+    const time = this.timeOf(to) - this.timeOf(from);
+    if (this.run.clock === 'exact' && 1 <= time) return time < 1000 ? timeText(time) : `${(time / 1000).toFixed(1)} s`;
+    return say('lines', { count: (this.core.line(to)?.line ?? 0) - (this.core.line(from)?.line ?? 0) });
+  }
+
+  words(record: number, speech: Speech): LineWords | undefined {
+    const line = this.core.line(record);
+    return line && lineWords(line, this.isText, speech);
+  }
+
+  /** The id that the views have for a server of the source. */
+  idOf(server: number): number {
+    return server - this.run.first + 1;
+  }
+
+  /** Each change of a server's role, term or health. */
+  *phases(): Generator<Omit<Stretch, 'tick'> & { readonly id: number; readonly record: number }> {
+    const phases = this.core.phases();
+    for (let at = 0; at < phases.length; at += PHASE) {
+      const [record = 0, id = 0, term = 0, doing = 0, isolated, guess] = phases.subarray(at, at + PHASE);
+      yield { id, record, term, doing: DOING[doing] ?? 'unknown', isIsolated: isolated === 1, isGuess: guess === 1 };
+    }
+  }
+
+  /** The ids of the servers that are seen to lead a term. */
+  winners(term: number): readonly number[] {
+    const leading = [...this.phases()].filter((phase) => phase.doing === 'leader' && phase.term === term && !phase.isGuess);
+    return [...new Set(leading.map(({ id }) => id))];
+  }
+
+  /** The cluster for the ring. Its time is the position of the record, because most messages take no time. */
+  view(record: number, speech: Speech, moment = this.core.moment(record)): ClusterView {
+    const message = ({ kind, from, to, term, count, sent, due }: MomentView['messages'][number]): MessageInFlight => {
+      const named = MESSAGE_KINDS[kind % GRANTED] ?? 'other';
+      const carries = named === 'append-entries';
+      return {
+        id: sent + 1,
+        kind: carries && count === undefined ? 'other' : named,
+        from: this.idOf(from),
+        to: this.idOf(to),
+        term: term ?? 0,
+        sent: sent - 1,
+        due: due + 1,
+        a: carries ? (count ?? 0) : Number(GRANTED <= kind),
+        b: count ? Number.POSITIVE_INFINITY : 0,
+        lost: false,
+        duplicate: false,
+        held: false,
+        text: this.words(sent, speech)?.whole ?? '',
+      };
+    };
+    return {
+      ...EMPTY_VIEW,
+      now: record,
+      first: this.run.first,
+      servers: moment.servers.map((server) => this.#node(server, moment, speech)),
+      cuts: moment.cuts.map(([from, to]) => ({ from: this.idOf(from), to: this.idOf(to) })),
+      messages: moment.messages.map(message),
+    };
+  }
+
+  #node(known: KnownServerView, { servers }: MomentView, speech: Speech): ServerNode {
+    const { server, term, role, commit, last } = known;
+    const hasVoted = (other: KnownServerView): boolean =>
+      other.term?.[0] === term?.[0] && [other.vote, ...other.granted].some((vote) => vote?.[0] === server);
+    return {
+      ...UNTRACED,
+      id: this.idOf(server),
+      role: role?.[0] ?? 'follower',
+      status: known.is_down ? 'crashed' : 'up',
+      term: term?.[0] ?? 0,
+      commitIndex: commit?.[0] ?? 0,
+      lastIndex: known.reach ?? 0,
+      votes: bitsOf(servers.filter(hasVoted).map((other) => this.idOf(other.server))),
+      isUnsure: role === undefined || known.is_guess,
+      labels: {
+        term: String(term?.[0] ?? UNKNOWN),
+        role: roleText(known, speech) ?? speech.say('role.unknown'),
+        last: String(last?.[0] ?? UNKNOWN),
+        commit: String(commit?.[0] ?? UNKNOWN),
+      },
+    };
+  }
+
+  /** The properties of the table of logs at a moment. */
+  logs(record: number, speech: Speech): Pick<KvraftLogs, 'read' | 'view' | 'leader' | 'partial'> {
+    const { say } = speech;
+    const moment = this.core.moment(record);
+    // Some programs have an entry at index 0, but the rows of the table count from 1.
+    const shift = Number(this.core.logs(record, 0, 1).some((log) => log.entries[0] !== undefined));
+    const row = (index: number | undefined): number => (index === undefined ? 0 : Math.min(INDEX_MAX, index + shift));
+    const read = (from: number, to: number): LogsView => {
+      const servers = this.core.logs(record, from - shift, to - from + 1).map(({ first, entries }, i) => {
+        const { base, last, commit, applied } = moment.servers[i] as KnownServerView;
+        const begin = Math.max(1, first === undefined ? row(base?.[0]) + 1 : row(first));
+        const log: LogsView['servers'][number] = {
+          server: i + 1,
+          first_index: begin,
+          last_index: last === undefined ? INDEX_MAX : row(last[0]),
+          commit_index: row(commit?.[0]),
+          last_applied: row(applied?.[0]),
+          durable_index: first === undefined ? 0 : INDEX_MAX,
+          entries: [],
+        };
+        // Unknown entries stay holes in the list.
+        for (const [at, entry] of entries.slice(Math.max(0, begin - from)).entries()) {
+          if (entry !== undefined) log.entries[at] = { term: entry[0], text: entry[1], client: 0, number: 0 };
+        }
+        return log;
+      });
+      return { from, to, servers };
+    };
+    const view = this.view(record, speech, moment);
+    const leaders = moment.servers.filter(({ role, is_down }) => role?.[0] === 'leader' && !is_down);
+    const [leader] = leaders.sort((a, b) => (b.term?.[0] ?? 0) - (a.term?.[0] ?? 0));
+    const peers = moment.servers.flatMap((peer, i) =>
+      peer === leader ? [] : [{ server: i + 1, next_index: row(leader?.next?.[0][i]), match_index: row(leader?.matched?.[0][i]) }],
+    );
+    const isShown = moment.servers.some(({ last }) => last !== undefined);
+    return {
+      read,
+      view: { ...view, servers: view.servers.map((node, i) => ({ ...node, lastIndex: row(moment.servers[i]?.reach) })) },
+      leader: leader && { id: this.idOf(leader.server), peers },
+      partial: { firstIndex: 1 - shift, unknown: say('unknown'), copy: say('logs.copy'), empty: say(isShown ? 'logs.empty' : 'logs.unknown') },
+    };
+  }
+}
+
+export function roleText({ role, is_guess }: KnownServerView, { t }: Speech): string | undefined {
+  return role && t(`role.${role[0]}`) + (is_guess ? '?' : '');
+}
+
+/** Values for which the ring draws nothing. All servers are voters. */
+const UNTRACED = {
+  votedFor: 0,
+  leader: 0,
+  lastApplied: 0,
+  timerFrom: 0,
+  timerDue: -1,
+  durableIndex: 0,
+  pendingWrites: 0,
+  storeKeys: 0,
+  waiting: 0,
+  asksFirst: false,
+  voters: -1,
+  learners: 0,
+  majorities: [],
+  clock: 100,
+  disk: { lies: false, disorder: false, full: false },
+} as const;

@@ -1,0 +1,244 @@
+import { css } from 'lit';
+
+export const roomStyles = css`
+  :host {
+    display: flex;
+    flex-direction: column;
+    box-sizing: border-box;
+    min-height: 100dvh;
+    padding: var(--gap-2) var(--gap-4) var(--gap-4);
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2);
+  }
+  header button.home {
+    padding-inline: var(--gap-1);
+    color: var(--ink);
+    font-size: var(--size-3);
+    font-weight: 700;
+  }
+  h1 {
+    margin: 0;
+    padding-inline-start: var(--gap-3);
+    border-inline-start: 1px solid var(--line);
+    font-size: inherit;
+    white-space: nowrap;
+  }
+  header p {
+    flex: 1;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  progress {
+    position: fixed;
+    inset: 0 0 auto;
+    width: 100%;
+    height: 0.5rem;
+  }
+  main {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: var(--gap-2);
+    padding-top: var(--gap-2);
+  }
+  .problem {
+    padding: var(--gap-3) var(--gap-4);
+    border: 1.5px solid var(--ink);
+    border-radius: var(--round-3);
+    background: var(--tint);
+    font-size: var(--size-3);
+    overflow-wrap: anywhere;
+  }
+  .door, .problem {
+    width: 100%;
+    max-width: 73rem;
+    margin-inline: auto;
+  }
+  .door {
+    display: grid;
+    grid-template-columns: minmax(0, 4fr) minmax(0, 5fr);
+    grid-template-rows: auto auto 1fr;
+    gap: var(--gap-5) 2rem;
+    padding-top: clamp(0.5rem, 4dvh, 3rem);
+  }
+  .welcome, .others {
+    grid-column: 1 / -1;
+  }
+  h2 {
+    font-size: clamp(1.5rem, 2.6vw, 2.375rem);
+    line-height: 1.2;
+    letter-spacing: -0.02em;
+  }
+  .welcome p {
+    margin-top: var(--gap-2);
+    font-size: var(--size-4);
+  }
+  .steps, form {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-1);
+  }
+  :is(.steps, form) h3, .as {
+    font-size: var(--size-3);
+  }
+  .steps .command {
+    min-height: 2.625rem;
+  }
+  .command + h3 {
+    margin-top: var(--gap-5);
+  }
+  textarea {
+    flex: 1;
+    min-height: 9rem;
+    padding: var(--gap-3);
+    font-size: var(--size-1);
+    resize: none;
+  }
+  form button {
+    align-self: start;
+  }
+  form:invalid button {
+    display: none;
+  }
+  .zone, .card {
+    grid-row: span 2;
+  }
+  .zone {
+    position: relative;
+    display: grid;
+    place-items: center;
+    border: 2px dashed var(--faint);
+    border-radius: 1rem;
+    background: var(--surface);
+  }
+  /* The empty lanes of a space-time diagram. */
+  .lanes {
+    position: absolute;
+    inset: var(--gap-5) 2rem;
+    display: grid;
+    align-content: space-between;
+  }
+  .lanes i {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-3);
+    color: var(--faint);
+    font-style: normal;
+  }
+  .lanes i::before {
+    content: attr(data-name);
+    display: grid;
+    place-items: center;
+    width: 2.125rem;
+    height: 2.125rem;
+    border: 1.5px dashed var(--hatch);
+    border-radius: 50%;
+  }
+  .lanes i::after {
+    content: '';
+    flex: 1;
+    border-top: 2px dotted var(--hatch);
+  }
+  .invite {
+    position: relative;
+    display: grid;
+    justify-items: center;
+    gap: var(--gap-3);
+    padding: var(--gap-4);
+    border-radius: 1rem;
+    background: var(--surface);
+    text-align: center;
+  }
+  .invite .buttons {
+    justify-content: center;
+  }
+  .invite h3, .found {
+    font-size: var(--size-5);
+    line-height: 1.25;
+  }
+  .others {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(18rem, 100%), 1fr));
+    gap: var(--gap-4) 2rem;
+    padding-top: var(--gap-4);
+    border-top: 1px solid var(--line);
+  }
+  .others .mono {
+    font-size: var(--size-1);
+    overflow-wrap: anywhere;
+  }
+  .card {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-3);
+    padding: var(--gap-5);
+    overflow-wrap: anywhere;
+  }
+  .card .buttons {
+    margin-top: auto;
+  }
+  .share {
+    width: 100%;
+    height: 0.625rem;
+    border-radius: var(--round-1);
+    background: var(--line);
+    fill: var(--faint);
+  }
+  .share rect + rect {
+    fill: var(--ink);
+  }
+  .quoted {
+    padding: var(--gap-1) var(--gap-3);
+    border-radius: var(--round-2);
+    background: var(--sunken);
+    font-size: var(--size-1);
+    line-height: 1.8;
+  }
+  .quoted p {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: fit-content(35%) minmax(0, 1fr);
+  }
+  dt, dd {
+    padding-block: 0.375rem;
+    border-top: 1px solid var(--line);
+  }
+  dt {
+    padding-inline-end: var(--gap-4);
+    color: var(--muted);
+  }
+  @media (max-width: 799px) {
+    :host {
+      padding-inline: var(--gap-2);
+    }
+    header {
+      flex-wrap: wrap;
+      gap: 0 var(--gap-1);
+    }
+    h1 {
+      flex: 1;
+      padding-inline-start: var(--gap-2);
+    }
+    header p, .another {
+      order: 1;
+    }
+    header p {
+      flex-basis: 45%;
+    }
+    .door {
+      display: flex;
+      flex-direction: column;
+      padding: var(--gap-2);
+    }
+    .lanes {
+      display: none;
+    }
+  }
+`;

@@ -1,0 +1,34 @@
+/** Where each promise is explained: its section of the paper, a lesson, and a scenario. The texts are `rule.PROPERTY`. */
+
+export const RULES: Readonly<Record<string, readonly [section: string, lesson: string, scenario: string]>> = {
+  'one-vote': ['§5.2', 'elections', 'bugs/vote-twice'],
+  'election-safety': ['§5.2', 'elections', 'bugs/count-old-votes'],
+  'majority-elects': ['§5.2', 'elections', 'bugs/half-is-enough'],
+  'leader-append-only': ['§5.3', 'replication', 'bugs/leader-drops-tail'],
+  'log-matching': ['§5.3', 'log-repair', 'bugs/ignore-prev-term'],
+  'leader-completeness': ['§5.4', 'who-may-lead', 'bugs/ignore-candidate-log'],
+  'state-machine-safety': ['§5.4.3', 'lab-applier', 'bugs/commit-unverified'],
+  'committed-on-quorum': ['§5.3, §5.4.2', 'figure-8', 'bugs/commit-old-terms'],
+  'committed-immutable': ['§5.3', 'log-repair', 'bugs/truncate-always'],
+  'state-order': ['§5.3, §7', 'snapshots', 'bugs/install-old-snapshot'],
+  'leader-knowledge': ['§5.3', 'replication', 'bugs/acknowledge-all'],
+  'durable-promises': ['§5.1', 'disks', 'persist-before-reply'],
+  'leader-elected': ['§5.2', 'lab-timer', 'split-vote'],
+  'quiet-terms': ['§5.2, §5.6', 'lab-timer', 'bugs/silent-heartbeats'],
+  'followers-catch-up': ['§5.3', 'lab-backup', 'figure-7'],
+  linearizability: ['§8', 'clients', 'lost-reply-broken'],
+  'stall-lock': ['', 'lab-applier', ''],
+};
+
+/** The promise that a note endangers, by the note's code. */
+export const ENDANGERED: Readonly<Record<string, string>> = {
+  'same-refusal': 'followers-catch-up',
+  'old-term-counted': 'committed-on-quorum',
+  'stale-candidate': 'leader-completeness',
+  'cut-without-conflict': 'committed-immutable',
+  'commit-went-back': 'state-order',
+  'old-snapshot': 'state-order',
+};
+
+/** The promises that decide who wins a term. */
+export const OF_ELECTIONS: readonly string[] = ['one-vote', 'election-safety', 'majority-elects'];

@@ -1,0 +1,97 @@
+/** The tests of a file, and the promises and notes of the open run. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { DiagnosisView, JudgedRun, PromiseView } from '../engine/evidence.ts';
+import { grouped } from '../i18n/translate.ts';
+import { withCode, type Speech } from './speech.ts';
+import { groups, hasFailed, isBroken, mostUrgent, standing } from './summary.ts';
+import { testName } from './verdict.ts';
+
+const SIGNS = { broken: '✗', holds: '✓', untold: '?' } as const;
+
+export const sign = (answer: PromiseView['standing'], { say }: Speech): TemplateResult =>
+  html`<span class="sign ${answer === 'broken' ? 'alarm' : ''}" role="img" aria-label=${say(`standing.${answer}`)}>${SIGNS[answer]}</span>`;
+
+/** The result as `go test` writes it. Runs that do not say how they ended are not counted. */
+function result(runs: readonly JudgedRun[]): string {
+  const failed = runs.filter(hasFailed).length;
+  const count = failed || runs.filter(({ passed }) => passed).length;
+  return count === 0 ? '' : `${runs.length === 1 ? '' : `${count} `}${failed === 0 ? 'ok' : 'FAIL'}`;
+}
+
+export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefined, open: (run?: JudgedRun) => void, speech: Speech): TemplateResult {
+  const { say } = speech;
+  const failed = runs.filter(hasFailed).length;
+  const sum = 0 < failed ? say('tests.failed', { failed, count: runs.length }) : runs.every(({ passed }) => passed) ? say('tests.passed') : '';
+  const option = (run: JudgedRun, i: number): TemplateResult => html`<option value=${run.at} .selected=${run === current}>
+    ${run.seed === undefined ? say('run', { number: i + 1 }) : say('seed', { seed: run.seed })} ${result([run])} ${isBroken(run) ? SIGNS.broken : ''}
+  </option>`;
+  const chosen = (event: Event): void => open(runs[Number((event.target as HTMLSelectElement).value)]);
+  return html`<section data-testid="own-tests">
+    <h3>${say('tests')} <span class="muted">${sum}</span></h3>
+    <ul class="tests">
+      ${groups(runs, ({ name }) => name).map((same) => {
+        const isOpen = current !== undefined && same.includes(current);
+        return html`<li class=${isOpen ? 'open' : ''}>
+          <button aria-current=${isOpen} @click=${() => open(mostUrgent(same) ?? same[0])}>
+            <span class="name">${testName(same[0], speech)}</span>
+            ${same.some(isBroken) ? sign('broken', speech) : nothing}
+            <span class=${same.some(hasFailed) ? 'strong' : 'muted'}>${result(same)}</span>
+          </button>
+          ${isOpen && 1 < same.length ? html`<select aria-label=${say('tests.run')} @change=${chosen}>${same.map(option)}</select>` : nothing}
+          ${isOpen && current.complaint !== '' ? html`<p class="complaint muted" title=${current.complaint}>${current.complaint}</p>` : nothing}
+        </li>`;
+      })}
+    </ul>
+    ${current === undefined || mostUrgent(runs) !== undefined ? nothing : html`<button class="link" @click=${() => open()}>${say('tests.all')}</button>`}
+  </section>`;
+}
+
+export function promiseList(run: JudgedRun, current: DiagnosisView | undefined, open: (finding: DiagnosisView) => void, speech: Speech): TemplateResult {
+  const { say, judge, tell, t } = speech;
+  const notes = run.findings.filter(({ property }) => property === undefined);
+  const violations = groups(run.findings.filter((finding) => !notes.includes(finding)), ({ property }) => property);
+  const untold = standing(run.promises, 'untold');
+  const names = (same: readonly PromiseView[]): TemplateResult | string => {
+    const all = same.map(({ property }) => judge(property)).join(t('list.comma'));
+    return same.length === 1 ? all : html`<details><summary>${say('promises.some', { count: same.length })}</summary>${all}</details>`;
+  };
+  const sentence = (finding: DiagnosisView): TemplateResult =>
+    html`<button class="sentence" aria-current=${finding === current} @click=${() => open(finding)}><span>${withCode(tell(finding.headline))}</span></button>`;
+  return html`<section data-testid="own-promises">
+      <h3>${say('promises')}</h3>
+      <ul>
+        ${violations.map((same) => {
+          const { property = '' } = same[0];
+          const isOpen = current?.property === property;
+          return html`<li class=${isOpen ? 'open' : ''} data-standing="broken">
+            <button class="strong" aria-current=${isOpen} @click=${() => open(same[0])}>
+              ${sign('broken', speech)} <span class="name">${judge(property)}</span>
+              ${run.promises.find((promise) => promise.property === property)?.count}
+            </button>
+            ${isOpen && 1 < same.length ? same.map(sentence) : nothing}
+          </li>`;
+        })}
+        ${standing(run.promises, 'holds').map(
+          ({ property, count }) => html`<li class="line" data-standing="holds" title=${say('checks', { count: grouped(count) })}>
+            ${sign('holds', speech)} <span class="name">${judge(property)}</span>
+          </li>`,
+        )}
+        ${groups(untold, ({ why }) => why?.code).map(
+          (same) => html`<li class="line muted" data-standing="untold">
+            ${sign('untold', speech)}
+            <div class="name">${names(same)}<small>${whyUntold(same[0], speech)}</small></div>
+          </li>`,
+        )}
+      </ul>
+    </section>
+    ${
+      notes.length === 0
+        ? nothing
+        : html`<section data-testid="own-notes">
+            <h3>${say('notes')}</h3>
+            <ul>${notes.map((note) => html`<li class=${note === current ? 'open' : ''}>${sentence(note)}</li>`)}</ul>
+          </section>`
+    }`;
+}
+
+export const whyUntold = ({ why }: PromiseView, { say, tell }: Speech): unknown => why && withCode(say('untold.because', { why: tell(why) }));

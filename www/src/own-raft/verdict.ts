@@ -1,0 +1,55 @@
+/** The first answer: one sentence, one variable, one place in the code. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { DiagnosisView, JudgedRun } from '../engine/evidence.ts';
+import type { Recording } from './recording.ts';
+import { withCode, type Speech } from './speech.ts';
+import { standing, totals } from './summary.ts';
+
+export const testName = ({ name, at }: JudgedRun, { say }: Speech): string => name.replace(/^Test(?=\w)/, '') || say('run', { number: at + 1 });
+
+/** The sentence for a finding, or else for a run, or else for all runs. */
+export function headline(runs: readonly JudgedRun[], run: JudgedRun | undefined, finding: DiagnosisView | undefined, speech: Speech): unknown {
+  const { say } = speech;
+  if (finding !== undefined) {
+    const text = speech.tell(finding.headline);
+    const stressed = finding.property === undefined ? undefined : say('stressed').split('|').find((words) => text.includes(words));
+    if (stressed === undefined) return withCode(text);
+    const at = text.indexOf(stressed);
+    return html`${withCode(text.slice(0, at))}<span class="alarm">${stressed}</span>${withCode(text.slice(at + stressed.length))}`;
+  }
+  if (run?.passed === false) return say('verdict.failed', { test: testName(run, speech) });
+  if (standing(run?.promises ?? totals(runs), 'holds').length === 0) return say('verdict.untold');
+  return run === undefined && 1 < runs.length ? say('verdict.clean.all', { count: runs.length }) : say('verdict.clean');
+}
+
+export function verdict(runs: readonly JudgedRun[], recording: Recording | undefined, finding: DiagnosisView | undefined, speech: Speech): TemplateResult {
+  const run = recording?.run;
+  return html`<div class="verdict">
+    <h2 tabindex="-1" data-testid="own-headline">${headline(runs, run, finding, speech)}</h2>
+    ${recording === undefined || finding === undefined ? balance(runs, run, speech) : clue(recording, finding, speech)}
+  </div>`;
+}
+
+function clue(recording: Recording, finding: DiagnosisView, speech: Speech): TemplateResult {
+  const { say, tell } = speech;
+  const { run } = recording;
+  const remarks = [say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) })];
+  if (finding.waiting !== undefined) remarks.push(say('verdict.stalled'));
+  else if (finding.property === undefined) remarks.push(say('verdict.note'));
+  else if (run.passed === true) remarks.push(say('verdict.passes'));
+  else if (finding !== run.findings[0]) remarks.push(say('verdict.later'));
+  else if (run.passed === false) remarks.push(say('verdict.began'));
+  return html`<p class="clue" data-testid="own-clue">
+      ${finding.clue === undefined ? nothing : withCode(tell(finding.clue))} ${withCode(tell(finding.look))}
+      ${finding.at === undefined ? nothing : html`<code class="place">${finding.at}</code>`}
+    </p>
+    <p class="muted">${remarks.join(' ')}</p>`;
+}
+
+function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, { say }: Speech): TemplateResult {
+  const promises = run?.promises ?? totals(runs);
+  const [held, untold] = [standing(promises, 'holds').length, standing(promises, 'untold').length];
+  return html`<p class="clue" data-testid="own-clue">
+    ${held === 0 ? nothing : say('verdict.held', { count: held })} ${untold === 0 ? say('verdict.only') : say('verdict.no-proof', { count: untold })}
+  </p>`;
+}
