@@ -80,3 +80,6 @@ pub mod shrink;
 
 #[cfg(feature = "lab")]
 pub mod nemesis;
+
+#[cfg(feature = "json")]
+pub mod node;

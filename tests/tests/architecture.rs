@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Each module of the core, with the modules that it may name. All arrows point up this list.
-const ARROWS: [(&str, &[&str]); 25] = [
+const ARROWS: [(&str, &[&str]); 26] = [
     ("types", &[]),
     ("sentence", &[]),
     ("encoding", &[]),
@@ -48,6 +48,7 @@ const ARROWS: [(&str, &[&str]); 25] = [
             "session", "sorted",
         ],
     ),
+    ("node", &["types", "sentence", "rng", "hash", "raft", "kv", "evidence"]),
 ];
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only

@@ -1,0 +1,100 @@
+//! What a node has saved. It gets all of it back with each `init`.
+
+use super::failure::{self, Result, at_most};
+use super::member::{Member, NUMBER_MAX};
+use super::message::LogEntry;
+use serde_json::{Value, json};
+
+/// The maximum size of a saved log, and of all applied commands, in bytes.
+pub const STORAGE_MAX: usize = 16 << 20;
+
+/// The size at which an entry is counted.
+pub fn size_of_entry(command: Option<&String>) -> usize {
+    32 + command.map_or(0, String::len)
+}
+
+#[derive(Clone, Debug)]
+pub struct SavedSnapshot {
+    pub index: u64,
+    pub term: u64,
+    pub data: String,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Saved {
+    /// Whether the node has saved anything in this run.
+    pub is_written: bool,
+    pub term: u64,
+    pub vote: Option<u32>,
+    pub snapshot: Option<SavedSnapshot>,
+    /// The entries after the snapshot. None until the node saves a log: then its log is unknown, not empty.
+    pub log: Option<Vec<LogEntry>>,
+}
+
+impl Saved {
+    /// The index of the last entry in the snapshot.
+    pub fn base(&self) -> u64 {
+        self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index)
+    }
+
+    pub fn entries(&self) -> &[LogEntry] {
+        self.log.as_deref().unwrap_or_default()
+    }
+
+    /// Carries out a `save`. If it writes the log, returns the number of entries that keep their place in the list.
+    pub fn write(&mut self, save: Member<'_>, servers: u32) -> Result<Option<usize>> {
+        save.only(&["term", "vote", "snapshot", "log", "from"])?;
+        self.is_written = true;
+        self.term = save.get("term").optional(Member::number)?.unwrap_or(self.term);
+        if save.names("vote") {
+            self.vote = save.get("vote").server_or_nobody(servers)?;
+        }
+        let base = self.base();
+        save.get("snapshot").optional(|snapshot| self.write_snapshot(snapshot))?;
+        let kept = save.names("log").then(|| self.write_log(save)).transpose()?;
+        Ok(if base == self.base() { kept } else { Some(0) })
+    }
+
+    fn write_snapshot(&mut self, snapshot: Member<'_>) -> Result {
+        snapshot.only(&["index", "term", "data"])?;
+        let index = snapshot.get("index").between(self.base(), NUMBER_MAX)?;
+        if index == 0 {
+            return Ok(());
+        }
+        let covered = usize::try_from(index - self.base()).unwrap_or(usize::MAX);
+        if let Some(log) = &mut self.log {
+            log.drain(..covered.min(log.len()));
+        }
+        let (term, data) = (snapshot.get("term").number()?, snapshot.get("data").text()?);
+        self.snapshot = Some(SavedSnapshot { index, term, data });
+        Ok(())
+    }
+
+    fn write_log(&mut self, save: Member<'_>) -> Result<usize> {
+        let first = self.base() + 1;
+        let log = self.log.get_or_insert_default();
+        let from =
+            save.get("from").optional(|from| from.between(first, first + log.len() as u64))?;
+        let at = usize::try_from(from.unwrap_or(first) - first).expect("it is in the list");
+        let entries = save.get("log").list(|entry| {
+            // Any other member would be gone after a restart. Term 0 is that of a dummy entry, which has no index here.
+            entry.only(&["term", "command"])?;
+            entry.get("term").between(1, NUMBER_MAX)?;
+            LogEntry::read(entry)
+        })?;
+        let equal = log[at..].iter().zip(&entries).take_while(|(old, new)| old == new).count();
+        log.truncate(at);
+        log.extend(entries);
+        let size = log.iter().map(|entry| size_of_entry(entry.command.as_ref())).sum();
+        at_most(size, STORAGE_MAX, failure::STORAGE_FULL)?;
+        Ok(at + equal)
+    }
+
+    pub fn to_json(&self) -> Value {
+        let snapshot = self.snapshot.as_ref().map(|SavedSnapshot { index, term, data }| {
+            json!({ "index": index, "term": term, "data": data })
+        });
+        let log: Value = self.entries().iter().map(LogEntry::to_json).collect();
+        json!({ "term": self.term, "vote": self.vote, "snapshot": snapshot, "log": log })
+    }
+}

@@ -1,0 +1,279 @@
+//! Gives a node a line, and carries out the line that it prints.
+
+use super::failure::{self, Failure, Result, at_most, clipped, ensure};
+use super::ledger::snapshot_data;
+use super::member::{self, Member};
+use super::message::RpcResponse;
+use super::network::{Cargo, RpcCall};
+use super::nodes::LINE_MAX;
+use super::output::{Application, Expected, Outgoing, Output};
+use super::trace::{add_log, text_of};
+use super::world::NodeWorld;
+use crate::kv::Op;
+use serde_json::{Map, Value, json};
+
+/// The maximum number of lines that nodes are given in one run.
+const LINES_MAX: u64 = 2_000_000;
+/// The maximum size of a run's trace.
+const TRACE_MAX: usize = 128 << 20;
+/// The number of characters that a failure shows of a line, and the trace of a `say`.
+const SHOWN: usize = 1000;
+
+/// The input of a node, as far as the meaning of its output depends on it.
+enum Occasion<'a> {
+    Init { offers_service: bool },
+    Message(u64, RpcCall),
+    Start(&'a str, Option<&'a Op>),
+    Other,
+}
+
+impl NodeWorld<'_> {
+    /// Begins a new life of a server that is down.
+    pub fn boot(&mut self, server: u32) -> Result {
+        self.trace.server(self.now, "start", server);
+        let machine = self.machine_mut(server);
+        machine.life += 1;
+        machine.memory.is_up = true;
+        // The service starts from the saved snapshot.
+        machine.memory.applied = machine.saved.base();
+        let saved = machine.saved.to_json();
+        let mut init =
+            json!({ "version": 1, "me": server, "servers": self.servers, "saved": saved });
+        let offers_service = !self.callers.is_empty() && !self.nodes.are_mixed();
+        if offers_service {
+            init["clients"] = json!({ "snapshotEvery": self.snapshot_every });
+        }
+        self.converse(server, &format!(r#""init":{init}"#), Occasion::Init { offers_service })
+            .map(drop)
+    }
+
+    pub fn expire_timer(&mut self, server: u32) -> Result {
+        self.memory_mut(server).timer = None;
+        self.tell(server, r#""timer":true"#)
+    }
+
+    pub fn deliver_message(&mut self, id: u64, call: RpcCall) -> Result {
+        let input = format!(r#""from":{},"message":{}"#, call.from, call.json);
+        self.converse(call.to, &input, Occasion::Message(id, call)).map(drop)
+    }
+
+    pub fn deliver_response(&mut self, call: &RpcCall, response: &str) -> Result {
+        self.traffic.responses += 1;
+        self.tell(
+            call.from,
+            &format!(r#""from":{},"response":{response},"sent":{}"#, call.to, call.json),
+        )
+    }
+
+    /// The lab's `Start`. Returns the index of the command, if the server accepts it.
+    pub fn propose(
+        &mut self,
+        server: u32,
+        command: &str,
+        request: Option<&Op>,
+    ) -> Result<Option<u64>> {
+        if !self.memory(server).is_up {
+            return Ok(None);
+        }
+        let input = format!(r#""start":{}"#, Value::from(command));
+        self.converse(server, &input, Occasion::Start(command, request))
+    }
+
+    /// Gives a node an input, as JSON without its braces.
+    pub fn tell(&mut self, server: u32, input: &str) -> Result {
+        self.converse(server, input, Occasion::Other).map(drop)
+    }
+
+    /// Gives a node an input, and then the snapshot that the service makes because of its output.
+    fn converse(
+        &mut self,
+        server: u32,
+        input: &str,
+        occasion: Occasion<'_>,
+    ) -> Result<Option<u64>> {
+        let accepted = self.exchange(server, input, occasion)?;
+        while let Some(index) = self.memory_mut(server).snapshot_due.take() {
+            let snapshot = json!({ "index": index, "data": snapshot_data(index) });
+            self.exchange(server, &format!(r#""snapshot":{snapshot}"#), Occasion::Other)?;
+        }
+        Ok(accepted)
+    }
+
+    fn exchange(
+        &mut self,
+        server: u32,
+        input: &str,
+        occasion: Occasion<'_>,
+    ) -> Result<Option<u64>> {
+        ensure(self.lines < LINES_MAX && self.trace.text.len() <= TRACE_MAX, || {
+            Failure::new(failure::RUN_TOO_LONG).with("most", &LINES_MAX).with("bytes", &TRACE_MAX)
+        })?;
+        self.lines += 1;
+        let (line, now, random) = (self.lines, self.now, self.dice.below(1 << 31));
+        let input = format!(r#"{{"line":{line},"now":{now},"random":{random},{input}}}"#);
+        let blame = |failure: Failure, output: Option<&str>| Failure {
+            input: Some(clipped(&input, SHOWN)),
+            output: output.map(|output| clipped(output, SHOWN)),
+            ..failure.of(server)
+        };
+        let output = self.nodes.exchange(server, &input).map_err(|failure| blame(failure, None))?;
+        self.carry_out(server, &output, occasion).map_err(|failure| blame(failure, Some(&output)))
+    }
+
+    fn carry_out(
+        &mut self,
+        server: u32,
+        line: &str,
+        occasion: Occasion<'_>,
+    ) -> Result<Option<u64>> {
+        at_most(line.len(), LINE_MAX, failure::LONG_LINE)?;
+        let value = member::parse(line)?;
+        let line = Member::line(&value);
+        let (now, servers, allows_own_kinds) = (self.now, self.servers, !self.nodes.are_mixed());
+        let output =
+            Output::read(line, Expected { line: self.lines, server, servers, allows_own_kinds })?;
+        for (member, input, is_asked) in [
+            ("response", "message", matches!(occasion, Occasion::Message(..))),
+            ("index", "start", matches!(occasion, Occasion::Start(..))),
+        ] {
+            let member = line.get(member);
+            ensure(is_asked || member.value.is_null(), || {
+                member.wrong(failure::UNASKED).with("input", &input)
+            })?;
+        }
+        if let Some(text) = output.say.filter(|text| !text.is_empty()) {
+            self.trace.object(now, "say", &json!({ "s": server, "text": clipped(&text, SHOWN) }));
+        }
+        if let Some(timer) = output.timer {
+            self.memory_mut(server).timer = Some(now + timer);
+        }
+        let written = line
+            .get("save")
+            .optional(|save| self.machine_mut(server).saved.write(save, servers))?;
+        let is_init = matches!(occasion, Occasion::Init { .. });
+        self.show(server, output.state, if is_init { Some(0) } else { written.flatten() });
+        if written.is_some() {
+            self.trace.server(now, "persist", server);
+        }
+        match (occasion, output.index) {
+            (Occasion::Init { offers_service }, _) => {
+                self.ledger.is_foreign |= offers_service && output.has_service;
+                let index = self.memory(server).applied;
+                if index > 0 {
+                    self.trace_restore(server, index);
+                }
+            }
+            (Occasion::Message(id, call), _) => self.respond(id, call, line.get("response"))?,
+            (Occasion::Start(command, request), Some(index)) => {
+                self.accept(server, index, command, request);
+            }
+            (Occasion::Start(..) | Occasion::Other, _) => {}
+        }
+        output.apply.into_iter().try_for_each(|application| self.apply(server, application))?;
+        if let (Some(_), Some(snapshot)) = (written, &self.machine(server).saved.snapshot) {
+            self.ledger.check_snapshot(snapshot.index, &snapshot.data)?;
+        }
+        output.send.into_iter().try_for_each(|message| self.send(server, message))?;
+        if self.ledger.is_foreign {
+            output.replies.into_iter().for_each(|reply| self.reply(server, reply));
+        }
+        Ok(output.index)
+    }
+
+    /// Traces the variables if they have changed, and the log after its first `kept` entries.
+    fn show(&mut self, server: u32, shown: Map<String, Value>, kept: Option<usize>) {
+        let machine = self.machine_mut(server);
+        let mut state = Map::new();
+        state.insert("s".into(), server.into());
+        if !shown.is_empty() && shown != machine.memory.state {
+            state.extend(shown.clone());
+            machine.memory.state = shown;
+        }
+        if let Some(kept) = kept {
+            add_log(&mut state, &machine.saved, kept);
+        }
+        if state.len() > 1 {
+            self.trace.object(self.now, "state", &Value::Object(state));
+        }
+    }
+
+    fn respond(&mut self, id: u64, call: RpcCall, response: Member<'_>) -> Result {
+        if response.optional(Member::object)?.is_none() {
+            self.trace.message(self.now, "answer", id);
+            self.trace.message(self.now, "lost", id);
+            return Ok(());
+        }
+        if let Some(kind) = call.kind {
+            let reply = RpcResponse::read(kind, response)?.to_json(kind);
+            self.trace.line(self.now, "answer", format_args!(r#""m":{id},"reply":{reply}"#));
+        } else {
+            self.trace.message(self.now, "answer", id);
+        }
+        let response = response.value.to_string();
+        self.traffic.bytes += response.len();
+        self.post(id, Cargo::Response(call, response));
+        self.network.check_load()
+    }
+
+    fn send(&mut self, from: u32, Outgoing { to, request, json }: Outgoing) -> Result {
+        let id = self.trace.send(self.now, Some(from), to, request.as_ref());
+        self.traffic.requests += 1;
+        self.traffic.bytes += json.len();
+        let (life, kind) = (self.machine(from).life, request.map(|request| request.kind));
+        self.post(id, Cargo::Message(RpcCall { from, life, to, kind, json }));
+        self.network.check_load()
+    }
+
+    fn accept(&mut self, server: u32, index: u64, command: &str, request: Option<&Op>) {
+        self.ledger.accept(command, request);
+        let mut line = json!({ "s": server, "index": index, "text": text_of(Some(command)) });
+        let memory = self.memory_mut(server);
+        if let Some(term) = memory.state.get("term") {
+            line["term"] = term.clone();
+        }
+        memory.started.extend(request.map(|request| (index, request.clone())));
+        self.trace.object(self.now, "propose", &line);
+    }
+
+    fn trace_restore(&mut self, server: u32, index: u64) {
+        self.trace.object(
+            self.now,
+            "apply",
+            &json!({ "s": server, "index": index, "snapshot": true }),
+        );
+    }
+
+    fn apply(&mut self, server: u32, application: Application) -> Result {
+        let applied = self.memory(server).applied;
+        let disorder = |index: u64| {
+            Failure::new(failure::APPLY_ORDER).with("index", &index).with("applied", &applied)
+        };
+        match application {
+            Application::Entry { index, command } => {
+                let text = Value::from(text_of(command.as_deref()));
+                self.trace.line(
+                    self.now,
+                    "apply",
+                    format_args!(r#""s":{server},"index":{index},"text":{text}"#),
+                );
+                ensure(index == applied + 1, || disorder(index))?;
+                self.ledger.apply(index, command)?;
+                self.memory_mut(server).applied = index;
+                if !self.ledger.is_foreign
+                    && self.snapshot_every.is_some_and(|every| index % every == 0)
+                {
+                    self.memory_mut(server).snapshot_due = Some(index);
+                }
+                self.serve(server, index);
+            }
+            Application::Snapshot { index, data } => {
+                self.trace_restore(server, index);
+                ensure(index >= applied, || disorder(index))?;
+                self.ledger.check_snapshot(index, &data)?;
+                let memory = self.memory_mut(server);
+                (memory.applied, memory.snapshot_due) = (index, None);
+            }
+        }
+        Ok(())
+    }
+}

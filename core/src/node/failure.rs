@@ -1,0 +1,116 @@
+//! Why a run fails: a node breaks the protocol, a limit is reached, or the test's demand is not met.
+
+use crate::sentence::{Fact, Sentence, Word};
+use std::fmt;
+
+/// The reason why a run has ended early.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// The stable code, for translations and programs.
+    pub code: &'static str,
+    /// The English text and its facts.
+    pub sentence: Sentence,
+    /// The server whose node is at fault, if it is a single one.
+    pub server: Option<u32>,
+    /// The beginning of the last line that this node was given.
+    pub input: Option<String>,
+    /// The beginning of the line that it printed then.
+    pub output: Option<String>,
+}
+
+impl Failure {
+    /// A failure with one of this module's texts.
+    pub fn new(text: &'static Word) -> Self {
+        let sentence = Sentence::plain(text.english);
+        Self { code: text.code, sentence, server: None, input: None, output: None }
+    }
+
+    /// Adds a fact. A long one is cut.
+    pub fn with(mut self, name: &'static str, fact: &dyn fmt::Display) -> Self {
+        self.sentence.facts.push((name, Fact::Name(clipped(&fact.to_string(), 200))));
+        self
+    }
+
+    /// Names the server.
+    pub fn of(mut self, server: u32) -> Self {
+        self.server = Some(server);
+        self.with("server", &format_args!("S{server}"))
+    }
+}
+
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.sentence.fmt(f)
+    }
+}
+
+impl std::error::Error for Failure {}
+
+pub(super) type Result<T = ()> = std::result::Result<T, Failure>;
+
+pub(super) fn ensure(holds: bool, otherwise: impl FnOnce() -> Failure) -> Result {
+    if holds { Ok(()) } else { Err(otherwise()) }
+}
+
+/// Fails with a text that names `count` and `most`, if the count is too high.
+pub(super) fn at_most(count: usize, most: usize, text: &'static Word) -> Result {
+    ensure(count <= most, || Failure::new(text).with("count", &count).with("most", &most))
+}
+
+/// The first characters of a text.
+pub(super) fn clipped(text: &str, most: usize) -> String {
+    match text.char_indices().nth(most) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+macro_rules! texts {
+    ($($name:ident = $code:literal, $english:literal;)*) => {
+        $(#[doc = $english] pub const $name: &Word = &Word::new($code, $english);)*
+
+        /// All texts of this module.
+        pub const TEXTS: &[&Word] = &[$($name),*];
+    };
+}
+
+texts! {
+    WAITS = "waits", "{server} printed no line within {seconds} s. Print one line for each line that you read, flush it, and never wait.";
+    NO_LINE = "no-line", "{server} gave no output in `step`. A module prints one line and flushes it; a class returns an object, not a promise.";
+    ENDED = "ended", "{server} has ended: {reason}";
+    LONG_LINE = "long-line", "{server} printed a line of more than {most} bytes.";
+    NO_JSON = "no-json", "{server} printed a line that is no JSON object. Use `say` or stderr for your own output.";
+    OUT_OF_STEP = "out-of-step", "{server} did not repeat `\"line\":{line}`. Print exactly one line for each line that you read, with its number.";
+    UNKNOWN = "unknown", "{server} printed the unknown member `{member}`; expected one of {known}.";
+    NUMBER = "number", "{server}: `{member}` must be a whole number from {least} to {most}.";
+    STRING = "string", "{server}: `{member}` must be a string.";
+    LIST = "list", "{server}: `{member}` must be a list.";
+    OBJECT = "object", "{server}: `{member}` must be an object.";
+    CHOICE = "choice", "{server}: `{member}` must be one of {known}.";
+    UNASKED = "unasked", "{server} printed `{member}`, but its input had no `{input}`.";
+    TO_ITSELF = "to-itself", "{server} sent a message to itself. Send only to the other servers.";
+    APPLY_ORDER = "apply-order", "{server} applied index {index} after index {applied}. Apply each entry once and in order, no-ops too.";
+    APPLY_DIFFERS = "apply-differs", "{server} applied `{found}` at index {index}, where `{expected}` was applied before.";
+    INVENTED = "invented", "{server} applied `{found}`, which no server has accepted as a command.";
+    WRONG_SNAPSHOT = "wrong-snapshot", "{server} has a snapshot of index {index} with data that the service did not make for this index.";
+    NETWORK_FULL = "network-full", "{server} floods the network: more than {most} messages or {bytes} bytes are under way.";
+    STORAGE_FULL = "storage-full", "{server} has saved or applied more than {most} bytes.";
+    RUN_TOO_LONG = "run-too-long", "The run has more than {most} lines or {bytes} bytes of trace. Set longer timers, or send less.";
+    SILENT = "silent", "No message got a response. Set a `timer`, `send` when it expires, and give a `response` to each `message`.";
+    NO_LEADER = "no-leader", "Expected one leader, but no connected server shows the role `leader` in its `state`.";
+    TWO_LEADERS = "two-leaders", "S{one} and S{other} both lead term {term}.";
+    MINORITY_LEADER = "minority-leader", "{server} became leader without a majority.";
+    TERMS = "terms", "The servers do not stay in one term, although the network is reliable.";
+    NO_AGREEMENT = "no-agreement", "The command `{command}` was not applied in time by {count} of the servers.";
+    REFUSED = "refused", "{server} is leader, but gave no `index` for a command.";
+    MINORITY_COMMIT = "minority-commit", "Index {index} was applied without a majority.";
+    MANY_RPCS = "many-rpcs", "The servers sent {count} requests; expected at most {most}.";
+    MANY_BYTES = "many-bytes", "The servers sent {count} bytes; expected at most {most}. Send each command to each follower once.";
+    NO_SNAPSHOT = "no-snapshot", "{server} has saved no snapshot.";
+    LONG_LOG = "long-log", "{server} has saved a log of {count} entries; with snapshots, expected at most {most}.";
+    LARGE_SNAPSHOT = "large-snapshot", "{server} has a snapshot of {count} bytes for one key; expected at most {most}.";
+    NO_REPLY = "no-reply", "C{client} got no reply within {seconds} s, although it reaches a majority.";
+    MINORITY_REPLY = "minority-reply", "C{client} got a reply from a minority.";
+    WRONG_VALUE = "wrong-value", "C{client} read `{found}`; expected `{expected}`.";
+    SLOW = "slow", "An operation took {count} ms on average; expected at most {most}. Send new entries at once, not with the next heartbeat.";
+}

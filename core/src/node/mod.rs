@@ -1,0 +1,59 @@
+//! One line in, one line out: a Raft in any language, in a world with virtual time.
+//!
+//! A *node* is a program that reads a line of JSON and prints a line of JSON. It has no threads, clock,
+//! network or disk: the world here has them all, so a seed decides the whole run. [`Test::run`] runs a
+//! test of the course on any [`Nodes`], and writes a trace for [`evidence`](crate::evidence).
+//! [`Witness`] is this crate's Raft as a node.
+//!
+//! ```
+//! use kvraft_core::node::{Test, Witnesses};
+//!
+//! let test = Test::named("ReElection")[0];
+//! let run = test.run(7, &mut Witnesses::default());
+//! assert_eq!(run.failure, None);
+//! assert!(run.trace.contains(r#""role":"leader""#));
+//! ```
+//!
+//! The protocol is described in
+//! [the manual](https://github.com/kvraft-lab/kvraft-lab/blob/main/www/docs/en/nodes.md).
+
+pub mod failure;
+
+mod member;
+
+mod message;
+
+mod disk;
+
+mod output;
+
+mod nodes;
+
+mod witness;
+
+mod trace;
+
+mod network;
+
+mod ledger;
+
+mod world;
+
+mod exchange;
+
+mod clients;
+
+mod tester;
+
+mod raft_lab;
+
+mod durable_lab;
+
+mod kv_lab;
+
+mod suite;
+
+pub use failure::Failure;
+pub use nodes::{LINE_MAX, Nodes};
+pub use suite::{Run, Test};
+pub use witness::{AmongOurs, Witness, Witnesses};
