@@ -13,6 +13,7 @@ import { libtest, playwright, vitest } from './outcome.mjs';
 import { plain, root, run, runNode, say, SetupError, www } from './run.mjs';
 import { buildSamples } from './samples.mjs';
 import { checkSize } from './size.mjs';
+import { startersEnv } from './starters.mjs';
 import { buildBindings, buildWasm, buildWasmToServe, hostProgram } from './wasm.mjs';
 
 /** The groups that `npm test` runs. */
@@ -23,7 +24,7 @@ export const GROUPS = ['rust', 'page', 'e2e'];
  * theme, language and size; the guides, and notes built with other tools, which take minutes to install; benchmarks of
  * other libraries, which need forty crates.
  */
-export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'notes', 'peers'];
+export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'nodes', 'notes', 'peers'];
 
 /**
  * @typedef {object} Step
@@ -60,6 +61,13 @@ export const STEPS = [
     lane: 'rust',
     groups: ['rust'],
     run: () => rustTests(['test', ...TESTED, '--no-fail-fast']),
+  },
+  {
+    // Slow, because the starters need six languages.
+    name: 'nodes',
+    lane: 'rust',
+    groups: ['nodes'],
+    run: async () => rustTests(['test', ...TESTED, '--test', 'nodes', '--', '--ignored'], await startersEnv()),
   },
   {
     name: 'peers',

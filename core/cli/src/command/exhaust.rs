@@ -115,7 +115,7 @@ pub struct Arguments {
 /// The exit code for a search that stopped before its end.
 const RAN_OUT: u8 = 2;
 
-fn bug(name: &str) -> Result<Bug, String> {
+pub fn bug(name: &str) -> Result<Bug, String> {
     let known = Bug::ALL.iter().copied().find(|bug| bug.id() == name);
     known.ok_or_else(|| format!("{name:?} is no bug of the catalogue"))
 }

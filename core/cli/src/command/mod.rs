@@ -8,6 +8,7 @@ mod explore;
 mod gallery;
 mod lab;
 mod merge;
+mod node;
 mod replay;
 mod results;
 mod review;
@@ -33,6 +34,7 @@ struct Arguments {
 enum Subcommands {
     Run(run::Arguments),
     Lab(lab::Arguments),
+    Node(node::Arguments),
     Explore(explore::Arguments),
     Exhaust(exhaust::Arguments),
     Replay(replay::Arguments),
@@ -52,6 +54,7 @@ pub fn run() -> ExitCode {
         Ok(arguments) => match arguments.command {
             Subcommands::Run(arguments) => run::run(&arguments),
             Subcommands::Lab(arguments) => lab::run(&arguments),
+            Subcommands::Node(arguments) => node::run(&arguments),
             Subcommands::Explore(arguments) => explore::run(&arguments),
             Subcommands::Exhaust(arguments) => exhaust::run(&arguments),
             Subcommands::Replay(arguments) => replay::run(&arguments),

@@ -1,0 +1,151 @@
+//! `kvraft-lab node`: the course's tests for a Raft in any language.
+
+mod cluster;
+mod module;
+mod process;
+mod report;
+mod search;
+
+use super::exhaust::bug;
+use super::explore::seeds;
+use super::{say, unreadable};
+use cluster::Launcher;
+use kvraft_core::node::{Test, Witness};
+use kvraft_core::raft::Bug;
+use module::ModuleNode;
+use process::ProcessNode;
+use std::ffi::OsString;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::time::Duration;
+
+/// Test your own Raft, in any language, in virtual time.
+///
+/// Your program reads a line of JSON and prints a line of JSON; `--starter` shows how. The command
+/// stops at the first run that fails its test or in which a judge reports a violation.
+///
+/// Exits with 0 if all runs are clean, else with 1; 64 for wrong arguments; 65 if the program cannot
+/// be started or the trace cannot be written.
+#[derive(clap::Args)]
+#[command(group = clap::ArgGroup::new("task").required(true))]
+#[expect(clippy::struct_excessive_bools, reason = "they are flags")]
+pub struct Arguments {
+    /// Your program with its arguments, or a `.wasm` module. Put `--` before it if it has options.
+    #[arg(group = "task")]
+    program: Vec<OsString>,
+    /// The tests: `raft`, `kv`, `all`, a part such as `3A`, a name, or a part of one. May be repeated.
+    #[arg(long, value_parser = known_tests, default_value = "raft", value_delimiter = ',')]
+    test: Vec<String>,
+    /// The seeds, without the last one.
+    #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "0..1")]
+    seeds: Range<u64>,
+    /// Run your program only as S0, and our Raft as all other servers.
+    #[arg(long)]
+    among_ours: bool,
+    /// The file for the trace of the run that failed, or else of the last run.
+    #[arg(long, value_name = "FILE", default_value = "raft.jsonl")]
+    out: PathBuf,
+    /// The time for one line. The first line of a process may take six times as long.
+    #[arg(long, value_name = "SECONDS", default_value = "5", value_parser = clap::value_parser!(u64).range(1..=86_400))]
+    wait: u64,
+    /// Print an object for each run instead of the table.
+    #[arg(long)]
+    json: bool,
+    /// Print a program to start from.
+    #[arg(long, value_name = "LANGUAGE", group = "task")]
+    starter: Option<Language>,
+    /// Print the names of all tests.
+    #[arg(long, group = "task")]
+    list: bool,
+    /// Be a node: run our Raft on stdin and stdout.
+    #[arg(long, group = "task")]
+    serve: bool,
+    /// Switch on a bug of the catalogue in the node of `--serve`. May be repeated.
+    #[arg(long, value_name = "ID", value_parser = bug, conflicts_with_all = ["program", "starter", "list"])]
+    bug: Vec<Bug>,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Language {
+    Python,
+    #[value(alias = "js")]
+    Javascript,
+    Rust,
+    #[value(alias = "c++")]
+    Cpp,
+    Java,
+    Go,
+}
+
+impl Language {
+    fn starter(self) -> &'static str {
+        match self {
+            Self::Python => include_str!("../../../starters/raft.py"),
+            Self::Javascript => include_str!("../../../starters/raft.mjs"),
+            Self::Rust => include_str!("../../../starters/raft.rs"),
+            Self::Cpp => include_str!("../../../starters/raft.cpp"),
+            Self::Java => include_str!("../../../starters/Raft.java"),
+            Self::Go => include_str!("../../../starters/raft.go"),
+        }
+    }
+}
+
+fn known_tests(name: &str) -> Result<String, String> {
+    if Test::named(name).is_empty() {
+        Err(format!(
+            "no test has this name; expected {}, or a name from --list",
+            Test::GROUPS.join(", ")
+        ))
+    } else {
+        Ok(name.to_owned())
+    }
+}
+
+/// Does the task that the arguments name.
+pub fn run(arguments: &Arguments) -> ExitCode {
+    let result = if let Some(language) = arguments.starter {
+        say(language.starter().trim_end());
+        Ok(ExitCode::SUCCESS)
+    } else if arguments.list {
+        Test::ALL.iter().map(|test| test.name).for_each(say);
+        Ok(ExitCode::SUCCESS)
+    } else if arguments.serve {
+        serve(&arguments.bug)
+    } else {
+        launcher(arguments).and_then(|launch| search::run(arguments, &*launch))
+    };
+    result.unwrap_or_else(|error| unreadable(&error))
+}
+
+fn serve(bugs: &[Bug]) -> Result<ExitCode, String> {
+    let mut witness = Witness::new(bugs.iter().copied().collect());
+    for (number, line) in (1_u64..).zip(std::io::stdin().lines()) {
+        let line = line.map_err(|error| format!("Line {number}: {error}"))?;
+        let blame = |failure: kvraft_core::node::Failure| failure.with("server", &"The caller");
+        say(&witness
+            .step(&line)
+            .map_err(|failure| format!("Line {number}: {}", blame(failure)))?);
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+fn launcher(arguments: &Arguments) -> Result<Box<Launcher>, String> {
+    let (words, wait) = (arguments.program.clone(), Duration::from_secs(arguments.wait));
+    let path = Path::new(&words[0]);
+    let name = path.display().to_string();
+    if path.extension().is_some_and(|extension| extension == "wasm") {
+        let program = module::load(path).map_err(|error| format!("{name}: {error}"))?;
+        let words: Vec<String> = words.iter().map(|word| word.display().to_string()).collect();
+        return Ok(Box::new(move || match ModuleNode::start(&program, words.clone(), wait) {
+            Ok(node) => Ok(Box::new(node)),
+            Err(stop) => Err(format!("{name}: {stop}")),
+        }));
+    }
+    Ok(Box::new(move || match ProcessNode::start(&words[0], &words[1..], wait) {
+        Ok(node) => Ok(Box::new(node)),
+        Err(error) => Err(format!(
+            "{name} cannot be started: {error}. Name it as in a shell: `./raft`, or `python3 raft.py`."
+        )),
+    }))
+}

@@ -1,0 +1,103 @@
+//! Judges the trace of a run, and tells the result.
+
+use crate::command::review;
+use kvraft_core::evidence::{self, Evidence, Review};
+use kvraft_core::node::Run;
+use serde_json::{Value, json};
+
+/// The number of lines of stderr that are printed: of the node at fault, or else of each node.
+const STDERR_LINES: [usize; 2] = [30, 5];
+
+const DIFFERS: &str = "A second run with this seed was different. Use only `now` and `random`, keep no variable \
+    over an `init`, and do not depend on the order of a hash table.";
+
+pub struct Judged {
+    test: &'static str,
+    pub seed: u64,
+    pub run: Run,
+    evidence: Evidence,
+    reviews: Vec<Review>,
+}
+
+/// The facts that are gathered only after a run that was not clean.
+pub struct Aftermath {
+    /// The end of each node's stderr.
+    pub stderr: Vec<String>,
+    /// Whether a second run was the same; none if it was not tried.
+    pub repeats: Option<bool>,
+}
+
+impl Judged {
+    pub fn new(test: &'static str, seed: u64, run: Run) -> Result<Self, String> {
+        let evidence = evidence::read(&run.trace);
+        let evidence =
+            evidence.map_err(|error| format!("The trace of {test}, seed {seed}: {error}"))?;
+        Ok(Self { test, seed, run, reviews: review::reviews(&evidence), evidence })
+    }
+
+    fn has_violation(&self) -> bool {
+        self.reviews.iter().any(|review| !review.violations.is_empty())
+    }
+
+    pub fn is_clean(&self) -> bool {
+        self.run.failure.is_none() && !self.has_violation()
+    }
+
+    pub fn in_words(&self, aftermath: &Aftermath) -> String {
+        let Self { test, seed, run, .. } = self;
+        let mut lines = vec![String::new()];
+        if let Some(failure) = &run.failure {
+            lines.push(format!("{test}, seed {seed}, at {} ms: {failure}", run.virtual_ms));
+            lines.extend(failure.input.iter().map(|line| format!("  > {line}")));
+            lines.extend(failure.output.iter().map(|line| format!("  < {line}")));
+        } else {
+            lines.push(format!(
+                "{test}, seed {seed}: the test passed, but a judge reports a violation."
+            ));
+        }
+        let at_fault = run.failure.as_ref().and_then(|failure| failure.server);
+        for (server, stderr) in (0..).zip(&aftermath.stderr) {
+            if !stderr.is_empty() && at_fault.is_none_or(|at_fault| at_fault == server) {
+                let skipped = stderr
+                    .lines()
+                    .count()
+                    .saturating_sub(STDERR_LINES[usize::from(at_fault.is_none())]);
+                lines.push(format!("The end of S{server}'s stderr:"));
+                lines.extend(stderr.lines().skip(skipped).map(|line| format!("  {line}")));
+            }
+        }
+        if self.has_violation() || self.reviews.iter().any(|review| !review.notes.is_empty()) {
+            lines.push("The judges:".to_owned());
+            // The findings are the indented lines, after the test's complaint.
+            let words = review::in_words(&self.evidence, &self.reviews);
+            let findings = words.lines().filter_map(|line| line.strip_prefix("    "));
+            lines.extend(findings.skip(run.failure.is_some().into()).map(str::to_owned));
+        }
+        if aftermath.repeats == Some(false) {
+            lines.push(DIFFERS.to_owned());
+        }
+        // A node's text must not steer the terminal.
+        lines.iter().map(|line| line.replace(char::is_control, " ")).collect::<Vec<_>>().join("\n")
+    }
+
+    pub fn in_json(&self, aftermath: Option<&Aftermath>) -> Value {
+        let run = &self.run;
+        let mut object = json!({
+            "test": self.test, "seed": self.seed, "passed": self.is_clean(),
+            "virtualMs": run.virtual_ms, "rpcs": run.rpcs, "lines": run.lines,
+        });
+        if let Some(failure) = &run.failure {
+            object["failure"] = json!({
+                "code": failure.code, "text": failure.to_string(), "server": failure.server,
+                "input": failure.input, "output": failure.output,
+            });
+        }
+        if let Some(Aftermath { stderr, repeats }) = aftermath {
+            object["violations"] =
+                review::in_json("", &self.evidence, &self.reviews)["runs"][0]["violations"].take();
+            object["stderr"] = json!(stderr);
+            object["repeats"] = json!(repeats);
+        }
+        object
+    }
+}

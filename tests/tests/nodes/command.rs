@@ -1,0 +1,109 @@
+//! `kvraft-lab node`, with processes and modules.
+
+use kvraft_core::node::Witnesses;
+use serde_json::Value;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+pub const LAB: &str = env!("CARGO_BIN_EXE_kvraft-lab");
+
+pub fn folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("nodes").join(name);
+    fs::create_dir_all(&folder).expect("it can be made");
+    folder
+}
+
+/// The exit code, and all that was printed.
+pub fn node(folder: &Path, options: &str, program: &[&str]) -> (i32, String) {
+    let mut command = Command::new(LAB);
+    command.arg("node").args(options.split_whitespace()).arg("--").args(program);
+    let output = command.current_dir(folder).output().expect("it was built");
+    let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    (output.status.code().expect("it ends by itself"), printed)
+}
+
+#[test]
+fn processes_make_the_same_run_as_objects() {
+    let (folder, expected) =
+        (folder("same"), crate::run("Persist13C", 4, &mut Witnesses::default()));
+    for company in ["", "--among-ours"] {
+        let options = format!("--test Persist13C --seeds 3..5 --wait 600 {company}");
+        let (code, printed) = node(&folder, &options, &[LAB, "node", "--serve"]);
+        assert!(code == 0 && printed.contains("2 passed, 0 failed"), "{printed}");
+        assert!(
+            fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept") == expected.trace
+        );
+    }
+}
+
+#[test]
+fn the_search_stops_at_a_violation_in_a_test_that_passes() {
+    let options = "--test ManyElections --seeds 0..100 --wait 600 --json";
+    let (code, printed) =
+        node(&folder("guilty"), options, &[LAB, "node", "--serve", "--bug", "vote-twice"]);
+    let last: Value =
+        serde_json::from_str(printed.lines().last().unwrap_or_default()).expect("it is JSON");
+    assert_eq!((code, &last["failure"]), (1, &Value::Null));
+    assert_eq!(last["violations"][0]["property"], "one-vote");
+    assert_eq!(last["repeats"], true);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_process_that_ends_babbles_or_floods_is_named() {
+    for (script, expected) in [
+        (
+            r"printf 'oh\033no' >&2; exit 3",
+            ["S0 has ended: exit status: 3.", "S0's stderr:\n  oh no"],
+        ),
+        ("echo starting", ["S0 printed a line that is no JSON object", "< starting"]),
+        ("exec cat /dev/zero", ["S0 printed a line of more than", "--seeds 0..1"]),
+        (r#"exec yes '{"line":1}'"#, ["S1 did not repeat", r#"> {"line":2,"#]),
+        ("yes | head -c 9000000 >&2; echo last >&2", ["S0 has ended", "y\n  last"]),
+        (
+            r#"echo "{\"line\":1,\"say\":\"$$\"}""#,
+            ["S1", "A second run with this seed was different"],
+        ),
+    ] {
+        let (code, printed) = node(&folder("bad"), "--wait 600", &["sh", "-c", script]);
+        assert!(code == 1 && printed.len() < 4000, "{printed}");
+        assert!(expected.iter().all(|text| printed.contains(text)), "{printed}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_process_that_waits_is_named() {
+    let script = r#"echo '{"line":1,"timer":1}'; exec sleep 600"#;
+    let (code, printed) = node(&folder("waits"), "--wait 1 --among-ours", &["sh", "-c", script]);
+    assert!(code == 1 && printed.contains("S0 printed no line within"), "{printed}");
+}
+
+#[test]
+fn a_module_that_is_silent_or_crashes_is_named() {
+    // A module that exports `step`, a function of one instruction: `nop`, or `unreachable`.
+    let head = b"\0asm\x01\0\0\0\x01\x04\x01\x60\0\0\x03\x02\x01\0\x07\x08\x01\x04step\0\0\x0a\x05\x01\x03\0";
+    let folder = folder("modules");
+    for (instruction, expected) in [(1, "S0 gave no output"), (0, "S0 has ended")] {
+        fs::write(folder.join("a.wasm"), [&head[..], &[instruction, 0x0b]].concat())
+            .expect("it can be written");
+        let (code, printed) = node(&folder, "", &["a.wasm"]);
+        assert!(code == 1 && printed.contains(expected), "{printed}");
+    }
+}
+
+#[test]
+fn wrong_arguments_are_explained() {
+    for (options, expected_code, expected) in [
+        ("", 64, "--starter"),
+        ("./raft --test 9Z", 64, "expected raft, kv"),
+        ("./raft --bug vote-twice", 64, "--bug"),
+        ("--starter cobol", 64, "python"),
+        ("./missing", 65, "./missing cannot be started"),
+        ("missing.wasm", 65, "missing.wasm"),
+    ] {
+        let (code, printed) = node(&folder("arguments"), options, &[]);
+        assert!(code == expected_code && printed.contains(expected), "{options}: {printed}");
+    }
+}

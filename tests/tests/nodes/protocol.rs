@@ -1,0 +1,129 @@
+//! Nodes that break the protocol, lie, or flood.
+
+use crate::{complaints, run};
+use kvraft_core::node::{AmongOurs, Nodes, Run, Witnesses, failure};
+use kvraft_core::rng::Rng;
+use serde_json::{Value, json};
+
+/// Correct nodes whose outputs are changed.
+fn changed(mut change: impl FnMut(u32, &mut Value)) -> impl Nodes {
+    let mut inner = Witnesses::default();
+    move |server, line: &str| {
+        let mut output = serde_json::from_str(&inner.exchange(server, line)?).expect("it is JSON");
+        change(server, &mut output);
+        Ok(output.to_string())
+    }
+}
+
+fn sentence(run: &Run) -> String {
+    assert!(!complaints(run).is_empty());
+    run.failure.as_ref().map(ToString::to_string).unwrap_or_default()
+}
+
+#[test]
+fn a_wrong_member_is_named_with_its_server() {
+    for (member, value, expected) in [
+        ("line", json!(0), "did not repeat `\"line\":2`"),
+        ("sned", json!([]), "unknown member `sned`"),
+        ("timer", json!(1.5), "`timer` must be a whole number"),
+        ("timer", json!(u64::MAX), "`timer` must be a whole number"),
+        ("send", json!({}), "`send` must be a list"),
+        ("send", json!([{ "to": 3 }]), "`send[0].to` must be a whole number from 0 to 2"),
+        ("send", json!([{ "to": 1 }]), "to itself"),
+        ("send", json!([{ "to": 0, "kind": "vote", "term": 1 }]), "`send[0].lastLogIndex`"),
+        ("send", json!(vec![json!({ "to": 0, "kind": "x" }); 20_001]), "floods the network"),
+        ("say", json!("x".repeat(5 << 20)), "a line of more than 4194304 bytes"),
+        ("state", json!({ "role": "king" }), "`state.role` must be one of follower"),
+        ("response", json!({}), "its input had no `message`"),
+        ("index", json!(1), "its input had no `start`"),
+        ("save", json!({ "from": 2, "log": [] }), "`save.from` must be a whole number from 1 to 1"),
+        ("save", json!({ "log": [{ "term": 0 }] }), "`save.log[0].term`"),
+        (
+            "save",
+            json!({ "snapshot": { "index": 9, "term": 1, "data": "" } }),
+            "snapshot of index 9",
+        ),
+        ("apply", json!([{ "index": 2 }]), "applied index 2 after index 0"),
+        ("apply", json!([{ "index": 1, "command": "x" }]), "`x`, which no server has accepted"),
+    ] {
+        let mut nodes = changed(|server, output| {
+            if server == 1 {
+                output[member] = value.clone();
+            }
+        });
+        let told = sentence(&run("Hello", 0, &mut nodes));
+        assert!(told.starts_with("S1") && told.contains(expected), "{expected}: {told}");
+    }
+}
+
+#[test]
+fn each_part_of_the_lab_needs_its_member() {
+    for (member, test, code) in [
+        ("response", "Hello", "silent"),
+        ("state", "InitialElection", "no-leader"),
+        ("apply", "BasicAgree", "no-agreement"),
+        ("save", "Persist13C", "apply-differs"),
+        ("save", "SnapshotBasic", "no-snapshot"),
+        ("apply", "OnePartition", "no-reply"),
+    ] {
+        let run = run(test, 0, &mut changed(|_, output| output[member] = Value::Null));
+        assert_eq!(complaints(&run).first(), Some(&code), "{member}");
+    }
+}
+
+#[test]
+fn a_node_that_saves_nothing_yet_passes_tests_without_crashes() {
+    let mut nodes = changed(|_, output| output["save"] = Value::Null);
+    assert_eq!(complaints(&run("Rejoin", 0, &mut nodes)), [""; 0]);
+    assert_eq!(complaints(&run("Rejoin", 0, &mut AmongOurs::new(&mut nodes))), [""; 0]);
+}
+
+#[test]
+fn lines_as_windows_prints_them_make_the_same_run() {
+    let mut inner = Witnesses::default();
+    let mut nodes = |server, line: &str| Ok(format!("\u{feff}{}\r", inner.exchange(server, line)?));
+    assert_eq!(run("Hello", 0, &mut nodes), run("Hello", 0, &mut Witnesses::default()));
+}
+
+#[test]
+fn a_timer_of_zero_lets_time_pass() {
+    let mut nodes = changed(|_, output| *output = json!({ "line": output["line"], "timer": 0 }));
+    assert_eq!(run("Hello", 0, &mut nodes).virtual_ms, 5000);
+}
+
+fn distort(value: &mut Value, rng: &mut Rng) {
+    match value {
+        Value::Number(_) if rng.chance(100) => {
+            *value = json!(rng.pick(&[0_u64, 1, 2, 7, 1 << 32, (1 << 53) - 1]));
+        }
+        Value::Bool(flag) => *flag ^= rng.chance(200),
+        Value::Array(items) => items.iter_mut().for_each(|item| distort(item, rng)),
+        Value::Object(members) => members.values_mut().for_each(|member| distort(member, rng)),
+        Value::Null | Value::Number(_) | Value::String(_) => {}
+    }
+}
+
+#[test]
+#[ignore = "slow; the group `nodes` runs it"]
+fn a_liar_is_caught_and_makes_neither_our_servers_nor_the_judges_panic() {
+    let is_caught = |&seed: &u64| {
+        let mut rng = Rng::new(seed);
+        let member =
+            *rng.pick(&["send", "response", "state", "save", "apply"]).expect("there are some");
+        let mut liar = changed(|_, output| distort(&mut output[member], &mut rng));
+        !complaints(&run("SnapshotInit", seed, &mut AmongOurs::new(&mut liar))).is_empty()
+    };
+    assert!((0..60).filter(is_caught).count() > 30);
+}
+
+#[test]
+fn the_page_has_each_failure_in_chinese_with_the_same_facts() {
+    let catalog = include_str!("../../../www/src/i18n/node-failures.ts");
+    let facts = |text: &'static str| {
+        text.split(['{', '}']).skip(1).step_by(2).collect::<std::collections::BTreeSet<_>>()
+    };
+    for text in failure::TEXTS {
+        let line = catalog.lines().find(|line| line.starts_with(&format!("  '{}':", text.code)));
+        assert_eq!(line.map(facts), Some(facts(text.english)), "{}", text.code);
+    }
+}
