@@ -5,7 +5,7 @@ use kvraft_core::hash::fingerprint;
 use kvraft_core::kv::Reply;
 use kvraft_core::raft::{Membership, Message, Role};
 use kvraft_core::session::Session;
-use kvraft_core::sim::{Address, Client, InFlight, Node, Parcel, Status, World};
+use kvraft_core::sim::{Address, Client, InFlight, Node, Packet, Status, World};
 use kvraft_core::types::{NodeId, Tick};
 
 /// Numbers in the header.
@@ -155,7 +155,7 @@ pub fn call_of(world: &World, client: &Client) -> Option<Tick> {
 fn push_message(out: &mut Vec<f64>, message: &InFlight, now: Tick) {
     let (sent, due) = message.journey(now);
     let (kind, term, a, b) = match &message.parcel {
-        Parcel::Raft(envelope) => {
+        Packet::Raft(envelope) => {
             let (kind, a, b) = match &envelope.message {
                 Message::RequestVote { last, .. } => {
                     (0.0, number(last.index.0), number(last.term.0))
@@ -186,8 +186,8 @@ fn push_message(out: &mut Vec<f64>, message: &InFlight, now: Tick) {
             };
             (kind, number(envelope.term.0), a, b)
         }
-        Parcel::Request(request) => (4.0, 0.0, number(request.number.0), 0.0),
-        Parcel::Reply { number: of, reply } => {
+        Packet::Request(request) => (4.0, 0.0, number(request.number.0), 0.0),
+        Packet::Reply { number: of, reply } => {
             (5.0, 0.0, number(of.0), flag(matches!(reply, Reply::Executed(_))))
         }
     };

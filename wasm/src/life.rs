@@ -6,8 +6,8 @@ use crate::session::{Session, from_number, list};
 use crate::view::{VALUE_SHOWN, command, cut};
 use kvraft_core::kv::Op;
 use kvraft_core::raft::{Entry, Envelope, Message, Payload};
-use kvraft_core::session::{Life as Core, Story, Turn};
-use kvraft_core::sim::{MessageId, Parcel};
+use kvraft_core::session::{EntryStage, Life as Core, Story};
+use kvraft_core::sim::{MessageId, Packet};
 use kvraft_core::types::{EntryId, LogIndex, Term, Tick};
 use std::fmt::Display;
 use tsify::Ts;
@@ -37,12 +37,12 @@ impl Life {
         let new = self.0.moments().iter().skip(since as usize);
         new.flat_map(|moment| {
             let turn = match moment.turn {
-                Turn::Held => 0.0,
-                Turn::Durable => 1.0,
-                Turn::Known => 2.0,
-                Turn::Applied => 3.0,
-                Turn::Compacted => 4.0,
-                Turn::Lost => 5.0,
+                EntryStage::Held => 0.0,
+                EntryStage::Durable => 1.0,
+                EntryStage::Known => 2.0,
+                EntryStage::Applied => 3.0,
+                EntryStage::Compacted => 4.0,
+                EntryStage::Lost => 5.0,
             };
             let message = moment.message.map_or(0, |message| message.0);
             let server = f64::from(moment.server.0);
@@ -89,18 +89,18 @@ fn push(out: &mut Vec<String>, name: &str, value: &dyn Display) {
     out.push(cut(&value.to_string(), VALUE_SHOWN));
 }
 
-fn tell(out: &mut Vec<String>, parcel: &Parcel) {
+fn tell(out: &mut Vec<String>, parcel: &Packet) {
     match parcel {
-        Parcel::Raft(Envelope { term, message, .. }) => {
+        Packet::Raft(Envelope { term, message, .. }) => {
             push(out, "term", &term.0);
             raft(out, message);
         }
-        Parcel::Request(request) => {
+        Packet::Request(request) => {
             push(out, "clientId", &request.client);
             push(out, "requestNumber", &request.number.0);
             push(out, "command", &command(&request.command));
         }
-        Parcel::Reply { number, reply } => {
+        Packet::Reply { number, reply } => {
             push(out, "requestNumber", &number.0);
             push(out, "reply", reply);
         }

@@ -7,7 +7,9 @@ use super::verbs::{VERBS, verb_for};
 use super::words::{Token, client_of, split};
 use crate::kv::{Command, ReadMode, Text};
 use crate::sentence::Word;
-use crate::sim::{Action, Address, Deed, Direction, DiskFault, MessageId, Order, Shape, Work};
+use crate::sim::{
+    Action, Address, Direction, DiskFault, MessageAction, MessageId, Order, Shape, Work,
+};
 use crate::types::{ClientId, NodeId};
 
 /// Parses one line without correcting anything.
@@ -338,7 +340,10 @@ impl Reader<'_> {
     }
 
     fn message(&mut self, verb: &str) -> Result<Action, ParseError> {
-        let deed = Deed::ALL.into_iter().find(|deed| deed.word() == verb).unwrap_or(Deed::Release);
+        let deed = MessageAction::ALL
+            .into_iter()
+            .find(|deed| deed.word() == verb)
+            .unwrap_or(MessageAction::Release);
         let word = self.word(expected::MESSAGE)?;
         let digits = word.text.strip_prefix(['m', 'M']).unwrap_or(&word.text);
         let message = number(digits, &word.text, expected::MESSAGE_ID, word.column)?;

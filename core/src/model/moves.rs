@@ -3,7 +3,7 @@
 use super::scope::Scope;
 use super::state::State;
 use super::step::Step;
-use crate::sim::{Action, Address, Deed, InFlight, Node, Parcel, Status};
+use crate::sim::{Action, Address, InFlight, MessageAction, Node, Packet, Status};
 use crate::types::{ClientId, NodeId};
 
 impl State {
@@ -97,7 +97,7 @@ impl State {
             }
             let step = |keeps_copy| Step::Deliver { message: message.clone(), keeps_copy };
             steps.push(step(false));
-            let is_answer = matches!(message.parcel, Parcel::Reply { .. });
+            let is_answer = matches!(message.parcel, Packet::Reply { .. });
             if self.spent().copies < scope.bounds.copies && !is_answer {
                 steps.push(step(true));
             }
@@ -118,8 +118,8 @@ impl Step {
             Self::Timeout(server) => vec![Action::Timeout(*server)],
             Self::Heartbeat(server) => vec![Action::Heartbeat(*server)],
             Self::Deliver { message, keeps_copy } => {
-                let copy = keeps_copy.then(|| on(message, Deed::Copy));
-                copy.into_iter().chain([on(message, Deed::Deliver)]).collect()
+                let copy = keeps_copy.then(|| on(message, MessageAction::Copy));
+                copy.into_iter().chain([on(message, MessageAction::Deliver)]).collect()
             }
             Self::Call { call, to } => {
                 let Some(call) = scope.calls.get(*call) else { return Vec::new() };
@@ -127,7 +127,7 @@ impl Step {
                 let submit = Action::Submit { client, command, first: Some(*to) };
                 let arrives = (!scope.answers).then(|| {
                     let message = state.world().next_message();
-                    Action::Message { message, deed: Deed::Deliver }
+                    Action::Message { message, deed: MessageAction::Deliver }
                 });
                 [submit].into_iter().chain(arrives).collect()
             }

@@ -8,7 +8,7 @@ use crate::check::{Checker, Report};
 use crate::hash::fingerprint;
 use crate::kv::{Execution, Op, Reply};
 use crate::raft::{Bug, Envelope, Message, Role};
-use crate::sim::{Address, Event, InFlight, Node, Parcel, Status, World};
+use crate::sim::{Address, Event, InFlight, Node, Packet, Status, World};
 use crate::types::{ClientId, LogIndex, RequestNumber};
 
 /// How much of each bound has been used.
@@ -159,15 +159,15 @@ impl State {
     /// Whether a message can still have an effect.
     pub(super) fn concerns(&self, scope: &Scope, message: &InFlight) -> bool {
         match (&message.parcel, message.to) {
-            (Parcel::Raft(envelope), _) => !self.is_spent(scope, envelope),
-            (Parcel::Request(_), _) => scope.answers,
+            (Packet::Raft(envelope), _) => !self.is_spent(scope, envelope),
+            (Packet::Request(_), _) => scope.answers,
             // Clients retry at any time anyway, so a reply that asks them to retry changes nothing.
-            (Parcel::Reply { number, reply }, Address::Client(client)) => {
+            (Packet::Reply { number, reply }, Address::Client(client)) => {
                 scope.answers
                     && matches!(reply, Reply::Executed(_))
                     && self.request_of(client).is_some_and(|request| request.number == *number)
             }
-            (Parcel::Reply { .. }, Address::Server(_)) => false,
+            (Packet::Reply { .. }, Address::Server(_)) => false,
         }
     }
 

@@ -6,7 +6,7 @@ use super::setup::{number, random_work};
 use crate::kv::{Command, ReadMode, Text};
 use crate::raft::Message;
 use crate::sim::{
-    Action, Address, Deed, Direction, DiskFault, MessageId, Order, Parcel, Shape, Status,
+    Action, Address, Direction, DiskFault, MessageAction, MessageId, Order, Packet, Shape, Status,
 };
 use crate::types::{ClientId, NodeId, Term};
 
@@ -121,7 +121,7 @@ impl Nemesis {
     fn straggler(&mut self) -> Option<Action> {
         let world = self.session.world();
         let between_servers = world.messages().filter_map(|message| {
-            let Parcel::Raft(envelope) = &message.parcel else { return None };
+            let Packet::Raft(envelope) = &message.parcel else { return None };
             let is_request = matches!(envelope.message, Message::AppendEntries { .. });
             let is_answer = matches!(envelope.message, Message::AppendEntriesResponse { .. });
             let straggler = Straggler {
@@ -137,19 +137,21 @@ impl Nemesis {
         let on = |straggler: Straggler, deed| Action::Message { message: straggler.message, deed };
         let Some(&(_, late)) = self.rng.pick(&held) else {
             let (_, next) = *self.rng.pick(&moving)?;
-            return Some(on(next, Deed::Hold));
+            return Some(on(next, MessageAction::Hold));
         };
         let has_returned = self.leads(late.from) && self.term(late.from) > late.term;
         if late.is_request && !has_returned && self.rng.chance(800) {
             return Some(Action::Transfer(late.from));
         }
-        self.attempt(on(late, Deed::Deliver));
+        self.attempt(on(late, MessageAction::Deliver));
         let answers = self.session.world().messages().filter(|message| {
             (message.from, message.to) == (late.to.into(), late.from.into())
                 && message.held.is_none()
         });
         let answer = answers.map(|message| message.id).max_by_key(|id| id.0)?;
-        self.rng.chance(600).then_some(Action::Message { message: answer, deed: Deed::Hold })
+        self.rng
+            .chance(600)
+            .then_some(Action::Message { message: answer, deed: MessageAction::Hold })
     }
 
     fn term(&self, server: NodeId) -> Term {
@@ -254,8 +256,8 @@ impl Nemesis {
         let count = self.session.world().messages().count() as u64;
         let at = usize::try_from(self.rng.below(count.max(1))).expect("it was counted");
         let message = self.session.world().messages().nth(at)?.id;
-        let deed = *self.rng.pick(&Deed::ALL)?;
-        (deed != Deed::Copy || !self.versions).then_some(Action::Message { message, deed })
+        let deed = *self.rng.pick(&MessageAction::ALL)?;
+        (deed != MessageAction::Copy || !self.versions).then_some(Action::Message { message, deed })
     }
 
     fn random_patience(&mut self) -> Action {

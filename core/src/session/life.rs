@@ -20,7 +20,7 @@ const EFFECTS_MOST: usize = 16;
 
 /// What happened to an entry on a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Turn {
+pub enum EntryStage {
     /// It entered the server's log.
     Held,
     /// It became durable.
@@ -45,7 +45,7 @@ pub struct Moment {
     /// The server.
     pub server: NodeId,
     /// What happened.
-    pub turn: Turn,
+    pub turn: EntryStage,
     /// The message that caused it; none if no message did.
     pub message: Option<MessageId>,
 }
@@ -120,14 +120,14 @@ impl Life {
                     self.moments.push(Moment { tick, event, server, turn, message: arrived });
                 }
             };
-            note(Turn::Held, now.held && !before.held);
-            note(Turn::Durable, now.durable && !before.durable);
-            note(Turn::Known, now.known && !before.known);
-            note(Turn::Applied, now.applied && !before.applied);
+            note(EntryStage::Held, now.held && !before.held);
+            note(EntryStage::Durable, now.durable && !before.durable);
+            note(EntryStage::Known, now.known && !before.known);
+            note(EntryStage::Applied, now.applied && !before.applied);
             let gone = before.held && !now.held;
             let in_snapshot = self.entry.index < node.raft().log().first_index();
-            note(Turn::Compacted, gone && in_snapshot);
-            note(Turn::Lost, gone && !in_snapshot);
+            note(EntryStage::Compacted, gone && in_snapshot);
+            note(EntryStage::Lost, gone && !in_snapshot);
             *before = now;
         }
     }
@@ -322,19 +322,23 @@ mod tests {
         let life = life_of(&session, entry);
         let leader = session.world().leader().expect("it leads still");
         let first = life[0];
-        assert_eq!((first.server, first.turn), (leader, Turn::Held));
+        assert_eq!((first.server, first.turn), (leader, EntryStage::Held));
         assert!(first.message.is_some(), "the client's request brought it");
         for node in session.world().nodes() {
-            let turns: Vec<Turn> =
+            let turns: Vec<EntryStage> =
                 life.iter().filter(|each| each.server == node.id()).map(|each| each.turn).collect();
             let mut sorted = turns.clone();
             sorted.sort();
-            assert_eq!(turns, [Turn::Held, Turn::Durable, Turn::Known, Turn::Applied]);
+            assert_eq!(
+                turns,
+                [EntryStage::Held, EntryStage::Durable, EntryStage::Known, EntryStage::Applied]
+            );
             assert_eq!(turns, sorted);
         }
-        let known = life.iter().find(|each| each.turn == Turn::Known).expect("it is committed");
+        let known =
+            life.iter().find(|each| each.turn == EntryStage::Known).expect("it is committed");
         let durable =
-            life.iter().filter(|each| each.turn == Turn::Durable && each.event < known.event);
+            life.iter().filter(|each| each.turn == EntryStage::Durable && each.event < known.event);
         assert!(durable.count() >= 3, "not before a majority has it on disk");
     }
 
@@ -367,13 +371,13 @@ mod tests {
         session.run_line("heal").expect("possible");
         session.seek(Tick(6000));
         let life = life_of(&session, lost);
-        let turns: Vec<Turn> = life.iter().map(|each| each.turn).collect();
-        assert_eq!(turns, [Turn::Held, Turn::Durable, Turn::Lost]);
+        let turns: Vec<EntryStage> = life.iter().map(|each| each.turn).collect();
+        assert_eq!(turns, [EntryStage::Held, EntryStage::Durable, EntryStage::Lost]);
         assert!(life.iter().all(|each| each.server == old));
         session.run_line("compact leader").expect("possible");
         session.seek(Tick(6100));
         let end = life_of(&session, put).last().copied().expect("it lived");
-        assert_eq!(end.turn, Turn::Compacted);
+        assert_eq!(end.turn, EntryStage::Compacted);
         assert_eq!(life_of(&session, EntryId { index: LogIndex(99), term: put.term }), []);
     }
 
@@ -381,7 +385,8 @@ mod tests {
     fn an_answer_comes_from_a_disk_that_wrote_what_was_asked_and_leads_to_a_commit() {
         let (mut session, entry) = session();
         let life = life_of(&session, entry);
-        let known = life.iter().find(|each| each.turn == Turn::Known).expect("it is committed");
+        let known =
+            life.iter().find(|each| each.turn == EntryStage::Known).expect("it is committed");
         let answer = known.message.expect("an answer made it so");
         let sent = session
             .events_between(0, known.event)

@@ -16,11 +16,14 @@ mod life;
 
 mod export;
 
-pub use life::{Life, Moment, Story, Turn};
+pub use life::{EntryStage, Life, Moment, Story};
 pub use reader::{Difference, Reader};
 pub use record::{Happened, LineError, Recorded};
 pub use run::Place;
 pub use timeline::{Branch, BranchId, MARKS_MAX, Mark, MarkKind};
+
+/// Deprecated: the earlier name of [`EntryStage`].
+pub use life::EntryStage as Turn;
 
 use crate::check::Report;
 use crate::check::linearizability::Standing;

@@ -187,7 +187,7 @@ pub enum Action {
         /// The message.
         message: MessageId,
         /// What to do.
-        deed: Deed,
+        deed: MessageAction,
     },
     // New variants go here, at the end: the position of a variant is part of trace hashes.
     /// Makes a leader send heartbeats now.
@@ -293,7 +293,7 @@ impl DiskFault {
 
 /// Something that can be done to a message on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Deed {
+pub enum MessageAction {
     /// It arrives now, even if the network would have lost it, unless the receiver is down.
     Deliver,
     /// It is lost now.
@@ -306,7 +306,7 @@ pub enum Deed {
     Release,
 }
 
-impl Deed {
+impl MessageAction {
     /// All of them.
     pub const ALL: [Self; 5] = [Self::Deliver, Self::Drop, Self::Copy, Self::Hold, Self::Release];
 

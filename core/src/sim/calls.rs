@@ -2,7 +2,7 @@
 
 use super::client::Operation;
 use super::event::Event;
-use super::message::{Address, Parcel};
+use super::message::{Address, Packet};
 use super::world::{Due, World};
 use crate::kv::{ClerkEffect, ClerkInput, Command};
 use crate::types::Tick;
@@ -40,7 +40,7 @@ impl World {
         match effect {
             ClerkEffect::Send { to, request } => {
                 let from = Address::Client(client);
-                self.transmit(from, Address::Server(to), Parcel::Request(request));
+                self.transmit(from, Address::Server(to), Packet::Request(request));
             }
             ClerkEffect::Return { number, answer } => {
                 let mut called = None;

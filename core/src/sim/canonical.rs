@@ -2,7 +2,7 @@
 //! leaves out the clients: callers add what matters about them.
 
 use super::disk::{Disk, Progress};
-use super::message::{Address, InFlight, Parcel};
+use super::message::{Address, InFlight, Packet};
 use super::node::{Node, Status};
 use super::world::World;
 use crate::canon::{Canonical, Writer};
@@ -19,7 +19,7 @@ impl World {
         out.set(self.messages().filter(|message| concern(message)), |out, message| {
             message.parcel.write(out);
             // Envelopes of Raft contain their addresses themselves.
-            if !matches!(message.parcel, Parcel::Raft(_)) {
+            if !matches!(message.parcel, Packet::Raft(_)) {
                 message.from.write(out);
                 message.to.write(out);
             }
@@ -87,7 +87,7 @@ impl Canonical for Address {
     }
 }
 
-impl Canonical for Parcel {
+impl Canonical for Packet {
     fn write(&self, out: &mut Writer<'_>) {
         match self {
             Self::Raft(envelope) => {

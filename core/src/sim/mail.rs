@@ -1,10 +1,10 @@
 //! How the world transports messages, and the actions on single messages.
 
-use super::action::Deed;
+use super::action::MessageAction;
 use super::action_error::ActionError;
 use super::event::Event;
 use super::link::{Fate, MessageKind};
-use super::message::{Address, InFlight, Loss, MessageId, Parcel};
+use super::message::{Address, InFlight, Loss, MessageId, Packet};
 use super::network::{client_position, position};
 use super::node::Status;
 use super::world::{Due, World};
@@ -13,7 +13,7 @@ use crate::raft::Input;
 use crate::sorted::sort_by_number;
 
 impl World {
-    pub(super) fn transmit(&mut self, from: Address, to: Address, parcel: Parcel) {
+    pub(super) fn transmit(&mut self, from: Address, to: Address, parcel: Packet) {
         let summary = parcel.summary();
         self.counts.rpcs += u64::from(summary.is_rpc());
         let kind = if summary.is_rpc() { MessageKind::Request } else { MessageKind::Answer };
@@ -88,21 +88,21 @@ impl World {
         }
     }
 
-    pub(super) fn hand_to_server(&mut self, at: usize, from: Address, parcel: Parcel) {
+    pub(super) fn hand_to_server(&mut self, at: usize, from: Address, parcel: Packet) {
         if self.nodes[at].status == Status::Paused {
             return self.nodes[at].inbox.push_back((from, parcel));
         }
         match parcel {
-            Parcel::Raft(envelope) => {
+            Packet::Raft(envelope) => {
                 self.step_server(at, KvInput::Raft(Input::Receive(envelope)));
             }
-            Parcel::Request(request) => self.step_server(at, KvInput::Request(request)),
-            Parcel::Reply { .. } => {}
+            Packet::Request(request) => self.step_server(at, KvInput::Request(request)),
+            Packet::Reply { .. } => {}
         }
     }
 
-    fn hand_to_client(&mut self, at: usize, from: Address, parcel: Parcel) {
-        if let (Address::Server(from), Parcel::Reply { number, reply }) = (from, parcel) {
+    fn hand_to_client(&mut self, at: usize, from: Address, parcel: Packet) {
+        if let (Address::Server(from), Packet::Reply { number, reply }) = (from, parcel) {
             self.step_client(at, ClerkInput::Reply { from, number, reply });
         }
     }
@@ -113,22 +113,22 @@ impl World {
     pub(super) fn handle_message(
         &mut self,
         message: MessageId,
-        deed: Deed,
+        deed: MessageAction,
     ) -> Result<(), ActionError> {
         let slot = self.slot_of(message)?;
         match deed {
-            Deed::Hold => self.hold(slot, message),
-            Deed::Release => self.release(slot, message),
-            Deed::Copy => {
+            MessageAction::Hold => self.hold(slot, message),
+            MessageAction::Release => self.release(slot, message),
+            MessageAction::Copy => {
                 if let Some(original) = self.messages[slot].clone() {
                     let delay = self.network.delay_of(original.from, original.to);
                     self.copy(&InFlight { loss: None, held: None, ..original }, delay);
                 }
                 Ok(())
             }
-            Deed::Deliver | Deed::Drop => {
+            MessageAction::Deliver | MessageAction::Drop => {
                 self.free_slots.push(slot);
-                match (self.messages[slot].take(), deed == Deed::Drop) {
+                match (self.messages[slot].take(), deed == MessageAction::Drop) {
                     (Some(InFlight { from, to, .. }), true) => {
                         self.emit(Event::Dropped { message, from, to, loss: Loss::Hand });
                     }

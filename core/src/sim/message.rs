@@ -51,7 +51,7 @@ pub type Direction = Option<(Address, Address)>;
 
 /// The content of a message on the network.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Parcel {
+pub enum Packet {
     /// A message from server to server.
     Raft(Envelope<Op>),
     /// A request from a client to a server.
@@ -68,7 +68,7 @@ pub enum Parcel {
 /// Approximate size in bytes of everything but the content: addresses, term, kind, numbers.
 const ENVELOPE_SIZE: u64 = 40;
 
-impl Parcel {
+impl Packet {
     /// Approximate size on the wire, in bytes.
     pub fn size(&self) -> u64 {
         let content = match self {
@@ -241,7 +241,7 @@ pub struct InFlight {
     /// The receiver.
     pub to: Address,
     /// The content.
-    pub parcel: Parcel,
+    pub parcel: Packet,
     /// When it was sent. While it is held, time does not count: on release, the tick is moved by as
     /// long as it was held.
     pub sent: Tick,

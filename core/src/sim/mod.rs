@@ -45,15 +45,21 @@ mod size;
 mod canonical;
 
 pub use act_faults::DELAY_MAX;
-pub use action::{Action, Deed, DiskFault, Outcome, Shares, Work};
+pub use action::{Action, DiskFault, MessageAction, Outcome, Shares, Work};
 pub use action_error::ActionError;
 pub use action_text::quoted;
 pub use client::{Client, Keys, Operation, Workload};
 pub use disk::{Disk, DiskMode};
 pub use event::Event;
 pub use link::{HELD_UP, Link, Order, QUEUE_TICKS, Shape};
-pub use message::{Address, Direction, InFlight, Loss, MessageId, Parcel, Summary};
+pub use message::{Address, Direction, InFlight, Loss, MessageId, Packet, Summary};
 pub use network::Network;
 pub use node::{Node, Status};
 pub use setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
 pub use world::{Counts, QUEUE_MAX, World};
+
+/// Deprecated: the earlier name of [`Packet`].
+pub use message::Packet as Parcel;
+
+/// Deprecated: the earlier name of [`MessageAction`].
+pub use action::MessageAction as Deed;

@@ -1,7 +1,7 @@
 //! The network: it decides what happens to each message, and the world does it.
 
 use super::link::{Fate, HELD_UP, Link, MessageKind, Order, Shape, Traffic};
-use super::message::{Address, Direction, Loss, Parcel};
+use super::message::{Address, Direction, Loss, Packet};
 use crate::rng::Rng;
 use crate::sorted::SortedMap;
 use crate::types::{ClientId, NodeId, Tick};
@@ -40,7 +40,7 @@ impl Network {
         &mut self,
         now: Tick,
         (from, to): (Address, Address),
-        parcel: &Parcel,
+        parcel: &Packet,
         kind: MessageKind,
     ) -> Fate {
         let Some(at) = self.at(from, to) else {
@@ -181,7 +181,7 @@ mod tests {
     fn fate(network: &mut Network, from: Address, to: Address) -> Fate {
         let message = Message::RequestVoteResponse { granted: true };
         let (sender, receiver) = (NodeId(1), NodeId(2));
-        let parcel = Parcel::Raft(Envelope { from: sender, to: receiver, term: Term(1), message });
+        let parcel = Packet::Raft(Envelope { from: sender, to: receiver, term: Term(1), message });
         network.fate(Tick(100), (from, to), &parcel, MessageKind::Answer)
     }
 

@@ -1,7 +1,7 @@
 //! One simulated machine: a server, its disk and its clock.
 
 use super::disk::Disk;
-use super::message::{Address, Parcel};
+use super::message::{Address, Packet};
 use crate::kv::{KvServer, Op};
 use crate::raft::{self, WriteId};
 use crate::types::{NodeId, Tick};
@@ -39,12 +39,12 @@ pub struct Node {
     /// When the queue will next wake this server for its timer; none if nothing is scheduled.
     pub(super) alarm: Option<Tick>,
     /// Messages that wait for a write to become durable, oldest first.
-    pub(super) outbox: VecDeque<(WriteId, Address, Parcel)>,
+    pub(super) outbox: VecDeque<(WriteId, Address, Packet)>,
     /// The number of effects it still carries out before it crashes in the middle of a step; none
     /// if no crash is planned.
     pub(super) effects_until_crash: Option<u64>,
     /// Messages that arrived during a pause, oldest first.
-    pub(super) inbox: VecDeque<(Address, Parcel)>,
+    pub(super) inbox: VecDeque<(Address, Packet)>,
 }
 
 impl Node {

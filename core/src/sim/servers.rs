@@ -2,7 +2,7 @@
 
 use super::disk::{Disk, Synced};
 use super::event::Event;
-use super::message::{Address, Parcel};
+use super::message::{Address, Packet};
 use super::node::Status;
 use super::rules;
 use super::world::{Due, World};
@@ -122,11 +122,11 @@ impl World {
             KvEffect::Persist { id, write } => self.nodes[at].disk.write(id, write),
             KvEffect::Send { after, envelope } => {
                 let to = Address::Server(envelope.to);
-                self.send_after(at, after, to, Parcel::Raft(envelope));
+                self.send_after(at, after, to, Packet::Raft(envelope));
             }
             KvEffect::Reply { client, number, reply } => {
                 let to = Address::Client(client);
-                self.transmit(Address::Server(server), to, Parcel::Reply { number, reply });
+                self.transmit(Address::Server(server), to, Packet::Reply { number, reply });
             }
             KvEffect::RaftEvent(event) => self.emit(Event::Raft { server, event }),
             KvEffect::ChangeAccepted(outcome) => self.change_outcome = Some(outcome),
@@ -138,7 +138,7 @@ impl World {
     }
 
     /// Sends a message as soon as the write it relies on is durable.
-    fn send_after(&mut self, at: usize, after: WriteId, to: Address, parcel: Parcel) {
+    fn send_after(&mut self, at: usize, after: WriteId, to: Address, parcel: Packet) {
         let node = &mut self.nodes[at];
         if rules::may_leave(self.setup.bugs, after, node.disk.durable_write()) {
             let from = Address::Server(node.id);

@@ -5,7 +5,8 @@ use kvraft_core::console;
 use kvraft_core::kv::{Command, ReadMode};
 use kvraft_core::session::Session;
 use kvraft_core::sim::{
-    Action, Address, Deed, Direction, DiskFault, MessageId, Order, Setup, Shape, Shares, Work,
+    Action, Address, Direction, DiskFault, MessageAction, MessageId, Order, Setup, Shape, Shares,
+    Work,
 };
 use kvraft_core::types::{ClientId, NodeId};
 use proptest::prelude::*;
@@ -140,7 +141,7 @@ fn of_links() -> BoxedStrategy<Action> {
 
 /// Actions on disks, clocks, single messages and clients.
 fn of_others() -> BoxedStrategy<Action> {
-    let deed = prop::sample::select(Deed::ALL.to_vec());
+    let deed = prop::sample::select(MessageAction::ALL.to_vec());
     let fault = prop::sample::select(DiskFault::ALL.to_vec());
     prop_oneof![
         1 => (prop::option::of(server()), ticks(), ticks())

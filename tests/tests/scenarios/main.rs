@@ -2,6 +2,7 @@
 //! their place.
 
 mod challenges;
+mod earlier_names;
 mod errors;
 mod format;
 mod gallery;
