@@ -105,7 +105,7 @@ test('it opens at a moment, and plays until another one', async ({ notes, page }
   }, '#own');
   await expect.poll(() => notes.ask((figure) => figure.time, '#own')).toBe(640);
   await expect.poll(() => notes.ask((figure) => figure.playing, '#own')).toBe(false);
-  // Whoever plays on goes beyond it.
+  // Playing on goes beyond it.
   await page.locator('#own').getByTestId('play').click();
   await expect.poll(() => notes.ask((figure) => figure.time, '#own')).toBeGreaterThan(640);
 });

@@ -34,6 +34,9 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
         None => Err(Unknown::Empty),
         Some('{') if text.starts_with("{Node ") => Ok(Document::Evidence),
         Some('{') => object(text),
+        Some('[') if object(text[1..].trim_start()) == Ok(Document::Evidence) => {
+            Ok(Document::Evidence)
+        }
         Some('[' | '(') if is_history(text) => Ok(Document::History),
         Some(_) if evidence::is_trace(text) => Ok(Document::Evidence),
         Some(_) => match link::find(text) {

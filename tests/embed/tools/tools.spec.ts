@@ -225,7 +225,7 @@ test.describe('Jupyter', () => {
     const idle = page.locator('[data-status=idle]').first();
     await expect(idle).toBeAttached({ timeout: 60_000 });
     const figure = page.locator('kvraft-lab');
-    // A kernel that is only just there may not hear the first time; one that is slow begins anew when asked again.
+    // A kernel that has just started may miss the first request; a slow one starts over at each retry.
     await expect(async () => {
       await page.locator('.jp-CodeCell .cm-content').first().click();
       await page.keyboard.press('Control+Enter');

@@ -64,15 +64,23 @@ struct Progress {
 }
 
 fn in_order(case: &Case<'_>, docket: &mut Docket) {
-    // Only an index that some server applies can be skipped: a no-op need not be applied.
+    // A no-op need not be applied, so only the index of a command can be skipped. A failed test may
+    // end before any server has applied it.
+    let has_failed = case.is_passed() == Some(false);
+    let is_no_op =
+        |entry: &_| case.term_of(*entry) > Some(0) && !case.entries.get(*entry).has_command();
+    let has_no_ops =
+        case.exchanges.iter().flat_map(|one| &one.request.entries).flatten().any(is_no_op);
     let index_of = |(_, what): (_, &What)| {
+        if let What::Proposed { index, .. } = what {
+            return index.filter(|_| has_failed && !has_no_ops);
+        }
         if let What::Applied { index, .. } = what { Some(*index) } else { None }
     };
     let commands: BTreeSet<i64> = case.facts().filter_map(index_of).collect();
     let is_complete = case.has_lives && case.run.has_all_messages;
     let shows_gaps = is_complete
         && (!case.has_snapshots || case.has(|what| matches!(what, What::Restored { .. })));
-    let has_failed = case.is_passed() == Some(false);
     let mut servers = SortedMap::<NodeId, Progress>::new();
     for (at, what) in case.facts() {
         if let What::Started { server } | What::Crashed { server } = what {

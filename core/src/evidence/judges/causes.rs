@@ -90,6 +90,8 @@ causes! {
         "op := msg.Command.(Op)\nkv.data[op.Key] += op.Value"
     LOCAL_READ "cause-local-read" "A read does not go through the log"
         "if _, leads := kv.rf.GetState(); leads {\n    reply.Value = kv.data[args.Key]\n}"
+    WAITS_FOR_EVER "cause-waits-for-ever" "A request still waits after its leader has stepped down"
+        "index, _, _ := kv.rf.Start(op)\nresult := <-kv.waiting[index]"
     WRONG_WAITER "cause-wrong-waiter" "Any entry at the index completes the request"
         "<-kv.waiting[index]\nreply.Err = OK"
 }

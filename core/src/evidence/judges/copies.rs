@@ -14,7 +14,8 @@ pub(super) struct Copies {
     pub(super) is_complete: bool,
     /// Each server with the index and term of each entry that it has ever shown.
     held: BTreeSet<(NodeId, i64, Option<i64>)>,
-    /// For a server and a term, the highest index in a request that it may have accepted.
+    /// For a server and a term, the highest index in a request that it has sent or may have
+    /// accepted.
     accepted: BTreeMap<(NodeId, Option<i64>), i64>,
 }
 
@@ -30,8 +31,10 @@ impl Copies {
         let Some(exchange) = case.exchange(at) else { return };
         let arrives = exchange.received.or(exchange.answered).or(exchange.returned) == Some(at);
         if arrives && exchange.is_from_leader() && !exchange.is_refused() {
-            let highest = self.accepted.entry((exchange.to, exchange.request.term)).or_default();
-            *highest = exchange.end().unwrap_or(i64::MAX).max(*highest);
+            for server in [exchange.from, exchange.to] {
+                let highest = self.accepted.entry((server, exchange.request.term)).or_default();
+                *highest = exchange.end().unwrap_or(i64::MAX).max(*highest);
+            }
         }
     }
 

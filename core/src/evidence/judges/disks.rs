@@ -29,7 +29,8 @@ struct Disk {
     vote: Option<(i64, NodeId, usize)>,
     /// The last index that was acknowledged and is still in the log.
     entry: Option<(i64, usize)>,
-    /// The record of a start, until the server shows what it has read.
+    has_lived: bool,
+    /// The record of a restart, until the server shows what it has read.
     restart: Option<usize>,
     /// The number of a leader's requests that it is handling.
     handling: u32,
@@ -47,7 +48,7 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
             let disk = disks.get_or_default(*server);
             (disk.written, disk.unsaved_vote, disk.unsaved_entry) = (at, None, None);
             if matches!(what, What::Started { .. }) {
-                disk.restart = Some(at);
+                disk.restart = std::mem::replace(&mut disk.has_lived, true).then_some(at);
                 // A handler that the crash has overtaken may have shortened the log unseen.
                 let was_idle = std::mem::take(&mut disk.handling) == 0;
                 disk.entry = disk.entry.filter(|_| was_idle);
@@ -77,7 +78,7 @@ impl Disk {
         if self.restart.is_some() {
             return;
         }
-        if before.term > Some(0) && self.written < before.at {
+        if before.term.is_some() && self.written < before.at {
             if before.vote != now.vote && self.vote.is_none_or(|(term, ..)| Some(term) != now.term)
             {
                 self.unsaved_vote = Some(now.at);

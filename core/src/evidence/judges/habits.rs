@@ -8,7 +8,7 @@ use crate::evidence::record::{Rpc, Stall, StallReason, What};
 use crate::sentence::Fact;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The time that a killed server may take to stop, in ms.
 const GRACE: u64 = 1000;
@@ -16,6 +16,8 @@ const GRACE: u64 = 1000;
 const ROUND: u64 = 5;
 /// The usual wait of a new command that is too long for the labs' test of speed, in ms.
 const SLOW: u64 = 30;
+/// The time after which a client's request counts as forgotten, in ms.
+const FORGOTTEN: u64 = 5000;
 
 pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
     for (at, what) in case.facts() {
@@ -23,7 +25,7 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
             docket.note(stalled(case, at, stall));
         }
     }
-    let notes = [killed_sends(case), round_differs(case), slow_start(case)];
+    let notes = [killed_sends(case), round_differs(case), slow_start(case), never_replies(case)];
     notes.into_iter().flatten().for_each(|note| docket.note(note));
 }
 
@@ -116,6 +118,26 @@ fn round_differs(case: &Case<'_>) -> Option<Finding> {
     let found = Finding::new(other.sent, one.from, headline, words::LOOK_SEND);
     let found = found.shown_by(one.sent, words::REQUEST).shown_by(other.sent, words::REQUEST);
     Some(found.caused_by(&[causes::LATE_ARGUMENTS]))
+}
+
+/// Explains a failed test by a client's request whose handler never returns.
+fn never_replies(case: &Case<'_>) -> Option<Finding> {
+    if case.is_passed() != Some(false) || !case.run.has_all_messages {
+        return None;
+    }
+    let mut open = BTreeMap::new();
+    for (at, what) in case.facts().filter(|(at, _)| case.exchange(*at).is_none()) {
+        if let What::Received { message, server: Some(server) } = what {
+            open.insert(message, (at, *server));
+        } else if let What::Answered { message, .. } | What::Lost { message } = what {
+            open.remove(message);
+        }
+    }
+    let (end, (at, server)) = (case.run.records.len().checked_sub(1)?, *open.values().min()?);
+    let wait = Some(case.ms(end) - case.ms(at)).filter(|wait| *wait >= FORGOTTEN)?;
+    let headline = say(words::NEVER_REPLIES, &[("server", &server), ("wait", &wait)]);
+    let found = Finding::new(end, server, headline, words::LOOK_SERVICE);
+    Some(found.shown_by(at, words::REQUEST).caused_by(&[causes::WAITS_FOR_EVER]))
 }
 
 /// Explains a failed test of speed.

@@ -64,7 +64,7 @@ pub fn review(run: &TestRun, entries: &Entries) -> Review {
 
 /// Each promise, with the reason to give if its judge has found nothing to check.
 fn promises(case: &Case<'_>) -> [(Property, &'static Word); 16] {
-    let is_entry = |entry: &_| case.term_of(*entry) > Some(0);
+    let is_entry = |entry: &_| case.term_of(*entry).is_none_or(|term| term > 0);
     let no_logs = if !case.shows(|state| state.log.as_ref().is_some_and(|log| log.from.is_some())) {
         Some(words::NO_LOGS)
     } else if case.shows(|state| state.log.iter().flat_map(|log| &log.entries).any(is_entry)) {

@@ -30,10 +30,13 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
                 });
             }
         }
+        // Some programs count their commit index from the end of their snapshot.
+        let is_compacted = case.has_snapshots && (now.first.is_none() || before.first != now.first);
         // Rule 5 of AppendEntries, taken literally, can lower the commit index. So this is a note.
         if let Some((before, index)) = before.commit.zip(now.commit)
             && index < before
             && before > 0
+            && !is_compacted
         {
             let headline = say(
                 words::COMMIT_BACK,

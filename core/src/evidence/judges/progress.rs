@@ -66,9 +66,13 @@ fn calm_stretches(case: &Case<'_>, docket: &mut Docket) {
             faults.reaches(exchange.from, exchange.to)
                 && case.ms(exchange.returned.unwrap_or(end)) - case.ms(at) > PROMPT
         });
+        // Some testers leave a killed server connected.
+        let is_haunted = case.exchange(at).is_some_and(|exchange| {
+            exchange.received == Some(at) && case.run.records[exchange.sent].is_after_death
+        });
         let is_fault =
             matches!(what, What::Crashed { .. } | What::Started { .. } | What::Linked { .. });
-        if is_fault || is_hindered || at == end {
+        if is_fault || is_hindered || is_haunted || at == end {
             check_stretch(case, (std::mem::replace(&mut since, at), at), &faults, docket);
         }
         if let What::Crashed { server } = what {

@@ -14,7 +14,8 @@ pub(super) struct Variables {
     pub(super) vote: Option<i64>,
     pub(super) role: Option<Role>,
     pub(super) commit: Option<i64>,
-    /// The last index of its log.
+    /// The first and the last index of its log.
+    pub(super) first: Option<i64>,
     pub(super) last: Option<i64>,
     /// The record that has shown them.
     pub(super) at: usize,
@@ -90,6 +91,7 @@ impl Servers {
             vote: state.vote.or(before.vote),
             role,
             commit: state.commit.or(before.commit),
+            first: known.log.first(),
             last: known.log.last(),
             at,
         };

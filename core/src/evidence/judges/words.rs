@@ -36,6 +36,7 @@ words! {
     COMMIT_BACK "commit-went-back" "{server} lowered its commit index from {before} to {index}."
     OLD_SNAPSHOT "old-snapshot" "{server} applied a snapshot up to index {index} after it had applied index {last}."
     SLOW_START "slow-start" "Half of the new commands waited {wait} ms or more before the leader sent anything."
+    NEVER_REPLIES "never-replies" "{server} had not replied to a client after {wait} ms."
     LOCK_HELD "stall-lock" "Time stands still: {server} waits with its lock held."
     SPINS "stall-spin" "Time stands still: a loop never sleeps."
     PANICKED "stall-panic" "The program panicked: {text}"

@@ -57,6 +57,11 @@ impl OpenRun {
         entries: &mut Entries,
     ) -> Result<bool, ReadError> {
         self.line = number;
+        // After the result, the tester no longer says what it does to the servers.
+        if self.has_result() && !matches!(kind, "call" | "stall") {
+            self.text(number);
+            return Ok(true);
+        }
         if let Some(time) = line.read(&["t"], |time| self.header.time(time))? {
             let origin = *self.origin.get_or_insert(if time > HOUR { time } else { 0 });
             self.time = self.time.max(time.saturating_sub(origin));

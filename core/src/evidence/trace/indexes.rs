@@ -21,6 +21,7 @@ const ANCHORS: usize = 4;
 struct List {
     items: Vec<EntryNumber>,
     base: Option<i64>,
+    commit: Option<i64>,
     /// The index of the first item, if the trace tells it.
     told: Option<i64>,
     is_shown: bool,
@@ -96,6 +97,7 @@ impl<'a> Habits<'a> {
 
     fn place(&mut self, list: &mut List, state: &mut State) {
         self.counts_from_zero |= state.commit == Some(-1);
+        list.commit = state.commit.or(list.commit);
         let has_moved = state.base.is_some() && state.base != list.base;
         list.base = state.base.or(list.base);
         if has_moved && list.is_shown && state.log.is_none() {
@@ -103,9 +105,16 @@ impl<'a> Habits<'a> {
             state.log = Some(LogChange { keep, from: list.told, ..LogChange::default() });
         }
         let Some(change) = &mut state.log else { return };
+        if change.keep > list.items.len() {
+            (change.keep, *list) = (0, List { base: list.base, ..List::default() });
+            return;
+        }
+        // Without `base`, a snapshot shows only as a list that loses its first entries.
         let has_new_front =
             change.keep < list.items.len().min(1 + usize::from(self.uses_placeholder));
-        self.compacts |= has_new_front && change.keep + change.entries.len() < list.items.len();
+        self.compacts |= has_new_front
+            && list.commit.is_none_or(|commit| commit > 0)
+            && change.keep + change.entries.len() < list.items.len();
         list.items.truncate(change.keep);
         list.items.extend_from_slice(&change.entries);
         list.is_shown = true;

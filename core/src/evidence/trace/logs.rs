@@ -26,9 +26,10 @@ impl ShownLog {
             return Ok(None);
         }
         let keep = keep.unwrap_or(0);
-        // If the beginning of the trace is missing, the log stays unknown until it is shown whole.
+        // If lines of the trace are missing, the log is unknown until it is shown whole.
         if keep > self.items.len() {
-            return Ok(None);
+            *self = Self::default();
+            return Ok(Some(LogChange { keep, ..LogChange::default() }));
         }
         self.from = from.or(self.from.filter(|_| keep > 0));
         Ok(Some(self.replace(keep, &list.unwrap_or_default())))

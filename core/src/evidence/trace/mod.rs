@@ -57,8 +57,10 @@ impl Trace {
                 }
                 self.cut_off.get_or_insert(error.in_line(number));
             }
-            // An object over several lines, as formatters write it.
-            None if self.open.is_none() && text.starts_with("\"e\"") => {
+            // An object over several lines, or a list of all on one line.
+            None if self.open.is_none()
+                && (text.starts_with("\"e\"") || text.strip_prefix('[').is_some_and(is_event)) =>
+            {
                 return Err(ReadError::new(error::SYNTAX).with("column", &1).in_line(number));
             }
             Some(_) | None => self.open.iter_mut().for_each(|open| open.text(number)),

@@ -1,0 +1,8 @@
+//! Traces of other people's Raft: how they are read, and what the judges say of them.
+
+mod command;
+mod findings;
+mod reading;
+mod tracer;
+mod witness;
+mod written;
