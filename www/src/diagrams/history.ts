@@ -12,7 +12,8 @@ import type { Span } from './viewport.ts';
 import { plotStyles } from './diagrams.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
-import { TimePlot, type Look, type Sign } from './time-plot.ts';
+import type { Sign } from './slide.ts';
+import { TimePlot, type Look } from './time-plot.ts';
 
 /** While time runs, keys are judged at this interval in real ms, and only if they have grown by this share. */
 const JUDGED_EVERY = 300;

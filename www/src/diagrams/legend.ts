@@ -1,5 +1,5 @@
 /** The legend: the signs of both diagrams with their meaning. */
-import type { Sign } from './time-plot.ts';
+import type { Sign } from './slide.ts';
 import { DOT } from './paint-calls.ts';
 import { paintSign } from './paint-faults.ts';
 import { paintHit } from './paint-found.ts';

@@ -34,7 +34,8 @@ import { ThinLines, wordOf } from './thin-lines.ts';
 import type { Span } from './viewport.ts';
 import { plotStyles } from './diagrams.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { TimePlot, type Look, type Sign } from './time-plot.ts';
+import type { Sign } from './slide.ts';
+import { TimePlot, type Look } from './time-plot.ts';
 import { signal, type Found } from '../ui/view-events.ts';
 
 /** Milliseconds per frame for reading new events. */

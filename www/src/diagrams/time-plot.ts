@@ -12,7 +12,9 @@ import { Ruler } from './folded-scale.ts';
 import type { AxisClock, Plot } from './lanes.ts';
 import { foldAt, lengthText, paintFoldFocus } from './paint-folds.ts';
 import { readPalette, type Palette } from './canvas-colors.ts';
-import { CanvasPen, SvgPen, type Pen } from './canvas-and-svg-pen.ts';
+import { CanvasPen, type Pen } from './canvas-and-svg-pen.ts';
+import { PlotGestures } from './plot-gestures.ts';
+import { paintSlide, slideAsPng, slideAsSvg, type Sign } from './slide.ts';
 import type { FileHistory } from './run-reader.ts';
 import { sayIn, type Say } from './diagram-texts.ts';
 import { SPAN_MIN, lengthOf, paged, panned, showing, within, zoomed, type Span } from './viewport.ts';
@@ -53,20 +55,10 @@ export const NOTHING: Look = {
   story: '',
 };
 
-/** A sign in the legend: its drawing around a point, and its meaning. */
-export interface Sign {
-  readonly draw: (pen: Pen, x: number, y: number, palette: Palette) => void;
-  readonly means: string;
-}
-
-/** A click may move the pointer by this many pixels. */
-const CLICK = 5;
 /** The last virtual ms before the end of the simulated part are never folded. */
 const BEHIND = 300;
 /** Spans that differ by less than this, in virtual ms, are equal: rounding must not move the picture. */
 const SAME = 1e-3;
-/** The size of an exported picture: a 16:9 slide, and its pixel ratio. */
-const SLIDE = { width: 1280, height: 720, scale: 2 };
 
 /** The icon for folding: two arrows, and a torn edge between them. */
 const FOLD_SIGN = 'M1 8h3.5M3 6l2 2l-2 2M15 8h-3.5M13 6l-2 2l2 2M8 1.5l-1.2 2.2l2.4 2.2l-2.4 2.2l2.4 2.2l-2.4 2.2l1.2 2.2';
@@ -126,8 +118,18 @@ export abstract class TimePlot extends LitElement {
   #timeJumpCount = -1;
   /** The source of the picture: a run, or a file. */
   #shown: Engine | FileHistory | AxisClock | undefined;
-  readonly #pointers = new Map<number, { x: number; y: number }>();
-  #start: { x: number; y: number; moved: boolean } | undefined;
+  readonly #gestures = new PlotGestures({
+    scale: () => this.scale,
+    width: () => Math.max(1, this.right() - this.left()),
+    isInText: () => this.modest,
+    pan: (part) => this.pan(part),
+    zoom: (factor, x) => this.zoom(factor, x),
+    leave: () => this.leave(),
+    hover: (x, y) => {
+      if (!this.#point(x, y)) this.hover(x, y);
+    },
+    click: (x, y) => this.#click(x, y),
+  });
   readonly #observer = new ResizeObserver(() => this.#measure());
   readonly #scheme = matchMedia('(prefers-color-scheme: dark)');
   readonly #repaint = (): void => this.restyle();
@@ -595,11 +597,11 @@ export abstract class TimePlot extends LitElement {
         aria-label=${this.label()}
         aria-describedby="hint"
         data-testid="plot"
-        @wheel=${this.#wheel}
-        @pointerdown=${this.#down}
-        @pointermove=${this.#moved}
-        @pointerup=${this.#up}
-        @pointercancel=${this.#up}
+        @wheel=${this.#gestures.wheel}
+        @pointerdown=${this.#gestures.down}
+        @pointermove=${this.#gestures.moved}
+        @pointerup=${this.#gestures.up}
+        @pointercancel=${this.#gestures.up}
         @pointerleave=${this.#left}
         @keydown=${this.#keydown}
         @blur=${this.#left}
@@ -677,129 +679,38 @@ export abstract class TimePlot extends LitElement {
 
   // Export.
 
-  /** Paints the slide: title, visible part, legend. */
-  protected slide(pen: Pen): void {
-    const { palette, say, look } = this;
+  #slide(pen: Pen): void {
+    const { palette, say, look, span } = this;
     if (palette === undefined) return;
-    const { colors } = palette;
-    const { width, height } = SLIDE;
-    pen.rect(0, 0, width, height, colors.surface);
-    const title = look.story === '' ? `${this.label()} · ${this.t('header.seed')} ${look.seed}` : look.story;
-    pen.text(title, 40, 50, { color: colors.ink, size: 24, weight: 700 });
-    const part = say('st.title.part', {
-      from: this.timeText(this.span.from),
-      to: this.timeText(this.span.to),
-      now: this.timeText(look.now),
+    const times = { from: this.timeText(span.from), to: this.timeText(span.to), now: this.timeText(look.now) };
+    paintSlide(pen, palette, {
+      title: look.story === '' ? `${this.label()} · ${this.t('header.seed')} ${look.seed}` : look.story,
+      subtitle: `${say('st.title.part', times)} · ${say('st.title')}`,
+      signs: this.slideSigns(),
+      paint: (box) => this.paintFile(pen, box),
     });
-    pen.text(`${part} · ${say('st.title')}`, 40, 76, { color: colors.muted, size: 14 });
-    const signs = this.slideSigns();
-    const columns = 4;
-    const rows = Math.ceil(signs.length / columns);
-    const foot = height - 18 - rows * 23;
-    this.paintFile(pen, { top: 84, width, height: foot - 14 });
-    for (const [i, sign] of signs.entries()) {
-      const x = 40 + Math.floor(i / rows) * ((width - 80) / columns);
-      const y = foot + (i % rows) * 23 + 8;
-      sign.draw(pen, x + 16, y, palette);
-      pen.text(sign.means, x + 42, y + 4, { color: colors.muted, size: 12 });
-    }
   }
 
   /** The picture as an SVG file. */
   svg(): string {
-    const pen = new SvgPen();
-    this.slide(pen);
-    return pen.file(SLIDE.width, SLIDE.height, this.label(), this.about());
+    return slideAsSvg((pen) => this.#slide(pen), this.label(), this.about());
   }
 
   async #export(kind: 'svg' | 'png'): Promise<void> {
     this.sheet = undefined;
     const file = `${this.fileName()}.${kind}`;
-    const blob = kind === 'svg' ? new Blob([this.svg()], { type: 'image/svg+xml' }) : await this.#png();
+    const blob = kind === 'svg' ? new Blob([this.svg()], { type: 'image/svg+xml' }) : await slideAsPng((pen) => this.#slide(pen));
     if (blob === null) return;
     download(blob, file);
     this.says = this.say('st.exported', { file });
   }
 
-  #png(): Promise<Blob | null> {
-    const canvas = document.createElement('canvas');
-    canvas.width = SLIDE.width * SLIDE.scale;
-    canvas.height = SLIDE.height * SLIDE.scale;
-    const on = canvas.getContext('2d');
-    if (on === null) return Promise.resolve(null);
-    on.scale(SLIDE.scale, SLIDE.scale);
-    this.slide(new CanvasPen(on));
-    return new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
-  }
+  // Clicks and keys.
 
-  // Pointer, wheel and keys.
-
-  #wheel(event: WheelEvent): void {
-    const meant = event.ctrlKey || event.metaKey || this.renderRoot.querySelector('.stage:focus') !== null;
-    if (this.modest && !meant) return;
-    event.preventDefault();
-    const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1;
-    const [dx, dy] = [event.deltaX * unit, event.deltaY * unit];
-    if (event.shiftKey || Math.abs(dy) < Math.abs(dx)) {
-      this.pan((event.shiftKey && dx === 0 ? dy : dx) / Math.max(1, this.right() - this.left()));
-    } else this.zoom(Math.exp(Math.max(-60, Math.min(60, dy)) * 0.0045), this.#at(event).x);
-  }
-
-  #at(event: MouseEvent): { x: number; y: number } {
-    const box = this.renderRoot.querySelector('.stage')?.getBoundingClientRect();
-    return {
-      x: (event.clientX - (box?.left ?? 0)) / this.scale,
-      y: (event.clientY - (box?.top ?? 0)) / this.scale,
-    };
-  }
-
-  #down(event: PointerEvent): void {
-    if (event.button !== 0) return;
-    const at = this.#at(event);
-    this.#pointers.set(event.pointerId, at);
-    this.#start = { ...at, moved: this.#pointers.size !== 1 };
-  }
-
-  #moved(event: PointerEvent): void {
-    const at = this.#at(event);
-    const held = this.#pointers.get(event.pointerId);
-    if (held === undefined) {
-      if (event.pointerType !== 'touch' && !this.#point(at.x, at.y)) this.hover(at.x, at.y);
-      return;
-    }
-    const start = this.#start;
-    if (start === undefined) return;
-    if (!start.moved && Math.hypot(at.x - start.x, at.y - start.y) < CLICK) return;
-    const stage = event.currentTarget as HTMLElement;
-    if (!start.moved) {
-      start.moved = true;
-      stage.setPointerCapture(event.pointerId);
-      stage.classList.add('dragged');
-      this.leave();
-    }
-    const others = [...this.#pointers].filter(([id]) => id !== event.pointerId).map(([, each]) => each);
-    this.#pointers.set(event.pointerId, at);
-    const width = Math.max(1, this.right() - this.left());
-    const [other] = others;
-    if (other === undefined) {
-      this.pan((held.x - at.x) / width);
-      return;
-    }
-    const [before, after] = [Math.abs(held.x - other.x), Math.abs(at.x - other.x)];
-    this.zoom(Math.max(8, before) / Math.max(8, after), (at.x + other.x) / 2);
-    this.pan((held.x - at.x) / 2 / width);
-  }
-
-  #up(event: PointerEvent): void {
-    if (!this.#pointers.delete(event.pointerId)) return;
-    (event.currentTarget as HTMLElement).classList.remove('dragged');
-    const start = this.#start;
-    if (0 < this.#pointers.size) return;
-    this.#start = undefined;
-    if (start === undefined || start.moved || event.type === 'pointercancel') return;
+  #click(x: number, y: number): void {
     this.sheet = undefined;
-    const found = this.folding.on ? foldAt(this.plot(), this.folding.opened, start.x, start.y) : undefined;
-    if (found === undefined) this.press(start.x, start.y);
+    const found = this.folding.on ? foldAt(this.plot(), this.folding.opened, x, y) : undefined;
+    if (found === undefined) this.press(x, y);
     else this.turnFold(found.span, found.folded);
   }
 
