@@ -358,7 +358,7 @@ fn names_child(code: &str, own: &[String], other: &[String]) -> bool {
         .split_inclusive(';')
         .partition(|item| item.contains("pub use ") || item.contains(") use "));
     let code = code.concat();
-    let is_used = |name: &str| !name.is_empty() && contains_word(&code, name);
+    let is_used = |name: &str| !["", "as"].contains(&name) && contains_word(&code, name);
     let exported = exports.iter().filter_map(|item| item.split_once(&prefix));
     let starts = |at: usize| !code[..at].ends_with(|c| is_in_name(c) || c == ':');
     code.match_indices(&prefix).any(|(at, _)| starts(at))
@@ -501,7 +501,9 @@ fn the_core_depends_on_nothing_but_what_is_asked_for() {
     let dependencies = dependencies.split("\n[").next().unwrap_or_default();
     let is_dependency = |line: &&str| !line.trim().is_empty() && !line.starts_with('#');
     for line in dependencies.lines().filter(is_dependency) {
-        let is_known = line.starts_with("serde = ") || line.starts_with("serde_json = ");
+        let is_known = ["serde = ", "serde_core = ", "serde_json = "]
+            .iter()
+            .any(|name| line.starts_with(name));
         assert!(is_known && line.contains("optional = true"), "core/Cargo.toml: {line}");
     }
 }

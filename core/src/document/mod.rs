@@ -19,7 +19,8 @@ mod link;
 pub use kinds::{Document, Unknown};
 
 use crate::encoding;
-use crate::{evidence, history};
+use crate::evidence;
+use crate::history;
 use serde_json::{Deserializer, Value};
 
 /// Recognises the content of a file.

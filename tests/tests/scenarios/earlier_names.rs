@@ -6,8 +6,8 @@ use std::any::TypeId;
 
 #[test]
 fn earlier_names_mean_the_same_types() {
-    use Deed::Drop;
-    assert_eq!(Drop, MessageAction::Drop);
+    use Deed::Drop as Earlier;
+    assert_eq!(Earlier, MessageAction::Drop);
     assert_eq!(TypeId::of::<Parcel>(), TypeId::of::<Packet>());
     assert_eq!(TypeId::of::<Turn>(), TypeId::of::<EntryStage>());
 }

@@ -73,6 +73,10 @@ const CASES: &[(&str, &str)] = &[
     ),
     ("term-lost", "crash s=1; start s=1; state s=1 term=0; state s=1 term=<1|2> log=[0,2]"),
     ("vote-lost", "crash s=1; start s=1; state s=1 term=<2|3> vote=null"),
+    (
+        "vote-lost",
+        "send m=3 s=1 to=2 rpc=vote term=1; persist s=2; state s=2 term=1 vote=1; answer m=3 ok=true; start s=2; state s=2 term=1 vote=<-1|1>",
+    ),
     ("entries-lost", "crash s=1; start s=1; state s=1 term=2 log=[0<|,2>]"),
     ("no-leader", "crash s=0; <|cut from=1 to=2>; test t=5000 ok=false"),
     (

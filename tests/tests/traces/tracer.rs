@@ -167,7 +167,7 @@ impl Traced {
     fn answer(&mut self, message: MessageId) {
         let (from, _, to, response) = self.messages[&message];
         let fits = |open: &MessageId| {
-            let (asker, _, asked, request) = self.messages[open];
+            let (sender, _, receiver, request) = self.messages[open];
             let outcome = match (request, response) {
                 (Summary::RequestVote { .. }, Summary::RequestVoteResponse { granted, .. }) => {
                     Some(granted)
@@ -178,7 +178,7 @@ impl Traced {
                 ) => (end.0 == prev.index.0 + count).then_some(true),
                 _ => None,
             };
-            outcome.filter(|_| (asker, asked, request.term()) == (to, from, response.term()))
+            outcome.filter(|_| (sender, receiver, request.term()) == (to, from, response.term()))
         };
         let found =
             self.open.iter().enumerate().rev().find_map(|(at, open)| Some((at, fits(open)?)));

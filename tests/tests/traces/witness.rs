@@ -3,9 +3,14 @@
 
 use crate::tracer::{Traced, trace};
 use crate::written::judged;
+use kvraft_core::evidence::picture::{Known, Replay};
+use kvraft_core::evidence::{self, Role};
 use kvraft_core::nemesis::Nemesis;
 use kvraft_core::raft::{Bug, BugSet};
 use kvraft_core::scenario::Scenario;
+use kvraft_core::session::Session;
+use kvraft_core::sim::Status;
+use kvraft_core::types::Tick;
 use serde_json::Value;
 use std::fmt::Write;
 
@@ -73,6 +78,44 @@ fn a_correct_run_is_never_accused_whichever_facts_are_missing() {
     println!("{runs} runs");
     assert!(runs >= 8, "{runs}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_picture_of_a_trace_is_that_of_its_run_at_every_tick() {
+    let number =
+        |known: Option<Known<i64>>| known.and_then(|known| u64::try_from(known.value).ok());
+    for (seed, traced) in random_runs().take(8) {
+        let read = evidence::read(&text(&traced.lines)).expect("it is a trace");
+        let (run, entries) = (&read.runs[0], &read.entries);
+        let mut replay = Replay::new(run, entries);
+        let mut session = Session::play(traced.session.scenario().expect("it was played").clone());
+        for tick in 0..traced.session.world().now().0 {
+            session.seek(Tick(tick));
+            let records = run.records.partition_point(|record| record.time <= tick * 1000);
+            let picture = replay.seek(run, entries, records);
+            for (seen, node) in picture.servers.iter().zip(session.world().nodes()) {
+                let (raft, log, place) = (node.raft(), node.raft().log(), (seed, tick, node.id()));
+                assert_eq!(seen.is_down, node.status() == Status::Crashed, "{place:?}");
+                if seen.is_down {
+                    continue;
+                }
+                let vote = raft.voted_for().map(|vote| vote.0.into());
+                let real = [Some(raft.current_term().0), vote, Some(raft.commit_index().0)];
+                assert_eq!([seen.term, seen.vote, seen.commit].map(number), real, "{place:?}");
+                assert_eq!(
+                    seen.role.map(|role| role.value == Role::Leader),
+                    Some(raft.is_leader()),
+                    "{place:?}"
+                );
+                for index in log.base().index.up_to(log.last_index().next()) {
+                    let term = seen
+                        .entry(index.0.cast_signed(), entries)
+                        .map(|entry| entry.term.cast_unsigned());
+                    assert_eq!(term, log.term_at(index).map(|term| term.0), "{place:?} {index}");
+                }
+            }
+        }
+    }
 }
 
 #[test]

@@ -80,7 +80,7 @@ fn in_order(case: &Case<'_>, docket: &mut Docket) {
     let commands: BTreeSet<i64> = case.facts().filter_map(index_of).collect();
     let is_complete = case.has_lives && case.run.has_all_messages;
     let shows_gaps = is_complete
-        && (!case.has_snapshots || case.has(|what| matches!(what, What::Restored { .. })));
+        && (!case.has_snapshots || case.tells(|what| matches!(what, What::Restored { .. })));
     let mut servers = SortedMap::<NodeId, Progress>::new();
     for (at, what) in case.facts() {
         if let What::Started { server } | What::Crashed { server } = what {

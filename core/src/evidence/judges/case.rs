@@ -2,11 +2,11 @@
 
 use super::words;
 use crate::evidence::entries::{Entries, EntryNumber};
-use crate::evidence::record::{Content, Record, Rpc, State, What};
+use crate::evidence::picture::{self, Exchanges};
+use crate::evidence::record::{Content, Rpc, State, What};
 use crate::evidence::run::TestRun;
 use crate::sentence::Word;
 use crate::types::NodeId;
-use std::collections::BTreeMap;
 
 /// A run under review.
 pub(super) struct Case<'a> {
@@ -33,7 +33,17 @@ pub(super) struct Exchange<'a> {
     pub(super) response: Option<(usize, &'a Content)>,
 }
 
-impl Exchange<'_> {
+impl<'a> Exchange<'a> {
+    /// The steps that are no guesses, if the request is certainly one between two servers.
+    fn certain(run: &'a TestRun, steps: &picture::Exchange) -> Option<Self> {
+        let [sent, received, answered, returned] =
+            [Some(steps.sent), steps.received, steps.answered, steps.returned]
+                .map(|step| step.filter(|at| !run.records[*at].is_guess));
+        let response = picture::Exchange { answered, returned, ..*steps }.shown_reply(run);
+        let (from, to, request) = (steps.from?, steps.to?, steps.request(run)?);
+        Some(Self { from, to, request, sent: sent?, received, answered, returned, response })
+    }
+
     pub(super) fn is(&self, rpc: Rpc) -> bool {
         self.request.rpc == Some(rpc)
     }
@@ -76,53 +86,20 @@ impl<'a> Case<'a> {
             has_snapshots: run.records.iter().any(|record| record.what.tells_of_snapshot()),
             has_lives: false,
         };
-        case.has_lives = case.has(|what| matches!(what, What::Started { .. }));
-        let mut numbers = BTreeMap::new();
-        for (at, record) in run.records.iter().enumerate() {
-            let exchange = if record.is_guess { None } else { case.join(at, record, &mut numbers) };
-            case.of_record.push(exchange);
+        case.has_lives = case.tells(|what| matches!(what, What::Started { .. }));
+        let all = Exchanges::new(run);
+        for at in 0..run.records.len() {
+            let position = match all.of(at) {
+                Some(steps) if steps.sent == at => Exchange::certain(run, steps).map(|exchange| {
+                    case.exchanges.push(exchange);
+                    case.exchanges.len() - 1
+                }),
+                Some(steps) => case.of_record[steps.sent],
+                None => None,
+            };
+            case.of_record.push(position);
         }
         case
-    }
-
-    fn join(
-        &mut self,
-        at: usize,
-        Record { what, .. }: &'a Record,
-        numbers: &mut BTreeMap<u64, usize>,
-    ) -> Option<usize> {
-        if let What::Sent { message, from, to, content } = what {
-            numbers.remove(message);
-            self.exchanges.push(Exchange {
-                from: (*from)?,
-                to: (*to)?,
-                request: content,
-                sent: at,
-                received: None,
-                answered: None,
-                returned: None,
-                response: None,
-            });
-            numbers.insert(*message, self.exchanges.len() - 1);
-            return Some(self.exchanges.len() - 1);
-        }
-        let (What::Received { message, .. }
-        | What::Answered { message, .. }
-        | What::Returned { message, .. }
-        | What::Lost { message }) = what
-        else {
-            return None;
-        };
-        let position = *numbers.get(message)?;
-        let exchange = &mut self.exchanges[position];
-        if let What::Answered { reply, .. } | What::Returned { reply, .. } = what {
-            let is_back = matches!(what, What::Returned { .. });
-            if is_back { &mut exchange.returned } else { &mut exchange.answered }.get_or_insert(at);
-            exchange.response = exchange.response.or(reply.as_deref().map(|reply| (at, reply)));
-        } else if matches!(what, What::Received { .. }) {
-            exchange.received.get_or_insert(at);
-        }
-        Some(position)
     }
 
     /// The records that may be judged, with their positions: no guesses, and no ended lives.
@@ -132,12 +109,12 @@ impl<'a> Case<'a> {
         certain.map(|(at, record)| (at, &record.what))
     }
 
-    pub(super) fn has(&self, fits: impl Fn(&What) -> bool) -> bool {
+    pub(super) fn tells(&self, fits: impl Fn(&What) -> bool) -> bool {
         self.facts().any(|(_, what)| fits(what))
     }
 
     pub(super) fn shows(&self, fits: impl Fn(&State) -> bool) -> bool {
-        self.has(|what| matches!(what, What::Shown { state, .. } if fits(state)))
+        self.tells(|what| matches!(what, What::Shown { state, .. } if fits(state)))
     }
 
     /// The message that a record is about.

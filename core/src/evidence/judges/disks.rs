@@ -30,6 +30,8 @@ struct Disk {
     /// The last index that was acknowledged and is still in the log.
     entry: Option<(i64, usize)>,
     has_lived: bool,
+    /// The term of a new server: 0 in most programs, 1 in some.
+    initial_term: Option<i64>,
     /// The record of a restart, until the server shows what it has read.
     restart: Option<usize>,
     /// The number of a leader's requests that it is handling.
@@ -37,7 +39,7 @@ struct Disk {
 }
 
 pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
-    let has_writes = case.has_lives && case.has(|what| matches!(what, What::Persisted { .. }));
+    let has_writes = case.has_lives && case.tells(|what| matches!(what, What::Persisted { .. }));
     let (mut servers, mut disks) = (Servers::default(), SortedMap::<NodeId, Disk>::new());
     for (at, what) in case.facts() {
         if let Some(step) = servers.step(case, at, what) {
@@ -133,7 +135,8 @@ impl Disk {
     fn check_restart(&mut self, case: &Case<'_>, step: &Step, docket: &mut Docket) -> Option<()> {
         let Step { server, now, .. } = *step;
         // A server may show its initial values before it reads its disk.
-        let term = now.term.filter(|term| *term > 1 || *term == 1 && now.last > Some(0))?;
+        let initial = *self.initial_term.get_or_insert(now.term?.min(1));
+        let term = now.term.filter(|term| *term > initial)?;
         let (restart, (before, promised)) = (self.restart.take()?, self.term?);
         docket.checked(Property::DurablePromises);
         let (headline, clue, promised): (_, Option<Statement>, _) = if term < before {

@@ -34,13 +34,18 @@ impl Exchange {
 
     /// What the response carries, wherever the trace says it.
     pub fn reply<'a>(&self, run: &'a TestRun) -> Option<&'a Content> {
+        self.shown_reply(run).map(|(_, reply)| reply)
+    }
+
+    /// The same, with the first record that shows it.
+    pub(crate) fn shown_reply<'a>(&self, run: &'a TestRun) -> Option<(usize, &'a Content)> {
         [self.answered, self.returned].into_iter().flatten().find_map(|at| {
             let (What::Answered { reply, .. } | What::Returned { reply, .. }) =
                 &run.records[at].what
             else {
                 return None;
             };
-            reply.as_deref()
+            Some((at, reply.as_deref()?))
         })
     }
 

@@ -100,8 +100,8 @@ impl OpenRun {
         line.read(names, |member| self.header.server(member))
     }
 
-    fn start(&mut self, server: NodeId, life: Option<u32>) {
-        if self.lives.start(server, life) {
+    fn start(&mut self, server: NodeId, number: Option<u32>) {
+        if self.lives.start(server, number) {
             self.logs.remove(&server);
             self.push(What::Started { server }, false);
         }
@@ -109,26 +109,26 @@ impl OpenRun {
 
     /// The `life` of a line. A new one begins with its first line, even without a `start`.
     fn told_life(&mut self, server: NodeId, line: &Object<'_>) -> Result<Option<u32>, ReadError> {
-        let life = line.read(&["life"], Member::count)?.filter(|life| *life > 0);
-        if life.is_some() {
-            self.start(server, life);
+        let number = line.read(&["life"], Member::count)?.filter(|number| *number > 0);
+        if number.is_some() {
+            self.start(server, number);
         }
-        Ok(life)
+        Ok(number)
     }
 
     fn is_dead(&mut self, server: NodeId, line: &Object<'_>) -> Result<bool, ReadError> {
         let told = self.told_life(server, line)?;
-        let life = self.lives.of_line(server, told);
-        Ok(self.lives.is_over(server, life))
+        let number = self.lives.of_line(server, told);
+        Ok(self.lives.is_over(server, number))
     }
 
     fn life(&mut self, line: &Object<'_>, is_start: bool) -> Result<(), ReadError> {
         let server = self.header.server(line.required(&["s"])?)?;
-        let life = line.read(&["life"], Member::count)?;
+        let number = line.read(&["life"], Member::count)?;
         if is_start {
-            self.start(server, life);
-        } else if !life.is_some_and(|life| self.lives.is_over(server, life))
-            && (self.lives.crash(server) || self.time > 0 && life.is_none())
+            self.start(server, number);
+        } else if !number.is_some_and(|number| self.lives.is_over(server, number))
+            && (self.lives.crash(server) || self.time > 0 && number.is_none())
         {
             self.push(What::Crashed { server }, false);
         }
@@ -212,10 +212,10 @@ impl OpenRun {
         let mut is_dead = false;
         if let Some(server) = server {
             let told = self.told_life(server, line)?;
-            let life = begun_in.flatten().unwrap_or_else(|| self.lives.of_handler(server, told));
-            is_dead = self.lives.is_over(server, life);
+            let number = begun_in.flatten().unwrap_or_else(|| self.lives.of_handler(server, told));
+            is_dead = self.lives.is_over(server, number);
             if !is_end {
-                self.handlers.insert(message, (server, Some(life)));
+                self.handlers.insert(message, (server, Some(number)));
             }
         }
         let what = if is_end {

@@ -28,6 +28,7 @@ struct List {
 }
 
 /// What is known of the way in which a program counts.
+#[expect(clippy::struct_excessive_bools, reason = "each habit is learned by itself")]
 struct Habits<'a> {
     entries: &'a Entries,
     /// The index of each entry with a command; none for one that occurs at several.
