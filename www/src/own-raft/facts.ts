@@ -71,7 +71,7 @@ export function inspector(scene: Scene, known: KnownServerView, go: (record: num
     [names.term, known.term],
     [say('fact.role'), known.role && [roleText(known, speech) ?? '', known.role[1]]],
     [names.vote, known.vote],
-    [say('fact.granted'), granted(known)],
+    ...(known.granted.length === 0 ? [] : [[say('fact.granted'), granted(known)] as const]),
     [say('fact.last'), known.last],
     [names.commit, known.commit],
     [names.applied, known.applied],

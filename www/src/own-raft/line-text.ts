@@ -19,10 +19,13 @@ export function lineWords(line: LineView, isText: boolean, { say, lookUp }: Spee
   return { line, who, what, whole: isText ? text : `${who} ${what}`.trim() };
 }
 
-/** The program's output in a `say` line; the line itself if it is something else. */
+/** The program's output, a client's call or the result of a test; any other line as it is. */
 function printed(line: string): string {
   try {
-    const { e, text } = JSON.parse(line) as { e?: unknown; text?: unknown };
+    const { e, text, ok, name, op, key, value, answer } = JSON.parse(line) as Readonly<Record<string, unknown>>;
+    const joined = (...parts: unknown[]): string => parts.filter((part) => typeof part === 'string').join(' ');
+    if (e === 'test' && typeof ok === 'boolean') return joined(ok ? 'ok' : 'FAIL', name, text);
+    if (e === 'call' && op !== undefined) return joined(op, key, value, '→', JSON.stringify(answer) ?? '?');
     return e === 'say' && typeof text === 'string' ? text : line;
   } catch {
     return line;

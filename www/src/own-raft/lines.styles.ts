@@ -77,6 +77,9 @@ export const linesStyles = css`
     font-family: var(--mono);
     overflow-wrap: anywhere;
   }
+  .who:empty {
+    display: none;
+  }
   .field {
     display: inline-block;
   }
@@ -111,8 +114,9 @@ export const linesStyles = css`
   }
   .source {
     flex: none;
-    height: 2.75rem;
-    padding: var(--gap-1) var(--gap-3);
+    height: 2.5rem;
+    margin-bottom: var(--gap-1);
+    padding: var(--gap-1) var(--gap-3) 0;
     border-top: 1px solid var(--line);
     color: var(--muted);
     word-break: break-all;

@@ -108,12 +108,13 @@ export class KvraftRecordedLines extends LitElement {
     const words = recording.words(record, speech);
     if (words === undefined) return nothing;
     const { line, who, what } = words;
+    const time = this.onlyProof || recording.run.clock === 'lines' ? nothing : html`<span class="muted">${recording.when(record, speech)}</span>`;
     const isOwn = recording.isText || line.kind === 'say';
     const variable = `${String(this.finding?.clue?.facts['name'])} `;
     const field = (text: string, i: number): TemplateResult =>
       html`${i === 0 ? '' : ' · '}<span class="field ${this.onlyProof && text.startsWith(variable) ? 'clue' : ''}">${text}</span>`;
     return html`<span class="line muted">${line.line}</span>
-      ${recording.isText ? nothing : html`<span class="who">${who}</span>`}
+      ${recording.isText ? nothing : html`${time}<span class="who">${who}</span>`}
       <span class="what ${line.kind === 'say' && !recording.isText ? 'printed' : ''}">${isOwn ? what : what.split(' · ').map(field)}</span>`;
   }
 

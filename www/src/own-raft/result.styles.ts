@@ -21,6 +21,13 @@ export const resultStyles = css`
     line-height: 1.25;
     letter-spacing: -0.02em;
   }
+  h2.long {
+    font-size: clamp(1.25rem, 1.6vw, 1.625rem);
+    text-wrap: balance;
+  }
+  h2::first-letter {
+    text-transform: uppercase;
+  }
   .clue {
     font-size: 1rem;
   }

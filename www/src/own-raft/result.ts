@@ -122,7 +122,8 @@ export class KvraftOwnResult extends LitElement {
     const command = run && commandFor(run);
     if (origin === 'program' || command === undefined) return nothing;
     const why = style !== 'trace' ? 'text' : mostUrgent(runs) === undefined ? 'rare' : origin;
-    const whole = why === 'rare' ? `${this.recording === undefined ? TAP : command} -virtual -seeds 100` : command;
+    // A run with a seed came from virtual time, where a seed does not repeat a run exactly.
+    const whole = why === 'rare' || run?.seed !== undefined ? `${this.recording === undefined ? TAP : command} -virtual -seeds 100` : command;
     return html`<div class="again" data-testid="own-again"><p class="muted">${speech.say(`again.${why}`)}</p>${commandLine(whole, speech)}</div>`;
   }
 

@@ -21,6 +21,12 @@ export function firstFinding({ findings, passed }: JudgedRun): DiagnosisView | u
   return findings.find(({ property }) => property !== undefined) ?? findings.find(isStall) ?? note;
 }
 
+/** The entry that a finding is about, from a fact such as `3` or `3@4`. */
+export function entryOf({ headline: { facts } }: DiagnosisView): { readonly index: number; readonly term: number | undefined } | undefined {
+  const [, index, term] = /^(\d+)(?:@(\d+))?$/.exec(String(facts['entry'] ?? facts['index'] ?? facts['from'])) ?? [];
+  return index === undefined ? undefined : { index: Number(index), term: term === undefined ? undefined : Number(term) };
+}
+
 export function longest(runs: readonly JudgedRun[]): JudgedRun | undefined {
   return runs.reduce<JudgedRun | undefined>((most, run) => (most === undefined || most.records < run.records ? run : most), undefined);
 }

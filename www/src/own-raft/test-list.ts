@@ -1,7 +1,6 @@
 /** The tests of a file, and the promises and notes of the open run. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DiagnosisView, JudgedRun, PromiseView } from '../engine/evidence.ts';
-import { grouped } from '../i18n/translate.ts';
 import { withCode, type Speech } from './speech.ts';
 import { groups, hasFailed, isBroken, mostUrgent, standing } from './summary.ts';
 import { testName } from './verdict.ts';
@@ -50,10 +49,12 @@ export function promiseList(run: JudgedRun, current: DiagnosisView | undefined, 
   const { say, judge, tell, t } = speech;
   const notes = run.findings.filter(({ property }) => property === undefined);
   const violations = groups(run.findings.filter((finding) => !notes.includes(finding)), ({ property }) => property);
+  // Beside a finding, the promises that hold share one line.
+  const held = groups(standing(run.promises, 'holds'), ({ property }) => (run.findings.length === 0 ? property : ''));
   const untold = standing(run.promises, 'untold');
   const names = (same: readonly PromiseView[]): TemplateResult | string => {
     const all = same.map(({ property }) => judge(property)).join(t('list.comma'));
-    return same.length === 1 ? all : html`<details><summary>${say('promises.some', { count: same.length })}</summary>${all}</details>`;
+    return same.length === 1 ? all : html`<details><summary>${say(same[0]?.standing === 'holds' ? 'promises.held' : 'promises.some', { count: same.length })}</summary>${all}</details>`;
   };
   const sentence = (finding: DiagnosisView): TemplateResult =>
     html`<button class="sentence" aria-current=${finding === current} @click=${() => open(finding)}><span>${withCode(tell(finding.headline))}</span></button>`;
@@ -71,11 +72,7 @@ export function promiseList(run: JudgedRun, current: DiagnosisView | undefined, 
             ${isOpen && 1 < same.length ? same.map(sentence) : nothing}
           </li>`;
         })}
-        ${standing(run.promises, 'holds').map(
-          ({ property, count }) => html`<li class="line" data-standing="holds" title=${say('checks', { count: grouped(count) })}>
-            ${sign('holds', speech)} <span class="name">${judge(property)}</span>
-          </li>`,
-        )}
+        ${held.map((same) => html`<li class="line" data-standing="holds">${sign('holds', speech)}<div class="name">${names(same)}</div></li>`)}
         ${groups(untold, ({ why }) => why?.code).map(
           (same) => html`<li class="line muted" data-standing="untold">
             ${sign('untold', speech)}

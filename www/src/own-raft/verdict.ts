@@ -3,7 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { DiagnosisView, JudgedRun } from '../engine/evidence.ts';
 import type { Recording } from './recording.ts';
 import { withCode, type Speech } from './speech.ts';
-import { standing, totals } from './summary.ts';
+import { entryOf, standing, totals } from './summary.ts';
+
+/** A headline with more characters is set smaller. */
+const LONG = 60;
 
 export const testName = ({ name, at }: JudgedRun, { say }: Speech): string => name.replace(/^Test(?=\w)/, '') || say('run', { number: at + 1 });
 
@@ -25,7 +28,7 @@ export function headline(runs: readonly JudgedRun[], run: JudgedRun | undefined,
 export function verdict(runs: readonly JudgedRun[], recording: Recording | undefined, finding: DiagnosisView | undefined, speech: Speech): TemplateResult {
   const run = recording?.run;
   return html`<div class="verdict">
-    <h2 tabindex="-1" data-testid="own-headline">${headline(runs, run, finding, speech)}</h2>
+    <h2 class=${LONG < (finding?.headline.text.length ?? 0) ? 'long' : ''} tabindex="-1" data-testid="own-headline">${headline(runs, run, finding, speech)}</h2>
     ${recording === undefined || finding === undefined ? balance(runs, run, speech) : clue(recording, finding, speech)}
   </div>`;
 }
@@ -39,8 +42,11 @@ function clue(recording: Recording, finding: DiagnosisView, speech: Speech): Tem
   else if (run.passed === true) remarks.push(say('verdict.passes'));
   else if (finding !== run.findings[0]) remarks.push(say('verdict.later'));
   else if (run.passed === false) remarks.push(say('verdict.began'));
+  const { index, term } = entryOf(finding) ?? {};
+  if (index !== undefined && term !== undefined) remarks.push(say('verdict.entry', { index, term }));
+  // The places that wait for a lock have a picture instead.
   return html`<p class="clue" data-testid="own-clue">
-      ${finding.clue === undefined ? nothing : withCode(tell(finding.clue))} ${withCode(tell(finding.look))}
+      ${finding.clue === undefined || finding.waiting?.length ? nothing : withCode(tell(finding.clue))} ${withCode(tell(finding.look))}
       ${finding.at === undefined ? nothing : html`<code class="place">${finding.at}</code>`}
     </p>
     <p class="muted">${remarks.join(' ')}</p>`;
@@ -51,5 +57,6 @@ function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, { say }
   const [held, untold] = [standing(promises, 'holds').length, standing(promises, 'untold').length];
   return html`<p class="clue" data-testid="own-clue">
     ${held === 0 ? nothing : say('verdict.held', { count: held })} ${untold === 0 ? say('verdict.only') : say('verdict.no-proof', { count: untold })}
-  </p>`;
+  </p>
+  ${run?.passed === false && run.complaint !== '' ? html`<p class="complaint mono">${run.complaint}</p>` : nothing}`;
 }

@@ -207,9 +207,6 @@ export const viewsStyles = css`
       min-height: 2rem;
     }
     .transport {
-      position: sticky;
-      bottom: 0;
-      z-index: 3;
       flex-wrap: wrap;
     }
     kvraft-scrubber {

@@ -10,6 +10,7 @@ import type { DiagnosisView } from '../engine/evidence.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { timeText } from '../i18n/translate.ts';
 import '../panels/logs.ts';
+import type { KvraftLogs } from '../panels/logs.ts';
 import '../panels/scrubber.ts';
 import type { KvraftScrubber } from '../panels/scrubber.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -25,6 +26,7 @@ import './lines.ts';
 import type { Recording } from './recording.ts';
 import type { Speech } from './speech.ts';
 import { stallPicture } from './stall.ts';
+import { entryOf } from './summary.ts';
 import { viewsStyles } from './views.styles.ts';
 
 type Upper = 'stall' | 'space-time' | 'logs' | 'history' | 'beside';
@@ -260,8 +262,17 @@ export class KvraftRecordedViews extends LitElement {
     </div>`;
   }
 
-  protected override updated(): void {
+  /** Scrolls the reader's logs to the entry of the finding, once they know their height. */
+  #showEntry(): void {
+    const logs = this.renderRoot.querySelector<KvraftLogs>('kvraft-logs');
+    const entry = this.finding && entryOf(this.finding);
+    if (logs === null || entry === undefined) return;
+    requestAnimationFrame(() => setTimeout(() => logs.isConnected && logs.goTo(entry.index + 1 - (logs.partial?.firstIndex ?? 1))));
+  }
+
+  protected override updated(changed: PropertyValues<this>): void {
     const { recording, renderRoot } = this;
+    if (changed.has('upper')) this.#showEntry();
     this.style.setProperty('--servers', String(recording.run.servers));
     for (const [name, view] of [['.yours', this.#view], ['.correct', this.#correctView]] as const) {
       const ring = renderRoot.querySelector<KvraftRing>(name);

@@ -755,6 +755,20 @@ export const appStyles = css`
     }
   }
   @media (min-width: 1000px) and (max-width: 1179px) {
+    h1 {
+      font-size: var(--size-3);
+    }
+    .settings {
+      gap: var(--gap-1);
+      font-size: var(--size-1);
+    }
+    .settings button,
+    header > button {
+      padding-inline: 0.375rem;
+    }
+    header input {
+      width: 5.5em;
+    }
     .panel.plot {
       --tool-gap: 2px;
       --tool-pad: 0.375rem;

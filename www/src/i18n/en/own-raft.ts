@@ -71,7 +71,7 @@ export const ownRaft = {
 
   // The words of a headline that are shown in the colour of a violation.
   stressed:
-    'voted twice|also voted|both acted as leader|has not won|already|right after|no majority|removed|went back|before it had persisted|without',
+    'voted twice|also voted|both acted as leader|has not won|already|right after|no majority|removed|went back|before it had persisted|without|no order',
   'verdict.failed': '{test} fails, but no broken promise was found.',
   'verdict.untold': 'These lines say too little to judge.',
   'verdict.clean': 'No promise broken in this run.',
@@ -80,6 +80,7 @@ export const ownRaft = {
   'verdict.no-proof': '{count} could not be told, so this is no proof.',
   'verdict.only': 'Another run may still break one.',
   'verdict.where': '{test} at {when}.',
+  'verdict.entry': '{index}@{term} is the entry at index {index}, of term {term}.',
   'verdict.began': 'Your test fails. This is the first broken promise, so start here.',
   'verdict.later': 'An earlier violation may be the cause of this one.',
   'verdict.passes': 'The test passes all the same.',
@@ -96,6 +97,7 @@ export const ownRaft = {
   'tests.run': 'Run of this test',
   'tests.all': 'Summary of all runs',
   promises: 'Promises in this run',
+  'promises.held': '{count} promises hold',
   'promises.some': '{count} promises',
   notes: 'Also noticed',
   'standing.holds': 'Holds',

@@ -69,7 +69,7 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'role.unknown': '角色未知',
 
   // The words of a headline that are shown in the colour of a violation.
-  stressed: '投了两次票|又投票|没有赢得|已经领导|又应用|直接跳到|不是多数派|删除了|倒退|还没有持久化|丢失了|缺少',
+  stressed: '投了两次票|又投票|没有赢得|已经领导|又应用|直接跳到|不是多数派|删除了|倒退|还没有持久化|丢失了|缺少|没有任何顺序',
   'verdict.failed': '{test} 失败了，但没有发现被违背的承诺。',
   'verdict.untold': '这些行的信息太少，无法判断。',
   'verdict.clean': '这次运行没有违背承诺。',
@@ -78,6 +78,7 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'verdict.no-proof': '{count} 条无法判断，所以这不是证明。',
   'verdict.only': '别的运行仍可能违背它们。',
   'verdict.where': '{test}，{when}。',
+  'verdict.entry': '{index}@{term} 指索引为 {index}、任期为 {term} 的条目。',
   'verdict.began': '测试失败了。这是第一条被违背的承诺，请从这里查起。',
   'verdict.later': '原因可能是更早的那次违反。',
   'verdict.passes': '测试照样通过。',
@@ -94,6 +95,7 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'tests.run': '这个测试的哪次运行',
   'tests.all': '所有运行的汇总',
   promises: '这次运行中的承诺',
+  'promises.held': '{count} 条承诺成立',
   'promises.some': '{count} 条承诺',
   notes: '另外发现',
   'standing.holds': '成立',
