@@ -1,0 +1,196 @@
+import { readFileSync } from 'node:fs';
+
+import { problems } from './axe.ts';
+import { expect, test, type LabPage, type Locator, type Page } from './lab.ts';
+
+const trace = (name: string): string => readFileSync(new URL(`../traces/${name}.jsonl`, import.meta.url), 'utf8');
+const lines = (...all: readonly object[]): string => all.map((line) => `${JSON.stringify(line)}\n`).join('');
+const TWICE = 'S0 voted twice in term 4: for S2, then for S1.';
+
+const LOG = `Test (3A): election after network failure ...
+003410 TIMR S0 election timeout, converting to candidate in T2
+003415 VOTE S1 votes for S0 in T2
+003423 LEAD S0 achieved Majority for T2 (2), converting to leader
+003424 LEAD S2 achieved Majority for T2 (2), converting to leader
+003430 INFO S1 <img src=x> says hello
+`;
+
+async function enter(lab: LabPage, query = 'lang=en'): Promise<Locator> {
+  await lab.open(`?seed=42&${query}#own-raft`);
+  await expect(lab.page.getByTestId('own-door')).toBeVisible();
+  return lab.page.locator('kvraft-own-raft');
+}
+
+async function sample(lab: LabPage, query?: string): Promise<Locator> {
+  const room = await enter(lab, query);
+  await room.getByTestId('own-sample').click();
+  await expect(room.getByTestId('own-same')).toBeVisible();
+  return room;
+}
+
+const choose = (room: Locator, text: string, name = 'raft.jsonl'): Promise<void> =>
+  room.getByTestId('own-file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+
+async function drop(page: Page, text: string, name: string): Promise<void> {
+  await page.evaluate((file) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([file.text], file.name));
+    document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, { text, name });
+}
+
+test('the door is on the first screen, has an address, and leaves the laboratory as it was', async ({ lab, page }) => {
+  const fetched: string[] = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  await lab.open();
+  expect(fetched.filter((url) => /kvraft_tools|\/room/.test(url))).toEqual([]);
+  await page.getByTestId('own-raft').click();
+  await expect(page).toHaveURL(/#own-raft$/);
+  const time = await lab.ask((app) => app.time);
+  const tap = await page.getByRole('link', { name: 'Download the tap' }).getAttribute('href');
+  expect(await (await page.request.get(tap ?? '')).text()).toContain('package main');
+  await page.getByTestId('own-sample').click();
+  await page.getByRole('slider').press('End');
+  await page.keyboard.press('k');
+  await page.goBack();
+  await expect(page.getByTestId('console-input')).toBeVisible();
+  expect(await lab.ask((app) => [app.time, app.playing])).toEqual([time, false]);
+  await page.goForward();
+  await expect(page.getByTestId('own-headline')).toBeVisible();
+});
+
+test('the header has room for the door in the narrowest window of a desktop', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1000, height: 800 });
+  await lab.open();
+  await expect(page.getByTestId('help-button')).toBeInViewport({ ratio: 1 });
+});
+
+test('the answer is a sentence, a variable and a place, with its proof and causes', async ({ lab }) => {
+  const room = await sample(lab);
+  await expect(room.getByTestId('own-headline')).toHaveText(TWICE);
+  await expect(room.getByTestId('own-headline')).toBeFocused();
+  await expect(room.getByTestId('own-clue')).toContainText(/votedFor was still -1\..*election\.go:34/s);
+  await expect(room.getByText('The test passes all the same.')).toBeVisible();
+  await expect(room.getByTestId('own-causes').locator('s', { hasText: 'A crash loses the vote' })).toBeVisible();
+  await expect(room.getByRole('link', { name: 'Take the lesson' })).toHaveAttribute('href', /\?lesson=elections/);
+  for (const answer of ['broken', 'holds', 'untold']) await expect(room.locator(`li[data-standing=${answer}]`).first()).toBeVisible();
+
+  const granted = room.getByTestId('own-facts').locator('[data-server="0"] td').nth(1);
+  await expect(granted).toHaveText('S2, S1');
+  await room.getByRole('button', { name: /first vote/ }).click();
+  await expect(granted).toHaveText('S2');
+  await expect(room.getByTestId('own-source')).toContainText('"VoteGranted":true');
+
+  await room.getByRole('button', { name: /^S4 term 3 leader/ }).press('Enter');
+  await expect(room.getByTestId('own-inspector').getByRole('row', { name: /votedFor/ })).toContainText(/ago\s+line \d+/);
+  await room.getByTestId('plot').press('ArrowLeft');
+  await expect(room.getByTestId('plot-says')).toContainText('S0 → S2 VoteGranted true');
+
+  await room.getByRole('tab', { name: 'Your lines' }).click();
+  await room.getByTestId('own-search').fill('is the LEADER');
+  await room.getByTestId('own-lines').press('Home');
+  await expect(room.getByTestId('own-source')).toContainText('is the leader of term 1');
+
+  await room.getByTestId('language').click();
+  await expect(room.getByTestId('own-headline')).toHaveText('S0 在任期 4 投了两次票：先给 S2，又给 S1。');
+});
+
+test('a correct Raft runs beside it on one clock, and opens in the laboratory', async ({ lab, page }) => {
+  const room = await sample(lab);
+  await expect(room.getByTestId('own-same').locator('dd')).toContainText(['S2 and S1 won term 4', 'S2 won term 4']);
+  await room.getByTestId('own-beside').click();
+  await expect(room.getByTestId('own-correct')).toContainText('S2 leads term 4');
+  await room.getByRole('slider').press('Home');
+  for (const side of ['own-yours', 'own-correct']) await expect(room.getByTestId(side)).toContainText('no leader');
+  await room.getByTestId('own-play').click();
+  await expect(room.getByTestId('own-correct')).toContainText('leads term');
+  await room.getByTestId('own-scenario').click();
+  await expect(page.getByTestId('story')).toContainText('ReElection3A on a correct Raft');
+  expect(await lab.ask((app) => app.view.servers.length)).toBe(5);
+});
+
+test('clean runs, a standstill and calls of clients, dropped anywhere', async ({ lab, page }) => {
+  await lab.open();
+  const room = page.locator('kvraft-own-raft');
+  await drop(page, trace('clean').repeat(2), 'any-name.txt');
+  await expect(room.getByTestId('own-headline')).toHaveText(/No promise broken in \d+ runs/);
+  await expect(room.getByTestId('own-clue')).toContainText('this is no proof');
+  expect(await problems(page)).toEqual([]);
+  await drop(page, trace('stall'), 'raft.jsonl');
+  await expect(room.getByTestId('own-headline')).toContainText('Time stands still');
+  await expect(room.getByTestId('own-stall')).toContainText(/\.go:\d+/);
+  expect(await problems(page)).toEqual([]);
+  const call = { e: 'call', client: 1, key: 'x' };
+  await drop(page, lines({ ...call, op: 'put', value: '1', answer: 'OK', call: 1, return: 2 }, { ...call, op: 'get', answer: { value: '2' }, call: 3, return: 4 }), 'raft.jsonl');
+  await expect(room.getByTestId('verdict')).toHaveClass(/broken/);
+});
+
+test('what a trace does not say is shown as unknown', async ({ lab }) => {
+  const room = await enter(lab);
+  const args = { Term: 2, PrevLogIndex: 2, PrevLogTerm: 1, Entries: ['2:<b>x</b>'] };
+  await choose(room, lines({ e: 'run', servers: 3, first: 0 }, { e: 'send', m: 1, s: 0, to: 1, rpc: 'append', args }));
+  await expect(room.getByRole('button', { name: 'S2 term – role unknown log – · commit –' })).toBeVisible();
+  await room.getByRole('tab', { name: 'Logs' }).click();
+  await expect(room.locator('#e1-1')).toHaveAccessibleName('S0: not in this trace');
+  await expect(room.locator('#e3-1')).toHaveAccessibleName(/^S0: term 2.*seen only in messages/);
+  await expect(room.locator('#e3-0')).toHaveText('<b>x</b>');
+});
+
+test('a log says how it was read, and keeps its lines', async ({ lab, page }) => {
+  const room = await enter(lab);
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', text);
+    document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+  }, LOG);
+  await expect(room.getByTestId('own-reading')).toContainText(/dslogs · 3 servers · \d+ % of the lines/);
+  await expect(room.getByTestId('own-reading')).toContainText('003424 LEAD S2');
+  expect(await problems(page)).toEqual([]);
+  await room.getByTestId('own-show').click();
+  await room.getByRole('tab', { name: 'Your lines' }).click();
+  await expect(room.getByTestId('own-lines')).toContainText('<img src=x> says hello');
+
+  await room.getByTestId('own-another').click();
+  await room.getByTestId('own-paste').fill('Dear diary');
+  await room.getByTestId('own-read').click();
+  await expect(room.getByTestId('own-reading')).toContainText(/No run was found.*Dear diary/s);
+  await choose(room, lines({ e: 'run' }, { e: 'commit', s: 1 }));
+  await expect(room.getByRole('alert')).toHaveText('raft.jsonl Line 2: The member index is missing.');
+});
+
+test('a chosen file is read again after it has changed', async ({ lab, page }) => {
+  const room = await enter(lab);
+  // The system's dialog cannot be driven, so the test plays its part.
+  const write = (text: string): Promise<void> =>
+    page.evaluate((content) => {
+      const own = Object.assign(window, {
+        written: new File([content], 'raft.jsonl'),
+        showOpenFilePicker: async () => [{ kind: 'file', getFile: async (): Promise<File> => own.written }],
+      });
+    }, text);
+  await write(trace('double-vote'));
+  await room.getByTestId('own-choose').click();
+  await expect(room.getByTestId('own-again')).toContainText('The page reads the file again.');
+  await write(trace('clean'));
+  await expect(room.getByTestId('own-headline')).toContainText('No promise broken');
+  await expect(room.getByTestId('own-about')).toContainText('read again at');
+});
+
+for (const [width, height, query] of [[1440, 900, 'lang=en&theme=light'], [390, 844, 'lang=zh-CN&theme=dark']] as const) {
+  test(`every view is accessible and fits at ${width} px`, async ({ lab, page }) => {
+    test.slow();
+    await page.setViewportSize({ width, height });
+    const check = async (): Promise<void> => {
+      expect.soft(await problems(page)).toEqual([]);
+      expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
+    };
+    const room = await enter(lab, query);
+    await check();
+    await choose(room, trace('lost-entry'));
+    await expect(room.getByTestId('own-same')).toBeVisible();
+    for (const tabs of [[], ['logs', 'inspect'], ['beside']]) {
+      for (const tab of tabs) await room.locator(`[data-tab=${tab}]`).click();
+      await check();
+    }
+  });
+}
