@@ -17,8 +17,9 @@ pub struct Arguments {
     /// The seeds, without the last one.
     #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "1..2")]
     seeds: Range<u64>,
-    /// Run only these tests: their names, or parts of them. `3A` and `3B` mean whole labs, as they
-    /// were called up to 2023; 4A and 4B in 2024, 4B and 4C since 2025.
+    /// Run only these tests: their names in Go, such as `TestBasic4B`, or parts of their titles.
+    /// `3A` and `3B` mean whole labs, as they were called up to 2023; 4A and 4B in 2024, 4B and 4C
+    /// since 2025.
     #[arg(value_name = "TEST")]
     tests: Vec<String>,
     /// Print an object for each test and seed instead of the table.
@@ -26,17 +27,53 @@ pub struct Arguments {
     json: bool,
 }
 
+const YEARS: &str = "These are the tests of the key/value lab: 3A and 3B up to 2023, 4A and 4B in \
+    2024, 4B and 4C since 2025. Since 2024, Lab 3 is Raft itself; its tests are not among them.";
+
+/// The Go function of each of [`ROWS`], without `Test` and the lab's number.
+const FUNCTIONS: [&str; ROWS.len()] = [
+    "Basic",
+    "Speed",
+    "Concurrent",
+    "Unreliable",
+    "UnreliableOneKey",
+    "OnePartition",
+    "OnePartition",
+    "OnePartition",
+    "ManyPartitionsOneClient",
+    "ManyPartitionsManyClients",
+    "PersistOneClient",
+    "PersistConcurrent",
+    "PersistConcurrentUnreliable",
+    "PersistPartition",
+    "PersistPartitionUnreliable",
+    "PersistPartitionUnreliableLinearizable",
+];
+
+/// The same for [`ROWS_3B`].
+const FUNCTIONS_3B: [&str; ROWS_3B.len()] = [
+    "SnapshotRPC",
+    "SnapshotSize",
+    "Speed",
+    "SnapshotRecover",
+    "SnapshotRecoverManyClients",
+    "SnapshotUnreliable",
+    "SnapshotUnreliableRecover",
+    "SnapshotUnreliableRecoverConcurrentPartition",
+    "SnapshotUnreliableRecoverConcurrentPartitionLinearizable",
+];
+
 /// Runs the tests.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let rows: Vec<(&str, &Row)> = ROWS
-        .iter()
-        .map(|row| ("3A", row))
-        .chain(ROWS_3B.iter().map(|row| ("3B", row)))
-        .filter(|(lab, row)| is_chosen(&arguments.tests, lab, row))
-        .collect();
+    let rows = chosen(&arguments.tests);
     if rows.is_empty() {
         eprintln!("No test has {:?} in its name; without names, all are run.", arguments.tests);
+        eprintln!("{YEARS}");
         return ExitCode::from(super::USAGE);
+    }
+    let is_old_number = |test: &String| ["3A", "3B"].contains(&test.to_uppercase().as_str());
+    if !arguments.json && arguments.tests.iter().any(is_old_number) {
+        eprintln!("{YEARS}");
     }
     if !arguments.json {
         say(Figures::HEAD);
@@ -64,12 +101,22 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::from(FOUND) }
 }
 
-fn is_chosen(tests: &[String], lab: &str, row: &Row) -> bool {
+/// The rows that `tests` name, each with its lab's number up to 2023.
+fn chosen(tests: &[String]) -> Vec<(&'static str, &'static Row)> {
     // 4B was the second lab in 2024, and is the first since 2025, so this name selects both.
-    let since_2024 = if lab == "3A" { ["4A", "4B"] } else { ["4B", "4C"] };
-    let is_meant =
-        |test: &str| test == lab || since_2024.contains(&test) || row.name.contains(test);
-    tests.is_empty() || tests.iter().any(|test| is_meant(test))
+    let first = ROWS.iter().zip(FUNCTIONS).map(|row| (["3A", "4A", "4B"], row));
+    let second = ROWS_3B.iter().zip(FUNCTIONS_3B).map(|row| (["3B", "4B", "4C"], row));
+    let rows = first.chain(second).filter(|(numbers, (row, function))| {
+        let is_number = |text: &str| numbers.iter().any(|one| one.eq_ignore_ascii_case(text));
+        let is_meant = |test: &str| {
+            let rest = test.strip_prefix("Test").unwrap_or(test).strip_prefix(*function);
+            is_number(test)
+                || row.name.contains(test)
+                || rest.is_some_and(|rest| rest.is_empty() || is_number(rest))
+        };
+        tests.is_empty() || tests.iter().any(|test| is_meant(test))
+    });
+    rows.map(|([lab, ..], (row, _))| (lab, row)).collect()
 }
 
 fn object(lab: &str, row: &Row, seed: u64, result: &Result<Figures, String>) -> Value {
@@ -91,5 +138,31 @@ fn object(lab: &str, row: &Row, seed: u64, result: &Result<Figures, String>) -> 
         Err(failure) => json!({
             "lab": lab, "test": row.name, "seed": seed, "passed": false, "failure": failure,
         }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::chosen;
+
+    fn titles(test: &str) -> Vec<&'static str> {
+        chosen(&[test.to_owned()]).iter().map(|(_, row)| row.name).collect()
+    }
+
+    #[test]
+    fn a_test_is_found_by_its_name_in_go_of_any_year() {
+        for name in ["TestBasic3A", "TestBasic4A", "TestBasic4B", "TestBasic", "Basic4B"] {
+            assert_eq!(titles(name), ["one client"], "{name}");
+        }
+        assert_eq!(titles("TestSpeed4C"), ["ops complete fast enough, snapshots"]);
+        assert_eq!(titles("TestPersistPartition4B"), ["restarts, partitions, many clients"]);
+        assert_eq!(titles("TestOnePartition4B").len(), 3);
+        assert_eq!(titles("TestBasicAgree3B").len(), 0);
+    }
+
+    #[test]
+    fn a_lab_is_found_by_its_number_of_any_year() {
+        let counts = ["3A", "3b", "4A", "4B", "4C"].map(|lab| titles(lab).len());
+        assert_eq!(counts, [16, 9, 16, 25, 9]);
     }
 }
