@@ -480,7 +480,8 @@ fn packages_depend_only_on_those_they_may() {
 fn only_rules_ask_for_bugs() {
     for source in sources("core/src") {
         if !["rules.rs", "bug.rs"].contains(&source.name()) {
-            assert!(!source.code.contains(".has("), "core/src/{} asks for bugs", source.path);
+            let asks = source.code.contains(".has(") || source.code.contains(".has_extra(");
+            assert!(!asks, "core/src/{} asks for bugs", source.path);
         }
     }
 }

@@ -334,7 +334,7 @@ fn scenario_view(scenario: &Scenario) -> ScenarioView {
         caption: scenario.caption.clone(),
         source: scenario.source.clone(),
         until: scenario.until.map(|tick| number(tick.0)),
-        bugs: scenario.setup.bugs.iter().map(kvraft_core::raft::Bug::id).collect(),
+        bugs: scenario.setup.bugs.ids().collect(),
     }
 }
 

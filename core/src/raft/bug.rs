@@ -4,16 +4,15 @@
 use std::fmt;
 
 macro_rules! bugs {
-    ($($(#[$doc:meta])* $name:ident = $id:literal,)*) => {
-        /// One bug. The documentation of each variant says which rule it breaks and which judge
-        /// reports it.
+    ($(#[$about:meta])* enum $kind:ident; $($(#[$doc:meta])* $name:ident = $id:literal,)*) => {
+        $(#[$about])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Bug {
+        pub enum $kind {
             $($(#[$doc])* $name,)*
         }
 
-        impl Bug {
-            /// All bugs.
+        impl $kind {
+            /// All variants.
             pub const ALL: &[Self] = &[$(Self::$name,)*];
 
             /// The name in scenarios and on the page.
@@ -23,10 +22,20 @@ macro_rules! bugs {
                 }
             }
         }
+
+        impl fmt::Display for $kind {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.write_str(self.id())
+            }
+        }
     };
 }
 
 bugs! {
+    /// One bug. The documentation of each variant says which rule it breaks and which judge
+    /// reports it. Programs may match all variants, so the catalogue continues in [`ExtraBug`].
+    enum Bug;
+
     /// Votes again in a term in which it has voted (paper §5.2). Judge: `one-vote`.
     VoteTwice = "vote-twice",
     /// Grants votes without comparing logs (paper §5.4.1). Judge: `leader-completeness`.
@@ -192,10 +201,17 @@ bugs! {
     EchoOldRound = "echo-old-round",
 }
 
-impl fmt::Display for Bug {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.id())
-    }
+bugs! {
+    /// The rest of the catalogue. Unlike [`Bug`], it can grow without breaking a program.
+    #[non_exhaustive]
+    enum ExtraBug;
+
+    /// Restarts the election timer when it refuses a vote, so a candidate that cannot win delays
+    /// those that can (Figure 2, Followers). Judge: `quiet-terms`.
+    RefusalRestartsTimer = "refusal-restarts-timer",
+    /// Keeps `votedFor` when it enters a later term, and so refuses all other candidates (Figure 2,
+    /// `votedFor`). Judge: `quiet-terms`.
+    KeepOldVote = "keep-old-vote",
 }
 
 /// The bugs of a server; none by default. Only the laboratory can add one: without the feature
@@ -220,7 +236,30 @@ impl BugSet {
         cfg!(feature = "lab") && self.bits & 1 << bug as u128 != 0
     }
 
-    /// The bugs in the set.
+    /// Whether the set contains `bug`. Only `rules.rs` may ask.
+    pub fn has_extra(self, bug: ExtraBug) -> bool {
+        cfg!(feature = "lab") && self.bits & 1 << (Bug::ALL.len() + bug as usize) != 0
+    }
+
+    /// The ids of the whole catalogue: those of [`Bug`], then those of [`ExtraBug`].
+    pub fn catalogue() -> impl Iterator<Item = &'static str> {
+        Bug::ALL.iter().map(|bug| bug.id()).chain(ExtraBug::ALL.iter().map(|bug| bug.id()))
+    }
+
+    /// This set with the bug `id` added; none if the catalogue has no such bug.
+    #[cfg(feature = "lab")]
+    pub fn with_id(self, id: &str) -> Option<Self> {
+        let bit = Self::catalogue().position(|known| known == id)?;
+        Some(Self { bits: self.bits | 1 << bit })
+    }
+
+    /// The ids of all bugs in the set.
+    pub fn ids(self) -> impl Iterator<Item = &'static str> {
+        let numbered = Self::catalogue().enumerate();
+        numbered.filter(move |(bit, _)| self.bits & 1 << bit != 0).map(|(_, id)| id)
+    }
+
+    /// The [`Bug`]s in the set. [`Self::ids`] also names its [`ExtraBug`]s.
     pub fn iter(self) -> impl Iterator<Item = Bug> {
         Bug::ALL.iter().copied().filter(move |&bug| self.has(bug))
     }

@@ -188,12 +188,12 @@ impl<C: Clone> Server<C> {
         effects: &mut impl Sink<C>,
     ) {
         let refusal = self.refusal_of(candidate, term, last);
+        if rules::vote_restarts_timer(self.bugs, refusal.is_none()) {
+            self.restart_election_timer();
+        }
         match refusal {
             None => {
                 self.vote_for(candidate);
-                // A vote also restarts the voter's own timer, so that the candidate has time to win
-                // (Figure 2, "or granting vote").
-                self.restart_election_timer();
                 effects.event(Event::VoteGranted { candidate, term });
             }
             Some(reason) => effects.event(Event::VoteRefused { candidate, term, reason }),

@@ -134,7 +134,7 @@ mod durability;
 
 mod getters;
 
-pub use bug::{Bug, BugSet};
+pub use bug::{Bug, BugSet, ExtraBug};
 pub use config::{Config, ConfigError};
 pub use effects::{
     Change, ChangeRefused, Effect, Effects, Event, Ignored, Input, NotLeader, ReadKind, Sink,

@@ -1,7 +1,7 @@
 //! The rules of Figure 2 that decide safety, one function for each. This is the only file in `raft`
 //! that asks for bugs. Read it beside the paper; everything else is bookkeeping.
 
-use super::bug::{Bug, BugSet};
+use super::bug::{Bug, BugSet, ExtraBug};
 use super::log::Log;
 use super::membership::Membership;
 use crate::sorted::sort_few;
@@ -122,6 +122,18 @@ pub fn counts_old_votes(bugs: BugSet) -> bool {
 /// 2, votedFor).
 pub fn keeps_vote(bugs: BugSet) -> bool {
     !bugs.has(Bug::ForgetVote)
+}
+
+/// A vote is valid for one term only: a server that enters a later term can vote again (Figure 2,
+/// votedFor).
+pub fn vote_in_new_term(bugs: BugSet, voted_for: Option<NodeId>) -> Option<NodeId> {
+    voted_for.filter(|_| bugs.has_extra(ExtraBug::KeepOldVote))
+}
+
+/// A granted vote restarts the election timer, so that the candidate has time to win. A refusal
+/// does not, because this server may be the one that has to lead (Figure 2, "or granting vote").
+pub fn vote_restarts_timer(bugs: BugSet, granted: bool) -> bool {
+    granted || bugs.has_extra(ExtraBug::RefusalRestartsTimer)
 }
 
 /// A candidate's vote for itself counts like any other, even if the candidate is being removed

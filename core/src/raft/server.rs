@@ -264,7 +264,7 @@ impl<C: Clone> Server<C> {
     /// Enters a later term. This server has not voted in it yet.
     pub(super) fn enter_term(&mut self, term: Term) {
         self.current_term = term;
-        self.voted_for = None;
+        self.voted_for = rules::vote_in_new_term(self.bugs, self.voted_for);
         self.answered_round = 0;
         self.unsaved.hard_state = true;
     }

@@ -4,7 +4,7 @@
 use kvraft_core::check::Property;
 use kvraft_core::check::linearizability::{self, Verdict as History};
 use kvraft_core::nemesis::Nemesis;
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::raft::BugSet;
 use kvraft_core::scenario::{Condition, Scenario, Texts, Verdict};
 use kvraft_core::session::Session;
 use kvraft_core::shrink::Shrinker;
@@ -17,9 +17,13 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/cli/gallery/scenarios/bugs")
 }
 
+fn only(bug: &str) -> BugSet {
+    BugSet::NONE.with_id(bug).unwrap_or_else(|| panic!("{bug} is not in the catalogue"))
+}
+
 /// The scenario that shows a bug, and the judge that it names.
-fn exhibit(bug: Bug) -> Result<(Scenario, Property), String> {
-    let path = folder().join(format!("{}.json", bug.id()));
+fn exhibit(bug: &str) -> Result<(Scenario, Property), String> {
+    let path = folder().join(format!("{bug}.json"));
     let text = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
     let scenario = Scenario::from_json(&text).map_err(|error| error.to_string())?;
     let named = scenario.expectations.iter().find_map(|expectation| {
@@ -27,7 +31,7 @@ fn exhibit(bug: Bug) -> Result<(Scenario, Property), String> {
         judge
     });
     let judge = named.ok_or("it names no judge")?;
-    if scenario.setup.bugs != BugSet::NONE.with(bug) {
+    if scenario.setup.bugs != only(bug) {
         return Err("it has other bugs".to_owned());
     }
     let told = |texts: &Texts| ["en", "zh-CN"].iter().all(|language| texts.contains_key(*language));
@@ -46,7 +50,7 @@ fn play(scenario: Scenario) -> Session {
 }
 
 /// Plays a bug's scenario with the bug and without it. Returns which judges reported a violation.
-fn examine(bug: Bug) -> Result<String, String> {
+fn examine(bug: &str) -> Result<String, String> {
     let (scenario, judge) = exhibit(bug)?;
     let mut mended = scenario.clone();
     mended.setup.bugs = BugSet::NONE;
@@ -76,13 +80,14 @@ fn examine(bug: Bug) -> Result<String, String> {
 #[test]
 fn every_bug_is_caught_by_its_judge_and_nothing_without_it() {
     let mut failures = Vec::new();
-    for &bug in Bug::ALL {
+    for bug in BugSet::catalogue() {
         match examine(bug) {
             Ok(words) => println!("{bug}: {words}"),
             Err(reason) => failures.push(format!("{bug}: {reason}")),
         }
     }
-    let (all, caught) = (Bug::ALL.len(), Bug::ALL.len() - failures.len());
+    let all = BugSet::catalogue().count();
+    let caught = all - failures.len();
     println!("bugs caught: {caught}/{all}");
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
@@ -92,7 +97,7 @@ fn every_bug_is_caught_by_its_judge_and_nothing_without_it() {
 #[test]
 fn every_judge_objects_to_something() {
     let mut silent = Property::ALL.to_vec();
-    for &bug in Bug::ALL {
+    for bug in BugSet::catalogue() {
         let (scenario, _) = exhibit(bug).unwrap_or_else(|error| panic!("{bug}: {error}"));
         let bitten = play(scenario);
         silent.retain(|&property| bitten.report().breaches(property) == 0);
@@ -105,7 +110,7 @@ fn every_exhibit_is_of_a_bug() {
     for entry in fs::read_dir(folder()).expect("the folder is there") {
         let name = entry.expect("it can be read").file_name().to_string_lossy().into_owned();
         if let Some(id) = name.strip_suffix(".json") {
-            assert!(Bug::ALL.iter().any(|bug| bug.id() == id), "{name}");
+            assert!(only(id).ids().eq([id]), "{name}");
         }
     }
 }
@@ -114,7 +119,7 @@ fn every_exhibit_is_of_a_bug() {
 /// reports a violation.
 #[test]
 fn every_exhibit_shrinks_to_an_end() {
-    for &bug in Bug::ALL {
+    for bug in BugSet::catalogue() {
         let (scenario, judge) = exhibit(bug).unwrap_or_else(|error| panic!("{bug}: {error}"));
         let mut shrinker = Shrinker::new(&scenario).expect("a judge objects");
         while shrinker.step() {
@@ -128,8 +133,8 @@ fn every_exhibit_shrinks_to_an_end() {
 /// A lesson must never crash, so the world continues with any combination of bugs.
 #[test]
 fn no_bug_makes_anything_panic() {
-    let singles = Bug::ALL.iter().map(|&bug| BugSet::NONE.with(bug));
-    let all: BugSet = Bug::ALL.iter().copied().collect();
+    let singles = BugSet::catalogue().map(only);
+    let all = BugSet::catalogue().try_fold(BugSet::NONE, BugSet::with_id).expect("they are known");
     for bugs in singles.chain([all]) {
         for seed in 0..25 {
             let mut nemesis = Nemesis::new(seed, bugs);
@@ -148,9 +153,9 @@ fn no_bug_makes_anything_panic() {
 fn how_many_seeds_until_a_judge_objects() {
     const SEEDS: u64 = 20_000;
     println!("| bug | seeds | judge |\n| --- | ---: | --- |");
-    for &bug in Bug::ALL {
+    for bug in BugSet::catalogue() {
         let objection = (0..SEEDS).find_map(|seed| {
-            let mut nemesis = Nemesis::new(seed, BugSet::NONE.with(bug));
+            let mut nemesis = Nemesis::new(seed, only(bug));
             // If disks lie, judges may report violations in a cluster without bugs.
             if !nemesis.is_honest() {
                 return None;

@@ -21,6 +21,8 @@ export const GROUPS = {
   elections: [
     'vote-twice',
     'forget-vote',
+    'keep-old-vote',
+    'refusal-restarts-timer',
     'ignore-candidate-log',
     'compare-lengths',
     'compare-as-vectors',

@@ -117,7 +117,10 @@ const RAN_OUT: u8 = 2;
 
 pub fn bug(name: &str) -> Result<Bug, String> {
     let known = Bug::ALL.iter().copied().find(|bug| bug.id() == name);
-    known.ok_or_else(|| format!("{name:?} is no bug of the catalogue"))
+    known.ok_or_else(|| match BugSet::NONE.with_id(name) {
+        Some(_) => format!("this search cannot find {name:?}; try `kvraft-lab run bugs/{name}`"),
+        None => format!("{name:?} is no bug of the catalogue"),
+    })
 }
 
 fn property(name: &str) -> Result<Property, String> {

@@ -4,7 +4,7 @@ use super::shape::{Field, SETTINGS, Shape, Variant};
 use crate::check::Property;
 use crate::console;
 use crate::kv::{KEY_MAX, VALUE_MAX};
-use crate::raft::Bug;
+use crate::raft::BugSet;
 use crate::scenario::{MESSAGES, RoleName};
 use crate::sim::{CLIENTS_MAX, DELAY_MAX, SERVERS_MAX};
 
@@ -100,7 +100,7 @@ pub(super) fn presets() -> Vec<&'static str> {
 }
 
 fn bugs() -> Vec<&'static str> {
-    Bug::ALL.iter().map(|bug| bug.id()).collect()
+    BugSet::catalogue().collect()
 }
 
 fn properties_or_any() -> Vec<&'static str> {

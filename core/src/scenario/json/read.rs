@@ -6,7 +6,7 @@ use super::shape::{Kind, Place, SETTINGS};
 use crate::check::Property;
 use crate::console;
 use crate::kv::{Command, Op, Request};
-use crate::raft::{Bug, BugSet, Config, Durable, Entry, Payload};
+use crate::raft::{BugSet, Config, Durable, Entry, Payload};
 use crate::scenario::{
     Condition, Deadline, Expectation, MESSAGES, RoleName, Rule, Scenario, Step, Texts, Trigger,
 };
@@ -149,9 +149,7 @@ fn setup(file: &Value) -> Result<Setup, FormatError> {
     }
     let bugs = file.get("bugs").and_then(Value::as_array);
     let ids = bugs.into_iter().flatten().filter_map(Value::as_str);
-    setup.bugs = ids
-        .filter_map(|id| Bug::ALL.iter().copied().find(|bug| bug.id() == id))
-        .fold(BugSet::NONE, BugSet::with);
+    setup.bugs = ids.fold(BugSet::NONE, |bugs, id| bugs.with_id(id).unwrap_or(bugs));
     Ok(setup)
 }
 

@@ -59,7 +59,7 @@ fn write_setup(setup: &Setup, file: &mut Map<String, Value>) {
         put(&mut logs, &server.to_string(), log(durable));
     }
     put_if(file, "logs", !logs.is_empty(), || Value::Object(logs));
-    let bugs: Vec<&str> = setup.bugs.iter().map(crate::raft::Bug::id).collect();
+    let bugs: Vec<&str> = setup.bugs.ids().collect();
     put_if(file, "bugs", !bugs.is_empty(), || json!(bugs));
 }
 

@@ -32,6 +32,8 @@ export const museum = {
 
   'bug.vote-twice': 'A server votes again in a term in which it has already voted.',
   'bug.forget-vote': 'A candidate that steps down within its term forgets that it voted for itself.',
+  'bug.keep-old-vote': 'A server keeps votedFor when it enters a later term, and refuses all other candidates.',
+  'bug.refusal-restarts-timer': 'A server restarts its election timer even when it refuses a vote.',
   'bug.ignore-candidate-log': 'Voters do not check that the candidate’s log is at least as up-to-date as their own.',
   'bug.compare-lengths': 'Voters compare the lengths of logs without comparing the terms of their last entries first.',
   'bug.compare-as-vectors':

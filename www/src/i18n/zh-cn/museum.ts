@@ -33,6 +33,8 @@ export const museum: Readonly<Record<keyof typeof english, string>> = {
 
   'bug.vote-twice': '服务器在已投过票的任期里再次投票。',
   'bug.forget-vote': '候选人在本任期内变为跟随者后，忘记自己投过自己一票。',
+  'bug.keep-old-vote': '服务器进入更高的任期时不清除 votedFor，于是拒绝其他所有候选人。',
+  'bug.refusal-restarts-timer': '服务器即使拒绝投票，也会重置自己的选举定时器。',
   'bug.ignore-candidate-log': '投票者不检查候选人的日志是否至少和自己的一样新。',
   'bug.compare-lengths': '投票者只比较日志长短，而不先比较最后一个条目的任期。',
   'bug.compare-as-vectors': '候选人的任期和长度都必须领先，于是两份日志可以互相拒绝。',
