@@ -7,6 +7,8 @@ import { toLabError, type LabError } from '../src/engine/errors.ts';
 import { readOptions, writeOptions } from '../src/simulation/url-options.ts';
 import {
   PRESETS,
+  chosenAfter,
+  faultsOf,
   SETTINGS,
   fileOf,
   presetOf,
@@ -123,6 +125,20 @@ test("the preset for production equals the core's", () => {
   expect(script['preset']).toBe('production');
   expect(script['config']).toBeUndefined();
   expect(settingsOf(JSON.stringify(script))).toEqual(PRESETS.production);
+});
+
+test('choosing the lab puts the first command at index 1, and old addresses keep their no-op', () => {
+  const firstEntry = (settings: Settings): unknown => {
+    const session = Session.play(fileOf({ ...start, settings }));
+    session.run('put x 1');
+    session.advance(3000, Infinity);
+    return session.logs(1, 1).servers[0]?.entries[0]?.text;
+  };
+  const lab = chosenAfter({}, PRESETS.lab);
+  expect([firstEntry(lab), presetOf(lab), faultsOf(lab)]).toEqual(['put x 1', 'lab', []]);
+  expect(firstEntry(chosenAfter(lab, PRESETS.paper))).toBe('no-op');
+  expect(firstEntry(readOptions('?preset=lab').options.settings)).toBe('no-op');
+  expect(faultsOf(chosenAfter({ bugs: ['vote-twice'] }, PRESETS.lab))).toEqual(['vote-twice']);
 });
 
 test('presets are recognised, with and without bugs', () => {

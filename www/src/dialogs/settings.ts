@@ -8,12 +8,12 @@ import {
   PRESETS,
   SETTINGS,
   bugsOf,
+  chosenAfter,
   isSame,
   presetOf,
   readValue,
   trimmed,
   valueText,
-  withBugs,
   type Preset,
   type Setting,
   type Settings,
@@ -239,10 +239,10 @@ export class KvraftSettings extends readIn(own, Sheet) {
     return !isSame(this.#drafted(setting), this.#current(setting));
   }
 
-  /** The settings to apply; the bugs stay as they are. */
+  /** The settings to apply. */
   get #wanted(): Settings {
     const values = SETTINGS.map((setting) => [setting.key, this.#drafted(setting)] as const);
-    return withBugs(trimmed(Object.fromEntries(values)), bugsOf(this.settings));
+    return chosenAfter(this.settings, trimmed(Object.fromEntries(values)));
   }
 
   override render(): TemplateResult {

@@ -189,7 +189,7 @@ export const PRESETS = {
     'config.leader_stickiness': true,
     'config.lease_drift': 100,
   },
-  // The tester of MIT 6.5840 with its unreliable network, and the threshold of lab 4B.
+  // The tester of MIT 6.5840 with its unreliable network, and the threshold of its lab on snapshots.
   lab: {
     'config.election_timeout': [250, 400],
     'config.heartbeat_interval': 100,
@@ -239,6 +239,24 @@ export function presetOf(settings: Settings): Preset | undefined {
 export function bugsOf(settings: Settings): readonly string[] {
   const bugs = settings[BUGS];
   return Array.isArray(bugs) ? (bugs as readonly string[]) : [];
+}
+
+const NO_NOOP = 'no-noop';
+
+/**
+ * The settings that the reader has chosen, with the bugs of those before. The course's tests forbid a leader's no-op, so
+ * choosing their preset switches it off, and choosing another switches it on again. The switch is not part of the preset
+ * itself, because addresses with `preset=lab` must keep their runs.
+ */
+export function chosenAfter(before: Settings, chosen: Settings): Settings {
+  const preset = presetOf(chosen);
+  if (preset === undefined) return withBugs(chosen, bugsOf(before));
+  return withBugs(chosen, [...new Set([...faultsOf(before), ...(preset === 'lab' ? [NO_NOOP] : [])])]);
+}
+
+/** The bugs to warn of. In the course's lab, a missing no-op is none. */
+export function faultsOf(settings: Settings): readonly string[] {
+  return bugsOf(settings).filter((bug) => bug !== NO_NOOP || presetOf(settings) !== 'lab');
 }
 
 export function withBugs(settings: Settings, bugs: readonly string[]): Settings {

@@ -4,7 +4,7 @@ import type { ActionId, ActionRuns } from '../ui/actions.ts';
 import type { FindPart, Presenter } from '../controller/presenter.ts';
 import { timeActions } from '../controller/view-handlers.ts';
 import type { PaletteHost } from '../dialogs/command-palette.ts';
-import { PRESETS, withBugs } from '../engine/settings.ts';
+import { PRESETS, chosenAfter, withBugs } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
 import { loadLanguage } from '../i18n/translate.ts';
 import { fetchNotation, type Level } from '../narration/event-text.ts';
@@ -179,8 +179,8 @@ export class PageActions {
     story: (id) => void this.#opener.openScenario(id, true),
     bugs: (bugs) => this.#setBugs(bugs),
     preset: (preset) => {
-      const { bugs } = this.#lab;
-      void this.#opener.try(preset, () => this.#lab.configure(withBugs(PRESETS[preset], bugs)));
+      const { settings } = this.#lab;
+      void this.#opener.try(preset, () => this.#lab.configure(chosenAfter(settings, PRESETS[preset])));
     },
     theme: (theme) => this.switchTheme(theme),
     language: (language) => void this.switchLanguage(language),

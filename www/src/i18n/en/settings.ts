@@ -9,7 +9,7 @@ export const settings = {
   'preset.production': 'Production',
   'preset.production.note': 'What production systems switch on: PreVote, CheckQuorum, stickiness and leases.',
   'preset.lab': 'Lab',
-  'preset.lab.note': 'Like the tester of MIT 6.5840: its unreliable network, its timing, small snapshots.',
+  'preset.lab.note': 'Like the tester of MIT 6.5840: its unreliable network, its timing, small snapshots. Choosing it switches the leader’s no-op off, because TestBasicAgree3B (2025) forbids it.',
   'preset.own': 'Settings of your own.',
   apply: 'Apply and start again',
   applied: 'Started again with seed {seed}.',

@@ -10,7 +10,7 @@ export const settings: Readonly<Record<keyof typeof english, string>> = {
   'preset.production': '生产环境',
   'preset.production.note': '生产系统会打开的选项：PreVote、CheckQuorum、领导者粘性和租约。',
   'preset.lab': '实验课',
-  'preset.lab.note': '如 MIT 6.5840 的测试程序：不可靠的网络、相同的时间参数、较小的快照。',
+  'preset.lab.note': '如 MIT 6.5840 的测试程序：不可靠的网络、相同的时间参数、较小的快照。选择它会关闭领导者的 no-op，因为 TestBasicAgree3B（2025 年）不允许有 no-op。',
   'preset.own': '你自己的设置。',
   apply: '应用并重新开始',
   applied: '已以种子 {seed} 重新开始。',
