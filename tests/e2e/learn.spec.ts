@@ -1,85 +1,5 @@
-import type { Page } from '@playwright/test';
-
 import { problems } from './axe.ts';
 import { expect, test } from './lab.ts';
-
-/** Skips the wait for a step's moment, if the run has not reached it yet. */
-async function arrive(page: Page, step: string): Promise<void> {
-  const skip = page.getByTestId('lesson-skip');
-  await expect
-    .poll(
-      async () => {
-        if (await skip.isVisible()) await skip.click({ timeout: 1000 }).catch(() => undefined);
-        return page.getByTestId('lesson-step').textContent();
-      },
-      { timeout: 20_000 },
-    )
-    .toContain(step);
-}
-
-test('a lesson with the keyboard: predict, let the run decide, come back later', async ({ lab, page }) => {
-  await lab.open('?lang=en');
-  await page.getByTestId('learn').click();
-  await expect(page.getByTestId('lessons').locator('li')).toHaveCount(10);
-  await page.locator('[data-entry="lesson/one-server"]').click();
-  await expect(page.locator('#learn')).toBeHidden();
-  await expect(page).toHaveURL(/lesson=one-server/);
-  await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
-  expect(await lab.ask((app) => app.playing)).toBe(false);
-
-  await page.getByTestId('lesson-go').focus();
-  await page.keyboard.press('Enter');
-  await arrive(page, '2 of 4');
-  const first = page.getByTestId('question').first();
-  await expect(first).toContainText('What will stand in S1’s log'.replace('’', "'"));
-  // The wrong answer, on purpose.
-  await first.locator('[data-answer="0"]').focus();
-  await page.keyboard.press('Enter');
-  await expect(page.getByTestId('lesson-step')).toHaveText('3 of 4', { timeout: 20_000 });
-  await expect(first.locator('[data-answer="1"]')).toHaveClass(/right/);
-  await expect(first.locator('[data-answer="0"]')).toContainText('The run did something else.');
-  await expect(page.getByTestId('lesson-said')).toContainText('The no-op and the Put');
-  const hash = await lab.ask((app) => app.hash);
-
-  // Commands in between do not spoil the lesson.
-  await lab.type('crash 1');
-  await page.getByTestId('question').nth(1).locator('[data-answer="0"]').click();
-  await arrive(page, '4 of 4');
-  await expect(page.getByTestId('question').nth(1).locator('[data-answer="0"]')).toHaveClass(/right/);
-
-  // After a reload the lesson goes on at the same step, in the same run.
-  await page.reload();
-  await expect(page.getByTestId('lesson-step')).toHaveText('4 of 4');
-  await expect(page.getByTestId('question')).toHaveCount(3);
-  await expect(page.getByTestId('question').first().locator('[data-answer="0"]')).toHaveClass(/chosen/);
-  expect(await lab.ask((app) => app.hash)).not.toBe(hash);
-  await page.getByTestId('question').nth(2).locator('[data-answer="2"]').click();
-  await arrive(page, '4 of 4');
-  await expect(page.getByTestId('lesson-end')).toHaveText('The end. You predicted 2 of 3.');
-  await page.getByTestId('lesson-next').click();
-  await expect(page).toHaveURL(/lesson=elections/);
-  await page.getByTestId('learn').click();
-  await expect(page.locator('[data-entry="lesson/one-server"]')).toContainText('done');
-  await page.keyboard.press('Escape');
-  await page.getByTestId('guide-close').click();
-  await expect(page.locator('#guide')).toBeHidden();
-  expect(page.url()).not.toContain('lesson=');
-});
-
-test('the reader does what a lesson asks for, or lets the lesson do it', async ({ lab, page }) => {
-  await lab.open('?lesson=elections&lang=en');
-  for (const step of ['2 of 7', '3 of 7']) {
-    await page.getByTestId('question').last().locator('[data-answer="1"]').click();
-    await arrive(page, step);
-  }
-  await page.getByTestId('lesson-go').click();
-  await lab.type('crash leader');
-  await expect(page.getByTestId('lesson-step')).toHaveText('4 of 7', { timeout: 20_000 });
-  // Changing the language keeps the step.
-  await page.getByTestId('language').click();
-  await expect(page.getByRole('heading', { name: '选举领导者' })).toBeVisible();
-  await expect(page.getByTestId('lesson-step')).toContainText('第 4 步');
-});
 
 test('a challenge refuses forbidden actions, and can be solved', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -126,6 +46,10 @@ test('the number of actions is limited, and a forbidden condition is reported', 
   await lab.ask((app) => app.seek(1000));
   await lab.type('timeout 1');
   await expect(page.getByTestId('solved')).toBeVisible();
+  // A solved challenge offers the next.
+  await page.getByTestId('challenge-next').click();
+  await expect(page).toHaveURL(/challenge=(?!split-vote)/);
+  await expect(page.getByTestId('solved')).toBeHidden();
 });
 
 test('an address with an unknown lesson is explained', async ({ lab, page }) => {
@@ -144,8 +68,8 @@ test('scenarios are found by their narration, and have addresses', async ({ lab,
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.open('?lang=en');
   await page.getByTestId('stories').click();
-  await expect(page.getByTestId('story-found')).toHaveText('37 of 37');
-  await expect(page.locator('kvraft-stories svg.strip')).toHaveCount(37);
+  await expect(page.getByTestId('story-found')).toHaveText('42 of 42');
+  await expect(page.locator('kvraft-stories svg.strip')).toHaveCount(42);
   await page.getByTestId('story-search').fill('lease');
   const found = page.locator('[data-story]');
   await expect(found.first()).toBeVisible();
@@ -172,14 +96,6 @@ for (const [name, query, size] of [
       await page.waitForTimeout(300);
       await page.screenshot({ path: `screenshots/${what}-${name}.png` });
     };
-    await lab.open(`?lesson=disks${query}`);
-    await page.getByTestId('lesson-go').click();
-    await arrive(page, '2');
-    await page.locator('[data-answer="0"]').last().click();
-    await arrive(page, '3');
-    await expect(page.getByTestId('question')).toHaveCount(2);
-    expect(await problems(page)).toEqual([]);
-    await shot('lesson');
     await lab.open(`?challenge=one-cut-link${query}`);
     await page.getByTestId('hint').click();
     await lab.ask((app) => app.seek(3000));

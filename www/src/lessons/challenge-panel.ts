@@ -1,15 +1,16 @@
 /** The panel of a challenge: goals, allowed actions, hints, and the proof of a solution. Fetched on demand. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { download } from '../ui/download.ts';
-import { marked } from 'marked';
 import { toLabError } from '../engine/errors.ts';
 import { errorText, timeText } from '../i18n/translate.ts';
 import type { ChallengeSession } from './challenge-session.ts';
 import { guideStyles } from './lessons.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { textIn, type Story, type Texts } from '../simulation/scenario.ts';
+import { fetchChallenges, type ChallengeEntry } from './lesson-list.ts';
 import type { GuideActions } from './lesson-panel.ts';
-import { markdown } from './markdown.ts';
+import { isSolved } from './saved-progress.ts';
+import { inline } from './markdown.ts';
 import { own } from './learn-texts.ts';
 import { readIn } from '../ui/lazy-texts.ts';
 import { copyText } from '../ui/copy.ts';
@@ -27,17 +28,21 @@ export class KvraftChallenge extends readIn(own, LitElement) {
     story: { attribute: false },
     act: { attribute: false },
     said: { state: true },
+    others: { state: true },
   };
 
   declare session: ChallengeSession;
   declare story: Story | undefined;
   declare act: ChallengeActions;
   declare said: string;
+  declare others: readonly ChallengeEntry[];
 
   constructor() {
     super();
     this.language = 'en';
     this.said = '';
+    this.others = [];
+    void fetchChallenges().then((others) => (this.others = others));
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -123,7 +128,8 @@ export class KvraftChallenge extends readIn(own, LitElement) {
       <strong>${say('solved')}</strong>
       <span>${say('solved.note', facts)}</span>
       <div class="row">
-        <button class="primary" data-testid="solved-copy" @click=${() => void this.#copy()}>${say('solved.copy')}</button>
+        ${this.#next()}
+        <button data-testid="solved-copy" @click=${() => void this.#copy()}>${say('solved.copy')}</button>
         <button data-testid="solved-save" @click=${() => this.#save()}>${say('solved.save')}</button>
       </div>
       <span class="muted">${this.said}</span>
@@ -131,6 +137,17 @@ export class KvraftChallenge extends readIn(own, LitElement) {
       <span class="command">kvraft-lab check --challenge ${session.id} ${FILE(session.id)}</span>
       <div class="row"><button @click=${() => this.act.list()}>${say('others')}</button></div>
     </div>`;
+  }
+
+  /** Offers the next challenge that is not solved yet. */
+  #next(): TemplateResult | typeof nothing {
+    const { others, session, language } = this;
+    const at = others.findIndex(({ id }) => id === session.id);
+    const next = [...others.slice(at + 1), ...others].find(({ id }) => id !== session.id && !isSolved(id));
+    if (next === undefined) return nothing;
+    return html`<button class="primary" data-testid="challenge-next" @click=${() => this.act.open('challenge', next.id)}>
+      ${own.say('challenge.next', { title: next.title[language] ?? next.id })}
+    </button>`;
   }
 
   #hints(text: (texts: Texts) => string): TemplateResult | typeof nothing {
@@ -142,7 +159,7 @@ export class KvraftChallenge extends readIn(own, LitElement) {
         <ul class="hints">
           ${session.view.hints.slice(0, session.hints).map(
             (hint, at) => html`<li>
-              <span class="muted">${say('hint', { at: at + 1, all })}</span><br />${markdown(marked.Lexer.lexInline(text(hint)))}
+              <span class="muted">${say('hint', { at: at + 1, all })}</span><br />${inline(text(hint))}
             </li>`,
           )}
         </ul>

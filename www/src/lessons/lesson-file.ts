@@ -1,49 +1,10 @@
 /**
- * Reads lessons: Markdown files with code blocks that control a run. While the reader reads the text between the
- * blocks, the run waits. The blocks have these names:
- *
- * - `setup`: once, before all others. The beginning of the run: keys of a scenario file, as JSON. Without a seed, each
- *   reader gets a different run.
- * - `run`: actions, and the moment up to which the run continues.
- * - `ask`: the same, with a question before it. Each answer has a condition; the core checks which of them are true at
- *   that moment.
- * - `try`: a goal that the reader has to reach.
- *
- * Each line of a block begins with a keyword. `do`: a command. `until`: a condition, as JSON, as in scenario files.
- * `wait`: a number of ms. `within`: the longest time allowed, in ms (default 30000). `goal`: the condition of a `try`.
- * `?`: a question. `-`: an answer. `if`: the condition of that answer. Errors name the file and the line. Pure.
+ * Reads lessons: Markdown files with code blocks that control a run. A text and the block after it make one step.
+ * docs/en/scenarios.md describes the syntax. Errors name the file and the line. Pure.
  */
 import { marked, type Token } from 'marked';
-
-/** The steps of a block. */
-export interface Course {
-  /** Commands, which run first. */
-  readonly lines: readonly string[];
-  /** Then time runs until this condition, as JSON, is true. */
-  readonly until: string | undefined;
-  /** Then time runs for this many ms more. */
-  readonly wait: number;
-  /** The longest time until the condition is true, in ms. */
-  readonly within: number;
-}
-
-export interface Answer {
-  readonly text: string;
-  /** The condition, as JSON, that makes this answer right. */
-  readonly when: string;
-}
-
-export type Block =
-  | { readonly kind: 'run'; readonly line: number; readonly course: Course }
-  | {
-      readonly kind: 'ask';
-      readonly line: number;
-      readonly question: string;
-      readonly answers: readonly Answer[];
-      readonly course: Course;
-    }
-  /** The reader acts; `course` contains the solution, for readers who ask for it. */
-  | { readonly kind: 'try'; readonly line: number; readonly course: Course };
+import { LessonError, Lines } from './block-lines.ts';
+import { KINDS, readBlock, type Block } from './lesson-block.ts';
 
 /** A text and the block after it; the last part has no block. */
 export interface Part {
@@ -57,23 +18,14 @@ export interface Lesson {
   readonly setup: string;
   /** Whether the lesson sets its own seed. */
   readonly seeded: boolean;
+  /** Raised by the author when the steps change, so that a stored place in the old ones is not used. */
+  readonly edition: number;
   readonly parts: readonly Part[];
 }
 
-/** An error in a lesson. Its message has the form `file:line: sentence`. */
-export class LessonError extends Error {
-  override readonly name = 'LessonError';
-  readonly line: number;
-
-  constructor(file: string, line: number, what: string) {
-    super(`${file}:${line}: ${what}`);
-    this.line = line;
-  }
-}
-
-const BLOCKS = ['setup', 'run', 'ask', 'try'] as const;
-const WITHIN = 30_000;
-const LONGEST = 600_000;
+const BLOCKS = ['setup', ...KINDS] as const;
+/** Code blocks that are shown as they are. */
+const SHOWN = ['', 'text', 'go'];
 
 /** Reads a lesson. Throws a `LessonError`. */
 export function readLesson(source: string, file: string): Lesson {
@@ -97,7 +49,7 @@ export function readLesson(source: string, file: string): Lesson {
     if (token.type === 'space') continue;
     if (title === undefined) throw wrong('A lesson begins with its title: `# …`.');
     const block = token.type === 'code' ? (token as Token & { lang?: string }).lang : undefined;
-    if (token.type !== 'code' || block === undefined || block === '' || block === 'text') {
+    if (token.type !== 'code' || block === undefined || SHOWN.includes(block)) {
       text.push(token);
       continue;
     }
@@ -108,9 +60,11 @@ export function readLesson(source: string, file: string): Lesson {
     if (block === 'setup') {
       if (setup !== undefined || 0 < parts.length) throw wrong('`setup` stands once, before all others.');
       setup = body.json();
+      if (!Number.isSafeInteger(setup['edition'] ?? 1)) throw wrong('`edition` is a whole number.');
       continue;
     }
     if (setup === undefined) throw wrong('`setup` comes before this.');
+    if (block === 'order' && marksOf(parts).length < 2) throw wrong('`order` needs two `mark` lines before it.');
     parts.push({ text, block: readBlock(block as Block['kind'], at, body) });
     text = [];
   }
@@ -119,107 +73,18 @@ export function readLesson(source: string, file: string): Lesson {
   if (parts.length === 0) throw new LessonError(file, line, 'Nothing happens in it.');
   if (text.length === 0) throw new LessonError(file, line, 'It ends without a word.');
   parts.push({ text, block: undefined });
+  const { edition = 1, ...scenario } = setup;
   return {
     title,
-    setup: JSON.stringify({ format: 1, ...setup }),
+    edition: Number(edition),
+    setup: JSON.stringify({ format: 1, ...scenario }),
     seeded: 'seed' in setup,
     parts,
   };
 }
 
-/** The lines of a block, each with its keyword and the rest. */
-class Lines {
-  readonly #file: string;
-  readonly #first: number;
-  readonly #text: string;
-
-  constructor(file: string, first: number, text: string) {
-    this.#file = file;
-    this.#first = first;
-    this.#text = text;
-  }
-
-  wrong(at: number, what: string): LessonError {
-    return new LessonError(this.#file, this.#first + at, what);
-  }
-
-  /** Reads the whole block as a JSON object. */
-  json(): Readonly<Record<string, unknown>> {
-    return this.condition(0, this.#text);
-  }
-
-  condition(at: number, text: string): Readonly<Record<string, unknown>> {
-    let value: unknown;
-    try {
-      value = JSON.parse(text);
-    } catch (error) {
-      throw this.wrong(at, `This is not JSON: ${error instanceof Error ? error.message : ''}`);
-    }
-    if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
-      return value as Readonly<Record<string, unknown>>;
-    }
-    throw this.wrong(at, 'Expected an object.');
-  }
-
-  milliseconds(at: number, text: string): number {
-    const value = Number(text);
-    if (Number.isSafeInteger(value) && 0 < value && value <= LONGEST) return value;
-    throw this.wrong(at, `Expected a number of ms up to ${LONGEST}, found \`${text}\`.`);
-  }
-
-  *all(): Generator<readonly [number, string, string]> {
-    for (const [at, line] of this.#text.split('\n').entries()) {
-      const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/.exec(line) ?? [];
-      if (word !== '') yield [at, word, rest];
-    }
-  }
-
-  get end(): number {
-    return this.#text.split('\n').length;
-  }
-}
-
-function readBlock(kind: Block['kind'], line: number, body: Lines): Block {
-  const lines: string[] = [];
-  const answers: Answer[] = [];
-  let until: string | undefined;
-  let question: string | undefined;
-  let [wait, within] = [0, WITHIN];
-  let open: string | undefined;
-  for (const [at, word, rest] of body.all()) {
-    const once = (value: unknown): void => {
-      if (value !== undefined) throw body.wrong(at, `\`${word}\` stands twice.`);
-    };
-    if (open !== undefined && word !== 'if') throw body.wrong(at, 'The answer needs its `if` first.');
-    if (rest === '') throw body.wrong(at, `Something must follow \`${word}\`.`);
-    if (word === 'do') lines.push(rest);
-    else if (word === 'wait') wait = body.milliseconds(at, rest);
-    else if (word === 'within') within = body.milliseconds(at, rest);
-    else if (word === (kind === 'try' ? 'goal' : 'until')) {
-      once(until);
-      until = JSON.stringify(body.condition(at, rest));
-    } else if (kind === 'ask' && word === '?') {
-      once(question);
-      question = rest;
-    } else if (kind === 'ask' && word === '-') open = rest;
-    else if (kind === 'ask' && word === 'if' && open !== undefined) {
-      answers.push({ text: open, when: JSON.stringify(body.condition(at, rest)) });
-      open = undefined;
-    } else {
-      const known = kind === 'ask' ? '?, -, if, do, until, wait, within' : `do, ${kind === 'try' ? 'goal' : 'until'}, wait, within`;
-      throw body.wrong(at, `\`${word}\` is unknown here: one of ${known}.`);
-    }
-  }
-  if (open !== undefined) throw body.wrong(body.end, 'The answer needs its `if`.');
-  if (until === undefined && (kind === 'try' || wait === 0)) {
-    throw body.wrong(body.end, kind === 'try' ? 'It needs a `goal`.' : 'It needs an `until` or a `wait`.');
-  }
-  const course = { lines, until, wait, within };
-  if (kind !== 'ask') {
-    if (kind === 'try' && lines.length === 0) throw body.wrong(body.end, 'It needs a `do`, for who wants it done.');
-    return { kind, line, course };
-  }
-  if (question === undefined) throw body.wrong(body.end, 'It needs a question: `? …`.');
-  if (answers.length < 2) throw body.wrong(body.end, 'It needs two answers at least.');
-  return { kind, line, question, answers, course };
+/** The names of the marked moments, in their order. */
+export function marksOf(parts: readonly Part[]): readonly string[] {
+  const courses = parts.flatMap(({ block }) => (block === undefined ? [] : [...block.intro, ...block.event]));
+  return courses.flatMap(({ marks }) => marks);
 }

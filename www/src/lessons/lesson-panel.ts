@@ -1,50 +1,92 @@
-/** The panel of a lesson: text, questions, and the answers that the run gave. Fetched on demand. */
+/** A lesson on the whole page: the headline asks, the picture shows, the row below answers. Fetched on demand. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { marked } from 'marked';
-import type { Language } from '../i18n/translate.ts';
-import type { Block } from './lesson-file.ts';
-import type { LessonSession } from './lesson-session.ts';
-import { fetchLessons, type LessonEntry } from './lesson-list.ts';
-import { guideStyles } from './lessons.styles.ts';
-import { shared } from '../ui/shared.styles.ts';
-import { markdown } from './markdown.ts';
-import { own } from './learn-texts.ts';
+import { timeText, type Language, type Translate } from '../i18n/translate.ts';
 import { readIn } from '../ui/lazy-texts.ts';
+import { shared } from '../ui/shared.styles.ts';
+import { own } from './learn-texts.ts';
+import { answerRow } from './lesson-answers.ts';
+import { marksOf } from './lesson-file.ts';
+import { fetchLessons, type LessonEntry } from './lesson-list.ts';
+import { lessonStyles } from './lesson-panel.styles.ts';
+import type { LessonSession } from './lesson-session.ts';
+import { cards, wordsOf } from './lesson-words.ts';
+import { inline } from './markdown.ts';
+import { Projector } from './projector.ts';
+import { ballot } from './scene-ballot.ts';
+import { clusterPicture } from './scene-cluster.ts';
+import { goroutines } from './scene-goroutines.ts';
+import { sidePanels } from './scene-panels.ts';
+import { sceneStyles } from './scene.styles.ts';
+import { showsTerms, type Scene } from './scene.ts';
 
 export interface GuideActions {
   readonly close: () => void;
-  readonly lesson: (id: string) => void;
+  readonly open: (kind: 'lesson' | 'challenge', id: string) => void;
   readonly list: () => void;
 }
 
+export interface LessonActions extends GuideActions {
+  readonly language: () => void;
+  /** Opens a run in the page, at a tick. */
+  readonly experiment: (link: string, tick: number) => void;
+}
+
 export class KvraftLesson extends readIn(own, LitElement) {
-  static override styles = [shared, guideStyles];
+  static override styles = [shared, lessonStyles, sceneStyles];
   static override properties = {
+    t: { attribute: false },
     language: { attribute: false },
     session: { attribute: false },
     act: { attribute: false },
     others: { state: true },
+    room: { state: true },
   };
 
+  declare t: Translate;
   declare session: LessonSession;
-  declare act: GuideActions;
+  declare act: LessonActions;
   declare others: readonly LessonEntry[];
+  /** The size of the picture, in px. */
+  declare room: { readonly width: number; readonly height: number };
 
-  /** The number of completed blocks at the last update. New text is scrolled into view and announced. */
-  #drawn = -1;
+  readonly #projector = new Projector(this);
+  readonly #sizes = new ResizeObserver(([entry]) => {
+    if (entry !== undefined && 0 < entry.contentRect.width) this.room = entry.contentRect;
+  });
   #spoken: Language = 'en';
+  /** The step at the last update, and whether the reader has answered it since it was entered. */
+  #step = -1;
+  #isFresh = false;
+  /** The step and phase for which the focus was last placed. */
+  #focused = '';
 
   constructor() {
     super();
     this.language = 'en';
     this.others = [];
+    this.room = { width: 360, height: 280 };
     void fetchLessons().then((others) => (this.others = others));
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.ownerDocument.addEventListener('keydown', this.#onKey);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.ownerDocument.removeEventListener('keydown', this.#onKey);
+    this.#sizes.disconnect();
+  }
+
+  get #phase(): Scene['phase'] {
+    return this.session.chosen === undefined ? 'open' : this.#projector.seen ? 'told' : 'playing';
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const { session } = this;
     if (changed.has('session')) {
-      this.#drawn = session.done;
+      this.#step = -1;
       this.#spoken = this.language;
       session.onchange = () => this.requestUpdate();
     }
@@ -52,184 +94,145 @@ export class KvraftLesson extends readIn(own, LitElement) {
       this.#spoken = this.language;
       void session.speak(this.language).catch(() => undefined);
     }
-    // A block without text before it belongs to the previous block.
-    const { block, done, phase } = session;
-    const silent = 0 < done && session.lesson.parts[done]?.text.length === 0;
-    if (silent && phase === 'reading' && block?.kind === 'run') queueMicrotask(() => session.go());
+    this.#direct();
+  }
+
+  /** Starts the film that is due, and passes over moments at which there is nothing to read. */
+  #direct(): void {
+    const { session } = this;
+    const { block, step } = session;
+    if (step !== this.#step || session.chosen === undefined) [this.#step, this.#isFresh] = [step, session.chosen === undefined];
+    if (block?.kind === 'run' && 0 < step && session.lesson.parts[step]?.text.length === 0) session.choose();
+    this.#projector.load(session.film, (this.#isFresh || session.broken !== undefined) && block?.ballot === undefined);
+    const hasResult = block?.headline !== undefined || block?.question !== undefined || session.strayed;
+    if (this.#phase !== 'told' || hasResult || !this.#isFresh) return;
+    session.next();
+    this.#direct();
   }
 
   override render(): TemplateResult {
-    const { session } = this;
-    const say = own.say;
-    const { parts, title } = session.lesson;
-    const all = parts.length - 1;
+    const { session, t, room } = this;
+    const scene: Scene = { session, t, phase: this.#phase, ...session.film.at(this.#projector.position) };
+    const recalled = this.others.find(({ id }) => id === session.block?.from);
+    const [headline, words] = wordsOf(scene, this.language, recalled?.title[this.language]);
+    const instead = cards(scene) ?? ballot(scene) ?? goroutines(scene);
     return html`
-      <div class="head">
-        <span class="kind">${say('lesson')}</span>
-        <progress max=${all} .value=${session.done} aria-hidden="true"></progress>
-        <span class="step" data-testid="lesson-step"
-          >${say('step', { at: Math.min(session.done + 1, all), all })}</span
-        >
-        <button class="plain" aria-label=${say('close')} title=${say('close')} data-testid="guide-close" @click=${() => this.act.close()}>
-          <span aria-hidden="true">✕</span>
-        </button>
+      ${this.#top()}
+      <div class="words" data-testid="lesson-words" data-phase=${scene.phase}>
+        <h2 tabindex="-1" aria-describedby="text">${inline(headline)}</h2>
+        <div id="text" aria-live="polite">${words}</div>
       </div>
-      <div class="body" tabindex="0" role="group" aria-label=${title}>
-        <h2>${title}</h2>
-        ${parts.slice(0, session.done + 1).map((part, at) => this.#part(at, part.block, html`<div class="text">${markdown(part.text)}</div>`))}
-        <p class="hidden-text" role="status" data-testid="lesson-said">${this.#said()}</p>
+      <div class="stage ${recalled === undefined ? '' : 'aside'} ${showsTerms(session) ? '' : 'one-hue'}">
+        <div class="picture" ?hidden=${instead !== undefined}>${clusterPicture(scene, room.width, room.height)}</div>
+        ${instead ?? sidePanels(scene)}
       </div>
+      <div class="reply">
+        <div class="answers">${answerRow(scene)}</div>
+        <div class="ways">${this.#ways()}</div>
+      </div>
+      ${this.#time(scene)}
     `;
   }
 
-  #part(at: number, block: Block | undefined, text: TemplateResult): TemplateResult {
-    const { session } = this;
-    const isNew = at === session.done && this.#drawn < session.done;
-    return html`<div class="part ${isNew ? 'new' : ''}" data-part=${at} tabindex="-1">
-      ${text} ${block === undefined ? this.#end() : this.#moment(at, block)}
+  #top(): TemplateResult {
+    const { session, act, t } = this;
+    const { parts, title } = session.lesson;
+    const step = own.say('step', { at: session.step + 1, all: parts.length });
+    return html`<div class="top">
+      <b class="brand">${t('title')}</b>
+      <button class="plain" data-testid="lesson-list" @click=${act.list}>${t('learn.label')}</button>
+      <h1>${title}</h1>
+      <span class="steps" role="img" aria-label=${step} data-testid="lesson-step">
+        ${parts.map((_, at) => html`<i class=${at < session.step ? 'past' : at === session.step ? 'now' : ''}></i>`)}
+      </span>
+      <button class="plain" data-testid="lesson-language" aria-label=${t('header.language.label')} @click=${act.language}>${t('header.language')}</button>
+      <button class="plain" data-testid="guide-close" aria-label=${own.say('close')} title=${own.say('close')} @click=${act.close}>
+        <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d="M2 2l12 12M14 2L2 14"></path></svg>
+      </button>
     </div>`;
   }
 
-  #moment(at: number, block: Block): TemplateResult | typeof nothing {
-    const { session } = this;
+  /** The buttons that lead on from here. */
+  #ways(): readonly (TemplateResult | typeof nothing)[] {
+    const { session, act, others } = this;
+    const { block } = session;
     const say = own.say;
-    const past = at < session.done;
-    const now = at === session.done;
-    const lines = past && block.kind !== 'try' ? this.#lines(block.course.lines) : nothing;
-    if (block.kind === 'ask') return html`${this.#question(at, block)} ${lines} ${now ? this.#waiting() : nothing}`;
-    if (past) return html`${lines}`;
-    if (session.phase !== 'reading') return this.#waiting();
-    if (block.kind === 'run') {
-      return html`<div class="row">
-        <button class="primary" data-testid="lesson-go" @click=${() => session.go()}>${say('continue')}</button>
-      </div>`;
+    const button = (id: string, look: string, text: string, run: () => void): TemplateResult =>
+      html`<button class=${look} data-testid="lesson-${id}" @click=${run}>${text}</button>`;
+    const back = session.step === 0 ? nothing : button('back', 'plain', say('back'), () => session.back());
+    const again = button('again', 'plain', say('again'), () => session.again());
+    if (block === undefined) {
+      const next = others[others.findIndex(({ id }) => id === session.id) + 1];
+      if (next === undefined) return [back, again, button('others', 'primary', say('others'), act.list)];
+      const title = next.title[this.language] ?? next.title['en'] ?? next.id;
+      return [back, again, button('next', 'primary', say('next', { title }), () => act.open('lesson', next.id))];
     }
-    return html`<div class="row">
-      <button class="primary" data-testid="lesson-go" @click=${() => session.go()}>${say('task.start')}</button>
-      <button data-testid="lesson-show" @click=${() => session.show()}>${say('task.show')}</button>
+    const go = button('go', 'primary', say('continue'), () => this.#forward());
+    if (this.#phase === 'playing') return [back, nothing, button('skip', '', say('skip'), () => this.#forward())];
+    if (this.#phase === 'open') return [back, nothing, block.kind === 'run' ? go : button('show', 'plain', say('show'), () => session.choose())];
+    if (session.strayed) return [back, 0 < session.actedIn.length ? button('undo', '', say('undo'), () => session.undoActs()) : again, go];
+    const rule = say(session.broken === undefined ? 'without' : 'without.back');
+    return [back, block.without === undefined ? nothing : button('rule', '', rule, () => session.switchRule()), go];
+  }
+
+  /** The film's controls, and the marked moments so far. */
+  #time({ session, shot, time, phase }: Scene): TemplateResult {
+    const { film } = session;
+    const projector = this.#projector;
+    const say = own.say;
+    const known = session.block?.kind === 'order' && phase === 'open' ? session.placed : shot.marks.length;
+    const link = (session.broken ?? session.take).links[phase === 'open' ? 0 : 1];
+    const now = timeText(Math.floor(time));
+    return html`<div class="time">
+      <button class="replay" aria-label=${say('replay')} title=${say('replay')} ?disabled=${film.length === 0} @click=${() => projector.play()}>
+        <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d="M2.5 2v4h4M2.8 6A5.7 5.7 0 1 1 2.6 10"></path></svg>
+      </button>
+      <b data-testid="lesson-time">${now}</b>
+      <input
+        type="range"
+        aria-label=${say('moment')}
+        aria-valuetext=${now}
+        ?disabled=${film.length === 0}
+        .value=${String(film.length === 0 ? 0 : (100 * projector.position) / film.length)}
+        @input=${(event: Event) => projector.seek(((event.target as HTMLInputElement).valueAsNumber * film.length) / 100)}
+      />
+      <ol class="marks">${marksOf(session.lesson.parts).map((mark, at) => html`<li class=${at < known ? 'known' : ''}>${at < known ? mark : at + 1}</li>`)}</ol>
+      <button class="plain" data-testid="lesson-experiment" title=${say('experiment.note')} @click=${() => this.act.experiment(link, film.last.view.now)}>
+        ${say('experiment')}
+      </button>
     </div>`;
   }
 
-  #lines(lines: readonly string[]): TemplateResult | typeof nothing {
-    if (lines.length === 0) return nothing;
-    return html`<div class="lines">${lines.map((line) => html`<code>${line}</code>`)}</div>`;
+  #forward(): void {
+    if (this.#phase === 'told') this.session.next();
+    else if (this.#phase === 'playing') this.#projector.seek(Infinity);
+    else if (this.session.block?.kind === 'run') this.session.choose();
   }
 
-  #question(at: number, block: Block & { readonly kind: 'ask' }): TemplateResult {
+  /** Digits answer, and arrows turn the steps; not in a field or a dialog. */
+  readonly #onKey = (event: KeyboardEvent): void => {
+    const isElsewhere = event.composedPath().some((each) => each instanceof Element && each.matches('input, [popover]'));
+    if (isElsewhere || event.altKey || event.ctrlKey || event.metaKey) return;
     const { session } = this;
-    const say = own.say;
-    const given = session.given.get(at);
-    const chosen = session.chosen[at];
-    const open = at === session.done && session.phase === 'reading';
-    return html`<div class="ask" role="group" aria-labelledby=${`q-${at}`} data-testid="question">
-      <strong id=${`q-${at}`}>${inline(block.question)}</strong>
-      ${open ? html`<span class="muted">${say('predict')}</span>` : nothing}
-      ${block.answers.map(({ text }, answer) => {
-        const right = given?.right.includes(answer) === true;
-        const mine = chosen === answer;
-        const mark = right ? '✓' : given !== undefined && mine ? '✕' : '';
-        return html`<button
-          class="answer ${right ? 'right' : ''} ${mine ? 'chosen' : ''}"
-          data-answer=${answer}
-          ?disabled=${!open}
-          aria-pressed=${mine ? 'true' : 'false'}
-          @click=${() => session.choose(answer)}
-        >
-          <span class="mark" aria-hidden="true">${mark}</span>
-          <span>
-            ${inline(text)}
-            ${
-              given === undefined || (!mine && !right)
-                ? nothing
-                : html`<small
-                    >${[mine ? say('predicted') : '', say(right ? 'right' : 'wrong')].filter((part) => part !== '').join(' ')}</small
-                  >`
-            }
-          </span>
-        </button>`;
-      })}
-    </div>`;
+    const answer = Number(event.key) - 1;
+    if (event.key === 'ArrowRight') this.#forward();
+    else if (event.key === 'ArrowLeft') session.back();
+    else if (session.block?.answers[answer] !== undefined && session.block.pick === undefined) session.choose(answer);
+  };
+
+  protected override firstUpdated(): void {
+    const picture = this.renderRoot.querySelector('.picture');
+    if (picture !== null) this.#sizes.observe(picture);
   }
 
-  #waiting(): TemplateResult | typeof nothing {
-    const { session } = this;
-    const say = own.say;
-    if (session.phase === 'missed') {
-      return html`<div class="row" role="alert">
-        <p class="muted">${say('missed')}</p>
-        <button class="primary" data-testid="lesson-retry" @click=${() => session.retry()}>${say('retry')}</button>
-      </div>`;
-    }
-    if (session.phase !== 'running') return nothing;
-    const task = session.block?.kind === 'try';
-    return html`<div class="row">
-      <span class="muted">${say(task ? 'task.doing' : 'wait')}</span>
-      ${
-        task
-          ? html`<button data-testid="lesson-show" @click=${() => session.show()}>${say('task.show')}</button>`
-          : html`<button data-testid="lesson-skip" @click=${() => session.skip()}>${say('skip')}</button>`
-      }
-    </div>`;
-  }
-
-  #end(): TemplateResult {
-    const { session, act, others, language } = this;
-    const say = own.say;
-    const given = [...session.given.values()];
-    const right = given.filter(({ chosen, right }) => right.includes(chosen)).length;
-    const next = others[others.findIndex(({ id }) => id === session.id) + 1];
-    return html`<p class="verdict" data-testid="lesson-end">${say('finished', { right, all: given.length })}</p>
-      <div class="row">
-        ${
-          next === undefined
-            ? nothing
-            : html`<button class="primary" data-testid="lesson-next" @click=${() => act.lesson(next.id)}>
-                ${say('next', { title: next.title[language] ?? next.title['en'] ?? next.id })}
-              </button>`
-        }
-        <button data-testid="lesson-again" @click=${() => session.again()}>${say('again')}</button>
-        <button @click=${() => act.list()}>${say('others')}</button>
-      </div>`;
-  }
-
-  /** The new text for screen readers. */
-  #said(): string {
-    const { session } = this;
-    const last = session.lesson.parts[session.done - 1]?.block;
-    const given = session.given.get(session.done - 1);
-    if (session.phase !== 'reading' || session.done === 0) return '';
-    if (last?.kind !== 'ask' || given === undefined) return own.say('said.moment');
-    if (given.right.includes(given.chosen)) return own.say('said.right');
-    const answer = given.right.map((at) => last.answers[at]?.text ?? '').join(' ');
-    return own.say('said.wrong', { answer });
-  }
-
+  /** The pressed button is gone or has another meaning, so keyboards and screen readers continue at the new headline. */
   protected override updated(): void {
-    const { session } = this;
-    if (this.#drawn === session.done) return;
-    const forth = this.#drawn < session.done;
-    this.#drawn = session.done;
-    const body = this.renderRoot.querySelector<HTMLElement>('.body');
-    const part = this.renderRoot.querySelector<HTMLElement>(`[data-part="${session.done}"]`);
-    const before = this.renderRoot.querySelector<HTMLElement>(`[data-part="${session.done - 1}"] .ask`);
-    if (body === null || part === null) return;
-    if (!forth) {
-      body.scrollTop = 0;
-      return;
-    }
-    // Keep the answer visible above the new text.
-    const top = (before ?? part).offsetTop - body.offsetTop - 12;
-    const calm = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    body.scrollTo({ top, behavior: calm ? 'auto' : 'smooth' });
-    // Keyboard users continue at the new text.
-    if (this.renderRoot instanceof ShadowRoot && this.renderRoot.activeElement !== null) {
-      part.focus({ preventScroll: true });
-    }
+    const { id, step, placed } = this.session;
+    const place = `${id} ${step} ${placed} ${this.#phase}`;
+    if (place === this.#focused) return;
+    this.#focused = place;
+    if (this.#phase !== 'playing') this.renderRoot.querySelector('h2')?.focus();
   }
-}
-
-function inline(text: string): unknown {
-  return markdown(marked.Lexer.lexInline(text));
 }
 
 customElements.define('kvraft-lesson', KvraftLesson);

@@ -1,227 +1,210 @@
-/** A lesson in progress: it runs the cluster from block to block, and remembers the predictions. No DOM. */
-import type { Engine } from '../engine/engine.ts';
-import type { Lab } from '../simulation/lab.ts';
-import { readLesson, type Block, type Course, type Lesson } from './lesson-file.ts';
-import { fetchLesson, lessonFile } from './lesson-list.ts';
-import { redo, rightAnswers, scenarioOf, type Given, type Progress } from './lesson-progress.ts';
-import { keepLesson, recalledLesson } from './saved-progress.ts';
+/** A lesson in progress: its step, the reader's answers and actions, and the film to show. No DOM. */
+import { loadCore } from '../engine/engine.ts';
+import type { LabError } from '../engine/errors.ts';
 import type { Language } from '../i18n/language.ts';
-import { runLine } from '../simulation/command-runner.ts';
+import type { Lab } from '../simulation/lab.ts';
+import type { Film } from './film.ts';
+import type { Block, Panel } from './lesson-block.ts';
+import { readLesson, type Lesson } from './lesson-file.ts';
+import { fetchLesson, lessonFile } from './lesson-list.ts';
+import { record, scenarioOf, type Script, type Take } from './lesson-run.ts';
+import { keepLesson, recalledLesson, type Acts, type Progress } from './saved-progress.ts';
 
-/**
- * `reading`: the run waits for the reader. `running`: the reader waits for the run. `missed`: the condition did not
- * become true.
- */
-export type Phase = 'reading' | 'running' | 'missed';
+/** In place of an answer: the reader gave none of the lesson's. */
+export const NO_ANSWER = -1;
+/** The panels of a lesson that names none. */
+const USUAL: readonly Panel[] = ['logs', 'terms', 'stores', 'timers', 'calls'];
+
+export interface Surroundings {
+  readonly play: Script['play'];
+  readonly randomSeed: () => string;
+  readonly keep: (progress: Progress) => void;
+}
 
 export class LessonSession {
   readonly kind = 'lesson';
   readonly id: string;
   lesson: Lesson;
-  /** The number of completed blocks. */
-  done = 0;
-  phase: Phase = 'reading';
-  /** The answers, by block; `right` is known after the run. */
-  given = new Map<number, Given>();
-  chosen: Record<number, number> = {};
-  finished = false;
+  /** The position of the current part. */
+  step = 0;
+  take: Take;
+  /** The same step without the lesson's rule, while that is shown. */
+  broken: Take | undefined;
+  /** The entries that the reader has picked in this step, in ascending order. */
+  picked: readonly number[] = [];
+  /** In an `order`: the number of marks in place, and the last one that came too early. */
+  placed = 0;
+  misplaced: number | undefined;
+  /** Why the reader's last command was refused. */
+  refusal: LabError | undefined;
   /** Called when any of this changes. */
   onchange: () => void = () => {};
 
-  readonly #lab: Lab;
+  readonly #around: Surroundings;
   #seed: string;
-  /** The engine of the run that the lesson started. */
-  #engine: Engine | undefined;
-  /** The trace hash at the end of the last block, to notice that the reader has changed the run. */
-  #hash = '';
+  #chosen: Record<number, number> = {};
+  #acts: Acts = {};
+  #finished: boolean;
+  #language: Language | undefined;
 
-  constructor(lab: Lab, id: string, lesson: Lesson, seed: string) {
-    this.#lab = lab;
+  /** Starts a lesson, or continues it. A completed one starts again, and so does one whose steps have changed. */
+  constructor(id: string, lesson: Lesson, around: Surroundings, kept?: Progress) {
     this.id = id;
     this.lesson = lesson;
-    this.#seed = seed;
-  }
-
-  isOwn(engine: Engine | undefined): boolean {
-    return this.#engine === engine;
+    this.#around = around;
+    this.#seed = kept?.seed ?? around.randomSeed();
+    this.#finished = kept?.finished === true;
+    if (kept !== undefined && (kept.edition ?? 1) === lesson.edition && kept.done < lesson.parts.length - 1) {
+      [this.step, this.#chosen, this.#acts] = [kept.done, { ...kept.chosen }, kept.acts ?? {}];
+    }
+    this.take = this.#record();
   }
 
   get block(): Block | undefined {
-    return this.lesson.parts[this.done]?.block;
+    return this.lesson.parts[this.step]?.block;
   }
 
-  /** Starts the lesson, or continues it. */
-  begin(progress?: Progress): void {
-    this.finished = progress?.finished === true;
-    // A completed lesson starts again.
-    const there = progress !== undefined && progress.done < this.lesson.parts.length - 1;
-    if (there) {
-      this.#seed = progress.seed;
-      this.chosen = { ...progress.chosen };
-      this.done = progress.done;
+  /** The reader's answer in this step; undefined while the step waits for it. */
+  get chosen(): number | undefined {
+    return this.#chosen[this.step];
+  }
+
+  get film(): Film {
+    return this.chosen === undefined ? this.take.intro : (this.broken ?? this.take).event;
+  }
+
+  /** The panels that have arrived so far. */
+  get panels(): ReadonlySet<Panel> {
+    const named = this.lesson.parts.map(({ block }) => block?.show ?? []);
+    return new Set(named.flat().length === 0 ? USUAL : named.slice(0, this.step + 1).flat());
+  }
+
+  /** The steps up to this one in which the reader has acted. */
+  get actedIn(): readonly number[] {
+    return Object.keys(this.#acts).map(Number).filter((step) => step <= this.step);
+  }
+
+  /** Whether the run is not the one that the step's text explains. */
+  get strayed(): boolean {
+    const { reached, error, untrue } = this.take;
+    return !reached || error !== undefined || 0 < untrue.length;
+  }
+
+  /** Answers the step, which lets its event happen. Without an answer, the lesson shows what happens. */
+  choose(answer = NO_ANSWER): void {
+    const { block, step } = this;
+    if (block === undefined || this.chosen !== undefined) return;
+    const acts = this.#acts[step];
+    if (acts !== undefined) {
+      this.#acts = { ...this.#acts, [step]: [...acts, ...block.event.flatMap(({ lines }) => lines)] };
+      this.take = this.#record();
     }
-    this.#restore();
+    this.#chosen[step] = answer;
+    this.#changed();
   }
 
-  /** Starts again from the first part, with another seed. */
+  /** Does a command of the reader in a `try`. It stays in the run, whether it reaches the goal or not. */
+  act(line: string): void {
+    if (this.block?.kind !== 'try' || this.chosen !== undefined) return;
+    const acts = { ...this.#acts, [this.step]: [...(this.#acts[this.step] ?? []), line] };
+    const take = this.#record({ acts });
+    this.refusal = take.error;
+    if (take.error === undefined) {
+      [this.#acts, this.take] = [acts, take];
+      if (take.reached) this.#chosen[this.step] = NO_ANSWER;
+    }
+    this.#changed();
+  }
+
+  /** Picks an entry, or no longer. */
+  toggle(index: number): void {
+    const others = this.picked.filter((each) => each !== index);
+    this.picked = this.picked.includes(index) ? others : [...others, index].sort((a, b) => a - b);
+    this.onchange();
+  }
+
+  /** Answers with the picked entries. */
+  confirm(): void {
+    this.choose(this.block?.answers.findIndex(({ entries }) => entries?.join() === this.picked.join()));
+  }
+
+  /** Puts a mark into the next place, if it belongs there. */
+  place(mark: number): void {
+    this.misplaced = mark === this.placed ? undefined : mark;
+    if (mark === this.placed) this.placed += 1;
+    if (this.placed === this.take.after.marks.length) this.choose();
+    else this.onchange();
+  }
+
+  /** Shows the step without the lesson's rule, or with it again. */
+  switchRule(): void {
+    this.broken = this.broken === undefined ? this.#record({ without: this.block?.without }) : undefined;
+    this.onchange();
+  }
+
+  next(): void {
+    if (this.chosen !== undefined) this.#enter(this.step + 1);
+  }
+
+  back(): void {
+    if (0 < this.step) this.#enter(this.step - 1);
+  }
+
+  /** Returns to the first step in which the reader acted, without those actions. */
+  undoActs(): void {
+    this.#restartAt(this.actedIn[0] ?? this.step);
+  }
+
+  /** Starts again; a lesson without a seed gets another run. */
   again(): void {
-    this.#seed = this.#lab.randomSeed();
-    this.#reset();
-    this.#restore();
-    this.#save();
-  }
-
-  /** Restarts the lesson after the reader restarted the run. */
-  follow(): void {
-    const seed = this.#lab.start.seed;
-    this.#seed = seed;
-    this.#reset();
-    this.#lab.playback.pause();
-    this.#engine = this.#lab.engine;
-    this.#hash = this.#lab.engine?.hash() ?? '';
-    this.onchange();
-  }
-
-  #reset(): void {
-    this.done = 0;
-    this.chosen = {};
-    this.given = new Map();
-    this.phase = 'reading';
-    this.#lab.halt(undefined);
-  }
-
-  /** Restores the run at the end of the last completed block. */
-  #restore(): void {
-    const lab = this.#lab;
-    lab.halt(undefined);
-    lab.playFile(scenarioOf(this.lesson, this.#seed), this.id, 'lesson');
-    lab.playback.pause();
-    lab.moved((engine) => {
-      try {
-        this.given = new Map(redo(engine, this.lesson, this.done, this.chosen));
-      } catch {
-        // The progress belongs to another version of the lesson, so start again.
-        this.#reset();
-      }
-    });
-    this.phase = 'reading';
-    this.#engine = lab.engine;
-    this.#hash = lab.engine?.hash() ?? '';
-    this.onchange();
-  }
-
-  /** Stores a prediction, and lets the run continue. */
-  choose(answer: number): void {
-    if (this.phase !== 'reading' || this.block?.kind !== 'ask') return;
-    this.chosen[this.done] = answer;
-    this.go();
-  }
-
-  /** Runs up to the next condition. */
-  go(): void {
-    const { block } = this;
-    if (block === undefined || this.phase !== 'reading') return;
-    if (this.#lab.engine?.hash() !== this.#hash) this.#restore();
-    this.phase = 'running';
-    if (block.kind !== 'try') for (const line of block.course.lines) runLine(this.#lab, line);
-    this.#wait(block.course, block.kind === 'try');
-    this.onchange();
-  }
-
-  /** Executes the solution of a `try`, for readers who ask for it. */
-  show(): void {
-    const { block } = this;
-    if (block?.kind !== 'try') return;
-    if (this.phase === 'reading') this.go();
-    for (const line of block.course.lines) runLine(this.#lab, line);
-    this.#lab.playback.play();
-  }
-
-  /** Lets time run until the condition is true. */
-  #wait(course: Course, patient: boolean): void {
-    const lab = this.#lab;
-    const { until } = course;
-    if (until === undefined) return this.#linger(course);
-    lab.engine?.stopWhen(until);
-    lab.halt(patient ? undefined : lab.view.now + course.within, () => {
-      if (lab.engine?.hasStopped() === true) this.#linger(course);
-      else this.#missed();
-    });
-    if (lab.engine?.hasStopped() === true) this.#linger(course);
-    else lab.playback.play();
-  }
-
-  /** Lets time run for the additional `wait`. */
-  #linger({ wait }: Course): void {
-    const lab = this.#lab;
-    lab.engine?.stopWhen(undefined);
-    if (wait === 0) return this.#arrived();
-    lab.halt((lab.engine?.now() ?? 0) + wait, () => this.#arrived());
-    lab.playback.play();
-  }
-
-  #missed(): void {
-    this.#lab.engine?.stopWhen(undefined);
-    this.#lab.halt(undefined);
-    this.phase = 'missed';
-    this.onchange();
-  }
-
-  /** Returns to the end of the last block, because the reader's actions led the run elsewhere. */
-  retry(): void {
-    this.#restore();
-  }
-
-  #arrived(): void {
-    const lab = this.#lab;
-    lab.halt(undefined);
-    lab.playback.pause();
-    const { block, engine } = { block: this.block, engine: lab.engine };
-    if (block?.kind === 'ask' && engine !== undefined) {
-      const right = rightAnswers(engine, block.answers);
-      this.given.set(this.done, { chosen: this.chosen[this.done] ?? -1, right });
-    }
-    this.done += 1;
-    this.phase = 'reading';
-    this.#hash = engine?.hash() ?? '';
-    if (this.block === undefined) this.finished = true;
-    this.#save();
-    this.onchange();
-  }
-
-  /** Runs to the condition immediately instead of waiting. */
-  skip(): void {
-    const { block } = this;
-    if (this.phase !== 'running' || block === undefined || block.kind === 'try') return;
-    const lab = this.#lab;
-    const end = lab.halted;
-    lab.playback.pause();
-    lab.moved((engine) => engine.advance(Math.max(0, (end ?? engine.now()) - engine.now()), Infinity));
-    lab.arrive();
+    this.#seed = this.#around.randomSeed();
+    this.#restartAt(0);
   }
 
   /** Switches to another language. */
   async speak(language: Language): Promise<void> {
-    this.lesson = readLesson(await fetchLesson(this.id, language), lessonFile(this.id, language));
+    this.#language = language;
+    const lesson = await loadLesson(this.id, language);
+    if (this.#language === language) this.lesson = lesson;
     this.onchange();
   }
 
-  close(): void {
-    this.#lab.engine?.stopWhen(undefined);
-    this.#lab.halt(undefined);
+  #restartAt(step: number): void {
+    this.#acts = {};
+    this.#chosen = Object.fromEntries(Object.entries(this.#chosen).filter(([at]) => Number(at) < step));
+    this.#enter(step);
   }
 
-  #save(): void {
-    const { done, chosen, finished } = this;
-    keepLesson(this.id, { seed: this.#seed, done, chosen, finished });
+  #enter(step: number): void {
+    this.step = step;
+    this.take = this.#record();
+    this.broken = this.misplaced = this.refusal = undefined;
+    [this.picked, this.placed] = [[], 0];
+    this.#finished ||= this.block === undefined;
+    this.#changed();
+  }
+
+  #record(change: Partial<Script> = {}): Take {
+    return record({ play: this.#around.play, lesson: this.lesson, seed: this.#seed, acts: this.#acts, ...change }, this.step);
+  }
+
+  #changed(): void {
+    const { edition } = this.lesson;
+    this.#around.keep({ seed: this.#seed, done: this.step, chosen: this.#chosen, finished: this.#finished, edition, acts: this.#acts });
+    this.onchange();
   }
 }
 
-/** Fetches a lesson, and starts or continues it. */
+async function loadLesson(id: string, language: Language): Promise<Lesson> {
+  return readLesson(await fetchLesson(id, language), lessonFile(id, language));
+}
+
+/** Fetches a lesson, and starts or continues it. The page's own run only gives it its address. */
 export async function openLesson(lab: Lab, id: string, language: Language): Promise<LessonSession> {
-  const lesson = readLesson(await fetchLesson(id, language), lessonFile(id, language));
-  const kept = recalledLesson(id);
-  const session = new LessonSession(lab, id, lesson, kept?.seed ?? lab.randomSeed());
-  session.begin(kept);
+  const [lesson, { play, randomSeed }] = await Promise.all([loadLesson(id, language), loadCore(true)]);
+  const keep = (progress: Progress): void => keepLesson(id, progress);
+  const session = new LessonSession(id, lesson, { play, randomSeed, keep }, recalledLesson(id));
+  lab.playFile(scenarioOf({ lesson, seed: randomSeed() }), id, 'lesson');
+  lab.playback.pause();
   return session;
 }

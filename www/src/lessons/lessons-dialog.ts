@@ -113,13 +113,12 @@ export class KvraftLearn extends readIn(own, Sheet) {
           ${this.trouble === undefined ? nothing : troubleText(this.trouble, this.language, this.t)}
         </div>
         ${(lessons?.length ?? 0) === 0 ? html`<p class="muted">${none}</p>` : nothing}
-        <ol data-testid="lessons">
-          ${(lessons ?? []).map((entry, at) => {
-            const kept = recalledLesson(entry.id);
-            const state = kept?.finished === true ? say('lesson.done') : kept === undefined ? '' : say('lesson.begun');
-            return this.#entry('lesson', entry, String(at + 1), state, entry.about[this.language] ?? entry.about['en']);
-          })}
-        </ol>
+        <ol data-testid="lessons">${this.#lessons(false)}</ol>
+      </section>
+      <section>
+        <h2>${say('track')}</h2>
+        <p class="muted">${say('track.note')}</p>
+        <ol data-testid="lab-lessons">${this.#lessons(true)}</ol>
       </section>
       <section>
         <h2>${say('challenges')}</h2>
@@ -130,6 +129,15 @@ export class KvraftLearn extends readIn(own, Sheet) {
         <p class="said" role="status" data-testid="learn-said">${this.said}</p>
       </section>
     `;
+  }
+
+  #lessons(ofLab: boolean): readonly TemplateResult[] {
+    const entries = (this.lessons ?? []).filter(({ track }) => (track === 'lab') === ofLab);
+    return entries.map((entry, at) => {
+      const kept = recalledLesson(entry.id);
+      const state = kept === undefined ? '' : own.say(kept.finished ? 'lesson.done' : 'lesson.begun');
+      return this.#entry('lesson', entry, String(at + 1), state, entry.about[this.language] ?? entry.about['en']);
+    });
   }
 
   #level(level: 1 | 2 | 3, challenges: readonly ChallengeEntry[]): TemplateResult | typeof nothing {

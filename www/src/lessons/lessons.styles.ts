@@ -1,6 +1,6 @@
 import { css } from 'lit';
 
-/** The panel of a lesson or a challenge. */
+/** The panel of a challenge. */
 export const guideStyles = css`
   :host {
     display: grid;
@@ -21,32 +21,8 @@ export const guideStyles = css`
     font-size: var(--size-1);
     font-weight: 600;
   }
-  .head .step {
-    color: var(--muted);
-    font-size: var(--size-1);
-    font-variant-numeric: tabular-nums;
-  }
   .head .gap {
     flex: 1;
-  }
-  .head progress {
-    appearance: none;
-    flex: 1;
-    min-width: 0;
-    height: 4px;
-    border: 0;
-    border-radius: var(--round-pill);
-    background: var(--line);
-    overflow: hidden;
-  }
-  .head progress::-webkit-progress-bar {
-    background: var(--line);
-  }
-  .head progress::-webkit-progress-value {
-    background: var(--ink);
-  }
-  .head progress::-moz-progress-bar {
-    background: var(--ink);
   }
   .head button {
     min-width: var(--target);
@@ -74,36 +50,6 @@ export const guideStyles = css`
     max-width: 62ch;
     line-height: 1.55;
   }
-  .text p + p {
-    margin-top: 0.7em;
-  }
-  .text :is(ul, ol) {
-    margin: 0.4em 0;
-    padding-inline-start: 1.3em;
-    list-style: revert;
-  }
-  .part + .part {
-    margin-top: var(--gap-3);
-  }
-  .part:focus-visible {
-    outline: 2px solid var(--ink);
-    outline-offset: 0.375rem;
-    border-radius: var(--round-1);
-  }
-  .part.new {
-    animation: appear 0.4s ease-out;
-  }
-  @keyframes appear {
-    from {
-      opacity: 0;
-      transform: translateY(0.375rem);
-    }
-  }
-  @media (prefers-reduced-motion: reduce) {
-    .part.new {
-      animation: none;
-    }
-  }
   code {
     padding: 0.05em 0.3em;
     border-radius: var(--round-1);
@@ -123,70 +69,6 @@ export const guideStyles = css`
     font-size: var(--size-1);
     color: var(--muted);
   }
-  .ask {
-    display: grid;
-    gap: 0.375rem;
-    margin-top: var(--gap-3);
-    padding: var(--gap-3);
-    border: 1px solid var(--line);
-    border-radius: var(--round-3);
-    background: var(--sunken);
-  }
-  .ask strong {
-    line-height: 1.4;
-  }
-  .ask .answer {
-    display: grid;
-    grid-template-columns: 1.375rem minmax(0, 1fr);
-    align-items: start;
-    gap: 0.5rem;
-    width: 100%;
-    min-height: var(--target);
-    padding: 0.4375rem 0.625rem;
-    border: 1px solid var(--line);
-    border-radius: var(--round-2);
-    background: var(--surface);
-    color: var(--ink);
-    text-align: start;
-    white-space: normal;
-    line-height: 1.4;
-  }
-  .ask button.answer:disabled {
-    opacity: 1;
-  }
-  .ask .answer .mark {
-    display: grid;
-    place-items: center;
-    width: 1.25rem;
-    height: 1.25rem;
-    border: 1.5px solid var(--faint);
-    border-radius: 50%;
-    font-size: 0.75rem;
-    font-weight: 700;
-    line-height: 1;
-  }
-  .ask .answer.chosen {
-    border-color: var(--ink);
-  }
-  .ask .answer.chosen .mark {
-    border-color: var(--ink);
-  }
-  .ask .answer.right {
-    border: 2px solid var(--ink);
-    padding: 0.375rem 0.5625rem;
-    font-weight: 600;
-  }
-  .ask .answer.right .mark {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--on-ink);
-  }
-  .ask .answer small {
-    display: block;
-    font-size: var(--size-1);
-    font-weight: 400;
-    color: var(--muted);
-  }
   .verdict {
     margin-top: 2px;
     font-weight: 600;
@@ -197,9 +79,6 @@ export const guideStyles = css`
     align-items: center;
     gap: var(--gap-2);
     margin-top: var(--gap-3);
-  }
-  .row .muted {
-    flex: 1;
   }
   ol.goals,
   ul.goals {
@@ -255,6 +134,9 @@ export const guideStyles = css`
     border: 2px solid var(--ink);
     border-radius: var(--round-3);
     background: var(--tint);
+  }
+  .won button {
+    white-space: normal;
   }
   .won strong {
     font-size: var(--size-4);

@@ -1,12 +1,17 @@
 /** Renders Markdown as templates. Nothing in it is interpreted as HTML. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Token, Tokens } from 'marked';
+import { marked, type Token, type Tokens } from 'marked';
 
 type Shown = TemplateResult | string | typeof nothing;
 
 /** Supports the Markdown that lessons use; everything else is shown as its source text. */
 export function markdown(tokens: readonly Token[]): readonly Shown[] {
   return tokens.map(one);
+}
+
+/** One line of Markdown. */
+export function inline(text: string): readonly Shown[] {
+  return markdown(marked.Lexer.lexInline(text));
 }
 
 function one(token: Token): Shown {

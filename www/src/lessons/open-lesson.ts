@@ -1,4 +1,4 @@
-/** Opens the guide beside the cluster: a lesson or a challenge. Each is fetched on demand. */
+/** Opens a guide: a lesson or a challenge. Each is fetched on demand. */
 import type { Lab } from '../simulation/lab.ts';
 import type { ChallengeSession } from './challenge-session.ts';
 import type { LessonSession } from './lesson-session.ts';

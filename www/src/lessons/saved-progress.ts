@@ -1,6 +1,22 @@
 /** The reader's progress, stored in this browser. It contains nothing personal. */
 import { recall, remember } from '../simulation/browser-storage.ts';
-import type { Progress } from './lesson-progress.ts';
+
+/** The reader's own commands, by step. */
+export type Acts = Readonly<Record<number, readonly string[]>>;
+
+/** The stored progress, from which a lesson can continue. */
+export interface Progress {
+  readonly seed: string;
+  /** The number of completed steps. */
+  readonly done: number;
+  /** The chosen answers, by step. */
+  readonly chosen: Readonly<Record<number, number>>;
+  /** Whether the lesson has ever been completed. */
+  readonly finished: boolean;
+  /** The edition of the lesson whose steps are meant; 1 if absent. */
+  readonly edition?: number;
+  readonly acts?: Acts;
+}
 
 const LESSONS = 'lessons';
 const CHALLENGES = 'challenges';
@@ -18,7 +34,7 @@ function kept(key: string): Kept {
 
 function isProgress(value: unknown): value is Progress {
   if (typeof value !== 'object' || value === null) return false;
-  const { seed, done, chosen, finished } = value as Kept;
+  const { seed, done, chosen, finished, acts } = value as Kept;
   return (
     typeof seed === 'string' &&
     /^\d{1,20}$/.test(seed) &&
@@ -27,6 +43,7 @@ function isProgress(value: unknown): value is Progress {
     typeof chosen === 'object' &&
     chosen !== null &&
     Object.values(chosen).every((each) => Number.isSafeInteger(each)) &&
+    Object.values(acts ?? {}).every((lines) => Array.isArray(lines) && lines.every((line) => typeof line === 'string')) &&
     typeof finished === 'boolean'
   );
 }

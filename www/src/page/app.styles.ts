@@ -241,6 +241,16 @@ export const appStyles = css`
     display: contents;
   }
   /* A challenge may forbid the suggested actions. */
+  /* A lesson takes the whole page, at every size. */
+  :host([guided='lesson']) {
+    display: block !important;
+    height: auto !important;
+    min-height: 0 !important;
+    padding: 0 !important;
+  }
+  :host([guided='lesson']) :is(header, nav, kvraft-narrator, .broken, main > :not(.lesson)) {
+    display: none !important;
+  }
   :host([guided='challenge']) .try {
     display: none;
   }

@@ -1,6 +1,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { ClusterView } from '../engine/frame.ts';
 import { choicesFor } from '../simulation/run-address.ts';
+import { faultsOf } from '../engine/settings.ts';
 import { LabError } from '../engine/errors.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
 import { loadLanguage, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
@@ -111,7 +112,7 @@ export class KvraftApp extends LitElement implements PageState {
   declare exhibits: ReadonlyMap<string, Exhibit>;
   /** The kind of the open guide, for styles. */
   declare guided: Guide['kind'] | undefined;
-  /** Whether something is selected. Beside a lesson there is room only for the logs or the inspector. */
+  /** Whether something is selected. Beside a challenge there is room only for the logs or the inspector. */
   declare inspecting: boolean;
 
   readonly ready: Promise<void>;
@@ -124,9 +125,15 @@ export class KvraftApp extends LitElement implements PageState {
   });
   readonly #opener = new Opener(this, this.#lab);
   readonly #dialogs = new DialogHost(this);
-  readonly #lessons = new LessonHost(this, this.#lab, this.#opener, () => void this.#dialogs.open('learn'));
   readonly #ownRaft = new OwnRaftHost(this, this.#lab, this.#opener);
   readonly #drop = new FileDrop(this, (file, item) => void this.#ownRaft.drop(file, item));
+  readonly #lessons = new LessonHost(
+    this,
+    this.#lab,
+    this.#opener,
+    () => void this.#dialogs.open('learn'),
+    (): void => void this.#actions.switchLanguage(),
+  );
   readonly #actions = new PageActions(this, this.#lab, this.#presenter, this.#part, this.#opener, this.#dialogs);
   readonly #dialogActions = dialogActions({
     page: this,
@@ -285,7 +292,7 @@ export class KvraftApp extends LitElement implements PageState {
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.guide !== undefined ? nothing : storyBar(lab.story, () => this.#opener.restart({}), this.language, t)}
         ${noteBar(this.note, () => (this.note = undefined), t)}
-        ${brokenBar(lab.bugs.map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
+        ${brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
       </div>
       <kvraft-narrator role="region" aria-label=${t('narrator.label')} .t=${t}></kvraft-narrator>
       <div class="hidden-text" role="status" data-testid="announcer"></div>
@@ -512,7 +519,9 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   readonly #onKey = (event: KeyboardEvent): void => {
-    if (!this.own && !this.#dialogs.isModalOpen) onPageKey(event, this, this.#actions.runs);
+    // A lesson and the reader's own Raft have their own keys.
+    if (this.own || this.guided === 'lesson') return;
+    if (!this.#dialogs.isModalOpen) onPageKey(event, this, this.#actions.runs);
   };
 }
 

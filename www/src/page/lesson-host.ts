@@ -1,9 +1,10 @@
-/** Opens the lesson or challenge beside the cluster, and connects it with its run. */
+/** Opens a lesson in place of the panels, or a challenge beside them, and connects it with the page's run. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Engine } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { Translate } from '../i18n/translate.ts';
 import type { ChallengeActions } from '../lessons/challenge-panel.ts';
+import type { LessonActions } from '../lessons/lesson-panel.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Opener } from './opener.ts';
@@ -13,17 +14,22 @@ export class LessonHost {
   readonly #page: PageState;
   readonly #lab: Lab;
   readonly #opener: Opener;
-  readonly #actions: ChallengeActions;
+  readonly #actions: ChallengeActions & LessonActions;
   /** The run of the guide at the last update. */
   #run: Engine | undefined;
 
-  constructor(page: PageState, lab: Lab, opener: Opener, showList: () => void) {
+  constructor(page: PageState, lab: Lab, opener: Opener, showList: () => void, switchLanguage: () => void) {
     this.#page = page;
     this.#lab = lab;
     this.#opener = opener;
     this.#actions = {
       close: () => opener.leaveScenario(),
-      lesson: (id) => void this.open('lesson', id, true),
+      open: (kind, id) => void this.open(kind, id, true),
+      language: switchLanguage,
+      experiment: (link, tick) => {
+        opener.playLink(link);
+        void lab.reach(tick);
+      },
       list: showList,
       // A solution is checked with a link, which contains all actions and their times.
       link: () => `${location.origin}${location.pathname}#r=${lab.link()}`,
@@ -35,7 +41,8 @@ export class LessonHost {
     const page = this.#page;
     const open = async (): Promise<void> => {
       const guide = await openGuide(this.#lab, kind, id, page.language);
-      page.guide?.close();
+      if (page.guide?.kind === 'challenge') page.guide.close();
+      this.#opener.closeHistory();
       page.guide = guide;
       this.#run = this.#lab.engine;
       page.tab = 'cluster';
@@ -43,15 +50,17 @@ export class LessonHost {
     return this.#opener.try(id, open, tell);
   }
 
-  /** Keeps the guide in step with its run: restarting the run restarts the guide, and another run closes it. */
+  /** Keeps the guide in step with its run: restarting the run restarts a challenge, and another run closes any guide. */
   follow(): void {
     const { guide } = this.#page;
     if (guide === undefined) return;
+    // A lesson would hide a history that was dropped on it.
+    if (guide.kind === 'lesson' && this.#page.historyFile !== undefined) this.#opener.leaveScenario();
     const { place, id } = this.#lab.guide ?? {};
     if (place !== guide.kind || id !== guide.id) {
-      guide.close();
+      if (guide.kind === 'challenge') guide.close();
       this.#page.guide = undefined;
-    } else if (this.#lab.engine !== this.#run) {
+    } else if (guide.kind === 'challenge' && this.#lab.engine !== this.#run) {
       this.#run = this.#lab.engine;
       if (!guide.isOwn(this.#run)) guide.follow();
     }
@@ -60,10 +69,10 @@ export class LessonHost {
   render(t: Translate): TemplateResult | typeof nothing {
     const { guide, language } = this.#page;
     if (guide === undefined) return nothing;
-    return html`<section class="panel guide" aria-label=${t(`guide.${guide.kind}`)} id="guide">
+    return html`<section class=${guide.kind === 'lesson' ? 'lesson' : 'panel guide'} aria-label=${t(`guide.${guide.kind}`)} id="guide">
       ${
         guide.kind === 'lesson'
-          ? html`<kvraft-lesson .language=${language} .session=${guide} .act=${this.#actions}></kvraft-lesson>`
+          ? html`<kvraft-lesson .t=${t} .language=${language} .session=${guide} .act=${this.#actions}></kvraft-lesson>`
           : html`<kvraft-challenge .language=${language} .session=${guide} .story=${this.#lab.story} .act=${this.#actions}></kvraft-challenge>`
       }
     </section>`;

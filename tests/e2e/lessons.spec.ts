@@ -1,0 +1,140 @@
+/** Lessons in the browser. Whether they are true to their runs is tested in www/test/lessons.test.ts. */
+import { readFileSync } from 'node:fs';
+
+import { problems } from './axe.ts';
+import { expect, test, type Page } from './lab.ts';
+
+const LESSONS = JSON.parse(readFileSync('public/lessons/index.json', 'utf8')) as readonly { readonly id: string }[];
+
+// With reduced motion, each event is shown at its end, so no test waits for one.
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** Lets the lesson show its steps, up to this one or its end. Returns what was wrong with them. */
+function walk(page: Page, step = Infinity): Promise<string[]> {
+  return page.locator('kvraft-lesson .top').evaluate(async (top, last) => {
+    const root = top.getRootNode() as ShadowRoot;
+    const faults: string[] = [];
+    for (;;) {
+      await new Promise((resolve) => setTimeout(resolve));
+      const at = root.querySelectorAll('.steps .past').length + 1;
+      if (root.querySelector('[data-testid=strayed]') !== null) faults.push(`${at}: strayed`);
+      if (innerWidth < document.documentElement.scrollWidth) faults.push(`${at}: too wide`);
+      if (/\*|undefined|NaN/.test(root.textContent ?? '')) faults.push(`${at}: raw text`);
+      const button = root.querySelector<HTMLElement>('[data-testid=lesson-show], [data-testid=lesson-go]');
+      if (button === null || at === last) return faults;
+      button.click();
+    }
+  }, step);
+}
+
+test('a lesson with the keyboard: answer, read why, break the rule, come back later', async ({ lab, page }) => {
+  const words = page.getByTestId('lesson-words');
+  await lab.open('?lang=en');
+  await page.getByTestId('learn').click();
+  await expect(page.getByTestId('lab-lessons').locator('li')).toHaveCount(6);
+  await page.locator('[data-entry="lesson/one-server"]').click();
+  await expect(page).toHaveURL(/lesson=one-server/);
+  await expect(words.locator('h2')).toBeFocused();
+  await expect(page.locator('kvraft-transport')).toBeHidden();
+  await expect(page.getByTestId('lesson-logs')).toBeHidden();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByTestId('lesson-logs')).toBeVisible();
+  await page.keyboard.press('1');
+  await expect(words).toContainText('a value that a crash takes back');
+  await expect(page.locator('[data-answer="1"]')).toHaveClass(/right/);
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('2');
+  await page.getByTestId('lesson-rule').press('Enter');
+  await expect(page.locator('[data-party=C1]')).toContainText('ErrNoKey');
+  await page.reload();
+  await expect(words).toContainText('The log has rebuilt the store');
+  await page.getByTestId('lesson-language').click();
+  await expect(words).toContainText('日志重建了键值表');
+  await walk(page);
+  await page.getByTestId('lesson-list').click();
+  await expect(page.locator('[data-entry="lesson/one-server"]')).toContainText('已完成');
+  await page.keyboard.press('Escape');
+  await page.getByTestId('guide-close').click();
+  await expect(lab.server(1)).toBeVisible();
+  await expect(page).not.toHaveURL(/lesson=/);
+});
+
+test('what the reader does counts, and goes with the run into the lab', async ({ lab, page }) => {
+  const words = page.getByTestId('lesson-words');
+  await lab.open('?lesson=elections&lang=en');
+  await page.locator('[data-party=S1]').press('Enter');
+  await expect(words).toContainText('lowest number');
+  await walk(page, 3);
+  await page.getByTestId('lesson-line').fill('crsh 2');
+  await page.keyboard.press('Enter');
+  await expect(words).toContainText('crsh');
+  await page.getByTestId('lesson-line').fill('crash 2');
+  await page.keyboard.press('Enter');
+  await expect(words).toContainText('not reached yet');
+  await page.locator('[data-party=S4]').click();
+  await expect(words).toContainText('Is there a new leader');
+  await page.getByTestId('lesson-experiment').click();
+  for (const id of [2, 4]) await expect(lab.server(id)).toHaveAttribute('data-status', 'crashed');
+});
+
+test('entries are picked, and moments are put in order', async ({ lab, page }) => {
+  const words = page.getByTestId('lesson-words');
+  await lab.open('?lesson=figure-8&lang=en');
+  await walk(page, 3);
+  await page.locator('[data-pick="2"]').click();
+  await page.getByTestId('lesson-confirm').click();
+  await expect(words).toContainText('it is not of term 4');
+  await expect(page.getByTestId('dial')).toContainText('3 of 5');
+  await lab.open('?lesson=replication&lang=en');
+  await walk(page, 7);
+  await page.getByRole('button', { name: 'applied' }).click();
+  await expect(words).toContainText('it needs “committed” first');
+  for (const name of ['logged', 'on a majority', 'committed', 'applied', 'answered']) await page.getByRole('button', { name }).click();
+  await expect(words).toContainText('the life of every Put');
+});
+
+test('with motion, an event plays to its end, and the lesson goes on', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await lab.open('?lesson=replication&lang=en');
+  await page.getByTestId('lesson-go').click();
+  await page.locator('[data-answer="0"]').click();
+  await expect(page.getByTestId('lesson-words')).toContainText('Two have it');
+  await page.getByTestId('lesson-back').click();
+  await expect(page.getByTestId('lesson-step')).toHaveAccessibleName(/^1 of/);
+});
+
+test('progress that an earlier version stored is kept', async ({ lab, page }) => {
+  const kept = { disks: { seed: '9', done: 5, chosen: { 1: 0 }, finished: true }, reads: { seed: '9', done: 2, chosen: {}, finished: false } };
+  await page.addInitScript((json) => localStorage.setItem('kvraft-lab.lessons', json), JSON.stringify(kept));
+  await lab.open('?lesson=reads&lang=en');
+  await page.getByTestId('lesson-list').click();
+  await expect(page.locator('[data-entry="lesson/disks"]')).toContainText('done');
+  await expect(page.locator('[data-entry="lesson/reads"]')).toContainText('started');
+});
+
+/** A step for each kind of picture. */
+const PICTURES: Readonly<Record<string, number>> = { elections: 3, 'who-may-lead': 4, 'log-repair': 2, 'figure-8': 3, 'lab-applier': 2, 'lab-versions': 4 };
+
+for (const [language, theme, width, height] of [
+  ['en', 'light', 1440, 900],
+  ['zh-CN', 'dark', 1440, 900],
+  ['en', 'dark', 390, 844],
+  ['zh-CN', 'light', 390, 844],
+] as const) {
+  test(`each lesson leads to the next, and axe finds nothing: ${language}, ${width} px`, async ({ lab, page }) => {
+    test.setTimeout(180_000);
+    await page.setViewportSize({ width, height });
+    await lab.open(`?lesson=one-server&lang=${language}&theme=${theme}`);
+    for (const [at, { id }] of LESSONS.entries()) {
+      if (0 < at) await page.getByTestId('lesson-next').click();
+      await expect(page).toHaveURL(new RegExp(`lesson=${id}`));
+      await expect(page.locator('.steps .past')).toHaveCount(0);
+      if (id in PICTURES && language === 'en') {
+        expect(await walk(page, PICTURES[id]), id).toEqual([]);
+        expect(await problems(page), id).toEqual([]);
+      }
+      expect(await walk(page), id).toEqual([]);
+    }
+    await expect(page.getByTestId('lesson-others')).toBeVisible();
+  });
+}

@@ -1,0 +1,264 @@
+import { css } from 'lit';
+
+/** The page of a lesson. Words and answers keep their room, so that the picture does not jump. */
+export const lessonStyles = css`
+  :host {
+    --edge: max(2.5rem, 50vw - 46rem);
+    display: grid;
+    grid-template: auto auto 1fr auto auto / minmax(0, 1fr);
+    min-height: 100dvh;
+    font-size: var(--size-3);
+  }
+  :host > div {
+    padding-inline: var(--edge);
+  }
+  .top {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2);
+    min-height: 3.5rem;
+  }
+  .brand {
+    font-size: var(--size-4);
+    white-space: nowrap;
+  }
+  h1 {
+    margin: 0;
+    font-size: inherit;
+    line-height: 1.2;
+  }
+  .steps {
+    display: flex;
+    flex: 1;
+    gap: var(--gap-1);
+    padding-inline: var(--gap-4);
+  }
+  .steps i {
+    flex: 0 1 1.25rem;
+    border-top: 5px solid var(--hatch);
+    border-radius: var(--round-pill);
+  }
+  .steps .past {
+    border-color: var(--faint);
+  }
+  .steps .now {
+    border-color: var(--ink);
+  }
+  .words {
+    min-height: 9rem;
+    padding-top: var(--gap-2);
+  }
+  h2 {
+    padding-bottom: var(--gap-1);
+    font-size: clamp(1.25rem, 2.4vw, 2.25rem);
+    letter-spacing: -0.02em;
+    line-height: 1.2;
+  }
+  h2:focus-visible {
+    outline: none;
+  }
+  #text {
+    max-width: 68rem;
+    color: var(--muted);
+    font-size: var(--size-4);
+  }
+  #text :is(ul, ol) {
+    padding-inline-start: 1.3em;
+  }
+  #text strong, a {
+    color: var(--ink);
+  }
+  code {
+    font-size: 0.92em;
+    font-weight: inherit;
+    overflow-wrap: anywhere;
+  }
+  pre {
+    margin: 0;
+    white-space: pre-wrap;
+  }
+  .reply {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2) var(--gap-4);
+    min-height: 5.25rem;
+    padding-block: var(--gap-2);
+  }
+  .answers, .ways, form {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2);
+  }
+  .answers {
+    flex: 1;
+    flex-wrap: wrap;
+    justify-content: center;
+  }
+  .ways {
+    justify-content: end;
+    min-width: 34%;
+  }
+  .reply :is(button, input) {
+    min-height: 3rem;
+    padding-inline: var(--gap-4);
+  }
+  .reply .primary {
+    min-width: 6.5rem;
+    font-weight: 650;
+    white-space: normal;
+  }
+  .answer {
+    position: relative;
+    min-width: 6rem;
+    border-color: var(--faint);
+    font-weight: 650;
+    white-space: normal;
+    line-height: 1.2;
+  }
+  .answer:disabled {
+    border-color: var(--line);
+    color: var(--muted);
+    opacity: 1;
+  }
+  .answer:is(.right, .chosen) {
+    outline: 2px solid var(--ink);
+    outline-offset: -2px;
+    color: var(--ink);
+  }
+  .answer.right::before {
+    content: '✓';
+  }
+  .answer.wrong {
+    text-decoration: line-through;
+  }
+  .time {
+    display: flex;
+    align-items: center;
+    gap: 0 var(--gap-3);
+    min-height: 4rem;
+    border-top: 1px solid var(--line);
+  }
+  .time > :disabled {
+    visibility: hidden;
+  }
+  .time b {
+    min-width: 5.5rem;
+    white-space: nowrap;
+  }
+  .time input {
+    flex: 1;
+    width: 3rem;
+    min-height: var(--target);
+  }
+  .replay {
+    width: 2.75rem;
+    height: 2.75rem;
+    border-radius: 50%;
+  }
+  .marks {
+    display: flex;
+    flex: 4;
+    list-style: none;
+    font-size: var(--size-2);
+  }
+  .marks:empty {
+    display: none;
+  }
+  .marks li {
+    flex: 1;
+    min-height: 2.5rem;
+    background: linear-gradient(var(--dot), var(--dot)) 0 5px / 100% 3px no-repeat;
+    --dot: var(--hatch);
+    color: var(--muted);
+    line-height: 1.1;
+    text-align: center;
+  }
+  .marks li::before {
+    content: '';
+    display: block;
+    width: 13px;
+    height: 13px;
+    margin: 0 auto 2px;
+    border-radius: 50%;
+    background: var(--dot);
+  }
+  .marks .known {
+    --dot: var(--ink);
+    color: var(--ink);
+  }
+  @media (max-width: 799px) {
+    :host {
+      --edge: var(--gap-3);
+    }
+    .top {
+      gap: 0;
+      min-height: 3rem;
+      font-size: var(--size-2);
+    }
+    .top button {
+      padding-inline: 0 var(--gap-2);
+    }
+    .brand {
+      display: none;
+    }
+    h1 {
+      flex: 1;
+    }
+    .steps {
+      position: absolute;
+      inset: auto var(--edge) 0;
+      padding: 0;
+    }
+    .steps i {
+      flex: 1;
+      border-width: 3px;
+    }
+    .words {
+      min-height: 10.25rem;
+    }
+    #text {
+      font-size: var(--size-3);
+      line-height: 1.35;
+    }
+    .reply {
+      position: sticky;
+      bottom: 0;
+      flex-direction: column;
+      align-items: stretch;
+      justify-content: end;
+      background: var(--paper);
+      font-size: var(--size-2);
+    }
+    .reply :is(button, input) {
+      min-height: var(--target);
+      padding-inline: var(--gap-2);
+    }
+    .answers {
+      align-items: stretch;
+      gap: var(--gap-1);
+      min-height: 3.25rem;
+    }
+    .answer, form, form input, .ways > :last-child {
+      flex: 1;
+    }
+    .answer {
+      min-width: min-content;
+    }
+    form input {
+      width: 4rem;
+      font-size: 1rem;
+    }
+    .time {
+      flex-wrap: wrap;
+      min-height: 3rem;
+      font-size: var(--size-2);
+    }
+    .marks {
+      flex: 100%;
+      order: -1;
+      padding-block: var(--gap-1);
+      font-size: var(--size-1);
+    }
+  }
+`;

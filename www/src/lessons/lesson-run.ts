@@ -1,0 +1,199 @@
+/**
+ * Plays a lesson in the core up to one of its steps, and records that step. Runs are deterministic and short, so each
+ * recording starts from the beginning, and no run is kept between them. No DOM.
+ */
+import type { Engine } from '../engine/engine.ts';
+import { LabError } from '../engine/errors.ts';
+import { Film, type Shot, type Shots } from './film.ts';
+import { worstSchedule } from './goroutines.ts';
+import type { Block, Course } from './lesson-block.ts';
+import { factHolds, isFact, type Observed } from './lesson-facts.ts';
+import type { Lesson } from './lesson-file.ts';
+import type { Acts } from './saved-progress.ts';
+
+/** Among the reader's actions: let a second pass. */
+export const WAIT = 'wait';
+/** After this many shots, a recording takes no more than as many again for each stretch. */
+const SHOTS = 400;
+/** The number of indexes shown of the logs. */
+const COLUMNS = 12;
+
+/** Everything that decides a lesson's run. */
+export interface Script {
+  readonly play: (json: string) => Engine;
+  readonly lesson: Lesson;
+  /** Used if the lesson has none. */
+  readonly seed: string;
+  readonly acts: Acts;
+  /** Switches a rule off; see `Block.without`. */
+  readonly without?: string | undefined;
+}
+
+/** The recording of a step. */
+export interface Take extends Observed {
+  readonly intro: Film;
+  readonly event: Film;
+  /** The answers that the run made right. */
+  readonly right: readonly number[];
+  /** Whether every condition that the step waits for became true. */
+  readonly reached: boolean;
+  /** The first command or condition of the step that the core refused. */
+  readonly error: LabError | undefined;
+  /** The statements of the text that the run contradicts. */
+  readonly untrue: readonly string[];
+  /** The run as a link, before the event and after it. */
+  readonly links: readonly [string, string];
+}
+
+/** The scenario with which a lesson starts. */
+export function scenarioOf({ lesson, seed, without }: Pick<Script, 'lesson' | 'seed' | 'without'>): string {
+  const setup = JSON.parse(lesson.setup) as { readonly bugs?: readonly string[] };
+  const broken = without === undefined || without.includes('=>') ? {} : { bugs: [...(setup.bugs ?? []), without] };
+  return JSON.stringify({ seed, ...setup, ...broken });
+}
+
+/** Records a step. Throws a `LabError` if the core refuses the lesson's setup. */
+export function record(script: Script, step: number): Take {
+  const engine = script.play(scenarioOf(script));
+  try {
+    return new Recorder(engine, script).take(step);
+  } finally {
+    engine.free();
+  }
+}
+
+class Recorder {
+  readonly #engine: Engine;
+  readonly #script: Script;
+  #marks: readonly number[] = [];
+  /** The shots of the current recording; undefined while earlier steps are played. */
+  #shots: [Shot, ...Shot[]] | undefined;
+  #reached = true;
+  #error: LabError | undefined;
+
+  constructor(engine: Engine, script: Script) {
+    this.#engine = engine;
+    this.#script = script;
+  }
+
+  take(step: number): Take {
+    const { lesson, acts } = this.#script;
+    const block = lesson.parts[step]?.block;
+    // The answer to an `order` is the whole run once more.
+    let whole: Shots | undefined;
+    for (const [at, { block: earlier }] of lesson.parts.slice(0, step).entries()) {
+      this.#play(earlier?.intro);
+      if (at === 0 && block?.kind === 'order') whole = this.#start();
+      for (const line of acts[at] ?? []) this.#act(line);
+      this.#play(this.#eventOf(earlier, at));
+    }
+    [this.#reached, this.#error] = [true, undefined];
+
+    // The first step's intro only prepares the cluster, and of the reader's actions only the last is new.
+    if (step === 0) this.#play(block?.intro);
+    let intro = this.#start();
+    if (0 < step) this.#play(block?.intro);
+    for (const line of acts[step] ?? []) {
+      intro = this.#start();
+      this.#act(line);
+    }
+    const link = this.#engine.link();
+    const event = this.#start();
+    this.#play(this.#eventOf(block, step));
+
+    const [before, after] = [event[0], this.#shot()];
+    const events = this.#engine.events(before.view.eventCount, after.view.eventCount);
+    const schedule = block !== undefined && 0 < block.goroutines.length ? worstSchedule(block.goroutines) : undefined;
+    const observed = { before, after, schedule, votes: events.filter(({ kind }) => kind.startsWith('vote-')) };
+    const statements = schedule?.states.map((program) => ({ ...after, program })) ?? [];
+    return {
+      ...observed,
+      ...this.#judge(block, observed),
+      intro: new Film(intro),
+      event: new Film(whole ?? [...event, ...statements]),
+      reached: this.#reached,
+      error: this.#error,
+      links: [link, this.#engine.link()],
+    };
+  }
+
+  #judge(block: Block | undefined, observed: Observed): Pick<Take, 'right' | 'untrue'> {
+    const { answers = [], checks = [] } = block ?? {};
+    const holds = (text: string): boolean =>
+      isFact(text) ? factHolds(text, observed) : this.#tried(() => this.#engine.holds(text)) === true;
+    const right = answers.flatMap(({ when, sign }, at) => ((when === undefined ? sign === '+' : holds(when)) ? [at] : []));
+    const expected = answers.find(({ sign }) => sign === '+')?.when;
+    return { right, untrue: [...(expected === undefined ? [] : [expected]), ...checks].filter((text) => !holds(text)) };
+  }
+
+  /** The reader's actions take the place of the solution. */
+  #eventOf(block: Block | undefined, step: number): readonly Course[] | undefined {
+    const isOwn = block?.kind === 'try' && this.#script.acts[step] !== undefined;
+    return isOwn ? block.event.map((course) => ({ ...course, lines: [] })) : block?.event;
+  }
+
+  #act(line: string): void {
+    if (line === WAIT) this.#advance(1000);
+    else this.#tried(() => this.#engine.run(line));
+    this.#shots?.push(this.#shot());
+  }
+
+  #play(courses: readonly Course[] = []): void {
+    const engine = this.#engine;
+    const [replaced, replacement] = this.#script.without?.split(/\s*=>\s*/) ?? [];
+    for (const { lines, until, within, wait, marks } of courses) {
+      for (const line of lines) this.#act(line === replaced ? (replacement ?? line) : line);
+      if (until !== undefined) {
+        this.#tried(() => engine.stopWhen(until));
+        this.#advance(within);
+        this.#reached &&= engine.hasStopped();
+        engine.stopWhen(undefined);
+      }
+      this.#advance(wait);
+      this.#marks = [...this.#marks, ...marks.map(() => engine.now())];
+      this.#shots?.push(this.#shot());
+    }
+  }
+
+  /** Lets time pass, with a shot at each tick at which something happens. */
+  #advance(ticks: number): void {
+    const [engine, shots] = [this.#engine, this.#shots];
+    const end = engine.now() + ticks;
+    while (engine.now() < end && !engine.hasStopped()) {
+      const due = shots?.at(-1)?.view.nextDue ?? -1;
+      const least = (shots?.length ?? 0) < SHOTS ? 1 : Math.ceil(ticks / SHOTS);
+      const to = due < 0 ? end : Math.min(end, Math.max(due, engine.now() + least));
+      engine.advance(to - engine.now(), Infinity);
+      shots?.push(this.#shot());
+    }
+  }
+
+  #tried<T>(call: () => T): T | undefined {
+    try {
+      return call();
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      this.#error ??= error;
+      return undefined;
+    }
+  }
+
+  #start(): Shots {
+    this.#shots = [this.#shot()];
+    return this.#shots;
+  }
+
+  #shot(): Shot {
+    const engine = this.#engine;
+    const view = engine.view();
+    const longest = Math.max(...view.servers.map(({ lastIndex }) => lastIndex));
+    return {
+      view,
+      logs: engine.logs(Math.max(1, longest + 1 - COLUMNS), 0),
+      servers: view.servers.map(({ id }) => engine.inspect(id)),
+      clients: view.clients.map(({ id }) => engine.client(id)),
+      violation: view.violations === 0 ? undefined : engine.violations()[0],
+      marks: this.#marks,
+    };
+  }
+}

@@ -1,0 +1,69 @@
+/** The words of a step: a headline with a line or two below it, and cards for longer notes. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Token, Tokens } from 'marked';
+import { errorText, type Language } from '../i18n/translate.ts';
+import { own } from './learn-texts.ts';
+import { marksOf } from './lesson-file.ts';
+import type { LessonSession } from './lesson-session.ts';
+import { inline, markdown } from './markdown.ts';
+import { asksForParty, type Scene } from './scene.ts';
+
+const isHeading = (token: Token | undefined, depth: number): token is Tokens.Heading =>
+  token?.type === 'heading' && (token as Tokens.Heading).depth === depth;
+
+/** The text of a step. In the last one, each `###` starts a card. */
+function sectionsOf({ lesson, step, block }: LessonSession): readonly (readonly Token[])[] {
+  const sections: Token[][] = [[]];
+  for (const token of lesson.parts[step]?.text ?? []) {
+    if (block === undefined && isHeading(token, 3)) sections.push([]);
+    sections.at(-1)?.push(token);
+  }
+  return sections;
+}
+
+export function cards({ session }: Scene): TemplateResult | undefined {
+  const sections = sectionsOf(session).slice(1);
+  if (sections.length === 0) return undefined;
+  return html`<div class="cards notes">${sections.map((tokens) => html`<div class="card">${markdown(tokens)}</div>`)}</div>`;
+}
+
+/** The headline as Markdown, and what is below it. `recalled` is the title of the lesson that a quiz recalls. */
+export function wordsOf({ session, phase }: Scene, language: Language, recalled: string | undefined): readonly [string, unknown] {
+  const { block, take, lesson } = session;
+  const say = own.say;
+  if (session.broken !== undefined) {
+    return [say('without.title'), phase === 'told' ? html`<p>${inline(block?.broken ?? '')}</p>` : nothing];
+  }
+  if (phase === 'told' && block !== undefined) {
+    const found = block.answers[take.right[0] ?? -1]?.text;
+    if (session.strayed) {
+      const why = 0 < session.actedIn.length ? say('strayed') : say('missed', { line: block.line });
+      return [found ?? lesson.title, html`<p data-testid="strayed">${why} ${take.error && errorText(take.error, language)}</p>`];
+    }
+    const { text: answer = '', because } = block.answers[session.chosen ?? -1] ?? {};
+    const headline = block.headline ?? found;
+    if (headline !== undefined) {
+      return [headline, html`<p>${because === undefined ? nothing : html`<strong>${inline(say('because', { answer, because }))}</strong>`} ${inline(block.reason ?? '')}</p>`];
+    }
+  }
+  const [text = []] = sectionsOf(session);
+  const [first, ...rest] = text;
+  const heading = block?.question === undefined && isHeading(first, 2) ? first.text : undefined;
+  const hint = recalled !== undefined ? say('recall', { title: recalled }) : phase === 'open' ? hintOf(session, language) : undefined;
+  return [
+    block?.question ?? heading ?? lesson.title,
+    html`${markdown(heading === undefined ? text : rest)}${hint === undefined ? nothing : html`<p><strong>${hint}</strong></p>`}`,
+  ];
+}
+
+function hintOf(session: LessonSession, language: Language): string | undefined {
+  const { refusal, misplaced, block, lesson } = session;
+  if (refusal !== undefined) return errorText(refusal, language);
+  if (misplaced !== undefined) {
+    const [before = '', mark = ''] = marksOf(lesson.parts).slice(misplaced - 1);
+    return own.say('order.later', { mark, before });
+  }
+  if (session.actedIn.includes(session.step)) return own.say('task.open');
+  if (block?.pick !== undefined) return own.say('pick');
+  return asksForParty(session) ? own.say('click') : undefined;
+}

@@ -1,0 +1,104 @@
+import { expect, test, vi } from 'vitest';
+
+import { worstSchedule } from '../src/lessons/goroutines.ts';
+import { readLesson, type Lesson } from '../src/lessons/lesson-file.ts';
+import { LessonSession } from '../src/lessons/lesson-session.ts';
+import type { Progress } from '../src/lessons/saved-progress.ts';
+import { lessonOf, play, read } from './lessons.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+/** A lesson as teachers wrote them before answers could be marked. The file never changes. */
+const FIRST_SYNTAX = readLesson(read('../../../tests/lessons/first-syntax.md'), 'first-syntax.md');
+let stored: Progress | undefined;
+
+function open(lesson: Lesson, step = 0, kept?: Progress, seed = '1'): LessonSession {
+  const keep = (progress: Progress): void => void (stored = JSON.parse(JSON.stringify(progress)) as Progress);
+  return walk(new LessonSession('id', lesson, { play, randomSeed: () => seed, keep }, kept), step);
+}
+
+function walk(session: LessonSession, step: number): LessonSession {
+  while (session.step < step) {
+    session.choose();
+    session.next();
+  }
+  return session;
+}
+
+const down = ({ film }: LessonSession): readonly number[] =>
+  film.last.servers.filter(({ status }) => status === 'crashed').map(({ id }) => id);
+
+test('what the reader does stays in the run, also after a reload', () => {
+  const session = open(lessonOf('elections'), 2);
+  const { now } = session.film.last.view;
+  session.act('crash 3');
+  expect([down(session), session.chosen, session.film.last.view.now]).toEqual([[3], undefined, now]);
+  session.act('crash leader');
+  session.next();
+  expect([session.step, down(session)]).toEqual([3, [3, 4]]);
+  expect(open(session.lesson, 0, stored).take.links).toEqual(session.take.links);
+});
+
+test('a run that the reader has led elsewhere is noticed, and only the reader undoes it', () => {
+  const session = open(lessonOf('elections'), 2);
+  session.act('crash 3');
+  walk(session, 4);
+  expect([session.strayed, down(session)]).toEqual([true, [3, 4]]);
+  session.undoActs();
+  expect([session.step, down(session)]).toEqual([2, []]);
+  expect(walk(session, 4).strayed).toBe(false);
+});
+
+test('a command that the core refuses is explained, and not kept', () => {
+  const session = open(lessonOf('elections'), 2);
+  session.act('crsh 1');
+  expect([session.refusal?.suggestion, session.actedIn]).toEqual(['crash', []]);
+});
+
+test('a marked answer that the run contradicts is found', () => {
+  const source = read('en/replication.md').replace('do delay 300 300 on 1 3', 'do heal');
+  const { take } = open(readLesson(source, 'fast.md'), 2);
+  expect([take.right, take.untrue.length]).toEqual([[2], 1]);
+});
+
+test('time is slower while votes travel than in the silence before', () => {
+  const { event } = open(lessonOf('elections')).take;
+  const passed = (from: number): number => event.at(from + 100).time - event.at(from).time;
+  expect(passed(0)).toBeGreaterThan(5 * passed(event.length / 2));
+});
+
+test('a lesson in the first syntax plays with any seed, and time never goes back', () => {
+  const leaders = ['1', '2', '3', '42'].map((seed) => {
+    const session = open(FIRST_SYNTAX, 0, undefined, seed);
+    const [leader] = session.take.right;
+    for (let now = 0; session.block !== undefined; session.next()) {
+      expect(session.film.at(0).time).toBe(now);
+      session.choose(0);
+      expect([session.strayed, session.take.right.length]).toEqual([false, session.block.kind === 'ask' ? 1 : 0]);
+      expect(session.film.length).toBeLessThan(8000);
+      now = session.film.last.view.now;
+    }
+    expect([stored?.finished, session.panels.has('logs')]).toEqual([true, true]);
+    return leader;
+  });
+  expect(new Set(leaders).size).toBeGreaterThan(1);
+});
+
+test('progress without an edition continues an unchanged lesson; a rewritten one starts again, and stays done', () => {
+  const kept = { seed: '7', done: 3, chosen: { 0: 2, 1: 1 }, finished: true };
+  expect(open(FIRST_SYNTAX, 0, kept).take.links).toEqual(open(FIRST_SYNTAX, 3, undefined, '7').take.links);
+  const rewritten = open(lessonOf('elections'), 0, kept);
+  expect([rewritten.step, rewritten.chosen]).toEqual([0, undefined]);
+  rewritten.choose(1);
+  expect(stored).toMatchObject({ finished: true, edition: 2, chosen: { 0: 1 } });
+});
+
+test('a deadlock is found even if only some schedules have it', () => {
+  const locks = (one: string, other: string) => ({
+    name: one,
+    code: [`${one}.Lock()`, `${other}.Lock()`, `${other}.Unlock()`, `${one}.Unlock()`],
+  });
+  expect(worstSchedule([locks('a', 'b'), locks('a', 'b')]).end).toBe('fine');
+  const { end, states } = worstSchedule([locks('a', 'b'), locks('b', 'a')]);
+  expect([end, states.at(-1)?.holders]).toEqual(['deadlock', { a: 0, b: 1 }]);
+});
