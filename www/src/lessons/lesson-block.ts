@@ -4,7 +4,7 @@ import { STATEMENTS_MAX, type Goroutine } from './goroutines.ts';
 import { FACTS, isFact } from './lesson-facts.ts';
 
 export const KINDS = ['run', 'ask', 'try', 'quiz', 'order'] as const;
-const PANELS = ['logs', 'terms', 'stores', 'timers', 'calls', 'next', 'sessions'] as const;
+const PANELS = ['logs', 'terms', 'stores', 'timers', 'calls', 'next', 'sessions', 'members'] as const;
 export type Panel = (typeof PANELS)[number];
 
 /** One stretch of a run. */

@@ -212,7 +212,7 @@ export class KvraftLesson extends readIn(own, LitElement) {
   /** Digits answer, and arrows turn the steps; not in a field or a dialog. */
   readonly #onKey = (event: KeyboardEvent): void => {
     const isElsewhere = event.composedPath().some((each) => each instanceof Element && each.matches('input, [popover]'));
-    if (isElsewhere || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (isElsewhere || !this.checkVisibility() || event.altKey || event.ctrlKey || event.metaKey) return;
     const { session } = this;
     const answer = Number(event.key) - 1;
     if (event.key === 'ArrowRight') this.#forward();

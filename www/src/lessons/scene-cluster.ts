@@ -34,8 +34,10 @@ function layoutOf(servers: number, clients: number, width: number, height: numbe
   const across = (right - left) / (1 - Math.cos(angle(Math.floor(servers / 2) + 1)) || 1);
   const down = (height / 2 - r - 16 - font / 2) / (servers === 3 ? Math.sin(angle(2)) : 1);
   const centre = { x: left + across, y: height / 2 - font / 2, r: Math.max(32, r * 0.7) };
+  // A second client is above the first, so that its way to S2 does not lead through S1.
+  const clientY = (id: number): number => (clients <= 2 ? centre.y - (id - 1) * height * 0.34 : ((id - 0.6) * height) / clients);
   const of = (party: Party): Place => {
-    if (party < 0) return { x: edge + font * 2.7, y: centre.y + (-party - (clients + 1) / 2) * (height / (clients + 0.5)), r: font * 1.9 };
+    if (party < 0) return { x: edge + font * 2.7, y: clientY(-party), r: font * 1.9 };
     if (servers === 1) return { ...centre, r };
     return { x: centre.x - across * Math.cos(angle(party)), y: centre.y - down * Math.sin(angle(party)), r };
   };
@@ -125,7 +127,8 @@ function server(scene: Scene, { of, font }: Layout, node: ServerNode): Drawn {
   const standing = standingOf(node, leaderOf(shot.view));
   const state = status !== 'up' ? t(`status.${status}`) : t(`role.${standing === 'voter' || role === 'leader' ? role : standing}`);
   const pairs = shot.servers[id - 1]?.store.map(({ key, value }) => `${key}=${value}`) ?? [];
-  const isCovered = phase === 'open' && session.block?.cover.includes(`S${id}`) === true;
+  // The end of the step before would give the answer away, too.
+  const isCovered = session.lesson.parts[session.step + (phase === 'open' ? 0 : 1)]?.block?.cover.includes(`S${id}`) === true;
   const content = pairs.slice(0, 2).join(' ') + (2 < pairs.length ? '…' : '') || own.say('store.empty');
   const store = !panels.has('stores') || status === 'crashed' ? '' : isCovered ? '?' : content;
   const termText = showsTerms(session) ? t('ring.term', { term }) : '';

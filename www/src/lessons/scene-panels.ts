@@ -1,24 +1,28 @@
-/** The panels beside the cluster in a lesson: logs, calls, sessions, and what a judge reports. */
+/** The panels beside the cluster in a lesson: logs, members, calls, sessions, and what a judge reports. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
-import { leaderOf } from '../engine/frame.ts';
+import { leaderOf, serversOf } from '../engine/frame.ts';
 import { breachText } from '../narration/violation-text.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { own } from './learn-texts.ts';
 import { brief, entryAt, isDim, type Scene } from './scene.ts';
 
-/** Logs have at least this many columns. With more than one more, entries show only their terms. */
+/** Logs have at least this many columns. */
 const COLUMNS = 4;
+/** With more columns than this, entries show only their terms. */
+const COMMAND_COLUMNS = 7;
 const CALLS = 3;
+const BESIDE = ['logs', 'calls', 'sessions', 'members'] as const;
 
 export function sidePanels(scene: Scene): TemplateResult | typeof nothing {
   const { session, shot, t } = scene;
   const { panels } = session;
   const { violation } = shot;
-  if (!panels.has('logs') && !panels.has('calls') && !panels.has('sessions') && violation === undefined) return nothing;
+  if (!BESIDE.some((panel) => panels.has(panel)) && violation === undefined) return nothing;
   const leader = shot.servers[(leaderOf(shot.view)?.id ?? 0) - 1];
   return html`<div class="side">
     ${panels.has('logs') ? logs(scene, leader) : nothing}
+    ${panels.has('members') ? members(scene) : nothing}
     ${panels.has('calls') ? calls(scene) : nothing}
     ${panels.has('sessions') && leader !== undefined ? sessions(leader) : nothing}
     ${
@@ -34,7 +38,9 @@ function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
   const { from, to } = shot.logs;
   const { panels } = session;
   const indexes = Array.from({ length: Math.max(COLUMNS, to + 1 - from) }, (_, at) => from + at);
-  const hasCommands = 0 < shot.clients.length && indexes.length <= COLUMNS + 1;
+  // Logs that a lesson starts with are there for their terms.
+  const isPrepared = 'logs' in (JSON.parse(session.lesson.setup) as object);
+  const hasCommands = 0 < shot.clients.length && !isPrepared && indexes.length <= COMMAND_COLUMNS;
   const row = (server: ServerView): TemplateResult => {
     const { id, first_index: first } = server;
     const next = panels.has('next') ? leader?.peers.find((peer) => peer.server === id)?.next_index : undefined;
@@ -79,6 +85,17 @@ function cell({ session, shot, phase }: Scene, server: ServerView, index: number
   return html`<button class=${look} data-hue=${hueOf(term)} data-pick=${index} aria-label=${label} aria-pressed=${picked.includes(index)} @click=${() => session.toggle(index)}>
     ${text}
   </button>`;
+}
+
+/** The voters of the leader; without one, those of the running server with the longest log. */
+function members({ shot: { view } }: Scene): TemplateResult | typeof nothing {
+  const server = leaderOf(view) ?? view.servers.filter(({ status }) => status === 'up').sort((a, b) => b.lastIndex - a.lastIndex)[0];
+  if (server === undefined) return nothing;
+  const sets = [...server.majorities].sort((a, b) => a - b);
+  return html`<div class="members">
+    <h3>${own.say('members', { s: `S${server.id}` })}</h3>
+    ${sets.map((set) => html`<p class="entry">${serversOf(set).map((id) => `S${id}`).join(' · ')}</p>`)}
+  </div>`;
 }
 
 function calls({ shot }: Scene): TemplateResult {

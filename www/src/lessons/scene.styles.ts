@@ -85,7 +85,6 @@ export const sceneStyles = css`
   }
   .party {
     outline: none;
-    transition: opacity 0.36s;
   }
   .dim:not(:hover), .aside .picture {
     opacity: 0.3;
@@ -240,6 +239,11 @@ export const sceneStyles = css`
     margin-inline-end: var(--gap-1);
     border-radius: var(--round-1);
   }
+  .members .entry {
+    max-width: 16rem;
+    margin-top: var(--gap-2);
+    color: var(--ink);
+  }
   .violation {
     padding-inline-start: var(--gap-2);
     border-inline-start: 3px solid var(--broken);
@@ -353,6 +357,9 @@ export const sceneStyles = css`
     outline: 2px solid var(--ink);
   }
   @media (prefers-reduced-motion: no-preference) {
+    .party {
+      transition: opacity 0.36s;
+    }
     .side > * {
       animation: arrive 0.5s ease-out;
     }
@@ -384,7 +391,12 @@ export const sceneStyles = css`
       padding: 1px;
     }
     .entry {
+      gap: 2px;
       border-radius: var(--round-1);
+      font-weight: 500;
+    }
+    .entry small {
+      padding-inline-end: 2px;
     }
     .ballot :is(th, td) {
       padding: var(--gap-3) var(--gap-1);

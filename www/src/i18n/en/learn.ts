@@ -67,6 +67,7 @@ export const learn = {
   'logs.committed': 'committed',
   'logs.terms': 'number: term',
   'logs.snapshot': 'snapshot up to {index}',
+  members: 'Voters, according to the log of {s}',
   calls: 'Calls',
   sessions: 'Session table of {s}',
   'sessions.row': 'request {number}',

@@ -67,6 +67,7 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   'logs.committed': '已提交',
   'logs.terms': '数字：任期',
   'logs.snapshot': '快照，到 {index} 为止',
+  members: '{s} 的日志里记录的投票成员',
   calls: '调用',
   sessions: '{s} 的会话表',
   'sessions.row': '请求 {number}',
