@@ -163,6 +163,23 @@ fn a_double_vote_names_the_variable_its_place_and_the_causes_that_remain() {
 }
 
 #[test]
+fn a_leader_with_another_entry_is_shown_by_that_entrys_term() {
+    let lines = "state s=0 commit=1; state s=2 term=3 role=leader log=[0,1]";
+    let review = judged(&jsonl(&format!("{STARTED}{LED}{lines}")));
+    let clue = review.violations.last().and_then(|found| found.clue.as_ref());
+    assert_eq!(clue.expect("the log is traced").sentence.to_string(), "`log[1].Term` was 1.");
+}
+
+#[test]
+fn traced_disks_are_not_called_missing() {
+    let promises = judged(&jsonl("persist s=0")).promises;
+    let disks = promises.iter().find(|(property, _)| *property == Property::DurablePromises);
+    assert!(
+        matches!(disks, Some((_, Standing::Untold(reason))) if reason.code == "untold-promises")
+    );
+}
+
+#[test]
 fn naming_the_leader_in_voted_for_is_no_vote() {
     let lines = |role| {
         let both = "state s=0 term=1 vote=0 role=candidate; state s=1 term=1 vote=1";

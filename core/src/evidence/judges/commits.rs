@@ -210,6 +210,10 @@ impl<'a> Judge<'a> {
             committed: entry_id(index, case.term_of(commit.entry)?),
             committed_in: docket::term(commit.term?),
         };
+        let other = log.get(index).and_then(|entry| case.term_of(entry)).map(|value| {
+            let name = format!("{}[{index}].Term", name_or(&case.run.names.log, "log"));
+            say(words::VALUE_WAS, &[("name", &name), ("value", &value)])
+        });
         let is_own = case.term_of(commit.entry) == commit.term;
         let (look, place) = if is_own {
             (words::LOOK_GRANT, &*case.run.names.request_vote)
@@ -218,7 +222,7 @@ impl<'a> Judge<'a> {
         };
         self.docket.violation(Property::LeaderCompleteness, || {
             Finding::new(step.now.at, step.server, breach, look)
-                .with_clue(log_end(case, step))
+                .with_clue(other.or_else(|| log_end(case, step)))
                 .in_source(place)
                 .shown_by(commit.at, words::COMMITS)
                 .shown_by(step.now.at, words::LEADS)

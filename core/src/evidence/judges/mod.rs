@@ -26,6 +26,7 @@ pub use words::FINDING_WORDS;
 
 use super::entries::Entries;
 use super::finding::{Review, Standing};
+use super::record::What;
 use super::run::TestRun;
 use crate::check::Property;
 use crate::sentence::Word;
@@ -74,6 +75,7 @@ fn promises(case: &Case<'_>) -> [(Property, &'static Word); 16] {
     };
     let no_entries = no_logs.filter(|reason| *reason == words::NO_ENTRIES);
     let no_messages = (!case.run.has_all_messages).then_some(words::NO_MESSAGES);
+    let has_disks = case.tells(|what| matches!(what, What::Persisted { .. }));
     let no_calls = case.run.history.calls.is_empty().then_some(words::NO_CALLS);
     [
         (Property::OneVote, words::NO_VOTES),
@@ -87,7 +89,7 @@ fn promises(case: &Case<'_>) -> [(Property, &'static Word); 16] {
         (Property::LeaderKnowledge, no_logs.or(no_messages).unwrap_or(words::NO_MATCH)),
         (Property::StateMachineSafety, no_entries.unwrap_or(words::NO_APPLIES)),
         (Property::StateOrder, words::NO_LIVES),
-        (Property::DurablePromises, words::NO_DISKS),
+        (Property::DurablePromises, if has_disks { words::NO_PROMISES } else { words::NO_DISKS }),
         (Property::LeaderElected, no_messages.unwrap_or(words::NO_CALM)),
         (Property::QuietTerms, no_messages.unwrap_or(words::NO_CALM)),
         (Property::FollowersCatchUp, no_messages.unwrap_or(words::NO_LEADERS)),

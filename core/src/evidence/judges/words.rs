@@ -115,6 +115,7 @@ words! {
     NO_LATER_LEADER "untold-later-leader" "no leader is known to be elected after a commit"
     NO_APPLIES "untold-applies" "no command is known to be applied on two servers"
     NO_DISKS "untold-disks" "disks are not in this trace"
+    NO_PROMISES "untold-promises" "no server with known variables accepts a request in this run"
     NO_LIVES "untold-lives" "variables and restarts are not both in this trace"
     NO_MATCH "untold-match" "no `matchIndex` is known to rise in this run"
     NO_CALM "untold-calm" "no two seconds without a fault are known in this run"

@@ -133,6 +133,7 @@ export const findings: Readonly<Record<string, string>> = {
   'untold-later-leader': '没有见到提交之后当选的领导者',
   'untold-applies': '没有见到在两台服务器上都应用的命令',
   'untold-disks': '轨迹里没有磁盘',
+  'untold-promises': '这次运行里，变量已知的服务器都没有接受过请求',
   'untold-lives': '轨迹里没有同时记录变量和重启',
   'untold-match': '没有见到 `matchIndex` 增大',
   'untold-calm': '没有见到连续两秒无故障的时段',
