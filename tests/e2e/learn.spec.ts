@@ -10,10 +10,16 @@ test('a challenge refuses forbidden actions, and can be solved', async ({ lab, p
   await expect(lab.errors.last()).toContainText('does not allow');
   await page.getByTestId('hint').click();
   await expect(page.locator('.hints li')).toHaveCount(1);
-  await lab.type('isolate leader');
+  await lab.server(1).press('Enter');
+  const menu = page.getByTestId('server-menu');
+  await expect(menu.locator('[data-line]')).toHaveText([/isolate 1/]);
+  await page.keyboard.press('Escape');
+  await page.getByTestId('challenge-network').click();
+  await lab.ask((app) => app.seek(app.time + 25_000));
   await expect(page.getByTestId('solved')).toBeVisible({ timeout: 20_000 });
   await expect(page.getByTestId('goals').locator('[data-reached=true]')).toHaveCount(2);
   await expect(page.getByTestId('moves')).toContainText('Actions: 1');
+  await expect(page.getByTestId('hint')).toBeHidden();
   await page.getByTestId('solved-copy').click();
   await expect(page.getByTestId('solved')).toContainText('copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -33,6 +39,7 @@ test('a challenge refuses forbidden actions, and can be solved', async ({ lab, p
 
 test('the number of actions is limited, and a forbidden condition is reported', async ({ lab, page }) => {
   await lab.open('?challenge=split-vote&lang=en');
+  await expect(page.getByTestId('challenge-network')).toBeHidden();
   await lab.type('timeout 1');
   await lab.ask((app) => app.seek(1000));
   await expect(page.locator('[data-spoiled=true]')).toHaveText(/Nobody may win term 1/);

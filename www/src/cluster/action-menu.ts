@@ -26,6 +26,7 @@ export function actionMenu(
     @focusout=${(event: FocusEvent) => onLeave(event, actions)}
   >
     ${items.map((item) => row(item, t, actions))}
+    ${0 < items.length ? nothing : html`<button role="menuitem" tabindex="-1" @click=${actions.close}>${t('menu.none')}</button>`}
   </div>`;
 }
 

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import type { Suggestion } from './suggestions.ts';
 import type { LoadState } from '../simulation/lab.ts';
+import type { Allows } from './menu-items.ts';
 import type { PaintTarget } from './painter.ts';
 import type { Selection } from '../ui/view-events.ts';
 
@@ -12,6 +13,7 @@ export interface ClusterState {
   readonly suggestions: readonly Suggestion[];
   /** Whether messages have names beside them. */
   readonly names: boolean;
+  readonly allows: Allows | undefined;
 }
 
 export interface ClusterActions {
@@ -64,6 +66,7 @@ export function clusterPanel(
         <kvraft-ring
           .t=${t}
           .selection=${state.selection}
+          .allows=${state.allows}
           .names=${state.names}
           .paintInWorker=${act.paintInWorker}
         ></kvraft-ring>

@@ -145,3 +145,11 @@ export function teachingPartition(view: ClusterView, leader: number | undefined)
   const rest = ids.filter((id) => !side.includes(id));
   return `partition ${side.join(' ')} | ${rest.join(' ')}`;
 }
+
+/** Whether a command may be offered. */
+export type Allows = (line: string) => boolean;
+
+/** The items without forbidden actions, and without the page of cuts if those are forbidden. */
+export function allowedItems(items: readonly MenuItem[], allows: Allows = () => true): readonly MenuItem[] {
+  return items.filter((item) => (item.kind === 'action' ? item.lines.every(allows) : allows('cut 1 2')));
+}

@@ -28,7 +28,7 @@ import { actionMenu } from './action-menu.ts';
 import { serverNode } from './server-node.ts';
 import { signal, type Selection } from '../ui/view-events.ts';
 import { Sized } from '../ui/resize-controller.ts';
-import { clientItems, linkItems, menuItems, messageItems, type MenuPage } from './menu-items.ts';
+import { allowedItems, clientItems, linkItems, menuItems, messageItems, type Allows, type MenuPage } from './menu-items.ts';
 
 /** The description of the thing under the pointer. */
 interface Tip {
@@ -56,6 +56,7 @@ export class KvraftRing extends LitElement {
     selection: { attribute: false },
     requests: { attribute: false },
     acts: { attribute: false },
+    allows: { attribute: false },
     menu: { state: true },
     tip: { state: true },
     gesture: { state: true },
@@ -70,6 +71,8 @@ export class KvraftRing extends LitElement {
   declare requests: ReadonlyMap<number, string>;
   /** Whether the reader can act on the cluster, or only look at it. */
   declare acts: boolean;
+  /** Limits what menus offer. */
+  declare allows: Allows | undefined;
   /** Whether messages have names beside them. */
   declare names: boolean;
   /** Passes the canvas to a worker. If it is undefined or fails, the page paints the canvas itself. */
@@ -439,7 +442,7 @@ export class KvraftRing extends LitElement {
           : 'link' in menu
             ? [`S${menu.link[0]}–S${menu.link[1]}`, linkItems(this.#view, ...menu.link)]
             : [`m${menu.message.id}`, messageItems(menu.message)];
-    return actionMenu(name, items, this.t, {
+    return actionMenu(name, allowedItems(items, this.allows), this.t, {
       run: (lines) => {
         this.#closeMenu();
         signal(this, 'lab-run', { lines });

@@ -61,6 +61,8 @@ export class ChallengeSession {
     this.onchange();
   }
 
+  readonly allows = (line: string): boolean => this.#closed || this.#core.allows(line);
+
   readonly #guard = (line: string): void => {
     if (!this.#core.allows(line)) {
       throw mistake('not-allowed', 'The challenge does not allow this.');

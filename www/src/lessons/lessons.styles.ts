@@ -58,6 +58,7 @@ export const guideStyles = css`
     font-size: 0.94em;
     overflow-wrap: anywhere;
   }
+  ::slotted(button),
   .hints:not(:empty) {
     margin-top: var(--gap-3);
   }

@@ -483,6 +483,7 @@ export class KvraftApp extends LitElement implements PageState {
       load,
       selection: this.selection,
       names: this.names,
+      allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
       suggestions: suggestions(view, this.#tried, loss),
     };
   }

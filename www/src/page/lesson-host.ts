@@ -1,11 +1,13 @@
 /** Opens a lesson in place of the panels, or a challenge beside them, and connects it with the page's run. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { NOTHING_TRIED, suggestions } from '../cluster/suggestions.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { Translate } from '../i18n/translate.ts';
 import type { ChallengeActions } from '../lessons/challenge-panel.ts';
 import type { LessonActions } from '../lessons/lesson-panel.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
+import { runLine } from '../simulation/command-runner.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
@@ -66,6 +68,14 @@ export class LessonHost {
     }
   }
 
+  /** Cuts or heals the network, if the challenge allows that. */
+  #networkButton(allows: (line: string) => boolean, t: Translate): TemplateResult | typeof nothing {
+    const lab = this.#lab;
+    const offer = suggestions(lab.view, NOTHING_TRIED, lab.loss).find(({ text }) => text === 'try.cut' || text === 'try.heal');
+    if (offer === undefined || !allows(offer.line)) return nothing;
+    return html`<button data-testid="challenge-network" @click=${() => runLine(lab, offer.line)}>${t(offer.text, offer.params)}</button>`;
+  }
+
   render(t: Translate): TemplateResult | typeof nothing {
     const { guide, language } = this.#page;
     if (guide === undefined) return nothing;
@@ -73,7 +83,7 @@ export class LessonHost {
       ${
         guide.kind === 'lesson'
           ? html`<kvraft-lesson .t=${t} .language=${language} .session=${guide} .act=${this.#actions}></kvraft-lesson>`
-          : html`<kvraft-challenge .language=${language} .session=${guide} .story=${this.#lab.story} .act=${this.#actions}></kvraft-challenge>`
+          : html`<kvraft-challenge .language=${language} .session=${guide} .story=${this.#lab.story} .act=${this.#actions}>${this.#networkButton(guide.allows, t)}</kvraft-challenge>`
       }
     </section>`;
   }

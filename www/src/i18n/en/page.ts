@@ -97,6 +97,7 @@ export const page = {
   'menu.release': 'Release',
   'menu.copy': 'Copy',
   'menu.drop': 'Drop',
+  'menu.none': 'The challenge allows no action here',
   'menu.back': 'Back',
 
   'try.label': 'Try',
