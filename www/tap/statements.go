@@ -22,7 +22,7 @@ func (f *file) hookStatements(virtual bool) {
 		case *ast.SelectorExpr:
 			if name := f.imported(n); lockType.MatchString(name) {
 				f.redirectType(n)
-			} else if among(" fmt.Print fmt.Println fmt.Printf ", name) || virtual && name == "time.Sleep" {
+			} else if among(" fmt.Print fmt.Println fmt.Printf ", name) || virtual && among(" time.Sleep os/signal.Notify ", name) {
 				f.redirect(n)
 			}
 		case *ast.CallExpr:

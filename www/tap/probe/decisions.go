@@ -123,8 +123,9 @@ func Travel(method string) Dice {
 		state -= source(atomic.AddUint64(&rolls, 1))
 	}
 	dice, least := Dice{rand.New(&state), m}, 250*time.Microsecond
-	if !strings.HasPrefix(method, "Raft.") {
-		least = 5 * time.Millisecond
+	// Most solutions persist their whole log for each operation, so half as many operations are a quarter of the work.
+	if !strings.HasPrefix(method, "Raft.") && !strings.Contains(trace.test, "Speed") {
+		least = 20 * time.Millisecond
 	}
 	time.Sleep(least + time.Duration(dice.Int63n(int64(least))))
 	return dice

@@ -105,3 +105,6 @@ func Exiting(text string) string {
 	finish(false)
 	return text
 }
+
+// Notify replaces signal.Notify in virtual time. In WebAssembly, Go waits for signals in a busy loop.
+func Notify(chan<- os.Signal, ...os.Signal) {}
