@@ -9,6 +9,7 @@ import { findChromedriver, findChromium } from './browser.mjs';
 import { compareDigests } from './determinism.mjs';
 import { buildGuides } from './docs.mjs';
 import { buildEmbed } from './embed.mjs';
+import { testTap } from './go.mjs';
 import { libtest, playwright, vitest } from './outcome.mjs';
 import { plain, root, run, runNode, say, SetupError, www } from './run.mjs';
 import { buildSamples } from './samples.mjs';
@@ -22,9 +23,9 @@ export const GROUPS = ['rust', 'page', 'e2e'];
  * The groups that run in CI, and by hand after a related change: the bindings alone, whose test harness takes minutes to
  * compile; the optimised modules, which take minutes to build; each key, text and view of the page; its states in every
  * theme, language and size; the guides, and notes built with other tools, which take minutes to install; benchmarks of
- * other libraries, which need forty crates.
+ * other libraries, which need forty crates; the tap, which needs Go.
  */
-export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'nodes', 'notes', 'peers'];
+export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'nodes', 'notes', 'peers', 'tap'];
 
 /**
  * @typedef {object} Step
@@ -74,6 +75,12 @@ export const STEPS = [
     lane: 'rust',
     groups: ['peers'],
     run: () => run('cargo', ['clippy', '--package', 'kvraft-peers', '--all-targets', '--', '-D', 'warnings']),
+  },
+  {
+    name: 'tap',
+    lane: 'rust',
+    groups: ['tap'],
+    run: testTap,
   },
   {
     name: 'wasm build',

@@ -2,11 +2,16 @@ package kvraft
 
 import (
 	"fmt"
+	"os"
+	"os/signal"
 	"testing"
 	"time"
 
 	"lab/tester"
 )
+
+// The tester listens for signals since 2025.
+func init() { signal.Notify(make(chan os.Signal, 1), os.Interrupt) }
 
 func TestSpeed4A(t *testing.T) {
 	ck := &Clerk{servers: tester.MakeGroup(3, StartKVServer).Ends("client", true)}

@@ -30,6 +30,17 @@ func TestReElection3A(t *testing.T) {
 	}
 }
 
+func TestUnreliableElections3A(t *testing.T) {
+	c := makeCluster(t, 3, 0)
+	c.Net.Reliable(false)
+	for round := 0; round < 8; round++ {
+		old := c.leader()
+		c.DisconnectAll(old)
+		c.leader()
+		c.ConnectOne(old)
+	}
+}
+
 // An isolated leader collects entries, and returns when the others have committed fewer.
 func TestRejoin3B(t *testing.T) {
 	c := makeCluster(t, 3, 0)

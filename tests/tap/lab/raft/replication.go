@@ -39,7 +39,7 @@ func (rf *Raft) replicate(peer int) {
 	}
 	if bug.Is("unlocked-round") {
 		rf.mu.Unlock()
-		time.Sleep(time.Duration(peer) * time.Millisecond)
+		time.Sleep(time.Duration(30*peer) * time.Millisecond)
 		rf.mu.Lock()
 	}
 	term, prev, end := rf.currentTerm, rf.nextIndex[peer]-1, rf.lastIncludedIndex

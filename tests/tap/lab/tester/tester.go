@@ -79,8 +79,8 @@ func (g *ServerGrp) ShutdownServer(i int) {
 	if s := &g.servers[i]; s.kill != nil {
 		g.DisconnectAll(i)
 		g.Net.DeleteServer(i)
-		state, snapshot := s.disk.Read()
 		s.kill()
+		state, snapshot := s.disk.Read()
 		s.disk, s.kill = &Persister{state: state, snapshot: snapshot}, nil
 	}
 }

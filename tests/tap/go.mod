@@ -1,0 +1,3 @@
+module kvraft-tap-tests
+
+go 1.25

@@ -1,0 +1,40 @@
+package tests
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+func TestTheLockInGo(t *testing.T) {
+	folder := variant(t, "mu        sync.Mutex", "mu labMutex", "go rf.ticker()", "rf.mu.start(rf, me); go rf.ticker()",
+		"Kill() { ", "Kill() { rf.mu.crash(); ",
+		// In virtual time, so that the load of the machine cannot change the verdict.
+		"go 1.15", "go 1.25", "import (\n\t\"math/rand\"\n\t\"testing\"\n)", `import ("math/rand"; "testing"; "testing/synctest")
+		func TestVirtual(t *testing.T) { defer func() { recover() }(); synctest.Test(t, TestSnapshot3D) }`)
+	check(os.WriteFile(filepath.Join(folder, "kvraft-lock.go"), must(os.ReadFile("../../www/public/kvraft-lock.go")), 0o644))
+	o := run(t, folder, "go", "test", "-run", "Virtual", "-count", "2").exits(0).lacks("there is no field")
+	o.file = filepath.Join(folder, "raft.jsonl")
+	o.trace().says(`(?s)"test":"TestSnapshot3D".*"e":"crash".*"test":"TestSnapshot3D"`, `"at":"election.go:\d+"`, `"keep":[1-9]`)
+	o.judged().exits(0)
+}
+
+func TestTheLocksInOtherLanguages(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "lock.exe")
+	for name, commands := range map[string][][]string{
+		"C++":  {{"g++", "-std=c++17", "-Wall", "-Werror", "-o", program, "lock.cpp"}, {program}},
+		"Java": {{"java", "Raft.java"}},
+		"Rust": {{"rustc", "--edition=2021", "-Dwarnings", "-o", program, "lock.rs"}, {program}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var o outcome
+			for _, command := range commands {
+				o = run(t, "testdata/locks", command[0], command[1:]...).exits(0)
+			}
+			o.says(`(\{"e":"state".*\n){4}`).lacks(`(\{"e":"state".*\n){5}`)
+			o.file = filepath.Join(t.TempDir(), "raft.jsonl")
+			check(os.WriteFile(o.file, []byte(o.output), 0o644))
+			o.judged().exits(1).says("election-safety")
+		})
+	}
+}

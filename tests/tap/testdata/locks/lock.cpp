@@ -1,0 +1,43 @@
+#include <cstdio>
+#include <mutex>
+#include <string>
+#include <vector>
+
+struct Raft {
+  int me, currentTerm = 0, votedFor = -1, commitIndex = 0;
+  std::string role = "follower", shown = "";
+  std::vector<int> logTerms = {};
+  std::mutex mu = {};
+};
+
+// Use `Traced lock(raft);` in place of std::lock_guard.
+class Traced {
+  Raft &r;
+  std::lock_guard<std::mutex> guard;
+
+ public:
+  explicit Traced(Raft &raft) : r(raft), guard(raft.mu) {}
+  ~Traced() {
+    using std::to_string;
+    std::string log;
+    for (int term : r.logTerms) log += (log.empty() ? "" : ",") + to_string(term);
+    std::string line = R"({"e":"state","s":)" + to_string(r.me) + R"(,"term":)" + to_string(r.currentTerm) +
+                       R"(,"vote":)" + to_string(r.votedFor) + R"(,"role":")" + r.role + R"(","commit":)" +
+                       to_string(r.commitIndex) + R"(,"from":1,"log":[)" + log + "]}\n";
+    if (line == r.shown) return;
+    r.shown = line;
+    std::fputs(line.c_str(), stdout);
+    std::fflush(stdout);
+  }
+};
+
+// Two servers become leader of one term.
+int main() {
+  for (int me : {0, 1}) {
+    Raft raft{me};
+    for (const char *role : {"candidate", "leader", "leader"}) {
+      Traced lock(raft);
+      raft.currentTerm = 2, raft.votedFor = me, raft.role = role, raft.logTerms = {1, 1};
+    }
+  }
+}
