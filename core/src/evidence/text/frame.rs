@@ -111,6 +111,7 @@ impl Frame {
             self.current.is_passed = Some(true);
         } else if starts(text, &["--- PASS: ", "--- FAIL: ", "--- SKIP: "]) {
             self.verdict(text);
+            self.is_in_dump = false;
         } else if text == "PASS" || starts(text, &["ok  ", "ok\t"]) {
             self.close(Some(true));
         } else if text == "FAIL" || starts(text, &["FAIL\t", "FAIL  ", "exit status "]) {
@@ -185,10 +186,15 @@ impl Frame {
                 complaint.clone_into(&mut section.complaint);
             }
         } else {
-            return starts(
-                text,
-                &["info: wrote visualization", "labgob ", "warning: term changed"],
-            );
+            // Since 2025 the tester prints its stack with a complaint.
+            self.is_in_dump = text.starts_with("goroutine ")
+                && text.ends_with("[running]:")
+                && !section.complaint.is_empty();
+            return self.is_in_dump
+                || starts(
+                    text,
+                    &["info: wrote visualization", "labgob ", "warning: term changed"],
+                );
         }
         true
     }

@@ -40,7 +40,9 @@ pub(super) fn read(tokens: &[T]) -> Meaning {
     let found = role(rest, server)
         .or_else(|| vote(rest, server))
         .or_else(|| message(rest))
-        .or_else(|| progress(rest));
+        .or_else(|| progress(rest))
+        // "become leader, id: 3" may also be the name of the function that prints.
+        .or_else(|| Some((role(&tokens[..at], server)?.0, false)));
     let Some((event, is_sure)) = found else { return meaning };
     // "No heartbeat, starts an election" gives a reason and denies nothing.
     let has_reason = matches!(event, Event::Role(Role::Candidate | Role::Follower));
@@ -136,7 +138,9 @@ fn role(tokens: &[T], server: i64) -> Found {
             | [T::Role(_), T::To | T::Arrow, T::Role(role), after @ ..]
             | [T::Become, T::To | T::Become, T::Role(role), after @ ..]
             | [T::Become, T::Role(role), after @ ..] => (*role, after, true),
-            [T::Win, T::Election | LEADER, after @ ..] => (Role::Leader, after, true),
+            [T::Win, T::Election | LEADER, after @ ..] | [T::Win, T::For, LEADER, after @ ..] => {
+                (Role::Leader, after, true)
+            }
             [T::Is, LEADER, after @ ..] => (Role::Leader, after, false),
             [T::Start, T::Election, ..]
             | [T::Election | T::Vote, T::Start, ..]

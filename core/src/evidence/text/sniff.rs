@@ -19,7 +19,7 @@ pub fn is_log(text: &str) -> bool {
         "投票",
     ];
     let (mut lines, mut telling) = (0, 0);
-    for line in text.lines().filter(|line| !line.is_empty()).take(1000) {
+    for line in text.split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty()).take(1000) {
         let line = &line[..line.floor_char_boundary(200)];
         // Jepsen's console may speak of Raft for long before its history begins.
         if line.contains("jepsen") {
@@ -31,11 +31,17 @@ pub fn is_log(text: &str) -> bool {
         }
         // A log names a time or a server first. Prose, code and indented JSON seldom do.
         let has_prefix = line.bytes().take(24).any(|byte| byte.is_ascii_digit())
-            && !line.trim_start().starts_with(['"', '|', '/', '#'])
+            && !line.starts_with(['"', '|', '/', '#'])
             && !line.starts_with("{\"");
+        // dslogs prints `S1 … T2`, or has a topic such as `CMIT` instead of a word.
+        let names = |letter| {
+            line.as_bytes().windows(2).any(|pair| pair[0] == letter && pair[1].is_ascii_digit())
+        };
+        let is_terse = line.contains(' ') && names(b'S') && names(b'T') || line.contains("CMIT");
         let line = line.to_ascii_lowercase();
         lines += 1;
-        telling += usize::from(has_prefix && WORDS.iter().any(|word| line.contains(word)));
+        telling +=
+            usize::from(has_prefix && (is_terse || WORDS.iter().any(|word| line.contains(word))));
     }
-    telling >= 2 && telling * 8 >= lines
+    telling >= 2 && telling * 12 >= lines
 }

@@ -118,6 +118,7 @@ fn a_victory_is_found_in_many_spellings() {
         "10:00:00.123 raft.go:88: [2][T4][Candidate] -> Leader",
         "\u{1b}[1;32mPeer[2]\u{1b}[0m won the election for term=4",
         "[raft-2, term 4] state changed from candidate to leader",
+        "S2 T4 wins for Leader",
         "2: is elected as the new leader in Term 4",
         "000123 LEAD 2成为了Leader,term=4",
         "2026-01-02T10:00:00Z INFO node_id=2 current_term=4 becomeLeader",
@@ -147,6 +148,7 @@ fn a_line_that_denies_or_reports_is_no_event() {
         assert_eq!(line(text), "", "{text}");
     }
     assert_eq!(line("S2 T4 becomes leader for T3"), "S2 Leader T4?");
+    assert_eq!(line("become leader, id:2, term:4"), "S2 Leader T4?");
     assert_eq!(line("S2 T4 thinks 1 became leader"), "S2 Leader T4?");
 }
 
@@ -250,6 +252,10 @@ fn the_frame_gives_the_tests_and_their_ends() {
     ];
     assert_eq!(tests.collect::<Vec<_>>(), expected);
     assert_eq!((reading.lines, reading.understood, reading.first_unread), (26, 25, Some(18)));
+    let (_, reading) = open(
+        "Fatal: no leader\ngoroutine 7 [running]:\nlab.check()\n--- FAIL: TestA (1.0s)\nhello",
+    );
+    assert_eq!(reading.first_unread, Some(5));
     assert_eq!(events(FRAMED), "boom at raft.go:125");
 }
 
@@ -283,7 +289,8 @@ fn times_follow_the_clock_of_the_log() {
 
 #[test]
 fn other_texts_are_no_logs() {
-    assert!(is_log(FRAMED));
+    assert!(is_log(FRAMED) && is_log(&FRAMED.replace('\n', "\r")));
+    assert!(is_log(&format!("{0:>90}\n{0:>90}", "S1 saves T2")), "in the columns of dslogs");
     for text in [
         "",
         "hello",
