@@ -18,7 +18,9 @@ if (firefox === undefined && process.env['TEST_WORKER_INDEX'] === undefined) {
 const LOOKS = /(accessibility|axe|looks|low|screenshots|small|states)\.spec\.ts$/;
 /** Each key, text and view by itself; what people do most is tested without these. */
 const DETAILS =
-  /(chinese|folds|frame-rate|hosting|keys|large|learn|lessons|log-view|motion|offline|own-raft|package|palette|pictures|print|return|search|statistics|until)\.spec\.ts$/;
+  /(chinese|folds|frame-rate|hosting|keys|large|learn|lessons|log-view|motion|offline|own-raft|package|palette|pictures|print|return|search|statistics|until|wasm-controls)\.spec\.ts$/;
+/** The tests that need Go and the command. */
+const TAP = /wasm-hosts\.spec\.ts$/;
 const launchOptions = executablePath === undefined ? {} : { executablePath, args: CHROMIUM_ARGS };
 
 export default defineConfig({
@@ -41,8 +43,9 @@ export default defineConfig({
     serviceWorkers: 'block', // each test would load everything once more; offline.spec.ts allows them
   },
   projects: [
-    { name: 'chromium', testIgnore: [LOOKS, DETAILS, /firefox\.spec\.ts$/], use: { launchOptions } },
+    { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, /firefox\.spec\.ts$/], use: { launchOptions } },
     { name: 'details', testMatch: DETAILS, use: { launchOptions } },
+    { name: 'tap', testMatch: TAP, timeout: 600_000, use: { launchOptions } }, // they compile first
     { name: 'looks', testMatch: LOOKS, use: { launchOptions } },
     {
       // The system's Firefox, driven by WebDriver BiDi: Playwright's own would be another download.

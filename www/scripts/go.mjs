@@ -44,7 +44,7 @@ export async function buildModule(bug = '') {
 }
 
 /** The path of the command, built as for its other tests. */
-async function builtCommand() {
+export async function builtCommand() {
   const output = await must('cargo', ['build', '--package', 'kvraft-tests', '--bin', 'kvraft-lab', '--message-format=json']);
   return JSON.parse(/"executable":("[^"]*kvraft-lab[^"]*")/.exec(output)[1]);
 }

@@ -3,6 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { commandLine } from './command-line.ts';
 import { withCode, type Speech } from './speech.ts';
 import { TAP } from './summary.ts';
+import { linkNotice } from './wasm/texts.ts';
 
 export interface DoorActions {
   readonly choose: () => void;
@@ -18,6 +19,7 @@ export function door(card: TemplateResult | undefined, act: DoorActions, speech:
   const { say, language } = speech;
   const tap = new URL('kvraft-tap.go', location.href).href;
   const guide = `./docs/${language}/own-raft.html`;
+  const linked = linkNotice(language);
   const submit = (event: Event): void => {
     event.preventDefault();
     act.read((event.currentTarget as Element).querySelector('textarea')?.value ?? '');
@@ -25,7 +27,7 @@ export function door(card: TemplateResult | undefined, act: DoorActions, speech:
   return html`<div class="door" data-testid="own-door">
     <div class="welcome">
       <h2 tabindex="-1">${say('door.title')}</h2>
-      <p class="muted">${say('door.lead')}</p>
+      ${linked === undefined ? html`<p class="muted">${say('door.lead')}</p>` : html`<p><b>${linked}</b></p>`}
     </div>
     <div class="steps">
       <h3>${say('door.save')}</h3>

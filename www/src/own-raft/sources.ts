@@ -2,4 +2,5 @@
 import type { RunSource } from './source.ts';
 
 export const SOURCES: readonly (() => Promise<RunSource>)[] = [
+  async () => (await import('./wasm/controls.ts')).wasmTests,
 ];

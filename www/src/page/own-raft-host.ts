@@ -6,6 +6,8 @@ import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
 const ADDRESS = '#own-raft';
+/** A link to the run of a program has more after the room's address. */
+const isRoom = (): boolean => location.hash.split('&')[0] === ADDRESS;
 /** Files that are for the room whatever they contain: the tap's trace, and programs. */
 const ITS_FILES = /^raft\.jsonl$|\.(wasm|m?js)$/i;
 
@@ -25,7 +27,7 @@ export class OwnRaftHost {
     this.#lab = lab;
     this.#opener = opener;
     page.own = false;
-    if (location.hash === ADDRESS) void this.open();
+    if (isRoom()) void this.open();
   }
 
   async open(file?: File, handle?: Promise<FileSystemHandle | null>): Promise<void> {
@@ -33,7 +35,7 @@ export class OwnRaftHost {
     page.own = true;
     page.settings = false;
     this.#lab.playback.pause();
-    if (location.hash !== ADDRESS) {
+    if (!isRoom()) {
       this.#before = location.hash;
       history.pushState(null, '', ADDRESS);
     }
@@ -59,7 +61,7 @@ export class OwnRaftHost {
   }
 
   readonly followAddress = (): void => {
-    if (location.hash === ADDRESS) return void this.open();
+    if (isRoom()) return void this.open();
     const isBack = this.#page.own && location.hash === this.#before;
     this.#page.own = false;
     if (!isBack) this.#opener.followAddress();

@@ -67,7 +67,7 @@ mod tests {
         for name in ["TestA.7.00c0ffee", "TestA.0.00c0ffee.none", "TestA.7.00c0ffee.tester-3-14"] {
             for text in [
                 name.to_owned(),
-                format!("/?wasm={name}#own-raft"),
+                format!("/#own-raft&wasm={name}"),
                 format!("{{\"wasm\":\"{name}\"}}"),
             ] {
                 assert_eq!(Ticket::find(&text).expect("it is one").to_string(), name);

@@ -1,0 +1,85 @@
+/** The Go tests of the small lab as WebAssembly, in the command, in Node and in Chromium. KVRAFT_SEEDS compares more seeds. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+
+import { expect, test } from '@playwright/test';
+
+import { buildModule, builtCommand } from '../../www/scripts/go.mjs';
+import { openSuite } from '../../www/src/own-raft/wasm/suite.ts';
+import { runTest } from '../../www/src/own-raft/wasm/test-run.ts';
+import { BAD, ENDLESS, give, PANICKING, PASSING, savedTrace } from './wasm-modules.ts';
+
+const SEEDS = Number(process.env['KVRAFT_SEEDS'] ?? 2);
+let program: string;
+
+test.beforeAll(async () => {
+  program = process.env['KVRAFT_LAB'] ?? (await builtCommand());
+});
+
+function command(module: Buffer, ...options: string[]): { code: number | null; text: string; trace(): string } {
+  const [cwd, path] = [test.info().outputPath(), (name: string) => test.info().outputPath(name)];
+  writeFileSync(path('raft.test.wasm'), module);
+  const ended = spawnSync(program, ['wasm', 'raft.test.wasm', '--out', 'raft.jsonl', ...options], { cwd, encoding: 'utf8' });
+  return { code: ended.status, text: ended.stdout + ended.stderr, trace: () => readFileSync(path('raft.jsonl'), 'utf8') };
+}
+
+async function inNode(module: Buffer, name: string, seed: number): Promise<string> {
+  const suite = await openSuite(new Uint8Array(module));
+  if ('why' in suite) throw new Error(suite.why);
+  let trace = '';
+  expect(runTest(suite.compiled, { test: name, seed, module: suite.hash }, (piece) => (trace += piece))).toBeUndefined();
+  return trace;
+}
+
+test('a seed gives the same trace in every host, and another seed another', async ({ page }) => {
+  const [module, name] = [readFileSync(await buildModule()), 'TestFigure8Unreliable3C'];
+  await page.goto('./?lang=en#own-raft');
+  const controls = await give(page, module);
+  await controls.getByRole('combobox').selectOption(name);
+  const runs = new Set<string>();
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    await controls.getByRole('button', { name: 'Next seed' }).click();
+    const trace = await savedTrace(controls, seed);
+    const native = command(module, '--test', name, '--seed', String(seed));
+    expect(native.code, native.text).toBe(0);
+    expect(native.trace()).toBe(trace);
+    expect(await inNode(module, name, seed)).toBe(trace);
+    runs.add(trace.slice(trace.indexOf('\n')));
+  }
+  expect(runs.size).toBe(SEEDS);
+});
+
+test('a failure is shrunk, and its link and its trace repeat it', async ({ page }) => {
+  const module = readFileSync(await buildModule('stale-votes'));
+  const found = command(module, '--test', 'Figure8', '--seeds', '0..200', '--shrink', '--json');
+  expect(found.code, found.text).toBe(1);
+  const trace = found.trace();
+  const { story, replay, verdict } = JSON.parse(found.text) as { story: string[]; replay: string; verdict: string };
+  const [before = 0, after = 0] = story[0]?.match(/\d+/g)?.map(Number) ?? [];
+  expect(verdict).toBe('broken');
+  expect(after).toBeLessThan(before);
+  expect(story).toHaveLength(after + 2);
+  const again = command(module, '--replay', 'raft.jsonl');
+  expect([again.code, again.trace()]).toEqual([1, trace]);
+  await page.goto(`./?lang=en#own-raft&wasm=${replay}`);
+  expect(await savedTrace(await give(page, module), Number(replay.split('.')[1]))).toBe(trace);
+});
+
+test('a panic ends the trace with its place', async () => {
+  const { code, trace } = command(PANICKING);
+  expect(code).toBe(1);
+  expect(trace()).toContain('"text":"panic: \\"boom\\"","at":"raft.go:12"');
+  expect(await inNode(PANICKING, 'TestOne', 0)).toBe(trace());
+});
+
+test('the command explains bad modules and wrong arguments', () => {
+  const says = (code: number, words: RegExp) => ({ code, text: expect.stringMatching(words) });
+  for (const [module, words, code] of BAD) expect(command(module, '--test', 'One')).toMatchObject(says(code, words));
+  expect(command(ENDLESS, '--fuel', '1')).toMatchObject(says(2, /stopped after 1 million instructions/));
+  expect(command(Buffer.from('package raft'))).toMatchObject(says(65, /not WebAssembly/));
+  expect(command(PASSING, '--seeds', '0..3')).toMatchObject(says(0, /clean runs: 6 of 6/));
+  expect(command(PASSING, '--list')).toMatchObject(says(0, /^TestOne\nTestTwo\n$/));
+  expect(command(PASSING, '--test', '3B')).toMatchObject(says(64, /has TestOne, TestTwo/));
+  expect(command(PASSING, '--replay', 'TestOne.1')).toMatchObject(says(64, /names no run/));
+  expect(command(PASSING, '--replay', 'TestOne.1.00000000')).toMatchObject(says(0, /another build/));
+});

@@ -1,0 +1,188 @@
+/** The controls for `raft.test.wasm`: a test, a seed, and the ways to pass a run on. */
+import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
+import type { Language } from '../../i18n/language.ts';
+import { copyText } from '../../ui/copy.ts';
+import { download } from '../../ui/download.ts';
+import { shared } from '../../ui/shared.styles.ts';
+import type { Program, RunSource, SourceHost } from '../source.ts';
+import { LIMITS } from './limits.ts';
+import { runInWorker, type Trouble } from './runner.ts';
+import { openSuite, type Suite } from './suite.ts';
+import { sayIn } from './texts.ts';
+import { ticketIn, ticketText, type Ticket } from './ticket.ts';
+
+class WasmControls extends LitElement {
+  static override properties = { language: {} };
+  static override styles = [
+    shared,
+    css`
+      :host,
+      form,
+      label,
+      .together {
+        display: flex;
+        align-items: center;
+        gap: 0.5rem;
+        min-width: 0;
+      }
+      :host,
+      form {
+        flex-wrap: wrap;
+        column-gap: 1rem;
+      }
+      label {
+        color: var(--muted);
+        white-space: nowrap;
+      }
+      select {
+        min-width: 0;
+      }
+      input {
+        width: 6rem;
+      }
+      .run {
+        min-width: 4rem;
+      }
+      [role='alert'] {
+        flex-basis: 100%;
+        font-weight: 600;
+        overflow-wrap: anywhere;
+      }
+    `,
+  ];
+
+  declare language: Language;
+  readonly #name: string;
+  readonly #host: SourceHost;
+  #suite: Suite | undefined;
+  #ticket: Ticket | undefined;
+  /** Stops the run that is under way; undefined between runs. */
+  #running: AbortController | undefined;
+  #trace: Blob | undefined;
+  #hasShown = false;
+  #trouble: Trouble | undefined;
+  /** The module that the link names, if this is another one. */
+  #wanted: string | undefined;
+  #isCopied: boolean | undefined;
+
+  constructor(program: Program, host: SourceHost) {
+    super();
+    this.language = 'en';
+    this.#name = program.name;
+    this.#host = host;
+    void this.#open(program);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#running?.abort();
+    this.#running = undefined;
+  }
+
+  async #open({ bytes }: Program): Promise<void> {
+    const suite = await openSuite(bytes);
+    await this.updateComplete;
+    if (!this.isConnected) return;
+    if ('why' in suite) {
+      this.#trouble = suite;
+      return this.requestUpdate();
+    }
+    this.#suite = suite;
+    const first = { test: suite.tests[0], seed: 0, module: suite.hash };
+    const linked = ticketIn(location.hash);
+    if (typeof linked !== 'object') return this.#run(first);
+    const ticket = suite.tests.includes(linked.test) ? { ...linked, module: suite.hash } : first;
+    return this.#run(ticket, linked.module === suite.hash ? undefined : linked.module);
+  }
+
+  async #run(ticket: Ticket, wanted?: string): Promise<void> {
+    if (this.#suite === undefined) return;
+    this.#running?.abort();
+    const running = new AbortController();
+    [this.#running, this.#ticket, this.#wanted] = [running, ticket, wanted];
+    this.#trace = this.#trouble = this.#isCopied = undefined;
+    this.requestUpdate();
+    const { trace, trouble } = await runInWorker({ compiled: this.#suite.compiled, ticket }, running.signal);
+    if (this.#running === running && trace.size > 0) await this.#host.show(trace);
+    if (this.#running !== running) return;
+    if (trace.size > 0) [this.#trace, this.#hasShown] = [trace, true];
+    [this.#running, this.#trouble] = [undefined, trouble];
+    this.requestUpdate();
+  }
+
+  async #copy(ticket: Ticket): Promise<void> {
+    const link = `${location.origin}${location.pathname}#own-raft&wasm=${ticketText(ticket)}`;
+    this.#isCopied = await copyText(link);
+    if (!this.#isCopied) history.replaceState(null, '', link);
+    this.requestUpdate();
+  }
+
+  protected override render(): TemplateResult {
+    const ticket = this.#ticket;
+    const warning = this.#warning();
+    return html`${ticket === undefined ? nothing : this.#form(ticket)}
+      <p role="status" class="muted">${ticket === undefined ? nothing : this.#status(ticket)}</p>
+      ${warning === undefined ? nothing : html`<p role="alert">${warning}</p>`}`;
+  }
+
+  #form(ticket: Ticket): TemplateResult {
+    const say = sayIn(this.language);
+    const { test, seed, module } = ticket;
+    const [running, trace] = [this.#running, this.#trace];
+    // The faults of a shrunk run belong to its test and seed alone.
+    const choose = (change: Partial<Ticket>): void => void this.#run({ test, seed, module, ...change });
+    const chooseTest = (event: Event): void => choose({ test: (event.target as HTMLSelectElement).value });
+    const submit = (event: Event): void => {
+      event.preventDefault();
+      const typed = this.renderRoot.querySelector('input')?.valueAsNumber ?? seed;
+      if (typed !== seed) choose({ seed: typed });
+      else if (running === undefined) void this.#run(ticket);
+      else running.abort();
+    };
+    const step = (label: string, sign: string, to: number): TemplateResult =>
+      html`<button type="button" aria-label=${label} title=${label} ?disabled=${to < 0 || !Number.isSafeInteger(to)} @click=${() => choose({ seed: to })}>${sign}</button>`;
+    return html`<form @submit=${submit}>
+      <label>
+        ${say('wasm.test')}
+        <select @change=${chooseTest}>
+          ${this.#suite?.tests.map((name) => html`<option ?selected=${name === test}>${name}</option>`)}
+        </select>
+      </label>
+      <div class="together">
+        <label>
+          ${say('wasm.seed')}
+          <input type="number" required min="0" max=${Number.MAX_SAFE_INTEGER} .value=${String(seed)} />
+        </label>
+        ${step(say('wasm.previous'), '−', seed - 1)} ${step(say('wasm.next'), '+', seed + 1)}
+        <button class="run">${say(running === undefined ? 'wasm.run' : 'wasm.stop')}</button>
+      </div>
+      <div class="together">
+        <button type="button" @click=${() => this.#copy(ticket)}>${say('wasm.copy')}</button>
+        <button type="button" ?disabled=${trace === undefined} @click=${() => trace && download(trace, 'raft.jsonl')}>
+          ${say('wasm.save')}
+        </button>
+      </div>
+    </form>`;
+  }
+
+  #status({ seed: number, module, only }: Ticket): string {
+    const [say, seed] = [sayIn(this.language), String(number)];
+    if (this.#isCopied !== undefined) return this.#isCopied ? say('wasm.copied', { name: this.#name }) : say('wasm.uncopied');
+    if (this.#running !== undefined) return say('wasm.running', { seed });
+    if (this.#trace === undefined) return this.#hasShown ? say('wasm.earlier') : '';
+    return say(only === undefined ? 'wasm.done' : 'wasm.shrunk', { seed, module });
+  }
+
+  #warning(): string | undefined {
+    const [say, trouble, wanted] = [sayIn(this.language), this.#trouble, this.#wanted];
+    if (trouble !== undefined) return say(`wasm.why.${trouble.why}`, { ...LIMITS, detail: 'detail' in trouble ? trouble.detail : '' });
+    return wanted === undefined ? undefined : say('wasm.link.other', { wanted });
+  }
+}
+
+customElements.define('kvraft-wasm-controls', WasmControls);
+
+export const wasmTests: RunSource = {
+  claims: ({ name }) => /\.wasm$/i.test(name),
+  open: (program, host) => new WasmControls(program, host),
+};
