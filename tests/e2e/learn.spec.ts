@@ -112,6 +112,8 @@ for (const [name, query, size] of [
     await expect(page.getByTestId('solved')).toBeVisible();
     expect(await problems(page)).toEqual([]);
     await shot('solved');
+    // A long time on the clock does not push the speed into a row of its own.
+    expect((await page.locator('kvraft-transport').boundingBox())?.height).toBeLessThan(110);
     for (const sheet of ['learn', 'stories'] as const) {
       if (size.width < 1000 && !(await page.getByTestId(sheet).isVisible())) {
         await page.locator('.toggle-settings').click();

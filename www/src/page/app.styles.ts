@@ -494,8 +494,12 @@ export const appStyles = css`
     :host([guided]) :is(kvraft-narrator, .try) {
       display: none;
     }
-    :host([guided]) .panel.console {
+    :host([guided]:not([tab='events'])) .bottom {
       display: none;
+    }
+    /* The cluster needs the height more than the speed needs a row. */
+    :host([guided]) kvraft-transport {
+      --speed-least: 4rem;
     }
     :host([guided][tab='events']) .panel.console {
       display: flex;

@@ -107,7 +107,8 @@ export const transportStyles = css`
     }
     /* If there is no room beside the others, the speed gets a row of its own. */
     .speed {
-      flex: 1 0 5.5rem;
+      flex: 1 0 var(--speed-least, 5.5rem);
+      min-width: var(--speed-least, auto);
       gap: 0.25rem;
     }
     input {
