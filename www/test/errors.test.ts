@@ -311,8 +311,6 @@ test('every code has a text, and an example here', () => {
     ...filesIn('www/src', '.ts').filter((path) => !path.includes('/embed/') && !path.includes('/i18n/')),
   ];
   const codes = new Set(sources.flatMap(codesOf));
-  // Only tests cause this error, with a lesson that is broken on purpose.
-  codes.delete('moment-missed');
   expect(codes.size).toBeGreaterThan(60);
   expect([...codes].filter((code) => errors.sentences[code] === undefined)).toEqual([]);
   expect([...codes].filter((code) => (CORPUS[code] ?? []).length === 0)).toEqual([]);
