@@ -13,7 +13,7 @@ use std::process::{Command, Output};
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 
 /// The pages for users, which exist in both languages.
-const PAGES: [&str; 10] = [
+const PAGES: [&str; 11] = [
     "index.md",
     "page.md",
     "actions.md",
@@ -22,6 +22,7 @@ const PAGES: [&str; 10] = [
     "histories.md",
     "teachers.md",
     "students.md",
+    "nodes.md",
     "engineers.md",
     "reference.md",
 ];

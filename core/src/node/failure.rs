@@ -82,6 +82,7 @@ texts! {
     NO_JSON = "no-json", "{server} printed a line that is no JSON object. Use `say` or stderr for your own output.";
     OUT_OF_STEP = "out-of-step", "{server} did not repeat `\"line\":{line}`. Print exactly one line for each line that you read, with its number.";
     UNKNOWN = "unknown", "{server} printed the unknown member `{member}`; expected one of {known}.";
+    MISSING = "missing", "{server}: `{member}` is missing or null. Check its spelling.";
     NUMBER = "number", "{server}: `{member}` must be a whole number from {least} to {most}.";
     STRING = "string", "{server}: `{member}` must be a string.";
     LIST = "list", "{server}: `{member}` must be a list.";

@@ -58,7 +58,8 @@ impl<'a> Member<'a> {
     }
 
     pub fn wrong(self, text: &'static Word) -> Failure {
-        Failure::new(text).with("member", &self.place)
+        let is_missing = self.value.is_null() && text != failure::UNKNOWN;
+        Failure::new(if is_missing { failure::MISSING } else { text }).with("member", &self.place)
     }
 
     pub fn object(self) -> Result {

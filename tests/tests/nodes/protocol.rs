@@ -30,7 +30,11 @@ fn a_wrong_member_is_named_with_its_server() {
         ("send", json!({}), "`send` must be a list"),
         ("send", json!([{ "to": 3 }]), "`send[0].to` must be a whole number from 0 to 2"),
         ("send", json!([{ "to": 1 }]), "to itself"),
-        ("send", json!([{ "to": 0, "kind": "vote", "term": 1 }]), "`send[0].lastLogIndex`"),
+        (
+            "send",
+            json!([{ "to": 0, "kind": "vote", "term": 1 }]),
+            "`send[0].lastLogIndex` is missing",
+        ),
         ("send", json!(vec![json!({ "to": 0, "kind": "x" }); 20_001]), "floods the network"),
         ("say", json!("x".repeat(5 << 20)), "a line of more than 4194304 bytes"),
         ("state", json!({ "role": "king" }), "`state.role` must be one of follower"),

@@ -94,3 +94,13 @@ fn messages_of_own_kinds_are_carried_and_accuse_nobody() {
         "S0: `send[0].kind` must be one of vote, prevote, append, snapshot."
     );
 }
+
+#[test]
+fn it_grants_a_pre_vote_without_entering_its_term() {
+    let mut nodes = Witnesses::default();
+    let init = r#"{"line":1,"now":0,"random":0,"init":{"me":0,"servers":3,"saved":{"term":4}}}"#;
+    let ask = r#"{"line":2,"now":9,"from":1,"message":{"kind":"prevote","term":5,"lastLogIndex":0,"lastLogTerm":0}}"#;
+    let output =
+        nodes.exchange(0, init).and_then(|_| nodes.exchange(0, ask)).expect("both are valid");
+    assert!(output.contains(r#""response":{"term":4,"voteGranted":true}"#), "{output}");
+}

@@ -9,6 +9,7 @@ const CHINESE: Readonly<Record<string, string>> = {
   'no-json': '{server} 输出的一行不是 JSON 对象。自己的调试信息请用 `say` 或 stderr 输出。',
   'out-of-step': '{server} 没有带回 `"line":{line}`。每读一行应恰好输出一行，并带上行号。',
   'unknown': '{server} 输出了未知成员 `{member}`；应为 {known} 之一。',
+  'missing': '{server}：`{member}` 缺失或为 null。请检查拼写。',
   'number': '{server}：`{member}` 必须是 {least} 到 {most} 的整数。',
   'string': '{server}：`{member}` 必须是字符串。',
   'list': '{server}：`{member}` 必须是列表。',
