@@ -22,6 +22,8 @@ pub mod history_file;
 pub mod life;
 #[cfg(feature = "manual")]
 pub mod manual;
+#[cfg(feature = "tools")]
+pub mod node;
 mod options;
 #[cfg(feature = "manual")]
 pub mod server;

@@ -1,7 +1,7 @@
 /** Reads the sections of a WebAssembly module without compiling it. The compiler reports what is malformed. */
 type Bytes = Uint8Array<ArrayBuffer>;
 
-const [CUSTOM, MEMORY] = [0, 5];
+const [CUSTOM, MEMORY, EXPORTS] = [0, 5, 7];
 const PAGE = 65_536;
 
 /** The number at a place, in LEB128, and the place after it. */
@@ -35,6 +35,18 @@ export function customSection(bytes: Bytes, name: string): string | undefined {
     if (length === name.length && text(at, at + length) === name) return text(at + length, end);
   }
   return undefined;
+}
+
+/** Whether the module has an export of this name. */
+export function exportsName(bytes: Bytes, name: string): boolean {
+  const [section] = sections(bytes, EXPORTS);
+  if (section === undefined) return false;
+  for (let [, next] = numberAt(bytes, section.content); next < Math.min(section.end, bytes.length); ) {
+    const [length, at] = numberAt(bytes, next);
+    if (length === name.length && String.fromCharCode(...bytes.subarray(at, at + length)) === name) return true;
+    [, next] = numberAt(bytes, at + length + 1);
+  }
+  return false;
 }
 
 /** The module with a maximum for its memory. A browser has no other way to limit a memory that a module defines. */

@@ -2,5 +2,6 @@
 import type { RunSource } from './source.ts';
 
 export const SOURCES: readonly (() => Promise<RunSource>)[] = [
+  async () => (await import('./node/controls.ts')).ownNodes,
   async () => (await import('./wasm/controls.ts')).wasmTests,
 ];

@@ -1,0 +1,105 @@
+//! Runs the course's tests on nodes that JavaScript provides, for Web Workers.
+
+use crate::error::{LabError, by_name};
+use crate::options;
+use crate::session::to_js;
+use js_sys::{Function, Reflect};
+use kvraft_core::evidence;
+use kvraft_core::node::{AmongOurs, Failure, Test, failure};
+use kvraft_core::sentence::Sentence;
+use serde::Serialize;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::*;
+
+/// A test that was run with one seed.
+#[derive(Debug, Serialize, Tsify)]
+pub struct NodeRunView {
+    /// The content of a `raft.jsonl`.
+    pub trace: String,
+    /// Why the test failed.
+    #[tsify(optional)]
+    pub failure: Option<NodeFailureView>,
+}
+
+/// Why a test of nodes failed.
+#[derive(Debug, Serialize, Tsify)]
+pub struct NodeFailureView {
+    /// The stable code, such as `no-leader`.
+    pub code: &'static str,
+    /// One English sentence.
+    pub message: String,
+    /// The facts in the sentence, by name.
+    #[serde(serialize_with = "by_name")]
+    #[tsify(type = "Record<string, string>")]
+    pub facts: Sentence,
+    /// The server at fault, if it is a single one.
+    #[tsify(optional)]
+    pub server: Option<u32>,
+    /// The last line that its node was given.
+    #[tsify(optional)]
+    pub input: Option<String>,
+    /// The line that it printed then.
+    #[tsify(optional)]
+    pub output: Option<String>,
+}
+
+#[wasm_bindgen(typescript_custom_section)]
+const EXCHANGE: &str = "export type NodeExchange = (server: number, line: string) => \
+    string | undefined | { reason: string } | { seconds: string };";
+
+/// The names of the tests that a group such as `raft` or `3A`, or a part of a name, stands for.
+#[wasm_bindgen]
+pub fn node_tests(name: &str) -> Vec<String> {
+    Test::named(name).iter().map(|test| test.name.to_owned()).collect()
+}
+
+/// Runs a test. `exchange` gives a node a line, and returns the line that it prints; or the `reason` why it has
+/// ended, or the `seconds` for which it was stuck. With `among_ours`, it is called only for S0.
+#[wasm_bindgen]
+pub fn run_node_test(
+    test: &str,
+    seed: &str,
+    among_ours: bool,
+    #[wasm_bindgen(unchecked_param_type = "NodeExchange")] exchange: &Function,
+) -> Result<Ts<NodeRunView>, JsValue> {
+    let [test] = Test::named(test)[..] else {
+        return Err(LabError::invalid("test", &"expected one name of `node_tests`").into());
+    };
+    let seed = options::seed(seed)?;
+    let mut nodes = |server: u32, line: &str| {
+        let result = exchange.call2(&JsValue::NULL, &server.into(), &line.into());
+        let result = result.map_err(|thrown| failure_of(&thrown))?;
+        result.as_string().ok_or_else(|| failure_of(&result))
+    };
+    let run = if among_ours {
+        test.run(seed, &mut AmongOurs::new(&mut nodes))
+    } else {
+        test.run(seed, &mut nodes)
+    };
+    let failure =
+        run.failure.map(|Failure { code, sentence, server, input, output }| NodeFailureView {
+            code,
+            message: sentence.to_string(),
+            facts: sentence,
+            server,
+            input,
+            output,
+        });
+    to_js(&NodeRunView { trace: run.trace, failure })
+}
+
+fn failure_of(result: &JsValue) -> Failure {
+    let mut texts = [("reason", failure::ENDED), ("seconds", failure::WAITS)].into_iter();
+    let named = texts.find_map(|(name, text)| {
+        Some(Failure::new(text).with(name, &Reflect::get(result, &name.into()).ok()?.as_string()?))
+    });
+    named.unwrap_or_else(|| Failure::new(failure::NO_LINE))
+}
+
+/// Whether a trace can be read, and no judge reports a violation in it.
+#[wasm_bindgen]
+pub fn keeps_promises(trace: &str) -> bool {
+    evidence::read(trace).is_ok_and(|read| {
+        read.runs.iter().all(|run| evidence::review(run, &read.entries).violations.is_empty())
+    })
+}

@@ -1,0 +1,10 @@
+/** The tools that test nodes. */
+import { loadTools } from './engine.ts';
+
+export type { NodeExchange, NodeRunView } from '../../../wasm/pkg/tools/kvraft_tools.js';
+
+export async function loadNodeTools(module: WebAssembly.Module) {
+  await loadTools(module);
+  const { node_tests, run_node_test, keeps_promises } = await import('../../../wasm/pkg/tools/kvraft_tools.js');
+  return { tests: node_tests, run: run_node_test, keepsPromises: keeps_promises };
+}

@@ -1,0 +1,152 @@
+/** The controls for a reader's own node: tests, seeds, and the company of our servers. */
+import { html, LitElement, nothing, type TemplateResult } from 'lit';
+
+import { loadNodeTools } from '../../engine/node-tools.ts';
+import { compileTools } from '../../engine/tools-module.ts';
+import { exportsName } from '../../engine/wasm-sections.ts';
+import { nodes as en } from '../../i18n/en/nodes.ts';
+import { failureText } from '../../i18n/node-failures.ts';
+import { catalog, type Language, type Say } from '../../i18n/translate.ts';
+import { nodes as zhCN } from '../../i18n/zh-cn/nodes.ts';
+import { download } from '../../ui/download.ts';
+import { shared } from '../../ui/shared.styles.ts';
+import type { Program, RunSource, SourceHost } from '../source.ts';
+import { styles } from './controls.styles.ts';
+import { WAIT, type Outcome, type Position } from './orders.ts';
+import { search } from './search.ts';
+
+const GROUPS = ['Raft', 'KV', '3A', '3B', '3C', '3D', '4B', '4C'];
+
+/** The choices of the last search. They stay when the reader drops the next version of the file. */
+let chosen = { test: 'Hello', seed: 0, seeds: 1, amongOurs: false };
+
+class NodeControls extends LitElement {
+  static override properties = { language: {} };
+  static override styles = [shared, styles];
+
+  declare language: Language;
+  readonly #program: Program;
+  readonly #host: SourceHost;
+  /** The course's tests; empty until the tools are loaded. */
+  #tests: readonly string[] = [];
+  /** Stops the search that is under way; undefined between searches. */
+  #running: AbortController | undefined;
+  #at: Position | undefined;
+  #outcome: Outcome | undefined;
+
+  constructor(program: Program, host: SourceHost) {
+    super();
+    this.language = 'en';
+    this.#program = program;
+    this.#host = host;
+    void this.#listTests();
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#running?.abort();
+  }
+
+  get #say(): Say<typeof en> {
+    return catalog<typeof en>(this.language, this.language === 'en' ? en : zhCN).say;
+  }
+
+  async #listTests(): Promise<void> {
+    try {
+      this.#tests = (await loadNodeTools(await compileTools())).tests('all').slice(1);
+    } catch {
+      this.#outcome = { kind: 'trouble', why: 'worker', detail: '' };
+    }
+    this.requestUpdate();
+  }
+
+  async #submit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (this.#running !== undefined) return this.#running.abort();
+    const form = new FormData(event.target as HTMLFormElement);
+    chosen = { test: String(form.get('test')), seed: Number(form.get('seed')), seeds: Number(form.get('seeds')), amongOurs: form.has('among') };
+    this.#running = new AbortController();
+    this.#at = this.#outcome = undefined;
+    this.requestUpdate();
+    const outcome = await search({ ...chosen, program: this.#program }, this.#running.signal, (at) => {
+      if (at.passed !== this.#at?.passed) this.requestUpdate();
+      this.#at = at;
+    });
+    if (outcome.kind === 'ended') await this.#host.show(new Blob([outcome.run.trace]));
+    [this.#running, this.#outcome] = [undefined, outcome];
+    this.requestUpdate();
+  }
+
+  protected override render(): TemplateResult {
+    const at = this.#running && this.#at;
+    // The progress changes too often to be read aloud, so it is outside the status.
+    return html`${this.#form()}
+      <p role="status" class="muted">${this.#status()}</p>
+      ${at === undefined ? nothing : html`<p class="muted">${this.#say('node.progress', factsOf(at))}</p>`}
+      ${this.#warning()} ${this.#details()}
+      ${(this.#running ?? this.#outcome) === undefined ? html`<p class="welcome">${this.#say('node.welcome')}</p>` : nothing}`;
+  }
+
+  #form(): TemplateResult {
+    const [say, isRunning] = [this.#say, this.#running !== undefined];
+    const trace = this.#outcome?.kind === 'ended' ? this.#outcome.run.trace : undefined;
+    const option = (name: string, label = name): TemplateResult => html`<option value=${name} ?selected=${name === chosen.test}>${label}</option>`;
+    return html`<form ?novalidate=${isRunning} @submit=${this.#submit}>
+      <label>
+        ${say('node.test')}
+        <select name="test">
+          ${option('Hello')} ${GROUPS.map((group) => option(group, say('node.group', { group })))} ${this.#tests.map((name) => option(name))}
+        </select>
+      </label>
+      <div class="together">
+        <label>${say('node.seed')} <input name="seed" type="number" required min="0" max=${2 ** 52} value=${chosen.seed} /></label>
+        <label>${say('node.seeds')} <input name="seeds" type="number" required min="1" max="1000000" value=${chosen.seeds} /></label>
+      </div>
+      <label><input name="among" type="checkbox" ?checked=${chosen.amongOurs} /> ${say('node.among')}</label>
+      <div class="together">
+        <button class="run primary">${say(isRunning ? 'node.stop' : 'node.run')}</button>
+        <button type="button" ?disabled=${trace === undefined} @click=${() => download(new Blob([trace ?? '']), 'raft.jsonl')}>${say('node.save')}</button>
+      </div>
+    </form>`;
+  }
+
+  #status(): string {
+    const [say, outcome] = [this.#say, this.#outcome];
+    if (this.#running !== undefined) return say('node.running');
+    if (outcome === undefined) return say('node.trust', { name: this.#program.name });
+    if (outcome.kind === 'trouble') return '';
+    if (outcome.kind === 'stopped') return say('node.stopped', { passed: this.#at?.passed ?? 0 });
+    if (outcome.isClean) return say('node.passed', { passed: outcome.at.passed + 1 });
+    return say(outcome.run.failure === undefined ? 'node.broken' : 'node.failed', factsOf(outcome.at));
+  }
+
+  #warning(): TemplateResult | typeof nothing {
+    const outcome = this.#outcome;
+    if (outcome?.kind === 'trouble') {
+      return html`<p role="alert">${this.#say(`node.why.${outcome.why}`, { name: this.#program.name, detail: outcome.detail, seconds: WAIT })}</p>`;
+    }
+    if (outcome?.kind !== 'ended' || outcome.run.failure === undefined) return nothing;
+    const parts = failureText(this.language, outcome.run.failure).split('`');
+    return html`<p role="alert">${parts.map((part, at) => (at % 2 === 0 ? part : html`<code>${part}</code>`))}</p>`;
+  }
+
+  #details(): TemplateResult | typeof nothing {
+    if (this.#outcome?.kind !== 'ended') return nothing;
+    const { input, output } = this.#outcome.run.failure ?? {};
+    const text = [input && `> ${input}`, output && `< ${output}`, this.#outcome.printed].filter(Boolean).join('\n');
+    if (text === '') return nothing;
+    return html`<details ?open=${input !== undefined}>
+      <summary>${this.#say('node.details')}</summary>
+      <pre tabindex="0">${text}</pre>
+    </details>`;
+  }
+}
+
+const factsOf = ({ test, seed, passed }: Position) => ({ test, seed: String(seed), passed });
+
+customElements.define('kvraft-node-controls', NodeControls);
+
+export const ownNodes: RunSource = {
+  claims: ({ name, bytes }) => /\.m?js$/i.test(name) || exportsName(bytes, 'step'),
+  open: (program, host) => new NodeControls(program, host),
+};

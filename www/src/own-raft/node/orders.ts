@@ -1,0 +1,41 @@
+/** The messages between the page and the Worker that tests a node. */
+import type { NodeRunView } from '../../engine/node-tools.ts';
+import type { Program } from '../source.ts';
+
+/** The time after which a node counts as stuck, in seconds. */
+export const WAIT = 5;
+
+export interface Search {
+  readonly program: Program;
+  /** A test or a group. */
+  readonly test: string;
+  readonly seed: number;
+  readonly seeds: number;
+  readonly amongOurs: boolean;
+}
+
+/** A moment of a search. */
+export interface Position {
+  /** The number of runs before this one. */
+  readonly passed: number;
+  readonly test: string;
+  readonly seed: number;
+  /** The number of the line that the program is about to get in this run. */
+  readonly line: number;
+  /** Whether each line is reported from here on, so that silence is due to this one. */
+  readonly isExact: boolean;
+}
+
+export interface Order extends Search {
+  readonly tools: WebAssembly.Module;
+  /** The last position of an earlier Worker that was stuck. The search goes on with that run. */
+  readonly stuckAt: Position | undefined;
+}
+
+export type Outcome =
+  | { readonly kind: 'ended'; readonly at: Position; readonly run: NodeRunView; readonly isClean: boolean; readonly printed: string }
+  | { readonly kind: 'trouble'; readonly why: 'load' | 'class' | 'stuck' | 'worker'; readonly detail: string }
+  | { readonly kind: 'stopped' };
+
+/** While `running`, the reader's code has its turn: at a position, or while it is loaded. */
+export type Report = Outcome | { readonly kind: 'running'; readonly at?: Position } | { readonly kind: 'judging' };
