@@ -68,7 +68,7 @@ test('a failure is shrunk, and its link and its trace repeat it', async ({ page 
 test('a panic ends the trace with its place', async () => {
   const { code, trace } = command(PANICKING);
   expect(code).toBe(1);
-  expect(trace()).toContain('"text":"panic: \\"boom\\"","at":"raft.go:12"');
+  expect(trace()).toContain('"text":"\\"boom\\"","at":"raft.go:12"');
   expect(await inNode(PANICKING, 'TestOne', 0)).toBe(trace());
 });
 

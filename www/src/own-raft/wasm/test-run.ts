@@ -42,7 +42,7 @@ export function runTest(compiled: Compiled, ticket: Ticket, take: (piece: string
 function panicLines(errors: string): string {
   const lines = errors.split('\n');
   const first = lines.findIndex((line) => /^(panic|fatal error): /.test(line));
-  const text = lines[first];
+  const text = lines[first]?.replace(/^.*?: /, '');
   if (text === undefined) return '';
   const isOwn = (line: string): boolean => /^\t.*\.go:/.test(line) && !/[\t/](runtime|testing|sync|reflect|internal|labrpc)\//.test(line);
   const at = lines.slice(first).find(isOwn)?.split(/[\t/]/).at(-1)?.split(' ')[0] ?? '';

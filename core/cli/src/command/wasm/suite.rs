@@ -111,7 +111,9 @@ fn panic_lines(errors: &str) -> Option<String> {
         ["/runtime/", "/testing/", "/sync/", "/reflect/", "/internal/", "/labrpc/"];
     let mut lines = errors.split('\n');
     let text =
-        json!(lines.find(|line| line.starts_with("panic: ") || line.starts_with("fatal error: "))?);
+        json!(lines.find_map(|line| {
+            line.strip_prefix("panic: ").or(line.strip_prefix("fatal error: "))
+        })?);
     let is_own = |line: &&str| {
         let path = line.replacen('\t', "/", 1);
         line.starts_with('\t')
