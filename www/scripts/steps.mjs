@@ -85,7 +85,7 @@ export const STEPS = [
   {
     name: 'wasm build',
     lane: 'page',
-    groups: ['wasm', 'page', 'e2e', 'release', 'details', 'looks', 'notes'],
+    groups: ['wasm', 'page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap'],
     run: async (groups) => ({ ok: await (groups.includes('release') ? buildWasm() : buildWasmToServe()) }),
   },
   {
@@ -113,7 +113,7 @@ export const STEPS = [
   {
     name: 'vite build',
     lane: 'page',
-    groups: ['page', 'e2e', 'release', 'details', 'looks', 'notes'],
+    groups: ['page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap'],
     run: async () => {
       rmSync(join(www, 'dist'), { recursive: true, force: true }); // never test an older build
       const built = await runNode('vite/bin/vite.js', ['build']);
@@ -163,6 +163,12 @@ export const STEPS = [
     lane: 'browser',
     groups: ['details'],
     run: () => browserTests(['--project=details']),
+  },
+  {
+    name: 'wasm hosts',
+    lane: 'browser',
+    groups: ['tap'],
+    run: () => browserTests(['--project=tap']),
   },
   {
     name: 'looks',
