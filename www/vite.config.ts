@@ -13,7 +13,7 @@ import { tap } from './scripts/tap.mjs';
 
 /** The panels around the cluster, and modules that only they use. They load after the cluster, as one file. */
 const PANELS =
-  /src\/(page\/panels|ui\/(virtual-rows|event-rows\.styles)|panels\/(console|events|inspector|judges|logs|entry-card|entry-life|message-story)(\.styles)?)\.ts$|lit-html\/directives?(-helpers|\/repeat)?\.js$/;
+  /src\/(page\/(panels|calm\/digest(\.styles)?)|ui\/(virtual-rows|event-rows\.styles)|panels\/(console|events|inspector|judges|logs|entry-card|entry-life|message-story)(\.styles)?)\.ts$|lit-html\/directives?(-helpers|\/repeat)?\.js$/;
 
 /** Modules that both the page and the figure need at the start. */
 const COMMON =

@@ -37,7 +37,7 @@ test('the suggestions crash, put, read, partition, lose messages and heal', asyn
   const dying = () => lab.ask((app) => app.view.messages.filter((each) => each.lost).length);
   // Heartbeats are sent every second of real time here: polls at the same interval might miss them all.
   await expect.poll(dying, { timeout: 15_000, intervals: [130] }).toBeGreaterThan(0);
-  await invitation(/Lose none/).click();
+  await invitation(/Stop losing/).click();
   await expect(lab.replies.last()).toHaveText('✓ loss 0');
   await invitation(/Crash the leader/).click();
   await expect(page.locator('[data-status="crashed"]')).toHaveCount(1);

@@ -34,7 +34,16 @@ export const LEADER = '[data-server][data-role="leader"][data-status="up"]';
 /** The half of the core that a first visit does not need: www/src/engine/deferred-core.ts. */
 export const REST = /\/kvraft_wasm_rest[^/]*\.wasm$/;
 
-export const test = base.extend<{ lab: LabPage; troubles: string[] }>({
+export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: boolean }>({
+  /** Whether the reader has chosen all panels. Without that choice the page shows the calm screen. */
+  allPanels: [true, { option: true }],
+
+  context: async ({ context, allPanels }, use) => {
+    // Blank pages and sandboxed frames have no storage.
+    if (allPanels) await context.addInitScript("try { localStorage['kvraft-lab.view'] ??= 'panels'; } catch {}");
+    await use(context);
+  },
+
   /** Everything that the developer tools would show in red. */
   troubles: async ({ page }, use) => {
     const troubles: string[] = [];

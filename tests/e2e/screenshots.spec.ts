@@ -256,28 +256,25 @@ for (const [name, size, query] of [
   });
 }
 
-/** The picture in the README, regenerated on request. */
-test('the picture of the README', async ({ lab, page }) => {
-  test.skip(process.env['UPDATE_SCREENSHOT'] !== '1', 'UPDATE_SCREENSHOT=1 makes it');
-  await lab.open('?seed=42&theme=light&lang=en');
-  await lab.ask(async (app) => {
-    const step = async (): Promise<void> => {
-      app.step();
+test.describe('on the calm screen', () => {
+  test.use({ allPanels: false });
+
+  /** The picture in the README, regenerated on request. */
+  test('the picture of the README', async ({ lab, page }) => {
+    test.skip(process.env['UPDATE_SCREENSHOT'] !== '1', 'UPDATE_SCREENSHOT=1 makes it');
+    await lab.open('?seed=12&theme=light&lang=en&at=225');
+    await lab.ask(async (app) => {
+      for (const [tick, line] of [[225, 'put x 1'], [320, 'crash leader'], [620, 'c2 put x 2 @3']] as const) {
+        app.seek(tick);
+        app.run(line);
+      }
       await new Promise(requestAnimationFrame);
-    };
-    app.pause();
-    while (app.time < 330) await step();
-    for (const line of ['put x 1', 'c2 put name raft', 'append x 2', 'put y 3']) app.run(line);
-    while (app.time < 560) await step();
-    app.run('c2 put pi 3.14');
-    const carried = (): number =>
-      app.view.messages.filter((each) => each.kind === 'append-entries' && 0 < each.a).length;
-    for (let i = 0; i < 200 && carried() < 4; i++) await step();
-    for (let i = 0; i < 200 && 3 < carried(); i++) await step();
-    await step();
+      while (app.view.servers[2]?.lastIndex !== 4) app.seek(app.time + 1);
+      app.seek(app.time + 10);
+    });
+    await page.waitForTimeout(800);
+    const file = 'public/screenshot.png';
+    writeFileSync(file, withPalette(await page.screenshot()));
+    expect(statSync(file).size).toBeLessThan(200_000);
   });
-  await page.waitForTimeout(300);
-  const file = 'public/screenshot.png';
-  writeFileSync(file, withPalette(await page.screenshot()));
-  expect(statSync(file).size).toBeLessThan(200_000);
 });

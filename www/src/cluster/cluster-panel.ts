@@ -5,6 +5,7 @@ import type { Suggestion } from './suggestions.ts';
 import type { LoadState } from '../simulation/lab.ts';
 import type { Allows } from './menu-items.ts';
 import type { PaintTarget } from './painter.ts';
+import type { RingDecor } from './ring-decor.ts';
 import type { Selection } from '../ui/view-events.ts';
 
 export interface ClusterState {
@@ -14,6 +15,8 @@ export interface ClusterState {
   /** Whether messages have names beside them. */
   readonly names: boolean;
   readonly allows: Allows | undefined;
+  /** The additions of the calm screen, which has its own actions in place of the suggestions. */
+  readonly decor?: RingDecor | undefined;
 }
 
 export interface ClusterActions {
@@ -67,10 +70,11 @@ export function clusterPanel(
           .t=${t}
           .selection=${state.selection}
           .allows=${state.allows}
+          .decor=${state.decor}
           .names=${state.names}
           .paintInWorker=${act.paintInWorker}
         ></kvraft-ring>
-        ${tryBar(state.suggestions, act.accept, t)}
+        ${state.decor === undefined ? tryBar(state.suggestions, act.accept, t) : nothing}
       `;
     default:
       return load satisfies never;

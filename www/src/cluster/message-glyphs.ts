@@ -12,13 +12,32 @@ export function svgElement(name: string, attributes: Attributes = {}): SVGElemen
 }
 
 /** The drawing of a message: its shape, a pointer for the direction when nothing moves, and a cross for a loss. */
-export function drawGlyph(glyph: Glyph): readonly SVGElement[] {
+export function drawGlyph(glyph: Glyph, value?: string): readonly SVGElement[] {
   return [
     svgElement('circle', { class: 'hit', r: 16 }),
     svgElement('path', { class: 'pointer', d: `M${reachOf(glyph)} -4l5 4l-5 4` }),
-    ...shapeOf(glyph),
+    ...(value === undefined ? shapeOf(glyph) : parcel(value)),
     svgElement('path', { class: 'cross', d: 'M-7 -7L7 7M7 -7L-7 7' }),
   ];
+}
+
+/** A text cut to a width in letters, and its width. Chinese letters are wider, and spaces narrower. */
+export function fitted(whole: string, most: number): { readonly text: string; readonly width: number } {
+  let text = '';
+  let width = 0;
+  for (const each of whole) {
+    const wide = each === ' ' ? 0.6 : each < '\u2e80' ? 1.1 : 1.8;
+    if (most < width + wide) return { text: `${[...text].slice(0, -1).join('')}…`, width: width + 0.6 };
+    text += each;
+    width += wide;
+  }
+  return { text, width };
+}
+
+function parcel(value: string): readonly SVGElement[] {
+  const { text, width } = fitted(value, 12);
+  const half = 4.7 * width + 6;
+  return [svgElement('rect', { class: 'open parcel', x: -half, y: -13, width: 2 * half, height: 24, rx: 6 }), letter(text, 'value')];
 }
 
 const HEXAGON = 'M-10 0L-5 -8.7H5L10 0L5 8.7H-5Z';

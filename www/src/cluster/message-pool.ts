@@ -116,7 +116,7 @@ export function drawMessage(message: MessageInFlight, view: ClusterView): SVGEle
     'data-kind': message.kind,
     'data-hue': hueOfMessage(message),
   });
-  element.append(...drawGlyph(glyphOf(message, view)));
+  element.append(...drawGlyph(glyphOf(message, view), message.value));
   return element;
 }
 
@@ -140,6 +140,6 @@ function erase({ element, name }: Drawn): void {
   name?.remove();
 }
 
-function whatIs({ kind, from, to, term }: MessageInFlight): string {
-  return `${kind} ${from} ${to} ${term}`;
+function whatIs({ kind, from, to, term, value }: MessageInFlight): string {
+  return `${kind} ${from} ${to} ${term} ${value}`;
 }

@@ -132,7 +132,7 @@ export class Motion {
         marked.includes(message.id) ? 'selected' : '',
       ].filter((each) => each !== '');
       const glyph = Object.values(glyphOf(message, view)).join(' ');
-      const name = `${glyph}|${hueOfMessage(message)}|${message.duplicate}|${little}|${states.join(' ')}`;
+      const name = `${glyph}|${message.value}|${hueOfMessage(message)}|${message.duplicate}|${little}|${states.join(' ')}`;
       const sprite = this.#sprites.messages.of(name, () => {
         const drawn = drawMessage(message, view);
         drawn.classList.add(...states);

@@ -31,6 +31,9 @@ export interface Scene {
   readonly broken: readonly BrokenLink[];
 }
 
+/** The places of servers and clients on a ring. */
+export type Seating = Pick<Scene, 'ring' | 'servers' | 'clients' | 'compact'>;
+
 /** The room above a server for its star or its votes, and below the last line of its label. */
 const ROOM_ABOVE = 34;
 const ROOM_BELOW = 6;
@@ -76,11 +79,11 @@ export function magnification({ width, height }: Size): number {
 }
 
 /** Lays out the whole scene. Messages move in every frame, so `messageAt` places them one by one. */
-export function layout(view: ClusterView, size: Size): Scene {
+export function layout(view: ClusterView, size: Size, seating?: Seating): Scene {
   const count = view.servers.length;
   if (RING_MOST < count) return rows(view, size);
-  const { ring, servers, compact } = standing(count, view.clients.length, size);
-  const clients = clientPlaces(view.clients.length, size, servers, compact);
+  const { ring, servers, compact } = seating ?? standing(count, view.clients.length, size);
+  const clients = seating?.clients ?? clientPlaces(view.clients.length, size, servers, compact);
   const sides = partitionSides(view.servers, view.cuts);
   const scale = scaleOf(servers[0]?.radius ?? 0);
   const label: Label = compact ? 'role' : { digits: digitsOf(view) };
@@ -176,7 +179,7 @@ function angleOf(index: number, count: number): number {
  * The angles of the servers on the ring. A few servers form a regular figure. Many are spread evenly along the
  * circumference, because equal angles would crowd them at the narrow ends of the ellipse.
  */
-function anglesOn(ring: Ring, count: number): readonly number[] {
+export function anglesOn(ring: Ring, count: number): readonly number[] {
   if (!isDense(count)) return Array.from({ length: count }, (_, i) => angleOf(i, count));
   const steps = 720;
   const lengths = [0];

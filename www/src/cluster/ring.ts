@@ -3,7 +3,7 @@
  * painted on a canvas while time runs. When time is paused they are SVG elements, which can be hovered, printed and
  * saved.
  */
-import { LitElement, html, nothing, svg, type PropertyValues } from 'lit';
+import { LitElement, adoptStyles, html, nothing, svg, type PropertyValues } from 'lit';
 import { EMPTY_VIEW, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import { beside, roomFor, type Sight } from './menu-placement.ts';
 import { FLOWS_FROM, Flows, type Flow } from './message-flows.ts';
@@ -11,6 +11,7 @@ import { halfOf, scaleOf, type Box, type Place, type Point, type Size } from './
 import { translator, type Translate } from '../i18n/translate.ts';
 import { digitsOf, layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
+import type { RingDecor } from './ring-decor.ts';
 import { ringStyles } from './ring.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import type { Drawing } from './export-picture.ts';
@@ -81,6 +82,8 @@ export class KvraftRing extends LitElement {
   declare tip: Tip | undefined;
   /** The wall being drawn, or the server being dragged. */
   declare gesture: Gesture | undefined;
+  /** Set it before the first update. */
+  declare decor: RingDecor | undefined;
 
   #view: ClusterView = EMPTY_VIEW;
   #time = 0;
@@ -193,16 +196,18 @@ export class KvraftRing extends LitElement {
    * paused; `realTime` is the time of the frame. Texts are updated only if `due`.
    */
   paint(view: ClusterView, time: number, speed = 0, realTime = 0, due = true): void {
-    this.#view = view;
+    const isRacing = FLOWS_FROM <= speed;
+    this.#view = (isRacing ? undefined : this.decor?.label(view)) ?? view;
+    this.toggleAttribute('racing', isRacing);
     this.#time = time;
     this.#realTime = realTime;
     this.#speed = speed;
-    if (FLOWS_FROM <= speed) this.#flows.see(view, realTime);
+    if (isRacing) this.#flows.see(view, realTime);
     else this.#flows.clear();
     const sceneKey = sceneKeyOf(view, this.#size);
     if (sceneKey !== this.#sceneKey) {
       this.#sceneKey = sceneKey;
-      this.#scene = layout(view, this.#size);
+      this.#scene = layout(view, this.#size, this.decor?.seat(view, this.#size));
       this.style.setProperty('--scale', String(scaleOf(this.#scene.servers[0]?.radius ?? 36)));
       this.#pool?.clear();
       this.requestUpdate();
@@ -253,7 +258,7 @@ export class KvraftRing extends LitElement {
   }
 
   #factsKey(view: ClusterView): string {
-    const parts: string[] = [];
+    const parts = [this.decor?.key(view)];
     for (const s of view.servers) {
       const key = `${s.role} ${s.status} ${s.term} ${s.lastIndex} ${s.commitIndex} ${s.pendingWrites} ${s.votes} ${s.asksFirst} ${s.voters} ${s.learners} ${s.clock} ${Object.values(s.labels ?? s.disk).join()}`;
       const before = this.#changed.get(s.id);
@@ -364,7 +369,7 @@ export class KvraftRing extends LitElement {
     const box = `0 0 ${Math.max(1, scene.size.width)} ${Math.max(1, scene.size.height)}`;
     return html`
       <svg viewBox=${box} aria-hidden="true">
-        ${linkLines(scene)}
+        ${this.decor?.below(view, scene) ?? linkLines(scene)}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
       </svg>
@@ -416,10 +421,12 @@ export class KvraftRing extends LitElement {
               fresh: this.#fresh(server.id),
               menuOpen: this.#serverOfMenu === server.id,
               compact: scene.compact,
+              stored: this.decor?.stored(server.id),
             },
             t,
           );
         })}
+        ${this.decor?.above(view, scene, t)}
         <g class="names" aria-hidden="true"></g>
         ${this.gesture === undefined ? nothing : gestureDrawing(this.gesture, scene)}
       </svg>
@@ -495,6 +502,7 @@ export class KvraftRing extends LitElement {
   }
 
   #begin(): void {
+    if (this.decor !== undefined) adoptStyles(this.renderRoot as ShadowRoot, [...KvraftRing.styles, this.decor.styles]);
     const messages = this.#group('.messages:not(.probe)');
     const names = this.#group('.names');
     if (messages === null || names === null) return;

@@ -24,7 +24,12 @@ export interface NodeState {
   readonly menuOpen: boolean;
   /** Whether labels have only one line. */
   readonly compact: boolean;
+  /** The value that is drawn over its middle; undefined if the picture shows no values. */
+  readonly stored?: string | undefined;
 }
+
+/** The least radius of a server that has room for a value. */
+export const ROOMY_SERVER = 30;
 
 /** The distance between a server's body and its timer. */
 export const TIMER = 7;
@@ -43,11 +48,12 @@ export function serverNode(
   const standing = standingOf(server, leaderOf(view));
   // On small servers, colour and number replace the word "term".
   const little = r < 22;
+  const roomy = state.stored !== undefined && ROOMY_SERVER <= r;
   const name = partyName(server.id, view.first);
   const words = wordsOf(server, name, standing, little, t);
   // Among many servers only those that differ have labels; the accessible name always has the text.
   const plain =
-    isDense(view.servers.length) &&
+    (roomy || isDense(view.servers.length)) &&
     server.role === 'follower' &&
     server.status === 'up' &&
     standing === 'voter';
@@ -55,7 +61,7 @@ export function serverNode(
   const leads = server.role === 'leader' && server.status === 'up';
   const candidate = server.role === 'candidate' && server.status !== 'crashed';
   return svg`<g
-    class="server ${little ? 'little' : ''} ${state.selected ? 'selected' : ''} ${state.fresh ? 'fresh' : ''}${server.isUnsure ? ' unsure' : ''}"
+    class="server ${little ? 'little' : ''} ${state.selected ? 'selected' : ''} ${state.fresh ? 'fresh' : ''}${server.isUnsure ? ' unsure' : ''}${roomy ? ' roomy' : ''}"
     role="button"
     tabindex=${state.focusable ? 0 : -1}
     transform=${at}
@@ -67,7 +73,7 @@ export function serverNode(
     data-hue=${hueOf(server.term)}
     aria-haspopup=${server.labels ? nothing : 'menu'}
     aria-expanded=${server.labels ? nothing : state.menuOpen}
-    aria-label=${words.name}
+    aria-label=${state.stored ? `${words.name}, ${state.stored}` : words.name}
   >
     <circle class="hit" r=${r + 9}></circle>
     <circle class="focus-ring" r=${r + 14}></circle>
@@ -76,15 +82,15 @@ export function serverNode(
       transform="rotate(-90)" data-arc=${server.id}></circle>
     <circle class="body" r=${r}></circle>
     ${standing === 'learner' ? svg`<circle class="inner" r=${r - 5}></circle>` : nothing}
-    ${server.status === 'crashed' ? crossOut(r) : nothing}
-    <text class="name" y="1">${name} </text>
+    ${server.status !== 'crashed' ? nothing : roomy ? downMark(r) : crossOut(r)}
+    <text class="name" y=${roomy ? -0.4 * r : 1}>${name} </text>
     ${
-      little ? nothing : svg`<text class="term" y=${16.5 * k}>${words.term} </text>`
+      little ? nothing : svg`<text class="term" y=${roomy ? 0.44 * r + 8 : 16.5 * k}>${words.term} </text>`
     }
-    ${r < 27 ? nothing : logBar(server, view, r, k)}
+    ${r < 27 || roomy ? nothing : logBar(server, view, r, k)}
     ${
       server.role === 'leader' && server.status !== 'crashed'
-        ? svg`<path class="star" d=${STAR} transform="translate(0 ${-r - 9}) scale(1.25)"></path>`
+        ? svg`<path class="star" d=${STAR} transform="translate(0 ${-r - (roomy ? 5 : 9)}) scale(${roomy ? r / 32 : 1.25})"></path>`
         : nothing
     }
     ${candidate ? votes(server, view, r) : nothing}
@@ -93,8 +99,8 @@ export function serverNode(
         ? svg`<path class="pause-mark" d="M-7 -7h5v14h-5zM2 -7h5v14h-5z" transform="translate(${-r * 0.78} ${-r * 0.78})"></path>`
         : nothing
     }
-    ${plain ? nothing : svg`<text class="role" y=${line}>${words.role} </text>`}
-    ${state.compact ? nothing : svg`<text class="log" y=${nextLine}>${words.log}</text>`}
+    ${plain ? nothing : svg`<text class="role" y=${roomy ? line + 3 : line}>${words.role} </text>`}
+    ${state.compact || roomy ? nothing : svg`<text class="log" y=${nextLine}>${words.log}</text>`}
   </g>
   <g
     class="signs ${little ? 'little' : ''} ${leads ? 'leads' : ''} ${server.status}"
@@ -148,6 +154,11 @@ function logBar(server: ServerNode, view: ClusterView, r: number, k: number): SV
   const bar = (share: number, name: string) =>
     svg`<rect class=${name} x=${-width / 2} y=${y} width=${share * width} height="4.5" rx="1"></rect>`;
   return svg`<g class="log-bar">${bar(1, 'room')}${bar(last, 'last')}${bar(commit, 'commit')}</g>`;
+}
+
+/** The cross at the rim, where it covers no text. */
+function downMark(r: number): SVGTemplateResult {
+  return svg`<g class="down-mark" transform="translate(0 ${-r - 2})"><circle r="13"></circle>${crossOut(6)}</g>`;
 }
 
 function crossOut(r: number): SVGTemplateResult {

@@ -82,6 +82,8 @@ export class Presenter {
   historyFile: FileHistory | undefined;
   /** Called when something changes that the page shows outside these views. */
   onchange: () => void = () => {};
+  /** Replaces the narrator: called after the events have been read, it returns the sentence for screen readers. */
+  narrator: ((moment: Moment) => string) | undefined;
 
   readonly #lab: Lab;
   readonly #part: FindPart;
@@ -128,6 +130,13 @@ export class Presenter {
     this.#give('kvraft-console', { complete: this.complete });
     this.#showNarration();
     this.#showTranscript();
+  }
+
+  /** Makes the next frame fill every view, because some of them are new. */
+  refill(): void {
+    this.#logsVersion = '';
+    this.#violations = '';
+    this.#fresh = true;
   }
 
   #give<N extends keyof Parts>(name: N, facts: Partial<Parts[N]>): void {
@@ -354,10 +363,11 @@ export class Presenter {
   #tellAloud(moment: Moment): void {
     const { feed, playback, t } = this.#lab;
     const { told } = feed;
-    if (told === undefined || told.weight < (this.level === 'expert' ? 2 : 3)) return;
+    const own = this.narrator?.(moment);
+    const isNews = told !== undefined && (this.level === 'expert' ? 2 : 3) <= told.weight;
     if (moment.realTime - this.#announced.at < ANNOUNCE || 1 < playback.speed) return;
-    const { text } = narrate(told.event, told.context, t, this.level);
-    if (text === this.#announced.text) return;
+    const text = own ?? (isNews ? narrate(told.event, told.context, t, this.level).text : undefined);
+    if (text === undefined || text === this.#announced.text) return;
     this.#announced = { at: moment.realTime, text };
     this.#announce(text);
   }

@@ -112,6 +112,8 @@ export interface MessageInFlight {
   readonly held: boolean;
   /** In a recorded run: its description, with only the fields that are known. */
   readonly text?: string;
+  /** The value that it carries, if the picture shows values. */
+  readonly value?: string | undefined;
 }
 
 /** A cut in one direction: no message from `from` reaches `to`. */

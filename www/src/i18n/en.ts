@@ -1,4 +1,5 @@
 /** English. Every other language has exactly these keys. */
+import type { calm } from './en/calm.ts';
 import type { conditions } from './en/conditions.ts';
 import { control } from './en/control.ts';
 import { entry } from './en/entry.ts';
@@ -30,6 +31,7 @@ export type TextKey = keyof typeof en;
 
 /** Keys whose texts are fetched with the part of the page that uses them. */
 export type LaterKey =
+  | keyof typeof calm
   | keyof typeof conditions
   | keyof typeof explore
   | keyof typeof futures

@@ -3,6 +3,7 @@
  * names as in the paper.
  */
 import type { LaterKey, TextKey } from './en.ts';
+import { calm } from './zh-cn/calm.ts';
 import { conditions } from './zh-cn/conditions.ts';
 import { control } from './zh-cn/control.ts';
 import { entry } from './zh-cn/entry.ts';
@@ -21,6 +22,7 @@ import { why } from './zh-cn/why.ts';
 
 export const zhCN: Readonly<Record<TextKey | LaterKey, string>> = {
   ...page,
+  ...calm,
   ...story,
   ...explore,
   ...reference,

@@ -1,5 +1,5 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import type { ClusterView } from '../engine/frame.ts';
+import { leaderOf, type ClusterView } from '../engine/frame.ts';
 import { choicesFor } from '../simulation/run-address.ts';
 import { faultsOf } from '../engine/settings.ts';
 import { LabError } from '../engine/errors.ts';
@@ -48,6 +48,11 @@ import { dialogActions, dialogs } from './dialogs.ts';
 import { RunKeeper } from './keep-run.ts';
 import { PhoneMenu } from './phone-menu.ts';
 import { startPage } from './startup.ts';
+import { calmLayout, type Contents } from './calm/layout.ts';
+import { layoutStyles } from './calm/layout.styles.ts';
+import { CalmScreen } from './calm/screen.ts';
+import { calmButton, topBar } from './calm/top-bar.ts';
+import { topBarStyles } from './calm/top-bar.styles.ts';
 import { withKey } from '../ui/actions.ts';
 
 /**
@@ -84,10 +89,11 @@ export class KvraftApp extends LitElement implements PageState {
     guided: { reflect: true },
     inspecting: { reflect: true, type: Boolean },
     own: { reflect: true, type: Boolean },
+    calm: { reflect: true, type: Boolean },
     names: { state: true },
     panelsLoaded: { state: true },
   };
-  static override styles = [shared, tokens, pastStyles, appStyles, stageStyles, printStyles];
+  static override styles = [shared, tokens, pastStyles, appStyles, stageStyles, topBarStyles, layoutStyles, printStyles];
 
   declare language: Language;
   declare theme: Theme;
@@ -114,6 +120,8 @@ export class KvraftApp extends LitElement implements PageState {
   declare guided: Guide['kind'] | undefined;
   /** Whether something is selected. Beside a challenge there is room only for the logs or the inspector. */
   declare inspecting: boolean;
+  /** Whether the calm screen is shown, not all panels. */
+  declare calm: boolean;
 
   readonly ready: Promise<void>;
 
@@ -144,10 +152,12 @@ export class KvraftApp extends LitElement implements PageState {
     lessons: this.#lessons,
     keeper: new RunKeeper(this, this.#lab),
   });
+  readonly #screen: CalmScreen;
   /** Removes all event listeners outside the element. */
   #connected = new AbortController();
   /** The suggested actions that the reader has tried. */
   #tried = NOTHING_TRIED;
+  #triedIn: Lab['engine'];
   /** The bugs whose names were last requested. */
   #named = '';
   readonly #texts: Promise<void>;
@@ -176,6 +186,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.inspecting = false;
     this.names = false;
     this.panelsLoaded = false;
+    this.#screen = new CalmScreen(this, this.#lab, this.#presenter, (bug) => void this.#showBeside(bug));
     this.#texts = loadLanguage(this.language).then(() => {
       this.#readable = true;
     });
@@ -186,6 +197,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.#lab.playback.onchange = () => this.requestUpdate();
     this.#lab.onchange = () => this.requestUpdate();
     this.#lab.onframe = (moment) => {
+      this.#screen.prepare(moment);
       this.#presenter.show(moment);
       if (this.guide?.kind === 'challenge') this.guide.look();
     };
@@ -198,7 +210,7 @@ export class KvraftApp extends LitElement implements PageState {
       level: (level) => this.#actions.speakTo(level),
     });
     onSignal(this, 'lab-found', (found) => (this.found = found));
-    this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons);
+    this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons, this.#screen);
   }
 
   get time(): number {
@@ -286,16 +298,37 @@ export class KvraftApp extends LitElement implements PageState {
     const t = translator(this.language);
     lab.t = t;
     lab.language = this.language;
+    const contents = this.#contents(t);
     return html`
-      ${pageHeader({ ...lab.start, language: this.language, theme: this.theme, settings: this.settings }, this.#actions.header, t)}
+      ${this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.guide !== undefined ? nothing : storyBar(lab.story, () => this.#opener.restart({}), this.language, t)}
         ${noteBar(this.note, () => (this.note = undefined), t)}
         ${brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
       </div>
-      <kvraft-narrator role="region" aria-label=${t('narrator.label')} .t=${t}></kvraft-narrator>
       <div class="hidden-text" role="status" data-testid="announcer"></div>
+      ${this.calm ? calmLayout(this, lab, this.#screen, contents, t) : this.#allPanels(contents, t)}
+      <kvraft-help .t=${t}></kvraft-help>
+      <kvraft-palette .t=${t} .language=${this.language} .host=${this.#actions.palette}></kvraft-palette>
+      ${dialogs(this, lab, this.#dialogActions, this.#dialogs.onToggle, t)}
+      ${this.#ownRaft.render(preferences(this, this.#actions.header, t))}
+      ${this.#drop.hovers ? html`<div class="drop" aria-hidden="true">${t('story.drop-here')}</div>` : nothing}
+    `;
+  }
+
+  #header(t: Translate): TemplateResult {
+    const { language, theme, settings, names } = this;
+    const state = { ...this.#lab.start, language, theme, settings, names, isExpert: this.#presenter.level === 'expert' };
+    const { header } = this.#actions;
+    if (this.calm) return topBar(state, this.#screen, header, t);
+    return pageHeader(state, header, this.guide === undefined ? calmButton(this.#screen, t) : nothing, t);
+  }
+
+  /** The arrangement with every panel open. */
+  #allPanels(contents: Contents, t: Translate): TemplateResult {
+    return html`
+      <kvraft-narrator role="region" aria-label=${t('narrator.label')} .t=${t}></kvraft-narrator>
       ${tabBar(this.tab, (tab) => this.choose(tab), t)}
       <main>
         ${this.#lessons.render(t)}
@@ -314,41 +347,24 @@ export class KvraftApp extends LitElement implements PageState {
                 ${t('ring.labels')}
               </button>
             </h2>
-            ${this.#presenter.pastNotice()}
-            ${clusterPanel(this.#clusterState(), this.#clusterActions, t)}
+            ${contents.past}
+            ${contents.cluster}
           </section>
           <section class="panel logs" aria-label=${t('logs.label')} id="logs">
             <h2 class="hidden-text">${t('logs.label')}</h2>
             ${this.stage === 'logs' ? stageBar('logs', (stage) => this.choose(stage), t) : nothing}
-            ${this.panelsLoaded ? html`<kvraft-logs .t=${t} .selection=${this.selection}></kvraft-logs>` : nothing}
+            ${contents.logs}
           </section>
-          ${this.#plot(t)}
+          ${this.#plot(contents, t)}
           <section class="panel inspect" aria-label=${t('inspect.label')} id="inspect">
             <h2 class="heading">${t('inspect.label')}</h2>
-            ${
-              this.panelsLoaded
-                ? html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} .t=${t}></kvraft-inspector>`
-                : nothing
-            }
+            ${contents.inspector}
           </section>
         </div>
-        <p class="figure-caption" data-testid="figure-caption">
-          ${this.#presenter.told().text} <span>${this.#figure(t)}</span>
-        </p>
+        ${contents.caption}
         <section class="panel transport" aria-label=${t('transport.label')}>
           <kvraft-transport .t=${t}>
-            <kvraft-scrubber .t=${t}></kvraft-scrubber>
-            <button
-              class="plain"
-              popovertarget="futures"
-              data-testid="futures-button"
-              aria-label=${t('futures.button', { count: lab.travel.branches })}
-              title=${t('futures.label')}
-              ?hidden=${lab.travel.branches < 2}
-            >
-              <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d=${FORK}></path></svg
-              >${lab.travel.branches}
-            </button>
+            ${contents.time}
           </kvraft-transport>
         </section>
         <div class="bottom">
@@ -359,53 +375,85 @@ export class KvraftApp extends LitElement implements PageState {
             <section class="panel side events" aria-label=${t('events.label')}>
               <h2 class="heading">
                 ${t('events.label')}
-                <button
-                  class="plain find"
-                  data-testid="search-events"
-                  aria-pressed=${this.searching}
-                  aria-label=${t('events.search')}
-                  title=${withKey(t('events.search'), 'search')}
-                  @click=${() => void this.#actions.search(!this.searching)}
-                >
-                  <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg>
-                </button>
-                <button
-                  class="plain find"
-                  data-testid="statistics"
-                  popovertarget="statistics"
-                  aria-label=${t('events.statistics')}
-                  title=${t('events.statistics')}
-                >
-                  <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 14V9h3v5zM6.5 14V2h3v12zM11 14V6h3v8z"></path></svg>
-                </button>
-                <label class="all" title=${t('events.all.label')}>
-                  <input
-                    type="checkbox"
-                    .checked=${this.allEvents}
-                    @change=${(event: Event) => this.#actions.showAllEvents((event.target as HTMLInputElement).checked)}
-                  />${t('events.all')}
-                </label>
+                ${contents.eventTools}
               </h2>
-              ${
-                this.searching
-                  ? html`<kvraft-search .t=${t} .language=${this.language} .level=${this.#presenter.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`
-                  : nothing
-              }
-              ${this.panelsLoaded ? html`<kvraft-events .t=${t}></kvraft-events>` : nothing}
+              ${contents.events}
             </section>
             <section class="panel side judges" aria-label=${t('judges.label')}>
               <h2 class="heading">${t('judges.label')}</h2>
-              ${this.panelsLoaded ? html`<kvraft-judges class="more" .t=${t} .language=${this.language} .act=${this.#actions.judges}></kvraft-judges>` : nothing}
+              ${contents.judges}
             </section>
           </div>
         </div>
       </main>
-      <kvraft-help .t=${t}></kvraft-help>
-      <kvraft-palette .t=${t} .language=${this.language} .host=${this.#actions.palette}></kvraft-palette>
-      ${dialogs(this, lab, this.#dialogActions, this.#dialogs.onToggle, t)}
-      ${this.#ownRaft.render(preferences(this, this.#actions.header, t))}
-      ${this.#drop.hovers ? html`<div class="drop" aria-hidden="true">${t('story.drop-here')}</div>` : nothing}
     `;
+  }
+
+  #contents(t: Translate): Contents {
+    const lab = this.#lab;
+    const { stage, language, theme, wide } = this;
+    return {
+      past: this.#presenter.pastNotice(),
+      cluster: clusterPanel(this.#clusterState(), this.#clusterActions, t),
+      logs: this.panelsLoaded ? html`<kvraft-logs .t=${t} .selection=${this.selection}></kvraft-logs>` : nothing,
+      inspector: this.panelsLoaded
+        ? html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} ?store-first=${this.calm} ?closable=${this.calm} .t=${t}></kvraft-inspector>`
+        : nothing,
+      caption: html`<p class="figure-caption" data-testid="figure-caption">
+        ${this.#presenter.told().text} <span>${this.#figure(t)}</span>
+      </p>`,
+      time: html`<kvraft-scrubber .t=${t}></kvraft-scrubber>
+        <button
+          class="plain"
+          popovertarget="futures"
+          data-testid="futures-button"
+          aria-label=${t('futures.button', { count: lab.travel.branches })}
+          title=${t('futures.label')}
+          ?hidden=${lab.travel.branches < 2}
+        >
+          <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d=${FORK}></path></svg
+          >${lab.travel.branches}
+        </button>`,
+      eventTools: html`<button
+          class="plain find"
+          data-testid="search-events"
+          aria-pressed=${this.searching}
+          aria-label=${t('events.search')}
+          title=${withKey(t('events.search'), 'search')}
+          @click=${() => void this.#actions.search(!this.searching)}
+        >
+          <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg>
+        </button>
+        <button
+          class="plain find"
+          data-testid="statistics"
+          popovertarget="statistics"
+          aria-label=${t('events.statistics')}
+          title=${t('events.statistics')}
+        >
+          <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 14V9h3v5zM6.5 14V2h3v12zM11 14V6h3v8z"></path></svg>
+        </button>
+        <label class="all" title=${t('events.all.label')}>
+          <input
+            type="checkbox"
+            .checked=${this.allEvents}
+            @change=${(event: Event) => this.#actions.showAllEvents((event.target as HTMLInputElement).checked)}
+          />${t('events.all')}
+        </label>`,
+      events: html`${
+          this.searching
+            ? html`<kvraft-search .t=${t} .language=${this.language} .level=${this.#presenter.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`
+            : nothing
+        }
+        ${this.panelsLoaded ? html`<kvraft-events .t=${t}></kvraft-events>` : nothing}`,
+      judges: this.panelsLoaded ? html`<kvraft-judges class="more" .t=${t} .language=${this.language} .act=${this.#actions.judges}></kvraft-judges>` : nothing,
+      plot: html`${stage === 'history' ? this.#fileBar(t) : nothing}
+        ${
+          stage === 'space-time'
+            ? html`<kvraft-spacetime .t=${t} .language=${language} .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>`
+            : html`<kvraft-history .t=${t} .language=${language} .theme=${theme} .wide=${wide}></kvraft-history>`
+        }`,
+    };
   }
 
   /** The title of the scenario; empty for a run without one. */
@@ -440,19 +488,14 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   /** The space-time diagram or the history, once it has been opened. */
-  #plot(t: Translate): TemplateResult | typeof nothing {
-    const { stage, language, theme, wide } = this;
+  #plot(contents: Contents, t: Translate): TemplateResult | typeof nothing {
+    const { stage } = this;
     if (stage === 'logs') return nothing;
     const label = t(`tab.${stage}`);
     return html`<section class="panel plot" aria-label=${label} id=${stage}>
       <h2 class="hidden-text">${label}</h2>
       ${stageBar(stage, (next) => this.choose(next), t)}
-      ${stage === 'history' ? this.#fileBar(t) : nothing}
-      ${
-        stage === 'space-time'
-          ? html`<kvraft-spacetime .t=${t} .language=${language} .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>`
-          : html`<kvraft-history .t=${t} .language=${language} .theme=${theme} .wide=${wide}></kvraft-history>`
-      }
+      ${contents.plot}
     </section>`;
   }
 
@@ -470,11 +513,20 @@ export class KvraftApp extends LitElement implements PageState {
   protected override willUpdate(): void {
     this.#lessons.follow();
     this.guided = this.guide?.kind;
+    this.calm = this.#screen.isShown;
+    if (this.#triedIn !== this.#lab.engine) this.#tried = NOTHING_TRIED;
+    this.#triedIn = this.#lab.engine;
     this.inspecting = this.selection !== undefined;
     const bugs = this.#lab.bugs.join(' ');
     if (bugs === this.#named) return;
     this.#named = bugs;
     if (bugs !== '') void fetchExhibits().then((exhibits) => (this.exhibits = exhibits));
+  }
+
+  async #showBeside(bug: string): Promise<void> {
+    const name = bugName(bug, await fetchExhibits(), this.language);
+    const error = await this.#dialogActions.museum.beside(bug, name);
+    if (error !== undefined) this.trouble = { name, error };
   }
 
   #clusterState(): ClusterState {
@@ -484,6 +536,7 @@ export class KvraftApp extends LitElement implements PageState {
       selection: this.selection,
       names: this.names,
       allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
+      decor: this.calm ? this.#screen.picture : undefined,
       suggestions: suggestions(view, this.#tried, loss),
     };
   }
@@ -491,7 +544,8 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #clusterActions: ClusterActions = {
     accept: (line) => {
       this.#tried = triedAfter(this.#tried, line);
-      runLine(this.#lab, line);
+      if (line === 'crash leader' && leaderOf(this.view) === undefined) this.#screen.act('crash');
+      else runLine(this.#lab, line);
     },
     // Browsers remember a failed import, and a crashed core may not start again, so reload. The run is restored.
     retry: () => location.reload(),

@@ -26,7 +26,8 @@ export interface HeaderActions {
   readonly run: (id: ActionId) => void;
 }
 
-export function pageHeader(state: HeaderState, act: HeaderActions, t: Translate): TemplateResult {
+/** The header above all panels; `back` is the button that leads to the calm screen. */
+export function pageHeader(state: HeaderState, act: HeaderActions, back: unknown, t: Translate): TemplateResult {
   return html`<header>
     <h1>${t('title')}</h1>
     <button
@@ -37,7 +38,7 @@ export function pageHeader(state: HeaderState, act: HeaderActions, t: Translate)
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${state.settings ? CLOSE : MENU}></path></svg>
       <span>${t('header.menu')}</span>
     </button>
-    ${runSettings(state, act, t)}
+    ${runSettings(state, act, back, t)}
     <span class="gap"></span>
     <button
       class="plain"
@@ -88,13 +89,7 @@ export function preferences(state: Pick<HeaderState, 'language' | 'theme'>, act:
   `;
 }
 
-function runSettings(state: HeaderState, act: HeaderActions, t: Translate): TemplateResult {
-  const most = Math.max(SERVERS_MAX, state.servers);
-  const counts = Array.from({ length: most }, (_, i) => i + 1).filter(
-    (n) => n <= SERVERS_MAX || n === state.servers,
-  );
-  const chosen = (event: Event): void =>
-    act.servers(Number((event.target as HTMLSelectElement).value));
+function runSettings(state: HeaderState, act: HeaderActions, back: unknown, t: Translate): TemplateResult {
   return html`<div class="settings ${state.settings ? 'open' : ''}">
     ${PLACES.map(
       ([name, sheet, label]) => html`<button data-testid=${name} popovertarget=${sheet} title=${t(`header.${name}.title`)}>
@@ -102,6 +97,19 @@ function runSettings(state: HeaderState, act: HeaderActions, t: Translate): Temp
       </button>`,
     )}
     <button class="own" data-testid="own-raft" @click=${() => act.run('own-raft')}>${t('header.own')}</button>
+    ${sizeAndSeed(state, act, t)} ${back}
+  </div>`;
+}
+
+/** The fields for the number of servers and the seed. */
+export function sizeAndSeed(state: HeaderState, act: HeaderActions, t: Translate): TemplateResult {
+  const most = Math.max(SERVERS_MAX, state.servers);
+  const counts = Array.from({ length: most }, (_, i) => i + 1).filter(
+    (n) => n <= SERVERS_MAX || n === state.servers,
+  );
+  const chosen = (event: Event): void =>
+    act.servers(Number((event.target as HTMLSelectElement).value));
+  return html`
     <label
       ><span class="name">${t('header.servers')}</span>
       <select data-testid="servers" aria-label=${t('header.servers')} @change=${chosen}>
@@ -128,7 +136,7 @@ function runSettings(state: HeaderState, act: HeaderActions, t: Translate): Temp
     >
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${DICE}></path></svg>
     </button>
-  </div>`;
+  `;
 }
 
 /** Invalid parameters of the address, with what was expected. */

@@ -5,6 +5,8 @@ import type { Lab } from '../simulation/lab.ts';
 import { readLink } from '../simulation/run-link.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { linkIn, type PageOptions } from '../simulation/url-options.ts';
+import { OVERTURE_SEED } from './calm/overture.ts';
+import type { CalmScreen } from './calm/screen.ts';
 import type { LessonHost } from './lesson-host.ts';
 import { LINK, type Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
@@ -16,6 +18,7 @@ export async function startPage(
   lab: Lab,
   opener: Opener,
   lessons: LessonHost,
+  screen: CalmScreen,
 ): Promise<void> {
   const { servers, clients, seed, scenario, settings, lesson, challenge } = options;
   const isSet = 0 < Object.keys(settings).length;
@@ -43,7 +46,8 @@ export async function startPage(
   const guided = lesson !== undefined || challenge !== undefined;
   const kept = isReload() && !guided ? recalledRun(location.search + location.hash) : undefined;
   const plain = !guided && kept === undefined && link === undefined && fetched === undefined && !isSet;
-  await lab.open({ servers, clients }, seed, plain ? undefined : begin);
+  const introduces = plain && screen.isShown && location.search + location.hash === '';
+  await lab.open({ servers, clients }, introduces ? OVERTURE_SEED : seed, plain ? undefined : begin);
   const panels = loadPanels(page, lab);
   const ready = lab.load.kind === 'ready';
   const back = ready && typeof kept === 'object' && lab.resume(kept);
@@ -57,6 +61,7 @@ export async function startPage(
     page.guide?.kind === 'lesson';
   if (still) lab.playback.pause();
   else if (ready) lab.playback.play();
+  if (introduces && ready) void screen.director.introduce(still);
   await panels;
 }
 

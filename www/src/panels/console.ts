@@ -104,6 +104,7 @@ export class KvraftConsole extends LitElement {
             @beforeinput=${this.#enter}
             @input=${this.#typed}
             @keydown=${this.#keydown}
+            @focus=${() => this.requestUpdate('entries')}
             @blur=${() => (this.ghost = '')}
           ></textarea>
           ${

@@ -105,6 +105,7 @@ export class KvraftInspector extends LitElement {
 
   #server(server: ServerView, chosen: boolean): TemplateResult {
     const { t } = this;
+    const storeFirst = this.hasAttribute('store-first');
     const none = t('inspect.none');
     const name = (id: number | null | undefined): string => (id == null ? none : `S${id}`);
     return html`
@@ -117,6 +118,7 @@ export class KvraftInspector extends LitElement {
         ${chosen ? this.#followButton() : nothing}
       </div>
       ${chosen ? nothing : html`<p class="auto">${t('inspect.auto')}</p>`}
+      ${storeFirst ? this.#store(server) : nothing}
       <div class="pair">
         ${this.#facts(t('inspect.durable'), t('inspect.durable.note'), [
           ['currentTerm', String(server.current_term)],
@@ -156,8 +158,8 @@ export class KvraftInspector extends LitElement {
         ])}
       </div>
       ${this.#disk(server)}
-      ${server.peers.length === 0 ? nothing : this.#peers(server)} ${this.#store(server)}
-      ${this.#sessions(server)}
+      ${server.peers.length === 0 ? nothing : this.#peers(server)}
+      ${storeFirst ? nothing : this.#store(server)} ${this.#sessions(server)}
       ${
         server.waiting.length === 0
           ? nothing
@@ -177,6 +179,7 @@ export class KvraftInspector extends LitElement {
   }
 
   #followButton(): TemplateResult {
+    if (this.hasAttribute('closable')) return html``;
     const follow = (): void => signal(this, 'lab-select', { selection: undefined });
     return html`<button class="plain" @click=${follow}>${this.t('inspect.follow')}</button>`;
   }

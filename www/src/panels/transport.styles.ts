@@ -139,4 +139,31 @@ export const transportStyles = css`
       display: none;
     }
   }
+  /* On the calm screen: one row at every width. */
+  :host([brief]) {
+    flex-wrap: nowrap;
+    gap: var(--gap-2);
+  }
+  :host([brief]) :is(.buttons > :not(.play), .play .label) {
+    display: none;
+  }
+  :host([brief]) .play {
+    min-width: 2.75rem;
+    min-height: 2.75rem;
+    border-radius: 50%;
+  }
+  :host([brief]) ::slotted(*) {
+    order: 0;
+  }
+  :host([brief]) .speed {
+    flex: 0 0 auto;
+  }
+  :host([brief]) input {
+    width: 5.5rem;
+  }
+  @container (max-width: 560px) {
+    :host([brief]) .speed {
+      display: none;
+    }
+  }
 `;

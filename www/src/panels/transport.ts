@@ -20,6 +20,7 @@ export class KvraftTransport extends LitElement {
     playing: { attribute: false },
     backwards: { attribute: false },
     speed: { attribute: false },
+    pace: { attribute: false },
     late: { attribute: false },
     disabled: { attribute: false },
     simple: { type: Boolean, reflect: true },
@@ -30,6 +31,8 @@ export class KvraftTransport extends LitElement {
   declare playing: boolean;
   declare backwards: boolean;
   declare speed: number;
+  /** A word in place of the speed, while that varies. */
+  declare pace: string | undefined;
   declare late: boolean;
   declare disabled: boolean;
   /** Whether only play, step and restart are shown. */
@@ -99,10 +102,10 @@ export class KvraftTransport extends LitElement {
           step="0.01"
           data-testid="speed"
           .value=${positionOf(this.speed).toFixed(3)}
-          aria-valuetext=${speedText(this.speed)}
+          aria-valuetext=${this.pace ?? speedText(this.speed)}
           @input=${this.#slide}
         />
-        <output>${speedText(this.speed)}</output>
+        <output>${this.pace ?? speedText(this.speed)}</output>
       </label>
     `;
   }

@@ -93,7 +93,7 @@ function isKeptRun(value: unknown): value is KeptRun {
 
 /** Deletes everything stored. */
 export function forgetAll(): void {
-  for (const key of ['lang', 'theme', 'level', 'deeds', 'lessons', 'challenges', RUN]) forget(key);
+  for (const key of ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', RUN]) forget(key);
 }
 
 function forget(key: string): void {

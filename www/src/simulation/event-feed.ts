@@ -80,7 +80,8 @@ export class Feed {
   /** Reads new events. Returns whether the list or the narrator has changed. */
   read(source: EventSource, view: ClusterView): boolean {
     const leader = leaderOf(view)?.id;
-    const calm = leader !== undefined && view.cuts.length === 0;
+    const isTroubled = 0 < view.violations || view.clients.some(({ waiting }) => waiting);
+    const calm = leader !== undefined && view.cuts.length === 0 && !isTroubled;
     this.#calm = calm ? { leader, tick: view.now } : undefined;
     const tell = teller(source, view);
     const turned = this.detailed !== (this.#all !== undefined);

@@ -56,6 +56,8 @@ export class Playback {
   onchange: () => void = () => {};
   /** Whether the core cannot keep up with the chosen speed. */
   late = false;
+  /** Varies the speed: the virtual ms for `elapsed` real ms from this fraction of a tick, or undefined for `speed`. */
+  pacer: ((elapsed: number, fraction: number) => number | undefined) | undefined;
 
   readonly #clock: Clock;
   readonly #costs: number[] = [];
@@ -170,7 +172,7 @@ export class Playback {
       this.#retreat(elapsed * this.#speed);
       return;
     }
-    const wanted = this.#fraction + elapsed * this.#speed;
+    const wanted = this.#fraction + (this.pacer?.(elapsed, this.#fraction) ?? elapsed * this.#speed);
     const ticks = Math.floor(wanted);
     const late = 0 < ticks && (this.#timeline?.advance(ticks, BUDGET) ?? ticks) < ticks;
     // Skip the time that could not be simulated: catching up would only cause more delay.

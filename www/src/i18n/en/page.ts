@@ -109,8 +109,8 @@ export const page = {
   'try.restart': 'Restart {s}',
   'try.lose': 'Lose messages',
   'try.lose.label': 'Lose messages: 20 % of them',
-  'try.lose.stop': 'Lose none',
-  'try.lose.stop.label': 'Lose none of the messages',
+  'try.lose.stop': 'Stop losing',
+  'try.lose.stop.label': 'Stop losing messages',
 
   'logs.label': 'Logs',
   'logs.index': 'Index',

@@ -1,0 +1,168 @@
+/** Directs the run on the calm screen: its introduction, its pace, its headline, and actions that wait. No DOM. */
+import { FLOWS_FROM } from '../../cluster/message-flows.ts';
+import { wholeCore } from '../../engine/deferred-core.ts';
+import type { ViolationView } from '../../engine/engine.ts';
+import { leaderOf } from '../../engine/frame.ts';
+import { glyphOf } from '../../narration/message-text.ts';
+import { runLines } from '../../simulation/command-runner.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import { SPEED_DEFAULT, type Moment } from '../../simulation/playback.ts';
+import { reachesMajority } from './majority.ts';
+import { Overture } from './overture.ts';
+import { canAgree, situationOf, type Situation, type SituationName, type Step } from './situation.ts';
+import { isPossible, linesOf } from './steps.ts';
+import { NO_VALUES, carriedBy, readValues } from './values.ts';
+
+/** The least real ms for which a headline stays while time runs, and the same for two leaders. */
+const DWELL = 1400;
+const DWELL_SURPRISE = 4000;
+/** Headlines that do not wait for that, because the picture already shows them. */
+const URGENT: readonly SituationName[] = ['two-leaders', 'stuck', 'candidates', 'committed'];
+/** Real ms between readings of the values at high speed. */
+const REREAD = 480;
+/** Factors of the speed: while a value travels, while other news does, and while everybody waits for a timer. */
+const PACE = { value: 0.3, news: 0.6, waiting: 2 };
+
+export class Director {
+  values = NO_VALUES;
+  situation: Situation | undefined;
+  /** The action that waits for a leader. */
+  pending: Step | undefined;
+  /** The violation for the headline. */
+  violation: ViolationView | undefined;
+
+  readonly #lab: Lab;
+  #overture: Overture | undefined;
+  #read = { jumps: -1, events: -1, at: 0 };
+  #told = { cause: '', at: 0 };
+  #judged = '';
+  #pendingAt = 0;
+  #acted = { count: 0, tick: -1 };
+
+  constructor(lab: Lab) {
+    this.#lab = lab;
+  }
+
+  /** Whether the pace follows the events: unless the reader or a scenario has chosen a speed. */
+  get isPaced(): boolean {
+    const { playback, ownSpeed } = this.#lab;
+    return playback.speed === ownSpeed && this.canPace;
+  }
+
+  get canPace(): boolean {
+    return this.#lab.story === undefined;
+  }
+
+  /** Switches between that pace and a constant speed. */
+  readonly togglePace = (): void => {
+    this.#lab.ownSpeed = this.isPaced ? undefined : SPEED_DEFAULT;
+    this.#lab.playback.speed = SPEED_DEFAULT;
+  };
+
+  /** Starts the introduction. Resolves when it has all it needs; without the rest of the core the run just goes on. */
+  async introduce(isStill: boolean): Promise<void> {
+    this.#overture = new Overture(this.#lab);
+    await this.#prepare(isStill);
+  }
+
+  skip(): Promise<void> {
+    return this.#prepare(true);
+  }
+
+  async #prepare(finishes: boolean): Promise<void> {
+    try {
+      await wholeCore();
+    } catch {
+      this.#overture = undefined;
+    }
+    if (this.#overture?.isInterrupted !== false) return;
+    this.#overture.canAct = true;
+    if (finishes) this.#overture.finish();
+  }
+
+  /** Executes a step, at once or when there is a leader, and lets time run. */
+  act(step: Step): void {
+    const lab = this.#lab;
+    const lines = linesOf(step, lab);
+    this.#overture = undefined;
+    if (lines === undefined) {
+      this.pending = step;
+      this.#pendingAt = lab.timeJumpCount;
+    } else runLines(lab, lines);
+    lab.playback.play();
+    lab.onchange();
+  }
+
+  /** The virtual ms that pass in `elapsed` real ms; undefined at a constant speed. */
+  readonly span = (elapsed: number, fraction: number): number | undefined => {
+    if (!this.isPaced) return undefined;
+    const played = this.#overture?.isInterrupted === false ? this.#overture.span(elapsed, fraction) : undefined;
+    return played ?? elapsed * this.#lab.playback.speed * this.#pace();
+  };
+
+  #pace(): number {
+    const { view } = this.#lab;
+    const news = view.messages.filter((each) => !each.lost && !each.held && !['heartbeat', 'echo'].includes(glyphOf(each, view).kind));
+    const isRetry = (from: number): boolean => 1 < (view.clients[-from - 1]?.attempts ?? 0);
+    if (news.some((each) => !isRetry(each.from) && carriedBy(each, view, this.values) !== undefined)) return PACE.value;
+    if (0 < news.length) return PACE.news;
+    const leader = leaderOf(view);
+    return leader === undefined || !reachesMajority(leader, view) || view.clients.some(({ waiting }) => waiting) ? PACE.waiting : 1;
+  }
+
+  /** Executes the actions that are due; call it before each frame is drawn. */
+  follow(): void {
+    const lab = this.#lab;
+    if (this.#overture?.isInterrupted === true) this.#overture = undefined;
+    this.#overture?.follow();
+    if (this.pending === undefined) return;
+    // An action must not strike much later, after a repair or in another run.
+    const lines = this.#pendingAt === lab.timeJumpCount && canAgree(lab.view) ? linesOf(this.pending, lab) : [];
+    if (lines === undefined) return;
+    this.pending = undefined;
+    runLines(lab, lines);
+    lab.onchange();
+  }
+
+  /** Reads the values again if they may have changed. */
+  read({ realTime, playing }: Moment): void {
+    const { engine, view, timeJumpCount: jumps, playback } = this.#lab;
+    const isEarly = playing && FLOWS_FROM <= playback.speed && realTime - this.#read.at < REREAD;
+    if (engine === undefined || (jumps === this.#read.jumps && (isEarly || view.eventCount === this.#read.events))) return;
+    this.#read = { jumps, events: view.eventCount, at: realTime };
+    this.values = readValues(engine, view);
+  }
+
+  /** Chooses the headline; call it after the events have been read. */
+  tell({ realTime, playing }: Moment): Situation {
+    const lab = this.#lab;
+    const { view, feed, loss, acted, language, t } = lab;
+    const judged = `${lab.timeJumpCount} ${view.violations}`;
+    if (judged !== this.#judged) {
+      const all = lab.engine?.violations() ?? [];
+      this.violation = all.find(({ judge }) => judge === 'election-safety') ?? all[0];
+    }
+    this.#judged = judged;
+    if (acted !== this.#acted.count) this.#acted = { count: acted, tick: view.now };
+    const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss }, t);
+    const fresh = this.#overture?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing) };
+    const shown = this.situation;
+    const cause = `${judged} ${acted} ${language} ${this.#overture === undefined}`;
+    const dwell = shown?.name === 'two-leaders' ? DWELL_SURPRISE : DWELL;
+    const isSame = fresh.name === shown?.name;
+    const isUrgent = isSame ? this.isPaced : dwell === DWELL && URGENT.includes(fresh.name) && lab.playback.speed < FLOWS_FROM;
+    const isEarly = playing && cause === this.#told.cause && realTime - this.#told.at < dwell;
+    if (shown !== undefined && isEarly && !isUrgent) return shown;
+    this.#told = { cause, at: isSame && this.isPaced ? this.#told.at : realTime };
+    return (this.situation = fresh);
+  }
+
+  #next(usual: Step | undefined, playing: boolean): Step | undefined {
+    const lab = this.#lab;
+    const { bugs, story, view } = lab;
+    if (this.violation !== undefined) return bugs.length === 1 ? 'beside' : usual;
+    if (!playing && (view.now === 0 || view.now === this.#acted.tick)) return 'play';
+    const isScripted = view.now < (story?.until ?? 0);
+    return usual !== undefined && !isScripted && isPossible(usual, lab) ? usual : undefined;
+  }
+}

@@ -1,0 +1,90 @@
+import { css } from 'lit';
+
+/** The height is fixed; a text that is too long scrolls. */
+export const headlineStyles = css`
+  :host {
+    position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) auto;
+    column-gap: var(--gap-4);
+    height: calc(1.25 * var(--large) + 3.25rem);
+    --large: clamp(1.25rem, min(2.4vw, 4.2vh), 2.125rem);
+    --small: clamp(0.875rem, min(1.3vw, 2.4vh), 1.125rem);
+  }
+  .words {
+    overflow: auto;
+    overflow-wrap: anywhere;
+  }
+  #title {
+    font-size: var(--large);
+    font-weight: 700;
+    line-height: 1.25;
+    letter-spacing: -0.02em;
+    text-wrap: balance;
+  }
+  .second {
+    font-size: var(--small);
+    line-height: 1.4;
+    color: var(--muted);
+  }
+  .story {
+    font-size: calc(1.15 * var(--small));
+    font-weight: 600;
+    line-height: 1.3;
+  }
+  .told :is(#title, .second) {
+    display: inline;
+    font-size: calc(0.9 * var(--small));
+    letter-spacing: 0;
+    color: var(--muted);
+  }
+  .words.alarm #title {
+    color: var(--broken);
+  }
+  .steps {
+    display: flex;
+    align-items: start;
+    gap: var(--gap-2);
+  }
+  button {
+    min-height: 2.75rem;
+    border-radius: var(--round-3);
+    font-size: var(--size-3);
+  }
+  .primary {
+    padding-inline: var(--gap-4);
+    font-weight: 650;
+  }
+  .answer {
+    position: absolute;
+    z-index: 5;
+    inset: 3.25rem 0 auto auto;
+    max-width: 27rem;
+  }
+  .answer p {
+    padding: var(--gap-4);
+    border: 1px solid var(--line);
+    border-radius: var(--round-3);
+    background: var(--raised);
+    box-shadow: 0 0.5rem 1.75rem var(--shadow);
+    font-size: var(--size-3);
+  }
+  strong {
+    display: block;
+  }
+  @media (max-width: 759px) {
+    :host {
+      grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+      height: 8.5rem;
+    }
+    :host([scripted]) {
+      height: 11rem;
+    }
+    .steps > :last-child {
+      margin-inline-start: auto;
+    }
+    .answer {
+      top: 100%;
+    }
+  }
+`;

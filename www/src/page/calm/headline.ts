@@ -1,0 +1,97 @@
+/** The headline of the calm screen, with one next step. Its height never depends on its text. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import type { Translate } from '../../i18n/translate.ts';
+import { shared } from '../../ui/shared.styles.ts';
+import { headlineStyles } from './headline.styles.ts';
+import type { Step } from './situation.ts';
+import { calmTexts } from './texts.ts';
+
+export interface Headline {
+  readonly title: string;
+  readonly more: string;
+  /** The narration of a scenario, which takes the first place. */
+  readonly story?: string;
+  readonly isAlarm?: boolean;
+  readonly why?: string | undefined;
+  readonly next?: Step | undefined;
+}
+
+export class KvraftHeadline extends LitElement {
+  static override properties = {
+    t: { attribute: false },
+    said: { attribute: false, hasChanged: (a: unknown, b: unknown) => JSON.stringify(a) !== JSON.stringify(b) },
+    held: { state: true },
+    rule: { state: true },
+  };
+  static override styles = [shared, headlineStyles];
+
+  declare t: Translate;
+  declare said: Headline | undefined;
+  declare act: (step: Step) => void;
+  /** The step under the pointer, which stays until it is chosen or the pointer leaves. */
+  declare held: Step | undefined;
+  /** The open answer to "Why?". It stays while the run goes on, so that it can be read. */
+  declare rule: { readonly title: string; readonly text: string } | undefined;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.ownerDocument.addEventListener('pointerdown', this.#onPress);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.ownerDocument.removeEventListener('pointerdown', this.#onPress);
+  }
+
+  readonly #onPress = (event: Event): void => {
+    if (!event.composedPath().includes(this)) this.rule = undefined;
+  };
+
+  override render(): TemplateResult {
+    const { t, rule } = this;
+    const { title = '', more = '', story = '', isAlarm = false, why, next } = this.said ?? {};
+    const step = this.held ?? next;
+    const choose = (event: MouseEvent): void => {
+      if (step === undefined || 1 < event.detail) return;
+      this.held = undefined;
+      this.rule = undefined;
+      // The button may disappear, and the focus must not.
+      this.renderRoot.querySelector<HTMLElement>('.words')?.focus({ preventScroll: true });
+      this.act(step);
+    };
+    return html`
+      <div class="words ${story === '' ? '' : 'told'} ${isAlarm ? 'alarm' : ''}" tabindex="0" role="group" aria-labelledby="title">
+        ${story === '' ? nothing : html`<p class="story" data-testid="told">${story}</p>`}
+        <p id="title" data-testid="headline">${title}</p>
+        <p class="second" data-testid="subline">${more}</p>
+      </div>
+      <div class="steps" @keydown=${(event: KeyboardEvent) => event.key === 'Escape' && (this.rule = undefined)}>
+        ${
+          step === undefined
+            ? nothing
+            : html`<button
+                class=${step === 'skip' ? 'plain' : 'primary'}
+                data-testid="next-step"
+                @pointermove=${({ pointerType }: PointerEvent) => pointerType === 'mouse' && (this.held = step)}
+                @pointerleave=${() => (this.held = undefined)}
+                @click=${choose}
+              >
+                ${calmTexts(t)(`step.${step}`)}
+              </button>`
+        }
+        <button class="plain" aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>
+          ${t('narrator.why')}
+        </button>
+      </div>
+      <div class="answer" role="status">${rule && html`<p data-testid="why"><strong>${rule.title}</strong> ${rule.text}</p>`}</div>
+    `;
+  }
+
+  readonly #ask = async (): Promise<void> => {
+    const { said } = this;
+    const rules = this.rule === undefined ? await import('../../narration/raft-rules.ts').catch(() => undefined) : undefined;
+    this.rule = rules && said && { title: said.title, text: rules.ruleText(said.why ?? '', this.t) };
+  };
+}
+
+customElements.define('kvraft-headline', KvraftHeadline);

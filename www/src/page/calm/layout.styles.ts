@@ -1,0 +1,283 @@
+import { css } from 'lit';
+
+/** The arrangement of the calm screen. */
+export const layoutStyles = css`
+  :host([calm]:not([own])) {
+    --margin: clamp(0.75rem, 2.6vw, 2.5rem);
+    display: flex;
+    flex-direction: column;
+    gap: 0;
+    min-height: 34rem;
+    padding: 0 var(--margin);
+  }
+  main.calm {
+    flex: 1;
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr) clamp(18.5rem, 29vw, 30rem);
+    column-gap: var(--margin);
+    min-height: 0;
+    padding-top: 1.2vh;
+  }
+  main.calm:has(#space-time, #history) {
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+  }
+  :host([wide]:not([stage='logs'])) .scene {
+    display: none;
+  }
+  kvraft-headline, .time, :host([wide]:not([stage='logs'])) .aside {
+    grid-column: 1 / -1;
+  }
+  .scene, .picture, .aside, .upper, .lower {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .picture, .picture > kvraft-ring, :is(.upper, .lower) > :last-child {
+    flex: 1 1 auto;
+    min-height: 0;
+  }
+  .scene {
+    container: scene / inline-size;
+  }
+  .scene .key {
+    flex: none;
+    margin-inline: auto;
+  }
+  .corner {
+    position: absolute;
+    inset: 0 auto auto 0;
+    border-radius: var(--round-pill);
+  }
+  button.corner {
+    border-color: var(--line);
+  }
+  .corner.end {
+    inset: 0 0 auto auto;
+  }
+  .calm .past {
+    inset: -1.75rem 0 auto auto;
+    min-height: 0;
+    border: 0;
+    border-radius: var(--round-2);
+  }
+  .calm .past ~ .corner {
+    top: 1.25rem;
+  }
+  .actions {
+    display: grid;
+    grid-template-columns: repeat(4, auto);
+    justify-content: center;
+    gap: var(--gap-2);
+    padding-block: var(--gap-2) var(--gap-3);
+  }
+  .actions button {
+    gap: var(--gap-2);
+    min-height: 2.875rem;
+    padding: 0 var(--gap-4);
+    border-color: var(--hatch);
+    border-radius: var(--round-3);
+    font-size: var(--size-3);
+    font-weight: 650;
+  }
+  .actions svg {
+    width: 1.0625rem;
+    height: 1.0625rem;
+    stroke-width: 1.5;
+  }
+  .actions .pending {
+    border: 1px dashed var(--ink);
+    background: var(--tint);
+  }
+  .scene button[aria-pressed='true'] {
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  @container scene (max-width: 52rem) {
+    .actions button {
+      gap: 0.3125rem;
+      padding: 0 var(--gap-2);
+      font-size: var(--size-2);
+      font-weight: 500;
+    }
+  }
+  @container scene (max-width: 36rem) {
+    .actions {
+      grid-template-columns: 1fr 1fr;
+    }
+  }
+  .aside {
+    gap: var(--gap-1);
+    padding-bottom: var(--gap-3);
+  }
+  .upper {
+    flex: 0 1 auto;
+    max-height: 60%;
+    margin-bottom: var(--gap-1);
+  }
+  .tall .upper {
+    flex: 4 1 0;
+    max-height: none;
+  }
+  .tall .upper, .card {
+    border: 1px solid var(--line);
+    border-radius: var(--round-3);
+    background: var(--surface);
+    overflow: hidden;
+  }
+  .calm .stages, .switch {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 2px;
+    padding: 0;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--size-1);
+  }
+  .switch .tab {
+    padding: 2px 0.5rem 0;
+    border: 0;
+    border-bottom: 2px solid transparent;
+    border-radius: 0;
+    background: none;
+    color: var(--muted);
+  }
+  .switch .tab[aria-pressed='true'] {
+    border-color: var(--ink);
+    color: var(--ink);
+    font-weight: 650;
+  }
+  .lower {
+    flex: 1 1 0;
+    min-height: 4.75rem;
+  }
+  .card, .long {
+    min-height: 48%;
+  }
+  .card .switch {
+    justify-content: space-between;
+    padding-inline-start: var(--gap-4);
+    border: 0;
+  }
+  #judges {
+    padding-top: var(--gap-2);
+  }
+  .card.alarm {
+    border-color: var(--broken);
+  }
+  button.promises {
+    flex: none;
+    justify-content: start;
+    padding-inline: var(--gap-2);
+    font-size: var(--size-3);
+  }
+  .promises::before {
+    content: '✓' / '';
+  }
+  .calm button.promises.alarm {
+    color: var(--broken);
+    font-weight: 650;
+  }
+  .promises.alarm::before {
+    content: '✕' / '';
+  }
+  /* The console is one line. Its output opens above it while it has the focus, without moving anything. */
+  .line {
+    position: relative;
+    flex: none;
+    height: calc(var(--target) + 1rem);
+  }
+  .line kvraft-console {
+    position: absolute;
+    z-index: 3;
+    inset: auto 0 0;
+    border: 1px solid var(--line);
+    border-radius: var(--round-3);
+    background: var(--surface);
+  }
+  .line:not(.open, :focus-within) {
+    --output: none;
+    --output-line: 0;
+  }
+  .line.open, .line:is(.open, :focus-within) kvraft-console {
+    height: clamp(8rem, 22vh, 14rem);
+  }
+  .time {
+    display: flex;
+    align-items: center;
+    min-height: clamp(3.5rem, 8.5vh, 5rem);
+    margin-inline: calc(-1 * var(--margin));
+    padding-inline: var(--margin);
+    border-top: 1px solid var(--line);
+    background: var(--paper);
+  }
+  /* An enlarged laptop screen is narrow, but not a phone. */
+  @media (min-width: 760px) and (pointer: fine) {
+    :host([calm]) {
+      --target: 2rem;
+      --target-small: 1.75rem;
+      --target-row: 1.5rem;
+    }
+  }
+  @media (max-width: 759px) {
+    :host([calm]:not([own])) {
+      height: auto;
+      min-height: 100dvh;
+    }
+    main.calm {
+      display: flex;
+      flex-direction: column;
+      padding-top: var(--gap-1);
+    }
+    .picture {
+      flex: none;
+      height: clamp(20rem, 100svh - 22rem, 102vw);
+      margin-top: var(--gap-2);
+    }
+    .corner {
+      padding-inline: 0.625rem;
+      font-size: var(--size-1);
+    }
+    .calm .past {
+      position: static;
+      max-width: none;
+    }
+    .calm .past ~ .corner {
+      top: 0;
+    }
+    .aside {
+      flex: 1 0 auto;
+    }
+    .upper, .lower {
+      flex: none;
+      min-height: 0;
+      max-height: 28rem;
+    }
+    .tall .upper, .long {
+      flex: none;
+      height: 26rem;
+    }
+    .aside * {
+      scroll-margin-bottom: 4rem;
+    }
+    .time {
+      position: sticky;
+      z-index: 4;
+      bottom: 0;
+    }
+  }
+  @media print {
+    :host([calm]:not([own])), main.calm {
+      display: block;
+      height: auto;
+    }
+    kvraft-headline, .actions, .corner, .lower, .promises, .line, .time {
+      display: none;
+    }
+    .picture, .tall .upper {
+      flex: none;
+      height: 115mm;
+    }
+  }
+`;

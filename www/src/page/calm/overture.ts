@@ -1,0 +1,88 @@
+/** The introduction: a real run in which a leader is elected, a value is written, and the leader crashes. No DOM. */
+import { leaderOf } from '../../engine/frame.ts';
+import { runLine } from '../../simulation/command-runner.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import type { Situation, SituationName } from './situation.ts';
+
+/** With this seed each election has one candidate. A test checks the ticks below against the core. */
+export const OVERTURE_SEED = '12';
+
+interface Beat {
+  readonly tick: number;
+  /** Real ms until the next beat. */
+  readonly lasts: number;
+  readonly line?: string;
+  /** A headline in place of the usual one. */
+  readonly says?: SituationName;
+}
+
+const BEATS: readonly Beat[] = [
+  { tick: 0, lasts: 2000, says: 'intro' },
+  { tick: 169, lasts: 2100 },
+  { tick: 197, lasts: 2000 },
+  { tick: 225, lasts: 3800, line: 'put x 1' },
+  { tick: 265, lasts: 1500 },
+  { tick: 305, lasts: 1600 },
+  { tick: 320, lasts: 2200, line: 'crash leader' },
+  { tick: 474, lasts: 1800 },
+  { tick: 509, lasts: 2200, says: 'survived' },
+  { tick: 540, lasts: 2200, line: 'restart 1' },
+  { tick: 620, lasts: 0, says: 'turn' },
+];
+
+export class Overture {
+  /** Whether the half of the core that executes commands has arrived. Until then time waits at the first command. */
+  canAct = false;
+  readonly #lab: Lab;
+  #beat = 0;
+  /** The counts of actions and jumps after the last own one. Any other ends the introduction. */
+  #own: string;
+
+  constructor(lab: Lab) {
+    this.#lab = lab;
+    this.#own = this.#counts();
+  }
+
+  get isPlaying(): boolean {
+    return this.#beat < BEATS.length - 1;
+  }
+
+  get isInterrupted(): boolean {
+    return this.#own !== this.#counts() || (BEATS[this.#beat + 1]?.tick ?? Infinity) < this.#lab.view.now;
+  }
+
+  /** The virtual ms that pass in `elapsed` real ms; never beyond the tick of the next beat. */
+  span(elapsed: number, fraction: number): number | undefined {
+    const [beat, next] = BEATS.slice(this.#beat);
+    if (beat === undefined || next === undefined) return undefined;
+    const left = next.tick + 0.5 - this.#lab.view.now - fraction;
+    return Math.max(0, Math.min(left, (elapsed * (next.tick - beat.tick)) / beat.lasts));
+  }
+
+  /** Starts the next beat if it is due. */
+  follow(): void {
+    const next = BEATS[this.#beat + 1];
+    if (next?.tick !== this.#lab.view.now || (next.line !== undefined && !this.canAct)) return;
+    if (next.line !== undefined) runLine(this.#lab, next.line);
+    this.#beat++;
+    this.#own = this.#counts();
+  }
+
+  /** Runs the remaining beats at once. */
+  finish(): void {
+    for (const { tick } of BEATS.slice(this.#beat + 1)) {
+      this.#lab.moved((engine) => engine.seek(tick));
+      this.follow();
+    }
+  }
+
+  retell(usual: Situation): Situation {
+    const name = BEATS[this.#beat]?.says;
+    const told = name === undefined ? usual : { ...usual, name, params: { s: `S${leaderOf(this.#lab.view)?.id}` } };
+    return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: undefined };
+  }
+
+  #counts(): string {
+    return `${this.#lab.acted} ${this.#lab.timeJumpCount}`;
+  }
+}

@@ -1,0 +1,165 @@
+/** Connects the calm screen with the page: passes each frame to its views, and executes its steps. */
+import type { ReactiveController } from 'lit';
+import type { Presenter } from '../../controller/presenter.ts';
+import { loadStage } from '../../diagrams/diagram-tabs.ts';
+import { namedIn } from '../../narration/violation-text.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import type { Moment } from '../../simulation/playback.ts';
+import { textIn } from '../../simulation/scenario.ts';
+import type { PageState } from '../page-state.ts';
+import type { Digest } from './digest.ts';
+import { Director } from './director.ts';
+import type { Headline, KvraftHeadline } from './headline.ts';
+import './headline.ts';
+import { ValuePicture } from './picture.ts';
+import { wordsOf, type Step } from './situation.ts';
+import { calmTexts } from './texts.ts';
+import { ViewChoices } from './view-choices.ts';
+
+/** The bug that is offered to a reader who could not break the correct cluster. */
+const FIRST_BUG = 'vote-twice';
+
+export class CalmScreen implements ReactiveController {
+  readonly choices: ViewChoices;
+  readonly director: Director;
+  readonly picture = new ValuePicture();
+  /** The number of judges, and of those that report a violation. */
+  promises = { all: 0, broken: 0 };
+
+  readonly #page: PageState;
+  readonly #lab: Lab;
+  readonly #presenter: Presenter;
+  readonly #beside: (bug: string) => void;
+  /** Whether a violation has opened the judges. Unlike the reader's choice, this is not remembered. */
+  #isAlarmed = false;
+  #judged = '';
+  #arrangement = '';
+  #selection: PageState['selection'];
+
+  constructor(page: PageState, lab: Lab, presenter: Presenter, beside: (bug: string) => void) {
+    this.#page = page;
+    this.#lab = lab;
+    this.#presenter = presenter;
+    this.#beside = beside;
+    this.choices = new ViewChoices(() => page.requestUpdate());
+    this.director = new Director(lab);
+    page.addController(this);
+    if (!this.isShown) return;
+    page.names = this.choices.has('names');
+    page.stage = (['space-time', 'history'] as const).find((stage) => this.choices.has(stage)) ?? 'logs';
+    void loadStage(page.stage).then(() => lab.playback.invalidate());
+  }
+
+  /** Lessons and challenges have arrangements of their own. */
+  get isShown(): boolean {
+    return !this.choices.has('panels') && this.#page.guide === undefined;
+  }
+
+  get showsJudges(): boolean {
+    return this.#isAlarmed || this.choices.has('judges');
+  }
+
+  readonly toggleJudges = (): void => {
+    this.choices.set('judges', this.#page.selection !== undefined || !this.showsJudges);
+    this.#isAlarmed = false;
+    this.#page.selection = undefined;
+    this.#page.requestUpdate();
+  };
+
+  /** Switches between the calm screen and all panels, and keeps the focus on the way back. */
+  readonly togglePanels = async (): Promise<void> => {
+    this.choices.set('panels');
+    await this.#page.updateComplete;
+    this.#find<HTMLElement>('[data-testid=view]')?.focus();
+  };
+
+  readonly act = (step: Step): void => {
+    const { violation } = this.director;
+    if (step === 'skip') void this.director.skip();
+    else if (step === 'diagram') this.#page.choose('space-time');
+    else if (step === 'bug' || step === 'beside') this.#beside(this.#lab.bugs[0] ?? FIRST_BUG);
+    else if (step === 'moment' && violation !== undefined) this.#lab.travel.toFinding(violation.judge, violation.tick);
+    else this.director.act(step);
+  };
+
+  hostConnected(): void {
+    this.#page.renderRoot.addEventListener('toggle', this.#onToggle, { capture: true });
+  }
+
+  /** The menu closes together with a dialog that was opened from it. */
+  readonly #onToggle = (event: Event): void => {
+    const isDialog = (event.target as Element).matches('[role=dialog]');
+    if (isDialog && (event as ToggleEvent).newState === 'closed' && this.#find('[role=dialog]:popover-open') === null) {
+      this.#find<HTMLElement>('.choices:popover-open')?.hidePopover();
+    }
+  };
+
+  hostUpdated(): void {
+    const { isShown, choices } = this;
+    const { names, stage, searching, selection } = this.#page;
+    this.#lab.playback.pacer = isShown ? this.director.span : undefined;
+    this.#presenter.narrator = isShown ? this.#tell : undefined;
+    const arrangement = isShown ? `${choices.toString()} ${stage} ${searching}` : '';
+    if (arrangement !== this.#arrangement) this.#presenter.refill();
+    this.#arrangement = arrangement;
+    if (!isShown) return;
+    choices.set('names', names);
+    for (const each of ['space-time', 'history'] as const) choices.set(each, stage === each);
+    if (this.#lab.load.kind !== 'ready') this.#say({ title: this.#presenter.told().text, more: '' });
+    // On a phone the inspector is below the logs.
+    if (selection !== this.#selection && selection?.kind === 'entry') this.#find('#inspect')?.scrollIntoView({ block: 'nearest' });
+    this.#selection = selection;
+  }
+
+  /** Call it before each frame is drawn. */
+  prepare(moment: Moment): void {
+    this.director.follow();
+    if (!this.isShown) return;
+    this.director.read(moment);
+    this.picture.values = this.director.values;
+  }
+
+  /** Updates the texts, and returns the sentence for screen readers. */
+  readonly #tell = (moment: Moment): string => {
+    const lab = this.#lab;
+    const { director, picture } = this;
+    const situation = director.tell(moment);
+    const { violation, pending, values } = director;
+    const words = wordsOf(situation, lab.t);
+    const isAlarm = violation !== undefined;
+    const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : words.more;
+    const more = pending === undefined ? usual : calmTexts(lab.t)(pending === 'crash' ? 'calm.waits.crash' : 'calm.waits.cut');
+    const said = lab.story === undefined ? undefined : lab.engine?.told().filter(({ say }) => 0 < say.size).at(-1);
+    const story = said === undefined ? '' : textIn(said.say, lab.language);
+    const next = situation.next === 'diagram' && this.#page.stage !== 'logs' ? 'bug' : situation.next;
+    this.#say({ title: words.title, more, story, isAlarm, why: situation.why, next });
+    if (picture.hints !== (situation.name === 'turn')) lab.playback.invalidate();
+    picture.hints = situation.name === 'turn';
+    picture.accused = namedIn(violation?.facts ?? {});
+    for (const each of this.#page.renderRoot.querySelectorAll<Digest>('.digest:defined')) each.show(lab, values);
+    this.#countPromises();
+    return story !== '' && !isAlarm ? story : `${words.title} ${more}`;
+  };
+
+  #countPromises(): void {
+    const { engine, view, timeJumpCount } = this.#lab;
+    const judged = `${timeJumpCount} ${view.violations}`;
+    if (engine === undefined || judged === this.#judged) return;
+    this.#judged = judged;
+    const judges = engine.judges();
+    const broken = judges.filter(({ violations }) => 0 < violations).length;
+    if (broken === this.promises.broken && judges.length === this.promises.all) return;
+    this.#isAlarmed = 0 < broken;
+    this.promises = { all: judges.length, broken };
+    this.#page.requestUpdate();
+  }
+
+  #say(said: Headline): void {
+    const headline = this.#find<KvraftHeadline>('kvraft-headline');
+    if (headline !== null) headline.said = said;
+  }
+
+  #find<E extends Element>(selector: string): E | null {
+    return this.#page.renderRoot.querySelector<E>(selector);
+  }
+}

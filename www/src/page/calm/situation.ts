@@ -1,0 +1,157 @@
+/**
+ * Chooses the headline and the next step. It reads the state of the cluster before the latest event, so it cannot
+ * reassure while a promise is broken or a request hangs. Pure.
+ */
+import type { ViolationView } from '../../engine/engine.ts';
+import { traitsOf } from '../../engine/event-codes.ts';
+import { leaderOf, type ClientNode, type ClusterView, type ServerNode } from '../../engine/frame.ts';
+import { isTextKey, type Params, type Translate } from '../../i18n/translate.ts';
+import { narrate } from '../../narration/event-text.ts';
+import { breachText } from '../../narration/violation-text.ts';
+import type { Happening } from '../../simulation/event-feed.ts';
+import { countOf, inRole, isCut, reachOf, reachesMajority } from './majority.ts';
+import { calmTexts, type CalmKey } from './texts.ts';
+import { commandOf, type Values } from './values.ts';
+
+type Named<Key, Before extends string, After extends string = ''> = Key extends `${Before}${infer Name}${After}` ? Name : never;
+export type SituationName = Named<CalmKey, 'now.', '.more'>;
+export type Step = Named<CalmKey, 'step.'>;
+
+export interface Situation {
+  readonly name: SituationName;
+  readonly params?: Params;
+  /** The name of the rule behind it; see narration/raft-rules.ts. */
+  readonly why: string | undefined;
+  readonly next?: Step | undefined;
+}
+
+export interface Facts {
+  readonly view: ClusterView;
+  readonly values: Values;
+  /** The notable events, newest first. */
+  readonly events: readonly Happening[];
+  readonly violation: ViolationView | undefined;
+  /** The percentage of lost messages. */
+  readonly loss: number;
+}
+
+export function situationOf(facts: Facts, t: Translate): Situation {
+  const waiting = facts.view.clients.filter((each) => each.waiting).sort((a, b) => a.since - b.since);
+  const [client] = waiting;
+  return (
+    broken(facts, t) ??
+    waiting.map((each) => stuck(each, facts)).find((each) => each !== undefined) ??
+    leaderless(facts, t) ??
+    (client && request(client, facts)) ??
+    divided(facts) ??
+    latest(facts, t)
+  );
+}
+
+export function wordsOf({ name, params }: Situation, t: Translate): { readonly title: string; readonly more: string } {
+  const say = calmTexts(t);
+  return { title: say(`now.${name}`, params), more: say(`now.${name}.more`, params) };
+}
+
+export function promiseName(judge: string, t: Translate): string {
+  const key = `judge.${judge}`;
+  return isTextKey(key) ? t(key) : judge;
+}
+
+const VIOLATIONS: Readonly<Record<string, SituationName>> = {
+  'election-safety': 'broken.leaders',
+  'exactly-once': 'broken.twice',
+  'one-vote': 'broken.vote',
+  'fresh-reads': 'broken.stale',
+};
+
+function broken({ violation }: Facts, t: Translate): Situation | undefined {
+  if (violation === undefined) return undefined;
+  const params = { promise: promiseName(violation.judge, t), text: breachText(violation, t) };
+  return { name: VIOLATIONS[violation.judge] ?? 'broken', params, why: 'violation', next: 'moment' };
+}
+
+function stuck({ id, target }: ClientNode, { view }: Facts): Situation | undefined {
+  const leaders = inRole(view, 'leader');
+  const asked = leaders.find((each) => each.id === target);
+  // Without a majority anywhere, the reason is the same whichever server the client tries.
+  const leader = asked ?? (canAgree(view) ? undefined : leaders[0]);
+  if (leader === undefined || reachesMajority(leader, view)) return undefined;
+  return { name: 'stuck', params: { c: `C${id}`, ...reachFacts(leader, view) }, why: 'committed', next: repair(view) };
+}
+
+function leaderless({ view }: Facts, t: Translate): Situation | undefined {
+  if (!canAgree(view)) return { name: 'no-majority', why: 'committed', next: repair(view) };
+  const leader = leaderOf(view);
+  if (leader !== undefined && reachesMajority(leader, view)) return undefined;
+  const candidates = inRole(view, 'candidate').filter((each) => reachesMajority(each, view));
+  if (0 < candidates.length) {
+    const s = candidates.map(({ id }) => `S${id}`).join(t('list.comma'));
+    return { name: candidates.length === 1 ? 'candidate' : 'candidates', params: { s }, why: 'election-started' };
+  }
+  if (leader !== undefined) return { name: 'cut-off', params: reachFacts(leader, view), why: 'partitioned', next: 'ask-old' };
+  const lost = view.servers.find(({ id, status }) => status !== 'up' && view.servers.some((each) => each.leader === id));
+  if (lost !== undefined) return { name: 'lost', params: { s: `S${lost.id}` }, why: lost.status, next: 'write-now' };
+  return { name: 'no-leader', why: 'start' };
+}
+
+function request({ id, target, number, attempts }: ClientNode, { view, values, loss }: Facts): Situation {
+  const command = values.requests[id - 1];
+  const params = { c: `C${id}`, s: `S${target}`, value: command?.text ?? '', attempts };
+  const asked = view.servers[target - 1];
+  if (asked?.status !== 'up' || isCut(view, -id, target)) return { name: 'silent', params, why: 'called' };
+  if (view.servers.length < attempts || (0 < loss && 2 < attempts)) return { name: 'retries', params, why: 'called' };
+  if (command?.key === undefined) return { name: 'asks', params, why: 'called' };
+  const entry = values.logs[target - 1]?.find((each) => each.client === id && each.number === number);
+  const isCommitted = entry !== undefined && entry.index <= asked.commitIndex && attempts <= 1;
+  return { name: isCommitted ? 'committed' : 'writes', params, why: 'committed' };
+}
+
+function divided({ view }: Facts): Situation | undefined {
+  const [leader, old] = inRole(view, 'leader');
+  if (leader === undefined || old === undefined) return undefined;
+  const params = { s: `S${leader.id}`, old: `S${old.id}` };
+  return { name: 'two-leaders', params, why: 'partitioned', next: old.commitIndex < old.lastIndex ? repair(view) : 'ask-old' };
+}
+
+/** The latest news of a cluster that has a leader with a majority, and no open request. */
+function latest({ view, events, loss }: Facts, t: Translate): Situation {
+  const leader = leaderOf(view);
+  const facts = leader === undefined ? {} : reachFacts(leader, view);
+  const news = events.find(({ event, weight }) => weight === 4 || event.kind === 'returned' || traitsOf(event.kind).byHand);
+  const mend = repair(view);
+  if (news === undefined) {
+    const text = calmTexts(t)('calm.reach', { have: 0, all: 0, ...facts });
+    return { name: 'leads', params: { ...facts, text }, why: 'quiet', next: mend ?? 'write-now' };
+  }
+  const { event, context } = news;
+  const { text, why } = narrate(event, context, t);
+  const { key, text: value } = commandOf(context.command ?? '');
+  const params = { ...facts, text, value, loss, c: `C${event.client}`, p: `S${event.server}`, result: context.result ?? '' };
+  const say = (name: SituationName, next: Step): Situation => ({ name, params, why, next });
+  if (event.kind === 'became-leader') return say('elected', 'write-now');
+  if (event.kind === 'gave-up') return say('gave-up', 'read');
+  if (event.kind === 'returned' && context.result !== undefined) {
+    if (key === undefined || context.result !== 'OK') return say('reply', mend ?? 'diagram');
+    return { ...say('committed', mend ?? 'read'), why: 'committed' };
+  }
+  if (event.kind === 'crashed') return say('down', 'write-now');
+  if (event.kind === 'restarted') return say('back', mend ?? 'cut-now');
+  if (event.kind === 'healed') return say('healed', mend ?? 'bug');
+  if (event.kind === 'tuned' && 0 < loss) return say('lossy', 'write-now');
+  return say(mend === undefined ? 'leads' : 'reduced', 'write-now');
+}
+
+/** Whether any server reaches a majority. */
+export function canAgree(view: ClusterView): boolean {
+  return view.servers.some((each) => reachesMajority(each, view));
+}
+
+export function repair(view: ClusterView): Step | undefined {
+  if (0 < view.cuts.length) return 'heal';
+  return view.servers.some(({ status }) => status !== 'up') ? 'restart' : undefined;
+}
+
+function reachFacts(server: ServerNode, view: ClusterView): Params {
+  return { s: `S${server.id}`, ...countOf(server, reachOf(server, view)) };
+}

@@ -1,0 +1,54 @@
+/** The commands behind the four actions and the suggested next steps. No DOM. */
+import { teachingPartition } from '../../cluster/menu-items.ts';
+import { leaderOf } from '../../engine/frame.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import { inRole } from './majority.ts';
+import type { Step } from './situation.ts';
+
+/** The commands of a step at this moment; undefined if it has to wait for a leader. */
+export function linesOf(step: Step, { view, loss, engine }: Lab): readonly string[] | undefined {
+  const leader = leaderOf(view);
+  const recording = engine?.recording() ?? '';
+  const client = `c${view.clients.find(({ waiting }) => !waiting)?.id ?? 1}`;
+  const written = [...recording.matchAll(/\b(?:put|append) ("(?:\\.|[^"\\])*"|\S+)/g)];
+  const put = `${client} put x ${written.length + 1}`;
+  const heal = view.cuts.length === 0 ? [] : ['heal'];
+  const restart = view.servers.flatMap(({ id, status }) => (status === 'up' ? [] : `${status === 'paused' ? 'resume' : 'restart'} ${id}`));
+  switch (step) {
+    case 'crash':
+      return leader && [`crash ${leader.id}`];
+    case 'cut':
+    case 'cut-now':
+      return leader && [teachingPartition(view, leader.id)];
+    case 'write':
+    case 'write-now':
+      return [put];
+    case 'ask-old':
+      return [`${put} @${inRole(view, 'leader').at(-1)?.id ?? 1}`];
+    case 'read':
+      return [`${client} get ${written.at(-1)?.[1] ?? 'x'}`];
+    case 'lose':
+      return [loss === 0 ? 'loss 20' : 'loss 0'];
+    case 'work':
+      return [areWorking(recording) ? 'all rest' : 'all work 20 50'];
+    case 'heal':
+      return heal;
+    case 'restart':
+      return restart;
+    case 'repair':
+      return [...heal, ...restart, ...(loss === 0 ? [] : ['loss 0'])];
+    default:
+      return [];
+  }
+}
+
+/** Whether all clients were told to send requests by themselves. */
+export function areWorking(recording: string): boolean {
+  return recording.match(/^\d+ all (work|rest)/gm)?.at(-1)?.endsWith('work') ?? false;
+}
+
+/** Whether the run has the clients or servers that a step needs. */
+export function isPossible(step: Step, { view }: Lab): boolean {
+  if (step === 'cut' || step === 'cut-now') return 1 < view.servers.length;
+  return 0 < view.clients.length || !['write', 'write-now', 'ask-old', 'read', 'work'].includes(step);
+}

@@ -1,0 +1,102 @@
+import { css } from 'lit';
+
+/** The top of the calm screen, and its menus. */
+export const topBarStyles = css`
+  .bar {
+    gap: 2px;
+    min-height: 3.5rem;
+  }
+  .bar > button {
+    padding-inline: 0.625rem;
+    font-size: var(--size-3);
+  }
+  .bar > .seek {
+    margin-inline: auto var(--gap-2);
+    color: var(--muted);
+    font-size: var(--size-2);
+  }
+  .choices {
+    inset: 3.25rem var(--margin) auto auto;
+    width: 17rem;
+    max-height: calc(100dvh - 4rem);
+    padding: var(--gap-2);
+    border: 1px solid var(--line);
+    border-radius: var(--round-3);
+    background: var(--raised);
+    color: inherit;
+    box-shadow: 0 0.5rem 1.75rem var(--shadow);
+    font-size: var(--size-3);
+  }
+  .choices > :is(button.plain, label) {
+    display: flex;
+    justify-content: start;
+    gap: var(--gap-2);
+    width: 100%;
+    min-height: max(2.25rem, var(--target));
+    padding: 0 var(--gap-2);
+    color: var(--ink);
+    cursor: pointer;
+  }
+  .choices [type='checkbox'] {
+    flex: none;
+    width: 1rem;
+    height: 1rem;
+    margin: 0;
+  }
+  .choices hr {
+    border: 0;
+    border-top: 1px solid var(--line);
+  }
+  .choices .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-2);
+    padding-inline: var(--gap-2);
+  }
+  .choices .row label {
+    flex: 1 0 60%;
+  }
+  .choices .row :is(input, select) {
+    flex: 1;
+    width: 0;
+  }
+  .choices .name {
+    width: 4em;
+  }
+  @media (min-width: 1000px) and (max-width: 1439px) {
+    .to-calm span {
+      display: none;
+    }
+  }
+  @media (max-width: 1099px) {
+    .seek span {
+      display: none;
+    }
+    .bar > .seek {
+      margin-inline-end: 0;
+      border-color: transparent;
+      background: none;
+    }
+  }
+  @media (min-width: 800px) {
+    .bar .choices > button.narrow {
+      display: none;
+    }
+  }
+  @media (max-width: 799px) {
+    .bar {
+      gap: 0;
+      min-height: 3rem;
+    }
+    .bar h1 {
+      padding: 0;
+    }
+    .bar > button {
+      padding-inline: 0.375rem;
+      font-size: var(--size-2);
+    }
+    .bar > .roomy {
+      display: none;
+    }
+  }
+`;

@@ -1,0 +1,155 @@
+import { readFileSync } from 'node:fs';
+
+import { beforeAll, expect, test, vi } from 'vitest';
+
+import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { fitted } from '../src/cluster/message-glyphs.ts';
+import { Director } from '../src/page/calm/director.ts';
+import { tallyOf } from '../src/page/calm/majority.ts';
+import { OVERTURE_SEED } from '../src/page/calm/overture.ts';
+import { wordsOf } from '../src/page/calm/situation.ts';
+import { areWorking } from '../src/page/calm/steps.ts';
+import { carriedBy, commandOf, storedOn } from '../src/page/calm/values.ts';
+import { runLines } from '../src/simulation/command-runner.ts';
+import { Lab } from '../src/simulation/lab.ts';
+
+let frame: ((time: number) => void) | undefined;
+
+beforeAll(() => {
+  initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
+  vi.stubGlobal('requestAnimationFrame', (callback: typeof frame) => ((frame = callback), 1));
+  // The core's budget for a frame never runs out, however busy the machine is.
+  vi.spyOn(performance, 'now').mockReturnValue(0);
+  vi.spyOn(Date, 'now').mockReturnValue(0);
+});
+
+/** The real core under a director, with frames at simulated times. */
+async function directed() {
+  const lab = new Lab();
+  await lab.open({ servers: 5, clients: 2 }, OVERTURE_SEED);
+  const director = new Director(lab);
+  const titles: string[] = [];
+  lab.playback.pacer = director.span;
+  lab.onframe = (moment) => {
+    director.follow();
+    director.read(moment);
+    if (lab.engine !== undefined) lab.feed.read(lab.engine, lab.view);
+    lab.feed.tell(moment.realTime, moment.playing);
+    const { title, more } = wordsOf(director.tell(moment), lab.t);
+    expect(title + more).not.toMatch(/[{}]|undefined/);
+    if (title !== titles.at(-1)) titles.push(title);
+  };
+  let time = 0;
+  const watch = (seconds: number, gap = 50): void => {
+    lab.playback.play();
+    for (const end = time + 1000 * seconds; time < end; time += gap) frame?.(time);
+  };
+  const at = (tick: number, ...lines: string[]): void => {
+    lab.moved((engine) => engine.seek(tick));
+    runLines(lab, lines);
+    frame?.(time);
+  };
+  return { lab, director, titles, watch, at };
+}
+
+test.each([16, 100])('the introduction tells its story in 23 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
+  const played = await directed();
+  await played.director.introduce(false);
+  played.watch(23, gap);
+  expect(played.titles).toEqual([
+    'Five servers keep one store.',
+    'S1 asks for votes.',
+    'S1 is the leader.',
+    'C1 writes x = 1.',
+    'x = 1 is committed.',
+    'The leader, S1, is down.',
+    'S3 asks for votes.',
+    'S3 takes over. x is still 1.',
+    'S1 is back.',
+    'Your turn. Can you make them forget x?',
+  ]);
+  const skipped = await directed();
+  await skipped.director.introduce(true);
+  skipped.at(played.lab.view.now);
+  expect(skipped.lab.engine?.hash()).toBe(played.lab.engine?.hash());
+  expect([1, 2, 3, 4, 5].map((id) => storedOn(skipped.director.values, id)?.text)).toEqual(Array(5).fill('x = 1'));
+});
+
+test('an action ends the introduction, and waits for a leader if it needs one', async () => {
+  const { lab, director, watch } = await directed();
+  await director.introduce(false);
+  director.act('crash');
+  expect(director.pending).toBe('crash');
+  watch(30);
+  expect(lab.engine?.recording().trim()).toMatch(/^\d+ crash 1$/);
+});
+
+test('a waiting action does not reach into another run', async () => {
+  const { lab, director, watch } = await directed();
+  director.act('cut');
+  lab.restart({});
+  watch(15);
+  expect(lab.engine?.recording()).toBe('');
+});
+
+test('a value travels, is counted, and reaches a store only when it is applied', async () => {
+  const { lab, director, at } = await directed();
+  const carried = () => lab.view.messages.flatMap((each) => carriedBy(each, lab.view, director.values) ?? []);
+  at(225, 'put x 1');
+  expect(carried()).toEqual(['x = 1']);
+  at(245);
+  expect(carried()).toHaveLength(4);
+  expect(tallyOf(lab.view, director.values)).toMatchObject({ kind: 'copies', have: 1, needed: 3, all: 5 });
+  at(265);
+  expect(tallyOf(lab.view, director.values)?.kind).toBe('committed');
+  expect([1, 2].map((id) => storedOn(director.values, id)?.text)).toEqual(['x = 1', undefined]);
+});
+
+test('neither the headline nor the narrator reassures while a request hangs', async () => {
+  const { lab, director, titles, watch, at } = await directed();
+  at(300, 'crash 2', 'crash 3', 'crash 4', 'put z 9');
+  watch(40);
+  expect(titles).toEqual(['C1 is stuck: S1 reaches only 2 of 5.']);
+  expect(lab.feed.told?.event.kind).not.toBe('quiet');
+  expect(director.situation?.next).toBe('restart');
+  director.act('restart');
+  watch(30);
+  expect(titles.at(-1)).toBe('z = 9 is committed.');
+});
+
+test('after a cut the next steps lead to the old leader, and back', async () => {
+  const { director, titles, watch, at } = await directed();
+  at(300);
+  director.act('cut');
+  watch(20);
+  expect([titles.at(-1), director.situation?.next]).toEqual(['Two leaders!', 'ask-old']);
+  director.act('ask-old');
+  watch(1);
+  expect([titles.at(-1), director.situation?.next]).toEqual(['C1 is stuck: S1 reaches only 2 of 5.', 'heal']);
+});
+
+test('two candidates are both named before one wins', async () => {
+  const { lab, titles, watch } = await directed();
+  lab.playLink('AYD9W3siZm9ybWF0IjoxLCJtZW1iZXJzIjo1LCJzZWVkIjoyMzg0NjE4NTY3NDE5NDEsImNsZXJrIjp7ImdpdmVfdXBfYWZ0ZXIiOjgwMDB9LCJ1bnRpbCI6MTIwNH22BQEChQQ');
+  watch(24);
+  expect(titles.slice(-2)).toEqual(['S1, S5 compete for votes.', 'S5 is the leader.']);
+});
+
+test('busy clients can be switched on and off, with words for every moment', async () => {
+  const { lab, director, watch } = await directed();
+  for (const step of ['work', 'lose', 'cut', 'crash', 'repair'] as const) {
+    director.act(step);
+    watch(20, 100);
+  }
+  expect(areWorking(lab.engine?.recording() ?? '')).toBe(true);
+  director.act('work');
+  expect(areWorking(lab.engine?.recording() ?? '')).toBe(false);
+  expect(lab.transcript.entries.filter(({ kind }) => kind === 'error')).toEqual([]);
+  expect([lab.loss, lab.view.cuts]).toEqual([0, []]);
+});
+
+test('quoted and long values stay readable', () => {
+  expect(commandOf('append "a b" "c d"')).toEqual({ key: 'a b', text: 'a b += c d' });
+  expect(commandOf('get x')).toEqual({ key: undefined, text: 'get x' });
+  expect(fitted('键 = 很长很长的值', 10).text).toBe('键 = 很长…');
+});
