@@ -26,7 +26,7 @@ var bugs = [][3]string{
 	{"old-snapshot", "SnapshotUnreliable3D", `"committed-cut"`},
 	{"index-out-of-range", "Snapshot3D", `"stall-panic"`},
 	{"apply-under-lock", "Snapshot3D", `"stall-lock"`},
-	{"apply-out-of-order", "Snapshot3D", `applied index \d+ after`},
+	{"apply-out-of-order", "Snapshot3D", `"applied-gap"`},
 	{"no-sleep", "InitialElection3A", `"stall-spin"`},
 	{"ignores-kill", "Persist3C", `"killed-sends"`},
 	{"too-many-heartbeats", "InitialElection3A", "requests in two idle seconds"},

@@ -64,6 +64,15 @@ func TestTheLinesAgreeWithEachOther(t *testing.T) {
 	}
 }
 
+func TestAnotherWriterCannotMixIntoTheTrace(t *testing.T) {
+	other := must(os.Create(filepath.Join(t.TempDir(), "raft.jsonl")))
+	defer other.Close()
+	o := tapAlone(t, "lab/raft", "-virtual -run Rejoin -o "+other.Name()).exits(0)
+	must(other.WriteString("another run"))
+	o.file = other.Name()
+	o.trace().says(`"e":"test"`).lacks("another run")
+}
+
 func TestLabsWithoutGoMod(t *testing.T) {
 	for name, prefix := range map[string]string{"GOPATH": `"`, "relative imports": `"../`, "deep in GOPATH": `"course/src/`} {
 		t.Run(name, func(t *testing.T) {

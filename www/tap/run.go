@@ -116,7 +116,10 @@ func firstPlace(stack, root string) string {
 
 // record runs the tests as go test would, and keeps all their traces.
 func (r *runner) record(tests []string) (clean bool, err error) {
-	out, err := os.Create(r.out)
+	if err := r.publish(nil); err != nil {
+		return false, err
+	}
+	out, err := os.Create(filepath.Join(r.scratch, "all.jsonl"))
 	if err != nil {
 		return false, err
 	}
@@ -134,11 +137,26 @@ func (r *runner) record(tests []string) (clean bool, err error) {
 			failed++
 		}
 	}
+	traces, err := os.ReadFile(out.Name())
+	if err == nil {
+		err = r.publish(traces)
+	}
+	if err != nil {
+		return false, err
+	}
 	fmt.Printf("\n%d of %s passed. %s\n", runs-failed, counted(runs, "test"), r.judge.describe())
-	report, violated, err := r.judge.check(r.out)
-	fmt.Print(report)
+	report, violated, err := r.judge.check(out.Name())
+	fmt.Print(strings.ReplaceAll(report, out.Name(), r.out))
 	r.pointToTrace()
 	return failed == 0 && !violated && r.ctx.Err() == nil, err
+}
+
+// publish makes a new file. Two taps that wrote into one would mix their runs, and a mixed run shows false violations.
+func (r *runner) publish(trace []byte) error {
+	if old, err := os.Lstat(r.out); err == nil && old.Mode().IsRegular() {
+		os.Remove(r.out)
+	}
+	return os.WriteFile(r.out, trace, 0644)
 }
 
 func (r *runner) pointToTrace() {

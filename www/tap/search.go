@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -24,7 +23,7 @@ type judged struct {
 
 // search runs each test with each seed, until one run fails or has a violation.
 func (r *runner) search(tests []string) (bool, error) {
-	if err := os.WriteFile(r.out, nil, 0644); err != nil {
+	if err := r.publish(nil); err != nil {
 		return false, err
 	}
 	fmt.Printf("%s with %s. %s\n", counted(len(tests), "test"), counted(r.seeds, "seed"), r.judge.describe())
@@ -50,7 +49,7 @@ func (r *runner) search(tests []string) (bool, error) {
 		}
 	}
 	progress()
-	if err := os.WriteFile(r.out, last.trace, 0644); err != nil {
+	if err := r.publish(last.trace); err != nil {
 		return false, err
 	}
 	if last.err != nil || last.trace == nil {
