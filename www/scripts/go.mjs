@@ -45,8 +45,10 @@ export async function buildModule(bug = '') {
 
 /** The path of the command, built as for its other tests. */
 export async function builtCommand() {
-  const output = await must('cargo', ['build', '--package', 'kvraft-tests', '--bin', 'kvraft-lab', '--message-format=json']);
-  return JSON.parse(/"executable":("[^"]*kvraft-lab[^"]*")/.exec(output)[1]);
+  // With the packages of the step "cargo test", so that nothing is compiled a second time.
+  const packages = ['--workspace', '--exclude', 'kvraft-peers', '--exclude', 'kvraft-bind'];
+  const output = await must('cargo', ['test', ...packages, '--test', 'guides', '--no-run', '--message-format=json']);
+  return JSON.parse(/"executable":("[^"]*kvraft-lab(?:\.exe)?")/.exec(output)[1]);
 }
 
 /** Checks the format of all Go sources, vets them, and runs their tests. */
