@@ -13,13 +13,15 @@ use std::process::{Command, Output};
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 
 /// The pages for users, which exist in both languages.
-const PAGES: [&str; 13] = [
+const PAGES: [&str; 15] = [
     "index.md",
     "page.md",
     "actions.md",
     "scenarios.md",
     "command.md",
     "histories.md",
+    "own-raft.md",
+    "tracing-locks.md",
     "text-logs.md",
     "seeds.md",
     "teachers.md",

@@ -11,8 +11,8 @@ import { guidePages } from '../scripts/guides.mjs';
 const pages = guidePages() as ReadonlyMap<string, string>;
 const gallery = galleryFiles() as ReadonlyMap<string, string>;
 const isPublic = (path: string): boolean => existsSync(fileURLToPath(new URL(`../public/${path}`, import.meta.url)));
-/** Files that embed.mjs builds after the page. */
-const LATER = /^(embed\/|kvraft-lab\.tgz$)/;
+/** Files that embed.mjs builds after the page, and the one that tap.mjs joins. */
+const LATER = /^(embed\/|kvraft-lab\.tgz$|kvraft-tap\.go$)/;
 
 describe.each([...pages.keys()])('%s', (place) => {
   const page = pages.get(place) ?? '';
