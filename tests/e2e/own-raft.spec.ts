@@ -70,7 +70,7 @@ test('the answer is a sentence, a variable and a place, with its proof and cause
   await expect(room.getByTestId('own-headline')).toHaveText(TWICE);
   await expect(room.getByTestId('own-headline')).toBeFocused();
   await expect(room.getByTestId('own-clue')).toContainText(/votedFor was still -1\..*election\.go:34/s);
-  await expect(room.getByText('The test passes all the same.')).toBeVisible();
+  await expect(room.getByText('The test misses 2 broken promises.')).toBeVisible();
   await expect(room.getByTestId('own-causes').locator('s', { hasText: 'A crash loses the vote' })).toBeVisible();
   await expect(room.getByRole('link', { name: 'Take the lesson' })).toHaveAttribute('href', /\?lesson=elections/);
   for (const answer of ['broken', 'holds', 'untold']) await expect(room.locator(`li[data-standing=${answer}]`).first()).toBeVisible();
@@ -93,6 +93,8 @@ test('the answer is a sentence, a variable and a place, with its proof and cause
 
   await room.getByTestId('language').click();
   await expect(room.getByTestId('own-headline')).toHaveText('S0 在任期 4 投了两次票：先给 S2，又给 S1。');
+  await room.locator('li[data-standing=broken] > button').last().click();
+  await expect(room.getByText('原因可能是更早的那次违反。')).toBeVisible();
 });
 
 test('a correct Raft runs beside it on one clock, and opens in the laboratory', async ({ lab, page }) => {
@@ -123,6 +125,16 @@ test('clean runs, a standstill and calls of clients, dropped anywhere', async ({
   const call = { e: 'call', client: 1, key: 'x' };
   await drop(page, lines({ ...call, op: 'put', value: '1', answer: 'OK', call: 1, return: 2 }, { ...call, op: 'get', answer: { value: '2' }, call: 3, return: 4 }), 'raft.jsonl');
   await expect(room.getByTestId('verdict')).toHaveClass(/broken/);
+});
+
+test('the failed test is in sight among many, and the logs open at the entry of the finding', async ({ lab }) => {
+  const room = await enter(lab);
+  const passed = Array.from({ length: 30 }, (_, i) => lines({ e: 'run', test: `Test${i}` }, { e: 'test', ok: true }));
+  await choose(room, passed.join('') + trace('lost-entry'));
+  await expect(room.getByTestId('own-tests').locator('[aria-current=true]')).toBeInViewport();
+  await room.getByRole('tab', { name: 'Logs' }).press('Enter');
+  const index = await room.locator('tr.shown').getAttribute('data-index');
+  await expect(room.getByTestId('own-headline')).toContainText(new RegExp(`(index|entry) ${index}\\b`));
 });
 
 test('what a trace does not say is shown as unknown', async ({ lab }) => {

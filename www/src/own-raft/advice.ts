@@ -62,6 +62,7 @@ export interface Comparison {
 export function sameOnCorrect(both: Comparison | undefined, speech: Speech): TemplateResult {
   const { say } = speech;
   if (both === undefined) return html`<section><h3>${say('same')}</h3><p class="muted">${say('same.none')}</p></section>`;
+  const hasEntries = both.yours.servers.some(({ lastIndex }) => 0 < lastIndex);
   const row = (side: 'yours' | 'correct'): TemplateResult => {
     const { servers, first = 1 } = both[side];
     const { election } = both;
@@ -70,11 +71,13 @@ export function sameOnCorrect(both: Comparison | undefined, speech: Speech): Tem
       const [look, hue] = election === undefined ? [status === 'up' ? role : status, term] : hasWon ? ['leader', election.term] : ['', 0];
       return html`<i class=${look} data-hue=${0 < hue ? hueOf(hue) : nothing}>${id + first - 1}</i>`;
     };
+    const indexes = servers.map(({ labels, commitIndex }) => labels?.commit ?? commitIndex).join(' · ');
     const winners = election?.[side].map((id) => partyName(id, first)).join(say('and')) ?? '';
     return html`<dt>${say(side)}</dt>
       <dd>
         <span class="chips" aria-hidden="true">${servers.map(chip)}</span>
         ${election === undefined ? leadersText(both[side], speech) : say(winners === '' ? 'won.nobody' : 'won', { servers: winners, term: election.term })}
+        ${election === undefined && hasEntries ? html`<small class="muted">${say('commits', { indexes })}</small>` : nothing}
       </dd>`;
   };
   return html`<section data-testid="own-same">

@@ -68,6 +68,10 @@ export const commonStyles = css`
     font-weight: 400;
     overflow-wrap: anywhere;
   }
+  /* A line must not break after the hyphen of a flag. */
+  .command code span {
+    display: inline-block;
+  }
   .command button {
     padding: 0;
   }

@@ -38,6 +38,7 @@ export function factsTable(scene: Scene, finding: DiagnosisView | undefined, ins
   const hasEntries = moment.servers.some(({ reach, commit }) => 0 < (reach ?? commit?.[0] ?? 0));
   const isOfVotes = !hasEntries || OF_VOTES.includes(finding?.property ?? '');
   const heads = isOfVotes ? [say('fact.granted'), moment.names.vote] : [say('fact.log'), say('fact.commit'), say('fact.applied')];
+  const shown = (fact: Fact): string | undefined => fact && `${fact[0]}${scene.recording.core.line(fact[1])?.is_guess ? '?' : ''}`;
   const row = (known: KnownServerView): TemplateResult => {
     const { server, term } = known;
     const facts = isOfVotes ? [known.vote] : [known.last, known.commit, known.applied];
@@ -46,9 +47,9 @@ export function factsTable(scene: Scene, finding: DiagnosisView | undefined, ins
     const isTwice = isAccused && finding.property === 'one-vote' && 1 < known.granted.length;
     return html`<tr class=${isAccused ? 'accused' : ''} data-server=${server}>
       <th scope="row"><button class="plain" title=${say('inspect.open')} @click=${() => inspect(server)}>S${server}</button></th>
-      <td class="term" data-hue=${0 < (term?.[0] ?? 0) ? hueOf(term?.[0] ?? 0) : nothing}>${term?.[0] ?? unknown(speech)}</td>
-      ${isOfVotes ? html`<td class=${isTwice ? 'alarm' : ''}>${granted(known)?.[0] ?? (known.vote?.[0] === server ? say('fact.itself') : '')}</td>` : nothing}
-      ${facts.map((fact) => html`<td>${fact?.[0] ?? unknown(speech)}</td>`)}
+      <td class="term" data-hue=${0 < (term?.[0] ?? 0) ? hueOf(term?.[0] ?? 0) : nothing}>${shown(term) ?? unknown(speech)}</td>
+      ${isOfVotes ? html`<td class=${isTwice ? 'alarm' : ''}>${shown(granted(known)) ?? (known.vote?.[0] === server ? say('fact.itself') : '')}</td>` : nothing}
+      ${facts.map((fact) => html`<td>${shown(fact) ?? unknown(speech)}</td>`)}
       <td class="muted">${known.is_down ? speech.t('status.crashed') : records.length === 0 ? '' : age(Math.min(...records), scene)}</td>
     </tr>`;
   };

@@ -55,6 +55,7 @@ function understood(evidence: Evidence, speech: Speech): TemplateResult {
       <rect width=${percent(evidence.understood, lines)} height="1"></rect>
       <rect width=${percent(with_term, lines)} height="1"></rect>
     </svg>
+    <p class="key muted" aria-hidden="true"><i></i>${say('read.with-term')} <i></i>${say('read.without-term')}</p>
     <h3 class="found" tabindex="-1">${headline(runs, run, finding, speech)}</h3>
     ${quoted(evidence, finding?.lines ?? [])}
     <dl>

@@ -83,8 +83,9 @@ export const resultStyles = css`
     justify-content: space-between;
     padding: var(--gap-1) 0.375rem;
   }
-  .tests {
-    max-height: 17rem;
+  .tests:has(.open) {
+    position: relative;
+    max-height: 18.25rem;
     overflow: auto;
   }
   .list li > button, .list .line {

@@ -1,5 +1,5 @@
 /** A file that was read: the answer, the tests, the views of one run, and the advice. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { DiagnosisView, Evidence, JudgedRun } from '../engine/evidence.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -60,6 +60,14 @@ export class KvraftOwnResult extends LitElement {
     this.#open(mostUrgent(runs) ?? (runs.length === 1 || style !== 'trace' ? longest(runs) : undefined));
   }
 
+  /** Scrolls the list of tests to the open one, without moving the page. */
+  protected override updated(changed: PropertyValues<this>): void {
+    const open = this.renderRoot.querySelector<HTMLElement>('.tests .open');
+    const list = open?.parentElement;
+    if (!changed.has('recording') || open == null || list == null) return;
+    list.scrollTop = Math.min(open.offsetTop, Math.max(list.scrollTop, open.offsetTop + open.offsetHeight - list.clientHeight));
+  }
+
   readonly #open = (run?: JudgedRun, finding = run && firstFinding(run)): void => {
     const { recording, correct } = this;
     this.finding = finding;
@@ -100,7 +108,7 @@ export class KvraftOwnResult extends LitElement {
         ${finding && [causes(finding, speech), rule(finding, speech)]}
         ${recording === undefined ? this.#invitation() : this.correct === undefined ? nothing : sameOnCorrect(this.#comparison(recording), speech)}
         ${
-          finding === undefined && this.origin !== 'program'
+          finding === undefined && this.origin !== 'program' && this.evidence.style === 'trace'
             ? html`<section><h3>${speech.say('ci')}</h3><p>${speech.say('ci.note')}</p>${commandLine('kvraft-lab check raft.jsonl', speech)}</section>`
             : nothing
         }
@@ -124,7 +132,8 @@ export class KvraftOwnResult extends LitElement {
     const why = style !== 'trace' ? 'text' : mostUrgent(runs) === undefined ? 'rare' : origin;
     // A run with a seed came from virtual time, where a seed does not repeat a run exactly.
     const whole = why === 'rare' || run?.seed !== undefined ? `${this.recording === undefined ? TAP : command} -virtual -seeds 100` : command;
-    return html`<div class="again" data-testid="own-again"><p class="muted">${speech.say(`again.${why}`)}</p>${commandLine(whole, speech)}</div>`;
+    const link = why === 'text' ? html`<a href="./kvraft-tap.go" download>${speech.say('door.save.link')}</a>` : nothing;
+    return html`<div class="again" data-testid="own-again"><p class="muted">${speech.say(`again.${why}`)} ${link}</p>${commandLine(whole, speech)}</div>`;
   }
 
   #invitation(): TemplateResult | undefined {

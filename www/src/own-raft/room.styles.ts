@@ -190,6 +190,19 @@ export const roomStyles = css`
   .share rect + rect {
     fill: var(--ink);
   }
+  .key {
+    margin-top: -0.5rem;
+    font-size: var(--size-1);
+  }
+  .key i {
+    display: inline-block;
+    margin-inline-end: var(--gap-1);
+    border: 0.25rem solid var(--ink);
+  }
+  .key i + i {
+    margin-inline-start: var(--gap-3);
+    border-color: var(--faint);
+  }
   .quoted {
     padding: var(--gap-1) var(--gap-3);
     border-radius: var(--round-2);

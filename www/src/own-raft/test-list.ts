@@ -27,9 +27,10 @@ export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefi
   const chosen = (event: Event): void => open(runs[Number((event.target as HTMLSelectElement).value)]);
   return html`<section data-testid="own-tests">
     <h3>${say('tests')} <span class="muted">${sum}</span></h3>
-    <ul class="tests">
+    <ul class="tests more">
       ${groups(runs, ({ name }) => name).map((same) => {
         const isOpen = current !== undefined && same.includes(current);
+        const missed = isOpen && current.passed === true ? standing(current.promises, 'broken').length : 0;
         return html`<li class=${isOpen ? 'open' : ''}>
           <button aria-current=${isOpen} @click=${() => open(mostUrgent(same) ?? same[0])}>
             <span class="name">${testName(same[0], speech)}</span>
@@ -37,6 +38,7 @@ export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefi
             <span class=${same.some(hasFailed) ? 'strong' : 'muted'}>${result(same)}</span>
           </button>
           ${isOpen && 1 < same.length ? html`<select aria-label=${say('tests.run')} @change=${chosen}>${same.map(option)}</select>` : nothing}
+          ${missed === 0 ? nothing : html`<p class="complaint muted">${say('tests.missed', { count: missed })}</p>`}
           ${isOpen && current.complaint !== '' ? html`<p class="complaint muted" title=${current.complaint}>${current.complaint}</p>` : nothing}
         </li>`;
       })}

@@ -39,8 +39,8 @@ function clue(recording: Recording, finding: DiagnosisView, speech: Speech): Tem
   const remarks = [say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) })];
   if (finding.waiting !== undefined) remarks.push(say('verdict.stalled'));
   else if (finding.property === undefined) remarks.push(say('verdict.note'));
-  else if (run.passed === true) remarks.push(say('verdict.passes'));
   else if (finding !== run.findings[0]) remarks.push(say('verdict.later'));
+  else if (run.passed === true) remarks.push(say('verdict.passes'));
   else if (run.passed === false) remarks.push(say('verdict.began'));
   const { index, term } = entryOf(finding) ?? {};
   if (index !== undefined && term !== undefined) remarks.push(say('verdict.entry', { index, term }));
@@ -55,8 +55,9 @@ function clue(recording: Recording, finding: DiagnosisView, speech: Speech): Tem
 function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, { say }: Speech): TemplateResult {
   const promises = run?.promises ?? totals(runs);
   const [held, untold] = [standing(promises, 'holds').length, standing(promises, 'untold').length];
+  const limit = untold === 0 ? say('verdict.only') : say('verdict.no-proof', { count: untold });
   return html`<p class="clue" data-testid="own-clue">
-    ${held === 0 ? nothing : say('verdict.held', { count: held })} ${untold === 0 ? say('verdict.only') : say('verdict.no-proof', { count: untold })}
+    ${held === 0 ? say('verdict.little') : `${say('verdict.held', { count: held })} ${limit}`}
   </p>
   ${run?.passed === false && run.complaint !== '' ? html`<p class="complaint mono">${run.complaint}</p>` : nothing}`;
 }
