@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 )
 
@@ -46,6 +47,11 @@ func tap(args []string) (clean bool, err error) {
 	}
 	if err := l.instrument(o); err != nil {
 		return false, err
+	}
+	if o.list != nil {
+		o.run = o.list
+		fmt.Println(strings.Join(o.choose(l.tests), "\n"))
+		return true, nil
 	}
 	tests := o.choose(l.tests)
 	if len(tests) == 0 {

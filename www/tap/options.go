@@ -27,9 +27,9 @@ Other flags are those of go test, such as -race, -v, -count and -timeout.
 type options struct {
 	help, virtual, wasm, failfast bool
 	seeds, seed, jobs, count      int
-	run, skip                     *regexp.Regexp
+	run, skip, list               *regexp.Regexp
 	folder, out, tags             string
-	buildFlags, testFlags         []string
+	buildFlags, testFlags, cpus   []string
 }
 
 // The flags of go test that belong to the test program, and those of the build that are followed by a value.
@@ -38,9 +38,9 @@ const (
 	testValues   = " timeout parallel shuffle outputdir cpuprofile memprofile memprofilerate blockprofile" +
 		" blockprofilerate mutexprofile mutexprofilefraction trace "
 	buildValues = " tags gcflags ldflags asmflags mod modfile p vet pgo toolexec buildmode compiler pkgdir "
-	ownValues   = " run skip seeds seed jobs count o "
+	ownValues   = " run skip list cpu seeds seed jobs count o "
 	// These run something other than each test once, or need the files as they are on disk.
-	refused = " c json list bench fuzz cpu exec overlay cover covermode coverpkg coverprofile "
+	refused = " c json bench fuzz exec overlay cover covermode coverpkg coverprofile "
 )
 
 func among(list, name string) bool { return strings.Contains(list, " "+name+" ") }
@@ -73,6 +73,9 @@ func parseOptions(args []string) (*options, error) {
 	if o.wasm && o.seeds > 0 {
 		return nil, errors.New("-wasm only builds the module; give the seeds to kvraft-lab wasm, or choose them in the page")
 	}
+	if o.cpus != nil {
+		o.count *= len(o.cpus)
+	}
 	o.virtual = o.virtual || o.wasm
 	if o.out == "" && o.wasm {
 		o.out = "raft.test.wasm"
@@ -102,6 +105,13 @@ func (o *options) set(name, value string) (err error) {
 		o.run, err = regexp.Compile(value)
 	case name == "skip":
 		o.skip, err = regexp.Compile(value)
+	case name == "list":
+		o.list, err = regexp.Compile(value)
+	case name == "cpu":
+		if !regexp.MustCompile(`^[1-9]\d{0,3}(,[1-9]\d{0,3})*$`).MatchString(value) {
+			return fmt.Errorf("found %q; expected numbers such as 1,2,4", value)
+		}
+		o.cpus = strings.Split(value, ",")
 	case name == "o":
 		o.out = value
 	case among(refused, name):

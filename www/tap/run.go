@@ -49,6 +49,10 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 	}
 	var output tail
 	cmd := exec.CommandContext(r.ctx, r.program, append([]string{"-test.run=^" + test + "$", "-test.timeout=10m"}, r.testFlags...)...)
+	if r.cpus != nil {
+		// Each seed takes the next number, because a process traces one run.
+		cmd.Args = append(cmd.Args, "-test.cpu="+r.cpus[seed%len(r.cpus)])
+	}
 	cmd.Dir = r.lab.target.folder
 	cmd.Env = append(os.Environ(), "KVRAFT_TRACE="+name, fmt.Sprint("KVRAFT_SEED=", seed))
 	cmd.Stdout = io.MultiWriter(&output, show)
