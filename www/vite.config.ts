@@ -6,6 +6,7 @@ import { guides } from './scripts/guides.mjs';
 import { halves } from './scripts/halves.mjs';
 import { hints } from './scripts/hints.mjs';
 import { offline } from './scripts/offline.mjs';
+import { searchIndex } from './scripts/search-index.mjs';
 import { SITE, siteUrl } from './scripts/site-url.mjs';
 import { slim } from './scripts/slim.mjs';
 import { galleryStrips } from './scripts/strips.mjs';
@@ -21,7 +22,7 @@ const COMMON =
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), galleryStrips(), siteUrl(), halves(), hints(), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), galleryStrips(), searchIndex(), siteUrl(), halves(), hints(), offline()],
   define: { KVRAFT_SITE: JSON.stringify(SITE) },
   server: {
     fs: { allow: ['.', '../wasm/pkg'] },

@@ -4,8 +4,6 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { alsoCalled } from './told.mjs';
-
 const folder = fileURLToPath(new URL('../../core/cli/gallery/', import.meta.url));
 const BUGS = 'scenarios/bugs/';
 /** The address of these files, whatever the folder of the page. */
@@ -36,7 +34,7 @@ export const exhibitFiles = () => filesIn(BUGS);
 function entryOf(scenario) {
   const { id, title, caption, source, expect } = scenario;
   const judge = expect.map(({ that }) => that?.violation).find((word) => word !== undefined);
-  return { id, title, caption, source, judge, also: alsoCalled(scenario) };
+  return { id, title, caption, source, judge };
 }
 
 /** @returns {import('vite').Plugin} */

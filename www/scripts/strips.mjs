@@ -3,8 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-import { toldBy } from './told.mjs';
-
 const folder = new URL('../../core/cli/gallery/scenarios/', import.meta.url);
 const core = new URL('../../wasm/pkg/page/', import.meta.url);
 const NAME = 'scenarios/strips.json';
@@ -44,7 +42,7 @@ export function stripOf({ Session }, json) {
 }
 
 /**
- * For each scenario, by id: caption, source, search words, and the picture of its run.
+ * For each scenario, by id: caption, source, and the picture of its run.
  * @returns {Promise<Record<string, import('../src/simulation/scenario-files.ts').Strip>>}
  */
 export async function strips() {
@@ -54,7 +52,7 @@ export async function strips() {
   const entry = ({ id }) => {
     const json = readFileSync(new URL(`${id}.json`, folder), 'utf8');
     const { caption, source } = JSON.parse(json);
-    return [id, { caption, source, told: toldBy(json), ...stripOf(wasm, json) }];
+    return [id, { caption, source, ...stripOf(wasm, json) }];
   };
   return Object.fromEntries(index.map(entry));
 }

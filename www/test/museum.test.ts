@@ -7,7 +7,7 @@ import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { isTextKey } from '../src/i18n/translate.ts';
 import { museum as en } from '../src/i18n/en/museum.ts';
 import { museum as zhCN } from '../src/i18n/zh-cn/museum.ts';
-import { GROUPS, bugName, isFound, type Exhibit } from '../src/dialogs/bug-catalog.ts';
+import { GROUPS, bugName, type Exhibit } from '../src/dialogs/bug-catalog.ts';
 
 beforeAll(() => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
@@ -68,11 +68,4 @@ test("a bug's scenario plays, and its judge reports a violation", () => {
   const judges = session.violations().map(({ judge }: { readonly judge: string }) => judge);
   expect(judges).toContain('one-vote');
   session.free();
-});
-
-test('words match anywhere, in any order', () => {
-  const told = ['A second vote', 'tikv#1610'];
-  expect(isFound('', told)).toBe(true);
-  expect(isFound('  VOTE tikv', told)).toBe(true);
-  expect(isFound('vote etcd', told)).toBe(false);
 });

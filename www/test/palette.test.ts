@@ -8,13 +8,14 @@ import {
   paletteEntries,
   findEntries,
   recentEntries,
-  storiesOf,
   typedEntries,
   type Circumstances,
   type PaletteEntry,
   type Material,
   type Translations,
 } from '../src/dialogs/palette-entries.ts';
+import { paletteResults } from '../src/dialogs/palette-results.ts';
+import { library } from './library.ts';
 import { Engine } from '../src/engine/engine.ts';
 import { LabError } from '../src/engine/errors.ts';
 import { bestFit, fit } from '../src/ui/fuzzy-match.ts';
@@ -182,10 +183,32 @@ test('examples to be completed begin with a command', () => {
   }
 });
 
-test('a scenario is found by the words of its narration', () => {
-  const strip = { caption: {}, source: '', told: 'nobody has a majority\nexpected one leader, got none', lanes: [], broken: null };
-  const strips = new Map([['split-vote', strip]]);
-  const found = (typed: string) => storiesOf(typed, all(), strips).map(({ action }) => action);
-  expect(found('one leader, got none')).toEqual([{ kind: 'story', id: 'split-vote' }]);
-  expect(found('snapshots')).toEqual([]);
+function results(typed: string): readonly string[] {
+  const verbs = anEngine().complete('', 0);
+  return paletteResults(typed, { entries: all(), library, recent: [], verbs, language: 'en', say: voice('en').say }).map(({ id }) => id);
+}
+
+test.each([
+  ['append twice', 'answer applied-twice'],
+  ['6.5840', 'answer raft-lab'],
+  ['why', 'answer not-committed'],
+  ['leader election', 'answer election'],
+  ['TestFigure8Unreliable3C', 'answer unreliable'],
+  ['append x twice', 'append x twice'],
+  ['put deadlock 1', 'put deadlock 1'],
+  ['crash leader', 'crash leader'],
+  ['ldr crash', 'crash leader'],
+  ['speed 10', 'speed 10'],
+  ['300', 'goto 300'],
+  ['break vote-twice', 'bug vote-twice true'],
+  ['fgiure 8', 'suggestion'],
+  ['zzzz', undefined],
+])('the first result for “%s” is %s', (typed, id) => {
+  expect(results(typed)[0]).toBe(id);
+});
+
+test('an answer is followed by its lesson and its challenge, each once', () => {
+  const found = results('figure 8');
+  expect(found.slice(0, 4)).toEqual(['answer figure-8', 'story figure-8', 'lesson figure-8', 'challenge figure-8']);
+  expect(new Set(found).size).toBe(found.length);
 });

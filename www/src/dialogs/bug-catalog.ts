@@ -12,8 +12,6 @@ export interface Exhibit {
   readonly source: string;
   /** The judge that reports the first violation. */
   readonly judge: string;
-  /** Synonyms for its topics, in lower case. */
-  readonly also?: string;
 }
 
 /** The bugs, grouped by what they break, in the order of the museum. */
@@ -92,6 +90,16 @@ export const GROUPS = {
 export type Group = keyof typeof GROUPS;
 export type BugId = (typeof GROUPS)[Group][number];
 
+/** The bugs that the museum shows first. */
+export const FAMOUS = [
+  'forget-duplicates',
+  'commit-old-terms',
+  'read-unconfirmed',
+  'vote-twice',
+  'truncate-always',
+  'change-before-commit',
+] as const satisfies readonly BugId[];
+
 /** The id of a bug's scenario. */
 export function storyId(bug: string): string {
   return `bugs/${bug}`;
@@ -115,15 +123,6 @@ export function bugName(
   language: Language,
 ): string {
   return exhibits.get(bug)?.title[language] ?? bug;
-}
-
-/** Whether each typed word, or a shorter form of it, occurs in the texts. */
-export function isFound(typed: string, told: readonly string[]): boolean {
-  const text = told.join('\n').toLowerCase();
-  return typed
-    .toLowerCase()
-    .split(/[\s,;!?"“”，、]+/)
-    .every((word) => text.includes(word) || text.includes(word.replace(/(?<=\w{4})(s|e?d|ing)$/, '')));
 }
 
 function isExhibit(value: unknown): value is Exhibit {

@@ -70,6 +70,34 @@ export const paletteStyles = css`
     min-width: 0;
     overflow-wrap: anywhere;
   }
+  .about {
+    display: block;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    font-size: var(--size-1);
+    color: var(--muted);
+  }
+  [role='option']:has(.answer) {
+    margin-block: var(--gap-2);
+    padding-block: var(--gap-3);
+  }
+  .answer {
+    font-size: var(--size-3);
+    font-weight: 650;
+  }
+  .answer .about {
+    margin-block: var(--gap-1) var(--gap-2);
+    white-space: normal;
+    font-size: var(--size-2);
+    font-weight: 400;
+    color: var(--ink);
+  }
+  .opens {
+    font-size: var(--size-2);
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+  }
   .line {
     flex: 0 1 auto;
     max-width: 45%;
@@ -98,6 +126,11 @@ export const paletteStyles = css`
       max-height: calc(100dvh - 1rem);
     }
     .line {
+      display: none;
+    }
+  }
+  @media (max-width: 599px), (hover: none) {
+    kbd {
       display: none;
     }
   }

@@ -4,10 +4,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import {
   paletteEntries,
-  findEntries,
   recentEntries,
-  storiesOf,
-  typedEntries,
   type Circumstances,
   type PaletteEntry,
   type Group,
@@ -15,7 +12,10 @@ import {
   type SheetName,
   type Translations,
 } from './palette-entries.ts';
-import { fetchGallery, fetchStrips, type Strip } from '../simulation/scenario-files.ts';
+import { fetchLibrary } from './library-files.ts';
+import { Library } from './library-search.ts';
+import { paletteResults, topicEntry } from './palette-results.ts';
+import { fetchGallery } from '../simulation/scenario-files.ts';
 import {
   catalog,
   loadLanguage,
@@ -51,6 +51,7 @@ export interface PaletteHost {
   readonly forget: (tick: number) => void;
   readonly view: (tab: Tab) => void;
   readonly story: (id: string) => void;
+  readonly guide: (kind: 'lesson' | 'challenge', id: string) => void;
   readonly bugs: (bugs: readonly string[]) => void;
   readonly preset: (preset: Preset) => void;
   readonly theme: (theme: Theme) => void;
@@ -64,7 +65,6 @@ const LATELY = 5;
 /** The most entries of a group shown before anything is typed; a search finds the others. */
 const OF_GROUP = 8;
 const PAGE = 8;
-const FEW = 5;
 
 const NOTHING_TYPED: Typed = { text: '', entered: false, left: false };
 const NOTHING: Pick<Material, 'stories' | 'exhibits'> = { stories: [], exhibits: new Map() };
@@ -90,7 +90,8 @@ export class KvraftPalette extends LitElement {
 
   #circumstances: Circumstances | undefined;
   #fetched = NOTHING;
-  #strips: ReadonlyMap<string, Strip> = new Map();
+  #library = new Library();
+  #isLoading = true;
   #recent = recalledEntries();
   #words: readonly string[] = [];
 
@@ -139,15 +140,16 @@ export class KvraftPalette extends LitElement {
     this.#dialog?.showModal();
     const entry = this.#shown()[0];
     if (entered && entry !== undefined) this.#choose(entry);
-    if (0 < this.#fetched.stories.length) return;
-    const [stories, exhibits, strips] = await Promise.all([
+    if (0 < this.#fetched.stories.length && 0 < this.#library.topics.length) return;
+    const [stories, exhibits, library] = await Promise.all([
       fetchGallery(),
       fetchExhibits(),
-      fetchStrips(),
+      fetchLibrary(),
       loadLanguage('zh-CN'),
     ]);
     this.#fetched = { stories, exhibits };
-    this.#strips = strips;
+    this.#library = library;
+    this.#isLoading = false;
     this.#gather();
   }
 
@@ -176,7 +178,11 @@ export class KvraftPalette extends LitElement {
       ]),
     };
     const chosen = this.#shown()[this.at]?.id;
-    this.entries = paletteEntries(this.#circumstances, material, translationsOf(language), translationsOf(other));
+    const guides = this.#library.topics.filter(({ kind }) => kind === 'lesson' || kind === 'challenge');
+    this.entries = [
+      ...paletteEntries(this.#circumstances, material, translationsOf(language), translationsOf(other)),
+      ...guides.map((topic) => topicEntry(topic, language)),
+    ];
     // New entries must not change the selected one.
     if (0 < this.at) this.at = Math.max(0, this.#shown().findIndex(({ id }) => id === chosen));
   }
@@ -197,20 +203,8 @@ export class KvraftPalette extends LitElement {
       });
       return [...recentEntries(entries, this.#recent).slice(0, LATELY), ...first];
     }
-    const named = findEntries(typed, entries, this.#recent);
-    // If few names match, also search the texts of the scenarios.
-    const told = FEW < named.length ? [] : storiesOf(typed, entries, this.#strips);
-    const found = [...new Set([...named, ...told])];
-    // Leave out a command that already has an entry.
-    const asTyped = typedEntries(typed, this.#words, translationsOf(this.language)).filter(
-      ({ id }) => !found.some((each) => each.id === id),
-    );
-    // A single word is probably the beginning of a name; several words, or a number, may be a command.
-    const several = /\s\S/.test(typed.trim()) || /^\d/.test(typed.trim());
-    // `mend vote-twice` finds a bug's entry, which comes first. Otherwise the typed command does.
-    const kind = found[0]?.action.kind ?? 'run';
-    const isLine = several && (kind === 'run' || kind === 'fill');
-    return isLine ? [...asTyped, ...found] : [...found, ...asTyped];
+    const { language } = this;
+    return paletteResults(typed, { entries, library: this.#library, recent: this.#recent, verbs: this.#words, language, say: this.#say });
   }
 
   override render(): TemplateResult {
@@ -256,7 +250,7 @@ export class KvraftPalette extends LitElement {
       >
         ${typed.trim() === '' ? this.#grouped(shown, at) : shown.map((entry, i) => this.#option(entry, i, at, true))}
       </div>
-      ${shown.length === 0 ? html`<p class="none">${this.#say('none')}</p>` : nothing}
+      ${shown.length === 0 ? html`<p class="none">${this.#say(this.#isLoading ? 'loading' : 'none')}</p>` : nothing}
       <div class="hidden-text" role="status">
         ${typed === '' ? nothing : this.#say('found', { count: shown.length })}
       </div>
@@ -278,7 +272,7 @@ export class KvraftPalette extends LitElement {
   }
 
   #option(entry: PaletteEntry, i: number, at: number, tellGroup: boolean): TemplateResult {
-    const { action, text, keys, group } = entry;
+    const { action, text, about, opens, keys, group } = entry;
     const line = action.kind === 'run' ? action.lines[0] : undefined;
     return html`<div
       role="option"
@@ -290,9 +284,13 @@ export class KvraftPalette extends LitElement {
         if (this.at !== i) this.at = i;
       }}
     >
-      <span class="text">${text}</span>
+      <span class="text ${opens === undefined ? '' : 'answer'}">
+        ${text}
+        ${about === undefined ? nothing : html`<span class="about">${about}</span>`}
+        ${opens === undefined ? nothing : html`<span class="opens">${opens}</span>`}
+      </span>
       ${line === undefined ? nothing : html`<span class="line">${line}</span>`}
-      ${tellGroup ? html`<span class="where">${this.#say(group)}</span>` : nothing}
+      ${tellGroup && group !== 'group.answers' ? html`<span class="where">${this.#say(group)}</span>` : nothing}
       ${keys?.map((key) => html`<kbd>${key}</kbd>`)}
     </div>`;
   }
@@ -353,7 +351,7 @@ export class KvraftPalette extends LitElement {
       return;
     }
     // Store only names of entries, not what the reader typed.
-    if (group !== 'group.typed' && group !== 'group.messages') {
+    if (group !== 'group.typed' && group !== 'group.messages' && group !== 'group.answers') {
       this.#recent = [id, ...this.#recent.filter((each) => each !== id)].slice(0, REMEMBERED);
       remember('deeds', this.#recent.join('\n'));
     }
@@ -386,6 +384,10 @@ export class KvraftPalette extends LitElement {
         break;
       case 'story':
         host.story(action.id);
+        break;
+      case 'lesson':
+      case 'challenge':
+        host.guide(action.kind, action.id);
         break;
       case 'bug': {
         const others = host.read().bugs.filter((bug) => bug !== action.id);

@@ -68,6 +68,54 @@ export const besideStyles = css`
     flex: 1;
     min-height: 0;
   }
+  .stores {
+    --rows: 1;
+    flex: none;
+    display: grid;
+    align-items: center;
+    min-height: calc(1.75rem + var(--rows) * 1.5em);
+    padding-inline: var(--gap-4);
+    border-top: 1px solid var(--line);
+    font-size: var(--size-4);
+    line-height: 1.5;
+    text-align: center;
+  }
+  .stores[data-rows='2'] {
+    --rows: 2;
+  }
+  .stores[data-rows='3'] {
+    --rows: 3;
+  }
+  .stores table {
+    width: 100%;
+    table-layout: fixed;
+    border-collapse: collapse;
+  }
+  .stores :is(th, td) {
+    padding: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    font-weight: 400;
+  }
+  .stores :is(thead, p) {
+    font-size: var(--size-1);
+    color: var(--muted);
+  }
+  .stores tbody {
+    font-size: inherit;
+  }
+  .stores mark {
+    padding-inline: 0.4em;
+    border-radius: var(--round-2);
+    background: none;
+    box-shadow: inset 0 0 0 1.5px;
+    color: inherit;
+    font-weight: 700;
+  }
+  [data-side='broken'] .stores mark {
+    color: var(--broken);
+  }
   .told {
     min-height: 3.6em;
     padding: var(--gap-2) var(--gap-4);
@@ -158,6 +206,9 @@ export const besideStyles = css`
     .head {
       padding: 0.375rem var(--gap-3) 0;
     }
+    .stores {
+      font-size: var(--size-2);
+    }
     .told {
       min-height: 2.9em;
       max-height: 2.9em;
@@ -190,17 +241,21 @@ export const besideStyles = css`
       overflow: auto;
     }
   }
-  /* If the window is too low, the content scrolls between the title and the bar. */
-  @media (max-height: 700px) {
+  /* If the window is too small, the content scrolls between the title and the bar. */
+  @media (max-height: 700px), (max-width: 599px) {
     dialog {
       overflow: auto;
       overscroll-behavior: contain;
     }
     .pair {
       flex: none;
-      grid-auto-rows: 17rem;
+    }
+    kvraft-ring {
+      flex: none;
+      height: 12.5rem;
     }
     .facts {
+      flex: none;
       max-height: none;
     }
     .bar {

@@ -1,6 +1,7 @@
 /** Shows a scenario with a bug beside the same scenario without it: two clusters, one clock. Fetched on demand. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { Pair, corrected } from './paired-runs.ts';
+import { keysToCompare, storeTable } from './store-table.ts';
 import { breachText } from '../narration/violation-text.ts';
 import { loadCore, type EventView } from '../engine/engine.ts';
 import { Feed } from '../simulation/event-feed.ts';
@@ -79,6 +80,8 @@ export class KvraftBeside extends LitElement {
   readonly #playback = new Playback();
   readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
   #feeds: readonly [Feed, Feed] = [new Feed(), new Feed()];
+  /** The rows reserved for the stores, so that the rings keep their size; 0 if nothing is stored at the end. */
+  #storeRows = 0;
   #timeJumpCount = 0;
   #refreshed = Number.NEGATIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -131,6 +134,8 @@ export class KvraftBeside extends LitElement {
       this.#timer = setTimeout(() => this.#prepare());
       return;
     }
+    const [broken = [], correct = []] = this.pair.servers();
+    this.#storeRows = keysToCompare(broken, correct).length;
     this.ready = true;
     this.#go(0);
     void this.updateComplete.then(() => {
@@ -261,8 +266,17 @@ export class KvraftBeside extends LitElement {
         <span class="verdict ${violation === undefined ? '' : 'broken'}" data-testid=${`verdict-${side}`}>${verdict}</span>
       </div>
       <kvraft-ring class=${side} .t=${t} .acts=${false}></kvraft-ring>
+      ${this.#stores(i)}
       <p class="told" data-testid=${`told-${side}`}>${told === undefined ? this.#say('begun') : narrate(told.event, told.context, t).text}</p>
     </section>`;
+  }
+
+  #stores(side: number): TemplateResult | typeof nothing {
+    if (this.#storeRows === 0) return nothing;
+    const servers = this.pair.servers();
+    return html`<div class="stores" data-rows=${this.#storeRows} data-testid=${`stores-${SIDES[side]}`}>
+      ${storeTable(servers[side] ?? [], servers[1 - side] ?? [], this.#say)}
+    </div>`;
   }
 
   #judge(id: string): string {

@@ -5,16 +5,18 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
 import { isTextKey } from '../i18n/translate.ts';
 import { museum as english } from '../i18n/en/museum.ts';
+import { museum as chinese } from '../i18n/zh-cn/museum.ts';
 import {
+  FAMOUS,
   GROUPS,
   bugName,
   fetchExhibits,
-  isFound,
   storyId,
   type BugId,
   type Exhibit,
   type Group,
 } from './bug-catalog.ts';
+import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
 import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
@@ -27,18 +29,42 @@ export interface MuseumActions {
   readonly openId: (id: string) => Promise<LabError | undefined>;
   /** Shows a bug's scenario beside the same one without the bug. */
   readonly beside: (bug: string, name: string) => Promise<LabError | undefined>;
+  /** Opens the search for bugs in random runs. */
+  readonly hunt: () => void;
 }
 
-const own = new OwnTexts(english, () => import('../i18n/zh-cn/museum.ts').then(({ museum }) => museum));
+const own = new OwnTexts(english, () => Promise.resolve(chinese));
+
+type Section = readonly [name: Group | 'famous' | 'found', bugs: readonly BugId[]];
+
+/** Each bug once: the famous ones, then the others by what they break. */
+const SECTIONS: readonly Section[] = [
+  ['famous', FAMOUS],
+  ...(Object.entries(GROUPS) as [Group, readonly BugId[]][]).map(
+    ([group, bugs]): Section => [group, bugs.filter((bug) => !isFamous(bug))],
+  ),
+];
+
+function isFamous(bug: BugId): bug is (typeof FAMOUS)[number] {
+  return FAMOUS.some((each) => each === bug);
+}
 
 export class KvraftMuseum extends readIn(own, Sheet) {
   static override styles = [
     ...Sheet.styles,
     longSheetStyles,
     listStyles,
+    answerStyles,
     css`
       :host {
         width: min(38.75rem, calc(100vw - 1rem));
+      }
+      .head {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: baseline;
+        justify-content: space-between;
+        padding-bottom: var(--gap-1);
       }
       section {
         border: 0;
@@ -185,6 +211,8 @@ export class KvraftMuseum extends readIn(own, Sheet) {
   declare said: string;
   declare trouble: Trouble | undefined;
 
+  readonly #search = new SheetSearch(this, 'bug');
+
   constructor() {
     super();
     this.language = 'en';
@@ -203,14 +231,17 @@ export class KvraftMuseum extends readIn(own, Sheet) {
 
   override render(): TemplateResult {
     const { exhibits } = this;
-    const groups = Object.entries(GROUPS) as [Group, readonly BugId[]][];
-    const shown = groups
-      .map(([group, bugs]) => [group, bugs.filter((bug) => this.#isShown(bug))] as const)
-      .filter(([, bugs]) => 0 < bugs.length);
-    const count = shown.reduce((sum, [, bugs]) => sum + bugs.length, 0);
-    const all = groups.reduce((sum, [, bugs]) => sum + bugs.length, 0);
+    const listed = SECTIONS.flatMap(([, bugs]) => bugs).map((id) => ({ id, title: exhibits?.get(id)?.title ?? {} }));
+    const found = this.#search.find(this.typed, listed);
+    const all = listed.length;
+    const count = found?.items.length ?? all;
+    const matches: readonly Section[] = count === 0 ? [] : [['found', found?.items.map(({ id }) => id) ?? []]];
+    const shown = found === undefined ? SECTIONS : matches;
     return html`
-      <h2>${own.say('label')}</h2>
+      <div class="head">
+        <h2>${own.say('label')}</h2>
+        <button data-testid="museum-hunt" title=${own.say('hunt.label')} @click=${() => this.act.hunt()}>${own.say('hunt')}</button>
+      </div>
       <p class="muted">${own.say('note')}</p>
       <div class="top">
         <div class="row">
@@ -222,6 +253,7 @@ export class KvraftMuseum extends readIn(own, Sheet) {
             spellcheck="false"
             data-testid="museum-search"
             .value=${this.typed}
+            @focus=${() => void this.#search.load()}
             @input=${(event: Event) => (this.typed = (event.target as HTMLInputElement).value)}
           />
           <span class="muted" role="status" data-testid="museum-found"
@@ -241,24 +273,17 @@ export class KvraftMuseum extends readIn(own, Sheet) {
           ${exhibits?.size === 0 ? html`<p>${own.say('unreachable')}</p>` : nothing}
         </div>
       </div>
+      ${answerCard(found?.answer, this.language)}
       ${shown.map(
         ([group, bugs]) =>
           html`<section aria-labelledby=${`group-${group}`}>
             <h3 id=${`group-${group}`}>${own.say(`group.${group}`)}</h3>
             <ul>
-              ${bugs.map((bug) => this.#bug(bug))}
+              ${bugs.map((bug) => this.#bug(bug, group === 'famous'))}
             </ul>
           </section>`,
       )}
     `;
-  }
-
-  #isShown(bug: BugId): boolean {
-    const exhibit = this.exhibits?.get(bug);
-    const texts = [exhibit?.title, exhibit?.caption].flatMap((each) => Object.values(each ?? {}));
-    const judge = this.#judge(exhibit?.judge ?? '');
-    const told = [bug, own.say(`bug.${bug}`), english[`bug.${bug}`], judge, ...texts];
-    return isFound(this.typed, [...told, exhibit?.judge ?? '', exhibit?.source ?? '', exhibit?.also ?? '']);
   }
 
   #judge(id: string): string {
@@ -266,7 +291,8 @@ export class KvraftMuseum extends readIn(own, Sheet) {
     return isTextKey(key) ? this.t(key) : id;
   }
 
-  #bug(bug: BugId): TemplateResult {
+  /** A `brief` bug has its consequence in place of its description and its scenario. */
+  #bug(bug: BugId, brief: boolean): TemplateResult {
     const { language, exhibits } = this;
     const exhibit = exhibits?.get(bug);
     const name = bugName(bug, exhibits ?? new Map(), language);
@@ -287,11 +313,11 @@ export class KvraftMuseum extends readIn(own, Sheet) {
           @change=${toggle}
         />
       </label>
-      <p>${own.say(`bug.${bug}`)}</p>
+      <p>${own.say(brief && isFamous(bug) ? `famous.${bug}` : `bug.${bug}`)}</p>
       ${
         exhibit === undefined
           ? nothing
-          : html`<p class="caption">
+          : html`<p class="caption" ?hidden=${brief}>
                 ${own.say('story')} ${exhibit.caption[language] ?? exhibit.caption['en']}
               </p>
               <dl>
@@ -306,16 +332,16 @@ export class KvraftMuseum extends readIn(own, Sheet) {
               </dl>`
       }
       <div class="deeds">
-        <button class="bite" aria-label=${own.say('bite.label', { name })} @click=${() => void this.#bite(bug, name)}>
-          ${own.say('bite')}
-        </button>
         <button
-          class="plain"
+          class=${brief ? 'primary' : ''}
           data-testid=${`beside-${bug}`}
           aria-label=${own.say('beside.label', { name })}
           @click=${() => void this.#beside(bug, name)}
         >
           ${own.say('beside')}
+        </button>
+        <button class="plain bite" aria-label=${own.say('bite.label', { name })} @click=${() => void this.#bite(bug, name)}>
+          ${own.say('bite')}
         </button>
       </div>
     </li>`;

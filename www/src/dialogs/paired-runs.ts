@@ -1,5 +1,5 @@
 /** A scenario with a bug beside the same scenario without it: one seed, the same faults, one clock. No DOM. */
-import type { Engine, EventView, ViolationView } from '../engine/engine.ts';
+import type { Engine, EventView, ServerView, ViolationView } from '../engine/engine.ts';
 
 /** The same scenario without its bugs. */
 export function corrected(json: string): string {
@@ -19,7 +19,7 @@ const PORTION = 256;
 
 type Run = Pick<
   Engine,
-  'now' | 'end' | 'advance' | 'seek' | 'step' | 'stepBack' | 'events' | 'latestExcept' | 'view' | 'violations' | 'client' | 'free'
+  'now' | 'end' | 'advance' | 'seek' | 'step' | 'stepBack' | 'events' | 'latestExcept' | 'view' | 'violations' | 'client' | 'inspect' | 'free'
 >;
 
 /** Two runs that stay in step. */
@@ -113,6 +113,11 @@ export class Pair {
   get differs(): boolean {
     const ticks = [this.parting, this.violation].flatMap((each) => (each === undefined ? [] : [each.tick]));
     return ticks.some((tick) => tick <= this.now);
+  }
+
+  /** The servers of both runs at the current time. */
+  servers(): readonly (readonly ServerView[])[] {
+    return this.runs.map((run) => run.view().servers.map(({ id }) => run.inspect(id)));
   }
 
   free(): void {

@@ -3,12 +3,12 @@ import type { Bookmark } from '../simulation/bookmarks.ts';
 import { PAGE_WORDS } from '../simulation/console-commands.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
 import { bestFit } from '../ui/fuzzy-match.ts';
-import type { GalleryEntry, Strip } from '../simulation/scenario-files.ts';
+import type { GalleryEntry } from '../simulation/scenario-files.ts';
 import { timeText, type EnglishTexts, type Filling, type Language, type Say, type TextKey, type Translate } from '../i18n/translate.ts';
 import type { palette as english } from '../i18n/en/palette.ts';
 import { linkItems, menuItems, messageItems, teachingPartition } from '../cluster/menu-items.ts';
 import { describe } from '../narration/message-text.ts';
-import { bugName, isFound, type Exhibit } from './bug-catalog.ts';
+import { bugName, type Exhibit } from './bug-catalog.ts';
 import { SERVERS_MAX, parseSeed, parseSpeed, type Theme } from '../simulation/url-options.ts';
 import { speedText } from '../simulation/playback.ts';
 import type { Preset } from '../engine/settings.ts';
@@ -27,7 +27,7 @@ export type EntryAction =
   | { readonly kind: 'fill'; readonly line: string }
   | { readonly kind: 'view'; readonly tab: Tab }
   | { readonly kind: 'sheet'; readonly sheet: SheetName; readonly field?: string }
-  | { readonly kind: 'story'; readonly id: string }
+  | { readonly kind: 'story' | 'lesson' | 'challenge'; readonly id: string }
   | { readonly kind: 'bug'; readonly id: string; readonly on: boolean }
   | { readonly kind: 'preset'; readonly preset: Preset }
   | { readonly kind: 'theme'; readonly theme: Theme }
@@ -45,6 +45,10 @@ export interface PaletteEntry {
   readonly id: string;
   readonly group: Group;
   readonly text: string;
+  /** A description below the text. */
+  readonly about?: string;
+  /** For an answer: what choosing it opens. */
+  readonly opens?: string;
   /** Further texts that the search covers. */
   readonly also: readonly string[];
   readonly keys?: readonly string[];
@@ -289,7 +293,7 @@ function viewEntries({ branches }: Circumstances, make: EntryBuilder): readonly 
     ['learn', 'learn.label', 'learn.words'],
     ['settings', 'settings.label', 'preset.words'],
     ['museum', 'museum.label'],
-    ['explorer', 'explore.label'],
+    ['explorer', 'explore.label', 'explore.words'],
     ['statistics', 'events.statistics', 'statistics.words'],
     ['share', 'share.label', 'share.words'],
   ];
@@ -414,7 +418,8 @@ export function typedEntries(
   if (time !== undefined) {
     entries.push(run(say('goto', { time: timeText(Number(time)) }), `goto ${Number(time)}`));
   }
-  const speed = /[/.×x]/.test(text) ? parseSpeed(text) : undefined;
+  // A number with many decimals, such as 6.5840, is a course.
+  const speed = /[/.×x]/.test(text) && !/^[1-9]\.\d{3,}$/.test(text) ? parseSpeed(text) : undefined;
   if (speed !== undefined) {
     entries.push(run(say('speed', { speed: speedText(speed) }), `speed ${speed}`));
   }
@@ -445,14 +450,6 @@ export function findEntries(
   });
   scored.sort((a, b) => b.score - a.score || a.at - b.at);
   return scored.slice(0, SHOWN).map(({ entry }) => entry);
-}
-
-/** Scenarios whose narration matches, although their names do not. */
-export function storiesOf(typed: string, entries: readonly PaletteEntry[], strips: ReadonlyMap<string, Strip>): readonly PaletteEntry[] {
-  return entries.filter(({ action }) => {
-    const told = action.kind === 'story' ? strips.get(action.id)?.told : undefined;
-    return told !== undefined && isFound(typed, [told]);
-  });
 }
 
 /** Recent entries that are possible now, the latest first. */

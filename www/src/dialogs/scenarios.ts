@@ -7,7 +7,7 @@ import type { LabError } from '../engine/errors.ts';
 import { fetchGallery, fetchStrips, type GalleryEntry, type Strip } from '../simulation/scenario-files.ts';
 import type { Say } from '../i18n/translate.ts';
 import { gallery as english } from '../i18n/en/gallery.ts';
-import { isFound } from './bug-catalog.ts';
+import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
 import { textIn, type Story } from '../simulation/scenario.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
@@ -31,6 +31,7 @@ export class KvraftStories extends readIn(own, Sheet) {
     ...Sheet.styles,
     longSheetStyles,
     listStyles,
+    answerStyles,
     css`
       :host {
         width: min(42.5rem, calc(100vw - 1rem));
@@ -128,6 +129,8 @@ export class KvraftStories extends readIn(own, Sheet) {
   declare said: string;
   declare trouble: Trouble | undefined;
 
+  readonly #search = new SheetSearch(this, 'scenario');
+
   constructor() {
     super();
     this.language = 'en';
@@ -148,7 +151,8 @@ export class KvraftStories extends readIn(own, Sheet) {
   override render(): TemplateResult {
     const { t, story, gallery } = this;
     const say = own.say;
-    const shown = (gallery ?? []).filter((each) => this.#isShown(each));
+    const found = this.#search.find(this.typed, gallery ?? []);
+    const shown = found?.items.map((each) => ({ ...each, group: 'found' })) ?? gallery ?? [];
     const facts = { count: shown.length, all: gallery?.length ?? 0 };
     return html`
       <h2>${t('story.label')}</h2>
@@ -163,6 +167,7 @@ export class KvraftStories extends readIn(own, Sheet) {
             spellcheck="false"
             data-testid="story-search"
             .value=${this.typed}
+            @focus=${() => void this.#search.load()}
             @input=${(event: Event) => (this.typed = (event.target as HTMLInputElement).value)}
           />
           <span class="muted" role="status" data-testid="story-found"
@@ -171,6 +176,7 @@ export class KvraftStories extends readIn(own, Sheet) {
         </div>
         <p class="said" role="status" data-testid="story-said">${this.said}</p>
       </div>
+      ${answerCard(found?.answer, this.language)}
       ${gallery === undefined ? html`<p class="muted">${say('story.loading')}</p>` : this.#list(shown)}
       ${this.strips.size === 0 ? nothing : html`<p class="muted legend">${say('legend')}</p>`}
       <section class="own">
@@ -198,12 +204,6 @@ export class KvraftStories extends readIn(own, Sheet) {
         </div>
       </section>
     `;
-  }
-
-  #isShown({ id, group, title }: GalleryEntry): boolean {
-    const strip = this.strips.get(id);
-    const texts = [...Object.values(title), ...Object.values(strip?.caption ?? {})];
-    return isFound(this.typed, [id, groupName(group, own.say), strip?.source ?? '', strip?.told ?? '', ...texts]);
   }
 
   #current(story: Story): TemplateResult {

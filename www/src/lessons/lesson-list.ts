@@ -18,8 +18,8 @@ export interface ChallengeEntry {
   readonly title: Readonly<Record<string, string>>;
 }
 
-export const fetchLessons = (): Promise<readonly LessonEntry[]> => list('lessons/index.json');
-export const fetchChallenges = (): Promise<readonly ChallengeEntry[]> => list('challenges/index.json');
+export const fetchLessons = (): Promise<readonly LessonEntry[]> => fetchList('lessons/index.json');
+export const fetchChallenges = (): Promise<readonly ChallengeEntry[]> => fetchList('challenges/index.json');
 
 /** The path of a lesson's file. */
 export function lessonFile(id: string, language: Language): string {
@@ -39,7 +39,7 @@ export async function fetchChallenge(id: string): Promise<string> {
 }
 
 /** The entries of a list; empty if it does not exist. */
-async function list<T extends { readonly id: string }>(name: string): Promise<readonly T[]> {
+export async function fetchList<T extends { readonly id: string }>(name: string): Promise<readonly T[]> {
   try {
     const found: unknown = JSON.parse((await file(name)) ?? '[]');
     return Array.isArray(found) ? (found as T[]).filter((each) => typeof each?.id === 'string') : [];

@@ -142,7 +142,7 @@ export class KvraftApp extends LitElement implements PageState {
     () => void this.#dialogs.open('learn'),
     (): void => void this.#actions.switchLanguage(),
   );
-  readonly #actions = new PageActions(this, this.#lab, this.#presenter, this.#part, this.#opener, this.#dialogs);
+  readonly #actions = new PageActions(this, this.#lab, this.#presenter, this.#part, this.#opener, this.#dialogs, this.#lessons);
   readonly #dialogActions = dialogActions({
     page: this,
     lab: this.#lab,

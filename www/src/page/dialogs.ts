@@ -87,6 +87,7 @@ export function dialogActions({ page, lab, presenter, part, opener, lessons, kee
     museum: {
       breakOn: (bugs) => opener.try('', () => lab.configure(withBugs(lab.settings, bugs)), false),
       openId: (id) => opener.openScenario(id, false),
+      hunt: () => page.renderRoot.querySelector<HTMLElement>('#explorer')?.showPopover(),
       beside: async (bug, name) => {
         try {
           const { showBeside } = await import('../dialogs/compare-runs.ts');

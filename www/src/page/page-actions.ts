@@ -16,6 +16,7 @@ import type { Lab } from '../simulation/lab.ts';
 import { parseSeed, type Theme } from '../simulation/url-options.ts';
 import type { DialogHost } from './dialog-host.ts';
 import type { HeaderActions } from './header.ts';
+import type { LessonHost } from './lesson-host.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
@@ -25,15 +26,17 @@ export class PageActions {
   readonly #presenter: Presenter;
   readonly #opener: Opener;
   readonly #dialogs: DialogHost;
+  readonly #lessons: LessonHost;
   /** The page's implementation of each action. */
   readonly runs: ActionRuns;
 
-  constructor(page: PageState, lab: Lab, presenter: Presenter, part: FindPart, opener: Opener, dialogs: DialogHost) {
+  constructor(page: PageState, lab: Lab, presenter: Presenter, part: FindPart, opener: Opener, dialogs: DialogHost, lessons: LessonHost) {
     this.#page = page;
     this.#lab = lab;
     this.#presenter = presenter;
     this.#opener = opener;
     this.#dialogs = dialogs;
+    this.#lessons = lessons;
     this.runs = {
       ...timeActions(lab),
       palette: () => void dialogs.showPalette(lab.t('palette.label')),
@@ -177,6 +180,7 @@ export class PageActions {
     sheet: (name, field) => void this.#dialogs.open(name, field),
     view: (tab) => this.#page.choose(tab),
     story: (id) => void this.#opener.openScenario(id, true),
+    guide: (kind, id) => void this.#lessons.open(kind, id, true),
     bugs: (bugs) => this.#setBugs(bugs),
     preset: (preset) => {
       const { settings } = this.#lab;

@@ -8,12 +8,10 @@ export interface GalleryEntry {
   readonly title: Readonly<Record<string, string>>;
 }
 
-/** A summary of a scenario's run, and its search words; see scripts/strips.mjs. */
+/** A summary of a scenario's run; see scripts/strips.mjs. */
 export interface Strip {
   readonly caption: Readonly<Record<string, string>>;
   readonly source: string;
-  /** The narration and synonyms, in lower case, for the search. */
-  readonly told?: string;
   /** For each server, segments [columns, term, state]: 0 down, 1 follower, 2 candidate, 3 leader, 4 paused. */
   readonly lanes: readonly (readonly (readonly [number, number, number])[])[];
   /** The time of the first violation, as a fraction of the run. */

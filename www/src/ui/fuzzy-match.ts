@@ -34,6 +34,16 @@ export function bestFit(typed: string, texts: readonly string[]): number {
   return Math.max(whole, 0.9 * other, together);
 }
 
+/** The similarity of two words, 0 to 1: the share of letter pairs that occur in both. */
+export function similarity(one: string, other: string): number {
+  const pairs = (text: string): Set<string> =>
+    new Set(Array.from({ length: Math.max(0, text.length - 1) }, (_, i) => text.toLowerCase().slice(i, i + 2)));
+  const [a, b] = [pairs(one), pairs(other)];
+  const both = [...a].filter((pair) => b.has(pair)).length;
+  const part = (2 * both) / Math.max(1, a.size + b.size);
+  return part < 0.4 ? 0 : part;
+}
+
 function wordsOf(text: string): readonly string[] {
   return text.toLowerCase().match(WORDS) ?? [];
 }

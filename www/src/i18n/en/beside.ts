@@ -21,6 +21,8 @@ export const beside = {
   'go.violation': 'Go there: the reported violation',
   'verdict.broken': '{judge} is violated',
   'verdict.well': 'No judge reports a violation',
+  stores: 'Store',
+  'stores.empty': 'Nothing is stored.',
   begun: 'Nothing has happened yet.',
   play: 'Play',
   pause: 'Pause',

@@ -1,7 +1,7 @@
 /** The list of scenarios. */
 export const gallery = {
   search: 'Search the scenarios',
-  'search.hint': 'Search: figure, lease, disk …',
+  'search.hint': 'Figure 8, split brain, TestBackup3B…',
   found: '{count} of {all}',
   'found.none': 'No matching scenario.',
   copy: 'Copy the address of {name}',
@@ -17,6 +17,7 @@ export const gallery = {
   'story.paste': 'Or paste a file or a link',
   'story.pasted': 'Pasted text',
   'story.open': 'Open',
+  'story.group.found': 'Best matches first',
   'story.group.elections': 'Elections',
   'story.group.replication': 'Replication',
   'story.group.clients': 'Clients',

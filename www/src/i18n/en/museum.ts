@@ -1,10 +1,11 @@
 /** The museum of bugs: a sentence for each bug, and the texts of the sheet. */
 export const museum = {
   label: 'Museum of bugs',
-  note:
-    'Bugs that real systems had. Switch one on, and the servers have it, too: the run starts again with the same seed. Or watch its scenario, in which it does harm and a judge reports a violation.',
+  note: 'Bugs that real systems had. Watch one beside the correct Raft, or switch it on in your own run.',
+  hunt: 'Hunt for bugs',
+  'hunt.label': 'Hunt for bugs in random clusters with random faults',
   search: 'Search',
-  'search.hint': 'vote, snapshot, etcd…',
+  'search.hint': 'applied twice, split brain, etcd…',
   found: '{count} of {all}',
   'found.none': 'No bug matches these words.',
   'switch': 'Broken: {name}',
@@ -23,6 +24,15 @@ export const museum = {
   'started.none': 'Started again, with nothing broken.',
   unreachable: 'The scenarios could not be loaded. Names and sources are missing; the switches work.',
 
+  'famous.forget-duplicates': 'One request takes effect twice, because the client retried it.',
+  'famous.commit-old-terms': 'Figure 8 of the paper: an entry is called committed, and can still be overwritten.',
+  'famous.read-unconfirmed': 'A stale read: a leader that has been replaced replies with an old value.',
+  'famous.vote-twice': 'The way to split brain: a server votes for two candidates in one term.',
+  'famous.truncate-always': 'A late message deletes entries that the follower has already acknowledged.',
+  'famous.change-before-commit': 'The bug in the Raft dissertation itself: a new leader changes the members too early.',
+
+  'group.famous': 'Six famous ones',
+  'group.found': 'Best matches first',
   'group.elections': 'Elections',
   'group.replication': 'Replication',
   'group.snapshots': 'Snapshots',

@@ -21,6 +21,8 @@ export const beside: Readonly<Record<keyof typeof english, string>> = {
   'go.violation': '前往：裁判报告违反的时刻',
   'verdict.broken': '违反了{judge}',
   'verdict.well': '没有裁判报告违反',
+  stores: '键值表',
+  'stores.empty': '没有存储任何内容。',
   begun: '还没有发生任何事。',
   play: '播放',
   pause: '暂停',

@@ -17,6 +17,7 @@ export const gallery: Readonly<Record<keyof typeof english, string>> = {
   'story.paste': '或粘贴文件内容或链接',
   'story.pasted': '粘贴的内容',
   'story.open': '打开',
+  'story.group.found': '最相关的在前',
   'story.group.elections': '选举',
   'story.group.replication': '复制',
   'story.group.clients': '客户端',

@@ -2,10 +2,11 @@ import type { museum as english } from '../en/museum.ts';
 
 export const museum: Readonly<Record<keyof typeof english, string>> = {
   label: '缺陷馆',
-  note:
-    '真实系统有过的缺陷。打开一个，服务器就会带着它：以同一种子重新开始。或者观看它的场景：缺陷造成危害，裁判报告违反。',
+  note: '真实系统有过的缺陷。把它和正确的 Raft 并排观看，或在你自己的模拟里打开它。',
+  hunt: '搜寻缺陷',
+  'hunt.label': '在带随机故障的随机集群中搜寻缺陷',
   search: '搜索',
-  'search.hint': '选票、快照、etcd……',
+  'search.hint': '重复执行、脑裂、etcd……',
   found: '{all} 个中的 {count} 个',
   'found.none': '没有匹配的缺陷。',
   'switch': '故意弄坏：{name}',
@@ -24,6 +25,15 @@ export const museum: Readonly<Record<keyof typeof english, string>> = {
   'started.none': '已重新开始，没有任何缺陷。',
   unreachable: '无法加载场景：缺少名称和出处，开关仍可使用。',
 
+  'famous.forget-duplicates': '一个请求生效了两次，因为客户端重试了它。',
+  'famous.commit-old-terms': '论文的图 8：条目被当作已提交，却仍可能被覆盖。',
+  'famous.read-unconfirmed': '陈旧读：已被取代的领导者回复了旧值。',
+  'famous.vote-twice': '脑裂的起因：一台服务器在同一任期投票给两个候选人。',
+  'famous.truncate-always': '一条迟到的消息删掉了跟随者已经确认的条目。',
+  'famous.change-before-commit': 'Raft 博士论文自身的缺陷：新领导者过早变更成员。',
+
+  'group.famous': '六个著名的缺陷',
+  'group.found': '最相关的在前',
   'group.elections': '选举',
   'group.replication': '复制',
   'group.snapshots': '快照',
