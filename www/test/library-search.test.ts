@@ -86,7 +86,7 @@ test('words that no scenario contains find nothing', () => {
 
 test('the museum understands synonyms, too', () => {
   const bugs = (typed: string) => found(typed, 'bug');
-  expect(bugs('  VOTE tikv')).toContain('vote-twice');
+  expect(bugs('  VOTE tikv')).toContain('send-before-persist');
   expect(bugs('split brain')).toContain('vote-twice');
   expect(bugs('duplicate element')).toContain('forget-duplicates');
   expect(bugs('duplicate element').length).toBeLessThan(30);

@@ -191,6 +191,9 @@ function results(typed: string): readonly string[] {
 test.each([
   ['append twice', 'answer applied-twice'],
   ['6.5840', 'answer raft-lab'],
+  ['snapshot', 'answer snapshots'],
+  ['what is a term?', 'answer election'],
+  ['heartbeat leader', 'heartbeat leader'],
   ['why', 'answer not-committed'],
   ['leader election', 'answer election'],
   ['TestFigure8Unreliable3C', 'answer unreliable'],

@@ -96,6 +96,8 @@ export const besideStyles = css`
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+    text-align: center;
+    font-size: inherit;
     font-weight: 400;
   }
   .stores :is(thead, p) {
@@ -252,7 +254,7 @@ export const besideStyles = css`
     }
     kvraft-ring {
       flex: none;
-      height: 12.5rem;
+      height: 14.5rem;
     }
     .facts {
       flex: none;

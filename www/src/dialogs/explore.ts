@@ -123,7 +123,7 @@ export class KvraftExplorer extends Sheet {
     const { t } = this;
     const { totals } = this.#explorer;
     return html`
-      <h2>${t('explore.label')}</h2>
+      <h2>${this.#say('explore.title')}</h2>
       <p class="muted">${this.#say('explore.note')}</p>
       <div class="row">
         <label for="first">${this.#say('explore.first')}</label>

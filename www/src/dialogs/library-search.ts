@@ -22,6 +22,8 @@ export interface Answer {
   readonly about: InLanguages;
   /** Symptoms and terms. A query with all words of one phrase gets this answer. */
   readonly phrases: readonly string[];
+  /** Common words, such as `leader`, that get this answer only if they are the whole query. */
+  readonly terms?: readonly string[];
   /** The lab's tests, without `Test` and the lab's number. */
   readonly tests: readonly string[];
   /** The topics that show it, the best first: `lesson/figure-8`. */
@@ -46,7 +48,7 @@ const WEIGHTS = [8, 4, 2, 1];
 /** The score of a test's name; above that of any phrase. */
 const TEST = 100;
 /** A suggestion has more than this similarity with the query. */
-const SIMILAR = 0.5;
+const SIMILAR = 0.55;
 
 const all = (texts: InLanguages): string => Object.values(texts).join('\n');
 
@@ -75,7 +77,7 @@ export class Library {
     const answers = fitting.slice(0, ANSWERS_MOST);
     const recommended = [...new Set(answers.flatMap((answer) => this.topicsOf(answer)))];
     const mentioned = ranked(this.topics, (i) => topicScore(this.#fields[i] ?? [], terms));
-    const known = searchable(answers[0]?.phrases.join('\n') ?? '');
+    const known = searchable([answers[0]?.phrases, answers[0]?.terms].flat().join('\n'));
     return {
       answers,
       recommended,
@@ -103,12 +105,13 @@ function ranked<T>(items: readonly T[], scoreAt: (index: number) => number): rea
   return scored.sort((a, b) => b.score - a.score).map(({ item }) => item);
 }
 
-function answerScore({ title, phrases, tests }: Answer, query: string): number {
+function answerScore({ title, phrases, terms: common = [], tests }: Answer, query: string): number {
   const test = testNamedIn(query);
   const names = tests.map((name) => name.toLowerCase());
   if (test !== undefined && names.includes(test)) return TEST;
   if (test !== undefined && /^test/i.test(query) && names.some((name) => name.startsWith(test))) return TEST / 2;
   const asked = searchable(query);
+  if (common.some((term) => searchable(term) === asked)) return asked.length;
   const matching = phrases.map(termsOf).filter((terms) => terms.every((term) => hasTerm(asked, term)));
   const start = query.trim().toLowerCase();
   const isBegun = 2 < start.length && Object.values(title).some((each) => each.toLowerCase().startsWith(start));

@@ -121,6 +121,7 @@ export class KvraftMuseum extends readIn(own, Sheet) {
         grid-column: 1 / -1;
         display: flex;
         flex-wrap: wrap;
+        align-items: center;
         gap: 4px;
         margin-top: 4px;
       }

@@ -55,7 +55,7 @@ export const palette = {
   heal: 'Heal the network',
   calm: 'Reset links, disks and clocks to how they were at the start',
   lose: 'Lose {percent} % of all messages',
-  'lose-none': 'Stop losing messages',
+  'lose-none': 'Lose no messages',
   slow: 'Slow network',
   work: 'Let all clients work',
   rest: 'Let all clients rest',

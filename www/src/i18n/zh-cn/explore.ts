@@ -1,5 +1,6 @@
 /** Exploring random clusters, in Chinese. */
 export const explore = {
+  'explore.title': '搜寻缺陷',
   'explore.note': '随机的集群，随机的故障，各由一个种子生成，所有裁判全程监督：任何种子都不应打破 Raft 的承诺。',
   'explore.first': '起始种子',
   'explore.first.any': '任意',
