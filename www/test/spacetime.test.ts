@@ -140,6 +140,23 @@ describe('the store', () => {
     i % 2 === 0 ? [i, 'sent', 1, 2, i / 2 + 1, 1, 0, 2] : [i, 'delivered', 2, 1, (i + 1) / 2],
   );
 
+  test('follows to a moment whose events are forgotten, and keeps them', () => {
+    const engine = begin();
+    engine.run('all work 20 50');
+    engine.advance(60_000, Infinity);
+    const [store, source] = [new Store(16_384), sourceOf(engine)];
+    store.follow(source, 1e9, Infinity);
+    expect(store.firstTick).toBeGreaterThan(40_000);
+    for (const tick of [5000, 40_000, 0]) {
+      for (let frame = 0; frame < 2; frame++) {
+        store.reachPast(source, tick);
+        expect(store.follow(source, 1e9, tick)).toBe(frame === 0);
+      }
+      expect(store.firstTick).toBeLessThanOrEqual(tick);
+      expect(store.lastTick).toBeGreaterThan(tick + 1000);
+    }
+  }, 120_000);
+
   test('forgets the oldest events, but none that are visible', () => {
     const store = new Store(4096);
     const source = fake(many);

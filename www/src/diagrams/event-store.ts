@@ -3,13 +3,10 @@
  * core in portions; the store grows with the run and forgets the oldest events. Pure.
  */
 
-import { GRANTED, KIND, MESSAGE } from '../engine/event-codes.ts';
+import { GRANTED, KIND, MESSAGE, RECORD } from '../engine/event-codes.ts';
 import { Quiet, isQuiet } from './quiet-stretches.ts';
 
-export { GRANTED, KIND, KINDS, MESSAGE } from '../engine/event-codes.ts';
-
-/** The numbers per event, as written by the core; wasm/src/chronicle.rs defines the columns. */
-export const RECORD = 8;
+export { GRANTED, KIND, KINDS, MESSAGE, RECORD } from '../engine/event-codes.ts';
 
 /** Servers are 1, 2, …, clients -1, -2, …. Tables by party have this many places for either. */
 export const PARTIES = 64;
@@ -160,6 +157,15 @@ export class Store {
   /** Starts again at an earlier position, so that a tick before the first stored event is included. */
   reachBack(source: Source, tick: number): void {
     this.clear(source.before(tick));
+    this.#chosen = true;
+  }
+
+  /** Starts again shortly before a tick of the past, if that is before the stored events or far after them. */
+  reachPast(source: Source, tick: number): void {
+    if (0 < this.count && this.firstTick <= tick && tick <= this.lastTick) return;
+    const position = source.before(tick);
+    const isEarlier = position < this.first && (this.count === 0 || tick < this.firstTick);
+    if (isEarlier || this.#capacity / 2 < position - this.end) this.reachBack(source, tick);
     this.#chosen = true;
   }
 

@@ -50,6 +50,9 @@ const REST = 70;
 
 const MESSAGE_NAMES = MESSAGE_KINDS.map((kind): TextKey => `message.${kind}`);
 
+/** The virtual ms before a moment of the past whose events are kept while the diagram follows. */
+const LEAD_IN = 1000;
+
 export class KvraftSpacetime extends TimePlot {
   static override properties = {
     ...TimePlot.properties,
@@ -108,8 +111,14 @@ export class KvraftSpacetime extends TimePlot {
     if (source === undefined) return false;
     const { store } = this;
     const version = store.version;
-    if (this.following) store.reachTail(source);
-    const keep = this.following ? Number.POSITIVE_INFINITY : this.span.from;
+    let keep = this.span.from;
+    if (this.following && look.now < look.end) {
+      keep = Math.max(0, look.now - LEAD_IN);
+      store.reachPast(source, keep);
+    } else if (this.following) {
+      keep = Number.POSITIVE_INFINITY;
+      store.reachTail(source);
+    }
     const changed = store.follow(source, READING, keep);
     // The remaining events need another frame.
     if (store.isBehind(source) && changed && !look.playing) this.refresh();

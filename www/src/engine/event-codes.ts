@@ -109,3 +109,6 @@ export const MESSAGE = {
 
 /** Added to the kind of a response that grants or accepts. */
 export const GRANTED = 100;
+
+/** The numbers per event, as written by the core; wasm/src/chronicle.rs defines the columns. */
+export const RECORD = 8;
