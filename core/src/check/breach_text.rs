@@ -130,7 +130,7 @@ impl Breach {
             ),
             Self::ExecutedAgain { client, number, first, again } => (
                 "executed-again",
-                "{client}'s request {number} was executed at index {index} after the client's request at index {before} had been.",
+                "{client}'s request {number} ran again at index {index}: the client was already served at index {before}.",
                 &[client, number, again, first],
             ),
             Self::AnsweredUnexecuted { client, number } => (

@@ -15,7 +15,7 @@ import type {
   ExpectationView,
   History,
   JudgeView,
-  LogsView,
+  LogsView as CoreLogsView,
   MarkView,
   OperationView,
   Outcome,
@@ -29,6 +29,7 @@ import type { ExplorationView, FindingView, HistoryFile, Shrinker, ShrinkView } 
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { ensureCoreCompleteSync, fetchRest } from './deferred-core.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
+import { PastCommits, type PastCommit } from './past-commit.ts';
 import { LabError, toLabError } from './errors.ts';
 
 export type {
@@ -44,7 +45,6 @@ export type {
   FindingView,
   HistoryFile,
   JudgeView,
-  LogsView,
   MarkView,
   OperationView,
   Outcome,
@@ -54,6 +54,11 @@ export type {
   ToldView,
   ViolationView,
 };
+
+export interface LogsView extends CoreLogsView {
+  /** A commit from before the latest crash, if the window has entries that no server knows to be committed. */
+  readonly pastCommit?: PastCommit | undefined;
+}
 
 /** The life of an entry, read piece by piece; see `Life` in wasm/src/life.rs. */
 export interface EntryLife {
@@ -184,9 +189,11 @@ function wholly<T>(call: () => T): T {
 /** One run: a thin, typed cover over the core's session. */
 export class Engine {
   readonly #session: Session;
+  readonly #pastCommits: PastCommits;
 
   constructor(session: Session) {
     this.#session = session;
+    this.#pastCommits = new PastCommits(session);
   }
 
   now(): number {
@@ -221,7 +228,9 @@ export class Engine {
     return guard(() => this.#session.inspect(server));
   }
   logs(from: number, to: number): LogsView {
-    return this.#session.logs(from, to);
+    const logs = this.#session.logs(from, to);
+    if (logs.servers.some((log) => logs.to <= log.commit_index)) return logs;
+    return { ...logs, pastCommit: this.#pastCommits.before(this.view().eventCount) };
   }
   /** Every field of a message under way, as [name, value]; none once it has arrived. */
   fields(message: number): readonly (readonly [string, string])[] {

@@ -64,9 +64,15 @@ export function breachTold(told: Told, t: Translate): string | undefined {
   return tellersOfBreaches.get(t)?.(told);
 }
 
-/** A virtual time such as `1 234 ms`, with thin spaces between groups of digits. */
+/** After an hour, milliseconds are too many to read. */
+const HOUR = 3_600_000;
+
+/** A virtual time such as `1 234 ms`, with thin spaces between groups of digits; a long one as `4:10:32.944`. */
 export function timeText(ticks: number): string {
-  return `${grouped(ticks)} ms`;
+  if (ticks <= HOUR || !Number.isFinite(ticks)) return `${grouped(ticks)} ms`;
+  const part = (unit: number, count: number): string =>
+    String(Math.floor(ticks / unit) % count).padStart(String(count - 1).length, '0');
+  return `${Math.floor(ticks / HOUR)}:${part(60_000, 60)}:${part(1000, 60)}.${part(1, 1000)}`;
 }
 
 export function grouped(value: number): string {

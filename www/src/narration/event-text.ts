@@ -1,4 +1,5 @@
 /** The sentence for an event, and the rule behind it. Pure. */
+import { tuningText } from './tuning-text.ts';
 import { breachText } from './violation-text.ts';
 import type { EventView, ViolationView } from '../engine/engine.ts';
 import { EVENT_KINDS, traitsOf, type Weight } from '../engine/event-codes.ts';
@@ -56,7 +57,7 @@ export function narrate(
   const told = isTraffic ? ends(event, t) : facts(event, context, t);
   const terse = level === 'expert' ? (isTraffic ? event.text : terseOf(event, context, told, t)) : undefined;
   return {
-    text: terse ?? (key === undefined ? event.text : t(key, told)),
+    text: terse ?? tuningText(event, t) ?? (key === undefined ? event.text : t(key, told)),
     // Only kinds with a sentence have a rule.
     why: isTextKey(`say.${event.kind}`) ? `${event.kind}.${event.reason ?? ''}` : undefined,
     weight: weightOf(event, context.leads),

@@ -15,7 +15,7 @@ export interface Row {
   readonly index: number;
   /** The entry in each log, by position; undefined if the log does not contain it. */
   readonly entries: readonly (EntryView | undefined)[];
-  /** The committed entry, if any server knows of it. */
+  /** The committed entry, if any server knows of it, or knew before a crash. */
   readonly settled: EntryView | undefined;
   /** The entry to show if there is room for only one: the committed one, or else the one with the highest term. */
   readonly best: EntryView | undefined;
@@ -70,6 +70,11 @@ export function rowOf(logs: LogsView, index: number): Row {
       if (settled !== undefined && settled.term !== entry.term) broken = true;
       settled ??= entry;
     }
+  }
+  const { pastCommit } = logs;
+  if (pastCommit !== undefined && index <= pastCommit.index) {
+    const entry = entries[pastCommit.server - 1];
+    if (entry !== undefined && entry.term <= pastCommit.term) settled ??= entry;
   }
   return { index, entries, settled, best: settled ?? best, splits, broken };
 }

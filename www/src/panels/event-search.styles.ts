@@ -57,7 +57,7 @@ export const searchStyles = css`
   }
   li {
     display: grid;
-    grid-template-columns: 5.4em minmax(0, 1fr);
+    grid-template-columns: minmax(5.4em, max-content) minmax(0, 1fr);
     gap: 10px;
     padding: 2px var(--gap-2) 2px 0.375rem;
     border-radius: var(--round-2);

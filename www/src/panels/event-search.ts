@@ -2,7 +2,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { Engine } from '../engine/engine.ts';
 import { Finder, MOST_HITS, type Hit } from './event-finder.ts';
-import { grouped, translator, type Say, type Translate } from '../i18n/translate.ts';
+import { grouped, timeText, translator, type Say, type Translate } from '../i18n/translate.ts';
 import { search as english } from '../i18n/en/search.ts';
 import type { Level } from '../narration/event-text.ts';
 import { hitFrom, isMistake, isShownBy, marksIn, readQuery, type Cast, type Mistake, type Query } from './event-query.ts';
@@ -333,7 +333,7 @@ export class KvraftSearch extends readIn(texts, LitElement) {
       aria-current=${at === this.at ? 'true' : nothing}
       @click=${() => this.#goTo(at)}
     >
-      <time>${grouped(tick)} ms</time>
+      <time>${timeText(tick)}</time>
       <span>${this.#marked(sentence)}${shown ? nothing : html`<small>${this.#marked(trace)}</small>`}</span>
     </li>`;
   }

@@ -2,7 +2,7 @@
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Happening } from '../simulation/event-feed.ts';
-import { grouped, translator, type Translate } from '../i18n/translate.ts';
+import { timeText, translator, type Translate } from '../i18n/translate.ts';
 import { renamed, type Named } from '../ui/virtual-rows.ts';
 import { eventRowStyles } from '../ui/event-rows.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -53,7 +53,7 @@ export class KvraftEvents extends LitElement {
       }
       li {
         display: grid;
-        grid-template-columns: 5.4em minmax(0, 1fr);
+        grid-template-columns: minmax(5.4em, max-content) minmax(0, 1fr);
         gap: 0.625rem;
         padding: 2.5px 0;
         color: var(--muted);
@@ -139,7 +139,7 @@ export class KvraftEvents extends LitElement {
               class=${4 < weight ? 'alarm' : 2 < weight ? 'turn' : ''}
               data-kind=${event.kind}
             >
-              <time><button class="go" tabindex="-1">${grouped(event.tick)} ms</button></time><span>${this.tell(happening)}</span>
+              <time><button class="go" tabindex="-1">${timeText(event.tick)}</button></time><span>${this.tell(happening)}</span>
             </li>`;
           },
         )}

@@ -197,6 +197,9 @@ export function positionOf(speed: number): number {
 
 /** `1/20×` below one, `2.5×` otherwise. */
 export function speedText(speed: number): string {
-  if (speed < 0.95) return `1/${Number((1 / speed).toPrecision(2))}×`;
+  if (speed < 1) {
+    const divisor = Number((1 / speed).toPrecision(2));
+    if (1 < divisor && Number.isInteger(divisor)) return `1/${divisor}×`;
+  }
   return `${Number(speed.toPrecision(2))}×`;
 }

@@ -22,7 +22,7 @@ export const entry = {
   'entry.members': 'the leader changes the members',
   'entry.given': 'in the log from the start',
   'entry.committed.all': 'Committed; every server that has it knows.',
-  'entry.committed.unaware': 'Committed; {servers} not informed yet.',
+  'entry.committed.unaware': 'Committed, but not known on {servers} (not told yet, or forgotten in a crash).',
   'entry.pending': 'Not committed: held by {copies}.',
   'entry.pending.disk': 'Not committed: held by {copies}, on the disk of {durable}.',
   'entry.pending.nodisk': 'Not committed: held by {copies}, on no disk yet.',

@@ -10,7 +10,7 @@ export const breaches: ErrorTexts['sentences'] = {
   'committed-missing': '{leader} 领导任期 {term}，却缺少已在任期 {before} 提交的条目 {entry}。',
   'applied-different': '{server} 应用了 {entry}，而 {first} 在索引 {index} 应用的是另一个条目 {other}。',
   'stores-differ': '应用到索引 {index} 之后，{server} 的键值表与 {first} 的不同。',
-  'executed-again': '{client} 的请求 {number} 在索引 {index} 执行，而该客户端的请求已在索引 {before} 执行过。',
+  'executed-again': '{client} 的请求 {number} 在索引 {index} 又执行了一次：该客户端的请求已在索引 {before} 执行过。',
   'answered-unexecuted': '{client} 收到了请求 {number} 的回复，却没有服务器执行过它。',
   'not-linearizable': '对 {key} 的操作没有任何顺序能解释它们的回复。',
   'voted-twice': '{server} 在任期 {term} 投票给 {second}，此前已投给 {first}。',

@@ -22,7 +22,7 @@ export const entry = {
   'entry.members': '领导者变更成员',
   'entry.given': '一开始就在日志中',
   'entry.committed.all': '已提交，持有它的服务器都已知道。',
-  'entry.committed.unaware': '已提交；{servers} 还不知道。',
+  'entry.committed.unaware': '已提交；{servers} 不知道（尚未得知，或因崩溃而遗忘）。',
   'entry.pending': '未提交：{copies} 有它。',
   'entry.pending.disk': '未提交：{copies} 有它，{durable} 已落盘。',
   'entry.pending.nodisk': '未提交：{copies} 有它，都还没有落盘。',
