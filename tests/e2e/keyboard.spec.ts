@@ -212,10 +212,10 @@ test('the first minute with the keyboard only: put, crash, get, go back, act aga
   await tabTo(page, 'share');
   await keyboard.press('Enter');
   await tabTo(page, 'link');
-  await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+$/);
+  await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+(&at=\d+)?$/);
   await tabTo(page, 'copy-link');
   await keyboard.press('Enter');
-  await expect(page.getByTestId('share-said')).not.toBeEmpty();
+  await expect(page.getByTestId('link-said')).not.toBeEmpty();
   await keyboard.press('Escape');
   await expect(page.getByTestId('link')).toBeHidden();
   await expect(lab.errors).toHaveCount(0);

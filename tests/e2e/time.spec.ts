@@ -251,7 +251,7 @@ test('a link restores the session, and a broken one is explained', async ({ lab,
   const hash = await lab.ask((app) => app.hash);
   await page.getByTestId('share').click();
   await page.getByTestId('copy-link').click();
-  await expect(page.getByTestId('share-said')).toHaveText(/Copied: \d+ characters\./);
+  await expect(page.getByTestId('link-said')).toHaveText(/Copied: \d+ characters\./);
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link.length).toBeLessThan(400);
   const download = page.waitForEvent('download');

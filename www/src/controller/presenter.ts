@@ -10,7 +10,7 @@ import { leaderOf } from '../engine/frame.ts';
 import { Inspection } from '../panels/inspector-data.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { narrate, type Level } from '../narration/event-text.ts';
-import { textIn } from '../simulation/scenario.ts';
+import { figureParts, textIn } from '../simulation/scenario.ts';
 import { Pace } from './refresh-pace.ts';
 import { lookAt, lookOf } from './view-handlers.ts';
 import type { KvraftHistory } from '../diagrams/history.ts';
@@ -344,6 +344,8 @@ export class Presenter {
     travel.readMarks(engine);
     scrubber.marks = travel.marks;
     scrubber.until = story?.until;
+    const parts = story === undefined ? [] : figureParts(engine);
+    if (JSON.stringify(parts) !== JSON.stringify(scrubber.parts)) scrubber.parts = parts;
   }
 
   /** Shows a scenario's narration, and the state of its expectations. */

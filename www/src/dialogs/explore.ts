@@ -120,7 +120,6 @@ export class KvraftExplorer extends Sheet {
   }
 
   override render(): TemplateResult {
-    const { t } = this;
     const { totals } = this.#explorer;
     return html`
       <h2>${this.#say('explore.title')}</h2>

@@ -1,17 +1,18 @@
 /** The sheet that shares a run. */
-import { html, type TemplateResult } from 'lit';
+import { css, html, nothing, type TemplateResult } from 'lit';
 import { download } from '../ui/download.ts';
 import type { TraceFormat } from '../engine/engine.ts';
-import { grouped, withTexts, type Language, type Say } from '../i18n/translate.ts';
+import { grouped, timeText, withTexts, type Language, type Say } from '../i18n/translate.ts';
 import { sharing } from '../i18n/en/sharing.ts';
 import type { KvraftShareMore, ShareMoreActions } from './share-embed.ts';
+import { TICK_MAX } from '../simulation/url-options.ts';
 import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 const texts = withTexts(sharing);
 
 export interface ShareActions {
-  readonly link: () => string;
+  readonly link: (atMoment: boolean) => string;
   readonly file: () => string;
   readonly trace: (format: TraceFormat) => Iterable<string>;
   /** The actions for course notes and lectures. */
@@ -19,11 +20,30 @@ export interface ShareActions {
 }
 
 export class KvraftShare extends Sheet {
+  static override styles = [
+    ...Sheet.styles,
+    css`
+      .below-link {
+        justify-content: space-between;
+        margin-top: 0;
+      }
+      label {
+        display: flex;
+        align-items: center;
+        gap: var(--gap-2);
+        min-height: var(--target);
+      }
+      label input {
+        accent-color: var(--ink);
+      }
+    `,
+  ];
   static override properties = {
     t: { attribute: false },
     language: { attribute: false },
     act: { attribute: false },
     link: { state: true },
+    copied: { state: true },
     said: { state: true },
     tracing: { state: true },
   };
@@ -31,14 +51,21 @@ export class KvraftShare extends Sheet {
   declare language: Language;
   declare act: ShareActions;
   declare link: string;
+  /** The result of copying the link. */
+  declare copied: string;
   declare said: string;
   /** Whether a trace is being exported. */
   declare tracing: boolean;
+
+  /** The time at which the link was made, and whether the reader wants it to open there. */
+  #now = 0;
+  #atMoment = true;
 
   constructor() {
     super();
     this.language = 'en';
     this.link = '';
+    this.copied = '';
     this.said = '';
     this.tracing = false;
   }
@@ -53,7 +80,10 @@ export class KvraftShare extends Sheet {
   }
 
   protected override willUpdate(): void {
-    if (this.link === '') this.link = this.act.link();
+    if (this.link !== '') return;
+    this.#now = this.act.more.now();
+    this.link = this.act.link(this.#atMoment && 0 < this.#now && this.#now <= TICK_MAX);
+    this.copied = '';
   }
 
   get #say(): Say<typeof sharing> {
@@ -77,6 +107,10 @@ export class KvraftShare extends Sheet {
           ${this.#say('share.copy')}
         </button>
       </div>
+      <div class="row below-link">
+        ${this.#moment()}
+        <span class="said" role="status" data-testid="link-said">${this.copied}</span>
+      </div>
       <div class="row">
         <button data-testid="download" @click=${this.#download}>${this.#say('share.download')}</button>
       </div>
@@ -98,11 +132,24 @@ export class KvraftShare extends Sheet {
     `;
   }
 
+  #moment(): TemplateResult | typeof nothing {
+    if (this.#now === 0) return nothing;
+    if (TICK_MAX < this.#now) return html`<span class="muted">${this.#say('share.too-late')}</span>`;
+    const toggle = (): void => {
+      this.#atMoment = !this.#atMoment;
+      this.link = '';
+    };
+    return html`<label>
+      <input type="checkbox" data-testid="link-at-moment" .checked=${this.#atMoment} @change=${toggle} />
+      ${this.#say('share.at', { time: timeText(this.#now) })}
+    </label>`;
+  }
+
   async #copy(): Promise<void> {
     const copied = await copyText(this.link);
     if (!copied) this.renderRoot.querySelector('input')?.select();
     const count = this.link.length;
-    this.said = copied ? this.#say('share.copied', { count, shown: grouped(count) }) : this.#say('share.by-hand');
+    this.copied = copied ? this.#say('share.copied', { count, shown: grouped(count) }) : this.#say('share.by-hand');
   }
 
   #download(): void {

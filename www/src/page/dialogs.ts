@@ -54,7 +54,7 @@ export function dialogActions({ page, lab, presenter, part, opener, lessons, kee
     },
     learn: { open: (kind, id) => lessons.open(kind, id, false) },
     share: {
-      link: () => `${location.origin}${location.pathname}${scenarioAddress(lab, false)}`,
+      link: (atMoment) => `${location.origin}${location.pathname}${scenarioAddress(lab, atMoment)}`,
       file: () => lab.file(),
       trace: (format) => lab.engine?.trace(format) ?? [],
       more: {

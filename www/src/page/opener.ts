@@ -4,6 +4,7 @@ import { toLabError, type LabError } from '../engine/errors.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { readLink } from '../simulation/run-link.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
+import { adoptRecording, openAt } from '../simulation/shared-run.ts';
 import { linkIn } from '../simulation/url-options.ts';
 import type { PageState } from './page-state.ts';
 
@@ -18,6 +19,7 @@ export class Opener {
   constructor(page: PageState, lab: Lab) {
     this.#page = page;
     this.#lab = lab;
+    lab.onaction = () => adoptRecording(lab);
   }
 
   /**
@@ -40,17 +42,21 @@ export class Opener {
   }
 
   /** Opens dropped, pasted or typed content after recognising its kind. */
-  open(brought: string | Uint8Array, name: string, tell: boolean): Promise<LabError | undefined> {
+  async open(brought: string | Uint8Array, name: string, tell: boolean): Promise<LabError | undefined> {
+    let moment: number | undefined;
     const open = (): void | Promise<void> => {
       const { kind, text, at } = this.#lab.recognize(brought);
       if (kind === 'history') return this.#openHistory(brought, name);
       if (kind === 'evidence') return this.#page.openOwnRaft(new File([brought as BlobPart], name));
       if (kind === 'address') return this.#openNamed(text, at);
       this.closeHistory();
-      if (kind === 'link') this.playLink(text);
-      else this.#lab.playFile(text);
+      if (kind !== 'link') return this.#lab.playFile(text);
+      this.playLink(text);
+      moment = readLink(text).at;
     };
-    return this.try(name, open, tell);
+    const error = await this.try(name, open, tell);
+    if (moment !== undefined) await openAt(this.#lab, moment);
+    return error;
   }
 
   /** Opens a scenario by its id. */
@@ -89,7 +95,7 @@ export class Opener {
     const open = async (): Promise<void> => {
       const error = await this.try(LINK, () => this.playLink(link));
       const { at } = readLink(link);
-      if (error === undefined && at !== undefined) await this.#lab.reach(at);
+      if (error === undefined && at !== undefined) await openAt(this.#lab, at);
     };
     void open();
   };

@@ -4,6 +4,7 @@ import { isReload, recalledRun } from '../simulation/browser-storage.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { readLink } from '../simulation/run-link.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
+import { openAt } from '../simulation/shared-run.ts';
 import { linkIn, type PageOptions } from '../simulation/url-options.ts';
 import { OVERTURE_SEED } from './calm/overture.ts';
 import type { CalmScreen } from './calm/screen.ts';
@@ -52,7 +53,7 @@ export async function startPage(
   const ready = lab.load.kind === 'ready';
   const back = ready && typeof kept === 'object' && lab.resume(kept);
   if (kept !== undefined && !back) page.note = 'note.not-restored';
-  if (!back && at !== undefined) await lab.reach(at);
+  if (!back && at !== undefined) await openAt(lab, at);
   // Stay paused for readers who prefer reduced motion, for links to a moment, and for runs that were paused.
   const still =
     matchMedia('(prefers-reduced-motion: reduce)').matches ||

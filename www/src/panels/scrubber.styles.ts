@@ -45,6 +45,10 @@ export const scrubberStyles = css`
     stroke-width: 0.09375rem;
     opacity: 0.75;
   }
+  .note {
+    font: 11px var(--font);
+    fill: var(--muted);
+  }
   .term {
     font: 600 11px var(--font);
     font-variant-numeric: tabular-nums;

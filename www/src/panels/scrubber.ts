@@ -35,6 +35,7 @@ export class KvraftScrubber extends LitElement {
     t: { attribute: false },
     marks: { attribute: false },
     bookmarks: { attribute: false },
+    parts: { attribute: false },
     end: { attribute: false },
     until: { attribute: false },
     disabled: { attribute: false },
@@ -46,6 +47,8 @@ export class KvraftScrubber extends LitElement {
   declare t: Translate;
   declare marks: readonly MarkView[];
   declare bookmarks: readonly Bookmark[];
+  /** The lettered parts of a scenario that have begun. */
+  declare parts: readonly Bookmark[];
   /** The tick up to which the branch has been simulated. */
   declare end: number;
   /** The tick at which the scenario ends. */
@@ -71,6 +74,7 @@ export class KvraftScrubber extends LitElement {
     this.t = translator('en');
     this.marks = [];
     this.bookmarks = [];
+    this.parts = [];
     this.end = 0;
     this.until = undefined;
     this.disabled = true;
@@ -181,6 +185,16 @@ export class KvraftScrubber extends LitElement {
             ({ tick, name }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(Math.min(1, tick / length))} data-bookmark=${tick}
               ><title>${name}</title><path class="bookmark" d="M0 22V4h9l-2.5 3.5L9 11H0"></path></svg>`,
           )}
+          ${this.parts.map(
+            ({ tick, name }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(tick / length)} data-ticks=${tick}
+              ><text class="note" y="7" data-testid="story-part">${name}</text></svg>`,
+          )}
+          ${
+            length === this.until
+              ? svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="100%"
+                  ><text class="note" y="7" text-anchor="end" data-testid="story-length">${this.timeText(length)}</text></svg>`
+              : nothing
+          }
           <line class="gone" x1="0%" x2="0%" y1="60%" y2="60%"></line>
           <svg class="at thumb" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="0%"><circle cy="24" r="7"></circle></svg>
         </svg>

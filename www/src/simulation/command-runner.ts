@@ -76,6 +76,7 @@ export function undoAction(lab: Lab): void {
 }
 
 function runInCore(lab: Lab, line: string): Outcome | undefined {
+  lab.onaction();
   const { engine, transcript, t } = lab;
   if (engine === undefined) {
     transcript.add({ kind: 'info', text: t('console.not-ready') });

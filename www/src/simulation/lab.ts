@@ -109,6 +109,8 @@ export class Lab {
   /** Counts jumps in time and new runs; earlier data are invalid after each. */
   timeJumpCount = 0;
 
+  /** Called before the core executes a command. */
+  onaction: () => void = () => {};
   /** Called once per frame, after the view has been updated. */
   onframe: (moment: Moment) => void = () => {};
   /** Called for changes outside frames: loading, a new run, the transcript. */
@@ -311,6 +313,27 @@ export class Lab {
     this.playback.moved();
     this.onchange();
     return true;
+  }
+
+  /** Continues in a run of another file, on which `prepare` acts, if that run is the same up to the current moment. */
+  replaceRun(json: string, prepare: (engine: Engine) => void): void {
+    const moment = this.moment();
+    if (moment === undefined || this.#core === undefined) return;
+    const engine = this.#core.play(json);
+    let isSame = false;
+    try {
+      prepare(engine);
+      isSame = reached(engine, moment);
+    } catch {
+      // An action was refused, so the runs differ.
+    }
+    (isSame ? this.engine : engine)?.free();
+    if (!isSame) return;
+    const bookmarks = this.bookmarks.list;
+    this.#take(engine, this.origin, this.#settings);
+    this.touched = true;
+    this.bookmarks.adopt(bookmarks);
+    this.#arrived(engine, new Feed(true));
   }
 
   /**

@@ -32,6 +32,14 @@ export function storyOf(engine: Engine): Story | undefined {
   return { ...told, until: told.until, expect, pace: paceFor(network?.delay) };
 }
 
+/** The parts of a figure, told so far: sentences that begin with a letter in brackets, such as `(a)`. */
+export function figureParts(engine: Engine): readonly { readonly tick: number; readonly name: string }[] {
+  return engine.told().flatMap(({ tick, say }) => {
+    const name = /^\([a-z]\)/.exec(textIn(say, 'en'))?.[0];
+    return name === undefined ? [] : [{ tick, name }];
+  });
+}
+
 /** The duration of a message in a scenario, in real ms. */
 const FLIGHT = 300;
 

@@ -3,6 +3,8 @@ export const sharing = {
   'share.note':
     'The link and the file hold this branch: how it started, and every action in it. Anyone who opens them sees the same run, event by event.',
   'share.link': 'Link to this session',
+  'share.at': 'Open at {time}',
+  'share.too-late': 'It opens at the start: a link can name a moment in the first hour only.',
   'share.copy': 'Copy link',
   'share.copied': 'Copied: {count, plural, one {{shown} character} other {{shown} characters}}.',
   'share.by-hand': 'Select the link and copy it by hand.',

@@ -1,0 +1,70 @@
+import { problems } from './axe.ts';
+import { eventful, expect, still, test } from './lab.ts';
+
+test('the name of a failing test gets an answer, and Enter opens its lesson', async ({ lab, page }) => {
+  await still(lab);
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill('TestFigure8Unreliable3C');
+  await expect(page.getByTestId('palette').getByRole('option', { selected: true })).toContainText('back up nextIndex');
+  expect(await problems(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/lesson=lab-backup/);
+});
+
+test('Scenarios and Bugs give the same answer, and the bug shows 11 beside 1', async ({ lab, page }) => {
+  await still(lab);
+  await page.getByTestId('stories').click();
+  await page.getByTestId('story-search').fill('applied twice');
+  await expect(page.locator('#stories').getByTestId('answer')).toContainText('the client retried');
+  await expect(page.locator('[data-story]').first()).toHaveAttribute('data-story', 'lost-reply-broken');
+  await page.getByTestId('museum').click();
+  await expect(page.getByRole('region', { name: 'Six famous ones' }).locator('[data-bug]')).toHaveCount(6);
+  await page.getByTestId('museum-search').fill('applied twice');
+  await expect(page.locator('#museum').getByTestId('answer')).toContainText('the client retried');
+  await page.locator('[data-bug]').first().getByRole('button').first().click();
+  await page.getByTestId('beside-range').fill('2000');
+  await expect(page.getByTestId('stores-broken').locator('mark')).toHaveText(['11', '11', '11']);
+  await expect(page.getByTestId('stores-correct').locator('mark')).toHaveText(['1', '1', '1']);
+  expect(await problems(page)).toEqual([]);
+});
+
+test('the hunt for bugs opens from Bugs', async ({ lab, page }) => {
+  await still(lab);
+  await page.getByTestId('museum').click();
+  await page.getByTestId('museum-hunt').click();
+  await expect(page.locator('#explorer h2')).toBeVisible();
+});
+
+test('a shared link opens at its moment with the whole run, and an action there starts a branch', async ({ lab, page }) => {
+  await eventful(lab);
+  await lab.ask((app) => app.seek(700));
+  const moment = () => lab.ask((app) => [app.time, app.hash, app.playing]);
+  const shared = await moment();
+  await page.getByTestId('share').click();
+  await expect(page.getByTestId('link')).toHaveValue(/&at=700$/);
+  const link = await page.getByTestId('link').inputValue();
+  await page.getByTestId('link-at-moment').uncheck();
+  await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+$/);
+  await page.goto('about:blank');
+  await lab.open(new URL(link).hash);
+  expect(await moment()).toEqual(shared);
+  await expect(page.getByTestId('story-length')).toHaveText('1 500 ms');
+  await expect(page.locator('[data-sign=crashed]')).toHaveCount(1);
+
+  await lab.ask((app) => {
+    app.run('put y 2');
+    app.seek(1400);
+  });
+  await expect(page.getByTestId('futures-button')).toBeVisible();
+  expect(await lab.ask((app) => app.view.servers.every(({ status }) => status === 'up'))).toBe(true);
+
+  await page.getByTestId('stories').click();
+  await page.getByTestId('paste').fill(link);
+  await page.getByTestId('open-pasted').click();
+  await expect.poll(moment).toEqual(shared);
+});
+
+test('the parts of Figure 8 are marked on the time line', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-8&lang=en&at=22000');
+  await expect(page.getByTestId('story-part')).toHaveText(['(a)', '(b)', '(c)', '(d)']);
+});
