@@ -59,10 +59,12 @@ test('the door is on the first screen, has an address, and leaves the laboratory
   await expect(page.getByTestId('own-headline')).toBeVisible();
 });
 
-test('the header has room for the door in the narrowest window of a desktop', async ({ lab, page }) => {
-  await page.setViewportSize({ width: 1000, height: 800 });
+test('the header has room for the door in the narrowest window of each desktop layout', async ({ lab, page }) => {
   await lab.open();
-  await expect(page.getByTestId('help-button')).toBeInViewport({ ratio: 1 });
+  for (const width of [1000, 1180, 1320, 1400]) {
+    await page.setViewportSize({ width, height: 800 });
+    await expect(page.getByTestId('help-button')).toBeInViewport({ ratio: 1 });
+  }
 });
 
 test('the answer is a sentence, a variable and a place, with its proof and causes', async ({ lab }) => {

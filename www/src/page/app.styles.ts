@@ -768,6 +768,11 @@ export const appStyles = css`
       padding-block: 0.25rem;
     }
   }
+  @media (min-width: 1320px) and (max-width: 1399px) {
+    header input {
+      width: 7em;
+    }
+  }
   @media (min-width: 1000px) and (max-width: 1179px) {
     h1 {
       font-size: var(--size-3);
@@ -782,6 +787,12 @@ export const appStyles = css`
     }
     header input {
       width: 5.5em;
+    }
+    header {
+      gap: 0;
+    }
+    .settings :is(button, label) + label {
+      margin-inline-start: 0;
     }
     .panel.plot {
       --tool-gap: 2px;
