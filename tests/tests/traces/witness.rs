@@ -100,8 +100,8 @@ fn the_picture_of_a_trace_is_that_of_its_run_at_every_tick() {
                     continue;
                 }
                 let vote = raft.voted_for().map(|vote| vote.0.into());
-                let real = [Some(raft.current_term().0), vote, Some(raft.commit_index().0)];
-                assert_eq!([seen.term, seen.vote, seen.commit].map(number), real, "{place:?}");
+                let expected = [Some(raft.current_term().0), vote, Some(raft.commit_index().0)];
+                assert_eq!([seen.term, seen.vote, seen.commit].map(number), expected, "{place:?}");
                 assert_eq!(
                     seen.role.map(|role| role.value == Role::Leader),
                     Some(raft.is_leader()),

@@ -110,10 +110,9 @@ fn panic_lines(errors: &str) -> Option<String> {
     const FOREIGN: [&str; 6] =
         ["/runtime/", "/testing/", "/sync/", "/reflect/", "/internal/", "/labrpc/"];
     let mut lines = errors.split('\n');
-    let text =
-        json!(lines.find_map(|line| {
-            line.strip_prefix("panic: ").or(line.strip_prefix("fatal error: "))
-        })?);
+    let text = json!(lines.find_map(|line| {
+        line.strip_prefix("panic: ").or(line.strip_prefix("fatal error: "))
+    })?);
     let is_own = |line: &&str| {
         let path = line.replacen('\t', "/", 1);
         line.starts_with('\t')
