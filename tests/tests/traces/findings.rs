@@ -180,6 +180,12 @@ fn traced_disks_are_not_called_missing() {
 }
 
 #[test]
+fn a_panic_is_named_once() {
+    let review = judged(r#"{"e":"stall","why":"panic","text":"panic: no"}"#);
+    assert_eq!(review.notes[0].headline.sentence.to_string(), "The program panicked: no");
+}
+
+#[test]
 fn naming_the_leader_in_voted_for_is_no_vote() {
     let lines = |role| {
         let both = "state s=0 term=1 vote=0 role=candidate; state s=1 term=1 vote=1";

@@ -45,7 +45,10 @@ fn stalled(case: &Case<'_>, at: usize, stall: &Stall) -> Finding {
             new(say(words::SPINS, &[]), words::LOOK_LOOPS).caused_by(&[causes::NO_SLEEP])
         }
         StallReason::Panic => {
-            let found = new(say(words::PANICKED, &[("text", &stall.text)]), words::LOOK_PANIC);
+            let found = new(
+                say(words::PANICKED, &[("text", &stall.text.trim_start_matches("panic: "))]),
+                words::LOOK_PANIC,
+            );
             let is_open = |one: &&Exchange<'_>| one.received.is_some() && one.answered.is_none();
             let open = case.exchanges.iter().rev().filter(is_open).take(3);
             let found = open.fold(found, |found, one| found.shown_by(one.sent, words::REQUEST));

@@ -27,7 +27,7 @@ words! {
     ENTRIES_LOST "entries-lost" "{server} restarted without the entry at index {index}, which it had acknowledged."
 
     // Notes.
-    SAME_REFUSAL "same-refusal" "{server} refused the same AppendEntries of {leader} {count} times in a row."
+    SAME_REFUSAL "same-refusal" "{leader} kept sending, and {server} refused the same AppendEntries {count} times in a row."
     KILLED_SENDS "killed-sends" "{server} sent {count} requests more than a second after the tester had killed it."
     ROUND_DIFFERS "round-differs" "The requests of one round differ: {server} told {first} something else than {second}."
     OLD_TERM_COUNTED "old-term-counted" "{server}, leader of term {term}, committed index {index} by counting copies of an entry of term {old}."
