@@ -94,6 +94,16 @@ test('a violation stays in the headline, opens the judges, and leads to the corr
   await expect(page.locator('kvraft-ring')).toHaveCount(3);
 });
 
+test('a request that ran twice shows its value, and a long title fits a phone', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=900');
+  await expect(page.getByTestId('subline')).toContainText('x is now 11');
+  await expect(page.locator('.chip.stored').first()).toHaveText('x = 11');
+  await lab.open('?scenario=figure-8&lang=en&at=900');
+  await expect(page.getByTestId('told')).toBeVisible();
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+});
+
 for (const [width, height, lang, theme] of [
   [1366, 650, 'en', 'light'],
   [960, 600, 'zh-CN', 'dark'],

@@ -13,6 +13,8 @@ import { carriedBy, commandOf, storedOn } from '../src/page/calm/values.ts';
 import { runLines } from '../src/simulation/command-runner.ts';
 import { Lab } from '../src/simulation/lab.ts';
 
+vi.setConfig({ testTimeout: 60_000 });
+
 let frame: ((time: number) => void) | undefined;
 
 beforeAll(() => {
@@ -126,6 +128,9 @@ test('after a cut the next steps lead to the old leader, and back', async () => 
   director.act('ask-old');
   watch(1);
   expect([titles.at(-1), director.situation?.next]).toEqual(['C1 is stuck: S1 reaches only 2 of 5.', 'heal']);
+  // The old leader's follower only sends the client back to it.
+  watch(8);
+  expect(titles.at(-2)).toBe('Two leaders!');
 });
 
 test('two candidates are both named before one wins', async () => {

@@ -11,7 +11,7 @@ import {
   type Standing,
 } from '../engine/frame.ts';
 import type { TextKey, Translate } from '../i18n/translate.ts';
-import { labelLines, scaleOf, type Place } from './geometry.ts';
+import { halfOf, labelLines, scaleOf, type Place } from './geometry.ts';
 import { isDense, logShares } from './ring-layout.ts';
 import { partyName } from '../narration/message-text.ts';
 import { hueOf } from '../ui/tokens.ts';
@@ -57,6 +57,8 @@ export function serverNode(
     server.role === 'follower' &&
     server.status === 'up' &&
     standing === 'voter';
+  // The layout has room for indexes of four digits; longer ones are squeezed into it.
+  const logWidth = server.lastIndex < 10_000 ? nothing : 2 * k * halfOf({ digits: 4 });
   const at = `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`;
   const leads = server.role === 'leader' && server.status === 'up';
   const candidate = server.role === 'candidate' && server.status !== 'crashed';
@@ -100,7 +102,7 @@ export function serverNode(
         : nothing
     }
     ${plain ? nothing : svg`<text class="role" y=${roomy ? line + 3 : line}>${words.role} </text>`}
-    ${state.compact || roomy ? nothing : svg`<text class="log" y=${nextLine}>${words.log}</text>`}
+    ${state.compact || roomy ? nothing : svg`<text class="log" y=${nextLine} textLength=${logWidth} lengthAdjust="spacingAndGlyphs">${words.log}</text>`}
   </g>
   <g
     class="signs ${little ? 'little' : ''} ${leads ? 'leads' : ''} ${server.status}"

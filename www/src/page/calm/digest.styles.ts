@@ -42,7 +42,8 @@ export const digestStyles = css`
     border-radius: 0.375rem;
   }
   .entry {
-    padding: 0 1px;
+    position: relative;
+    padding: 0.3125rem 1px 0;
     overflow: hidden;
     border: 1.5px dashed var(--hue);
     background: var(--surface);
@@ -52,13 +53,21 @@ export const digestStyles = css`
     text-overflow: ellipsis;
     forced-color-adjust: none;
   }
+  .entry::after {
+    content: attr(data-term) / '';
+    position: absolute;
+    inset: 1px 3px auto auto;
+    font-size: 0.5625rem;
+    font-weight: 500;
+    line-height: 1;
+  }
   .entry.committed {
     border-style: solid;
     background: var(--hue);
     color: var(--on-term);
   }
   .entry.own {
-    padding: 0;
+    padding-inline: 0;
     font-size: 0.6875rem;
     font-weight: 400;
   }

@@ -2,6 +2,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { MarkView } from '../../engine/engine.ts';
 import { timeText, type Translate } from '../../i18n/translate.ts';
+import { rowOf } from '../../panels/entry-fate.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { hueOf } from '../../ui/tokens.ts';
@@ -61,25 +62,24 @@ class KvraftLogEnds extends Digest {
     const { servers } = values;
     const last = Math.max(COLUMNS, ...servers.map((each) => each.last_index));
     const indexes = Array.from({ length: COLUMNS }, (_, i) => last - COLUMNS + 1 + i);
-    const isCommitted = ({ index, term }: Entry): boolean =>
-      servers.some(({ id, commit_index: commit }) => index <= commit && entryAt(values, id, index)?.term === term);
-    const cell = (entry: Entry): TemplateResult => {
+    const cell = (entry: Entry, commit: number): TemplateResult => {
       const { index, term } = entry;
       const text = entry.text.replace(/ (\+?=) /, '$1');
-      const state = isCommitted(entry) ? 'committed' : 'open';
+      const state = index <= commit || rowOf(values.window, index).settled?.term === term ? 'committed' : 'open';
       const label = `${text}, ${t('life.entry.term', { index, term })}, ${say(`calm.${state}`)}`;
-      return html`<button class="entry ${state} ${entry.client === 0 ? 'own' : ''}" data-hue=${hueOf(term)} aria-label=${label} title=${label}
+      return html`<button class="entry ${state} ${entry.client === 0 ? 'own' : ''}" data-hue=${hueOf(term)} data-term=${term}
+        aria-label=${label} title=${label}
         @click=${() => signal(this, 'lab-select', { selection: { kind: 'entry', index, term } })}>${text}</button>`;
     };
     return html`<table aria-label=${t('logs.label')}>
         <tr><th scope="col"><span class="hidden-text">${t('inspect.server')}</span></th>${indexes.map((index) => html`<th scope="col">${index}</th>`)}</tr>
         ${servers.map(
-          ({ id, role, status, current_term: term, first_index: first }) => html`<tr>
+          ({ id, role, status, current_term: term, first_index: first, commit_index: commit }) => html`<tr>
             <th scope="row" data-hue=${hueOf(term)} data-sign=${status === 'crashed' ? '✕' : role === 'leader' ? '★' : ''}>S${id}</th>
             ${indexes.map((index) => {
               const entry = entryAt(values, id, index);
               const gone = index < first ? html`<span class="gone" role="img" aria-label=${t('logs.snapshot')} title=${t('logs.snapshot')}></span>` : nothing;
-              return html`<td>${entry === undefined ? gone : cell(entry)}</td>`;
+              return html`<td>${entry === undefined ? gone : cell(entry, commit)}</td>`;
             })}
           </tr>`,
         )}

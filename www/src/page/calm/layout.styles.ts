@@ -7,13 +7,14 @@ export const layoutStyles = css`
     display: flex;
     flex-direction: column;
     gap: 0;
-    min-height: 34rem;
+    height: auto;
+    min-height: 100dvh;
     padding: 0 var(--margin);
   }
   main.calm {
     flex: 1;
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr) clamp(18.5rem, 29vw, 30rem);
+    grid-template: auto 1fr auto / minmax(0, 1fr) clamp(18.5rem, 29vw, 30rem);
     column-gap: var(--margin);
     min-height: 0;
     padding-top: 1.2vh;
@@ -40,6 +41,9 @@ export const layoutStyles = css`
   }
   .scene {
     container: scene / inline-size;
+  }
+  .picture {
+    min-height: 19rem;
   }
   .scene .key {
     flex: none;
@@ -107,17 +111,23 @@ export const layoutStyles = css`
       grid-template-columns: 1fr 1fr;
     }
   }
+  /* The cluster decides the height; if too many panels are open beside it, they scroll. */
   .aside {
+    contain: size;
+    overflow: hidden auto;
+    min-height: 20rem;
     gap: var(--gap-1);
     padding-bottom: var(--gap-3);
   }
   .upper {
     flex: 0 1 auto;
+    min-height: 9rem;
     max-height: 60%;
     margin-bottom: var(--gap-1);
   }
   .tall .upper {
     flex: 4 1 0;
+    min-height: 15rem;
     max-height: none;
   }
   .tall .upper, .card {
@@ -153,7 +163,11 @@ export const layoutStyles = css`
     min-height: 4.75rem;
   }
   .card, .long {
-    min-height: 48%;
+    flex-grow: 3;
+    min-height: 38%;
+  }
+  .aside button:focus-visible {
+    outline-offset: -2px;
   }
   .card .switch {
     justify-content: space-between;
@@ -221,18 +235,17 @@ export const layoutStyles = css`
     }
   }
   @media (max-width: 759px) {
-    :host([calm]:not([own])) {
-      height: auto;
-      min-height: 100dvh;
+    :host([calm]) .story strong {
+      white-space: normal;
     }
     main.calm {
       display: flex;
       flex-direction: column;
       padding-top: var(--gap-1);
     }
-    .picture {
+    .picture > kvraft-ring {
       flex: none;
-      height: clamp(20rem, 100svh - 22rem, 102vw);
+      height: clamp(20rem, 100svh - 22rem, min(102vw, 32rem));
       margin-top: var(--gap-2);
     }
     .corner {
@@ -247,6 +260,8 @@ export const layoutStyles = css`
       top: 0;
     }
     .aside {
+      contain: none;
+      overflow: visible;
       flex: 1 0 auto;
     }
     .upper, .lower {
@@ -275,7 +290,10 @@ export const layoutStyles = css`
     kvraft-headline, .actions, .corner, .lower, .promises, .line, .time {
       display: none;
     }
-    .picture, .tall .upper {
+    .aside {
+      contain: none;
+    }
+    .picture > kvraft-ring, .tall .upper {
       flex: none;
       height: 115mm;
     }

@@ -41,13 +41,18 @@ export function inRole(view: ClusterView, role: ServerNode['role']): readonly Se
   return view.servers.filter((each) => each.role === role && each.status === 'up').sort((a, b) => b.term - a.term);
 }
 
+/** The leader that a request to this server ends up at: the server itself, or the one that it follows. */
+export function leaderBehind(target: number, view: ClusterView): ServerNode | undefined {
+  return inRole(view, 'leader').find(({ id }) => id === target || id === view.servers[target - 1]?.leader);
+}
+
 /** The count that matters most at this moment. */
 export function tallyOf(view: ClusterView, values: Values): Tally | undefined {
   const tally = (kind: Tally['kind'], of: ServerNode, counted: number, coming = 0): Tally => {
     return { kind, term: of.term, counted, coming, ...countOf(of, counted) };
   };
   const those = (test: (server: ServerNode) => boolean): number => bitsOf(view.servers.filter(test).map(({ id }) => id));
-  const asked = inRole(view, 'leader').find(({ id }) => view.clients.some(({ waiting, target }) => waiting && target === id));
+  const asked = leaderBehind(view.clients.find(({ waiting }) => waiting)?.target ?? 0, view);
   const leader = asked ?? leaderOf(view);
   const votes = (server: ServerNode): number => serversOf(server.votes).length;
   const [candidate] = [...inRole(view, 'candidate')].sort((a, b) => b.term - a.term || votes(b) - votes(a));

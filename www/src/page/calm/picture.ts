@@ -19,6 +19,8 @@ type Drawn = SVGTemplateResult | typeof nothing;
 /** The room above a server for its star, and below it for its latest entry and its role. */
 const ABOVE = 24;
 const BELOW = 38;
+/** The least size of a value's letters. */
+const SMALLEST = 11;
 
 export class ValuePicture implements RingDecor {
   readonly styles = pictureStyles;
@@ -45,7 +47,7 @@ export class ValuePicture implements RingDecor {
     const ry = count === 1 ? 0 : Math.max(40, Math.min(room / (1 + lowest), 1.25 * widest));
     const rx = Math.min(widest, 1.7 * ry);
     const ring = { centre: { x: width / 2, y: ABOVE + radius + ry + (room - ry * (1 + lowest)) / 2 }, rx, ry };
-    const aside = Math.min(width / 2 - (isNarrow ? 32 : 56), rx + radius + 70);
+    const aside = Math.min(width / 2 - (isNarrow ? 32 : 64), rx + radius + 70);
     return {
       ring,
       compact: true,
@@ -91,14 +93,13 @@ export class ValuePicture implements RingDecor {
     const stored = storedOn(this.values, id);
     const logged = latestWrite(this.values, id, lastApplied, isDown ? durableIndex : lastIndex);
     const size = Math.max(12, r * 0.3);
-    const letters = Math.floor((1.75 * r) / (0.6 * size)) - 1;
     const word = calmTexts(t)(isDown ? (logged === undefined ? 'calm.off' : 'calm.on-disk') : 'calm.empty');
     return svg`<g class=${isDown ? 'down' : role === 'leader' && status === 'up' ? 'leads' : ''} data-values=${id}
       transform="translate(${x} ${y})" font-size=${size}>
       ${this.accused.includes(`S${id}`) ? svg`<circle class="accused" r=${r + 7}></circle>` : nothing}
-      ${stored === undefined ? svg`<text class="word" y="5" font-size=${Math.max(11, size * 0.8)}>${word}</text>` : chip(logged === undefined ? 'stored arrived' : 'stored', stored, 0, size, letters)}
+      ${stored === undefined ? svg`<text class="word" y="5" font-size=${Math.max(11, size * 0.8)}>${word}</text>` : chip(logged === undefined ? 'stored arrived' : 'stored', stored, 0, size, 1.75 * r)}
       ${0 < (stored?.others ?? 0) ? svg`<text class="word" x=${r * 0.58} y=${-r * 0.36} font-size="11">+${stored?.others}</text>` : nothing}
-      ${logged === undefined ? nothing : chip('logged', logged, r + 1, size, letters + 2)}
+      ${logged === undefined ? nothing : chip('logged', logged, r + 1, size, 2.1 * r)}
     </g>`;
   }
 
@@ -125,16 +126,18 @@ export class ValuePicture implements RingDecor {
         return svg`<path class=${look} stroke-width=${r / 6} d="M${at(i - 0.44)}A${r} ${r} 0 0 1 ${at(i)}A${r} ${r} 0 0 1 ${at(i + 0.44)}"></path>`;
       })}
       <text class="count" y="1" font-size=${r * 0.4}>${count}</text>
-      <text class="word" y=${r * 0.36 + 1} font-size=${Math.max(10, r * 0.25)}>${word}</text>
+      <text class="word" y=${r * 0.36 + 1} font-size=${Math.max(Math.min(10, r * 0.3), r * 0.25)}>${word}</text>
       ${have < needed ? svg`<text class="word needs" y=${r + 20} font-size="13">${needs}</text>` : nothing}
     </g>`;
   }
 }
 
-function chip(look: string, value: { text: string; term: number }, y: number, size: number, letters: number): Drawn {
-  const { text, width } = fitted(value.text, letters);
+/** A value in a box at most `room` wide. A long one gets smaller letters before it is cut. */
+function chip(look: string, value: { text: string; term: number }, y: number, largest: number, room: number): Drawn {
+  const { text, width } = fitted(value.text, (room / SMALLEST - 1) / 0.6);
+  const size = Math.max(SMALLEST, Math.min(largest, room / (0.6 * width + 1)));
   const half = (width * 0.3 + 0.48) * size;
-  return svg`<g class="chip ${look}" data-hue=${hueOf(value.term)}>
+  return svg`<g class="chip ${look}" data-hue=${hueOf(value.term)} font-size=${size}>
     <rect x=${-half} y=${y - size * 0.78} width=${2 * half} height=${size * 1.56} rx=${size / 3}></rect>
     <text y=${y + size * 0.35}>${text}</text>
   </g>`;

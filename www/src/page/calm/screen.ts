@@ -116,7 +116,10 @@ export class CalmScreen implements ReactiveController {
     this.director.follow();
     if (!this.isShown) return;
     this.director.read(moment);
-    this.picture.values = this.director.values;
+    const { values } = this.director;
+    // An entry appears in the logs in the same frame as in the picture.
+    if (values !== this.picture.values) this.#find<Digest>('kvraft-log-ends:defined')?.show(this.#lab, values);
+    this.picture.values = values;
   }
 
   /** Updates the texts, and returns the sentence for screen readers. */
@@ -127,10 +130,12 @@ export class CalmScreen implements ReactiveController {
     const { violation, pending, values } = director;
     const words = wordsOf(situation, lab.t);
     const isAlarm = violation !== undefined;
-    const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : words.more;
-    const more = pending === undefined ? usual : calmTexts(lab.t)(pending === 'crash' ? 'calm.waits.crash' : 'calm.waits.cut');
     const said = lab.story === undefined ? undefined : lab.engine?.told().filter(({ say }) => 0 < say.size).at(-1);
     const story = said === undefined ? '' : textIn(said.say, lab.language);
+    // A scenario gives its own reasons.
+    const reason = story === '' || isAlarm ? words.more : '';
+    const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : reason;
+    const more = pending === undefined ? usual : calmTexts(lab.t)(pending === 'crash' ? 'calm.waits.crash' : 'calm.waits.cut');
     const next = situation.next === 'diagram' && this.#page.stage !== 'logs' ? 'bug' : situation.next;
     this.#say({ title: words.title, more, story, isAlarm, why: situation.why, next });
     if (picture.hints !== (situation.name === 'turn')) lab.playback.invalidate();

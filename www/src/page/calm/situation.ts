@@ -9,7 +9,7 @@ import { isTextKey, type Params, type Translate } from '../../i18n/translate.ts'
 import { narrate } from '../../narration/event-text.ts';
 import { breachText } from '../../narration/violation-text.ts';
 import type { Happening } from '../../simulation/event-feed.ts';
-import { countOf, inRole, isCut, reachOf, reachesMajority } from './majority.ts';
+import { countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from './majority.ts';
 import { calmTexts, type CalmKey } from './texts.ts';
 import { commandOf, type Values } from './values.ts';
 
@@ -65,17 +65,29 @@ const VIOLATIONS: Readonly<Record<string, SituationName>> = {
   'fresh-reads': 'broken.stale',
 };
 
-function broken({ violation }: Facts, t: Translate): Situation | undefined {
+function broken({ violation, values }: Facts, t: Translate): Situation | undefined {
   if (violation === undefined) return undefined;
-  const params = { promise: promiseName(violation.judge, t), text: breachText(violation, t) };
+  const text = (violation.judge === 'exactly-once' ? doubled(values, t) : undefined) ?? breachText(violation, t);
+  const params = { promise: promiseName(violation.judge, t), text };
   return { name: VIOLATIONS[violation.judge] ?? 'broken', params, why: 'violation', next: 'moment' };
 }
 
+/** What a write that is twice among the latest applied entries has done to a store. */
+function doubled({ servers, logs }: Values, t: Translate): string | undefined {
+  for (const { id, store, last_applied: applied } of servers) {
+    const writes = logs[id - 1]?.filter(({ key, index }) => key !== undefined && index <= applied) ?? [];
+    const again = writes.filter((a) => writes.some((b) => b.index < a.index && b.client === a.client && b.number === a.number));
+    const [write] = again;
+    const pair = store.find(({ key }) => key === write?.key);
+    if (again.length !== 1 || write === undefined || pair === undefined) continue;
+    return calmTexts(t)('calm.twice', { c: `C${write.client}`, command: write.text, s: `S${id}`, ...pair });
+  }
+  return undefined;
+}
+
 function stuck({ id, target }: ClientNode, { view }: Facts): Situation | undefined {
-  const leaders = inRole(view, 'leader');
-  const asked = leaders.find((each) => each.id === target);
   // Without a majority anywhere, the reason is the same whichever server the client tries.
-  const leader = asked ?? (canAgree(view) ? undefined : leaders[0]);
+  const leader = leaderBehind(target, view) ?? (canAgree(view) ? undefined : leaderOf(view));
   if (leader === undefined || reachesMajority(leader, view)) return undefined;
   return { name: 'stuck', params: { c: `C${id}`, ...reachFacts(leader, view) }, why: 'committed', next: repair(view) };
 }
@@ -102,6 +114,7 @@ function request({ id, target, number, attempts }: ClientNode, { view, values, l
   if (asked?.status !== 'up' || isCut(view, -id, target)) return { name: 'silent', params, why: 'called' };
   if (view.servers.length < attempts || (0 < loss && 2 < attempts)) return { name: 'retries', params, why: 'called' };
   if (command?.key === undefined) return { name: 'asks', params, why: 'called' };
+  if (asked.role !== 'leader') return { name: 'seeks', params, why: 'called' };
   const entry = values.logs[target - 1]?.find((each) => each.client === id && each.number === number);
   const isCommitted = entry !== undefined && entry.index <= asked.commitIndex && attempts <= 1;
   return { name: isCommitted ? 'committed' : 'writes', params, why: 'committed' };

@@ -24,11 +24,13 @@ export interface Values {
   readonly servers: readonly ServerView[];
   /** The latest entries of each server, oldest first. */
   readonly logs: readonly (readonly Entry[])[];
+  /** The same entries as the core reports them. */
+  readonly window: LogsView;
   /** The current request of each client. */
   readonly requests: readonly (Command | undefined)[];
 }
 
-export const NO_VALUES: Values = { servers: [], logs: [], requests: [] };
+export const NO_VALUES: Values = { servers: [], logs: [], window: { from: 1, to: 0, servers: [] }, requests: [] };
 
 export function commandOf(line: string): Command {
   const [verb = '', key, value] = (line.match(/"(?:\\.|[^"\\])*"|\S+/g) ?? []).map((word) => word.replace(/^"(.+)"$/, '$1'));
@@ -38,8 +40,10 @@ export function commandOf(line: string): Command {
 
 export function readValues(engine: Engine, view: ClusterView): Values {
   const last = Math.max(1, ...view.servers.map(({ lastIndex }) => lastIndex));
-  const { from, servers }: LogsView = engine.logs(Math.max(1, last - WINDOW + 1), last);
+  const window = engine.logs(Math.max(1, last - WINDOW + 1), last);
+  const { from, servers } = window;
   return {
+    window,
     servers: view.servers.map(({ id }) => engine.inspect(id)),
     logs: servers.map(({ entries, first_index: first }) =>
       entries.map((entry, i) => ({ ...entry, ...commandOf(entry.text), index: Math.max(from, first) + i })),
