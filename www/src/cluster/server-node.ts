@@ -160,7 +160,7 @@ function logBar(server: ServerNode, view: ClusterView, r: number, k: number): SV
 
 /** The cross at the rim, where it covers no text. */
 function downMark(r: number): SVGTemplateResult {
-  return svg`<g class="down-mark" transform="translate(0 ${-r - 2})"><circle r="13"></circle>${crossOut(6)}</g>`;
+  return svg`<g class="down-mark" transform="translate(0 ${-r - 4}) scale(${r / 56})"><circle r="13"></circle>${crossOut(6)}</g>`;
 }
 
 function crossOut(r: number): SVGTemplateResult {

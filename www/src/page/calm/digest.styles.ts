@@ -39,7 +39,7 @@ export const digestStyles = css`
     height: 100%;
     min-width: 0;
     min-height: 1.5rem;
-    border-radius: 0.375rem;
+    border-radius: var(--round-2);
   }
   .entry {
     position: relative;
@@ -93,7 +93,7 @@ export const digestStyles = css`
     height: 0.625rem;
     margin-inline-end: 0.375rem;
     border: 1px dashed;
-    border-radius: 3px;
+    border-radius: var(--round-1);
   }
   .full {
     background: currentcolor;

@@ -116,7 +116,7 @@ function request({ id, target, number, attempts }: ClientNode, { view, values, l
   if (command?.key === undefined) return { name: 'asks', params, why: 'called' };
   if (asked.role !== 'leader') return { name: 'seeks', params, why: 'called' };
   const entry = values.logs[target - 1]?.find((each) => each.client === id && each.number === number);
-  const isCommitted = entry !== undefined && entry.index <= asked.commitIndex && attempts <= 1;
+  const isCommitted = entry !== undefined && entry.index <= asked.commitIndex;
   return { name: isCommitted ? 'committed' : 'writes', params, why: 'committed' };
 }
 
