@@ -49,7 +49,7 @@ export const commonStyles = css`
     width: 1.375rem;
     height: 0.75rem;
     border: 1px dashed var(--faint);
-    border-radius: 3px;
+    border-radius: var(--round-1);
     background: repeating-linear-gradient(-45deg, var(--hatch) 0 1.5px, transparent 1.5px 5px);
     vertical-align: -0.1em;
   }

@@ -111,7 +111,7 @@ export const roomStyles = css`
     display: grid;
     place-items: center;
     border: 2px dashed var(--faint);
-    border-radius: 1rem;
+    border-radius: var(--round-3);
     background: var(--surface);
   }
   /* The empty lanes of a space-time diagram. */
@@ -148,7 +148,7 @@ export const roomStyles = css`
     justify-items: center;
     gap: var(--gap-3);
     padding: var(--gap-4);
-    border-radius: 1rem;
+    border-radius: var(--round-3);
     background: var(--surface);
     text-align: center;
   }

@@ -1,24 +1,6 @@
 import { css } from 'lit';
 
 export const styles = css`
-  :host,
-  form,
-  label,
-  .together {
-    display: flex;
-    align-items: center;
-    gap: 0.5rem;
-    min-width: 0;
-  }
-  :host,
-  form {
-    flex-wrap: wrap;
-    column-gap: 1rem;
-  }
-  label {
-    color: var(--muted);
-    white-space: nowrap;
-  }
   select {
     width: 14rem;
     min-width: 0;
@@ -55,7 +37,7 @@ export const styles = css`
     margin: 0 0 0.5rem;
     padding: 0.5rem;
     border: 1px solid var(--line);
-    border-radius: 0.5rem;
+    border-radius: var(--round-2);
     word-break: break-all;
     overflow: auto;
     white-space: pre-wrap;

@@ -10,6 +10,7 @@ import { catalog, type Language, type Say } from '../../i18n/translate.ts';
 import { nodes as zhCN } from '../../i18n/zh-cn/nodes.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
+import { sourceStyles } from '../source.styles.ts';
 import type { Program, RunSource, SourceHost } from '../source.ts';
 import { styles } from './controls.styles.ts';
 import { WAIT, type Outcome, type Position } from './orders.ts';
@@ -22,7 +23,7 @@ let chosen = { test: 'Hello', seed: 0, seeds: 1, amongOurs: false };
 
 class NodeControls extends LitElement {
   static override properties = { language: {} };
-  static override styles = [shared, styles];
+  static override styles = [shared, sourceStyles, styles];
 
   declare language: Language;
   readonly #program: Program;

@@ -4,6 +4,7 @@ import type { Language } from '../../i18n/language.ts';
 import { copyText } from '../../ui/copy.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
+import { sourceStyles } from '../source.styles.ts';
 import type { Program, RunSource, SourceHost } from '../source.ts';
 import { LIMITS } from './limits.ts';
 import { runInWorker, type Trouble } from './runner.ts';
@@ -15,25 +16,8 @@ class WasmControls extends LitElement {
   static override properties = { language: {} };
   static override styles = [
     shared,
+    sourceStyles,
     css`
-      :host,
-      form,
-      label,
-      .together {
-        display: flex;
-        align-items: center;
-        gap: 0.5rem;
-        min-width: 0;
-      }
-      :host,
-      form {
-        flex-wrap: wrap;
-        column-gap: 1rem;
-      }
-      label {
-        color: var(--muted);
-        white-space: nowrap;
-      }
       select {
         min-width: 0;
       }
