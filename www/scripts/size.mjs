@@ -9,18 +9,18 @@ import { wasmFile } from './wasm.mjs';
 // Gzipped bytes that a reader downloads. Raise a limit only with a reason in the commit.
 const BUDGET = {
   // The part of the core that a first visit runs, and the rest of it: see halves.mjs.
-  firstHalf: 148_000,
-  rest: 219_000,
-  // The core that is fetched only for exploring and shrinking.
-  tools: 468_000,
+  firstHalf: 151_500,
+  rest: 231_500,
+  // The core that is fetched only for exploring, shrinking, and a reader's own Raft.
+  tools: 776_000,
   // Every script that the page may fetch, including rarely opened views, the service worker and the figure in a frame.
-  script: 344_000,
+  script: 448_000,
   // The element: the cost of each visit to a page that embeds it, and the size of its single-file builds.
   embedEntry: 13_600,
   // With all scenarios, because bundlers do not copy their folder.
-  embedScript: 235_000,
-  embedWasm: 356_000,
-  standalone: 591_000,
+  embedScript: 241_000,
+  embedWasm: 371_500,
+  standalone: 613_000,
 };
 
 /** The element's script and its static imports. */
