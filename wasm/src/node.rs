@@ -47,7 +47,7 @@ pub struct NodeFailureView {
 const EXCHANGE: &str = "export type NodeExchange = (server: number, line: string) => \
     string | undefined | { reason: string } | { seconds: string };";
 
-/// The names of the tests that a group such as `raft` or `3A`, or a part of a name, stands for.
+/// The names of the tests that match a group such as `raft` or `3A`, or a part of a name.
 #[wasm_bindgen]
 pub fn node_tests(name: &str) -> Vec<String> {
     Test::named(name).iter().map(|test| test.name.to_owned()).collect()

@@ -29,7 +29,7 @@ export class CorrectRun {
     this.#first = first;
   }
 
-  /** The cluster at a time. The client that stands in for the tester is left out, and so are the timers. */
+  /** The cluster at a time. The client that plays the tester is left out, and so are the timers. */
   viewAt(time: number, { t }: Speech): ClusterView {
     const first = this.#first;
     const view = this.#at(time).view();
