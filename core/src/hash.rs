@@ -41,6 +41,32 @@ impl Fingerprint {
     fn mix(&mut self, word: u64) {
         self.0 = mixed(self.0, word);
     }
+
+    /// Mixes in four lanes that do not depend on each other, so that a processor computes them in
+    /// parallel.
+    #[inline(never)]
+    fn with_blocks(mut self, blocks: &[[[u8; 8]; LANES]]) -> Self {
+        let mut lanes = TURNS.map(|turn| self.0.rotate_left(turn));
+        for block in blocks {
+            // Without an inner loop, the lanes stay in registers also in a build for size.
+            let next = |lane: usize| mixed(lanes[lane], u64::from_le_bytes(block[lane]));
+            lanes = [next(0), next(1), next(2), next(3)];
+        }
+        for lane in lanes {
+            self.mix(lane);
+        }
+        self
+    }
+}
+
+/// Fewer than eight bytes as one little-endian word, from pieces that may overlap.
+fn short_word(bytes: &[u8]) -> u64 {
+    if let (Some(low), Some(high)) = (bytes.first_chunk(), bytes.last_chunk()) {
+        let half = |bytes: &[u8; 4]| u64::from(u32::from_le_bytes(*bytes));
+        return half(low) | half(high) << (8 * (bytes.len() - 4));
+    }
+    let byte = |at: usize| u64::from(bytes[at]) << (8 * at);
+    if bytes.is_empty() { 0 } else { byte(0) | byte(bytes.len() / 2) | byte(bytes.len() - 1) }
 }
 
 /// A block of bytes has four words, one for each lane. Each lane starts from the state, rotated by
@@ -55,29 +81,15 @@ impl Hasher for Fingerprint {
     }
 
     fn write(&mut self, bytes: &[u8]) {
-        let word = |bytes: &[u8; 8]| u64::from_le_bytes(*bytes);
         let (words, rest) = bytes.as_chunks::<8>();
         let (blocks, words) = words.as_chunks::<LANES>();
         if !blocks.is_empty() {
-            // Four lanes that do not depend on each other, so that a processor computes them in
-            // parallel.
-            let mut lanes = TURNS.map(|turn| self.0.rotate_left(turn));
-            for block in blocks {
-                for (lane, bytes) in lanes.iter_mut().zip(block) {
-                    *lane = mixed(*lane, word(bytes));
-                }
-            }
-            for lane in lanes {
-                self.mix(lane);
-            }
+            *self = self.with_blocks(blocks);
         }
         for bytes in words {
-            self.mix(word(bytes));
+            self.mix(u64::from_le_bytes(*bytes));
         }
-        // The last bytes as one little-endian word. Copying them would cost more, because there are
-        // so few.
-        let tail = rest.iter().rev().fold(0, |word, &byte| word << 8 | u64::from(byte));
-        self.mix(tail ^ (bytes.len() as u64).rotate_left(56));
+        self.mix(short_word(rest) ^ (bytes.len() as u64).rotate_left(56));
     }
 
     fn write_u8(&mut self, word: u8) {
@@ -172,6 +184,14 @@ mod tests {
         seen.sort_unstable();
         seen.dedup();
         assert_eq!(seen.len(), 801);
+    }
+
+    #[test]
+    fn the_last_bytes_are_a_word_filled_with_zeros() {
+        let word = 0xF8E7_D6C5_B4A3_9281_u64;
+        for length in 0..8 {
+            assert_eq!(short_word(&word.to_le_bytes()[..length]), word % (1 << (8 * length)));
+        }
     }
 
     #[test]

@@ -37,18 +37,18 @@ impl Rng {
     }
 
     /// A number below `bound`, all with the same probability (Lemire's method); 0 if `bound` is 0.
+    #[inline]
     pub fn below(&mut self, bound: u64) -> u64 {
         if bound == 0 {
             return 0;
         }
-        let mut wide = u128::from(self.draw()) * u128::from(bound);
-        if low_half(wide) < bound {
-            let threshold = bound.wrapping_neg() % bound;
-            while low_half(wide) < threshold {
-                wide = u128::from(self.draw()) * u128::from(bound);
+        loop {
+            let drawn = self.draw();
+            let low = drawn.wrapping_mul(bound);
+            if low >= bound || is_unbiased(low, bound) {
+                return high_half(drawn, bound);
             }
         }
-        high_half(wide)
     }
 
     /// A number in `min..=max`; `min` if the range is empty.
@@ -75,13 +75,28 @@ impl Rng {
     }
 }
 
-#[expect(clippy::cast_possible_truncation, reason = "the low half is what is wanted")]
-fn low_half(wide: u128) -> u64 {
-    wide as u64
+/// Whether a draw may be used whose product with `bound` has this low half.
+#[cold]
+#[inline(never)]
+fn is_unbiased(low: u64, bound: u64) -> bool {
+    low >= bound.wrapping_neg() % bound
 }
 
-fn high_half(wide: u128) -> u64 {
-    low_half(wide >> 64)
+/// The upper 64 bits of a product.
+#[inline]
+fn high_half(drawn: u64, bound: u64) -> u64 {
+    // WebAssembly has no product of 128 bits, and calls a function for one.
+    if cfg!(target_family = "wasm")
+        && let Ok(bound) = u32::try_from(bound)
+    {
+        return narrow_high_half(drawn, bound);
+    }
+    ((u128::from(drawn) * u128::from(bound)) >> 64) as u64
+}
+
+fn narrow_high_half(drawn: u64, bound: u32) -> u64 {
+    let bound = u64::from(bound);
+    ((drawn >> 32) * bound + (((drawn & 0xFFFF_FFFF) * bound) >> 32)) >> 32
 }
 
 /// SplitMix64: turns any seed, even one with few set bits, into a well-mixed state.
@@ -121,6 +136,16 @@ mod tests {
         assert_eq!(rng.below(0), 0);
         assert!((0..1000).any(|_| rng.between(3, 4) == 4));
         let _ = rng.between(0, u64::MAX);
+    }
+
+    #[test]
+    fn a_narrow_product_equals_the_wide_one() {
+        let mut rng = Rng::new(3);
+        for drawn in (0..1000).map(|_| rng.draw()).chain([0, u64::MAX]) {
+            for bound in [1, 13, 1000, 1 << 31, u32::MAX] {
+                assert_eq!(narrow_high_half(drawn, bound), high_half(drawn, bound.into()));
+            }
+        }
     }
 
     #[test]

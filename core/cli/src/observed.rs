@@ -126,9 +126,8 @@ impl Observed {
     }
 
     fn judge(&mut self) {
-        let events = self.world.take_events();
-        self.checker.observe(&self.world, &events);
-        self.world.recycle(events);
+        self.checker.observe(&self.world, self.world.events());
+        self.world.clear_events();
     }
 }
 

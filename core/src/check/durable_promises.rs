@@ -5,19 +5,13 @@
 use super::breach::Breach;
 use super::property::Property;
 use super::report::Report;
-use crate::sim::{Node, Summary, World};
+use crate::sim::{Node, Summary};
 use crate::types::{NodeId, Term};
 
-/// `from` sent a message to the server `to`.
-#[inline]
-pub(super) fn sent(
-    world: &World,
-    from: NodeId,
-    to: NodeId,
-    summary: &Summary,
-    report: &mut Report,
-) {
-    let Some(node) = world.node(from) else { return };
+/// `node` sent a message to the server `to`.
+#[expect(clippy::inline_always, reason = "callers know the kind of message: little is left")]
+#[inline(always)]
+pub(super) fn sent(node: &Node, to: NodeId, summary: &Summary, report: &mut Report) {
     // The server is not to blame for a disk that lies.
     if node.disk().claimed() > 0 {
         return;
@@ -27,7 +21,7 @@ pub(super) fn sent(
     let durable = node.disk().durable();
     if durable.current_term < term {
         let durable = durable.current_term;
-        return report.breach(Breach::TermNotDurable { server: from, term, durable });
+        return report.breach(Breach::TermNotDurable { server: node.id(), term, durable });
     }
     // In a later term, the entry may have been replaced.
     if durable.current_term == term {
@@ -35,6 +29,8 @@ pub(super) fn sent(
     }
 }
 
+#[expect(clippy::inline_always, reason = "as above")]
+#[inline(always)]
 fn judge_content(node: &Node, to: NodeId, term: Term, summary: &Summary, report: &mut Report) {
     let server = node.id();
     if let Summary::AppendEntriesResponse { outcome: Ok(index), .. } = *summary {

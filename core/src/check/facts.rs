@@ -29,8 +29,15 @@ impl<T: Default> PerServer<T> {
     pub(super) fn of(&mut self, server: NodeId) -> &mut T {
         let at = server.0 as usize;
         if self.list.len() <= at {
-            self.list.resize_with(at + 1, T::default);
+            return self.grow_to(at);
         }
+        &mut self.list[at]
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn grow_to(&mut self, at: usize) -> &mut T {
+        self.list.resize_with(at + 1, T::default);
         &mut self.list[at]
     }
 }

@@ -8,34 +8,31 @@ use crate::raft::{Progress, Role};
 use crate::sim::{Node, Status, World};
 use crate::types::NodeId;
 
-/// A message from `follower` was delivered to `leader`, which may have stepped down.
+/// What `leader` knows of `follower`; none if it is not leader, or has no such follower.
 #[inline]
-pub(super) fn delivered(world: &World, follower: NodeId, leader: NodeId, report: &mut Report) {
-    // Most messages are delivered to followers.
-    if let Some(leader) = world.node(leader)
-        && leader.raft().is_leader()
-        && let Some(follower) = world.node(follower)
-    {
-        judge(leader, follower, report);
-    }
+pub(super) fn progress(leader: &Node, follower: NodeId) -> Option<&Progress> {
+    let Role::Leader(state) = leader.raft().role() else { return None };
+    // Its position if all servers are members.
+    let usual = follower.0.wrapping_sub(1 + u32::from(follower > leader.id()));
+    let is_it = |one: &&Progress| one.server == follower;
+    state.progress.get(usual as usize).filter(is_it).or_else(|| state.progress.iter().find(is_it))
 }
 
 /// `follower` has lost entries.
 pub(super) fn changed(world: &World, follower: NodeId, report: &mut Report) {
     let Some(follower) = world.node(follower) else { return };
     for leader in world.nodes().iter().filter(|node| node.status() != Status::Crashed) {
-        judge(leader, follower, report);
+        if let Some(progress) = progress(leader, follower.id()) {
+            judge(leader, follower, progress, report);
+        }
     }
 }
 
+/// Compares what `leader` knows of `follower` with the follower's log.
 #[inline]
-fn judge(leader: &Node, follower: &Node, report: &mut Report) {
+pub(super) fn judge(leader: &Node, follower: &Node, progress: &Progress, report: &mut Report) {
     let raft = leader.raft();
-    let Role::Leader(state) = raft.role() else { return };
-    let Ok(at) = state.progress.binary_search_by_key(&follower.id(), |one| one.server) else {
-        return;
-    };
-    let Progress { match_index, next_index, .. } = state.progress[at];
+    let Progress { match_index, next_index, .. } = *progress;
     let (leader, server) = (leader.id(), follower.id());
     report.checked(Property::LeaderKnowledge);
     if next_index <= match_index {

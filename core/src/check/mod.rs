@@ -100,8 +100,8 @@ pub use report::{Report, VIOLATIONS_KEPT, Violation};
 use crate::canon::{Canonical, Writer};
 use crate::kv::Applied;
 use crate::raft;
-use crate::sim::{Address, Event, Summary, World};
-use crate::types::NodeId;
+use crate::sim::{Address, Event, Node, Summary, World};
+use crate::types::{EntryId, NodeId};
 use calm::Calm;
 use committed_immutable::CommittedImmutable;
 use election_safety::ElectionSafety;
@@ -201,74 +201,99 @@ impl Checker {
     }
 
     /// Judges the events of the last step. `world` is the state right after them.
+    #[inline]
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         self.report.tick = world.now();
+        if !events.is_empty() {
+            self.judge_safety(world, events);
+        }
+        if self.calm.is_due(world) {
+            self.judge_liveness(world);
+        }
+    }
+
+    fn judge_safety(&mut self, world: &World, events: &[Event]) {
         self.crashed_mid_step = crashed_mid_step(events);
         let mut touched = 0;
         for (at, event) in events.iter().enumerate() {
-            match event {
-                Event::Raft { server, event } => {
-                    touched |= bit(*server);
-                    self.judge_raft(world, (*server, event), &events[at + 1..]);
+            // Two of three events are messages that are sent or delivered.
+            if let Event::Sent { from, to, summary, .. } = event {
+                if let Address::Server(from) = *from
+                    && let Some(node) = world.node(from)
+                {
+                    touched |= bit(from);
+                    self.judge_sent(world, node, *to, summary);
                 }
-                Event::Applied { server, applied } => {
-                    touched |= bit(*server);
-                    self.judge_applied(world, *server, applied);
+            } else if let Event::Delivered { from, to, .. } = *event {
+                if let (Address::Server(from), Address::Server(to)) = (from, to) {
+                    touched |= bit(to);
+                    self.judge_delivered(world, from, to);
                 }
-                Event::Restored { server, last, digest } => {
-                    self.replicas_equal.restored(*server, *last, *digest, &mut self.report);
-                    if self.crashed_mid_step == Some(*server) {
-                        continue;
-                    }
-                    let (executed, report) = (&self.exactly_once, &mut self.report);
-                    session_table::restored(world, executed, (*server, last.index), report);
-                }
-                Event::Sent { from: Address::Server(from), to, summary, .. } => {
-                    touched |= bit(*from);
-                    self.judge_sent(world, *from, *to, summary);
-                }
-                Event::Delivered {
-                    from: Address::Server(from), to: Address::Server(to), ..
-                } => {
-                    touched |= bit(*to);
-                    leader_knowledge::delivered(world, *from, *to, &mut self.report);
-                    self.true_rounds.delivered(world, *from, *to, &mut self.report);
-                }
-                Event::Called { .. } | Event::Returned { .. } => self.judge_client(world, event),
-                Event::Crashed { server } => self.judge_crash(world, *server),
-                Event::Persisted { server, .. } => touched |= bit(*server),
-                Event::Sent { .. }
-                | Event::Duplicated { .. }
-                | Event::Delivered { .. }
-                | Event::Dropped { .. }
-                | Event::Restarted { .. }
-                | Event::Paused { .. }
-                | Event::Resumed { .. }
-                | Event::Cut { .. }
-                | Event::Mended { .. }
-                | Event::Partitioned { .. }
-                | Event::Healed
-                | Event::Tuned { .. }
-                | Event::Bridged { .. }
-                | Event::CutOneWay { .. }
-                | Event::Calmed
-                | Event::Held { .. }
-                | Event::Released { .. }
-                | Event::Written { .. }
-                | Event::DiskFull { .. } => {}
-                Event::WritesLost { server, .. } => {
-                    // If a crash lost them, it has already been judged. But the disk of a crashed
-                    // server may also be replaced.
-                    let is_same = |one: &Event| matches!(one, Event::Crashed { server: other } if other == server);
-                    if !events[..at].iter().any(is_same) {
-                        self.judge_crash(world, *server);
-                    }
-                }
+            } else {
+                touched |= self.judge_other(world, events, at);
             }
         }
         self.state_order.observe(world, touched, &mut self.report);
-        if self.calm.is_due(world) {
-            self.judge_liveness(world);
+    }
+
+    /// Judges the event at a position. Returns the bit of the server whose state must be checked,
+    /// or 0.
+    #[inline]
+    fn judge_other(&mut self, world: &World, events: &[Event], at: usize) -> u64 {
+        match &events[at] {
+            Event::Raft { server, event } => {
+                self.judge_raft(world, (*server, event), &events[at + 1..]);
+                return bit(*server);
+            }
+            Event::Applied { server, applied } => {
+                self.judge_applied(world, *server, applied);
+                return bit(*server);
+            }
+            Event::Persisted { server, .. } => return bit(*server),
+            Event::Restored { server, last, digest } => {
+                self.judge_restored(world, *server, *last, *digest)
+            }
+            event @ (Event::Called { .. } | Event::Returned { .. }) => {
+                self.judge_client(world, event)
+            }
+            Event::Crashed { server } => self.judge_crash(world, *server),
+            Event::WritesLost { server, .. } => {
+                // If a crash lost them, it has already been judged. But the disk of a crashed
+                // server may also be replaced.
+                let is_same = |one: &Event| matches!(one, Event::Crashed { server: other } if other == server);
+                if !events[..at].iter().any(is_same) {
+                    self.judge_crash(world, *server);
+                }
+            }
+            Event::Sent { .. }
+            | Event::Duplicated { .. }
+            | Event::Delivered { .. }
+            | Event::Dropped { .. }
+            | Event::Restarted { .. }
+            | Event::Paused { .. }
+            | Event::Resumed { .. }
+            | Event::Cut { .. }
+            | Event::Mended { .. }
+            | Event::Partitioned { .. }
+            | Event::Healed
+            | Event::Tuned { .. }
+            | Event::Bridged { .. }
+            | Event::CutOneWay { .. }
+            | Event::Calmed
+            | Event::Held { .. }
+            | Event::Released { .. }
+            | Event::Written { .. }
+            | Event::DiskFull { .. } => {}
+        }
+        0
+    }
+
+    #[cold]
+    fn judge_restored(&mut self, world: &World, server: NodeId, last: EntryId, digest: u64) {
+        let Self { exactly_once, report, .. } = self;
+        self.replicas_equal.restored(server, last, digest, report);
+        if self.crashed_mid_step != Some(server) {
+            session_table::restored(world, exactly_once, (server, last.index), report);
         }
     }
 
@@ -288,6 +313,7 @@ impl Checker {
     }
 
     /// Judges an event inside a Raft server. `later` are the events after it in the same step.
+    #[inline(never)]
     fn judge_raft(
         &mut self,
         world: &World,
@@ -358,6 +384,7 @@ impl Checker {
         }
     }
 
+    #[inline(never)]
     fn judge_applied(&mut self, world: &World, server: NodeId, applied: &Applied) {
         let news = self.exactly_once.applied(applied, &mut self.report);
         self.state_machine_safety.observe(server, applied, &mut self.report);
@@ -369,25 +396,38 @@ impl Checker {
     }
 
     #[inline]
-    fn judge_sent(&mut self, world: &World, from: NodeId, to: Address, summary: &Summary) {
+    fn judge_delivered(&mut self, world: &World, from: NodeId, to: NodeId) {
+        if let Some(leader) = world.node(to)
+            && let Some(progress) = leader_knowledge::progress(leader, from)
+            && let Some(follower) = world.node(from)
+        {
+            leader_knowledge::judge(leader, follower, progress, &mut self.report);
+            self.true_rounds.delivered(leader, progress, &mut self.report);
+        }
+    }
+
+    #[inline]
+    fn judge_sent(&mut self, world: &World, node: &Node, to: Address, summary: &Summary) {
+        match (to, summary) {
+            (Address::Server(to), Summary::AppendEntries { .. }) => {
+                durable_promises::sent(node, to, summary, &mut self.report)
+            }
+            (Address::Server(to), Summary::AppendEntriesResponse { term, .. }) => {
+                durable_promises::sent(node, to, summary, &mut self.report);
+                self.true_rounds.answers(node, *term, self.crashed_mid_step == Some(node.id()));
+            }
+            _ => self.judge_other_sent(world, node, to, summary),
+        }
+    }
+
+    #[inline(never)]
+    fn judge_other_sent(&mut self, world: &World, node: &Node, to: Address, summary: &Summary) {
+        let from = node.id();
         match to {
             Address::Server(to) => {
-                if !matches!(
-                    summary,
-                    Summary::AppendEntries { .. } | Summary::AppendEntriesResponse { .. }
-                ) {
-                    self.one_vote.sent(from, to, summary, &mut self.report);
-                    self.honest_pre_vote.sent(from, summary);
-                }
-                if let Summary::AppendEntriesResponse { term, .. } = *summary {
-                    self.true_rounds.answers(
-                        world,
-                        from,
-                        term,
-                        self.crashed_mid_step == Some(from),
-                    );
-                }
-                durable_promises::sent(world, from, to, summary, &mut self.report);
+                self.one_vote.sent(from, to, summary, &mut self.report);
+                self.honest_pre_vote.sent(from, summary);
+                durable_promises::sent(node, to, summary, &mut self.report);
             }
             Address::Client(client) => {
                 if let Summary::Reply { number, definite: true } = *summary
@@ -400,6 +440,7 @@ impl Checker {
         }
     }
 
+    #[inline(never)]
     fn judge_client(&mut self, world: &World, event: &Event) {
         if let Event::Called { client, number, command } = event {
             self.live.called(world.now(), *client, command);
@@ -418,6 +459,7 @@ impl Checker {
         }
     }
 
+    #[cold]
     fn judge_crash(&mut self, world: &World, server: NodeId) {
         self.leader_append_only.crashed(server);
         self.state_order.crashed(server);
@@ -433,10 +475,10 @@ impl Checker {
 /// The server that crashed in this step, if any. A crash ends the step, except for an event about
 /// the writes that the disk lost with it.
 fn crashed_mid_step(events: &[Event]) -> Option<NodeId> {
-    events.iter().rev().take(2).find_map(|event| {
-        let Event::Crashed { server } = *event else { return None };
-        Some(server)
-    })
+    match events {
+        [.., Event::Crashed { server }] | [.., Event::Crashed { server }, _] => Some(*server),
+        _ => None,
+    }
 }
 
 /// The bit of a server in a set of servers. There are at most

@@ -37,6 +37,8 @@ impl Report {
         self.checks[property as usize] += 1;
     }
 
+    #[cold]
+    #[inline(never)]
     pub(super) fn breach(&mut self, breach: Breach) {
         self.breaches[breach.property() as usize] += 1;
         if self.violations.len() < VIOLATIONS_KEPT {

@@ -7,9 +7,9 @@ use super::facts::PerServer;
 use super::property::Property;
 use super::report::Report;
 use crate::canon::{Canonical, Writer};
-use crate::raft::Role;
-use crate::sim::World;
-use crate::types::{NodeId, Term};
+use crate::raft::Progress;
+use crate::sim::Node;
+use crate::types::Term;
 
 /// The number of latest terms for which a server's acknowledgements are remembered.
 const TERMS_KEPT: usize = 4;
@@ -23,16 +23,23 @@ pub(super) struct TrueRounds {
 }
 
 impl TrueRounds {
-    /// `server` sends a response to an AppendEntries that it wrote in `term`. The response may have
+    /// `node` sends a response to an AppendEntries that it wrote in `term`. The response may have
     /// waited for the disk. If the server has entered a later term since, or `is_fallen` because it
     /// crashed in the middle of the step, its state no longer shows which round it acknowledged.
     #[inline]
-    pub(super) fn answers(&mut self, world: &World, server: NodeId, term: Term, is_fallen: bool) {
-        let Some(node) = world.node(server) else { return };
+    pub(super) fn answers(&mut self, node: &Node, term: Term, is_fallen: bool) {
         let raft = node.raft();
         let is_seen = raft.current_term() == term && !is_fallen;
         let round = if is_seen { raft.answered_round() } else { u64::MAX };
-        let answered = self.answered.of(server);
+        let answered = self.answered.of(node.id());
+        match answered.last_mut() {
+            Some((last, heard)) if *last == term => *heard = round.max(*heard),
+            Some(_) | None => Self::note_other_term(answered, term, round),
+        }
+    }
+
+    #[cold]
+    fn note_other_term(answered: &mut Vec<(Term, u64)>, term: Term, round: u64) {
         if let Some((_, heard)) = answered.iter_mut().rev().find(|(other, _)| *other == term) {
             *heard = round.max(*heard);
             return;
@@ -44,21 +51,10 @@ impl TrueRounds {
         answered.insert(at, (term, round));
     }
 
-    /// A message from `follower` was delivered to `leader`, which may have stepped down.
+    /// A leader received a message from the follower that `progress` describes.
     #[inline]
-    pub(super) fn delivered(
-        &self,
-        world: &World,
-        follower: NodeId,
-        leader: NodeId,
-        report: &mut Report,
-    ) {
-        let Some(node) = world.node(leader) else { return };
-        let raft = node.raft();
-        let Role::Leader(state) = raft.role() else { return };
-        let Ok(at) = state.progress.binary_search_by_key(&follower, |one| one.server) else {
-            return;
-        };
+    pub(super) fn delivered(&self, node: &Node, progress: &Progress, report: &mut Report) {
+        let (leader, raft, follower) = (node.id(), node.raft(), progress.server);
         let answered = self.answered.get(follower).map(Vec::as_slice).unwrap_or_default();
         let term = raft.current_term();
         let is_forgotten = answered.len() == TERMS_KEPT && term < answered[0].0;
@@ -67,7 +63,7 @@ impl TrueRounds {
         }
         let heard = answered.iter().rev().find(|(other, _)| *other == term);
         let heard = heard.map_or(0, |(_, round)| *round);
-        let round = state.progress[at].round;
+        let round = progress.round;
         report.checked(Property::LeaderKnowledge);
         if round > heard {
             report.breach(Breach::RoundUnheard { leader, server: follower, round, heard });

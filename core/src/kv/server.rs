@@ -43,6 +43,13 @@ impl KvServer {
         }
     }
 
+    /// Lets time pass if that has no effects. Otherwise does nothing and returns false.
+    #[cfg(feature = "lab")]
+    #[inline]
+    pub(crate) fn pass_quietly(&mut self, elapsed: u64) -> bool {
+        self.raft.pass_quietly(elapsed)
+    }
+
     /// The Raft server inside.
     pub fn raft(&self) -> &raft::Server<Op> {
         &self.raft

@@ -213,7 +213,7 @@ impl Nemesis {
     /// Does an action that may be impossible at the moment.
     fn attempt(&mut self, action: Action) {
         let before = (self.session.world().trace_hash(), self.session.event_count());
-        let line = action.to_string();
+        let line = if cfg!(debug_assertions) { action.to_string() } else { String::new() };
         // A refusal is correct here: a change while another is under way, for example, or a restart
         // of a server that runs.
         if self.session.act(action).is_err() {
@@ -224,10 +224,9 @@ impl Nemesis {
 
     /// Does an action that must be possible.
     fn must(&mut self, action: Action) -> Result<(), Finding> {
-        let line = action.to_string();
-        match self.session.act(action) {
+        match self.session.act(action.clone()) {
             Ok(_) => Ok(()),
-            Err(reason) => self.object(&Objection::Refused { line, reason }),
+            Err(reason) => self.object(&Objection::Refused { line: action.to_string(), reason }),
         }
     }
 

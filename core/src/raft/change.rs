@@ -46,7 +46,7 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    fn check_change(&self, target: &Membership) -> Result<(), ChangeRefused> {
+    pub(crate) fn check_change(&self, target: &Membership) -> Result<(), ChangeRefused> {
         let Role::Leader(leader) = &self.role else { return Err(ChangeRefused::NotLeader) };
         let (index, current) = self.memberships.latest();
         // A removed leader stays only until its successor is ready.
@@ -73,11 +73,15 @@ impl<C: Clone> Server<C> {
     pub(super) fn tick_pending_change(&mut self, elapsed: u64, effects: &mut impl Sink<C>) {
         if let Role::Leader(Leader { pending_change: Some(pending_change), .. }) = &mut self.role {
             pending_change.round_age = pending_change.round_age.saturating_add(elapsed);
-            let patience = self.config.election_timeout_max.saturating_mul(ROUNDS_MAX.into());
-            if pending_change.round_age > patience {
+            if pending_change.round_age > self.change_patience() {
                 self.abandon_pending_change(effects);
             }
         }
+    }
+
+    /// Maximum ticks for one round of catching up.
+    pub(super) fn change_patience(&self) -> u64 {
+        self.config.election_timeout_max.saturating_mul(ROUNDS_MAX.into())
     }
 
     fn abandon_pending_change(&mut self, effects: &mut impl Sink<C>) {

@@ -134,6 +134,9 @@ mod durability;
 
 mod getters;
 
+#[cfg(feature = "lab")]
+mod quiet;
+
 pub use bug::{Bug, BugSet, ExtraBug};
 pub use config::{Config, ConfigError};
 pub use effects::{

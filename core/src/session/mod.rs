@@ -159,6 +159,9 @@ impl Session {
                 self.reached();
                 return self.world().now().since(start);
             }
+            if self.events_kept == 0 && self.stop.is_none() && self.run.script.is_none() {
+                self.skip_routine(end, most);
+            }
             let next = self.next_stop();
             if next > end {
                 break;
@@ -175,6 +178,20 @@ impl Session {
         self.run.world.pass_time_until(end);
         self.reached();
         ticks
+    }
+
+    /// Advances up to `end` or `most` events, as long as only the judges need to see the events.
+    fn skip_routine(&mut self, end: Tick, most: u64) {
+        let until = self.run.undisturbed_until(&self.branch().recording).min(end.plus(1));
+        loop {
+            self.run.skip_routine(until, most.min(self.next_keyframe));
+            if self.run.fresh.is_empty()
+                && self.report().violations().len() <= self.branch().violations
+            {
+                return;
+            }
+            self.take_note();
+        }
     }
 
     /// Executes the next step: one thing that is due, with everything that follows from it
@@ -339,11 +356,13 @@ impl Session {
     fn take_note(&mut self) {
         let tick = self.run.world.now();
         let branch = &mut self.branches[self.current.position()];
-        let done = self.run.place().done;
-        let first = done - self.run.scripted.len();
-        for (at, scripted) in (first..done).zip(self.run.scripted.drain(..)) {
-            if at >= branch.recording.len() {
-                branch.recording.push(scripted);
+        if !self.run.scripted.is_empty() {
+            let done = self.run.place().done;
+            let first = done - self.run.scripted.len();
+            for (at, scripted) in (first..done).zip(self.run.scripted.drain(..)) {
+                if at >= branch.recording.len() {
+                    branch.recording.push(scripted);
+                }
             }
         }
         let mut fresh = std::mem::take(&mut self.run.fresh);

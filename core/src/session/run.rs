@@ -142,6 +142,27 @@ impl Run {
         }
     }
 
+    /// Executes what is due before tick `end` until the run has `events` events, and discards the
+    /// events once they are judged. Stops after a step that is more than routine or has a
+    /// violation, and leaves that step's events in `fresh`. Only for runs without a script.
+    pub fn skip_routine(&mut self, end: Tick, events: u64) {
+        let violations = self.checker.report().violations().len();
+        while let Some(due) = self.world.next_due()
+            && due < end
+            && self.world.counts().events < events
+        {
+            self.taken += 1;
+            self.taken_at = (due, self.taken_at(due) + 1);
+            self.world.step();
+            self.checker.observe(&self.world, self.world.events());
+            if !self.world.is_routine() || self.checker.report().violations().len() > violations {
+                self.fresh = self.world.take_events();
+                return;
+            }
+            self.world.clear_events();
+        }
+    }
+
     /// Does an action now. It counts as the next recorded one.
     pub fn do_action(&mut self, action: &Action) -> Result<Outcome, ActionError> {
         let outcome = self.world.act(action);

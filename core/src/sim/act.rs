@@ -8,7 +8,7 @@ use super::network::{client_position, position};
 use super::node::Status;
 use super::world::{QUEUE_MAX, World};
 use crate::kv::{ClerkInput, Command, CommandError, KvInput, Request};
-use crate::raft::{Change, Input};
+use crate::raft::{Change, Input, Membership};
 use crate::types::{ClientId, EntryId, NodeId, RequestNumber};
 use std::sync::Arc;
 
@@ -245,12 +245,19 @@ impl World {
         }
         let leader = self.leader().ok_or(ActionError::NoLeader)?;
         let change = Change { voters: voters.to_vec(), learners: learners.to_vec() };
+        let input = KvInput::Raft(Input::ChangeMembership(change));
+        let node = &self.nodes[position(leader)];
+        if node.is_quiet_until(self.now) {
+            let target = Membership::new(voters.to_vec()).with_learners(learners.to_vec());
+            node.raft().check_change(&target).map_err(ActionError::ChangeRefused)?;
+            self.step_server(position(leader), input);
+            return Ok(());
+        }
         self.change_outcome = None;
         // The leader is told the time before it is asked, which may make it send heartbeats or step
         // down. If it refuses the change, nothing of this may remain, because a refused action is
         // not recorded.
         let before = self.clone();
-        let input = KvInput::Raft(Input::ChangeMembership(change));
         self.step_server(position(leader), input);
         match self.change_outcome.take() {
             Some(Err(refused)) => {

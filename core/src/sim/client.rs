@@ -128,7 +128,7 @@ impl Workload {
         if die >= appends + puts {
             return Some(Command::Get { key, via: self.reads });
         }
-        let value: Text = format!("x {} {} y", client.0, self.written).into();
+        let value = value_of(client, self.written);
         self.written += 1;
         Some(if die < appends {
             Command::Append { key, value }
@@ -136,6 +136,26 @@ impl Workload {
             Command::Put { key, value }
         })
     }
+}
+
+/// The text `x CLIENT NUMBER y`. `format!` would take as long as the rest of a call.
+fn value_of(client: ClientId, number: u64) -> Text {
+    let mut bytes = [b' '; 36];
+    let mut at = bytes.len() - 1;
+    bytes[at] = b'y';
+    for mut rest in [number, client.0.into()] {
+        at -= 1;
+        loop {
+            at -= 1;
+            bytes[at] = b'0' + (rest % 10) as u8;
+            rest /= 10;
+            if rest == 0 {
+                break;
+            }
+        }
+    }
+    bytes[at - 2] = b'x';
+    str::from_utf8(&bytes[at - 2..]).unwrap_or_default().into()
 }
 
 /// One call of a client, as the client saw it.
@@ -154,4 +174,16 @@ pub struct Operation {
     /// The answer. None while the call is under way, or if the Clerk gave up: then the command may
     /// take effect at any time after the call, or never.
     pub answer: Option<Answer>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn values_name_client_and_number() {
+        for (client, number) in [(1, 0), (10, 9), (100, 1203), (u32::MAX, u64::MAX)] {
+            assert_eq!(*value_of(ClientId(client), number), format!("x {client} {number} y"));
+        }
+    }
 }

@@ -8,6 +8,8 @@ use crate::types::{ClientId, EntryId, NodeId, RequestNumber};
 
 /// Something that happened in a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+// A plain tag, because every event is matched several times.
+#[repr(u8)]
 pub enum Event {
     /// A message was sent.
     Sent {

@@ -52,6 +52,15 @@ impl Default for Link {
 }
 
 impl Link {
+    /// Whether it does nothing to a message but delay it evenly.
+    #[inline]
+    pub(super) fn is_plain(&self) -> bool {
+        self.loss | self.duplicate | self.late | self.reorder == 0
+            && self.shape == Shape::Even
+            && self.order == Order::Any
+            && self.bandwidth.is_none()
+    }
+
     /// The unit of the delay that [`Link::reorder`] adds.
     pub(super) fn held_back(self) -> u64 {
         self.delay_max.max(10)

@@ -15,40 +15,66 @@ use crate::sorted::sort_by_number;
 impl World {
     pub(super) fn transmit(&mut self, from: Address, to: Address, parcel: Packet) {
         let summary = parcel.summary();
-        self.counts.rpcs += u64::from(summary.is_rpc());
+        self.rpcs += u64::from(summary.is_rpc());
         let kind = if summary.is_rpc() { MessageKind::Request } else { MessageKind::Answer };
         let Fate { delay, loss, copy } = self.network.fate(self.now, (from, to), &parcel, kind);
         let id = self.next_message_id();
-        self.emit(Event::Sent { message: id, from, to, summary });
+        self.journal.sent(self.now, id, (from, to), summary);
         // A message that will be lost disappears half way, so that the loss is visible on the page.
         let due = self.now.plus(if loss.is_some() { delay.div_ceil(2) } else { delay });
         let sent = self.now;
-        let message =
-            InFlight { id, from, to, parcel, sent, due, loss, is_copy: false, held: None };
         if let Some(delay) = copy {
-            self.copy(&message, delay);
+            self.copy(id, (from, to), &parcel, delay);
         }
-        self.put_on_wire(message);
+        let slot = self.free_slot();
+        // This builds the message in its place.
+        self.messages[slot].get_or_insert_with(|| InFlight {
+            id,
+            from,
+            to,
+            parcel,
+            sent,
+            due,
+            loss,
+            is_copy: false,
+            held: None,
+        });
+        self.queue.push(due, Due::Message { slot, id });
     }
 
-    fn copy(&mut self, message: &InFlight, delay: u64) {
-        let copy = self.next_message_id();
-        self.emit(Event::Duplicated { message: message.id, copy });
-        let (sent, due) = (self.now, self.now.plus(delay));
-        let message = InFlight { id: copy, sent, due, is_copy: true, ..message.clone() };
-        self.put_on_wire(message);
-    }
-
-    fn put_on_wire(&mut self, message: InFlight) {
-        let (id, due) = (message.id, message.due);
-        let slot = if let Some(slot) = self.free_slots.pop() {
-            self.messages[slot] = Some(message);
-            slot
-        } else {
-            self.messages.push(Some(message));
-            self.messages.len() - 1
-        };
+    #[cold]
+    fn copy(
+        &mut self,
+        message: MessageId,
+        (from, to): (Address, Address),
+        parcel: &Packet,
+        delay: u64,
+    ) {
+        let id = self.next_message_id();
+        self.emit(Event::Duplicated { message, copy: id });
+        let (sent, due, parcel) = (self.now, self.now.plus(delay), parcel.clone());
+        let slot = self.free_slot();
+        self.messages[slot] = Some(InFlight {
+            id,
+            from,
+            to,
+            parcel,
+            sent,
+            due,
+            loss: None,
+            is_copy: true,
+            held: None,
+        });
         self.schedule(due, Due::Message { slot, id });
+    }
+
+    /// An empty slot for a message.
+    #[inline]
+    fn free_slot(&mut self) -> usize {
+        self.free_slots.pop().unwrap_or_else(|| {
+            self.messages.resize_with(self.messages.len() + 1, || None);
+            self.messages.len() - 1
+        })
     }
 
     fn next_message_id(&mut self) -> MessageId {
@@ -58,36 +84,45 @@ impl World {
 
     /// The message in this slot arrives or is lost, if it is still the same one and is due now.
     pub(super) fn arrive(&mut self, slot: usize, id: MessageId) {
-        let Some(place @ Some(_)) = self.messages.get_mut(slot) else { return };
-        let is_due = |one: &mut InFlight| one.id == id && one.due == self.now && one.held.is_none();
-        let Some(message) = place.take_if(is_due) else { return };
+        let Some(Some(message)) = self.messages.get(slot) else { return };
+        if message.id != id || message.due != self.now || message.held.is_some() {
+            return;
+        }
+        match message.loss {
+            Some(loss) => self.lose(slot, loss),
+            // A link that was cut while the message was on its way also loses it.
+            None if self.network.has_cuts() && self.network.is_cut(message.from, message.to) => {
+                self.lose(slot, Loss::Cut)
+            }
+            None => self.deliver(slot),
+        }
+    }
+
+    #[inline(never)]
+    fn lose(&mut self, slot: usize, loss: Loss) {
+        let Some(InFlight { id, from, to, .. }) = self.messages[slot] else { return };
+        self.messages[slot] = None;
         self.free_slots.push(slot);
-        let InFlight { from, to, loss, .. } = message;
-        // A link that was cut while the message was on its way also loses it.
-        let cut = self.network.is_cut(from, to).then_some(Loss::Cut);
-        match loss.or(cut) {
-            Some(loss) => self.emit(Event::Dropped { message: id, from, to, loss }),
-            None => self.deliver(message),
-        }
+        self.emit(Event::Dropped { message: id, from, to, loss });
     }
 
-    fn deliver(&mut self, message: InFlight) {
-        let InFlight { id, from, to, parcel, .. } = message;
+    fn deliver(&mut self, slot: usize) {
+        let Some(InFlight { id, from, to, .. }) = self.messages[slot] else { return };
+        if let Address::Server(server) = to
+            && self.nodes[position(server)].status == Status::Crashed
+        {
+            return self.lose(slot, Loss::Down);
+        }
+        self.free_slots.push(slot);
+        self.journal.delivered(self.now, id, from, to);
+        let Some(InFlight { parcel, .. }) = self.messages[slot].take() else { return };
         match to {
-            Address::Server(server) if self.nodes[position(server)].status == Status::Crashed => {
-                self.emit(Event::Dropped { message: id, from, to, loss: Loss::Down });
-            }
-            Address::Server(server) => {
-                self.emit(Event::Delivered { message: id, from, to });
-                self.hand_to_server(position(server), from, parcel);
-            }
-            Address::Client(client) => {
-                self.emit(Event::Delivered { message: id, from, to });
-                self.hand_to_client(client_position(client), from, parcel);
-            }
+            Address::Server(server) => self.hand_to_server(position(server), from, parcel),
+            Address::Client(client) => self.hand_to_client(client_position(client), from, parcel),
         }
     }
 
+    #[inline]
     pub(super) fn hand_to_server(&mut self, at: usize, from: Address, parcel: Packet) {
         if self.nodes[at].status == Status::Paused {
             return self.nodes[at].inbox.push_back((from, parcel));
@@ -122,19 +157,16 @@ impl World {
             MessageAction::Copy => {
                 if let Some(original) = self.messages[slot].clone() {
                     let delay = self.network.delay_of(original.from, original.to);
-                    self.copy(&InFlight { loss: None, held: None, ..original }, delay);
+                    self.copy(message, (original.from, original.to), &original.parcel, delay);
                 }
                 Ok(())
             }
-            MessageAction::Deliver | MessageAction::Drop => {
-                self.free_slots.push(slot);
-                match (self.messages[slot].take(), deed == MessageAction::Drop) {
-                    (Some(InFlight { from, to, .. }), true) => {
-                        self.emit(Event::Dropped { message, from, to, loss: Loss::Hand });
-                    }
-                    (Some(taken), false) => self.deliver(taken),
-                    (None, _) => {}
-                }
+            MessageAction::Deliver => {
+                self.deliver(slot);
+                Ok(())
+            }
+            MessageAction::Drop => {
+                self.lose(slot, Loss::Hand);
                 Ok(())
             }
         }

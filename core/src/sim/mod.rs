@@ -28,11 +28,17 @@ pub mod rules;
 
 mod setup;
 
+mod agenda;
+
+mod journal;
+
 mod world;
 
 mod calls;
 
 mod mail;
+
+mod driver;
 
 mod servers;
 

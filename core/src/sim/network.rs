@@ -16,6 +16,8 @@ pub struct Network {
     /// By position, see `at`. Clones of the world share them until one is changed.
     links: Arc<Vec<Link>>,
     cut: Vec<bool>,
+    /// Whether a link was cut since all were last restored.
+    has_cuts: bool,
     /// The queues of links that keep the order or have a limited bandwidth.
     traffic: SortedMap<usize, Traffic>,
     rng: Rng,
@@ -30,12 +32,14 @@ impl Network {
             clients,
             links: Arc::new(vec![link; count]),
             cut: vec![false; count],
+            has_cuts: false,
             traffic: SortedMap::new(),
             rng,
         }
     }
 
     /// Decides what happens to a message that is sent now. Only responses can be late.
+    #[inline]
     pub fn fate(
         &mut self,
         now: Tick,
@@ -46,6 +50,22 @@ impl Network {
         let Some(at) = self.at(from, to) else {
             return Fate { delay: 0, loss: Some(Loss::Cut), copy: None };
         };
+        let link = &self.links[at];
+        if link.is_plain() && !self.cut[at] {
+            let delay = self.rng.between(link.delay_min, link.delay_max);
+            return Fate { delay, loss: None, copy: None };
+        }
+        self.fate_with_faults(now, at, parcel, kind)
+    }
+
+    #[inline(never)]
+    fn fate_with_faults(
+        &mut self,
+        now: Tick,
+        at: usize,
+        parcel: &Packet,
+        kind: MessageKind,
+    ) -> Fate {
         let Self { links, rng, .. } = self;
         let link = &links[at];
         let late = if kind == MessageKind::Request { 0 } else { link.late };
@@ -75,6 +95,11 @@ impl Network {
         self.at(from, to).map(|at| self.links[at])
     }
 
+    /// Whether any link may be cut.
+    pub(super) fn has_cuts(&self) -> bool {
+        self.has_cuts
+    }
+
     /// Whether no message gets from `from` to `to`.
     pub fn is_cut(&self, from: Address, to: Address) -> bool {
         self.at(from, to).is_none_or(|at| self.cut[at])
@@ -84,12 +109,14 @@ impl Network {
     pub fn set_cut(&mut self, from: Address, to: Address, cut: bool) {
         if let Some(at) = self.at(from, to) {
             self.cut[at] = cut;
+            self.has_cuts |= cut;
         }
     }
 
     /// Restores all links that are cut.
     pub fn heal(&mut self) {
         self.cut.fill(false);
+        self.has_cuts = false;
     }
 
     /// Makes all links equal to `link` and empties their queues.

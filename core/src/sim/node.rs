@@ -98,6 +98,12 @@ impl Node {
         self.clock.plus(hundredths.div_ceil(self.clock_percent.into()))
     }
 
+    /// Whether telling the server the time is certain to have no effects.
+    pub(super) fn is_quiet_until(&self, now: Tick) -> bool {
+        let hundredths = now.since(self.clock).saturating_mul(self.clock_percent.into());
+        !self.disk.wants_sync() && self.raft().is_quiet_for(hundredths.div_ceil(100))
+    }
+
     /// Advances the clock to `now`. Returns how many whole ticks it shows more than before. The
     /// remainder is kept for the next time, so rounding loses nothing.
     pub(super) fn tick_to(&mut self, now: Tick) -> u64 {

@@ -1,13 +1,13 @@
 //! How the world runs its servers: clocks, disks, crashes.
 
 use super::disk::{Disk, Synced};
+use super::driver::Driver;
 use super::event::Event;
-use super::message::{Address, Packet};
-use super::node::Status;
-use super::rules;
+use super::message::Address;
+use super::node::{Node, Status};
 use super::world::{Due, World};
-use crate::kv::{KvEffect, KvInput, KvServer};
-use crate::raft::{self, Input, Membership, WriteId};
+use crate::kv::{KvInput, KvServer};
+use crate::raft::{self, Input, Membership};
 use crate::rng::Rng;
 use crate::types::NodeId;
 
@@ -31,11 +31,21 @@ impl World {
     }
 
     /// Tells the server's clock the time, which may make its timer expire.
+    #[inline]
     pub(super) fn sync_clock(&mut self, at: usize) {
-        let elapsed = self.nodes[at].tick_to(self.now);
-        if elapsed > 0 {
-            self.run_server(at, KvInput::Raft(Input::Tick { elapsed }));
+        let node = &mut self.nodes[at];
+        let elapsed = node.tick_to(self.now);
+        if node.status == Status::Crashed {
+            return;
         }
+        if (node.disk.wants_sync() || !node.server.pass_quietly(elapsed)) && elapsed > 0 {
+            self.tick_server(at, elapsed);
+        }
+    }
+
+    #[inline(never)]
+    fn tick_server(&mut self, at: usize, elapsed: u64) {
+        self.run_server(at, KvInput::Raft(Input::Tick { elapsed }), elapsed);
     }
 
     pub(super) fn look_at_timer(&mut self, at: usize, incarnation: u64) {
@@ -54,97 +64,42 @@ impl World {
     /// Gives a running server an input at the current time and schedules its next timer.
     pub(super) fn step_server(&mut self, at: usize, input: KvInput) {
         self.sync_clock(at);
-        self.run_server(at, input);
+        self.run_server(at, input, 0);
         self.set_alarm(at);
     }
 
-    fn run_server(&mut self, at: usize, input: KvInput) {
+    /// Steps a server with an input by which `elapsed` ticks pass on its clock.
+    #[expect(clippy::inline_always, reason = "it has two callers, and the input is large")]
+    #[inline(always)]
+    fn run_server(&mut self, at: usize, input: KvInput, elapsed: u64) {
         // The server may have crashed when it was told the time, or during the effects before.
         if self.nodes[at].status == Status::Crashed {
             return;
         }
-        let mut effects = std::mem::take(&mut self.kv_effects);
-        let node = &mut self.nodes[at];
-        let before = node.raft().timer();
-        let ticked = match input {
-            KvInput::Raft(Input::Tick { elapsed }) => before.saturating_sub(elapsed),
-            KvInput::Raft(_) | KvInput::Request(_) | KvInput::Compact => before,
+        // The nodes are set aside, so that the effects can change the rest of the world.
+        let mut nodes = std::mem::take(&mut self.nodes);
+        let Node { id, server, disk, outbox, effects_until_crash, timer_started, .. } =
+            &mut nodes[at];
+        let ticked = server.raft().timer().saturating_sub(elapsed);
+        let mut driver = Driver {
+            world: self,
+            server: *id,
+            disk,
+            outbox,
+            effects_until_crash,
+            has_crashed: false,
         };
-        node.server.step(input, &mut effects);
-        if node.raft().timer() != ticked {
-            node.timer_started = self.now;
+        server.step(input, &mut driver);
+        let (has_crashed, wants_sync) = (driver.has_crashed, disk.wants_sync());
+        if server.raft().timer() != ticked {
+            *timer_started = self.now;
         }
-        for effect in effects.drain(..) {
-            if self.is_at_crash_point(at, &effect) || self.is_refused(at, &effect) {
-                self.crash(at);
-                break;
-            }
-            self.carry_out(at, effect);
-        }
-        self.kv_effects = effects;
-        self.start_sync(at);
-    }
-
-    /// Whether the planned crash happens before this effect. On a disk that takes no time, the
-    /// writes before it are still made durable.
-    fn is_at_crash_point(&mut self, at: usize, effect: &KvEffect) -> bool {
-        let node = &mut self.nodes[at];
-        let (Some(left), false) = (&mut node.effects_until_crash, effect.is_report()) else {
-            return false;
-        };
-        if *left > 0 {
-            *left -= 1;
-            return false;
-        }
-        while node.disk.mode().latency == (0, 0) && node.disk.wants_sync() {
-            node.disk.start_sync(self.now);
-            node.disk.finish_sync(self.now);
-        }
-        true
-    }
-
-    /// Whether the disk is full and refuses this write. A server that cannot write must stop,
-    /// because it could not keep its promises.
-    fn is_refused(&mut self, at: usize, effect: &KvEffect) -> bool {
-        let node = &self.nodes[at];
-        let KvEffect::Persist { id, .. } = *effect else { return false };
-        if !node.disk.mode().full {
-            return false;
-        }
-        let server = node.id;
-        self.emit(Event::DiskFull { server, write: id });
-        true
-    }
-
-    fn carry_out(&mut self, at: usize, effect: KvEffect) {
-        let server = self.nodes[at].id;
-        match effect {
-            KvEffect::Persist { id, write } => self.nodes[at].disk.write(id, write),
-            KvEffect::Send { after, envelope } => {
-                let to = Address::Server(envelope.to);
-                self.send_after(at, after, to, Packet::Raft(envelope));
-            }
-            KvEffect::Reply { client, number, reply } => {
-                let to = Address::Client(client);
-                self.transmit(Address::Server(server), to, Packet::Reply { number, reply });
-            }
-            KvEffect::RaftEvent(event) => self.emit(Event::Raft { server, event }),
-            KvEffect::ChangeAccepted(outcome) => self.change_outcome = Some(outcome),
-            KvEffect::Restored { last, digest } => {
-                self.emit(Event::Restored { server, last, digest });
-            }
-            KvEffect::Applied(applied) => self.emit(Event::Applied { server, applied }),
-        }
-    }
-
-    /// Sends a message as soon as the write it relies on is durable.
-    fn send_after(&mut self, at: usize, after: WriteId, to: Address, parcel: Packet) {
-        let node = &mut self.nodes[at];
-        if rules::may_leave(self.setup.bugs, after, node.disk.durable_write()) {
-            let from = Address::Server(node.id);
-            self.transmit(from, to, parcel);
-        } else {
-            node.outbox.push_back((after, to, parcel));
+        // The empty vector owns nothing, and dropping it would cost a call.
+        std::mem::forget(std::mem::replace(&mut self.nodes, nodes));
+        if has_crashed {
+            self.crash(at);
+        } else if wants_sync {
+            self.start_sync(at);
         }
     }
 
@@ -163,6 +118,7 @@ impl World {
         }
     }
 
+    #[inline(never)]
     pub(super) fn finish_sync(&mut self, at: usize, incarnation: u64) {
         let now = self.now;
         let node = &mut self.nodes[at];
@@ -178,8 +134,10 @@ impl World {
             }
             Synced::Durable { first, last } => (first, last),
         };
-        self.emit(Event::Persisted { server, write: last });
-        self.start_sync(at);
+        self.journal.persisted(now, server, last);
+        if node.disk.wants_sync() {
+            self.start_sync(at);
+        }
         if self.nodes[at].status == Status::Up {
             self.tell_persisted(at);
             // A disk in disorder has written the first one last, and reports it last.
@@ -202,6 +160,7 @@ impl World {
     }
 
     /// Schedules a look at the server's timer, no later than it expires.
+    #[inline]
     pub(super) fn set_alarm(&mut self, at: usize) {
         let node = &mut self.nodes[at];
         if node.status != Status::Up {
@@ -217,6 +176,7 @@ impl World {
         }
     }
 
+    #[cold]
     pub(super) fn crash(&mut self, at: usize) {
         let id = self.nodes[at].id;
         let node = &mut self.nodes[at];
@@ -274,6 +234,7 @@ impl World {
         self.set_alarm(at);
     }
 
+    #[cold]
     pub(super) fn read_inbox(&mut self, at: usize, incarnation: u64) {
         let node = &mut self.nodes[at];
         if node.incarnation != incarnation || node.status != Status::Up {

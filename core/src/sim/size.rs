@@ -23,7 +23,7 @@ impl World {
                 + node.outbox.len() * MESSAGE
         });
         let messages = self.messages.len() * MESSAGE;
-        let queue = self.queue.len() * 48;
+        let queue = self.queue.own_bytes();
         let whole = nodes.sum::<usize>() + messages + queue + self.history.own_bytes();
         whole as u64
     }

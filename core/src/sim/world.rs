@@ -1,22 +1,21 @@
 //! The world: servers, disks, network and clients, driven by one queue of what is due, in the order
 //! of (tick, sequence number). It knows nothing about judges.
 
+use super::agenda::Agenda;
 use super::client::{Client, Operation, Workload};
 use super::disk::Disk;
 use super::event::Event;
+use super::journal::Journal;
 use super::message::{InFlight, MessageId};
 use super::network::{Network, client_position, position};
 use super::node::{Node, Status};
 use super::setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
-use crate::hash::Fingerprint;
-use crate::kv::{Clerk, ClerkEffect, KvEffect};
-use crate::raft::{self, ChangeRefused};
+use crate::kv::{Clerk, ClerkEffect};
+use crate::raft::ChangeRefused;
 use crate::rng::Rng;
 use crate::tape::Tape;
 use crate::types::{ClientId, NodeId, Tick};
-use std::cmp::Reverse;
-use std::collections::{BinaryHeap, VecDeque};
-use std::hash::{Hash, Hasher};
+use std::collections::VecDeque;
 
 /// Maximum number of calls that may wait behind a client's current one.
 pub const QUEUE_MAX: usize = 1000;
@@ -52,8 +51,7 @@ pub struct World {
     pub(super) setup: Setup,
     pub(super) servers: Vec<NodeId>,
     pub(super) now: Tick,
-    pub(super) sequence: u64,
-    pub(super) queue: BinaryHeap<Reverse<(Tick, u64, Due)>>,
+    pub(super) queue: Agenda<Due>,
     pub(super) nodes: Vec<Node>,
     pub(super) clients: Vec<Client>,
     pub(super) network: Network,
@@ -62,16 +60,16 @@ pub struct World {
     pub(super) last_message: MessageId,
     pub(super) disk_rng: Rng,
     pub(super) history: Tape<Operation>,
-    pub(super) events: Vec<Event>,
-    pub(super) hash: Fingerprint,
-    pub(super) counts: Counts,
+    pub(super) journal: Journal,
+    /// See [`Counts`].
+    pub(super) rpcs: u64,
+    pub(super) elections: u64,
     /// The number of actions and crashes so far that may have kept servers from working, and the
     /// tick of the last one.
     pub(super) disturbances: (u64, Tick),
     /// The leader's response to the latest request to change the members, within one action.
     pub(super) change_outcome: Option<Result<(), ChangeRefused>>,
-    /// Empty lists, kept from step to step to reuse their memory.
-    pub(super) kv_effects: Vec<KvEffect>,
+    /// An empty list, kept from step to step to reuse its memory.
     pub(super) clerk_effects: Vec<ClerkEffect>,
 }
 
@@ -110,8 +108,7 @@ impl World {
         let mut world = Self {
             servers: servers.clone(),
             now: Tick(0),
-            sequence: 0,
-            queue: BinaryHeap::new(),
+            queue: Agenda::new(),
             nodes: Vec::new(),
             clients: clients.collect(),
             network,
@@ -120,12 +117,11 @@ impl World {
             last_message: MessageId(0),
             disk_rng: root.fork(DISK_STREAM),
             history: Tape::default(),
-            events: Vec::new(),
-            hash: Fingerprint::default(),
-            counts: Counts::default(),
+            journal: Journal::default(),
+            rpcs: 0,
+            elections: 0,
             disturbances: (0, Tick(0)),
             change_outcome: None,
-            kv_effects: Vec::new(),
             clerk_effects: Vec::new(),
             setup,
         };
@@ -155,7 +151,7 @@ impl World {
 
     /// Executes the next thing that is due. Returns false if nothing is scheduled.
     pub fn step(&mut self) -> bool {
-        let Some(Reverse((at, _, due))) = self.queue.pop() else { return false };
+        let Some((at, due)) = self.queue.pop() else { return false };
         self.now = at;
         match due {
             Due::Message { slot, id } => self.arrive(slot, id),
@@ -168,8 +164,9 @@ impl World {
     }
 
     /// When the next thing is due; none if nothing is scheduled.
+    #[inline]
     pub fn next_due(&self) -> Option<Tick> {
-        self.queue.peek().map(|Reverse((at, ..))| *at)
+        self.queue.next_due()
     }
 
     /// The length of the queue: one item for each message on its way, and a few for each server and
@@ -188,23 +185,38 @@ impl World {
     pub fn run_until(&mut self, tick: Tick) {
         while self.next_due().is_some_and(|due| due <= tick) {
             self.step();
-            self.events.clear();
+            self.clear_events();
         }
         self.pass_time_until(tick);
+    }
+
+    /// The events since they were last taken or cleared.
+    #[inline]
+    pub fn events(&self) -> &[Event] {
+        self.journal.events()
+    }
+
+    /// Whether these events are certain to be only messages, calls, and entries that are appended,
+    /// written, committed or applied.
+    pub(crate) fn is_routine(&self) -> bool {
+        !self.journal.has_news
+    }
+
+    /// Discards the events.
+    #[inline]
+    pub fn clear_events(&mut self) {
+        self.journal.clear();
     }
 
     /// Returns the events since the last call. To reuse the memory, pass the vector to
     /// [`World::recycle`].
     pub fn take_events(&mut self) -> Vec<Event> {
-        std::mem::take(&mut self.events)
+        self.journal.take()
     }
 
     /// Takes back a vector of events to reuse its memory.
-    pub fn recycle(&mut self, mut events: Vec<Event>) {
-        events.clear();
-        if self.events.is_empty() {
-            self.events = events;
-        }
+    pub fn recycle(&mut self, events: Vec<Event>) {
+        self.journal.recycle(events);
     }
 
     /// Gives `client` a workload. This is part of the setup: call it before the run, or between two
@@ -223,19 +235,13 @@ impl World {
 
 /// The queue and the events.
 impl World {
+    #[inline(never)]
     pub(super) fn schedule(&mut self, at: Tick, due: Due) {
-        self.sequence += 1;
-        self.queue.push(Reverse((at, self.sequence, due)));
+        self.queue.push(at, due);
     }
 
     pub(super) fn emit(&mut self, event: Event) {
-        self.counts.events += 1;
-        if let Event::Raft { event: raft::Event::ElectionStarted { .. }, .. } = event {
-            self.counts.elections += 1;
-        }
-        self.hash.write_u64(self.now.0);
-        event.hash(&mut self.hash);
-        self.events.push(event);
+        self.journal.add(self.now, event);
     }
 }
 
@@ -260,7 +266,7 @@ impl World {
     #[inline]
     pub fn node(&self, server: NodeId) -> Option<&Node> {
         // Server ids start at 1.
-        self.nodes.get(usize::try_from(server.0.checked_sub(1)?).ok()?)
+        self.nodes.get((server.0 as usize).wrapping_sub(1))
     }
 
     /// All clients, C1 first.
@@ -296,12 +302,12 @@ impl World {
     /// The hash of all events so far, with their ticks. Equal runs have equal hashes on every
     /// machine.
     pub fn trace_hash(&self) -> u64 {
-        self.hash.finish()
+        self.journal.trace_hash()
     }
 
     /// The statistics so far.
     pub fn counts(&self) -> Counts {
-        self.counts
+        Counts { events: self.journal.count, rpcs: self.rpcs, elections: self.elections }
     }
 
     /// How many actions and crashes so far may have kept servers from working, and the tick of the

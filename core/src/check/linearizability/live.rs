@@ -137,10 +137,10 @@ impl Live {
             return;
         }
         let oldest = self.oldest_call(now);
-        if !self.keys.contains_key(key) {
-            self.keys.insert(key.into(), Held::default());
-        }
-        let Some(held) = self.keys.get_mut(key) else { return };
+        let held = match self.keys.get_mut(key) {
+            Some(held) => held,
+            None => self.keys.get_or_default(key.into()),
+        };
         if !held.execute(&request.command, now, oldest) {
             return;
         }
