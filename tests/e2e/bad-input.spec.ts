@@ -123,7 +123,7 @@ test('an invalid address is explained, and the page starts', async ({ lab, page 
 for (const [query, en, zh] of [
   ['?preset=labb', 'preset is paper, production or lab', 'preset 应为 paper、production 或 lab'],
   ['?sead=1', 'only seed, servers, clients, lang', '可用的只有 seed、servers、clients、lang'],
-  ['?at=-5', 'at is a moment from 0 to 3600000', 'at 应为 0 到 3600000 之间的时刻'],
+  ['?at=-5', 'at is a moment from 0 to 86400000', 'at 应为 0 到 86400000 之间的时刻'],
   ['?network.delay=30-5', 'network.delay Expected [least, greatest]', 'network.delay 应为 [最小值, 最大值]'],
   ['#r=', 'The link is damaged', '链接已损坏'],
   ['#r=AbC!', 'The character `!` at 4', '第 4 个字符“!”不能出现在链接中'],

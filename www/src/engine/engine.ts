@@ -193,7 +193,7 @@ export class Engine {
 
   constructor(session: Session) {
     this.#session = session;
-    this.#pastCommits = new PastCommits(session);
+    this.#pastCommits = new PastCommits(session, this.view());
   }
 
   now(): number {

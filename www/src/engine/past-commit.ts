@@ -1,6 +1,7 @@
 /** Finds a commit that its servers may have forgotten: commitIndex is lost in a crash, but entries stay committed. */
 import type { MarkView, Session } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import { KIND, RECORD } from './event-codes.ts';
+import type { ClusterView } from './frame.ts';
 
 /** A server knew that its entries up to `index` were committed. None of them had a term above `term`. */
 export interface PastCommit {
@@ -13,14 +14,24 @@ export interface PastCommit {
 const PIECE = 2048;
 const LOOK_BACK = 32 * PIECE;
 
+/** A scenario may start after a commit, as Figure 8 does: every disk has the entry, and no later term has begun. */
+function givenCommit(session: Session, { servers }: ClusterView): PastCommit | undefined {
+  const index = Math.min(...servers.map(({ lastIndex }) => lastIndex));
+  const term = Math.max(...servers.map((server) => server.term));
+  const isEverywhere = 0 < index && session.logs(index, index).servers.every(({ entries }) => entries[0]?.term === term);
+  return isEverywhere ? { server: 1, index, term } : undefined;
+}
+
 export class PastCommits {
   readonly #session: Session;
+  readonly #given: PastCommit | undefined;
   #branch = 0;
   #marks: readonly MarkView[] = [];
   #last: { readonly crash: MarkView; readonly commit: PastCommit | undefined } | undefined;
 
-  constructor(session: Session) {
+  constructor(session: Session, start: ClusterView) {
     this.#session = session;
+    this.#given = givenCommit(session, start);
   }
 
   /** The highest commit before the latest crash among the first `events` events. */
@@ -30,9 +41,9 @@ export class PastCommits {
     this.#branch = branch;
     this.#marks = [...known, ...this.#session.marks(known.length)];
     const crash = this.#marksOf('crashed', events).at(-1);
-    if (crash === undefined) return undefined;
+    if (crash === undefined) return this.#given;
     if (this.#last?.crash !== crash) this.#last = { crash, commit: this.#search(crash.event) };
-    return this.#last.commit;
+    return this.#last.commit ?? this.#given;
   }
 
   #marksOf(kind: MarkView['kind'], events: number): readonly MarkView[] {

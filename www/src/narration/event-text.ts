@@ -18,6 +18,8 @@ const ECHOED: readonly string[] = ['committed', 'membership-entered'];
 /** The weight of a kind of event; an unknown kind counts as a step. */
 export function weightOf(event: EventView, leads = true): Weight {
   if (!leads && ECHOED.includes(event.kind)) return 1;
+  // This happens in healthy runs, whenever one message overtakes another.
+  if (event.kind === 'append-refused' && event.reason === 'prev-missing') return 1;
   return traitsOf(event.kind).weight;
 }
 

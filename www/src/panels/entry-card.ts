@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
 import { changesMembers, type EntryRef, type EntryView, type Fate } from './entry-fate.ts';
-import { timeText, type Translate } from '../i18n/translate.ts';
+import { timeText, type TextKey, type Translate } from '../i18n/translate.ts';
 import { hueOf } from '../ui/tokens.ts';
 
 export function entryCard(
@@ -32,7 +32,8 @@ export function originOf(entry: EntryView, t: Translate): string {
   return t(changesMembers(entry) ? 'entry.members' : 'entry.given');
 }
 
-export function fateText(fate: Fate, t: Translate): string {
+/** `informed`: the servers that have ever learned of the commit, if the entry's life has been read. */
+export function fateText(fate: Fate, t: Translate, informed?: readonly number[]): string {
   const rivals = fate.rivals.map(({ term, servers }) =>
     t('entry.rival', { term, servers: names(servers) }),
   );
@@ -43,19 +44,25 @@ export function fateText(fate: Fate, t: Translate): string {
       return [t('entry.broken'), ...rivals].join(' ');
     case 'doomed':
       return t('entry.doomed', { term: rival?.term ?? 0 });
-    case 'committed': {
-      const unaware = fate.copies.filter((id) => !fate.known.includes(id));
-      const told =
-        unaware.length === 0
-          ? t('entry.committed.all')
-          : t('entry.committed.unaware', { servers: names(unaware) });
-      return [told, ...rivals, ...gone].join(' ');
-    }
+    case 'committed':
+      return [committedText(fate, informed, t), ...rivals, ...gone].join(' ');
     case 'pending':
       return [pendingText(fate, t), ...rivals, ...gone].join(' ');
     default:
       return fate.state satisfies never;
   }
+}
+
+function committedText({ copies, known }: Fate, informed: readonly number[] | undefined, t: Translate): string {
+  const unaware = copies.filter((id) => !known.includes(id));
+  if (unaware.length === 0) return t('entry.committed.all');
+  if (informed === undefined) return t('entry.committed.unaware', { servers: names(unaware) });
+  const about = (key: TextKey, servers: readonly number[]) => (servers.length === 0 ? [] : [t(key, { servers: names(servers) })]);
+  return [
+    t('entry.committed'),
+    ...about('entry.forgotten', unaware.filter((id) => informed.includes(id))),
+    ...about('entry.untold', unaware.filter((id) => !informed.includes(id))),
+  ].join(' ');
 }
 
 function pendingText({ copies, durable }: Fate, t: Translate): string {

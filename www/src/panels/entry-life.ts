@@ -35,7 +35,8 @@ const COLUMNS: readonly (readonly ['held' | 'durable' | 'known' | 'applied', Tex
 ];
 
 export function entryPage(subject: EntrySubject, follow: TemplateResult, t: Translate): TemplateResult {
-  const { ref, fate, last } = subject;
+  const { ref, fate, last, stations, complete, reachable } = subject;
+  const informed = complete && reachable ? stations.filter(({ known }) => known !== undefined).map(({ server }) => server) : undefined;
   const other = (index: number, sign: string, label: TextKey): TemplateResult =>
     link({ kind: 'entry', index }, sign, t(label, { index }), index < 1 || last < index);
   return html`
@@ -53,7 +54,7 @@ export function entryPage(subject: EntrySubject, follow: TemplateResult, t: Tran
       fate === undefined
         ? nothing
         : html`<p class=${fate.state === 'broken' ? 'alarm' : ''} data-testid="entry-fate">
-            ${fateText(fate, t)} ${whyNot(subject, t)}
+            ${fateText(fate, t, informed)} ${whyNot(subject, t)}
           </p>`
     }
     ${life(subject, t)} ${answer(subject, t)}

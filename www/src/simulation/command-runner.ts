@@ -12,10 +12,12 @@ import { quotedOffer } from './console-transcript.ts';
 import type { Lab } from './lab.ts';
 import { speedText } from './playback.ts';
 import { patienceAfter } from './recording.ts';
-import { TICK_MAX } from './url-options.ts';
 
 /** The result of a command: the core's outcome or an error; undefined for the page's own commands. */
 export type LineResult = Outcome | LabError | undefined;
+
+/** The most virtual ms that `goto` simulates ahead. */
+const AHEAD_MOST = 3_600_000;
 
 /** Executes one command, and adds it and its result to the transcript. */
 export function runLine(lab: Lab, line: string): LineResult {
@@ -186,9 +188,9 @@ function runInPage(lab: Lab, command: PageCommand): void {
 /** Goes to a tick, simulating up to it if necessary. */
 function goTo(lab: Lab, { tick, column }: PageCommand & { readonly kind: 'goto' }, sayTime: () => void): void {
   const end = lab.engine?.end() ?? 0;
-  if (end + TICK_MAX < tick) {
+  if (end + AHEAD_MOST < tick) {
     const sentence = 'That is more than an hour beyond what has been seen: {end} ms.';
-    throw mistake('bad-time', sentence, { end: String(end), usage: `goto ${end + TICK_MAX}` }, column);
+    throw mistake('bad-time', sentence, { end: String(end), usage: `goto ${end + AHEAD_MOST}` }, column);
   }
   const { playback, engine } = lab;
   playback.pause();

@@ -12,8 +12,8 @@ export type Theme = 'auto' | 'light' | 'dark';
 export const SEED_MAX = 18_446_744_073_709_551_615n;
 export const SERVERS_MAX = 9;
 export const CLIENTS_MAX = 50;
-/** One hour, because a run must be simulated up to the moment at which it opens. */
-export const TICK_MAX = 3_600_000;
+/** The latest moment at which a run can open: one day, which is also the longest run in a link. */
+export const TICK_MAX = 86_400_000;
 
 export interface PageOptions {
   /** Undefined: a random seed. */

@@ -50,7 +50,7 @@ export const page = {
   'expected.lesson': 'lesson is the name of a lesson: small letters, digits and hyphens',
   'expected.challenge': 'challenge is the name of a challenge: small letters, digits and hyphens',
   'expected.preset': 'preset is paper, production or lab',
-  'expected.at': 'at is a moment from 0 to 3600000, in virtual ms',
+  'expected.at': 'at is a moment from 0 to 86400000, in virtual ms',
   'expected.scenario': 'scenario is the name of a scenario: small letters, digits and hyphens',
   'expected.known': 'only {names}, preset, bugs and settings such as network.loss are known',
   'expected.once': 'it may appear only once',

@@ -4,7 +4,7 @@ export const sharing = {
     'The link and the file hold this branch: how it started, and every action in it. Anyone who opens them sees the same run, event by event.',
   'share.link': 'Link to this session',
   'share.at': 'Open at {time}',
-  'share.too-late': 'It opens at the start: a link can name a moment in the first hour only.',
+  'share.too-late': 'It opens at the start: a link can name a moment in the first 24 hours only.',
   'share.copy': 'Copy link',
   'share.copied': 'Copied: {count, plural, one {{shown} character} other {{shown} characters}}.',
   'share.by-hand': 'Select the link and copy it by hand.',

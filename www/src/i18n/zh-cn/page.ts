@@ -51,7 +51,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'expected.lesson': 'lesson 应为课程的名称：小写字母、数字和连字符',
   'expected.challenge': 'challenge 应为挑战的名称：小写字母、数字和连字符',
   'expected.preset': 'preset 应为 paper、production 或 lab',
-  'expected.at': 'at 应为 0 到 3600000 之间的时刻（虚拟 ms）',
+  'expected.at': 'at 应为 0 到 86400000 之间的时刻（虚拟 ms）',
   'expected.scenario': 'scenario 应为场景的名称：小写字母、数字和连字符',
   'expected.known': '可用的只有 {names}、preset、bugs，以及 network.loss 这样的设置',
   'expected.once': '它只能出现一次',

@@ -4,7 +4,7 @@ export const sharing: Readonly<Record<keyof typeof english, string>> = {
   'share.note': '链接和文件都包含这条分支：它如何开始，以及其中的每次操作。打开的人会看到每个事件都完全相同的模拟。',
   'share.link': '这次模拟的链接',
   'share.at': '从 {time} 打开',
-  'share.too-late': '它会从头打开：链接只能指定第一个小时内的时刻。',
+  'share.too-late': '它会从头打开：链接只能指定前 24 小时内的时刻。',
   'share.copy': '复制链接',
   'share.copied': '已复制：{shown} 个字符。',
   'share.by-hand': '请选中链接并手动复制。',
