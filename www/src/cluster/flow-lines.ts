@@ -1,4 +1,5 @@
 /** Draws flows: one line for each direction of a link that carries messages. */
+import { onCurve, pathOf, type Point } from './geometry.ts';
 import { widthOf, type Flow } from './message-flows.ts';
 import { laneOf, type Scene } from './ring-layout.ts';
 import { hueOf } from '../ui/tokens.ts';
@@ -36,23 +37,22 @@ export function nameOfFlow(flow: Flow): string {
 export function drawFlow(flow: Flow, scene: Scene, offset = 0): SVGElement | undefined {
   const lane = laneOf(flow.from, flow.to, scene);
   if (lane === undefined) return undefined;
-  const { from, to, heading } = lane;
+  const { to, heading } = lane;
   const { look, hue, width } = looksOf(flow);
   const group = svgElement('g', { class: look, 'data-flow': `${flow.from} ${flow.to}`, 'data-hue': hue });
-  const at = (share: number): string =>
-    `translate(${(from.x + share * (to.x - from.x)).toFixed(1)} ${(from.y + share * (to.y - from.y)).toFixed(1)})`;
+  const at = ({ x, y }: Point): string => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
   const turn = ((heading * 180) / Math.PI).toFixed(1);
   group.append(
     svgElement('path', {
       class: 'stream',
-      d: `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`,
+      d: pathOf(lane),
       'stroke-width': width,
       'stroke-dasharray': `${DASH - 5} 5`,
       'stroke-dashoffset': offset.toFixed(1),
     }),
-    svgElement('path', { class: 'head', d: 'M-4 -5L5 0L-4 5Z', transform: `${at(1)} rotate(${turn})` }),
+    svgElement('path', { class: 'head', d: 'M-4 -5L5 0L-4 5Z', transform: `${at(to)} rotate(${turn})` }),
     // Lost messages end half way.
-    svgElement('path', { class: 'loss', d: 'M-5 -5L5 5M5 -5L-5 5', transform: at(0.5) }),
+    svgElement('path', { class: 'loss', d: 'M-5 -5L5 5M5 -5L-5 5', transform: at(onCurve(lane, 0.5)) }),
   );
   return group;
 }

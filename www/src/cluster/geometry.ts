@@ -108,6 +108,32 @@ export function touch(one: Box, other: Box, air = 0): boolean {
   return across && one.top < other.bottom + air && other.top < one.bottom + air;
 }
 
+/** A quadratic curve; `bend` is its control point. */
+export interface Curve {
+  readonly from: Point;
+  readonly bend: Point;
+  readonly to: Point;
+}
+
+/** The point of a curve at a parameter from 0 to 1, and its direction there. */
+export function onCurve({ from, bend, to }: Curve, share: number): Point & { readonly heading: number } {
+  const between = (a: Point, b: Point): Point => ({ x: a.x + share * (b.x - a.x), y: a.y + share * (b.y - a.y) });
+  const [a, b] = [between(from, bend), between(bend, to)];
+  return { ...between(a, b), heading: Math.atan2(b.y - a.y, b.x - a.x) };
+}
+
+export function pointsOf(curve: Curve, count: number): readonly Point[] {
+  return Array.from({ length: count }, (_, i) => onCurve(curve, (i + 0.5) / count));
+}
+
+export function pathOf({ from, bend, to }: Curve): string {
+  return `M${from.x} ${from.y}Q${bend.x} ${bend.y} ${to.x} ${to.y}`;
+}
+
+export function distance(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y);
+}
+
 /** The distance of a point from the line segment between two others. */
 export function fromSegment(at: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];

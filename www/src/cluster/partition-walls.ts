@@ -1,12 +1,9 @@
 /** Shows where the network is broken: walls between the sides of a partition, and marks on single links. Pure. */
 import type { Cut, ServerNode } from '../engine/frame.ts';
-import { LANE, fromSegment, onRing, type Box, type Place, type Point, type Ring } from './geometry.ts';
+import { LANE, fromSegment, onRing, type Box, type Curve, type Place, type Point, type Ring } from './geometry.ts';
 
 /** A wall between a side of a partition and the rest: a curve through the middle of the ring. */
-export interface Wall {
-  readonly from: Point;
-  readonly bend: Point;
-  readonly to: Point;
+export interface Wall extends Curve {
   /** The servers behind the wall. */
   readonly side: readonly number[];
 }
@@ -118,8 +115,6 @@ export function wallsAround(
   }
   return walls;
 }
-
-type Curve = Omit<Wall, 'side'>;
 
 /**
  * The parameters of a wall: for each end the position between two servers and the distance from the ring; then its

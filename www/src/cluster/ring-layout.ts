@@ -1,15 +1,19 @@
 /** Computes the position of everything in the picture, in pixels, from a cluster and a size. Pure: no DOM, no clock. */
 import type { ClusterView, MessageInFlight, Party, ServerNode } from '../engine/frame.ts';
+import { detour } from './detours.ts';
 import {
   LANE,
   clientBoxes,
+  distance,
   halfOf,
   labelLines,
+  onCurve,
   onRing,
   scaleOf,
   serverBoxes,
   touch,
   type Box,
+  type Curve,
   type Label,
   type Place,
   type Point,
@@ -32,7 +36,10 @@ export interface Scene {
 }
 
 /** The places of servers and clients on a ring. */
-export type Seating = Pick<Scene, 'ring' | 'servers' | 'clients' | 'compact'>;
+export type Seating = Pick<Scene, 'ring' | 'servers' | 'clients' | 'compact'> & {
+  /** Other things that walls avoid. */
+  readonly obstacles?: readonly Box[];
+};
 
 /** The room above a server for its star or its votes, and below the last line of its label. */
 const ROOM_ABOVE = 34;
@@ -42,6 +49,8 @@ const ROOM_BESIDE = 6;
 const CLIENT_RADIUS = 15;
 /** Panels are usually wide, so the ring may be this many times wider than high. */
 const STRETCH = 2.1;
+/** Half the width that a very low ring needs to keep its labels apart. */
+const LOW_RING = 190;
 /**
  * Two clients fit into the corners below the ring if the picture has at least this width, or this ratio of width to
  * height.
@@ -90,6 +99,7 @@ export function layout(view: ClusterView, size: Size, seating?: Seating): Scene 
   const boxes = [
     ...servers.flatMap((each) => serverBoxes(each, label)),
     ...clients.flatMap((each) => clientBoxes(each, scale)),
+    ...(seating?.obstacles ?? []),
   ];
   return {
     size,
@@ -209,7 +219,7 @@ function ringIn(count: number, clients: number, radius: number, size: Size, comp
   const ry = count <= 1 ? 0 : Math.max(40, Math.min(230, height / (1 + lowest)));
   const beside = compact ? radius + 20 : halfOf(ROOMY_LABEL) * scaleOf(radius);
   const widest = Math.max(40, size.width / 2 - beside - ROOM_BESIDE);
-  const rx = count <= 1 ? 0 : Math.min(widest, cornersRoom(count, clients, radius, size, compact), ry * STRETCH);
+  const rx = count <= 1 ? 0 : Math.min(widest, cornersRoom(count, clients, radius, size, compact), Math.max(ry * STRETCH, LOW_RING));
   const used = ry * (1 + (count <= 1 ? 0 : lowest));
   const top = Math.max(0, (height - used) / 2);
   return { centre: { x: size.width / 2, y: top + ROOM_ABOVE + radius + ry }, rx, ry };
@@ -268,7 +278,7 @@ function clientPlaces(count: number, size: Size, servers: readonly Place[], comp
   };
   const margin = cornerMargin(count, size);
   if (takeCorners(count, size)) {
-    const near = at(0, nearCorner(margin, servers, compact));
+    const near = at(0, isCentred(count, servers.length) ? size.width / 2 : nearCorner(margin, servers, compact));
     const boxes = servers.flatMap((each) => serverBoxes(each, compact ? 'role' : USUAL_LABEL));
     const scale = scaleOf(servers[0]?.radius ?? 0);
     const isFree = !clientBoxes(near, scale, USUAL_REQUEST).some((one) => boxes.some((other) => touch(one, other, AIR)));
@@ -278,6 +288,11 @@ function clientPlaces(count: number, size: Size, servers: readonly Place[], comp
   const ring = Math.max(0, ...servers.map(({ x }) => 2 * Math.abs(x - size.width / 2)));
   const pitch = Math.min(size.width - 2 * margin, Math.max(ring, PITCH * (count - 1))) / Math.max(1, count - 1);
   return Array.from({ length: count }, (_, i) => at(i, size.width / 2 + (i - (count - 1) / 2) * pitch));
+}
+
+/** Whether a single client has room below the middle of the ring. */
+export function isCentred(clients: number, servers: number): boolean {
+  return clients === 1 && (servers === 1 || servers === 3);
 }
 
 /** The position beside the lowest server on the left, if the corner is farther away. */
@@ -318,24 +333,24 @@ function crowdedPlaces(count: number, size: Size): readonly Place[] {
 }
 
 /** The lane from one server or client to another: to the right of their link, outside both timers. */
-export function laneOf(
-  sender: Party,
-  receiver: Party,
-  scene: Scene,
-): { readonly from: Point; readonly to: Point; readonly heading: number } | undefined {
+export function laneOf(sender: Party, receiver: Party, scene: Scene): (Curve & { readonly heading: number }) | undefined {
   const from = placeOf(sender, scene);
   const to = placeOf(receiver, scene);
   if (from === undefined || to === undefined) return undefined;
+  const [client, server] = sender < 0 ? [from, to] : [to, from];
+  const mayBend = client.id < 0 && scene.servers.length <= RING_MOST && !isCrowded(scene.clients.length);
+  const bend = mayBend ? detour(client, server, scene.servers, scene.size) : undefined;
+  const start = from.radius + CLEARANCE;
+  const first = onLane(from, bend ?? to, start);
+  const last = onLane(bend ?? from, to, Math.max(bend ? 0 : start + 0.01, distance(bend ?? from, to) - to.radius - CLEARANCE));
+  return { from: first, bend: bend ?? { x: (first.x + last.x) / 2, y: (first.y + last.y) / 2 }, to: last, heading: last.heading };
+}
+
+/** The point at this distance on the way from one point to another, in the right-hand lane. */
+function onLane(from: Point, to: Point, far: number): Point & { readonly heading: number } {
   const heading = Math.atan2(to.y - from.y, to.x - from.x);
   const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const start = from.radius + CLEARANCE;
-  const end = Math.max(start, length - to.radius - CLEARANCE);
-  const at = (distance: number): Point => ({
-    x: from.x + distance * cos - LANE * sin,
-    y: from.y + distance * sin + LANE * cos,
-  });
-  return { from: at(start), to: at(end), heading };
+  return { x: from.x + far * cos - LANE * sin, y: from.y + far * sin + LANE * cos, heading };
 }
 
 /** The position of a message at `time`. */
@@ -346,16 +361,9 @@ export function messageAt(
 ): (Point & { readonly heading: number; readonly progress: number }) | undefined {
   const lane = laneOf(message.from, message.to, scene);
   if (lane === undefined) return undefined;
-  const { from, to, heading } = lane;
   const progress = fractionOf(message, time);
   // A lost message ends half way, at the tick when it was due.
-  const along = message.lost ? progress / 2 : progress;
-  return {
-    x: from.x + along * (to.x - from.x),
-    y: from.y + along * (to.y - from.y),
-    heading,
-    progress,
-  };
+  return { ...onCurve(lane, message.lost ? progress / 2 : progress), progress };
 }
 
 /** The fraction of its way that a message has covered, 0 to 1. */

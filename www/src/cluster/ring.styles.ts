@@ -180,10 +180,6 @@ export const ringStyles = css`
   }
   .signs.crashed .term {
     fill: var(--muted);
-    paint-order: stroke;
-    stroke: var(--sunken);
-    stroke-width: 6px;
-    stroke-linejoin: round;
   }
   :is(.server, .signs)[data-hue='-1'] .term {
     fill: var(--muted);
@@ -271,18 +267,17 @@ export const ringStyles = css`
   [data-status='crashed'] :is(.name, .term, .role, .log) {
     fill: var(--muted);
   }
-  [data-status='crashed'] :is(.name, .term) {
-    paint-order: stroke;
-    stroke: var(--sunken);
-    stroke-width: 6px;
-    stroke-linejoin: round;
-  }
   [data-status='crashed'] .track {
     stroke: none;
   }
+  .down-mark circle {
+    fill: var(--ink);
+    stroke: var(--surface);
+    stroke-width: 3;
+  }
   .cross-out {
-    stroke: var(--faint);
-    stroke-width: 2;
+    stroke: var(--on-ink);
+    stroke-width: 2.5;
     stroke-linecap: round;
   }
   .pause-mark {

@@ -7,7 +7,7 @@ import { LitElement, adoptStyles, html, nothing, svg, type PropertyValues } from
 import { EMPTY_VIEW, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import { beside, roomFor, type Sight } from './menu-placement.ts';
 import { FLOWS_FROM, Flows, type Flow } from './message-flows.ts';
-import { halfOf, scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
+import { halfOf, pathOf, scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { digitsOf, layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
@@ -391,7 +391,7 @@ export class KvraftRing extends LitElement {
       >
         ${view.first === undefined ? linkHits(scene, view.cuts, t) : nothing}
         ${scene.walls.map((wall) => {
-          const d = curve(wall.from, wall.bend, wall.to);
+          const d = pathOf(wall);
           const names = wall.side.map((id) => partyName(id, view.first)).join(' ');
           return svg`<g data-wall=${wall.side.join(' ')} role="img" aria-label=${t('ring.side', { servers: names })}>
             <path class="wall-gap" d=${d}></path><path class="wall" d=${d}></path>
@@ -401,7 +401,7 @@ export class KvraftRing extends LitElement {
           (
             link,
           ) => svg`<g data-cut="${link.from} ${link.to}" role="img" aria-label="${partyName(link.from, view.first)} ${link.both ? '⇎' : '↛'} ${partyName(link.to, view.first)}">
-            <path class="broken" d=${curve(link.start, link.bend ?? link.middle, link.end)}></path>
+            <path class="broken" d=${pathOf({ from: link.start, bend: link.bend ?? link.middle, to: link.end })}></path>
             <path class="broken-mark" transform=${brokenTransform(link)} d=${link.both ? 'M-6 -6L6 6M6 -6L-6 6' : 'M-6 -6L6 6M6 -6L-6 6M12 -5l6 5l-6 5'}></path>
           </g>`,
         )}
@@ -789,10 +789,6 @@ function sceneKeyOf(view: ClusterView, size: Size): string {
   // Walls avoid labels, so with a wall the layout depends on the width of the labels.
   const digits = cuts === '' ? 0 : digitsOf(view);
   return `${size.width}×${size.height} ${view.servers.length} ${view.clients.length} ${digits} ${cuts}`;
-}
-
-function curve(from: Point, bend: Point, to: Point): string {
-  return `M${from.x} ${from.y}Q${bend.x} ${bend.y} ${to.x} ${to.y}`;
 }
 
 function brokenTransform(link: Scene['broken'][number]): string {

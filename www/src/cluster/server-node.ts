@@ -46,11 +46,12 @@ export function serverNode(
   const k = scaleOf(r);
   const [line, nextLine] = labelLines(r);
   const standing = standingOf(server, leaderOf(view));
-  // On small servers, colour and number replace the word "term".
   const little = r < 22;
+  // On small servers, colour and number replace the word "term", which would cross the rim.
+  const terse = r < 26;
   const roomy = state.stored !== undefined && ROOMY_SERVER <= r;
   const name = partyName(server.id, view.first);
-  const words = wordsOf(server, name, standing, little, t);
+  const words = wordsOf(server, name, standing, terse, t);
   // Among many servers only those that differ have labels; the accessible name always has the text.
   const plain =
     (roomy || isDense(view.servers.length)) &&
@@ -84,10 +85,10 @@ export function serverNode(
       transform="rotate(-90)" data-arc=${server.id}></circle>
     <circle class="body" r=${r}></circle>
     ${standing === 'learner' ? svg`<circle class="inner" r=${r - 5}></circle>` : nothing}
-    ${server.status !== 'crashed' ? nothing : roomy ? downMark(r) : crossOut(r)}
+    ${server.status === 'crashed' ? downMark(r) : nothing}
     <text class="name" y=${roomy ? -0.4 * r : 1}>${name} </text>
     ${
-      little ? nothing : svg`<text class="term" y=${roomy ? 0.44 * r + 8 : 16.5 * k}>${words.term} </text>`
+      terse ? nothing : svg`<text class="term" y=${roomy ? 0.44 * r + 8 : 16.5 * k}>${words.term} </text>`
     }
     ${r < 27 || roomy ? nothing : logBar(server, view, r, k)}
     ${
@@ -110,14 +111,14 @@ export function serverNode(
     data-hue=${hueOf(server.term)}
     transform=${at}
   >
-    ${little ? svg`<text class="term" y=${r * 0.62}>${server.labels?.term ?? server.term}</text>` : nothing}
+    ${terse ? svg`<text class="term" y=${r * 0.62}>${server.labels?.term ?? server.term}</text>` : nothing}
     ${server.pendingWrites > 0 ? disk(server.pendingWrites, r) : nothing}
     ${server.clock === 100 ? nothing : clockBadge(server.clock, r)}
     ${hasFault(server.disk) ? diskBadge(server.disk, r) : nothing}
   </g>`;
 }
 
-function wordsOf(server: ServerNode, name: string, standing: Standing, little: boolean, t: Translate) {
+function wordsOf(server: ServerNode, name: string, standing: Standing, terse: boolean, t: Translate) {
   const term = t('ring.term', server.labels ?? { term: server.term });
   const log = t('ring.log', server.labels ?? { last: server.lastIndex, commit: server.commitIndex });
   const part: TextKey =
@@ -144,7 +145,7 @@ function wordsOf(server: ServerNode, name: string, standing: Standing, little: b
     server.disk.full ? t('ring.disk.full') : '',
   ].filter((text) => text !== '');
   // The accessible name begins with the visible words, in their order (WCAG 2.5.3).
-  const facts = little ? `${role} ${term}` : `${term} ${role}`;
+  const facts = terse ? `${role} ${term}` : `${term} ${role}`;
   return { term, log, role, name: [`${name} ${facts} ${log}`, ...more].join(', ') };
 }
 
@@ -160,12 +161,9 @@ function logBar(server: ServerNode, view: ClusterView, r: number, k: number): SV
 
 /** The cross at the rim, where it covers no text. */
 function downMark(r: number): SVGTemplateResult {
-  return svg`<g class="down-mark" transform="translate(0 ${-r - 4}) scale(${r / 56})"><circle r="13"></circle>${crossOut(6)}</g>`;
-}
-
-function crossOut(r: number): SVGTemplateResult {
-  const d = (r * Math.SQRT1_2).toFixed(1);
-  return svg`<path class="cross-out" d="M-${d} -${d}L${d} ${d}M${d} -${d}L-${d} ${d}"></path>`;
+  return svg`<g class="down-mark" transform="translate(0 ${-r - 4}) scale(${Math.max(r / 56, Math.min(0.75, r / 28))})">
+    <circle r="13"></circle><path class="cross-out" d="M-4.5 -4.5l9 9m0 -9l-9 9"></path>
+  </g>`;
 }
 
 /**

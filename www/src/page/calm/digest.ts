@@ -2,7 +2,6 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { MarkView } from '../../engine/engine.ts';
 import { timeText, type Translate } from '../../i18n/translate.ts';
-import { rowOf } from '../../panels/entry-fate.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { hueOf } from '../../ui/tokens.ts';
@@ -10,7 +9,7 @@ import { signal, stayAt } from '../../ui/view-events.ts';
 import { digestStyles } from './digest.styles.ts';
 import { promiseName } from './situation.ts';
 import { calmTexts } from './texts.ts';
-import { commandOf, entryAt, type Entry, type Values } from './values.ts';
+import { commandOf, entryAt, isCommitted, type Entry, type Values } from './values.ts';
 
 /** The number of log indexes in view, and of turning points. */
 const COLUMNS = 6;
@@ -65,7 +64,7 @@ class KvraftLogEnds extends Digest {
     const cell = (entry: Entry, commit: number): TemplateResult => {
       const { index, term } = entry;
       const text = entry.text.replace(/ (\+?=) /, '$1');
-      const state = index <= commit || rowOf(values.window, index).settled?.term === term ? 'committed' : 'open';
+      const state = index <= commit || isCommitted(values, entry) ? 'committed' : 'open';
       const label = `${text}, ${t('life.entry.term', { index, term })}, ${say(`calm.${state}`)}`;
       return html`<button class="entry ${state} ${entry.client === 0 ? 'own' : ''}" data-hue=${hueOf(term)} data-term=${term}
         aria-label=${label} title=${label}

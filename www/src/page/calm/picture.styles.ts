@@ -6,6 +6,7 @@ export const pictureStyles = css`
     stroke: var(--hatch);
   }
   .asking {
+    fill: none;
     stroke: var(--faint);
     stroke-width: 1.5;
     stroke-dasharray: 1 6;
@@ -38,14 +39,6 @@ export const pictureStyles = css`
     fill: #c3c9d1;
     stroke: none;
   }
-  .down-mark circle {
-    fill: var(--ink);
-    stroke: var(--paper);
-    stroke-width: 3;
-  }
-  .down-mark .cross-out {
-    stroke: var(--on-ink);
-  }
   .values, .dial {
     pointer-events: none;
   }
@@ -76,6 +69,9 @@ export const pictureStyles = css`
     stroke-width: 2;
     stroke-dasharray: 4 3;
   }
+  .logged.safe rect {
+    stroke-dasharray: none;
+  }
   .stored rect {
     fill: var(--hue);
     stroke: var(--surface);
@@ -102,11 +98,6 @@ export const pictureStyles = css`
   }
   .count {
     font-weight: 700;
-  }
-  .needs {
-    paint-order: stroke;
-    stroke: var(--paper);
-    stroke-width: 6;
   }
   .committed .face {
     fill: color-mix(in oklab, var(--hue) 14%, var(--paper));

@@ -1,18 +1,19 @@
 /** The cluster of the calm screen: large servers with their values, and a dial that counts to the majority. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
-import { onRing, type Place, type Size } from '../../cluster/geometry.ts';
+import { onRing, pathOf, type Place, type Size } from '../../cluster/geometry.ts';
 import { RING_MOST } from '../../cluster/grid-layout.ts';
 import { fitted } from '../../cluster/message-glyphs.ts';
-import { anglesOn, type Scene, type Seating } from '../../cluster/ring-layout.ts';
+import { anglesOn, isCentred, laneOf, type Scene, type Seating } from '../../cluster/ring-layout.ts';
 import type { RingDecor } from '../../cluster/ring-decor.ts';
 import { ROOMY_SERVER } from '../../cluster/server-node.ts';
 import { hasBit, type ClusterView, type ServerNode } from '../../engine/frame.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import { hueOf } from '../../ui/tokens.ts';
+import { dialBox, dialPlace, type DialPlace } from './dial-place.ts';
 import { tallyOf } from './majority.ts';
 import { pictureStyles } from './picture.styles.ts';
 import { calmTexts } from './texts.ts';
-import { NO_VALUES, carriedBy, latestWrite, storedOn } from './values.ts';
+import { NO_VALUES, carriedBy, isCommitted, latestWrite, storedOn } from './values.ts';
 
 type Drawn = SVGTemplateResult | typeof nothing;
 
@@ -29,6 +30,7 @@ export class ValuePicture implements RingDecor {
   hints = false;
   /** The servers named in a violation. */
   accused: readonly string[] = [];
+  #placed: { readonly scene: Scene; readonly dial: DialPlace | undefined } | undefined;
 
   key(view: ClusterView): string {
     const applied = this.values.servers.map((server) => `${server.last_applied} ${server.last_index} ${storedOn(this.values, server.id)?.text}`);
@@ -51,11 +53,12 @@ export class ValuePicture implements RingDecor {
     return {
       ring,
       compact: true,
+      obstacles: [dialBox(ring, radius)],
       servers: anglesOn(ring, count).map((angle, i) => ({ id: i + 1, radius, angle, ...onRing(ring, angle, 0) })),
       clients: clients.map(({ id }) => {
         const side = inRow ? (2 * (id - 1)) / Math.max(1, clients.length - 1) - 1 : id % 2 === 1 ? -1 : 1;
         const y = height - (inRow || id < 3 ? 42 : 112);
-        return { id: -id, x: width / 2 + side * aside, y, radius: isNarrow ? 15 : 19, angle: Math.PI / 2 };
+        return { id: -id, x: width / 2 + (isCentred(clients.length, count) ? 0 : side * aside), y, radius: isNarrow ? 15 : 19, angle: Math.PI / 2 };
       }),
     };
   }
@@ -68,13 +71,17 @@ export class ValuePicture implements RingDecor {
     return fitted(storedOn(this.values, id)?.text ?? '', 40).text;
   }
 
-  below(view: ClusterView, { servers, clients, links }: Scene): unknown {
-    const line = (look: string, a?: Place, b?: Place): Drawn =>
-      a === undefined || b === undefined ? nothing : svg`<line class=${look} x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>`;
+  below(view: ClusterView, scene: Scene): unknown {
+    const { servers, links } = scene;
+    const line = (a: Place | undefined, b: Place): Drawn =>
+      a === undefined ? nothing : svg`<line class="link" x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>`;
     const speaks = view.servers.filter(({ role, status }) => role !== 'follower' && status === 'up' && 0 < links.length);
     return [
-      speaks.map(({ id }) => servers.map((other) => line('link', servers[id - 1], other))),
-      view.clients.map(({ waiting, target }, i) => (waiting ? line('asking', clients[i], servers[target - 1]) : nothing)),
+      speaks.map(({ id }) => servers.map((other) => line(servers[id - 1], other))),
+      view.clients.map(({ id, waiting, target }) => {
+        const lane = waiting ? laneOf(-id, target, scene) : undefined;
+        return lane === undefined ? nothing : svg`<path class="asking" d=${pathOf(lane)}></path>`;
+      }),
     ];
   }
 
@@ -99,15 +106,17 @@ export class ValuePicture implements RingDecor {
       ${this.accused.includes(`S${id}`) ? svg`<circle class="accused" r=${r + 7}></circle>` : nothing}
       ${stored === undefined ? svg`<text class="word" y="5" font-size=${Math.max(11, size * 0.8)}>${word}</text>` : chip(logged === undefined ? 'stored arrived' : 'stored', stored, 0, size, 1.75 * r)}
       ${0 < (stored?.others ?? 0) ? svg`<text class="word" x=${r * 0.58} y=${-r * 0.36} font-size="11">+${stored?.others}</text>` : nothing}
-      ${logged === undefined ? nothing : chip('logged', logged, r + 1, size, 2.1 * r)}
+      ${logged === undefined ? nothing : chip(isCommitted(this.values, logged) ? 'logged safe' : 'logged', logged, Math.max(r + 1, 0.44 * r + 21), size, 2.1 * r)}
     </g>`;
   }
 
-  #dial(view: ClusterView, { ring, servers }: Scene, t: Translate): Drawn {
+  #dial(view: ClusterView, scene: Scene, t: Translate): Drawn {
+    const { servers } = scene;
     const tally = tallyOf(view, this.values);
-    const radius = servers[0]?.radius ?? 0;
-    const r = Math.min(Math.max(38, 0.85 * radius), Math.min(ring.rx, ring.ry) - radius - 36);
-    if (tally === undefined || r < 26 || RING_MOST < servers.length) return nothing;
+    if (tally === undefined || RING_MOST < servers.length) return nothing;
+    if (this.#placed?.scene !== scene) this.#placed = { scene, dial: dialPlace(scene) };
+    if (this.#placed.dial === undefined) return nothing;
+    const { x, y, r } = this.#placed.dial;
     const say = calmTexts(t);
     const { kind, have, all, needed, counted, coming, term } = tally;
     const [count, word] = [say('dial.count', { have, all }), say(`dial.${kind}`)];
@@ -116,18 +125,21 @@ export class ValuePicture implements RingDecor {
       const angle = (2 * Math.PI * turn) / voters.length;
       return `${(r * Math.sin(angle)).toFixed(1)} ${(-r * Math.cos(angle)).toFixed(1)}`;
     };
+    const isLarge = 36 <= r;
     const needs = say('dial.needs', { needed });
     return svg`<g class="dial ${kind}" data-testid="dial" data-hue=${hueOf(term)} role="img" aria-label="${count} ${word}, ${needs}"
-      transform="translate(${ring.centre.x} ${ring.centre.y})">
+      transform="translate(${x} ${y})">
       <circle class="face" r=${r}></circle>
       ${kind === 'committed' ? svg`<circle class="wave" r=${r}></circle>` : nothing}
       ${voters.map(({ id }, i) => {
         const look = hasBit(counted, id) ? 'counted' : hasBit(coming, id) ? 'coming' : '';
         return svg`<path class=${look} stroke-width=${r / 6} d="M${at(i - 0.44)}A${r} ${r} 0 0 1 ${at(i)}A${r} ${r} 0 0 1 ${at(i + 0.44)}"></path>`;
       })}
-      <text class="count" y="1" font-size=${r * 0.4}>${count}</text>
-      <text class="word" y=${r * 0.36 + 1} font-size=${Math.max(Math.min(10, r * 0.3), r * 0.25)}>${word}</text>
-      ${have < needed ? svg`<text class="word needs" y=${r + 20} font-size="13">${needs}</text>` : nothing}
+      <g font-size=${Math.max(Math.min(10, r * 0.32), r * 0.24)}>
+        ${have < needed && isLarge ? svg`<text class="word" y=${-r * 0.38}>${needs}</text>` : nothing}
+        <text class="count" y=${r * 0.06} font-size=${r * 0.4}>${count}</text>
+        <text class="word" y=${r * 0.4}>${have < needed && !isLarge ? needs : word}</text>
+      </g>
     </g>`;
   }
 }

@@ -1,6 +1,7 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
 import type { Engine, LogsView, ServerView } from '../../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../../engine/frame.ts';
+import { rowOf } from '../../panels/entry-fate.ts';
 
 /** The number of latest log indexes that are read. */
 const WINDOW = 16;
@@ -54,6 +55,11 @@ export function readValues(engine: Engine, view: ClusterView): Values {
 
 export function entryAt({ logs }: Values, server: number, index: number): Entry | undefined {
   return logs[server - 1]?.find((entry) => entry.index === index);
+}
+
+/** Whether an entry is committed, even if its server does not know. */
+export function isCommitted({ window }: Values, { index, term }: Entry): boolean {
+  return rowOf(window, index).settled?.term === term;
 }
 
 /** A server's latest write after one index, up to and including another. */

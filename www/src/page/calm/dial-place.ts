@@ -1,0 +1,44 @@
+/** The place of the dial: the middle of the ring, or the nearest place that no wall crosses. Pure. */
+import { distance, pointsOf, type Box, type Point, type Ring } from '../../cluster/geometry.ts';
+import type { Scene } from '../../cluster/ring-layout.ts';
+
+export interface DialPlace extends Point {
+  readonly r: number;
+}
+
+/** The least radius with legible words, and the distance from walls and timers. */
+const SMALLEST = 26;
+const AIR = 10;
+const STEPS = Array.from({ length: 21 }, (_, i) => (i - 10) / 16);
+
+function radiusIn({ rx, ry }: Ring, server: number): number {
+  return Math.min(Math.max(38, 0.85 * server), Math.min(rx, ry) - server - 32);
+}
+
+/** The middle of the ring, which a wall leaves free if it can. */
+export function dialBox(ring: Ring, server: number): Box {
+  const { x, y } = ring.centre;
+  const r = radiusIn(ring, server) + AIR / 2;
+  return { left: x - r, right: x + r, top: y - r, bottom: y + r, spare: true };
+}
+
+/** Undefined if there is no room. */
+export function dialPlace({ ring, servers, walls }: Scene): DialPlace | undefined {
+  const { centre, rx, ry } = ring;
+  const most = radiusIn(ring, servers[0]?.radius ?? 0);
+  if (most < SMALLEST) return undefined;
+  if (walls.length === 0) return { ...centre, r: most };
+  const taken = [
+    ...walls.flatMap((wall) => pointsOf(wall, 60)).map((at) => ({ ...at, radius: 0 })),
+    // Each server, and the role below it.
+    ...servers.flatMap(({ x, y, radius }) => [{ x, y, radius: radius + 4 }, ...[-20, 0, 20].map((dx) => ({ x: x + dx, y: y + radius + 24, radius: 0 }))]),
+  ];
+  const places = STEPS.flatMap((across) =>
+    STEPS.map((down) => {
+      const at = { x: centre.x + across * rx, y: centre.y + down * ry };
+      return { ...at, r: taken.reduce((r, each) => Math.min(r, distance(at, each) - each.radius - AIR), most) };
+    }),
+  );
+  const cost = (place: DialPlace): number => distance(place, centre) - 8 * place.r;
+  return places.filter(({ r }) => SMALLEST <= r).sort((a, b) => cost(a) - cost(b))[0];
+}
