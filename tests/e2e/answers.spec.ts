@@ -64,7 +64,18 @@ test('a shared link opens at its moment with the whole run, and an action there 
   await expect.poll(moment).toEqual(shared);
 });
 
+test('a link names a moment after the first hour', async ({ lab, page }) => {
+  await lab.open('?seed=42&lang=en&servers=1&at=4000000');
+  const hash = await lab.ask((app) => app.hash);
+  await page.getByTestId('share').click();
+  await expect(page.getByTestId('link')).toHaveValue(/&at=4000000$/);
+  const link = await page.getByTestId('link').inputValue();
+  await page.goto('about:blank');
+  await lab.open(new URL(link).hash);
+  expect(await lab.ask((app) => [app.time, app.hash])).toEqual([4_000_000, hash]);
+});
+
 test('the parts of Figure 8 are marked on the time line', async ({ lab, page }) => {
-  await lab.open('?scenario=figure-8&lang=en&at=22000');
+  await lab.open('?scenario=figure-8&lang=en&at=0');
   await expect(page.getByTestId('story-part')).toHaveText(['(a)', '(b)', '(c)', '(d)']);
 });

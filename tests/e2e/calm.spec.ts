@@ -1,5 +1,5 @@
 import { problems } from './axe.ts';
-import { expect, REST, still, test } from './lab.ts';
+import { expect, overlap, REST, still, test } from './lab.ts';
 
 test.use({ allPanels: false });
 
@@ -97,7 +97,7 @@ test('a violation stays in the headline, opens the judges, and leads to the corr
 test('a request that ran twice shows its value, and a long title fits a phone', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=900');
-  await expect(page.getByTestId('subline')).toContainText('x is now 11');
+  await expect(page.getByTestId('headline')).toHaveText("C1's append ran twice: x is 11, not 1.");
   await expect(page.locator('.chip.stored').first()).toHaveText('x = 11');
   await lab.open('?scenario=figure-8&lang=en&at=900');
   await expect(page.getByTestId('told')).toBeVisible();
@@ -108,6 +108,7 @@ for (const [width, height, lang, theme] of [
   [1366, 650, 'en', 'light'],
   [960, 600, 'zh-CN', 'dark'],
   [390, 844, 'en', 'dark'],
+  [844, 390, 'en', 'light'],
   [320, 700, 'zh-CN', 'light'],
 ] as const) {
   test(`the picture keeps its place, and everything fits: ${width}×${height}, ${lang}, ${theme}`, async ({ lab, page }) => {
@@ -121,8 +122,13 @@ for (const [width, height, lang, theme] of [
     await expect(page.getByTestId('headline')).toContainText(lang === 'en' ? 'is stuck' : '卡住了');
     await expect(page.locator('.chip.logged')).toHaveCount(2);
     expect(await page.locator('kvraft-ring').boundingBox()).toEqual(box);
-    for (const id of ['more', 'next-step', 'dial', 'act-lose', 'play', ...(height < width ? ['console-input'] : [])]) {
+    for (const id of ['more', 'next-step', 'dial', 'act-lose', 'play', ...(900 < width ? ['console-input'] : [])]) {
       await expect(page.getByTestId(id)).toBeInViewport({ ratio: 0.99 });
+    }
+    if (320 < width) {
+      // The last log is in sight, and on a phone above the time line.
+      const [log, time] = [(await page.locator('kvraft-log-ends .entry').last().boundingBox())!, (await page.locator('.time').boundingBox())!];
+      expect(log.y + log.height).toBeLessThanOrEqual(width < height ? time.y : height);
     }
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
     if (height < width) expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(height);
@@ -130,16 +136,59 @@ for (const [width, height, lang, theme] of [
   });
 }
 
-test.describe('with all panels', () => {
-  test.use({ allPanels: true });
+test('Figure 8 starts with a committed entry, its marks lead to its parts, and its end to other scenarios', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-8&lang=en&at=0');
+  await expect(page.locator('.entry.committed')).toHaveCount(5);
+  await page.getByTestId('story-part').first().click();
+  await expect(page.getByTestId('told')).toContainText('(a)');
+  await page.getByRole('button', { name: 'Go on to (b)' }).press('Enter');
+  await expect(page.getByTestId('next-step')).toHaveText('Go on to (c)');
+  expect(await lab.ask((app) => app.playing)).toBe(false);
+  await lab.ask((app) => app.seek(23_000));
+  await page.getByRole('button', { name: 'Choose another scenario' }).click();
+  await expect(page.getByTestId('story-search')).toBeVisible();
+});
 
-  test('the first click waits for a leader, and a new run has nothing to read back', async ({ lab, page }) => {
-    await lab.open('?seed=42&lang=en&speed=1/2&at=0');
-    await page.getByRole('button', { name: 'Crash the leader' }).click();
-    await expect(page.locator('[data-status=crashed]')).toHaveCount(1);
-    await page.getByRole('button', { name: 'Put a value' }).click();
-    await expect(page.getByTestId('try')).toContainText('Read it back');
-    await page.getByTestId('new-seed').click();
-    await expect(page.getByTestId('try')).toContainText('Put a value');
+test('the marks of the time line have words', async ({ lab, page }) => {
+  await still(lab);
+  await lab.ask((app) => {
+    for (const id of [1, 2, 3]) app.run(`crash ${id}`);
+    app.seek(1200);
+    app.run('put x 2');
   });
+  await expect(page.getByTestId('mark-word')).toHaveText(['stuck', 'crash', 'committed']);
+  await expect(page.getByTestId('scrubber')).toContainText('S4 elected');
+});
+
+test('View has the lanes and the folding, which stays for the next visit', async ({ lab, page }) => {
+  await still(lab);
+  await page.getByTestId('view').click();
+  await page.getByRole('button', { name: 'Lanes of Space-time' }).click();
+  await expect(page.getByTestId('lanes').getByRole('checkbox').first()).toBeFocused();
+  await page.getByTestId('view').click();
+  const fold = page.locator('#view-menu').getByLabel('Fold quiet stretches');
+  await fold.check();
+  await expect(page.getByTestId('fold')).toHaveAttribute('aria-pressed', 'true');
+  await still(lab);
+  await expect(page.getByTestId('fold')).toHaveAttribute('aria-pressed', 'true');
+  await page.getByTestId('fold').click();
+  await expect(fold).not.toBeChecked();
+});
+
+test('no menu covers its server, and the search shows no keys on a phone', async ({ lab, page }) => {
+  await still(lab);
+  for (const [width, height] of [[1366, 650], [960, 600], [844, 390], [390, 844]] as const) {
+    await page.setViewportSize({ width, height });
+    await page.keyboard.press('Control+k');
+    await page.getByTestId('palette-input').fill('step');
+    await expect(page.getByTestId('palette').locator('kbd').first()).toBeAttached();
+    await expect(page.getByTestId('palette').locator('kbd').first()).toBeVisible({ visible: 390 < width });
+    await page.keyboard.press('Escape');
+    for (const id of [1, 2, 3, 4, 5]) {
+      await lab.server(id).press('Enter');
+      const [menu, body] = [(await page.getByTestId('server-menu').boundingBox())!, (await lab.server(id).locator('.body').boundingBox())!];
+      expect(overlap(menu, body), `S${id} at ${width}`).toBe(false);
+      await page.keyboard.press('Escape');
+    }
+  }
 });

@@ -22,14 +22,14 @@ test('a stored value survives the crash of the leader', async ({ lab, page }) =>
 test('the suggestions crash, put, read, partition, lose messages and heal', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
   const first = await lab.leader();
-  const invitation = (name: RegExp) => page.getByTestId('try').getByRole('button', { name });
+  const invitation = (name: RegExp) => page.locator('#cluster').getByRole('button', { name });
   await invitation(/Put a value/).click();
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
   await invitation(/Read it back/).click();
   await expect(lab.replies.last()).toHaveText(/^✓ 1 /, { timeout: 15_000 });
   await invitation(/Cut the network/).click();
   await expect(page.locator('[data-wall]')).toHaveCount(1);
-  await invitation(/Heal the network/).click();
+  await invitation(/Repair all/).click();
   await expect(page.locator('[data-wall]')).toHaveCount(0);
   await invitation(/Lose messages: 20 %/).click();
   // So slow that a lost message stays visible for longer than the interval between two polls.
@@ -37,11 +37,11 @@ test('the suggestions crash, put, read, partition, lose messages and heal', asyn
   const dying = () => lab.ask((app) => app.view.messages.filter((each) => each.lost).length);
   // Heartbeats are sent every second of real time here: polls at the same interval might miss them all.
   await expect.poll(dying, { timeout: 15_000, intervals: [130] }).toBeGreaterThan(0);
-  await invitation(/Stop losing/).click();
+  await invitation(/Lose messages/).click();
   await expect(lab.replies.last()).toHaveText('✓ loss 0');
   await invitation(/Crash the leader/).click();
   await expect(page.locator('[data-status="crashed"]')).toHaveCount(1);
-  await invitation(/Restart S/).click();
+  await invitation(/Repair all/).click();
   await expect(page.locator('[data-status="crashed"]')).toHaveCount(0);
   expect(first).toBeGreaterThan(0);
 });

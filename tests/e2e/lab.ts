@@ -128,5 +128,11 @@ export async function eventful(lab: LabPage): Promise<void> {
   });
 }
 
+type Rectangle = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
+
+export function overlap(a: Rectangle, b: Rectangle): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}
+
 export { expect };
 export type { Locator, Page };

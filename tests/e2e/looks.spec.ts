@@ -32,7 +32,7 @@ const PARTS: readonly Part[] = [
   { selector: '.client-body', at: [0, 0.5, 6, 0] },
   { selector: '.link', at: 'none', most: 4 },
   { selector: '.wall', at: [0.5, 0.5] },
-  { selector: '.cross-out', at: [0.3, 0.3] },
+  { selector: '.down-mark circle', at: [0.5, 0.5, 0, -6] },
   { selector: '.message :is(.solid, .open)', at: [0.3, 0.5], most: 8 },
   { selector: 'kvraft-logs tbody td [data-hue]', at: [0, 0.5, 4, 0], most: 12 },
   { selector: 'kvraft-scrubber svg', at: [0.1, 0.5] },

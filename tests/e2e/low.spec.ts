@@ -16,7 +16,7 @@ function misses(page: Page): Promise<readonly string[]> {
         if (box.width === 0 || !each.checkVisibility({ visibilityProperty: true }) || each.matches(inText) || each.ariaHidden === 'true') continue;
         const name = `${root.host.localName} ${each.ariaLabel ?? each.textContent.trim()}`;
         if (box.width < 43.5 || box.height < 43.5) found.push(`${name}: ${box.width} × ${box.height}`);
-        const scrolls = each.closest('.try, .tabs') !== null;
+        const scrolls = each.closest('.tabs') !== null;
         if (!scrolls && (box.left < 0 || innerWidth < box.right)) found.push(`${name}: beside the window`);
         if (each.matches('button') && each.clientWidth + 1 < each.scrollWidth) found.push(`${name}: cut off`);
       }

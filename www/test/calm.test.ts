@@ -9,7 +9,7 @@ import { tallyOf } from '../src/page/calm/majority.ts';
 import { OVERTURE_SEED } from '../src/page/calm/overture.ts';
 import { wordsOf } from '../src/page/calm/situation.ts';
 import { areWorking } from '../src/page/calm/steps.ts';
-import { carriedBy, commandOf, storedOn } from '../src/page/calm/values.ts';
+import { carriedBy, commandOf, isCommitted, storedOn } from '../src/page/calm/values.ts';
 import { runLines } from '../src/simulation/command-runner.ts';
 import { Lab } from '../src/simulation/lab.ts';
 
@@ -151,6 +151,48 @@ test('busy clients can be switched on and off, with words for every moment', asy
   expect(areWorking(lab.engine?.recording() ?? '')).toBe(false);
   expect(lab.transcript.entries.filter(({ kind }) => kind === 'error')).toEqual([]);
   expect([lab.loss, lab.view.cuts]).toEqual([0, []]);
+});
+
+const scenario = (id: string): string => readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
+
+test('Figure 8 stops at each picture of the paper, and ends with a next step', async () => {
+  const { lab, director, watch } = await directed();
+  lab.playFile(scenario('figure-8'), 'figure-8');
+  const stops = [1, 2, 3, 4].map(() => {
+    director.scenario.goOn();
+    watch(35, 100);
+    return [lab.playback.playing, director.situation?.next, director.values.logs.map((log) => log.map(({ term }) => term).join('')).join(' ')];
+  });
+  expect(stops).toEqual([
+    [false, 'part', '12 12 1 1 1'],
+    [false, 'part', '12 12 1 1 13'],
+    [false, 'part', '124 12 12 1 13'],
+    [false, 'scenarios', '135 135 135 135 135'],
+  ]);
+});
+
+test.each([
+  ['figure-8', 0, true],
+  ['figure-8', 12_000, true],
+  ['bugs/no-noop', 1000, false],
+])('in %s at %i ms, entry 1 is drawn as committed: %s', async (id, tick, expected) => {
+  const { lab, director, at } = await directed();
+  lab.playFile(scenario(id), id);
+  at(tick);
+  expect(isCommitted(director.values, director.values.logs[0]![0]!)).toBe(expected);
+});
+
+test('a message that overtakes another is no news, but stays among all events', async () => {
+  const { lab, at } = await directed();
+  at(300, 'all work 1 5');
+  at(1500);
+  const refusal = lab.engine!.events(0, lab.view.eventCount).find(({ reason }) => reason === 'prev-missing')!;
+  const isListed = (): boolean => lab.feed.lines.some(({ event }) => event.sequence === refusal.sequence);
+  at(refusal.tick);
+  expect(isListed()).toBe(false);
+  lab.feed.detailed = true;
+  lab.feed.read(lab.engine!, lab.view);
+  expect(isListed()).toBe(true);
 });
 
 test('quoted and long values stay readable', () => {

@@ -43,7 +43,7 @@ test.each([
   ['servers', 'five', 5],
   ['controls', 'some', 'full'],
   ['speed', 'fast', undefined],
-  ['at', '3600001', undefined],
+  ['at', '86400001', undefined],
   ['at', '-5', undefined],
   ['until', '1e3', undefined],
   ['theme', 'black', 'auto'],

@@ -1,4 +1,4 @@
-/** The cluster's panel: the ring with suggested actions below it, or the reason why the core could not be loaded. */
+/** The cluster's panel: the ring, or the reason why the core could not be loaded. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import type { Suggestion } from './suggestions.ts';
@@ -11,21 +11,19 @@ import type { Selection } from '../ui/view-events.ts';
 export interface ClusterState {
   readonly load: LoadState;
   readonly selection: Selection | undefined;
-  readonly suggestions: readonly Suggestion[];
   /** Whether messages have names beside them. */
   readonly names: boolean;
   readonly allows: Allows | undefined;
-  /** The additions of the calm screen, which has its own actions in place of the suggestions. */
+  /** The additions of the calm screen. */
   readonly decor?: RingDecor | undefined;
 }
 
 export interface ClusterActions {
-  readonly accept: (line: string) => void;
   readonly retry: () => void;
   readonly paintInWorker: (canvas: HTMLCanvasElement) => Promise<PaintTarget | undefined>;
 }
 
-/** The suggested actions, as buttons. */
+/** The suggested actions of an embedded figure. A double click is one action. */
 export function tryBar(
   suggestions: readonly Suggestion[],
   accept: (line: string) => void,
@@ -39,7 +37,7 @@ export function tryBar(
           data-line=${line}
           title=${label === undefined ? nothing : t(label)}
           aria-label=${label === undefined ? nothing : t(label)}
-          @click=${() => accept(line)}
+          @click=${(event: MouseEvent) => event.detail < 2 && accept(line)}
         >
           ${t(text, params)}
         </button>`,
@@ -74,7 +72,6 @@ export function clusterPanel(
           .names=${state.names}
           .paintInWorker=${act.paintInWorker}
         ></kvraft-ring>
-        ${state.decor === undefined ? tryBar(state.suggestions, act.accept, t) : nothing}
       `;
     default:
       return load satisfies never;

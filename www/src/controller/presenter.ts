@@ -10,7 +10,7 @@ import { leaderOf } from '../engine/frame.ts';
 import { Inspection } from '../panels/inspector-data.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { narrate, type Level } from '../narration/event-text.ts';
-import { figureParts, textIn } from '../simulation/scenario.ts';
+import { textIn } from '../simulation/scenario.ts';
 import { Pace } from './refresh-pace.ts';
 import { lookAt, lookOf } from './view-handlers.ts';
 import type { KvraftHistory } from '../diagrams/history.ts';
@@ -84,12 +84,15 @@ export class Presenter {
   onchange: () => void = () => {};
   /** Replaces the narrator: called after the events have been read, it returns the sentence for screen readers. */
   narrator: ((moment: Moment) => string) | undefined;
+  /** Returns a sentence that matters more than the latest event, if there is one. */
+  urgent: ((moment: Moment) => Narration | undefined) | undefined;
 
   readonly #lab: Lab;
   readonly #part: FindPart;
   readonly #announce: (text: string) => void;
   readonly #inspection = new Inspection();
   readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
+  #urgent: Narration | undefined;
   #allEvents = false;
   /** The text of each client's current request. */
   #requests: ReadonlyMap<number, string> = new Map();
@@ -193,6 +196,7 @@ export class Presenter {
             : 'load.stopped';
       return { text: t(key), why: undefined, alarm: false };
     }
+    if (this.#urgent !== undefined) return this.#urgent;
     const { told } = feed;
     if (told === undefined) {
       const key = !playback.playing
@@ -280,7 +284,7 @@ export class Presenter {
   /** Not in every frame, because nobody can read digits that change sixty times a second. */
   readonly #showMoment = (_: Engine, moment: Moment): void => {
     const { view, travel } = this.#lab;
-    this.#part('kvraft-transport')?.paint(view.now);
+    this.#part('kvraft-transport')?.paint(view.now, !moment.playing && view.now === this.#lab.actedAt);
     this.#part('kvraft-scrubber')?.paint(view.now, travel.end, moment.playing);
   };
 
@@ -289,7 +293,10 @@ export class Presenter {
     this.#showTime(engine);
     this.#readEvents(engine);
     this.#showJudges(moment);
-    if (feed.tell(moment.realTime, moment.playing)) this.#showNarration();
+    const isNew = feed.tell(moment.realTime, moment.playing);
+    const before = this.#urgent?.text;
+    this.#urgent = this.urgent?.(moment);
+    if (isNew || before !== this.#urgent?.text) this.#showNarration();
     this.#showStory(engine);
     this.#tellAloud(moment);
   }
@@ -338,13 +345,12 @@ export class Presenter {
   }
 
   #showTime(engine: Engine): void {
-    const { travel, story } = this.#lab;
+    const { travel, story, parts } = this.#lab;
     const scrubber = this.#part('kvraft-scrubber');
     if (scrubber === null) return;
     travel.readMarks(engine);
     scrubber.marks = travel.marks;
     scrubber.until = story?.until;
-    const parts = story === undefined ? [] : figureParts(engine);
     if (JSON.stringify(parts) !== JSON.stringify(scrubber.parts)) scrubber.parts = parts;
   }
 
@@ -365,7 +371,7 @@ export class Presenter {
   #tellAloud(moment: Moment): void {
     const { feed, playback, t } = this.#lab;
     const { told } = feed;
-    const own = this.narrator?.(moment);
+    const own = this.narrator?.(moment) ?? this.#urgent?.text;
     const isNews = told !== undefined && (this.level === 'expert' ? 2 : 3) <= told.weight;
     if (moment.realTime - this.#announced.at < ANNOUNCE || 1 < playback.speed) return;
     const text = own ?? (isNews ? narrate(told.event, told.context, t, this.level).text : undefined);

@@ -76,7 +76,7 @@ const list: readonly (readonly [TemplateResult, ReferenceKey])[] = [
   ],
   [
     sign(
-      svg`<circle class="sign-open" cx="20" cy="15" r="10" opacity="0.5"></circle><path class="sign-ink" d="M13 8l14 14M27 8l-14 14"></path>`,
+      svg`<circle class="sign-open" cx="20" cy="17" r="10" opacity="0.5"></circle><path class="sign-ink" d="M16 3l8 8M24 3l-8 8"></path>`,
     ),
     'sign.crashed',
   ],

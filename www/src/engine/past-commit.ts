@@ -19,7 +19,8 @@ function givenCommit(session: Session, { servers }: ClusterView): PastCommit | u
   const index = Math.min(...servers.map(({ lastIndex }) => lastIndex));
   const term = Math.max(...servers.map((server) => server.term));
   const isEverywhere = 0 < index && session.logs(index, index).servers.every(({ entries }) => entries[0]?.term === term);
-  return isEverywhere ? { server: 1, index, term } : undefined;
+  // This bug shows entries that no leader ever commits.
+  return isEverywhere && session.scenario()?.bugs.includes('no-noop') !== true ? { server: 1, index, term } : undefined;
 }
 
 export class PastCommits {

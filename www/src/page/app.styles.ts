@@ -240,7 +240,6 @@ export const appStyles = css`
   main {
     display: contents;
   }
-  /* A challenge may forbid the suggested actions. */
   /* A lesson takes the whole page, at every size. */
   :host([guided='lesson']) {
     display: block !important;
@@ -250,9 +249,6 @@ export const appStyles = css`
   }
   :host([guided='lesson']) :is(header, nav, kvraft-narrator, .broken, main > :not(.lesson)) {
     display: none !important;
-  }
-  :host([guided='challenge']) .try {
-    display: none;
   }
   .columns {
     grid-row: 4;
@@ -295,6 +291,15 @@ export const appStyles = css`
   }
   .try button {
     padding-inline: 0.5625rem;
+  }
+  .try [aria-pressed='true'] {
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  .panel > button.corner {
+    margin: 2.125rem var(--gap-2);
+    padding-inline: 0.625rem;
+    font-size: var(--size-1);
   }
   .transport {
     grid-row: 5;
@@ -431,6 +436,8 @@ export const appStyles = css`
     }
     .story strong {
       flex: 1;
+      line-height: 1.25;
+      white-space: normal;
     }
     /* The list of scenarios shows the caption, too; here every line counts. */
     .story .caption {
@@ -491,7 +498,7 @@ export const appStyles = css`
       grid-row: 7;
       height: min(40dvh, 340px);
     }
-    :host([guided]) :is(kvraft-narrator, .try) {
+    :host([guided]) kvraft-narrator {
       display: none;
     }
     :host([guided]:not([tab='events'])) .bottom {
@@ -598,20 +605,25 @@ export const appStyles = css`
     :host([tab='events']) .sides:has(kvraft-search[active]) .panel.judges {
       display: none;
     }
-    /* The row scrolls: it fades out at the right, and the last button can be scrolled clear of that. */
     .try {
       flex-wrap: nowrap;
-      overflow-x: auto;
-      scrollbar-width: none;
-      padding: 0.375rem 1.25rem 0.375rem 0.5rem;
-      mask-image: linear-gradient(to right, #000 calc(100% - 1.75rem), transparent);
+      padding: 0.375rem;
     }
     .try button {
-      flex: none;
-      padding: 0 0.5rem;
+      flex: 1 1 0;
+      padding: 0 2px;
+      font-size: var(--size-1);
+      line-height: 1.2;
+      white-space: normal;
     }
     .try .heading {
       display: none;
+    }
+  }
+  /* A longer clock must not push the speed into a row of its own. */
+  @media (min-width: 380px) and (max-width: 599px) {
+    kvraft-transport {
+      --speed-least: 4rem;
     }
   }
   @media (max-width: 339px) {
@@ -641,16 +653,17 @@ export const appStyles = css`
       ${unseen}
     }
   }
-  /* A phone in landscape: narration and controls on the left, the cluster on the right, all visible at once. */
-  @media (min-width: 600px) and (max-width: 999px) and (max-height: 500px) {
+  /* A phone in landscape, or an enlarged laptop screen: narration and controls on the left, the cluster on the right. */
+  @media (min-width: 600px) and (max-width: 999px) and (max-height: 500px),
+    (min-width: 760px) and (max-width: 999px) and (max-height: 751px) {
     :host {
-      grid-template: auto auto auto auto minmax(0, 1fr) / minmax(19rem, 2fr) minmax(0, 3fr);
+      grid-template: auto auto auto auto minmax(0, 1fr) / minmax(clamp(19rem, 45%, 23.5rem), 2fr) minmax(0, 3fr);
       min-height: 21rem;
     }
     :is(kvraft-narrator, .transport, .columns, .sides) {
       container-type: inline-size;
     }
-    h1 {
+    header:not(.bar) h1 {
       ${unseen}
     }
     .strips {
@@ -726,9 +739,6 @@ export const appStyles = css`
     :host([guided]) kvraft-logs {
       --jump: none;
     }
-    :host([guided]) .try .heading {
-      display: none;
-    }
     :host([guided]) .panel.plot {
       --tool-gap: 2px;
       --tool-pad: 0.375rem;
@@ -766,6 +776,16 @@ export const appStyles = css`
     }
     .transport {
       padding-block: 0.25rem;
+    }
+  }
+  @media (min-width: 1000px) and (max-height: 700px) {
+    :host {
+      grid-template-rows: auto auto auto minmax(0, 1fr) auto 7rem;
+      row-gap: var(--gap-1);
+      min-height: 36rem;
+    }
+    .story .caption {
+      -webkit-line-clamp: 1;
     }
   }
   @media (min-width: 1320px) and (max-width: 1399px) {

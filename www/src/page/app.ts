@@ -1,5 +1,5 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { leaderOf, type ClusterView } from '../engine/frame.ts';
+import type { ClusterView } from '../engine/frame.ts';
 import { choicesFor } from '../simulation/run-address.ts';
 import { faultsOf } from '../engine/settings.ts';
 import { LabError } from '../engine/errors.ts';
@@ -7,7 +7,6 @@ import type { Guide } from '../lessons/open-lesson.ts';
 import { loadLanguage, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
 import { preferredLanguage, type Language } from '../i18n/language.ts';
 import { followViews } from '../controller/view-handlers.ts';
-import { NOTHING_TRIED, suggestions, triedAfter } from '../cluster/suggestions.ts';
 import { onPageKey } from '../controller/keyboard.ts';
 import { Lab } from '../simulation/lab.ts';
 import { fetchNotation } from '../narration/event-text.ts';
@@ -47,6 +46,7 @@ import { PageActions } from './page-actions.ts';
 import { dialogActions, dialogs } from './dialogs.ts';
 import { RunKeeper } from './keep-run.ts';
 import { PhoneMenu } from './phone-menu.ts';
+import { steadyTryBar } from './try-bar.ts';
 import { startPage } from './startup.ts';
 import { calmLayout, type Contents } from './calm/layout.ts';
 import { layoutStyles } from './calm/layout.styles.ts';
@@ -155,9 +155,6 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #screen: CalmScreen;
   /** Removes all event listeners outside the element. */
   #connected = new AbortController();
-  /** The suggested actions that the reader has tried. */
-  #tried = NOTHING_TRIED;
-  #triedIn: Lab['engine'];
   /** The bugs whose names were last requested. */
   #named = '';
   readonly #texts: Promise<void>;
@@ -328,7 +325,7 @@ export class KvraftApp extends LitElement implements PageState {
   /** The arrangement with every panel open. */
   #allPanels(contents: Contents, t: Translate): TemplateResult {
     return html`
-      <kvraft-narrator role="region" aria-label=${t('narrator.label')} .t=${t}></kvraft-narrator>
+      <kvraft-narrator steady ?scripted=${this.#lab.story !== undefined} role="region" aria-label=${t('narrator.label')} .t=${t}></kvraft-narrator>
       ${tabBar(this.tab, (tab) => this.choose(tab), t)}
       <main>
         ${this.#lessons.render(t)}
@@ -349,6 +346,7 @@ export class KvraftApp extends LitElement implements PageState {
             </h2>
             ${contents.past}
             ${contents.cluster}
+            ${this.guide === undefined ? steadyTryBar(this.#lab, this.#screen.act, t) : nothing}
           </section>
           <section class="panel logs" aria-label=${t('logs.label')} id="logs">
             <h2 class="hidden-text">${t('logs.label')}</h2>
@@ -397,7 +395,7 @@ export class KvraftApp extends LitElement implements PageState {
       cluster: clusterPanel(this.#clusterState(), this.#clusterActions, t),
       logs: this.panelsLoaded ? html`<kvraft-logs .t=${t} .selection=${this.selection}></kvraft-logs>` : nothing,
       inspector: this.panelsLoaded
-        ? html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} ?store-first=${this.calm} ?closable=${this.calm} .t=${t}></kvraft-inspector>`
+        ? html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} store-first ?closable=${this.calm} .t=${t}></kvraft-inspector>`
         : nothing,
       caption: html`<p class="figure-caption" data-testid="figure-caption">
         ${this.#presenter.told().text} <span>${this.#figure(t)}</span>
@@ -514,8 +512,6 @@ export class KvraftApp extends LitElement implements PageState {
     this.#lessons.follow();
     this.guided = this.guide?.kind;
     this.calm = this.#screen.isShown;
-    if (this.#triedIn !== this.#lab.engine) this.#tried = NOTHING_TRIED;
-    this.#triedIn = this.#lab.engine;
     this.inspecting = this.selection !== undefined;
     const bugs = this.#lab.bugs.join(' ');
     if (bugs === this.#named) return;
@@ -530,23 +526,17 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   #clusterState(): ClusterState {
-    const { load, view, loss } = this.#lab;
+    const { load } = this.#lab;
     return {
       load,
       selection: this.selection,
       names: this.names,
       allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
       decor: this.calm ? this.#screen.picture : undefined,
-      suggestions: suggestions(view, this.#tried, loss),
     };
   }
 
   readonly #clusterActions: ClusterActions = {
-    accept: (line) => {
-      this.#tried = triedAfter(this.#tried, line);
-      if (line === 'crash leader' && leaderOf(this.view) === undefined) this.#screen.act('crash');
-      else runLine(this.#lab, line);
-    },
     // Browsers remember a failed import, and a crashed core may not start again, so reload. The run is restored.
     retry: () => location.reload(),
     paintInWorker,

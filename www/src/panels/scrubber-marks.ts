@@ -20,6 +20,7 @@ export interface Reign {
   readonly to: number;
   readonly term: number;
   readonly hue: number;
+  readonly leader: number | undefined;
 }
 
 export function reignsOf(
@@ -37,7 +38,7 @@ export function reignsOf(
     const crowded = before !== undefined && from - before.from < FINEST;
     // Of periods too close to be told apart, keep only the later one.
     if (crowded) reigns.pop();
-    reigns.push({ from: crowded ? before.from : from, to, term, hue: hueOf(term) });
+    reigns.push({ from: crowded ? before.from : from, to, term, hue: hueOf(term), leader: mark.server });
   }
   return reigns;
 }
@@ -45,7 +46,7 @@ export function reignsOf(
 /** The shortest visible distance between two periods, as a fraction of the scrubber. */
 const FINEST = 1 / 300;
 
-const KINDS = ['crashed', 'restarted', 'cut', 'healed', 'violation'] as const;
+const KINDS = ['crashed', 'restarted', 'cut', 'healed', 'violation', 'committed', 'stuck'] as const;
 export type SignKind = (typeof KINDS)[number];
 
 /** A sign on the scrubber. It represents one mark, or several of its kind that are too close for signs of their own. */
@@ -75,6 +76,31 @@ export function signsOf(marks: readonly MarkView[], length: number, room: number
   const isHigh = ({ kind }: MarkView): boolean => kind === 'violation';
   const low = marks.filter((mark) => !isHigh(mark));
   return [low, marks.filter(isHigh)].flatMap((lane) => crowdsOf(lane, length, room).map((crowd) => spread(crowd, room)));
+}
+
+/** A word beside a sign; its ends are fractions of the scrubber. */
+export interface Caption {
+  readonly text: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The width of a word, in signs. A Chinese character is as wide as two letters. */
+export function widthOf(text: string): number {
+  return 0.47 * text.replace(/[^ -~]/g, '..').length;
+}
+
+/** The words that have room to the right or to the left of their signs; later signs come first. */
+export function captionsOf(signs: readonly Sign[], room: number, wordOf: (kind: SignKind) => string): readonly Caption[] {
+  const taken = signs.map(({ at }): Caption => ({ text: '', from: at - 0.5 / room, to: at + 0.5 / room }));
+  for (const { at, kind } of [...signs].reverse()) {
+    const text = wordOf(kind);
+    const width = widthOf(text) / room;
+    const isFree = (from: number): boolean => 0 <= from && from + width <= 1 && taken.every((each) => each.to <= from || from + width <= each.from);
+    const from = [at + 0.6 / room, at - 0.6 / room - width].find(isFree);
+    if (from !== undefined) taken.push({ text, from, to: from + width });
+  }
+  return taken.slice(signs.length);
 }
 
 function crowdsOf(marks: readonly MarkView[], length: number, room: number): readonly Crowd[] {

@@ -49,6 +49,10 @@ export const scrubberStyles = css`
     font: 11px var(--font);
     fill: var(--muted);
   }
+  .part {
+    font-weight: 700;
+    fill: var(--ink);
+  }
   .term {
     font: 600 11px var(--font);
     font-variant-numeric: tabular-nums;

@@ -5,7 +5,7 @@ import type { MarkView } from '../engine/engine.ts';
 import { timeText, translator, type Translate } from '../i18n/translate.ts';
 import { scrubberStyles } from './scrubber.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { lengthFor, reignsOf, signsOf, type Sign, type SignKind, type Spot } from './scrubber-marks.ts';
+import { captionsOf, lengthFor, reignsOf, signsOf, widthOf, type Sign, type SignKind, type Spot } from './scrubber-marks.ts';
 import { signal } from '../ui/view-events.ts';
 import { Sized } from '../ui/resize-controller.ts';
 
@@ -15,6 +15,8 @@ const SIGNS: Readonly<Record<SignKind, string>> = {
   restarted: 'M-3 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0',
   cut: 'M-7 0H-3.5M3.5 0H7M-2 4.5L2 -4.5',
   healed: 'M-7 0H7',
+  committed: 'M-4 0.5L-1 3.5L4 -3',
+  stuck: 'M-3 -3.5H3L-3 4H3Z',
   violation: 'M0 -6L6 0L0 6L-6 0Z',
 };
 
@@ -36,6 +38,8 @@ export class KvraftScrubber extends LitElement {
     marks: { attribute: false },
     bookmarks: { attribute: false },
     parts: { attribute: false },
+    requests: { attribute: false },
+    wordOf: { attribute: false },
     end: { attribute: false },
     until: { attribute: false },
     disabled: { attribute: false },
@@ -47,8 +51,12 @@ export class KvraftScrubber extends LitElement {
   declare t: Translate;
   declare marks: readonly MarkView[];
   declare bookmarks: readonly Bookmark[];
-  /** The lettered parts of a scenario that have begun. */
+  /** The lettered parts of a scenario. */
   declare parts: readonly Bookmark[];
+  /** More marks, for requests that are committed or stuck. */
+  declare requests: readonly MarkView[];
+  /** The word beside a mark; without it, marks have none. */
+  declare wordOf: ((kind: SignKind | 'leader') => string) | undefined;
   /** The tick up to which the branch has been simulated. */
   declare end: number;
   /** The tick at which the scenario ends. */
@@ -75,6 +83,7 @@ export class KvraftScrubber extends LitElement {
     this.marks = [];
     this.bookmarks = [];
     this.parts = [];
+    this.requests = [];
     this.end = 0;
     this.until = undefined;
     this.disabled = true;
@@ -89,7 +98,7 @@ export class KvraftScrubber extends LitElement {
   }
 
   get #spots(): readonly Spot[] {
-    return signsOf(this.marks, this.#length, this.room);
+    return signsOf([...this.marks, ...this.requests].sort((a, b) => a.tick - b.tick), this.#length, this.room);
   }
 
   /** Updates the thumb and the simulated part; call it once per frame. */
@@ -138,7 +147,12 @@ export class KvraftScrubber extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { t, marks } = this;
+    const { t, marks, room, wordOf } = this;
+    const signs = this.#spots.flat();
+    const elected = (leader: number | undefined, width: number): string => {
+      const text = wordOf === undefined ? '' : ` · S${leader} ${wordOf('leader')}`;
+      return widthOf(text) < room * width ? text : '';
+    };
     const length = this.#length;
     const reigns = reignsOf(marks, this.#seen, length);
     const percent = (part: number): string => `${(100 * part).toFixed(3)}%`;
@@ -169,17 +183,21 @@ export class KvraftScrubber extends LitElement {
                 x1=${percent(from)} x2=${percent(to)} y1="60%" y2="60%"></line>`,
             )}
           </g>
-          ${reigns.map(({ from, to, term, hue }, i) =>
+          ${reigns.map(({ from, to, term, hue, leader }, i) =>
             to - from < ROOM_FOR_TERM && i < reigns.length - 1
               ? nothing
               : svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(from)} data-hue=${hue}
-                  ><text class="term" x="1" y="17">${term}</text></svg>`,
+                  ><text class="term" x="1" y="17">${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
           )}
-          ${this.#spots.flat().map(
+          ${signs.map(
             ({ at, kind, marks: those }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)}
               data-sign=${kind} data-ticks=${those.map(({ tick }) => tick).join(' ')}
               ><rect class="hit" x=${-SIGN_WIDTH / 2} y=${kind === 'violation' ? 16 : 27} width=${SIGN_WIDTH} height=${kind === 'violation' ? 16 : 13}></rect
               ><path class=${kind} transform="translate(0 ${kind === 'violation' ? 24 : 33})" d=${SIGNS[kind]}></path></svg>`,
+          )}
+          ${(wordOf === undefined ? [] : captionsOf(signs, room, wordOf)).map(
+            ({ text, from, to }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent((from + to) / 2)}
+              ><text class="note" y="39" text-anchor="middle" data-testid="mark-word">${text}</text></svg>`,
           )}
           ${this.bookmarks.map(
             ({ tick, name }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(Math.min(1, tick / length))} data-bookmark=${tick}
@@ -187,10 +205,10 @@ export class KvraftScrubber extends LitElement {
           )}
           ${this.parts.map(
             ({ tick, name }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(tick / length)} data-ticks=${tick}
-              ><text class="note" y="7" data-testid="story-part">${name}</text></svg>`,
+              ><text class="note part" y="6" text-anchor="middle" data-testid="story-part">${name}</text></svg>`,
           )}
           ${
-            length === this.until
+            length === this.until && this.parts.every(({ tick }) => widthOf(this.timeText(length)) < room * (1 - tick / length))
               ? svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="100%"
                   ><text class="note" y="7" text-anchor="end" data-testid="story-length">${this.timeText(length)}</text></svg>`
               : nothing

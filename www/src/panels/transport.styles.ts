@@ -18,6 +18,19 @@ export const transportStyles = css`
   .buttons .play {
     min-width: 6rem;
   }
+  :host([beckons]) .play {
+    box-shadow: 0 0 0 3px var(--hatch);
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    :host([beckons]) .play {
+      animation: beckon 0.8s 3;
+    }
+  }
+  @keyframes beckon {
+    50% {
+      box-shadow: 0 0 0 7px var(--hatch);
+    }
+  }
   .reset {
     margin-inline-end: 0.375rem;
   }
@@ -109,6 +122,7 @@ export const transportStyles = css`
     .speed {
       flex: 1 0 var(--speed-least, 5.5rem);
       min-width: var(--speed-least, auto);
+      max-width: 18rem;
       gap: 0.25rem;
     }
     input {

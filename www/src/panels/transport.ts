@@ -52,8 +52,9 @@ export class KvraftTransport extends LitElement {
     this.simple = false;
   }
 
-  /** Updates the digits of the clock, if they have changed. */
-  paint(now: number): void {
+  /** Updates the digits of the clock, if they have changed. `beckons`: an action waits for time to run. */
+  paint(now: number, beckons = false): void {
+    this.toggleAttribute('beckons', beckons);
     const text = timeText(now);
     if (this.#clock === null || text === this.#shown) return;
     this.#shown = text;

@@ -89,6 +89,7 @@ function runInCore(lab: Lab, line: string): Outcome | undefined {
   const outcome = engine.run(line);
   lab.touched = true;
   lab.acted++;
+  lab.actedAt = engine.now();
   lab.view = engine.view();
   if (engine.branch() !== branch) {
     transcript.abandon(lab.view.now);

@@ -15,7 +15,7 @@ import { Playback, SPEED_DEFAULT, type Moment } from './playback.ts';
 import { wholeCore } from '../engine/deferred-core.ts';
 import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
 import type { KeptRun } from './browser-storage.ts';
-import { storyOf, withSeed, type Story } from './scenario.ts';
+import { figureParts, rehearse, storyOf, withSeed, type FigurePart, type Story } from './scenario.ts';
 import { lossAfter } from './recording.ts';
 import { Transcript } from './console-transcript.ts';
 import { Travel } from './time-travel.ts';
@@ -101,6 +101,8 @@ export class Lab {
   touched = false;
   /** The number of manual actions. */
   acted = 0;
+  /** The tick of the latest one in this run. */
+  actedAt: number | undefined;
   /**
    * The number of commands in each action with several, by the tick and the last command, because they are undone
    * together.
@@ -119,6 +121,8 @@ export class Lab {
   #core: Core | undefined;
   /** The previous run, if it contained actions. */
   #stashed: StashedRun | undefined;
+  /** The parts of one of the page's own scenarios, if the reader does not act. */
+  #planned: readonly FigurePart[] = [];
   #settings: Settings = {};
   #start: StartOptions = { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED };
 
@@ -210,6 +214,12 @@ export class Lab {
   /** The settings of the run besides its size and seed. */
   get settings(): Settings {
     return this.#settings;
+  }
+
+  /** The lettered parts of the scenario, with those to come as far as they are known. */
+  get parts(): readonly FigurePart[] {
+    if (this.story === undefined || this.engine === undefined) return [];
+    return this.touched || this.#planned.length === 0 ? figureParts(this.engine) : this.#planned;
   }
 
   /** The bugs of the run's servers. */
@@ -408,10 +418,13 @@ export class Lab {
     this.engine = engine;
     this.origin = origin;
     this.touched = false;
+    this.actedAt = undefined;
     this.linesOfActions.clear();
     this.halt(undefined);
     if (this.guide?.place !== 'challenge') this.guard = undefined;
     this.story = origin.kind === 'file' ? storyOf(engine) : undefined;
+    const isOwn = origin.kind === 'file' && origin.id !== undefined;
+    this.#planned = isOwn && this.#core !== undefined ? rehearse(this.#core, origin.json, this.story?.until ?? 0) : [];
     this.#settings = origin.kind === 'file' ? settingsOf(origin.json) : settings;
     this.#start = { servers: engine.servers(), clients: engine.clients(), seed: engine.seed() };
     this.#setPace(this.story?.pace ?? SPEED_DEFAULT);

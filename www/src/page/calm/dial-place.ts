@@ -1,4 +1,4 @@
-/** The place of the dial: the middle of the ring, or the nearest place that no wall crosses. Pure. */
+/** The place of the dial: the middle of the ring, or the nearest place that is free of walls and labels. Pure. */
 import { distance, pointsOf, type Box, type Point, type Ring } from '../../cluster/geometry.ts';
 import type { Scene } from '../../cluster/ring-layout.ts';
 
@@ -12,7 +12,7 @@ const AIR = 10;
 const STEPS = Array.from({ length: 21 }, (_, i) => (i - 10) / 16);
 
 function radiusIn({ rx, ry }: Ring, server: number): number {
-  return Math.min(Math.max(38, 0.85 * server), Math.min(rx, ry) - server - 32);
+  return Math.min(Math.max(38, 0.85 * server), Math.min(rx, ry) - server - 35);
 }
 
 /** The middle of the ring, which a wall leaves free if it can. */
@@ -25,13 +25,13 @@ export function dialBox(ring: Ring, server: number): Box {
 /** Undefined if there is no room. */
 export function dialPlace({ ring, servers, walls }: Scene): DialPlace | undefined {
   const { centre, rx, ry } = ring;
-  const most = radiusIn(ring, servers[0]?.radius ?? 0);
-  if (most < SMALLEST) return undefined;
-  if (walls.length === 0) return { ...centre, r: most };
+  const inMiddle = radiusIn(ring, servers[0]?.radius ?? 0);
+  const most = Math.max(inMiddle, SMALLEST + 4);
+  if (walls.length === 0 && most === inMiddle) return { ...centre, r: most };
   const taken = [
     ...walls.flatMap((wall) => pointsOf(wall, 60)).map((at) => ({ ...at, radius: 0 })),
     // Each server, and the role below it.
-    ...servers.flatMap(({ x, y, radius }) => [{ x, y, radius: radius + 4 }, ...[-20, 0, 20].map((dx) => ({ x: x + dx, y: y + radius + 24, radius: 0 }))]),
+    ...servers.flatMap(({ x, y, radius }) => [{ x, y, radius: radius + 4 }, ...[-20, 0, 20].map((dx) => ({ x: x + dx, y: y + radius + 24, radius: 3 }))]),
   ];
   const places = STEPS.flatMap((across) =>
     STEPS.map((down) => {

@@ -130,4 +130,19 @@ export const digestStyles = css`
     color: var(--muted);
     font-size: var(--size-1);
   }
+  @media (max-width: 759px), (max-height: 660px) {
+    th {
+      height: 1.25rem;
+      padding-block: 0;
+    }
+    td {
+      height: 1.625rem;
+      padding-block: 1px;
+    }
+  }
+  @media (min-width: 760px) and (max-height: 620px) {
+    .legend {
+      display: none;
+    }
+  }
 `;

@@ -66,7 +66,7 @@ class KvraftLogEnds extends Digest {
       const text = entry.text.replace(/ (\+?=) /, '$1');
       const state = index <= commit || isCommitted(values, entry) ? 'committed' : 'open';
       const label = `${text}, ${t('life.entry.term', { index, term })}, ${say(`calm.${state}`)}`;
-      return html`<button class="entry ${state} ${entry.client === 0 ? 'own' : ''}" data-hue=${hueOf(term)} data-term=${term}
+      return html`<button class="entry ${state} ${entry.client === 0 && entry.key === undefined ? 'own' : ''}" data-hue=${hueOf(term)} data-term=${term}
         aria-label=${label} title=${label}
         @click=${() => signal(this, 'lab-select', { selection: { kind: 'entry', index, term } })}>${text}</button>`;
     };

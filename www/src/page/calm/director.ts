@@ -9,6 +9,7 @@ import type { Lab } from '../../simulation/lab.ts';
 import { SPEED_DEFAULT, type Moment } from '../../simulation/playback.ts';
 import { reachesMajority } from './majority.ts';
 import { Overture } from './overture.ts';
+import { ScenarioPace } from './scenario-pace.ts';
 import { canAgree, situationOf, type Situation, type SituationName, type Step } from './situation.ts';
 import { isPossible, linesOf } from './steps.ts';
 import { NO_VALUES, carriedBy, readValues } from './values.ts';
@@ -30,6 +31,7 @@ export class Director {
   pending: Step | undefined;
   /** The violation for the headline. */
   violation: ViolationView | undefined;
+  readonly scenario: ScenarioPace;
 
   readonly #lab: Lab;
   #overture: Overture | undefined;
@@ -37,26 +39,23 @@ export class Director {
   #told = { cause: '', at: 0 };
   #judged = '';
   #pendingAt = 0;
-  #acted = { count: 0, tick: -1 };
 
   constructor(lab: Lab) {
     this.#lab = lab;
+    this.scenario = new ScenarioPace(lab);
   }
 
-  /** Whether the pace follows the events: unless the reader or a scenario has chosen a speed. */
+  /** Whether the pace follows the events: unless the reader has chosen a speed. */
   get isPaced(): boolean {
     const { playback, ownSpeed } = this.#lab;
-    return playback.speed === ownSpeed && this.canPace;
-  }
-
-  get canPace(): boolean {
-    return this.#lab.story === undefined;
+    return playback.speed === ownSpeed;
   }
 
   /** Switches between that pace and a constant speed. */
   readonly togglePace = (): void => {
-    this.#lab.ownSpeed = this.isPaced ? undefined : SPEED_DEFAULT;
-    this.#lab.playback.speed = SPEED_DEFAULT;
+    const speed = this.#lab.story?.pace ?? SPEED_DEFAULT;
+    this.#lab.ownSpeed = this.isPaced ? undefined : speed;
+    this.#lab.playback.speed = speed;
   };
 
   /** Starts the introduction. Resolves when it has all it needs; without the rest of the core the run just goes on. */
@@ -96,6 +95,7 @@ export class Director {
   /** The virtual ms that pass in `elapsed` real ms; undefined at a constant speed. */
   readonly span = (elapsed: number, fraction: number): number | undefined => {
     if (!this.isPaced) return undefined;
+    if (0 < (this.#lab.story?.title.size ?? 0)) return this.scenario.span(elapsed, fraction, 1 <= this.#pace() && !this.#lab.touched);
     const played = this.#overture?.isInterrupted === false ? this.#overture.span(elapsed, fraction) : undefined;
     return played ?? elapsed * this.#lab.playback.speed * this.#pace();
   };
@@ -115,6 +115,7 @@ export class Director {
     const lab = this.#lab;
     if (this.#overture?.isInterrupted === true) this.#overture = undefined;
     this.#overture?.follow();
+    this.scenario.follow();
     if (this.pending === undefined) return;
     // An action must not strike much later, after a repair or in another run.
     const lines = this.#pendingAt === lab.timeJumpCount && canAgree(lab.view) ? linesOf(this.pending, lab) : [];
@@ -143,11 +144,10 @@ export class Director {
       this.violation = all.find(({ judge }) => judge === 'election-safety') ?? all[0];
     }
     this.#judged = judged;
-    if (acted !== this.#acted.count) this.#acted = { count: acted, tick: view.now };
     const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss }, t);
     const fresh = this.#overture?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing) };
     const shown = this.situation;
-    const cause = `${judged} ${acted} ${language} ${this.#overture === undefined}`;
+    const cause = `${judged} ${acted} ${language} ${this.#overture === undefined} ${playing} ${this.scenario.coming?.name}`;
     const dwell = shown?.name === 'two-leaders' ? DWELL_SURPRISE : DWELL;
     const isSame = fresh.name === shown?.name;
     const isUrgent = isSame ? this.isPaced : dwell === DWELL && URGENT.includes(fresh.name) && lab.playback.speed < FLOWS_FROM;
@@ -160,9 +160,12 @@ export class Director {
   #next(usual: Step | undefined, playing: boolean): Step | undefined {
     const lab = this.#lab;
     const { bugs, story, view } = lab;
+    if (this.scenario.coming !== undefined) return 'part';
     if (this.violation !== undefined) return bugs.length === 1 ? 'beside' : usual;
-    if (!playing && (view.now === 0 || view.now === this.#acted.tick)) return 'play';
+    if (!playing && (view.now === 0 || view.now === lab.actedAt)) return 'play';
     const isScripted = view.now < (story?.until ?? 0);
+    if (isScripted && !playing) return 'play';
+    if (story?.until !== undefined && 0 < story.title.size && !isScripted && !lab.touched) return 'scenarios';
     return usual !== undefined && !isScripted && isPossible(usual, lab) ? usual : undefined;
   }
 }

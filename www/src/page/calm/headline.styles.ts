@@ -1,6 +1,6 @@
 import { css } from 'lit';
 
-/** The height is fixed; a text that is too long scrolls. */
+/** The height is fixed; a long text gets smaller letters, and then scrolls. */
 export const headlineStyles = css`
   :host {
     position: relative;
@@ -16,25 +16,25 @@ export const headlineStyles = css`
     overflow-wrap: anywhere;
   }
   #title {
-    font-size: var(--large);
+    font-size: calc(var(--fit, 1) * var(--large));
     font-weight: 700;
     line-height: 1.25;
     letter-spacing: -0.02em;
     text-wrap: balance;
   }
   .second {
-    font-size: var(--small);
+    font-size: max(var(--size-1), var(--fit, 1) * var(--small));
     line-height: 1.4;
     color: var(--muted);
   }
   .story {
-    font-size: calc(1.15 * var(--small));
+    font-size: max(var(--size-2), var(--fit, 1) * 1.15 * var(--small));
     font-weight: 600;
     line-height: 1.3;
   }
   .told :is(#title, .second) {
     display: inline;
-    font-size: calc(0.9 * var(--small));
+    font-size: max(var(--size-1), var(--fit, 1) * 0.9 * var(--small));
     letter-spacing: 0;
     color: var(--muted);
   }
@@ -72,13 +72,13 @@ export const headlineStyles = css`
   strong {
     display: block;
   }
-  @media (max-width: 759px) {
+  @media (max-width: 759px), (max-height: 500px) {
     :host {
       grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
-      height: 8.5rem;
+      height: 7.75rem;
     }
     :host([scripted]) {
-      height: 11rem;
+      height: 9.25rem;
     }
     .steps > :last-child {
       margin-inline-start: auto;

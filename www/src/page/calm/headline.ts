@@ -1,6 +1,7 @@
 /** The headline of the calm screen, with one next step. Its height never depends on its text. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../../i18n/translate.ts';
+import { FitText } from '../../ui/fit-text.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { headlineStyles } from './headline.styles.ts';
 import type { Step } from './situation.ts';
@@ -14,6 +15,8 @@ export interface Headline {
   readonly isAlarm?: boolean;
   readonly why?: string | undefined;
   readonly next?: Step | undefined;
+  /** The name of the scenario's next part. */
+  readonly part?: string | undefined;
 }
 
 export class KvraftHeadline extends LitElement {
@@ -33,6 +36,11 @@ export class KvraftHeadline extends LitElement {
   /** The open answer to "Why?". It stays while the run goes on, so that it can be read. */
   declare rule: { readonly title: string; readonly text: string } | undefined;
 
+  constructor() {
+    super();
+    new FitText(this, '.words');
+  }
+
   override connectedCallback(): void {
     super.connectedCallback();
     this.ownerDocument.addEventListener('pointerdown', this.#onPress);
@@ -49,7 +57,7 @@ export class KvraftHeadline extends LitElement {
 
   override render(): TemplateResult {
     const { t, rule } = this;
-    const { title = '', more = '', story = '', isAlarm = false, why, next } = this.said ?? {};
+    const { title = '', more = '', story = '', isAlarm = false, why, next, part = '…' } = this.said ?? {};
     const step = this.held ?? next;
     const choose = (event: MouseEvent): void => {
       if (step === undefined || 1 < event.detail) return;
@@ -76,7 +84,7 @@ export class KvraftHeadline extends LitElement {
                 @pointerleave=${() => (this.held = undefined)}
                 @click=${choose}
               >
-                ${calmTexts(t)(`step.${step}`)}
+                ${calmTexts(t)(`step.${step}`, { part })}
               </button>`
         }
         <button class="plain" aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>

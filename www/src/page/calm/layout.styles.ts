@@ -43,7 +43,7 @@ export const layoutStyles = css`
     container: scene / inline-size;
   }
   .picture {
-    min-height: 19rem;
+    min-height: 17rem;
   }
   .scene .key {
     flex: none;
@@ -108,14 +108,32 @@ export const layoutStyles = css`
   }
   @container scene (max-width: 36rem) {
     .actions {
-      grid-template-columns: 1fr 1fr;
+      grid-template-columns: repeat(4, 1fr);
+      gap: var(--gap-1);
+      padding-block: var(--gap-1) 0;
+    }
+    .actions button {
+      gap: 3px;
+      padding: 0 var(--gap-1);
+      font-size: var(--size-1);
+      line-height: 1.2;
+      white-space: normal;
+    }
+    .actions svg {
+      flex: none;
+      width: 0.875rem;
+    }
+  }
+  @container scene (max-width: 22rem) {
+    .actions svg {
+      display: none;
     }
   }
   /* The cluster decides the height; if too many panels are open beside it, they scroll. */
   .aside {
     contain: size;
     overflow: hidden auto;
-    min-height: 20rem;
+    min-height: 18rem;
     gap: var(--gap-1);
     padding-bottom: var(--gap-3);
   }
@@ -160,7 +178,7 @@ export const layoutStyles = css`
   }
   .lower {
     flex: 1 1 0;
-    min-height: 4.75rem;
+    min-height: min(4.75rem, 15%);
   }
   .card, .long {
     flex-grow: 3;
@@ -234,10 +252,7 @@ export const layoutStyles = css`
       --target-row: 1.5rem;
     }
   }
-  @media (max-width: 759px) {
-    :host([calm]) .story strong {
-      white-space: normal;
-    }
+  @media (max-width: 599px), (max-width: 759px) and (min-height: 501px) {
     main.calm {
       display: flex;
       flex-direction: column;
@@ -245,8 +260,13 @@ export const layoutStyles = css`
     }
     .picture > kvraft-ring {
       flex: none;
-      height: clamp(20rem, 100svh - 22rem, min(102vw, 32rem));
-      margin-top: var(--gap-2);
+      height: clamp(19rem, 100svh - 30.25rem, min(102vw, 32rem));
+    }
+    [scripted] + .scene kvraft-ring {
+      height: clamp(17.5rem, 100svh - 34.75rem, min(102vw, 32rem));
+    }
+    .scene {
+      margin-top: var(--gap-1);
     }
     .corner {
       padding-inline: 0.625rem;
@@ -277,9 +297,92 @@ export const layoutStyles = css`
       scroll-margin-bottom: 4rem;
     }
     .time {
+      min-height: 3.5rem;
       position: sticky;
       z-index: 4;
       bottom: 0;
+    }
+  }
+  /* A phone in landscape: words and logs on the left, the cluster and its time on the right. */
+  @media screen and (min-width: 600px) and (max-height: 500px) {
+    :host([calm]:not([own])) {
+      --margin: 0.75rem;
+      display: grid;
+      grid-template: auto auto auto minmax(0, 1fr) auto / minmax(16rem, 36%) minmax(0, 1fr);
+      column-gap: var(--margin);
+      height: 100dvh;
+      min-height: 20rem;
+    }
+    header.bar {
+      grid-column: 1 / -1;
+      min-height: 2.75rem;
+    }
+    :host([calm]) .strips {
+      grid-area: 2 / 1;
+      gap: 0;
+      max-height: 5.75rem;
+      overflow: auto;
+      font-size: var(--size-1);
+    }
+    :host([calm]) .story strong {
+      font-size: inherit;
+    }
+    :host([calm]) :is(.story .caption, .broken .note) {
+      display: none;
+    }
+    main.calm {
+      display: contents;
+    }
+    kvraft-headline {
+      grid-area: 3 / 1;
+    }
+    .aside {
+      grid-area: 4 / 1 / -1;
+      min-height: 0;
+    }
+    :host([wide]:not([stage='logs'])) .aside {
+      grid-area: 2 / 2 / 5;
+    }
+    .upper, .lower {
+      flex: none;
+      max-height: none;
+    }
+    .long {
+      height: 14rem;
+    }
+    .scene {
+      grid-area: 2 / 2 / 5;
+      flex-direction: row;
+    }
+    .scene .key {
+      position: absolute;
+      bottom: -0.5rem;
+    }
+    .picture {
+      min-height: 0;
+    }
+    .actions {
+      flex: none;
+      grid-template-columns: 5.75rem;
+      align-content: center;
+    }
+    .corner {
+      padding-inline: 0.625rem;
+      font-size: var(--size-1);
+    }
+    .calm .past {
+      top: 0;
+    }
+    .calm .past ~ .corner {
+      top: 3rem;
+    }
+    .time {
+      grid-area: 5 / 2;
+      container-type: inline-size;
+      min-height: 3rem;
+      margin: 0;
+      padding: 0;
+      border: 0;
     }
   }
   @media print {

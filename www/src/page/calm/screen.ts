@@ -3,25 +3,32 @@ import type { ReactiveController } from 'lit';
 import type { Presenter } from '../../controller/presenter.ts';
 import { loadStage } from '../../diagrams/diagram-tabs.ts';
 import { namedIn } from '../../narration/violation-text.ts';
+import type { Narration } from '../../panels/narrator.ts';
+import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Moment } from '../../simulation/playback.ts';
 import { textIn } from '../../simulation/scenario.ts';
 import type { PageState } from '../page-state.ts';
+import { DiagramChoices } from './diagram-choices.ts';
 import type { Digest } from './digest.ts';
 import { Director } from './director.ts';
 import type { Headline, KvraftHeadline } from './headline.ts';
 import './headline.ts';
 import { ValuePicture } from './picture.ts';
-import { wordsOf, type Step } from './situation.ts';
+import { requestMarks } from './request-marks.ts';
+import { wordsOf, type Situation, type SituationName, type Step } from './situation.ts';
 import { calmTexts } from './texts.ts';
 import { ViewChoices } from './view-choices.ts';
 
 /** The bug that is offered to a reader who could not break the correct cluster. */
 const FIRST_BUG = 'vote-twice';
+/** Situations that the latest event does not explain. Above all panels they are told in its place. */
+const UNEXPLAINED: readonly SituationName[] = ['stuck', 'silent', 'candidates', 'two-leaders', 'broken.append'];
 
 export class CalmScreen implements ReactiveController {
   readonly choices: ViewChoices;
   readonly director: Director;
+  readonly diagrams: DiagramChoices;
   readonly picture = new ValuePicture();
   /** The number of judges, and of those that report a violation. */
   promises = { all: 0, broken: 0 };
@@ -33,6 +40,7 @@ export class CalmScreen implements ReactiveController {
   /** Whether a violation has opened the judges. Unlike the reader's choice, this is not remembered. */
   #isAlarmed = false;
   #judged = '';
+  #marked = '';
   #arrangement = '';
   #selection: PageState['selection'];
 
@@ -42,6 +50,7 @@ export class CalmScreen implements ReactiveController {
     this.#presenter = presenter;
     this.#beside = beside;
     this.choices = new ViewChoices(() => page.requestUpdate());
+    this.diagrams = new DiagramChoices(page, this.choices);
     this.director = new Director(lab);
     page.addController(this);
     if (!this.isShown) return;
@@ -76,6 +85,8 @@ export class CalmScreen implements ReactiveController {
   readonly act = (step: Step): void => {
     const { violation } = this.director;
     if (step === 'skip') void this.director.skip();
+    else if (step === 'part') this.director.scenario.goOn();
+    else if (step === 'scenarios') this.#find<HTMLElement>('#stories')?.showPopover();
     else if (step === 'diagram') this.#page.choose('space-time');
     else if (step === 'bug' || step === 'beside') this.#beside(this.#lab.bugs[0] ?? FIRST_BUG);
     else if (step === 'moment' && violation !== undefined) this.#lab.travel.toFinding(violation.judge, violation.tick);
@@ -99,6 +110,7 @@ export class CalmScreen implements ReactiveController {
     const { names, stage, searching, selection } = this.#page;
     this.#lab.playback.pacer = isShown ? this.director.span : undefined;
     this.#presenter.narrator = isShown ? this.#tell : undefined;
+    this.#presenter.urgent = isShown || this.#page.guide?.kind === 'lesson' ? undefined : this.#urgent;
     const arrangement = isShown ? `${choices.toString()} ${stage} ${searching}` : '';
     if (arrangement !== this.#arrangement) this.#presenter.refill();
     this.#arrangement = arrangement;
@@ -137,7 +149,9 @@ export class CalmScreen implements ReactiveController {
     const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : reason;
     const more = pending === undefined ? usual : calmTexts(lab.t)(pending === 'crash' ? 'calm.waits.crash' : 'calm.waits.cut');
     const next = situation.next === 'diagram' && this.#page.stage !== 'logs' ? 'bug' : situation.next;
-    this.#say({ title: words.title, more, story, isAlarm, why: situation.why, next });
+    this.#say({ title: words.title, more, story, isAlarm, why: situation.why, next, part: director.scenario.coming?.name });
+    this.#mark(situation);
+    this.diagrams.follow();
     if (picture.hints !== (situation.name === 'turn')) lab.playback.invalidate();
     picture.hints = situation.name === 'turn';
     picture.accused = namedIn(violation?.facts ?? {});
@@ -145,6 +159,30 @@ export class CalmScreen implements ReactiveController {
     this.#countPromises();
     return story !== '' && !isAlarm ? story : `${words.title} ${more}`;
   };
+
+  readonly #urgent = (moment: Moment): Narration | undefined => {
+    const { t, feed } = this.#lab;
+    if (this.#presenter.level === 'expert') return undefined;
+    this.director.read(moment);
+    const situation = this.director.tell(moment);
+    const alarm = this.director.violation !== undefined;
+    const isForgotten = alarm && feed.told?.event.kind !== 'violation';
+    if (!isForgotten && !UNEXPLAINED.includes(situation.name)) return undefined;
+    const { title, more } = wordsOf(situation, t);
+    return { text: `${title} ${more}`, why: situation.why, alarm };
+  };
+
+  /** Gives the time line its words, and the marks of requests. */
+  #mark(situation: Situation): void {
+    const lab = this.#lab;
+    const scrubber = this.#find<KvraftScrubber>('kvraft-scrubber:defined');
+    const marked = `${lab.timeJumpCount} ${lab.view.clientVersion} ${situation.name}`;
+    if (scrubber === null || (scrubber.wordOf !== undefined && marked === this.#marked)) return;
+    this.#marked = marked;
+    scrubber.wordOf ??= (kind) => calmTexts(lab.t)(`word.${kind}`);
+    const requests = requestMarks(lab, situation);
+    if (0 < requests.length + scrubber.requests.length) scrubber.requests = requests;
+  }
 
   #countPromises(): void {
     const { engine, view, timeJumpCount } = this.#lab;

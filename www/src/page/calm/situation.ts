@@ -67,20 +67,27 @@ const VIOLATIONS: Readonly<Record<string, SituationName>> = {
 
 function broken({ violation, values }: Facts, t: Translate): Situation | undefined {
   if (violation === undefined) return undefined;
-  const text = (violation.judge === 'exactly-once' ? doubled(values, t) : undefined) ?? breachText(violation, t);
-  const params = { promise: promiseName(violation.judge, t), text };
-  return { name: VIOLATIONS[violation.judge] ?? 'broken', params, why: 'violation', next: 'moment' };
+  const params = { promise: promiseName(violation.judge, t), text: breachText(violation, t) };
+  const twice = violation.judge === 'exactly-once' ? doubled(values, t) : undefined;
+  return { name: VIOLATIONS[violation.judge] ?? 'broken', params, why: 'violation', next: 'moment', ...twice };
 }
 
 /** What a write that is twice among the latest applied entries has done to a store. */
-function doubled({ servers, logs }: Values, t: Translate): string | undefined {
+function doubled({ servers, logs }: Values, t: Translate): Pick<Situation, 'name' | 'params'> | undefined {
   for (const { id, store, last_applied: applied } of servers) {
     const writes = logs[id - 1]?.filter(({ key, index }) => key !== undefined && index <= applied) ?? [];
     const again = writes.filter((a) => writes.some((b) => b.index < a.index && b.client === a.client && b.number === a.number));
     const [write] = again;
     const pair = store.find(({ key }) => key === write?.key);
     if (again.length !== 1 || write === undefined || pair === undefined) continue;
-    return calmTexts(t)('calm.twice', { c: `C${write.client}`, command: write.text, s: `S${id}`, ...pair });
+    const params = { c: `C${write.client}`, command: write.text, s: `S${id}`, ...pair };
+    // The correct value is known only while the second append is the last write of its key.
+    const added = write.text.slice(`${pair.key} += `.length);
+    const isLast = write === writes.filter(({ key }) => key === pair.key).at(-1);
+    if (isLast && write.text === `${pair.key} += ${added}` && pair.value.endsWith(added)) {
+      return { name: 'broken.append', params: { ...params, correct: pair.value.slice(0, -added.length) } };
+    }
+    return { name: 'broken.twice', params: { text: calmTexts(t)('calm.twice', params) } };
   }
   return undefined;
 }

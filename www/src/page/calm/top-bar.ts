@@ -1,5 +1,5 @@
 /** The top of the calm screen: four places, the search, and two menus. */
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import type { Translate } from '../../i18n/translate.ts';
 import { FIND, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
 import type { CalmScreen } from './screen.ts';
@@ -12,7 +12,7 @@ export interface BarState extends HeaderState {
 
 export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, t: Translate): TemplateResult {
   const say = calmTexts(t);
-  const { choices, director } = screen;
+  const { choices, director, diagrams } = screen;
   const opens = (sheet: string, text: string, look = ''): TemplateResult =>
     html`<button class="plain ${look}" popovertarget=${sheet}>${text}</button>`;
   const runs = (id: 'own-raft' | 'help') => (event: Event) => {
@@ -36,8 +36,11 @@ export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, 
     <div class="choices" id="view-menu" popover role="group" aria-label=${say('view.label')}>
       ${option(say('view.names'), state.names, () => act.run('names'))}
       ${(['signs', 'details', 'controls', 'console'] as const).map((each) => option(say(`view.${each}`), choices.has(each), () => choices.set(each)))}
-      ${director.canPace ? option(say('view.pace'), director.isPaced, director.togglePace) : nothing}
+      ${option(say('view.pace'), director.isPaced, director.togglePace)}
       ${option(say('view.expert'), state.isExpert, () => act.run('level'))}
+      <hr />
+      ${option(say('view.fold'), choices.has('fold'), diagrams.toggleFold)}
+      <button class="plain" popovertarget="view-menu" popovertargetaction="hide" @click=${diagrams.showLanes}>${say('view.lanes')}</button>
       <hr />
       <button class="plain" @click=${screen.togglePanels}>${say('view.panels')}</button>
     </div>

@@ -7,6 +7,7 @@ export type ViewChoice =
   | 'signs'
   | 'details'
   | 'controls'
+  | 'fold'
   | 'events'
   | 'judges'
   | 'console'

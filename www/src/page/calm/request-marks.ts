@@ -1,0 +1,18 @@
+/** Marks on the time line for the first requests of a run. No DOM. */
+import type { MarkView } from '../../engine/engine.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import type { Situation } from './situation.ts';
+import { commandOf } from './values.ts';
+
+/** With more requests than this, their marks would hide the crashes and cuts. */
+const MOST = 12;
+
+export function requestMarks({ engine, view }: Lab, { name, params }: Situation): readonly MarkView[] {
+  if (engine === undefined || MOST < view.clients.reduce((sum, { number }) => sum + number, 0)) return [];
+  return view.clients.flatMap(({ id, number }) =>
+    (number === 0 ? [] : engine.client(id).history).flatMap(({ command, call, returned, result }) => {
+      if (returned == null) return name === 'stuck' && params?.['c'] === `C${id}` ? [{ kind: 'stuck', tick: call, event: 0 }] : [];
+      return result === 'OK' && commandOf(command).key !== undefined ? [{ kind: 'committed', tick: returned, event: 0 }] : [];
+    }),
+  );
+}

@@ -1,0 +1,41 @@
+import { describe, expect, test } from 'vitest';
+
+import { distance, pointsOf } from '../src/cluster/geometry.ts';
+import { laneOf, layout } from '../src/cluster/ring-layout.ts';
+import { dialPlace } from '../src/page/calm/dial-place.ts';
+import { ValuePicture } from '../src/page/calm/picture.ts';
+import { aClient, aCluster, partition } from './views.ts';
+
+const IDS = [1, 2, 3, 4, 5];
+
+describe.each([
+  { width: 880, height: 580 },
+  { width: 860, height: 375 },
+  { width: 590, height: 330 },
+  { width: 366, height: 360 },
+])('a picture of $width × $height', (size) => {
+  const sceneOf = (servers: number, facts: Parameters<typeof aCluster>[1] = {}) => {
+    const view = aCluster(servers, { clients: [aClient(1), aClient(2)], ...facts });
+    return layout(view, size, new ValuePicture().seat(view, size));
+  };
+
+  test.each(IDS.flatMap((id) => [[[id]], [[id, (id % 5) + 1]]]))('the dial stays, clear of the wall around %j', (side) => {
+    const scene = sceneOf(5, { cuts: partition(side, IDS.filter((id) => !side.includes(id))) });
+    const dial = dialPlace(scene)!;
+    expect(Math.min(...pointsOf(scene.walls[0]!, 300).map((at) => distance(at, dial)))).toBeGreaterThan(dial.r + 8);
+  });
+
+  test.each([3, 5])('the messages of clients cross none of %i servers', (count) => {
+    const scene = sceneOf(count);
+    const ways = scene.clients.flatMap((a) => scene.servers.flatMap((b) => [[a.id, b.id], [b.id, a.id]] as const));
+    const crossing = ways.filter(([from, to]) =>
+      pointsOf(laneOf(from, to, scene)!, 50).some((at) => size.height < at.y || scene.servers.some((each) => distance(at, each) < each.radius)),
+    );
+    expect(crossing).toEqual([]);
+  });
+
+  test('a single client is below a single server', () => {
+    const clients = [aClient(1)];
+    for (const scene of [sceneOf(1, { clients }), layout(aCluster(1, { clients }), size)]) expect(scene.clients[0]?.x).toBeCloseTo(size.width / 2);
+  });
+});
