@@ -3,9 +3,9 @@
 //! only be listed in sorted order.
 //!
 //! ```text
-//! home of the name:   a  b  a  b     c
-//! slots:            . A1 B1 A2 B2 . C1 .     an item is in its home slot, or after it if that and all
-//!                     ^ home of a            slots between were taken; a search ends at the first gap
+//! items:   0: A1   1: B1   2: C1   3: A2    side by side, so that they take few lines of the cache
+//! slots:   . 0 1 3 . . 2 .                  the position of an item is in the home slot of its name,
+//!            ^ home of A1 and A2            or after it; a search ends at the first free slot
 //! ```
 //!
 //! Names need not be well distributed, because the table multiplies them. But a party that can
@@ -17,28 +17,27 @@ use std::cmp::Ordering;
 /// Items by name.
 #[derive(Clone, Debug)]
 pub struct Table<T> {
-    /// The length is a power of two, or 0. At least a quarter of the slots are free.
-    slots: Vec<Option<Slot<T>>>,
-    len: usize,
+    items: Vec<Named<T>>,
+    slots: Slots,
 }
 
 #[derive(Clone, Debug)]
-struct Slot<T> {
+struct Named<T> {
     name: u64,
     item: T,
 }
 
 impl<T> Default for Table<T> {
     fn default() -> Self {
-        Self { slots: Vec::new(), len: 0 }
+        Self { items: Vec::new(), slots: Slots::default() }
     }
 }
 
-/// Two tables are equal if they have equal items, in whatever slots.
+/// Two tables are equal if they have equal items, in whatever order.
 impl<T: PartialEq> PartialEq for Table<T> {
     fn eq(&self, other: &Self) -> bool {
-        let is_there = |slot: &Slot<T>| other.get(slot.name, |item| *item == slot.item).is_some();
-        self.len == other.len && self.slots.iter().flatten().all(is_there)
+        let is_there = |one: &Named<T>| other.get(one.name, |item| *item == one.item).is_some();
+        self.len() == other.len() && self.items.iter().all(is_there)
     }
 }
 
@@ -47,105 +46,140 @@ impl<T: Eq> Eq for Table<T> {}
 impl<T> Table<T> {
     /// The number of items.
     pub fn len(&self) -> usize {
-        self.len
+        self.items.len()
     }
 
     /// Whether the table is empty.
     pub fn is_empty(&self) -> bool {
-        self.len == 0
+        self.items.is_empty()
     }
 
     /// The item with this name for which `is` returns true.
     #[inline]
     pub fn get(&self, name: u64, is: impl Fn(&T) -> bool) -> Option<&T> {
-        let at = self.find(name, is)?;
-        self.slots[at].as_ref().map(|slot| &slot.item)
+        let (_, at) = self.find(name, is)?;
+        Some(&self.items[at].item)
     }
 
     /// A mutable reference to that item. Its name and its key must not be changed.
     #[inline]
     pub fn get_mut(&mut self, name: u64, is: impl Fn(&T) -> bool) -> Option<&mut T> {
-        let at = self.find(name, is)?;
-        self.slots[at].as_mut().map(|slot| &mut slot.item)
+        let (_, at) = self.find(name, is)?;
+        Some(&mut self.items[at].item)
     }
 
-    /// Adds an item. The caller must know that its key is not in the table yet.
+    /// Adds an item. The caller must know that its key is not in the table yet. Panics if the table
+    /// has 2³² − 1 items.
     pub fn insert(&mut self, name: u64, item: T) {
-        if 4 * (self.len + 1) > 3 * self.slots.len() {
+        if SLOTS_PER_ITEM * self.len() == self.slots.0.len() {
             self.grow();
         }
-        self.put(Slot { name, item });
-        self.len += 1;
+        self.slots.put(name, self.items.len());
+        self.items.push(Named { name, item });
     }
 
     /// Removes the item with this name for which `is` returns true, and returns it.
     pub fn remove(&mut self, name: u64, is: impl Fn(&T) -> bool) -> Option<T> {
-        let mut gap = self.find(name, is)?;
-        let removed = self.slots[gap].take();
-        // An item after the gap, up to the next one, moves into it if that is not before its home.
-        let mut at = self.behind(gap);
-        while let Some(Slot { name, .. }) = self.slots[at] {
-            let mask = self.slots.len() - 1;
-            let from_home = at.wrapping_sub(self.home(name)) & mask;
-            if at.wrapping_sub(gap) & mask <= from_home {
-                self.slots.swap(gap, at);
-                gap = at;
-            }
-            at = self.behind(at);
-        }
-        self.len -= 1;
-        removed.map(|slot| slot.item)
+        let (slot, at) = self.find(name, is)?;
+        let Self { items, slots } = self;
+        // The last item takes the position of the removed one.
+        let last = items.len() - 1;
+        let (slot_of_last, _) = slots.find(items[last].name, |at| at == last)?;
+        slots.0[slot_of_last] = slots.0[slot];
+        let removed = items.swap_remove(at);
+        slots.free(slot, &|at| items[at].name);
+        Some(removed.item)
     }
 
     /// All items, sorted. No two of them may be equal in this order.
     pub fn sorted_by(&self, order: impl Fn(&T, &T) -> Ordering) -> Vec<&T> {
-        let mut items: Vec<&T> = self.slots.iter().flatten().map(|slot| &slot.item).collect();
-        sort_by_order(&mut items, |a, b| order(a, b));
+        let mut items: Vec<&T> = self.items.iter().map(|one| &one.item).collect();
+        if items.len() > 1 {
+            sort_by_order(&mut items, |a, b| order(a, b));
+        }
         items
     }
 
-    /// The slot where the search for a name begins.
+    /// The slot and the position of an item.
+    #[inline]
+    fn find(&self, name: u64, is: impl Fn(&T) -> bool) -> Option<(usize, usize)> {
+        self.slots.find(name, |at| self.items[at].name == name && is(&self.items[at].item))
+    }
+
+    #[cold]
+    fn grow(&mut self) {
+        self.slots = Slots(vec![FREE; SLOTS_PER_ITEM * (2 * self.len()).max(4)]);
+        for (at, one) in self.items.iter().enumerate() {
+            self.slots.put(one.name, at);
+        }
+    }
+}
+
+/// The positions of the items. The length is a power of two, or 0.
+#[derive(Clone, Debug, Default)]
+struct Slots(Vec<u32>);
+
+const FREE: u32 = u32::MAX;
+
+/// The least number of slots for each item. Most searches then end in their first slot.
+const SLOTS_PER_ITEM: usize = 4;
+
+impl Slots {
+    /// The slot where the search for a name begins. There must be slots.
+    #[inline]
     fn home(&self, name: u64) -> usize {
         // The upper bits of the product depend on all bits of the name. The table uses as many of
         // them as its length needs.
         let spread = name.wrapping_mul(0x9E37_79B9_7F4A_7C15);
-        let bits = self.slots.len().trailing_zeros();
-        usize::try_from(spread >> 1 >> (63 - bits)).expect("below the number of slots")
-    }
-
-    fn behind(&self, at: usize) -> usize {
-        (at + 1) & (self.slots.len() - 1)
+        let bits = self.0.len().trailing_zeros();
+        usize::try_from(spread >> (64 - bits)).expect("below the number of slots")
     }
 
     #[inline]
-    fn find(&self, name: u64, is: impl Fn(&T) -> bool) -> Option<usize> {
-        if self.slots.is_empty() {
+    fn behind(&self, slot: usize) -> usize {
+        (slot + 1) & (self.0.len() - 1)
+    }
+
+    /// The first slot from the home of `name` on for whose position `is` returns true, with that
+    /// position.
+    #[inline]
+    fn find(&self, name: u64, is: impl Fn(usize) -> bool) -> Option<(usize, usize)> {
+        if self.0.is_empty() {
             return None;
         }
-        let mut at = self.home(name);
-        while let Some(slot) = &self.slots[at] {
-            if slot.name == name && is(&slot.item) {
-                return Some(at);
+        let mut slot = self.home(name);
+        while self.0[slot] != FREE {
+            let at = self.0[slot] as usize;
+            if is(at) {
+                return Some((slot, at));
             }
-            at = self.behind(at);
+            slot = self.behind(slot);
         }
         None
     }
 
-    fn put(&mut self, slot: Slot<T>) {
-        let mut at = self.home(slot.name);
-        while self.slots[at].is_some() {
-            at = self.behind(at);
+    fn put(&mut self, name: u64, at: usize) {
+        let mut slot = self.home(name);
+        while self.0[slot] != FREE {
+            slot = self.behind(slot);
         }
-        self.slots[at] = Some(slot);
+        self.0[slot] = u32::try_from(at + 1).expect("fewer than 2^32 items") - 1;
     }
 
-    fn grow(&mut self) {
-        let count = (2 * self.slots.len()).max(8);
-        let slots = (0..count).map(|_| None).collect();
-        for slot in std::mem::replace(&mut self.slots, slots).into_iter().flatten() {
-            self.put(slot);
+    /// Frees a slot. A position after it, up to the next free slot, moves into the gap if that is
+    /// not before its home.
+    fn free(&mut self, mut gap: usize, name_at: &dyn Fn(usize) -> u64) {
+        let mask = self.0.len() - 1;
+        let mut slot = self.behind(gap);
+        while self.0[slot] != FREE {
+            let home = self.home(name_at(self.0[slot] as usize));
+            if slot.wrapping_sub(gap) & mask <= slot.wrapping_sub(home) & mask {
+                self.0[gap] = self.0[slot];
+                gap = slot;
+            }
+            slot = self.behind(slot);
         }
+        self.0[gap] = FREE;
     }
 }
 
@@ -211,13 +245,13 @@ mod tests {
             other.insert(name(key), key);
         }
         assert_eq!(grown, other);
-        assert_ne!(grown.slots.len(), other.slots.len());
+        assert_ne!(grown.slots.0.len(), other.slots.0.len());
     }
 
     #[test]
     fn an_empty_table_takes_no_memory_and_holds_nothing() {
         let mut table: Table<u8> = Table::default();
-        assert_eq!(table.slots.capacity(), 0);
+        assert_eq!((table.items.capacity(), table.slots.0.capacity()), (0, 0));
         assert_eq!(table.get(0, |_| true), None);
         assert_eq!(table.remove(0, |_| true), None);
     }

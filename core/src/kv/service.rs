@@ -142,19 +142,19 @@ impl Service {
 
     fn apply(&mut self, id: EntryId, payload: &Payload<Op>, effects: &mut impl KvSink) {
         let waiting = self.take_waiting(id.index);
-        let (request, outcome, answer) = match payload {
-            Payload::Noop | Payload::Membership(_) => (None, Execution::Nothing, None),
+        let mut reply = None;
+        let (request, outcome) = match payload {
+            Payload::Noop | Payload::Membership(_) => (None, Execution::Nothing),
             Payload::Command(request) => {
                 if self.config.max_raft_state.is_some() {
                     self.applied_bytes += request.size();
                 }
-                let (outcome, reply) = self.execute(request, id.index, waiting.is_some());
-                (Some(request), outcome, Some(reply))
+                (Some(request), self.execute(request, id.index, waiting.is_some(), &mut reply))
             }
         };
         effects.applied(id, request, outcome, self.store.digest());
         let Some(waiting) = waiting else { return };
-        match answer {
+        match reply {
             Some(reply) if rules::is_the_awaited(self.bugs, waiting.term, id) => {
                 let Waiting { client, number, .. } = waiting;
                 effects.push(KvEffect::Reply { client, number, reply });
@@ -172,33 +172,44 @@ impl Service {
             && !self.sessions.contains(request.client)
     }
 
+    /// Executes a request, unless its session forbids that. `reply` is set at least if the client
+    /// `asked_here`; the other servers need none.
     #[inline]
-    fn execute(&mut self, request: &Request, at: LogIndex, asked_here: bool) -> (Execution, Reply) {
+    fn execute(
+        &mut self,
+        request: &Request,
+        at: LogIndex,
+        asked_here: bool,
+        reply: &mut Option<Reply>,
+    ) -> Execution {
         let Request { client, number, ref command } = *request;
         if !command.uses_session() {
-            return (Execution::Executed, Reply::Executed(self.store.execute(command)));
+            *reply = Some(Reply::Executed(self.store.execute(command)));
+            return Execution::Executed;
         }
         if self.lacks_session(request) {
-            return (Execution::Nothing, Reply::NoSession);
+            *reply = Some(Reply::NoSession);
+            return Execution::Nothing;
         }
-        let answer: Answer = if rules::answers_duplicates(self.bugs, asked_here) {
-            let execute = || self.store.execute(command);
-            match self.sessions.execute_once(client, number, at, execute) {
-                Ok(answer) => answer,
-                Err(Seen::Answered(answer)) => {
-                    return (Execution::Duplicate, Reply::Executed(answer));
-                }
-                Err(Seen::Outdated | Seen::New) => return (Execution::Duplicate, Reply::Outdated),
-            }
+        let execute = |answer: &mut Answer| self.store.execute_into(command, answer);
+        let outcome = if !rules::answers_duplicates(self.bugs, asked_here) {
+            self.sessions.remember(client, number, self.store.execute(command), at);
+            Execution::Executed
+        } else if self.sessions.execute_in_place(client, number, at, execute) {
+            Execution::Executed
         } else {
-            let answer = self.store.execute(command);
-            self.sessions.remember(client, number, answer.clone(), at);
-            answer
+            Execution::Duplicate
         };
-        if let Some(most) = self.config.sessions_max {
+        if asked_here {
+            *reply = Some(match self.sessions.look_up(client, number) {
+                Seen::Answered(answer) => Reply::Executed(answer),
+                Seen::Outdated | Seen::New => Reply::Outdated,
+            });
+        }
+        if let (Some(most), Execution::Executed) = (self.config.sessions_max, outcome) {
             self.sessions.forget_all_but(most);
         }
-        (Execution::Executed, Reply::Executed(answer))
+        outcome
     }
 
     fn restore(&mut self, snapshot: &Snapshot, effects: &mut impl KvSink) {

@@ -5,7 +5,6 @@
 use super::command::Answer;
 use crate::table::Table;
 use crate::types::{ClientId, LogIndex, RequestNumber};
-use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 /// The last answer to every client.
@@ -88,22 +87,40 @@ impl Sessions {
         used: LogIndex,
         execute: impl FnOnce() -> Answer,
     ) -> Result<Answer, Seen> {
-        // Does the same as `look_up` and `remember`, but with one search, because it runs for each
-        // entry on each server.
-        let Some(session) = self.last.get_mut(client.0.into(), of(client)) else {
-            let answer = execute();
-            self.remember(client, number, answer.clone(), used);
-            return Ok(answer);
-        };
-        match session.number.cmp(&number) {
-            Ordering::Equal => Err(Seen::Answered(session.answer.clone())),
-            Ordering::Greater => Err(Seen::Outdated),
-            Ordering::Less => {
+        match self.look_up(client, number) {
+            Seen::New => {
                 let answer = execute();
-                *session = Session { client, number, answer: answer.clone(), used };
+                self.remember(client, number, answer.clone(), used);
                 Ok(answer)
             }
+            seen @ (Seen::Answered(_) | Seen::Outdated) => Err(seen),
         }
+    }
+
+    /// Like [`Sessions::execute_once`], but `execute` writes the answer into the session. Returns
+    /// whether it was called. This runs for each entry on each server, so it searches once and
+    /// copies no answer.
+    #[inline]
+    pub(super) fn execute_in_place(
+        &mut self,
+        client: ClientId,
+        number: RequestNumber,
+        used: LogIndex,
+        execute: impl FnOnce(&mut Answer),
+    ) -> bool {
+        match self.last.get_mut(client.0.into(), of(client)) {
+            Some(session) if session.number >= number => return false,
+            Some(session) => {
+                (session.number, session.used) = (number, used);
+                execute(&mut session.answer);
+            }
+            None => {
+                let mut answer = Answer::Ok;
+                execute(&mut answer);
+                self.remember(client, number, answer, used);
+            }
+        }
+        true
     }
 
     /// Removes the sessions that have been unused for longest, until at most `most` are left.

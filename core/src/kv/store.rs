@@ -1,7 +1,7 @@
 //! The key/value map: a deterministic state machine that also maintains a digest of its content.
 
 use super::command::{Answer, Command, ReadMode, Text, VALUE_MAX};
-use super::value::Value;
+use super::value::{Hashes, Value};
 use crate::hash::Fingerprint;
 use crate::table::Table;
 use std::hash::Hasher;
@@ -39,21 +39,21 @@ impl Store {
                 Some(pair) if pair.version != *version => {
                     Answer::WrongVersion { actual: pair.version }
                 }
-                None | Some(_) => self.set(key, value.clone()),
+                None | Some(_) => self.set(key, value),
             },
             Command::OpenSession => Answer::Ok,
-            Command::Put { key, value } => self.set(key, value.clone()),
+            Command::Put { key, value } => self.set(key, value),
             Command::Append { key, value } => match self.pair_mut(key) {
                 Some(pair) if pair.value.as_str().len() + value.len() > VALUE_MAX => {
                     Answer::ValueTooLong
                 }
                 Some(pair) => {
-                    pair.value.push(value);
+                    let hashes = pair.value.push(value);
                     pair.version = pair.version.saturating_add(1);
-                    self.digest ^= pair.renew();
+                    self.digest ^= pair.renew(hashes);
                     Answer::Ok
                 }
-                None => self.set(key, value.clone()),
+                None => self.set(key, value),
             },
             Command::Delete { key } => match self.pairs.remove(hashed(key).finish(), has(key)) {
                 Some(pair) => {
@@ -66,9 +66,21 @@ impl Store {
                 Some(pair) if pair.value.as_str() != &**expected => {
                     Answer::CasFailed { actual: pair.value.share() }
                 }
-                Some(_) => self.set(key, new.clone()),
+                Some(_) => self.set(key, new),
                 None => Answer::NoKey,
             },
+        }
+    }
+
+    /// Executes a command and replaces `answer`. The answer to a Put is known beforehand, so the
+    /// processor need not wait for it.
+    #[inline]
+    pub(super) fn execute_into(&mut self, command: &Command, answer: &mut Answer) {
+        if let Command::Put { key, value } = command {
+            *answer = Answer::Ok;
+            self.set(key, value);
+        } else {
+            *answer = self.execute(command);
         }
     }
 
@@ -92,8 +104,9 @@ impl Store {
     }
 
     /// Restores a key with its value and version.
+    #[expect(clippy::needless_pass_by_value, reason = "the signature is public")]
     pub fn restore(&mut self, key: &Text, value: Text, version: u64) {
-        self.write(key, value, |_| version);
+        self.write(key, &value, Some(version));
     }
 
     /// All keys and values, in key order.
@@ -118,26 +131,27 @@ impl Store {
     }
 
     #[inline]
-    fn set(&mut self, key: &Text, value: Text) -> Answer {
-        self.write(key, value, |before| before.saturating_add(1));
+    fn set(&mut self, key: &Text, value: &Text) -> Answer {
+        self.write(key, value, None);
         Answer::Ok
     }
 
-    /// Writes a value. `version` computes the new version from the previous one, which is 0 for a
-    /// new key.
-    #[inline]
-    fn write(&mut self, key: &Text, value: Text, version: impl Fn(u64) -> u64) {
+    /// Writes a value with this version; without one, with the next version of the key.
+    fn write(&mut self, key: &Text, text: &Text, version: Option<u64>) {
         let hasher = hashed(key);
         let name = hasher.finish();
-        let value = Value::new(hasher, value);
+        // The text is hashed before the search and cloned after it. So the processor hashes while
+        // it waits for the table, which it cannot do across the atomic instruction of a clone.
+        let hashes = Hashes::new(hasher, text.as_bytes());
         if let Some(pair) = self.pairs.get_mut(name, has(key)) {
-            (pair.value, pair.version) = (value, version(pair.version));
-            self.digest ^= pair.renew();
+            pair.value = Value::new(text.clone(), hashes);
+            pair.version = version.unwrap_or(pair.version.saturating_add(1));
+            self.digest ^= pair.renew(hashes);
         } else {
-            let version = version(0);
-            let fingerprint = value.fingerprint(version);
-            self.digest ^= fingerprint;
-            self.pairs.insert(name, Pair { key: key.clone(), value, version, fingerprint });
+            let (value, version) = (Value::new(text.clone(), hashes), version.unwrap_or(1));
+            let mut pair = Pair { key: key.clone(), value, version, fingerprint: 0 };
+            self.digest ^= pair.renew(hashes);
+            self.pairs.insert(name, pair);
         }
     }
 }
@@ -145,9 +159,9 @@ impl Store {
 impl Pair {
     /// Updates the fingerprint. Returns the bits by which the digest of the store changes.
     #[inline]
-    fn renew(&mut self) -> u64 {
+    fn renew(&mut self, hashes: Hashes) -> u64 {
         let before = self.fingerprint;
-        self.fingerprint = self.value.fingerprint(self.version);
+        self.fingerprint = hashes.fingerprint(self.version);
         before ^ self.fingerprint
     }
 }

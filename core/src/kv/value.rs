@@ -40,15 +40,41 @@ impl PartialEq for Value {
 
 impl Eq for Value {}
 
-impl Value {
-    /// The value of a key with fingerprint `key`.
+/// The running hashes of a key and its text.
+#[derive(Clone, Copy)]
+pub(super) struct Hashes {
+    /// After the last complete piece.
+    pieces: Fingerprint,
+    /// After the whole text.
+    whole: Fingerprint,
+}
+
+impl Hashes {
+    /// Continues the hash of a key, or of a key and complete pieces, with the rest of the text.
     #[inline]
-    pub(super) fn new(key: Fingerprint, text: Text) -> Self {
-        let mut value = Self { form: Form::Shared(text), pieces: key };
-        if value.as_str().len() >= PIECE {
-            value.take_in(0);
+    pub(super) fn new(mut pieces: Fingerprint, text: &[u8]) -> Self {
+        let (complete, rest) = text.as_chunks::<PIECE>();
+        for piece in complete {
+            pieces.write(piece);
         }
-        value
+        let mut whole = pieces;
+        whole.write(rest);
+        Self { pieces, whole }
+    }
+
+    /// The fingerprint of key, text and version together.
+    #[inline]
+    pub(super) fn fingerprint(mut self, version: u64) -> u64 {
+        self.whole.write_u64(version);
+        self.whole.finish()
+    }
+}
+
+impl Value {
+    /// The value with this text. `hashes` must be those of the text.
+    #[inline]
+    pub(super) fn new(text: Text, hashes: Hashes) -> Self {
+        Self { form: Form::Shared(text), pieces: hashes.pieces }
     }
 
     pub(super) fn as_str(&self) -> &str {
@@ -68,8 +94,8 @@ impl Value {
         }
     }
 
-    /// Appends to the text.
-    pub(super) fn push(&mut self, more: &str) {
+    /// Appends to the text, and returns its new hashes.
+    pub(super) fn push(&mut self, more: &str) -> Hashes {
         let before = self.as_str().len();
         match &mut self.form {
             Form::Shared(text) => {
@@ -85,26 +111,9 @@ impl Value {
                 *shared = None;
             }
         }
-        self.take_in(before);
-    }
-
-    /// The fingerprint of key, text and version together.
-    #[inline]
-    pub(super) fn fingerprint(&self, version: u64) -> u64 {
-        let mut hasher = self.pieces;
-        let bytes = self.as_str().as_bytes();
-        hasher.write(&bytes[bytes.len() / PIECE * PIECE..]);
-        hasher.write_u64(version);
-        hasher.finish()
-    }
-
-    /// Adds the pieces that have become complete since the text had length `before`.
-    fn take_in(&mut self, before: usize) {
-        let mut pieces = self.pieces;
-        for piece in self.as_str().as_bytes()[before / PIECE * PIECE..].chunks_exact(PIECE) {
-            pieces.write(piece);
-        }
-        self.pieces = pieces;
+        let hashes = Hashes::new(self.pieces, &self.as_str().as_bytes()[before / PIECE * PIECE..]);
+        self.pieces = hashes.pieces;
+        hashes
     }
 }
 
@@ -118,20 +127,21 @@ mod tests {
         let mut rng = Rng::new(3);
         let key = Fingerprint::default();
         for _ in 0..200 {
-            let (mut value, mut model) = (Value::new(key, "".into()), String::new());
+            let (mut value, mut model) =
+                (Value::new("".into(), Hashes::new(key, b"")), String::new());
             let mut copies = Vec::new();
             while model.len() < 5 * PIECE {
                 let more = "ab木c".repeat(usize::try_from(rng.below(60)).expect("small"));
-                value.push(&more);
+                let hashes = value.push(&more);
                 model.push_str(&more);
                 match rng.below(4) {
                     0 => assert_eq!(*value.share(), *model),
                     1 => copies.push((value.clone(), model.clone())),
                     _ => {}
                 }
-                let whole = Value::new(key, model.as_str().into());
-                assert_eq!(value, whole);
-                assert_eq!(value.fingerprint(7), whole.fingerprint(7));
+                let whole = Hashes::new(key, model.as_bytes());
+                assert_eq!(value, Value::new(model.as_str().into(), whole));
+                assert_eq!(hashes.fingerprint(7), whole.fingerprint(7));
             }
             assert!(copies.iter().all(|(value, model)| value.as_str() == model));
         }
@@ -139,7 +149,7 @@ mod tests {
 
     #[test]
     fn texts_that_differ_have_other_fingerprints() {
-        let of = |text: &str| Value::new(Fingerprint::default(), text.into()).fingerprint(1);
+        let of = |text: &str| Hashes::new(Fingerprint::default(), text.as_bytes()).fingerprint(1);
         let long = "x".repeat(3 * PIECE);
         let texts = ["", "x", &long[..PIECE - 1], &long[..PIECE], &long[..=PIECE], &long];
         for (i, one) in texts.iter().enumerate() {
