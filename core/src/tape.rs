@@ -8,29 +8,43 @@ use std::iter::FusedIterator;
 use std::ops::{Index, Range};
 use std::sync::Arc;
 
-/// The number of items in a shared chunk.
+/// The number of items in a chunk that the tape makes from its tail.
 const CHUNK: usize = 128;
 
-/// The sequence. All copies share the chunks with the older items. Each copy has its own tail: the
-/// last one to two chunks' worth of items.
+/// The least number of items in a chunk that the tape adopts. Fewer are copied, so that the list
+/// of chunks stays short.
+const ADOPTED_MIN: usize = CHUNK / 2;
+
+/// The sequence. All copies share the chunks with the older items. Each copy has its own tail with
+/// the latest items, fewer than two chunks' worth.
 #[derive(Clone, Debug)]
 pub struct Tape<T> {
-    sealed: Vec<Arc<[T]>>,
+    sealed: Vec<Chunk<T>>,
+    /// The number of items in all chunks, including those that are `gone`.
+    sealed_len: usize,
     tail: Vec<T>,
     /// The number of items removed from the first chunk.
     gone: usize,
 }
 
+#[derive(Clone, Debug)]
+struct Chunk<T> {
+    /// The number of items in the chunks before this one.
+    start: usize,
+    /// Never empty.
+    items: Arc<[T]>,
+}
+
 impl<T> Default for Tape<T> {
     fn default() -> Self {
-        Self { sealed: Vec::new(), tail: Vec::new(), gone: 0 }
+        Self { sealed: Vec::new(), sealed_len: 0, tail: Vec::new(), gone: 0 }
     }
 }
 
 impl<T> Tape<T> {
     /// The number of items.
     pub fn len(&self) -> usize {
-        self.sealed.len() * CHUNK + self.tail.len() - self.gone
+        self.sealed_len + self.tail.len() - self.gone
     }
 
     /// Whether the sequence is empty.
@@ -42,9 +56,29 @@ impl<T> Tape<T> {
     pub fn get(&self, at: usize) -> Option<&T> {
         let at = at.checked_add(self.gone)?;
         // Nearly all lookups are for one of the last items.
-        match at.checked_sub(self.sealed.len() * CHUNK) {
+        match at.checked_sub(self.sealed_len) {
             Some(at) => self.tail.get(at),
-            None => self.sealed[at / CHUNK].get(at % CHUNK),
+            None => self.rest_of_chunk(at).first(),
+        }
+    }
+
+    /// The sealed item at `at` and those after it in its chunk. `at` counts those that are `gone`.
+    #[inline(never)]
+    fn rest_of_chunk(&self, at: usize) -> &[T] {
+        let Chunk { start, items } = &self.sealed[self.chunk_of(at)];
+        &items[at - start..]
+    }
+
+    /// The position of the chunk with that item.
+    fn chunk_of(&self, at: usize) -> usize {
+        let holds = |chunk: &Chunk<T>| at.wrapping_sub(chunk.start) < chunk.items.len();
+        if self.sealed.last().is_some_and(holds) {
+            self.sealed.len() - 1
+        } else if self.sealed.get(at / CHUNK).is_some_and(holds) {
+            // Only adopted chunks make a search necessary.
+            at / CHUNK
+        } else {
+            self.sealed.partition_point(|chunk| chunk.start <= at) - 1
         }
     }
 
@@ -87,12 +121,18 @@ impl<T> Tape<T> {
     /// Removes the first `count` items.
     pub fn drop_first(&mut self, count: usize) {
         self.gone += count.min(self.len());
-        let chunks = (self.gone / CHUNK).min(self.sealed.len());
-        self.sealed.drain(..chunks);
-        self.gone -= chunks * CHUNK;
-        if self.sealed.is_empty() {
-            self.tail.drain(..self.gone);
-            self.gone = 0;
+        if let Some(count) = self.gone.checked_sub(self.sealed_len) {
+            self.sealed.clear();
+            self.tail.drain(..count);
+            (self.sealed_len, self.gone) = (0, 0);
+            return;
+        }
+        self.sealed.drain(..self.chunk_of(self.gone));
+        let dropped = self.sealed[0].start;
+        if dropped > 0 {
+            self.sealed.iter_mut().for_each(|chunk| chunk.start -= dropped);
+            self.sealed_len -= dropped;
+            self.gone -= dropped;
         }
     }
 
@@ -119,13 +159,32 @@ impl<T: Clone> Tape<T> {
         }
     }
 
+    /// Adds items at the end. If they are many, the tape shares them with the caller and clones none.
+    #[inline]
+    pub(crate) fn adopt(&mut self, items: &Arc<[T]>) {
+        if items.len() < ADOPTED_MIN {
+            return self.extend_from_slice(items);
+        }
+        if !self.tail.is_empty() {
+            self.seal_chunks(1, self.tail.len());
+        }
+        self.sealed.push(Chunk { start: self.sealed_len, items: items.clone() });
+        self.sealed_len += items.len();
+    }
+
     /// Moves full chunks out of the tail, so that one to two chunks' worth of items stay in it.
-    #[cold]
     fn seal(&mut self) {
-        let count = self.tail.len() / CHUNK - 1;
-        let mut items = self.tail.drain(..count * CHUNK);
+        self.seal_chunks(self.tail.len() / CHUNK - 1, CHUNK);
+    }
+
+    /// Moves `count` chunks of `length` items out of the tail.
+    #[cold]
+    fn seal_chunks(&mut self, count: usize, length: usize) {
+        let mut items = self.tail.drain(..count * length);
         for _ in 0..count {
-            self.sealed.push(items.by_ref().take(CHUNK).collect());
+            let items = items.by_ref().take(length).collect();
+            self.sealed.push(Chunk { start: self.sealed_len, items });
+            self.sealed_len += length;
         }
     }
 
@@ -135,22 +194,27 @@ impl<T: Clone> Tape<T> {
             return;
         }
         let length = length + self.gone;
-        if let Some(length) = length.checked_sub(self.sealed.len() * CHUNK) {
+        if let Some(length) = length.checked_sub(self.sealed_len) {
             return self.tail.truncate(length);
         }
-        let chunk = length / CHUNK;
-        self.tail = self.sealed[chunk][..length % CHUNK].to_vec();
+        let chunk = self.chunk_of(length);
+        let Chunk { start, items } = self.sealed[chunk].clone();
         self.sealed.truncate(chunk);
+        self.sealed_len = start;
+        self.tail.clear();
+        self.extend_from_slice(&items[..length - start]);
         self.drop_first(0);
     }
 
     /// A mutable reference to an item. If the item is shared, its chunk is copied first.
     pub fn get_mut(&mut self, at: usize) -> Option<&mut T> {
         let at = at.checked_add(self.gone)?;
-        match at.checked_sub(self.sealed.len() * CHUNK) {
-            Some(at) => self.tail.get_mut(at),
-            None => Arc::make_mut(&mut self.sealed[at / CHUNK]).get_mut(at % CHUNK),
+        if let Some(at) = at.checked_sub(self.sealed_len) {
+            return self.tail.get_mut(at);
         }
+        let chunk = self.chunk_of(at);
+        let Chunk { start, items } = &mut self.sealed[chunk];
+        Arc::make_mut(items).get_mut(at - *start)
     }
 
     /// The items of a range as one slice: borrowed if they are contiguous, otherwise copied.
@@ -159,7 +223,7 @@ impl<T: Clone> Tape<T> {
     pub fn slice(&self, range: Range<usize>) -> Cow<'_, [T]> {
         // Nearly all lookups are for some of the last items.
         let start = range.start.saturating_add(self.gone);
-        let Some(start) = start.checked_sub(self.sealed.len() * CHUNK) else {
+        let Some(start) = start.checked_sub(self.sealed_len) else {
             return self.slice_of_sealed(range);
         };
         let items = self.tail.get(start..).unwrap_or_default();
@@ -171,11 +235,16 @@ impl<T: Clone> Tape<T> {
     fn slice_of_sealed(&self, range: Range<usize>) -> Cow<'_, [T]> {
         let end = range.end.min(self.len()) + self.gone;
         let start = (range.start + self.gone).min(end);
-        let chunk = start / CHUNK;
-        match self.sealed[chunk].get(start % CHUNK..end - chunk * CHUNK) {
-            Some(items) => Cow::Borrowed(items),
-            None => Cow::Owned(self.range(start - self.gone..end - self.gone).cloned().collect()),
+        if let Some(items) = self.rest_of_chunk(start).get(..end - start) {
+            return Cow::Borrowed(items);
         }
+        let mut items = Vec::with_capacity(end - start);
+        while start + items.len() < end {
+            let at = start + items.len();
+            let more = if at < self.sealed_len { self.rest_of_chunk(at) } else { &self.tail };
+            items.extend_from_slice(&more[..more.len().min(end - at)]);
+        }
+        Cow::Owned(items)
     }
 }
 
@@ -195,7 +264,7 @@ impl<T: Clone> FromIterator<T> for Tape<T> {
 
 impl<T: Clone> From<Vec<T>> for Tape<T> {
     fn from(items: Vec<T>) -> Self {
-        let mut tape = Self { sealed: Vec::new(), tail: items, gone: 0 };
+        let mut tape = Self { sealed: Vec::new(), sealed_len: 0, tail: items, gone: 0 };
         if tape.tail.len() >= 2 * CHUNK {
             tape.seal();
             tape.tail.shrink_to(2 * CHUNK);
@@ -296,9 +365,13 @@ mod tests {
                         vector.push(length);
                     }
                     3..=5 => {
-                        let items: Vec<u64> = (0..rng.below(400)).collect();
-                        tape.extend_from_slice(&items);
-                        vector.extend(items);
+                        let items: Arc<[u64]> = (0..rng.below(400)).collect();
+                        if rng.chance(500) {
+                            tape.adopt(&items);
+                        } else {
+                            tape.extend_from_slice(&items);
+                        }
+                        vector.extend_from_slice(&items);
                     }
                     6 => {
                         let length = some(&mut rng);
@@ -350,7 +423,17 @@ mod tests {
     #[test]
     fn a_copy_shares_what_is_old() {
         let tape: Tape<u64> = (0..100_000).collect();
-        assert!(tape.own_bytes() < 20_000);
-        assert!(Arc::ptr_eq(&tape.sealed[5], &tape.clone().sealed[5]));
+        assert!(tape.own_bytes() < 24_000);
+        assert!(Arc::ptr_eq(&tape.sealed[5].items, &tape.clone().sealed[5].items));
+    }
+
+    #[test]
+    fn many_items_are_adopted_and_few_are_copied() {
+        let mut tape = Tape::default();
+        for (count, owners) in [(ADOPTED_MIN - 1, 1), (ADOPTED_MIN, 2)] {
+            let items: Arc<[usize]> = (0..count).collect();
+            tape.adopt(&items);
+            assert_eq!(Arc::strong_count(&items), owners);
+        }
     }
 }

@@ -41,12 +41,15 @@ pub type Entries<C> = Arc<[Entry<C>]>;
 #[derive(Clone, Debug)]
 pub(super) struct Batch<C> {
     prev: LogIndex,
-    entries: Entries<C>,
+    entries: Option<Entries<C>>,
+    /// The empty list for heartbeats. `Entries::default` has one reference count for the whole
+    /// process, so servers on different threads would wait for each other.
+    empty: Option<Entries<C>>,
 }
 
 impl<C> Default for Batch<C> {
     fn default() -> Self {
-        Self { prev: LogIndex::ZERO, entries: Entries::default() }
+        Self { prev: LogIndex::ZERO, entries: None, empty: None }
     }
 }
 
@@ -64,9 +67,15 @@ impl<C> Hash for Batch<C> {
 }
 
 impl<C: Clone> Batch<C> {
-    /// The batch after `log` has appended these received entries after `prev`.
-    pub fn received(prev: LogIndex, entries: &Entries<C>) -> Self {
-        Self { prev, entries: entries.clone() }
+    /// Notes that the log has appended these received entries after `prev`.
+    pub fn receive(&mut self, prev: LogIndex, entries: &Entries<C>) {
+        (self.prev, self.entries) = (prev, Some(entries.clone()));
+    }
+
+    /// A list without entries.
+    #[inline]
+    pub fn empty(&mut self) -> Entries<C> {
+        self.empty.get_or_insert_with(|| Arc::new([])).clone()
     }
 
     /// Up to `count` entries of `log` after `prev`. The caller must replace the batch whenever
@@ -74,20 +83,19 @@ impl<C: Clone> Batch<C> {
     #[inline]
     pub fn after(&mut self, log: &Log<C>, prev: LogIndex, count: usize) -> Entries<C> {
         let wanted = log.count_after(prev).min(count);
-        if wanted == 0 {
-            return Entries::default();
+        match &self.entries {
+            _ if wanted == 0 => self.empty(),
+            Some(entries) if self.prev == prev && entries.len() == wanted => entries.clone(),
+            _ => self.copy(log, prev, wanted),
         }
-        if self.prev != prev || self.entries.len() != wanted {
-            self.copy(log, prev, wanted);
-        }
-        self.entries.clone()
     }
 
     // A function of its own, so that `after` is small enough to be inlined. Most calls ask for the
     // same entries as the call before and do not get here.
     #[inline(never)]
-    fn copy(&mut self, log: &Log<C>, prev: LogIndex, count: usize) {
-        *self = Self { prev, entries: log.after(prev, count).into() };
+    fn copy(&mut self, log: &Log<C>, prev: LogIndex, count: usize) -> Entries<C> {
+        self.prev = prev;
+        self.entries.insert(log.after(prev, count).into()).clone()
     }
 }
 
@@ -208,6 +216,11 @@ impl<C: Clone> Log<C> {
     /// Appends entries in order.
     pub fn extend(&mut self, entries: &[Entry<C>]) {
         self.entries.extend_from_slice(entries);
+    }
+
+    /// Appends the entries of a message. Many entries are shared with it, not copied.
+    pub(super) fn adopt(&mut self, entries: &Entries<C>) {
+        self.entries.adopt(entries);
     }
 
     /// Removes the entry at `from` and all entries after it.

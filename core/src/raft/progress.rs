@@ -108,7 +108,13 @@ impl Progress {
     /// Whether the logs agree and a request with entries is unanswered.
     #[inline]
     pub fn is_busy(&self) -> bool {
-        self.pace == Pace::Replicate && !self.in_flight.is_empty()
+        matches!(self.pace, Pace::Replicate) && !self.in_flight.is_empty()
+    }
+
+    /// Whether the follower is busy, and the unsent entries up to `last` do not fill a request.
+    #[inline]
+    pub(super) fn awaits_batch(&self, last: LogIndex, batch_max: usize) -> bool {
+        self.is_busy() && self.next_index.previous().plus(batch_max) > last
     }
 
     /// Whether the follower has responded to all requests with entries, but has not been told that
@@ -116,7 +122,9 @@ impl Progress {
     #[inline]
     pub fn awaits_notice(&self, commit_index: LogIndex) -> bool {
         let known = self.next_index.previous().min(commit_index);
-        self.pace == Pace::Replicate && self.in_flight.is_empty() && self.commit_sent < known
+        matches!(self.pace, Pace::Replicate)
+            && self.in_flight.is_empty()
+            && self.commit_sent < known
     }
 
     /// Notes that a request was sent whose last entry is `last` (without entries, its `prev`) and

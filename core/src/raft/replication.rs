@@ -83,7 +83,7 @@ impl<C: Clone> Server<C> {
         }
         let (to, round) = (leader.progress[at].server, leader.round);
         let (prev, leader_commit) = (EntryId::ZERO, self.commit_index);
-        let entries = Entries::default();
+        let entries = self.batch.empty();
         let message = Message::AppendEntries { prev, entries, leader_commit, round };
         self.send_as_leader(to, message, effects);
     }
@@ -100,9 +100,7 @@ impl<C: Clone> Server<C> {
     fn send_new_entries(&mut self, at: usize, effects: &mut impl Sink<C>) {
         let Config { batch_max, in_flight_max, coalesce, commit_notice, .. } = self.config;
         let last = self.log.last_index();
-        let holds_back = |progress: &Progress| {
-            coalesce && progress.is_busy() && progress.next_index.previous().plus(batch_max) > last
-        };
+        let holds_back = |progress: &Progress| coalesce && progress.awaits_batch(last, batch_max);
         if self.follower(at).is_none_or(holds_back) {
             return;
         }
@@ -157,7 +155,7 @@ impl<C: Clone> Server<C> {
         // A leader's log is never shorter than what it has sent, unless a bug truncated it.
         let prev = self.log.id_at(prev).unwrap_or_else(|| self.log.last());
         let entries = if count == 0 {
-            Entries::default()
+            self.batch.empty()
         } else {
             let is_full = prev.index.plus(count) < self.log.last_index();
             let after = rules::follows(self.bugs, prev.index, is_full);
@@ -337,10 +335,13 @@ impl<C: Clone> Server<C> {
             return Err(self.mismatch(leader, prev, effects));
         }
         if !entries.is_empty() {
-            let is_end = self.log.last_index() == prev.index;
-            self.append_missing(prev, entries, effects);
-            if is_end && entries.len() == received.len() {
-                self.batch = Batch::received(prev.index, received);
+            if self.log.last_index() == prev.index && entries.len() == received.len() {
+                // The usual case: the whole message continues the log, so nothing can conflict.
+                self.log.adopt(received);
+                self.batch.receive(prev.index, received);
+                self.note_appended(prev, entries, effects);
+            } else {
+                self.append_missing(prev, entries, effects);
             }
         }
         let last = self.log.last_index();
@@ -386,7 +387,6 @@ impl<C: Clone> Server<C> {
 
     /// AppendEntries rules 3 and 4: skip entries that are already there, remove everything from the
     /// first conflict on, append the rest.
-    #[inline]
     fn append_missing(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
         let mut known = prev;
         for (at, entry) in entries.iter().enumerate() {
@@ -399,14 +399,16 @@ impl<C: Clone> Server<C> {
                     if own.is_some() {
                         self.truncate_from(index, effects);
                     }
-                    return self.append(known, &entries[at..], effects);
+                    self.log.extend(&entries[at..]);
+                    return self.note_appended(known, &entries[at..], effects);
                 }
             }
         }
     }
 
-    fn append(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
-        self.log.extend(entries);
+    /// Notes that the log now ends with `entries`, after `prev`.
+    #[inline]
+    fn note_appended(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
         self.log_changed(prev.index.next());
         effects.event(Event::Appended { prev, last: self.log.last() });
         for (at, entry) in entries.iter().enumerate() {

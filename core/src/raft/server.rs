@@ -250,7 +250,16 @@ impl<C: Clone> Server<C> {
         }
         let id = self.append_own(Payload::Command(command), effects);
         effects.push(Effect::Proposed(Ok(id)));
-        self.replicate(effects);
+        if !(self.config.coalesce && self.all_await_batches()) {
+            self.replicate(effects);
+        }
+    }
+
+    /// Whether every follower is busy, and none lacks enough entries to fill a request.
+    fn all_await_batches(&self) -> bool {
+        let Role::Leader(leader) = &self.role else { return false };
+        let last = self.log.last_index();
+        leader.progress.iter().all(|one| one.awaits_batch(last, self.config.batch_max))
     }
 
     /// Whether new entries wait because every follower still has an unanswered request.
