@@ -19,6 +19,7 @@ const ROUNDS_MAX: u32 = 10;
 
 impl<C: Clone> Server<C> {
     /// Starts a change of members, if it is possible now.
+    #[inline(never)]
     pub(super) fn change_membership(&mut self, change: Change, effects: &mut impl Sink<C>) {
         let target = Membership::new(change.voters).with_learners(change.learners);
         let outcome = self.check_change(&target);

@@ -103,6 +103,7 @@ impl<C: Clone> Server<C> {
     }
 
     /// Another server says whether it would vote for this one.
+    #[inline(never)]
     pub(super) fn handle_request_pre_vote_response(
         &mut self,
         voter: NodeId,
@@ -136,6 +137,7 @@ impl<C: Clone> Server<C> {
 
     /// The leader asks this server to take over. A server without a vote cannot do that
     /// (etcd-io/etcd#10998).
+    #[inline(never)]
     pub(super) fn handle_timeout_now(&mut self, leader: NodeId, effects: &mut impl Sink<C>) {
         // Only a leader sends this message, but this server itself leads the term.
         if self.is_leader() {
@@ -221,6 +223,7 @@ impl<C: Clone> Server<C> {
     }
 
     /// A voter responds.
+    #[inline(never)]
     pub(super) fn handle_request_vote_response(
         &mut self,
         voter: NodeId,

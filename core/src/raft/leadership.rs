@@ -55,6 +55,7 @@ impl<C: Clone> Server<C> {
 
     /// Starts to transfer leadership to `to`. Ignored unless this server is leader and `to` is
     /// another voter. A second transfer replaces the first.
+    #[inline(never)]
     pub(super) fn start_transfer(&mut self, to: NodeId, effects: &mut impl Sink<C>) {
         let is_peer = to != self.id && self.membership().is_voter(to);
         let Role::Leader(leader) = &mut self.role else { return };

@@ -134,7 +134,6 @@ mod durability;
 
 mod getters;
 
-#[cfg(feature = "lab")]
 mod quiet;
 
 pub use bug::{Bug, BugSet, ExtraBug};

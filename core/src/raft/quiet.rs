@@ -43,6 +43,7 @@ impl<C: Clone> Server<C> {
 }
 
 #[cfg(test)]
+#[cfg(feature = "lab")]
 mod tests {
     use crate::nemesis::Nemesis;
     use crate::raft::{BugSet, Effects, Input};

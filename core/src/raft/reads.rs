@@ -136,11 +136,12 @@ impl<C: Clone> Server<C> {
     /// The latest round that a majority has acknowledged, counting this leader.
     fn acknowledged_round(&self) -> u64 {
         let Role::Leader(leader) = &self.role else { return 0 };
+        let mut progress_of = leader.progress_in_turn();
         let reached = |server: NodeId| {
             if server == self.id {
                 return LogIndex(leader.round);
             }
-            LogIndex(leader.progress_of(server).map_or(0, |one| one.round))
+            LogIndex(progress_of(server).map_or(0, |one| one.round))
         };
         self.membership().majority_index(reached).0
     }

@@ -1,4 +1,5 @@
-//! What a server does with each message.
+//! What a server does with each message. Handlers of rare messages are never inlined, so that the
+//! code for AppendEntries and its response stays in the cache.
 
 use super::effects::{Event, Ignored, Sink};
 use super::message::{Campaign, Envelope, Message};
@@ -112,6 +113,7 @@ impl<C: Clone> Server<C> {
     /// Handles a message of an earlier term. A request still gets a response: it carries this
     /// server's term, from which a former leader or candidate learns that it must step down. A
     /// response is ignored.
+    #[inline(never)]
     fn receive_old(
         &mut self,
         from: NodeId,

@@ -98,6 +98,19 @@ impl<C: Clone> Server<C> {
 
     #[inline]
     fn send_new_entries(&mut self, at: usize, effects: &mut impl Sink<C>) {
+        // This runs for each response, and most of them find that everything has been sent.
+        let lacks_something = |progress: &Progress| {
+            progress.next_index <= self.log.last_index()
+                || matches!(progress.pace, Pace::Snapshot { .. })
+                || (self.config.commit_notice && progress.awaits_notice(self.commit_index))
+        };
+        if self.follower(at).is_some_and(lacks_something) {
+            self.send_lacking(at, effects);
+        }
+    }
+
+    #[inline(never)]
+    fn send_lacking(&mut self, at: usize, effects: &mut impl Sink<C>) {
         let Config { batch_max, in_flight_max, coalesce, commit_notice, .. } = self.config;
         let last = self.log.last_index();
         let holds_back = |progress: &Progress| coalesce && progress.awaits_batch(last, batch_max);

@@ -106,17 +106,15 @@ impl Leader {
     /// The position of `server` in `progress`.
     #[inline]
     pub(super) fn position(&self, server: NodeId) -> Option<usize> {
-        self.progress.binary_search_by_key(&server, |one| one.server).ok()
+        // Servers are usually numbered from 1 without gaps, except for the leader itself.
+        let is_at = |at: &usize| self.progress.get(*at).is_some_and(|one| one.server == server);
+        let guess =
+            [2, 1].into_iter().map(|less| (server.0 as usize).wrapping_sub(less)).find(is_at);
+        guess.or_else(|| self.progress.binary_search_by_key(&server, |one| one.server).ok())
     }
 
-    /// The progress of `server`; none for the leader itself and for servers it does not send to.
-    #[inline]
-    pub(super) fn progress_of(&self, server: NodeId) -> Option<&Progress> {
-        self.progress.get(self.position(server)?)
-    }
-
-    /// Like [`Leader::progress_of`], but fastest if servers are asked for in ascending order: the
-    /// next one is then found without a search.
+    /// Returns the progress of each server; none for the leader itself and for servers it does not
+    /// send to. Fastest if servers are asked for in ascending order.
     #[inline]
     pub(super) fn progress_in_turn<'a>(&'a self) -> impl FnMut(NodeId) -> Option<&'a Progress> {
         let mut next = self.progress.iter();

@@ -25,6 +25,7 @@ pub(super) struct Part<'a> {
 impl<C: Clone> Server<C> {
     /// Replaces the log up to entry `up_to` by a snapshot that the state machine took after it.
     /// Ignored unless that entry is applied and still in the log.
+    #[inline(never)]
     pub(super) fn compact(&mut self, up_to: LogIndex, data: Arc<[u8]>, effects: &mut impl Sink<C>) {
         if up_to <= self.log.base().index || up_to > self.last_applied {
             return;
@@ -55,6 +56,7 @@ impl<C: Clone> Server<C> {
     }
 
     /// Handles a chunk of a snapshot from the leader of the current term.
+    #[inline(never)]
     pub(super) fn handle_install_snapshot(
         &mut self,
         leader: NodeId,
@@ -124,6 +126,7 @@ impl<C: Clone> Server<C> {
     }
 
     /// A follower says which chunk it needs next.
+    #[inline(never)]
     pub(super) fn handle_install_snapshot_response(
         &mut self,
         follower: NodeId,
