@@ -17,7 +17,7 @@ impl KvServer {
         self.raft.write_canonical(durable, out);
         let service = &self.service;
         out.number(service.store.digest());
-        out.length(service.sessions.iter().count());
+        out.length(service.sessions.len());
         for (client, number, answer) in service.sessions.iter() {
             write_call(client, number, out);
             answer.write(out);

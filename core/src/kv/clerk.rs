@@ -176,8 +176,8 @@ impl Clerk {
     }
 
     /// The request to send for a call: its own, or first the one that opens a session.
-    fn sent(call: &Call) -> Op {
-        call.opening.clone().unwrap_or_else(|| call.request.clone())
+    fn sent(call: &Call) -> &Op {
+        call.opening.as_ref().unwrap_or(&call.request)
     }
 
     /// How often a server was asked for the request under way; 0 if there is none.
@@ -214,7 +214,7 @@ impl Clerk {
         call.attempts = call.attempts.saturating_add(1);
         call.retry_in = self.config.retry_after.max(1);
         call.pausing = false;
-        effects.push(ClerkEffect::Send { to, request: Self::sent(call) });
+        effects.push(ClerkEffect::Send { to, request: Self::sent(call).clone() });
     }
 
     fn handle_reply(

@@ -34,6 +34,8 @@ mod canonical;
 
 mod value;
 
+mod kept;
+
 pub use clerk::{Clerk, ClerkConfig, ClerkEffect, ClerkInput};
 pub use command::{
     Answer, Command, CommandError, KEY_MAX, ReadMode, Reply, Request, Text, VALUE_MAX, Word,

@@ -37,6 +37,7 @@ impl KvServer {
     #[inline]
     pub fn step(&mut self, input: KvInput, effects: &mut impl KvSink) {
         match input {
+            KvInput::Raft(Input::Tick { elapsed }) if self.pass_quietly(elapsed) => {}
             KvInput::Raft(input) => self.step_raft(input, effects),
             KvInput::Request(request) => self.handle_request(request, effects),
             KvInput::Compact => self.compact(effects),
@@ -44,7 +45,6 @@ impl KvServer {
     }
 
     /// Lets time pass if that has no effects. Otherwise does nothing and returns false.
-    #[cfg(feature = "lab")]
     #[inline]
     pub(crate) fn pass_quietly(&mut self, elapsed: u64) -> bool {
         self.raft.pass_quietly(elapsed)

@@ -1,7 +1,8 @@
 //! The replicated state of the service, and the requests that wait for it.
 
-use super::command::{Answer, Command, Reply, Request};
+use super::command::{Command, Reply, Request};
 use super::effects::{Execution, KvConfig, KvEffect, KvSink, Op, Waiting};
+use super::kept::Kept;
 use super::rules;
 use super::sessions::{Seen, Sessions};
 use super::snapshot;
@@ -191,7 +192,7 @@ impl Service {
             *reply = Some(Reply::NoSession);
             return Execution::Nothing;
         }
-        let execute = |answer: &mut Answer| self.store.execute_into(command, answer);
+        let execute = |kept: &mut Kept| self.store.execute_into(command, asked_here, kept);
         let outcome = if !rules::answers_duplicates(self.bugs, asked_here) {
             self.sessions.remember(client, number, self.store.execute(command), at);
             Execution::Executed

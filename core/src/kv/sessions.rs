@@ -3,6 +3,7 @@
 //! the same sessions when there are too many.
 
 use super::command::Answer;
+use super::kept::Kept;
 use crate::table::Table;
 use crate::types::{ClientId, LogIndex, RequestNumber};
 use std::collections::BTreeSet;
@@ -31,7 +32,7 @@ impl Eq for Sessions {}
 struct Session {
     client: ClientId,
     number: RequestNumber,
-    answer: Answer,
+    kept: Kept,
     used: LogIndex,
 }
 
@@ -50,7 +51,7 @@ impl Sessions {
     /// What is known about request `number` of `client`.
     pub fn look_up(&self, client: ClientId, number: RequestNumber) -> Seen {
         match self.session(client) {
-            Some(last) if last.number == number => Seen::Answered(last.answer.clone()),
+            Some(last) if last.number == number => Seen::Answered(last.kept.answer().clone()),
             Some(last) if last.number > number => Seen::Outdated,
             _ => Seen::New,
         }
@@ -69,7 +70,7 @@ impl Sessions {
         answer: Answer,
         used: LogIndex,
     ) {
-        let session = Session { client, number, answer, used };
+        let session = Session { client, number, kept: Kept::Whole(answer), used };
         if let Some(known) = self.last.get_mut(client.0.into(), of(client)) {
             *known = session;
         } else {
@@ -106,21 +107,27 @@ impl Sessions {
         client: ClientId,
         number: RequestNumber,
         used: LogIndex,
-        execute: impl FnOnce(&mut Answer),
+        execute: impl FnOnce(&mut Kept),
     ) -> bool {
-        match self.last.get_mut(client.0.into(), of(client)) {
+        let session = match self.last.get_mut(client.0.into(), of(client)) {
             Some(session) if session.number >= number => return false,
-            Some(session) => {
-                (session.number, session.used) = (number, used);
-                execute(&mut session.answer);
-            }
-            None => {
-                let mut answer = Answer::Ok;
-                execute(&mut answer);
-                self.remember(client, number, answer, used);
-            }
-        }
+            Some(session) => session,
+            None => self.open(client, number, used),
+        };
+        (session.number, session.used) = (number, used);
+        execute(&mut session.kept);
         true
+    }
+
+    #[cold]
+    fn open(&mut self, client: ClientId, number: RequestNumber, used: LogIndex) -> &mut Session {
+        self.remember(client, number, Answer::Ok, used);
+        self.last.get_mut(client.0.into(), of(client)).expect("it was just added")
+    }
+
+    /// The number of sessions.
+    pub(super) fn len(&self) -> usize {
+        self.last.len()
     }
 
     /// Removes the sessions that have been unused for longest, until at most `most` are left.
@@ -147,7 +154,7 @@ impl Sessions {
         let sessions = self.last.sorted_by(|a, b| a.client.cmp(&b.client));
         sessions
             .into_iter()
-            .map(|Session { client, number, answer, .. }| (*client, *number, answer))
+            .map(|Session { client, number, kept, .. }| (*client, *number, kept.answer()))
     }
 
     fn session(&self, client: ClientId) -> Option<&Session> {
@@ -174,6 +181,18 @@ mod tests {
         assert_eq!(sessions.look_up(client, RequestNumber(3)), Seen::Outdated);
         assert_eq!(sessions.look_up(client, RequestNumber(5)), Seen::New);
         assert_eq!(sessions.look_up(ClientId(2), number), Seen::New);
+    }
+
+    #[test]
+    fn a_request_is_executed_once() {
+        let mut sessions = Sessions::default();
+        let mut execute = |number, answer| {
+            sessions.execute_once(ClientId(1), RequestNumber(number), LogIndex(1), || answer)
+        };
+        assert_eq!(execute(4, Answer::NoKey), Ok(Answer::NoKey));
+        assert_eq!(execute(4, Answer::Ok), Err(Seen::Answered(Answer::NoKey)));
+        assert_eq!(execute(3, Answer::Ok), Err(Seen::Outdated));
+        assert_eq!(execute(5, Answer::Ok), Ok(Answer::Ok));
     }
 
     #[test]

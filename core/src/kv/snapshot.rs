@@ -15,14 +15,16 @@ const MAGIC: &[u8] = b"KV1";
 
 /// Encodes a state.
 pub fn encode(store: &Store, sessions: &Sessions) -> Arc<[u8]> {
-    let mut bytes = MAGIC.to_vec();
+    // Enough for short texts.
+    let mut bytes = Vec::with_capacity(64 * (1 + store.len() + sessions.len()));
+    bytes.extend_from_slice(MAGIC);
     put_number(&mut bytes, store.len() as u64);
     for (key, value, version) in store.versions() {
         put_text(&mut bytes, key);
         put_text(&mut bytes, value);
         put_number(&mut bytes, version);
     }
-    put_number(&mut bytes, sessions.iter().count() as u64);
+    put_number(&mut bytes, sessions.len() as u64);
     for (client, number, answer) in sessions.iter() {
         put_number(&mut bytes, client.0.into());
         put_number(&mut bytes, sessions.last_used(client).0);

@@ -1,6 +1,7 @@
 //! The key/value map: a deterministic state machine that also maintains a digest of its content.
 
 use super::command::{Answer, Command, ReadMode, Text, VALUE_MAX};
+use super::kept::Kept;
 use super::value::{Hashes, Value};
 use crate::hash::Fingerprint;
 use crate::table::Table;
@@ -72,15 +73,18 @@ impl Store {
         }
     }
 
-    /// Executes a command and replaces `answer`. The answer to a Put is known beforehand, so the
-    /// processor need not wait for it.
+    /// Like [`Store::execute`], but the answer replaces `kept`. `is_sent` says whether this server
+    /// will send it now.
     #[inline]
-    pub(super) fn execute_into(&mut self, command: &Command, answer: &mut Answer) {
+    pub(super) fn execute_into(&mut self, command: &Command, is_sent: bool, kept: &mut Kept) {
         if let Command::Put { key, value } = command {
-            *answer = Answer::Ok;
+            // The answer is known beforehand, so the processor need not wait for it.
+            *kept = Kept::Whole(Answer::Ok);
             self.set(key, value);
+        } else if let (Command::Get { key, via: ReadMode::Log }, false) = (command, is_sent) {
+            *kept = self.pair_mut(key).map_or(Kept::Whole(Answer::NoKey), |pair| pair.value.keep());
         } else {
-            *answer = self.execute(command);
+            *kept = Kept::Whole(self.execute(command));
         }
     }
 
@@ -168,7 +172,7 @@ impl Pair {
 
 /// Whether a pair has this key.
 fn has(key: &str) -> impl Fn(&Pair) -> bool {
-    move |pair| *pair.key == *key
+    move |pair| std::ptr::eq(&raw const *pair.key, key) || *pair.key == *key
 }
 
 /// Hashes the text alone, without the separators that `Hash` adds. They are not needed, because

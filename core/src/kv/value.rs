@@ -2,7 +2,8 @@
 //! Append costs as much as it adds, however long the value is. The first Get after it copies the
 //! text once, for all readers.
 
-use super::command::Text;
+use super::command::{Answer, Text};
+use super::kept::Kept;
 use crate::hash::Fingerprint;
 use std::hash::Hasher;
 use std::sync::Arc;
@@ -11,6 +12,9 @@ use std::sync::Arc;
 /// where it stopped. It is the same for all texts, because a digest must depend on the content
 /// alone, not on how it grew.
 const PIECE: usize = 256;
+
+/// The most bytes that a kept answer adds to a shared beginning, and the least in that beginning.
+const REST_MAX: usize = 512;
 
 #[derive(Clone, Debug)]
 pub(super) struct Value {
@@ -27,8 +31,8 @@ enum Form {
     Grown {
         /// The text. Clones of the store share it until one of them grows.
         text: Arc<String>,
-        /// The text as last given to a reader; none if it has grown since.
-        shared: Option<Text>,
+        /// The text as last given to a reader, or as written. Always a beginning of `text`.
+        shared: Text,
     },
 }
 
@@ -89,9 +93,24 @@ impl Value {
         match &mut self.form {
             Form::Shared(text) => text.clone(),
             Form::Grown { text, shared } => {
-                shared.get_or_insert_with(|| text.as_str().into()).clone()
+                if shared.len() < text.len() {
+                    *shared = text.as_str().into();
+                }
+                shared.clone()
             }
         }
+    }
+
+    /// The text, as an answer that will probably never be sent.
+    pub(super) fn keep(&mut self) -> Kept {
+        if let Form::Grown { text, shared } = &self.form
+            && shared.len() >= REST_MAX
+            && let Some(rest) = text.get(shared.len()..)
+            && (1..=REST_MAX).contains(&rest.len())
+        {
+            return Kept::split(shared, rest);
+        }
+        Kept::Whole(Answer::Value(self.share()))
     }
 
     /// Appends to the text, and returns its new hashes.
@@ -104,12 +123,9 @@ impl Value {
                 let mut grown = String::with_capacity(2 * (text.len() + more.len()));
                 grown.push_str(text);
                 grown.push_str(more);
-                self.form = Form::Grown { text: grown.into(), shared: None };
+                self.form = Form::Grown { text: grown.into(), shared: text.clone() };
             }
-            Form::Grown { text, shared } => {
-                Arc::make_mut(text).push_str(more);
-                *shared = None;
-            }
+            Form::Grown { text, .. } => Arc::make_mut(text).push_str(more),
         }
         let hashes = Hashes::new(self.pieces, &self.as_str().as_bytes()[before / PIECE * PIECE..]);
         self.pieces = hashes.pieces;
@@ -145,6 +161,18 @@ mod tests {
             }
             assert!(copies.iter().all(|(value, model)| value.as_str() == model));
         }
+    }
+
+    #[test]
+    fn kept_answers_stay_as_they_were_and_few_copy_the_text() {
+        let mut value = Value::new("".into(), Hashes::new(Fingerprint::default(), b""));
+        let mut answers = Vec::new();
+        for number in 0..1000 {
+            value.push(&format!("木{number}"));
+            answers.push((value.keep(), Answer::Value(value.as_str().into())));
+        }
+        assert!(answers.iter().all(|(kept, answer)| kept.answer() == answer));
+        assert!(answers.iter().filter(|(kept, _)| matches!(kept, Kept::Whole(_))).count() < 150);
     }
 
     #[test]
