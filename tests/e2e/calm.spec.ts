@@ -3,7 +3,7 @@ import { expect, overlap, REST, still, test } from './lab.ts';
 
 test.use({ allPanels: false });
 
-test('a bare address plays the introduction on the first half of the core, and it can be skipped', async ({ lab, page }) => {
+test('a bare address plays the introduction on the first core, and it can be skipped', async ({ lab, page }) => {
   const asked: string[] = [];
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));

@@ -31,8 +31,8 @@ export interface LabPage {
 
 export const LEADER = '[data-server][data-role="leader"][data-status="up"]';
 
-/** The half of the core that a first visit does not need: www/src/engine/deferred-core.ts. */
-export const REST = /\/kvraft_wasm_rest[^/]*\.wasm$/;
+/** The whole core, which a first visit fetches later: www/src/engine/deferred-core.ts. */
+export const REST = /\/kvraft_wasm_bg[^/]*\.wasm$/;
 
 export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: boolean }>({
   /** Whether the reader has chosen all panels. Without that choice the page shows the calm screen. */

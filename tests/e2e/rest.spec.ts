@@ -14,7 +14,11 @@ test('the rest of the core loads by itself, and no frame waits for it', async ({
 });
 
 test('touching the page loads the rest at once', async ({ lab, page }) => {
-  await page.clock.install(); // the timer must not trigger the fetch
+  // The timer must not trigger the fetch.
+  await page.addInitScript(() => {
+    const set = window.setTimeout.bind(window);
+    Object.assign(window, { setTimeout: (then: () => void, ms = 0) => (ms < 2000 ? set(then, ms) : 0) });
+  });
   await lab.open('?seed=42&lang=en');
   const asked = page.waitForRequest(REST);
   await page.mouse.move(400, 300);

@@ -8,9 +8,9 @@ import { wasmFile } from './wasm.mjs';
 
 // Gzipped bytes that a reader downloads. Raise a limit only with a reason in the commit.
 const BUDGET = {
-  // The part of the core that a first visit runs, and the rest of it: see halves.mjs.
-  firstHalf: 151_500,
-  rest: 231_500,
+  // The part of the core that a first visit runs, and all of it: see first-core.mjs.
+  firstCore: 70_000,
+  core: 371_500,
   // The core that is fetched only for exploring, shrinking, and a reader's own Raft.
   tools: 776_000,
   // Every script that the page may fetch, including rarely opened views, the service worker and the figure in a frame.
@@ -44,7 +44,7 @@ export function checkSize() {
   const files = readdirSync(join(www, 'dist'), { recursive: true, encoding: 'utf8' })
     .map((name) => ({ name, path: join(www, 'dist', name) }))
     .filter(({ path }) => statSync(path).isFile());
-  const total = { firstHalf: 0, rest: 0, tools: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0, standalone: 0 };
+  const total = { firstCore: 0, core: 0, tools: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0, standalone: 0 };
   const entry = embedEntry();
   for (const { name, path } of files) {
     const bytes = readFileSync(path);
@@ -57,11 +57,11 @@ export function checkSize() {
       if (entry.includes(path)) total.embedEntry += zipped;
       continue;
     }
-    if (name.endsWith('.wasm')) total[/kvraft_tools/.test(name) ? 'tools' : /_rest/.test(name) ? 'rest' : 'firstHalf'] += zipped;
+    if (name.endsWith('.wasm')) total[/kvraft_tools/.test(name) ? 'tools' : /kvraft_first/.test(name) ? 'firstCore' : 'core'] += zipped;
     if (name.endsWith('.js')) total.script += zipped;
   }
   // If a wasm were inlined into a script, its own file would be missing.
-  const apart = total.firstHalf > 0 && total.rest > 0 && total.embedWasm > 0 && total.embedEntry > 0;
+  const apart = total.firstCore > 0 && total.core > 0 && total.embedWasm > 0 && total.embedEntry > 0;
   if (!apart) object('there is no .wasm file in www/dist');
   for (const [kind, limit] of Object.entries(BUDGET)) {
     const tell = total[kind] <= limit ? say : object;

@@ -13,7 +13,7 @@ const TARGET = 'wasm32-unknown-unknown';
  * The page's first module runs only whole sessions and is optimised for size, because it delays the first picture. The
  * module that explores and shrinks is fetched on demand and optimised for speed. Neither binds single servers.
  */
-const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 's' };
+const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 's', isPruned: true };
 const TOOLS = { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'], level: '3' };
 /** Packages that the profile `serve` optimises besides the core, so that fast playback works. */
 const QUICK = ['kvraft-wasm', 'serde-wasm-bindgen'];
@@ -22,6 +22,12 @@ const OPTIMISE = ['-O', '--converge'];
 
 export const wasmFile = fileOf(PAGE);
 export const toolsFile = fileOf(TOOLS);
+/** The page's module before wasm-opt, with names and separate constants. Only optimised builds have it. */
+export const linkedFile = linkedIn(PAGE.folder);
+
+function linkedIn(folder) {
+  return join(folder, '.linked.wasm');
+}
 
 function fileOf({ name, folder }) {
   return join(folder, `${name}_bg.wasm`);
@@ -69,13 +75,15 @@ export async function buildBindings(profile = 'release') {
  * Cargo decides whether anything changed. The second half (bindings and wasm-opt, about 10 s) is skipped if the module
  * was made from the same output of cargo.
  */
-async function build({ name, folder, features }, profile, env = {}) {
+async function build({ name, folder, features, isPruned = false }, profile, env = {}) {
+  const keepsLinked = isPruned && profile === 'release';
   const bind = await hostProgram('kvraft-bind');
   if (bind === undefined) return false;
   const compiled = await run('cargo', [
-    ...['build', '--lib', '--profile', profile, '--target', TARGET, '--package', 'kvraft-wasm'],
+    ...['rustc', '--lib', '--profile', profile, '--target', TARGET, '--package', 'kvraft-wasm'],
     ...['--no-default-features', '--features', features.join()],
     ...(profile === 'serve' ? QUICK.flatMap((name) => ['--config', `profile.serve.package.${name}.opt-level=2`]) : []),
+    ...(keepsLinked ? ['--', '-Clink-arg=--no-merge-data-segments'] : []),
   ], { env });
   if (!compiled.ok) return false;
 
@@ -87,21 +95,34 @@ async function build({ name, folder, features }, profile, env = {}) {
   if (!bound.ok) return false;
   // Its package.json tells Node that the files here and in the folders below are ES modules.
   cpSync(join(crate, 'package'), pkg, { recursive: true });
-  if (profile === 'release' && !(await optimise(fileOf({ name, folder })))) return false;
+  const file = fileOf({ name, folder });
+  rmSync(linkedIn(folder), { force: true });
+  if (keepsLinked) {
+    renameSync(file, linkedIn(folder));
+    if (!(await rewrite('merge', linkedIn(folder), file))) return false;
+  }
+  if (profile === 'release' && !(await optimise(file))) return false;
   writeFileSync(stampOf(folder), wanted);
   return true;
 }
 
-async function optimise(file) {
+/** Runs wasm/bind/src/rewrite; returns whether it succeeded. */
+export async function rewrite(...args) {
+  const program = await hostProgram('kvraft-rewrite');
+  return program !== undefined && (await run(program, args)).ok;
+}
+
+/** Runs wasm-opt on a file in place; returns whether it succeeded. */
+export async function optimise(file, options = OPTIMISE) {
   const smaller = `${file}.smaller`;
-  const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...OPTIMISE]);
+  const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...options]);
   if (ok) renameSync(smaller, file);
   return ok;
 }
 
 /**
  * Compiles a program of the crate `wasm/bind`.
- * @param {'kvraft-bind' | 'kvraft-wasm-test'} name
+ * @param {'kvraft-bind' | 'kvraft-rewrite' | 'kvraft-wasm-test'} name
  * @returns {Promise<string | undefined>} its path
  */
 export async function hostProgram(name) {

@@ -1,8 +1,8 @@
 /** Connects the page's element with the document: its language, its theme, and offline use. */
 import type { KvraftApp } from './page/app.ts';
+import './page/core-files.ts'; // first, because the element loads the core when it is defined
 import './page/app.ts';
 import { keepOffline } from './page/offline.ts';
-import { prefetchOnFirstInput } from './engine/deferred-core.ts';
 
 document.addEventListener('kvraft-language', (event) => {
   document.documentElement.lang = String((event as CustomEvent<unknown>).detail);
@@ -14,6 +14,5 @@ const app = document.querySelector<KvraftApp>('kvraft-app');
 if (app !== null) {
   // Vite reports every part that could not be loaded.
   addEventListener('vite:preloadError', () => (app.note = 'note.part-missing'));
-  void app.ready.then(() => prefetchOnFirstInput(document));
   keepOffline(app.ready);
 }

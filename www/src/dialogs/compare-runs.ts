@@ -13,7 +13,6 @@ import { storyId } from './bug-catalog.ts';
 import { narrate } from '../narration/event-text.ts';
 import { Playback, speedText, type Moment } from '../simulation/playback.ts';
 import { storyOf } from '../simulation/scenario.ts';
-import { wholeCore } from '../engine/deferred-core.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
 import { besideStyles } from './compare-runs.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -46,7 +45,6 @@ export async function showBeside(root: ParentNode & Node, { bug, name, t, langua
     loadCore(true),
     fetchScenario(storyId(bug)),
     texts.speak(language),
-    wholeCore(),
   ]);
   const broken = core.play(json);
   const story = storyOf(broken);

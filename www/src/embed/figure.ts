@@ -5,6 +5,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 
 import { addressOf, scenarioAddress } from '../simulation/run-address.ts';
+import '../i18n/english.ts';
 import { loadCore, type Engine } from '../engine/engine.ts';
 import { mistake, toLabError } from '../engine/errors.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';

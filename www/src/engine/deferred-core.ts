@@ -1,100 +1,132 @@
 /**
- * Loads the second half of the core. The built page starts with the functions that a first visit runs, and fetches the
- * rest at the first input or a little later; scripts/halves.mjs creates the two halves. In other builds the core is
- * whole.
+ * Starts the page on the first core, and later replaces it by the whole one. The first core has only the code for a
+ * run that nobody has touched, and traps anywhere else; scripts/first-core.mjs makes it. Such a run depends only on its
+ * options and its time, so the whole core repeats it exactly. Without `startSmall` the core is whole from the start.
  */
-type Exports = Readonly<Record<string, WebAssembly.ExportValue>>;
+import type * as Bindings from '../../../wasm/pkg/page/kvraft_wasm.js';
+import { LabError } from './errors.ts';
 
-/** The events that count as input. */
-const TOUCHES = ['pointermove', 'pointerdown', 'touchstart', 'wheel', 'keydown'];
-/** Without any input, the rest is fetched after this many real ms. */
-const LATER = 2000;
+type Glue = Pick<typeof Bindings, 'default' | 'initSync'>;
+type Session = Bindings.Session;
 
-/** The address of the rest; undefined if the core is whole. */
-let place: URL | undefined;
-let first: { readonly imports: WebAssembly.Imports; readonly exports: () => Exports } | undefined;
-let compiling: Promise<WebAssembly.Module> | undefined;
-let isThere = false;
-
-/** Called by the glue code of the first half before the core is loaded. */
-export function restAt(url: URL): void {
-  place = url;
+interface EarlyRun {
+  readonly begin: () => Session;
+  session: Session;
+  tick: number;
 }
 
-/** The imports of the first half: those of the whole core, and a function that loads the rest when it is needed. */
-export function joins(imports: WebAssembly.Imports, exports: () => Exports): WebAssembly.Imports {
-  first = { imports, exports };
-  return { ...imports, rest: { fetch: joinAtOnce } };
+let addresses: { readonly first: string; readonly whole: string } | undefined;
+/** Defined while the first core is in use. */
+let early: { readonly glue: Glue; readonly exports: object; readonly whole: string; readonly runs: Set<EarlyRun> } | undefined;
+let fetching: Promise<void> | undefined;
+
+/** Call it before the core is loaded. */
+export function startSmall(first: string, whole: string): void {
+  addresses = { first, whole };
 }
 
-/** Starts to fetch the rest. */
-export function fetchRest(): void {
-  void compiled()?.catch(() => undefined); // the call that needs the rest reports the failure
+export async function startCore(glue: Glue): Promise<void> {
+  const exports = await glue.default(addresses && { module_or_path: addresses.first });
+  early = addresses && { glue, exports, whole: addresses.whole, runs: new Set() };
 }
 
-/** Resolves when the whole core is available. Rejects with code `load`. */
-export async function wholeCore(): Promise<void> {
-  const module = await compiled();
-  if (module !== undefined) join(module);
-}
-
-/** Loads the rest synchronously, before a call that must not fail half way. Throws with code `load`. */
-export function ensureCoreCompleteSync(): void {
-  if (place !== undefined && !isThere) joinAtOnce();
-}
-
-/** Fetches the rest at the first input. */
-export function prefetchOnFirstInput(page: Document): void {
-  const over = new AbortController();
-  const come = (): void => {
-    over.abort();
-    clearTimeout(timer);
-    void wholeCore().catch(() => undefined);
-  };
-  const timer = setTimeout(come, LATER);
-  for (const touch of TOUCHES) page.addEventListener(touch, come, { signal: over.signal, passive: true, capture: true });
-}
-
-function compiled(): Promise<WebAssembly.Module> | undefined {
-  if (place === undefined || isThere) return undefined;
-  compiling ??= compile(place).catch((error: unknown) => {
-    compiling = undefined; // a later attempt may succeed
-    throw absent(error);
+/** Begins a session that continues on the whole core when that arrives, or when a call needs it. */
+export function movable(begin: () => Session): Session {
+  const run: EarlyRun = { begin, session: onEitherCore(begin), tick: 0 };
+  if (early === undefined) return run.session;
+  early.runs.add(run);
+  return new Proxy(run.session, {
+    get(_, name): unknown {
+      const member: unknown = Reflect.get(run.session, name);
+      if (typeof member !== 'function') return member;
+      return (...given: unknown[]) => call(run, String(name), () => member.apply(run.session, given));
+    },
   });
-  return compiling;
 }
 
-async function compile(url: URL): Promise<WebAssembly.Module> {
-  const response = await fetch(url);
+function call(run: EarlyRun, name: string, method: () => unknown): unknown {
+  if (early === undefined) return method();
+  if (name === 'free') {
+    early.runs.delete(run);
+    return discard(run.session);
+  }
+  // Do not wait for the trap: if the network is gone, the run can then still go on.
+  if (!(`session_${name}` in early.exports)) ensureCoreCompleteSync();
+  const result = onEitherCore(method);
+  run.tick = run.session.now();
+  return result;
+}
+
+/** Makes a call, and repeats it on the whole core if the first core lacks its code. */
+export function onEitherCore<T>(attempt: () => T): T {
+  if (early === undefined) return attempt();
+  try {
+    return attempt();
+  } catch {
+    ensureCoreCompleteSync();
+    return attempt();
+  }
+}
+
+/** Resolves when the whole core is in use. Rejects with code `load`; a later attempt may succeed. */
+export async function wholeCore(): Promise<void> {
+  if (early === undefined) return;
+  fetching ??= compile(early.whole)
+    .then(moveTo, absent)
+    .finally(() => (fetching = undefined));
+  await fetching;
+}
+
+/** The same at once, because a call cannot wait. Throws with code `load`. */
+export function ensureCoreCompleteSync(): void {
+  if (early !== undefined) moveTo(compileSync(early.whole));
+}
+
+export function isCoreWhole(): boolean {
+  return early === undefined;
+}
+
+async function compile(address: string): Promise<WebAssembly.Module> {
+  const response = await fetch(address);
   if (!response.ok) throw new Error(`status ${response.status}`);
   return WebAssembly.compile(await response.arrayBuffer());
 }
 
-/** A call needs the rest before it has been fetched. Only a synchronous request can complete the call. */
-function joinAtOnce(): void {
-  if (place === undefined) return;
-  const request = new XMLHttpRequest();
+function compileSync(address: string): WebAssembly.Module {
   try {
-    request.open('GET', place, false);
+    const request = new XMLHttpRequest();
+    request.open('GET', address, false);
     request.overrideMimeType('text/plain; charset=x-user-defined'); // one character per byte
     request.send();
+    if (request.status !== 200) throw new Error(`status ${request.status}`);
+    return new WebAssembly.Module(Uint8Array.from(request.responseText, (byte) => byte.charCodeAt(0)));
   } catch (error) {
-    throw absent(error);
+    return absent(error);
   }
-  if (request.status !== 200) throw absent(`status ${request.status}`);
-  join(new WebAssembly.Module(Uint8Array.from(request.responseText, (byte) => byte.charCodeAt(0))));
 }
 
-function join(module: WebAssembly.Module): void {
-  if (isThere || first === undefined) return;
-  const exports = first.exports();
-  new WebAssembly.Instance(module, { ...first.imports, first: exports });
-  isThere = true;
-  const joined = exports['joined'];
-  if (joined instanceof WebAssembly.Global) joined.value = 1;
+function moveTo(module: WebAssembly.Module): void {
+  if (early === undefined) return;
+  const { glue, runs } = early;
+  early = undefined;
+  for (const { session } of runs) discard(session);
+  glue.initSync({ module });
+  for (const run of runs) {
+    run.session = run.begin();
+    run.session.advance(run.tick, Infinity);
+  }
 }
 
-function absent(error: unknown): Error {
+/** Frees a session of the first core, so that the garbage collector does not free its address in the whole core. */
+function discard(session: Session): void {
+  try {
+    session.free();
+  } catch {
+    // The first core lacks that code. Its memory is dropped as a whole.
+  }
+}
+
+function absent(error: unknown): never {
   const detail = error instanceof Error ? error.message : String(error);
-  return Object.assign(new Error(`The rest of the core could not be fetched: ${detail}`), { code: 'load' });
+  throw new LabError({ code: 'load' }, `The rest of the core could not be fetched: ${detail}`);
 }

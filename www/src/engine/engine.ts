@@ -27,7 +27,7 @@ import type {
 } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import type { ExplorationView, FindingView, HistoryFile, Shrinker, ShrinkView } from '../../../wasm/pkg/tools/kvraft_tools.js';
 import { decodeFrame, type ClusterView } from './frame.ts';
-import { ensureCoreCompleteSync, fetchRest } from './deferred-core.ts';
+import { ensureCoreCompleteSync, movable, onEitherCore, startCore, wholeCore } from './deferred-core.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
 import { PastCommits, type PastCommit } from './past-commit.ts';
 import { LabError, toLabError } from './errors.ts';
@@ -119,28 +119,33 @@ export interface Tools {
 }
 
 /**
- * Loads the core, once; as `compile` has it, if it is not fetched from beside its glue. Where it comes in two halves,
- * the other one is fetched beside the first if the core is wanted `whole`; see deferred-core.ts. Rejects with code `load` when the
- * browser cannot fetch or run it.
+ * Loads the core, once; as `compile` has it, if it is not fetched from beside its glue. Unless it is wanted `whole`, it
+ * may be the first core of deferred-core.ts. Rejects with code `load` when the browser cannot fetch or run it.
  */
-export const loadCore = /* @__PURE__ */ once(async (whole: boolean, compile?: () => Promise<WebAssembly.Module>): Promise<Core> => {
+export async function loadCore(whole: boolean, compile?: () => Promise<WebAssembly.Module>): Promise<Core> {
+  const core = await loadAnyCore(compile);
+  if (whole) await wholeCore();
+  return core;
+}
+
+const loadAnyCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebAssembly.Module>): Promise<Core> => {
   const wasm = await import('../../../wasm/pkg/page/kvraft_wasm.js');
-  if (whole) fetchRest();
-  await (compile === undefined ? wasm.default() : wasm.default({ module_or_path: await compile() }));
+  await (compile === undefined ? startCore(wasm) : wasm.default({ module_or_path: await compile() }));
   return {
     start: ({ settings = {}, ...options }) =>
       guard(() => {
         // It refuses sizes that the page cannot show, whatever the settings.
-        const plain = new wasm.Session({ ...options, request_timeout: REQUEST_TIMEOUT });
+        const plain = movable(() => new wasm.Session({ ...options, request_timeout: REQUEST_TIMEOUT }));
         if (Object.keys(settings).length === 0) return new Engine(plain);
         plain.free();
+        ensureCoreCompleteSync();
         return new Engine(wasm.Session.play(fileOf({ ...options, settings })));
       }),
     play: (json) => wholly(() => new Engine(wasm.Session.play(json))),
     openLink: (link) => wholly(() => new Engine(wasm.Session.open_link(link))),
     recognize: (bytes) => wholly(() => wasm.recognize(bytes)),
-    randomSeed: () => wasm.random_seed(),
-    quote: (word) => wasm.quote(word),
+    randomSeed: () => onEitherCore(() => wasm.random_seed()),
+    quote: (word) => wholly(() => wasm.quote(word)),
     typedLines: (text) => wholly(() => wasm.typed_lines(text)),
     challenge: (json) => wholly(() => new wasm.Challenge(json)),
   };
@@ -178,7 +183,7 @@ function guard<T>(call: () => T): T {
   }
 }
 
-/** The same of what a first visit does without: were it to fail half done, the run would be lost. */
+/** The same for a call that needs the whole core. */
 function wholly<T>(call: () => T): T {
   return guard(() => {
     ensureCoreCompleteSync();

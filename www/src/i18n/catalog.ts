@@ -8,7 +8,12 @@ export interface Catalog<English extends Texts> {
   add(texts: Texts): void;
 }
 
-export function catalog<English extends Texts>(language: string, texts: Texts<keyof English & string>): Catalog<English> {
+/** A text that is missing is taken from `fallback`. */
+export function catalog<English extends Texts>(
+  language: string,
+  texts: Texts<keyof English & string>,
+  fallback?: Catalog<English>,
+): Catalog<English> {
   const all: Record<string, Compiled | undefined> = { ...texts };
   let plurals: Intl.PluralRules | undefined;
   const filled = (text: Compiled, params: Params): string => {
@@ -24,6 +29,7 @@ export function catalog<English extends Texts>(language: string, texts: Texts<ke
     });
     return words.join('');
   };
-  const say = (key: string, params: Params = {}): string => filled(all[key] ?? key, params);
+  const other = fallback?.say as ((key: string, params: Params) => string) | undefined;
+  const say = (key: string, params: Params = {}): string => filled(all[key] ?? other?.(key, params) ?? key, params);
   return { say: say as Say<English>, add: (more) => void Object.assign(all, more) };
 }

@@ -1,5 +1,5 @@
 /** Texts in the reader's language, with type-checked keys and values. */
-import { en, type TextKey } from './en.ts';
+import type { en, TextKey } from './en.ts';
 import type { Language } from './language.ts';
 import { catalog, type Catalog } from './catalog.ts';
 import type { Filling, Params, Say, Texts } from './message.ts';
@@ -11,36 +11,52 @@ export type { Filling, Language, Params, Say, TextKey };
 export type EnglishTexts = typeof en;
 export type Translate = Say<EnglishTexts>;
 
-/** The page contains the English texts; other languages are fetched on demand. */
-const english: Catalog<EnglishTexts> = catalog<EnglishTexts>('en', en);
+/** Empty until english.ts is loaded: a first visit fetches only its own language. */
+const english: Catalog<EnglishTexts> = catalog<EnglishTexts>('en', {} as EnglishTexts);
+/** The texts of a first visit, in any language. */
+let first: Texts = {};
 const loaded = new Map<Language, Catalog<EnglishTexts>>([['en', english]]);
 
 /** The errors and violations of each language except English, whose sentences come from the core. */
 const tellers = new Map<Language, Tell>();
 const tellersOfBreaches = new Map<Translate, Tell>();
 
-/** Loads a language. The page stays English if its texts cannot be fetched. */
-export async function loadLanguage(language: Language): Promise<void> {
-  if (loaded.has(language)) return;
-  try {
-    const { zhCN, tell, tellBreach } = await import('./zh-cn.ts');
-    const chinese = catalog<EnglishTexts>('zh-CN', zhCN);
-    loaded.set('zh-CN', chinese);
-    tellers.set('zh-CN', tell);
-    tellersOfBreaches.set(chinese.say, tellBreach);
-  } catch {
-    // Keep the current language.
-  }
+export function addEnglish(texts: EnglishTexts): void {
+  first = texts;
+  english.add(texts);
 }
 
-/** Returns the same function for a language every time, so a different function tells a view to render again. */
+/** Loads only the texts of the first screen; `loadLanguage` adds the others. */
+export async function loadFirstTexts(language: Language): Promise<void> {
+  const fetched = language === 'en' ? undefined : await import('./zh-cn-first.ts').catch(() => undefined);
+  if (fetched === undefined) return loadLanguage('en');
+  if (loaded.has(language)) return;
+  first = fetched.first;
+  loaded.set(language, catalog<EnglishTexts>(language, fetched.first, english));
+}
+
+/** Loads all of a language, and English. The page stays as it is if the texts cannot be fetched. */
+export async function loadLanguage(language: Language): Promise<void> {
+  await Promise.allSettled([import('./english.ts'), language === 'zh-CN' && loadChinese()]);
+}
+
+async function loadChinese(): Promise<void> {
+  const { zhCN, tell, tellBreach } = await import('./zh-cn.ts');
+  if (tellers.has('zh-CN')) return;
+  const chinese = catalog<EnglishTexts>('zh-CN', zhCN);
+  loaded.set('zh-CN', chinese);
+  tellers.set('zh-CN', tell);
+  tellersOfBreaches.set(chinese.say, tellBreach);
+}
+
+/** Returns the same function until more of the language is loaded, so a different function tells a view to render again. */
 export function translator(language: Language): Translate {
   return (loaded.get(language) ?? english).say;
 }
 
 /**
- * Adds English texts that are fetched later; other languages are fetched as a whole. Returns a function that accepts
- * their keys.
+ * Adds English texts that are fetched later; `loadLanguage` has those of other languages. Returns a function that
+ * accepts their keys.
  */
 export function withTexts<Later extends Texts>(texts: Later): (t: Translate) => Say<Later> {
   english.add(texts);
@@ -49,7 +65,7 @@ export function withTexts<Later extends Texts>(texts: Later): (t: Translate) => 
 
 /** Whether a key has a text: events and errors may contain words that this page does not know yet. */
 export function isTextKey(key: string): key is TextKey {
-  return Object.hasOwn(en, key);
+  return Object.hasOwn(first, key);
 }
 
 /** The text of an error in the reader's language, without its place in a file. */

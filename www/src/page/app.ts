@@ -4,7 +4,7 @@ import { choicesFor } from '../simulation/run-address.ts';
 import { faultsOf } from '../engine/settings.ts';
 import { LabError } from '../engine/errors.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
-import { loadLanguage, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
+import { loadFirstTexts, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
 import { preferredLanguage, type Language } from '../i18n/language.ts';
 import { followViews } from '../controller/view-handlers.ts';
 import { onPageKey } from '../controller/keyboard.ts';
@@ -184,7 +184,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.names = false;
     this.panelsLoaded = false;
     this.#screen = new CalmScreen(this, this.#lab, this.#presenter, (bug) => void this.#showBeside(bug));
-    this.#texts = loadLanguage(this.language).then(() => {
+    this.#texts = loadFirstTexts(this.language).then(() => {
       this.#readable = true;
     });
     this.#presenter.level = recalledLevel();

@@ -1,5 +1,7 @@
 /** Starts the page: with the run in its address, with the stored one, or with a new one. */
+import { wholeCore } from '../engine/deferred-core.ts';
 import { LabError, toLabError } from '../engine/errors.ts';
+import { loadFirstTexts, loadLanguage } from '../i18n/translate.ts';
 import { isReload, recalledRun } from '../simulation/browser-storage.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { readLink } from '../simulation/run-link.ts';
@@ -8,6 +10,7 @@ import { openAt } from '../simulation/shared-run.ts';
 import { linkIn, type PageOptions } from '../simulation/url-options.ts';
 import { OVERTURE_SEED } from './calm/overture.ts';
 import type { CalmScreen } from './calm/screen.ts';
+import { firstInput } from './first-input.ts';
 import type { LessonHost } from './lesson-host.ts';
 import { LINK, type Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
@@ -48,8 +51,12 @@ export async function startPage(
   const kept = isReload() && !guided ? recalledRun(location.search + location.hash) : undefined;
   const plain = !guided && kept === undefined && link === undefined && fetched === undefined && !isSet;
   const introduces = plain && screen.isShown && location.search + location.hash === '';
+  const isBare = plain && screen.isBare && location.hash === '' && page.problems.length === 0;
+  await (isBare ? loadFirstTexts : loadLanguage)(page.language);
   await lab.open({ servers, clients }, introduces ? OVERTURE_SEED : seed, plain ? undefined : begin);
-  const panels = loadPanels(page, lab);
+  const later = firstInput(page.ownerDocument);
+  void later.then(wholeCore).catch(() => undefined); // the call that needs it reports the failure
+  const panels = loadPanels(page, lab, screen, isBare ? later : undefined);
   const ready = lab.load.kind === 'ready';
   const back = ready && typeof kept === 'object' && lab.resume(kept);
   if (kept !== undefined && !back) page.note = 'note.not-restored';
@@ -62,15 +69,17 @@ export async function startPage(
     page.guide?.kind === 'lesson';
   if (still) lab.playback.pause();
   else if (ready) lab.playback.play();
-  if (introduces && ready) void screen.director.introduce(still);
+  if (introduces && ready) void screen.director.introduce(still, later);
   await panels;
 }
 
-/** Loads the panels after the cluster has been drawn, because the cluster matters most. */
-async function loadPanels(page: PageState, lab: Lab): Promise<void> {
+/** Loads the panels after the cluster has been drawn, because it matters most; closed ones `later`, if that is given. */
+async function loadPanels(page: PageState, lab: Lab, screen: CalmScreen, later: Promise<void> | undefined): Promise<void> {
   await nextFrameDrawn();
+  // The page has a note for a part that is missing.
+  void later?.then(() => Promise.all([import('./panels.ts'), loadLanguage(page.language)])).then(screen.refill, () => undefined);
   try {
-    await import('./panels.ts');
+    await Promise.all([import('./open-panels.ts'), later === undefined && import('./panels.ts')]);
   } catch (error) {
     lab.fail('load', error);
     return;

@@ -12,7 +12,6 @@ import { translator, type Translate } from '../i18n/translate.ts';
 import { CLIENTS_MAX, SERVERS_MAX } from './url-options.ts';
 import type { Language } from '../i18n/language.ts';
 import { Playback, SPEED_DEFAULT, type Moment } from './playback.ts';
-import { wholeCore } from '../engine/deferred-core.ts';
 import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
 import type { KeptRun } from './browser-storage.ts';
 import { figureParts, rehearse, storyOf, withSeed, type FigurePart, type Story } from './scenario.ts';
@@ -151,7 +150,6 @@ export class Lab {
     this.onchange();
     try {
       this.#core = await loadCore(first !== undefined);
-      if (first !== undefined) await wholeCore();
       const begun = (await first?.()) ?? false;
       this.load = { kind: 'ready' };
       if (begun) this.onchange();

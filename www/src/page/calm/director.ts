@@ -1,6 +1,6 @@
 /** Directs the run on the calm screen: its introduction, its pace, its headline, and actions that wait. No DOM. */
 import { FLOWS_FROM } from '../../cluster/message-flows.ts';
-import { wholeCore } from '../../engine/deferred-core.ts';
+import { isCoreWhole, wholeCore } from '../../engine/deferred-core.ts';
 import type { ViolationView } from '../../engine/engine.ts';
 import { leaderOf } from '../../engine/frame.ts';
 import { glyphOf } from '../../narration/message-text.ts';
@@ -29,6 +29,8 @@ export class Director {
   situation: Situation | undefined;
   /** The action that waits for a leader. */
   pending: Step | undefined;
+  /** The action that waits for the whole core. */
+  delayed: Step | undefined;
   /** The violation for the headline. */
   violation: ViolationView | undefined;
   readonly scenario: ScenarioPace;
@@ -58,9 +60,10 @@ export class Director {
     this.#lab.playback.speed = speed;
   };
 
-  /** Starts the introduction. Resolves when it has all it needs; without the rest of the core the run just goes on. */
-  async introduce(isStill: boolean): Promise<void> {
+  /** Starts the introduction. It fetches the whole core `later`, and resolves then; without it the run just goes on. */
+  async introduce(isStill: boolean, later?: Promise<void>): Promise<void> {
     this.#overture = new Overture(this.#lab);
+    if (!isStill) await later;
     await this.#prepare(isStill);
   }
 
@@ -81,6 +84,18 @@ export class Director {
 
   /** Executes a step, at once or when there is a leader, and lets time run. */
   act(step: Step): void {
+    if (isCoreWhole()) return this.#act(step);
+    // On a slow line the picture keeps moving until the whole core is there.
+    const act = (): void => {
+      this.delayed = undefined;
+      this.#act(step);
+    };
+    if (this.delayed !== step) void wholeCore().then(act, act);
+    this.delayed = step;
+    this.#lab.onchange();
+  }
+
+  #act(step: Step): void {
     const lab = this.#lab;
     const lines = linesOf(step, lab);
     this.#overture = undefined;

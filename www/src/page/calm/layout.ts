@@ -48,7 +48,7 @@ export function calmLayout(page: PageState, lab: Lab, screen: CalmScreen, conten
         ${ACTIONS.map(
           ([step, icon]) => html`<button
             data-testid="act-${step}"
-            class=${director.pending === step ? 'pending' : ''}
+            class=${(director.delayed ?? director.pending) === step ? 'pending' : ''}
             aria-pressed=${step === 'lose' ? 0 < lab.loss : nothing}
             ?disabled=${isOff(step)}
             @click=${press(step)}

@@ -31,7 +31,7 @@ const BEATS: readonly Beat[] = [
 ];
 
 export class Overture {
-  /** Whether the half of the core that executes commands has arrived. Until then time waits at the first command. */
+  /** Whether the whole core, which executes commands, has arrived. Until then time waits at the first command. */
   canAct = false;
   readonly #lab: Lab;
   #beat = 0;

@@ -64,6 +64,17 @@ export class CalmScreen implements ReactiveController {
     return !this.choices.has('panels') && this.#page.guide === undefined;
   }
 
+  /** Whether the reader has opened nothing besides what a first visit shows. */
+  get isBare(): boolean {
+    return this.isShown && this.choices.toString() === '';
+  }
+
+  /** Fills panels whose code has just arrived. */
+  readonly refill = (): void => {
+    this.#presenter.refill();
+    this.#page.requestUpdate();
+  };
+
   get showsJudges(): boolean {
     return this.#isAlarmed || this.choices.has('judges');
   }
