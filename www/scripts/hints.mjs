@@ -6,7 +6,7 @@ const PAGE = '/index.html';
 
 /**
  * Runs in the document's head. A wrong guess only costs time: src/page/core-files.ts uses the core that is fetched
- * here, and the page fetches whatever else it needs.
+ * here, and the page fetches whatever else it needs. Also decides on the picture of src/page/still.css.
  */
 function preload({ first, whole, english, chinese }) {
   const hint = (facts) => document.head.appendChild(Object.assign(document.createElement('link'), { crossOrigin: '', ...facts }));
@@ -17,15 +17,19 @@ function preload({ first, whole, english, chinese }) {
     performance.getEntriesByType('navigation')[0]?.type === 'navigate';
   let language = query.get('lang');
   let view = null;
+  const root = document.documentElement;
   try {
     language ??= localStorage.getItem('kvraft-lab.lang');
     view = localStorage.getItem('kvraft-lab.view');
+    root.dataset.theme = query.get('theme') ?? localStorage.getItem('kvraft-lab.theme') ?? 'auto';
   } catch {}
   const isSmall = isPlain && !/space-time|history/.test(view);
   const core = hint({ rel: 'preload', as: 'fetch', href: isSmall ? first : whole });
   if (isSmall) core.dataset.wholeCore = whole;
   language ??= navigator.languages.find((tag) => /^(en|zh)/i.test(tag));
-  hint({ rel: 'modulepreload', href: /^zh/i.test(language) ? chinese : english });
+  root.lang = /^zh/i.test(language) ? 'zh-CN' : 'en';
+  hint({ rel: 'modulepreload', href: root.lang === 'en' ? english : chinese });
+  root.toggleAttribute('data-introduces', isPlain && !view && location.search === '');
 }
 
 /** @returns {import('vite').Plugin} */

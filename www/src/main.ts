@@ -15,4 +15,12 @@ if (app !== null) {
   // Vite reports every part that could not be loaded.
   addEventListener('vite:preloadError', () => (app.note = 'note.part-missing'));
   keepOffline(app.ready);
+  uncover(app);
+}
+
+/** Removes the still picture of index.html when the page has something to show. */
+function uncover(page: KvraftApp): void {
+  const still = document.getElementById('still');
+  if (page.loadState === 'loading' && 'introduces' in document.documentElement.dataset) requestAnimationFrame(() => uncover(page));
+  else still?.remove();
 }
