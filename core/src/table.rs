@@ -91,6 +91,11 @@ impl<T> Table<T> {
         Some(removed.item)
     }
 
+    /// The sum of a number over all items.
+    pub fn sum(&self, number: impl Fn(&T) -> usize) -> usize {
+        self.items.iter().map(|one| number(&one.item)).sum()
+    }
+
     /// All items, sorted. No two of them may be equal in this order.
     pub fn sorted_by(&self, order: impl Fn(&T, &T) -> Ordering) -> Vec<&T> {
         let mut items: Vec<&T> = self.items.iter().map(|one| &one.item).collect();

@@ -206,6 +206,16 @@ impl<T: Clone> Tape<T> {
         self.drop_first(0);
     }
 
+    /// Keeps the items whose mark is true. Those before the first false mark stay shared.
+    pub fn retain_marked(&mut self, marks: &[bool]) {
+        let Some(first) = marks.iter().position(|mark| !mark) else { return };
+        let later = self.range(first..self.len()).zip(&marks[first..]);
+        let later: Vec<T> =
+            later.filter(|(_, mark)| **mark).map(|(item, _)| item.clone()).collect();
+        self.truncate(first);
+        self.extend_from_slice(&later);
+    }
+
     /// A mutable reference to an item. If the item is shared, its chunk is copied first.
     pub fn get_mut(&mut self, at: usize) -> Option<&mut T> {
         let at = at.checked_add(self.gone)?;

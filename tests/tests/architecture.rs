@@ -20,7 +20,10 @@ const ARROWS: [(&str, &[&str]); 26] = [
     ("raft", &["types", "rng", "tape", "sorted", "canon"]),
     ("kv", &["types", "raft", "hash", "table", "sorted", "canon"]),
     ("sim", &["types", "sentence", "rng", "hash", "tape", "sorted", "canon", "raft", "kv"]),
-    ("check", &["types", "sentence", "hash", "tape", "sorted", "canon", "raft", "kv", "sim"]),
+    (
+        "check",
+        &["types", "sentence", "hash", "tape", "table", "sorted", "canon", "raft", "kv", "sim"],
+    ),
     ("history", &["encoding", "sorted", "kv", "check"]),
     ("trace", &["types", "raft", "kv", "sim"]),
     ("console", &["types", "sentence", "kv", "sim"]),

@@ -2,20 +2,20 @@
 //! committed, and no two servers ever consider different entries at the same index committed.
 
 use super::breach::Breach;
+use super::by_index::FirstEntries;
 use super::facts::Facts;
 use super::property::Property;
 use super::report::Report;
 use crate::canon::{Canonical, Writer};
 use crate::raft::Event;
 use crate::sim::World;
-use crate::tape::Tape;
 use crate::types::{EntryId, LogIndex, NodeId};
 
 /// History variable: for each index up to the highest committed one, the entry, and the server that
 /// first knew it to be committed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CommittedImmutable {
-    committed: Tape<(NodeId, EntryId)>,
+    committed: FirstEntries,
 }
 
 impl CommittedImmutable {
@@ -55,7 +55,7 @@ impl CommittedImmutable {
         report.checked(Property::CommittedImmutable);
         let at = usize::try_from(id.index.previous().0).expect("logs fit into memory");
         match self.committed.get(at) {
-            Some(&(first, first_id)) if first_id != id && first_id != EntryId::ZERO => {
+            Some((first, first_id)) if first_id != id && first_id != EntryId::ZERO => {
                 report.breach(Breach::CommittedDifferent { server, id, first, first_id });
             }
             Some(_) => {}
@@ -63,9 +63,9 @@ impl CommittedImmutable {
                 // The entries covered by a snapshot that was on a disk from the start were never
                 // seen.
                 while self.committed.len() < at {
-                    self.committed.push((server, EntryId::ZERO));
+                    self.committed.push(server, EntryId::ZERO);
                 }
-                self.committed.push((server, id));
+                self.committed.push(server, id);
             }
         }
     }
@@ -73,6 +73,6 @@ impl CommittedImmutable {
 
 impl Canonical for CommittedImmutable {
     fn write(&self, out: &mut Writer<'_>) {
-        out.list(&self.committed, |out, (_, id)| id.write(out));
+        out.list(self.committed.ids(), |out, id| id.write(out));
     }
 }

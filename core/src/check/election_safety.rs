@@ -16,6 +16,10 @@ pub(super) struct ElectionSafety {
 }
 
 impl ElectionSafety {
+    pub(super) fn own_bytes(&self) -> u64 {
+        (self.leaders.len() * size_of::<(Term, NodeId)>()) as u64
+    }
+
     pub(super) fn observe(&mut self, server: NodeId, event: &raft::Event, report: &mut Report) {
         if let raft::Event::BecameLeader { term } = *event {
             report.checked(Property::ElectionSafety);

@@ -25,6 +25,10 @@ pub(super) struct LeaderCompleteness {
 }
 
 impl LeaderCompleteness {
+    pub(super) fn own_bytes(&self) -> u64 {
+        (self.committed.len() * size_of::<(Term, EntryId)>()) as u64
+    }
+
     pub(super) fn observe(
         &mut self,
         world: &World,

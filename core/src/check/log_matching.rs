@@ -5,6 +5,7 @@
 //! entry with this index and term had the same command in it, and the same term before it.
 
 use super::breach::Breach;
+use super::by_index::Sparse;
 use super::property::Property;
 use super::report::Report;
 use crate::canon::{Canonical, Writer};
@@ -12,14 +13,14 @@ use crate::kv::Op;
 use crate::raft::{Event, Payload};
 use crate::sim::World;
 use crate::sorted::SortedMap;
-use crate::tape::Tape;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
+use std::ops::Range;
 use std::sync::Arc;
 
 /// History variable: every entry that was ever in a log, by index.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogMatching {
-    known: Tape<Option<Known>>,
+    known: Sparse<Option<Known>>,
     /// Later entries of the same indexes, from other terms.
     others: SortedMap<LogIndex, Vec<Known>>,
 }
@@ -33,7 +34,16 @@ struct Known {
 
 impl LogMatching {
     pub(super) fn own_bytes(&self) -> u64 {
-        self.known.own_bytes() as u64
+        let other = size_of::<(LogIndex, Vec<Known>, Known)>();
+        (self.known.own_bytes() + self.others.len() * other) as u64
+    }
+
+    pub(super) fn keep_only(&mut self, needed: &[Range<usize>]) {
+        self.known.keep_only(needed);
+        self.others.retain(|index, _| {
+            let at = usize::try_from(index.previous().0).expect("logs fit into memory");
+            needed.iter().any(|span| span.contains(&at))
+        });
     }
 
     pub(super) fn observe(
@@ -94,7 +104,7 @@ impl LogMatching {
 
     /// What is known about the entry with this index and term.
     fn known(&self, at: usize, index: LogIndex, term: Term) -> Option<&Known> {
-        let first = self.known.get(at)?.as_ref().filter(|known| known.term == term);
+        let first = self.known.get(at).and_then(Option::as_ref).filter(|known| known.term == term);
         first.or_else(|| self.others.get(&index)?.iter().find(|known| known.term == term))
     }
 
@@ -103,10 +113,12 @@ impl LogMatching {
         while self.known.len() < at {
             self.known.push(None);
         }
+        if self.known.len() == at {
+            return self.known.push(Some(known));
+        }
         match self.known.get_mut(at) {
-            None => self.known.push(Some(known)),
             Some(first @ None) => *first = Some(known),
-            Some(Some(_)) => self.others.get_or_default(index).push(known),
+            None | Some(Some(_)) => self.others.get_or_default(index).push(known),
         }
     }
 }
@@ -122,7 +134,8 @@ fn same(a: &Payload<Op>, b: &Payload<Op>) -> bool {
 impl Canonical for LogMatching {
     fn write(&self, out: &mut Writer<'_>) {
         out.length(self.known.len());
-        for (index, first) in (1..).map(LogIndex).zip(&self.known) {
+        for (index, at) in (1..).map(LogIndex).zip(0..self.known.len()) {
+            let first = self.known.get(at).unwrap_or(&None);
             let others = self.others.get(&index).map(Vec::as_slice).unwrap_or_default();
             out.set(first.iter().chain(others), |out, known| {
                 known.term.write(out);

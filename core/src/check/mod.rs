@@ -37,6 +37,7 @@
 
 mod breach;
 mod breach_text;
+mod by_index;
 mod facts;
 mod property;
 mod report;
@@ -100,7 +101,8 @@ pub use report::{Report, VIOLATIONS_KEPT, Violation};
 use crate::canon::{Canonical, Writer};
 use crate::kv::Applied;
 use crate::raft;
-use crate::sim::{Address, Event, Node, Summary, World};
+use crate::sim::{Address, Event, Node, Operation, Summary, World};
+use crate::tape::Tape;
 use crate::types::{EntryId, NodeId};
 use calm::Calm;
 use committed_immutable::CommittedImmutable;
@@ -177,7 +179,25 @@ impl Checker {
             + self.state_machine_safety.own_bytes()
             + self.replicas_equal.own_bytes()
             + self.committed_immutable.own_bytes()
+            + self.election_safety.own_bytes()
+            + self.leader_completeness.own_bytes()
             + self.live.own_bytes()
+    }
+
+    /// Ends a round of `compact auto`: forgets the commands and digests of entries that no longer
+    /// exist anywhere. A new entry at such an index is still reported, because the ids of committed
+    /// and applied entries and the leaders of all terms stay. Returns which calls are still needed.
+    pub(crate) fn forget(&mut self, world: &World) -> Vec<bool> {
+        let needed = by_index::positions(world.index_spans());
+        self.log_matching.keep_only(&needed);
+        self.replicas_equal.keep_only(&needed);
+        self.live.shorten(world.history(), world.calls_kept(), &mut self.report)
+    }
+
+    /// For each call, whether it is among the `recent` latest ones, explains them, or proves a
+    /// violation.
+    pub(crate) fn needed_calls(&self, history: &Tape<Operation>, recent: usize) -> Vec<bool> {
+        self.live.needed(history, recent)
     }
 
     /// Writes the canonical form of the history variables, except those about the clients' history

@@ -2,23 +2,28 @@
 //! the same store.
 
 use super::breach::Breach;
+use super::by_index::Sparse;
 use super::property::Property;
 use super::report::Report;
 use crate::canon::{Canonical, Writer};
 use crate::kv::Applied;
-use crate::tape::Tape;
 use crate::types::{EntryId, LogIndex, NodeId};
+use std::ops::Range;
 
 /// History variable: the digest of the store after each index, from the first server that applied
 /// it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReplicasEqual {
-    digests: Tape<(NodeId, u64)>,
+    digests: Sparse<(NodeId, u64)>,
 }
 
 impl ReplicasEqual {
     pub(super) fn own_bytes(&self) -> u64 {
         self.digests.own_bytes() as u64
+    }
+
+    pub(super) fn keep_only(&mut self, needed: &[Range<usize>]) {
+        self.digests.keep_only(needed);
     }
 
     /// `news` is true if no server has applied this index before.
@@ -60,6 +65,7 @@ impl ReplicasEqual {
 
 impl Canonical for ReplicasEqual {
     fn write(&self, out: &mut Writer<'_>) {
-        out.list(&self.digests, |out, (_, digest)| out.number(*digest));
+        let digest = |at| self.digests.get(at).map_or(0, |(_, digest)| *digest);
+        out.list(0..self.digests.len(), |out, at| out.number(digest(at)));
     }
 }

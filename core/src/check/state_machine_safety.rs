@@ -2,17 +2,17 @@
 //! state machine, no other server will ever apply a different log entry for the same index.
 
 use super::breach::Breach;
+use super::by_index::FirstEntries;
 use super::property::Property;
 use super::report::Report;
 use crate::canon::{Canonical, Writer};
 use crate::kv::Applied;
-use crate::tape::Tape;
-use crate::types::{EntryId, NodeId};
+use crate::types::NodeId;
 
 /// History variable: for each index, the entry applied there first, and by which server.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StateMachineSafety {
-    applied: Tape<(NodeId, EntryId)>,
+    applied: FirstEntries,
 }
 
 impl StateMachineSafety {
@@ -26,13 +26,13 @@ impl StateMachineSafety {
         let at = usize::try_from(id.index.previous().0).expect("logs fit into memory");
         match self.applied.get(at) {
             // Entries with the same index and term are the same entry, which `log_matching` checks.
-            Some(&(first, first_id)) if first_id != id => {
+            Some((first, first_id)) if first_id != id => {
                 report.breach(Breach::AppliedDifferent { server, id, first, first_id });
             }
             Some(_) => {}
             // Servers apply entries in order from index 1 on, so the first server to apply this
             // index extends the list by one.
-            None => self.applied.push((server, id)),
+            None => self.applied.push(server, id),
         }
     }
 }
@@ -40,6 +40,6 @@ impl StateMachineSafety {
 impl Canonical for StateMachineSafety {
     fn write(&self, out: &mut Writer<'_>) {
         // Which server was first matters only for the report.
-        out.list(&self.applied, |out, (_, id)| id.write(out));
+        out.list(self.applied.ids(), |out, id| id.write(out));
     }
 }

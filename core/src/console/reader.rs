@@ -118,6 +118,9 @@ impl<'a> Reader<'a> {
         if verb == "members" {
             return self.members();
         }
+        if verb == "compact" && self.takes("auto") {
+            return Ok(Action::COMPACT_AUTO);
+        }
         if let Some(fault) = DiskFault::ALL.into_iter().find(|fault| fault.word() == verb) {
             let server = self.server()?;
             let on = self.one_of(expected::ON_OFF, &[("on", true), ("off", false)])?;

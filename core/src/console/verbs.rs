@@ -14,7 +14,7 @@ pub const VERBS: &[(&str, &str)] = &[
     ("timeout", "SERVER"),
     ("heartbeat", "SERVER"),
     ("transfer", "SERVER"),
-    ("compact", "SERVER"),
+    ("compact", "SERVER|auto"),
     ("wipe", "SERVER"),
     ("members", "SERVERS learners SERVERS"),
     ("isolate", "SERVER"),

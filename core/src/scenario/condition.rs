@@ -287,7 +287,11 @@ impl Condition {
             Self::Violation(None) => !scene.report.is_clean(),
             Self::Violation(Some(property)) => scene.report.breaches(*property) > 0,
             Self::Linearizable(expected) => {
-                match linearizability::check(scene.world.history(), SEARCH_STEPS) {
+                let verdict = match scene.world.calls_removed() {
+                    0 => linearizability::check(scene.world.history(), SEARCH_STEPS),
+                    _ => linearizability::check_shortened(scene.world.history(), SEARCH_STEPS),
+                };
+                match verdict {
                     Verdict::Linearizable => *expected,
                     Verdict::Illegal { .. } => !*expected,
                     Verdict::Unknown { .. } => false,

@@ -8,6 +8,10 @@ mod run;
 
 mod timeline;
 
+mod keyframes;
+
+mod long_run;
+
 mod past;
 
 mod reader;
@@ -17,6 +21,7 @@ mod life;
 mod export;
 
 pub use life::{EntryStage, Life, Moment, Story};
+pub use long_run::CallWindow;
 pub use reader::{Difference, Reader};
 pub use record::{Happened, LineError, Recorded};
 pub use run::Place;
@@ -32,10 +37,10 @@ use crate::kv::Command;
 use crate::scenario::{Condition, Scenario, Scene, Script, Told, Trouble, Verdict};
 use crate::sim::{Action, ActionError, Outcome, Setup, Workload, World};
 use crate::types::{ClientId, EntryId, NodeId, Tick};
+use keyframes::Keyframes;
 use run::Run;
 use std::collections::VecDeque;
 use std::sync::Arc;
-use timeline::Keyframes;
 
 /// How many events a session remembers by default.
 pub const EVENTS_KEPT: usize = 20_000;
@@ -63,6 +68,8 @@ pub struct Session {
     events_kept: usize,
     /// The condition at which time stops, and whether it has become true.
     stop: Option<(Condition, bool)>,
+    /// See [`Self::compact_after`].
+    backlog_max: u64,
 }
 
 impl Session {
@@ -98,6 +105,7 @@ impl Session {
             first_kept: 0,
             events_kept: EVENTS_KEPT,
             stop: None,
+            backlog_max: u64::MAX,
         }
     }
 
@@ -182,6 +190,9 @@ impl Session {
 
     /// Advances up to `end` or `most` events, as long as only the judges need to see the events.
     fn skip_routine(&mut self, end: Tick, most: u64) {
+        if self.backlog_max != u64::MAX || self.world().compacts() {
+            return;
+        }
         let until = self.run.undisturbed_until(&self.branch().recording).min(end.plus(1));
         loop {
             self.run.skip_routine(until, most.min(self.next_keyframe));
@@ -218,7 +229,7 @@ impl Session {
 
     /// Executes one thing that is due up to `end`, and records its events.
     fn proceed(&mut self, end: Tick) -> bool {
-        if self.event_count() >= self.next_keyframe {
+        if self.event_count() >= self.next_keyframe || self.run.has_just_shrunk() {
             self.keep_keyframe();
         }
         let recording = &self.branches[self.current.position()].recording;
@@ -229,6 +240,9 @@ impl Session {
             return false;
         }
         self.take_note();
+        if self.world().backlog() >= self.backlog_max {
+            self.start_compacting();
+        }
         true
     }
 
@@ -265,7 +279,8 @@ impl Session {
         if before < self.branch().end {
             self.begin_branch(before);
         }
-        let recorded = Recorded { tick: before.tick, after, action, scripted: false };
+        let recorded =
+            Recorded { tick: before.tick, after, action, scripted: false, automatic: false };
         self.branches[self.current.position()].recording.push(recorded);
         self.take_note();
         self.reached();
@@ -403,7 +418,8 @@ impl Session {
     }
 
     fn keep_keyframe(&mut self) {
-        self.keyframes.keep(self.current, &self.run);
+        let shrinks_soon = self.world().compacts() && !self.run.has_just_shrunk();
+        self.keyframes.offer(&self.branches, self.current, &self.run, shrinks_soon);
         self.next_keyframe = self.keyframes.next_after(self.event_count());
     }
 

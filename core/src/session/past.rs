@@ -116,7 +116,6 @@ impl Session {
         let kept = usize::try_from(events.saturating_sub(self.first_kept)).unwrap_or(usize::MAX);
         self.events.truncate(kept);
         self.first_kept = events - self.events.len() as u64;
-        let seen = self.branch().end.events.max(events);
-        self.next_keyframe = self.next_keyframe.max(self.keyframes.next_after(seen));
+        self.next_keyframe = self.keyframes.next_after(events);
     }
 }

@@ -158,6 +158,7 @@ impl Session {
     }
 
     /// All calls of all clients up to the furthest place seen of this branch, as they stand there.
+    /// Under `compact auto` most old calls are missing, see [`CallWindow`](super::CallWindow).
     pub fn history_seen(&self) -> Tape<Operation> {
         let end = self.branch().end;
         if self.run.place() < end {

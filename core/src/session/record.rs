@@ -16,11 +16,17 @@ pub struct Recorded {
     /// The action.
     pub action: Action,
     pub(super) scripted: bool,
+    pub(super) automatic: bool,
 }
 
 impl Recorded {
     pub(super) fn scripted(tick: Tick, after: Option<u64>, action: Action) -> Self {
-        Self { tick, after, action, scripted: true }
+        Self { tick, after, action, scripted: true, automatic: false }
+    }
+
+    /// Whether the session did it, see [`Session::compact_after`](super::Session::compact_after).
+    pub fn is_automatic(&self) -> bool {
+        self.automatic
     }
 
     /// Whether the scenario did it, rather than a person.

@@ -37,6 +37,8 @@ pub(super) struct Run {
     pub fresh: Vec<Event>,
     /// Actions of the script that are not in a recording yet.
     pub scripted: Vec<Recorded>,
+    /// The value of `taken` when the last round of `compact auto` ended.
+    shrunk_at: u64,
 }
 
 /// What comes next in a run.
@@ -62,6 +64,7 @@ impl Run {
             taken_at: (Tick(0), 0),
             fresh: Vec::new(),
             scripted: Vec::new(),
+            shrunk_at: u64::MAX,
         }
     }
 
@@ -72,7 +75,7 @@ impl Run {
 
     /// Approximate memory that a clone needs in addition to this run, in bytes.
     pub fn own_bytes(&self) -> u64 {
-        self.world.own_bytes() + self.checker.own_bytes()
+        size_of::<Self>() as u64 + self.world.own_bytes() + self.checker.own_bytes()
     }
 
     /// The first tick at which something from the recording or the script may come. Before it, only
@@ -139,6 +142,9 @@ impl Run {
             self.taken_at = (due, self.taken_at(due) + 1);
             self.world.step();
             self.judge_events();
+            if self.world.has_round_ended() {
+                self.shrink();
+            }
         }
     }
 
@@ -161,6 +167,18 @@ impl Run {
             }
             self.world.clear_events();
         }
+    }
+
+    #[cold]
+    fn shrink(&mut self) {
+        let stays = self.checker.forget(&self.world);
+        self.world.shorten_history(&stays);
+        self.shrunk_at = self.taken;
+    }
+
+    /// Whether the last step ended a round of `compact auto`, so that a clone is at its smallest.
+    pub fn has_just_shrunk(&self) -> bool {
+        self.shrunk_at == self.taken
     }
 
     /// Does an action now. It counts as the next recorded one.

@@ -1,7 +1,7 @@
-//! The branches of a session, and the keyframes from which any moment of them is reached quickly.
+//! The branches of a session, and their marks.
 
 use super::record::Recorded;
-use super::run::{Place, Run};
+use super::run::Place;
 use crate::check::{Property, Violation};
 use crate::sim::Event;
 use crate::types::{NodeId, Term, Tick};
@@ -154,123 +154,6 @@ impl MarkKind {
         } else {
             matches!(event, Event::Healed).then_some(Self::Healed)
         }
-    }
-}
-
-/// The number of events between two keyframes at first. Simulating as many takes some milliseconds.
-const FIRST_GAP: u64 = 32_768;
-
-/// Clones of a run at some moments of its past. The first one is the oldest moment that can be
-/// visited.
-#[derive(Clone, Debug)]
-pub(super) struct Keyframes {
-    frames: Vec<Keyframe>,
-    /// The number of events between two keyframes.
-    gap: u64,
-    bytes: u64,
-    limit: u64,
-}
-
-#[derive(Clone, Debug)]
-struct Keyframe {
-    branch: BranchId,
-    run: Run,
-    bytes: u64,
-}
-
-impl Keyframes {
-    pub fn new(limit: u64) -> Self {
-        Self { frames: Vec::new(), gap: FIRST_GAP, bytes: 0, limit }
-    }
-
-    pub fn set_limit(&mut self, bytes: u64) {
-        self.limit = bytes;
-        self.thin();
-    }
-
-    pub fn set_gap(&mut self, events: u64) {
-        self.gap = events;
-    }
-
-    pub fn bytes(&self) -> u64 {
-        self.bytes
-    }
-
-    pub fn len(&self) -> usize {
-        self.frames.len()
-    }
-
-    /// The number of events at which the next keyframe is due, after one at `last`.
-    pub fn next_after(&self, last: u64) -> u64 {
-        last.saturating_add(self.gap)
-    }
-
-    /// Keeps a clone of a run.
-    pub fn keep(&mut self, branch: BranchId, run: &Run) {
-        let bytes = run.own_bytes();
-        self.bytes += bytes;
-        self.frames.push(Keyframe { branch, run: run.clone(), bytes });
-        self.thin();
-    }
-
-    /// Removes all keyframes.
-    pub fn clear(&mut self) {
-        self.frames.clear();
-        self.bytes = 0;
-        self.gap = FIRST_GAP;
-    }
-
-    /// While the keyframes need too much memory, doubles the gap and removes those in between. The
-    /// first one is kept, because every moment can be reached from it.
-    fn thin(&mut self) {
-        while self.bytes > self.limit && self.frames.len() > 1 {
-            self.gap = self.gap.saturating_mul(2);
-            let gap = self.gap;
-            let mut last: Option<(BranchId, u64)> = None;
-            self.frames.retain(|frame| {
-                let events = frame.run.place().events;
-                let keep =
-                    last.is_none_or(|(branch, at)| branch != frame.branch || events >= at + gap);
-                if keep {
-                    last = Some((frame.branch, events));
-                }
-                keep
-            });
-            self.bytes = self.frames.iter().map(|frame| frame.bytes).sum();
-            if gap > 1 << 40 {
-                // There are many branches with one keyframe each, so the oldest ones are removed.
-                while self.bytes > self.limit && self.frames.len() > 1 {
-                    self.bytes -= self.frames.remove(1).bytes;
-                }
-            }
-        }
-    }
-
-    /// The last keyframe of `branch`, or of those it came from, for whose place `is_before` is
-    /// true.
-    pub fn last_before(
-        &self,
-        branches: &[Branch],
-        branch: BranchId,
-        is_before: impl Fn(Place) -> bool,
-    ) -> Option<&Run> {
-        self.last_of(branches, branch, &|run| is_before(run.place()))
-    }
-
-    /// The last keyframe of `branch`, or of those it came from, for which `is_wanted` is true.
-    pub fn last_of(
-        &self,
-        branches: &[Branch],
-        branch: BranchId,
-        is_wanted: &dyn Fn(&Run) -> bool,
-    ) -> Option<&Run> {
-        let lineage = lineage(branches, branch);
-        let on_the_way = self.frames.iter().filter(|frame| {
-            let place = frame.run.place();
-            let limit = lineage.iter().find(|(ancestor, _)| *ancestor == frame.branch);
-            limit.is_some_and(|(_, limit)| place <= *limit) && is_wanted(&frame.run)
-        });
-        on_the_way.max_by_key(|frame| frame.run.place()).map(|frame| &frame.run)
     }
 }
 

@@ -41,6 +41,7 @@ impl World {
             Action::Heartbeat(server) => self.fire_heartbeat(*server)?,
             Action::AskAgain { client, server } => self.ask_again(*client, *server)?,
             Action::Members { voters, learners } => self.change_members(voters, learners)?,
+            &Action::COMPACT_AUTO => self.start_compacting(),
             Action::Compact(server) => self.compact(*server)?,
             Action::Transfer(server) => self.transfer(*server)?,
             Action::Isolate(server) => self.isolate(*server)?,

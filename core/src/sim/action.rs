@@ -204,6 +204,11 @@ pub enum Action {
 }
 
 impl Action {
+    /// `compact auto`: from now on all servers take snapshots every few hundred calls, and a
+    /// session forgets old calls, so that the run needs no more memory as it continues. Its id is
+    /// not that of a server.
+    pub const COMPACT_AUTO: Self = Self::Compact(NodeId(u32::MAX));
+
     /// Whether it only changes how something behaves from now on.
     pub fn is_setting(&self) -> bool {
         matches!(
@@ -233,6 +238,7 @@ impl Action {
         !matches!(
             self,
             Self::Submit { .. }
+                | &Self::COMPACT_AUTO
                 | Self::Heartbeat(_)
                 | Self::AskAgain { .. }
                 | Self::Work { .. }

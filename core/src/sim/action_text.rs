@@ -38,6 +38,7 @@ impl fmt::Display for Action {
             Self::Members { voters, learners } => {
                 write!(f, "members{} learners{}", List(voters), List(learners))
             }
+            &Self::COMPACT_AUTO => f.write_str("compact auto"),
             Self::Compact(server) => write!(f, "compact {}", server.0),
             Self::Transfer(server) => write!(f, "transfer {}", server.0),
             Self::Isolate(server) => write!(f, "isolate {}", server.0),

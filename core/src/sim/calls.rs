@@ -100,6 +100,7 @@ impl World {
             answer: None,
         };
         self.history.push(operation);
+        self.count_call();
         self.emit(Event::Called { client: id, number, command });
         for effect in effects.drain(..) {
             self.carry_out_for_client(at, effect);

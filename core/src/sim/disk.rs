@@ -115,6 +115,12 @@ impl Disk {
         self.durable_write
     }
 
+    /// The writes that a crash would lose.
+    pub(super) fn volatile_writes(&self) -> impl Iterator<Item = &Write<Op>> {
+        let claimed = self.claimed.iter().map(|(_, write)| write);
+        claimed.chain(self.pending.iter().map(|one| &one.write))
+    }
+
     /// The number of writes it has not reported as durable yet.
     pub fn pending(&self) -> usize {
         self.pending.len()

@@ -108,10 +108,13 @@ impl World {
 
     fn deliver(&mut self, slot: usize) {
         let Some(InFlight { id, from, to, .. }) = self.messages[slot] else { return };
-        if let Address::Server(server) = to
-            && self.nodes[position(server)].status == Status::Crashed
-        {
-            return self.lose(slot, Loss::Down);
+        if let Address::Server(server) = to {
+            let at = position(server);
+            match self.nodes[at].status() {
+                Status::Crashed => return self.lose(slot, Loss::Down),
+                Status::Paused if !self.admit_to_inbox(at) => return self.lose(slot, Loss::Full),
+                Status::Up | Status::Paused => {}
+            }
         }
         self.free_slots.push(slot);
         self.journal.delivered(self.now, id, from, to);

@@ -225,7 +225,7 @@ pub enum Loss {
     Cut,
     /// The receiver is down.
     Down,
-    /// The link's queue is full.
+    /// The link's queue is full or, under `compact auto`, that of a paused server.
     Full,
     /// An action dropped it.
     Hand,

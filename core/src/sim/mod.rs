@@ -46,6 +46,8 @@ mod act;
 
 mod act_faults;
 
+mod compaction;
+
 mod size;
 
 mod canonical;

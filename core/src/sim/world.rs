@@ -32,6 +32,22 @@ pub(super) enum Due {
     Inbox { server: usize, incarnation: u64 },
     /// The timer of this client may have expired, or its workload may make a call.
     Client(usize),
+    /// This server takes the snapshot of a round of `compact auto`.
+    Snapshot(usize),
+    /// A round of `compact auto` ends.
+    RoundEnd,
+}
+
+/// The state of the rounds of `compact auto`.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Compaction {
+    /// The number of calls until the next round; none without `compact auto`.
+    pub calls_left: Option<usize>,
+    /// Calls and messages for paused servers so far; 0 under `compact auto`.
+    pub backlog: u64,
+    /// Whether a round has ended and the history has not been shortened since.
+    pub has_round_ended: bool,
+    pub calls_removed: u64,
 }
 
 /// Statistics of a run.
@@ -60,6 +76,7 @@ pub struct World {
     pub(super) last_message: MessageId,
     pub(super) disk_rng: Rng,
     pub(super) history: Tape<Operation>,
+    pub(super) compaction: Compaction,
     pub(super) journal: Journal,
     /// See [`Counts`].
     pub(super) rpcs: u64,
@@ -117,6 +134,7 @@ impl World {
             last_message: MessageId(0),
             disk_rng: root.fork(DISK_STREAM),
             history: Tape::default(),
+            compaction: Compaction::default(),
             journal: Journal::default(),
             rpcs: 0,
             elections: 0,
@@ -159,6 +177,8 @@ impl World {
             Due::Disk { server, incarnation } => self.finish_sync(server, incarnation),
             Due::Inbox { server, incarnation } => self.read_inbox(server, incarnation),
             Due::Client(client) => self.look_at_client(client),
+            Due::Snapshot(server) => self.take_snapshot(server),
+            Due::RoundEnd => self.compaction.has_round_ended = true,
         }
         true
     }
@@ -294,7 +314,8 @@ impl World {
         MessageId(self.last_message.0 + 1)
     }
 
-    /// All calls of all clients, in the order in which they were made.
+    /// All calls of all clients, in the order in which they were made. Under `compact auto`, a
+    /// session keeps only the latest ones and the older ones that explain them.
     pub fn history(&self) -> &Tape<Operation> {
         &self.history
     }

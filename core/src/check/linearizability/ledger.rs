@@ -4,9 +4,13 @@
 use super::counterexample::{self, Counterexample};
 use super::history::{Key, View};
 use super::search::{Found, order};
+use super::shorten::without_version;
 use super::witness::{self, Point};
+use crate::hash::fingerprint;
 use crate::kv::Text;
 use crate::sim::Operation;
+use crate::sorted::sort_by_number;
+use crate::table::Table;
 use crate::tape::Tape;
 
 /// A history, with what is known about each key. Keys and operations are identified by position:
@@ -15,14 +19,18 @@ use crate::tape::Tape;
 pub struct Ledger {
     history: Tape<Operation>,
     sheets: Vec<Sheet>,
-    /// The positions of the keys, sorted by name.
-    sorted: Vec<usize>,
+    /// The positions of the keys, by the fingerprints of their names.
+    named: Table<usize>,
+    /// A value of `part`, and the keys that are due for it, the most changed one last. None if the
+    /// history has grown since.
+    due: Option<(usize, Vec<usize>)>,
     /// The key of each operation.
     keys: Vec<usize>,
     /// Operations that had not returned when they were last examined.
     open: Vec<usize>,
     /// For each operation, when it takes effect in the linearization found.
     points: Vec<Option<u64>>,
+    is_shortened: bool,
 }
 
 /// What is known about a key.
@@ -49,10 +57,16 @@ pub enum Ruling {
 }
 
 impl Ledger {
+    /// An empty ledger that judges like [`check_shortened`](super::check_shortened).
+    pub fn shortened() -> Self {
+        Self { is_shortened: true, ..Self::default() }
+    }
+
     /// Reads the growth of the history. It must be the same history as before, with more calls and
     /// more returns.
     pub fn follow(&mut self, history: &Tape<Operation>) {
         self.history = history.clone();
+        self.due = None;
         let returned = |&place: &usize| history.get(place).is_some_and(|it| it.returned.is_some());
         for &place in self.open.iter().filter(|place| returned(place)) {
             self.sheets[self.keys[place]].changes += 1;
@@ -72,17 +86,15 @@ impl Ledger {
     }
 
     fn key_named(&mut self, name: &str) -> usize {
-        let found = self.sorted.binary_search_by(|&key| (*self.sheets[key].name).cmp(name));
-        match found {
-            Ok(at) => self.sorted[at],
-            Err(at) => {
-                let key = self.sheets.len();
-                self.sorted.insert(at, key);
-                let (places, ruling) = (Vec::new(), Ruling::Open);
-                self.sheets.push(Sheet { name: name.into(), places, changes: 0, ruling });
-                key
-            }
+        let print = fingerprint(&name);
+        if let Some(&key) = self.named.get(print, |&key| *self.sheets[key].name == *name) {
+            return key;
         }
+        let key = self.sheets.len();
+        self.named.insert(print, key);
+        let (places, ruling) = (Vec::new(), Ruling::Open);
+        self.sheets.push(Sheet { name: name.into(), places, changes: 0, ruling });
+        key
     }
 
     /// Judges the key that has changed most, if the changes amount to at least one `part`-th of its
@@ -94,14 +106,26 @@ impl Ledger {
                 && !matches!(sheet.ruling, Ruling::Illegal(_))
                 && sheet.changes.saturating_mul(part) >= sheet.places.len()
         };
-        let due = self.sheets.iter().enumerate().filter(|(_, sheet)| is_due(sheet));
-        let key = due.max_by_key(|(_, sheet)| sheet.changes)?.0;
+        if self.due.as_ref().is_none_or(|due| due.0 != part) {
+            let mut keys: Vec<usize> =
+                (0..self.sheets.len()).filter(|&key| is_due(&self.sheets[key])).collect();
+            sort_by_number(&mut keys, |&key| self.sheets[key].changes as u64);
+            self.due = Some((part, keys));
+        }
+        let key = self.due.as_mut()?.1.pop()?;
         let Sheet { name, places, changes, .. } = &mut self.sheets[key];
         *changes = 0;
         let name = name.clone();
+        let mut plain = Vec::new();
+        if self.is_shortened {
+            plain.extend(places.iter().map(|&place| without_version(&self.history[place])));
+        }
         let key_of = |places: &[usize]| {
-            let said = |&place: &usize| (place, View::from(&self.history[place]));
-            let heard = places.iter().map(said).filter(|(_, view)| !view.says_nothing());
+            let said = |(at, &place): (usize, &usize)| {
+                (place, View::from(plain.get(at).unwrap_or(&self.history[place])))
+            };
+            let heard =
+                places.iter().enumerate().map(said).filter(|(_, view)| !view.says_nothing());
             let (places, views) = heard.unzip();
             Key { name: &name, views, places }
         };

@@ -5,13 +5,15 @@
 //! that does not agree proves nothing yet; the whole history of that key is then judged, and again
 //! as it grows.
 
-use super::{Verdict, check};
+use super::{Verdict, check, check_shortened, shorten};
 use crate::check::breach::Breach;
 use crate::check::property::Property;
 use crate::check::report::Report;
+use crate::hash::fingerprint;
 use crate::kv::{Answer, Command, Execution, Request, Text, VALUE_MAX};
 use crate::sim::Operation;
 use crate::sorted::SortedMap;
+use crate::table::Table;
 use crate::tape::Tape;
 use crate::types::{ClientId, RequestNumber, Tick};
 use std::collections::VecDeque;
@@ -38,10 +40,13 @@ pub enum Standing {
 /// for.
 #[derive(Clone, Debug, Default)]
 pub(in crate::check) struct Live {
-    keys: SortedMap<Text, Held>,
+    keys: Table<(Text, Held)>,
     clients: SortedMap<ClientId, Client>,
     /// Keys with answers that did not agree.
     doubted: SortedMap<Text, Doubt>,
+    /// Whether calls have been removed from the history. It can then prove a violation, but it
+    /// cannot dispel a doubt.
+    is_shortened: bool,
 }
 
 /// What a key holds.
@@ -79,7 +84,8 @@ struct Client {
 /// What is known about a doubted key.
 #[derive(Clone, Copy, Debug, Default)]
 struct Doubt {
-    is_illegal: bool,
+    /// When its history was found not to be linearizable.
+    illegal_at: Option<Tick>,
     is_settled: bool,
     /// The number of its operations when it was judged.
     judged: usize,
@@ -97,7 +103,7 @@ const STEPS_EACH: u64 = 256;
 impl Live {
     /// What is known so far.
     pub(in crate::check) fn standing(&self) -> Standing {
-        let illegal = self.doubted.iter().find(|(_, doubt)| doubt.is_illegal);
+        let illegal = self.doubted.iter().find(|(_, doubt)| doubt.illegal_at.is_some());
         let open =
             || self.doubted.iter().find(|(_, doubt)| !doubt.is_settled || doubt.returned > 0);
         match (illegal, open) {
@@ -111,11 +117,39 @@ impl Live {
 
     /// Approximate memory that a clone needs, in bytes.
     pub(in crate::check) fn own_bytes(&self) -> u64 {
-        let bytes = |held: &Held| {
+        let bytes = |(_, held): &(Text, Held)| {
             let texts: usize = held.texts.iter().map(String::len).sum();
-            texts + held.before.len() * size_of::<(Holding, Tick)>() + size_of::<Held>()
+            texts + held.before.len() * size_of::<(Holding, Tick)>() + 2 * size_of::<Held>()
         };
-        self.keys.values().map(bytes).sum::<usize>() as u64
+        self.keys.sum(bytes) as u64
+    }
+
+    /// Judges the doubted keys while their calls are all there. Returns which calls are needed
+    /// afterwards.
+    pub(in crate::check) fn shorten(
+        &mut self,
+        history: &Tape<Operation>,
+        recent: usize,
+        report: &mut Report,
+    ) -> Vec<bool> {
+        let due = self.doubted.iter().filter(|(_, doubt)| doubt.returned > 0);
+        for key in due.map(|(key, _)| key.clone()).collect::<Vec<_>>() {
+            self.doubted.get_or_default(key.clone()).judged = 0;
+            self.judge_again(&key, history, report);
+        }
+        let stays = self.needed(history, recent);
+        self.is_shortened |= stays.contains(&false);
+        stays
+    }
+
+    /// For each call, whether it must stay in the history. The proof of a violation does.
+    pub(in crate::check) fn needed(&self, history: &Tape<Operation>, recent: usize) -> Vec<bool> {
+        let mut stays = shorten::needed(history, recent);
+        for (stays, one) in stays.iter_mut().zip(history) {
+            let doubt = self.doubted.get(one.command.key());
+            *stays |= doubt.is_some_and(|doubt| Some(one.call) <= doubt.illegal_at);
+        }
+        stays
     }
 
     /// A client made a call.
@@ -137,11 +171,16 @@ impl Live {
             return;
         }
         let oldest = self.oldest_call(now);
-        let held = match self.keys.get_mut(key) {
-            Some(held) => held,
-            None => self.keys.get_or_default(key.into()),
+        let name = fingerprint(&key);
+        let has_changed = if let Some((_, held)) = self.keys.get_mut(name, |one| *one.0 == *key) {
+            held.execute(&request.command, now, oldest)
+        } else {
+            let mut held = Held::default();
+            let has_changed = held.execute(&request.command, now, oldest);
+            self.keys.insert(name, (key.into(), held));
+            has_changed
         };
-        if !held.execute(&request.command, now, oldest) {
+        if !has_changed {
             return;
         }
         let client = self.clients.get_or_default(request.client);
@@ -172,7 +211,7 @@ impl Live {
         report.checked(Property::Linearizability);
         let agrees =
             if matches!((&command, answer), (Command::Get { .. }, _)) || *answer != Answer::Ok {
-                let held = self.keys.get(key);
+                let held = self.keys.get(fingerprint(&key), |one| *one.0 == *key).map(|one| &one.1);
                 let fits = held.map_or_else(
                     || Held::default().fits_since(now, &command, answer),
                     |held| held.fits_since(call, &command, answer),
@@ -203,16 +242,21 @@ impl Live {
     fn judge_again(&mut self, key: &str, history: &Tape<Operation>, report: &mut Report) {
         let Some(doubt) = self.doubted.get_mut(key) else { return };
         doubt.returned += 1;
-        if doubt.is_illegal || doubt.returned < doubt.judged / 16 {
+        if doubt.illegal_at.is_some() || doubt.returned < doubt.judged / 16 {
             return;
         }
         let same_key = |one: &&Operation| one.command.key() == key;
         let operations: Vec<Operation> = history.iter().filter(same_key).cloned().collect();
-        let verdict = check(&operations, STEPS_EACH * (operations.len() as u64 + 16));
+        let steps = STEPS_EACH * (operations.len() as u64 + 16);
+        let verdict = if self.is_shortened {
+            check_shortened(&operations, steps)
+        } else {
+            check(&operations, steps)
+        };
         (doubt.judged, doubt.returned) = (operations.len(), 0);
-        doubt.is_settled = verdict == Verdict::Linearizable;
+        doubt.is_settled = verdict == Verdict::Linearizable && !self.is_shortened;
         if let Verdict::Illegal { key } = verdict {
-            doubt.is_illegal = true;
+            doubt.illegal_at = Some(report.tick);
             report.breach(Breach::NotLinearizable { key });
         }
     }

@@ -31,6 +31,8 @@ mod ring;
 
 mod search;
 
+mod shorten;
+
 mod state;
 
 mod table;
@@ -44,6 +46,7 @@ pub use ledger::{Ledger, Ruling};
 pub(super) use live::Live;
 pub use live::Standing;
 pub use missing::MissingKey;
+pub use shorten::check_shortened;
 pub use witness::{Flaw, Point};
 
 use crate::kv::Text;

@@ -63,7 +63,7 @@ pub(super) static SCENARIO: Shape = Shape::Record(&[
     field("steps", &Shape::Many(&STEP), "What is done, one after the other."),
     field("rules", &Shape::Many(&RULE), "What is done whenever something comes true."),
     field("expect", &Shape::Many(&EXPECTATION), "What must come of it."),
-    field("until", &TICK, "The tick (ms) at which it is over."),
+    field("until", &RECORDED_TICK, "The tick (ms) at which it is over."),
 ]);
 
 pub(super) static CHALLENGE: Shape = Shape::Record(&[
@@ -129,6 +129,8 @@ static TEXT: Shape = Shape::Text { max: TEXT_MAX };
 static SERVERS: Shape = Shape::Integer { min: 1, max: SERVERS_MAX as u64 };
 static CLIENTS: Shape = Shape::Integer { min: 0, max: CLIENTS_MAX as u64 };
 static TICK: Shape = Shape::Integer { min: 0, max: UNTIL_MAX };
+/// A recording may be as long as a day at the top speed of the page.
+static RECORDED_TICK: Shape = Shape::Integer { min: 0, max: 100 * UNTIL_MAX };
 static COUNT: Shape = Shape::Integer { min: 0, max: u32::MAX as u64 };
 static TERM: Shape = Shape::Integer { min: 0, max: 1 << 40 };
 static POSITIVE: Shape = Shape::Integer { min: 1, max: u32::MAX as u64 };
@@ -200,7 +202,7 @@ static VALUE: Shape = Shape::Text { max: VALUE_MAX };
 static LINES: Shape = Shape::OneOrMany(&Shape::Line);
 
 static STEP: Shape = Shape::Record(&[
-    field("at", &TICK, "The tick (ms) at which it is taken; at once if it has passed."),
+    field("at", &RECORDED_TICK, "The tick (ms) at which it is taken; at once if it has passed."),
     field(
         "after",
         &COUNT,
