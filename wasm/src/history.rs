@@ -5,7 +5,7 @@ use crate::session::{Session, from_number, list, performance};
 use crate::view::{self, OperationView};
 use kvraft_core::check::linearizability::{Counterexample, Ledger, Ruling};
 use kvraft_core::kv::Command;
-use kvraft_core::session::{BranchId, Place};
+use kvraft_core::session::{BranchId, CallWindow, Place};
 use kvraft_core::sim::Operation;
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
@@ -21,12 +21,16 @@ const STEPS_EACH: u64 = 64;
 const STEPS: u64 = 200_000;
 
 /// The history of a session's branch, as far as it has been seen. Operations are identified by
-/// their position in it, keys by the order in which they first occur.
+/// their position in it, keys by the order in which they first occur. Under `compact auto` it has
+/// only the calls around the current moment.
 #[wasm_bindgen]
 #[derive(Debug, Default)]
 pub struct History {
     ledger: Ledger,
     seen: Option<(BranchId, Place)>,
+    /// None unless the branch contains `compact auto`.
+    window: Option<CallWindow>,
+    windows: u32,
 }
 
 #[wasm_bindgen]
@@ -42,6 +46,12 @@ impl History {
     /// Reads the events since the last call. Returns the first operation that may have changed.
     pub fn follow(&mut self, session: &Session) -> f64 {
         let core = &session.core;
+        if core.compacts() {
+            return self.follow_window(session);
+        }
+        if self.window.is_some() {
+            *self = Self::default();
+        }
         let branch = core.current();
         let end = core.branches()[branch.0 as usize].end();
         if self.seen == Some((branch, end)) {
@@ -55,6 +65,12 @@ impl History {
         let first = self.ledger.first_open();
         self.ledger.follow(&core.history_seen());
         number(first as u64)
+    }
+
+    /// 0 while the history is whole. Otherwise a number that changes when operations and keys get
+    /// other positions.
+    pub fn window(&self) -> u32 {
+        self.windows
     }
 
     /// The number of operations.
@@ -153,6 +169,21 @@ impl History {
 }
 
 impl History {
+    fn follow_window(&mut self, session: &Session) -> f64 {
+        let here = (session.core.current(), session.core.place());
+        if self.seen.replace(here) == Some(here) && self.window.is_some() {
+            return self.count();
+        }
+        let window = self.window.get_or_insert_default();
+        if !window.follow(&session.core) {
+            self.ledger = Ledger::shortened();
+            self.windows += 1;
+        }
+        let first = self.ledger.first_open();
+        self.ledger.follow(window.calls());
+        number(first as u64)
+    }
+
     fn found(&self, key: u32) -> Option<&Counterexample> {
         match self.ledger.keys().nth(key as usize) {
             Some((_, Ruling::Illegal(found))) => Some(found),

@@ -135,6 +135,7 @@ impl Session {
     }
 
     /// All calls of all clients from position `since` on, in the order in which they were made.
+    /// `compact auto` removes old calls, which changes the positions.
     pub fn operations(&self, since: f64) -> Result<Vec<Ts<OperationView>>, JsValue> {
         let skip = usize::try_from(from_number(since)).unwrap_or(usize::MAX);
         list(self.core.world().history().iter().skip(skip).map(view::operation))

@@ -234,7 +234,8 @@ impl Session {
     /// Moves to just before the last action of a person. Returns it as a line of the action
     /// language; none if there is no action before this moment.
     pub fn undo(&mut self) -> Option<String> {
-        let last = self.core.recording().iter().rposition(|recorded| !recorded.is_scripted())?;
+        let mut recording = self.core.recording().iter();
+        let last = recording.rposition(|one| !one.is_scripted() && !one.is_automatic())?;
         let recorded = self.core.recording()[last].clone();
         self.core.seek(recorded.tick);
         while self.core.recording().len() > last {
@@ -312,6 +313,24 @@ impl Session {
     /// Limits the memory for going back in time to about this many bytes. The default is 64 MiB.
     pub fn keep_memory(&mut self, bytes: f64) {
         self.core.keep_memory(from_number(bytes));
+    }
+
+    /// Prepares for a run that may last for days: keeps 16 MiB for going back in time, and does
+    /// `compact auto` after 10,000 calls, though not before the end of a scenario.
+    pub fn stay_small(&mut self) {
+        self.core.keep_memory(16 << 20);
+        self.core.keep_moments(8192);
+        self.core.compact_after(10_000);
+    }
+
+    /// Sets the number of calls after which the session does `compact auto`; `Infinity` is never.
+    pub fn compact_after(&mut self, calls: f64) {
+        self.core.compact_after(from_number(calls));
+    }
+
+    /// Whether this branch contains `compact auto`.
+    pub fn compacts(&self) -> bool {
+        self.core.compacts()
     }
 
     /// The approximate number of bytes used for going back in time.

@@ -23,6 +23,7 @@ export function firstVisits(wasm, see) {
   for (let visit = 0; visit < 600; visit++) {
     const seed = `${BigInt.asUintN(1 + (visit % 64), BigInt(visit) * 0x9e3779b97f4a7c15n)}`;
     const session = new wasm.Session({ servers: 1 + (visit % 9), clients: visit % 10, seed, request_timeout: 8000 });
+    session.stay_small();
     see([session.servers(), session.clients(), session.seed(), [...session.frame()]]);
     session.advance_within(1, -1); // a frame whose time is used up
     for (const [ticks, times] of visit < 9 ? LONG : visit < 18 ? SLOW : visit < 45 ? QUICK : []) {
@@ -47,6 +48,6 @@ export function refresh(session, ticks) {
     ...[passed, session.now(), [...session.frame()], [...session.majorities()], servers],
     ...[session.latest_except(ROUTINE, seen, 400), session.latest_except('', seen, 2), session.logs(1, 1), session.logs(1, 20)],
     ...[session.judges(), session.violations(), session.hash(), session.recording(), session.has_stopped()],
-    ...[session.marks(marked), session.branches(), session.branch(), session.in_past(), session.end()],
+    ...[session.marks(marked), session.branches(), session.branch(), session.in_past(), session.end(), session.compacts()],
   ];
 }

@@ -60,9 +60,10 @@ export class Store {
   /** The party where it happened, and the other party. */
   lane = new Int8Array(4096);
   peer = new Int8Array(4096);
-  message = new Int32Array(4096);
+  /** Ids of messages and positions of events exceed 32 bits within a day at top speed. */
+  message = new Float64Array(4096);
   term = new Int32Array(4096);
-  index = new Int32Array(4096);
+  index = new Float64Array(4096);
   more = new Uint8Array(4096);
   /** Whether heartbeats and their responses are hidden. */
   plain = false;
@@ -73,8 +74,8 @@ export class Store {
   /** For each message, from id `firstMessage` on: the positions of its sending and its end; -1 none. */
   firstMessage = 0;
   messages = 0;
-  sentAt = new Int32Array(2048);
-  endedAt = new Int32Array(2048);
+  sentAt = new Float64Array(2048);
+  endedAt = new Float64Array(2048);
 
   readonly #stretches = new Map<number, Stretch[]>();
   readonly #capacity: number;
@@ -125,6 +126,14 @@ export class Store {
     this.version += 1;
   }
 
+  /** Forgets all events, and gives their memory back. */
+  release(): void {
+    this.clear();
+    this.#resize(0);
+    this.sentAt = resized(this.sentAt, 0);
+    this.endedAt = resized(this.endedAt, 0);
+  }
+
   /**
    * Reads new events, within `milliseconds`. Forgets the oldest ones if necessary, but none from tick `keep` on.
    * Returns whether anything changed.
@@ -169,15 +178,15 @@ export class Store {
     this.#chosen = true;
   }
 
-  /** Starts again near the end, if that is far away. */
-  reachTail(source: Source): void {
+  /** Starts again near the end, if that is more than `lag` events away. */
+  reachTail(source: Source, lag = this.#capacity): void {
     const end = source.end();
-    if (this.#capacity < end - this.end) this.clear(Math.max(0, end - this.#capacity / 2));
+    if (lag < end - this.end) this.clear(Math.max(0, end - lag / 2));
   }
 
   append(words: Float64Array): void {
     const fresh = words.length / RECORD;
-    this.#makeRoom(this.count + fresh);
+    if (this.tick.length < this.count + fresh) this.#resize(roomFor(this.count + fresh));
     for (let i = 0, o = 0; i < fresh; i++, o += RECORD) {
       const at = this.count;
       const kind = words[o + 1] ?? 0;
@@ -224,7 +233,7 @@ export class Store {
     return this.#place(this.endedAt, message);
   }
 
-  #place(table: Int32Array, message: number): number {
+  #place(table: Float64Array, message: number): number {
     const at = message - this.firstMessage;
     if (at < 0 || this.messages <= at) return -1;
     return Math.max(-1, (table[at] ?? -1) - this.first);
@@ -253,8 +262,8 @@ export class Store {
     if (this.messages === 0) this.firstMessage = message;
     const place = message - this.firstMessage;
     if (this.sentAt.length <= place) {
-      this.sentAt = grown(this.sentAt, place + 1);
-      this.endedAt = grown(this.endedAt, place + 1);
+      this.sentAt = resized(this.sentAt, roomFor(place + 1));
+      this.endedAt = resized(this.endedAt, roomFor(place + 1));
     }
     for (let skipped = this.messages; skipped < place; skipped++) {
       this.sentAt[skipped] = -1;
@@ -317,6 +326,7 @@ export class Store {
     this.firstMessage += old;
     this.messages -= old;
     const tick = this.tick[0] ?? 0;
+    this.quiet.forget(tick);
     for (const [lane, stretches] of this.#stretches) {
       const later = stretches.findIndex((each) => tick < each.tick);
       const kept = later < 0 ? stretches.slice(-1) : stretches.slice(Math.max(0, later - 1));
@@ -331,26 +341,27 @@ export class Store {
     return [tick, kind, lane, peer, message, term, index, more];
   }
 
-  #makeRoom(count: number): void {
-    if (count <= this.tick.length) return;
-    this.tick = grown(this.tick, count);
-    this.kind = grown(this.kind, count);
-    this.lane = grown(this.lane, count);
-    this.peer = grown(this.peer, count);
-    this.message = grown(this.message, count);
-    this.term = grown(this.term, count);
-    this.index = grown(this.index, count);
-    this.more = grown(this.more, count);
+  #resize(count: number): void {
+    this.tick = resized(this.tick, count);
+    this.kind = resized(this.kind, count);
+    this.lane = resized(this.lane, count);
+    this.peer = resized(this.peer, count);
+    this.message = resized(this.message, count);
+    this.term = resized(this.term, count);
+    this.index = resized(this.index, count);
+    this.more = resized(this.more, count);
   }
 }
 
 type Column = Float64Array<ArrayBuffer> | Int32Array<ArrayBuffer> | Uint8Array<ArrayBuffer> | Int8Array<ArrayBuffer>;
 
-function grown<T extends Column>(column: T, least: number): T {
+const roomFor = (count: number): number => 2 ** Math.ceil(Math.log2(count));
+
+function resized<T extends Column>(column: T, length: number): T {
   const make = column.constructor as new (length: number) => T;
-  const bigger = new make(Math.max(least, 2 * column.length));
-  bigger.set(column as never);
-  return bigger;
+  const other = new make(length);
+  other.set(column.subarray(0, length) as never);
+  return other;
 }
 
 type Change = Omit<Stretch, 'tick'> | undefined;

@@ -13,7 +13,7 @@ import { plotStyles } from './diagrams.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
 import type { Sign } from './slide.ts';
-import { TimePlot, type Look } from './time-plot.ts';
+import { RACING_FROM, TimePlot, type Look } from './time-plot.ts';
 
 /** While time runs, keys are judged at this interval in real ms, and only if they have grown by this share. */
 const JUDGED_EVERY = 300;
@@ -56,6 +56,8 @@ export class KvraftHistory extends TimePlot {
 
   readonly store = new CallStore();
   #source: OwnedHistory | undefined;
+  /** See `OwnedHistory.window`. */
+  #window = 0;
   #judged = 0;
   #texts: { readonly key: string; readonly from: number; readonly all: readonly OperationView[] } = {
     key: '',
@@ -78,6 +80,7 @@ export class KvraftHistory extends TimePlot {
   protected begin(engine: Engine | undefined): void {
     this.#source?.free();
     this.#source = this.look.file?.open() ?? (engine && historyOf(engine));
+    this.#window = 0;
     this.store.clear();
     this.shown = undefined;
     this.keys = [];
@@ -93,8 +96,12 @@ export class KvraftHistory extends TimePlot {
     const changed = this.store.follow(source);
     // In another branch the calls are different.
     if (this.store.count < held) this.unsettled = true;
+    const moved = source.window() !== this.#window;
+    if (moved) this.#takeWindow(source);
     const judged = this.#judge(source, look.playing);
-    if (changed || judged) this.#settle(source);
+    // At high speed, the count in the verdict changes only as often as keys are judged.
+    const isNews = changed && (!look.playing || look.speed < RACING_FROM);
+    if (isNews || judged || moved) this.#settle(source);
     this.vacant = this.store.count === 0;
     const marked = look.marks !== this.#marks;
     this.#marks = look.marks;
@@ -105,6 +112,19 @@ export class KvraftHistory extends TimePlot {
     this.#painted = now;
     this.#behind = false;
     return true;
+  }
+
+  /** Keeps the chosen key, and judges at once so that the verdict does not flicker. */
+  #takeWindow(source: OwnedHistory): void {
+    this.#window = source.window();
+    const name = this.keys[this.shown ?? -1];
+    const key = name === undefined ? -1 : source.keys().indexOf(name);
+    this.shown = key < 0 ? undefined : key;
+    this.told = undefined;
+    this.#focused = undefined;
+    this.unsettled = true;
+    source.judge(JUDGING, 0);
+    this.#judged = 0;
   }
 
   #judge(source: OwnedHistory, playing: boolean): boolean {
@@ -151,7 +171,8 @@ export class KvraftHistory extends TimePlot {
 
   protected bounds(): Span {
     const end = Math.max(this.look.end, this.look.now);
-    return { from: 0, to: Math.max(400, end + this.room(0, end)) };
+    const from = this.#window === 0 || this.store.count === 0 ? 0 : Math.min(this.look.now, this.store.call[0] ?? 0);
+    return { from, to: Math.max(from + 400, end + this.room(from, end)) };
   }
 
   /** The latest calls. */
@@ -418,13 +439,16 @@ export class KvraftHistory extends TimePlot {
 
   protected extraTools(): TemplateResult {
     const { say, keys, shown, verdict } = this;
+    const choices = [...keys.entries()];
+    // Each window has the keys in another order.
+    if (this.#window !== 0) choices.sort(([, a], [, b]) => (a < b ? -1 : 1));
     return html`
       ${
         keys.length < 2
           ? nothing
           : html`<select aria-label=${say('hi.key.label')} @change=${this.#choose} data-testid="history-key">
-              <option value="-1" ?selected=${shown === undefined}>${say('hi.key.all')}</option>
-              ${keys.map((name, key) => html`<option value=${key} ?selected=${shown === key}>${name}</option>`)}
+              <option value="-1" .selected=${shown === undefined}>${say('hi.key.all')}</option>
+              ${choices.map(([key, name]) => html`<option value=${key} .selected=${shown === key}>${name}</option>`)}
             </select>`
       }
       <div class="verdict ${verdict.kind === 'illegal' ? 'broken' : ''}" role="status" data-testid="verdict">
@@ -446,7 +470,7 @@ export class KvraftHistory extends TimePlot {
       case 'open':
         return say('hi.open');
       case 'linearizable':
-        return say('hi.linearizable', { count: verdict.count });
+        return say(this.#window === 0 ? 'hi.linearizable' : 'hi.linearizable.recent', { count: verdict.count });
       case 'unknown':
         return say('hi.unknown', { key: verdict.key });
       case 'illegal': {

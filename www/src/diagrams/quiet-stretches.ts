@@ -95,6 +95,12 @@ export class Quiet {
     this.#last = tick;
   }
 
+  /** Forgets the gaps that end before a tick. */
+  forget(tick: number): void {
+    const kept = this.#gaps.findIndex((gap) => tick <= gap.to);
+    this.#gaps.splice(0, kept < 0 ? this.#gaps.length : kept);
+  }
+
   /** Forgets everything noted after a tick, which must be that of an event. */
   cut(tick: number): void {
     while (tick < (this.#gaps.at(-1)?.to ?? Number.NEGATIVE_INFINITY)) this.#gaps.pop();

@@ -19,6 +19,8 @@ export function sourceOf(engine: Engine): OwnedSource {
 }
 
 export interface OwnedHistory extends CallSource {
+  /** 0 for a whole history. In a long run, a number that changes when calls and keys get other positions. */
+  window(): number;
   operations(from: number, to: number): readonly OperationView[];
   /** Judges what has changed, within milliseconds; see `History.judge` in the core's binding. */
   judge(milliseconds: number, part: number): number;
@@ -34,6 +36,7 @@ export function historyOf(engine: Engine): OwnedHistory {
   const [history, session] = engine.history();
   return {
     follow: () => history.follow(session),
+    window: () => history.window(),
     count: () => history.count(),
     calls: (from, to) => history.calls(from, to),
     operations: (from, to) => history.operations(from, to),
@@ -69,6 +72,7 @@ export function fileHistory(record: HistoryFile, name: string): FileHistory {
         isRead = true;
         return first;
       },
+      window: () => 0,
       count: () => record.count(),
       calls: (from, to) => record.calls(from, to),
       operations: (from, to) => record.operations(from, to),

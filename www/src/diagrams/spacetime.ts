@@ -35,11 +35,13 @@ import type { Span } from './viewport.ts';
 import { plotStyles } from './diagrams.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import type { Sign } from './slide.ts';
-import { TimePlot, type Look } from './time-plot.ts';
+import { RACING_FROM, TimePlot, type Look } from './time-plot.ts';
 import { signal, type Found } from '../ui/view-events.ts';
 
 /** Milliseconds per frame for reading new events. */
 const READING = 2;
+/** The core remembers this many events. At high speed, simulating older ones again would never catch up. */
+const RACING_LAG = 20_000;
 /** While time runs, the sums are updated after this many events. */
 const NEW_SUMS = 1500;
 /** The reach of the pointer around an event and around a line, in pixels. */
@@ -101,7 +103,7 @@ export class KvraftSpacetime extends TimePlot {
   protected begin(engine: Engine | undefined): void {
     this.#source?.free();
     this.#source = engine === undefined ? undefined : sourceOf(engine);
-    this.store.clear();
+    this.store.release();
     this.#focused = undefined;
     this.#unhover();
   }
@@ -117,7 +119,7 @@ export class KvraftSpacetime extends TimePlot {
       store.reachPast(source, keep);
     } else if (this.following) {
       keep = Number.POSITIVE_INFINITY;
-      store.reachTail(source);
+      store.reachTail(source, look.playing && RACING_FROM <= look.speed ? RACING_LAG : undefined);
     }
     const changed = store.follow(source, READING, keep);
     // The remaining events need another frame.

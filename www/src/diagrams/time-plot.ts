@@ -60,6 +60,10 @@ const BEHIND = 300;
 /** Spans that differ by less than this, in virtual ms, are equal: rounding must not move the picture. */
 const SAME = 1e-3;
 
+/** From this speed on a page lasts only a frame or two, so a picture stays for `RACING_PICTURE` real ms instead. */
+export const RACING_FROM = 20;
+const RACING_PICTURE = 200;
+
 /** The icon for folding: two arrows, and a torn edge between them. */
 const FOLD_SIGN = 'M1 8h3.5M3 6l2 2l-2 2M15 8h-3.5M13 6l-2 2l2 2M8 1.5l-1.2 2.2l2.4 2.2l-2.4 2.2l2.4 2.2l-2.4 2.2l1.2 2.2';
 
@@ -116,6 +120,8 @@ export abstract class TimePlot extends LitElement {
   #ruler: { readonly span: Span; readonly width: number; readonly ruler: Ruler } | undefined;
   #handle: number | undefined;
   #timeJumpCount = -1;
+  /** The real time of the last picture. */
+  #drawn = Number.NEGATIVE_INFINITY;
   /** The source of the picture: a run, or a file. */
   #shown: Engine | FileHistory | AxisClock | undefined;
   readonly #gestures = new PlotGestures({
@@ -226,8 +232,9 @@ export abstract class TimePlot extends LitElement {
       this.#timeJumpCount = look.timeJumpCount;
       this.following = true;
       this.unsettled = true;
+      this.#drawn = Number.NEGATIVE_INFINITY;
     }
-    this.#draw();
+    this.#draw(look.playing && RACING_FROM <= look.speed ? RACING_PICTURE : 0);
   }
 
   /** Requests a frame, because none comes while time is paused. */
@@ -261,9 +268,13 @@ export abstract class TimePlot extends LitElement {
     this.restyle();
   }
 
-  #draw(): void {
+  /** Reads new data, and paints unless the last picture is younger than `rest` real ms. */
+  #draw(rest = 0): void {
     if (this.#shown === undefined || this.width === 0 || this.height === 0) return;
     if (this.read(this.look)) this.stale = true;
+    const now = performance.now();
+    if (now - this.#drawn < rest) return;
+    this.#drawn = now;
     const before = this.span;
     this.#aim();
     if (before.from !== this.span.from || before.to !== this.span.to) this.stale = true;

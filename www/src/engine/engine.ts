@@ -135,14 +135,14 @@ const loadAnyCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebAssem
     start: ({ settings = {}, ...options }) =>
       guard(() => {
         // It refuses sizes that the page cannot show, whatever the settings.
-        const plain = movable(() => new wasm.Session({ ...options, request_timeout: REQUEST_TIMEOUT }));
+        const plain = movable(() => lasting(new wasm.Session({ ...options, request_timeout: REQUEST_TIMEOUT })));
         if (Object.keys(settings).length === 0) return new Engine(plain);
         plain.free();
         ensureCoreCompleteSync();
-        return new Engine(wasm.Session.play(fileOf({ ...options, settings })));
+        return new Engine(lasting(wasm.Session.play(fileOf({ ...options, settings }))));
       }),
-    play: (json) => wholly(() => new Engine(wasm.Session.play(json))),
-    openLink: (link) => wholly(() => new Engine(wasm.Session.open_link(link))),
+    play: (json) => wholly(() => new Engine(lasting(wasm.Session.play(json)))),
+    openLink: (link) => wholly(() => new Engine(lasting(wasm.Session.open_link(link)))),
     recognize: (bytes) => wholly(() => wasm.recognize(bytes)),
     randomSeed: () => onEitherCore(() => wasm.random_seed()),
     quote: (word) => wholly(() => wasm.quote(word)),
@@ -173,6 +173,12 @@ function once<A extends unknown[], T>(load: (...given: A) => Promise<T>): (...gi
     });
     return loading;
   };
+}
+
+/** Any run may be left on a projector for the whole day. */
+function lasting(session: Session): Session {
+  session.stay_small();
+  return session;
 }
 
 function guard<T>(call: () => T): T {
@@ -308,6 +314,14 @@ export class Engine {
   /** All actions up to this moment, `TICK ACTION` in each line. */
   recording(): string {
     return this.#session.recording();
+  }
+
+  /** Whether the branch contains `compact auto`. A long run does that by itself, unless `keepWhole` was called. */
+  compacts(): boolean {
+    return this.#session.compacts();
+  }
+  keepWhole(): void {
+    this.#session.compact_after(Infinity);
   }
 
   /** Goes to the end of a tick. */

@@ -66,6 +66,8 @@ interface StashedRun {
 
 /** Real ms of simulation without a pause for the page. */
 const PORTION = 8;
+/** The most events that are simulated again after a reload. The page waits some seconds for as many. */
+const RESUMED_MAX = 20_000_000;
 /** A placeholder until the core can choose a random seed. */
 const SEED_UNTIL_LOADED = '1';
 
@@ -123,6 +125,7 @@ export class Lab {
   /** The parts of one of the page's own scenarios, if the reader does not act. */
   #planned: readonly FigurePart[] = [];
   #settings: Settings = {};
+  #hasToldCompaction = false;
   #start: StartOptions = { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED };
 
   constructor() {
@@ -304,6 +307,7 @@ export class Lab {
   /** Returns to a stored moment, in this run or in a restored one. Returns false if that is impossible. */
   resume(kept: Omit<KeptRun, 'address' | 'playing'>): boolean {
     if (this.engine === undefined || this.#core === undefined) return false;
+    if (RESUMED_MAX < kept.events) return this.#replay(kept.link);
     if (!reached(this.engine, kept)) {
       const { origin } = this;
       const engine = linked(this.#core, kept);
@@ -320,6 +324,17 @@ export class Lab {
     this.#arrived(this.engine, new Feed(true));
     this.playback.moved();
     this.onchange();
+    return true;
+  }
+
+  /** Opens a stored run at its start. Returns false if the link is damaged. */
+  #replay(link: string): boolean {
+    try {
+      this.playLink(link);
+    } catch {
+      return false;
+    }
+    this.transcript.add({ kind: 'info', text: this.t('console.replays') });
     return true;
   }
 
@@ -420,6 +435,8 @@ export class Lab {
     this.linesOfActions.clear();
     this.halt(undefined);
     if (this.guide?.place !== 'challenge') this.guard = undefined;
+    else engine.keepWhole(); // a challenge counts every action
+    this.#hasToldCompaction = false;
     this.story = origin.kind === 'file' ? storyOf(engine) : undefined;
     const isOwn = origin.kind === 'file' && origin.id !== undefined;
     this.#planned = isOwn && this.#core !== undefined ? rehearse(this.#core, origin.json, this.story?.until ?? 0) : [];
@@ -452,6 +469,10 @@ export class Lab {
     const left = Math.min(...ends) - now;
     const wanted = Math.min(ticks, left);
     const passed = engine.advance(wanted, milliseconds);
+    if (!this.#hasToldCompaction && engine.compacts()) {
+      this.#hasToldCompaction = true;
+      this.transcript.add({ kind: 'info', text: this.t('console.compacts') });
+    }
     const isThere = engine.hasStopped() || (wanted === left && passed === left);
     if (!isThere) return passed;
     this.arrive();

@@ -86,6 +86,7 @@ export const diagram = {
   'hi.empty': 'No client has called yet. Try: put x 1',
   'hi.key.all': 'All keys',
   'hi.key.label': 'Keys',
+  'hi.linearizable.recent': 'Linearizable · recent calls: {count}',
   'hi.linearizable': 'Linearizable · calls checked: {count}',
   'hi.illegal':
     'Not linearizable: {count, plural, one {{count} call on {key} contradicts the others} other {{count} calls on {key} contradict each other}}',

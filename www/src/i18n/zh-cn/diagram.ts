@@ -87,6 +87,7 @@ export const diagram: Readonly<Record<keyof typeof en, string>> = {
   'hi.empty': '还没有客户端调用。试试：put x 1',
   'hi.key.all': '所有键',
   'hi.key.label': '键',
+  'hi.linearizable.recent': '线性一致 · 最近的调用：{count}',
   'hi.linearizable': '线性一致 · 已检查的调用：{count}',
   'hi.illegal': '不是线性一致的：对 {key} 的 {count} 次调用互相矛盾',
   'hi.illegal.search': '不是线性一致的：对 {key} 的调用互相矛盾',

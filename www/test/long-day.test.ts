@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+
+import { beforeAll, expect, test, vi } from 'vitest';
+
+import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { CallStore, RULING } from '../src/diagrams/client-calls.ts';
+import { KIND, RECORD, Store, type Source } from '../src/diagrams/event-store.ts';
+import { historyOf } from '../src/diagrams/run-reader.ts';
+import { loadCore, type Core } from '../src/engine/engine.ts';
+import { Lab } from '../src/simulation/lab.ts';
+
+const HOUR = 3_600_000;
+let core: Core;
+let memory: WebAssembly.Memory;
+
+beforeAll(async () => {
+  const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
+  ({ memory } = initSync({ module: readFileSync(wasm) }));
+  core = await loadCore(true);
+});
+
+test('hours of calls with the history open need no more memory, and the past stays', { timeout: 300_000 }, () => {
+  const engine = core.start({ servers: 3, clients: 2, seed: '42' });
+  const [source, calls] = [historyOf(engine), new CallStore()];
+  engine.run('all work 20 50');
+  const sizeAt = (tick: number): number => {
+    while (engine.now() < tick) {
+      engine.advance(10_000, Infinity);
+      calls.follow(source);
+    }
+    return memory.buffer.byteLength / 2 ** 20;
+  };
+  const [early, hash] = [sizeAt(1.5 * HOUR), engine.hash()];
+  // Without `compact auto` it would be some 80 MiB more.
+  expect(sizeAt(3 * HOUR) - early).toBeLessThan(4);
+  expect(calls.count).toBeGreaterThan(4096);
+  expect(calls.count).toBeLessThan(10_000);
+  source.judge(Infinity, 0);
+  expect(new Set(source.rulings())).toEqual(new Set([RULING.linearizable]));
+  engine.seek(1.5 * HOUR);
+  calls.follow(source);
+  expect(engine.hash()).toBe(hash);
+  expect(Math.abs(engine.now() - (calls.call[calls.count - 1] ?? 0))).toBeLessThan(500);
+  expect(engine.recording()).toMatch(/^\d+ compact auto$/m);
+  expect(engine.undo()).toBe('all work 20 50');
+});
+
+test('a run of fifty hours has a link, and a reload replays it instead of waiting for its end', async () => {
+  const engine = core.start({ servers: 1, clients: 1, seed: '7' });
+  engine.run('crash 1');
+  engine.seek(50 * HOUR);
+  engine.run('restart 1');
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  const lab = new Lab();
+  await lab.open({ servers: 5, clients: 2 }, '1');
+  expect(lab.resume({ link: engine.link(), tick: engine.now(), events: 2e8, hash: engine.hash() })).toBe(true);
+  expect(lab.engine?.now()).toBe(0);
+  lab.engine?.seek(50 * HOUR);
+  expect(lab.engine?.hash()).toBe(engine.hash());
+});
+
+test('the diagram joins the ends of a message after billions of events, and gives its memory back', () => {
+  const [store, far] = [new Store(), 2 ** 33];
+  store.clear(far);
+  store.append(Float64Array.of(5, KIND.sent, 1, 2, far, 1, 0, 0, 9, KIND.delivered, 2, 1, far, 0, 0, 0));
+  expect([store.sending(store.message[1] ?? 0), store.ending(far)]).toEqual([0, 1]);
+  store.release();
+  expect(store.tick.byteLength + store.sentAt.byteLength).toBe(0);
+});
+
+test('the diagram forgets quiet stretches together with their events, and can skip to the end', () => {
+  const store = new Store(4096);
+  let end = 0;
+  const word = (at: number): number => [1000 * Math.floor(at / RECORD), KIND.healed][at % RECORD] ?? 0;
+  const source: Source = {
+    turn: () => Infinity,
+    end: () => end,
+    before: () => 0,
+    read: (from, limit) => Float64Array.from({ length: limit * RECORD }, (_, at) => word(from * RECORD + at)),
+  };
+  for (end = 1000; end <= 20_000; end += 1000) store.follow(source, Infinity, Infinity);
+  expect(store.end).toBe(20_000);
+  expect(store.quiet.stretches(0, store.lastTick, [])).toHaveLength(store.count);
+  // At high speed it skips events instead of staying behind.
+  store.reachTail(source, 500);
+  expect(store.first).toBe(end - 250);
+});
