@@ -8,13 +8,15 @@
 
 use crate::observed::{Observed, is_done};
 use kvraft_core::check::linearizability::Verdict;
+use kvraft_core::check::linearizability::prefix::is_same;
 use kvraft_core::kv::{Answer, Command, KvConfig, ReadMode, Text};
 use kvraft_core::raft::Config;
 use kvraft_core::rng::Rng;
 use kvraft_core::sim::{Action, Keys, Link, Operation, Setup, Workload};
 use kvraft_core::types::{ClientId, NodeId, Tick};
 use std::fmt;
-use std::sync::OnceLock;
+use std::hint::black_box;
+use std::sync::{Once, OnceLock};
 use std::time::{Duration, Instant};
 
 /// The length of a round in the generic test.
@@ -27,6 +29,8 @@ const ELECTION_TIMEOUT: u64 = 1000;
 const HEARTBEAT: u64 = 100;
 /// The maximum duration of a call after the network is healed. A longer call will never return.
 const PATIENCE: u64 = 20_000;
+/// Approximate memory of the longest history. Each Get in it has its own copy of a long value.
+const HISTORY_BYTES: usize = 100 << 20;
 
 /// A test of the lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -362,6 +366,12 @@ impl Lab {
     }
 
     fn run_generic(&mut self, generic: Generic) -> Result<(), Failure> {
+        if cfg!(target_family = "wasm") {
+            // The allocator would grow the memory in steps of 64 kB, and each step makes the browser
+            // work. This grows it once; the allocator keeps what is freed.
+            static GROWN: Once = Once::new();
+            GROWN.call_once(|| drop(black_box(Vec::<u8>::with_capacity(HISTORY_BYTES))));
+        }
         for round in 0..ROUNDS {
             let end = self.run.now().plus(ROUND);
             for client in self.clients() {
@@ -467,10 +477,10 @@ impl Lab {
     /// that; without, there is no snapshot.
     fn check_log_size(&self) -> Result<(), Failure> {
         for node in self.run.world().nodes() {
-            let (server, size) = (node.id(), node.disk().log_size());
+            let (server, size) = (node.id(), || node.disk().log_size());
             match self.max_raft_state {
-                Some(most) => ensure(size <= 8 * most, || {
-                    format!("{server}'s log has {size} bytes, with snapshots at {most}")
+                Some(most) => ensure(size() <= 8 * most, || {
+                    format!("{server}'s log has {} bytes, with snapshots at {most}", size())
                 })?,
                 None => ensure(node.raft().snapshot().is_none(), || {
                     format!("{server} has a snapshot without being told to")
@@ -555,7 +565,8 @@ impl Lab {
             for one in self.run.world().history().iter().filter(|one| one.client == client) {
                 match (&one.command, &one.answer) {
                     (Command::Append { value, .. }, Some(Answer::Ok)) => written.push_str(value),
-                    (Command::Get { .. }, Some(Answer::Value(found))) if **found == *written => {}
+                    (Command::Get { .. }, Some(Answer::Value(found)))
+                        if is_same(found, &written) => {}
                     (Command::Get { .. }, Some(Answer::NoKey)) if written.is_empty() => {}
                     _ => return Err(format!("{one:?} although {client} wrote {written:?}")),
                 }

@@ -18,6 +18,7 @@
 //! *zones* between first return and last call gives an order.
 
 use super::history::{Saw, View};
+use super::prefix::starts_with;
 use super::table::{Table, hash_of};
 use crate::kv::{Answer, Command, ReadMode, VALUE_MAX};
 use crate::sorted::{sort_by_order, sort_numbers};
@@ -196,11 +197,11 @@ impl<'a> Texts<'a> {
         let at = segment as usize;
         let Segment { text: longest, beginning, seen_by, .. } = self.segments[at];
         if text.len() > longest.len() {
-            if !text.starts_with(longest) {
+            if !starts_with(text, longest) {
                 return Err(self.two_texts(observer, text, seen_by, longest));
             }
             self.extend(segment, observer, text)?;
-        } else if !longest.starts_with(text) {
+        } else if !starts_with(longest, text) {
             return Err(self.two_texts(observer, text, seen_by, longest));
         }
         let appends = &self.segments[at].appends;

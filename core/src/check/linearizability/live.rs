@@ -5,6 +5,7 @@
 //! that does not agree proves nothing yet; the whole history of that key is then judged, and again
 //! as it grows.
 
+use super::prefix::is_same;
 use super::{Verdict, check, check_shortened, shorten};
 use crate::check::breach::Breach;
 use crate::check::property::Property;
@@ -327,7 +328,9 @@ impl Held {
         [self.now].into_iter().chain(holdings).any(|holding| {
             let text = self.text(holding);
             match (command, answer) {
-                (Command::Get { .. }, Answer::Value(value)) => text == Some(value),
+                (Command::Get { .. }, Answer::Value(value)) => {
+                    text.is_some_and(|text| is_same(text, value))
+                }
                 (Command::Get { .. }, Answer::Versioned { value, version }) => {
                     holding.version == *version && text == Some(value)
                 }

@@ -15,6 +15,10 @@
 
 mod blocks;
 
+// Public for the tests of the lab, which compare the same texts.
+#[doc(hidden)]
+pub mod prefix;
+
 mod counterexample;
 
 mod each_key;
