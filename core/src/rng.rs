@@ -42,13 +42,21 @@ impl Rng {
         if bound == 0 {
             return 0;
         }
-        loop {
-            let drawn = self.draw();
-            let low = drawn.wrapping_mul(bound);
-            if low >= bound || is_unbiased(low, bound) {
-                return high_half(drawn, bound);
-            }
+        let drawn = self.draw();
+        if drawn.wrapping_mul(bound) < bound {
+            return self.below_without_bias(drawn, bound);
         }
+        high_half(drawn, bound)
+    }
+
+    /// Rejects the few draws that would make some numbers more likely than others.
+    #[cold]
+    #[inline(never)]
+    fn below_without_bias(&mut self, mut drawn: u64, bound: u64) -> u64 {
+        while drawn.wrapping_mul(bound) < bound.wrapping_neg() % bound {
+            drawn = self.draw();
+        }
+        high_half(drawn, bound)
     }
 
     /// A number in `min..=max`; `min` if the range is empty.
@@ -73,13 +81,6 @@ impl Rng {
         let at = self.below(items.len() as u64);
         items.get(usize::try_from(at).unwrap_or(usize::MAX))
     }
-}
-
-/// Whether a draw may be used whose product with `bound` has this low half.
-#[cold]
-#[inline(never)]
-fn is_unbiased(low: u64, bound: u64) -> bool {
-    low >= bound.wrapping_neg() % bound
 }
 
 /// The upper 64 bits of a product.

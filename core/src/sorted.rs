@@ -118,7 +118,11 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         V: Default,
     {
-        self.get_or_insert(key, V::default())
+        let at = self.place(&key).unwrap_or_else(|at| {
+            self.pairs.insert(at, (key, V::default()));
+            at
+        });
+        &mut self.pairs[at].1
     }
 
     /// Removes a key, and returns its value.

@@ -46,8 +46,16 @@ impl LeaderCompleteness {
                 }
             }
             Event::Committed { to, .. } => {
-                let Some(committed) = raft.log().id_at(to) else { return };
                 let committed_in = raft.current_term();
+                // Usually a follower repeats what the latest leader has committed.
+                if self.highest_led <= committed_in
+                    && let Some((&term, last)) = self.committed.iter().next_back()
+                    && term == committed_in
+                    && to <= last.index
+                {
+                    return;
+                }
+                let Some(committed) = raft.log().id_at(to) else { return };
                 let last = self.committed.get_or_insert(committed_in, committed);
                 if last.index < committed.index {
                     *last = committed;

@@ -232,6 +232,7 @@ impl Checker {
         }
     }
 
+    #[inline(never)]
     fn judge_safety(&mut self, world: &World, events: &[Event]) {
         self.crashed_mid_step = crashed_mid_step(events);
         let mut touched = 0;
@@ -271,10 +272,10 @@ impl Checker {
             }
             Event::Persisted { server, .. } => return bit(*server),
             Event::Restored { server, last, digest } => {
-                self.judge_restored(world, *server, *last, *digest)
+                self.judge_restored(world, *server, *last, *digest);
             }
             event @ (Event::Called { .. } | Event::Returned { .. }) => {
-                self.judge_client(world, event)
+                self.judge_client(world, event);
             }
             Event::Crashed { server } => self.judge_crash(world, *server),
             Event::WritesLost { server, .. } => {
@@ -430,7 +431,7 @@ impl Checker {
     fn judge_sent(&mut self, world: &World, node: &Node, to: Address, summary: &Summary) {
         match (to, summary) {
             (Address::Server(to), Summary::AppendEntries { .. }) => {
-                durable_promises::sent(node, to, summary, &mut self.report)
+                durable_promises::sent(node, to, summary, &mut self.report);
             }
             (Address::Server(to), Summary::AppendEntriesResponse { term, .. }) => {
                 durable_promises::sent(node, to, summary, &mut self.report);

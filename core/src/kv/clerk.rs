@@ -131,6 +131,7 @@ impl Clerk {
     }
 
     /// The only way to change the Clerk. What follows from `input` is added to `effects`.
+    #[inline]
     pub fn step(&mut self, input: ClerkInput, effects: &mut Vec<ClerkEffect>) {
         match input {
             ClerkInput::Call(command) => self.start_call(command, effects),
@@ -192,6 +193,7 @@ impl Clerk {
         Some(patience.map_or(call.retry_in, |left| left.min(call.retry_in)).max(1))
     }
 
+    #[inline(never)]
     fn start_call(&mut self, command: Command, effects: &mut Vec<ClerkEffect>) {
         assert!(self.call.is_none(), "a Clerk makes one call at a time");
         self.last_number.0 += 1;
@@ -217,6 +219,7 @@ impl Clerk {
         effects.push(ClerkEffect::Send { to, request: Self::sent(call).clone() });
     }
 
+    #[inline(never)]
     fn handle_reply(
         &mut self,
         from: NodeId,
@@ -227,7 +230,7 @@ impl Clerk {
         // Replies to earlier calls may still arrive, and so may replies from servers that this call
         // no longer waits for.
         let Some(call) = &mut self.call else { return };
-        if Self::sent(call).number != number {
+        if call.opening.as_ref().unwrap_or(&call.request).number != number {
             return;
         }
         match reply {
@@ -313,6 +316,7 @@ impl Clerk {
         }
     }
 
+    #[cold]
     fn ask_again(&mut self, server: Option<NodeId>, effects: &mut Vec<ClerkEffect>) {
         if self.call.is_some() {
             match server {

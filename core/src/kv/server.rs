@@ -34,7 +34,8 @@ impl KvServer {
     }
 
     /// The only way to change the server. What follows from `input` is added to `effects`.
-    #[inline]
+    #[expect(clippy::inline_always, reason = "it only chooses a function, and the input is large")]
+    #[inline(always)]
     pub fn step(&mut self, input: KvInput, effects: &mut impl KvSink) {
         match input {
             KvInput::Raft(Input::Tick { elapsed }) if self.pass_quietly(elapsed) => {}

@@ -223,7 +223,7 @@ impl Nemesis {
     }
 
     /// Does an action that must be possible.
-    fn must(&mut self, action: Action) -> Result<(), Finding> {
+    fn must(&mut self, action: &Action) -> Result<(), Finding> {
         match self.session.act(action.clone()) {
             Ok(_) => Ok(()),
             Err(reason) => self.object(&Objection::Refused { line: action.to_string(), reason }),
@@ -232,13 +232,13 @@ impl Nemesis {
 
     /// Restarts crashed servers, resumes paused ones, and repairs links, disks and clocks.
     pub fn mend(&mut self) -> Result<(), Finding> {
-        self.must(Action::Heal)?;
-        self.must(Action::Calm)?;
+        self.must(&Action::Heal)?;
+        self.must(&Action::Calm)?;
         for server in self.servers() {
             match self.status(server) {
                 Status::Up => {}
-                Status::Crashed => self.must(Action::Restart(server))?,
-                Status::Paused => self.must(Action::Resume(server))?,
+                Status::Crashed => self.must(&Action::Restart(server))?,
+                Status::Paused => self.must(&Action::Resume(server))?,
             }
         }
         Ok(())

@@ -26,7 +26,7 @@ impl Nemesis {
     pub fn rest(&mut self) -> Result<(), Finding> {
         self.mend()?;
         let stop = self.session.world().now();
-        self.must(Action::Rest(None))?;
+        self.must(&Action::Rest(None))?;
         let patience = ELECTION_TIMEOUTS * self.greatest(|config| config.election_timeout_max);
         if !self.run_until(patience, |world| world.leader().is_some()) {
             return self.object(&Objection::NoLeader { patience });

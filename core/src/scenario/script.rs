@@ -125,6 +125,15 @@ impl Script {
         }
     }
 
+    /// Whether it must see every step, because a rule, an expectation or its next step depends on
+    /// what happens.
+    pub(crate) fn is_watching(&self) -> bool {
+        let next = self.scenario.steps.get(self.next);
+        !self.scenario.rules.is_empty()
+            || self.verdicts.contains(&Verdict::Open)
+            || next.is_some_and(|step| matches!(step.trigger, Trigger::When(_)))
+    }
+
     /// Checks what has just happened. Returns the step or rule that must run now, if any.
     pub fn react(&mut self, scene: Scene) -> Option<Source> {
         let now = scene.world.now();

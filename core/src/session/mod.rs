@@ -38,7 +38,7 @@ use crate::scenario::{Condition, Scenario, Scene, Script, Told, Trouble, Verdict
 use crate::sim::{Action, ActionError, Outcome, Setup, Workload, World};
 use crate::types::{ClientId, EntryId, NodeId, Tick};
 use keyframes::Keyframes;
-use run::Run;
+use run::{Limits, Run};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -167,9 +167,6 @@ impl Session {
                 self.reached();
                 return self.world().now().since(start);
             }
-            if self.events_kept == 0 && self.stop.is_none() && self.run.script.is_none() {
-                self.skip_routine(end, most);
-            }
             let next = self.next_stop();
             if next > end {
                 break;
@@ -179,30 +176,13 @@ impl Session {
                 return self.world().now().since(start);
             }
             // Time also passes when no further events are scheduled.
-            if !self.proceed(end) {
+            if !self.proceed_until(end, most) {
                 break;
             }
         }
         self.run.world.pass_time_until(end);
         self.reached();
         ticks
-    }
-
-    /// Advances up to `end` or `most` events, as long as only the judges need to see the events.
-    fn skip_routine(&mut self, end: Tick, most: u64) {
-        if self.backlog_max != u64::MAX || self.world().compacts() {
-            return;
-        }
-        let until = self.run.undisturbed_until(&self.branch().recording).min(end.plus(1));
-        loop {
-            self.run.skip_routine(until, most.min(self.next_keyframe));
-            if self.run.fresh.is_empty()
-                && self.report().violations().len() <= self.branch().violations
-            {
-                return;
-            }
-            self.take_note();
-        }
     }
 
     /// Executes the next step: one thing that is due, with everything that follows from it
@@ -229,13 +209,28 @@ impl Session {
 
     /// Executes one thing that is due up to `end`, and records its events.
     fn proceed(&mut self, end: Tick) -> bool {
+        self.proceed_until(end, 0)
+    }
+
+    /// The same. While the steps are routine, it may continue until the run has `events` events.
+    fn proceed_until(&mut self, end: Tick, events: u64) -> bool {
         if self.event_count() >= self.next_keyframe || self.run.has_just_shrunk() {
             self.keep_keyframe();
         }
         let recording = &self.branches[self.current.position()].recording;
         let due = self.run.world.next_due();
-        if due.is_some_and(|due| due <= end && due < self.run.undisturbed_until(recording)) {
-            self.run.step_world();
+        let before = self.run.undisturbed_until(recording).min(end.plus(1));
+        if due.is_some_and(|due| due < before) {
+            if self.stop.is_some() || self.run.script.as_ref().is_some_and(Script::is_watching) {
+                self.run.step_world();
+            } else {
+                let limits = Limits {
+                    before,
+                    events: events.min(self.next_keyframe),
+                    backlog: self.backlog_max,
+                };
+                self.run.step_routine(limits, &mut self.events, self.events_kept);
+            }
         } else if !self.run.take_next(recording, end) {
             return false;
         }

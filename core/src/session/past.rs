@@ -19,7 +19,7 @@ impl Session {
     pub fn seek_event(&mut self, events: u64) {
         self.approach(events < self.event_count(), |place| place.events <= events);
         while self.event_count() < events && self.run.place() < self.branch().end {
-            if !self.proceed(Tick(u64::MAX)) {
+            if !self.proceed_until(Tick(u64::MAX), events.min(self.branch().end.events)) {
                 return;
             }
         }

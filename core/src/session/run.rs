@@ -1,12 +1,13 @@
 //! A run with everything that determines how it continues. Repeating its recorded actions leads
 //! through the same states.
 
-use super::record::{LineError, Recorded};
+use super::record::{Happened, LineError, Recorded};
 use crate::check::Checker;
 use crate::console;
 use crate::scenario::{Scene, Script, Source};
 use crate::sim::{Action, ActionError, Event, Outcome, World};
 use crate::types::Tick;
+use std::collections::VecDeque;
 
 /// A place in a run. Later places are greater.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -39,6 +40,17 @@ pub(super) struct Run {
     pub scripted: Vec<Recorded>,
     /// The value of `taken` when the last round of `compact auto` ended.
     shrunk_at: u64,
+}
+
+/// Where a series of routine steps ends.
+#[derive(Clone, Copy)]
+pub(super) struct Limits {
+    /// Nothing that is due at this tick or later is executed.
+    pub before: Tick,
+    /// The number of events in the run.
+    pub events: u64,
+    /// The world's backlog.
+    pub backlog: u64,
 }
 
 /// What comes next in a run.
@@ -148,24 +160,40 @@ impl Run {
         }
     }
 
-    /// Executes what is due before tick `end` until the run has `events` events, and discards the
-    /// events once they are judged. Stops after a step that is more than routine or has a
-    /// violation, and leaves that step's events in `fresh`. Only for runs without a script.
-    pub fn skip_routine(&mut self, end: Tick, events: u64) {
+    /// Executes the next thing that is due in the world, and further ones until a limit is reached
+    /// or a step is more than routine. The events of the last step go to `fresh`; the earlier ones
+    /// go to `latest`, which keeps at most `kept`. No script may be watching.
+    #[inline(never)]
+    pub fn step_routine(&mut self, limits: Limits, latest: &mut VecDeque<Happened>, kept: usize) {
         let violations = self.checker.report().violations().len();
-        while let Some(due) = self.world.next_due()
-            && due < end
-            && self.world.counts().events < events
-        {
-            self.taken += 1;
-            self.taken_at = (due, self.taken_at(due) + 1);
+        loop {
             self.world.step();
+            let tick = self.world.now();
+            self.taken += 1;
+            self.taken_at = (tick, self.taken_at(tick) + 1);
             self.checker.observe(&self.world, self.world.events());
-            if !self.world.is_routine() || self.checker.report().violations().len() > violations {
-                self.fresh = self.world.take_events();
-                return;
+            let goes_on = self.world.is_routine()
+                && self.checker.report().violations().len() == violations
+                && self.world.counts().events < limits.events
+                && self.world.backlog() < limits.backlog
+                && self.world.next_due().is_some_and(|due| due.0 < limits.before.0);
+            if !goes_on {
+                break;
+            }
+            if kept > 0 {
+                for event in self.world.drain_events() {
+                    if latest.len() >= kept {
+                        latest.pop_front();
+                    }
+                    latest.push_back(Happened { tick, event });
+                }
             }
             self.world.clear_events();
+        }
+        debug_assert!(self.fresh.is_empty(), "the session has taken the earlier events");
+        self.fresh = self.world.take_events();
+        if self.world.has_round_ended() {
+            self.shrink();
         }
     }
 

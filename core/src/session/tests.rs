@@ -256,3 +256,37 @@ fn events_of_any_time_can_be_read_without_going_there() {
     assert_eq!(session.events_between(count - 10, count), all[all.len() - 10..]);
     assert_eq!(session.world().now(), Tick(100));
 }
+
+/// A condition that never holds makes the session look at each step by itself.
+#[test]
+fn routine_steps_in_a_series_leave_what_single_steps_leave() {
+    use crate::nemesis::Nemesis;
+    use crate::raft::{Bug, BugSet};
+    let mut violations = 0;
+    for seed in 0..8 {
+        let bugs =
+            if seed % 2 == 0 { BugSet::NONE } else { BugSet::NONE.with(Bug::SendBeforePersist) };
+        let mut nemesis = Nemesis::new(seed, bugs);
+        nemesis.trouble(1500);
+        let scenario = Arc::new(Scenario { expectations: Vec::new(), ..nemesis.export() });
+        let [series, single] = [None, Some(Condition::Any(Vec::new()))].map(|stop| {
+            let mut session = Session::play(scenario.clone());
+            session.stop_when(stop);
+            session.keep_events(100);
+            session.keep_moments(500);
+            session.compact_after(60);
+            let mut seen = Vec::new();
+            for _ in 0..30 {
+                session.advance(200, 300);
+                let events: Vec<_> =
+                    session.events_since(0).map(|(at, one)| (at, one.clone())).collect();
+                seen.push((session.place(), session.keyframes(), events));
+            }
+            violations += session.report().violations().len();
+            session.seek_event(session.event_count() / 2);
+            (seen, session.place(), session.branch().marks.clone(), session.branch().end_hash)
+        });
+        assert!(series == single, "seed {seed}");
+    }
+    assert!(violations > 0);
+}

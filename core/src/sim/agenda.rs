@@ -37,7 +37,7 @@ struct Wheel<T> {
     /// The last cell of each occupied slot. A slot's cells form a ring, so the next is its first.
     last: [u32; SPAN],
     /// Items, each with the position of the next cell.
-    cells: Vec<(T, u32)>,
+    cells: Vec<(Option<T>, u32)>,
     /// The first cell that is not in use.
     free: u32,
 }
@@ -71,18 +71,28 @@ impl<T: Copy + Ord> Agenda<T> {
         (self.len > 0).then_some(Tick(self.first_near.0.min(self.first_far.0)))
     }
 
-    #[inline]
+    /// Only the writing of the item is inlined, so that it goes from registers to its cell.
+    #[inline(always)]
     pub(super) fn push(&mut self, at: Tick, item: T) {
         self.len += 1;
-        if at < self.base || at >= Tick(self.base.0.saturating_add(SPAN as u64)) {
-            return self.push_far(at, item);
+        match self.new_cell(at) {
+            Some(cell) => *cell = Some(item),
+            None => self.push_far((at, item)),
+        }
+    }
+
+    /// The place for a new item in the wheel; none if the wheel does not cover its tick.
+    #[inline(never)]
+    fn new_cell(&mut self, at: Tick) -> Option<&mut Option<T>> {
+        if at.0.checked_sub(self.base.0)? >= SPAN as u64 || at == NEVER {
+            return None;
         }
         self.first_near.0 = self.first_near.0.min(at.0);
-        self.wheel.get_or_insert_with(Wheel::empty).push(slot_of(at), item);
+        Some(self.wheel.get_or_insert_with(Wheel::empty).push(slot_of(at)))
     }
 
     #[cold]
-    fn push_far(&mut self, at: Tick, item: T) {
+    fn push_far(&mut self, (at, item): (Tick, T)) {
         self.sequence += 1;
         self.first_far = self.first_far.min(at);
         self.far.push(Reverse((at, self.sequence, item)));
@@ -100,7 +110,7 @@ impl<T: Copy + Ord> Agenda<T> {
         self.len -= 1;
         self.base = at;
         self.first_near = if self.len == self.far.len() { NEVER } else { wheel.first_from(at) };
-        Some((at, item))
+        Some((at, item?))
     }
 
     #[cold]
@@ -115,35 +125,35 @@ impl<T: Copy + Ord> Agenda<T> {
 
 impl<T: Copy> Wheel<T> {
     #[cold]
-    #[expect(clippy::unnecessary_box_returns, reason = "keeps the wheel off the caller's stack")]
     fn empty() -> Box<Self> {
         Box::new(Self { occupied: [0; _], last: [0; _], cells: Vec::new(), free: NO_CELL })
     }
 
     #[inline]
-    fn push(&mut self, slot: usize, item: T) {
+    fn push(&mut self, slot: usize) -> &mut Option<T> {
         if self.free == NO_CELL {
-            self.grow(item);
+            self.grow();
         }
         let (cells, new) = (self.cells.as_mut_slice(), self.free);
         self.free = cells[new as usize].1;
-        cells[new as usize] = (item, new);
+        cells[new as usize].1 = new;
         let (word, bit) = (&mut self.occupied[slot / 64], 1 << (slot % 64));
         let last = std::hint::select_unpredictable(*word & bit == 0, new, self.last[slot]);
         cells[new as usize].1 = std::mem::replace(&mut cells[last as usize].1, new);
         self.last[slot] = new;
         *word |= bit;
+        &mut cells[new as usize].0
     }
 
     #[cold]
-    fn grow(&mut self, item: T) {
+    fn grow(&mut self) {
         self.free = u32::try_from(self.cells.len()).expect("memory runs out first");
-        self.cells.push((item, NO_CELL));
+        self.cells.push((None, NO_CELL));
     }
 
     /// Removes the first item of an occupied slot.
     #[inline]
-    fn pop(&mut self, slot: usize) -> T {
+    fn pop(&mut self, slot: usize) -> Option<T> {
         let (cells, last) = (self.cells.as_mut_slice(), self.last[slot]);
         let first = cells[last as usize].1;
         let (item, second) = cells[first as usize];

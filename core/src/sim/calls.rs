@@ -22,17 +22,23 @@ impl World {
         // The Clerk is told the time first, unless the input itself does that.
         let elapsed = self.now.since(client.clock);
         client.clock = self.now;
-        let mut effects = std::mem::take(&mut self.clerk_effects);
         if elapsed > 0 && !matches!(input, ClerkInput::Tick { .. }) {
-            client.clerk.step(ClerkInput::Tick { elapsed }, &mut effects);
+            client.clerk.step(ClerkInput::Tick { elapsed }, &mut self.clerk_effects);
         }
-        client.clerk.step(input, &mut effects);
-        for effect in effects.drain(..) {
+        client.clerk.step(input, &mut self.clerk_effects);
+        self.carry_out_clerk_effects(at);
+        if self.clients[at].clerk.request().is_none() {
+            self.call_next(at);
+        }
+        self.set_client_alarm(at);
+    }
+
+    #[inline]
+    fn carry_out_clerk_effects(&mut self, at: usize) {
+        self.clerk_effects.reverse();
+        while let Some(effect) = self.clerk_effects.pop() {
             self.carry_out_for_client(at, effect);
         }
-        self.clerk_effects = effects;
-        self.call_next(at);
-        self.set_client_alarm(at);
     }
 
     fn carry_out_for_client(&mut self, at: usize, effect: ClerkEffect) {
@@ -86,9 +92,8 @@ impl World {
 
     fn call(&mut self, at: usize, command: Command) {
         let client = &mut self.clients[at];
-        let mut effects = std::mem::take(&mut self.clerk_effects);
         client.clock = self.now;
-        client.clerk.step(ClerkInput::Call(command.clone()), &mut effects);
+        client.clerk.step(ClerkInput::Call(command.clone()), &mut self.clerk_effects);
         client.operation = Some(self.history.len());
         let (id, number) = (client.clerk.id(), client.clerk.last_number());
         let operation = Operation {
@@ -102,10 +107,7 @@ impl World {
         self.history.push(operation);
         self.count_call();
         self.emit(Event::Called { client: id, number, command });
-        for effect in effects.drain(..) {
-            self.carry_out_for_client(at, effect);
-        }
-        self.clerk_effects = effects;
+        self.carry_out_clerk_effects(at);
     }
 
     pub(super) fn set_client_alarm(&mut self, at: usize) {

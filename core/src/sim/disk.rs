@@ -166,8 +166,8 @@ impl Disk {
     pub fn start_sync(&mut self, end: Tick) {
         let count = if self.mode.disorder { self.queued.min(1) } else { self.queued };
         let first = self.pending.len() - self.queued;
-        for one in self.pending.range_mut(first..first + count) {
-            one.progress = Progress::Syncing(end);
+        for at in first..first + count {
+            self.pending[at].progress = Progress::Syncing(end);
         }
         self.queued -= count;
         self.syncing += count;
@@ -180,6 +180,21 @@ impl Disk {
 
     /// Ends the sync that was to end `now`.
     pub fn finish_sync(&mut self, now: Tick) -> Synced {
+        // Usually there is one write.
+        if self.pending.len() == 1
+            && !self.mode.lies
+            && let Some(Pending { id, write, .. }) =
+                self.pending.pop_front_if(|one| one.progress == Progress::Syncing(now))
+        {
+            (self.syncing, self.durable_write) = (0, id);
+            apply(&mut self.durable, write);
+            return Synced::Durable { first: id, last: id };
+        }
+        self.finish_any_sync(now)
+    }
+
+    #[inline(never)]
+    fn finish_any_sync(&mut self, now: Tick) -> Synced {
         let mut written = None;
         for one in self.pending.iter_mut().filter(|one| one.progress == Progress::Syncing(now)) {
             one.progress = Progress::Written;

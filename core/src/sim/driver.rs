@@ -23,7 +23,6 @@ pub(super) struct Driver<'a> {
 }
 
 impl KvSink for Driver<'_> {
-    #[expect(clippy::inline_always, reason = "each caller knows the effect: one call is left")]
     #[inline(always)]
     fn push(&mut self, effect: KvEffect) {
         match effect {
@@ -56,16 +55,27 @@ impl Driver<'_> {
     }
 
     /// Sends a message as soon as the write it relies on is durable.
-    #[inline(never)]
+    #[inline]
     fn send(&mut self, after: WriteId, envelope: Envelope<Op>) {
+        if rules::may_leave(self.world.setup.bugs, after, self.disk.durable_write())
+            && !self.has_crashed
+            && self.effects_until_crash.is_none()
+        {
+            self.world.transmit_envelope(self.server, envelope);
+        } else {
+            self.send_or_keep(after, envelope);
+        }
+    }
+
+    #[inline(never)]
+    fn send_or_keep(&mut self, after: WriteId, envelope: Envelope<Op>) {
         if !self.may_act() {
             return;
         }
-        let to = Address::Server(envelope.to);
         if rules::may_leave(self.world.setup.bugs, after, self.disk.durable_write()) {
-            self.world.transmit(Address::Server(self.server), to, Packet::Raft(envelope));
+            self.world.transmit_envelope(self.server, envelope);
         } else {
-            self.outbox.push_back((after, to, Packet::Raft(envelope)));
+            self.outbox.push_back((after, envelope.to.into(), Packet::Raft(envelope)));
         }
     }
 

@@ -4,7 +4,7 @@
 //! and build the event in its place, so that it is neither examined nor copied.
 
 use super::event::Event;
-use super::message::{Address, MessageId, Summary};
+use super::message::{Address, MessageId, Packet, Summary};
 use crate::hash::Fingerprint;
 use crate::kv::Applied;
 use crate::raft::{self, WriteId};
@@ -27,33 +27,40 @@ pub(super) struct Journal {
     pub(super) count: u64,
     /// Whether one of `events` may own memory.
     has_owner: bool,
-    /// Whether one of `events` may be more than the routine of a working cluster: messages, calls,
-    /// and entries that are appended, written, committed and applied.
+    /// Whether one of `events` may be more than routine, see `World::is_routine`.
     pub(super) has_news: bool,
 }
 
-#[expect(clippy::inline_always, reason = "each has one or two callers, who hold its arguments")]
 impl Journal {
     /// Adds an event of any kind.
     #[inline(never)]
     pub(super) fn add(&mut self, now: Tick, event: Event) {
-        self.has_owner = true;
-        self.has_news |=
-            !matches!(event, Event::Called { .. } | Event::Returned { .. } | Event::Dropped { .. });
+        self.has_owner |= !matches!(event, Event::Dropped { .. });
+        self.has_news |= !matches!(
+            event,
+            Event::Called { .. }
+                | Event::Returned { .. }
+                | Event::Dropped { .. }
+                | Event::Duplicated { .. }
+                | Event::Written { .. }
+        );
         self.push(now, self.hash_with(now, &event), || event);
     }
 
+    /// Returns whether the message is a remote procedure call.
     #[inline(always)]
     pub(super) fn sent(
         &mut self,
         now: Tick,
         message: MessageId,
         (from, to): (Address, Address),
-        summary: Summary,
-    ) {
+        parcel: &Packet,
+    ) -> bool {
         let mut hash = self.hash_with_message(now, SENT, message, (from, to));
-        summary.hash(&mut hash);
+        let summary = parcel.summary();
+        hash_summary(summary, &mut hash);
         self.push(now, hash, || Event::Sent { message, from, to, summary });
+        summary.is_rpc()
     }
 
     #[inline(always)]
@@ -65,7 +72,8 @@ impl Journal {
     #[inline(always)]
     pub(super) fn raft(&mut self, now: Tick, server: NodeId, event: raft::Event) {
         if !matches!(event, raft::Event::Appended { .. } | raft::Event::Committed { .. }) {
-            (self.has_owner, self.has_news) = (true, true);
+            self.has_owner = true;
+            self.has_news |= matches!(event, raft::Event::BecameLeader { .. });
         }
         let hash = self.hash_with(now, &(RAFT, server, &event));
         self.push(now, hash, || Event::Raft { server, event });
@@ -109,11 +117,20 @@ impl Journal {
 
     #[inline(always)]
     fn push(&mut self, now: Tick, hash: Fingerprint, event: impl FnOnce() -> Event) {
-        // Unlike `Vec::push`, this makes room first, so the event needs no copy on the stack.
-        self.events.extend(std::iter::once_with(event));
+        // Once the compiler knows that there is room, the event needs no copy on the stack.
+        while self.events.len() == self.events.capacity() {
+            self.grow();
+        }
+        self.events.push(event());
         debug_assert_eq!(self.events.last().map(|event| self.hash_with(now, event)), Some(hash));
         self.hash = hash;
         self.count += 1;
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn grow(&mut self) {
+        self.events.reserve(1);
     }
 
     pub(super) fn events(&self) -> &[Event] {
@@ -135,6 +152,10 @@ impl Journal {
         (self.has_owner, self.has_news) = (false, false);
     }
 
+    pub(super) fn drain(&mut self) -> impl Iterator<Item = Event> {
+        self.events.drain(..)
+    }
+
     pub(super) fn take(&mut self) -> Vec<Event> {
         (self.has_owner, self.has_news) = (false, false);
         mem::take(&mut self.events)
@@ -145,6 +166,26 @@ impl Journal {
         if self.events.is_empty() {
             self.events = events;
         }
+    }
+}
+
+/// Does what the derived hash does, without a call for the frequent kinds.
+#[inline(always)]
+fn hash_summary(summary: Summary, hash: &mut Fingerprint) {
+    let kind = mem::discriminant(&summary);
+    if let Summary::AppendEntries { term, prev, count, leader_commit } = summary {
+        (kind, term, prev, count, leader_commit).hash(hash);
+    } else if let Summary::AppendEntriesResponse { term, outcome: outcome @ Ok(index) } = summary {
+        (kind, term, mem::discriminant(&outcome), index).hash(hash);
+    } else if let Summary::Request { client, number } = summary {
+        (kind, client, number).hash(hash);
+    } else if let Summary::Reply { number, definite } = summary {
+        (kind, number, definite).hash(hash);
+    } else {
+        // Copies, so that the originals can stay in registers.
+        let (summary, mut copy) = ([summary], *hash);
+        summary[0].hash(&mut copy);
+        *hash = copy;
     }
 }
 

@@ -8,18 +8,30 @@ use super::message::{Address, InFlight, Loss, MessageId, Packet};
 use super::network::{client_position, position};
 use super::node::Status;
 use super::world::{Due, World};
-use crate::kv::{ClerkInput, KvInput};
-use crate::raft::Input;
+use crate::kv::{ClerkInput, KvInput, Op};
+use crate::raft::{Envelope, Input};
 use crate::sorted::sort_by_number;
+use crate::types::NodeId;
 
 impl World {
+    /// Sends a message from server to server.
+    #[inline(never)]
+    pub(super) fn transmit_envelope(&mut self, from: NodeId, envelope: Envelope<Op>) {
+        self.transmit_inline(from.into(), envelope.to.into(), Packet::Raft(envelope));
+    }
+
+    #[inline(never)]
     pub(super) fn transmit(&mut self, from: Address, to: Address, parcel: Packet) {
-        let summary = parcel.summary();
-        self.rpcs += u64::from(summary.is_rpc());
-        let kind = if summary.is_rpc() { MessageKind::Request } else { MessageKind::Answer };
-        let Fate { delay, loss, copy } = self.network.fate(self.now, (from, to), &parcel, kind);
+        self.transmit_inline(from, to, parcel);
+    }
+
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
+    fn transmit_inline(&mut self, from: Address, to: Address, parcel: Packet) {
         let id = self.next_message_id();
-        self.journal.sent(self.now, id, (from, to), summary);
+        let is_rpc = self.journal.sent(self.now, id, (from, to), &parcel);
+        self.rpcs += u64::from(is_rpc);
+        let kind = if is_rpc { MessageKind::Request } else { MessageKind::Answer };
+        let Fate { delay, loss, copy } = self.network.fate(self.now, (from, to), &parcel, kind);
         // A message that will be lost disappears half way, so that the loss is visible on the page.
         let due = self.now.plus(if loss.is_some() { delay.div_ceil(2) } else { delay });
         let sent = self.now;
@@ -27,19 +39,12 @@ impl World {
             self.copy(id, (from, to), &parcel, delay);
         }
         let slot = self.free_slot();
-        // This builds the message in its place.
-        self.messages[slot].get_or_insert_with(|| InFlight {
-            id,
-            from,
-            to,
-            parcel,
-            sent,
-            due,
-            loss,
-            is_copy: false,
-            held: None,
-        });
-        self.queue.push(due, Due::Message { slot, id });
+        let place = &mut self.messages[slot];
+        let message =
+            InFlight { id, from, to, parcel, sent, due, loss, is_copy: false, held: None };
+        // The slot is empty. Without a call to drop its content, the message is built in its place.
+        std::mem::forget(place.replace(message));
+        self.schedule(due, Due::Message { slot, id });
     }
 
     #[cold]
@@ -71,10 +76,14 @@ impl World {
     /// An empty slot for a message.
     #[inline]
     fn free_slot(&mut self) -> usize {
-        self.free_slots.pop().unwrap_or_else(|| {
-            self.messages.resize_with(self.messages.len() + 1, || None);
-            self.messages.len() - 1
-        })
+        self.free_slots.pop().unwrap_or_else(|| self.new_slot())
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn new_slot(&mut self) -> usize {
+        self.messages.push(None);
+        self.messages.len() - 1
     }
 
     fn next_message_id(&mut self) -> MessageId {
@@ -92,7 +101,7 @@ impl World {
             Some(loss) => self.lose(slot, loss),
             // A link that was cut while the message was on its way also loses it.
             None if self.network.has_cuts() && self.network.is_cut(message.from, message.to) => {
-                self.lose(slot, Loss::Cut)
+                self.lose(slot, Loss::Cut);
             }
             None => self.deliver(slot),
         }
@@ -125,7 +134,7 @@ impl World {
         }
     }
 
-    #[inline]
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(super) fn hand_to_server(&mut self, at: usize, from: Address, parcel: Packet) {
         if self.nodes[at].status == Status::Paused {
             return self.nodes[at].inbox.push_back((from, parcel));
@@ -139,6 +148,7 @@ impl World {
         }
     }
 
+    #[inline]
     fn hand_to_client(&mut self, at: usize, from: Address, parcel: Packet) {
         if let (Address::Server(from), Packet::Reply { number, reply }) = (from, parcel) {
             self.step_client(at, ClerkInput::Reply { from, number, reply });

@@ -93,6 +93,7 @@ impl Packet {
     }
 
     /// What events say about it: everything except the content of entries.
+    #[inline(always)]
     pub fn summary(&self) -> Summary {
         match self {
             Self::Raft(Envelope { term, message, .. }) => {
@@ -202,6 +203,7 @@ impl Summary {
 
     /// Whether it is a remote procedure call as the lab counts them: a request from a server or
     /// client, not a response.
+    #[inline]
     pub fn is_rpc(&self) -> bool {
         matches!(
             self,

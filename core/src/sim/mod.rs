@@ -2,6 +2,10 @@
 //! change them. A run is determined by its setup (which includes the seed) and its actions: the
 //! same ones cause the same events on every machine.
 
+// Messages and events are large, and each call on their way copies them. Where inlining repeats much
+// code, it is left out of WebAssembly, whose bytes delay the page.
+#![expect(clippy::inline_always, reason = "measured on the path of every message")]
+
 mod message;
 
 mod link;

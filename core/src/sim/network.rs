@@ -39,7 +39,7 @@ impl Network {
     }
 
     /// Decides what happens to a message that is sent now. Only responses can be late.
-    #[inline]
+    #[inline(always)]
     pub fn fate(
         &mut self,
         now: Tick,
@@ -143,6 +143,7 @@ impl Network {
 
     /// The position of a link in the vectors: first the links between servers, then those of each
     /// client, with both directions next to each other.
+    #[inline]
     fn at(&self, from: Address, to: Address) -> Option<usize> {
         let servers = self.servers;
         let of_client = |client, server| {

@@ -3,7 +3,7 @@
 use super::disk::{Disk, Synced};
 use super::driver::Driver;
 use super::event::Event;
-use super::message::Address;
+use super::message::Packet;
 use super::node::{Node, Status};
 use super::world::{Due, World};
 use crate::kv::{KvInput, KvServer};
@@ -48,6 +48,7 @@ impl World {
         self.run_server(at, KvInput::Raft(Input::Tick { elapsed }), elapsed);
     }
 
+    #[inline(never)]
     pub(super) fn look_at_timer(&mut self, at: usize, incarnation: u64) {
         let node = &mut self.nodes[at];
         // This alarm was replaced by an earlier one. Handling it would schedule one more.
@@ -62,6 +63,7 @@ impl World {
     }
 
     /// Gives a running server an input at the current time and schedules its next timer.
+    #[inline(never)]
     pub(super) fn step_server(&mut self, at: usize, input: KvInput) {
         self.sync_clock(at);
         self.run_server(at, input, 0);
@@ -69,7 +71,6 @@ impl World {
     }
 
     /// Steps a server with an input by which `elapsed` ticks pass on its clock.
-    #[expect(clippy::inline_always, reason = "it has two callers, and the input is large")]
     #[inline(always)]
     fn run_server(&mut self, at: usize, input: KvInput, elapsed: u64) {
         // The server may have crashed when it was told the time, or during the effects before.
@@ -150,17 +151,20 @@ impl World {
     /// Sends the messages that waited for the disk, then reports the write to the server.
     pub(super) fn tell_persisted(&mut self, at: usize) {
         let durable = self.nodes[at].disk.durable_write();
-        let from = Address::Server(self.nodes[at].id);
+        let from = self.nodes[at].id;
         while let Some((_, to, parcel)) =
             self.nodes[at].outbox.pop_front_if(|(after, ..)| *after <= durable)
         {
-            self.transmit(from, to, parcel);
+            match parcel {
+                Packet::Raft(envelope) => self.transmit_envelope(from, envelope),
+                Packet::Request(_) | Packet::Reply { .. } => self.transmit(from.into(), to, parcel),
+            }
         }
         self.step_server(at, KvInput::Raft(Input::Persisted(durable)));
     }
 
     /// Schedules a look at the server's timer, no later than it expires.
-    #[inline]
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(super) fn set_alarm(&mut self, at: usize) {
         let node = &mut self.nodes[at];
         if node.status != Status::Up {

@@ -216,10 +216,15 @@ impl World {
         self.journal.events()
     }
 
-    /// Whether these events are certain to be only messages, calls, and entries that are appended,
-    /// written, committed or applied.
+    /// Whether these events are certain to include no action, no crash and no new leader, and no
+    /// round of `compact auto` has ended.
     pub(crate) fn is_routine(&self) -> bool {
-        !self.journal.has_news
+        !self.journal.has_news && !self.compaction.has_round_ended
+    }
+
+    /// Removes and returns the events, and keeps their memory.
+    pub(crate) fn drain_events(&mut self) -> impl Iterator<Item = Event> {
+        self.journal.drain()
     }
 
     /// Discards the events.
@@ -255,7 +260,7 @@ impl World {
 
 /// The queue and the events.
 impl World {
-    #[inline(never)]
+    #[inline]
     pub(super) fn schedule(&mut self, at: Tick, due: Due) {
         self.queue.push(at, due);
     }
