@@ -186,3 +186,22 @@ fn errors_name_what_is_wrong() {
     let schema = object(&["schema"]);
     assert_eq!(schema["properties"]["format"]["type"], "integer");
 }
+
+#[test]
+fn the_table_of_the_lab_does_not_depend_on_the_threads() {
+    let rows = |jobs| {
+        let tests = ["TestSpeed3A", "TestOnePartition"];
+        let output =
+            lab(&[&["lab", "--json", "--seeds", "1..3", "--jobs", jobs], &tests[..]].concat());
+        assert_eq!(output.status.code(), Some(0));
+        let row = |line: &str| {
+            let mut row: Value = serde_json::from_str(line).expect("JSON");
+            row["wallMs"].take();
+            row
+        };
+        String::from_utf8_lossy(&output.stdout).lines().map(row).collect::<Vec<_>>()
+    };
+    let alone = rows("1");
+    assert_eq!(alone.len(), 8);
+    assert_eq!(rows("5"), alone);
+}

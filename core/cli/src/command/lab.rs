@@ -5,8 +5,11 @@ use super::{FOUND, say};
 use crate::lab::{Figures, ROWS, ROWS_3B, Row};
 use kvraft_core::check::linearizability::Verdict;
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::process::ExitCode;
+use std::sync::{Mutex, mpsc};
+use std::thread;
 use std::time::Instant;
 
 /// Run the tests of MIT 6.824's key/value lab in virtual time, and print its table.
@@ -22,10 +25,16 @@ pub struct Arguments {
     /// since 2025.
     #[arg(value_name = "TEST")]
     tests: Vec<String>,
+    /// Number of tests that run at once; by default the number of cores, up to four.
+    #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u16).range(1..=1024))]
+    jobs: Option<u16>,
     /// Print an object for each test and seed instead of the table.
     #[arg(long)]
     json: bool,
 }
+
+/// Four tests of a lab take most of its time, and each of them needs up to 120 MB.
+const JOBS: usize = 4;
 
 const YEARS: &str = "These are the tests of the key/value lab: 3A and 3B up to 2023, 4A and 4B in \
     2024, 4B and 4C since 2025. Since 2024, Lab 3 is Raft itself; its tests are not among them.";
@@ -79,26 +88,57 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         say(Figures::HEAD);
     }
     let (mut failed, start) = (0_u64, Instant::now());
-    for seed in arguments.seeds.clone() {
-        for (lab, row) in &rows {
-            let result = row.run(seed);
-            failed += u64::from(result.is_err());
-            if arguments.json {
-                say(&object(lab, row, seed, &result).to_string());
-            } else {
-                match result {
-                    Ok(figures) => say(&figures.to_string()),
-                    Err(failure) => say(&format!("{}, seed {seed}: FAILED: {failure}", row.name)),
-                }
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    let jobs = arguments.jobs.map_or(cores.min(JOBS), usize::from);
+    let tests = arguments.seeds.clone().flat_map(|seed| rows.iter().map(move |row| (seed, *row)));
+    let run =
+        |(seed, (lab, row)): (u64, (&'static str, &'static Row))| (seed, lab, row, row.run(seed));
+    in_order(tests, jobs, run, |(seed, lab, row, result)| {
+        failed += u64::from(result.is_err());
+        if arguments.json {
+            say(&object(lab, row, seed, &result).to_string());
+        } else {
+            match result {
+                Ok(figures) => say(&figures.to_string()),
+                Err(failure) => say(&format!("{}, seed {seed}: FAILED: {failure}", row.name)),
             }
         }
-    }
+    });
     if !arguments.json {
         let runs = rows.len() as u64 * (arguments.seeds.end - arguments.seeds.start);
         let seconds = start.elapsed().as_secs_f64();
         say(&format!("{} passed, {failed} failed, {seconds:.2} s", runs - failed));
     }
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::from(FOUND) }
+}
+
+/// Runs tasks on `jobs` threads, and reports their results in the order of the tasks.
+fn in_order<T, R: Send>(
+    tasks: impl Iterator<Item = T> + Send,
+    jobs: usize,
+    run: impl Fn(T) -> R + Sync,
+    mut report: impl FnMut(R),
+) {
+    let tasks = Mutex::new((0_u64..).zip(tasks));
+    let (next_task, run) = (|| tasks.lock().ok()?.next(), &run);
+    thread::scope(|scope| {
+        let (sender, results) = mpsc::sync_channel(jobs);
+        for sender in vec![sender; jobs] {
+            scope.spawn(move || {
+                while let Some((number, task)) = next_task()
+                    && sender.send((number, run(task))).is_ok()
+                {}
+            });
+        }
+        let (mut early, mut reported) = (BTreeMap::new(), 0);
+        for (number, result) in results {
+            early.insert(number, result);
+            while let Some(result) = early.remove(&reported) {
+                report(result);
+                reported += 1;
+            }
+        }
+    });
 }
 
 /// The rows that `tests` name, each with its lab's number up to 2023.
