@@ -3,7 +3,8 @@
 use super::results::Results;
 use super::{FOUND, say, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
-use kvraft_core::nemesis::{self, Finding, Kind, Outcome};
+use kvraft_core::nemesis::{Finding, Kind, Nemesis, Outcome};
+use kvraft_core::raft::BugSet;
 use kvraft_core::sentence::{Fact, Sentence};
 use kvraft_core::types::Tick;
 use std::ops::Range;
@@ -32,6 +33,9 @@ pub struct Arguments {
     /// array.
     #[arg(long, value_name = "I/N", value_parser = shard, default_value = "1/1")]
     shard: (u64, u64),
+    /// Switch on this bug in every cluster, to see how soon it is found.
+    #[arg(long, value_name = "NAME", value_parser = bug)]
+    bug: Option<BugSet>,
     /// Number of threads; by default the number of cores.
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u16).range(1..=1024))]
     jobs: Option<u16>,
@@ -55,6 +59,12 @@ pub fn seeds(text: &str) -> Result<Range<u64>, String> {
     let (start, end) = (start.trim().parse().ok(), end.trim().parse().ok());
     let (Some(start), Some(end)) = (start, end) else { return Err(wrong()) };
     if start < end { Ok(start..end) } else { Err(format!("there is no seed in {text}")) }
+}
+
+/// Parses the name of a bug.
+pub fn bug(name: &str) -> Result<BugSet, String> {
+    let unknown = || format!("unknown bug {name:?}; `kvraft-lab gallery` lists them as bugs/NAME");
+    BugSet::NONE.with_id(name).ok_or_else(unknown)
 }
 
 fn duration(text: &str) -> Result<Duration, String> {
@@ -109,14 +119,19 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         working: AtomicUsize::new(jobs),
         results: Mutex::new(Results { of: arguments.seeds.clone(), ..Results::default() }),
         start: Instant::now(),
+        bugs: arguments.bug.unwrap_or(BugSet::NONE),
         seeds,
         stop,
     };
     // A panic is a finding like any other, and is printed with them.
     panic::set_hook(Box::new(|_| {}));
+    let watcher = thread::current();
     thread::scope(|scope| {
         for _ in 0..jobs {
-            scope.spawn(|| exploration.work());
+            scope.spawn(|| {
+                exploration.work();
+                watcher.unpark();
+            });
         }
         exploration.watch(arguments.duration, out);
     });
@@ -133,6 +148,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 /// The state that the threads share.
 struct Exploration {
     seeds: Range<u64>,
+    bugs: BugSet,
     /// All seeds before this one are done or being run.
     next: AtomicU64,
     /// The number of threads that are still running.
@@ -149,8 +165,8 @@ impl Exploration {
             if seed >= self.seeds.end {
                 break;
             }
-            let outcome = explore(seed);
-            self.results.lock().expect("nobody panics with it").add(&outcome);
+            let outcome = explore(seed, self.bugs);
+            self.results.lock().expect("nobody panics with it").add(&outcome, self.bugs);
         }
         self.working.fetch_sub(1, Ordering::Relaxed);
     }
@@ -160,7 +176,7 @@ impl Exploration {
         let bar = bar(&self.seeds, limit);
         let (mut written, mut shown) = (Instant::now(), 0);
         while self.working.load(Ordering::Relaxed) > 0 {
-            thread::sleep(LOOK);
+            thread::park_timeout(LOOK);
             if limit.is_some_and(|limit| self.start.elapsed() >= limit) {
                 self.stop.store(true, Ordering::Relaxed);
             }
@@ -203,8 +219,8 @@ impl Exploration {
 }
 
 /// Runs a seed. A panic becomes a finding, too.
-pub fn explore(seed: u64) -> Outcome {
-    panic::catch_unwind(|| nemesis::explore(seed)).unwrap_or_else(|payload| {
+pub fn explore(seed: u64, bugs: BugSet) -> Outcome {
+    panic::catch_unwind(|| Nemesis::new(seed, bugs).run()).unwrap_or_else(|payload| {
         let words = payload.downcast_ref::<String>().cloned();
         let words = words.or_else(|| payload.downcast_ref::<&str>().map(ToString::to_string));
         let words = words.unwrap_or_else(|| "It did not say why.".to_owned());

@@ -1,7 +1,8 @@
 //! `kvraft-lab replay`: repeats the run of a seed, to examine it.
 
+use super::explore::bug;
 use super::run::{open, play, print_trace, save};
-use super::{FOUND, say, unreadable};
+use super::{FOUND, USAGE, say, unreadable};
 use kvraft_core::nemesis::{Nemesis, Outcome};
 use kvraft_core::raft::BugSet;
 use kvraft_core::session::Session;
@@ -17,6 +18,9 @@ use std::process::ExitCode;
 pub struct Arguments {
     /// A seed, a scenario file, a name from the gallery, a link or `-`.
     what: String,
+    /// Switch on this bug, as `explore --bug` did. Only for a seed.
+    #[arg(long, value_name = "NAME", value_parser = bug)]
+    bug: Option<BugSet>,
     /// Write the run as a scenario. It has the same trace hash, in the page as well.
     #[arg(long, value_name = "FILE")]
     export: Option<PathBuf>,
@@ -31,6 +35,10 @@ pub struct Arguments {
 /// Repeats the run.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let Ok(seed) = arguments.what.parse::<u64>() else {
+        if arguments.bug.is_some() {
+            eprintln!("--bug is only for a seed; a scenario names its own bugs.");
+            return ExitCode::from(USAGE);
+        }
         return match open(&arguments.what) {
             Ok(scenario) => {
                 let until = scenario.until.map_or(60_000, |until| until.0);
@@ -39,7 +47,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
             Err(error) => unreadable(&error),
         };
     };
-    let mut nemesis = Nemesis::new(seed, BugSet::NONE);
+    let mut nemesis = Nemesis::new(seed, arguments.bug.unwrap_or(BugSet::NONE));
     let outcome = nemesis.run();
     let scenario = nemesis.export();
     if arguments.trace {

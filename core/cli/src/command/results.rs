@@ -2,6 +2,7 @@
 
 use kvraft_core::encoding::decode;
 use kvraft_core::nemesis::Outcome;
+use kvraft_core::raft::BugSet;
 use serde_json::{Map, Value, json};
 use std::fs;
 use std::ops::Range;
@@ -37,18 +38,21 @@ pub struct Failure {
     pub at: u64,
     /// The details, in words.
     pub sentence: String,
+    /// The id of the bug that was switched on, if any.
+    pub bug: Option<String>,
 }
 
 impl Failure {
     /// The command that repeats the run.
     pub fn replay(&self) -> String {
-        format!("kvraft-lab replay {}", self.seed)
+        let option = self.bug.as_ref().map(|bug| format!(" --bug {bug}"));
+        format!("kvraft-lab replay {}{}", self.seed, option.unwrap_or_default())
     }
 }
 
 impl Results {
     /// Adds the result of a seed. Its place in `ranges` is set at the end.
-    pub fn add(&mut self, outcome: &Outcome) {
+    pub fn add(&mut self, outcome: &Outcome, bugs: BugSet) {
         self.virtual_ms += outcome.ticks;
         self.events += outcome.events;
         self.digest = self.digest.wrapping_add(outcome.digest());
@@ -58,6 +62,7 @@ impl Results {
                 kind: finding.kind.id().to_owned(),
                 at: finding.at.0,
                 sentence: finding.sentence.to_string(),
+                bug: bugs.ids().next().map(str::to_owned),
             });
         }
     }
@@ -85,6 +90,7 @@ impl Results {
                 "kind": one.kind,
                 "at": one.at,
                 "sentence": one.sentence,
+                "bug": one.bug,
                 "replay": one.replay(),
             })
         };
@@ -119,7 +125,7 @@ impl Results {
             let one = one.as_object()?;
             let (seed, at) = (number(one, "seed")?, number(one, "at")?);
             let (kind, sentence) = (text(one, "kind")?, text(one, "sentence")?);
-            Some(Failure { seed, kind, at, sentence })
+            Some(Failure { seed, kind, at, sentence, bug: text(one, "bug") })
         });
         let of = object.get("of")?;
         Some(Self {
@@ -136,7 +142,7 @@ impl Results {
     /// The results as text.
     pub fn to_text(&self) -> String {
         let failures = self.findings.iter().map(|one| {
-            let Failure { seed, kind, at, sentence } = one;
+            let Failure { seed, kind, at, sentence, .. } = one;
             format!("seed {seed}, {kind} at {at} ms: {sentence}\n  {}\n", one.replay())
         });
         let text: String = failures.collect::<Vec<_>>().concat();
