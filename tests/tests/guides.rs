@@ -13,12 +13,13 @@ use std::process::{Command, Output};
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 
 /// The pages for users, which exist in both languages.
-const PAGES: [&str; 15] = [
+const PAGES: [&str; 16] = [
     "index.md",
     "page.md",
     "actions.md",
     "scenarios.md",
     "command.md",
+    "many-machines.md",
     "histories.md",
     "own-raft.md",
     "tracing-locks.md",

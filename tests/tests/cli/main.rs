@@ -4,3 +4,5 @@ mod check;
 mod exports;
 mod installed;
 mod others;
+#[cfg(unix)]
+mod recipes;

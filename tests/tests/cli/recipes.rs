@@ -1,0 +1,213 @@
+//! The recipes in `core/cli/recipes`. Their own commands run here for every index, with the variables
+//! that each system sets. The systems are stand-ins, and the command is not installed but linked.
+
+use std::fs;
+use std::os::unix::fs::symlink;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+use yaml_rust2::{Yaml, YamlLoader};
+
+const COMMAND: &str = env!("CARGO_BIN_EXE_kvraft-lab");
+const TESTS: &str = env!("CARGO_MANIFEST_DIR");
+const SEEDS: &str = "0..11";
+const BUG: &str = "--bug send-before-persist";
+
+/// One run of a recipe.
+struct Trial {
+    folder: PathBuf,
+    options: &'static str,
+    /// The shard whose machine is lost, counted from 1; 0 if none.
+    lost: i64,
+}
+
+impl Trial {
+    fn new(name: &str, options: &'static str, lost: i64) -> Self {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("recipes").join(name);
+        let _ = fs::remove_dir_all(&folder);
+        fs::create_dir_all(folder.join("bin")).expect("it can be made");
+        symlink(COMMAND, folder.join("bin/kvraft-lab")).expect("it can be linked");
+        Self { folder, options, lost }
+    }
+
+    /// A program that finds the command and the stand-ins first.
+    fn program(&self, name: &str) -> Command {
+        let path = format!("{}/bin:{TESTS}/recipes:/usr/bin:/bin", self.folder.display());
+        let mut program = Command::new(name);
+        program.env_clear().env("PATH", path).current_dir(&self.folder);
+        program
+    }
+}
+
+fn recipe(name: &str) -> PathBuf {
+    Path::new(TESTS).join("../core/cli/recipes").join(name)
+}
+
+fn yaml(name: &str) -> Yaml {
+    let text = fs::read_to_string(recipe(name)).expect("the recipe is there");
+    YamlLoader::load_from_str(&text).expect("it is YAML").remove(0)
+}
+
+fn text(value: &Yaml) -> &str {
+    value.as_str().expect("a text")
+}
+
+fn list(value: &Yaml) -> &[Yaml] {
+    value.as_vec().expect("a list")
+}
+
+fn slurm(trial: &Trial) -> Output {
+    let mut shell = trial.program("sh");
+    shell.arg(recipe("slurm.sh")).arg(SEEDS).args(trial.options.split_whitespace());
+    shell.env("LOST", trial.lost.to_string()).output().expect("there is a shell")
+}
+
+fn kubernetes(trial: &Trial) -> Output {
+    let job = &yaml("kubernetes.yaml")["spec"];
+    assert_eq!(text(&job["completionMode"]), "Indexed");
+    let container = &job["template"]["spec"]["containers"][0];
+    let words: Vec<&str> = list(&container["command"]).iter().map(text).collect();
+    let logs = trial.folder.join("logs");
+    fs::create_dir(&logs).expect("it can be made");
+    let count = job["completions"].as_i64().expect("a number");
+    for index in (0..count).filter(|index| index + 1 != trial.lost) {
+        let mut pod = trial.program(words[0]);
+        for variable in list(&container["env"]) {
+            match text(&variable["name"]) {
+                name @ "SEEDS" => pod.env(name, SEEDS),
+                name @ "OPTIONS" => pod.env(name, trial.options),
+                name => pod.env(name, text(&variable["value"])),
+            };
+        }
+        pod.args(&words[1..]).env("JOB_COMPLETION_INDEX", index.to_string());
+        let output = pod.output().expect("there is a shell");
+        assert!(output.status.success(), "the pod would be started again: {output:?}");
+        // Kubernetes may run an index twice.
+        for name in ["aaaaa", "bbbbb"] {
+            let log = [&output.stdout[..], &output.stderr].concat();
+            fs::write(logs.join(format!("job-{index}-{name}")), log).expect("it can be written");
+        }
+    }
+    let mut shell = trial.program("sh");
+    shell.env("LOGS", logs).env("STATE", if trial.lost == 0 { "Complete" } else { "Failed" });
+    shell.arg(recipe("kubernetes.sh")).output().expect("there is a shell")
+}
+
+fn github(trial: &Trial) -> Output {
+    let jobs = &yaml("github.yml")["jobs"];
+    let built = &jobs["build"]["steps"][1]["with"];
+    let mut artifacts =
+        vec![(text(&built["name"]).to_owned(), trial.folder.join(text(&built["path"])))];
+    let strategy = &jobs["explore"]["strategy"];
+    assert_eq!(strategy["fail-fast"].as_bool(), Some(false));
+    for shard in list(&strategy["matrix"]["shard"]).iter().filter_map(Yaml::as_i64) {
+        if shard != trial.lost {
+            github_job(trial, &jobs["explore"], shard, &mut artifacts);
+        }
+    }
+    assert!(text(&jobs["merge"]["needs"]) == "explore" && runs_after_failure(&jobs["merge"]));
+    github_job(trial, &jobs["merge"], 0, &mut artifacts)
+}
+
+fn runs_after_failure(step: &Yaml) -> bool {
+    step["if"].as_str() == Some("${{ !cancelled() }}")
+}
+
+/// Runs the steps of a job in an empty folder. Returns the output of its last script.
+fn github_job(
+    trial: &Trial,
+    job: &Yaml,
+    shard: i64,
+    artifacts: &mut Vec<(String, PathBuf)>,
+) -> Output {
+    let folder = trial.folder.join(format!("runner-{shard}"));
+    fs::create_dir(&folder).expect("it can be made");
+    let total = job["strategy"]["matrix"]["shard"].as_vec().map_or(1, Vec::len);
+    let filled = |value: &Yaml| {
+        text(value)
+            .replace("${{ inputs.seeds }}", SEEDS)
+            .replace("${{ inputs.options }}", trial.options)
+            .replace("${{ matrix.shard }}", &shard.to_string())
+            .replace("${{ strategy.job-total }}", &total.to_string())
+    };
+    let mut last: Option<Output> = None;
+    for step in list(&job["steps"]) {
+        if last.as_ref().is_some_and(|last| !last.status.success()) && !runs_after_failure(step) {
+            continue;
+        }
+        let with = &step["with"];
+        match step["uses"].as_str().and_then(|action| action.split('@').next()) {
+            Some("actions/upload-artifact") => {
+                let name = filled(&with["name"]);
+                artifacts.retain(|(other, _)| *other != name);
+                artifacts.push((name, folder.join(filled(&with["path"]))));
+            }
+            Some("actions/download-artifact") => {
+                let all = with["merge-multiple"].as_bool() == Some(true);
+                for (_, file) in artifacts.iter().filter(|one| all || one.0 == text(&with["name"]))
+                {
+                    symlink(file, folder.join(file.file_name().expect("a file")))
+                        .expect("it is new");
+                }
+            }
+            Some(other) => panic!("{other} has no stand-in"),
+            None => {
+                let variables = step["env"].as_hash().into_iter().flatten();
+                let mut shell = trial.program("bash");
+                shell.envs(variables.map(|(name, value)| (text(name), filled(value))));
+                shell.current_dir(&folder).args(["-ec", text(&step["run"])]);
+                last = Some(shell.output().expect("there is a shell"));
+            }
+        }
+    }
+    last.expect("the job has a script")
+}
+
+/// The exit code and the printed results, without the real time.
+fn results(output: &Output) -> (Option<i32>, String) {
+    let printed = String::from_utf8_lossy(&output.stdout);
+    let (counts, rest) = printed.rsplit_once(" events in ").unwrap_or_else(|| panic!("{output:?}"));
+    let (_, digest) = rest.split_once("seeds/s").expect("the digest follows");
+    (output.status.code(), format!("{counts}{digest}"))
+}
+
+fn lab(line: &str) -> Output {
+    Command::new(COMMAND).args(line.split_whitespace()).output().expect("it was built")
+}
+
+fn gives_the_results_of_one_machine(name: &str, system: fn(&Trial) -> Output) {
+    for (options, code) in [("", 0), (BUG, 1)] {
+        let whole = results(&lab(&format!("explore --seeds {SEEDS} {options}")));
+        assert_eq!(whole.0, Some(code), "{whole:?}");
+        assert_eq!(results(&system(&Trial::new(name, options, 0))), whole);
+    }
+    let (code, printed) = results(&system(&Trial::new(name, "", 8)));
+    assert_eq!(code, Some(1));
+    assert!(printed.starts_with("the seeds 9..11 were not run\n9 seeds"), "{printed}");
+}
+
+#[test]
+fn a_github_matrix() {
+    gives_the_results_of_one_machine("github", github);
+}
+
+#[test]
+fn a_slurm_array() {
+    gives_the_results_of_one_machine("slurm", slurm);
+}
+
+#[test]
+fn a_kubernetes_job() {
+    gives_the_results_of_one_machine("kubernetes", kubernetes);
+}
+
+#[test]
+fn a_finding_with_a_bug_is_repeated_by_the_printed_command() {
+    let (_, printed) = results(&lab(&format!("explore --seeds {SEEDS} {BUG}")));
+    let lines: Vec<&str> = printed.lines().collect();
+    let again = lab(lines[1].trim_start_matches("  kvraft-lab"));
+    assert_eq!(again.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&again.stdout).contains(lines[0]));
+    for line in ["explore --seeds 0..1 --bug none", &format!("replay figure-8 {BUG}")] {
+        assert_eq!(lab(line).status.code(), Some(64), "{line}");
+    }
+}
