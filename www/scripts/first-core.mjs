@@ -12,8 +12,6 @@ import { isFrom, linkedFile, optimise, pkg, rewrite, stampOf, wasmFile } from '.
 
 const folder = join(pkg, 'first');
 export const firstFile = join(folder, 'kvraft_first.wasm');
-/** Options of wasm-opt. Inlined functions compress worse. */
-const OPTIMISE = ['-Oz', '--one-caller-inline-max-function-size=10'];
 const rewriter = join(root, 'wasm', 'bind', 'src', 'rewrite');
 
 /** Writes the first core, unless it is up to date. */
@@ -35,7 +33,7 @@ export async function buildFirstCore() {
   for (const [name, { value }] of words) bits.writeInt32LE(value, 4 * Number(name.split(' ')[1]));
   writeFileSync(reached, bits);
   must(await rewrite('prune', whole, firstFile, reached));
-  if (isOptimised) must(await optimise(firstFile, OPTIMISE));
+  if (isOptimised) must(await optimise(firstFile));
   if ((await visit(firstFile)).answers !== wanted.answers) throw new Error('the first core answers differently');
   writeFileSync(stampOf(folder), made);
 }

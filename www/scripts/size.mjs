@@ -8,6 +8,8 @@ import { wasmFile } from './wasm.mjs';
 
 // Gzipped bytes that a reader downloads. Raise a limit only with a reason in the commit.
 const BUDGET = {
+  // All that a first visit fetches before the first input, in the language that needs more.
+  firstLoad: 200_000,
   // The part of the core that a first visit runs, and all of it: see first-core.mjs.
   firstCore: 70_000,
   core: 371_500,
@@ -22,6 +24,20 @@ const BUDGET = {
   embedWasm: 371_500,
   standalone: 613_000,
 };
+
+/** The gzipped bytes of a first visit with the texts in the file of this name. tests/e2e/still.spec.ts shows that these suffice. */
+function firstLoad(texts) {
+  const folder = join(www, 'dist', 'assets');
+  const starts = new RegExp(`^(index-.*js$|kvraft_first|kvraft_wasm-|open-panels|painter|${texts})`);
+  const names = new Set(['../index.html', '../icon.svg', '../manifest.webmanifest', ...readdirSync(folder).filter((name) => starts.test(name))]);
+  let bytes = 0;
+  for (const name of names) {
+    const file = readFileSync(join(folder, name));
+    bytes += gzipSync(file, { level: 9 }).length;
+    for (const [, imported] of String(file).matchAll(/(?:from|import)"\.\/([^"]+)"/g)) names.add(imported);
+  }
+  return bytes;
+}
 
 /** The element's script and its static imports. */
 function embedEntry() {
@@ -45,6 +61,7 @@ export function checkSize() {
     .map((name) => ({ name, path: join(www, 'dist', name) }))
     .filter(({ path }) => statSync(path).isFile());
   const total = { firstCore: 0, core: 0, tools: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0, standalone: 0 };
+  total.firstLoad = Math.max(firstLoad('english'), firstLoad('zh-cn-first'));
   const entry = embedEntry();
   for (const { name, path } of files) {
     const bytes = readFileSync(path);

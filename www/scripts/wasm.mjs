@@ -10,15 +10,16 @@ const crate = join(root, 'wasm');
 export const pkg = join(crate, 'pkg');
 const TARGET = 'wasm32-unknown-unknown';
 /**
- * The page's first module runs only whole sessions and is optimised for size, because it delays the first picture. The
- * module that explores and shrinks is fetched on demand and optimised for speed. Neither binds single servers.
+ * The page's module runs only whole sessions. Its core is optimised for speed, its bindings and libraries for size. The
+ * module that explores and shrinks is fetched on demand, and all of it is optimised for speed. Neither binds single
+ * servers.
  */
-const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 's', isPruned: true };
+const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 's', isPruned: true, quick: ['kvraft-core'] };
 const TOOLS = { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'], level: '3' };
 /** Packages that the profile `serve` optimises besides the core, so that fast playback works. */
 const QUICK = ['kvraft-wasm', 'serde-wasm-bindgen'];
-/** Options of wasm-opt: smallest size, repeated until no pass improves the result. */
-const OPTIMISE = ['-O', '--converge'];
+/** Options of wasm-opt: smallest download. Inlined functions compress worse, and browsers inline the hot ones. */
+const OPTIMISE = ['-O', '--one-caller-inline-max-function-size=10'];
 
 export const wasmFile = fileOf(PAGE);
 export const toolsFile = fileOf(TOOLS);
@@ -75,14 +76,14 @@ export async function buildBindings(profile = 'release') {
  * Cargo decides whether anything changed. The second half (bindings and wasm-opt, about 10 s) is skipped if the module
  * was made from the same output of cargo.
  */
-async function build({ name, folder, features, isPruned = false }, profile, env = {}) {
+async function build({ name, folder, features, isPruned = false, quick = [] }, profile, env = {}) {
   const keepsLinked = isPruned && profile === 'release';
   const bind = await hostProgram('kvraft-bind');
   if (bind === undefined) return false;
   const compiled = await run('cargo', [
     ...['rustc', '--lib', '--profile', profile, '--target', TARGET, '--package', 'kvraft-wasm'],
     ...['--no-default-features', '--features', features.join()],
-    ...(profile === 'serve' ? QUICK.flatMap((name) => ['--config', `profile.serve.package.${name}.opt-level=2`]) : []),
+    ...(profile === 'serve' ? QUICK : quick).flatMap((name) => ['--config', `profile.${profile}.package.${name}.opt-level=2`]),
     ...(keepsLinked ? ['--', '-Clink-arg=--no-merge-data-segments'] : []),
   ], { env });
   if (!compiled.ok) return false;
@@ -113,9 +114,9 @@ export async function rewrite(...args) {
 }
 
 /** Runs wasm-opt on a file in place; returns whether it succeeded. */
-export async function optimise(file, options = OPTIMISE) {
+export async function optimise(file) {
   const smaller = `${file}.smaller`;
-  const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...options]);
+  const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...OPTIMISE]);
   if (ok) renameSync(smaller, file);
   return ok;
 }
