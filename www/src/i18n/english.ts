@@ -1,5 +1,6 @@
 /** Importing this module makes the English texts available. */
 import { en } from './en.ts';
-import { addEnglish } from './translate.ts';
+import { calm } from './en/calm.ts';
+import { english, firstTexts } from './loaded-texts.ts';
 
-addEnglish(en);
+english.add(Object.assign(firstTexts, en, calm));

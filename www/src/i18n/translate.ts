@@ -2,6 +2,7 @@
 import type { en, TextKey } from './en.ts';
 import type { Language } from './language.ts';
 import { catalog, type Catalog } from './catalog.ts';
+import { english, firstTexts } from './loaded-texts.ts';
 import type { Filling, Params, Say, Texts } from './message.ts';
 import type { Tell, Told } from './teller.ts';
 
@@ -11,27 +12,18 @@ export type { Filling, Language, Params, Say, TextKey };
 export type EnglishTexts = typeof en;
 export type Translate = Say<EnglishTexts>;
 
-/** Empty until english.ts is loaded: a first visit fetches only its own language. */
-const english: Catalog<EnglishTexts> = catalog<EnglishTexts>('en', {} as EnglishTexts);
-/** The texts of a first visit, in any language. */
-let first: Texts = {};
 const loaded = new Map<Language, Catalog<EnglishTexts>>([['en', english]]);
 
 /** The errors and violations of each language except English, whose sentences come from the core. */
 const tellers = new Map<Language, Tell>();
 const tellersOfBreaches = new Map<Translate, Tell>();
 
-export function addEnglish(texts: EnglishTexts): void {
-  first = texts;
-  english.add(texts);
-}
-
 /** Loads only the texts of the first screen; `loadLanguage` adds the others. */
 export async function loadFirstTexts(language: Language): Promise<void> {
   const fetched = language === 'en' ? undefined : await import('./zh-cn-first.ts').catch(() => undefined);
   if (fetched === undefined) return loadLanguage('en');
   if (loaded.has(language)) return;
-  first = fetched.first;
+  Object.assign(firstTexts, fetched.first);
   loaded.set(language, catalog<EnglishTexts>(language, fetched.first, english));
 }
 
@@ -65,7 +57,7 @@ export function withTexts<Later extends Texts>(texts: Later): (t: Translate) => 
 
 /** Whether a key has a text: events and errors may contain words that this page does not know yet. */
 export function isTextKey(key: string): key is TextKey {
-  return Object.hasOwn(first, key);
+  return Object.hasOwn(firstTexts, key);
 }
 
 /** The text of an error in the reader's language, without its place in a file. */
