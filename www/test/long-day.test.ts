@@ -45,6 +45,17 @@ test('hours of calls with the history open need no more memory, and the past sta
   expect(engine.undo()).toBe('all work 20 50');
 });
 
+test('requests that wait at a leader without a majority count as memory of the past', { timeout: 300_000 }, () => {
+  const engine = core.start({ servers: 2, clients: 9, seed: '42' });
+  engine.seek(2000);
+  const follower = engine.view().servers.find(({ role }) => role !== 'leader');
+  for (const line of [`crash ${follower?.id}`, 'all patience 2000', 'all work 0 0']) engine.run(line);
+  const before = memory.buffer.byteLength;
+  engine.seek(HOUR);
+  expect(engine.compacts()).toBe(true);
+  expect((memory.buffer.byteLength - before) / 2 ** 20).toBeLessThan(36);
+});
+
 test('a run of fifty hours has a link, and a reload replays it instead of waiting for its end', async () => {
   const engine = core.start({ servers: 1, clients: 1, seed: '7' });
   engine.run('crash 1');

@@ -1,23 +1,23 @@
 //! Election Safety (Figure 3, §5.2): at most one leader can be elected in a given term.
 
 use super::breach::Breach;
+use super::by_term::ByTerm;
 use super::property::Property;
 use super::report::Report;
 use crate::canon::{Canonical, Writer};
 use crate::raft;
-use crate::sorted::SortedMap;
-use crate::types::{NodeId, Term};
+use crate::types::NodeId;
 
 /// History variable: the leader elected in each term. Two leaders of the same term need not be
 /// alive at the same time.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ElectionSafety {
-    leaders: SortedMap<Term, NodeId>,
+    leaders: ByTerm<NodeId>,
 }
 
 impl ElectionSafety {
     pub(super) fn own_bytes(&self) -> u64 {
-        (self.leaders.len() * size_of::<(Term, NodeId)>()) as u64
+        self.leaders.all().own_bytes() as u64
     }
 
     pub(super) fn observe(&mut self, server: NodeId, event: &raft::Event, report: &mut Report) {
@@ -33,7 +33,7 @@ impl ElectionSafety {
 
 impl Canonical for ElectionSafety {
     fn write(&self, out: &mut Writer<'_>) {
-        out.list(&self.leaders, |out, (term, leader)| {
+        out.list(self.leaders.all(), |out, (term, leader)| {
             term.write(out);
             leader.write(out);
         });

@@ -4,12 +4,12 @@
 //! By Log Matching, it is enough to look for the last entry committed in earlier terms.
 
 use super::breach::Breach;
+use super::by_term::ByTerm;
 use super::property::Property;
 use super::report::Report;
 use crate::canon::{Canonical, Writer};
 use crate::raft::Event;
 use crate::sim::{Node, Status, World};
-use crate::sorted::SortedMap;
 use crate::types::{EntryId, NodeId, Term};
 
 /// History variables: the last entry committed in each term, and the highest term that had a
@@ -20,13 +20,13 @@ use crate::types::{EntryId, NodeId, Term};
 /// own event counts as well.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaderCompleteness {
-    committed: SortedMap<Term, EntryId>,
+    committed: ByTerm<EntryId>,
     highest_led: Term,
 }
 
 impl LeaderCompleteness {
     pub(super) fn own_bytes(&self) -> u64 {
-        (self.committed.len() * size_of::<(Term, EntryId)>()) as u64
+        self.committed.all().own_bytes() as u64
     }
 
     pub(super) fn observe(
@@ -41,7 +41,7 @@ impl LeaderCompleteness {
         match *event {
             Event::BecameLeader { term } => {
                 self.highest_led = self.highest_led.max(term);
-                if let Some((&committed_in, &committed)) = self.committed.last_below(&term) {
+                if let Some(&(committed_in, committed)) = self.committed.last_below(term) {
                     judge(node, term, committed, committed_in, report);
                 }
             }
@@ -49,7 +49,7 @@ impl LeaderCompleteness {
                 let committed_in = raft.current_term();
                 // Usually a follower repeats what the latest leader has committed.
                 if self.highest_led <= committed_in
-                    && let Some((&term, last)) = self.committed.iter().next_back()
+                    && let Some(&(term, last)) = self.committed.all().last()
                     && term == committed_in
                     && to <= last.index
                 {
@@ -103,7 +103,7 @@ fn judge(node: &Node, term: Term, committed: EntryId, committed_in: Term, report
 
 impl Canonical for LeaderCompleteness {
     fn write(&self, out: &mut Writer<'_>) {
-        out.list(&self.committed, |out, (term, committed)| {
+        out.list(self.committed.all(), |out, (term, committed)| {
             term.write(out);
             committed.write(out);
         });

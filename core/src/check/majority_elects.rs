@@ -23,6 +23,11 @@ pub(super) struct MajorityElects {
 }
 
 impl MajorityElects {
+    pub(super) fn own_bytes(&self) -> u64 {
+        let terms: usize = self.votes.values().map(SortedMap::len).sum();
+        (terms * size_of::<(Term, Vec<NodeId>, [NodeId; 4])>()) as u64
+    }
+
     pub(super) fn observe(
         &mut self,
         world: &World,

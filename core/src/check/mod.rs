@@ -38,6 +38,7 @@
 mod breach;
 mod breach_text;
 mod by_index;
+mod by_term;
 mod facts;
 mod property;
 mod report;
@@ -181,6 +182,7 @@ impl Checker {
             + self.committed_immutable.own_bytes()
             + self.election_safety.own_bytes()
             + self.leader_completeness.own_bytes()
+            + self.majority_elects.own_bytes()
             + self.live.own_bytes()
     }
 

@@ -21,6 +21,7 @@ impl World {
                 + snapshot
                 + values
                 + node.disk.volatile_writes().count() * WRITE
+                + node.server.waiting().len() * WAITING
                 + node.inbox.len() * MESSAGE
                 + node.outbox.len() * MESSAGE
         });
@@ -37,8 +38,9 @@ impl World {
 
 /// Approximate size of a message in memory, in bytes.
 const MESSAGE: usize = 200;
-/// The same for a write without its entries, and for a call with its texts.
+/// The same for a write without its entries, a request that waits, and a call with its texts.
 const WRITE: usize = 48;
+const WAITING: usize = 72;
 const CALL: usize = 180;
 /// About this many old calls of each key stay in a shortened history.
 const CALLS_OF_A_KEY: usize = 4;
