@@ -1,8 +1,12 @@
 import { expect, test, type LabPage } from './lab.ts';
 
+/** A scenario of one hour with seed 42 and 50 clients. Before its end, the page does not compact the logs. */
+const AN_HOUR = 'AaQYP3siZm9ybWF0IjoxLCJtZW1iZXJzIjo1LCJjbGllbnRzIjo1MCwic2VlZCI6NDIsInVudGlsIjozNjAwMDAwfQ';
+
 /** A log of more than `entries` entries, quickly made by busy clients. */
 async function longLog(lab: LabPage, entries: number): Promise<number> {
-  await lab.open('?seed=42&lang=en&clients=50');
+  await lab.page.goto('about:blank'); // opening the same address again would not load the page
+  await lab.open(`?lang=en#r=${AN_HOUR}`);
   await lab.leader();
   await lab.ask((app) => {
     app.pause();

@@ -65,7 +65,7 @@ export const logsStyles = css`
   }
   thead th.index,
   tbody th {
-    width: 3.375rem;
+    width: max(3.375rem, var(--digits, 1) * 0.5rem + 0.875rem);
     text-align: end;
     padding-inline-end: 0.625rem;
   }

@@ -158,6 +158,7 @@ export class KvraftLogs extends LitElement {
     // Entries that no log contains any longer share one row, which has the index of the last one.
     const gone = ends.length === 0 ? 0 : Math.min(...ends.map((log) => log.first_index)) - 1;
     this.#last = last;
+    this.style.setProperty('--digits', String(String(last).length));
     this.#shift(Math.max(0, gone - 1));
     const extent = extentOf(this.#scroll(), this.following ? SPARE_FOLLOWING : SPARE);
     const [from, to] = [extent.start + this.#above + 1, extent.end + this.#above];

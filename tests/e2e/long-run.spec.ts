@@ -1,0 +1,28 @@
+import { expect, test } from './lab.ts';
+
+test('a long run takes snapshots and says so; its history keeps the chosen key and follows into the past', async ({ lab, page }) => {
+  test.setTimeout(200_000);
+  await lab.open('?seed=42&lang=en');
+  await lab.ask((app) => {
+    app.pause();
+    app.run('all work 20 50');
+    app.seek(app.time + 900_000);
+    app.play();
+  });
+  await expect(page.locator('kvraft-console')).toContainText('compact auto: the servers now take snapshots');
+  await lab.ask((app) => app.pause());
+  await page.locator('[data-stage=history]').click();
+  const [verdict, key] = [page.getByTestId('verdict'), page.getByTestId('history-key')];
+  await expect(verdict).toContainText(/Linearizable · recent calls: \d{3}\s*$/);
+  await key.selectOption({ label: 'k3' });
+
+  // Before the first snapshot, all calls and entries are there.
+  await lab.ask((app) => app.seek(100_000));
+  await expect(verdict).toContainText(/Linearizable · recent calls: \d,?\d{3}/);
+  await expect(key.locator(':checked')).toHaveText('k3');
+  await page.locator('[data-stage=logs]').click();
+  await expect(page.locator('kvraft-logs .cell').first()).toBeAttached();
+  await page.getByTestId('log-jump').fill('5');
+  await page.getByTestId('log-jump').press('Enter');
+  await expect(page.locator('kvraft-logs [data-index="5"] .cell')).toHaveCount(5);
+});
