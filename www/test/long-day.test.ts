@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { CallStore, RULING } from '../src/diagrams/client-calls.ts';
 import { KIND, RECORD, Store, type Source } from '../src/diagrams/event-store.ts';
 import { historyOf } from '../src/diagrams/run-reader.ts';
 import { loadCore, type Core } from '../src/engine/engine.ts';
-import { Lab } from '../src/simulation/lab.ts';
 
 const HOUR = 3_600_000;
 let core: Core;
@@ -31,7 +30,6 @@ test('hours of calls with the history open need no more memory, and the past sta
     return memory.buffer.byteLength / 2 ** 20;
   };
   const [early, hash] = [sizeAt(1.5 * HOUR), engine.hash()];
-  // Without `compact auto` it would be some 80 MiB more.
   expect(sizeAt(3 * HOUR) - early).toBeLessThan(4);
   expect(calls.count).toBeGreaterThan(4096);
   expect(calls.count).toBeLessThan(10_000);
@@ -56,18 +54,14 @@ test('requests that wait at a leader without a majority count as memory of the p
   expect((memory.buffer.byteLength - before) / 2 ** 20).toBeLessThan(36);
 });
 
-test('a run of fifty hours has a link, and a reload replays it instead of waiting for its end', async () => {
+test('a run of fifty hours has a link', () => {
   const engine = core.start({ servers: 1, clients: 1, seed: '7' });
   engine.run('crash 1');
   engine.seek(50 * HOUR);
   engine.run('restart 1');
-  vi.stubGlobal('requestAnimationFrame', () => 0);
-  const lab = new Lab();
-  await lab.open({ servers: 5, clients: 2 }, '1');
-  expect(lab.resume({ link: engine.link(), tick: engine.now(), events: 2e8, hash: engine.hash() })).toBe(true);
-  expect(lab.engine?.now()).toBe(0);
-  lab.engine?.seek(50 * HOUR);
-  expect(lab.engine?.hash()).toBe(engine.hash());
+  const played = core.openLink(engine.link());
+  played.seek(50 * HOUR);
+  expect(played.hash()).toBe(engine.hash());
 });
 
 test('the diagram joins the ends of a message after billions of events, and gives its memory back', () => {

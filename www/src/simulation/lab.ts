@@ -66,8 +66,6 @@ interface StashedRun {
 
 /** Real ms of simulation without a pause for the page. */
 const PORTION = 8;
-/** The most events that are simulated again after a reload. The page waits some seconds for as many. */
-const RESUMED_MAX = 20_000_000;
 /** A placeholder until the core can choose a random seed. */
 const SEED_UNTIL_LOADED = '1';
 
@@ -307,7 +305,6 @@ export class Lab {
   /** Returns to a stored moment, in this run or in a restored one. Returns false if that is impossible. */
   resume(kept: Omit<KeptRun, 'address' | 'playing'>): boolean {
     if (this.engine === undefined || this.#core === undefined) return false;
-    if (RESUMED_MAX < kept.events) return this.#replay(kept.link);
     if (!reached(this.engine, kept)) {
       const { origin } = this;
       const engine = linked(this.#core, kept);
@@ -324,17 +321,6 @@ export class Lab {
     this.#arrived(this.engine, new Feed(true));
     this.playback.moved();
     this.onchange();
-    return true;
-  }
-
-  /** Opens a stored run at its start. Returns false if the link is damaged. */
-  #replay(link: string): boolean {
-    try {
-      this.playLink(link);
-    } catch {
-      return false;
-    }
-    this.transcript.add({ kind: 'info', text: this.t('console.replays') });
     return true;
   }
 

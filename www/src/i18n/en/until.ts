@@ -5,6 +5,5 @@ export const until = {
   'until.there': 'At {time}: {that}.',
   'console.kept': 'The previous run is kept: to go back to it, undo (Ctrl Z) at the start of this one.',
   'console.compacts': 'compact auto: the servers now take snapshots to save memory. Go back in time to see older entries and calls.',
-  'console.replays': 'The last run was very long, so it replays from its start.',
   'console.before': 'Back in the previous run, at {time}.',
 } as const;

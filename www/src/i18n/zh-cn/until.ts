@@ -6,6 +6,5 @@ export const until: Readonly<Record<keyof typeof english, string>> = {
   'until.there': '{time}：{that}。',
   'console.kept': '上一次模拟已保留：在这次模拟的开头撤销（Ctrl Z）即可回到它。',
   'console.compacts': 'compact auto：服务器从现在起定期做快照，以节省内存。回到过去可以查看更早的条目和调用。',
-  'console.replays': '上次的模拟很长，因此从头重放。',
   'console.before': '回到上一次模拟，{time}。',
 };
