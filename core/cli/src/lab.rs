@@ -324,6 +324,8 @@ struct Lab {
     max_raft_state: Option<u64>,
     /// When the row began, and the numbers of RPCs and operations at that time.
     row_start: (Tick, u64, u64),
+    /// The number of calls that [`Self::check_gets`] has read, and what each client appended in them.
+    checked: (usize, Vec<String>),
 }
 
 /// The random streams besides the world's own, by purpose.
@@ -354,7 +356,15 @@ impl Lab {
         });
         let rng = Rng::new(seed).fork(PARTITION_STREAM);
         let (clients, max_raft_state) = (row.clients(), row.max_raft_state);
-        Self { run, rng, seed, clients, max_raft_state, row_start: (Tick(0), 0, 0) }
+        Self {
+            run,
+            rng,
+            seed,
+            clients,
+            max_raft_state,
+            row_start: (Tick(0), 0, 0),
+            checked: (0, vec![String::new(); clients as usize]),
+        }
     }
 
     fn ops(&self) -> u64 {
@@ -379,16 +389,16 @@ impl Lab {
                 self.run.set_workload(client, workload);
             }
             if generic.partitions {
-                self.run.advance(1000);
+                self.work(generic, 1000)?;
                 while self.run.now() < end {
                     self.split_at_random();
                     let pause = self.rng.between(1000, 1200);
-                    self.run.advance(pause.min(end.since(self.run.now())));
+                    self.work(generic, pause.min(end.since(self.run.now())))?;
                 }
                 self.run.must(&Action::Heal);
                 self.run.advance(ELECTION_TIMEOUT);
             } else {
-                self.run.advance(ROUND);
+                self.work(generic, ROUND)?;
             }
             if generic.restarts {
                 self.restart_all();
@@ -403,7 +413,24 @@ impl Lab {
                 }
             }
         }
-        if generic.random_keys { Ok(()) } else { self.check_every_get() }
+        if generic.random_keys {
+            return Ok(());
+        }
+        self.check_gets()?;
+        ensure(self.checked.0 as u64 == self.ops(), || "a call never returned".to_owned())
+    }
+
+    /// Lets the clients work for `ticks`. Their Gets are checked meanwhile, because the long values
+    /// are then still in the processor's cache.
+    fn work(&mut self, generic: Generic, ticks: u64) -> Result<(), Failure> {
+        let end = self.run.now().plus(ticks);
+        while self.run.now() < end {
+            self.run.advance(end.since(self.run.now()).min(10));
+            if !generic.random_keys {
+                self.check_gets()?;
+            }
+        }
+        Ok(())
     }
 
     /// The requests of a client in a round. Their numbers continue from the round before.
@@ -558,19 +585,18 @@ impl Lab {
     }
 
     /// Checks that every Get returned what its client had written up to then. No other client
-    /// writes to its key.
-    fn check_every_get(&self) -> Result<(), Failure> {
-        for client in self.clients() {
-            let mut written = String::new();
-            for one in self.run.world().history().iter().filter(|one| one.client == client) {
-                match (&one.command, &one.answer) {
-                    (Command::Append { value, .. }, Some(Answer::Ok)) => written.push_str(value),
-                    (Command::Get { .. }, Some(Answer::Value(found)))
-                        if is_same(found, &written) => {}
-                    (Command::Get { .. }, Some(Answer::NoKey)) if written.is_empty() => {}
-                    _ => return Err(format!("{one:?} although {client} wrote {written:?}")),
-                }
+    /// writes to its key. Continues up to the first call that has not returned.
+    fn check_gets(&mut self) -> Result<(), Failure> {
+        let (history, (next, appended)) = (self.run.world().history(), &mut self.checked);
+        while let Some(one) = history.get(*next).filter(|one| one.returned.is_some()) {
+            let (client, written) = (one.client, &mut appended[one.client.0 as usize - 1]);
+            match (&one.command, &one.answer) {
+                (Command::Append { value, .. }, Some(Answer::Ok)) => written.push_str(value),
+                (Command::Get { .. }, Some(Answer::Value(found))) if is_same(found, written) => {}
+                (Command::Get { .. }, Some(Answer::NoKey)) if written.is_empty() => {}
+                _ => return Err(format!("{one:?} although {client} wrote {written:?}")),
             }
+            *next += 1;
         }
         Ok(())
     }

@@ -15,6 +15,8 @@ pub fn starts_with(text: &str, prefix: &str) -> bool {
     }
 }
 
+// A browser optimises a function between its calls, so a long caller would keep this loop slow.
+#[inline(never)]
 fn starts_by_words(mut text: &[u8], mut prefix: &[u8]) -> bool {
     while let Some((one, text_rest)) = text.split_first_chunk::<32>()
         && let Some((other, prefix_rest)) = prefix.split_first_chunk::<32>()
