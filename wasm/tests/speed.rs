@@ -13,7 +13,6 @@ use kvraft_core::rng::Rng;
 use kvraft_core::session::Session;
 use kvraft_core::sim::Setup;
 use kvraft_core::types::Tick;
-use kvraft_tests::lab::ROWS;
 use synthetic::synthetic;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -72,19 +71,6 @@ fn histories() {
     for keys in [100, 10] {
         let calls = vec![synthetic(10_000, 50, keys)];
         console_log!("10,000 operations, 50 clients, {keys} keys: {:.1} ms", judge(&calls));
-    }
-}
-
-#[wasm_bindgen_test]
-#[ignore = "a measurement, to be read"]
-fn lab() {
-    for round in 1..=3 {
-        let all = time(|| {
-            for row in ROWS {
-                row.run(1).expect("it passes");
-            }
-        });
-        console_log!("Lab 3A, round {round}: {all:.0} ms");
     }
 }
 
