@@ -99,6 +99,7 @@ test('a request that ran twice shows its value, and a long title fits a phone', 
   await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=900');
   await expect(page.getByTestId('headline')).toHaveText("C1's append ran twice: x is 11, not 1.");
   await expect(page.locator('.chip.stored').first()).toHaveText('x = 11');
+  await expect(page.getByTestId('mark-word')).toHaveText(['broken']);
   await lab.open('?scenario=figure-8&lang=en&at=900');
   await expect(page.getByTestId('told')).toBeVisible();
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);

@@ -138,3 +138,12 @@ for (const [language, theme, width, height] of [
     await expect(page.getByTestId('lesson-others')).toBeVisible();
   });
 }
+
+test('a question and its whole picture are in sight in low and narrow windows', async ({ lab, page }) => {
+  await lab.open('?lesson=elections&lang=en');
+  for (const [width, height] of [[1366, 650], [960, 600], [844, 390], [390, 844]] as const) {
+    await page.setViewportSize({ width, height });
+    for (const id of [1, 2, 3, 4, 5]) await expect(page.locator(`[data-party=S${id}]`)).toBeInViewport({ ratio: 0.99 });
+    await expect.poll(() => page.evaluate('document.documentElement.scrollHeight')).toBe(height);
+  }
+});

@@ -187,7 +187,7 @@ export const lessonStyles = css`
     --dot: var(--ink);
     color: var(--ink);
   }
-  @media (max-width: 799px) {
+  @media (max-width: 799px), (max-height: 500px) {
     :host {
       --edge: var(--gap-3);
     }
@@ -259,6 +259,32 @@ export const lessonStyles = css`
       order: -1;
       padding-block: var(--gap-1);
       font-size: var(--size-1);
+    }
+  }
+  /* A phone in landscape: words and answers on the left, the picture on the right. */
+  @media (min-width: 600px) and (max-height: 500px) {
+    :host {
+      --edge: var(--gap-3);
+      grid-template: auto 1fr auto auto / minmax(0, 4fr) minmax(0, 5fr);
+    }
+    .top {
+      grid-column: 1 / -1;
+      min-height: 2.75rem;
+    }
+    .words {
+      min-height: 0;
+    }
+    #text {
+      font-size: var(--size-2);
+    }
+    :host > .stage {
+      grid-area: 2 / 2 / 4;
+    }
+    .reply {
+      grid-area: 3 / 1 / 5;
+    }
+    .time {
+      grid-area: 4 / 2;
     }
   }
 `;

@@ -136,7 +136,7 @@ function server(scene: Scene, { of, font }: Layout, node: ServerNode): Drawn {
   const rowAt = (row: number): number => (row - (rows.length - 1) / 2) * Math.max(font * 1.2, r * 0.44);
   const left = panels.has('timers') && status === 'up' && role !== 'leader' ? Math.max(0, node.timerDue - time) : undefined;
   // Small pictures have no room to name the usual role.
-  const caption = role === 'leader' ? `★ ${state}` : r < 36 && state === t('role.follower') ? '' : state;
+  const caption = role === 'leader' ? `★ ${state}` : r < (shot.servers.length < 5 ? 36 : 48) && state === t('role.follower') ? '' : state;
   const timer = left === undefined ? '' : `${(left / 1000).toFixed(1)} s`;
   const body = svg`<g class="server ${role} ${status}" data-hue=${status === 'crashed' ? -1 : hueOf(term)}>
     <circle class="body" r=${r} />

@@ -370,7 +370,7 @@ export const sceneStyles = css`
       translate: 0 0.75rem;
     }
   }
-  @media (max-width: 799px) {
+  @media (max-width: 799px), (max-height: 500px) {
     .stage {
       --cell: 1.375rem;
       flex-direction: column;

@@ -39,6 +39,6 @@ export function dialPlace({ ring, servers, walls }: Scene): DialPlace | undefine
       return { ...at, r: taken.reduce((r, each) => Math.min(r, distance(at, each) - each.radius - AIR), most) };
     }),
   );
-  const cost = (place: DialPlace): number => distance(place, centre) - 8 * place.r;
+  const cost = (place: DialPlace): number => distance(place, centre) - 4 * place.r;
   return places.filter(({ r }) => SMALLEST <= r).sort((a, b) => cost(a) - cost(b))[0];
 }

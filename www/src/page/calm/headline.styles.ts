@@ -54,6 +54,8 @@ export const headlineStyles = css`
   .primary {
     padding-inline: var(--gap-4);
     font-weight: 650;
+    line-height: 1.15;
+    white-space: normal;
   }
   .answer {
     position: absolute;

@@ -108,7 +108,7 @@ export const layoutStyles = css`
   }
   @container scene (max-width: 36rem) {
     .actions {
-      grid-template-columns: repeat(4, 1fr);
+      justify-content: stretch;
       gap: var(--gap-1);
       padding-block: var(--gap-1) 0;
     }
@@ -244,6 +244,15 @@ export const layoutStyles = css`
     border-top: 1px solid var(--line);
     background: var(--paper);
   }
+  @media (max-height: 660px) {
+    header.bar {
+      min-height: 2.75rem;
+    }
+    :host([calm]) .strips {
+      gap: 0;
+      min-height: 0;
+    }
+  }
   /* An enlarged laptop screen is narrow, but not a phone. */
   @media (min-width: 760px) and (pointer: fine) {
     :host([calm]) {
@@ -315,11 +324,9 @@ export const layoutStyles = css`
     }
     header.bar {
       grid-column: 1 / -1;
-      min-height: 2.75rem;
     }
     :host([calm]) .strips {
       grid-area: 2 / 1;
-      gap: 0;
       max-height: 5.75rem;
       overflow: auto;
       font-size: var(--size-1);
@@ -340,8 +347,12 @@ export const layoutStyles = css`
       grid-area: 4 / 1 / -1;
       min-height: 0;
     }
-    :host([wide]:not([stage='logs'])) .aside {
+    /* A diagram needs the room of the cluster. */
+    :host([calm]:not([stage='logs'])) .aside {
       grid-area: 2 / 2 / 5;
+    }
+    :host(:not([stage='logs'])) .scene {
+      display: none;
     }
     .upper, .lower {
       flex: none;
@@ -349,6 +360,9 @@ export const layoutStyles = css`
     }
     .long {
       height: 14rem;
+    }
+    .tall .upper {
+      min-height: max(15rem, 100%);
     }
     .scene {
       grid-area: 2 / 2 / 5;
@@ -363,18 +377,27 @@ export const layoutStyles = css`
     }
     .actions {
       flex: none;
-      grid-template-columns: 5.75rem;
+      grid-template-columns: 6.25rem;
       align-content: center;
     }
     .corner {
       padding-inline: 0.625rem;
       font-size: var(--size-1);
     }
+    /* Only the way back has room, in place of the button in that corner. */
     .calm .past {
-      top: 0;
+      inset: 0 auto auto 0;
+      padding: 0;
+    }
+    .past span {
+      position: absolute;
+      clip-path: inset(50%);
     }
     .calm .past ~ .corner {
-      top: 3rem;
+      top: 0;
+    }
+    .past ~ .corner:not(.end) {
+      display: none;
     }
     .time {
       grid-area: 5 / 2;

@@ -39,7 +39,7 @@ export class ValuePicture implements RingDecor {
 
   seat({ servers: { length: count }, clients }: ClusterView, { width, height }: Size): Seating | undefined {
     if (count === 0 || 4 < clients.length) return undefined;
-    const radius = Math.max(22, Math.min(60, width / 9.2, height / (count < 5 ? 7.5 : 8.8)) * Math.min(1, (5 / count) ** 0.75));
+    const radius = Math.max(22, Math.min(60, width / 9, height / (count < 5 ? 7.5 : 8.8)) * Math.min(1, (5 / count) ** 0.75));
     const isNarrow = width < 480;
     // Only a ring of five leaves the corners of a narrow picture to the clients.
     const inRow = isNarrow && (count !== 5 || 2 < clients.length);
@@ -138,7 +138,7 @@ export class ValuePicture implements RingDecor {
       <g font-size=${Math.max(Math.min(10, r * 0.32), r * 0.24)}>
         ${have < needed && isLarge ? svg`<text class="word" y=${-r * 0.38}>${needs}</text>` : nothing}
         <text class="count" y=${r * 0.06} font-size=${r * 0.4}>${count}</text>
-        <text class="word" y=${r * 0.4}>${have < needed && !isLarge ? needs : word}</text>
+        <text class="word" y=${r * 0.4}>${have < needed && !isLarge && kind !== 'reach' ? needs : word}</text>
       </g>
     </g>`;
   }

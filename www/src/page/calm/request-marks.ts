@@ -7,8 +7,9 @@ import { commandOf } from './values.ts';
 /** With more requests than this, their marks would hide the crashes and cuts. */
 const MOST = 12;
 
+/** None after a violation, where a tick would reassure. */
 export function requestMarks({ engine, view }: Lab, { name, params }: Situation): readonly MarkView[] {
-  if (engine === undefined || MOST < view.clients.reduce((sum, { number }) => sum + number, 0)) return [];
+  if (engine === undefined || 0 < view.violations || MOST < view.clients.reduce((sum, { number }) => sum + number, 0)) return [];
   return view.clients.flatMap(({ id, number }) =>
     (number === 0 ? [] : engine.client(id).history).flatMap(({ command, call, returned, result }) => {
       if (returned == null) return name === 'stuck' && params?.['c'] === `C${id}` ? [{ kind: 'stuck', tick: call, event: 0 }] : [];

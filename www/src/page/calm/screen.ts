@@ -142,7 +142,10 @@ export class CalmScreen implements ReactiveController {
     const { values } = this.director;
     // An entry appears in the logs in the same frame as in the picture.
     if (values !== this.picture.values) this.#find<Digest>('kvraft-log-ends:defined')?.show(this.#lab, values);
+    const hasCommitted = values.servers.some((each, i) => each.role === 'leader' && each.commit_index !== this.picture.values.servers[i]?.commit_index);
     this.picture.values = values;
+    // So does the headline of a commit, even if a busy machine updates other texts seldom.
+    if (hasCommitted && this.director.situation?.name === 'writes' && this.director.isPaced) this.#tell(moment);
   }
 
   /** Updates the texts, and returns the sentence for screen readers. */
