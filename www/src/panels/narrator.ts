@@ -129,7 +129,7 @@ export class KvraftNarrator extends LitElement {
         --size: var(--size-5);
         height: 2rem;
         overflow: auto;
-        align-content: safe center;
+        padding-top: 2px;
       }
       div.steady > .said {
         min-height: 0;
