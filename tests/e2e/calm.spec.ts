@@ -143,7 +143,7 @@ test('Figure 8 starts with a committed entry, its marks lead to its parts, and i
   await page.getByTestId('story-part').first().click();
   await expect(page.getByTestId('told')).toContainText('(a)');
   await page.getByRole('button', { name: 'Go on to (b)' }).press('Enter');
-  await expect(page.getByTestId('next-step')).toHaveText('Go on to (c)');
+  await expect(page.getByTestId('next-step')).toHaveText('Go on to (c)', { timeout: 45_000 });
   expect(await lab.ask((app) => app.playing)).toBe(false);
   await lab.ask((app) => app.seek(23_000));
   await page.getByRole('button', { name: 'Choose another scenario' }).click();

@@ -38,6 +38,8 @@ export interface FigurePart {
   /** The ticks of its first and of its last sentence. */
   readonly tick: number;
   readonly last: number;
+  /** The ticks of all its sentences. */
+  readonly sentences: readonly number[];
 }
 
 /** The parts that have been told so far. */
@@ -45,8 +47,8 @@ export function figureParts(engine: Engine): readonly FigurePart[] {
   const parts: FigurePart[] = [];
   for (const { tick, say } of engine.told().filter((each) => 0 < each.say.size)) {
     const name = /^\([a-z]\)/.exec(textIn(say, 'en'))?.[0];
-    const part = name === undefined ? parts.pop() : { name, tick };
-    if (part !== undefined) parts.push({ ...part, last: tick });
+    const part = name === undefined ? parts.pop() : { name, tick, sentences: [] };
+    if (part !== undefined) parts.push({ ...part, last: tick, sentences: [...part.sentences, tick] });
   }
   return parts;
 }

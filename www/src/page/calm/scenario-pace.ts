@@ -35,7 +35,10 @@ export class ScenarioPace {
     // The last part ends with the scenario.
     this.#stop = parts.slice(0, -1).find(({ last }) => view.now < last)?.last;
     const span = elapsed * playback.speed * (isSilent && this.#unread < 0 ? HURRY : 1);
-    return Math.min(span, (this.#stop ?? Infinity) + 0.5 - view.now - fraction);
+    // A sentence that is known to come soon waits until this one has been read.
+    const next = parts.flatMap(({ sentences }) => sentences).find((tick) => view.now < tick);
+    const legible = next !== undefined && 0 < this.#unread ? (elapsed * (next - view.now)) / this.#unread : span;
+    return Math.min(span, legible, (this.#stop ?? Infinity) + 0.5 - view.now - fraction);
   }
 
   /** Pauses at the end of a part; call it before each frame is drawn. */
