@@ -39,6 +39,7 @@ export abstract class Digest extends LitElement {
   }
 
   protected override updated(): void {
+    this.toggleAttribute('drawn', this.#shown !== undefined);
     for (const [i, button] of this.renderRoot.querySelectorAll('button').entries()) button.tabIndex = i === 0 ? 0 : -1;
   }
 

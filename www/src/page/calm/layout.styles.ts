@@ -143,6 +143,10 @@ export const layoutStyles = css`
     max-height: 60%;
     margin-bottom: var(--gap-1);
   }
+  /* The logs load after the cluster. The parts below them wait, so that they do not jump. */
+  .upper:has(> .digest:not([drawn])) ~ * {
+    visibility: hidden;
+  }
   .tall .upper {
     flex: 4 1 0;
     min-height: 15rem;
