@@ -197,7 +197,7 @@ test('no menu covers its server, and the search shows no keys on a phone', async
 test('the story so far appears together with the logs above it, so it does not jump', async ({ page }) => {
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/\/digest-/, (route) => released.then(() => route.continue()));
+  await page.route(/\/open-panels-/, (route) => released.then(() => route.continue()));
   await page.goto('./?seed=12&lang=en', { waitUntil: 'commit' });
   await expect(page.locator('[data-server]')).toHaveCount(5);
   await expect(page.locator('#events')).toBeHidden();

@@ -153,6 +153,15 @@ test('busy clients can be switched on and off, with words for every moment', asy
   expect([lab.loss, lab.view.cuts]).toEqual([0, []]);
 });
 
+test('at high speed the headline still names the request', async () => {
+  const { lab, titles, watch, at } = await directed();
+  at(300, 'all work 20 50');
+  lab.playback.speed = 2;
+  watch(40, 130);
+  expect(titles.length).toBeGreaterThan(5);
+  expect(titles.filter((title) => title.endsWith(' .'))).toEqual([]);
+});
+
 const scenario = (id: string): string => readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
 
 test('Figure 8 stops at each picture of the paper, and ends with a next step', async () => {

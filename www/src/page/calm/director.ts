@@ -159,6 +159,8 @@ export class Director {
       this.violation = all.find(({ judge }) => judge === 'election-safety') ?? all[0];
     }
     this.#judged = judged;
+    // At high speed the values may be older than the request that the headline names.
+    if (view.clients.some(({ waiting }) => waiting)) this.read({ realTime, playing: false, fraction: 0 });
     const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss }, t);
     const fresh = this.#overture?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing) };
     const shown = this.situation;
