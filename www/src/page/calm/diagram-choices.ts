@@ -1,5 +1,4 @@
 /** The items of the View menu that belong to the diagrams: folding and lanes. */
-import { loadStage } from '../../diagrams/diagram-tabs.ts';
 import type { KvraftHistory } from '../../diagrams/history.ts';
 import type { KvraftSpacetime } from '../../diagrams/spacetime.ts';
 import type { PageState } from '../page-state.ts';
@@ -11,6 +10,8 @@ export class DiagramChoices {
   readonly #page: PageState;
   readonly #choices: ViewChoices;
   readonly #seen = new WeakSet<Diagram>();
+  /** Whether the list of lanes still has to be opened and focused. */
+  #wantsLanes = false;
 
   constructor(page: PageState, choices: ViewChoices) {
     this.#page = page;
@@ -20,10 +21,14 @@ export class DiagramChoices {
   /** Gives the stored choice to a diagram that has just appeared, and follows its own button from then on. */
   follow(): Diagram | null {
     const diagram = this.#page.renderRoot.querySelector<Diagram>(':is(kvraft-spacetime, kvraft-history):defined');
+    if (this.#wantsLanes && diagram?.localName === 'kvraft-spacetime') {
+      diagram.sheet = 'lanes';
+      diagram.requestUpdate();
+    }
     if (diagram === null || this.#seen.has(diagram)) return diagram;
     this.#seen.add(diagram);
     if (this.#choices.has('fold')) diagram.fold(true);
-    diagram.addController({ hostUpdated: () => this.#choices.set('fold', diagram.folded) });
+    diagram.addController({ hostUpdated: () => this.#updated(diagram) });
     return diagram;
   }
 
@@ -36,13 +41,17 @@ export class DiagramChoices {
 
   readonly showLanes = async (): Promise<void> => {
     this.#page.choose('space-time');
-    await loadStage('space-time');
-    // The diagram learns its lanes in the next frame.
-    await new Promise(requestAnimationFrame);
-    const diagram = this.follow();
-    if (diagram === null) return;
-    diagram.sheet = 'lanes';
-    await diagram.updateComplete;
-    diagram.renderRoot.querySelector<HTMLElement>('.lanes input')?.focus();
+    await this.#page.updateComplete;
+    this.#wantsLanes = true;
+    this.follow();
   };
+
+  #updated(diagram: Diagram): void {
+    this.#choices.set('fold', diagram.folded);
+    // The list is empty until the diagram has been loaded and has seen the run.
+    const lane = this.#wantsLanes ? diagram.renderRoot.querySelector<HTMLElement>('.lanes input') : null;
+    if (lane === null) return;
+    this.#wantsLanes = false;
+    lane.focus();
+  }
 }
