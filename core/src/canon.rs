@@ -73,16 +73,15 @@ pub struct Writer<'a> {
     /// Whether the number of message rounds that a leader has begun matters. Only reads that bypass
     /// the log, notices of what is committed, and members that come back depend on it.
     pub has_rounds: bool,
-    /// The positions of the items of the set that is being written. Kept to reuse its memory.
+    /// The positions of the items of the sets that are being written, those of the innermost last.
     items: Vec<(usize, usize)>,
-    spare: Vec<u8>,
 }
 
 impl<'a> Writer<'a> {
     /// An empty writer that reuses the memory of `bytes`.
     pub fn new(naming: &'a Naming, has_rounds: bool, mut bytes: Vec<u8>) -> Self {
         bytes.clear();
-        Self { bytes, naming, has_rounds, items: Vec::new(), spare: Vec::new() }
+        Self { bytes, naming, has_rounds, items: Vec::with_capacity(32) }
     }
 
     /// The bytes written.
@@ -141,24 +140,39 @@ impl<'a> Writer<'a> {
         items: impl IntoIterator<Item = T>,
         mut write: impl FnMut(&mut Self, T),
     ) {
-        let mut places = std::mem::take(&mut self.items);
-        places.clear();
-        let start = self.bytes.len();
+        let (start, first) = (self.bytes.len(), self.items.len());
+        // The place for the number of items.
+        self.bytes.push(0);
         for item in items {
             let from = self.bytes.len();
             write(self, item);
-            places.push((from, self.bytes.len()));
+            self.items.push((from, self.bytes.len()));
         }
-        let count = places.len();
-        places.sort_unstable_by(|a, b| self.bytes[a.0..a.1].cmp(&self.bytes[b.0..b.1]));
-        self.spare.clear();
-        for &(from, end) in &places {
-            self.spare.extend_from_slice(&self.bytes[from..end]);
+        if self.items.len() > first {
+            self.finish_set(start, first);
         }
-        self.bytes.truncate(start);
-        self.length(count);
-        self.bytes.extend_from_slice(&self.spare);
-        self.items = places;
+    }
+
+    /// Counts and orders the items from `first` on, of the set whose bytes begin at `start`.
+    fn finish_set(&mut self, start: usize, first: usize) {
+        let (bytes, places) = (&self.bytes, &mut self.items[first..]);
+        // Items are short, and most differ early: a loop is faster than a call of `memcmp`.
+        let order =
+            |a: &(usize, usize), b: &(usize, usize)| bytes[a.0..a.1].iter().cmp(&bytes[b.0..b.1]);
+        if let Ok(count @ ..0x80) = u8::try_from(places.len())
+            && places.is_sorted_by(|a, b| order(a, b).is_le())
+        {
+            self.bytes[start] = count;
+        } else {
+            places.sort_unstable_by(order);
+            let unordered = start..self.bytes.len();
+            self.length(self.items.len() - first);
+            for &(from, end) in &self.items[first..] {
+                self.bytes.extend_from_within(from..end);
+            }
+            self.bytes.drain(unordered);
+        }
+        self.items.truncate(first);
     }
 }
 
@@ -265,6 +279,17 @@ mod tests {
         assert_ne!(form(naming, &[1, 2]), form(naming, &[1, 3]));
         let swapped = Naming::new(&[1, 3, 2]);
         assert_eq!(form(naming, &[1, 2]), form(&swapped, &[1, 3]));
+    }
+
+    #[test]
+    fn a_set_of_any_size_is_written_like_its_sorted_list() {
+        let naming = &Naming::all(1)[0];
+        for count in [0u8, 1, 2, 127, 128, 200] {
+            let inner = |out: &mut Writer<'_>, item| out.set([item, 0], Writer::tag);
+            let list = written(naming, |out| out.list(0..count, inner));
+            assert_eq!(written(naming, |out| out.set(0..count, inner)), list);
+            assert_eq!(written(naming, |out| out.set((0..count).rev(), inner)), list);
+        }
     }
 
     #[test]

@@ -11,6 +11,7 @@ use crate::raft::Event;
 use crate::sim::{self, World};
 use crate::sorted::SortedMap;
 use crate::types::{NodeId, Term};
+use std::sync::Arc;
 
 /// The number of later terms in which a candidate asks for votes after which its earlier votes can no longer
 /// elect it. Terms of other servers do not count: an isolated one may be hundreds of terms ahead.
@@ -19,7 +20,8 @@ const TERMS_KEPT: usize = 64;
 /// History variable: the voters of each candidate, by term.
 #[derive(Clone, Debug, Default)]
 pub(super) struct MajorityElects {
-    votes: SortedMap<NodeId, SortedMap<Term, Vec<NodeId>>>,
+    /// Shared between clones until the next vote.
+    votes: Arc<SortedMap<NodeId, SortedMap<Term, Vec<NodeId>>>>,
 }
 
 impl MajorityElects {
@@ -45,7 +47,7 @@ impl MajorityElects {
     }
 
     fn vote(&mut self, term: Term, candidate: NodeId, voter: NodeId) {
-        let terms = self.votes.get_or_default(candidate);
+        let terms = Arc::make_mut(&mut self.votes).get_or_default(candidate);
         let voters = terms.get_or_default(term);
         if !voters.contains(&voter) {
             voters.push(voter);
@@ -99,7 +101,7 @@ fn judge_right(world: &World, leader: NodeId, term: Term, report: &mut Report) {
 
 impl Canonical for MajorityElects {
     fn write(&self, out: &mut Writer<'_>) {
-        out.set(&self.votes, |out, (candidate, terms)| {
+        out.set(&*self.votes, |out, (candidate, terms)| {
             candidate.write(out);
             out.set(terms, |out, (term, voters)| {
                 term.write(out);

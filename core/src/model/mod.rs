@@ -32,6 +32,8 @@ mod fingerprints;
 
 mod moves;
 
+mod orders;
+
 mod scope;
 
 mod search;

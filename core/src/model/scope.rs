@@ -160,7 +160,7 @@ impl Scope {
 
     /// Whether the servers have this bug.
     pub(super) fn has_bug(&self, bug: Bug) -> bool {
-        self.setup.bugs.iter().any(|one| one == bug)
+        self.setup.bugs.with(bug) == self.setup.bugs
     }
 
     /// The namings that do not change this scope.

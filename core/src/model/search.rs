@@ -13,12 +13,14 @@
 //! several threads find exactly what a single one would.
 
 use super::fingerprints::Fingerprints;
+use super::orders::{Choice, choices};
 use super::scope::Scope;
 use super::state::{Bound, State};
 use super::step::Step;
 use crate::canon::Naming;
 use crate::check::Property;
 use crate::hash::Fingerprint;
+use crate::sim::Spare;
 use crate::types::NodeId;
 use std::hash::Hasher;
 use std::ops::Range;
@@ -29,6 +31,8 @@ pub struct Search {
     scope: Scope,
     namings: Vec<Naming>,
     has_rounds: bool,
+    /// Whether equivalent orders are recognised, see [`orders`](super::orders).
+    reduces: bool,
     /// The property to look for. None: any.
     wanted: Option<Property>,
     fingerprints: Fingerprints,
@@ -83,11 +87,12 @@ pub struct Batch {
     finding: Option<Finding>,
 }
 
-/// The path to a state, with all states on it.
+/// The path to a state, with those states on it from which later paths may branch off.
 #[derive(Clone, Debug, Default)]
 pub struct Path {
-    states: Vec<(u32, State)>,
+    states: Vec<(u32, State, Vec<Choice>)>,
     bytes: [Vec<u8>; 2],
+    spare: Spare,
 }
 
 impl Search {
@@ -99,6 +104,7 @@ impl Search {
             scope,
             namings,
             has_rounds,
+            reduces: true,
             wanted,
             fingerprints: Fingerprints::default(),
             parents: vec![0],
@@ -113,6 +119,12 @@ impl Search {
         let fingerprint = search.fingerprint(&first, &mut Default::default());
         search.fingerprints.insert(fingerprint);
         search
+    }
+
+    /// The same search, but it computes a fingerprint even where an equivalent order of the steps
+    /// has led before. It is slower and has the same results: tests compare the two.
+    pub fn unreduced(self) -> Self {
+        Self { reduces: false, ..self }
     }
 
     /// The scope of the search.
@@ -246,7 +258,7 @@ impl Search {
         loop {
             let last = way[way.len() - 1];
             // Levels are stored in order, so the numbers of the nodes on a path ascend.
-            match path.states.binary_search_by_key(&last, |(at, _)| *at) {
+            match path.states.binary_search_by_key(&last, |(at, ..)| *at) {
                 Ok(at) => {
                     path.states.truncate(at + 1);
                     way.pop();
@@ -260,43 +272,61 @@ impl Search {
             }
         }
         while let Some(node) = way.pop() {
-            let state = match path.states.last() {
-                None => State::first(&self.scope),
-                Some((_, before)) => {
-                    let choice = self.choices[node as usize];
-                    let steps = before.steps(&self.scope);
-                    let step = &steps[usize::from(choice)];
-                    before.after(&self.scope, step).expect("what was possible once is again")
-                }
-            };
-            path.states.push((node, state));
+            self.descend(node, path);
+        }
+    }
+
+    /// Continues a path to `node`: a child of its last state, or the first state if it is empty.
+    fn descend(&self, node: u32, Path { states, .. }: &mut Path) {
+        let Some((parent, state, before)) = states.last_mut() else {
+            let first = State::first(&self.scope);
+            let choices = choices(&self.scope, &first, &[], 0);
+            return states.push((node, first, choices));
+        };
+        let taken = usize::from(self.choices[node as usize]);
+        let advance = |state: &mut State| {
+            assert!(
+                state.take(&self.scope, &before[taken].step),
+                "what was possible once is again"
+            );
+            choices(&self.scope, state, before, taken)
+        };
+        if self.parents.get(node as usize + 1) == Some(parent) {
+            let mut child = state.clone();
+            let choices = advance(&mut child);
+            states.push((node, child, choices));
+        } else {
+            // The parent has no later child, so its state need not be kept.
+            (*parent, *before) = (node, advance(state));
         }
     }
 
     fn expand_last(&self, path: &mut Path, batch: &mut Batch) {
-        let Path { states, bytes } = path;
-        let Some((node, state)) = states.last() else { return };
+        let Path { states, bytes, spare } = path;
+        let Some((node, state, choices)) = states.last_mut() else { return };
         let known = self.broken(state);
-        for (choice, step) in (0u16..).zip(state.steps(&self.scope)) {
-            let Some(next) = state.after(&self.scope, &step) else { continue };
-            batch.transitions += 1;
-            if self.broken(&next) > known {
-                let steps = states.iter().skip(1).map(|(node, _)| *node).collect::<Vec<u32>>();
-                batch.finding = Some(self.finding_of(&next, &steps, step));
-                return;
-            }
-            if let Some(bound) = next.beyond(&self.scope) {
-                match bound {
-                    Bound::Term => batch.cuts.term += 1,
-                    Bound::Log => batch.cuts.log += 1,
-                    Bound::Messages => batch.cuts.messages += 1,
-                    Bound::Steps => batch.cuts.steps += 1,
+        for (choice, one) in (0u16..).zip(choices) {
+            let progress = one.progress(state);
+            state.peek(&self.scope, &one.step, spare, |next| {
+                batch.transitions += 1;
+                if self.broken(next) > known {
+                    batch.finding = Some(self.finding_of(next, *node, one.step.clone()));
+                } else if let Some(bound) = next.beyond(&self.scope) {
+                    match bound {
+                        Bound::Term => batch.cuts.term += 1,
+                        Bound::Log => batch.cuts.log += 1,
+                        Bound::Messages => batch.cuts.messages += 1,
+                        Bound::Steps => batch.cuts.steps += 1,
+                    }
+                } else if !(self.reduces && one.repeats(progress, next)) {
+                    let fingerprint = self.fingerprint(next, bytes);
+                    if !self.fingerprints.contains(fingerprint) {
+                        batch.found.push(Found { fingerprint, parent: *node, choice });
+                    }
                 }
-                continue;
-            }
-            let fingerprint = self.fingerprint(&next, bytes);
-            if !self.fingerprints.contains(fingerprint) {
-                batch.found.push(Found { fingerprint, parent: *node, choice });
+            });
+            if batch.finding.is_some() {
+                return;
             }
         }
     }
@@ -310,7 +340,7 @@ impl Search {
         }
     }
 
-    fn finding_of(&self, state: &State, nodes: &[u32], last: Step) -> Finding {
+    fn finding_of(&self, state: &State, parent: u32, last: Step) -> Finding {
         let violations = state.report().violations();
         let is_wanted = |property| self.wanted.is_none_or(|wanted| wanted == property);
         let breach = violations.iter().map(|one| &one.breach);
@@ -318,7 +348,9 @@ impl Search {
         let breach = breach.expect("it was counted");
         let mut state = State::first(&self.scope);
         let mut steps = Vec::new();
-        for &node in nodes {
+        let way = std::iter::successors(Some(parent), |&node| Some(self.parents[node as usize]));
+        let way: Vec<u32> = way.take_while(|&node| node != 0).collect();
+        for &node in way.iter().rev() {
             let choice = usize::from(self.choices[node as usize]);
             let step = state.steps(&self.scope).swap_remove(choice);
             state = state.after(&self.scope, &step).expect("what was possible once is again");
@@ -331,25 +363,16 @@ impl Search {
     /// The fingerprint of a state: that of the least of its canonical forms, among the namings that
     /// sort the servers' signatures. States that differ only by names have the same fingerprint.
     pub(super) fn fingerprint(&self, state: &State, [least, other]: &mut [Vec<u8>; 2]) -> u128 {
-        let mut best: Vec<&Naming> = Vec::with_capacity(self.namings.len());
-        if let [only] = &self.namings[..] {
-            best.push(only);
-        } else {
-            let signatures = state.signatures(&self.scope);
-            let order = |naming: &'_ Naming| {
-                let of = |server: &NodeId| signatures[server.0 as usize - 1];
-                naming.bearers().iter().map(of).collect::<Vec<u64>>()
-            };
-            let orders: Vec<Vec<u64>> = self.namings.iter().map(order).collect();
-            let first = orders.iter().min();
-            let is_best = |order: &Vec<u64>| first.is_some_and(|first| first == order);
-            let namings = self.namings.iter().zip(&orders);
-            best.extend(namings.filter(|(_, order)| is_best(order)).map(|(naming, _)| naming));
-        }
+        let signatures = state.signatures(&self.scope);
+        let of = |server: &NodeId| signatures[server.0 as usize - 1];
+        let order =
+            |a: &&Naming, b: &&Naming| a.bearers().iter().map(of).cmp(b.bearers().iter().map(of));
+        let first = self.namings.iter().min_by(order).expect("one naming changes nothing");
+        let best = self.namings.iter().filter(|naming| order(naming, &first).is_eq());
         let form = |naming: &Naming, bytes: &mut Vec<u8>| {
             *bytes = state.form(&self.scope, naming, self.has_rounds, std::mem::take(bytes));
         };
-        for (at, naming) in best.into_iter().enumerate() {
+        for (at, naming) in best.enumerate() {
             if at == 0 {
                 form(naming, least);
                 continue;

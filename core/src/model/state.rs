@@ -8,7 +8,7 @@ use crate::check::{Checker, Report};
 use crate::hash::fingerprint;
 use crate::kv::{Execution, Op, Reply};
 use crate::raft::{Bug, Envelope, Message, Role};
-use crate::sim::{Address, Event, InFlight, Node, Packet, Status, World};
+use crate::sim::{Address, Event, InFlight, Node, Packet, Spare, Status, World};
 use crate::types::{ClientId, LogIndex, RequestNumber};
 
 /// How much of each bound has been used.
@@ -95,19 +95,46 @@ impl State {
     /// The state after a step. None if the step turns out to be impossible, such as a membership
     /// change that is refused.
     pub fn after(&self, scope: &Scope, step: &Step) -> Option<Self> {
-        let actions = step.actions(scope, self);
         let mut next = self.clone();
-        next.depth += 1;
-        next.world.pass_time_until(crate::types::Tick(next.depth * PACE));
+        next.take(scope, step).then_some(next)
+    }
+
+    /// Shows `look` the state after a step, like [`State::after`], but clones less. Afterwards this
+    /// state is as it was before.
+    pub(super) fn peek<T>(
+        &mut self,
+        scope: &Scope,
+        step: &Step,
+        spare: &mut Spare,
+        look: impl FnOnce(&Self) -> T,
+    ) -> Option<T> {
+        let Some(server) = step.server() else { return self.after(scope, step).as_ref().map(look) };
+        let Self { world: _, ref checker, ref seen, spent, applied, depth } = *self;
+        let checker = checker.clone();
+        let seen = seen.clone();
+        let trial = |state: &mut Self| state.take(scope, step).then(|| look(state));
+        let result = World::try_at(self, |state| &mut state.world, server, spare, trial);
+        self.checker = checker;
+        (self.seen, self.spent, self.applied, self.depth) = (seen, spent, applied, depth);
+        result
+    }
+
+    /// Takes a step. False if it is impossible; the state is then useless.
+    pub(super) fn take(&mut self, scope: &Scope, step: &Step) -> bool {
+        let actions = step.actions(scope, self);
+        self.depth += 1;
+        self.world.pass_time_until(crate::types::Tick(self.depth * PACE));
         for action in &actions {
-            next.world.act(action).ok()?;
-            let events = next.world.take_events();
-            next.checker.observe(&next.world, &events);
-            next.note(scope, &events);
-            next.world.recycle(events);
+            if self.world.act(action).is_err() {
+                return false;
+            }
+            let events = self.world.take_events();
+            self.checker.observe(&self.world, &events);
+            self.note(scope, &events);
+            self.world.recycle(events);
         }
-        next.spend(step);
-        Some(next)
+        self.spend(step);
+        true
     }
 
     fn spend(&mut self, step: &Step) {
@@ -216,7 +243,15 @@ impl State {
 
     /// For each server, S1 first, a value that does not depend on any names.
     pub(super) fn signatures(&self, scope: &Scope) -> Vec<u64> {
-        let of = |node: &Node| {
+        let mut mail = vec![0u64; self.world.nodes().len()];
+        for message in self.world.messages().filter(|message| self.concerns(scope, message)) {
+            for (end, weight) in [(message.from, 1), (message.to, 256)] {
+                if let Address::Server(server) = end {
+                    mail[server.0 as usize - 1] += weight;
+                }
+            }
+        }
+        let of = |(mail, node): (u64, &Node)| {
             let (raft, own) = (node.raft(), node.id());
             let role = match raft.role() {
                 Role::Follower { leader } => u64::from(leader.is_some()),
@@ -226,12 +261,6 @@ impl State {
             };
             let vote = raft.voted_for().map_or(0, |voted| if voted == own { 1 } else { 2 });
             let last = raft.log().last();
-            let alive = self.world.messages().filter(|message| self.concerns(scope, message));
-            let mail = alive.fold(0, |count, message| {
-                let ends = [(message.from, 1), (message.to, 256)];
-                let ours = ends.iter().filter(|(end, _)| *end == Address::Server(own));
-                count + ours.map(|(_, weight)| weight).sum::<u64>()
-            });
             let status = u64::from(node.status() == Status::Crashed);
             let applied = raft.last_applied().0;
             let term = raft.current_term().0;
@@ -239,7 +268,7 @@ impl State {
             let small = status << 16 ^ role << 8 ^ vote;
             fingerprint(&(small, term, log, raft.commit_index().0, applied, mail))
         };
-        self.world.nodes().iter().map(of).collect()
+        mail.into_iter().zip(self.world.nodes()).map(of).collect()
     }
 
     /// The canonical form of the state under a naming, written into the memory of `bytes`.

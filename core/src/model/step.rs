@@ -1,6 +1,6 @@
 //! One step of a cluster in a search.
 
-use crate::sim::InFlight;
+use crate::sim::{Address, InFlight};
 use crate::types::{ClientId, NodeId};
 
 /// The ticks between two steps when a finding is replayed. Nothing happens in them, but a viewer
@@ -47,4 +47,26 @@ pub enum Step {
     Transfer(NodeId),
     /// That leader is asked for the scope's next change of membership.
     Change,
+}
+
+impl Step {
+    /// The server, if the step needs and changes only that one, besides messages and judges.
+    pub(super) fn server(&self) -> Option<NodeId> {
+        match *self {
+            Self::Timeout(server)
+            | Self::Heartbeat(server)
+            | Self::Crash(server)
+            | Self::Restart(server)
+            | Self::Stall(server)
+            | Self::Snapshot(server)
+            | Self::Deliver { message: InFlight { to: Address::Server(server), .. }, .. } => {
+                Some(server)
+            }
+            Self::Deliver { .. }
+            | Self::Call { .. }
+            | Self::AskAgain { .. }
+            | Self::Transfer(_)
+            | Self::Change => None,
+        }
+    }
 }

@@ -1,9 +1,13 @@
+use super::bugs::{Reach, reach};
+use super::orders::choices;
 use super::scope::{Bounds, Call, Scope};
 use super::search::{Path, Search};
 use super::state::State;
 use super::step::Step;
 use crate::kv::{Command, ReadMode};
 use crate::raft::{Bug, BugSet, Change};
+use crate::rng::Rng;
+use crate::sim::Spare;
 use crate::types::{ClientId, NodeId};
 use std::collections::BTreeMap;
 
@@ -188,6 +192,55 @@ fn symmetry_changes_how_many_states_there_are_and_nothing_else() {
         assert!(few <= many && many <= few * with.namings(), "{name}: {few} and {many}");
         assert!(with.namings() == 1 || few < many, "{name}: {few} and {many}");
     }
+}
+
+/// Random runs go deeper than a test can search. In them, a step that is only tried leaves the state
+/// as it was, and a step that counts as a repetition leads where the other order does.
+#[test]
+fn steps_at_different_servers_commute() {
+    let with_bugs = Bug::ALL.iter().filter_map(|&bug| match reach(bug) {
+        Reach::Within(scope) => Some((bug.id(), *scope)),
+        Reach::Beyond(_) => None,
+    });
+    let (mut rng, mut spare, mut repeats) = (Rng::new(1), Spare::default(), 0);
+    for (name, mut scope) in scopes().into_iter().chain(with_bugs) {
+        (scope.symmetry, scope.bounds.messages) = (false, None);
+        let search = Search::new(scope.clone(), None);
+        let print = |state: &State| search.fingerprint(state, &mut Default::default());
+        for _ in 0..12 {
+            let mut parent = State::first(&scope);
+            let mut before = choices(&scope, &parent, &[], 0);
+            while !before.is_empty() {
+                let taken = usize::try_from(rng.below(before.len() as u64)).expect("few");
+                let last = &before[taken].step;
+                let Some(mut state) = parent.after(&scope, last) else { break };
+                let (now, own) = (choices(&scope, &state, &before, taken), print(&state));
+                for one in &now {
+                    let Some(next) = state.after(&scope, &one.step) else { continue };
+                    let expected = Some(print(&next));
+                    assert_eq!(
+                        state.peek(&scope, &one.step, &mut spare, print),
+                        expected,
+                        "{name}"
+                    );
+                    if one.repeats(one.progress(&state), &next) {
+                        let other = parent
+                            .after(&scope, &one.step)
+                            .and_then(|half| half.after(&scope, last));
+                        assert_eq!(
+                            other.as_ref().map(print),
+                            expected,
+                            "{name}: {last:?}, {one:?}"
+                        );
+                        repeats += 1;
+                    }
+                }
+                assert_eq!(print(&state), own, "{name}");
+                (parent, before) = (state, now);
+            }
+        }
+    }
+    assert!(repeats > 2000, "{repeats}");
 }
 
 #[test]

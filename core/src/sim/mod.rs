@@ -38,6 +38,8 @@ mod journal;
 
 mod world;
 
+mod trial;
+
 mod calls;
 
 mod mail;
@@ -68,6 +70,7 @@ pub use message::{Address, Direction, InFlight, Loss, MessageId, Packet, Summary
 pub use network::Network;
 pub use node::{Node, Status};
 pub use setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
+pub(crate) use trial::Spare;
 pub use world::{Counts, QUEUE_MAX, World};
 
 /// Deprecated: the earlier name of [`Packet`].
