@@ -1,6 +1,7 @@
 //! The exhaustive search: small clusters whose states are all visited and counted, bugs that it
 //! finds, and findings that can be replayed. All of them use the same core as every other run.
 
+use kvraft_core::check::Property;
 use kvraft_core::kv::Command;
 use kvraft_core::model::{Bounds, Call, Finding, Reach, Scope, Search, reach};
 use kvraft_core::raft::{Bug, Change};
@@ -130,6 +131,37 @@ fn without_its_bug_a_scope_is_clean() {
         let mut search = Search::new(scope, None);
         search.run(|search| search.states() < 50_000);
         assert_eq!(search.finding(), None, "{bug}");
+    }
+}
+
+#[test]
+fn equivalent_orders_are_reduced_without_changing_any_result() {
+    let results = |mut search: Search| {
+        search.run(|search| search.states() < 3_000);
+        let counts = (search.states(), search.transitions(), search.depth(), search.cuts());
+        (counts, search.finding().cloned())
+    };
+    for &bug in Bug::ALL {
+        let Some(scope) = scope_of(bug) else { continue };
+        // A search for one property continues after violations of the others.
+        for wanted in [None, Some(Property::StateMachineSafety)] {
+            let search = || Search::new(scope.clone(), wanted);
+            assert_eq!(results(search()), results(search().unreduced()), "{bug}");
+        }
+    }
+}
+
+#[test]
+fn the_number_of_threads_changes_nothing_but_the_time() {
+    for arguments in [&["--term", "2", "--states", "5000"][..], &["--bug", "forget-vote"]] {
+        let [one, two, five] = ["1", "2", "5"].map(|jobs| {
+            let output = lab(&[&["exhaust", "--json", "--jobs", jobs], arguments].concat());
+            let mut object: serde_json::Value =
+                serde_json::from_slice(&output.stdout).expect("one object");
+            object["realMs"].take();
+            object
+        });
+        assert_eq!((&two, &five), (&one, &one));
     }
 }
 

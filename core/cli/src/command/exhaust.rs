@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 use std::ops::Range;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -195,7 +195,9 @@ fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
 }
 
 /// The number of states that a thread takes at a time.
-const CHUNK: usize = 512;
+const CHUNK: usize = 128;
+/// The number of chunks for each thread after which the threads meet and their results are taken.
+const CHUNKS_PER_JOB: usize = 32;
 const LOOK: Duration = Duration::from_millis(100);
 
 /// Runs the search.
@@ -266,23 +268,25 @@ fn go(search: &mut Search, jobs: usize, limits: &Limits) -> Option<&'static str>
     bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_spinner()));
     let mut paths: Vec<Path> = (0..jobs).map(|_| Path::default()).collect();
     let mut shown = Instant::now();
-    let given_up = loop {
-        let ranges: Vec<Range<usize>> = (0..jobs).map_while(|_| search.hand_out(CHUNK)).collect();
+    let given_up = 'search: loop {
+        let ranges: Vec<Range<usize>> =
+            (0..jobs * CHUNKS_PER_JOB).map_while(|_| search.hand_out(CHUNK)).collect();
         if ranges.is_empty() {
             if !search.begin_level() {
                 break None;
             }
             continue;
         }
-        for batch in expand(search, ranges, &mut paths) {
+        // The limits are checked after each chunk, so that the search ends at the same state with
+        // any number of threads.
+        for batch in expand(search, &ranges, &mut paths) {
             search.take(batch);
-        }
-        if search.finding().is_some() {
-            break None;
-        }
-        let why = limits.reached(search);
-        if why.is_some() {
-            break why;
+            if search.finding().is_some() {
+                break 'search None;
+            }
+            if let Some(why) = limits.reached(search) {
+                break 'search Some(why);
+            }
         }
         if shown.elapsed() >= LOOK {
             shown = Instant::now();
@@ -296,13 +300,21 @@ fn go(search: &mut Search, jobs: usize, limits: &Limits) -> Option<&'static str>
     given_up
 }
 
-fn expand(search: &Search, ranges: Vec<Range<usize>>, paths: &mut [Path]) -> Vec<Batch> {
+/// Expands the ranges, with a thread for each path. A thread that is free takes the next range.
+fn expand(search: &Search, ranges: &[Range<usize>], paths: &mut [Path]) -> Vec<Batch> {
+    let mut batches = vec![Batch::default(); ranges.len()];
+    let queue = Mutex::new(ranges.iter().zip(&mut batches));
+    let next = || queue.lock().expect("no thread panics").next();
     thread::scope(|scope| {
-        let work = ranges.into_iter().zip(paths);
-        let threads: Vec<_> =
-            work.map(|(range, path)| scope.spawn(|| search.expand(range, path))).collect();
-        threads.into_iter().map(|thread| thread.join().expect("it does not panic")).collect()
-    })
+        for path in paths.iter_mut().take(ranges.len()) {
+            scope.spawn(move || {
+                while let Some((range, batch)) = next() {
+                    *batch = search.expand(range.clone(), path);
+                }
+            });
+        }
+    });
+    batches
 }
 
 fn rate(search: &Search, elapsed: Duration) -> u128 {
