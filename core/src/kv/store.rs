@@ -142,11 +142,11 @@ impl Store {
 
     /// Writes a value with this version; without one, with the next version of the key.
     fn write(&mut self, key: &Text, text: &Text, version: Option<u64>) {
-        let hasher = hashed(key);
-        let name = hasher.finish();
+        let of_key = hashed(key);
+        let name = of_key.finish();
         // The text is hashed before the search and cloned after it. So the processor hashes while
         // it waits for the table, which it cannot do across the atomic instruction of a clone.
-        let hashes = Hashes::new(hasher, text.as_bytes());
+        let hashes = Hashes::new(of_key, text.as_bytes());
         if let Some(pair) = self.pairs.get_mut(name, has(key)) {
             pair.value = Value::new(text.clone(), hashes);
             pair.version = version.unwrap_or(pair.version.saturating_add(1));
