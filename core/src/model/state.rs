@@ -210,7 +210,8 @@ impl State {
         let waits = match &envelope.message {
             Message::RequestVoteResponse { .. } => matches!(raft.role(), Role::Candidate { .. }),
             Message::AppendEntriesResponse { .. } | Message::InstallSnapshotResponse { .. } => {
-                raft.is_leader()
+                // A candidate may still become the leader of this term.
+                matches!(raft.role(), Role::Candidate { .. } | Role::Leader(_))
             }
             Message::RequestVote { .. }
             | Message::RequestPreVote { .. }

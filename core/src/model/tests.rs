@@ -171,6 +171,32 @@ fn states_with_one_fingerprint_have_one_future() {
     }
 }
 
+#[test]
+fn a_response_to_a_candidate_still_matters_when_it_has_won() {
+    let scope = scope(Bounds { crashes: 1, ..bounds(2, 2) }, |_| {});
+    let step = |state: &State, words: &str| {
+        state.steps(&scope).into_iter().find(|step| step.tell(&scope)["en"].starts_with(words))
+    };
+    let deliver = |state: State, words: &str| {
+        state.after(&scope, &step(&state, words).expect(words)).expect(words)
+    };
+    let take = |state: State, step: Step| state.after(&scope, &step).expect("it is possible");
+    let one = NodeId(1);
+    let state = take(State::first(&scope), Step::Timeout(one));
+    let state = ["RequestVote t1 last=0@0 from S1 reaches S2", "RequestVoteResponse t1"]
+        .into_iter()
+        .fold(state, deliver);
+    let state =
+        [Step::Crash(one), Step::Restart(one), Step::Timeout(one)].into_iter().fold(state, take);
+    let state = deliver(state, "RequestVote t2 last=1@1 from S1 reaches S2");
+    let candidate =
+        deliver(state, "AppendEntries t1 prev=0@0 entries=1 commit=0 from S1 reaches S2");
+    let leader = deliver(candidate.clone(), "RequestVoteResponse t2");
+    let refusal = |state| step(state, "AppendEntriesResponse t2");
+    assert!(refusal(&leader).is_some());
+    assert_eq!(refusal(&candidate), refusal(&leader));
+}
+
 fn exhausted(scope: Scope) -> Search {
     let mut search = Search::new(scope, None);
     search.run(|_| true);

@@ -40,7 +40,7 @@ fn raft_alone_is_safe_in_a_small_scope() {
     let elections = exhaust(Bounds { term: 1, crashes: 1, ..Bounds::default() }, |_| {});
     assert_eq!(elections, (2_018, 7_430, 17));
     let terms = exhaust(Bounds { crashes: 1, ..bounds(2, 2) }, |_| {});
-    assert_eq!(terms, (31_403, 99_222, 21));
+    assert_eq!(terms, (31_452, 99_412, 21));
 }
 
 #[test]
@@ -136,17 +136,17 @@ fn without_its_bug_a_scope_is_clean() {
 
 #[test]
 fn equivalent_orders_are_reduced_without_changing_any_result() {
-    let results = |mut search: Search| {
-        search.run(|search| search.states() < 3_000);
+    let results = |mut search: Search, most| {
+        search.run(|search| search.states() < most);
         let counts = (search.states(), search.transitions(), search.depth(), search.cuts());
         (counts, search.finding().cloned())
     };
     for &bug in Bug::ALL {
         let Some(scope) = scope_of(bug) else { continue };
         // A search for one property continues after violations of the others.
-        for wanted in [None, Some(Property::StateMachineSafety)] {
+        for (wanted, most) in [(None, 25_000), (Some(Property::StateMachineSafety), 2_000)] {
             let search = || Search::new(scope.clone(), wanted);
-            assert_eq!(results(search()), results(search().unreduced()), "{bug}");
+            assert_eq!(results(search(), most), results(search().unreduced(), most), "{bug}");
         }
     }
 }
