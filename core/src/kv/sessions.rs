@@ -49,6 +49,7 @@ pub enum Seen {
 
 impl Sessions {
     /// What is known about request `number` of `client`.
+    #[inline]
     pub fn look_up(&self, client: ClientId, number: RequestNumber) -> Seen {
         match self.session(client) {
             Some(last) if last.number == number => Seen::Answered(last.kept.answer().clone()),

@@ -112,7 +112,11 @@ impl<C: Clone> Server<C> {
             self.persist_log(index, write, effects);
         }
         if let Some(first) = self.unsaved.log_from.take() {
-            let entries = self.batch.after(&self.log, first.previous(), usize::MAX);
+            let entries = if self.is_leader() {
+                self.batch.after(&self.log, first.previous(), usize::MAX)
+            } else {
+                self.batch.take_after(&self.log, first.previous())
+            };
             self.persist_log(self.log.last_index(), Write::Log { first, entries }, effects);
         }
     }

@@ -68,6 +68,7 @@ impl<C> Hash for Batch<C> {
 
 impl<C: Clone> Batch<C> {
     /// Notes that the log has appended these received entries after `prev`.
+    #[inline]
     pub fn receive(&mut self, prev: LogIndex, entries: &Entries<C>) {
         (self.prev, self.entries) = (prev, Some(entries.clone()));
     }
@@ -88,6 +89,15 @@ impl<C: Clone> Batch<C> {
             Some(entries) if self.prev == prev && entries.len() == wanted => entries.clone(),
             _ => self.copy(log, prev, wanted),
         }
+    }
+
+    /// All entries of `log` after `prev`, for a caller that will not ask for them again. Giving the
+    /// batch away saves the two atomic instructions of a clone.
+    #[inline]
+    pub fn take_after(&mut self, log: &Log<C>, prev: LogIndex) -> Entries<C> {
+        let fits =
+            |entries: &mut Entries<C>| self.prev == prev && entries.len() == log.count_after(prev);
+        self.entries.take_if(fits).unwrap_or_else(|| self.after(log, prev, usize::MAX))
     }
 
     // A function of its own, so that `after` is small enough to be inlined. Most calls ask for the
