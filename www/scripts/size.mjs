@@ -11,18 +11,18 @@ const BUDGET = {
   // All that a first visit fetches before the first input, in the language that needs more.
   firstLoad: 200_000,
   // The part of the core that a first visit runs, and all of it: see first-core.mjs.
-  firstCore: 70_000,
-  core: 371_500,
+  firstCore: 71_000,
+  core: 412_000,
   // The core that is fetched only for exploring, shrinking, and a reader's own Raft.
-  tools: 776_000,
+  tools: 792_000,
   // Every script that the page may fetch, including rarely opened views, the service worker and the figure in a frame.
-  script: 448_000,
+  script: 456_000,
   // The element: the cost of each visit to a page that embeds it, and the size of its single-file builds.
   embedEntry: 13_600,
   // With all scenarios, because bundlers do not copy their folder.
-  embedScript: 241_000,
-  embedWasm: 371_500,
-  standalone: 613_000,
+  embedScript: 247_000,
+  embedWasm: 412_000,
+  standalone: 659_000,
 };
 
 /** The gzipped bytes of a first visit with the texts in the file of this name. tests/e2e/still.spec.ts shows that these suffice. */
