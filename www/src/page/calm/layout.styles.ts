@@ -144,7 +144,7 @@ export const layoutStyles = css`
     margin-bottom: var(--gap-1);
   }
   /* The logs load after the cluster. The parts below them wait, so that they do not jump. */
-  .upper:has(> .digest:not([drawn])) ~ * {
+  .scene:not(:has(.failed)) + .aside > .upper:has(> .digest:not([drawn])) ~ * {
     visibility: hidden;
   }
   .tall .upper {
