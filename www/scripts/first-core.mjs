@@ -13,6 +13,8 @@ import { isFrom, linkedFile, optimise, pkg, rewrite, stampOf, wasmFile } from '.
 const folder = join(pkg, 'first');
 export const firstFile = join(folder, 'kvraft_first.wasm');
 const rewriter = join(root, 'wasm', 'bind', 'src', 'rewrite');
+/** The core must take the page's paths in Node too: it finds the global object by these names, and frees no session. */
+const AS_IN_THE_PAGE = 'const self = globalThis, window = globalThis, global = undefined, FinalizationRegistry = undefined;';
 
 /** Writes the first core, unless it is up to date. */
 export async function buildFirstCore() {
@@ -44,9 +46,9 @@ function must(succeed) {
 
 /** Plays the visits on a module. Returns its exports, and a hash of all that it has answered. */
 async function visit(file) {
-  // Each copy of the glue code holds one core. The sessions are never freed, as in the page.
+  // Each copy of the glue code holds one core.
   const glue = readFileSync(join(pkg, 'page', 'kvraft_wasm.js'), 'utf8');
-  writeFileSync(`${file}.js`, `const FinalizationRegistry = undefined;\n${restartable(glue)}`);
+  writeFileSync(`${file}.js`, `${AS_IN_THE_PAGE}\n${restartable(glue)}`);
   const wasm = await import(pathToFileURL(`${file}.js`).href);
   const exports = wasm.initSync({ module: readFileSync(file) });
   const hash = createHash('sha256');
