@@ -2,6 +2,7 @@
 
 use crate::frame::number;
 use crate::session::{Session, from_number};
+use js_sys::Float64Array;
 use kvraft_core::raft::Event as Raft;
 use kvraft_core::session::{BranchId, Happened, Reader, Session as Core};
 use kvraft_core::sim::{Address, Event, Loss, Summary};
@@ -9,7 +10,7 @@ use kvraft_core::types::{NodeId, Tick};
 use wasm_bindgen::prelude::*;
 
 /// Numbers per event.
-const EVENT: usize = 8;
+const EVENT: u32 = 8;
 
 /// Reads the events of the current branch piece by piece, including those after the current moment.
 #[wasm_bindgen]
@@ -76,7 +77,7 @@ impl Chronicle {
         let core = &session.core;
         let from = from_number(from);
         let limit = u64::from(limit).min(branch_end(core).saturating_sub(from));
-        let mut out = Vec::with_capacity(usize::try_from(limit).unwrap_or(0) * EVENT);
+        let mut out = Vec::with_capacity(usize::try_from(limit).unwrap_or(0) * EVENT as usize);
         let remembered = core.events_since(from).next().is_some_and(|(at, _)| at == from);
         if remembered && from + limit <= core.event_count() {
             for (_, happened) in core.events_since(from).take(usize::try_from(limit).unwrap_or(0)) {
@@ -95,6 +96,15 @@ impl Chronicle {
         }
         self.reader = Some(reader);
         out
+    }
+
+    /// Like `read`, into the start of `room`, with as many events as fit. Returns how many numbers
+    /// it has written.
+    pub fn read_into(&mut self, session: &Session, from: f64, room: &Float64Array) -> u32 {
+        let words = self.read(session, from, room.length() / EVENT);
+        let length = u32::try_from(words.len()).expect("they fit into the room");
+        room.subarray(0, length).copy_from(&words);
+        length
     }
 }
 

@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { CallStore, RULING } from '../src/diagrams/client-calls.ts';
 import { KIND, RECORD, Store, type Source } from '../src/diagrams/event-store.ts';
-import { historyOf } from '../src/diagrams/run-reader.ts';
+import { historyOf, sourceOf } from '../src/diagrams/run-reader.ts';
 import { loadCore, type Core } from '../src/engine/engine.ts';
 
 const HOUR = 3_600_000;
@@ -89,4 +89,16 @@ test('the diagram forgets quiet stretches together with their events, and can sk
   // At high speed it skips events instead of staying behind.
   store.reachTail(source, 500);
   expect(store.first).toBe(end - 250);
+});
+
+test('the diagram reads all pieces of a run into the same memory', () => {
+  const engine = core.start({ servers: 3, clients: 2, seed: '42' });
+  engine.advance(5000, Infinity);
+  const [source, [chronicle, session]] = [sourceOf(engine), engine.chronicle()];
+  const { buffer } = source.read(0, 100);
+  for (const [from, limit] of [[100, 100], [7, 3], [source.end() - 2, 100], [source.end(), 100]] as const) {
+    const words = source.read(from, limit);
+    expect(words).toEqual(chronicle.read(session, from, limit));
+    expect(words.buffer).toBe(buffer);
+  }
 });

@@ -41,6 +41,7 @@ export interface Source {
   end(): number;
   /** The position of an event at or before a tick from which reading is cheap. */
   before(tick: number): number;
+  /** The result is valid until the next call. */
   read(from: number, limit: number): Float64Array;
 }
 
@@ -282,7 +283,7 @@ export class Store {
     if (last?.doing === next.doing && last.term === next.term) return;
     if (stretches.length === 0) this.#stretches.set(lane, stretches);
     const tick = this.tick[at] ?? 0;
-    stretches.push({ tick, ...next });
+    stretches.push({ tick, doing: next.doing, term: next.term });
   }
 
   /** Drops all events from a position on. */

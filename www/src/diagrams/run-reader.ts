@@ -1,5 +1,6 @@
 /** What these views read from a run. */
 import type { Engine, HistoryFile, OperationView } from '../engine/engine.ts';
+import { RECORD } from '../engine/event-codes.ts';
 import type { CallSource } from './client-calls.ts';
 import type { Source } from './event-store.ts';
 
@@ -9,11 +10,16 @@ export interface OwnedSource extends Source {
 
 export function sourceOf(engine: Engine): OwnedSource {
   const [chronicle, session] = engine.chronicle();
+  // At top speed a new array for each piece is 8 MB of garbage a second, which browsers free late.
+  let room = new Float64Array(0);
   return {
     turn: () => chronicle.turn(session),
     end: () => chronicle.end(session),
     before: (tick) => chronicle.before(session, tick),
-    read: (from, limit) => chronicle.read(session, from, limit),
+    read(from, limit) {
+      if (room.length < limit * RECORD) room = new Float64Array(limit * RECORD);
+      return room.subarray(0, chronicle.read_into(session, from, room.subarray(0, limit * RECORD)));
+    },
     free: () => chronicle.free(),
   };
 }
