@@ -79,3 +79,15 @@ test('the parts of Figure 8 are marked on the time line', async ({ lab, page }) 
   await lab.open('?scenario=figure-8&lang=en&at=0');
   await expect(page.getByTestId('story-part')).toHaveText(['(a)', '(b)', '(c)', '(d)']);
 });
+
+for (const lang of ['en', 'zh-CN']) {
+  test(`every guide that the help names is part of the built page: ${lang}`, async ({ lab, page }) => {
+    for (const name of ['teachers', 'students', 'engineers', 'reference']) {
+      await lab.open(`?seed=42&lang=${lang}&at=0`);
+      await page.keyboard.press('?');
+      await page.getByTestId(`guide-${name}`).click();
+      await expect(page).toHaveURL(new RegExp(`/docs/${lang}/${name}.html$`));
+      await expect(page.locator('main h1')).toBeVisible();
+    }
+  });
+}

@@ -424,3 +424,21 @@ for (const [name, theme, lang, width, height] of [
     await page.screenshot({ path: `screenshots/lanes-${name}-${theme}-${lang}.png` });
   });
 }
+
+test('the diagram follows a jump into the far past of a long run', async ({ lab, page }) => {
+  await lab.open('?seed=42&lang=en&at=400');
+  await lab.ask((app) => {
+    app.run('all work 20 50');
+    app.seek(1_200_000);
+  });
+  await page.locator('[data-stage=space-time]').click();
+  const shows = (tick: number): Promise<boolean> =>
+    page.locator('kvraft-spacetime').evaluate((plot, now) => {
+      const { store, span } = plot as HTMLElement & Held;
+      const isInSight = (at: number): boolean => span.from <= at && at <= span.to;
+      return isInSight(now) && store.tick.subarray(0, store.count).some(isInSight);
+    }, tick);
+  await expect.poll(() => shows(1_200_000)).toBe(true);
+  await lab.ask((app) => app.seek(120_000));
+  await expect.poll(() => shows(120_000)).toBe(true);
+});
