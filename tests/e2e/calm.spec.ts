@@ -204,3 +204,39 @@ test('the story so far appears together with the logs above it, so it does not j
   release();
   await expect(page.locator('#events')).toBeVisible();
 });
+
+test('the headline names the winner of an election in the frame in which the picture does', async ({ lab }) => {
+  await lab.open('?seed=12&lang=en&at=185');
+  const said = await lab.ask(async (app) => {
+    const frame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    app.play();
+    do await frame();
+    while (!app.view.servers.some(({ role }) => role === 'leader'));
+    return app.renderRoot.querySelector('kvraft-headline')?.shadowRoot?.querySelector('#title')?.textContent;
+  });
+  expect(said).toBe('S1 is the leader.');
+});
+
+for (const [width, height] of [[1366, 650], [960, 600]] as const) {
+  test(`a violation, the events and the inspector leave the console in sight: ${width}×${height}`, async ({ lab, page }) => {
+    await page.setViewportSize({ width, height });
+    await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=1900');
+    const staysBeside = async (panel: string): Promise<void> => {
+      await expect(page.locator(panel)).toBeVisible();
+      await expect(page.getByTestId('console-input')).toBeInViewport({ ratio: 0.99 });
+    };
+    await staysBeside('#judges');
+    await page.getByTestId('promises').click();
+    await page.getByRole('button', { name: 'Events', exact: true }).click();
+    await staysBeside('#events.long');
+    await lab.server(1).click();
+    await staysBeside('#inspect');
+  });
+}
+
+test('the thumb of the time line covers no word', async ({ lab, page }) => {
+  await lab.open('?seed=12&lang=en&at=220');
+  const word = page.locator('kvraft-scrubber .term').first();
+  const [text, thumb] = [(await word.boundingBox())!, (await page.locator('.thumb circle').boundingBox())!];
+  expect(text.y + text.height).toBeLessThanOrEqual(thumb.y + 1);
+});

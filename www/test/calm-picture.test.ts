@@ -39,3 +39,13 @@ describe.each([
     for (const scene of [sceneOf(1, { clients }), layout(aCluster(1, { clients }), size)]) expect(scene.clients[0]?.x).toBeCloseTo(size.width / 2);
   });
 });
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers and their clients stay apart on a small phone held sideways', (count) => {
+  const view = aCluster(count, { clients: [aClient(1), aClient(2)] });
+  const { servers, clients } = new ValuePicture().seat(view, { width: 275, height: 283 })!;
+  const gapTo = (others: typeof servers): number =>
+    Math.min(...servers.flatMap((a) => others.filter((b) => a !== b).map((b) => distance(a, b) - a.radius - b.radius)));
+  const timer = 8; // it is drawn around each server
+  expect(gapTo(servers)).toBeGreaterThan(2 * timer);
+  expect(gapTo(clients)).toBeGreaterThan(timer);
+});

@@ -142,6 +142,11 @@ export class Presenter {
     this.#fresh = true;
   }
 
+  /** Makes the next frame update all texts, as after an action. */
+  refreshNow(): void {
+    this.#acted = -1;
+  }
+
   #give<N extends keyof Parts>(name: N, facts: Partial<Parts[N]>): void {
     const view = this.#part(name);
     if (view !== null) Object.assign(view, facts);

@@ -149,6 +149,7 @@ export class KvraftScrubber extends LitElement {
   override render(): TemplateResult {
     const { t, marks, room, wordOf } = this;
     const signs = this.#spots.flat();
+    const top = wordOf === undefined ? 6 : 2; // words stay clear of the thumb
     const elected = (leader: number | undefined, width: number): string => {
       const text = wordOf === undefined ? '' : ` · S${leader} ${wordOf('leader')}`;
       return widthOf(text) < room * width ? text : '';
@@ -187,7 +188,7 @@ export class KvraftScrubber extends LitElement {
             to - from < ROOM_FOR_TERM && i < reigns.length - 1
               ? nothing
               : svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(from)} data-hue=${hue}
-                  ><text class="term" x="1" y="17">${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
+                  ><text class="term" x="1" y=${top + 11}>${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
           )}
           ${signs.map(
             ({ at, kind, marks: those }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)}
@@ -205,12 +206,12 @@ export class KvraftScrubber extends LitElement {
           )}
           ${this.parts.map(
             ({ tick, name }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(tick / length)} data-ticks=${tick}
-              ><text class="note part" y="6" text-anchor="middle" data-testid="story-part">${name}</text></svg>`,
+              ><text class="note part" y=${top} text-anchor="middle" data-testid="story-part">${name}</text></svg>`,
           )}
           ${
             length === this.until && this.parts.every(({ tick }) => widthOf(this.timeText(length)) < room * (1 - tick / length))
               ? svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="100%"
-                  ><text class="note" y="7" text-anchor="end" data-testid="story-length">${this.timeText(length)}</text></svg>`
+                  ><text class="note" y=${top + 1} text-anchor="end" data-testid="story-length">${this.timeText(length)}</text></svg>`
               : nothing
           }
           <line class="gone" x1="0%" x2="0%" y1="60%" y2="60%"></line>

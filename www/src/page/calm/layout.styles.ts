@@ -139,7 +139,7 @@ export const layoutStyles = css`
   }
   .upper {
     flex: 0 1 auto;
-    min-height: 9rem;
+    min-height: 8.75rem;
     max-height: 60%;
     margin-bottom: var(--gap-1);
   }
@@ -186,7 +186,7 @@ export const layoutStyles = css`
   }
   .card, .long {
     flex-grow: 3;
-    min-height: 38%;
+    min-height: min(38%, 100% - 14.75rem); /* the logs and the console keep their room */
   }
   .aside button:focus-visible {
     outline-offset: -2px;
@@ -255,6 +255,9 @@ export const layoutStyles = css`
     :host([calm]) .strips {
       gap: 0;
       min-height: 0;
+    }
+    .aside {
+      padding-bottom: var(--gap-1);
     }
   }
   /* An enlarged laptop screen is narrow, but not a phone. */

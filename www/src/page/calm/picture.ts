@@ -41,8 +41,9 @@ export class ValuePicture implements RingDecor {
     if (count === 0 || 4 < clients.length) return undefined;
     const radius = Math.max(22, Math.min(60, width / 9, height / (count < 5 ? 7.5 : 8.8)) * Math.min(1, (5 / count) ** 0.75));
     const isNarrow = width < 480;
-    // Only a ring of five leaves the corners of a narrow picture to the clients.
-    const inRow = isNarrow && (count !== 5 || 2 < clients.length);
+    // A ring of five leaves the corners of a narrow picture to the clients. In a low one, larger rings must do so too.
+    const leavesCorners = count === 5 || (5 < count && height < 300);
+    const inRow = isNarrow && (!leavesCorners || 2 < clients.length);
     const room = height - 2 * radius - ABOVE - BELOW - (inRow ? 54 : 0);
     const lowest = count % 2 === 0 || 6 < count ? 1 : Math.cos(Math.PI / count);
     const widest = Math.max(40, width / 2 - radius - (isNarrow ? 8 : count === 5 && clients.length < 3 ? 30 : 90));

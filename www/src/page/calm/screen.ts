@@ -142,10 +142,11 @@ export class CalmScreen implements ReactiveController {
     const { values } = this.director;
     // An entry appears in the logs in the same frame as in the picture.
     if (values !== this.picture.values) this.#find<Digest>('kvraft-log-ends:defined')?.show(this.#lab, values);
-    const hasCommitted = values.servers.some((each, i) => each.role === 'leader' && each.commit_index !== this.picture.values.servers[i]?.commit_index);
+    const before = this.picture.values.servers;
+    const hasNews = values.servers.some(({ role, commit_index: commit }, i) => role === 'leader' && (role !== before[i]?.role || commit !== before[i].commit_index));
     this.picture.values = values;
-    // So does the headline of a commit, even if a busy machine updates other texts seldom.
-    if (hasCommitted && this.director.situation?.name === 'writes' && this.director.isPaced) this.#tell(moment);
+    // So does the headline of a commit or a won election, even if a busy machine updates other texts seldom.
+    if (hasNews && this.director.isPaced) this.#presenter.refreshNow();
   }
 
   /** Updates the texts, and returns the sentence for screen readers. */
