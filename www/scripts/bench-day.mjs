@@ -1,7 +1,8 @@
 // node www/scripts/bench-day.mjs [--minutes=30] [--servers=5] [--clients=2] [--view=panels]
 // Measures a long day of the built page (www/dist): 100×, all clients at work, and the logs, the history and the
 // space-time diagram open for a third of each minute, because they share one place. In each third the leader crashes
-// and restarts. Memory is the proportional set size of all the browser's processes, so this needs Linux.
+// and restarts. Memory is the proportional set size of all the browser's processes, so this needs Linux. It includes
+// garbage, so it is also measured after a forced collection: after the first minute, and after the last.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -61,6 +62,7 @@ async function measure(system) {
   say("| minute | memory, MB | DOM nodes | between frames, p95 · most, ms | page's thread in a frame, ms | slowest action, ms | speed | virtual hours | events |");
   say('| --- | --- | --- | --- | --- | --- | --- | --- | --- |');
   let before = await progress(app, metrics);
+  const collected = [];
   for (let minute = 1; minute <= Number(minutes); minute++) {
     const { sizes, actions } = await oneMinute(page, app, system);
     const now = await progress(app, metrics);
@@ -76,8 +78,10 @@ async function measure(system) {
       grouped(now.events),
     ];
     say(`| ${cells.join(' | ')} |`);
-    before = now;
+    if (minute === 1 || minute === Number(minutes)) collected.push(await withoutGarbage(page, system));
+    before = await progress(app, metrics);
   }
+  say(`\nWithout garbage, after the first and the last minute: ${collected.join(' and ')} MB`);
 
   await app.evaluate((element) => element.pause());
   const [jumps, steps] = [[], []];
@@ -85,11 +89,11 @@ async function measure(system) {
     jumps.push(await app.evaluate(act, Math.round(part * before.tick)));
     steps.push(await app.evaluate(act, 'back'));
   }
-  say(`\nSlowest of five jumps into the past: ${Math.max(...jumps).toFixed(0)} ms; of the steps back there: ${Math.max(...steps).toFixed(0)} ms`);
-  const full = await megabytes(system);
+  say(`Slowest of five jumps into the past: ${Math.max(...jumps).toFixed(0)} ms; of the steps back there: ${Math.max(...steps).toFixed(0)} ms`);
+  const full = await withoutGarbage(page, system);
   await app.evaluate(act, 'reset');
   await page.waitForTimeout(SETTLE);
-  say(`Before "Begin again": ${full} MB; ${SETTLE / 1000} s after it: ${await megabytes(system)} MB`);
+  say(`Without garbage, before "Begin again": ${full} MB; ${SETTLE / 1000} s after it: ${await withoutGarbage(page, system)} MB`);
 }
 
 async function oneMinute(page, app, system) {
@@ -133,6 +137,12 @@ async function progress(app, session) {
   const metric = (wanted) => metrics.find(({ name }) => name === wanted).value;
   const run = await app.evaluate(({ time, view: shown }) => ({ tick: time, events: shown.eventCount, real: performance.now(), gaps: globalThis.gaps.splice(0) }));
   return { ...run, nodes: metric('Nodes'), busy: 1000 * metric('TaskDuration') };
+}
+
+async function withoutGarbage(page, system) {
+  await page.requestGC();
+  await page.waitForTimeout(500); // other threads give the memory back
+  return megabytes(system);
 }
 
 async function megabytes(system) {
