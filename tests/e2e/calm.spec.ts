@@ -240,3 +240,21 @@ test('the thumb of the time line covers no word', async ({ lab, page }) => {
   const [text, thumb] = [(await word.boundingBox())!, (await page.locator('.thumb circle').boundingBox())!];
   expect(text.y + text.height).toBeLessThanOrEqual(thumb.y + 1);
 });
+
+test('at top speed the logs and the story so far change in different frames', async ({ lab, page }) => {
+  await lab.open('?seed=12&lang=en&speed=100');
+  await lab.type('all work 20 50');
+  await expect(page.locator('kvraft-so-far li')).toHaveCount(12);
+  const together = await lab.ask(async (app) => {
+    const texts = () => [...app.renderRoot.querySelectorAll('.digest')].map((each) => each.shadowRoot?.textContent);
+    const found: boolean[] = [];
+    while (found.length < 8) {
+      const [logs, story] = texts();
+      await new Promise(requestAnimationFrame);
+      if (texts()[1] !== story) found.push(texts()[0] !== logs);
+    }
+    return found;
+  });
+  // A busy machine may catch up on both in one frame.
+  expect(together.filter(Boolean).length).toBeLessThan(together.length / 2);
+});

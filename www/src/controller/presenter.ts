@@ -86,6 +86,8 @@ export class Presenter {
   narrator: ((moment: Moment) => string) | undefined;
   /** Returns a sentence that matters more than the latest event, if there is one. */
   urgent: ((moment: Moment) => Narration | undefined) | undefined;
+  /** Updates of further views, which take their turn with the lists. */
+  otherLists: readonly (() => void)[] = [];
 
   readonly #lab: Lab;
   readonly #part: FindPart;
@@ -251,12 +253,12 @@ export class Presenter {
     if (!hurried) {
       this.#refreshed = realTime;
       this.#due = [];
-      for (const part of [this.#showMoment, ...this.#lists]) part(engine, moment);
+      for (const part of [this.#showMoment, ...this.#lists, ...this.otherLists]) part(engine, moment);
       return;
     }
     if (isDue) {
       const late = this.#due;
-      this.#due = this.#lists;
+      this.#due = [...this.#lists, ...this.otherLists];
       // If frames are rare, updates still waiting from the last round are done now.
       for (const part of late) part(engine, moment);
     }

@@ -99,7 +99,8 @@ function compileSync(address: string): WebAssembly.Module {
     request.overrideMimeType('text/plain; charset=x-user-defined'); // one character per byte
     request.send();
     if (request.status !== 200) throw new Error(`status ${request.status}`);
-    return new WebAssembly.Module(Uint8Array.from(request.responseText, (byte) => byte.charCodeAt(0)));
+    const text = request.responseText;
+    return new WebAssembly.Module(new Uint8Array(text.length).map((_, at) => text.charCodeAt(at)));
   } catch (error) {
     return absent(error);
   }

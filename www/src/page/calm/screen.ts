@@ -1,5 +1,6 @@
 /** Connects the calm screen with the page: passes each frame to its views, and executes its steps. */
 import type { ReactiveController } from 'lit';
+import { FLOWS_FROM } from '../../cluster/message-flows.ts';
 import type { Presenter } from '../../controller/presenter.ts';
 import { loadStage } from '../../diagrams/diagram-tabs.ts';
 import { namedIn } from '../../narration/violation-text.ts';
@@ -52,6 +53,7 @@ export class CalmScreen implements ReactiveController {
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.diagrams = new DiagramChoices(page, this.choices);
     this.director = new Director(lab);
+    presenter.otherLists = [() => this.#showDigest('kvraft-log-ends'), () => this.#showDigest('kvraft-so-far')];
     page.addController(this);
     if (!this.isShown) return;
     page.names = this.choices.has('names');
@@ -140,8 +142,8 @@ export class CalmScreen implements ReactiveController {
     if (!this.isShown) return;
     this.director.read(moment);
     const { values } = this.director;
-    // An entry appears in the logs in the same frame as in the picture.
-    if (values !== this.picture.values) this.#find<Digest>('kvraft-log-ends:defined')?.show(this.#lab, values);
+    // An entry appears in the logs in the same frame as in the picture, while the eye can follow it.
+    if (values !== this.picture.values && this.#lab.playback.speed < FLOWS_FROM) this.#showDigest('kvraft-log-ends');
     const before = this.picture.values.servers;
     const hasNews = values.servers.some(({ role, commit_index: commit }, i) => role === 'leader' && (role !== before[i]?.role || commit !== before[i].commit_index));
     this.picture.values = values;
@@ -154,7 +156,7 @@ export class CalmScreen implements ReactiveController {
     const lab = this.#lab;
     const { director, picture } = this;
     const situation = director.tell(moment);
-    const { violation, pending, values } = director;
+    const { violation, pending } = director;
     const words = wordsOf(situation, lab.t);
     const isAlarm = violation !== undefined;
     const said = lab.story === undefined ? undefined : lab.engine?.told().filter(({ say }) => 0 < say.size).at(-1);
@@ -170,7 +172,6 @@ export class CalmScreen implements ReactiveController {
     if (picture.hints !== (situation.name === 'turn')) lab.playback.invalidate();
     picture.hints = situation.name === 'turn';
     picture.accused = namedIn(violation?.facts ?? {});
-    for (const each of this.#page.renderRoot.querySelectorAll<Digest>('.digest:defined')) each.show(lab, values);
     this.#countPromises();
     return story !== '' && !isAlarm ? story : `${words.title} ${more}`;
   };
@@ -210,6 +211,10 @@ export class CalmScreen implements ReactiveController {
     this.#isAlarmed = 0 < broken;
     this.promises = { all: judges.length, broken };
     this.#page.requestUpdate();
+  }
+
+  #showDigest(name: string): void {
+    this.#find<Digest>(`${name}:defined`)?.show(this.#lab, this.director.values);
   }
 
   #say(said: Headline): void {
