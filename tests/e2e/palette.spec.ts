@@ -254,3 +254,28 @@ test('a palette cancelled while it loads does not open; a search receives the te
   await expect(field).toHaveValue('S4 leads');
   await expect(page.locator('kvraft-search mark').first()).toBeVisible();
 });
+
+/** Closes a dialog and presses a key before the next frame, as happens on a busy machine. */
+function closeAndPress(dialog: HTMLDialogElement, key: KeyboardEventInit): Promise<unknown> {
+  dialog.close();
+  const focused = dialog.querySelector(':focus') ?? document.body;
+  focused.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true, composed: true, cancelable: true }));
+  return new Promise((resolve) => dialog.addEventListener('close', () => resolve(undefined)));
+}
+
+test('a key right after the palette has closed goes to the page', async ({ lab, page }) => {
+  await lab.open();
+  const palette = page.getByTestId('palette');
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill('crash 2');
+  await palette.evaluate(closeAndPress, { key: 'Enter' });
+  expect(await lab.ask((app) => app.view.servers[1]?.status)).not.toBe('crashed');
+
+  await page.keyboard.press('Control+k');
+  await expect(palette).toBeVisible();
+  await palette.evaluate(closeAndPress, { key: 'k', ctrlKey: true });
+  await expect(palette).toBeVisible();
+  expect(await lab.ask((app) => app.playing)).toBe(false);
+  await page.keyboard.press('Escape');
+  await expect.poll(() => lab.ask((app) => app.playing)).toBe(true);
+});

@@ -17,6 +17,18 @@ export function onPageKey(event: KeyboardEvent, page: Element, runs: ActionRuns)
   if (event.key !== 'Escape') event.preventDefault();
 }
 
+/**
+ * Passes a key from a closed dialog to the page; to be called in the capture phase. If nothing had the focus before
+ * the dialog, browsers leave it inside until the next frame.
+ */
+export function redirectStrayKey(event: KeyboardEvent): void {
+  const [target] = event.composedPath();
+  if (!(target instanceof HTMLElement) || 0 < target.getClientRects().length) return;
+  event.stopPropagation();
+  target.blur();
+  if (!target.ownerDocument.body.dispatchEvent(new KeyboardEvent(event.type, event))) event.preventDefault();
+}
+
 /** The name of a key in `ACTIONS`, independent of Caps Lock. */
 function nameOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
   if (key === ' ') return 'Space';

@@ -7,7 +7,7 @@ import type { Guide } from '../lessons/open-lesson.ts';
 import { loadFirstTexts, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
 import { preferredLanguage, type Language } from '../i18n/language.ts';
 import { followViews } from '../controller/view-handlers.ts';
-import { onPageKey } from '../controller/keyboard.ts';
+import { onPageKey, redirectStrayKey } from '../controller/keyboard.ts';
 import { Lab } from '../simulation/lab.ts';
 import { fetchNotation } from '../narration/event-text.ts';
 import { writeLink } from '../simulation/run-link.ts';
@@ -272,6 +272,7 @@ export class KvraftApp extends LitElement implements PageState {
     const { signal } = this.#connected;
     const page = this.ownerDocument;
     page.addEventListener('keydown', this.#onKey, { signal });
+    this.addEventListener('keydown', redirectStrayKey, { signal, capture: true });
     window.addEventListener('hashchange', this.#ownRaft.followAddress, { signal });
     window.addEventListener('beforeprint', this.#onPrint, { signal });
   }
