@@ -32,7 +32,9 @@ func TestTheLinesAgreeWithEachOther(t *testing.T) {
 	var steps map[int]string
 	var lives map[int]int
 	applied, latest := 0, 0
-	for number, l := range tap(t, "lab/raft", "-virtual -count 3").trace().says(`"snapshot":true`, `"count":\d+`).lines() {
+	// The isolated leader of TestRejoin3B gets more entries than the line of a message shows.
+	folder := variant(t, "c.propose(old)", "c.propose(old); c.propose(old); c.propose(old)")
+	for number, l := range tap(t, folder, "-virtual -count 3").trace().says(`"snapshot":true`, `"count":\d+`).lines() {
 		wrong := l.T < latest
 		switch l.E {
 		case "run":
