@@ -24,10 +24,16 @@ test('the flow does not depend on the frame rate', () => {
   for (const amount of amounts) expect(Math.abs(amount - 0.5)).toBeLessThan(0.15);
 });
 
+test.each([30, 60, 120, 240])('a flow can begin later, at %i frames a second', (rate) => {
+  const flows = new Flows();
+  for (let i = 0; i < 4 * rate; i++) flows.see(i < rate ? aCluster(3) : busy({}), (i * 1000) / rate);
+  expect(flows.all[0]?.amount).toBeCloseTo(1, 1);
+});
+
 test('a flow that has ended fades out and is removed', () => {
   const flows = new Flows();
   for (let time = 0; time < 1000; time += 16) flows.see(busy({ lost: true }), time);
-  const [before] = flows.all;
+  const [before] = structuredClone(flows.all);
   expect(before?.lost).toBeCloseTo(1);
   flows.see(aCluster(3), 1450);
   const [after] = flows.all;

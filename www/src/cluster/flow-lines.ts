@@ -1,6 +1,6 @@
 /** Draws flows: one line for each direction of a link that carries messages. */
 import { onCurve, pathOf, type Point } from './geometry.ts';
-import { widthOf, type Flow } from './message-flows.ts';
+import { keyOfLink, widthOf, type Flow } from './message-flows.ts';
 import { laneOf, type Scene } from './ring-layout.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { svgElement } from './message-glyphs.ts';
@@ -17,20 +17,16 @@ export function dashesAt(realTime: number): number {
   return -(realTime * PACE) % DASH;
 }
 
-/** Everything in which two flows can look different, besides their positions. */
-function looksOf(flow: Flow): { readonly look: string; readonly hue: number; readonly width: number } {
-  const looks = ['flow', flow.weighty < WEIGHTY ? 'idle' : '', flow.lost < LOSSY ? '' : 'lossy'];
-  return {
-    look: looks.filter((each) => each !== '').join(' '),
-    hue: flow.term === 0 ? -1 : hueOf(flow.term),
-    width: Math.round(widthOf(flow) * 2) / 2,
-  };
-}
+const isIdle = (flow: Flow): boolean => flow.weighty < WEIGHTY;
+const isLossy = (flow: Flow): boolean => LOSSY <= flow.lost;
+const hueOfFlow = (flow: Flow): number => (flow.term === 0 ? -1 : hueOf(flow.term));
+const halfPixelsOf = (flow: Flow): number => Math.round(2 * widthOf(flow));
 
 /** Equal for two flows with the same look and position. */
-export function nameOfFlow(flow: Flow): string {
-  const { look, hue, width } = looksOf(flow);
-  return `${flow.from} ${flow.to}|${look}|${hue}|${width}`;
+export function keyOfFlow(flow: Flow): number {
+  const kind = 4 * keyOfLink(flow.from, flow.to) + (isIdle(flow) ? 2 : 0) + (isLossy(flow) ? 1 : 0);
+  // There are fewer than 32 hues, and fewer than 32 widths.
+  return (kind * 32 + hueOfFlow(flow)) * 32 + halfPixelsOf(flow);
 }
 
 /** Draws a flow in its lane, with its dashes moved by `offset`; undefined if the lane is not in the scene. */
@@ -38,15 +34,15 @@ export function drawFlow(flow: Flow, scene: Scene, offset = 0): SVGElement | und
   const lane = laneOf(flow.from, flow.to, scene);
   if (lane === undefined) return undefined;
   const { to, heading } = lane;
-  const { look, hue, width } = looksOf(flow);
-  const group = svgElement('g', { class: look, 'data-flow': `${flow.from} ${flow.to}`, 'data-hue': hue });
+  const look = `flow${isIdle(flow) ? ' idle' : ''}${isLossy(flow) ? ' lossy' : ''}`;
+  const group = svgElement('g', { class: look, 'data-flow': `${flow.from} ${flow.to}`, 'data-hue': hueOfFlow(flow) });
   const at = ({ x, y }: Point): string => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
   const turn = ((heading * 180) / Math.PI).toFixed(1);
   group.append(
     svgElement('path', {
       class: 'stream',
       d: pathOf(lane),
-      'stroke-width': width,
+      'stroke-width': halfPixelsOf(flow) / 2,
       'stroke-dasharray': `${DASH - 5} 5`,
       'stroke-dashoffset': offset.toFixed(1),
     }),

@@ -3,7 +3,7 @@
  * noise. The average number of messages seen on a link at once measures its traffic (Little's law: rate times delay).
  * Pure.
  */
-import type { ClusterView, Party } from '../engine/frame.ts';
+import type { ClusterView, MessageInFlight, Party } from '../engine/frame.ts';
 
 /** From this speed on, in virtual ms per real ms, a message of 20 ms is visible for less than three frames. */
 export const FLOWS_FROM = 0.6;
@@ -12,6 +12,8 @@ export const FLOWS_FROM = 0.6;
 const MEMORY = 450;
 /** An average below this counts as no flow. */
 const LEAST = 0.02;
+/** Smaller averages are kept down to this, because on a fast display one frame adds less than `LEAST`. */
+const FORGOTTEN = 0.001;
 
 /** The traffic in one direction of a link. */
 export interface Flow {
@@ -27,56 +29,56 @@ export interface Flow {
   readonly term: number;
 }
 
-interface Sum {
-  amount: number;
-  weighty: number;
-  lost: number;
-  term: number;
+type Average = { -readonly [Field in keyof Flow]: Flow[Field] };
+
+/** A number for each direction of a link. */
+export function keyOfLink(from: Party, to: Party): number {
+  return 4096 * from + to;
 }
 
 export class Flows {
-  readonly #sums = new Map<string, Sum & { readonly from: Party; readonly to: Party }>();
+  readonly #averages = new Map<number, Average>();
+  readonly #current: Flow[] = [];
   #at: number | undefined;
 
   clear(): void {
-    this.#sums.clear();
+    if (this.#at === undefined) return;
+    this.#averages.clear();
+    this.#current.length = 0;
     this.#at = undefined;
   }
 
   /** Records the messages in flight at a real time. */
   see(view: ClusterView, realTime: number): void {
-    const passed = Math.max(0, realTime - (this.#at ?? realTime - MEMORY));
+    const passed = realTime - (this.#at ?? realTime - MEMORY);
     this.#at = realTime;
     const keep = Math.exp(-passed / MEMORY);
-    const fresh = 1 - keep;
-    for (const sum of this.#sums.values()) {
-      sum.amount *= keep;
-      sum.weighty *= keep;
-      sum.lost *= keep;
-    }
-    for (const message of view.messages) {
-      if (message.held) continue;
-      const { from, to } = message;
-      const key = `${from} ${to}`;
-      const sum = this.#sums.get(key) ?? { from, to, amount: 0, weighty: 0, lost: 0, term: 0 };
-      sum.amount += fresh;
-      const idle =
-        (message.kind === 'append-entries' && message.a === 0) || message.kind === 'append-response';
-      if (!idle) sum.weighty += fresh;
-      if (message.lost) sum.lost += fresh;
-      sum.term = from < 0 || to < 0 ? 0 : Math.max(sum.term, message.term);
-      this.#sums.set(key, sum);
-    }
-    for (const [key, { amount }] of this.#sums) if (amount < LEAST) this.#sums.delete(key);
+    if (1 <= keep) return;
+    this.#averages.forEach((average) => void (average.amount *= keep));
+    for (const message of view.messages) if (!message.held) this.#add(message, 1 - keep);
+    let count = 0;
+    this.#averages.forEach((average, key) => {
+      if (LEAST <= average.amount) this.#current[count++] = average;
+      else if (average.amount < FORGOTTEN) this.#averages.delete(key);
+    });
+    this.#current.length = count;
   }
 
-  /** All current flows, in a stable order. */
+  #add({ from, to, kind, a, lost, term }: MessageInFlight, amount: number): void {
+    const key = keyOfLink(from, to);
+    const average = this.#averages.get(key) ?? { from, to, amount: 0, weighty: 0, lost: 0, term: 0 };
+    const isIdle = (kind === 'append-entries' && a === 0) || kind === 'append-response';
+    average.amount += amount;
+    const share = amount / average.amount;
+    average.weighty += share * ((isIdle ? 0 : 1) - average.weighty);
+    average.lost += share * ((lost ? 1 : 0) - average.lost);
+    average.term = from < 0 || to < 0 ? 0 : Math.max(average.term, term);
+    this.#averages.set(key, average);
+  }
+
+  /** All current flows, in a stable order. The next call of `see` changes them in place. */
   get all(): readonly Flow[] {
-    return [...this.#sums.values()].map((sum) => ({
-      ...sum,
-      weighty: sum.weighty / sum.amount,
-      lost: sum.lost / sum.amount,
-    }));
+    return this.#current;
   }
 }
 

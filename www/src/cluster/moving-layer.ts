@@ -4,15 +4,16 @@
  * canvas is a separate layer and takes 1.1 ms, or 0.2 ms if a worker paints it.
  */
 import type { Flow } from './message-flows.ts';
-import type { ClusterView } from '../engine/frame.ts';
+import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
 import type { Size } from './geometry.ts';
 import { messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { glyphOf } from '../narration/message-text.ts';
-import { dashesAt, drawFlow, nameOfFlow } from './flow-lines.ts';
+import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
 import { LEGIBLE, drawMessage, glyphScale, hueOfMessage, isDying } from './message-pool.ts';
-import { packed, type PaintTarget, type Picture, type Sprite, type Stamp } from './painter.ts';
+import type { PaintTarget, Picture, Sprite } from './painter.ts';
 import { TIMER } from './server-node.ts';
 import { Sprites } from './sprites.ts';
+import { Stamps } from './stamps.ts';
 
 /** The contents of one frame. */
 export interface Moving {
@@ -24,8 +25,14 @@ export interface Moving {
   readonly realTime: number;
   /** The highlighted messages: selected, or under the pointer. */
   readonly marked: readonly (number | undefined)[];
-  /** The servers' elements, whose styles determine the look of their timers. */
+  /** The servers' elements, whose styles determine the look of their timers. A new list after each change. */
   readonly servers: readonly Element[];
+}
+
+/** The numbers of a timer's sprites. */
+interface TimerLook {
+  readonly track: number;
+  readonly arc: number;
 }
 
 /** The most looks that are cached. Then all are dropped, because each scene creates some that are never used again. */
@@ -37,6 +44,8 @@ export class Motion {
   readonly #sprites: { readonly messages: Sprites; readonly flows: Sprites; readonly timers: Sprites };
   readonly #style: CSSStyleDeclaration;
   readonly #told = new Map<Sprite, number>();
+  readonly #stamps = new Stamps();
+  #timers: { readonly of: readonly Element[]; readonly looks: readonly TimerLook[] } | undefined;
   #fresh: [number, Sprite][] = [];
   #anew = true;
   #scene: Scene | undefined;
@@ -67,24 +76,22 @@ export class Motion {
 
   paint(moving: Moving, size: Size, zoom: number): void {
     this.#follow(moving.scene);
-    const stamps = [
-      ...this.#timers(moving),
-      ...this.#flows(moving),
-      ...(moving.flows === undefined ? this.#messages(moving) : this.#held(moving)),
-    ];
+    this.#stampTimers(moving);
+    this.#stampFlows(moving);
+    this.#stampMessages(moving);
     const scale = zoom * devicePixelRatio;
     this.#show({
       width: Math.round(size.width * scale),
       height: Math.round(size.height * scale),
       scale,
-      stamps: packed(stamps),
+      stamps: this.#stamps.take(),
       fresh: this.#fresh,
       anew: this.#anew,
     });
   }
 
   clear(): void {
-    if (this.#shown !== undefined) this.#show({ ...this.#shown, stamps: packed([]), fresh: [], anew: false });
+    if (this.#shown !== undefined) this.#show({ ...this.#shown, stamps: new Float32Array(), fresh: [], anew: false });
     this.#shown = undefined;
   }
 
@@ -105,6 +112,7 @@ export class Motion {
     this.#ink = ink;
     for (const each of Object.values(this.#sprites)) each.forget();
     this.#told.clear();
+    this.#timers = undefined;
     this.#fresh = [];
     this.#anew = true;
   }
@@ -118,64 +126,66 @@ export class Motion {
     return number;
   }
 
-  #messages({ view, time, scene, marked }: Moving, only = view.messages): readonly Stamp[] {
-    const scale = glyphScale(scene);
-    const little = scale < LEGIBLE;
-    this.#probes.messages.classList.toggle('little', little);
-    const stamps: Stamp[] = [];
-    for (const message of only) {
-      const place = messageAt(message, time, scene);
-      if (place === undefined) continue;
-      const states = [
-        isDying(message, place.progress) ? 'dying' : '',
-        message.held ? 'held' : '',
-        marked.includes(message.id) ? 'selected' : '',
-      ].filter((each) => each !== '');
-      const glyph = Object.values(glyphOf(message, view)).join(' ');
-      const name = `${glyph}|${message.value}|${hueOfMessage(message)}|${message.duplicate}|${little}|${states.join(' ')}`;
-      const sprite = this.#sprites.messages.of(name, () => {
-        const drawn = drawMessage(message, view);
-        drawn.classList.add(...states);
-        return drawn;
-      });
-      stamps.push({ ...STAMP, sprite: this.#numberOf(sprite), x: tenth(place.x), y: tenth(place.y), scale });
-    }
-    return stamps;
-  }
-
   /** If traffic is shown as flows, only held messages are painted. */
-  #held(moving: Moving): readonly Stamp[] {
-    return this.#messages(moving, moving.view.messages.filter((message) => message.held));
+  #stampMessages(moving: Moving): void {
+    const scale = glyphScale(moving.scene);
+    this.#probes.messages.classList.toggle('little', scale < LEGIBLE);
+    for (const message of moving.view.messages) {
+      if (moving.flows === undefined || message.held) this.#stampMessage(message, moving, scale);
+    }
   }
 
-  #flows({ flows = [], scene, realTime }: Moving): readonly Stamp[] {
-    const offset = dashesAt(realTime);
-    return flows.map((flow) => {
-      const sprite = this.#sprites.flows.of(nameOfFlow(flow), () => drawFlow(flow, scene));
-      return { ...STAMP, sprite: this.#numberOf(sprite), offset };
+  #stampMessage(message: MessageInFlight, { view, time, scene, marked }: Moving, scale: number): void {
+    const place = messageAt(message, time, scene);
+    if (place === undefined) return;
+    const states = [
+      isDying(message, place.progress) ? 'dying' : '',
+      message.held ? 'held' : '',
+      marked.includes(message.id) ? 'selected' : '',
+    ].filter((each) => each !== '');
+    const glyph = Object.values(glyphOf(message, view)).join(' ');
+    const name = `${glyph}|${message.value}|${hueOfMessage(message)}|${message.duplicate}|${scale < LEGIBLE}|${states.join(' ')}`;
+    const sprite = this.#sprites.messages.of(name, () => {
+      const drawn = drawMessage(message, view);
+      drawn.classList.add(...states);
+      return drawn;
     });
+    this.#stamps.shape(this.#numberOf(sprite), tenth(place.x), tenth(place.y), scale);
   }
 
-  #timers({ view, time, scene, servers }: Moving): readonly Stamp[] {
-    return view.servers.flatMap((server, i) => {
+  #stampFlows({ flows = [], scene, realTime }: Moving): void {
+    const offset = dashesAt(realTime);
+    for (const flow of flows) {
+      const sprite = this.#sprites.flows.known(keyOfFlow(flow)) ?? this.#drawFlow(flow, scene);
+      this.#stamps.dashes(this.#numberOf(sprite), offset);
+    }
+  }
+
+  #drawFlow(flow: Flow, scene: Scene): Sprite {
+    return this.#sprites.flows.of(keyOfFlow(flow), () => drawFlow(flow, scene));
+  }
+
+  #stampTimers({ view, time, scene, servers }: Moving): void {
+    if (servers !== this.#timers?.of) this.#timers = { of: servers, looks: servers.map((each) => this.#timerOf(each)) };
+    const { looks } = this.#timers;
+    view.servers.forEach((server, i) => {
       const place = scene.servers[i];
-      const element = servers[i];
-      if (place === undefined || element === undefined) return [];
-      const look = lookOf(element);
+      const look = looks[i];
+      if (place === undefined || look === undefined) return;
       // Rounded to a fifth of a degree.
       const left = server.status === 'crashed' ? 0 : Math.round(1800 * timerLeft(server, time)) / 1800;
-      return TIMER_PARTS.map((part) => {
-        const sprite = this.#sprites.timers.seen(`${part} ${look}`, () => element.querySelector(`.${part}`));
-        const share = part === 'arc' ? left : 1;
-        return { ...STAMP, sprite: this.#numberOf(sprite), x: place.x, y: place.y, radius: place.radius + TIMER, share };
-      });
+      this.#stamps.arc(look.track, place.x, place.y, place.radius + TIMER, 1);
+      this.#stamps.arc(look.arc, place.x, place.y, place.radius + TIMER, left);
     });
   }
+
+  #timerOf(server: Element): TimerLook {
+    const look = lookOf(server);
+    const numberOf = (part: string): number =>
+      this.#numberOf(this.#sprites.timers.seen(`${part} ${look}`, () => server.querySelector(`.${part}`)));
+    return { track: numberOf('track'), arc: numberOf('arc') };
+  }
 }
-
-const TIMER_PARTS = ['track', 'arc'] as const;
-
-const STAMP: Stamp = { sprite: 0, x: 0, y: 0, scale: 1, radius: 0, share: 0, offset: 0 };
 
 /** Rounded to a tenth of a pixel. */
 function tenth(value: number): number {

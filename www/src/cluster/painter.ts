@@ -2,6 +2,7 @@
  * Paints everything that moves on a canvas. Its input contains only numbers and strings, no elements, so it can run in
  * a worker, which frees the page's thread: without a GPU, the canvas takes longer than the rest of a frame.
  */
+import { FIELD, FIELDS } from './stamps.ts';
 
 /** One shape, ready to be filled and stroked. */
 export interface Stroke {
@@ -24,25 +25,6 @@ export interface Stroke {
 
 export type Sprite = readonly Stroke[];
 
-/** One thing to draw. An arc takes its look from its sprite, has a radius, and begins at the top. */
-export interface Stamp {
-  /** The number of its sprite. */
-  readonly sprite: number;
-  /** The position, in units of the picture. */
-  readonly x: number;
-  readonly y: number;
-  readonly scale: number;
-  /** The radius of an arc; 0 for everything else. */
-  readonly radius: number;
-  /** The part of the circle that an arc covers, 0 to 1. */
-  readonly share: number;
-  /** The offset of its dashes. */
-  readonly offset: number;
-}
-
-/** The numbers per stamp, in the order of `Stamp`. */
-const FIELDS = 7;
-
 /** One frame. */
 export interface Picture {
   /** In device pixels. */
@@ -50,7 +32,7 @@ export interface Picture {
   readonly height: number;
   /** Device pixels for each unit of the picture. */
   readonly scale: number;
-  /** The stamps from bottom to top; see `packed`. */
+  /** The stamps from bottom to top; see stamps.ts. */
   readonly stamps: Float32Array;
   /** New sprites, by number. */
   readonly fresh: readonly (readonly [number, Sprite])[];
@@ -63,14 +45,6 @@ export interface PaintTarget {
   paint(picture: Picture): void;
   /** Whether the last picture, or a later one, is visible. */
   readonly shows: boolean;
-}
-
-export function packed(stamps: readonly Stamp[]): Float32Array {
-  const numbers = new Float32Array(stamps.length * FIELDS);
-  for (const [i, { sprite, x, y, scale, radius, share, offset }] of stamps.entries()) {
-    numbers.set([sprite, x, y, scale, radius, share, offset], i * FIELDS);
-  }
-  return numbers;
 }
 
 type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
@@ -110,13 +84,14 @@ export class Painter implements PaintTarget {
     if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
     pen.setTransform(1, 0, 0, 1, 0, 0);
     pen.clearRect(0, 0, width, height);
-    for (let i = 0; i < stamps.length; i += FIELDS) {
-      const [sprite = 0, x = 0, y = 0, size = 1, radius = 0, share = 0, offset = 0] = stamps.subarray(i, i + FIELDS);
-      const k = scale * size;
-      pen.setTransform(k, 0, 0, k, scale * x, scale * y);
-      const shapes = this.#sprites.get(sprite) ?? [];
-      if (radius === 0) for (const shape of shapes) stamp(pen, shape, offset);
-      else for (const { look } of shapes) arc(pen, look, radius, share);
+    const read = (place: number): number => stamps[place] ?? 0;
+    for (let at = 0; at < stamps.length; at += FIELDS) {
+      const k = scale * read(at + FIELD.scale);
+      pen.setTransform(k, 0, 0, k, scale * read(at + FIELD.x), scale * read(at + FIELD.y));
+      const shapes = this.#sprites.get(read(at + FIELD.sprite)) ?? [];
+      const radius = read(at + FIELD.radius);
+      if (radius === 0) for (const shape of shapes) stamp(pen, shape, read(at + FIELD.offset));
+      else for (const { look } of shapes) arc(pen, look, radius, read(at + FIELD.share));
     }
     pen.globalAlpha = 1;
   }
@@ -158,7 +133,7 @@ function stamp(pen: Pen, { look, path }: Shape, offset: number): void {
   pen.lineWidth = look.width;
   pen.lineCap = look.cap;
   pen.lineJoin = look.join;
-  pen.setLineDash([...look.dash]);
+  pen.setLineDash(look.dash);
   pen.lineDashOffset = offset;
   pen.stroke(path);
 }

@@ -4,6 +4,7 @@
  * saved.
  */
 import { LitElement, adoptStyles, html, nothing, svg, type PropertyValues } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { EMPTY_VIEW, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import { beside, roomFor, type Sight } from './menu-placement.ts';
 import { FLOWS_FROM, Flows, type Flow } from './message-flows.ts';
@@ -18,7 +19,7 @@ import type { Drawing } from './export-picture.ts';
 import { messageUnder, nearest, type Target } from './hit-test.ts';
 import { lineOf } from './partition-gesture.ts';
 import { clientNode } from './client-node.ts';
-import { dashesAt, drawFlow, nameOfFlow } from './flow-lines.ts';
+import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
 import { gestureDrawing, gestureText, wishOf } from './gesture-preview.ts';
 import { Hand, type Gesture } from './pointer-gestures.ts';
 import { linkHits, linkLines } from './link-lines.ts';
@@ -355,7 +356,7 @@ export class KvraftRing extends LitElement {
   #drawFlows(flows: readonly Flow[] = []): void {
     // All dashes have the same offset. With reduced motion it is constant, so usually nothing has changed.
     const offset = this.#calm ? 0 : dashesAt(this.#realTime);
-    const shown = flows.length === 0 ? '' : [this.#sceneKey, offset, ...flows.map(nameOfFlow)].join();
+    const shown = flows.length === 0 ? '' : [this.#sceneKey, offset, ...flows.map(keyOfFlow)].join();
     if (shown === this.#flowsShown) return;
     this.#flowsShown = shown;
     const drawn = flows.map((flow) => drawFlow(flow, this.#scene, offset)).filter((each) => each !== undefined);
@@ -389,7 +390,7 @@ export class KvraftRing extends LitElement {
         @pointercancel=${() => this.#hand.cancel()}
         @contextmenu=${(event: MouseEvent) => this.acts && this.#hand.context(event)}
       >
-        ${view.first === undefined ? linkHits(scene, view.cuts, t) : nothing}
+        ${view.first === undefined ? guard([scene, t], () => linkHits(scene, view.cuts, t)) : nothing}
         ${scene.walls.map((wall) => {
           const d = pathOf(wall);
           const names = wall.side.map((id) => partyName(id, view.first)).join(' ');

@@ -5,18 +5,25 @@
 
 import type { Sprite } from './painter.ts';
 
+type Name = string | number;
+
 /** Caches looks by name, until the styles change. */
 export class Sprites {
   readonly #probe: SVGElement;
-  readonly #known = new Map<string, Sprite>();
+  readonly #known = new Map<Name, Sprite>();
 
   /** `probe` is an invisible group with the same styles as the drawing. */
   constructor(probe: SVGElement) {
     this.#probe = probe;
   }
 
+  /** The sprite with this name, if it has been drawn. */
+  known(name: Name): Sprite | undefined {
+    return this.#known.get(name);
+  }
+
   /** The sprite with this name; `draw` creates its element, and is called once. */
-  of(name: string, draw: () => SVGElement | undefined): Sprite {
+  of(name: Name, draw: () => SVGElement | undefined): Sprite {
     return this.#once(name, () => {
       const element = draw();
       if (element === undefined) return [];
@@ -28,14 +35,14 @@ export class Sprites {
   }
 
   /** The same for an existing element. */
-  seen(name: string, find: () => Element | null): Sprite {
+  seen(name: Name, find: () => Element | null): Sprite {
     return this.#once(name, () => {
       const element = find();
       return element === null ? [] : read(element);
     });
   }
 
-  #once(name: string, look: () => Sprite): Sprite {
+  #once(name: Name, look: () => Sprite): Sprite {
     const known = this.#known.get(name) ?? look();
     this.#known.set(name, known);
     return known;
