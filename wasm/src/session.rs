@@ -134,6 +134,12 @@ impl Session {
         to_js(&view::client(world, client))
     }
 
+    /// The current request of a client; none if it has none or does not exist.
+    pub fn request(&self, client: u32) -> Option<String> {
+        let request = self.core.world().client(ClientId(client))?.clerk().request()?;
+        Some(view::command(&request.command))
+    }
+
     /// All calls of all clients from position `since` on, in the order in which they were made.
     /// `compact auto` removes old calls, which changes the positions.
     pub fn operations(&self, since: f64) -> Result<Vec<Ts<OperationView>>, JsValue> {

@@ -185,11 +185,16 @@ test('at top speed only the latest events are fetched, and only kinds that are s
   feed.detailed = true;
   read(300_000);
   read(300_100);
+  feed.playing = true;
+  read(300_200);
+  read(400_000);
   expect(asked).toEqual([
     [96_000, 400, true, true],
     [196_000, 400, true, false],
     [296_000, 400, false, false],
     [300_000, 400, false, false],
+    [300_100, 400, false, false],
+    [396_000, 80, false, false],
   ]);
 });
 

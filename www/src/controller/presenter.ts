@@ -331,6 +331,7 @@ export class Presenter {
     const { view, feed } = this.#lab;
     feed.least = this.level === 'expert' ? 1 : 2;
     feed.detailed = this.#allEvents;
+    feed.playing = this.#lab.playback.playing;
     if (feed.read(engine, view)) this.#fresh = true;
   }
 
@@ -405,12 +406,18 @@ export class Presenter {
     if (feed.object(violations)) this.#fresh = true;
   }
 
+  /** A view behind a tab need not follow a racing run: the next update comes soon after it is opened. */
+  #canWait(view: Element): boolean {
+    const { playing, speed } = this.#lab.playback;
+    return playing && RACING_FROM <= speed && !view.checkVisibility();
+  }
+
   #showLogs(): void {
     const { view, engine, timeJumpCount } = this.#lab;
     const logs = this.#part('kvraft-logs');
     const leader = leaderOf(view);
     const version = `${view.logsVersion} ${leader?.id} ${timeJumpCount}`;
-    if (logs === null || engine === undefined || version === this.#logsVersion) return;
+    if (logs === null || engine === undefined || version === this.#logsVersion || this.#canWait(logs)) return;
     this.#logsVersion = version;
     logs.leader = leader === undefined ? undefined : engine.inspect(leader.id);
     logs.view = view;
@@ -422,7 +429,7 @@ export class Presenter {
   #showInspector(playing: boolean): void {
     const { view, engine, timeJumpCount, playback } = this.#lab;
     const inspector = this.#part('kvraft-inspector');
-    if (inspector === null) return;
+    if (inspector === null || this.#canWait(inspector)) return;
     inspector.now = view.now;
     inspector.timeJumpCount = timeJumpCount;
     inspector.subject = this.#inspection.read(this.selection, view, engine, timeJumpCount);
@@ -442,8 +449,8 @@ export class Presenter {
       if (this.#requestKeys.get(client.id) === key) continue;
       this.#requestKeys.set(client.id, key);
       changed = true;
-      const text = client.waiting ? engine?.client(client.id).request : undefined;
-      if (text == null) texts.delete(client.id);
+      const text = client.waiting ? engine?.request(client.id) : undefined;
+      if (text === undefined) texts.delete(client.id);
       else texts.set(client.id, text);
     }
     if (!changed) return;

@@ -49,6 +49,7 @@ export interface Source {
 export const CAPACITY = 262_144;
 /** Events read at a time; small enough to keep a time budget. */
 const PIECE = 1024;
+const NO_STRETCHES: readonly Stretch[] = [];
 
 export class Store {
   /** The position in the run of the first stored event. */
@@ -113,7 +114,7 @@ export class Store {
 
   /** The states of a lane, oldest first. */
   stretches(lane: number): readonly Stretch[] {
-    return this.#stretches.get(lane) ?? [];
+    return this.#stretches.get(lane) ?? NO_STRETCHES;
   }
 
   clear(first = 0): void {
@@ -367,6 +368,9 @@ function resized<T extends Column>(column: T, length: number): T {
 
 type Change = Omit<Stretch, 'tick'> | undefined;
 
+const BUSY: Change = { doing: 'busy', term: 0 };
+const IDLE: Change = { doing: 'idle', term: 0 };
+
 function nextStretch(
   last: Stretch | undefined,
   kind: number,
@@ -376,9 +380,9 @@ function nextStretch(
 ): Change {
   const known = last?.term ?? 0;
   if (lane < 0) {
-    if (kind === KIND.called) return { doing: 'busy', term: 0 };
-    if (kind === KIND.returned || kind === KIND['gave-up']) return { doing: 'idle', term: 0 };
-    return last === undefined ? { doing: 'idle', term: 0 } : undefined;
+    if (kind === KIND.called) return BUSY;
+    if (kind === KIND.returned || kind === KIND['gave-up']) return IDLE;
+    return last === undefined ? IDLE : undefined;
   }
   switch (kind) {
     case KIND['election-started']:
@@ -409,7 +413,7 @@ function nextStretch(
 function afterSending(last: Stretch | undefined, message: number, term: number): Change {
   if (term <= 0 || MESSAGE.preVoteRequest <= message) return undefined;
   if (message === MESSAGE.appendEntries || message === MESSAGE.installSnapshot) {
-    return { doing: 'leader', term };
+    return last?.doing === 'leader' && last.term === term ? undefined : { doing: 'leader', term };
   }
   if (last !== undefined && term <= last.term) return undefined;
   return { doing: last?.doing === 'candidate' ? 'candidate' : 'follower', term };

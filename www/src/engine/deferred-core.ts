@@ -35,13 +35,15 @@ export function movable(begin: () => Session): Session {
   const run: EarlyRun = { begin, session: onEitherCore(begin), tick: 0 };
   if (early === undefined) return run.session;
   early.runs.add(run);
-  return new Proxy(run.session, {
-    get(_, name): unknown {
-      const member: unknown = Reflect.get(run.session, name);
-      if (typeof member !== 'function') return member;
-      return (...given: unknown[]) => call(run, String(name), () => member.apply(run.session, given));
-    },
-  });
+  // Once the core is whole, each method is bound only once, because frames call them all the time.
+  const bound = new Map<string | symbol, unknown>();
+  const memberOf = (name: string | symbol): unknown => {
+    const member: unknown = Reflect.get(run.session, name);
+    if (typeof member !== 'function') return member;
+    if (early === undefined) bound.set(name, member.bind(run.session));
+    return (...given: unknown[]) => call(run, String(name), () => member.apply(run.session, given));
+  };
+  return new Proxy(run.session, { get: (_, name) => bound.get(name) ?? memberOf(name) });
 }
 
 function call(run: EarlyRun, name: string, method: () => unknown): unknown {

@@ -272,6 +272,10 @@ export class Engine {
   client(id: number): ClientView {
     return guard(() => this.#session.client(id));
   }
+  /** A client's current request, without the cost of its history. */
+  request(client: number): string | undefined {
+    return this.#session.request(client);
+  }
   /** The events from position `from` up to, but not including, `to`, whatever moment is shown. */
   events(from: number, to: number): readonly EventView[] {
     return this.#session.events_between(from, to);

@@ -155,7 +155,8 @@ export const EMPTY_VIEW: ClusterView = {
 
 /** Reads a frame. Throws a RangeError when its length contradicts its header. */
 export function decodeFrame(words: Float64Array, majorities: Uint32Array = new Uint32Array()): ClusterView {
-  const at = (index: number): number => words[index] ?? Number.NaN;
+  // All words are whole numbers. After `trunc`, engines store them inside the objects instead of allocating each one.
+  const at = (index: number): number => Math.trunc(words[index] ?? Number.NaN);
   const servers = at(1);
   const clients = at(2);
   const messages = at(3);
@@ -167,8 +168,8 @@ export function decodeFrame(words: Float64Array, majorities: Uint32Array = new U
   let base = HEADER;
   /** Reads `count` records of `width` words each, one after the other. */
   const records = <T>(count: number, width: number, read: (o: number) => T): readonly T[] => {
-    const list: T[] = [];
-    for (let i = 0; i < count; i++, base += width) list.push(read(base));
+    const list = new Array<T>(count);
+    for (let i = 0; i < count; i++, base += width) list[i] = read(base);
     return list;
   };
   return {
@@ -198,7 +199,7 @@ export function decodeFrame(words: Float64Array, majorities: Uint32Array = new U
       asksFirst: at(o + 1) === ASKS_FIRST,
       voters: at(o + 16),
       learners: at(o + 17),
-      majorities: [...majorities.subarray(2 * (at(o) - 1), 2 * at(o))].filter((set) => set !== 0),
+      majorities: setsOf(majorities[2 * at(o) - 2], majorities[2 * at(o) - 1]),
       clock: at(o + 18),
       disk: faultsOf(at(o + 19)),
     })),
@@ -226,6 +227,12 @@ export function decodeFrame(words: Float64Array, majorities: Uint32Array = new U
     })),
     cuts: records(cuts, CUT, (o) => ({ from: at(o), to: at(o + 1) })),
   };
+}
+
+/** The sets that are not empty. */
+function setsOf(first = 0, second = 0): readonly number[] {
+  if (first !== 0 && second !== 0) return [first, second];
+  return first + second === 0 ? [] : [first + second];
 }
 
 function faultsOf(bits: number): DiskFaults {

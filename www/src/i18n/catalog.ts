@@ -1,5 +1,5 @@
 /** Fills in the texts of a language. */
-import type { Compiled, Params, Say, Texts } from './message.ts';
+import type { Compiled, Params, Say, Texts, Value } from './message.ts';
 
 /** Texts of one language. */
 export interface Catalog<English extends Texts> {
@@ -18,16 +18,15 @@ export function catalog<English extends Texts>(
   let plurals: Intl.PluralRules | undefined;
   const filled = (text: Compiled, params: Params): string => {
     if (typeof text === 'string') return text;
-    const words = text.map((part) => {
-      if (typeof part === 'string') return part;
-      const [name, , cases] = part;
-      // A missing value stays visible as its placeholder.
-      if (cases === undefined) return params[name] ?? `{${name}}`;
-      plurals ??= new Intl.PluralRules(language);
-      const form = plurals.select(Number(params[name]));
-      return filled(cases[form] ?? cases['other'] ?? '', params);
-    });
-    return words.join('');
+    let words = '';
+    for (const part of text) words += typeof part === 'string' ? part : valueOf(part[0], part[2], params);
+    return words;
+  };
+  const valueOf = (name: string, cases: Readonly<Record<string, Compiled>> | undefined, params: Params): Value => {
+    // A missing value stays visible as its placeholder.
+    if (cases === undefined) return params[name] ?? `{${name}}`;
+    plurals ??= new Intl.PluralRules(language);
+    return filled(cases[plurals.select(Number(params[name]))] ?? cases['other'] ?? '', params);
   };
   const other = fallback?.say as ((key: string, params: Params) => string) | undefined;
   const say = (key: string, params: Params = {}): string => filled(all[key] ?? other?.(key, params) ?? key, params);

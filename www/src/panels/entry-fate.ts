@@ -61,8 +61,10 @@ export function rowOf(logs: LogsView, index: number): Row {
   const entries = logs.servers.map((log) => entryAt(log, index, logs.from));
   let settled: EntryView | undefined;
   let best: EntryView | undefined;
-  let [splits, broken] = [false, false];
-  for (const [i, entry] of entries.entries()) {
+  let splits = false;
+  let broken = false;
+  for (let i = 0; i < entries.length; i++) {
+    const entry = entries[i];
     if (entry === undefined) continue;
     if (best !== undefined && best.term !== entry.term) splits = true;
     if (best === undefined || best.term < entry.term) best = entry;

@@ -39,10 +39,11 @@ export interface JudgeActions {
   readonly share: () => void;
 }
 
+const GROUP_OF = new Map<string, Group>(GROUPS.flatMap(({ id, judges }) => judges.map((judge) => [judge, id] as const)));
+
 /** The group of a judge. */
 export function groupOf(judge: string): Group {
-  const group = GROUPS.find(({ judges }) => judges.some((each) => each === judge));
-  return group?.id ?? 'servers';
+  return GROUP_OF.get(judge) ?? 'servers';
 }
 
 /** The texts that say why a violation matters; fetched with the first violation. */

@@ -14,7 +14,6 @@ import {
   type EntryRef,
   type EntryView,
   type LogView,
-  type EntryLook,
   type Row,
 } from './entry-fate.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
@@ -22,8 +21,8 @@ import { translator, type Translate } from '../i18n/translate.ts';
 import { extentOf, renamed, rowAt, topOf, type Named, type Scroll } from '../ui/virtual-rows.ts';
 import { HEAD, ROW, logsStyles } from './logs.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { hueOf } from '../ui/tokens.ts';
 import { entryCard } from './entry-card.ts';
+import { isAlike, logCell, type CellFacts, type LogCell, type PartialWords } from './log-cell.ts';
 import { signal, type Selection } from '../ui/view-events.ts';
 
 /** Rows rendered beyond the edges, so that scrolling shows no gaps. */
@@ -40,12 +39,10 @@ export type ReadLogs = (from: number, to: number) => LogsView | undefined;
 export type ReadCall = (client: number, number: number) => OperationView | undefined;
 
 /** The differences of a recorded run, whose logs are known only in part. */
-export interface PartialLogs {
+export interface PartialLogs extends PartialWords {
   /** The index in the first row: 0 or 1. Rows are read from 1 on in either case. */
   readonly firstIndex: number;
-  /** The words for a missing entry up to `last_index`, for one after `durable_index`, and for a table without rows. */
-  readonly unknown: string;
-  readonly copy: string;
+  /** The words for a table without rows. */
   readonly empty: string;
 }
 
@@ -98,6 +95,8 @@ export class KvraftLogs extends LitElement {
   #last = 0;
   #logs: LogsView = NO_LOGS;
   #rows: Named = new Map();
+  /** The last cell that was rendered in each server's column. */
+  readonly #cellsAbove = new Map<number, LogCell>();
   /** The height of the scrollable area. It is stored, because reading it during a frame would force another layout. */
   #height = 600;
   /** Whether the newest entries were followed at the last update. The first time, the observer scrolls to them. */
@@ -166,6 +165,7 @@ export class KvraftLogs extends LitElement {
     const { servers } = this.#logs;
     const rows = Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
     this.#rows = renamed(this.#rows, rows);
+    this.#cellsAbove.clear();
     const peers = new Map(this.leader?.peers.map((peer) => [peer.server, peer]));
     return html`
       ${this.#tools()}
@@ -311,52 +311,27 @@ export class KvraftLogs extends LitElement {
     </td>`;
   }
 
-  #cell(
-    log: LogView,
-    row: Row,
-    entry: EntryView | undefined,
-    peer: Peer | undefined,
-  ): TemplateResult {
-    const { t } = this;
+  #cell(log: LogView, row: Row, entry: EntryView | undefined, peer: Peer | undefined): TemplateResult {
     const { index } = row;
     const { server } = log;
-    const at = { index, server };
-    const words: string[] = [];
-    const marks: string[] = [];
-    let cell: TemplateResult | typeof nothing = nothing;
-    if (entry !== undefined) {
-      const look = entryLookOf(row, log, entry);
-      const durable = index <= log.durable_index;
-      words.push(t('ring.term', { term: entry.term }), wordOf(look, t));
-      if (!durable) words.push(this.partial?.copy ?? t('logs.cell.volatile'));
-      if (changesMembers(entry)) words.push(t('logs.cell.members'));
-      const looks = [
-        'cell',
-        look,
-        durable ? '' : 'dashed',
-        changesMembers(entry) ? 'round' : '',
-        this.#isFresh(log, index) ? 'fresh' : '',
-        this.#isSelected(index, entry.term) ? 'selected' : '',
-      ];
-      cell = html`<span class=${looks.join(' ')} data-hue=${hueOf(entry.term)}>${entry.term}</span>`;
-    } else if (this.partial !== undefined && index <= Math.min(this.#last, log.last_index)) {
-      words.push(this.partial.unknown);
-      cell = html`<span class="muted">?</span>`;
-    }
-    if (peer?.match_index === index) {
-      marks.push('match');
-      words.push(t('logs.cell.match'));
-    }
-    if (peer?.next_index === index) {
-      marks.push('next');
-      words.push(t('logs.cell.next'));
-    }
-    if (this.cursor?.index === index && this.cursor.server === server) marks.push('cursor');
-    const label =
-      words.length === 0
-        ? t('logs.cell.none', { server: this.#number(server) })
-        : t('logs.cell.at', { server: this.#number(server), words: words.join(', ') });
-    return html`<td class=${marks.join(' ')} id=${nameOf(at)} data-log=${server} aria-label=${label}>${cell}</td>`;
+    const facts: CellFacts = {
+      server: this.#number(server),
+      term: entry?.term ?? 0,
+      look: entry && entryLookOf(row, log, entry),
+      isDurable: index <= log.durable_index,
+      changesMembers: entry !== undefined && changesMembers(entry),
+      isFresh: this.#isFresh(log, index),
+      isSelected: entry !== undefined && this.#isSelected(index, entry.term),
+      isInLog: index <= Math.min(this.#last, log.last_index),
+      isMatch: peer?.match_index === index,
+      isNext: peer?.next_index === index,
+      hasCursor: this.cursor?.index === index && this.cursor.server === server,
+    };
+    // Most cells are like the one above them.
+    const above = this.#cellsAbove.get(server);
+    const cell = above !== undefined && isAlike(above.facts, facts) ? above : logCell(facts, this.partial, this.t);
+    this.#cellsAbove.set(server, cell);
+    return html`<td class=${cell.marks} id=${nameOf({ index, server })} data-log=${server} aria-label=${cell.label}>${cell.content}</td>`;
   }
 
   /** The number in a server's name. */
@@ -620,10 +595,6 @@ const TAIL = 'M7 1h2v8.2l2.6-2.6L13 8l-5 5-5-5 1.4-1.4L7 9.2zM3 14h10v1.6H3z';
 /** The id of a cell, for aria-activedescendant. */
 function nameOf({ index, server }: Cell): string {
   return `e${index}-${server}`;
-}
-
-function wordOf(look: EntryLook, t: Translate): string {
-  return look === 'pending' ? t('logs.uncommitted') : t(`logs.cell.${look}`);
 }
 
 /** An empty row in place of the rows that are not rendered. */

@@ -32,6 +32,8 @@ export interface EventSource {
  */
 const PORTION = 400;
 const LOOKED_AT = 10 * PORTION;
+/** Fewer are fetched for a list that the next reading will replace as a whole: enough to fill a panel. */
+const GLIMPSE = 80;
 /** After a jump to a quiet time, up to this many more portions are read, until there are enough notable events. */
 const LOOKS_BACK = 5;
 const NOTABLE = 12;
@@ -53,6 +55,8 @@ export class Feed {
   least: Weight = 2;
   /** Whether to include messages and details, from the next reading on. */
   detailed = false;
+  /** Whether time runs, so that another reading follows soon. */
+  playing = false;
 
   /** All events, newest first; undefined unless they are included. */
   #all: readonly Happening[] | undefined;
@@ -150,7 +154,8 @@ export class Feed {
   /** The new events; undefined if they were forgotten, or after a jump in time. */
   #latest(source: EventSource, end: number): readonly EventView[] | undefined {
     const kinds = this.detailed ? [] : kindsBelow(this.least);
-    return source.latestExcept(kinds, Math.max(this.#next, end - LOOKED_AT), PORTION);
+    const since = Math.max(this.#next, end - LOOKED_AT);
+    return source.latestExcept(kinds, since, this.playing && this.#next < since ? GLIMPSE : PORTION);
   }
 
   /** Explains the heartbeats to a newcomer who only watches. */

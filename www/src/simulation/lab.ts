@@ -451,8 +451,8 @@ export class Lab {
   /** Time stops at the end of a scenario; playing on continues after it. */
   #advance(engine: Engine, ticks: number, milliseconds: number): number {
     const now = engine.now();
-    const ends = [this.until ?? this.story?.until ?? 0, this.halted ?? 0].filter((end) => now < end);
-    const left = Math.min(...ends) - now;
+    const ticksUntil = (end = 0): number => (now < end ? end - now : Number.POSITIVE_INFINITY);
+    const left = Math.min(ticksUntil(this.until ?? this.story?.until), ticksUntil(this.halted));
     const wanted = Math.min(ticks, left);
     const passed = engine.advance(wanted, milliseconds);
     if (!this.#hasToldCompaction && engine.compacts()) {

@@ -1,7 +1,7 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
 import type { Engine, LogsView, ServerView } from '../../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../../engine/frame.ts';
-import { rowOf } from '../../panels/entry-fate.ts';
+import { rowOf, type EntryView } from '../../panels/entry-fate.ts';
 
 /** The number of latest log indexes that are read. */
 const WINDOW = 16;
@@ -43,13 +43,20 @@ export function readValues(engine: Engine, view: ClusterView): Values {
   const last = Math.max(1, ...view.servers.map(({ lastIndex }) => lastIndex));
   const window = engine.logs(Math.max(1, last - WINDOW + 1), last);
   const { from, servers } = window;
+  // Most entries are in every log.
+  const commands = new Map<string, Command>();
+  const entryOf = ({ text: line, term, client, number }: EntryView, index: number): Entry => {
+    const command = commands.get(line) ?? commandOf(line);
+    commands.set(line, command);
+    return { text: command.text, key: command.key, index, term, client, number };
+  };
   return {
     window,
     servers: view.servers.map(({ id }) => engine.inspect(id)),
     logs: servers.map(({ entries, first_index: first }) =>
-      entries.map((entry, i) => ({ ...entry, ...commandOf(entry.text), index: Math.max(from, first) + i })),
+      entries.map((entry, i) => entryOf(entry, Math.max(from, first) + i)),
     ),
-    requests: view.clients.map(({ id, waiting }) => (waiting ? commandOf(engine.client(id).request ?? '') : undefined)),
+    requests: view.clients.map(({ id, waiting }) => (waiting ? commandOf(engine.request(id) ?? '') : undefined)),
   };
 }
 
