@@ -26,3 +26,16 @@ test('a long run takes snapshots and says so; its history keeps the chosen key a
   await page.getByTestId('log-jump').press('Enter');
   await expect(page.locator('kvraft-logs [data-index="5"] .cell')).toHaveCount(5);
 });
+
+test('at top speed the logs rest behind their tab, and catch up when it is opened', async ({ lab, page }) => {
+  await lab.open('?seed=42&lang=en&speed=100');
+  await lab.ask((app) => app.run('all work 20 50'));
+  const rows = async (): Promise<number> => Number(await page.locator('kvraft-logs table').getAttribute('aria-rowcount'));
+  await page.locator('[data-stage=history]').click();
+  await expect(page.locator('kvraft-logs')).toBeHidden();
+  const before = await rows();
+  await expect.poll(() => lab.ask((app) => app.view.servers[0]?.lastIndex), { timeout: 45_000 }).toBeGreaterThan(before + 3000);
+  expect(await rows()).toBe(before);
+  await page.locator('[data-stage=logs]').click();
+  await expect.poll(rows).toBeGreaterThan(before + 3000);
+});
