@@ -258,3 +258,14 @@ test('at top speed the logs and the story so far change in different frames', as
   // A busy machine may catch up on both in one frame.
   expect(together.filter(Boolean).length).toBeLessThan(together.length / 2);
 });
+
+test('no canvas is stretched, although the panels have fractions of pixels', async ({ lab, page }) => {
+  await lab.open('?seed=42&lang=en');
+  await page.locator('[data-stage=space-time]').click();
+  const stretch = (canvases: HTMLCanvasElement[]): number[] =>
+    canvases.map((canvas) => {
+      const { width, height } = canvas.getBoundingClientRect();
+      return Math.hypot(width - canvas.width, height - canvas.height);
+    });
+  await expect.poll(() => page.locator('canvas').evaluateAll(stretch)).toEqual([0, 0, 0]);
+});

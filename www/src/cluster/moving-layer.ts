@@ -39,6 +39,7 @@ interface TimerLook {
 const MOST_LOOKS = 400;
 
 export class Motion {
+  readonly #canvas: HTMLCanvasElement;
   readonly #target: PaintTarget;
   readonly #probes: { readonly messages: SVGElement; readonly flows: SVGElement };
   readonly #sprites: { readonly messages: Sprites; readonly flows: Sprites; readonly timers: Sprites };
@@ -59,6 +60,7 @@ export class Motion {
     target: PaintTarget,
     probes: { readonly messages: SVGElement; readonly flows: SVGElement },
   ) {
+    this.#canvas = canvas;
     this.#target = target;
     this.#probes = probes;
     this.#sprites = {
@@ -80,6 +82,7 @@ export class Motion {
     this.#stampFlows(moving);
     this.#stampMessages(moving);
     const scale = zoom * devicePixelRatio;
+    if (scale !== this.#shown?.scale) this.#canvas.style.setProperty('--device-pixel', `${1 / devicePixelRatio}px`);
     this.#show({
       width: Math.round(size.width * scale),
       height: Math.round(size.height * scale),

@@ -65,6 +65,9 @@ export const plotStyles = css`
     inset: 0;
     width: 100%;
     height: 100%;
+    /* Whole pixels like its bitmap, where the browser can round: stretching would blur it. */
+    width: round(100%, 1px);
+    height: round(100%, 1px);
     pointer-events: none;
   }
   /* The visible time after the current moment. */
