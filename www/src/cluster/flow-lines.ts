@@ -22,11 +22,15 @@ const isLossy = (flow: Flow): boolean => LOSSY <= flow.lost;
 const hueOfFlow = (flow: Flow): number => (flow.term === 0 ? -1 : hueOf(flow.term));
 const halfPixelsOf = (flow: Flow): number => Math.round(2 * widthOf(flow));
 
+/** Equal for two flows with the same look. Below 4096, because there are fewer than 32 hues and 32 widths. */
+export function styleOfFlow(flow: Flow): number {
+  const kind = (isIdle(flow) ? 2 : 0) + (isLossy(flow) ? 1 : 0);
+  return (kind * 32 + hueOfFlow(flow) + 1) * 32 + halfPixelsOf(flow);
+}
+
 /** Equal for two flows with the same look and position. */
 export function keyOfFlow(flow: Flow): number {
-  const kind = 4 * keyOfLink(flow.from, flow.to) + (isIdle(flow) ? 2 : 0) + (isLossy(flow) ? 1 : 0);
-  // There are fewer than 32 hues, and fewer than 32 widths.
-  return (kind * 32 + hueOfFlow(flow)) * 32 + halfPixelsOf(flow);
+  return 4096 * keyOfLink(flow.from, flow.to) + styleOfFlow(flow);
 }
 
 /** Draws a flow in its lane, with its dashes moved by `offset`; undefined if the lane is not in the scene. */

@@ -8,7 +8,7 @@ import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
 import type { Size } from './geometry.ts';
 import { messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { glyphOf } from '../narration/message-text.ts';
-import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
+import { dashesAt, drawFlow, keyOfFlow, styleOfFlow } from './flow-lines.ts';
 import { LEGIBLE, drawMessage, glyphScale, hueOfMessage, isDying } from './message-pool.ts';
 import type { PaintTarget, Picture, Sprite } from './painter.ts';
 import { TIMER } from './server-node.ts';
@@ -108,7 +108,7 @@ export class Motion {
 
   /** A new scene moves the flows, and a new theme changes all colours. */
   #follow(scene: Scene): void {
-    if (scene !== this.#scene) this.#sprites.flows.forget();
+    if (scene !== this.#scene) this.#sprites.flows.forgetGeometry();
     this.#scene = scene;
     const ink = this.#style.color;
     if (ink === this.#ink && this.#told.size < MOST_LOOKS) return;
@@ -165,7 +165,7 @@ export class Motion {
   }
 
   #drawFlow(flow: Flow, scene: Scene): Sprite {
-    return this.#sprites.flows.of(keyOfFlow(flow), () => drawFlow(flow, scene));
+    return this.#sprites.flows.of(keyOfFlow(flow), () => drawFlow(flow, scene), styleOfFlow(flow));
   }
 
   #stampTimers({ view, time, scene, servers }: Moving): void {

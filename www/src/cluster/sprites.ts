@@ -3,14 +3,17 @@
  * painted in every frame.
  */
 
-import type { Sprite } from './painter.ts';
+import type { Sprite, Stroke } from './painter.ts';
 
 type Name = string | number;
+/** The style of each shape of an element; undefined for a hidden one. */
+type Paints = readonly (Omit<Stroke, 'path' | 'turned' | 'text' | 'at'> | undefined)[];
 
 /** Caches looks by name, until the styles change. */
 export class Sprites {
   readonly #probe: SVGElement;
   readonly #known = new Map<Name, Sprite>();
+  readonly #paints = new Map<Name, Paints>();
 
   /** `probe` is an invisible group with the same styles as the drawing. */
   constructor(probe: SVGElement) {
@@ -22,23 +25,32 @@ export class Sprites {
     return this.#known.get(name);
   }
 
-  /** The sprite with this name; `draw` creates its element, and is called once. */
-  of(name: Name, draw: () => SVGElement | undefined): Sprite {
+  /**
+   * The sprite with this name; `draw` creates its element, and is called once. Sprites with the same `style` may differ
+   * only in their geometry, so that the browser computes their styles once.
+   */
+  of(name: Name, draw: () => SVGElement | undefined, style = name): Sprite {
     return this.#once(name, () => {
       const element = draw();
       if (element === undefined) return [];
-      this.#probe.append(element);
-      const sprite = read(element);
-      element.remove();
-      return sprite;
+      const paints = this.#paints.get(style) ?? this.#probed(element);
+      this.#paints.set(style, paints);
+      return spriteOf(element, paints);
     });
+  }
+
+  #probed(element: SVGElement): Paints {
+    this.#probe.append(element);
+    const paints = shapesOf(element).map(paintOf);
+    element.remove();
+    return paints;
   }
 
   /** The same for an existing element. */
   seen(name: Name, find: () => Element | null): Sprite {
     return this.#once(name, () => {
       const element = find();
-      return element === null ? [] : read(element);
+      return element === null ? [] : spriteOf(element, shapesOf(element).map(paintOf));
     });
   }
 
@@ -48,33 +60,45 @@ export class Sprites {
     return known;
   }
 
+  /** Forgets the sprites but not their styles. */
+  forgetGeometry(): void {
+    this.#known.clear();
+  }
+
   forget(): void {
     this.#known.clear();
+    this.#paints.clear();
   }
 }
 
-/** The shapes of an element in the document, with their computed styles. */
-function read(element: Element): Sprite {
-  if (element instanceof SVGGElement) return [...element.children].flatMap(read);
-  const style = getComputedStyle(element);
-  if (style.display === 'none') return [];
-  const isText = element instanceof SVGTextElement;
-  return [
-    {
-      path: isText ? undefined : pathOf(element),
-      turned: turnOf(element),
-      text: isText ? (element.textContent ?? '') : '',
-      at: [numberOf(element, 'x'), numberOf(element, 'y')],
-      font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`,
-      fill: style.fill,
-      stroke: style.stroke,
-      width: parseFloat(style.strokeWidth) || 0,
-      dash: style.strokeDasharray === 'none' ? [] : style.strokeDasharray.split(',').map(parseFloat),
-      cap: style.strokeLinecap as CanvasLineCap,
-      join: style.strokeLinejoin as CanvasLineJoin,
-      alpha: Number(style.opacity),
-    },
-  ];
+function shapesOf(element: Element): readonly Element[] {
+  return element instanceof SVGGElement ? [...element.children].flatMap(shapesOf) : [element];
+}
+
+function spriteOf(element: Element, paints: Paints): Sprite {
+  return shapesOf(element).flatMap((shape, i): Sprite => {
+    const paint = paints[i];
+    if (paint === undefined) return [];
+    const isText = shape instanceof SVGTextElement;
+    const at = [numberOf(shape, 'x'), numberOf(shape, 'y')] as const;
+    return [{ ...paint, path: isText ? undefined : pathOf(shape), turned: turnOf(shape), text: isText ? (shape.textContent ?? '') : '', at }];
+  });
+}
+
+/** The computed style of a shape in the document. */
+function paintOf(shape: Element): Paints[number] {
+  const style = getComputedStyle(shape);
+  if (style.display === 'none') return undefined;
+  return {
+    font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`,
+    fill: style.fill,
+    stroke: style.stroke,
+    width: parseFloat(style.strokeWidth) || 0,
+    dash: style.strokeDasharray === 'none' ? [] : style.strokeDasharray.split(',').map(parseFloat),
+    cap: style.strokeLinecap as CanvasLineCap,
+    join: style.strokeLinejoin as CanvasLineJoin,
+    alpha: Number(style.opacity),
+  };
 }
 
 /** Any shape as path data, with SVG's start and direction, so that dashes are at the same places. */
