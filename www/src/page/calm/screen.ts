@@ -25,6 +25,7 @@ import { ViewChoices } from './view-choices.ts';
 const FIRST_BUG = 'vote-twice';
 /** Situations that the latest event does not explain. Above all panels they are told in its place. */
 const UNEXPLAINED: readonly SituationName[] = ['stuck', 'silent', 'candidates', 'two-leaders', 'broken.append'];
+const DIGESTS = ['kvraft-log-ends', 'kvraft-so-far'];
 
 export class CalmScreen implements ReactiveController {
   readonly choices: ViewChoices;
@@ -53,7 +54,6 @@ export class CalmScreen implements ReactiveController {
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.diagrams = new DiagramChoices(page, this.choices);
     this.director = new Director(lab);
-    presenter.otherLists = [() => this.#showDigest('kvraft-log-ends'), () => this.#showDigest('kvraft-so-far')];
     page.addController(this);
     if (!this.isShown) return;
     page.names = this.choices.has('names');
@@ -123,6 +123,7 @@ export class CalmScreen implements ReactiveController {
     const { names, stage, searching, selection } = this.#page;
     this.#lab.playback.pacer = isShown ? this.director.span : undefined;
     this.#presenter.narrator = isShown ? this.#tell : undefined;
+    this.#presenter.otherLists = isShown ? DIGESTS.map((name) => () => this.#showDigest(name)) : [];
     this.#presenter.urgent = isShown || this.#page.guide?.kind === 'lesson' ? undefined : this.#urgent;
     const arrangement = isShown ? `${choices.toString()} ${stage} ${searching}` : '';
     if (arrangement !== this.#arrangement) this.#presenter.refill();
