@@ -59,8 +59,8 @@ async function measure(system) {
   await app.evaluate(act, 'all work 20 50');
   await page.evaluate(watchFrames);
 
-  say("| minute | memory, MB | DOM nodes | between frames, p95 · most, ms | page's thread in a frame, ms | slowest action, ms | speed | virtual hours | events |");
-  say('| --- | --- | --- | --- | --- | --- | --- | --- | --- |');
+  say("| minute | memory, MB | JavaScript heap, MB | DOM nodes | between frames, p95 · most, ms | page's thread in a frame, ms | slowest action, ms | speed | virtual hours | events |");
+  say('| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |');
   let before = await progress(app, metrics);
   const collected = [];
   for (let minute = 1; minute <= Number(minutes); minute++) {
@@ -69,6 +69,7 @@ async function measure(system) {
     const cells = [
       minute,
       percentile(sizes, 50),
+      Math.round(now.heap / 2 ** 20),
       now.nodes,
       `${percentile(now.gaps, 95).toFixed(1)} · ${Math.max(...now.gaps).toFixed(0)}`,
       ((now.busy - before.busy) / now.gaps.length).toFixed(1),
@@ -79,7 +80,7 @@ async function measure(system) {
     ];
     say(`| ${cells.join(' | ')} |`);
     if (minute === 1 || minute === Number(minutes)) collected.push(await withoutGarbage(page, system));
-    before = await progress(app, metrics);
+    before = await progress(app, metrics); // not `now`: the pause of a forced collection must not count
   }
   say(`\nWithout garbage, after the first and the last minute: ${collected.join(' and ')} MB`);
 
@@ -136,7 +137,7 @@ async function progress(app, session) {
   const { metrics } = await session.send('Performance.getMetrics');
   const metric = (wanted) => metrics.find(({ name }) => name === wanted).value;
   const run = await app.evaluate(({ time, view: shown }) => ({ tick: time, events: shown.eventCount, real: performance.now(), gaps: globalThis.gaps.splice(0) }));
-  return { ...run, nodes: metric('Nodes'), busy: 1000 * metric('TaskDuration') };
+  return { ...run, heap: metric('JSHeapTotalSize'), nodes: metric('Nodes'), busy: 1000 * metric('TaskDuration') };
 }
 
 async function withoutGarbage(page, system) {
