@@ -6,7 +6,7 @@ const PAGE = '/index.html';
 
 /**
  * Runs in the document's head. A wrong guess only costs time: src/page/core-files.ts uses the core that is fetched
- * here, and the page fetches whatever else it needs. Also decides on the picture of src/page/still.css.
+ * here, and the page fetches whatever else it needs. Also decides on the picture of src/page/first-picture.css.
  */
 function preload({ first, whole, english, chinese }) {
   const hint = (facts) => document.head.appendChild(Object.assign(document.createElement('link'), { crossOrigin: '', ...facts }));
