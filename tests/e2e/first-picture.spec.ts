@@ -1,12 +1,22 @@
-// The first load of a bare address: a still picture until the scripts are there, and only what the first screen needs.
-import type { Locator } from '@playwright/test';
+// The first load of a bare address: a picture without scripts until the scripts are there, and only what the first screen needs.
+import type { Locator, Page } from '@playwright/test';
 
+import type { KvraftApp } from '../../www/src/page/app.ts';
 import { expect, LEADER, REST, test } from './lab.ts';
 
 test.use({ allPanels: false });
 
 const centres = (circles: Locator): Promise<number[]> =>
   circles.evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).flatMap((box) => [box.x + box.width / 2, box.y + box.height / 2]));
+
+/** Opens a bare address. Its scripts arrive when the result is called. */
+async function openWithoutScripts(page: Page): Promise<() => void> {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/assets/*', (route) => released.then(() => route.continue()));
+  await page.goto('./', { waitUntil: 'commit' });
+  return release;
+}
 
 for (const [locale, width, height, title, action] of [
   ['en', 1440, 900, 'Five servers keep one store.', 'Crash the leader'],
@@ -15,16 +25,13 @@ for (const [locale, width, height, title, action] of [
   test.describe(locale, () => {
     test.use({ locale, viewport: { width, height } });
 
-    test('the cluster appears where the still picture has shown it', async ({ page }) => {
-      let release = (): void => {};
-      const released = new Promise<void>((resolve) => (release = resolve));
-      await page.route('**/assets/*', (route) => released.then(() => route.continue()));
-      await page.goto('./', { waitUntil: 'commit' });
-      await expect(page.locator('#still p:visible b')).toHaveText(title);
-      await expect(page.locator('#still div b:visible')).toHaveCount(5);
-      const before = await centres(page.locator('#still div b'));
+    test('the cluster appears where the first picture has shown it', async ({ page }) => {
+      const release = await openWithoutScripts(page);
+      await expect(page.locator('#first-picture p:visible b')).toHaveText(title);
+      await expect(page.locator('#first-picture div b:visible')).toHaveCount(5);
+      const before = await centres(page.locator('#first-picture div b'));
       release();
-      await expect(page.locator('#still')).toHaveCount(0);
+      await expect(page.locator('#first-picture')).toHaveCount(0);
       const servers = page.locator('kvraft-ring [data-server] .body');
       await expect(servers).toHaveCount(5);
       await expect.poll(async () => Math.max(...(await centres(servers)).map((at, i) => Math.abs(at - (before[i] ?? 0))))).toBeLessThan(4);
@@ -43,9 +50,56 @@ for (const [locale, width, height, title, action] of [
   });
 }
 
-test('the still picture does not hide a core that cannot be loaded', async ({ page }) => {
+test('the first picture does not hide a core that cannot be loaded', async ({ page }) => {
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto('./');
   await expect(page.getByTestId('load-failed')).toBeVisible();
-  await expect(page.locator('#still')).toHaveCount(0);
+  await expect(page.locator('#first-picture')).toHaveCount(0);
+});
+
+test('the timers of the first picture run as those of the run do', async ({ lab, page }) => {
+  const release = await openWithoutScripts(page);
+  const [arcs, line] = [page.locator('#first-picture [pathLength]'), page.locator('#first-picture i:visible')];
+  await expect(arcs).toHaveCount(5);
+  const goTo = (ms: number): Promise<void> =>
+    page.evaluate((time) => {
+      for (const each of document.getAnimations()) {
+        each.pause();
+        each.currentTime = time;
+      }
+    }, ms);
+  await goTo(1000);
+  const used = await arcs.evaluateAll((all) => all.map((each) => Number.parseFloat(getComputedStyle(each).strokeDashoffset)));
+  await expect(line).toHaveText('First they need a leader. Their timers are running.');
+  await goTo(2001);
+  await expect(line).toHaveText('Loading the core…');
+  release();
+  await lab.ask((app) => customElements.whenDefined('kvraft-app').then(() => app.ready));
+  const timeouts = await lab.ask(async (app) => {
+    app.pause();
+    app.seek(0);
+    return app.view.servers.map(({ timerDue }) => timerDue);
+  });
+  // Half of the beat has passed, which ends with the first timeout.
+  expect(used).toEqual(timeouts.map((each) => expect.closeTo(Math.min(...timeouts) / 2 / each, 3)));
+});
+
+test('the run continues where the first picture is, instead of starting again', async ({ page }) => {
+  const release = await openWithoutScripts(page);
+  await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
+  const first = page.evaluate(async () => {
+    const app = document.querySelector<KvraftApp>('kvraft-app');
+    while (!(0 < (app?.time ?? 0))) await new Promise(requestAnimationFrame);
+    return app?.time;
+  });
+  release();
+  // A busy machine may need a second frame for it; from the start it would take a hundred.
+  expect(await first).toBeGreaterThan(30);
+});
+
+test('with reduced motion the first picture does not move', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openWithoutScripts(page);
+  await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
+  expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 });

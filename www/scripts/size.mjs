@@ -25,7 +25,7 @@ const BUDGET = {
   standalone: 659_000,
 };
 
-/** The gzipped bytes of a first visit with the texts in the file of this name. tests/e2e/first-picture.spec.ts shows that these suffice. */
+/** The gzipped bytes of a first visit with the texts in the file of this name. first-picture.spec.ts shows that these suffice. */
 function firstLoad(texts) {
   const folder = join(www, 'dist', 'assets');
   const starts = new RegExp(`^(index-.*js$|kvraft_first|kvraft_wasm-|open-panels|painter|${texts})`);

@@ -11,6 +11,7 @@ import { linkIn, type PageOptions } from '../simulation/url-options.ts';
 import { OVERTURE_SEED } from './calm/overture.ts';
 import type { CalmScreen } from './calm/screen.ts';
 import { firstInput } from './first-input.ts';
+import { firstPictureStart } from './first-picture.ts';
 import type { LessonHost } from './lesson-host.ts';
 import { LINK, type Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
@@ -69,7 +70,7 @@ export async function startPage(
     page.guide?.kind === 'lesson';
   if (still) lab.playback.pause();
   else if (ready) lab.playback.play();
-  if (introduces && ready) void screen.director.introduce(still, later);
+  if (introduces && ready) void screen.director.introduce(still, later, firstPictureStart(page.ownerDocument));
   await panels;
 }
 

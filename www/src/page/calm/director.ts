@@ -60,9 +60,12 @@ export class Director {
     this.#lab.playback.speed = speed;
   };
 
-  /** Starts the introduction. It fetches the whole core `later`, and resolves then; without it the run just goes on. */
-  async introduce(isStill: boolean, later?: Promise<void>): Promise<void> {
-    this.#overture = new Overture(this.#lab);
+  /**
+   * Starts the introduction, or continues one that has played `since` a real time. It fetches the whole core `later`,
+   * and resolves then; without it the run just goes on.
+   */
+  async introduce(isStill: boolean, later?: Promise<void>, since?: number): Promise<void> {
+    this.#overture = new Overture(this.#lab, since);
     if (!isStill) await later;
     await this.#prepare(isStill);
   }

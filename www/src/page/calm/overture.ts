@@ -16,6 +16,7 @@ interface Beat {
   readonly says?: SituationName;
 }
 
+/** page/first-picture.css plays the first beat, too. */
 const BEATS: readonly Beat[] = [
   { tick: 0, lasts: 2000, says: 'intro' },
   { tick: 169, lasts: 2100 },
@@ -37,9 +38,12 @@ export class Overture {
   #beat = 0;
   /** The counts of actions and jumps after the last own one. Any other ends the introduction. */
   #own: string;
+  /** The real time from which the first picture has played the first beat; undefined once the run has caught up. */
+  #since: number | undefined;
 
-  constructor(lab: Lab) {
+  constructor(lab: Lab, since?: number) {
     this.#lab = lab;
+    this.#since = since;
     this.#own = this.#counts();
   }
 
@@ -56,7 +60,9 @@ export class Overture {
     const [beat, next] = BEATS.slice(this.#beat);
     if (beat === undefined || next === undefined) return undefined;
     const left = next.tick + 0.5 - this.#lab.view.now - fraction;
-    return Math.max(0, Math.min(left, (elapsed * (next.tick - beat.tick)) / beat.lasts));
+    const real = this.#since === undefined ? elapsed : performance.now() - this.#since;
+    this.#since = undefined;
+    return Math.max(0, Math.min(left, (real * (next.tick - beat.tick)) / beat.lasts));
   }
 
   /** Starts the next beat if it is due. */
