@@ -157,7 +157,7 @@ test('the marks of the time line have words', async ({ lab, page }) => {
     app.seek(1200);
     app.run('put x 2');
   });
-  await expect(page.getByTestId('mark-word')).toHaveText(['stuck', 'crash', 'committed']);
+  await expect(page.getByTestId('mark-word')).toHaveText(['stuck', 'crash', 'written']);
   await expect(page.getByTestId('scrubber')).toContainText('S4 elected');
 });
 

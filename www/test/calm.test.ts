@@ -4,6 +4,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { fitted } from '../src/cluster/message-glyphs.ts';
+import { ruleText } from '../src/narration/raft-rules.ts';
 import { Director } from '../src/page/calm/director.ts';
 import { tallyOf } from '../src/page/calm/majority.ts';
 import { OVERTURE_SEED } from '../src/page/calm/overture.ts';
@@ -119,6 +120,28 @@ test('neither the headline nor the narrator reassures while a request hangs', as
   expect(titles.at(-1)).toBe('z = 9 is committed.');
 });
 
+test('a request without any leader is stuck, and "Why?" explains majorities', async () => {
+  const { lab, director, titles, at } = await directed();
+  at(300, 'crash 1', 'crash 2', 'crash 3', 'put z 9');
+  expect(titles.at(-1)).toBe('C1 is stuck: no leader can be elected.');
+  expect(ruleText(director.situation?.why ?? '', lab.t)).toContain('any two majorities share a server');
+});
+
+test.each([[['crash 1', 'crash 2', 'crash 3']], [['partition 1 | 2 3 4 5']]])('a request is not stuck while its result travels: %j', async (lines) => {
+  const { lab, titles, at } = await directed();
+  at(225, 'put x 1');
+  at(266, ...lines);
+  expect(lab.view.clients[0]?.waiting).toBe(true);
+  expect(titles.at(-1)).not.toContain('stuck');
+});
+
+test('a leader that crashes before anybody has heard of it is told as lost', async () => {
+  const { titles, at } = await directed();
+  at(197);
+  at(198, 'crash leader');
+  expect(titles.at(-1)).toBe('The leader, S1, is down.');
+});
+
 test('after a cut the next steps lead to the old leader, and back', async () => {
   const { director, titles, watch, at } = await directed();
   at(300);
@@ -213,7 +236,16 @@ test('a message that overtakes another is no news, but stays among all events', 
 });
 
 test('quoted and long values stay readable', () => {
-  expect(commandOf('append "a b" "c d"')).toEqual({ key: 'a b', text: 'a b += c d' });
+  expect(commandOf('append "a b" "c d"')).toEqual({ key: 'a b', text: 'a b += "c d"' });
+  const lines = ['append x 1', 'put x ""', 'put x "a \\"b\\""', 'put x "cut in the mid…', 'put a_very_long_k…', 'put "a very long k…'];
+  expect(lines.map((line) => commandOf(line).text)).toEqual([
+    'x += "1"',
+    'x = ""',
+    'x = "a \\"b\\""',
+    'x = "cut in the mid…"',
+    'a_very_long_k… = …',
+    'a very long k… = …',
+  ]);
   expect(commandOf('get x')).toEqual({ key: undefined, text: 'get x' });
   expect(fitted('键 = 很长很长的值', 10).text).toBe('键 = 很长…');
 });

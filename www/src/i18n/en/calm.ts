@@ -34,6 +34,8 @@ export const calm = {
   'now.retries.more': 'No result for {value} yet. Attempt {attempts} goes to {s}.',
   'now.stuck': '{c} is stuck: {s} reaches only {have} of {all}.',
   'now.stuck.more': 'A commit needs {needed} servers, so the request waits.',
+  'now.stuck.leaderless': '{c} is stuck: no leader can be elected.',
+  'now.stuck.leaderless.more': 'Too few servers reach each other, so the request waits.',
   'now.gave-up': '{c} gave up.',
   'now.gave-up.more': 'Its request may or may not have taken effect.',
   'now.lost': 'The leader, {s}, is down.',
@@ -94,7 +96,7 @@ export const calm = {
   'dial.reach': 'in touch',
 
   'word.leader': 'elected',
-  'word.committed': 'committed',
+  'word.committed': 'written',
   'word.stuck': 'stuck',
   'word.crashed': 'crash',
   'word.restarted': 'back',
@@ -104,7 +106,7 @@ export const calm = {
 
   'so-far.label': 'So far',
   'so-far.leader': '{s} was elected in term {term}',
-  'so-far.committed': '{value} was committed',
+  'so-far.committed': '{c} learned: {value} is committed',
   'so-far.crashed': '{s} crashed',
   'so-far.restarted': '{s} restarted',
   'so-far.cut': 'The network was cut',

@@ -13,7 +13,7 @@ export const gestures = {
   'ring.key.entries': 'entries',
   'ring.key.client': 'client',
   'ring.key.reply': 'hollow: reply',
-  'mark.committed': 'a write is committed',
+  'mark.committed': 'a client learns that its write is committed',
   'mark.stuck': 'a request is stuck',
   'mark.crashed': 'crash',
   'mark.restarted': 'restart',

@@ -63,6 +63,8 @@ export const why = {
   'why.resumed': 'The first message with a higher term tells it what it missed. Raft paper §5.1.',
   'why.cut':
     'Raft needs only a majority of servers that can talk to each other; one broken direction can make a leader step down. Raft paper §5.3, §5.6.',
+  'why.partitioned.no-majority':
+    'Elections and commits need a majority, because any two majorities share a server. Fewer servers could decide without knowing what the others have decided, so they wait. Raft paper §2, §5.2, §5.3.',
   'why.partitioned':
     'Without a majority on its side, a leader can append but never commit: at most one side makes progress. Raft paper §5.3.',
   'why.mended': 'What was sent in the meantime is lost; heartbeats will repeat what matters. Raft paper §5.3.',

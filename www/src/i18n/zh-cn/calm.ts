@@ -35,6 +35,8 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'now.retries.more': '{value} 还没有结果。第 {attempts} 次尝试发往 {s}。',
   'now.stuck': '{c} 卡住了：{s} 只能连通 {all} 台中的 {have} 台。',
   'now.stuck.more': '提交需要 {needed} 台服务器，所以请求只能等待。',
+  'now.stuck.leaderless': '{c} 卡住了：选不出领导者。',
+  'now.stuck.leaderless.more': '能互相连通的服务器太少，所以请求只能等待。',
   'now.gave-up': '{c} 放弃了。',
   'now.gave-up.more': '它的请求可能已生效，也可能没有。',
   'now.lost': '领导者 {s} 宕机了。',
@@ -95,7 +97,7 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'dial.reach': '连通',
 
   'word.leader': '当选',
-  'word.committed': '已提交',
+  'word.committed': '写入完成',
   'word.stuck': '卡住',
   'word.crashed': '崩溃',
   'word.restarted': '重启',
@@ -105,7 +107,7 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
 
   'so-far.label': '经过',
   'so-far.leader': '{s} 在任期 {term} 当选',
-  'so-far.committed': '{value} 已提交',
+  'so-far.committed': '{c} 得知 {value} 已提交',
   'so-far.crashed': '{s} 崩溃',
   'so-far.restarted': '{s} 重启',
   'so-far.cut': '网络被切断',

@@ -14,7 +14,7 @@ export const gestures: Readonly<Record<keyof typeof english, string>> = {
   'ring.key.entries': '条目',
   'ring.key.client': '客户端',
   'ring.key.reply': '空心：响应',
-  'mark.committed': '写入已提交',
+  'mark.committed': '客户端得知写入已提交',
   'mark.stuck': '请求卡住了',
   'mark.crashed': '崩溃',
   'mark.restarted': '重启',

@@ -9,7 +9,7 @@ import { signal, stayAt } from '../../ui/view-events.ts';
 import { digestStyles } from './digest.styles.ts';
 import { promiseName } from './situation.ts';
 import { calmTexts } from './texts.ts';
-import { commandOf, entryAt, isCommitted, type Entry, type Values } from './values.ts';
+import { commandOf, entryAt, isCommitted, quotedIfNeeded, type Entry, type Values } from './values.ts';
 
 /** The number of log indexes in view, and of turning points. */
 const COLUMNS = 6;
@@ -103,13 +103,16 @@ class KvraftSoFar extends Digest {
   protected draw({ engine, view, travel, t }: Lab): TemplateResult {
     const say = calmTexts(t);
     const calls = view.clients.flatMap(({ id, number }) => (number === 0 ? [] : (engine?.client(id).history.slice(-TURNS) ?? [])));
-    const replies = calls.flatMap(({ command, returned: tick, result, outcome }): Turn[] => {
+    const replies = calls.flatMap(({ client, command, returned: tick, result, outcome }): Turn[] => {
       if (tick == null || outcome !== 'done') return [];
       const { key, text: value } = commandOf(command);
-      return [{ tick, sign: '✓', text: key !== undefined && result === 'OK' ? say('so-far.committed', { value }) : `${value} → ${result}` }];
+      const isWritten = key !== undefined && result === 'OK';
+      return [{ tick, sign: '✓', text: isWritten ? say('so-far.committed', { c: `C${client}`, value }) : `${value} → ${quotedIfNeeded(result)}` }];
     });
     const marks = travel.marks.filter(({ tick }) => tick <= view.now).slice(-TURNS);
-    const turns = [...marks.flatMap((mark) => turnOf(mark, t) ?? []), ...replies].sort((a, b) => a.tick - b.tick).slice(-TURNS).reverse();
+    // Each cut link has a mark of its own.
+    const changes = marks.filter(({ kind }, i) => kind !== 'cut' || marks[i - 1]?.kind !== kind || marks[i - 1]?.tick !== marks[i]?.tick);
+    const turns = [...changes.flatMap((mark) => turnOf(mark, t) ?? []), ...replies].sort((a, b) => a.tick - b.tick).slice(-TURNS).reverse();
     if (turns.length === 0) return html`<p class="none muted">${t('events.empty')}</p>`;
     return html`<ol>
       ${turns.map(

@@ -18,7 +18,7 @@ import { NO_VALUES, carriedBy, readValues } from './values.ts';
 const DWELL = 1400;
 const DWELL_SURPRISE = 4000;
 /** Headlines that do not wait for that, because the picture already shows them. */
-const URGENT: readonly SituationName[] = ['two-leaders', 'stuck', 'candidates', 'elected', 'committed'];
+const URGENT: readonly SituationName[] = ['two-leaders', 'stuck', 'stuck.leaderless', 'lost', 'candidates', 'elected', 'committed'];
 /** Real ms between readings of the values at high speed. */
 const REREAD = 480;
 /** Factors of the speed: while a value travels, while other news does, and while everybody waits for a timer. */

@@ -1,4 +1,4 @@
-/** Marks on the time line for the first requests of a run. No DOM. */
+/** Marks on the time line for the first requests of a run: a call that is stuck, or the reply to a write. No DOM. */
 import type { MarkView } from '../../engine/engine.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Situation } from './situation.ts';
@@ -12,7 +12,7 @@ export function requestMarks({ engine, view }: Lab, { name, params }: Situation)
   if (engine === undefined || 0 < view.violations || MOST < view.clients.reduce((sum, { number }) => sum + number, 0)) return [];
   return view.clients.flatMap(({ id, number }) =>
     (number === 0 ? [] : engine.client(id).history).flatMap(({ command, call, returned, result }) => {
-      if (returned == null) return name === 'stuck' && params?.['c'] === `C${id}` ? [{ kind: 'stuck', tick: call, event: 0 }] : [];
+      if (returned == null) return name.startsWith('stuck') && params?.['c'] === `C${id}` ? [{ kind: 'stuck', tick: call, event: 0 }] : [];
       return result === 'OK' && commandOf(command).key !== undefined ? [{ kind: 'committed', tick: returned, event: 0 }] : [];
     }),
   );

@@ -24,7 +24,7 @@ import { ViewChoices } from './view-choices.ts';
 /** The bug that is offered to a reader who could not break the correct cluster. */
 const FIRST_BUG = 'vote-twice';
 /** Situations that the latest event does not explain. Above all panels they are told in its place. */
-const UNEXPLAINED: readonly SituationName[] = ['stuck', 'silent', 'candidates', 'two-leaders', 'broken.append'];
+const UNEXPLAINED: readonly SituationName[] = ['stuck', 'stuck.leaderless', 'silent', 'candidates', 'two-leaders', 'broken.append'];
 const DIGESTS = ['kvraft-log-ends', 'kvraft-so-far'];
 
 export class CalmScreen implements ReactiveController {

@@ -11,7 +11,7 @@ import { breachText } from '../../narration/violation-text.ts';
 import type { Happening } from '../../simulation/event-feed.ts';
 import { countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from './majority.ts';
 import { calmTexts, type CalmKey } from './texts.ts';
-import { commandOf, type Values } from './values.ts';
+import { commandOf, isCommitted, quotedIfNeeded, type Values } from './values.ts';
 
 type Named<Key, Before extends string, After extends string = ''> = Key extends `${Before}${infer Name}${After}` ? Name : never;
 export type SituationName = Named<CalmKey, 'now.', '.more'>;
@@ -82,9 +82,9 @@ function doubled({ servers, logs }: Values, t: Translate): Pick<Situation, 'name
     if (again.length !== 1 || write === undefined || pair === undefined) continue;
     const params = { c: `C${write.client}`, command: write.text, s: `S${id}`, ...pair };
     // The correct value is known only while the second append is the last write of its key.
-    const added = write.text.slice(`${pair.key} += `.length);
+    const added = write.text.slice(`${pair.key} += "`.length, -1);
     const isLast = write === writes.filter(({ key }) => key === pair.key).at(-1);
-    if (isLast && write.text === `${pair.key} += ${added}` && pair.value.endsWith(added)) {
+    if (isLast && write.text === `${pair.key} += "${added}"` && pair.value.endsWith(added)) {
       return { name: 'broken.append', params: { ...params, correct: pair.value.slice(0, -added.length) } };
     }
     return { name: 'broken.twice', params: { text: calmTexts(t)('calm.twice', params) } };
@@ -92,15 +92,23 @@ function doubled({ servers, logs }: Values, t: Translate): Pick<Situation, 'name
   return undefined;
 }
 
-function stuck({ id, target }: ClientNode, { view }: Facts): Situation | undefined {
-  // Without a majority anywhere, the reason is the same whichever server the client tries.
-  const leader = leaderBehind(target, view) ?? (canAgree(view) ? undefined : leaderOf(view));
-  if (leader === undefined || reachesMajority(leader, view)) return undefined;
-  return { name: 'stuck', params: { c: `C${id}`, ...reachFacts(leader, view) }, why: 'committed', next: repair(view) };
+/** Whether the result of a client's request is on its way to it. Then the state of the cluster no longer matters. */
+function isAnswered({ id, number }: ClientNode, { messages }: ClusterView): boolean {
+  return messages.some(({ kind, to, a, b, lost }) => kind === 'client-reply' && to === -id && a === number && b === 1 && !lost);
 }
 
-function leaderless({ view }: Facts, t: Translate): Situation | undefined {
-  if (!canAgree(view)) return { name: 'no-majority', why: 'committed', next: repair(view) };
+function stuck(client: ClientNode, { view }: Facts): Situation | undefined {
+  if (isAnswered(client, view)) return undefined;
+  const told = { params: { c: `C${client.id}` }, why: 'partitioned.no-majority', next: repair(view) };
+  // Without a majority anywhere, the reason is the same whichever server the client tries.
+  const leader = leaderBehind(client.target, view) ?? (canAgree(view) ? undefined : leaderOf(view));
+  if (leader === undefined) return canAgree(view) ? undefined : { ...told, name: 'stuck.leaderless' };
+  if (reachesMajority(leader, view)) return undefined;
+  return { ...told, name: 'stuck', params: { ...told.params, ...reachFacts(leader, view) } };
+}
+
+function leaderless({ view, events }: Facts, t: Translate): Situation | undefined {
+  if (!canAgree(view)) return { name: 'no-majority', why: 'partitioned.no-majority', next: repair(view) };
   const leader = leaderOf(view);
   if (leader !== undefined && reachesMajority(leader, view)) return undefined;
   const candidates = inRole(view, 'candidate').filter((each) => reachesMajority(each, view));
@@ -109,22 +117,26 @@ function leaderless({ view }: Facts, t: Translate): Situation | undefined {
     return { name: candidates.length === 1 ? 'candidate' : 'candidates', params: { s }, why: 'election-started' };
   }
   if (leader !== undefined) return { name: 'cut-off', params: reachFacts(leader, view), why: 'partitioned', next: 'ask-old' };
-  const lost = view.servers.find(({ id, status }) => status !== 'up' && view.servers.some((each) => each.leader === id));
+  // A leader may crash before any other server has heard of it.
+  const elected = events.find(({ event }) => event.kind === 'became-leader')?.event.server;
+  const wasLeader = (id: number): boolean => (elected === undefined ? view.servers.some((each) => each.leader === id) : id === elected);
+  const lost = view.servers.find(({ id, status }) => status !== 'up' && wasLeader(id));
   if (lost !== undefined) return { name: 'lost', params: { s: `S${lost.id}` }, why: lost.status, next: 'write-now' };
   return { name: 'no-leader', why: 'start' };
 }
 
-function request({ id, target, number, attempts }: ClientNode, { view, values, loss }: Facts): Situation {
+function request(client: ClientNode, { view, values, loss }: Facts): Situation {
+  const { id, target, number, attempts } = client;
   const command = values.requests[id - 1];
   const params = { c: `C${id}`, s: `S${target}`, value: command?.text ?? '', attempts };
   const asked = view.servers[target - 1];
+  const isDone = command?.key !== undefined && values.logs.flat().some((each) => each.client === id && each.number === number && isCommitted(values, each));
+  if (isAnswered(client, view)) return { name: isDone ? 'committed' : 'asks', params, why: isDone ? 'committed' : 'called' };
   if (asked?.status !== 'up' || isCut(view, -id, target)) return { name: 'silent', params, why: 'called' };
   if (view.servers.length < attempts || (0 < loss && 2 < attempts)) return { name: 'retries', params, why: 'called' };
   if (command?.key === undefined) return { name: 'asks', params, why: 'called' };
   if (asked.role !== 'leader') return { name: 'seeks', params, why: 'called' };
-  const entry = values.logs[target - 1]?.find((each) => each.client === id && each.number === number);
-  const isCommitted = entry !== undefined && entry.index <= asked.commitIndex;
-  return { name: isCommitted ? 'committed' : 'writes', params, why: 'committed' };
+  return { name: isDone ? 'committed' : 'writes', params, why: 'committed' };
 }
 
 function divided({ view }: Facts): Situation | undefined {
@@ -147,7 +159,7 @@ function latest({ view, events, loss }: Facts, t: Translate): Situation {
   const { event, context } = news;
   const { text, why } = narrate(event, context, t);
   const { key, text: value } = commandOf(context.command ?? '');
-  const params = { ...facts, text, value, loss, c: `C${event.client}`, p: `S${event.server}`, result: context.result ?? '' };
+  const params = { ...facts, text, value, loss, c: `C${event.client}`, p: `S${event.server}`, result: quotedIfNeeded(context.result ?? '') };
   const say = (name: SituationName, next: Step): Situation => ({ name, params, why, next });
   if (event.kind === 'became-leader') return say('elected', 'write-now');
   if (event.kind === 'gave-up') return say('gave-up', 'read');

@@ -7,7 +7,7 @@ import { rowOf, type EntryView } from '../../panels/entry-fate.ts';
 const WINDOW = 16;
 
 export interface Command {
-  /** `x = 1` for a put, `x += 1` for an append, otherwise the command itself. */
+  /** `x = 1` for a put, `x += "1"` for an append, otherwise the command itself. */
   readonly text: string;
   /** The key that it writes, if any. */
   readonly key: string | undefined;
@@ -33,10 +33,18 @@ export interface Values {
 
 export const NO_VALUES: Values = { servers: [], logs: [], window: { from: 1, to: 0, servers: [] }, requests: [] };
 
+/** A long line may end anywhere, because the core cuts it. */
 export function commandOf(line: string): Command {
-  const [verb = '', key, value] = (line.match(/"(?:\\.|[^"\\])*"|\S+/g) ?? []).map((word) => word.replace(/^"(.+)"$/, '$1'));
-  if (verb === 'put' || verb === 'append') return { key, text: `${key} ${verb === 'put' ? '=' : '+='} ${value}` };
+  const [verb, key, value = '…'] = [...line.matchAll(/"((?:\\.|[^"\\])*)"?|\S+/g)].map(([word, inner]) => inner ?? word);
+  if (verb === 'put') return { key, text: `${key} = ${quotedIfNeeded(value)}` };
+  // Without quotes, readers expect 1 += 1 to be 2.
+  if (verb === 'append') return { key, text: `${key} += "${value}"` };
   return { key: verb === 'cas' || verb === 'delete' ? key : undefined, text: line };
+}
+
+/** Quotes show where a value with spaces ends in a sentence. */
+export function quotedIfNeeded(value: string): string {
+  return /^\S+$/.test(value) ? value : `"${value}"`;
 }
 
 export function readValues(engine: Engine, view: ClusterView): Values {
