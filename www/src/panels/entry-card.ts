@@ -1,7 +1,7 @@
 /** A summary of an entry: its content, its origin, and its fate. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
-import { changesMembers, type EntryRef, type EntryView, type Fate } from './entry-fate.ts';
+import { changesMembers, type EntryRef, type EntryView, type Fate } from '../simulation/entry-fate.ts';
 import { timeText, type TextKey, type Translate } from '../i18n/translate.ts';
 import { hueOf } from '../ui/tokens.ts';
 

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import { hueOf } from '../ui/tokens.ts';
-import type { EntryLook } from './entry-fate.ts';
+import type { EntryLook } from '../simulation/entry-fate.ts';
 
 /** Everything that a cell shows. */
 export interface CellFacts {

@@ -15,7 +15,7 @@ import {
   type EntryView,
   type LogView,
   type Row,
-} from './entry-fate.ts';
+} from '../simulation/entry-fate.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { extentOf, renamed, rowAt, topOf, type Named, type Scroll } from '../ui/virtual-rows.ts';
