@@ -75,6 +75,12 @@ test('signs of one tick are side by side, and no two signs overlap', () => {
   }
 });
 
+test('a crowd of marks is not copied for each of them', () => {
+  // That would be 45 billion copies, so this test would not end in time.
+  const marks = Array.from({ length: 300_000 }, () => mark('crashed', 1000));
+  expect(drawn(marks, 2000, 50)).toEqual([[['crashed', 0.5, marks.length]]]);
+});
+
 test('marks are found before and after the current time', () => {
   const marks = [mark('leader', 200), mark('crashed', 500), mark('cut', 500)];
   expect(markFrom(marks, 200, 1)?.tick).toBe(500);

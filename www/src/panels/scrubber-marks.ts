@@ -65,7 +65,7 @@ export type Spot = readonly Sign[];
 interface Crowd {
   readonly from: number;
   readonly to: number;
-  readonly signs: ReadonlyMap<SignKind, readonly MarkView[]>;
+  readonly signs: Map<SignKind, MarkView[]>;
 }
 
 /**
@@ -131,10 +131,14 @@ function collide(one: Crowd, other: Crowd, room: number): boolean {
   return room * (middleOf(other, room) - middleOf(one, room)) < (one.signs.size + other.signs.size) / 2;
 }
 
-function together(one: Crowd, other: Crowd): Crowd {
-  const signs = new Map(one.signs);
-  for (const [kind, marks] of other.signs) signs.set(kind, [...(signs.get(kind) ?? []), ...marks]);
-  return { from: one.from, to: other.to, signs };
+/** Uses up both. Copying the first one for each new mark would take quadratic time in a long run. */
+function together({ from, signs }: Crowd, other: Crowd): Crowd {
+  for (const [kind, marks] of other.signs) {
+    const all = signs.get(kind) ?? [];
+    for (const mark of marks) all.push(mark);
+    signs.set(kind, all);
+  }
+  return { from, to: other.to, signs };
 }
 
 /** Places the signs side by side, in the order of their first marks. */
