@@ -77,6 +77,13 @@ test('what the reader does counts, and goes with the run into the lab', async ({
   for (const id of [2, 4]) await expect(lab.server(id)).toHaveAttribute('data-status', 'crashed');
 });
 
+test('the entries of a crashed server stay committed', async ({ lab, page }) => {
+  await lab.open('?lesson=one-server&lang=en');
+  await walk(page);
+  await expect(page.locator('[data-party=S1]')).toContainText('crashed');
+  await expect(page.getByTestId('lesson-logs').locator('td .entry')).toHaveClass([/committed/, /committed/, /committed/]);
+});
+
 test('entries are picked, and moments are put in order', async ({ lab, page }) => {
   const words = page.getByTestId('lesson-words');
   await lab.open('?lesson=figure-8&lang=en');
