@@ -41,6 +41,8 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   await expect(page.getByTestId('beside-facts')).toContainText('Without the bug: S2 refuses to vote for S3');
   await page.getByTestId('go-parting').click();
   await expect(page.getByTestId('beside-says')).toHaveText('The runs now differ.');
+  const [violation, correct] = [(await page.getByTestId('go-violation').boundingBox())!, (await page.locator('[data-side=correct]').boundingBox())!];
+  expect(violation.x, 'the violation is below the run that has it').toBeLessThan(correct.x);
   await page.getByTestId('go-violation').click();
   await expect(page.getByTestId('verdict-broken')).toHaveText('One Vote is violated');
   await expect(page.getByTestId('verdict-correct')).toHaveText('No judge reports a violation');

@@ -282,7 +282,7 @@ export class KvraftBeside extends LitElement {
     return isTextKey(key) ? this.t(key) : id;
   }
 
-  /** The first difference and the violation, each with a button that goes to its moment. */
+  /** The violation, below the side with the bug, and the first difference; each with a button that goes to its moment. */
   #facts(): TemplateResult {
     const { parting, violation } = this.pair;
     const go = (tick: number, key: Key, name: string): TemplateResult => html`<button
@@ -297,6 +297,15 @@ export class KvraftBeside extends LitElement {
       ${this.#say('go')}
     </button>`;
     return html`<div class="facts" tabindex="0" role="group" aria-label=${this.#say(this.pair.differs ? 'differs' : 'same')} data-testid="beside-facts">
+      ${
+        violation === undefined
+          ? nothing
+          : html`<div>
+              <strong class="broken">${this.#say('violation', { time: timeText(violation.tick), judge: this.#judge(violation.judge) })}</strong>
+              <p>${breachText(violation, this.t)}</p>
+              ${go(violation.tick, 'go.violation', 'go-violation')}
+            </div>`
+      }
       <div>
         ${
           parting === undefined
@@ -307,15 +316,6 @@ export class KvraftBeside extends LitElement {
                 ${go(parting.tick, 'go.parting', 'go-parting')}`
         }
       </div>
-      ${
-        violation === undefined
-          ? nothing
-          : html`<div>
-              <strong class="broken">${this.#say('violation', { time: timeText(violation.tick), judge: this.#judge(violation.judge) })}</strong>
-              <p>${breachText(violation, this.t)}</p>
-              ${go(violation.tick, 'go.violation', 'go-violation')}
-            </div>`
-      }
     </div>`;
   }
 

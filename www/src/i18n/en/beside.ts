@@ -15,7 +15,7 @@ export const beside = {
   'parting.nothing': 'nothing more happens',
   'parting.broken': 'With the bug:',
   'parting.correct': 'Without the bug:',
-  violation: 'At {time} a judge reports a violation: {judge}',
+  violation: 'With the bug, a judge reports a violation at {time}: {judge}',
   go: 'Go there',
   'go.parting': 'Go there: where the runs diverge',
   'go.violation': 'Go there: the reported violation',

@@ -15,7 +15,7 @@ export const beside: Readonly<Record<keyof typeof english, string>> = {
   'parting.nothing': '不再发生任何事',
   'parting.broken': '带着缺陷：',
   'parting.correct': '没有缺陷：',
-  violation: '在 {time}，裁判报告违反：{judge}',
+  violation: '带着缺陷，裁判在 {time} 报告违反：{judge}',
   go: '前往',
   'go.parting': '前往：两边开始不同的时刻',
   'go.violation': '前往：裁判报告违反的时刻',
