@@ -4,6 +4,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { fitted } from '../src/cluster/message-glyphs.ts';
+import { ChallengeSession } from '../src/lessons/challenge-session.ts';
 import { ruleText } from '../src/narration/raft-rules.ts';
 import { Director } from '../src/page/calm/director.ts';
 import { tallyOf } from '../src/page/calm/majority.ts';
@@ -82,9 +83,35 @@ test('an action ends the introduction, and waits for a leader if it needs one', 
   const { lab, director, watch } = await directed();
   await director.introduce(false);
   director.act('crash');
-  expect(director.pending).toBe('crash');
+  expect(director.pending).toEqual(['crash']);
   watch(30);
   expect(lab.engine?.recording().trim()).toMatch(/^\d+ crash 1$/);
+});
+
+test('a first write waits for the leader and goes straight to it, and no waiting action is lost', async () => {
+  const { lab, director, titles, watch } = await directed();
+  director.act('write');
+  watch(9);
+  expect(titles).toEqual(['No leader yet.', 'S1 asks for votes.', 'C1 writes x = 1.', 'x = 1 is committed.']);
+  lab.restart({});
+  for (const step of ['write', 'crash', 'cut'] as const) director.act(step);
+  watch(20);
+  expect(lab.engine?.recording().match(/put|crash|partition/g)).toEqual(['put', 'crash', 'partition']);
+});
+
+test('a second cut waits for the new leader, and an action that can never happen is refused', async () => {
+  const { lab, director, watch, at } = await directed();
+  at(300);
+  director.act('cut');
+  director.act('cut');
+  watch(10);
+  expect(new Set(lab.engine?.recording().match(/partition.*/g)).size).toBe(2);
+  at(lab.view.now, 'heal', 'crash 1', 'crash 2', 'crash 3', 'crash 4', 'crash 5');
+  director.act('crash');
+  watch(1);
+  expect([director.isRefused, director.pending]).toEqual([true, []]);
+  director.act('repair');
+  expect(director.isRefused).toBe(false);
 });
 
 test('a waiting action does not reach into another run', async () => {
@@ -186,6 +213,18 @@ test('at high speed the headline still names the request', async () => {
 });
 
 const scenario = (id: string): string => readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
+
+test.each([
+  ['two-leaders', 'untouched', 1],
+  ['two-leaders', 'after an action', 4],
+  ['figure-8', 'after an action', 1], // only the reader starts its elections
+])('in the challenge %s, %s, time runs at %i times its speed', async (id, when, factor) => {
+  const { lab, director, at } = await directed();
+  const file = readFileSync(new URL(`../../core/cli/gallery/challenges/${id}.json`, import.meta.url), 'utf8');
+  new ChallengeSession(lab, lab.challenge(file)).begin();
+  at(100, ...(when === 'untouched' ? [] : ['cut 1 2']));
+  expect(director.span(100, 0)).toBeCloseTo(100 * lab.playback.speed * factor);
+});
 
 test('Figure 8 stops at each picture of the paper, and ends with a next step', async () => {
   const { lab, director, watch } = await directed();

@@ -37,6 +37,8 @@ export class KvraftChallenge extends readIn(own, LitElement) {
   declare said: string;
   declare others: readonly ChallengeEntry[];
 
+  #shownOutcome: Element | null = null;
+
   constructor() {
     super();
     this.language = 'en';
@@ -49,6 +51,13 @@ export class KvraftChallenge extends readIn(own, LitElement) {
     if (!changed.has('session')) return;
     this.said = '';
     this.session.onchange = () => this.requestUpdate();
+  }
+
+  /** In a low panel the outcome would be out of sight. */
+  protected override updated(): void {
+    const outcome = this.renderRoot.querySelector('[role=status] > *');
+    if (outcome !== this.#shownOutcome) (outcome?.querySelector('.row > :first-child') ?? outcome)?.scrollIntoView({ block: 'nearest' });
+    this.#shownOutcome = outcome;
   }
 
   override render(): TemplateResult {

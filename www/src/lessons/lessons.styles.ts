@@ -4,7 +4,7 @@ import { css } from 'lit';
 export const guideStyles = css`
   :host {
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr);
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     min-height: 0;
     height: 100%;
   }
@@ -61,6 +61,9 @@ export const guideStyles = css`
   ::slotted(button),
   .hints:not(:empty) {
     margin-top: var(--gap-3);
+  }
+  ::slotted(button) {
+    margin-inline-end: var(--gap-2);
   }
   .lines {
     display: flex;

@@ -48,6 +48,7 @@ import { RunKeeper } from './keep-run.ts';
 import { PhoneMenu } from './phone-menu.ts';
 import { steadyTryBar } from './try-bar.ts';
 import { startPage } from './startup.ts';
+import { challengeStyles } from './calm/challenge.styles.ts';
 import { calmLayout, type Contents } from './calm/layout.ts';
 import { layoutStyles } from './calm/layout.styles.ts';
 import { CalmScreen } from './calm/screen.ts';
@@ -93,7 +94,7 @@ export class KvraftApp extends LitElement implements PageState {
     names: { state: true },
     panelsLoaded: { state: true },
   };
-  static override styles = [shared, tokens, pastStyles, appStyles, stageStyles, topBarStyles, layoutStyles, printStyles];
+  static override styles = [shared, tokens, pastStyles, appStyles, stageStyles, topBarStyles, layoutStyles, challengeStyles, printStyles];
 
   declare language: Language;
   declare theme: Theme;
@@ -320,7 +321,7 @@ export class KvraftApp extends LitElement implements PageState {
     const state = { ...this.#lab.start, language, theme, settings, names, isExpert: this.#presenter.level === 'expert' };
     const { header } = this.#actions;
     if (this.calm) return topBar(state, this.#screen, header, t);
-    return pageHeader(state, header, this.guide === undefined ? calmButton(this.#screen, t) : nothing, t);
+    return pageHeader(state, header, calmButton(this.#screen, t), t);
   }
 
   /** The arrangement with every panel open. */
@@ -329,7 +330,7 @@ export class KvraftApp extends LitElement implements PageState {
       <kvraft-narrator steady ?scripted=${this.#lab.story !== undefined} role="region" aria-label=${t('narrator.label')} .t=${t}></kvraft-narrator>
       ${tabBar(this.tab, (tab) => this.choose(tab), t)}
       <main>
-        ${this.#lessons.render(t)}
+        ${contents.guide}
         <div class="columns">
           <section class="panel cluster" aria-label=${t('ring.label')} id="cluster">
             <h2 class="heading">
@@ -392,6 +393,7 @@ export class KvraftApp extends LitElement implements PageState {
     const lab = this.#lab;
     const { stage, language, theme, wide } = this;
     return {
+      guide: this.#lessons.render(this.#screen, t),
       past: this.#presenter.pastNotice(),
       cluster: clusterPanel(this.#clusterState(), this.#clusterActions, t),
       logs: this.panelsLoaded ? html`<kvraft-logs .t=${t} .selection=${this.selection}></kvraft-logs>` : nothing,

@@ -1,14 +1,13 @@
 /** Opens a lesson in place of the panels, or a challenge beside them, and connects it with the page's run. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { NOTHING_TRIED, suggestions } from '../cluster/suggestions.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { Translate } from '../i18n/translate.ts';
 import type { ChallengeActions } from '../lessons/challenge-panel.ts';
 import type { LessonActions } from '../lessons/lesson-panel.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
-import { runLine } from '../simulation/command-runner.ts';
 import type { Lab } from '../simulation/lab.ts';
+import type { CalmScreen } from './calm/screen.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
@@ -68,22 +67,21 @@ export class LessonHost {
     }
   }
 
-  /** Cuts or heals the network, if the challenge allows that. */
-  #networkButton(allows: (line: string) => boolean, t: Translate): TemplateResult | typeof nothing {
-    const lab = this.#lab;
-    const offer = suggestions(lab.view, NOTHING_TRIED, lab.loss).find(({ text }) => text === 'try.cut' || text === 'try.heal');
-    if (offer === undefined || !allows(offer.line)) return nothing;
-    return html`<button data-testid="challenge-network" @click=${() => runLine(lab, offer.line)}>${t(offer.text, offer.params)}</button>`;
+  /** Among all panels, a challenge has no actions below the cluster. */
+  #networkButtons(screen: CalmScreen, t: Translate): TemplateResult | typeof nothing {
+    if (screen.isShown || !screen.allows('cut')) return nothing;
+    return html`<button data-testid="challenge-network" @click=${() => screen.act('cut')}>${t('try.cut')}</button>
+      <button ?hidden=${this.#lab.view.cuts.length === 0} @click=${() => screen.act('heal')}>${t('try.heal')}</button>`;
   }
 
-  render(t: Translate): TemplateResult | typeof nothing {
+  render(screen: CalmScreen, t: Translate): TemplateResult | typeof nothing {
     const { guide, language } = this.#page;
     if (guide === undefined) return nothing;
     return html`<section class=${guide.kind === 'lesson' ? 'lesson' : 'panel guide'} aria-label=${t(`guide.${guide.kind}`)} id="guide">
       ${
         guide.kind === 'lesson'
           ? html`<kvraft-lesson .t=${t} .language=${language} .session=${guide} .act=${this.#actions}></kvraft-lesson>`
-          : html`<kvraft-challenge .language=${language} .session=${guide} .story=${this.#lab.story} .act=${this.#actions}>${this.#networkButton(guide.allows, t)}</kvraft-challenge>`
+          : html`<kvraft-challenge .language=${language} .session=${guide} .story=${this.#lab.story} .act=${this.#actions}>${this.#networkButtons(screen, t)}</kvraft-challenge>`
       }
     </section>`;
   }

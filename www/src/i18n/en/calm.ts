@@ -141,6 +141,8 @@ export const calm = {
   'calm.twice': '{c} asked once for {command}, and the log has it twice. On {s}, {key} is now {value}.',
   'calm.waits.crash': 'The leader will crash as soon as there is one.',
   'calm.waits.cut': 'The network will be cut as soon as there is a leader.',
+  'calm.waits.write': 'The value will be written as soon as there is a leader.',
+  'calm.refused': 'That action needs a leader with a majority. Repair the cluster first.',
   'calm.promises': 'All {all} promises hold',
   'calm.promises.broken': '{broken} of {all} promises broken',
 } as const;

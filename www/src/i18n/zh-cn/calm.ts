@@ -142,6 +142,8 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'calm.twice': '{c} 只请求了一次 {command}，日志里却有两次。现在 {s} 上的 {key} 是 {value}。',
   'calm.waits.crash': '领导者一选出来就会崩溃。',
   'calm.waits.cut': '领导者一选出来，网络就会被切断。',
+  'calm.waits.write': '领导者一选出来，就会写入这个值。',
+  'calm.refused': '这个操作需要有多数派支持的领导者，请先修复集群。',
   'calm.promises': '{all} 项保证全部成立',
   'calm.promises.broken': '{all} 项保证中有 {broken} 项被违反',
 };

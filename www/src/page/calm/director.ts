@@ -21,14 +21,19 @@ const DWELL_SURPRISE = 4000;
 const URGENT: readonly SituationName[] = ['two-leaders', 'stuck', 'stuck.leaderless', 'lost', 'candidates', 'elected', 'committed'];
 /** Real ms between readings of the values at high speed. */
 const REREAD = 480;
-/** Factors of the speed: while a value travels, while other news does, and while everybody waits for a timer. */
-const PACE = { value: 0.3, news: 0.6, waiting: 2 };
+/**
+ * Factors of the speed: while a value travels, while other news does, and while everybody waits for a timer. The timers
+ * of challenges are longer.
+ */
+const PACE = { value: 0.3, news: 0.6, waiting: 2, challenge: 4 };
+/** Virtual ms within which an election timer counts as running out by itself. */
+const SOON = 5000;
 
 export class Director {
   values = NO_VALUES;
   situation: Situation | undefined;
-  /** The action that waits for a leader. */
-  pending: Step | undefined;
+  /** The actions that wait for a leader, oldest first. */
+  pending: readonly Step[] = [];
   /** The action that waits for the whole core. */
   delayed: Step | undefined;
   /** The violation for the headline. */
@@ -41,6 +46,8 @@ export class Director {
   #told = { cause: '', at: 0 };
   #judged = '';
   #pendingAt = 0;
+  /** The number of actions when the waiting ones were dropped for lack of a majority. */
+  #refusedAt: number | undefined;
 
   constructor(lab: Lab) {
     this.#lab = lab;
@@ -51,6 +58,11 @@ export class Director {
   get isPaced(): boolean {
     const { playback, ownSpeed } = this.#lab;
     return playback.speed === ownSpeed;
+  }
+
+  /** Whether the latest action had no effect, because it needs a leader and none can be elected. */
+  get isRefused(): boolean {
+    return this.#refusedAt === this.#lab.acted && !canAgree(this.#lab.view);
   }
 
   /** Switches between that pace and a constant speed. */
@@ -103,7 +115,7 @@ export class Director {
     const lines = linesOf(step, lab);
     this.#overture = undefined;
     if (lines === undefined) {
-      this.pending = step;
+      if (!this.pending.includes(step)) this.pending = [...this.pending, step];
       this.#pendingAt = lab.timeJumpCount;
     } else runLines(lab, lines);
     lab.playback.play();
@@ -113,10 +125,26 @@ export class Director {
   /** The virtual ms that pass in `elapsed` real ms; undefined at a constant speed. */
   readonly span = (elapsed: number, fraction: number): number | undefined => {
     if (!this.isPaced) return undefined;
+    if (this.#isChallenge) return elapsed * this.#lab.playback.speed * this.#challengePace();
     if (0 < (this.#lab.story?.title.size ?? 0)) return this.scenario.span(elapsed, fraction, 1 <= this.#pace() && !this.#lab.touched);
     const played = this.#overture?.isInterrupted === false ? this.#overture.span(elapsed, fraction) : undefined;
     return played ?? elapsed * this.#lab.playback.speed * this.#pace();
   };
+
+  get #isChallenge(): boolean {
+    return this.#lab.guide?.place === 'challenge';
+  }
+
+  /**
+   * A challenge has a time limit, and some must be begun before the first timer runs out. So time hurries only after
+   * the reader has acted, and only towards an election that will come by itself.
+   */
+  #challengePace(): number {
+    const { view, touched } = this.#lab;
+    const able = view.servers.filter((each) => reachesMajority(each, view));
+    const isComing = able.every(({ role }) => role !== 'leader') && able.some(({ timerDue }) => timerDue < view.now + SOON);
+    return isComing && (touched || 0 < this.pending.length) && this.#pace() === PACE.waiting ? PACE.challenge : 1;
+  }
 
   #pace(): number {
     const { view } = this.#lab;
@@ -134,12 +162,14 @@ export class Director {
     if (this.#overture?.isInterrupted === true) this.#overture = undefined;
     this.#overture?.follow();
     this.scenario.follow();
-    if (this.pending === undefined) return;
+    const [first, ...others] = this.pending;
+    if (first === undefined) return;
+    const lines = this.#pendingAt === lab.timeJumpCount ? linesOf(first, lab) : [];
     // An action must not strike much later, after a repair or in another run.
-    const lines = this.#pendingAt === lab.timeJumpCount && canAgree(lab.view) ? linesOf(this.pending, lab) : [];
-    if (lines === undefined) return;
-    this.pending = undefined;
-    runLines(lab, lines);
+    if (lines === undefined && canAgree(lab.view)) return;
+    if (lines === undefined) this.#refusedAt = lab.acted;
+    this.pending = others;
+    runLines(lab, lines ?? []);
     lab.onchange();
   }
 
@@ -185,6 +215,8 @@ export class Director {
     if (!playing && (view.now === 0 || view.now === lab.actedAt)) return 'play';
     const isScripted = view.now < (story?.until ?? 0);
     if (isScripted && !playing) return 'play';
+    // Any other step would give the solution away, or be forbidden.
+    if (this.#isChallenge) return undefined;
     if (story?.until !== undefined && 0 < story.title.size && !isScripted && !lab.touched) return 'scenarios';
     return usual !== undefined && !isScripted && isPossible(usual, lab) ? usual : undefined;
   }

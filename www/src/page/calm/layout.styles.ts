@@ -71,7 +71,7 @@ export const layoutStyles = css`
   }
   .actions {
     display: grid;
-    grid-template-columns: repeat(4, auto);
+    grid-auto-flow: column;
     justify-content: center;
     gap: var(--gap-2);
     padding-block: var(--gap-2) var(--gap-3);
@@ -384,6 +384,7 @@ export const layoutStyles = css`
     }
     .actions {
       flex: none;
+      grid-auto-flow: row;
       grid-template-columns: 6.25rem;
       align-content: center;
     }

@@ -12,7 +12,7 @@ import { calmTexts } from './texts.ts';
 
 /** The contents that both arrangements of the page show. */
 export type Contents = Readonly<
-  Record<'cluster' | 'past' | 'logs' | 'plot' | 'inspector' | 'eventTools' | 'events' | 'judges' | 'time' | 'caption', unknown>
+  Record<'cluster' | 'past' | 'logs' | 'plot' | 'inspector' | 'eventTools' | 'events' | 'judges' | 'time' | 'caption' | 'guide', unknown>
 >;
 
 const ACTIONS = [
@@ -26,14 +26,15 @@ export function calmLayout(page: PageState, lab: Lab, screen: CalmScreen, conten
   const say = calmTexts(t);
   const { choices, director } = screen;
   const { stage, panelsLoaded } = page;
-  const isOff = (step: Step): boolean => lab.load.kind !== 'ready' || !isPossible(step, lab);
+  const isOff = (step: Step): boolean => lab.load.kind !== 'ready' || !isPossible(step, lab) || !screen.allows(step);
   // A double click is one action.
   const press = (step: Step) => (event: MouseEvent) => event.detail < 2 && screen.act(step);
   // A command from a menu or the search may have an answer that only the console shows.
   const hasAnswer = ['error', 'help'].includes(lab.transcript.entries.at(-1)?.kind ?? '');
   const isWhole = repair(lab.view) === undefined && lab.loss === 0;
   return html`<main class="calm ${stage === 'logs' && !choices.has('details') ? '' : 'tall'}">
-    <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${lab.story !== undefined} .t=${t} .act=${screen.act}></kvraft-headline>
+    ${contents.guide}
+    <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${lab.story !== undefined && page.guide === undefined} .t=${t} .act=${screen.act}></kvraft-headline>
     <section class="scene" id="cluster" aria-label=${t('ring.label')}>
       <h2 class="hidden-text">${t('ring.label')}</h2>
       <div class="picture">
@@ -41,14 +42,14 @@ export function calmLayout(page: PageState, lab: Lab, screen: CalmScreen, conten
         <button class="plain corner" data-testid="act-work" aria-pressed=${areWorking(lab.engine?.recording() ?? '')} ?hidden=${isOff('work')} @click=${press('work')}>
           ${say('step.work')}
         </button>
-        <button class="corner end" data-testid="act-repair" ?hidden=${isWhole} @click=${press('repair')}>${say('step.repair')}</button>
+        <button class="corner end" data-testid="act-repair" ?hidden=${isWhole || isOff('repair')} @click=${press('repair')}>${say('step.repair')}</button>
       </div>
       ${choices.has('signs') ? ringKey(t) : nothing}
       <div class="actions">
-        ${ACTIONS.map(
+        ${ACTIONS.filter(([step]) => screen.allows(step)).map(
           ([step, icon]) => html`<button
             data-testid="act-${step}"
-            class=${(director.delayed ?? director.pending) === step ? 'pending' : ''}
+            class=${director.delayed === step || director.pending.includes(step) ? 'pending' : ''}
             aria-pressed=${step === 'lose' ? 0 < lab.loss : nothing}
             ?disabled=${isOff(step)}
             @click=${press(step)}

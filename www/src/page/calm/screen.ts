@@ -18,6 +18,7 @@ import './headline.ts';
 import { ValuePicture } from './picture.ts';
 import { requestMarks } from './request-marks.ts';
 import { wordsOf, type Situation, type SituationName, type Step } from './situation.ts';
+import { samplesOf } from './steps.ts';
 import { calmTexts } from './texts.ts';
 import { ViewChoices } from './view-choices.ts';
 
@@ -61,9 +62,15 @@ export class CalmScreen implements ReactiveController {
     void loadStage(page.stage).then(() => lab.playback.invalidate());
   }
 
-  /** Lessons and challenges have arrangements of their own. */
+  /** Lessons have an arrangement of their own. */
   get isShown(): boolean {
-    return !this.choices.has('panels') && this.#page.guide === undefined;
+    return !this.choices.has('panels') && this.#page.guide?.kind !== 'lesson';
+  }
+
+  /** Whether a step may be offered; a challenge allows only some. */
+  allows(step: Step): boolean {
+    const { guide } = this.#page;
+    return guide?.kind !== 'challenge' || samplesOf(step, this.#lab).every(guide.allows);
   }
 
   /** Whether the reader has opened nothing besides what a first visit shows. */
@@ -157,15 +164,16 @@ export class CalmScreen implements ReactiveController {
     const lab = this.#lab;
     const { director, picture } = this;
     const situation = director.tell(moment);
-    const { violation, pending } = director;
+    const { violation } = director;
     const words = wordsOf(situation, lab.t);
     const isAlarm = violation !== undefined;
-    const said = lab.story === undefined ? undefined : lab.engine?.told().filter(({ say }) => 0 < say.size).at(-1);
+    // The sentences of a challenge are its goals, which its panel shows.
+    const said = lab.story === undefined || lab.guide !== undefined ? undefined : lab.engine?.told().filter(({ say }) => 0 < say.size).at(-1);
     const story = said === undefined ? '' : textIn(said.say, lab.language);
     // A scenario gives its own reasons.
     const reason = story === '' || isAlarm ? words.more : '';
     const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : reason;
-    const more = pending === undefined ? usual : calmTexts(lab.t)(pending === 'crash' ? 'calm.waits.crash' : 'calm.waits.cut');
+    const more = this.#aboutAction() ?? usual;
     const next = situation.next === 'diagram' && this.#page.stage !== 'logs' ? 'bug' : situation.next;
     this.#say({ title: words.title, more, story, isAlarm, why: situation.why, next, part: director.scenario.coming?.name });
     this.#mark(situation);
@@ -176,6 +184,15 @@ export class CalmScreen implements ReactiveController {
     this.#countPromises();
     return story !== '' && !isAlarm ? story : `${words.title} ${more}`;
   };
+
+  /** The reason why the latest action has had no effect, if it has not. */
+  #aboutAction(): string | undefined {
+    const { pending, isRefused } = this.director;
+    const step = pending.at(-1);
+    const say = calmTexts(this.#lab.t);
+    if (step === undefined) return isRefused ? say('calm.refused') : undefined;
+    return say(`calm.waits.${step.startsWith('write') ? 'write' : step.startsWith('cut') ? 'cut' : 'crash'}`);
+  }
 
   readonly #urgent = (moment: Moment): Narration | undefined => {
     const { t, feed } = this.#lab;

@@ -2,14 +2,15 @@
 import { teachingPartition } from '../../cluster/menu-items.ts';
 import { leaderOf } from '../../engine/frame.ts';
 import type { Lab } from '../../simulation/lab.ts';
-import { inRole } from './majority.ts';
-import type { Step } from './situation.ts';
+import { inRole, reachesMajority } from './majority.ts';
+import { canAgree, type Step } from './situation.ts';
 
 /** The commands of a step at this moment; undefined if it has to wait for a leader. */
 export function linesOf(step: Step, { view, loss, engine }: Lab): readonly string[] | undefined {
   const leader = leaderOf(view);
   const recording = engine?.recording() ?? '';
-  const client = `c${view.clients.find(({ waiting }) => !waiting)?.id ?? 1}`;
+  const idle = view.clients.find(({ waiting }) => !waiting);
+  const client = `c${idle?.id ?? 1}`;
   const written = [...recording.matchAll(/\b(?:put|append) ("(?:\\.|[^"\\])*"|\S+)/g)];
   const put = `${client} put x ${written.length + 1}`;
   const heal = view.cuts.length === 0 ? [] : ['heal'];
@@ -19,10 +20,14 @@ export function linesOf(step: Step, { view, loss, engine }: Lab): readonly strin
       return leader && [`crash ${leader.id}`];
     case 'cut':
     case 'cut-now':
-      return leader && [teachingPartition(view, leader.id)];
+      // A leader that is cut off already would get the same cut again.
+      return leader !== undefined && reachesMajority(leader, view) ? [teachingPartition(view, leader.id)] : undefined;
     case 'write':
     case 'write-now':
-      return [put];
+      // Without a majority the request is sent, so that it gets stuck.
+      if (leader === undefined) return canAgree(view) ? undefined : [put];
+      // A new client would first try the servers one by one.
+      return [idle?.number === 0 ? `${put} @${leader.id}` : put];
     case 'ask-old':
       return [`${put} @${inRole(view, 'leader').at(-1)?.id ?? 1}`];
     case 'read':
@@ -40,6 +45,13 @@ export function linesOf(step: Step, { view, loss, engine }: Lab): readonly strin
     default:
       return [];
   }
+}
+
+const SAMPLES: Partial<Record<Step, string>> = { crash: 'crash 1', write: 'put x 1', cut: 'partition 1 | 2' };
+
+/** Commands of the kinds that a step consists of, even if it has to wait. */
+export function samplesOf(step: Step, lab: Lab): readonly string[] {
+  return linesOf(step, lab) ?? [SAMPLES[step] ?? ''];
 }
 
 /** Whether all clients were told to send requests by themselves. */
