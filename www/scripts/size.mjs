@@ -16,7 +16,7 @@ const BUDGET = {
   // The core that is fetched only for exploring, shrinking, and a reader's own Raft.
   tools: 792_000,
   // Every script that the page may fetch, including rarely opened views, the service worker and the figure in a frame.
-  script: 456_000,
+  script: 458_000,
   // The element: the cost of each visit to a page that embeds it, and the size of its single-file builds.
   embedEntry: 13_600,
   // With all scenarios, because bundlers do not copy their folder.

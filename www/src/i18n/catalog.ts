@@ -11,7 +11,7 @@ export interface Catalog<English extends Texts> {
 /** A text that is missing is taken from `fallback`. */
 export function catalog<English extends Texts>(
   language: string,
-  texts: Texts<keyof English & string>,
+  texts: Partial<Texts<keyof English & string>>,
   fallback?: Catalog<English>,
 ): Catalog<English> {
   const all: Record<string, Compiled | undefined> = { ...texts };

@@ -1,11 +1,10 @@
 /** The Chinese texts that a first visit needs. */
 import { calm } from './zh-cn/calm.ts';
 import { control } from './zh-cn/control.ts';
-import { entry } from './zh-cn/entry.ts';
 import { gestures } from './zh-cn/gestures.ts';
 import { hand } from './zh-cn/hand.ts';
 import { page } from './zh-cn/page.ts';
 import { story } from './zh-cn/story.ts';
 import { until } from './zh-cn/until.ts';
 
-export const first = { ...page, ...calm, ...story, ...control, ...entry, ...hand, ...gestures, ...until };
+export const first = { ...page, ...calm, ...story, ...control, ...hand, ...gestures, ...until };

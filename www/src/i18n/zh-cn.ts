@@ -2,6 +2,7 @@
 import type { LaterKey, TextKey } from './en.ts';
 import { first } from './zh-cn-first.ts';
 import { conditions } from './zh-cn/conditions.ts';
+import { entry } from './zh-cn/entry.ts';
 import { explore } from './zh-cn/explore.ts';
 import { futures } from './zh-cn/futures.ts';
 import { reference } from './zh-cn/reference.ts';
@@ -12,6 +13,7 @@ import { why } from './zh-cn/why.ts';
 
 export const zhCN: Readonly<Record<TextKey | LaterKey, string>> = {
   ...first,
+  ...entry,
   ...explore,
   ...reference,
   ...stakes,

@@ -77,8 +77,11 @@ export async function startPage(
 /** Loads the panels after the cluster has been drawn, because it matters most; closed ones `later`, if that is given. */
 async function loadPanels(page: PageState, lab: Lab, screen: CalmScreen, later: Promise<void> | undefined): Promise<void> {
   await nextFrameDrawn();
-  // The page has a note for a part that is missing.
-  void later?.then(() => Promise.all([import('./panels.ts'), loadLanguage(page.language)])).then(screen.refill, () => undefined);
+  // The closed panels need the rest of the texts. The page has a note for a part that is missing.
+  void later
+    ?.then(() => loadLanguage(page.language))
+    .then(() => import('./panels.ts'))
+    .then(screen.refill, () => undefined);
   try {
     await Promise.all([import('./open-panels.ts'), later === undefined && import('./panels.ts')]);
   } catch (error) {

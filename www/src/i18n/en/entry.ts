@@ -1,6 +1,5 @@
 /** Texts about log entries, in the logs view and in the inspector. */
 export const entry = {
-  'ring.keys': '{count, plural, one {{count} key} other {{count} keys}} in its store',
   'logs.follow': 'Follow',
   'logs.follow.label': 'Follow the newest entry',
   'logs.jump': 'Go to',
@@ -38,7 +37,6 @@ export const entry = {
   'entry.waiting': 'The client is still waiting.',
   'entry.given-up': 'The client gave up.',
   'life.entry': 'Entry {index}',
-  'life.entry.term': 'entry {index} of term {term}',
   'life.before': 'Entry {index}, before it',
   'life.after': 'Entry {index}, after it',
   'life.gone': 'No longer in any log.',
@@ -87,12 +85,4 @@ export const entry = {
   'inspect.disk.claimed':
     '{count, plural, one {{count} write is} other {{count} writes are}} only in the disk’s cache, although the disk reports success.',
   'inspect.called': 'At',
-  'story.delivered': '{to} receives {message} from {from}.',
-  'story.sent': '{from} sends {what} to {to} ({message}).',
-  'story.dropped.lost': '{message} is lost on the way.',
-  'story.dropped.cut': '{message} is lost: the link is cut.',
-  'story.dropped.down': '{message} is lost: its receiver is down.',
-  'story.dropped.full': '{message} is lost: the link is full.',
-  'story.dropped.hand': '{message} is dropped by hand.',
-  'story.duplicated': '{message} is duplicated on the way, as {copy}.',
 } as const;

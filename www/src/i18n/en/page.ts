@@ -68,6 +68,7 @@ export const page = {
 
   'ring.label': 'The cluster',
   'ring.term': 'term {term}',
+  'ring.keys': '{count, plural, one {{count} key} other {{count} keys}} in its store',
   'ring.log': 'log {last} · commit {commit}',
   'ring.client': 'client',
   'ring.client.idle': 'idle',
@@ -121,6 +122,7 @@ export const page = {
   'logs.match': 'matchIndex',
   'logs.next': 'nextIndex',
   'logs.members': 'members',
+  'life.entry.term': 'entry {index} of term {term}',
   'logs.snapshot': 'in snapshot',
   'logs.snapshot.row': '… {first}–{last} in snapshot',
   'logs.cell.volatile': 'not on disk yet',

@@ -118,4 +118,12 @@ export const story = {
     '{s} leads. Its heartbeats, the dots, reset every timer before it runs out, so nobody else starts an election.',
   'say.gave-up': '{c} gives up: no reply came in time. The request may or may not have taken effect.',
   'say.violation': 'A property is violated: {text}',
+  'story.delivered': '{to} receives {message} from {from}.',
+  'story.sent': '{from} sends {what} to {to} ({message}).',
+  'story.dropped.lost': '{message} is lost on the way.',
+  'story.dropped.cut': '{message} is lost: the link is cut.',
+  'story.dropped.down': '{message} is lost: its receiver is down.',
+  'story.dropped.full': '{message} is lost: the link is full.',
+  'story.dropped.hand': '{message} is dropped by hand.',
+  'story.duplicated': '{message} is duplicated on the way, as {copy}.',
 } as const;

@@ -1,6 +1,5 @@
 /** 日志条目：日志视图与详情如何讲述它。 */
 export const entry = {
-  'ring.keys': '键值表中有 {count} 个键',
   'logs.follow': '跟随',
   'logs.follow.label': '跟随最新条目',
   'logs.jump': '跳到',
@@ -38,7 +37,6 @@ export const entry = {
   'entry.waiting': '客户端仍在等待。',
   'entry.given-up': '客户端已放弃。',
   'life.entry': '条目 {index}',
-  'life.entry.term': '任期 {term} 的条目 {index}',
   'life.before': '前一个，条目 {index}',
   'life.after': '后一个，条目 {index}',
   'life.gone': '它已不在任何日志中。',
@@ -84,12 +82,4 @@ export const entry = {
   'inspect.disk.more': '还有 {count} 项',
   'inspect.disk.claimed': '{count} 项写入其实只在磁盘的缓存中，虽然磁盘报告已写完。',
   'inspect.called': '时刻',
-  'story.delivered': '{to} 收到 {from} 的 {message}。',
-  'story.sent': '{from} 向 {to} 发送 {what}（{message}）。',
-  'story.dropped.lost': '{message} 在途中丢失。',
-  'story.dropped.cut': '{message} 丢失：链路已切断。',
-  'story.dropped.down': '{message} 丢失：接收者已宕机。',
-  'story.dropped.full': '{message} 丢失：链路已满。',
-  'story.dropped.hand': '{message} 被手动丢弃。',
-  'story.duplicated': '{message} 在途中被复制为 {copy}。',
 } as const;

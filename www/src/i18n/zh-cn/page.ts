@@ -69,6 +69,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
 
   'ring.label': '集群',
   'ring.term': '任期 {term}',
+  'ring.keys': '键值表中有 {count} 个键',
   'ring.log': '日志 {last} · 提交 {commit}',
   'ring.client': '客户端',
   'ring.client.idle': '空闲',
@@ -122,6 +123,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'logs.match': 'matchIndex',
   'logs.next': 'nextIndex',
   'logs.members': '成员变更',
+  'life.entry.term': '任期 {term} 的条目 {index}',
   'logs.snapshot': '在快照中',
   'logs.snapshot.row': '… {first}–{last} 在快照中',
   'logs.cell.volatile': '尚未落盘',

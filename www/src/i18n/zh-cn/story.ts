@@ -112,4 +112,12 @@ export const story: Readonly<Record<keyof typeof english, string>> = {
   'say.quiet': '{s} 是领导者。它的心跳（小圆点）总在选举定时器走完之前重置它们，所以没有别的服务器发起选举。',
   'say.gave-up': '{c} 放弃等待：没有及时收到回复。该请求可能已执行，也可能没有。',
   'say.violation': '违反一条性质：{text}',
+  'story.delivered': '{to} 收到 {from} 的 {message}。',
+  'story.sent': '{from} 向 {to} 发送 {what}（{message}）。',
+  'story.dropped.lost': '{message} 在途中丢失。',
+  'story.dropped.cut': '{message} 丢失：链路已切断。',
+  'story.dropped.down': '{message} 丢失：接收者已宕机。',
+  'story.dropped.full': '{message} 丢失：链路已满。',
+  'story.dropped.hand': '{message} 被手动丢弃。',
+  'story.duplicated': '{message} 在途中被复制为 {copy}。',
 };
