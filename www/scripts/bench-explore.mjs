@@ -1,9 +1,10 @@
 // node www/scripts/bench-explore.mjs [--against=OTHER] [--command=PROGRAM] [--rounds=5] [--seeds=0..1000]
 // Measures `kvraft-lab explore` and `kvraft-lab lab 3A`: medians of processor time and of real time. Without --command
-// it builds the command first. With --against, another build runs in turn with it and must give the same results.
-import { deepStrictEqual } from 'node:assert';
+// it builds the command first. With --against, another build runs in turn with it. Seeds of other versions may have
+// other faults, so explorations are compared by their events a second.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 
 import { options, root, run, say } from './run.mjs';
 
@@ -20,16 +21,21 @@ const programs = [command ?? join(root, 'target', 'release', 'kvraft-lab'), ...(
 
 for (const line of LINES) {
   const pairs = Array.from({ length: Number(rounds) }, () => programs.map((program) => measure(program, line)));
-  const { results } = pairs[0][0];
-  for (const one of pairs.flat()) deepStrictEqual(one.results, results);
   const median = (value) => pairs.map(value).sort((a, b) => a - b)[pairs.length >> 1];
   say(`kvraft-lab ${line}`);
   for (const [at, program] of programs.entries()) {
     const [processor, real] = [median((pair) => pair[at].processor), median((pair) => pair[at].real)];
-    const rate = 'events' in results[0] ? ` (${(results[0].events / processor / 1e6).toFixed(1)} million events a second)` : '';
+    const { events } = pairs[0][at].results[0];
+    const rate = events === undefined ? '' : ` (${(events / processor / 1e6).toFixed(1)} million events a second)`;
     say(`  ${processor.toFixed(2)} s of processor time${rate}, ${real.toFixed(2)} s of real time: ${program}`);
   }
-  if (against !== undefined) say(`  ${median(([ours, other]) => other.processor / ours.processor).toFixed(2)} times as fast`);
+  if (against === undefined) continue;
+  const isSame = pairs.every(([ours, other]) => isDeepStrictEqual(ours.results, other.results));
+  say(`  ${median(([ours, other]) => speedOf(ours) / speedOf(other)).toFixed(2)} times as fast, with ${isSame ? 'the same' : 'other'} results`);
+}
+
+function speedOf({ results, processor }) {
+  return (results[0].events ?? 1) / processor;
 }
 
 /** Node cannot tell the processor time of a child, but the shell can. */
