@@ -46,6 +46,9 @@ const REFRESH_FLYING: RefreshIntervals = { clock: 250, lists: 250, spent: 8 };
  */
 const REFRESH_RACING: RefreshIntervals = { clock: 250, lists: 480, spent: 0 };
 const RACING_FROM = 4;
+/** Near top speed every update shows another minute. Each one leaves up to 2 MB of garbage from layout and painting. */
+const REFRESH_TOP: RefreshIntervals = { clock: 500, lists: 980, spent: 0 };
+const TOP_FROM = 40;
 /** Real ms between updates of the judges' counts while nothing else about them changes. */
 const COUNTED = 500;
 /** Screen readers get at most one sentence in this many real ms. */
@@ -460,6 +463,6 @@ export class Presenter {
 }
 
 function intervalsAt(speed: number): RefreshIntervals {
-  if (RACING_FROM <= speed) return REFRESH_RACING;
+  if (RACING_FROM <= speed) return TOP_FROM <= speed ? REFRESH_TOP : REFRESH_RACING;
   return FLOWS_FROM <= speed ? REFRESH_FLYING : REFRESH;
 }
