@@ -30,6 +30,12 @@ for (const [width, height, lang] of [
   });
 }
 
+test('a write that had to wait for the leader is the one action that its challenge allows', async ({ lab, page }) => {
+  await lab.open('?challenge=first-write&lang=en&speed=1&at=0');
+  await page.getByTestId('act-write').click();
+  await expect(page.getByTestId('solved')).toContainText('Actions: 1.', { timeout: 30_000 });
+});
+
 test('a challenge keeps its progress when the reader changes the view', async ({ lab, page }) => {
   await lab.open('?challenge=two-leaders&lang=en&speed=1');
   const reached = page.getByTestId('goals').locator('[data-reached=true]');

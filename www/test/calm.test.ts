@@ -190,6 +190,12 @@ test('two candidates are both named before one wins', async () => {
   expect(titles.slice(-2)).toEqual(['S1, S5 compete for votes.', 'S5 is the leader.']);
 });
 
+test('candidates of different terms are named in the order of their ids', async () => {
+  const { titles, at } = await directed();
+  at(10, 'timeout 2', 'timeout 3', 'timeout 3');
+  expect(titles.at(-1)).toBe('S2, S3 compete for votes.');
+});
+
 test('busy clients can be switched on and off, with words for every moment', async () => {
   const { lab, director, watch } = await directed();
   for (const step of ['work', 'lose', 'cut', 'crash', 'repair'] as const) {

@@ -111,7 +111,7 @@ function leaderless({ view, events }: Facts, t: Translate): Situation | undefine
   if (!canAgree(view)) return { name: 'no-majority', why: 'partitioned.no-majority', next: repair(view) };
   const leader = leaderOf(view);
   if (leader !== undefined && reachesMajority(leader, view)) return undefined;
-  const candidates = inRole(view, 'candidate').filter((each) => reachesMajority(each, view));
+  const candidates = view.servers.filter((each) => each.role === 'candidate' && reachesMajority(each, view));
   if (0 < candidates.length) {
     const s = candidates.map(({ id }) => `S${id}`).join(t('list.comma'));
     return { name: candidates.length === 1 ? 'candidate' : 'candidates', params: { s }, why: 'election-started' };
