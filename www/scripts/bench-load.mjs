@@ -1,7 +1,7 @@
 // node www/scripts/bench-load.mjs [--peer=FOLDER] [--drawn=SELECTOR] [--loads=9]
 // Measures first visits of the built page, in turns with another page if its folder is given. A page counts as drawn
 // in the first frame after five servers are in its document; `--drawn` finds those of the other page. Our first
-// paint is a still picture of the cluster; it does not count as drawn.
+// paint shows the cluster with running timers, but it takes no input yet, so it does not count as drawn.
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';

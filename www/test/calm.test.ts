@@ -99,6 +99,15 @@ test('a first write waits for the leader and goes straight to it, and no waiting
   expect(lab.engine?.recording().match(/put|crash|partition/g)).toEqual(['put', 'crash', 'partition']);
 });
 
+test('a next step that waits is not offered again', async () => {
+  const { director, watch, at } = await directed();
+  at(300, 'crash leader');
+  expect(director.situation?.next).toBe('write-now');
+  director.act('write-now');
+  watch(0.2);
+  expect([director.pending, director.situation?.next]).toEqual([['write-now'], undefined]);
+});
+
 test('a second cut waits for the new leader, and an action that can never happen is refused', async () => {
   const { lab, director, watch, at } = await directed();
   at(300);

@@ -197,7 +197,7 @@ export class Director {
     const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss }, t);
     const fresh = this.#overture?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing) };
     const shown = this.situation;
-    const cause = `${judged} ${acted} ${language} ${this.#overture === undefined} ${playing} ${this.scenario.coming?.name}`;
+    const cause = `${judged} ${acted} ${language} ${this.#overture === undefined} ${playing} ${this.scenario.coming?.name} ${this.pending.length}`;
     const dwell = shown?.name === 'two-leaders' ? DWELL_SURPRISE : DWELL;
     const isSame = fresh.name === shown?.name;
     const isUrgent = isSame ? this.isPaced : dwell === DWELL && URGENT.includes(fresh.name) && lab.playback.speed < FLOWS_FROM;
@@ -215,8 +215,8 @@ export class Director {
     if (!playing && (view.now === 0 || view.now === lab.actedAt)) return 'play';
     const isScripted = view.now < (story?.until ?? 0);
     if (isScripted && !playing) return 'play';
-    // Any other step would give the solution away, or be forbidden.
-    if (this.#isChallenge) return undefined;
+    // In a challenge any other step would give the solution away, or be forbidden.
+    if (this.#isChallenge || 0 < this.pending.length) return undefined;
     if (story?.until !== undefined && 0 < story.title.size && !isScripted && !lab.touched) return 'scenarios';
     return usual !== undefined && !isScripted && isPossible(usual, lab) ? usual : undefined;
   }
