@@ -93,7 +93,7 @@ test('the run continues where the first picture is, instead of starting again', 
     return app?.time;
   });
   release();
-  // A busy machine may need a second frame for it; from the start it would take a hundred.
+  // From the start, one frame would advance by at most nine ticks.
   expect(await first).toBeGreaterThan(30);
 });
 
