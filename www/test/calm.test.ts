@@ -102,6 +102,7 @@ test('a first write waits for the leader and goes straight to it, and no waiting
 test('a next step that waits is not offered again', async () => {
   const { director, watch, at } = await directed();
   at(300, 'crash leader');
+  watch(0.2);
   expect(director.situation?.next).toBe('write-now');
   director.act('write-now');
   watch(0.2);
