@@ -240,7 +240,9 @@ for (const view of [FIRST, VIEWS.find(({ size, lang }) => size === 'phone' && la
     for (const font of ['serif', "'DejaVu Serif'", 'Arial, Liberation Sans']) {
       await rule(page, 'kvraft-app', `:host { --font: ${font} !important }`);
       // A font may move an icon by a pixel, and the colour of an icon is that of a single pixel.
-      expect([font, differences(await lookOf(page), readGolden(nameOf(view)), SIGN)]).toEqual([font, []]);
+      const found = differences(await lookOf(page), readGolden(nameOf(view)), SIGN);
+      // The time line takes the room that the words beside it leave.
+      expect([font, found.filter((each) => !/^kvraft-scrubber svg \d+ is \d/.test(each))]).toEqual([font, []]);
     }
   });
 }
