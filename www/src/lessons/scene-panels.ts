@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { leaderOf, serversOf } from '../engine/frame.ts';
 import { breachText } from '../narration/violation-text.ts';
-import { rowOf } from '../simulation/entry-fate.ts';
+import { isCommittedIn } from '../simulation/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { own } from './learn-texts.ts';
 import { brief, entryAt, isDim, type Scene } from './scene.ts';
@@ -76,7 +76,7 @@ function cell({ session, shot, phase }: Scene, server: ServerView, index: number
   const { block, picked, panels } = session;
   const [s, { term }] = [`S${server.id}`, entry];
   // A crashed server knows nothing, but its entries stay committed.
-  const isCommitted = server.status === 'crashed' ? rowOf(shot.logs, index).settled?.term === term : index <= server.commit_index;
+  const isCommitted = server.status === 'crashed' ? isCommittedIn(shot.logs, { index, term }) : index <= server.commit_index;
   const command = hasCommands ? brief(entry.text) : '';
   const label = `${own.say('logs.entry', { s, index, term })} ${command}, ${own.say(isCommitted ? 'logs.committed' : 'logs.open')}`;
   const text = hasCommands ? html`${panels.has('terms') ? html`<small>${term}</small>` : nothing}${command}` : term;

@@ -57,6 +57,11 @@ export function entryAt(log: LogView, index: number, from: number): EntryView | 
   return log.entries[index - Math.max(from, log.first_index)];
 }
 
+/** Whether an entry is committed, even if its server does not know. */
+export function isCommittedIn(logs: LogsView, { index, term }: EntryRef): boolean {
+  return rowOf(logs, index).settled?.term === term;
+}
+
 export function rowOf(logs: LogsView, index: number): Row {
   const entries = logs.servers.map((log) => entryAt(log, index, logs.from));
   let settled: EntryView | undefined;

@@ -136,8 +136,8 @@ export class Director {
   }
 
   /**
-   * A challenge has a time limit, and some must be begun before the first timer runs out. So time hurries only after
-   * the reader has acted, and only towards an election that will come by itself.
+   * A challenge has a time limit, which must not pass while the reader thinks. So time hurries only after the reader
+   * has acted, and only towards an election that will come by itself.
    */
   #challengePace(): number {
     const { view, touched } = this.#lab;

@@ -1,7 +1,7 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
 import type { Engine, LogsView, ServerView } from '../../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../../engine/frame.ts';
-import { rowOf, type EntryView } from '../../simulation/entry-fate.ts';
+import { isCommittedIn, type EntryView } from '../../simulation/entry-fate.ts';
 
 /** The number of latest log indexes that are read. */
 const WINDOW = 16;
@@ -72,9 +72,8 @@ export function entryAt({ logs }: Values, server: number, index: number): Entry 
   return logs[server - 1]?.find((entry) => entry.index === index);
 }
 
-/** Whether an entry is committed, even if its server does not know. */
-export function isCommitted({ window }: Values, { index, term }: Entry): boolean {
-  return rowOf(window, index).settled?.term === term;
+export function isCommitted({ window }: Values, entry: Entry): boolean {
+  return isCommittedIn(window, entry);
 }
 
 /** A server's latest write after one index, up to and including another. */
