@@ -234,15 +234,21 @@ for (const [what, host, css, culprit] of [
   });
 }
 
+/** The time line is as wide as the words beside it allow. Its place, height and colour still count. */
+function withoutLineWidth(look: Look): Look {
+  const name = 'kvraft-scrubber svg 1';
+  const line = look[name];
+  return line === undefined ? look : { ...look, [name]: [line[0], line[1], SIGN, line[3], line[4]] };
+}
+
 for (const view of [FIRST, VIEWS.find(({ size, lang }) => size === 'phone' && lang === 'en')!]) {
   test(`other fonts change nothing: ${nameOf(view)}`, async ({ lab, page }) => {
     await show(lab, page, view);
     for (const font of ['serif', "'DejaVu Serif'", 'Arial, Liberation Sans']) {
       await rule(page, 'kvraft-app', `:host { --font: ${font} !important }`);
       // A font may move an icon by a pixel, and the colour of an icon is that of a single pixel.
-      const found = differences(await lookOf(page), readGolden(nameOf(view)), SIGN);
-      // The time line takes the room that the words beside it leave.
-      expect([font, found.filter((each) => !/^kvraft-scrubber svg \d+ is \d/.test(each))]).toEqual([font, []]);
+      const [look, golden] = [withoutLineWidth(await lookOf(page)), withoutLineWidth(readGolden(nameOf(view)))];
+      expect([font, differences(look, golden, SIGN)]).toEqual([font, []]);
     }
   });
 }

@@ -2,6 +2,7 @@
 // Measures `kvraft-lab explore` and `kvraft-lab lab 3A`: medians of processor time and of real time. Without --command
 // it builds the command first. With --against, another build runs in turn with it. Seeds of other versions may have
 // other faults, so explorations are compared by their events a second.
+import { deepStrictEqual } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -25,12 +26,14 @@ for (const line of LINES) {
   say(`kvraft-lab ${line}`);
   for (const [at, program] of programs.entries()) {
     const [processor, real] = [median((pair) => pair[at].processor), median((pair) => pair[at].real)];
-    const { events } = pairs[0][at].results[0];
+    const { results } = pairs[0][at];
+    for (const pair of pairs) deepStrictEqual(pair[at].results, results);
+    const { events } = results[0];
     const rate = events === undefined ? '' : ` (${(events / processor / 1e6).toFixed(1)} million events a second)`;
     say(`  ${processor.toFixed(2)} s of processor time${rate}, ${real.toFixed(2)} s of real time: ${program}`);
   }
   if (against === undefined) continue;
-  const isSame = pairs.every(([ours, other]) => isDeepStrictEqual(ours.results, other.results));
+  const isSame = isDeepStrictEqual(pairs[0][0].results, pairs[0][1].results);
   say(`  ${median(([ours, other]) => speedOf(ours) / speedOf(other)).toFixed(2)} times as fast, with ${isSame ? 'the same' : 'other'} results`);
 }
 

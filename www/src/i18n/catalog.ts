@@ -8,7 +8,13 @@ export interface Catalog<English extends Texts> {
   add(texts: Texts): void;
 }
 
-/** A text that is missing is taken from `fallback`. */
+/** A text that is missing is taken from `fallback`. Without one, none may be missing. */
+export function catalog<English extends Texts>(language: string, texts: Texts<keyof English & string>): Catalog<English>;
+export function catalog<English extends Texts>(
+  language: string,
+  texts: Partial<Texts<keyof English & string>>,
+  fallback: Catalog<English>,
+): Catalog<English>;
 export function catalog<English extends Texts>(
   language: string,
   texts: Partial<Texts<keyof English & string>>,
