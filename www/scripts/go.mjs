@@ -6,9 +6,10 @@ import { delimiter, join } from 'node:path';
 import { installPackages } from './apt.mjs';
 import { ending } from './outcome.mjs';
 import { pythonOf } from './python.mjs';
-import { must, root, run, which, www } from './run.mjs';
+import { must, root, run, which } from './run.mjs';
 import { joinTap } from './tap.mjs';
 
+const sources = join(root, 'core', 'cli', 'tap');
 const tests = join(root, 'tests', 'tap');
 
 function once(make) {
@@ -57,11 +58,11 @@ export async function testTap() {
   if (missing.length > 0) await installPackages(missing.map(([, name]) => name), 'The examples of tracing locks need g++ and a JDK.');
   const { source, program } = await builtTap();
   const env = { ...(await goEnv()), KVRAFT_TAP: program, KVRAFT_TAP_SOURCE: source, KVRAFT_LAB: process.env.KVRAFT_LAB ?? (await builtCommand()) };
-  const files = (await must('git', ['ls-files', 'www/*.go', 'tests/tap/*.go'])).trim().split('\n');
+  const files = (await must('git', ['ls-files', 'core/cli/tap/*.go', 'www/*.go', 'tests/tap/*.go'])).trim().split('\n');
   const format = await run('gofmt', ['-d', ...files], { env });
   const results = [{ ...format, ok: format.ok && format.output === '' }];
-  for (const cwd of [join(www, 'tap'), join(tests, 'lab'), tests]) results.push(await run('go', ['vet', './...'], { cwd, env }));
-  for (const cwd of [join(www, 'tap'), tests]) results.push(await run('go', ['test', '-v', '-count=1', '-timeout=30m', './...'], { cwd, env }));
+  for (const cwd of [sources, join(tests, 'lab'), tests]) results.push(await run('go', ['vet', './...'], { cwd, env }));
+  for (const cwd of [sources, tests]) results.push(await run('go', ['test', '-v', '-count=1', '-timeout=30m', './...'], { cwd, env }));
   const output = results.map((result) => result.output).join('');
   const named = (verdict) => [...output.matchAll(new RegExp(`^ {0,4}--- ${verdict}: (\\S+)`, 'gm'))].map(([, name]) => name);
   const failures = named('FAIL').map((name) => ending(name, output.split(`=== RUN   ${name}\n`)[1]?.split(/^(?:===|---) /m)[0] ?? ''));

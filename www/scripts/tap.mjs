@@ -1,10 +1,10 @@
 // node www/scripts/tap.mjs > kvraft-tap.go
-// Joins the sources in www/tap into the one file that a student downloads. Every build of the page has it.
+// Joins the sources in core/cli/tap into the one file that a student downloads. Every build of the page has it.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const folder = fileURLToPath(new URL('../tap/', import.meta.url));
+const folder = fileURLToPath(new URL('../../core/cli/tap/', import.meta.url));
 const NAME = 'kvraft-tap.go';
 
 function sourcesIn(place) {
