@@ -1,15 +1,13 @@
 //! `kvraft-lab check`: checks whether client histories are linearizable, whether a traced Raft
 //! keeps its promises, or whether recordings solve a challenge.
 
-use super::review;
-use kvraft_core::check::linearizability::{
-    Call, Counterexample, Culprit, Judged, Judgement, MissingKey, Outcome, Point, judge_calls_with,
-};
+use super::{history, review};
+use kvraft_core::check::linearizability::{Judgement, MissingKey};
 use kvraft_core::document::{self, Document};
 use kvraft_core::encoding::Decoder;
 use kvraft_core::evidence::{self, Evidence, ReadError};
-use kvraft_core::history::{History, Limits, LineError, Reader, Wrong, answer_value};
-use serde_json::{Map, Value, json};
+use kvraft_core::history::{History, Limits, LineError, Reader, Wrong};
+use serde_json::json;
 use std::fs::File;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -144,17 +142,16 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
             (review::exit_code(&evidence, &reviews), text)
         }
         Ok(Content::History(history)) => {
-            let missing = arguments.missing_key.into();
-            let judged = judge_calls_with(&history.calls, arguments.budget, missing);
+            let judged = history::judge(&history, arguments.budget, arguments.missing_key.into());
             let code = match &judged.judgement {
                 Judgement::Linearizable(_) => YES,
                 Judgement::Illegal(_) => NO,
                 Judgement::Unknown { .. } => RAN_OUT,
             };
             let text = if arguments.json {
-                in_json(&name, &history, &judged).to_string()
+                history::in_json(&name, &history, &judged).to_string()
             } else {
-                format!("{name}: {}", in_words(&history, &judged))
+                format!("{name}: {}", history::in_words(&history, &judged))
             };
             (code, text)
         }
@@ -207,106 +204,4 @@ fn read(file: &Path) -> Result<Content, Failure> {
         piece = next()?;
     }
     Ok(Content::History(reader.end()?))
-}
-
-fn in_words(history: &History, judged: &Judged) -> String {
-    let supposed = if judged.missing_reads_empty { "; a missing key reads as \"\"" } else { "" };
-    match &judged.judgement {
-        Judgement::Linearizable(_) => {
-            format!("linearizable ({} operations{supposed})", history.calls.len())
-        }
-        Judgement::Unknown { key, steps } => {
-            format!("unknown: the budget ran out at key {key:?} after {steps} steps")
-        }
-        Judgement::Illegal(example) => {
-            let Counterexample { key, stuck, prefix, culprits, is_minimal } = &**example;
-            let (count, line) = (prefix.len(), history.lines[*stuck]);
-            let set = if *is_minimal {
-                "these contradict each other, whatever the others do"
-            } else {
-                "among these is a contradiction (the budget did not suffice to find the least)"
-            };
-            let words = format!(
-                "NOT linearizable: the operations on key {key:?}{supposed}\n  {count} of them can be ordered, \
-                 up to the return of the one called on line {line}\n  {set}:\n"
-            );
-            let shown: Vec<String> = culprits.iter().map(|one| culprit(history, one)).collect();
-            words + &shown.join("\n")
-        }
-    }
-}
-
-/// One culprit, as a line of the output.
-fn culprit(history: &History, Culprit { operation, could_have_seen }: &Culprit) -> String {
-    let Call { process, command, call, returned, outcome } = &history.calls[*operation];
-    let end = returned.map_or("…".to_owned(), |returned| returned.to_string());
-    let saw = match outcome {
-        Outcome::Answered(answer) => answer.to_string(),
-        Outcome::Refused => "refused".to_owned(),
-        Outcome::Unknown => "no answer".to_owned(),
-    };
-    let others: Vec<String> = could_have_seen.iter().map(ToString::to_string).collect();
-    let others = if others.is_empty() {
-        String::new()
-    } else {
-        format!("; could have been {}", others.join(", "))
-    };
-    let line = history.lines[*operation];
-    format!("    line {line}: process {process}, {call} to {end}: {command} → {saw}{others}")
-}
-
-fn in_json(name: &str, history: &History, judged: &Judged) -> Value {
-    let mut object = Map::new();
-    object.insert("file".to_owned(), name.into());
-    object.insert("operations".to_owned(), history.calls.len().into());
-    let mut put = |name: &str, value: Value| object.insert(name.to_owned(), value);
-    if judged.missing_reads_empty {
-        put("missingKeyReads", "".into());
-    }
-    match &judged.judgement {
-        Judgement::Linearizable(points) => {
-            put("verdict", "linearizable".into());
-            put("points", all(points, |point| point_in_json(history, point)));
-        }
-        Judgement::Unknown { key, steps } => {
-            put("verdict", "unknown".into());
-            put("key", (**key).into());
-            put("steps", (*steps).into());
-        }
-        Judgement::Illegal(example) => {
-            put("verdict", "illegal".into());
-            put("key", (*example.key).into());
-            put("stuckAtLine", history.lines[example.stuck].into());
-            put("minimal", example.is_minimal.into());
-            put("prefix", all(&example.prefix, |point| point_in_json(history, point)));
-            put("culprits", all(&example.culprits, |one| culprit_in_json(history, one)));
-        }
-    }
-    Value::Object(object)
-}
-
-fn all<T>(items: &[T], value: impl Fn(&T) -> Value) -> Value {
-    Value::Array(items.iter().map(value).collect())
-}
-
-fn point_in_json(history: &History, point: &Point) -> Value {
-    json!({ "line": history.lines[point.operation], "at": point.at })
-}
-
-fn culprit_in_json(history: &History, Culprit { operation, could_have_seen }: &Culprit) -> Value {
-    let Call { process, command, call, returned, outcome } = &history.calls[*operation];
-    let saw = match outcome {
-        Outcome::Answered(answer) => answer_value(answer),
-        Outcome::Refused => "refused".into(),
-        Outcome::Unknown => Value::Null,
-    };
-    json!({
-        "line": history.lines[*operation],
-        "client": process,
-        "call": call,
-        "return": returned,
-        "operation": command.to_string(),
-        "saw": saw,
-        "couldHaveSeen": all(could_have_seen, answer_value),
-    })
 }

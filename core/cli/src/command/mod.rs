@@ -6,6 +6,7 @@ mod digest;
 mod exhaust;
 mod explore;
 mod gallery;
+mod history;
 mod lab;
 mod merge;
 mod node;
