@@ -6,3 +6,4 @@ mod installed;
 mod others;
 #[cfg(unix)]
 mod recipes;
+mod terminal;

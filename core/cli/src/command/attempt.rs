@@ -1,7 +1,7 @@
 //! `kvraft-lab check --challenge`: checks whether a recording solves a challenge.
 
 use super::run::open;
-use super::{say, unreadable};
+use super::{complain, say, unreadable};
 use crate::challenges;
 use kvraft_core::challenge::{Attempt, judge};
 use kvraft_core::encoding::decode;
@@ -31,7 +31,7 @@ pub fn run(which: &str, files: &[PathBuf], as_json: bool) -> ExitCode {
         match code {
             _ if as_json => say(&value.to_string()),
             // The text begins with the name of the file.
-            UNREADABLE => eprintln!("{text}"),
+            UNREADABLE => complain(&text),
             _ => say(&format!("{name}: {text}")),
         }
     }

@@ -1,7 +1,7 @@
 //! `kvraft-lab check`: checks whether client histories are linearizable, whether a traced Raft
 //! keeps its promises, or whether recordings solve a challenge.
 
-use super::{history, review};
+use super::{complain, history, review, say_lines};
 use kvraft_core::check::linearizability::{Judgement, MissingKey};
 use kvraft_core::document::{self, Document};
 use kvraft_core::encoding::Decoder;
@@ -9,7 +9,7 @@ use kvraft_core::evidence::{self, Evidence, ReadError};
 use kvraft_core::history::{History, Limits, LineError, Reader, Wrong};
 use serde_json::json;
 use std::fs::File;
-use std::io::{self, Read, Write};
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -85,16 +85,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     }
     let mut codes = Vec::new();
     for file in &arguments.files {
-        let (code, text) = judge(file, arguments);
+        let (code, lines) = judge(file, arguments);
         codes.push(code);
-        let written = if code == UNREADABLE && !arguments.json {
-            writeln!(io::stderr(), "{text}")
+        if code == UNREADABLE && !arguments.json {
+            complain(&lines.concat());
         } else {
-            writeln!(io::stdout(), "{text}")
-        };
-        if written.is_err() {
-            // The reader of the output has closed it.
-            break;
+            say_lines(lines);
         }
     }
     // The exit code is that of the worst result: first a file that cannot be read, then a history
@@ -129,15 +125,19 @@ impl From<ReadError> for Failure {
 }
 
 /// The exit code and the output for one file.
-fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
+fn judge(file: &Path, arguments: &Arguments) -> (u8, Vec<String>) {
     let name = file.display().to_string();
+    let named = |mut lines: Vec<String>| {
+        lines[0].insert_str(0, &format!("{name}: "));
+        lines
+    };
     match read(file) {
         Ok(Content::Evidence(evidence)) => {
             let reviews = review::reviews(&evidence);
             let text = if arguments.json {
-                review::in_json(&name, &evidence, &reviews).to_string()
+                vec![review::in_json(&name, &evidence, &reviews).to_string()]
             } else {
-                format!("{name}: {}", review::in_words(&evidence, &reviews))
+                named(review::in_words(&evidence, &reviews))
             };
             (review::exit_code(&evidence, &reviews), text)
         }
@@ -149,9 +149,9 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
                 Judgement::Unknown { .. } => RAN_OUT,
             };
             let text = if arguments.json {
-                history::in_json(&name, &history, &judged).to_string()
+                vec![history::in_json(&name, &history, &judged).to_string()]
             } else {
-                format!("{name}: {}", history::in_words(&history, &judged))
+                named(history::in_words(&history, &judged))
             };
             (code, text)
         }
@@ -160,7 +160,7 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
             let value =
                 json!({ "file": name, "verdict": "unknown", "line": line, "reason": words });
             let text = format!("{name}: unknown: {words}");
-            (RAN_OUT, if arguments.json { value.to_string() } else { text })
+            (RAN_OUT, vec![if arguments.json { value.to_string() } else { text }])
         }
         Err(failure) => {
             let (line, words) = match failure {
@@ -169,10 +169,10 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, String) {
             };
             if arguments.json {
                 let value = json!({ "file": name, "error": words, "line": line });
-                return (UNREADABLE, value.to_string());
+                return (UNREADABLE, vec![value.to_string()]);
             }
             let line = line.map_or(String::new(), |line| format!("{line}:"));
-            (UNREADABLE, format!("{name}:{line} {words}"))
+            (UNREADABLE, vec![format!("{name}:{line} {words}")])
         }
     }
 }

@@ -1,7 +1,7 @@
 //! `kvraft-lab exhaust`: every state that a small cluster can reach.
 
 use super::run::{open, save};
-use super::{FOUND, UNREADABLE, USAGE, say, unreadable};
+use super::{FOUND, UNREADABLE, USAGE, complain, say, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_core::check::Property;
 use kvraft_core::console;
@@ -205,7 +205,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let scope = match scope(arguments) {
         Ok(scope) => scope,
         Err((code, error)) => {
-            eprintln!("{error}");
+            complain(&error);
             return ExitCode::from(code);
         }
     };
@@ -220,12 +220,11 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let limits = Limits { states: arguments.states, seconds: arguments.seconds, start, stop };
     let why = go(&mut search, jobs, &limits);
     let elapsed = start.elapsed();
-    let shown = if arguments.json {
-        to_json(&search, why, elapsed).to_string()
+    if arguments.json {
+        say(&to_json(&search, why, elapsed).to_string());
     } else {
-        to_text(&search, why, elapsed)
-    };
-    say(&shown);
+        say_lines(in_words(&search, why, elapsed));
+    }
     if let (Some(finding), Some(path)) = (search.finding(), &arguments.out)
         && let Err(error) = save(path, &finding.scenario(search.scope()))
     {
@@ -358,7 +357,7 @@ fn to_json(search: &Search, why: Option<&str>, elapsed: Duration) -> Value {
     })
 }
 
-fn to_text(search: &Search, why: Option<&str>, elapsed: Duration) -> String {
+fn in_words(search: &Search, why: Option<&str>, elapsed: Duration) -> Vec<String> {
     let mut lines = Vec::new();
     if let Some(Finding { property, sentence, steps }) = search.finding() {
         let told = (1..).zip(steps);
@@ -384,5 +383,5 @@ fn to_text(search: &Search, why: Option<&str>, elapsed: Duration) -> String {
         cuts.log,
         cuts.messages,
     ));
-    lines.join("\n")
+    lines
 }

@@ -1,7 +1,7 @@
 //! `kvraft-lab explore`: random clusters with random faults, on all cores.
 
 use super::results::Results;
-use super::{FOUND, say, unreadable};
+use super::{FOUND, complain, say, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_core::nemesis::{Finding, Kind, Nemesis, Outcome};
 use kvraft_core::raft::BugSet;
@@ -137,8 +137,11 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     });
     let _ = panic::take_hook();
     let results = exploration.results();
-    let shown = if arguments.json { results.to_json().to_string() } else { results.to_text() };
-    say(&shown);
+    if arguments.json {
+        say(&results.to_json().to_string());
+    } else {
+        say_lines(results.in_words());
+    }
     if let Err(error) = out.map_or(Ok(()), |path| write(path, &results)) {
         return unreadable(&error);
     }
@@ -195,7 +198,7 @@ impl Exploration {
                 // The disk may have room again next time, so the run continues and keeps its
                 // results.
                 if let Err(error) = write(path, &results) {
-                    bar.suspend(|| eprintln!("{error}; the search goes on"));
+                    bar.suspend(|| complain(&format!("{error}; the search goes on")));
                 }
                 written = Instant::now();
             }

@@ -1,6 +1,6 @@
 //! `kvraft-lab gallery`: the scenarios included in the command.
 
-use super::{say, unreadable};
+use super::{say, say_verbatim, unreadable};
 use crate::gallery::{ALL, text_of};
 use serde_json::{Value, json};
 use std::process::ExitCode;
@@ -29,7 +29,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
                 "{name}: the gallery has no scenario of this name; {instead}"
             ));
         };
-        say(text.trim_end());
+        say_verbatim(text);
         return ExitCode::SUCCESS;
     }
     let stories = ALL.iter().map(|(name, text)| (*name, title(text)));

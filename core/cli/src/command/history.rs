@@ -12,14 +12,14 @@ pub fn judge(history: &History, budget: u64, missing: MissingKey) -> Judged {
 }
 
 /// The verdict, and for a history that is not linearizable the operations that show it.
-pub fn in_words(history: &History, judged: &Judged) -> String {
+pub fn in_words(history: &History, judged: &Judged) -> Vec<String> {
     let supposed = if judged.missing_reads_empty { "; a missing key reads as \"\"" } else { "" };
     match &judged.judgement {
         Judgement::Linearizable(_) => {
-            format!("linearizable ({} operations{supposed})", history.calls.len())
+            vec![format!("linearizable ({} operations{supposed})", history.calls.len())]
         }
         Judgement::Unknown { key, steps } => {
-            format!("unknown: the budget ran out at key {key:?} after {steps} steps")
+            vec![format!("unknown: the budget ran out at key {key:?} after {steps} steps")]
         }
         Judgement::Illegal(example) => {
             let Counterexample { key, stuck, prefix, culprits, is_minimal } = &**example;
@@ -29,12 +29,16 @@ pub fn in_words(history: &History, judged: &Judged) -> String {
             } else {
                 "among these is a contradiction (the budget did not suffice to find the least)"
             };
-            let words = format!(
-                "NOT linearizable: the operations on key {key:?}{supposed}\n  {count} of them can be ordered, \
-                 up to the return of the one called on line {line}\n  {set}:\n"
-            );
-            let shown: Vec<String> = culprits.iter().map(|one| culprit(history, one)).collect();
-            words + &shown.join("\n")
+            let mut lines = vec![
+                format!("NOT linearizable: the operations on key {key:?}{supposed}"),
+                format!(
+                    "  {count} of them can be ordered, up to the return of the one called on line \
+                     {line}"
+                ),
+                format!("  {set}:"),
+            ];
+            lines.extend(culprits.iter().map(|one| culprit(history, one)));
+            lines
         }
     }
 }

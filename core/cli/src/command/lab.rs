@@ -1,7 +1,7 @@
 //! `kvraft-lab lab`: the tests of the 6.824 lab.
 
 use super::explore::seeds;
-use super::{FOUND, say};
+use super::{FOUND, complain, say};
 use crate::lab::{Figures, ROWS, ROWS_3B, Row};
 use kvraft_core::check::linearizability::Verdict;
 use serde_json::{Value, json};
@@ -76,13 +76,14 @@ const FUNCTIONS_3B: [&str; ROWS_3B.len()] = [
 pub fn run(arguments: &Arguments) -> ExitCode {
     let rows = chosen(&arguments.tests);
     if rows.is_empty() {
-        eprintln!("No test has {:?} in its name; without names, all are run.", arguments.tests);
-        eprintln!("{YEARS}");
+        let names = &arguments.tests;
+        complain(&format!("No test has {names:?} in its name; without names, all are run."));
+        complain(YEARS);
         return ExitCode::from(super::USAGE);
     }
     let is_old_number = |test: &String| ["3A", "3B"].contains(&test.to_uppercase().as_str());
     if !arguments.json && arguments.tests.iter().any(is_old_number) {
-        eprintln!("{YEARS}");
+        complain(YEARS);
     }
     if !arguments.json {
         say(Figures::HEAD);

@@ -1,7 +1,7 @@
 //! `kvraft-lab merge`: combines the results of shards.
 
 use super::results::Results;
-use super::{FOUND, say, unreadable};
+use super::{FOUND, say, say_lines, unreadable};
 use serde_json::json;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -57,7 +57,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
                 say(&format!("the seeds {start}..{end} {what}"));
             }
         }
-        say(&merged.to_text());
+        say_lines(merged.in_words());
     }
     let is_fine = merged.findings.is_empty() && gaps.is_empty() && overlaps.is_empty();
     if is_fine { ExitCode::SUCCESS } else { ExitCode::from(FOUND) }

@@ -1,5 +1,8 @@
 //! `kvraft-lab`: the lab from the command line.
 
+// Everything is printed by `output`.
+#![deny(clippy::print_stdout, clippy::print_stderr)]
+
 mod attempt;
 mod check;
 mod digest;
@@ -10,6 +13,7 @@ mod history;
 mod lab;
 mod merge;
 mod node;
+mod output;
 mod replay;
 mod results;
 mod review;
@@ -21,6 +25,8 @@ mod wasi;
 mod wasm;
 
 use clap::{Parser, Subcommand};
+use output::{complain, printable, say, say_lines, say_verbatim};
+use std::env;
 use std::process::ExitCode;
 
 /// A fault-tolerant key/value store to experiment with.
@@ -68,10 +74,17 @@ pub fn run() -> ExitCode {
             Subcommands::Schema(arguments) => schema::run(&arguments),
             Subcommands::Gallery(arguments) => gallery::run(&arguments),
         },
-        Err(error) => {
+        Err(error) if error.use_stderr() => {
+            // The message quotes arguments, which may be the names of other people's files.
+            let shown = env::args_os().map(|word| printable(&word.to_string_lossy()).into_owned());
+            let error = Arguments::try_parse_from(shown).err().unwrap_or(error);
+            error.to_string().lines().for_each(complain);
+            ExitCode::from(USAGE)
+        }
+        Err(help) => {
             // Help and version are not errors. A closed output does not matter here.
-            let _ = error.print();
-            if error.use_stderr() { ExitCode::from(USAGE) } else { ExitCode::SUCCESS }
+            let _ = help.print();
+            ExitCode::SUCCESS
         }
     }
 }
@@ -86,12 +99,6 @@ const UNREADABLE: u8 = 65;
 
 /// Prints why a file cannot be used, and returns the exit code for it.
 fn unreadable(error: &str) -> ExitCode {
-    eprintln!("{error}");
+    complain(error);
     ExitCode::from(UNREADABLE)
-}
-
-/// Prints a line. Does not panic if the output was closed.
-fn say(line: &str) {
-    use std::io::Write;
-    let _ = writeln!(std::io::stdout(), "{line}");
 }

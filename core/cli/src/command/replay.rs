@@ -2,7 +2,7 @@
 
 use super::explore::bug;
 use super::run::{open, play, print_trace, save};
-use super::{FOUND, USAGE, say, unreadable};
+use super::{FOUND, USAGE, complain, say, unreadable};
 use kvraft_core::nemesis::{Nemesis, Outcome};
 use kvraft_core::raft::BugSet;
 use kvraft_core::session::Session;
@@ -36,7 +36,7 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> ExitCode {
     let Ok(seed) = arguments.what.parse::<u64>() else {
         if arguments.bug.is_some() {
-            eprintln!("--bug is only for a seed; a scenario names its own bugs.");
+            complain("--bug is only for a seed; a scenario names its own bugs.");
             return ExitCode::from(USAGE);
         }
         return match open(&arguments.what) {

@@ -139,18 +139,17 @@ impl Results {
         })
     }
 
-    /// The results as text.
-    pub fn to_text(&self) -> String {
-        let failures = self.findings.iter().map(|one| {
+    /// The results as lines.
+    pub fn in_words(&self) -> Vec<String> {
+        let failures = self.findings.iter().flat_map(|one| {
             let Failure { seed, kind, at, sentence, .. } = one;
-            format!("seed {seed}, {kind} at {at} ms: {sentence}\n  {}\n", one.replay())
+            [format!("seed {seed}, {kind} at {at} ms: {sentence}"), format!("  {}", one.replay())]
         });
-        let text: String = failures.collect::<Vec<_>>().concat();
         let rate = (self.seeds() * 1000).checked_div(self.real_ms).unwrap_or_default();
         let ranges: Vec<String> =
             self.ranges.iter().map(|range| format!("{}..{}", range.start, range.end)).collect();
         let ranges = if ranges.is_empty() { "none".to_owned() } else { ranges.join(", ") };
-        text + &format!(
+        let total = format!(
             "{} seeds ({ranges}), {} failed; {} virtual s and {} events in {} s, {rate} seeds/s, \
              digest {:016x}",
             self.seeds(),
@@ -159,7 +158,8 @@ impl Results {
             self.events,
             self.real_ms / 1000,
             self.digest,
-        )
+        );
+        failures.chain([total]).collect()
     }
 }
 

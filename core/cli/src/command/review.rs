@@ -36,7 +36,7 @@ pub fn exit_code(evidence: &Evidence, reviews: &[Review]) -> u8 {
 }
 
 /// The tests and their findings, as lines for a terminal.
-pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> String {
+pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> Vec<String> {
     let reading = &evidence.reading;
     let share = u64::from(reading.understood) * 100 / u64::from(reading.lines.max(1));
     let mut lines = vec![format!(
@@ -79,9 +79,7 @@ pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> String {
         "runs: {}, failed: {failed}, with a broken promise: {broken}",
         reviews.len()
     ));
-    // A file's text must not steer the terminal.
-    let lines: Vec<String> = lines.iter().map(|line| line.replace(char::is_control, " ")).collect();
-    lines.join("\n")
+    lines
 }
 
 fn summary(run: &TestRun, review: &Review) -> String {

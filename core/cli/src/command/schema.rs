@@ -1,6 +1,6 @@
 //! `kvraft-lab schema`: the JSON Schemas of scenario files and challenges.
 
-use super::say;
+use super::say_lines;
 use std::process::ExitCode;
 
 /// Print the JSON Schema of scenario files, for editors that complete and check them.
@@ -19,6 +19,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     use kvraft_core::scenario;
     let schema =
         if arguments.challenge { scenario::challenge_schema() } else { scenario::schema() };
-    say(&if arguments.json { schema.to_string() } else { format!("{schema:#}") });
+    let text = if arguments.json { schema.to_string() } else { format!("{schema:#}") };
+    say_lines(text.lines());
     ExitCode::SUCCESS
 }

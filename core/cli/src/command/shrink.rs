@@ -1,7 +1,7 @@
 //! `kvraft-lab shrink`: reduces a failing run to its shortest form.
 
 use super::run::{open_run, save};
-use super::{FOUND, say, unreadable};
+use super::{FOUND, complain, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_core::shrink::Shrinker;
 use std::path::PathBuf;
@@ -34,7 +34,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let mut shrinker = match Shrinker::new(&scenario) {
         Ok(shrinker) => shrinker,
         Err(error) => {
-            eprintln!("{error}");
+            complain(&error.to_string());
             return ExitCode::from(FOUND);
         }
     };
@@ -49,17 +49,17 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     }
     bar.finish_and_clear();
     let best = shrinker.best();
-    eprintln!(
+    complain(&format!(
         "{} is broken by {} actions on {} servers; {} candidates tried{}",
         shrinker.property(),
         best.steps.len(),
         best.setup.servers,
         shrinker.trials(),
         if shrinker.is_done() { "" } else { ", not all" },
-    );
+    ));
     let story = shrinker.story();
     match &arguments.out {
-        None => say(&format!("{:#}", story.to_json())),
+        None => say_lines(format!("{:#}", story.to_json()).lines()),
         Some(path) => {
             if let Err(error) = save(path, &story) {
                 return unreadable(&error);

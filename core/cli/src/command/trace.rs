@@ -1,7 +1,7 @@
 //! `kvraft-lab trace`: writes a run for other tools.
 
 use super::run::open_run;
-use super::unreadable;
+use super::{printable, unreadable};
 use kvraft_core::export::{Export, Format};
 use kvraft_core::session::Session;
 use std::fs::File;
@@ -69,6 +69,8 @@ fn write(arguments: &Arguments) -> Result<(), String> {
 
 fn pour(session: &Session, format: Format, to: impl Write) -> io::Result<()> {
     let mut to = BufWriter::new(to);
-    Export::new(session, format).try_for_each(|record| writeln!(to, "{record}"))?;
+    for record in Export::new(session, format) {
+        record.split('\n').try_for_each(|line| writeln!(to, "{}", printable(line)))?;
+    }
     to.flush()
 }

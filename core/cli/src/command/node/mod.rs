@@ -8,7 +8,7 @@ mod search;
 
 use super::exhaust::bug;
 use super::explore::seeds;
-use super::{say, unreadable};
+use super::{say, say_verbatim, unreadable};
 use cluster::Launcher;
 use kvraft_core::node::{Test, Witness};
 use kvraft_core::raft::Bug;
@@ -105,7 +105,7 @@ fn known_tests(name: &str) -> Result<String, String> {
 /// Does the task that the arguments name.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let result = if let Some(language) = arguments.starter {
-        say(language.starter().trim_end());
+        say_verbatim(language.starter());
         Ok(ExitCode::SUCCESS)
     } else if arguments.list {
         Test::ALL.iter().map(|test| test.name).for_each(say);

@@ -43,7 +43,7 @@ impl Judged {
         self.run.failure.is_none() && !self.has_violation()
     }
 
-    pub fn in_words(&self, aftermath: &Aftermath) -> String {
+    pub fn in_words(&self, aftermath: &Aftermath) -> Vec<String> {
         let Self { test, seed, run, .. } = self;
         let mut lines = vec![String::new()];
         if let Some(failure) = &run.failure {
@@ -70,14 +70,13 @@ impl Judged {
             lines.push("The judges:".to_owned());
             // The findings are the indented lines, after the test's complaint.
             let words = review::in_words(&self.evidence, &self.reviews);
-            let findings = words.lines().filter_map(|line| line.strip_prefix("    "));
+            let findings = words.iter().filter_map(|line| line.strip_prefix("    "));
             lines.extend(findings.skip(run.failure.is_some().into()).map(str::to_owned));
         }
         if aftermath.repeats == Some(false) {
             lines.push(DIFFERS.to_owned());
         }
-        // A node's text must not steer the terminal.
-        lines.iter().map(|line| line.replace(char::is_control, " ")).collect::<Vec<_>>().join("\n")
+        lines
     }
 
     pub fn in_json(&self, aftermath: Option<&Aftermath>) -> Value {

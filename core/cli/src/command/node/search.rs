@@ -3,7 +3,7 @@
 use super::Arguments;
 use super::cluster::{Cluster, Launcher};
 use super::report::{Aftermath, Judged};
-use crate::command::{FOUND, say};
+use crate::command::{FOUND, say, say_lines};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use kvraft_core::node::{AmongOurs, Run, Test, failure};
 use std::process::ExitCode;
@@ -32,15 +32,16 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
                 let stderr = cluster.end();
                 let aftermath =
                     Aftermath { stderr, repeats: repeats(arguments, test, &judged, launch) };
-                say(&if arguments.json {
-                    judged.in_json(Some(&aftermath)).to_string()
+                if arguments.json {
+                    say(&judged.in_json(Some(&aftermath)).to_string());
                 } else {
-                    judged.in_words(&aftermath)
-                });
+                    say_lines(judged.in_words(&aftermath));
+                }
                 keep(arguments, &judged.run.trace)?;
                 let (out, name, next) = (arguments.out.display(), test.name, seed + 1);
+                tell(String::new());
                 tell(format!(
-                    "\n{clean} passed, 1 failed. Its trace is in {out}: drop it on the page."
+                    "{clean} passed, 1 failed. Its trace is in {out}: drop it on the page."
                 ));
                 tell(format!("To run it again: --test {name} --seeds {seed}..{next}"));
                 return Ok(ExitCode::from(FOUND));

@@ -6,7 +6,7 @@ mod ticket;
 
 use super::explore::seeds;
 use super::wasi::{Limits, Stop};
-use super::{FOUND, USAGE, review, say, unreadable};
+use super::{FOUND, USAGE, complain, printable, review, say, say_lines, unreadable};
 use clap::value_parser;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
@@ -82,12 +82,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     };
     match plan(arguments, &suite) {
         Ok(plan) if arguments.list => {
-            say(&plan.tests.join("\n"));
+            say_lines(&plan.tests);
             ExitCode::SUCCESS
         }
         Ok(plan) => execute(arguments, &suite, &plan).unwrap_or_else(failed),
         Err(error) => {
-            eprintln!("{error}");
+            complain(&error);
             ExitCode::from(USAGE)
         }
     }
@@ -127,11 +127,11 @@ fn replayed(given: &str, suite: &Suite) -> Result<Ticket, String> {
         )
     })?;
     if ticket.module != suite.hash {
-        eprintln!(
+        complain(&format!(
             "The run is for module {:08x}. This file is another build, so the same seed may \
              give another run.",
             ticket.module
-        );
+        ));
     }
     Ok(ticket)
 }
@@ -174,7 +174,7 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
         say(&value.to_string());
     } else if tried == 1 || !trial.is_clean() {
         let findings = trial.run().map(|_| review::in_words(&trial.evidence, &trial.reviews));
-        findings.iter().chain(&stopped).chain(&story).for_each(|text| say(text));
+        say_lines(findings.iter().flatten().chain(&stopped).chain(&story));
         say(&format!("To repeat it: kvraft-lab wasm {name} --replay {ticket}"));
     }
     if let Some(path) = &arguments.out
@@ -216,7 +216,7 @@ fn search(suite: &Suite, plan: &Plan, limits: Limits) -> Result<(Trial, u64), St
             if !trial.is_clean() {
                 return Ok((trial, tried));
             }
-            bar.set_message(trial.ticket.test.clone());
+            bar.set_message(printable(&trial.ticket.test).into_owned());
             bar.inc(1);
             last = Some(trial);
         }

@@ -1,0 +1,59 @@
+//! All that the command prints passes through here, so that the text of a file cannot steer the
+//! terminal or pose as a line of the verdict.
+//!
+//! A line stays one line, whatever it contains. Output of several lines is a list of lines.
+
+use std::borrow::Cow;
+use std::fmt::Write as _;
+use std::io::{self, Write};
+
+/// Prints one line.
+pub fn say(line: &str) {
+    print(io::stdout(), &printable(line));
+}
+
+/// Prints several lines.
+pub fn say_lines(lines: impl IntoIterator<Item = impl AsRef<str>>) {
+    lines.into_iter().for_each(|line| say(line.as_ref()));
+}
+
+/// Prints a text that is part of the command, such as a source file, with its tabs and lines.
+pub fn say_verbatim(text: &'static str) {
+    print(io::stdout(), text.trim_end());
+}
+
+/// Prints one line to the standard error.
+pub fn complain(line: &str) {
+    print(io::stderr(), &printable(line));
+}
+
+/// A reader that has closed the output, as `head` does, is no error of this command.
+fn print(mut stream: impl Write, text: &str) {
+    let _ = writeln!(stream, "{text}");
+}
+
+/// The text with a space for each tab, and an escape for each other character that a terminal
+/// obeys. The escapes are those of JSON, so a line of JSON keeps its meaning.
+pub fn printable(text: &str) -> Cow<'_, str> {
+    if !text.contains(is_obeyed) {
+        return text.into();
+    }
+    let mut shown = String::new();
+    for c in text.chars() {
+        match c {
+            '\t' => shown.push(' '),
+            '\n' => shown.push_str("\\n"),
+            '\r' => shown.push_str("\\r"),
+            c if is_obeyed(c) => write!(shown, "\\u{:04x}", u32::from(c)).expect("a string grows"),
+            c => shown.push(c),
+        }
+    }
+    shown.into()
+}
+
+/// Whether it is a control character (C0, DEL, C1), a separator of lines, or changes the direction
+/// of the text.
+fn is_obeyed(c: char) -> bool {
+    c.is_control()
+        || matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+}
