@@ -55,7 +55,7 @@ fn a_process_that_ends_babbles_or_floods_is_named() {
     for (script, expected) in [
         (
             r"printf 'oh\033no' >&2; exit 3",
-            ["S0 has ended: exit status: 3.", "S0's stderr:\n  oh no"],
+            ["S0 has ended: exit status: 3.", "S0's stderr:\n  oh\\u001bno"],
         ),
         ("echo starting", ["S0 printed a line that is no JSON object", "< starting"]),
         ("exec cat /dev/zero", ["S0 printed a line of more than", "--seeds 0..1"]),
