@@ -20,6 +20,7 @@ mod review;
 mod run;
 mod schema;
 mod shrink;
+mod skip;
 mod trace;
 mod wasi;
 mod wasm;

@@ -63,6 +63,18 @@ pub fn review(run: &TestRun, entries: &Entries) -> Review {
     Review { promises: promises.into(), violations, notes }
 }
 
+impl Review {
+    /// Forgets what these judges have found. Their promises then cannot be told.
+    pub fn skip(&mut self, judges: &[Property]) {
+        self.violations.retain(|found| found.property.is_none_or(|one| !judges.contains(&one)));
+        for (property, standing) in &mut self.promises {
+            if judges.contains(property) {
+                *standing = Standing::Untold(words::SKIPPED);
+            }
+        }
+    }
+}
+
 /// Each promise, with the reason to give if its judge has found nothing to check.
 fn promises(case: &Case<'_>) -> [(Property, &'static Word); 16] {
     let is_entry = |entry: &_| case.term_of(*entry).is_none_or(|term| term > 0);

@@ -121,4 +121,5 @@ words! {
     NO_CALM "untold-calm" "no two seconds without a fault are known in this run"
     NO_CALLS "untold-calls" "calls of clients are not in this trace"
     NO_BUDGET "untold-budget" "the search for an order of the calls was too long"
+    SKIPPED "untold-skipped" "the judge was skipped"
 }

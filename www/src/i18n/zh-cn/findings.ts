@@ -139,6 +139,7 @@ export const findings: Readonly<Record<string, string>> = {
   'untold-calm': '没有见到连续两秒无故障的时段',
   'untold-calls': '轨迹里没有客户端的调用',
   'untold-budget': '搜索调用的顺序耗时太长',
+  'untold-skipped': '这个裁判被跳过了',
 
   // Causes.
   'cause-vote-cleared': '记下了选票，又被清掉',

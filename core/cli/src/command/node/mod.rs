@@ -8,6 +8,7 @@ mod search;
 
 use super::exhaust::bug;
 use super::explore::seeds;
+use super::skip::Skip;
 use super::{say, say_verbatim, unreadable};
 use cluster::Launcher;
 use kvraft_core::node::{Test, Witness};
@@ -43,6 +44,8 @@ pub struct Arguments {
     /// Run your program only as S0, and our Raft as all other servers.
     #[arg(long)]
     among_ours: bool,
+    #[command(flatten)]
+    skip: Skip,
     /// The file for the trace of the run that failed, or else of the last run.
     #[arg(long, value_name = "FILE", default_value = "raft.jsonl")]
     out: PathBuf,

@@ -1,6 +1,7 @@
 //! Judges the trace of a run, and tells the result.
 
 use crate::command::review;
+use crate::command::skip::Skip;
 use kvraft_core::evidence::{self, Evidence, Review};
 use kvraft_core::node::Run;
 use serde_json::{Value, json};
@@ -17,6 +18,7 @@ pub struct Judged {
     pub run: Run,
     evidence: Evidence,
     reviews: Vec<Review>,
+    skipped: Vec<&'static str>,
 }
 
 /// The facts that are gathered only after a run that was not clean.
@@ -28,11 +30,13 @@ pub struct Aftermath {
 }
 
 impl Judged {
-    pub fn new(test: &'static str, seed: u64, run: Run) -> Result<Self, String> {
+    pub fn new(test: &'static str, seed: u64, run: Run, skip: &Skip) -> Result<Self, String> {
         let evidence = evidence::read(&run.trace);
         let evidence =
             evidence.map_err(|error| format!("The trace of {test}, seed {seed}: {error}"))?;
-        Ok(Self { test, seed, run, reviews: review::reviews(&evidence), evidence })
+        let mut reviews = review::reviews(&evidence);
+        skip.apply(&mut reviews);
+        Ok(Self { test, seed, run, evidence, reviews, skipped: skip.ids() })
     }
 
     fn has_violation(&self) -> bool {
@@ -84,6 +88,7 @@ impl Judged {
         let mut object = json!({
             "test": self.test, "seed": self.seed, "passed": self.is_clean(),
             "virtualMs": run.virtual_ms, "rpcs": run.rpcs, "lines": run.lines,
+            "skipped": self.skipped,
         });
         if let Some(failure) = &run.failure {
             object["failure"] = json!({

@@ -20,13 +20,14 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
     };
     let mut cluster = Cluster::start(launch)?;
     let (start, mut clean, mut trace) = (Instant::now(), 0_u64, String::new());
+    arguments.skip.in_words().into_iter().for_each(tell);
     tell(format!("{:width$}  passed  virtual s       RPCs   wall s", "test"));
     for test in &tests {
         let (bar, begin, mut virtual_ms, mut rpcs) =
             (progress(test, seeds, arguments.json), Instant::now(), 0, 0);
         for seed in arguments.seeds.clone() {
-            let judged =
-                Judged::new(test.name, seed, run_once(arguments, test, seed, &mut cluster))?;
+            let run = run_once(arguments, test, seed, &mut cluster);
+            let judged = Judged::new(test.name, seed, run, &arguments.skip)?;
             if !judged.is_clean() {
                 drop(bar);
                 let stderr = cluster.end();
@@ -43,7 +44,8 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
                 tell(format!(
                     "{clean} passed, 1 failed. Its trace is in {out}: drop it on the page."
                 ));
-                tell(format!("To run it again: --test {name} --seeds {seed}..{next}"));
+                let skip = arguments.skip.flag();
+                tell(format!("To run it again: --test {name} --seeds {seed}..{next}{skip}"));
                 return Ok(ExitCode::from(FOUND));
             }
             if arguments.json {

@@ -5,6 +5,7 @@ mod suite;
 mod ticket;
 
 use super::explore::seeds;
+use super::skip::Skip;
 use super::wasi::{Limits, Stop};
 use super::{FOUND, USAGE, complain, printable, review, say, say_lines, unreadable};
 use clap::value_parser;
@@ -46,6 +47,8 @@ pub struct Arguments {
     /// trace.
     #[arg(long, value_name = "RUN", conflicts_with_all = ["tests", "seeds", "seed"])]
     replay: Option<String>,
+    #[command(flatten)]
+    skip: Skip,
     /// Switch off the losses, delays, cuts and crashes that the failure does not need.
     #[arg(long)]
     shrink: bool,
@@ -61,7 +64,7 @@ pub struct Arguments {
     /// Print the names of the tests, and run none.
     #[arg(long)]
     list: bool,
-    /// Print the last run as `check --json` does, with `tried`, `replay`, `stopped` and `story`.
+    /// Print the last run as `check --json` does, with `tried`, `replay`, `stopped`, `skipped` and `story`.
     #[arg(long, conflicts_with = "list")]
     json: bool,
 }
@@ -76,7 +79,7 @@ struct Plan {
 /// Runs the tests.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let failed = |error: String| unreadable(&format!("{}: {error}", arguments.module.display()));
-    let suite = match Suite::open(&arguments.module) {
+    let suite = match Suite::open(&arguments.module, arguments.skip.clone()) {
         Ok(suite) => suite,
         Err(error) => return failed(error),
     };
@@ -146,6 +149,7 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
     let (mut trial, tried) = search(suite, plan, limits)?;
     let clean = tried - u64::from(!trial.is_clean());
     if !arguments.json {
+        arguments.skip.in_words().iter().for_each(|line| say(line));
         say(&format!("clean runs: {clean} of {tried}, in {:.1} s", start.elapsed().as_secs_f64()));
     }
     let mut story = Vec::new();
@@ -167,6 +171,7 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
             ("tried", json!(tried)),
             ("replay", json!(ticket)),
             ("stopped", json!(stopped)),
+            ("skipped", json!(arguments.skip.ids())),
             ("story", json!(story)),
         ] {
             value[key] = member;
@@ -175,7 +180,8 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
     } else if tried == 1 || !trial.is_clean() {
         let findings = trial.run().map(|_| review::in_words(&trial.evidence, &trial.reviews));
         say_lines(findings.iter().flatten().chain(&stopped).chain(&story));
-        say(&format!("To repeat it: kvraft-lab wasm {name} --replay {ticket}"));
+        let skip = arguments.skip.flag();
+        say(&format!("To repeat it: kvraft-lab wasm {name} --replay {ticket}{skip}"));
     }
     if let Some(path) = &arguments.out
         && let Err(error) = fs::write(path, &trial.trace)

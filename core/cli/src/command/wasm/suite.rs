@@ -3,6 +3,7 @@
 
 use super::ticket::{self, Ticket};
 use crate::command::review;
+use crate::command::skip::Skip;
 use crate::command::wasi::{Limits, MODULE_MAX, Program, Setup, Stop};
 use kvraft_core::evidence::{self, Evidence, Finding, Review, TestRun};
 use serde_json::{Value, json};
@@ -15,6 +16,7 @@ pub struct Suite {
     pub hash: u32,
     /// The names of the tests, in the order of the source.
     pub tests: Vec<String>,
+    skip: Skip,
 }
 
 /// One run, judged.
@@ -51,7 +53,7 @@ impl Trial {
 }
 
 impl Suite {
-    pub fn open(path: &Path) -> Result<Self, String> {
+    pub fn open(path: &Path, skip: Skip) -> Result<Self, String> {
         let mut bytes = Vec::new();
         let read = File::open(path)
             .and_then(|file| file.take(MODULE_MAX as u64 + 1).read_to_end(&mut bytes));
@@ -67,7 +69,7 @@ impl Suite {
                  Build it with `go run kvraft-tap.go -wasm`."
                 .to_owned());
         }
-        Ok(Self { program, hash: ticket::hash(&bytes), tests })
+        Ok(Self { program, hash: ticket::hash(&bytes), tests, skip })
     }
 
     pub fn run(&self, ticket: Ticket, limits: Limits) -> Result<Trial, String> {
@@ -100,7 +102,8 @@ impl Suite {
         }
         let evidence =
             evidence::read(&trace).map_err(|error| format!("The trace of {ticket}: {error}"))?;
-        let reviews = review::reviews(&evidence);
+        let mut reviews = review::reviews(&evidence);
+        self.skip.apply(&mut reviews);
         Ok(Trial { ticket, trace, evidence, reviews, stop })
     }
 }

@@ -1,0 +1,49 @@
+//! `--skip-judge`: lets a check or a search go past the violations of a named judge.
+
+use kvraft_core::check::Property;
+use kvraft_core::evidence::Review;
+
+/// The judges whose violations do not count.
+#[derive(Clone, Debug, Default, clap::Args)]
+pub struct Skip {
+    /// Ignore this judge, such as `one-vote`, to see what the others find. May be repeated.
+    #[arg(long = "skip-judge", value_name = "ID", value_parser = judge, value_delimiter = ',')]
+    judges: Vec<Property>,
+}
+
+/// Parses the id of a judge.
+pub fn judge(id: &str) -> Result<Property, String> {
+    Property::ALL.into_iter().find(|judge| judge.id() == id).ok_or_else(|| {
+        format!("unknown judge; expected one of {}", Property::ALL.map(Property::id).join(", "))
+    })
+}
+
+impl Skip {
+    /// The skipped judges, each once, in the order of [`Property::ALL`].
+    pub fn judges(&self) -> Vec<Property> {
+        Property::ALL.into_iter().filter(|judge| self.judges.contains(judge)).collect()
+    }
+
+    /// Their ids, for `--json`.
+    pub fn ids(&self) -> Vec<&'static str> {
+        self.judges().into_iter().map(Property::id).collect()
+    }
+
+    /// Takes their answers out of reviews. Their promises then cannot be told.
+    pub fn apply(&self, reviews: &mut [Review]) {
+        for review in reviews {
+            review.skip(&self.judges);
+        }
+    }
+
+    /// The line that names them; none if no judge is skipped.
+    pub fn in_words(&self) -> Option<String> {
+        (!self.judges.is_empty()).then(|| format!("skipped judges: {}", self.ids().join(", ")))
+    }
+
+    /// The flag for a command that repeats a run, after a space; empty if no judge is skipped.
+    pub fn flag(&self) -> String {
+        let ids = self.ids().join(",");
+        if ids.is_empty() { ids } else { format!(" --skip-judge {ids}") }
+    }
+}
