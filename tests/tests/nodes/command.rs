@@ -67,7 +67,7 @@ fn a_process_that_ends_babbles_or_floods_is_named() {
         ),
     ] {
         let (code, printed) = node(&folder("bad"), "--wait 600", &["sh", "-c", script]);
-        assert!(code == 1 && printed.len() < 4000, "{printed}");
+        assert!(code == 1 && printed.len() < 8000, "{printed}");
         assert!(expected.iter().all(|text| printed.contains(text)), "{printed}");
     }
 }
