@@ -1,6 +1,11 @@
 //! Decodes bytes to text. Files may be in UTF-8 or, from Windows, in UTF-16; both are read, with or
 //! without a byte order mark. A file in a code page is refused, and the error names the code page:
-//! decoded as anything else, it would be a different text.
+//! decoded as anything else, it would be a different text. Only a [`Decoder::lenient`] goes on, for
+//! logs, into which programs print any bytes.
+
+mod binary;
+
+pub use binary::Binary;
 
 use std::borrow::Cow;
 use std::fmt;
@@ -125,9 +130,23 @@ pub struct Decoder {
     rest: Vec<u8>,
     /// The number of complete lines so far.
     lines: u64,
+    /// Whether invalid bytes become U+FFFD instead of an error.
+    is_lenient: bool,
+    /// The error that the first invalid bytes would have been.
+    stray: Option<NotUnicode>,
 }
 
 impl Decoder {
+    /// A decoder that never fails: invalid bytes become U+FFFD, and the text around them stays.
+    pub fn lenient() -> Self {
+        Self { is_lenient: true, ..Self::default() }
+    }
+
+    /// The first invalid bytes that a lenient decoder has replaced.
+    pub fn stray(&self) -> Option<NotUnicode> {
+        self.stray
+    }
+
     /// Decodes the next piece, up to the last complete character.
     pub fn decode(&mut self, piece: &[u8]) -> Result<String, NotUnicode> {
         let mut bytes = std::mem::take(&mut self.rest);
@@ -147,7 +166,16 @@ impl Decoder {
         let bytes = std::mem::take(&mut self.rest);
         let text =
             if self.encoding.is_none() { self.begin(&bytes)? } else { self.go_on_last(&bytes)? };
-        if self.rest.is_empty() { Ok(text) } else { Err(self.wrong(&self.rest, 0)) }
+        if self.rest.is_empty() {
+            return Ok(text);
+        }
+        self.tolerate(self.wrong(&self.rest, 0))?;
+        Ok(text + "\u{fffd}")
+    }
+
+    fn tolerate(&mut self, error: NotUnicode) -> Result<(), NotUnicode> {
+        self.stray.get_or_insert(error);
+        if self.is_lenient { Ok(()) } else { Err(error) }
     }
 
     fn go_on_last(&mut self, bytes: &[u8]) -> Result<String, NotUnicode> {
@@ -171,15 +199,17 @@ impl Decoder {
     }
 
     fn utf8(&mut self, bytes: &[u8]) -> Result<String, NotUnicode> {
-        let complete = match std::str::from_utf8(bytes) {
-            Ok(text) => return Ok(text.to_owned()),
-            Err(error) if error.error_len().is_some() => {
-                return Err(self.wrong(bytes, error.valid_up_to()));
-            }
-            Err(error) => error.valid_up_to(),
-        };
-        self.rest = bytes[complete..].to_vec();
-        Ok(String::from_utf8_lossy(&bytes[..complete]).into_owned())
+        let mut complete = 0;
+        while let Err(error) = std::str::from_utf8(&bytes[complete..]) {
+            complete += error.valid_up_to();
+            let Some(length) = error.error_len() else {
+                self.rest = bytes[complete..].to_vec();
+                return Ok(String::from_utf8_lossy(&bytes[..complete]).into_owned());
+            };
+            self.tolerate(self.stray.unwrap_or_else(|| self.wrong(bytes, complete)))?;
+            complete += length;
+        }
+        Ok(String::from_utf8_lossy(bytes).into_owned())
     }
 
     fn utf16(&mut self, bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, NotUnicode> {
@@ -190,8 +220,10 @@ impl Decoder {
             units.pop();
         }
         self.rest = bytes[2 * units.len()..].to_vec();
-        String::from_utf16(&units)
-            .map_err(|_| NotUnicode { line: self.lines + 1, perhaps: CodePage::Unknown })
+        String::from_utf16(&units).or_else(|_| {
+            self.tolerate(NotUnicode { line: self.lines + 1, perhaps: CodePage::Unknown })?;
+            Ok(String::from_utf16_lossy(&units))
+        })
     }
 
     fn wrong(&self, bytes: &[u8], at: usize) -> NotUnicode {
@@ -237,6 +269,19 @@ mod tests {
         }
         assert_eq!(decode(b"").as_deref(), Ok(""));
         assert_eq!(decode(b"[]").as_deref(), Ok("[]"));
+    }
+
+    #[test]
+    fn a_lenient_decoder_loses_only_the_invalid_bytes() {
+        let bytes = [b"a\n\xFFb", &"选举".as_bytes()[..5], "c举".as_bytes(), b"\xE4"].concat();
+        for size in [1, 2, 3, 1000] {
+            let mut decoder = Decoder::lenient();
+            let pieces = bytes.chunks(size).map(|piece| decoder.decode(piece));
+            let text: String = pieces.collect::<Result<_, _>>().expect("it is lenient");
+            assert_eq!(decoder.stray().map(|stray| stray.line), Some(2));
+            let text = decoder.finish().map(|last| text + &last);
+            assert_eq!(text.as_deref(), Ok("a\n\u{fffd}b选\u{fffd}c举\u{fffd}"), "{size}");
+        }
     }
 
     #[test]

@@ -1,14 +1,13 @@
 //! `kvraft-lab check`: checks whether client histories are linearizable, whether a traced Raft
 //! keeps its promises, or whether recordings solve a challenge.
 
-use super::{complain, history, review, say_lines};
+use super::{complain, history, input, review, say_lines};
 use kvraft_core::check::linearizability::{Judgement, MissingKey};
 use kvraft_core::document::{self, Document};
 use kvraft_core::encoding::Decoder;
 use kvraft_core::evidence::{self, Evidence, ReadError};
 use kvraft_core::history::{History, Limits, LineError, Reader, Wrong};
 use serde_json::json;
-use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -179,11 +178,7 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, Vec<String>) {
 
 /// Reads a file in pieces, because it may be long. Its beginning tells what it is.
 fn read(file: &Path) -> Result<Content, Failure> {
-    let mut input: Box<dyn Read> = if file.as_os_str() == "-" {
-        Box::new(io::stdin())
-    } else {
-        Box::new(File::open(file).map_err(Failure::File)?)
-    };
+    let mut input = input::open(file).map_err(Failure::File)?;
     let mut next = || {
         let mut piece = Vec::new();
         input.by_ref().take(PIECE).read_to_end(&mut piece).map(|_| piece).map_err(Failure::File)

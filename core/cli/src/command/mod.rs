@@ -10,6 +10,7 @@ mod exhaust;
 mod explore;
 mod gallery;
 mod history;
+mod input;
 mod lab;
 mod merge;
 mod node;

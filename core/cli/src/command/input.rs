@@ -1,0 +1,44 @@
+//! Opens the files that the command reads.
+
+use flate2::read::MultiGzDecoder;
+use kvraft_core::encoding::Binary;
+use std::fs::File;
+use std::io::{self, Cursor, ErrorKind, Read};
+use std::path::Path;
+
+/// Opens a file, or standard input for `-`. A file that is packed with gzip is unpacked while it is
+/// read, so the limits of its reader apply to the unpacked bytes. Any other archive is an error.
+pub fn open(path: &Path) -> io::Result<Box<dyn Read>> {
+    let file: Box<dyn Read> =
+        if path.as_os_str() == "-" { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
+    let (mut kind, mut input) = look_into(file)?;
+    if kind == Some(Binary::GZIP) {
+        (kind, input) = look_into(Box::new(Unpacked(MultiGzDecoder::new(input))))?;
+    }
+    match kind {
+        Some(archive @ Binary::Archive(_)) => Err(io::Error::new(ErrorKind::InvalidData, archive)),
+        _ => Ok(input),
+    }
+}
+
+/// The kind of an input, and the input from its beginning.
+fn look_into(mut input: Box<dyn Read>) -> io::Result<(Option<Binary>, Box<dyn Read>)> {
+    let mut first = Vec::new();
+    input.by_ref().take(Binary::ENOUGH as u64).read_to_end(&mut first)?;
+    Ok((Binary::of(&first), Box::new(Cursor::new(first).chain(input))))
+}
+
+/// The content of a gzip file. Its errors say that the packing is at fault, not the content.
+struct Unpacked(MultiGzDecoder<Box<dyn Read>>);
+
+impl Read for Unpacked {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.0.read(buffer).map_err(|error| {
+            if ![ErrorKind::UnexpectedEof, ErrorKind::InvalidInput].contains(&error.kind()) {
+                return error;
+            }
+            let words = "The gzip file is damaged or cut off; pack it again.";
+            io::Error::new(ErrorKind::InvalidData, words)
+        })
+    }
+}
