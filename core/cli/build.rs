@@ -1,5 +1,9 @@
-//! Lists the scenarios of the gallery, so that every file in its folders is included in the
-//! program.
+//! Prepares what the program includes: the list of every scenario in the gallery's folders, and the
+//! tap as one file.
+
+#[path = "tap/join.rs"]
+#[expect(dead_code, reason = "its `main` is for the page's build")]
+mod tap;
 
 use std::path::Path;
 use std::{env, fs, io};
@@ -9,8 +13,10 @@ const FOLDERS: [&str; 2] = ["", "bugs/"];
 
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=gallery/scenarios");
+    println!("cargo::rerun-if-changed=tap");
     let [package, out] = ["CARGO_MANIFEST_DIR", "OUT_DIR"]
         .map(|name| env::var_os(name).expect("Cargo tells build scripts"));
+    fs::write(Path::new(&out).join("kvraft-tap.go"), tap::join(&Path::new(&package).join("tap"))?)?;
     let mut names = Vec::new();
     for folder in FOLDERS {
         let path = Path::new(&package).join("gallery/scenarios").join(folder);

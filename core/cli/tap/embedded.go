@@ -1,11 +1,19 @@
 package main
 
-import "embed"
+// This file is for go install. In kvraft-tap.go, join.rs writes other functions of the same names.
+
+import (
+	"embed"
+	"os"
+)
 
 //go:embed probe/*.go
 var embedded embed.FS
 
-// probeSources returns the files of the probe by their names. In kvraft-tap.go, www/scripts/tap.mjs writes them out.
+// invocation returns the words that start the tap, for lines that the user can copy.
+func invocation() string { return os.Args[0] }
+
+// probeSources returns the files of the probe by their names.
 func probeSources() map[string]string {
 	sources := map[string]string{}
 	files, _ := embedded.ReadDir("probe")

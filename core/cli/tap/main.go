@@ -33,7 +33,7 @@ func tap(args []string) (clean bool, err error) {
 		return false, err
 	}
 	if o.help {
-		fmt.Print(usage)
+		fmt.Printf(usage, invocation())
 		return true, nil
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

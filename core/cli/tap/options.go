@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-const usage = `Usage, in the folder of your tests: go run kvraft-tap.go [flags]
+const usage = `Usage, in the folder of your tests: %s [flags]
 
 Runs the tests, and writes what the servers did to raft.jsonl. None of your files changes.
 

@@ -102,7 +102,49 @@ fn an_unknown_name_is_told_with_the_nearest() {
 }
 
 #[test]
-fn the_package_holds_its_own_words_licences_and_gallery() {
+fn the_tap_is_printed_or_written_with_every_source() {
+    let folder = elsewhere("tap");
+    let tap = printed(&folder, &["tap"]);
+    assert!(tap.starts_with("//go:build ignore\n"), "`go test` must not compile it");
+    for name in sources_of_the_tap() {
+        let mark = match name.strip_prefix("tap/probe/") {
+            Some(name) => format!("\t\"{name}\": `"),
+            None => format!("// ---- {} ----", name.trim_start_matches("tap/")),
+        };
+        assert_eq!(tap.contains(&mark), !name.ends_with("_test.go"), "{name}");
+    }
+    assert_eq!(printed(&folder, &["tap", "--out", "kvraft-tap.go"]), "");
+    assert_eq!(fs::read_to_string(folder.join("kvraft-tap.go")).expect("it is there"), tap);
+    assert!(refused(&folder, &["tap", "--out", "no/tap.go"]).starts_with("no/tap.go: "));
+}
+
+/// The files in Go, by their paths in the package.
+fn sources_of_the_tap() -> Vec<String> {
+    let package = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/cli");
+    let mut names = Vec::new();
+    for folder in ["tap", "tap/probe"] {
+        for file in fs::read_dir(package.join(folder)).expect("it is there") {
+            let file = file.expect("it can be read");
+            if file.path().extension().is_some_and(|ending| ending == "go") {
+                names.push(format!("{folder}/{}", file.file_name().display()));
+            }
+        }
+    }
+    names
+}
+
+#[test]
+fn the_help_says_where_the_tap_the_page_and_the_manual_are() {
+    let folder = elsewhere("help");
+    assert!(printed(&folder, &["help", "wasm"]).contains("`kvraft-lab tap`"));
+    let help = printed(&folder, &["help"]);
+    let site = option_env!("KVRAFT_SITE").filter(|site| !site.is_empty());
+    assert!(help.contains(site.unwrap_or("npm --prefix www start")), "{help}");
+    assert_eq!(help.contains("://"), site.is_some(), "{help}");
+}
+
+#[test]
+fn the_package_holds_its_own_words_licences_gallery_and_tap() {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let arguments = ["package", "--list", "--allow-dirty", "--offline", "-p", "kvraft-lab"];
@@ -114,6 +156,9 @@ fn the_package_holds_its_own_words_licences_and_gallery() {
     for file in
         ["README.md", "gallery/scenarios/bugs/vote-twice.json", "gallery/challenges/index.json"]
     {
+        assert!(files.contains(&file), "{file} is missing among {files:?}");
+    }
+    for file in sources_of_the_tap().iter().map(String::as_str).chain(["tap/join.rs"]) {
         assert!(files.contains(&file), "{file} is missing among {files:?}");
     }
     for licence in ["LICENSE-MIT", "LICENSE-APACHE"] {

@@ -22,6 +22,7 @@ mod run;
 mod schema;
 mod shrink;
 mod skip;
+mod tap;
 mod trace;
 mod wasi;
 mod wasm;
@@ -33,7 +34,7 @@ use std::process::ExitCode;
 
 /// A fault-tolerant key/value store to experiment with.
 #[derive(Parser)]
-#[command(name = "kvraft-lab", version)]
+#[command(name = "kvraft-lab", version, after_help = page_and_manual())]
 struct Arguments {
     #[command(subcommand)]
     command: Subcommands,
@@ -51,10 +52,24 @@ enum Subcommands {
     Shrink(shrink::Arguments),
     Trace(trace::Arguments),
     Check(check::Arguments),
+    Tap(tap::Arguments),
     Wasm(wasm::Arguments),
     Digest(digest::Arguments),
     Schema(schema::Arguments),
     Gallery(gallery::Arguments),
+}
+
+/// Where the page and the manual are. Only a build that was given `KVRAFT_SITE` knows an address.
+fn page_and_manual() -> String {
+    match option_env!("KVRAFT_SITE").filter(|site| !site.is_empty()) {
+        Some(site) => {
+            let site = site.trim_end_matches('/');
+            format!("The page is at {site}/, and the manual at {site}/docs/.")
+        }
+        None => "The page and the manual come with the source of this command. In its folder,\n\
+                 `npm --prefix www start` serves the page, and the manual is in www/docs."
+            .to_owned(),
+    }
 }
 
 /// Runs the command with the arguments of the process.
@@ -71,6 +86,7 @@ pub fn run() -> ExitCode {
             Subcommands::Shrink(arguments) => shrink::run(&arguments),
             Subcommands::Trace(arguments) => trace::run(&arguments),
             Subcommands::Check(arguments) => check::run(&arguments),
+            Subcommands::Tap(arguments) => tap::run(&arguments),
             Subcommands::Wasm(arguments) => wasm::run(&arguments),
             Subcommands::Digest(arguments) => digest::run(&arguments),
             Subcommands::Schema(arguments) => schema::run(&arguments),

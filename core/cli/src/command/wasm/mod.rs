@@ -32,7 +32,7 @@ const OUTPUT_MAX: usize = 128 << 20;
 /// if a run reaches a limit; 64 for wrong arguments; 65 for a module that cannot be run.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The file that `go run kvraft-tap.go -wasm` has built.
+    /// The file that `go run kvraft-tap.go -wasm` has built; `kvraft-lab tap` prints that program.
     module: PathBuf,
     /// Run only this test, or those that have this in their name. May be given several times.
     #[arg(long = "test", value_name = "NAME")]

@@ -1,0 +1,36 @@
+//! `kvraft-lab tap`: the tap as one file of Go.
+
+use super::{say_verbatim, unreadable};
+use std::fs;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+/// Joined by `tap/join.rs`.
+const TAP: &str = include_str!(concat!(env!("OUT_DIR"), "/kvraft-tap.go"));
+
+/// Print the tap, which traces the Go tests of your 6.824 or 6.5840 lab.
+///
+/// In the folder of your tests, run `kvraft-lab tap > kvraft-tap.go`, then `go run kvraft-tap.go
+/// -run 3B`, then `kvraft-lab check raft.jsonl`. It needs Go 1.18 or later.
+///
+/// Exits with 65 if the file of `--out` cannot be written.
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// Write it to this file. Use this in Windows PowerShell, whose `>` writes UTF-16, which Go
+    /// cannot read.
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+}
+
+/// Prints or writes the file.
+pub fn run(arguments: &Arguments) -> ExitCode {
+    match &arguments.out {
+        None => say_verbatim(TAP),
+        Some(path) => {
+            if let Err(error) = fs::write(path, TAP) {
+                return unreadable(&format!("{}: {error}", path.display()));
+            }
+        }
+    }
+    ExitCode::SUCCESS
+}
