@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
+import { SITE } from '../../www/scripts/site-url.mjs';
 import { expect, test } from './lab.ts';
 
 /** Requested addresses on other hosts. */
@@ -49,16 +50,14 @@ test('no view requests anything from another host', async ({ lab, page }) => {
     all.map((each) => each.getAttribute('href') ?? each.getAttribute('src') ?? ''),
   );
   const { origin } = new URL(page.url());
-  expect(hrefs.filter((href) => /^(https?:)?\/\//.test(href) && !href.startsWith(`${origin}/`))).toEqual([
-    await page.locator('link[rel=canonical]').getAttribute('href'),
-  ]);
+  expect(hrefs.filter((href) => /^(https?:)?\/\//.test(href) && !href.startsWith(`${origin}/`))).toEqual(
+    SITE ? [SITE] : [], // the canonical address
+  );
 });
 
 test('the head describes the page, and every file that it names exists', async ({ lab, page, request }) => {
   await lab.open();
   const content = (selector: string): Promise<string | null> => page.locator(selector).first().getAttribute('content');
-  const canonical = (await page.locator('link[rel=canonical]').getAttribute('href')) ?? '';
-  expect(canonical).toMatch(/^https:\/\/.*\/$/);
   for (const [selector, most] of [
     ['meta[name=description]', 160],
     ['meta[property="og:title"]', 70],
@@ -68,22 +67,26 @@ test('the head describes the page, and every file that it names exists', async (
     expect(text.length).toBeGreaterThan(20);
     expect(text.length).toBeLessThanOrEqual(most);
   }
-  expect(await content('meta[property="og:url"]')).toBe(canonical);
-  const image = (await content('meta[property="og:image"]')) ?? '';
-  expect(image.startsWith(canonical)).toBe(true);
   const served = async (path: string, type: string): Promise<void> => {
     const response = await request.get(`./${path}`);
     expect(`${path} ${response.status()} ${response.headers()['content-type']}`).toBe(`${path} 200 ${type}`);
   };
-  await served(image.slice(canonical.length), 'image/png');
+  await served('og.png', 'image/png');
   await served('manifest.webmanifest', 'application/manifest+json');
   await served('robots.txt', 'text/plain; charset=utf-8');
   const manifest = (await (await request.get('./manifest.webmanifest')).json()) as { icons: { src: string; type: string }[] };
   for (const { src, type } of manifest.icons) await served(src, type);
+  if (SITE === '') {
+    expect(await (await request.get('./')).text()).not.toMatch(/canonical|og:url|og\.png|%SITE%/);
+    return;
+  }
+  await expect(page.locator('link[rel=canonical]')).toHaveAttribute('href', SITE);
+  expect(await content('meta[property="og:url"]')).toBe(SITE);
+  expect(await content('meta[property="og:image"]')).toBe(`${SITE}og.png`);
   const map = await (await request.get('./sitemap.xml')).text();
   const pages = [...map.matchAll(/<loc>(.*?)<\/loc>/g)].map(([, url]) => url ?? '');
-  expect(pages).toContain(canonical);
-  for (const url of pages) expect((await request.get(`./${url.slice(canonical.length)}`)).status()).toBe(200);
+  expect(pages).toContain(SITE);
+  for (const url of pages) expect((await request.get(`./${url.slice(SITE.length)}`)).status()).toBe(200);
 });
 
 test('the 404 page leads back to the lab, in both languages', async ({ page }) => {

@@ -11,12 +11,13 @@ async function share(page: Page): Promise<void> {
   await expect(page.getByTestId('code')).toBeVisible();
 }
 
-/**
- * Opens another page that contains the code. The code names the published site; here the one under test replaces it.
- */
+/** The page that codes name: the published site, if the build has one. */
+const named = (page: Page): string => SITE || new URL('./', page.url()).href;
+
+/** Opens another page that contains the code, with the page under test in the place of the one that it names. */
 async function embedded(page: Page, code: string): Promise<void> {
-  expect(code).toContain(`src="${SITE}embed`);
-  const here = code.replaceAll(SITE, new URL('./', page.url()).href);
+  expect(code).toContain(`src="${named(page)}embed`);
+  const here = code.replaceAll(named(page), new URL('./', page.url()).href);
   await page.goto('../notes/bad/index.html');
   // Scripts inserted as text do not run, so they are replaced by new script elements.
   await page.evaluate((html) => {
@@ -62,16 +63,16 @@ test('the tag shows the same run at the same moment on another page', async ({ l
   expect(await stateOf(page)).toEqual(moment);
 });
 
-test('on a local address the code names the published page, and says so', async ({ lab, page }) => {
+test('on a local address the code names the published page or this one, and says which', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&lang=en');
   await lab.ask((app) => app.pause());
   await share(page);
   const code = page.getByTestId('code');
-  await expect(page.getByTestId('published')).toContainText(SITE);
+  await expect(page.getByTestId(SITE ? 'published' : 'local')).toContainText(SITE || 'work only here');
   for (const form of ['tag', 'frame', 'markdown']) {
     await page.getByTestId(`form-${form}`).check();
-    await expect(code).toHaveValue(new RegExp(`["<]${SITE}`));
-    await expect(code).not.toHaveValue(/127\.0\.0\.1/);
+    await expect(code).toHaveValue(new RegExp(`["<]${named(page)}`));
+    expect((await code.inputValue()).replaceAll(named(page), '')).not.toContain('://');
   }
 });
 
@@ -155,7 +156,7 @@ test('a QR reader gets the address of the run, and the code can fill the screen'
     return { width: size, height: size, data: [...on.getImageData(0, 0, size, size).data] };
   });
   const read = decode({ ...image, data: Uint8Array.from(image.data) });
-  expect(read).toBe(`${SITE}?scenario=figure-8&lang=en&at=9000`);
+  expect(read).toBe(`${named(page)}?scenario=figure-8&lang=en&at=9000`);
   await page.screenshot({ path: 'screenshots/share-qr.png' });
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();

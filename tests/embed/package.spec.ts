@@ -121,13 +121,11 @@ export { answer };
 
 test('the archive beside the page becomes the folder as the teachers’ guide says', () => {
   const guide = readFileSync(join(www, 'docs', 'en', 'teachers.md'), 'utf8');
-  const [, commands = ''] = /^```sh\n(curl[\s\S]*?)^```$/m.exec(guide) ?? [];
-  const [fetched = '', ...rest] = commands.trim().split('\n');
-  expect(fetched).toMatch(/^curl -LO \S+\/kvraft-lab\.tgz$/);
+  const [, commands = ''] = /^```sh\n(tar [\s\S]*?)^```$/m.exec(guide) ?? [];
   const place = mkdtempSync(join(tmpdir(), 'kvraft-archive-'));
   try {
     cpSync(join(www, 'dist', 'kvraft-lab.tgz'), join(place, 'kvraft-lab.tgz'));
-    for (const command of rest) execSync(command, { cwd: place });
+    for (const command of commands.trim().split('\n')) execSync(command, { cwd: place });
     const files = (at: string): string[] => readdirSync(at, { recursive: true, encoding: 'utf8' }).sort();
     expect(files(join(place, 'kvraft'))).toEqual(files(folder));
   } finally {

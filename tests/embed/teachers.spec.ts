@@ -1,15 +1,16 @@
 /** What the guide for teachers tells to do, done as it says, in both languages. */
 import { readFileSync } from 'node:fs';
 
-import { SITE } from '../../www/scripts/site-url.mjs';
 import { FIGURE, expect, test, type Page } from './notes.ts';
 
 const guide = (language: string): string => readFileSync(new URL(`../../www/docs/${language}/teachers.md`, import.meta.url), 'utf8');
 
-/** Blocks of HTML, with the page under test in the place of the published one. */
+/** Blocks of HTML, with the page under test in the place of the reader's files and host. */
 function codes(language: string, page: Page): readonly string[] {
   const ours = new URL('./', page.url()).href;
-  return [...guide(language).matchAll(/^```html\n([\s\S]*?)^```$/gm)].map(([, code = '']) => code.replaceAll(/https:\/\/[^"]*\/v[\d.]+\//g, ours));
+  return [...guide(language).matchAll(/^```html\n([\s\S]*?)^```$/gm)].map(([, code = '']) =>
+    code.replace('src="kvraft/', `src="${ours}embed/`).replace('https://example.edu/lab/', ours),
+  );
 }
 
 /** Somebody's page with this in it. */
@@ -71,7 +72,6 @@ for (const [language, why, expert] of [
   test(`pieces of HTML to be copied, ${language}`, async ({ lab, notes, page }) => {
     await lab.open(`?seed=42&lang=${language}`);
     const [tag = '', , frame = ''] = codes(language, page);
-    expect(guide(language)).toContain(SITE);
     await write(page, language, tag);
     await notes.ready('kvraft-lab');
     expect(await notes.ask((figure) => figure.state?.scenario, 'kvraft-lab')).toBe('leader-crash');

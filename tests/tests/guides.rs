@@ -133,15 +133,11 @@ fn texts_for_people() -> Vec<(PathBuf, String)> {
 
 #[test]
 fn each_text_says_how_the_command_is_installed() {
-    let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("../Cargo.toml");
-    let manifest = fs::read_to_string(manifest).expect("it is there");
-    let repository = manifest.lines().find_map(|line| line.strip_prefix("repository = "));
-    let repository = repository.expect("it is named").trim_matches('"');
-    let line = format!("\ncargo install --git {repository} kvraft-lab\n");
+    let line = "\ncargo install --locked --path core/cli";
     // A reader who starts with one of these pages needs no other page first.
     let first = ["README.md", "command.md", "teachers.md", "students.md", "engineers.md"];
     for (path, text) in texts_for_people() {
-        let says_it = text.contains(&line);
+        let says_it = text.contains(line);
         assert!(says_it || !first.iter().any(|name| path.ends_with(name)), "{}", path.display());
     }
 }

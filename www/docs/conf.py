@@ -1,6 +1,8 @@
 """The guides, in each language: `npm --prefix www run docs` builds them into www/dist/docs."""
 
+import json
 import os
+from pathlib import Path
 
 language = {"en": "en", "zh-CN": "zh_CN"}[os.environ["KVRAFT_GUIDE"]]
 project = "KVRaft Lab"
@@ -25,7 +27,18 @@ exclude_patterns = ["_templates", ".venv"]
 html_theme = "furo"
 html_title = {"en": "KVRaft Lab guides", "zh_CN": "KVRaft Lab 指南"}[language]
 html_favicon = "../public/icon.svg"
-html_baseurl = os.environ["KVRAFT_SITE_URL"] + f"docs/{os.environ['KVRAFT_GUIDE']}/"
+site = os.environ["KVRAFT_SITE_URL"]
+html_baseurl = site and f"{site}docs/{os.environ['KVRAFT_GUIDE']}/"
 html_copy_source = False
 html_show_sphinx = False
 html_last_updated_fmt = None
+
+
+def setup(app):
+    """Takes the text of each guide from scripts/guide-sources.mjs, which has put in the addresses."""
+    sources = json.loads(Path(os.environ["KVRAFT_SOURCES"]).read_text(encoding="utf-8"))
+
+    def replace(_app, name, source):
+        source[0] = sources[name]
+
+    app.connect("source-read", replace)

@@ -6,6 +6,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, write
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { guideSources, relinked } from './guide-sources.mjs';
 import { filesBelow, writeMaps, writeWorker } from './offline.mjs';
 import { pythonOf } from './python.mjs';
 import { ask, root, run, runNode, say, spoken, www } from './run.mjs';
@@ -38,9 +39,12 @@ export async function buildGuides() {
 
 async function guides(sphinx, language) {
   const source = join(www, 'docs');
-  const settings = { env: { KVRAFT_GUIDE: language, KVRAFT_SITE_URL: SITE, PYTHONDONTWRITEBYTECODE: '1' } };
+  const texts = join(source, '.venv', `sources-${language}.json`);
+  writeFileSync(texts, JSON.stringify(Object.fromEntries(guideSources(language))));
+  const env = { KVRAFT_GUIDE: language, KVRAFT_SOURCES: texts, KVRAFT_SITE_URL: SITE, PYTHONDONTWRITEBYTECODE: '1' };
   const doctrees = join(www, 'docs', '.venv', 'doctrees', language);
-  await must(sphinx, ['-q', '-W', '--keep-going', '-b', 'html', '-c', source, '-d', doctrees, join(source, language), join(out, language)], settings);
+  // -E: Sphinx would keep a page whose file is unchanged, also if the addresses in it have changed.
+  await must(sphinx, ['-q', '-E', '-W', '--keep-going', '-b', 'html', '-c', source, '-d', doctrees, join(source, language), join(out, language)], { env });
   for (const name of ['.buildinfo', 'objects.inv']) rmSync(join(out, language, name), { force: true });
 }
 
@@ -54,6 +58,9 @@ async function rustReference() {
     if (!theirs && name !== 'src') cpSync(join(made, name), join(out, 'rust', name), { recursive: true });
   }
   cpSync(join(made, 'src', 'kvraft_core'), join(out, 'rust', 'src', 'kvraft_core'), { recursive: true });
+  for (const path of filesBelow(out).filter((each) => /^rust\/kvraft_core\/.*\.html$/.test(each))) {
+    writeFileSync(join(out, path), relinked(readFileSync(join(out, path), 'utf8'), path));
+  }
 }
 
 async function typescriptReference() {

@@ -1,13 +1,14 @@
 // The guides of www/docs as plain pages. Every build and `npm start` have them, because the page's help links to them.
 // `npm run docs` replaces them with Sphinx's pages, which have a search and the references. The guides are written in
 // MyST; this file understands the parts of MyST that they use.
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { Marked } from 'marked';
 
-import { SITE } from './site-url.mjs';
+import { guideSources } from './guide-sources.mjs';
+import { ADDRESSES } from './site-url.mjs';
 
 const docs = fileURLToPath(new URL('../docs/', import.meta.url));
 const NAMES = { en: 'KVRaft Lab guides', 'zh-CN': 'KVRaft Lab 指南' };
@@ -20,17 +21,18 @@ const BUNDLED = 'virtual:kvraft-scenarios';
 const PLACE = /\/(docs\/(?:[\w-]+\/)?[\w-]+\.html)$/;
 
 /** All pages: their paths below the page's folder, and their HTML. */
-export function guidePages(element = BUILT) {
+export function guidePages(element = BUILT, addresses = ADDRESSES) {
   const pages = new Map([['docs/index.html', '<!doctype html><meta http-equiv="refresh" content="0; url=en/index.html">\n']]);
   for (const language of Object.keys(NAMES)) {
-    const names = readdirSync(join(docs, language)).map((file) => file.replace(/\.md$/, ''));
-    for (const name of names) pages.set(`docs/${language}/${name}.html`, page(language, name, element));
+    for (const [name, text] of guideSources(language, addresses)) {
+      const main = markdownFor(language, addresses.site).parse(plain(text, language));
+      pages.set(`docs/${language}/${name}.html`, page(language, name, element, main));
+    }
   }
   return pages;
 }
 
-function page(language, name, element) {
-  const text = read(language, name);
+function page(language, name, element, main) {
   const list = [...read(language, 'index').matchAll(/^```\{toctree\}\n([\s\S]*?)^```$/gm)].flatMap(([, body]) => entries(body));
   const nav = ['index', ...list].map((each) => `<a href="${each}.html"${each === name ? ' aria-current="page"' : ''}>${titleOf(language, each)}</a>`);
   return `<!doctype html>
@@ -46,7 +48,7 @@ function page(language, name, element) {
 <body>
 <nav>${nav.join('\n')}</nav>
 <main>
-${markdownFor(language).parse(plain(text, language))}</main>
+${main}</main>
 </body>
 </html>
 `;
@@ -78,7 +80,7 @@ function pieceOf(text, options) {
   return text.slice(from, text.indexOf(option('end-before'), from));
 }
 
-function markdownFor(language) {
+function markdownFor(language, site) {
   const speak = language === 'en' ? '' : `&lang=${language}`;
   return new Marked({
     renderer: {
@@ -86,7 +88,8 @@ function markdownFor(language) {
         return `<h${depth} id="${slug(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
       },
       link({ href, tokens }) {
-        return `<a href="${addressOf(href, speak).replaceAll('&', '&amp;')}">${this.parser.parseInline(tokens)}</a>`;
+        const [address, words] = [addressOf(href, speak, site), this.parser.parseInline(tokens)];
+        return address === undefined ? words : `<a href="${address.replaceAll('&', '&amp;')}">${words}</a>`;
       },
     },
   });
@@ -95,14 +98,16 @@ function markdownFor(language) {
 const slug = (text) => text.toLowerCase().replaceAll(/[^\p{L}\p{N}\s_-]/gu, '').trim().replaceAll(/\s/g, '-');
 
 /**
- * The link schemes of conf.py. Only `npm run docs` builds the references, so these pages link to the published ones.
+ * The link schemes of conf.py. Only `npm run docs` builds the references, so these pages link to the published ones,
+ * and have no such link if there is no site.
  */
-function addressOf(href, speak) {
+function addressOf(href, speak, site) {
   const [, scheme, path] = /^(lab|story|site|rust):(.*)$/.exec(href) ?? [];
   if (scheme === 'lab') return `../../index.html?${path.replace(/^\?/, '')}${speak}`;
   if (scheme === 'story') return `../../index.html?scenario=${path}${speak}`;
-  if (scheme === 'rust') return `${SITE}docs/rust/kvraft_core/${path}`;
-  if (scheme === 'site') return /^docs\/typescript/.test(path) ? SITE + path : `../../${path}`;
+  const published = (place) => (site === '' ? undefined : site + place);
+  if (scheme === 'rust') return published(`docs/rust/kvraft_core/${path}`);
+  if (scheme === 'site') return /^docs\/typescript/.test(path) ? published(path) : `../../${path}`;
   return /^https?:/.test(href) ? href : href.replace(/\.md(#|$)/, '.html$1');
 }
 

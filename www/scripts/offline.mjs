@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
-import { SITE, put } from './site-url.mjs';
+import { ADDRESSES, put } from './site-url.mjs';
 
 const source = new URL('./service-worker.js', import.meta.url);
 
@@ -32,17 +32,18 @@ export function writeWorker(folder) {
   writeFileSync(join(folder, 'sw.js'), head + readFileSync(source, 'utf8'));
 }
 
-/** Writes robots.txt, 404.html, and sitemap.xml with the page and each guide. */
-export function writeMaps(folder) {
+/** Writes robots.txt, 404.html and, if the site's address is known, sitemap.xml with the page and each guide. */
+export function writeMaps(folder, addresses = ADDRESSES) {
+  const lost = readFileSync(new URL('./404.html', import.meta.url), 'utf8');
+  writeFileSync(join(folder, '404.html'), put(lost, addresses));
+  writeFileSync(join(folder, 'robots.txt'), put('User-agent: *\nAllow: /\nSitemap: %SITE%sitemap.xml\n', addresses));
+  if (addresses.site === '') return;
   const pages = filesBelow(folder).filter((path) => path === 'index.html' || isGuide(path));
-  const address = (path) => SITE + path.replace(/(^|\/)index\.html$/, '$1');
+  const address = (path) => addresses.site + path.replace(/(^|\/)index\.html$/, '$1');
   const urls = pages.map((path) => `  <url><loc>${address(path)}</loc></url>\n`);
   const map = '<?xml version="1.0" encoding="UTF-8"?>\n'
     + `<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">\n${urls.join('')}</urlset>\n`;
   writeFileSync(join(folder, 'sitemap.xml'), map);
-  const lost = readFileSync(new URL('./404.html', import.meta.url), 'utf8');
-  writeFileSync(join(folder, '404.html'), put(lost));
-  writeFileSync(join(folder, 'robots.txt'), `User-agent: *\nAllow: /\nSitemap: ${SITE}sitemap.xml\n`);
 }
 
 function isGuide(path) {

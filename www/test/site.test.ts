@@ -5,6 +5,7 @@ import { runInNewContext } from 'node:vm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { filesBelow, writeMaps, writeWorker } from '../scripts/offline.mjs';
+import { addressesOf } from '../scripts/site-url.mjs';
 import { fingerprint, layOut } from '../scripts/site.mjs';
 
 let folder = '';
@@ -126,7 +127,10 @@ describe("the worker's list", () => {
   it('is published with a map of the pages and the guides', () => {
     mkdirSync(join(dist, 'docs', 'en'), { recursive: true });
     writeFileSync(join(dist, 'docs', 'en', 'teachers.html'), 'guide');
-    writeMaps(dist);
+    writeMaps(dist, addressesOf({}));
+    expect(existsSync(join(dist, 'sitemap.xml'))).toBe(false);
+    expect(readFileSync(join(dist, 'robots.txt'), 'utf8')).toBe('User-agent: *\nAllow: /\n');
+    writeMaps(dist, addressesOf({ KVRAFT_SITE: 'https://example.edu/kvraft-lab' }));
     const map = readFileSync(join(dist, 'sitemap.xml'), 'utf8');
     expect(map.match(/<loc>[^<]*/g)?.map((each) => each.replace(/.*\/kvraft-lab\//, ''))).toEqual(['docs/en/teachers.html', '']);
     expect(readFileSync(join(dist, 'robots.txt'), 'utf8')).toContain('Sitemap: https://');

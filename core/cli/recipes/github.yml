@@ -7,13 +7,20 @@ on:
         default: 0..1000000
       options:
         description: More options for `kvraft-lab explore`
+      source:
+        description: The repository with KVRaft Lab, as OWNER/NAME, if it is not this one
 permissions: {}
 
 jobs:
   build:
     runs-on: ubuntu-latest
+    permissions: { contents: read }
     steps:
-      - run: cargo install --locked --git https://github.com/kvraft-lab/kvraft-lab kvraft-lab --root .
+      - uses: actions/checkout@v7
+        with:
+          repository: ${{ inputs.source || github.repository }}
+          persist-credentials: false
+      - run: cargo install --locked --path core/cli --root .
       - uses: actions/upload-artifact@v7
         with: { name: command, path: bin/kvraft-lab }
 

@@ -20,6 +20,7 @@ spec:
             requests: { cpu: 2, memory: 3Gi }
             limits: { cpu: 2 }
           env:
+            - { name: REPOSITORY, value: "" } # the Git address of KVRaft Lab
             - { name: SHARDS, value: "8" }
             - { name: SEEDS, value: 0..1000000 }
             - { name: OPTIONS, value: "" }
@@ -28,7 +29,7 @@ spec:
             - -ec
             - |
               command -v kvraft-lab ||
-                cargo install --locked --git https://github.com/kvraft-lab/kvraft-lab kvraft-lab
+                cargo install --locked --git "${REPOSITORY:?is empty, and the image has no kvraft-lab}" kvraft-lab
               shard=$((JOB_COMPLETION_INDEX + 1))
               # Exit code 1 is a finding, which is no reason to run the shard again.
               kvraft-lab explore --seeds "$SEEDS" --shard "$shard/$SHARDS" --json $OPTIONS || [ $? = 1 ]

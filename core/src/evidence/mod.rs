@@ -5,7 +5,7 @@
 //! cannot be told.
 //!
 //! The format `raft.jsonl` is described in
-//! [the manual](https://github.com/kvraft-lab/kvraft-lab/blob/main/www/docs/en/trace-format.md).
+//! [the manual](../../../../www/docs/en/trace-format.md).
 
 /// Declares words as constants, and a list of them all.
 macro_rules! words {

@@ -15,7 +15,7 @@
 //! ```
 //!
 //! The protocol is described in
-//! [the manual](https://github.com/kvraft-lab/kvraft-lab/blob/main/www/docs/en/nodes.md).
+//! [the manual](../../../../www/docs/en/nodes.md).
 
 pub mod failure;
 

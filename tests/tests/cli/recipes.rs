@@ -94,7 +94,7 @@ fn kubernetes(trial: &Trial) -> Output {
 
 fn github(trial: &Trial) -> Output {
     let jobs = &yaml("github.yml")["jobs"];
-    let built = &jobs["build"]["steps"][1]["with"];
+    let built = &jobs["build"]["steps"][2]["with"];
     let mut artifacts =
         vec![(text(&built["name"]).to_owned(), trial.folder.join(text(&built["path"])))];
     let strategy = &jobs["explore"]["strategy"];
@@ -188,6 +188,33 @@ fn gives_the_results_of_one_machine(name: &str, system: fn(&Trial) -> Output) {
 #[test]
 fn a_github_matrix() {
     gives_the_results_of_one_machine("github", github);
+}
+
+#[test]
+fn the_github_recipe_compiles_what_it_has_checked_out() {
+    let steps = &yaml("github.yml")["jobs"]["build"]["steps"];
+    assert_eq!(text(&steps[0]["with"]["repository"]), "${{ inputs.source || github.repository }}");
+    assert_eq!(text(&steps[1]["run"]), "cargo install --locked --path core/cli --root .");
+}
+
+#[test]
+fn a_pod_without_the_command_compiles_it_only_from_the_repository_that_it_is_given() {
+    let trial = Trial::new("pod", "", 0);
+    fs::remove_file(trial.folder.join("bin/kvraft-lab")).expect("it is there");
+    // Stands in for cargo, and prints its arguments.
+    symlink("/bin/echo", trial.folder.join("bin/cargo")).expect("it can be linked");
+    let job = yaml("kubernetes.yaml");
+    let container = &job["spec"]["template"]["spec"]["containers"][0];
+    let words: Vec<&str> = list(&container["command"]).iter().map(text).collect();
+    let pod = |repository: &str| {
+        let mut pod = trial.program(words[0]);
+        pod.args(&words[1..]).env("REPOSITORY", repository).output().expect("there is a shell")
+    };
+    let without = pod("");
+    assert!(!without.status.success() && without.stdout.is_empty(), "{without:?}");
+    assert!(String::from_utf8_lossy(&without.stderr).contains("REPOSITORY: is empty"));
+    let with = pod("https://example.edu/lab");
+    assert_eq!(with.stdout, b"install --locked --git https://example.edu/lab kvraft-lab\n");
 }
 
 #[test]

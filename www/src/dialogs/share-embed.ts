@@ -16,6 +16,8 @@ export interface ShareMoreActions {
   readonly now: () => number;
   /** Describes the current run as a figure, at the current moment or from its beginning. */
   readonly embedding: (atMoment: boolean) => Embedding;
+  /** Whether this page is on the reader's own machine. */
+  readonly isLocal: () => boolean;
   readonly file: () => string;
   /** The current drawing of the cluster, and its caption. */
   readonly drawing: () => Drawing | undefined;
@@ -248,10 +250,11 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
     `;
   }
 
-  /** Says so if the codes name another page than this one. */
+  /** On the reader's own machine, says which page the codes name. */
   #elsewhere(): TemplateResult | typeof nothing {
+    if (!this.act.isLocal()) return nothing;
     const { page } = this.act.embedding(this.atMoment);
-    if (page === pageAddress()) return nothing;
+    if (page === pageAddress()) return html`<p data-testid="local">${this.#say('local')}</p>`;
     return html`<p data-testid="published">${this.#say('published', { page })}</p>`;
   }
 

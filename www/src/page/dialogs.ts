@@ -8,7 +8,7 @@ import type { StoryActions } from '../dialogs/scenarios.ts';
 import type { SettingsActions } from '../dialogs/settings.ts';
 import type { ShareActions } from '../dialogs/share.ts';
 import type { StatisticsActions } from '../dialogs/statistics.ts';
-import { publicPage } from '../embed/hosted-page.ts';
+import { isLocal, publicPage } from '../embed/hosted-page.ts';
 import { loadTools } from '../engine/engine.ts';
 import { toLabError } from '../engine/errors.ts';
 import { withBugs } from '../engine/settings.ts';
@@ -60,6 +60,7 @@ export function dialogActions({ page, lab, presenter, part, opener, lessons, kee
       more: {
         now: () => lab.view.now,
         embedding: (atMoment) => embeddingOf(lab, publicPage(pageAddress()), page.stage, atMoment),
+        isLocal: () => isLocal(pageAddress()),
         file: () => lab.file(),
         drawing: () => part('kvraft-ring')?.drawing,
         told: () => `${timeText(lab.view.now)} · ${presenter.told().text}`,

@@ -5,6 +5,8 @@ export const share = {
   'embed.note': 'Embed this figure, live, in another page.',
   'published':
     'This page is on your own machine, where nobody else can open it: tag, frame, Markdown and QR code point to the published page, {page}',
+  'local':
+    'This page is on your own machine, so tag, frame, Markdown and QR code work only here. For other readers, put the page on a web server and share from there.',
   'form': 'Form',
   'form.tag': 'Tag',
   'form.frame': 'Frame',

@@ -5,6 +5,7 @@ export const share: Readonly<Record<keyof typeof en, string>> = {
   'embed': '用于课程讲义',
   'embed.note': '把这幅图嵌入另一个页面，仍可操作。',
   'published': '此页面在你自己的电脑上，别人打不开，所以标签、内嵌框架、Markdown 和二维码都指向已发布的页面：{page}',
+  'local': '此页面在你自己的电脑上，所以标签、内嵌框架、Markdown 和二维码只在本机有效。要给别人看，请把页面放到网站上，再从那里分享。',
   'form': '形式',
   'form.tag': '标签',
   'form.frame': '内嵌框架',
