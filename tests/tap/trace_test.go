@@ -75,16 +75,6 @@ func TestAnotherWriterCannotMixIntoTheTrace(t *testing.T) {
 	o.trace().says(`"e":"test"`).lacks("another run")
 }
 
-func TestLabsWithoutGoMod(t *testing.T) {
-	for name, prefix := range map[string]string{"GOPATH": `"`, "relative imports": `"../`, "deep in GOPATH": `"course/src/`} {
-		t.Run(name, func(t *testing.T) {
-			folder := variant(t, `"lab/`, prefix)
-			check(os.Remove(filepath.Join(folder, "..", "go.mod")))
-			tapAlone(t, folder, "-virtual -run Rejoin").exits(0).trace().says(`"role":"leader"`)
-		})
-	}
-}
-
 func TestOtherWaysToWriteTheSame(t *testing.T) {
 	folder := variant(t, "\n", "\r\n", "mu        sync.Mutex", "sync.RWMutex", "&rf.mu", "rf", "rf.mu.", "rf.", "votedFor", "voted_for",
 		"rf.log", "rf.store.entries", "log                   []Entry", "store *struct{ entries []Entry }",

@@ -12,56 +12,65 @@ import (
 	"strings"
 )
 
-// overlay returns the files that the build sees instead of those on disk, by their paths.
-func (l *lab) overlay(o *options) map[string]string {
-	files, probe := l.added, filepath.Join(l.labrpc.folder, "kvrafttap")
+// placeProbe returns a folder and an import path for the probe, which every package of the lab can import.
+func (l *lab) placeProbe() (folder, imported string) {
+	const name = "kvrafttap/labrpc/probe" // Readers of stack traces skip the frames of labrpc, and so those of the probe.
+	if module := l.target.Module; module != nil {
+		return filepath.Join(module.Dir, name), module.Path + "/" + name
+	}
+	gopath := filepath.Join(l.root, "kvrafttap")
+	l.env = append(l.env, "GOPATH="+strings.Join(append(filepath.SplitList(l.settings.GOPATH), gopath), string(os.PathListSeparator)))
+	return filepath.Join(gopath, "src", name), name
+}
+
+// addProbe puts the probe and the edited files into the overlay.
+func (l *lab) addProbe(o *options) {
+	folder, imported := l.placeProbe()
 	for name, text := range probeSources() {
 		if !strings.HasSuffix(name, "_test.go") && (name != "sockets.go" || l.daemons) {
-			files[filepath.Join(probe, name)] = text
+			l.added[filepath.Join(folder, name)] = text
 		}
 	}
-	files[filepath.Join(probe, "settings.go")] = fmt.Sprintf("package probe\n\nconst Virtual = %v\n", o.virtual)
+	l.added[filepath.Join(folder, "settings.go")] = fmt.Sprintf("package probe\n\nconst Virtual = %v\n", o.virtual)
 	if o.virtual && l.goMinor < 27 {
 		// An old go.mod selects the old timers, which synctest refuses. Go 1.27 no longer has them.
-		files[filepath.Join(l.target.folder, "kvrafttap_test.go")] = "//go:debug asynctimerchan=0\npackage " + l.target.name + "\n"
+		l.added[filepath.Join(l.target.Dir, "kvrafttap_test.go")] = "//go:debug asynctimerchan=0\npackage " + l.target.Name + "\n"
 	}
 	for _, p := range l.packages {
 		for _, f := range p.files {
 			if f.edits != nil {
-				files[f.path] = f.edited(l.importPath(probe))
+				l.added[f.path] = f.probed(imported)
 			}
 		}
 	}
-	return files
 }
 
 // build compiles the tests, and returns the path of the program.
-func (l *lab) build(ctx context.Context, o *options, scratch string) (string, error) {
-	copies, originals := map[string]string{}, []string{}
-	for name, text := range l.overlay(o) {
-		copies[name] = filepath.Join(scratch, fmt.Sprintf("%d-%s", len(copies), filepath.Base(name)))
-		if err := os.WriteFile(copies[name], []byte(text), 0600); err != nil {
-			return "", err
-		}
-		relative, _ := filepath.Rel(l.target.folder, copies[name])
-		if relative != "" {
-			originals = append(originals, relative, name)
-		}
-		originals = append(originals, copies[name], name)
-	}
-	overlay, program := filepath.Join(scratch, "overlay.json"), filepath.Join(scratch, "test.exe")
-	text, _ := json.Marshal(map[string]interface{}{"Replace": copies})
-	if err := os.WriteFile(overlay, text, 0600); err != nil {
+func (l *lab) build(ctx context.Context, o *options) (string, error) {
+	l.addProbe(o)
+	overlay, copies, err := l.writeOverlay()
+	if err != nil {
 		return "", err
 	}
-	args := []string{"test", "-c", "-overlay", overlay, "-o", program, "-ldflags=-s -w"}
-	env := append(os.Environ(), "GO111MODULE=on", "PWD="+l.target.folder)
+	var originals []string
+	for name, copied := range copies {
+		if relative, _ := filepath.Rel(l.folder, copied); relative != "" {
+			originals = append(originals, relative, name)
+		}
+		originals = append(originals, copied, name)
+	}
+	// Coverage, which GOFLAGS may ask for, would compile the files on disk.
+	program := filepath.Join(o.scratch, "test.exe")
+	args := []string{"test", "-c", "-overlay", overlay, "-o", program, "-vet=off", "-cover=false"}
+	if !strings.Contains(l.settings.GOFLAGS, "-ldflags") {
+		args = append(args, "-ldflags=-s -w")
+	}
 	if o.wasm {
 		// The module may be given to others, so it does not name the student's folders.
-		args, env = append(args, "-trimpath"), append(env, "GOOS=wasip1", "GOARCH=wasm")
+		args = append(args, "-trimpath")
 	}
-	cmd := exec.CommandContext(ctx, "go", append(append(args, o.buildFlags...), "-vet=off")...)
-	cmd.Dir, cmd.Env = l.target.folder, env
+	cmd := exec.CommandContext(ctx, "go", append(args, l.flags...)...)
+	cmd.Dir, cmd.Env = l.folder, l.env
 	output, err := cmd.CombinedOutput()
 	fmt.Fprint(os.Stderr, strings.NewReplacer(originals...).Replace(string(output)))
 	if err != nil {

@@ -19,7 +19,7 @@ func (l *lab) hookDaemons() error {
 		if fn := p.function("runDaemon"); fn != nil {
 			fn.hookSystem(" os/exec.Command os.Remove os.Getwd ")
 		}
-		if p.name == "sockrpc" {
+		if p.Name == "sockrpc" {
 			for _, f := range p.files {
 				f.hookSystem(" net.Listen net.Dial ")
 			}
@@ -88,12 +88,19 @@ func (l *lab) programs() (names []string) {
 }
 
 func (l *lab) programFile(name string) string {
-	return filepath.Join(filepath.Dir(l.labrpc.folder), "main", name+".go")
+	return filepath.Join(filepath.Dir(l.labrpc.Dir), "main", name+".go")
 }
 
 // addProgram adds a copy of a program to the tests, in which main registers itself with the probe.
 func (l *lab) addProgram(name string) error {
-	f, err := l.loadFile(l.programFile(name))
+	f, err := l.parseFile(l.programFile(name))
+	if err != nil {
+		return err
+	}
+	imports, err := l.list(f.path)
+	if err == nil {
+		err = l.loadImports(imports)
+	}
 	if err != nil {
 		return err
 	}
@@ -101,11 +108,11 @@ func (l *lab) addProgram(name string) error {
 	if fn == nil {
 		return fmt.Errorf("not found in %s: func main. Nothing was run", f.path)
 	}
-	f.replace(f.tree.Name, l.target.name+"_test")
+	f.replace(f.tree.Name, l.target.Name+"_test")
 	f.replace(fn.Name, "init")
 	f.surround(fn.Body, fmt.Sprintf("{ kvrafttap.Programs[%q] = func(kvrafttapArgs []string) ", name), " }")
 	f.replaceArgs(fn.Body, "kvrafttapArgs")
-	f.path = filepath.Join(l.target.folder, "kvrafttap_"+name+"_test.go")
+	f.path = filepath.Join(l.target.Dir, "kvrafttap_"+name+"_test.go")
 	l.target.files = append(l.target.files, f)
 	return nil
 }

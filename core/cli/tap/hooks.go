@@ -13,7 +13,7 @@ import (
 func (l *lab) instrument(o *options) error {
 	if missing := hookNetwork(l.labrpc, o.virtual); missing != nil {
 		return fmt.Errorf("not found in %s: %s. Nothing was run; restore the course's labrpc.go, or use kvraft-lock.go",
-			l.labrpc.folder, strings.Join(missing, ", "))
+			l.labrpc.Dir, strings.Join(missing, ", "))
 	}
 	if err := l.hookDaemons(); err != nil {
 		return err
@@ -26,11 +26,11 @@ func (l *lab) instrument(o *options) error {
 		}
 		for _, f := range p.files {
 			// The checkers of histories have long loops that need no sleep.
-			f.hookStatements(o.virtual && !among(" labrpc porcupine linearizability ", p.name))
+			f.hookStatements(o.virtual && !among(" labrpc porcupine linearizability ", p.Name))
 		}
 	}
 	if !found {
-		return fmt.Errorf("not found in %s or its imports: a type Raft with func Make(peers []*labrpc.ClientEnd, me int, …). Nothing was run", l.target.folder)
+		return fmt.Errorf("not found in %s or its imports: a type Raft with func Make(peers []*labrpc.ClientEnd, me int, …). Nothing was run", l.target.Dir)
 	}
 	isTest := regexp.MustCompile(`^Test([^a-z.][^.]*)?$`)
 	isOperation := regexp.MustCompile(`^Clerk\.(Get string>string(,[^,]+,[^,]+)?|(Put|Append) string,string>|Put string,string,[^,]+>[^,]+)$`)

@@ -1,107 +1,58 @@
 package main
 
 import (
+	"errors"
 	"fmt"
-	"go/build"
 	"os"
-	"os/exec"
-	"path"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 )
 
 // A lab is the package of the tests, and the packages of the same tree that it imports.
 type lab struct {
-	root, module string
-	goMinor      int
-	context      build.Context
-	packages     []*pkg
-	target       *pkg
-	labrpc       *pkg
-	tests        []string
-	added        map[string]string // files that exist only in the overlay, by their paths
-	daemons      bool              // whether the tester starts servers as processes
+	*workspace
+	root     string // the folder that holds both the tests and labrpc
+	packages []*pkg
+	target   *pkg
+	labrpc   *pkg
+	tests    []string
+	daemons  bool // whether the tester starts servers as processes
 }
 
 type pkg struct {
-	folder, name string
-	files        []*file
+	listed
+	files []*file
 }
 
-// The module that a lab from before go.mod is given.
-const implicitModule = "kvraftlab"
-
 func readLab(o *options) (*lab, error) {
-	folder, err := filepath.Abs(o.folder)
-	if err == nil {
-		folder, err = filepath.EvalSymlinks(folder)
-	}
+	w, all, err := findWorkspace(o)
 	if err != nil {
 		return nil, err
 	}
-	l := &lab{context: build.Default, added: map[string]string{}}
-	l.context.BuildTags = strings.Split(o.tags, ",")
-	if o.wasm {
-		l.context.GOOS, l.context.GOARCH = "wasip1", "wasm"
+	target, network := all.in(w.folder), all.named("labrpc")
+	if target == nil || len(target.TestGoFiles)+len(target.XTestGoFiles) == 0 {
+		return nil, fmt.Errorf("%s has no tests; run the tap in their folder, such as src/raft or src/raft1", w.folder)
 	}
-	ask := exec.Command("go", "env", "GOVERSION")
-	ask.Dir, ask.Stderr = folder, os.Stderr
-	version, err := ask.Output()
-	minor := regexp.MustCompile(`go1\.(\d+)`).FindSubmatch(version)
-	if minor == nil {
-		return nil, fmt.Errorf("go env GOVERSION gave no version in %s: %v", folder, err)
+	if problem := all.problem(); problem != "" {
+		return nil, errors.New("go test cannot build the tests: " + problem)
 	}
-	l.goMinor, _ = strconv.Atoi(string(minor[1]))
-	tests, _ := l.context.ImportDir(folder, 0)
-	l.findRoot(folder, tests.Imports)
-	if len(tests.TestGoFiles)+len(tests.XTestGoFiles) == 0 {
-		return nil, fmt.Errorf("%s has no tests; run the tap in their folder, such as src/raft or src/raft1", folder)
+	if network == nil {
+		return nil, fmt.Errorf("the tests in %s do not use a package labrpc; trace such a Raft with kvraft-lock.go", w.folder)
 	}
-	if err := l.load(folder); err != nil {
+	l := &lab{workspace: w, root: w.folder}
+	for !within(l.root, network.Dir) && l.root != filepath.Dir(l.root) {
+		l.root = filepath.Dir(l.root)
+	}
+	if l.target, err = l.load(*target, target.GoFiles, target.CgoFiles, target.TestGoFiles, target.XTestGoFiles); err != nil {
 		return nil, err
 	}
-	if l.labrpc == nil {
-		return nil, fmt.Errorf("the tests in %s do not use a package labrpc; trace such a Raft with kvraft-lock.go", folder)
-	}
-	l.target = l.packages[0]
-	return l, nil
+	return l, l.loadImports(all)
 }
 
-func (l *lab) findRoot(folder string, imports []string) {
-	for up := folder; up != filepath.Dir(up); up = filepath.Dir(up) {
-		text, _ := os.ReadFile(filepath.Join(up, "go.mod"))
-		if name := regexp.MustCompile(`(?m)^\s*module\s+"?([^\s"]+)`).FindSubmatch(text); name != nil {
-			l.root, l.module = up, string(name[1])
-			return
-		}
-	}
-	l.root, l.module = filepath.Dir(folder), implicitModule
-	for _, imported := range imports {
-		if strings.HasSuffix(imported, "/labrpc") && !build.IsLocalImport(imported) {
-			l.module = path.Dir(imported) // The lab is deeper in a GOPATH.
-		}
-	}
-	l.added[filepath.Join(l.root, "go.mod")] = "module " + l.module + "\n\ngo 1.18\n"
-}
-
-func (l *lab) importPath(folder string) string {
-	relative, _ := filepath.Rel(l.root, folder)
-	return path.Join(l.module, filepath.ToSlash(relative))
-}
-
-// folderOf returns the folder of an imported package, or "" if it is not of the lab.
-func (l *lab) folderOf(imported, from string) string {
-	switch {
-	case build.IsLocalImport(imported):
-		return filepath.Join(from, imported)
-	case strings.HasPrefix(imported+"/", l.module+"/"):
-		return filepath.Join(l.root, strings.TrimPrefix(imported, l.module))
-	case l.module == implicitModule && exists(filepath.Join(l.root, imported)) && !exists(filepath.Join(l.context.GOROOT, "src", imported)):
-		return filepath.Join(l.root, imported)
-	}
-	return ""
+func within(folder, name string) bool {
+	relative, err := filepath.Rel(folder, name)
+	return err == nil && relative != ".." && !strings.HasPrefix(relative, ".."+string(filepath.Separator))
 }
 
 func exists(name string) bool {
@@ -109,50 +60,47 @@ func exists(name string) bool {
 	return err == nil
 }
 
-// load reads a package and those that it imports. The first package is read with its tests.
-func (l *lab) load(folder string) error {
-	for _, known := range l.packages {
-		if known.folder == folder {
-			return nil
+// The folders of other people's packages: vendor, a host's name in a GOPATH, and the cache of modules.
+var libraryFolder = regexp.MustCompile(`(^|/)vendor/|^[^/]+\.[^/]+/|@`)
+
+// owns is false for libraries, which are compiled as they are.
+func (l *lab) owns(p listed) bool {
+	relative, _ := filepath.Rel(l.root, p.Dir)
+	return p.Name == "labrpc" || p.Module != nil && p.Module.Main ||
+		!p.Standard && within(l.root, p.Dir) && !libraryFolder.MatchString(filepath.ToSlash(relative))
+}
+
+// loadImports reads the lab's packages that are not yet known, each before those that it imports.
+func (l *lab) loadImports(all listing) error {
+	known := map[string]bool{}
+	for _, p := range l.packages {
+		known[p.Dir] = true
+	}
+	for i := len(all) - 1; i >= 0; i-- {
+		if found := all[i]; found.Name != "main" && !known[found.Dir] && l.owns(found) {
+			known[found.Dir] = true
+			if _, err := l.load(found, found.GoFiles, found.CgoFiles); err != nil {
+				return err
+			}
 		}
-	}
-	found, err := l.context.ImportDir(folder, 0)
-	if err != nil {
-		return err
-	}
-	p, names := &pkg{folder: folder, name: found.Name}, found.GoFiles
-	if l.packages == nil {
-		names = append(append(names, found.TestGoFiles...), found.XTestGoFiles...)
-	}
-	l.packages = append(l.packages, p)
-	if p.name == "labrpc" {
-		l.labrpc = p
-	}
-	for _, name := range names {
-		f, err := l.loadFile(filepath.Join(folder, name))
-		if err != nil {
-			return err
-		}
-		p.files = append(p.files, f)
 	}
 	return nil
 }
 
-func (l *lab) loadFile(name string) (*file, error) {
-	f, err := parseFile(name)
-	if err != nil {
-		return nil, err
+func (l *lab) load(found listed, lists ...[]string) (*pkg, error) {
+	p := &pkg{listed: found}
+	l.packages = append(l.packages, p)
+	if p.Name == "labrpc" && l.labrpc == nil {
+		l.labrpc = p
 	}
-	for _, spec := range f.tree.Imports {
-		imported, _ := strconv.Unquote(spec.Path.Value)
-		if folder := l.folderOf(imported, filepath.Dir(name)); folder != "" {
-			if l.importPath(folder) != imported {
-				f.replace(spec.Path, strconv.Quote(l.importPath(folder)))
-			}
-			if err := l.load(folder); err != nil {
+	for _, names := range lists {
+		for _, name := range names {
+			f, err := l.parseFile(filepath.Join(p.Dir, name))
+			if err != nil {
 				return nil, err
 			}
+			p.files = append(p.files, f)
 		}
 	}
-	return f, nil
+	return p, nil
 }

@@ -38,6 +38,10 @@ func tap(args []string) (clean bool, err error) {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	if o.scratch, err = os.MkdirTemp("", "kvraft-tap-"); err != nil {
+		return false, err
+	}
+	defer os.RemoveAll(o.scratch)
 	l, err := readLab(o)
 	if err != nil {
 		return false, err
@@ -57,22 +61,17 @@ func tap(args []string) (clean bool, err error) {
 	if len(tests) == 0 {
 		return false, fmt.Errorf("no test matches -run %q; this folder has %v", o.run, l.tests)
 	}
-	scratch, err := os.MkdirTemp("", "kvraft-tap-")
-	if err != nil {
-		return false, err
-	}
-	defer os.RemoveAll(scratch)
-	program, err := l.build(ctx, o, scratch)
+	program, err := l.build(ctx, o)
 	if ctx.Err() != nil {
 		err = errors.New("interrupted")
 	}
 	if err != nil {
 		return false, err
 	}
-	r := &runner{ctx: ctx, options: o, lab: l, program: program, scratch: scratch, judge: findJudge()}
+	r := &runner{ctx: ctx, options: o, lab: l, program: program, judge: findJudge()}
 	switch {
 	case o.wasm:
-		return true, writeModule(program, o.out, l.target.name, tests)
+		return true, writeModule(program, o.out, l.target.Name, tests)
 	case o.seeds > 0:
 		return r.search(tests)
 	}

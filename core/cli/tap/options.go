@@ -28,7 +28,7 @@ type options struct {
 	help, virtual, wasm, failfast bool
 	seeds, seed, jobs, count      int
 	run, skip, list               *regexp.Regexp
-	folder, out, tags             string
+	folder, out, scratch          string
 	buildFlags, testFlags, cpus   []string
 }
 
@@ -118,10 +118,7 @@ func (o *options) set(name, value string) (err error) {
 		return errors.New("the tap cannot do this; use go test itself")
 	case among(testSwitches+testValues, name):
 		o.testFlags = append(o.testFlags, "-test."+name+"="+value)
-	default:
-		if name == "tags" {
-			o.tags = value
-		}
+	case name != "vet":
 		o.buildFlags = append(o.buildFlags, "-"+name+"="+value)
 	}
 	return err

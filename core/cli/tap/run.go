@@ -8,7 +8,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -18,10 +17,10 @@ import (
 // test leaves behind do not appear in the trace of the next.
 type runner struct {
 	*options
-	ctx              context.Context
-	lab              *lab
-	program, scratch string
-	judge            judge
+	ctx     context.Context
+	lab     *lab
+	program string
+	judge   judge
 }
 
 type result struct {
@@ -53,7 +52,7 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 		// Each seed takes the next number, because a process traces one run.
 		cmd.Args = append(cmd.Args, "-test.cpu="+r.cpus[seed%len(r.cpus)])
 	}
-	cmd.Dir = r.lab.target.folder
+	cmd.Dir = r.lab.folder
 	cmd.Env = append(os.Environ(), "KVRAFT_TRACE="+name, fmt.Sprint("KVRAFT_SEED=", seed))
 	cmd.Stdout = io.MultiWriter(&output, show)
 	cmd.Stderr = cmd.Stdout
@@ -64,7 +63,7 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 	trace, err := os.ReadFile(name)
 	done := result{test, seed, failure == nil, trace[:bytes.LastIndexByte(trace, '\n')+1], output.String()}
 	if err == nil && !done.passed && r.ctx.Err() == nil {
-		done.explain(failure, filepath.ToSlash(r.lab.root))
+		done.explain(failure, r.lab)
 		err = os.WriteFile(name, done.trace, 0600)
 	}
 	return done, err
@@ -78,7 +77,7 @@ func (done *result) add(line object) {
 }
 
 // explain completes the trace of a failed test with what only its output tells: a panic, a timeout or a data race.
-func (done *result) explain(failure error, root string) {
+func (done *result) explain(failure error, l *lab) {
 	if len(done.trace) == 0 {
 		done.add(object{"e": "run", "version": 1, "test": done.test})
 	}
@@ -95,13 +94,13 @@ func (done *result) explain(failure error, root string) {
 		text, _, _ = strings.Cut(done.output[at[0]:at[1]], " [recovered")
 		if !strings.HasPrefix(text, "panic: test timed out") {
 			stall := object{"e": "stall", "why": "panic", "text": text}
-			if place := firstPlace(done.output[at[1]:], root); place != "" {
+			if place := l.firstPlace(done.output[at[1]:]); place != "" {
 				stall["at"] = place
 			}
 			done.add(stall)
 		}
 	} else if _, report, found := strings.Cut(done.output, "WARNING: DATA RACE"); found {
-		text = strings.TrimSuffix("data race at "+firstPlace(report, root), " at ")
+		text = strings.TrimSuffix("data race at "+l.firstPlace(report), " at ")
 	} else if logged := regexp.MustCompile(`(?m)^ +(\w+\.go:\d+: .*)`).FindStringSubmatch(done.output); logged != nil {
 		text = logged[1]
 	}
@@ -109,10 +108,13 @@ func (done *result) explain(failure error, root string) {
 }
 
 // firstPlace returns the innermost line of the lab in a stack trace.
-func firstPlace(stack, root string) string {
-	for _, frame := range regexp.MustCompile(regexp.QuoteMeta(root)+`(/.*\.go:\d+)`).FindAllStringSubmatch(stack, 50) {
-		if !strings.Contains(frame[1], "/labrpc/") && !strings.Contains(frame[1], "/labgob/") {
-			return path.Base(frame[1])
+func (l *lab) firstPlace(stack string) string {
+	for _, frame := range regexp.MustCompile(`(?m)^\s+(\S.*)/([^/]+\.go:\d+)`).FindAllStringSubmatch(stack, 100) {
+		for _, p := range l.packages {
+			// With -trimpath, a frame has the import path instead of the folder.
+			if (frame[1] == filepath.ToSlash(p.Dir) || frame[1] == p.ImportPath) && !among(" labrpc labgob ", p.Name) {
+				return frame[2]
+			}
 		}
 	}
 	return ""

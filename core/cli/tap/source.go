@@ -27,12 +27,17 @@ type edit struct {
 	text     string
 }
 
-func parseFile(name string) (*file, error) {
-	text, err := os.ReadFile(name)
-	if err != nil {
-		return nil, err
+func (w *workspace) parseFile(name string) (*file, error) {
+	text, added := w.added[name]
+	if !added {
+		bytes, err := os.ReadFile(name)
+		if err != nil {
+			return nil, err
+		}
+		text = string(bytes)
 	}
-	f := &file{path: name, text: string(text), positions: token.NewFileSet()}
+	f := &file{path: name, text: text, positions: token.NewFileSet()}
+	var err error
 	f.tree, err = parser.ParseFile(f.positions, name, text, 0)
 	return f, err
 }
@@ -89,9 +94,14 @@ func (f *file) imported(n ast.Node) string {
 	return ""
 }
 
-// edited returns the text with all edits, and with the probe imported under the name kvrafttap.
-func (f *file) edited(probe string) string {
+// probed returns the text with all edits, and with the probe imported under the name kvrafttap.
+func (f *file) probed(probe string) string {
 	f.insert(f.tree.Name.End(), "; import kvrafttap "+strconv.Quote(probe))
+	// The directive keeps the added functions from claiming lines that the student's file does not have.
+	return f.edited() + "\n//line /kvrafttap/added.go:1\nconst _ = kvrafttap.Virtual\n" + f.tail
+}
+
+func (f *file) edited() string {
 	sort.SliceStable(f.edits, func(i, j int) bool {
 		a, b := f.edits[i], f.edits[j]
 		return a.from < b.from || a.from == b.from && a.to < b.to
@@ -104,8 +114,7 @@ func (f *file) edited(probe string) string {
 			done = e.to
 		}
 	}
-	// The directive keeps the added functions from claiming lines that the student's file does not have.
-	return result.String() + f.text[done:] + "\n//line /kvrafttap/added.go:1\nconst _ = kvrafttap.Virtual\n" + f.tail
+	return result.String() + f.text[done:]
 }
 
 // lastName returns c for c, a.b.c and *c, and "" for any other kind of expression.
