@@ -6,7 +6,7 @@ use crate::history::what;
 use crate::session::{from_number, list};
 use crate::view::{self, OperationView, OutcomeName};
 use kvraft_core::check::linearizability::{
-    Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, judge_keys,
+    Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, Semantics, judge_keys_as,
 };
 use kvraft_core::history::{History, Limits, LineError, Reader, Wrong};
 use kvraft_core::kv::Answer;
@@ -37,6 +37,7 @@ pub struct HistoryFile {
     keys: Vec<JudgedKey>,
     key_of: Vec<u32>,
     points: Vec<Option<u64>>,
+    semantics: Semantics,
 }
 
 #[wasm_bindgen]
@@ -45,9 +46,9 @@ impl HistoryFile {
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8]) -> Result<Self, JsValue> {
         let mut reader = Reader::new(LIMITS);
-        let read = reader.bytes(bytes).and_then(|()| reader.end());
-        let history = read.map_err(|error| LabError::from(&error))?;
-        Ok(Self::judged(&history))
+        let read = reader.bytes(bytes).and_then(|()| reader.parsed());
+        let parsed = read.map_err(|error| LabError::from(&error))?;
+        Ok(Self::judged_as(&parsed.history, parsed.semantics(MissingKey::AsShown)))
     }
 
     /// The number of clients. They are numbered from 1.
@@ -63,6 +64,12 @@ impl HistoryFile {
     /// Whether some replies "" were understood as a missing key.
     pub fn missing_reads_empty(&self) -> bool {
         self.keys.iter().any(|key| key.judged.missing_reads_empty)
+    }
+
+    /// Whether it was judged by the model of the course's tester, in which a Put that is answered
+    /// `ErrMaybe` has taken effect by its return if its version fitted.
+    pub fn has_course_model(&self) -> bool {
+        self.semantics == Semantics::Course
     }
 
     /// The number of operations.
@@ -150,6 +157,10 @@ impl HistoryFile {
 impl HistoryFile {
     /// Judges every key of a history.
     pub(crate) fn judged(history: &History) -> Self {
+        Self::judged_as(history, Semantics::AnyStore(MissingKey::AsShown))
+    }
+
+    fn judged_as(history: &History, semantics: Semantics) -> Self {
         // The picture needs the calls in the order of their times.
         let mut order: Vec<usize> = (0..history.calls.len()).collect();
         order.sort_by_key(|&at| history.calls[at].call);
@@ -162,7 +173,7 @@ impl HistoryFile {
         let mut clients: Vec<u64> = calls.iter().map(|call| call.process).collect();
         clients.sort_unstable();
         clients.dedup();
-        let keys = judge_keys(&calls, STEPS, MissingKey::AsShown);
+        let keys = judge_keys_as(&calls, STEPS, semantics);
         let (mut key_of, mut points) = (vec![0; calls.len()], vec![None; calls.len()]);
         for (key, one) in (0..).zip(&keys) {
             for &at in &one.operations {
@@ -177,7 +188,7 @@ impl HistoryFile {
                 points[point.operation] = Some(point.at);
             }
         }
-        Self { calls, lines, moments, clients, keys, key_of, points }
+        Self { calls, lines, moments, clients, keys, key_of, points, semantics }
     }
 
     fn found(&self, key: u32) -> Option<&Counterexample> {

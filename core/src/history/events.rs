@@ -1,8 +1,8 @@
 //! Combines lines to operations, and rejects sequences that no client can produce.
 
 use super::error::Wrong;
-use crate::check::linearizability::{Call, Outcome};
-use crate::kv::{Answer, Command};
+use crate::check::linearizability::{Call, MissingKey, Outcome, Semantics};
+use crate::kv::{Answer, Command, Text};
 use crate::sorted::{SortedMap, sort_by_number, sort_by_order};
 
 /// A parsed history.
@@ -10,9 +10,37 @@ use crate::sorted::{SortedMap, sort_by_number, sort_by_order};
 pub struct History {
     /// The operations, in the order of the file.
     pub calls: Vec<Call>,
-    /// For each operation, the line of its call, counted from 1.
+    /// For each operation, the line of its call, counted from 1. It is 0 for the write with which a
+    /// register of Jepsen begins if nil is written to it.
     pub lines: Vec<u64>,
 }
+
+/// A history, with what its file says about the way to judge it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Parsed {
+    /// The history.
+    pub history: History,
+    /// Whether the file is a page of the course's tester since 2025.
+    is_of_course: bool,
+    /// Whether the numbers of its clients have a sign.
+    is_signed: bool,
+}
+
+impl Parsed {
+    /// What its answers mean. `missing` counts only where the file leaves that open.
+    pub fn semantics(&self, missing: MissingKey) -> Semantics {
+        if self.is_of_course { Semantics::Course } else { Semantics::AnyStore(missing) }
+    }
+
+    /// The client of a call, as the file names it. On Porcupine's page, it may be negative.
+    pub fn client(&self, call: &Call) -> i128 {
+        if self.is_signed { call.process.cast_signed().into() } else { call.process.into() }
+    }
+}
+
+/// The text for Jepsen's nil where it is written to a register.
+pub(super) const NIL: &str = "nil";
 
 /// The operations so far.
 #[derive(Clone, Debug, Default)]
@@ -32,6 +60,22 @@ pub(super) struct Events {
     /// Whether a reply that is impossible for its operation is an error. If it is, the judge also
     /// decides what "" means where that is ambiguous.
     pub(super) is_strict: bool,
+    /// The kind of Porcupine's page that the operations come from, if any.
+    pub(super) page: Option<Page>,
+    /// Whether the calls of a Jepsen history name keys; none before the first call.
+    pub(super) has_keys: Option<bool>,
+    /// The keys to which nil is written, each with a process that does so.
+    pub(super) reset: SortedMap<Text, u64>,
+}
+
+/// The kinds of pages that Porcupine draws for the course.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(not(feature = "json"), expect(dead_code, reason = "pages are JSON"))]
+pub(super) enum Page {
+    /// Its operations have no versions, as until 2024, or it has no operations.
+    Plain,
+    /// Its operations have versions.
+    Versioned,
 }
 
 /// The last call of a process.
@@ -192,14 +236,39 @@ impl Events {
         }
     }
 
-    pub(super) fn finish(mut self) -> History {
+    /// No command makes a key missing whether it exists or not. So where nil is written, it is a
+    /// value like any other, and the register begins with a write of it.
+    fn begin_with_nil(&mut self) {
+        for call in self.calls.iter_mut().filter(|call| self.reset.contains_key(call.command.key()))
+        {
+            if call.outcome == Outcome::Answered(Answer::NoKey) {
+                call.outcome = Outcome::Answered(Answer::Value(NIL.into()));
+            }
+            if let Command::PutAt { key, value, version: 0 } = call.command.clone() {
+                call.command = Command::Cas { key, expected: NIL.into(), new: value };
+            }
+        }
+        for (key, &process) in self.reset.iter() {
+            let command = Command::Put { key: key.clone(), value: NIL.into() };
+            let outcome = Outcome::Answered(Answer::Ok);
+            self.calls.push(Call { process, command, call: 0, returned: Some(0), outcome });
+            self.lines.push(0);
+        }
+    }
+
+    pub(super) fn finish(mut self) -> Parsed {
         self.name_missing_keys();
+        self.begin_with_nil();
         sort_by_number(&mut self.undone, |&at| at as u64);
         let is_done = |at: &usize| self.undone.binary_search(at).is_err();
         let kept: Vec<bool> = (0..self.calls.len()).map(|at| is_done(&at)).collect();
         let (mut calls, mut lines) = (kept.iter(), kept.iter());
         self.calls.retain(|_| calls.next().copied().unwrap_or(true));
         self.lines.retain(|_| lines.next().copied().unwrap_or(true));
-        History { calls: self.calls, lines: self.lines }
+        Parsed {
+            history: History { calls: self.calls, lines: self.lines },
+            is_of_course: self.page == Some(Page::Versioned),
+            is_signed: self.page.is_some(),
+        }
     }
 }

@@ -7,15 +7,16 @@
 //! | --- | --- |
 //! | `:read` `:get` | nil, and in the `:ok` event the value read; nil for a missing key |
 //! | `:write` `:put` `:append` | the value written |
-//! | `:cas` | `[OLD NEW]`; an OLD of nil requires that the key is missing |
-//! | `:txn` | one of these as `[[:r KEY nil]]` or `[[:w KEY VALUE]]` |
+//! | `:cas` | `[OLD NEW]` |
+//! | `:txn` | one of these as `[[:r KEY nil]]`, `[[:w KEY VALUE]]` or `[[:cas KEY OLD NEW]]` |
 //!
-//! The key is the member `:key`, or comes before the value, `[KEY VALUE]`. Without either, there is
-//! a single register. An operation that has failed did not happen.
+//! The key is the member `:key`, or comes before the value, `[KEY VALUE]`; a Cas may also be flat,
+//! `[KEY OLD NEW]`. Without a key, there is a single register. A register begins as nil. An
+//! operation that has failed did not happen.
 
 use super::edn::{self, Datum, skip_blank};
 use super::error::Wrong;
-use super::events::Events;
+use super::events::{Events, NIL};
 use crate::check::linearizability::{Call, Outcome};
 use crate::kv::{Answer, Command, Text};
 
@@ -24,7 +25,14 @@ const REGISTER: &str = "register";
 
 const OPERATIONS: &str = "`:read`, `:write`, `:cas`, `:get`, `:put` or `:append`";
 
+const CAS: &str = "`[OLD NEW]` or `[KEY OLD NEW]`";
+
+const WRITES: [&str; 3] = ["write", "put", "w"];
+
 const KINDS: &str = "`:invoke`, `:ok`, `:fail` or `:info`";
+
+/// The members that Jepsen and Maelstrom add to an event.
+const ADDED: [&str; 6] = ["index", "time", "error", "exception", "node", "final?"];
 
 /// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,11 +93,14 @@ pub(super) fn take(
                 return Err(Wrong::Syntax(format!("`:{name}` only once")));
             }
             Some(at) => known[at] = Some(value),
+            None if ADDED.contains(&name) => {}
             None => stranger = stranger.or_else(|| Some(name.to_owned())),
         }
     }
     let [process, kind, operation, key, value] = known;
-    // Jepsen adds members of all kinds. Maps with a key come from Porcupine's tests, which do not.
+    let has_value = value.is_some();
+    // Jepsen's tests add members of all kinds. Most maps with a key come from Porcupine's tests or
+    // are written by hand, where another member is a mistake.
     if let Some(stranger) = stranger.filter(|_| key.is_some()) {
         return Err(Wrong::Unknown(format!(":{stranger}")));
     }
@@ -110,6 +121,10 @@ pub(super) fn take(
         value: value.unwrap_or(Datum::Nil),
         tells_refusal: false,
     };
+    // A value that is left out is not a write of nil.
+    if !has_value && record.kind == Kind::Invoke && WRITES.contains(&&*record.operation) {
+        return Err(Wrong::Member("value", "a number or a text"));
+    }
     happened(record, line, events)
 }
 
@@ -142,9 +157,14 @@ pub(super) fn read_columns(text: &str, line: u64, events: &mut Events) -> Result
     let (mut value, mut is_explained) = (Datum::Nil, false);
     // A failed operation, or one with an unknown result, may have an error instead of its value.
     if matches!(kind, Kind::Invoke | Kind::Ok) {
-        let read = if rest.trim().is_empty() { Ok((Datum::Nil, "")) } else { edn::value(rest) };
+        let is_write = kind == Kind::Invoke && WRITES.contains(&operation.trim_start_matches(':'));
+        let read = if rest.trim().is_empty() && !is_write {
+            Ok((Datum::Nil, ""))
+        } else {
+            edn::value(rest)
+        };
         let (read, behind) = match read {
-            Err(_) if is_cas => return Err(Wrong::expected("`[OLD NEW]`")),
+            Err(_) if is_cas => return Err(Wrong::expected(CAS)),
             read => read?,
         };
         if !behind.is_empty() && !behind.starts_with(char::is_whitespace) {
@@ -165,7 +185,7 @@ fn happened(record: Record, line: u64, events: &mut Events) -> Result<(), Wrong>
     match kind {
         Kind::Invoke => {
             let call = events.tick(line);
-            let command = command(record)?;
+            let command = command(record, events)?;
             let outcome = Outcome::Unknown;
             events.called(line, Call { process, command, call, returned: None, outcome })
         }
@@ -197,14 +217,24 @@ fn parts(record: Record) -> Result<(String, Option<Datum>, Datum), Wrong> {
         let single = "one operation, `[[:r KEY nil]]` or `[[:w KEY VALUE]]`: a transaction of several \
                       is not a matter of linearizability";
         let Datum::List(mut steps) = value else { return Err(Wrong::expected(single)) };
-        let (Some(Datum::List(step)), true) = (steps.pop(), steps.is_empty()) else {
+        let (Some(Datum::List(mut step)), true) = (steps.pop(), steps.is_empty()) else {
             return Err(Wrong::expected(single));
         };
+        if step.len() == 4 && step[0].name() == Some("cas") {
+            let pair = step.split_off(2);
+            step.push(Datum::List(pair));
+        }
         let Ok([name, of, with]) = <[Datum; 3]>::try_from(step) else {
             return Err(Wrong::expected(single));
         };
         name.name().unwrap_or_default().clone_into(&mut operation);
         (key, value) = (Some(of), with);
+    } else if key.is_none()
+        && operation == "cas"
+        && let Datum::List(items) = &mut value
+        && items.len() == 3
+    {
+        key = Some(items.remove(0));
     } else if key.is_none()
         && let Datum::List(items) = &mut value
         && let [_, second] = &mut items[..]
@@ -219,16 +249,30 @@ fn parts(record: Record) -> Result<(String, Option<Datum>, Datum), Wrong> {
     Ok((operation, key, value))
 }
 
-fn command(record: Record) -> Result<Command, Wrong> {
+fn command(record: Record, events: &mut Events) -> Result<Command, Wrong> {
+    let process = record.process;
     let (operation, key, value) = parts(record)?;
+    let has_key = key.is_some();
     let key: Text = match key {
         None => REGISTER.into(),
         Some(Datum::Nil) => return Err(Wrong::Member("key", "a text")),
         Some(key) => key.to_string().into(),
     };
+    // A call whose key was not recognised would be judged against the wrong writes.
+    let names_register = has_key && *key == *REGISTER;
+    if !names_register && *events.has_keys.get_or_insert(has_key) != has_key {
+        return Err(Wrong::expected("a key in every call, as in `[KEY VALUE]`, or in none"));
+    }
+    let mut written = |value: &Datum| {
+        if *value != Datum::Nil {
+            return text(value);
+        }
+        events.reset.insert(key.clone(), process);
+        Ok(NIL.into())
+    };
     match &*operation {
         "read" | "get" | "r" => Ok(Command::get(key)),
-        "write" | "put" | "w" => Ok(Command::Put { key, value: text(&value)? }),
+        "write" | "put" | "w" => Ok(Command::Put { value: written(&value)?, key }),
         "append" if matches!(value, Datum::Text(_)) => {
             Ok(Command::Append { key, value: text(&value)? })
         }
@@ -236,10 +280,10 @@ fn command(record: Record) -> Result<Command, Wrong> {
         "cas" => {
             let pair = if let Datum::List(pair) = value { pair } else { Vec::new() };
             let pair: Result<[Datum; 2], _> = pair.try_into();
-            match pair.map_err(|_| Wrong::expected("`[OLD NEW]`"))? {
-                [Datum::Nil, new] => Ok(Command::PutAt { key, value: text(&new)?, version: 0 }),
+            match pair.map_err(|_| Wrong::expected(CAS))? {
+                [Datum::Nil, new] => Ok(Command::PutAt { value: written(&new)?, key, version: 0 }),
                 [expected, new] => {
-                    Ok(Command::Cas { key, expected: text(&expected)?, new: text(&new)? })
+                    Ok(Command::Cas { expected: text(&expected)?, new: written(&new)?, key })
                 }
             }
         }
@@ -271,7 +315,7 @@ fn answer(command: &Command, record: Record) -> Result<Answer, Wrong> {
     };
     let is_same = match command {
         Command::Get { .. } => matches!(&*operation, "read" | "get" | "r"),
-        Command::Put { .. } => matches!(&*operation, "write" | "put" | "w"),
+        Command::Put { .. } => WRITES.contains(&&*operation),
         Command::PutAt { .. } | Command::Cas { .. } => operation == "cas",
         Command::Append { .. } | Command::Delete { .. } | Command::OpenSession => {
             operation == command.verb()

@@ -52,11 +52,14 @@
 //! They are recognised from the content of the file:
 //! - Jepsen's and Maelstrom's `history.edn` and `history.txt`, and the log of the console, even
 //!   with other lines in it: `:read`, `:write` and `:cas` of one register, or of several as
-//!   `[KEY VALUE]`. The same in JSON, as Elle reads it, with transactions of one operation. Events
+//!   `[KEY VALUE]` or with a `:key`. The same in JSON, as Elle reads it, with transactions of one operation. Events
 //!   of the nemesis are ignored.
 //! - The page that Porcupine draws, which a failing test of the lab writes, and the logs of
 //!   Porcupine's own tests (`{:process 0, :type :invoke, :f :get, :key "0", :value nil}`), where a
-//!   missing key reads as "".
+//!   missing key reads as "". A page since 2025 is judged by the course's own model; see
+//!   [`Parsed::semantics`].
+//!
+//! Lines of comment, and the fences of Markdown with the text around them, are skipped.
 
 mod edn;
 
@@ -78,11 +81,12 @@ mod page;
 pub use json::{answer_value, to_line};
 
 pub use error::{LineError, Wrong};
-pub use events::History;
+pub use events::{History, Parsed};
 
 use crate::encoding::{Decoder, NotUnicode};
 use events::Events;
 use pieces::Pieces;
+use std::borrow::Cow;
 use std::fmt;
 
 /// The formats that can be read.
@@ -172,6 +176,8 @@ pub struct Reader {
     /// it.
     stranger: Option<u64>,
     is_patient: bool,
+    /// The number of Markdown's code fences so far.
+    fences: u64,
 }
 
 impl Reader {
@@ -202,7 +208,30 @@ impl Reader {
         if self.events.len() >= self.limits.operations || self.bytes > self.limits.bytes {
             return Err(self.wrong(Wrong::TooLong));
         }
-        self.take(text)
+        if self.pieces.is_in_text() || self.layout == Some(Layout::Page) {
+            self.take(text)
+        } else if self.is_aside(text) {
+            Ok(())
+        } else {
+            self.take(&plain_spaces(text))
+        }
+    }
+
+    /// Whether a line is a comment, a code fence, or prose behind a block of code.
+    fn is_aside(&mut self, text: &str) -> bool {
+        if text.starts_with("```") || text.starts_with("~~~") {
+            self.fences += 1;
+            // What came before was prose.
+            self.stranger = self.stranger.filter(|_| self.fences > 1);
+            return true;
+        }
+        let is_comment =
+            text == "#" || ["//", "# ", "##", ";"].iter().any(|to| text.starts_with(to));
+        let is_prose = self.fences > 0
+            && self.fences.is_multiple_of(2)
+            && !text.starts_with(['[', '(', '#'])
+            && Format::of(text).is_none();
+        is_comment || is_prose
     }
 
     /// Reads an operation that is on this line of a file with other content.
@@ -272,8 +301,6 @@ impl Reader {
             Some(layout) => layout,
             None => match self.begin(text) {
                 Some(layout) => layout,
-                // The line is a comment in EDN.
-                None if text.starts_with(';') => return Ok(()),
                 None if self.is_patient => {
                     self.stranger.get_or_insert(self.line);
                     return Ok(());
@@ -336,16 +363,25 @@ impl Reader {
     /// The history, after all lines were read. An operation that has not returned has an unknown
     /// outcome. An incomplete one is left out; [`Reader::end`] reports it as an error.
     pub fn finish(self) -> History {
-        self.events.finish()
+        self.events.finish().history
     }
 
     /// The history, at the end of the file. Unlike [`Reader::finish`], it returns an error if the
     /// file is cut off, and also if it has no operation, because an export that failed must not
     /// count as a success.
-    pub fn end(mut self) -> Result<History, LineError> {
+    pub fn end(self) -> Result<History, LineError> {
+        self.parsed().map(|parsed| parsed.history)
+    }
+
+    /// Like [`Reader::end`], with what the file says about the way to judge the history.
+    pub fn parsed(mut self) -> Result<Parsed, LineError> {
         self.close()?;
         if self.is_empty() {
-            let none = "at least one operation; there is no operation in it";
+            let none = match self.events.page {
+                #[cfg(feature = "json")]
+                Some(_) => page::ONLY_ANNOTATIONS,
+                _ => "at least one operation; there is no operation in it",
+            };
             return Err(LineError { line: self.line.max(1), kind: Wrong::expected(none) });
         }
         Ok(self.events.finish())
@@ -366,6 +402,22 @@ impl Reader {
         }
         self.events.check_order().map_err(|(line, kind)| LineError { line, kind })
     }
+}
+
+/// The line with plain spaces for the no-break spaces that web pages and mail put between its
+/// words. Those in quotes belong to a value.
+fn plain_spaces(text: &str) -> Cow<'_, str> {
+    const NO_BREAK: [char; 2] = ['\u{a0}', '\u{202f}'];
+    if text.is_ascii() || !text.contains(NO_BREAK) {
+        return text.into();
+    }
+    let (mut is_quoted, mut is_escaped) = (false, false);
+    let plain = |c: char| {
+        is_quoted ^= c == '"' && !is_escaped;
+        is_escaped = c == '\\' && !is_escaped;
+        if !is_quoted && NO_BREAK.contains(&c) { ' ' } else { c }
+    };
+    text.chars().map(plain).collect()
 }
 
 fn in_encoding(error: NotUnicode) -> LineError {
@@ -408,6 +460,9 @@ pub fn parse(text: &str) -> Result<History, LineError> {
     reader.close()?;
     Ok(reader.finish())
 }
+
+#[cfg(all(test, feature = "json"))]
+mod page_tests;
 
 #[cfg(test)]
 mod tests;

@@ -9,32 +9,39 @@
 
 use super::edn;
 use super::error::Wrong;
-use super::events::Events;
+use super::events::{Events, Page};
 use crate::check::linearizability::{Call, Outcome};
 use crate::kv::{Answer, Command, ReadMode, Text};
 use serde_json::{Deserializer, Value};
 
-const HISTORY: &str = "\"History\"";
+const HISTORY: &str = "\"History\":";
 
-/// Whether this line of the page contains the history.
+/// The error for a page without operations, which a failing test of Raft leaves since 2025.
+pub(super) const ONLY_ANNOTATIONS: &str = "operations of clients, but this page has only the tester's \
+    annotations; check the output of `go test` instead, or trace the test with the tap";
+
+/// Whether this text contains the data of a page.
 pub(super) fn has_data(text: &str) -> bool {
-    text.contains("const data = ") && text.contains(HISTORY)
+    text.contains("const data = ") && (text.contains(HISTORY) || text.contains("\"Partitions\":"))
 }
 
 /// Reads the line with the history. The rest of the line, which may be much longer, is skipped.
 pub(super) fn read(text: &str, line: u64, events: &mut Events) -> Result<(), Wrong> {
     let mut rest = text;
+    events.page.get_or_insert(Page::Plain);
     // In JSON, a quote within a string always has a backslash before it, so this finds only the
     // member.
     while let Some(at) = rest.find(HISTORY) {
-        rest = rest[at + HISTORY.len()..].trim_start().trim_start_matches(':');
+        rest = &rest[at + HISTORY.len()..];
         let mut values = Deserializer::from_str(rest).into_iter::<Value>();
         let wrong = || Wrong::expected("the history of a page that Porcupine has drawn");
         let history = values.next().and_then(Result::ok).ok_or_else(wrong)?;
         rest = &rest[values.byte_offset()..];
         for element in history.as_array().into_iter().flatten() {
             let number = |name: &str| element.get(name).and_then(Value::as_u64);
-            let call = (number("ClientId"), number("Start"), number("End"));
+            // The tester itself reads keys as client -1.
+            let client = element.get("ClientId").and_then(Value::as_i64).map(i64::cast_unsigned);
+            let call = (client, number("Start"), number("End"));
             let (Some(process), Some(call), Some(returned)) = call else { return Err(wrong()) };
             let description =
                 element.get("Description").and_then(Value::as_str).unwrap_or_default();
@@ -44,6 +51,13 @@ pub(super) fn read(text: &str, line: u64, events: &mut Events) -> Result<(), Wro
                     description.chars().take(80).collect::<String>()
                 ))
             })?;
+            if returned < call {
+                return Err(Wrong::Backwards);
+            }
+            if matches!(command, Command::PutAt { .. }) || command.read_mode() == ReadMode::Version
+            {
+                events.page = Some(Page::Versioned);
+            }
             let returned = Some(returned);
             events.free_operation(line, Call { process, command, call, returned, outcome });
         }
@@ -62,10 +76,15 @@ fn operation(text: &str) -> Option<(Command, Outcome)> {
         output.starts_with(['(', '\'', '"'])
     });
     let end = if is_get { ends.next() } else { ends.last() };
-    let (input, output) = match end {
-        Some(end) => (&rest[..end], Some(&rest[end + ") -> ".len()..])),
-        None => (rest.strip_suffix(')')?, None),
-    };
+    let answered =
+        end.and_then(|end| described(name, &rest[..end], Some(&rest[end + ") -> ".len()..])));
+    // Until 2024 a write has no output, so an arrow in it belongs to its value.
+    answered.or_else(|| described(name, rest.strip_suffix(')').filter(|_| !is_get)?, None))
+}
+
+/// Parses the input and the output of an operation.
+fn described(name: &str, input: &str, output: Option<&str>) -> Option<(Command, Outcome)> {
+    let is_get = name == "get";
     let is_versioned = output.is_some_and(|output| output.starts_with('('));
     let input = words(input, usize::from(!is_get), usize::from(!is_get && is_versioned))?;
     let output = output.map(|output| {
@@ -89,17 +108,19 @@ fn operation(text: &str) -> Option<(Command, Outcome)> {
         None => return Some((command, Outcome::Answered(Answer::Ok))),
     };
     let answer = match (&command, &output[..]) {
-        (Command::Get { .. }, [value, version, error]) => match &**error {
-            "OK" => Answer::Versioned { value: value.clone(), version: version.parse().ok()? },
-            "ErrNoKey" => Answer::NoKey,
-            _ => return Some((command, Outcome::Unknown)),
+        // The course's model does not look at the error of a Get.
+        (Command::Get { .. }, [value, version, _]) => match version.parse().ok()? {
+            0 if value.is_empty() => Answer::NoKey,
+            version => Answer::Versioned { value: value.clone(), version },
         },
         (Command::Get { .. } | Command::Append { .. }, [value]) => Answer::Value(value.clone()),
         (_, [error]) => match &**error {
             "OK" => Answer::Ok,
             "ErrNoKey" => Answer::NoKey,
             "ErrVersion" => return Some((command, Outcome::Refused)),
-            _ => return Some((command, Outcome::Unknown)),
+            "ErrMaybe" => Answer::Maybe,
+            // No Put has this answer, and the course's model rejects it too.
+            _ => Answer::Value(error.clone()),
         },
         _ => return None,
     };

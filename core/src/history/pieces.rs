@@ -78,6 +78,11 @@ impl Pieces {
         Ok(())
     }
 
+    /// Whether the next line begins within a string.
+    pub(super) fn is_in_text(&self) -> bool {
+        self.is_in_text
+    }
+
     fn keep(&mut self, part: &str) {
         self.pending.push_str(part);
         self.pending.push('\n');

@@ -52,7 +52,10 @@ fn what_is_wrong_is_told_with_its_line() {
     assert_eq!(wrong(&stranger), "line 2: process 7 has not called this");
     let other = format!("{invoke}INFO  jepsen.util - 0\t:ok\t:read\t3");
     assert_eq!(wrong(&other), "line 2: process 0 has not called this");
-    assert_eq!(wrong("INFO  jepsen.util - 0 :invoke :cas [3"), "line 1: expected `[OLD NEW]`");
+    assert_eq!(
+        wrong("INFO  jepsen.util - 0 :invoke :cas [3"),
+        "line 1: expected `[OLD NEW]` or `[KEY OLD NEW]`"
+    );
     let map = r#"{:process 0, :type :invoke, :f :get, :key "0", :value nil, :color 3}"#;
     assert_eq!(wrong(map), "line 1: unknown member `:color`");
     assert_eq!(wrong("{:process 0"), "line 1: expected a `:keyword` or `}`");
@@ -167,6 +170,102 @@ fn several_registers_stand_in_front_of_their_values() {
     assert!(is_legal(text) && !is_legal(&text.replace("[0 1]", "[0 4]")));
 }
 
+/// Events of one process, each invoked and then `:ok`, in all notations. An operation is its name,
+/// the value of its call, and the value of its return.
+fn notations(operations: &[(&str, &str, &str)]) -> Vec<String> {
+    let write = |event: &dyn Fn(&str, &str, &str) -> String| {
+        let both = |&(name, called, returned): &(&str, &str, &str)| {
+            [event("invoke", name, called), event("ok", name, returned)]
+        };
+        operations.iter().flat_map(both).collect::<Vec<String>>().join("\n")
+    };
+    let mut texts = vec![
+        write(&|kind, name, value| {
+            format!("{{:process 1, :type :{kind}, :f :{name}, :value {value}}}")
+        }),
+        write(&|kind, name, value| format!("1\t:{kind}\t:{name}\t{value}")),
+    ];
+    if cfg!(feature = "json") {
+        texts.push(write(&|kind, name, value| {
+            let value = value.replace(' ', ",").replace("nil", "null");
+            format!(r#"{{"process":1,"type":"{kind}","f":"{name}","value":{value}}}"#)
+        }));
+    }
+    texts
+}
+
+#[test]
+fn a_cas_has_its_key_in_front_flat_or_nested() {
+    for (name, first, second) in [
+        ("cas", r#"["k" nil 1]"#, r#"["k" 1 2]"#),
+        ("cas", r#"["k" [nil 1]]"#, r#"["k" [1 2]]"#),
+        ("txn", r#"[["cas" "k" nil 1]]"#, r#"[["cas" "k" [1 2]]]"#),
+    ] {
+        for (seen, is_right) in [(r#"["k" 2]"#, true), (r#"["k" 1]"#, false)] {
+            let read = ("read", r#"["k" nil]"#, seen);
+            for text in notations(&[(name, first, first), (name, second, second), read]) {
+                assert_eq!(is_legal(&text), is_right, "{text}");
+            }
+        }
+    }
+    let member = |kind: &str| {
+        format!("{{:index 0, :time 5, :process 1, :type :{kind}, :f :cas, :key 7, :value [nil 2]}}")
+    };
+    assert!(is_legal(&format!("{}\n{}", member("invoke"), member("ok"))));
+    let long = refusal("1 :invoke :cas [1 2 3 4]");
+    assert_eq!(long, "line 1: expected `[OLD NEW]` or `[KEY OLD NEW]`");
+}
+
+#[test]
+fn a_call_without_a_key_among_calls_with_keys_is_refused_not_accused() {
+    for text in notations(&[("write", "[7 1]", "[7 1]"), ("read", "7", "1")]) {
+        assert!(refusal(&text).starts_with("line 3: expected a key in every call"), "{text}");
+    }
+}
+
+#[test]
+fn nil_can_be_written_to_a_register() {
+    let same = |name, value| (name, value, value);
+    for reset in [same("write", "[7 nil]"), same("cas", "[7 1 nil]")] {
+        for (last, is_right) in [
+            (same("read", "[7 nil]"), true),
+            (same("cas", "[7 nil 2]"), true),
+            (("read", "[7 nil]", "[7 1]"), false),
+            (same("cas", "[7 1 2]"), false),
+        ] {
+            for text in notations(&[same("read", "[7 nil]"), same("cas", "[7 nil 1]"), reset, last])
+            {
+                assert_eq!(is_legal(&text), is_right, "{text}");
+            }
+        }
+    }
+    let left_out = refusal("{:process 1, :type :invoke, :f :write}");
+    assert_eq!(left_out, "line 1: `value` must be a number or a text");
+}
+
+#[test]
+fn fences_comments_and_no_break_spaces_change_nothing() {
+    let value = "\"a\u{a0}b\"";
+    for text in notations(&[("write", value, value), ("read", "nil", "\"c\"")]) {
+        let commands = |text: &str| {
+            let history = read(text).unwrap_or_else(|error| panic!("{error}: {text}"));
+            let said = history.calls.into_iter().map(|call| (call.command, call.outcome));
+            said.collect::<Vec<_>>()
+        };
+        let plain = commands(&text);
+        assert_eq!(plain[0].0, Command::Put { key: "register".into(), value: "a\u{a0}b".into() });
+        let (first, rest) = text.split_once('\n').expect("four lines");
+        for changed in [
+            format!("```edn\n{text}\n```"),
+            format!("My history:\n\n~~~\n{first}\n~~~\nAnd the rest:\n```\n{rest}\n```\nThanks!"),
+            format!("# Tuesday\n// Five servers\n{first}\n; the crash\n{rest}\n# The end"),
+            text.replace(',', ", ").replace([' ', '\t'], "\u{a0}"),
+        ] {
+            assert_eq!(commands(&changed), plain, "{changed}");
+        }
+    }
+}
+
 #[test]
 fn what_failed_did_not_happen_and_what_nobody_knows_may_have() {
     let write = |end: &str| {
@@ -271,58 +370,6 @@ mod json {
                 "{text}"
             );
         }
-    }
-
-    /// A page as Porcupine draws it: each operation with its times, in the words of the model.
-    fn page(operations: &[(u64, u64, &str)]) -> String {
-        let elements: Vec<String> = (0..)
-            .zip(operations)
-            .map(|(client, (start, end, text))| {
-                let text = serde_json::Value::from(*text);
-                format!(r#"{{"ClientId":{client},"Start":{start},"OriginalStart":"{start}","End":{end},"Description":{text}}}"#)
-            })
-            .collect();
-        let history = elements.join(",");
-        format!(
-            "<!DOCTYPE html>\n<html>\n<body><script>\nconst data = {{\"Partitions\":[{{\"History\":[{history}],\
-             \"PartialLinearizations\":[[{{\"Index\":0,\"StateDescription\":\"\\\"History\\\"\"}}]]}}],\"Annotations\":[]}}\n\
-             render(data)\n</script></body></html>\n"
-        )
-    }
-
-    #[test]
-    fn the_page_that_a_failing_test_leaves_is_read() {
-        // In the lab until 2024, a missing key reads as "".
-        let old = [
-            (0, 9, "get('x') -> ''"),
-            (10, 19, "put('x', 'it's, ', a')"),
-            (20, 29, "append('x', ') -> b')"),
-        ];
-        let read = |text| [&old[..], &[(30, 39, text)]].concat();
-        assert!(is_legal(&page(&read("get('x') -> 'it's, ', a) -> b'"))));
-        assert!(!is_legal(&page(&read("get('x') -> ''"))));
-        // Since 2025, answers have versions.
-        let new = [
-            (0, 9, "get('x') -> ('', '0', 'ErrNoKey')"),
-            (10, 19, "put('x', 'a', '0') -> ('OK')"),
-            (20, 29, "put('x', 'b', '0') -> ('ErrVersion')"),
-            (30, 39, "put('x', 'c', '1') -> ('ErrMaybe')"),
-        ];
-        let read = |text| [&new[..], &[(40, 49, text)]].concat();
-        assert!(is_legal(&page(&read("get('x') -> ('a', '1', 'OK')"))));
-        assert!(is_legal(&page(&read("get('x') -> ('c', '2', 'OK')"))));
-        assert!(!is_legal(&page(&read("get('x') -> ('b', '2', 'OK')"))));
-        // Quotes are escaped as Go writes them.
-        assert!(is_legal(&page(&[
-            (0, 1, r#"put("x", "a \"b\"")"#),
-            (2, 3, r#"get("x") -> "a \"b\"""#)
-        ])));
-        let other = refusal(&page(&[(0, 1, "enqueue(3)")]));
-        assert!(
-            other.starts_with("line 4: expected an operation of the lab")
-                && other.contains("enqueue(3)"),
-            "{other}"
-        );
     }
 
     #[test]

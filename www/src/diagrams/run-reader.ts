@@ -65,6 +65,8 @@ export interface FileHistory {
   readonly end: number;
   /** Some answers "" were taken to mean a missing key. */
   readonly missingReadsEmpty: boolean;
+  /** It was judged by the model of the course's tester, which gives `ErrMaybe` a meaning of its own. */
+  readonly hasCourseModel: boolean;
   /** Reads it from the beginning. */
   open(): OwnedHistory;
 }
@@ -93,5 +95,6 @@ export function fileHistory(record: HistoryFile, name: string): FileHistory {
     };
   };
   const missingReadsEmpty = record.missing_reads_empty();
-  return { name, clients: record.clients(), end: record.end(), missingReadsEmpty, open };
+  const hasCourseModel = record.has_course_model();
+  return { name, clients: record.clients(), end: record.end(), missingReadsEmpty, hasCourseModel, open };
 }

@@ -504,8 +504,9 @@ export class KvraftApp extends LitElement implements PageState {
   #fileBar(t: Translate): TemplateResult | typeof nothing {
     const file = this.historyFile;
     if (file === undefined) return nothing;
+    const plain = file.missingReadsEmpty ? 'history.file.empty' : 'history.file';
     return html`<p class="file" data-testid="history-file">
-      <span>${t(file.missingReadsEmpty ? 'history.file.empty' : 'history.file', { name: file.name })}</span>
+      <span>${t(file.hasCourseModel ? 'history.file.course' : plain, { name: file.name })}</span>
       <button @click=${() => this.#opener.closeHistory()}>${t('history.back')}</button>
     </p>`;
   }

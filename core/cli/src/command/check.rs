@@ -6,7 +6,7 @@ use kvraft_core::check::linearizability::{Judgement, MissingKey};
 use kvraft_core::document::{self, Document};
 use kvraft_core::encoding::Decoder;
 use kvraft_core::evidence::{self, Evidence, ReadError};
-use kvraft_core::history::{History, Limits, LineError, Reader, Wrong};
+use kvraft_core::history::{Limits, LineError, Parsed, Reader, Wrong};
 use serde_json::json;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -100,7 +100,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 
 /// What a file contains.
 enum Content {
-    History(History),
+    History(Parsed),
     Evidence(Evidence),
 }
 
@@ -198,5 +198,5 @@ fn read(file: &Path) -> Result<Content, Failure> {
         reader.bytes(&piece)?;
         piece = next()?;
     }
-    Ok(Content::History(reader.end()?))
+    Ok(Content::History(reader.parsed()?))
 }

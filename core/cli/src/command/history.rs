@@ -1,18 +1,50 @@
 //! The verdict on a client history, as `kvraft-lab check` prints it.
 
 use kvraft_core::check::linearizability::{
-    Call, Counterexample, Culprit, Judged, Judgement, MissingKey, Outcome, Point, judge_calls_with,
+    Call, Counterexample, Culprit, Judged, Judgement, MissingKey, Outcome, Point, Semantics,
+    Verdict, check_calls, judge_calls_as,
 };
-use kvraft_core::history::{History, answer_value};
+use kvraft_core::history::{History, Parsed, answer_value};
+use kvraft_core::kv::Text;
 use serde_json::{Map, Value, json};
 
+const COURSE: &str = "  judged by the course's model: a Put that is answered ErrMaybe has taken effect \
+    by its return if its version fitted";
+
 /// Judges a history, looking at no more than `budget` operations.
-pub fn judge(history: &History, budget: u64, missing: MissingKey) -> Judged {
-    judge_calls_with(&history.calls, budget, missing)
+pub fn judge(parsed: &Parsed, budget: u64, missing: MissingKey) -> Judged {
+    judge_calls_as(&parsed.history.calls, budget, parsed.semantics(missing))
+}
+
+fn is_of_course(parsed: &Parsed) -> bool {
+    parsed.semantics(MissingKey::AsShown) == Semantics::Course
+}
+
+/// A key on which the course's model finds nothing, although the versions that its Gets returned
+/// cannot be explained. That model compares only their values.
+fn wrong_versions(parsed: &Parsed, judged: &Judged) -> Option<Text> {
+    const STEPS: u64 = 2_000_000;
+    if !is_of_course(parsed) || !matches!(judged.judgement, Judgement::Linearizable(_)) {
+        return None;
+    }
+    match check_calls(&parsed.history.calls, STEPS) {
+        Verdict::Illegal { key } => Some(key),
+        Verdict::Linearizable | Verdict::Unknown { .. } => None,
+    }
 }
 
 /// The verdict, and for a history that is not linearizable the operations that show it.
-pub fn in_words(history: &History, judged: &Judged) -> Vec<String> {
+pub fn in_words(parsed: &Parsed, judged: &Judged) -> Vec<String> {
+    let mut lines = verdict(parsed, judged);
+    lines.extend(is_of_course(parsed).then(|| COURSE.to_owned()));
+    lines.extend(wrong_versions(parsed, judged).map(|key| {
+        format!("  note: Gets of key {key:?} returned wrong versions, which that model ignores")
+    }));
+    lines
+}
+
+fn verdict(parsed: &Parsed, judged: &Judged) -> Vec<String> {
+    let history = &parsed.history;
     let supposed = if judged.missing_reads_empty { "; a missing key reads as \"\"" } else { "" };
     match &judged.judgement {
         Judgement::Linearizable(_) => {
@@ -37,15 +69,17 @@ pub fn in_words(history: &History, judged: &Judged) -> Vec<String> {
                 ),
                 format!("  {set}:"),
             ];
-            lines.extend(culprits.iter().map(|one| culprit(history, one)));
+            lines.extend(culprits.iter().map(|one| culprit(parsed, one)));
             lines
         }
     }
 }
 
 /// One culprit, as a line of the output.
-fn culprit(history: &History, Culprit { operation, could_have_seen }: &Culprit) -> String {
-    let Call { process, command, call, returned, outcome } = &history.calls[*operation];
+fn culprit(parsed: &Parsed, Culprit { operation, could_have_seen }: &Culprit) -> String {
+    let history = &parsed.history;
+    let whole @ Call { command, call, returned, outcome, .. } = &history.calls[*operation];
+    let process = parsed.client(whole);
     let end = returned.map_or("…".to_owned(), |returned| returned.to_string());
     let saw = match outcome {
         Outcome::Answered(answer) => answer.to_string(),
@@ -63,11 +97,19 @@ fn culprit(history: &History, Culprit { operation, could_have_seen }: &Culprit) 
 }
 
 /// The verdict as the object that `--json` prints.
-pub fn in_json(name: &str, history: &History, judged: &Judged) -> Value {
+pub fn in_json(name: &str, parsed: &Parsed, judged: &Judged) -> Value {
+    let history = &parsed.history;
     let mut object = Map::new();
     object.insert("file".to_owned(), name.into());
     object.insert("operations".to_owned(), history.calls.len().into());
     let mut put = |name: &str, value: Value| object.insert(name.to_owned(), value);
+    if is_of_course(parsed) {
+        put("model", "course".into());
+        put("errMaybe", "takes effect by its return if its version fits".into());
+    }
+    if let Some(key) = wrong_versions(parsed, judged) {
+        put("wrongVersionsAtKey", (*key).into());
+    }
     if judged.missing_reads_empty {
         put("missingKeyReads", "".into());
     }
@@ -87,7 +129,7 @@ pub fn in_json(name: &str, history: &History, judged: &Judged) -> Value {
             put("stuckAtLine", history.lines[example.stuck].into());
             put("minimal", example.is_minimal.into());
             put("prefix", all(&example.prefix, |point| point_in_json(history, point)));
-            put("culprits", all(&example.culprits, |one| culprit_in_json(history, one)));
+            put("culprits", all(&example.culprits, |one| culprit_in_json(parsed, one)));
         }
     }
     Value::Object(object)
@@ -101,8 +143,9 @@ fn point_in_json(history: &History, point: &Point) -> Value {
     json!({ "line": history.lines[point.operation], "at": point.at })
 }
 
-fn culprit_in_json(history: &History, Culprit { operation, could_have_seen }: &Culprit) -> Value {
-    let Call { process, command, call, returned, outcome } = &history.calls[*operation];
+fn culprit_in_json(parsed: &Parsed, Culprit { operation, could_have_seen }: &Culprit) -> Value {
+    let history = &parsed.history;
+    let whole @ Call { command, call, returned, outcome, .. } = &history.calls[*operation];
     let saw = match outcome {
         Outcome::Answered(answer) => answer_value(answer),
         Outcome::Refused => "refused".into(),
@@ -110,7 +153,7 @@ fn culprit_in_json(history: &History, Culprit { operation, could_have_seen }: &C
     };
     json!({
         "line": history.lines[*operation],
-        "client": process,
+        "client": parsed.client(whole),
         "call": call,
         "return": returned,
         "operation": command.to_string(),

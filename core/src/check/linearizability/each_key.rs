@@ -1,7 +1,7 @@
 //! Judges each key of a history separately, to show all of them.
 
 use super::history::{Call, View};
-use super::{Judged, Judgement, MissingKey, Point, judge_calls_with};
+use super::{Judged, Judgement, MissingKey, Point, Semantics, judge_calls_as};
 use crate::kv::Text;
 use crate::sorted::SortedMap;
 
@@ -17,12 +17,20 @@ pub struct JudgedKey {
     pub judged: Judged,
 }
 
-/// Judges each key like [`judge_calls_with`] judges a history, with `steps` for each. The keys are
+/// Judges each key like [`judge_calls_with`](super::judge_calls_with) judges a history, with `steps` for each. The keys are
 /// in the order in which they first occur.
 pub fn judge_keys(history: &[Call], steps: u64, missing: MissingKey) -> Vec<JudgedKey> {
+    judge_keys_as(history, steps, Semantics::AnyStore(missing))
+}
+
+/// Like [`judge_keys`], for answers that mean what `semantics` says.
+pub fn judge_keys_as(history: &[Call], steps: u64, mut semantics: Semantics) -> Vec<JudgedKey> {
     // What one key shows about missing keys is true for the whole store.
-    let may_be_empty = missing.may_be_empty(history.iter().map(View::from));
-    let missing = if may_be_empty { missing } else { MissingKey::Told };
+    if let Semantics::AnyStore(missing) = &mut semantics
+        && !missing.may_be_empty(history.iter().map(View::from))
+    {
+        *missing = MissingKey::Told;
+    }
     let mut keys: Vec<(&str, Vec<usize>)> = Vec::new();
     let mut places: SortedMap<&str, usize> = SortedMap::new();
     for (at, call) in history.iter().enumerate() {
@@ -35,7 +43,7 @@ pub fn judge_keys(history: &[Call], steps: u64, missing: MissingKey) -> Vec<Judg
     }
     let judge = |(key, operations): (&str, Vec<usize>)| {
         let calls: Vec<Call> = operations.iter().map(|&at| history[at].clone()).collect();
-        let mut judged = judge_calls_with(&calls, steps, missing);
+        let mut judged = judge_calls_as(&calls, steps, semantics);
         let in_history = |point: &mut Point| point.operation = operations[point.operation];
         match &mut judged.judgement {
             Judgement::Linearizable(points) => points.iter_mut().for_each(in_history),

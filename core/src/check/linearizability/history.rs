@@ -60,7 +60,8 @@ pub(super) enum Saw<'a> {
     Answer(&'a Answer),
     /// See [`Outcome::Refused`].
     Refused,
-    /// The answer to an Append that returns the previous value.
+    /// The key held this text: the answer to an Append that returns the previous value, or to a Get
+    /// whose version does not count.
     Held(&'a str),
     /// The key held "" or was missing, which this store does not distinguish; see `missing`.
     Empty,
@@ -75,7 +76,12 @@ pub(super) enum Saw<'a> {
 pub(super) const NEVER: u64 = u64::MAX;
 
 impl<'a> View<'a> {
-    fn new(command: &'a Command, call: u64, returned: Option<u64>, saw: Saw<'a>) -> Self {
+    pub(super) fn new(
+        command: &'a Command,
+        call: u64,
+        returned: Option<u64>,
+        saw: Saw<'a>,
+    ) -> Self {
         match (returned, saw) {
             // `ErrMaybe` says no more than a missing answer.
             (None, _) | (_, Saw::Nothing | Saw::Answer(Answer::Maybe)) => {

@@ -35,6 +35,8 @@ mod ring;
 
 mod search;
 
+mod semantics;
+
 mod shorten;
 
 mod state;
@@ -44,12 +46,13 @@ mod table;
 mod witness;
 
 pub use counterexample::{ANSWERS_MAX, Counterexample, Culprit};
-pub use each_key::{JudgedKey, judge_keys};
+pub use each_key::{JudgedKey, judge_keys, judge_keys_as};
 pub use history::{Call, Outcome};
 pub use ledger::{Ledger, Ruling};
 pub(super) use live::Live;
 pub use live::Standing;
 pub use missing::MissingKey;
+pub use semantics::Semantics;
 pub use shorten::check_shortened;
 pub use witness::{Flaw, Point};
 
@@ -144,7 +147,21 @@ pub fn judge_calls(history: &[Call], steps: u64) -> Judgement {
 /// Like [`judge_calls`], for any store. `missing` says how it answers a Get of a missing key; its
 /// Appends may return the previous value.
 pub fn judge_calls_with(history: &[Call], steps: u64, missing: MissingKey) -> Judged {
-    judge_views(history.len(), &history.iter().map(View::of_any_store), steps, missing)
+    judge_calls_as(history, steps, Semantics::AnyStore(missing))
+}
+
+/// Like [`judge_calls`], for answers that mean what `semantics` says.
+pub fn judge_calls_as(history: &[Call], steps: u64, semantics: Semantics) -> Judged {
+    let views = history.iter().map(|call| semantics.view(call));
+    let mut judged = judge_views(history.len(), &views, steps, semantics.missing());
+    if let Judgement::Illegal(found) = &mut judged.judgement {
+        for Culprit { operation, could_have_seen } in &mut found.culprits {
+            for answer in could_have_seen {
+                *answer = semantics.answer(&history[*operation].command, answer.clone());
+            }
+        }
+    }
+    judged
 }
 
 /// Checks whether `order`, which lists the operations by their positions in the history, is a

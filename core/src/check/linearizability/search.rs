@@ -224,7 +224,7 @@ impl<'a> Search<'a> {
             let end = view.map_or(u64::MAX, |view| view.end);
             let is_known = view.is_some_and(View::is_known);
             let choice = Choice { operation, end, state };
-            if is_known && Model::only_looks(step) {
+            if is_known && (Model::only_looks(step) || self.model.is_outdated(self.state, step)) {
                 self.choices.truncate(start);
                 self.choices.push(choice);
                 has_looked = true;

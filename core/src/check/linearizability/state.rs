@@ -96,13 +96,15 @@ pub(super) struct Model<'a> {
     vague: bool,
     /// Whether texts can grow.
     appends: bool,
+    /// Whether the key can be deleted, so that its version can fall.
+    deletes: bool,
 }
 
 impl<'a> Model<'a> {
     pub(super) fn new(views: impl Iterator<Item = View<'a>> + Clone) -> Self {
         let mut texts: Vec<&str> = Vec::new();
         let (mut versions, mut vague, mut appends) = (false, false, false);
-        let (mut bytes, mut highest) = (0, 0);
+        let (mut bytes, mut highest, mut deletes) = (0, 0, false);
         for view in views {
             match view.command {
                 Command::Append { value, .. } => {
@@ -119,7 +121,10 @@ impl<'a> Model<'a> {
                     highest = highest.max(*version);
                     bytes += value.len();
                 }
-                Command::Delete { .. } => vague |= view.is_known(),
+                Command::Delete { .. } => {
+                    deletes = true;
+                    vague |= view.is_known();
+                }
                 Command::Get { via, .. } => versions |= *via == ReadMode::Version,
                 Command::OpenSession => {}
             }
@@ -142,7 +147,7 @@ impl<'a> Model<'a> {
         let lengths = appends && bytes > VALUE_MAX;
         let version_max = highest.saturating_add(1);
         let vague = vague || versions || lengths;
-        Self { texts, versions, version_max, lengths, vague, appends }
+        Self { texts, versions, version_max, lengths, vague, appends, deletes }
     }
 
     /// Whether all observations are exact texts, so that a text that no operation finds need not be
@@ -174,7 +179,7 @@ impl<'a> Model<'a> {
             Saw::Empty if matches!(effect, Effect::Read | Effect::Append(..)) => {
                 Found::Empty(self.observed(""))
             }
-            Saw::Held(text) if matches!(effect, Effect::Append(..)) => {
+            Saw::Held(text) if matches!(effect, Effect::Read | Effect::Append(..)) => {
                 Found::Text(self.observed(text))
             }
             Saw::Refused | Saw::Empty | Saw::Held(_) => Found::Impossible,
@@ -285,6 +290,11 @@ impl<'a> Model<'a> {
                 | Found::TooLong
         );
         refused || step.effect == Effect::Read
+    }
+
+    /// Whether a step is a Put at a version that the key has passed for ever.
+    pub(super) fn is_outdated(&self, state: State, step: &Step<'_>) -> bool {
+        !self.deletes && matches!(step.effect, Effect::PutAt(_, version) if version < state.version)
     }
 
     /// Whether two steps that are both possible now can be exchanged.
