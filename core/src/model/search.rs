@@ -35,6 +35,8 @@ pub struct Search {
     reduces: bool,
     /// The property to look for. None: any.
     wanted: Option<Property>,
+    /// The properties whose violations do not end the search.
+    skipped: Vec<Property>,
     fingerprints: Fingerprints,
     /// For each state, the state it was found from. The first state has itself.
     parents: Vec<u32>,
@@ -106,6 +108,7 @@ impl Search {
             has_rounds,
             reduces: true,
             wanted,
+            skipped: Vec::new(),
             fingerprints: Fingerprints::default(),
             parents: vec![0],
             choices: vec![0],
@@ -331,20 +334,29 @@ impl Search {
         }
     }
 
-    /// How often the property that is looked for was broken.
+    /// Lets the search go past the violations of these properties. Call it before the search begins.
+    pub fn skip(&mut self, properties: &[Property]) {
+        self.skipped = properties.to_vec();
+    }
+
+    fn is_wanted(&self, property: Property) -> bool {
+        self.wanted.is_none_or(|wanted| wanted == property) && !self.skipped.contains(&property)
+    }
+
+    /// How often the properties that are looked for were broken.
     fn broken(&self, state: &State) -> u64 {
         let report = state.report();
-        match self.wanted {
-            Some(property) => report.breaches(property),
-            None => report.violations().len() as u64,
+        if report.violations().is_empty() {
+            return 0;
         }
+        let wanted = Property::ALL.into_iter().filter(|&property| self.is_wanted(property));
+        wanted.map(|property| report.breaches(property)).sum()
     }
 
     fn finding_of(&self, state: &State, parent: u32, last: Step) -> Finding {
         let violations = state.report().violations();
-        let is_wanted = |property| self.wanted.is_none_or(|wanted| wanted == property);
         let breach = violations.iter().map(|one| &one.breach);
-        let breach = breach.rev().find(|breach| is_wanted(breach.property()));
+        let breach = breach.rev().find(|breach| self.is_wanted(breach.property()));
         let breach = breach.expect("it was counted");
         let mut state = State::first(&self.scope);
         let mut steps = Vec::new();

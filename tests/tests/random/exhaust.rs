@@ -218,3 +218,24 @@ fn the_object_tells_what_was_seen() {
     );
     assert_eq!(bad["finding"]["steps"].as_array().map(Vec::len), Some(8));
 }
+
+#[test]
+fn the_bugs_of_a_setup_stay_beside_that_of_the_option() {
+    let [setup, out] = ["extra-bug.json", "extra-bug-found.json"]
+        .map(|name| Path::new(env!("CARGO_TARGET_TMPDIR")).join(name).display().to_string());
+    fs::write(&setup, r#"{"format":1,"servers":3,"bugs":["keep-old-vote"]}"#).expect("written");
+    assert_eq!(
+        code(&["exhaust", "--setup", &setup, "--bug", "vote-twice", "--out", &out]),
+        Some(1)
+    );
+    let found = Scenario::from_json(&fs::read_to_string(out).expect("written")).expect("it is one");
+    assert_eq!(found.setup.bugs.ids().collect::<Vec<_>>(), ["vote-twice", "keep-old-vote"]);
+}
+
+#[test]
+fn the_search_goes_past_a_skipped_judge() {
+    let output = lab(&["exhaust", "--bug", "vote-twice", "--skip-judge", "one-vote", "--json"]);
+    let found: serde_json::Value = serde_json::from_slice(&output.stdout).expect("one object");
+    assert_eq!(found["finding"]["property"], "election-safety");
+    assert_eq!(found["skipped"][0], "one-vote");
+}

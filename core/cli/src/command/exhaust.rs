@@ -1,6 +1,7 @@
 //! `kvraft-lab exhaust`: every state that a small cluster can reach.
 
 use super::run::{open, save};
+use super::skip::{self, Skip};
 use super::{FOUND, UNREADABLE, USAGE, complain, say, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_core::check::Property;
@@ -35,8 +36,10 @@ pub struct Arguments {
     #[arg(long, value_name = "NAME", value_parser = bug)]
     bug: Option<Bug>,
     /// Look for a violation of this property only.
-    #[arg(long, value_name = "PROPERTY", value_parser = property)]
+    #[arg(long, value_name = "PROPERTY", value_parser = skip::judge, conflicts_with = "judges")]
     judge: Option<Property>,
+    #[command(flatten)]
+    skip: Skip,
     /// Number of servers; 3 by default.
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(1..=5))]
     servers: Option<u32>,
@@ -123,14 +126,6 @@ pub fn bug(name: &str) -> Result<Bug, String> {
     })
 }
 
-fn property(name: &str) -> Result<Property, String> {
-    let known = Property::ALL.iter().copied().find(|property| property.id() == name);
-    known.ok_or_else(|| {
-        let all: Vec<&str> = Property::ALL.iter().map(|property| property.id()).collect();
-        format!("{name:?} is none of {}", all.join(", "))
-    })
-}
-
 fn action(line: &str) -> Result<Action, String> {
     console::parse(line, None).map_err(|error| error.to_string())
 }
@@ -167,7 +162,7 @@ fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
     setup.raft.pre_vote |= arguments.pre_vote;
     setup.raft.joint_consensus &= !arguments.single_changes;
     if let Some(bug) = arguments.bug {
-        setup.bugs = setup.bugs.iter().chain([bug]).collect::<BugSet>();
+        setup.bugs = setup.bugs.with(bug);
     }
     let bounds = &mut scope.bounds;
     let set = |place: &mut u8, value: Option<u8>| *place = value.unwrap_or(*place);
@@ -217,12 +212,16 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let jobs = jobs.or(thread::available_parallelism().ok().map(usize::from)).unwrap_or(1);
     let start = Instant::now();
     let mut search = Search::new(scope, arguments.judge);
+    search.skip(&arguments.skip.judges());
     let limits = Limits { states: arguments.states, seconds: arguments.seconds, start, stop };
     let why = go(&mut search, jobs, &limits);
     let elapsed = start.elapsed();
     if arguments.json {
-        say(&to_json(&search, why, elapsed).to_string());
+        let mut value = to_json(&search, why, elapsed);
+        value["skipped"] = arguments.skip.ids().into();
+        say(&value.to_string());
     } else {
+        say_lines(arguments.skip.in_words());
         say_lines(in_words(&search, why, elapsed));
     }
     if let (Some(finding), Some(path)) = (search.finding(), &arguments.out)
