@@ -3,6 +3,7 @@
 mod check;
 mod exports;
 mod installed;
+mod limits;
 mod others;
 #[cfg(unix)]
 mod recipes;

@@ -1,5 +1,6 @@
 //! `kvraft-lab check --challenge`: checks whether a recording solves a challenge.
 
+use super::input::{self, DOCUMENT_MAX};
 use super::run::open;
 use super::{complain, say, unreadable};
 use crate::challenges;
@@ -7,8 +8,8 @@ use kvraft_core::challenge::{Attempt, judge};
 use kvraft_core::encoding::decode;
 use kvraft_core::scenario::Challenge;
 use serde_json::{Value, json};
-use std::fs;
-use std::path::PathBuf;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const SOLVED: u8 = 0;
@@ -46,7 +47,10 @@ fn find(which: &str) -> Result<Challenge, String> {
     let text = if let Some(text) = challenges::text_of(which) {
         text.to_owned()
     } else {
-        let bytes = fs::read(which).map_err(|error| {
+        let bytes = input::read(Path::new(which), DOCUMENT_MAX).map_err(|error| {
+            if error.kind() != ErrorKind::NotFound {
+                return format!("{which}: {error}");
+            }
             let known: Vec<&str> = challenges::ALL.iter().map(|(id, _)| *id).collect();
             format!("{which}: {error}; and the challenges of the page are {}", known.join(", "))
         })?;

@@ -21,6 +21,22 @@ pub fn open(path: &Path) -> io::Result<Box<dyn Read>> {
     }
 }
 
+/// The maximum size of a scenario, a challenge, or a file of links, in bytes. A scenario has at most
+/// 4 MiB of text, which take more in UTF-16.
+pub const DOCUMENT_MAX: usize = 16 << 20;
+
+/// Reads a whole file like [`open`], and stops with an error as soon as it has more than `most`
+/// bytes.
+pub fn read(path: &Path, most: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    open(path)?.take(most as u64 + 1).read_to_end(&mut bytes)?;
+    if bytes.len() > most {
+        let words = format!("The file is larger than {} MiB, the limit for its kind.", most >> 20);
+        return Err(io::Error::new(ErrorKind::FileTooLarge, words));
+    }
+    Ok(bytes)
+}
+
 /// The kind of an input, and the input from its beginning.
 fn look_into(mut input: Box<dyn Read>) -> io::Result<(Option<Binary>, Box<dyn Read>)> {
     let mut first = Vec::new();

@@ -1,12 +1,15 @@
 //! The results of an exploration: `explore` writes them, and `merge` combines them.
 
+use super::input;
 use kvraft_core::encoding::decode;
 use kvraft_core::nemesis::Outcome;
 use kvraft_core::raft::BugSet;
 use serde_json::{Map, Value, json};
-use std::fs;
 use std::ops::Range;
 use std::path::Path;
+
+/// The maximum size of a results file, in bytes: about a million findings.
+const BYTES_MAX: usize = 256 << 20;
 
 /// The results of one exploration, or of several combined.
 #[derive(Clone, Debug, Default)]
@@ -109,7 +112,7 @@ impl Results {
     /// Reads a results file.
     pub fn read(path: &Path) -> Result<Self, String> {
         let name = path.display();
-        let bytes = fs::read(path).map_err(|error| format!("{name}: {error}"))?;
+        let bytes = input::read(path, BYTES_MAX).map_err(|error| format!("{name}: {error}"))?;
         let text = decode(&bytes).map_err(|error| format!("{name}: {error}"))?;
         let value: Value =
             serde_json::from_str(&text).map_err(|error| format!("{name}: {error}"))?;

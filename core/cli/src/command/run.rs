@@ -1,16 +1,18 @@
 //! `kvraft-lab run`: plays a scenario.
 
 use super::gallery::nearest;
+use super::input::{self, DOCUMENT_MAX};
 use super::{FOUND, say, unreadable};
 use crate::gallery::text_of;
 use kvraft_core::document::{self, Document, Unknown};
+use kvraft_core::encoding::decode;
 use kvraft_core::nemesis::Nemesis;
 use kvraft_core::raft::BugSet;
 use kvraft_core::scenario::{Deadline, Scenario, Trigger, Verdict};
 use kvraft_core::session::{Happened, Session};
 use serde_json::{Value, json};
 use std::fs;
-use std::io::{self, Read};
+use std::io;
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -65,37 +67,42 @@ pub fn save(path: &Path, scenario: &Scenario) -> Result<(), String> {
 
 /// Reads a scenario from a file, the gallery, a link, or standard input.
 pub fn open(what: &str) -> Result<Scenario, String> {
-    let bytes = if what == "-" {
-        let mut bytes = Vec::new();
-        io::stdin().read_to_end(&mut bytes).map(|_| bytes)
-    } else {
-        fs::read(what)
-    };
-    let document = match bytes {
-        Ok(bytes) => document::open(&bytes),
-        Err(error) => {
-            // A file has precedence, even if it cannot be read.
-            let is_file = Path::new(what).is_file();
-            match text_of(what).filter(|_| !is_file) {
-                Some(text) => document::recognize(text),
-                None => argument(what).ok_or_else(|| unknown(what, &error))?,
-            }
-        }
-    };
-    document.map_err(|error| error.to_string()).and_then(scenario).map_err(|error| {
-        // A link is too long to be shown as a name.
-        let shown: String = what.chars().take(NAME_MAX).collect();
-        format!("{shown}{}: {error}", if shown == what { "" } else { "…" })
-    })
+    scenario_in(what, &read(what)?)
 }
 
-/// The document that an argument contains, if it is not the name of a file; none if it is just a
-/// name.
-fn argument(what: &str) -> Option<Result<Document, Unknown>> {
-    match document::recognize(what) {
-        Err(Unknown::Begins(_) | Unknown::Empty) => None,
-        found => Some(found),
+/// The text of a file, of a scenario of the gallery, or of the argument itself if it is no name.
+pub fn read(what: &str) -> Result<String, String> {
+    let path = Path::new(what);
+    match input::read(path, DOCUMENT_MAX) {
+        Ok(bytes) => decode(&bytes)
+            .map(String::from)
+            .map_err(|error| format!("{what}: {}", Unknown::Encoding(error))),
+        // A file has precedence, even if it cannot be read.
+        Err(error) if what == "-" || path.exists() && !path.is_dir() => {
+            Err(format!("{what}: {error}"))
+        }
+        Err(error) => match text_of(what) {
+            Some(text) => Ok(text.to_owned()),
+            None if is_name(what) => Err(unknown(what, &error)),
+            None => Ok(what.to_owned()),
+        },
     }
+}
+
+/// The scenario in a text that was [`read`] for `what`.
+pub fn scenario_in(what: &str, text: &str) -> Result<Scenario, String> {
+    document::recognize(text).map_err(|error| error.to_string()).and_then(scenario).map_err(
+        |error| {
+            // A link is too long to be shown as a name.
+            let shown: String = what.chars().take(NAME_MAX).collect();
+            format!("{shown}{}: {error}", if shown == what { "" } else { "…" })
+        },
+    )
+}
+
+/// Whether an argument is just a name, and contains no document.
+fn is_name(what: &str) -> bool {
+    matches!(document::recognize(what), Err(Unknown::Begins(_) | Unknown::Empty))
 }
 
 fn scenario(document: Document) -> Result<Scenario, String> {

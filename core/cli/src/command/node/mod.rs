@@ -16,6 +16,7 @@ use kvraft_core::raft::Bug;
 use module::ModuleNode;
 use process::ProcessNode;
 use std::ffi::OsString;
+use std::io::{BufRead, Read};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -121,13 +122,23 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     result.unwrap_or_else(|error| unreadable(&error))
 }
 
+/// The maximum length of a line for `--serve`, in bytes. It may hold all that a node has saved.
+const INPUT_LINE_MAX: u64 = 64 << 20;
+
 fn serve(bugs: &[Bug]) -> Result<ExitCode, String> {
     let mut witness = Witness::new(bugs.iter().copied().collect());
-    for (number, line) in (1_u64..).zip(std::io::stdin().lines()) {
-        let line = line.map_err(|error| format!("Line {number}: {error}"))?;
+    let mut input = std::io::stdin().lock();
+    for number in 1_u64.. {
+        let mut line = String::new();
+        let read = input.by_ref().take(INPUT_LINE_MAX + 1).read_line(&mut line);
+        match read.map_err(|error| format!("Line {number}: {error}"))? as u64 {
+            0 => break,
+            1..=INPUT_LINE_MAX => {}
+            _ => return Err(format!("Line {number} is longer than {} MiB.", INPUT_LINE_MAX >> 20)),
+        }
         let blame = |failure: kvraft_core::node::Failure| failure.with("server", &"The caller");
         say(&witness
-            .step(&line)
+            .step(line.trim_end_matches(['\n', '\r']))
             .map_err(|failure| format!("Line {number}: {}", blame(failure)))?);
     }
     Ok(ExitCode::SUCCESS)

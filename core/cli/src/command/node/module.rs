@@ -1,10 +1,9 @@
 //! A node that is a WebAssembly module for WASI. Its export `step` reads one line and prints one.
 
 use super::cluster::{Node, Tail, ended};
+use crate::command::input;
 use crate::command::wasi::{Limits, MODULE_MAX, Process, Program, Setup, Stop};
 use kvraft_core::node::{Failure, LINE_MAX, failure};
-use std::fs::File;
-use std::io::Read;
 use std::path::Path;
 use std::time::Duration;
 
@@ -13,10 +12,7 @@ const FUEL_PER_SECOND: u64 = 200_000_000;
 const MEMORY_MAX: usize = 256 << 20;
 
 pub fn load(path: &Path) -> Result<Program, String> {
-    let mut bytes = Vec::new();
-    let read =
-        File::open(path).and_then(|file| file.take(MODULE_MAX as u64 + 1).read_to_end(&mut bytes));
-    read.map_err(|error| error.to_string())?;
+    let bytes = input::read(path, MODULE_MAX).map_err(|error| error.to_string())?;
     Program::load(&bytes).map_err(|stop| stop.to_string())
 }
 

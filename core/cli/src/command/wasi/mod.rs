@@ -77,9 +77,6 @@ impl Program {
         if !bytes.starts_with(b"\0asm") {
             return Err(invalid("it is not WebAssembly"));
         }
-        if bytes.len() > MODULE_MAX {
-            return Err(invalid(format!("it is larger than {} MiB", MODULE_MAX >> 20)));
-        }
         let mut config = Config::default();
         // A test calls a small part of what Go links into it.
         config.consume_fuel(true).compilation_mode(CompilationMode::Lazy);

@@ -2,13 +2,12 @@
 //! writes the same trace, to the byte.
 
 use super::ticket::{self, Ticket};
+use crate::command::input;
 use crate::command::review;
 use crate::command::skip::Skip;
 use crate::command::wasi::{Limits, MODULE_MAX, Program, Setup, Stop};
 use kvraft_core::evidence::{self, Evidence, Finding, Review, TestRun};
 use serde_json::{Value, json};
-use std::fs::File;
-use std::io::Read;
 use std::path::Path;
 
 pub struct Suite {
@@ -54,10 +53,7 @@ impl Trial {
 
 impl Suite {
     pub fn open(path: &Path, skip: Skip) -> Result<Self, String> {
-        let mut bytes = Vec::new();
-        let read = File::open(path)
-            .and_then(|file| file.take(MODULE_MAX as u64 + 1).read_to_end(&mut bytes));
-        read.map_err(|error| error.to_string())?;
+        let bytes = input::read(path, MODULE_MAX).map_err(|error| error.to_string())?;
         let program = Program::load(&bytes).map_err(|stop| stop.to_string())?;
         let section = program.section("kvraft-tap").unwrap_or_default();
         let section: Value = serde_json::from_slice(section).unwrap_or_default();

@@ -1,0 +1,33 @@
+//! A limit on the size of an input applies while the input is read.
+
+use std::io::Write;
+use std::process::{Command, Stdio};
+
+#[test]
+fn an_input_without_end_is_refused_at_its_limit() {
+    let commands: [(&[&str], usize); 9] = [
+        (&["run", "-"], 16),
+        (&["shrink", "-"], 16),
+        (&["trace", "-", "--format", "etcd"], 16),
+        (&["exhaust", "--setup", "-"], 16),
+        (&["check", "--challenge", "first-write", "-"], 16),
+        (&["check", "--challenge", "-", "figure-8"], 16),
+        (&["wasm", "-"], 64),
+        (&["node", "--serve"], 64),
+        (&["merge", "-"], 256),
+    ];
+    let mebibyte = vec![b' '; 1 << 20];
+    for (arguments, limit) in commands {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_kvraft-lab"));
+        command.args(arguments).stdin(Stdio::piped()).stderr(Stdio::piped());
+        let mut child = command.spawn().expect("it was built");
+        let mut input = child.stdin.take().expect("it is piped");
+        let taken = (0..2 * limit).take_while(|_| input.write_all(&mebibyte).is_ok()).count();
+        drop(input);
+        let output = child.wait_with_output().expect("it ends");
+        let words = String::from_utf8_lossy(&output.stderr);
+        assert!(taken <= limit + 1, "{arguments:?} read {taken} MiB");
+        assert!(words.contains(&format!("than {limit} MiB")), "{arguments:?}: {words}");
+        assert_eq!(output.status.code(), Some(65), "{arguments:?}");
+    }
+}
