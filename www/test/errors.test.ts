@@ -203,6 +203,7 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'file-empty': [brought(' ')],
   'file-encoding': [brought(Uint8Array.of(0x7b, 0x22, 0xb5, 0xda, 0xd2, 0xbb)), brought(Uint8Array.of(0x89, 0x50, 0x0d, 0x0a, 0x1a))],
   'file-trace': [brought('{"tag":"trace","event":{}}')],
+  'many-links': [brought('#r=AQAAAAAAAA #r=AQBBBBBBBB')],
   'file-history': [(): LabError => mistake('file-history', 'This is no scenario. Drop it on the page of KVRaft Lab to see it.')],
   'history-line': [
     '', '{"client":', '{"client":1,"call":1,"op":"take","key":"x"}', '{"client":1,"call":1,"op":"get","key":3}', '{:process 1, :type :sometimes}',

@@ -46,6 +46,8 @@ pub enum Unknown {
     Trace,
     /// It contains a link that cannot be opened.
     Link(LinkError),
+    /// It contains this number of links, which do not all have the same run.
+    Links(usize),
 }
 
 impl Unknown {
@@ -56,6 +58,7 @@ impl Unknown {
             Self::Encoding(_) => "file-encoding",
             Self::Begins(_) => "not-a-run",
             Self::Trace => "file-trace",
+            Self::Links(_) => "many-links",
             Self::Link(error) => error.code(),
         }
     }
@@ -64,7 +67,7 @@ impl Unknown {
     pub fn into_sentence(self) -> Sentence {
         match self {
             Self::Link(error) => error.into_sentence(),
-            Self::Empty | Self::Encoding(_) | Self::Begins(_) | Self::Trace => {
+            Self::Empty | Self::Encoding(_) | Self::Begins(_) | Self::Trace | Self::Links(_) => {
                 Sentence::new(self.template(), self.facts())
             }
         }
@@ -80,6 +83,7 @@ impl Unknown {
             Self::Trace => {
                 "This trace was exported for other tools. Open the run by its link or its scenario file."
             }
+            Self::Links(_) => "The text has {count} links with different runs; open one at a time.",
             Self::Begins(_) | Self::Link(_) => {
                 "This is neither a scenario file nor a link. A scenario file begins with a brace; this one begins with `{found}`."
             }
@@ -88,6 +92,7 @@ impl Unknown {
 
     fn facts(&self) -> Facts {
         match self {
+            Self::Links(count) => vec![("count", Fact::Number(*count as u64))],
             Self::Begins(found) => vec![("found", Fact::name(found))],
             Self::Encoding(NotUnicode { perhaps, .. }) => {
                 perhaps.name().map(|name| ("found", Fact::name(&name))).into_iter().collect()
@@ -101,7 +106,7 @@ impl fmt::Display for Unknown {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Link(error) => error.fmt(f),
-            Self::Empty | Self::Encoding(_) | Self::Begins(_) | Self::Trace => {
+            Self::Empty | Self::Encoding(_) | Self::Begins(_) | Self::Trace | Self::Links(_) => {
                 sentence::fill(self.template(), &self.facts(), f)
             }
         }

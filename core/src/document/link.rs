@@ -1,28 +1,122 @@
 //! Finds links and addresses of the page in a text, also if mail, Markdown or HTML has changed
 //! them.
 
-use super::kinds::Document;
+use super::kinds::{Document, Unknown};
 use crate::scenario::{LinkError, Scenario};
 
 /// The text before a run in a link.
 const MARK: &str = "#r=";
 
-/// Finds a link or an address of the page; none if there is none.
-pub(super) fn find(text: &str) -> Option<Result<Document, LinkError>> {
-    let text = unescaped(text);
-    // A text may mention the mark without a run after it, or with a shorter one.
-    let length = |start: usize| text[start..].chars().take_while(|c| is_of_run(*c)).count();
-    let marks = || text.match_indices(MARK).map(|(at, _)| at + MARK.len());
-    let start = marks().find(|&start| SHORTEST <= length(start));
-    let start = start.or_else(|| marks().find(|&start| 0 < length(start)));
-    if let Some(start) = start.or(is_run(&text).then_some(0)) {
-        return Some(run(&text, start));
+/// A link in a text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FoundLink {
+    /// The line on which it begins, counted from 1.
+    pub line: usize,
+    /// A [`Document::Link`], or why the link cannot be opened.
+    pub link: Result<Document, LinkError>,
+    /// Its run as far as it is there.
+    code: String,
+}
+
+impl FoundLink {
+    /// Whether it has the run of another link, or a beginning of it, as the label of a link may.
+    fn repeats(&self, other: &Self) -> bool {
+        other.code == self.code || self.link.is_err() && other.code.starts_with(&self.code)
     }
-    // The link was cut off directly after the mark.
-    if text.trim_end().ends_with(MARK) {
-        return Some(Err(LinkError::Damaged));
+}
+
+/// Finds the one link or address of the page in a text; none if there is none.
+pub(super) fn find(text: &str) -> Option<Result<Document, Unknown>> {
+    // A text may mention the mark without a run after it, or with a shorter one.
+    let mut found = links(text);
+    found.retain(|one| SHORTEST <= one.code.len());
+    if let Some(best) = found.iter().find(|one| one.link.is_ok()).or(found.first()) {
+        return Some(if found.iter().all(|one| one.repeats(best)) {
+            best.link.clone().map_err(Unknown::Link)
+        } else {
+            Err(Unknown::Links(found.len()))
+        });
+    }
+    let text = unescaped(text);
+    let is_cut = text.split(MARK).skip(1).any(|behind| behind.starts_with(is_of_run));
+    if is_cut || text.trim_end().ends_with(MARK) {
+        return Some(Err(Unknown::Link(LinkError::Damaged)));
     }
     address(&text).map(Ok)
+}
+
+/// Finds all links in a text, also broken ones. A link that is repeated on its line counts once.
+pub fn links(text: &str) -> Vec<FoundLink> {
+    let text = unescaped(text).replace("\r\n", "\n").replace('\r', "\n");
+    let starts = starts(&text);
+    let mut found: Vec<FoundLink> = Vec::new();
+    let (mut line, mut before) = (1, 0);
+    for (at, &start) in starts.iter().enumerate() {
+        line += text[before..start].matches('\n').count();
+        let part = &text[before..starts.get(at + 1).map_or(text.len(), |&next| next)];
+        let written = parts(&part[start - before..]).0;
+        let link =
+            if written.is_empty() { Err(LinkError::Damaged) } else { run(part, start - before) };
+        let code = if let Ok(Document::Link { run, .. }) = &link { run } else { written };
+        let one = FoundLink { line, code: code.to_owned(), link };
+        match found.last_mut().filter(|last| last.line == line) {
+            Some(last) if one.repeats(last) => {}
+            Some(last) if last.repeats(&one) => *last = one,
+            Some(_) | None => found.push(one),
+        }
+        before = start;
+    }
+    found
+}
+
+/// The places where runs begin, or should begin, in ascending order.
+fn starts(text: &str) -> Vec<usize> {
+    let is_bare = is_run(text.trim_start());
+    if !is_bare && !text.contains(MARK) {
+        return Vec::new();
+    }
+    let (mut starts, mut offset) = (Vec::new(), 0);
+    let ends_word = |c: char| c.is_whitespace() || ",;\"'<>()[]|".contains(c);
+    for word in text.split_inclusive(ends_word) {
+        let is_address = word.contains("://");
+        let marks = word.match_indices(MARK).map(|(at, _)| at + MARK.len());
+        let count = starts.len();
+        let is_link = |&at: &usize| is_address || SHORTEST <= parts(&word[at..]).0.len();
+        starts.extend(marks.filter(is_link).map(|at| offset + at));
+        let whole = word.trim_end_matches(ends_word);
+        if starts.len() == count && is_run(whole) {
+            // A run without an address. A long word or a wrapped line may look like one.
+            let is_in_list = is_bare && (count == 0 || is_after_run(text, offset));
+            if is_in_list || Scenario::from_link(parts(whole).0).is_ok() {
+                starts.push(offset);
+            }
+        } else if starts.len() == count && is_address && has_lost_run(text, offset, whole) {
+            starts.push(offset + whole.len());
+        }
+        offset += word.len();
+    }
+    starts
+}
+
+/// Whether the line before the one that begins at `offset` is a whole run.
+fn is_after_run(text: &str, offset: usize) -> bool {
+    let before = text[..offset].strip_suffix('\n').and_then(|before| before.lines().next_back());
+    before.is_some_and(|line| Scenario::from_link(parts(line).0).is_ok())
+}
+
+/// Whether an address was meant to carry a run: it is that of a challenge, or a mail scanner has
+/// escaped its mark. An address that mail quotes or has wrapped does not count.
+fn has_lost_run(text: &str, offset: usize, address: &str) -> bool {
+    let lower = address.to_ascii_lowercase();
+    if !lower.contains("challenge=") && !lower.contains("%23r") {
+        return false;
+    }
+    let line = &text[text[..offset].rfind('\n').map_or(0, |at| at + 1)..];
+    let next =
+        text[offset + address.len()..].strip_prefix('\n').and_then(|rest| rest.lines().next());
+    let is_wrapped = next.is_some_and(|next| next.contains(MARK) && !next.contains("://"));
+    !line.starts_with('>') && !is_wrapped
 }
 
 /// The text with the escapes of HTML replaced.

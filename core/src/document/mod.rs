@@ -17,6 +17,7 @@ mod kinds;
 mod link;
 
 pub use kinds::{Document, Unknown};
+pub use link::{FoundLink, links};
 
 use crate::encoding;
 use crate::evidence;
@@ -41,7 +42,7 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
         Some('[' | '(') if is_history(text) => Ok(Document::History),
         Some(_) if evidence::is_trace(text) => Ok(Document::Evidence),
         Some(_) => match link::find(text) {
-            Some(found) => found.map_err(Unknown::Link),
+            Some(found) => found,
             None if is_history(text) => Ok(Document::History),
             None if text.starts_with("(?<tick>") => Err(Unknown::Trace),
             None if evidence::is_log(text) => Ok(Document::Evidence),
@@ -86,7 +87,7 @@ fn is_history(text: &str) -> bool {
         return inner.starts_with("{:") || matches!(object(inner), Ok(Document::History));
     }
     if text.starts_with('<') {
-        return text.contains("const data = ") && text.contains("\"History\"");
+        return history::is_page(text);
     }
     text.starts_with("#jepsen")
         || text

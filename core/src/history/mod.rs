@@ -80,6 +80,9 @@ mod page;
 #[cfg(feature = "json")]
 pub use json::{answer_value, to_line};
 
+#[cfg(feature = "json")]
+pub(crate) use page::has_data as is_page;
+
 pub use error::{LineError, Wrong};
 pub use events::{History, Parsed};
 

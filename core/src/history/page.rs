@@ -21,7 +21,7 @@ pub(super) const ONLY_ANNOTATIONS: &str = "operations of clients, but this page 
     annotations; check the output of `go test` instead, or trace the test with the tap";
 
 /// Whether this text contains the data of a page.
-pub(super) fn has_data(text: &str) -> bool {
+pub(crate) fn has_data(text: &str) -> bool {
     text.contains("const data = ") && (text.contains(HISTORY) || text.contains("\"Partitions\":"))
 }
 

@@ -295,6 +295,42 @@ fn a_teacher_checks_many_recordings_at_once() {
 }
 
 #[test]
+fn every_link_of_a_file_is_judged_and_none_is_taken_for_all() {
+    let solved = exported(&solution("two-leaders")).to_link();
+    let (idle, other) = (named("two-leaders").start.to_link(), solution("split-vote").to_link());
+    let site = "https://example.org/?challenge=two-leaders";
+    let path = format!("{}/class.txt", env!("CARGO_TARGET_TMPDIR"));
+    let check = |text: String| {
+        fs::write(&path, text).expect("it can be written");
+        let output = kvraft_lab(&["check", "--json", "--challenge", "two-leaders", &path]);
+        let text = String::from_utf8(output.stdout).expect("it is text");
+        let verdicts = text.lines().map(|line| {
+            let value: Value = serde_json::from_str(line).expect("each line is an object");
+            format!("{} {}", value["line"], value["verdict"].as_str().unwrap_or("broken"))
+        });
+        (output.status.code().unwrap_or_default(), verdicts.collect::<Vec<_>>().join(", "))
+    };
+    let (first, cut) = (format!("{site}#r={solved}"), &idle[..40]);
+    for (text, code, verdicts) in [
+        (format!("[{first}]({first})"), 0, "null solved"),
+        (format!("{first}\n\n> Solve {site}"), 0, "null solved"),
+        (format!("Ann,{first}\r\nBo,{first}"), 0, "1 solved, 2 solved"),
+        (format!("{first}\n{site}#r={cut}\n{first}"), 65, "1 solved, 2 broken, 3 solved"),
+        (format!("Ann,{first}\nBo,{site}#r=\nCy,{site}"), 65, "1 solved, 2 broken, 3 broken"),
+        (format!("{solved}\n{idle}\n{cut}"), 65, "1 solved, 2 not-solved, 3 broken"),
+        (format!("{first} {site}#r={idle}"), 1, "1 solved, 1 not-solved"),
+        (format!("who,link\nAnn,\"{first}\"\nBo,{other}"), 2, "2 solved, 3 refused"),
+    ] {
+        assert_eq!(check(text.clone()), (code, verdicts.to_owned()), "{text}");
+    }
+    let words = kvraft_lab(&["check", "--challenge", "two-leaders", &path]).stdout;
+    assert!(String::from_utf8_lossy(&words).contains("class.txt:3: refused"));
+    let run = kvraft_lab(&["run", &path]);
+    assert!(String::from_utf8_lossy(&run.stderr).contains("2 links with different runs"));
+    assert_eq!(run.status.code(), Some(65));
+}
+
+#[test]
 fn a_recording_that_runs_on_counts_until_the_challenge_ends() {
     let challenge = named("two-leaders");
     let mut recording = solution("two-leaders");

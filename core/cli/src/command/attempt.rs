@@ -1,12 +1,13 @@
 //! `kvraft-lab check --challenge`: checks whether a recording solves a challenge.
 
 use super::input::{self, DOCUMENT_MAX};
-use super::run::open;
+use super::run::{read, scenario, scenario_in};
 use super::{complain, say, unreadable};
 use crate::challenges;
 use kvraft_core::challenge::{Attempt, judge};
+use kvraft_core::document::{self, Document, Unknown};
 use kvraft_core::encoding::decode;
-use kvraft_core::scenario::Challenge;
+use kvraft_core::scenario::{Challenge, Scenario};
 use serde_json::{Value, json};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -27,13 +28,18 @@ pub fn run(which: &str, files: &[PathBuf], as_json: bool) -> ExitCode {
     let mut codes = Vec::new();
     for file in files {
         let name = file.display().to_string();
-        let (code, value, text) = one(&challenge, &name);
-        codes.push(code);
-        match code {
-            _ if as_json => say(&value.to_string()),
-            // The text begins with the name of the file.
-            UNREADABLE => complain(&text),
-            _ => say(&format!("{name}: {text}")),
+        for (line, recording) in recordings(&name) {
+            let (code, mut value, text) = one(&challenge, &name, recording);
+            codes.push(code);
+            if let Some(line) = line {
+                value["line"] = line.into();
+            }
+            match code {
+                _ if as_json => say(&value.to_string()),
+                // The text begins with the name of the file.
+                UNREADABLE => complain(&text),
+                _ => say(&format!("{}: {text}", place(&name, line))),
+            }
         }
     }
     // The exit code is that of the worst result: first a file that cannot be read, then a recording
@@ -59,9 +65,41 @@ fn find(which: &str) -> Result<Challenge, String> {
     Challenge::from_json(&text).map_err(|error| format!("{which}: {error}"))
 }
 
-fn one(challenge: &Challenge, name: &str) -> (u8, Value, String) {
+/// The recordings in a file. If it has several links, each comes with its line.
+fn recordings(name: &str) -> Vec<(Option<usize>, Result<Scenario, String>)> {
+    let text = match read(name) {
+        Ok(text) => text,
+        Err(error) => return vec![(None, Err(error))],
+    };
+    // A scenario may quote links in its narration.
+    let links = match document::recognize(&text) {
+        Ok(Document::Link { .. }) | Err(Unknown::Link(_) | Unknown::Links(_)) => {
+            document::links(&text)
+        }
+        _ => Vec::new(),
+    };
+    if links.len() < 2 {
+        return vec![(None, scenario_in(name, &text))];
+    }
+    let open = |found: document::FoundLink| {
+        let line = Some(found.line);
+        let recording = found.link.map_err(|error| error.to_string()).and_then(scenario);
+        (line, recording.map_err(|error| format!("{}: {error}", place(name, line))))
+    };
+    links.into_iter().map(open).collect()
+}
+
+fn place(name: &str, line: Option<usize>) -> String {
+    line.map_or(name.to_owned(), |line| format!("{name}:{line}"))
+}
+
+fn one(
+    challenge: &Challenge,
+    name: &str,
+    recording: Result<Scenario, String>,
+) -> (u8, Value, String) {
     let id = &challenge.id;
-    let recording = match open(name) {
+    let recording = match recording {
         Ok(recording) => recording,
         Err(error) => {
             let value = json!({ "file": name, "challenge": id, "error": error });

@@ -105,7 +105,8 @@ fn is_name(what: &str) -> bool {
     matches!(document::recognize(what), Err(Unknown::Begins(_) | Unknown::Empty))
 }
 
-fn scenario(document: Document) -> Result<Scenario, String> {
+/// The scenario that a document is or names.
+pub fn scenario(document: Document) -> Result<Scenario, String> {
     match document {
         Document::Scenario(json) => Scenario::from_json(&json).map_err(|error| error.to_string()),
         Document::Link { run, .. } => Scenario::from_link(&run).map_err(|error| error.to_string()),

@@ -71,6 +71,7 @@ export const errors: ErrorTexts = {
     'file-encoding': ['文件不是 UTF-8 编码；请另存为 UTF-8。它似乎是 {found}。', '文件不是 UTF-8 编码；请另存为 UTF-8。'],
     'file-trace': '这份跟踪记录是为其他工具导出的。请用这次模拟的链接或场景文件打开它。',
     'file-history': '这不是场景；把它拖到 KVRaft Lab 的页面上即可查看。',
+    'many-links': '这段文字里有 {count} 个链接，内容各不相同；请一次打开一个。',
     'history-line': '无法读取这份历史：第 {line}行：{reason}。',
     'scenario-missing': '没有名为“{id}”的场景。',
     'scenario-unreachable': ['{url}处没有文件。', '“{found}”不是地址。', '未能取得场景。'],
