@@ -39,6 +39,11 @@ const CHARACTER_DEVICE = 2;
 const LIST_MAX = 1024;
 /** The number of characters of the standard error after which no more are kept. */
 const ERRORS_MAX = 2 ** 22;
+/** The nanoseconds by which the clock advances when it is read. */
+const RESOLUTION = 1000n;
+/** The time at which the clock stops. */
+const LAST = 2n ** 64n - 1n;
+const earlier = (one: bigint, other: bigint): bigint => (one < other ? one : other);
 const u64 = (value: bigint): bigint => BigInt.asUintN(64, value);
 
 /** Unwinds the module's stack. Its message is the exit code. */
@@ -52,6 +57,8 @@ export class Process {
   readonly #memoryMax: number;
   readonly #exports: WebAssembly.Exports;
   readonly #decoder = new TextDecoder();
+  /** The standard streams that the module has closed. */
+  readonly #closed = new Set<number>();
   #input: Uint8Array = new Uint8Array();
   #room = 0;
   #wantsFiles = false;
@@ -104,6 +111,7 @@ export class Process {
   #serve(name: string, given: readonly unknown[]): number {
     const [a = 0, b = 0, c = 0, d = 0] = given.map((value) => Number(value) >>> 0);
     const view = new DataView(this.#buffer);
+    if (name.startsWith('fd_') && this.#closed.has(a)) return BAD_FILE;
     try {
       switch (name) {
         case 'proc_exit':
@@ -117,8 +125,11 @@ export class Process {
         case 'environ_get':
           return this.#putTexts(view, this.#texts(name), a, b);
         case 'clock_time_get':
-          this.#clock = u64(this.#clock + 1000n);
+          this.#clock = earlier(this.#clock + RESOLUTION, LAST);
           view.setBigUint64(c, this.#clock, true);
+          return 0;
+        case 'clock_res_get':
+          view.setBigUint64(b, RESOLUTION, true);
           return 0;
         case 'random_get':
           this.#part(a, b).set(this.#part(a, b).map(() => this.#randomByte()));
@@ -130,6 +141,14 @@ export class Process {
         case 'fd_fdstat_get':
           if (a > 2) return BAD_FILE;
           this.#part(b, 24).fill(0)[0] = CHARACTER_DEVICE;
+          return 0;
+        case 'fd_filestat_get':
+          if (a > 2) return BAD_FILE;
+          this.#part(b, 64).fill(0)[16] = CHARACTER_DEVICE;
+          return 0;
+        case 'fd_close':
+          if (a > 2) return BAD_FILE;
+          this.#closed.add(a);
           return 0;
         case 'poll_oneoff':
           return this.#poll(view, a, b, c, d);
@@ -192,21 +211,28 @@ export class Process {
     return bytes.length;
   }
 
-  /** Never waits: streams are always ready, and the clock jumps to the end of each timeout. */
+  /** Never waits: streams are always ready. If there is none, the clock jumps to the end of the earliest timeout. */
   #poll(view: DataView, list: number, events: number, count: number, done: number): number {
-    if (count > LIST_MAX) return INVALID;
-    for (let place = 0; place < count; place++) {
-      const [item, event] = [list + 48 * place, events + 32 * place];
+    if (count === 0 || count > LIST_MAX) return INVALID;
+    const awaited: { due: bigint; mark: bigint; kind: number; error: number }[] = [];
+    for (let item = list; item < list + 48 * count; item += 48) {
       const [mark, kind] = [view.getBigUint64(item, true), view.getUint8(item + 8)];
-      if (kind === 0) {
-        const isAbsolute = view.getUint8(item + 40) === 1;
-        const end = u64(view.getBigUint64(item + 24, true) + (isAbsolute ? 0n : this.#clock));
-        if (end > this.#clock) this.#clock = end;
-      }
-      this.#part(event, 32).fill(0)[10] = kind;
+      const [subject, time] = [view.getUint32(item + 16, true), view.getBigUint64(item + 24, true)];
+      const isAbsolute = (view.getUint8(item + 40) & 1) === 1;
+      if (kind > 2) return INVALID;
+      const isOpen = (kind === 1 ? subject === 0 : subject === 1 || subject === 2) && !this.#closed.has(subject);
+      if (kind === 0) awaited.push({ due: isAbsolute ? time : earlier(this.#clock + time, LAST), mark, kind, error: 0 });
+      else awaited.push({ due: 0n, mark, kind, error: isOpen ? 0 : BAD_FILE });
+    }
+    const first = awaited.map(({ due }) => due).reduce(earlier);
+    if (first > this.#clock) this.#clock = first;
+    const occurred = awaited.filter(({ due }) => due <= this.#clock);
+    for (const [place, { mark, kind, error }] of occurred.entries()) {
+      const event = events + 32 * place;
+      this.#part(event, 32).fill(0).set([error, 0, kind], 8);
       view.setBigUint64(event, mark, true);
     }
-    view.setUint32(done, count, true);
+    view.setUint32(done, occurred.length, true);
     return 0;
   }
 }

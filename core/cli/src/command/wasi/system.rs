@@ -12,6 +12,10 @@ const BAD_ADDRESS: Errno = 21;
 const INVALID: Errno = 28;
 const UNSUPPORTED: Errno = 52;
 
+const CHARACTER_DEVICE: u64 = 2;
+/// The nanoseconds by which the clock advances when it is read.
+const RESOLUTION: u64 = 1000;
+
 /// The maximum number of buffers or subscriptions in one call.
 const LIST_MAX: u64 = 1024;
 /// The fuel for a call, besides one unit for each byte that it touches.
@@ -24,6 +28,8 @@ pub struct System {
     pub input: VecDeque<u8>,
     pub output: [Vec<u8>; 2],
     pub wants_files: bool,
+    /// A bit for each standard stream that the module has closed.
+    closed: u8,
     /// Nanoseconds since 1970. It begins in the year 2000.
     clock: u64,
     /// The state of SplitMix64.
@@ -68,6 +74,7 @@ impl System {
             input: VecDeque::new(),
             output: Default::default(),
             wants_files: false,
+            closed: 0,
             clock: 946_684_800_000_000_000,
             dice: setup.seed,
             setup,
@@ -97,16 +104,27 @@ impl System {
                 Ok(())
             }
             ("clock_time_get", [_, _, time, _]) => {
-                self.clock = self.clock.wrapping_add(1000);
+                self.clock = self.clock.saturating_add(RESOLUTION);
                 memory.put::<8>(time, self.clock)
             }
+            ("clock_res_get", [_, resolution, ..]) => memory.put::<8>(resolution, RESOLUTION),
             ("random_get", [at, length, ..]) => {
                 memory.part(at, length)?.fill_with(|| self.random_byte());
                 Ok(())
             }
+            (_, [stream @ 0..=2, ..]) if name.starts_with("fd_") && !self.is_open(stream) => {
+                Err(BAD_FILE)
+            }
+            ("fd_close", [stream @ 0..=2, ..]) => {
+                self.closed |= 1 << stream;
+                Ok(())
+            }
+            ("fd_filestat_get", [0..=2, status, ..]) => {
+                memory.part(status, 64)?.fill(0);
+                memory.put::<1>(status + 16, CHARACTER_DEVICE)
+            }
             ("fd_read", [0, ..]) | ("fd_write", [1 | 2, ..]) => self.transfer(given, memory),
             ("fd_fdstat_get", [0..=2, status, ..]) => {
-                const CHARACTER_DEVICE: u64 = 2;
                 memory.part(status, 24)?.fill(0);
                 memory.put::<1>(status, CHARACTER_DEVICE)
             }
@@ -147,28 +165,44 @@ impl System {
         memory.put::<4>(done, total as u64)
     }
 
-    /// Never waits: streams are always ready, and the clock jumps to the end of each timeout.
+    fn is_open(&self, stream: u64) -> bool {
+        stream <= 2 && self.closed & 1 << stream == 0
+    }
+
+    /// Never waits: streams are always ready. If there is none, the clock jumps to the end of the
+    /// earliest timeout.
     fn poll(
         &mut self,
         [list, events, count, done]: [u64; 4],
         memory: &mut Memory,
     ) -> Result<(), Errno> {
-        if count > LIST_MAX {
+        if !(1..=LIST_MAX).contains(&count) {
             return Err(INVALID);
         }
-        for (item, event) in (0..count).map(|place| (list + 48 * place, events + 32 * place)) {
+        let mut awaited = Vec::new();
+        for item in (0..count).map(|place| list + 48 * place) {
             let (mark, kind) = (memory.get::<8>(item)?, memory.get::<1>(item + 8)?);
-            if kind == 0 {
-                let (time, is_absolute) =
-                    (memory.get::<8>(item + 24)?, memory.get::<1>(item + 40)? == 1);
-                self.clock =
-                    self.clock.max(if is_absolute { time } else { self.clock.wrapping_add(time) });
-            }
+            let (subject, time) = (memory.get::<4>(item + 16)?, memory.get::<8>(item + 24)?);
+            let is_absolute = memory.get::<1>(item + 40)? & 1 == 1;
+            let (due, error) = match (kind, subject) {
+                (0, _) if is_absolute => (time, 0),
+                (0, _) => (self.clock.saturating_add(time), 0),
+                (1, 0) | (2, 1 | 2) if self.is_open(subject) => (0, 0),
+                (1 | 2, _) => (0, BAD_FILE),
+                _ => return Err(INVALID),
+            };
+            awaited.push((due, mark, kind, error));
+        }
+        self.clock = self.clock.max(awaited.iter().map(|one| one.0).min().unwrap_or_default());
+        awaited.retain(|&(due, ..)| due <= self.clock);
+        for (place, &(_, mark, kind, error)) in (0..).zip(&awaited) {
+            let event = events + 32 * place;
             memory.part(event, 32)?.fill(0);
             memory.put::<8>(event, mark)?;
+            memory.put::<2>(event + 8, error.cast_unsigned().into())?;
             memory.put::<1>(event + 10, kind)?;
         }
-        memory.put::<4>(done, count)
+        memory.put::<4>(done, awaited.len() as u64)
     }
 }
 
