@@ -11,5 +11,13 @@ pub mod lab2;
 
 pub mod pinned;
 
+pub mod made_histories;
+
+pub mod public_histories;
+
+/// The public Jepsen histories, for a browser; empty if they were not found when this was built.
+#[cfg(target_arch = "wasm32")]
+pub const JEPSEN: &[&str] = include!(concat!(env!("OUT_DIR"), "/jepsen.rs"));
+
 #[cfg(not(target_family = "wasm"))]
 pub mod fuzz;

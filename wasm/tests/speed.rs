@@ -13,6 +13,7 @@ use kvraft_core::rng::Rng;
 use kvraft_core::session::Session;
 use kvraft_core::sim::Setup;
 use kvraft_core::types::Tick;
+use kvraft_tests::JEPSEN;
 use synthetic::synthetic;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -23,19 +24,6 @@ mod synthetic;
 wasm_bindgen_test_configure!(run_in_browser);
 
 const STEPS: u64 = 100_000_000;
-
-macro_rules! jepsen {
-    ($($number:literal),* $(,)?) => {
-        [$(include_str!(concat!("../../tests/histories/jepsen/etcd_", $number, ".log"))),*]
-    };
-}
-
-const JEPSEN: [&str; 52] = jepsen![
-    "000", "002", "004", "006", "008", "010", "012", "014", "016", "018", "020", "022", "024",
-    "026", "028", "030", "032", "034", "036", "038", "040", "042", "044", "046", "048", "050",
-    "052", "054", "056", "058", "060", "062", "064", "066", "068", "070", "072", "074", "076",
-    "078", "080", "082", "084", "086", "088", "090", "092", "094", "096", "098", "100", "102"
-];
 
 /// The time of the browser's clock in milliseconds. The browser may round it to a tenth.
 fn now() -> f64 {
@@ -67,7 +55,11 @@ fn judge(histories: &[Vec<Call>]) -> f64 {
 fn histories() {
     let read = |text: &str| history::parse(text).expect("they are well-formed").calls;
     let jepsen: Vec<Vec<Call>> = JEPSEN.iter().map(|text| read(text)).collect();
-    console_log!("52 Jepsen histories: {:.1} ms", judge(&jepsen));
+    if jepsen.is_empty() {
+        console_log!("skipped the Jepsen histories: build with KVRAFT_HISTORIES set");
+    } else {
+        console_log!("{} Jepsen histories: {:.1} ms", jepsen.len(), judge(&jepsen));
+    }
     for keys in [100, 10] {
         let calls = vec![synthetic(10_000, 50, keys)];
         console_log!("10,000 operations, 50 clients, {keys} keys: {:.1} ms", judge(&calls));

@@ -1,13 +1,22 @@
 //! The command `kvraft-lab check` as scripts use it: its exit codes and its JSON output.
 
 use kvraft_core::scenario::Scenario;
+use kvraft_tests::made_histories::{Kind, history};
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
+use std::sync::Once;
 
 fn check(arguments: &[&str]) -> Output {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("histories");
+    static WRITTEN: Once = Once::new();
+    WRITTEN.call_once(|| {
+        file("store-ok.txt", &history(Kind::Store, 1, false));
+        file("store-bad.txt", &history(Kind::Store, 1, true));
+        file("register-ok.log", &history(Kind::Register, 1, false));
+        file("register-bad.log", &history(Kind::Register, 1, true));
+    });
+    let folder = env!("CARGO_TARGET_TMPDIR");
     let mut command = Command::new(env!("CARGO_BIN_EXE_kvraft-lab"));
     command.arg("check").args(arguments).current_dir(folder).output().expect("it was built")
 }
@@ -30,11 +39,11 @@ fn object(arguments: &[&str]) -> Value {
 
 #[test]
 fn the_exit_code_tells_the_verdict() {
-    assert_eq!(code(&["kv/c10-ok.txt"]), Some(0));
-    assert_eq!(code(&["jepsen/etcd_000.log"]), Some(1));
-    assert_eq!(code(&["jepsen/etcd_002.log", "--budget", "10"]), Some(2));
-    assert_eq!(code(&["kv/c10-ok.txt", "kv/c01-bad.txt", "kv/c01-ok.txt"]), Some(1));
-    assert_eq!(code(&["kv/no-such-file"]), Some(65));
+    assert_eq!(code(&["store-ok.txt"]), Some(0));
+    assert_eq!(code(&["register-bad.log"]), Some(1));
+    assert_eq!(code(&["register-ok.log", "--budget", "10"]), Some(2));
+    assert_eq!(code(&["store-ok.txt", "store-bad.txt", "register-ok.log"]), Some(1));
+    assert_eq!(code(&["no-such-file"]), Some(65));
     assert_eq!(code(&["--no-such-option"]), Some(64));
     assert_eq!(code(&[]), Some(64));
     assert_eq!(code(&["--help"]), Some(0));
@@ -42,17 +51,40 @@ fn the_exit_code_tells_the_verdict() {
 
 #[test]
 fn the_object_tells_verdict_and_reasons() {
-    let legal = object(&["kv/c01-ok.txt"]);
+    let legal = object(&["register-ok.log"]);
     assert_eq!(legal["verdict"], "linearizable");
     let points = legal["points"].as_array().map(|points| points.len() as u64);
-    assert_eq!(points, legal["operations"].as_u64());
-    let illegal = object(&["kv/c01-bad.txt"]);
-    assert_eq!((&illegal["verdict"], &illegal["key"]), (&"illegal".into(), &"7".into()));
-    assert_eq!(illegal["culprits"].as_array().map(Vec::len), Some(2));
-    assert_eq!(illegal["culprits"][1]["couldHaveSeen"][0]["value"], "x 0 0 yx 0 3 y");
-    let unknown = object(&["jepsen/etcd_002.log", "--budget", "10"]);
+    assert!(Some(50) < points && points <= legal["operations"].as_u64());
+    let illegal = object(&["store-bad.txt"]);
+    assert_eq!((&illegal["verdict"], &illegal["key"]), (&"illegal".into(), &"k0".into()));
+    let culprits = illegal["culprits"].as_array().expect("a list");
+    let [.., read] = &culprits[..] else { panic!("{illegal}") };
+    assert!(culprits.len() <= 3 && read["saw"]["value"] == "8", "{illegal}");
+    assert!(read["couldHaveSeen"][0]["value"].is_string(), "{illegal}");
+    let unknown = object(&["register-ok.log", "--budget", "10"]);
     assert_eq!(unknown["verdict"], "unknown");
     assert!(unknown["steps"].as_u64().is_some_and(|steps| steps <= 10));
+}
+
+#[test]
+fn the_verdict_on_a_page_of_the_course_names_its_model() {
+    let page = |name: &str, read: &str| {
+        let history = [
+            serde_json::json!({ "ClientId": 0, "Start": 0, "End": 1, "Description": "put('k', 'a', '0') -> ('ErrMaybe')" }),
+            serde_json::json!({ "ClientId": -1, "Start": 2, "End": 3, "Description": read }),
+        ];
+        let data = serde_json::json!({ "Partitions": [{ "History": history }] });
+        file(name, &format!("<html>\nconst data = {data}\n")).display().to_string()
+    };
+    let stale = page("stale.html", "get('k') -> ('', '0', 'ErrNoKey')");
+    let words = String::from_utf8_lossy(&check(&[&stale]).stdout).into_owned();
+    assert!(words.contains("process -1") && words.contains("the course's model"), "{words}");
+    let found = object(&[&stale]);
+    assert_eq!((&found["verdict"], &found["model"]), (&"illegal".into(), &"course".into()));
+    assert_eq!(found["culprits"][1]["client"], -1);
+    let version = page("version.html", "get('k') -> ('a', '5', 'OK')");
+    assert_eq!(code(&[&version]), Some(0));
+    assert_eq!(object(&[&version])["wrongVersionsAtKey"], "k");
 }
 
 #[test]

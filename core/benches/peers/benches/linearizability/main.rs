@@ -9,12 +9,14 @@
 
 use kvraft_core::check::linearizability::{Call, Verdict, check_calls, judge_calls};
 use kvraft_core::history;
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
 use synthetic::synthetic;
+
+#[path = "../../../../../tests/src/public_histories.rs"]
+mod public_histories;
 
 mod synthetic;
 
@@ -25,18 +27,22 @@ const STEPS: u64 = 100_000_000;
 const PATIENCE: Duration = Duration::from_secs(10);
 
 fn main() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/histories");
-    let jepsen = all_in(&folder.join("jepsen"));
+    let folder = public_histories::folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../.."));
+    let all_in = |name: &str| -> Vec<Vec<Call>> {
+        let texts = folder.iter().flat_map(|folder| public_histories::texts(&folder.join(name)));
+        texts.map(|text| history::parse(&text).expect("they are well-formed").calls).collect()
+    };
+    let jepsen = all_in("jepsen");
     let made = |operations: usize, keys: u64| vec![synthetic(operations, 50, keys)];
     let sets = [
         ("52 Jepsen histories of a register", jepsen.clone()),
-        ("4 Porcupine histories of a store", all_in(&folder.join("kv"))),
+        ("4 Porcupine histories of a store", all_in("kv")),
         ("10,000 operations, 50 clients, 100 keys", made(10_000, 100)),
         ("10,000 operations, 50 clients, 10 keys", made(10_000, 10)),
         ("100,000 operations, 50 clients, 100 keys", made(100_000, 100)),
         ("100,000 operations, 50 clients, 10 keys", made(100_000, 10)),
     ];
-    for (what, histories) in &sets {
+    for (what, histories) in sets.iter().filter(|(_, histories)| !histories.is_empty()) {
         println!("{:>10}  {what}", ms(ours(histories)));
     }
     let reasons = |histories: &[Vec<Call>]| {
@@ -46,12 +52,14 @@ fn main() {
             }
         })
     };
-    println!("{:>10}  the Jepsen histories, with all reasons", ms(reasons(&jepsen)));
+    if !jepsen.is_empty() {
+        println!("{:>10}  the Jepsen histories, with all reasons", ms(reasons(&jepsen)));
+    }
     println!("{:>10}  10,000 operations, 100 keys, with points", ms(reasons(&sets[2].1)));
     println!("\nthe same by todc-utils:");
     // The last run of the other checker may still be running in its thread, so nothing is measured
     // after it.
-    for (what, histories) in &sets[..4] {
+    for (what, histories) in sets[..4].iter().filter(|(_, histories)| !histories.is_empty()) {
         let time = theirs(histories).map_or("> 10 s".to_owned(), ms);
         println!("{time:>10}  {what}");
     }
@@ -93,16 +101,4 @@ fn best(runs: u32, run: impl Fn()) -> Duration {
 
 fn ms(time: Duration) -> String {
     format!("{:.2} ms", time.as_secs_f64() * 1000.0)
-}
-
-/// The histories in a folder, sorted by name.
-fn all_in(folder: &Path) -> Vec<Vec<Call>> {
-    let entries = fs::read_dir(folder).expect("the histories are in the repository");
-    let mut paths: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    paths.sort();
-    let read = |path: &PathBuf| {
-        let text = fs::read_to_string(path).expect("they are text");
-        history::parse(&text).expect("they are well-formed").calls
-    };
-    paths.iter().map(read).collect()
 }
