@@ -33,9 +33,10 @@ export function fingerprint(folder) {
 }
 
 /**
- * @param {{ dist: string, out: string, release?: string, now?: number }} what `release` is a version such as "0.1.0"
+ * @param {{ dist: string, out: string, release?: string, isNewest?: boolean, now?: number }} what `release` is a
+ *   version such as "0.1.0". A build that is not the newest adds only its release
  */
-export function layOut({ dist, out, release, now = Date.now() }) {
+export function layOut({ dist, out, release, isNewest = true, now = Date.now() }) {
   mkdirSync(out, { recursive: true });
   const released = verified(out);
   if (release !== undefined) {
@@ -48,6 +49,19 @@ export function layOut({ dist, out, release, now = Date.now() }) {
     if (!released.has(name)) cpSync(dist, join(out, name), { recursive: true });
     released.set(name, mark);
   }
+  if (isNewest) replaceNewest(dist, out, now);
+  const versions = [...released].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
+  writeFileSync(join(out, 'versions.json'), `${JSON.stringify(Object.fromEntries(versions), undefined, 2)}\n`);
+  // Without this file, GitHub omits files whose names begin with an underscore, which the guides have.
+  writeFileSync(join(out, '.nojekyll'), '');
+}
+
+/**
+ * @param {string} dist
+ * @param {string} out
+ * @param {number} now
+ */
+function replaceNewest(dist, out, now) {
   const earlier = hashedFiles(out);
   for (const name of readdirSync(out)) {
     if (!KEPT.has(name) && !VERSION_FOLDER.test(name)) rmSync(join(out, name), { recursive: true });
@@ -55,10 +69,6 @@ export function layOut({ dist, out, release, now = Date.now() }) {
   cpSync(dist, out, { recursive: true });
   cpSync(dist, join(out, 'latest'), { recursive: true });
   bringBack(out, earlier, now);
-  const versions = [...released].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
-  writeFileSync(join(out, 'versions.json'), `${JSON.stringify(Object.fromEntries(versions), undefined, 2)}\n`);
-  // Without this file, GitHub omits files whose names begin with an underscore, which the guides have.
-  writeFileSync(join(out, '.nojekyll'), '');
 }
 
 /** The hashed files outside releases; for replaced ones, the time since which no build uses them. */
