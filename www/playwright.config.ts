@@ -21,6 +21,8 @@ const DETAILS =
   /(all-panels|answers|calm|calm-challenge|chinese|first-picture|folds|frame-rate|hosting|keys|large|learn|lessons|log-view|long-run|motion|offline|own-node|own-raft|package|palette|pictures|print|return|search|statistics|until|wasm-controls)\.spec\.ts$/;
 /** The tests that need Go and the command. */
 const TAP = /wasm-hosts\.spec\.ts$/;
+/** The README's lines. They compile, and build the page again. */
+const INSTALL = /install\.spec\.ts$/;
 const launchOptions = executablePath === undefined ? {} : { executablePath, args: CHROMIUM_ARGS };
 
 export default defineConfig({
@@ -43,9 +45,10 @@ export default defineConfig({
     serviceWorkers: 'block', // each test would load everything once more; offline.spec.ts allows them
   },
   projects: [
-    { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, /firefox\.spec\.ts$/], use: { launchOptions } },
+    { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, /firefox\.spec\.ts$/], use: { launchOptions } },
     { name: 'details', testMatch: DETAILS, use: { launchOptions } },
     { name: 'tap', testMatch: TAP, timeout: 600_000, use: { launchOptions } }, // they compile first
+    { name: 'install', testMatch: INSTALL, timeout: 1_200_000, use: { launchOptions, actionTimeout: 60_000 } },
     { name: 'looks', testMatch: LOOKS, use: { launchOptions } },
     {
       // The system's Firefox, driven by WebDriver BiDi: Playwright's own would be another download.

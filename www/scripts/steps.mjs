@@ -23,9 +23,10 @@ export const GROUPS = ['rust', 'page', 'e2e'];
  * The groups that run in CI, and by hand after a related change: the bindings alone, whose test harness takes minutes to
  * compile; the optimised modules, which take minutes to build; each key, text and view of the page; its states in every
  * theme, language and size; the guides, and notes built with other tools, which take minutes to install; benchmarks of
- * other libraries, which need forty crates; the tap, which needs Go.
+ * other libraries, which need forty crates; the tap, which needs Go; the README's lines, which compile the command
+ * once more.
  */
-export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'nodes', 'notes', 'peers', 'tap'];
+export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'nodes', 'notes', 'peers', 'tap', 'install'];
 
 /**
  * @typedef {object} Step
@@ -85,8 +86,11 @@ export const STEPS = [
   {
     name: 'wasm build',
     lane: 'page',
-    groups: ['wasm', 'page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap'],
-    run: async (groups) => ({ ok: await (groups.includes('release') ? buildWasm() : buildWasmToServe()) }),
+    groups: ['wasm', 'page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap', 'install'],
+    run: async (groups) => {
+      const isOptimised = groups.includes('release') || groups.includes('install');
+      return { ok: await (isOptimised ? buildWasm() : buildWasmToServe()) };
+    },
   },
   {
     name: 'tsc',
@@ -113,7 +117,7 @@ export const STEPS = [
   {
     name: 'vite build',
     lane: 'page',
-    groups: ['page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap'],
+    groups: ['page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap', 'install'],
     run: async () => {
       rmSync(join(www, 'dist'), { recursive: true, force: true }); // never test an older build
       const built = await runNode('vite/bin/vite.js', ['build']);
@@ -151,6 +155,13 @@ export const STEPS = [
     groups: ['wasm'],
     // The previous step has compiled them with the same settings.
     run: async () => ((await buildBindings('dev')) ? { ok: true, outcome: await tryBindings() } : { ok: false }),
+  },
+  {
+    // First, because it builds www/dist again: the other steps test that build, and add the guides to it.
+    name: 'install',
+    lane: 'browser',
+    groups: ['install'],
+    run: () => browserTests(['--project=install']),
   },
   {
     name: 'playwright',

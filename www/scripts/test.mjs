@@ -30,12 +30,12 @@ process.env.CARGO_INCREMENTAL ??= '0';
 
 /** Installs what the selected groups need. Three lanes run in parallel: Debian packages, npm packages, crates. */
 async function setUpChosen() {
-  const inBrowser = chosen('wasm', 'e2e', 'details', 'looks', 'notes', 'tap');
-  const forPage = chosen('wasm', 'page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap');
+  const inBrowser = chosen('wasm', 'e2e', 'details', 'looks', 'notes', 'tap', 'install');
+  const forPage = chosen('wasm', 'page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap', 'install');
   await setUp(['rust', ...(chosen('rust') ? ['rustChecks'] : []), ...(forPage ? ['wasmTarget'] : [])]);
   const lanes = [
     // First, because only this lane may ask a person.
-    [...(inBrowser ? ['browser'] : []), ...(chosen('e2e', 'details', 'looks', 'notes', 'tap') ? ['headless', 'chineseFont'] : []), ...(chosen('e2e') ? ['firefox'] : [])],
+    [...(inBrowser ? ['browser'] : []), ...(chosen('e2e', 'details', 'looks', 'notes', 'tap', 'install') ? ['headless', 'chineseFont'] : []), ...(chosen('e2e') ? ['firefox'] : [])],
     forPage ? FOR_PAGE : [],
     ['crates'],
   ];

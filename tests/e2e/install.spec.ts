@@ -1,0 +1,120 @@
+/** Runs the README's lines that install something, as they are written, and uses what they have installed. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+
+import { goEnv } from '../../www/scripts/go.mjs';
+import { root } from '../../www/scripts/run.mjs';
+import { expect, test } from '../embed/notes.ts';
+
+/** The home of a user who has only the clone, a project and a lab. */
+let home = '';
+let env: NodeJS.ProcessEnv = {};
+
+/** The README's comments that say where the next lines are typed, with that folder below `home`. */
+const PLACES = [
+  ['# In this clone', 'kvraft-lab'],
+  ['# In your project', 'project'],
+  ['# In the folder of your tests', 'lab/raft'],
+] as const;
+
+/** Runs a line in a folder below `home`. It must succeed. */
+function shell(folder: string, line: string): string {
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', line], { cwd: join(home, folder), env, encoding: 'utf8' });
+  expect(status, `${line}\n${stdout}${stderr}`).toBe(0);
+  return stdout;
+}
+
+/** Runs every line of a chapter of the README. */
+function follow(title: string): void {
+  const chapters = readFileSync(join(root, 'README.md'), 'utf8').split('\n## ');
+  const blocks = [...(chapters.find((text) => text.startsWith(title)) ?? '').matchAll(/^```sh\n(.*?)\n```$/gms)];
+  expect(blocks).not.toEqual([]);
+  for (const [, block = ''] of blocks) {
+    let folder: string | undefined;
+    for (const line of block.split('\n')) {
+      if (line.startsWith('#')) folder = PLACES.find(([comment]) => line.startsWith(comment))?.[1];
+      else if (folder === undefined) throw new Error(`The README does not say where to type: ${line}`);
+      else shell(folder, line.startsWith('cargo install') ? `${QUICKLY} ${line}` : line);
+    }
+  }
+}
+
+/** Optimising the command would take minutes. Its own folder keeps this build from replacing an optimised one. */
+const QUICKLY = [
+  'CARGO_PROFILE_RELEASE_OPT_LEVEL=0 CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16',
+  'CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-target}/install"',
+].join(' ');
+
+test.describe.configure({ mode: 'serial' });
+test.skip(process.platform === 'win32', 'The lines are those of a POSIX shell.');
+
+test.beforeAll(async () => {
+  home = mkdtempSync(join(tmpdir(), 'kvraft-home-'));
+  const go = await goEnv();
+  env = { ...process.env, ...go };
+  // What is installed goes to the new home. The toolchains and their caches stay where they are.
+  const GOCACHE = shell('', 'go env GOCACHE').trim();
+  env = {
+    CARGO_HOME: join(homedir(), '.cargo'),
+    RUSTUP_HOME: join(homedir(), '.rustup'),
+    ...env,
+    GOCACHE,
+    GOBIN: '',
+    GOPATH: '',
+    HOME: home,
+    npm_config_audit: 'false', // it would ask a registry
+    npm_config_update_notifier: 'false',
+    CARGO_INSTALL_ROOT: join(home, '.cargo'),
+    PATH: [join(home, '.cargo', 'bin'), go.PATH].join(delimiter),
+  };
+  symlinkSync(root, join(home, 'kvraft-lab'));
+  cpSync(join(root, 'tests', 'tap', 'lab'), join(home, 'lab'), { recursive: true });
+  mkdirSync(join(home, 'project'));
+  shell('project', 'cargo init --vcs none && npm init --yes');
+});
+
+test.afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+const inLab = (name: string): string => join(home, 'lab', 'raft', name);
+
+test('Go alone installs the tap, and the page opens its trace', async ({ lab, page }) => {
+  follow('Check your own Raft');
+  expect(shell('lab/raft', '~/go/bin/kvraft-tap -h')).toContain(`${home}/go/bin/kvraft-tap [flags]`);
+  await lab.open('?seed=42&lang=en#own-raft');
+  await page.getByTestId('own-file').setInputFiles(inLab('raft.jsonl'));
+  await expect(page.getByTestId('own-headline')).toContainText('No promise broken');
+  rmSync(inLab('raft.jsonl'));
+});
+
+test('the lines for the other parts succeed', () => follow('Install a part of it'));
+
+test('the command plays a scenario, and judges the trace of the tap that it has printed', () => {
+  expect(shell('project', 'command -v kvraft-lab')).toBe(`${home}/.cargo/bin/kvraft-lab\n`);
+  expect(shell('project', 'kvraft-lab run figure-8')).toContain('passed');
+  expect(shell('lab/raft', 'kvraft-lab check raft.jsonl')).toContain('TestRejoin3B');
+  expect(shell('lab/raft', 'go run kvraft-tap.go -h')).toContain('go run kvraft-tap.go [flags]');
+});
+
+test('the page offers the same tap as the command', async ({ request }) => {
+  expect(await (await request.get('./kvraft-tap.go')).text()).toBe(readFileSync(inLab('kvraft-tap.go'), 'utf8'));
+});
+
+test('the crate runs the program of its README, without another crate', () => {
+  const [, program = ''] = /^```rust\n(.*?)^```$/ms.exec(readFileSync(join(root, 'core', 'README.md'), 'utf8')) ?? [];
+  writeFileSync(join(home, 'project', 'src', 'main.rs'), program);
+  shell('project', 'cargo run');
+  expect(shell('project', 'cargo tree --prefix none').match(/^\S+/gm)).toEqual(['project', 'kvraft-core']);
+});
+
+test('the element commits a Put', async ({ notes, page }) => {
+  const html = '<script type="module" src="node_modules/kvraft-lab/kvraft-lab.js"></script><kvraft-lab id="figure">';
+  writeFileSync(join(home, 'project', 'index.html'), `<!doctype html>${html}</kvraft-lab>`);
+  await page.route('**/notes/project/**', (route) =>
+    route.fulfill({ path: join(home, new URL(route.request().url()).pathname.replace(/.*\/notes\//, '')) }),
+  );
+  await notes.open('project/index.html');
+  await notes.ready();
+  expect(await notes.ask((figure) => figure.submit('put x 1'))).toMatchObject({ result: 'OK' });
+});
