@@ -56,10 +56,10 @@ pub fn links(text: &str) -> Vec<FoundLink> {
         line += text[before..start].matches('\n').count();
         let part = &text[before..starts.get(at + 1).map_or(text.len(), |&next| next)];
         let written = parts(&part[start - before..]).0;
-        let link =
+        let opened =
             if written.is_empty() { Err(LinkError::Damaged) } else { run(part, start - before) };
-        let code = if let Ok(Document::Link { run, .. }) = &link { run } else { written };
-        let one = FoundLink { line, code: code.to_owned(), link };
+        let code = if let Ok(Document::Link { run, .. }) = &opened { run } else { written };
+        let one = FoundLink { line, code: code.to_owned(), link: opened };
         match found.last_mut().filter(|last| last.line == line) {
             Some(last) if one.repeats(last) => {}
             Some(last) if last.repeats(&one) => *last = one,

@@ -248,7 +248,7 @@ impl Events {
                 call.command = Command::Cas { key, expected: NIL.into(), new: value };
             }
         }
-        for (key, &process) in self.reset.iter() {
+        for (key, &process) in &self.reset {
             let command = Command::Put { key: key.clone(), value: NIL.into() };
             let outcome = Outcome::Answered(Answer::Ok);
             self.calls.push(Call { process, command, call: 0, returned: Some(0), outcome });
