@@ -162,6 +162,10 @@ fn least(
                 Some(false) => at = end,
                 None => {
                     *is_minimal = false;
+                    // Each further try would cost a pass over the history, and fail as well.
+                    if *left < views.len() as u64 {
+                        return set;
+                    }
                     at = end;
                 }
             }
@@ -261,7 +265,9 @@ fn alternatives(views: &[View<'_>], at: usize, left: &mut u64) -> Vec<Answer> {
     if matches!(views[at].command, Command::Put { .. } | Command::Append { .. }) {
         return answers;
     }
-    while answers.len() < ANSWERS_MAX {
+    // An order takes at least one step for each operation that has returned.
+    let needed = views.iter().filter(|view| view.is_known()).count() as u64;
+    while answers.len() < ANSWERS_MAX && needed <= *left / 16 {
         let mut views = views.to_vec();
         views[at].saw = Saw::NoneOf(&answers);
         let given = *left / 16;
