@@ -10,8 +10,8 @@ use std::process::Command;
 const HOSTILE: &str = "\r\u{1b}[2K\nFORGED\u{7}\u{7f}\u{9b}8m\u{202e}\u{2066}\u{2028}";
 
 /// Writes the files and runs the command beside them. Returns all that it prints.
-fn printed(test: &str, files: &[(&str, &[u8])], arguments: &[&str]) -> String {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("terminal").join(test);
+fn printed(case: &str, files: &[(&str, &[u8])], arguments: &[&str]) -> String {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("terminal").join(case);
     fs::create_dir_all(&folder).expect("it can be made");
     for (name, content) in files {
         fs::write(folder.join(name), content).expect("it can be written");
@@ -28,9 +28,9 @@ fn assert_harmless(text: &str, arguments: &[&str]) {
 }
 
 /// Runs each command on the file `f`. Each must quote the hostile text, harmlessly.
-fn assert_quoted(test: &str, content: &[u8], commands: &[&[&str]]) {
+fn assert_quoted(case: &str, content: &[u8], commands: &[&[&str]]) {
     for arguments in commands {
-        let text = printed(test, &[("f", content), ("idle.json", br#"{"format":1}"#)], arguments);
+        let text = printed(case, &[("f", content), ("idle.json", br#"{"format":1}"#)], arguments);
         assert!(text.contains("FORGED"), "{arguments:?}: {text:?}");
         assert_harmless(&text, arguments);
     }
