@@ -1,131 +1,132 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"strings"
 )
 
-// A judge is the path of kvraft-lab, or "" for the few checks of this file.
-type judge string
+// A judge checks traces.
+type judge struct {
+	command string   // the path of kvraft-lab, or "" for the rules of rules.go
+	skipped []string // the ids of the judges whose violations do not count
+}
 
-func findJudge() judge {
-	command, err := exec.LookPath("kvraft-lab")
-	if err != nil {
-		return ""
+// A verdict is what a judge says of a trace.
+type verdict struct {
+	violations, notes []finding
+	untold            bool // whether a trace with messages could not be judged
+}
+
+func findJudge(o *options) (judge, error) {
+	j := judge{skipped: o.skipped}
+	if command, err := exec.LookPath("kvraft-lab"); err == nil {
+		j.command = command
 	}
-	return judge(command)
+	for _, id := range j.skipped {
+		if j.command == "" && id != oneVote && id != electionSafety && id != stateMachineSafety {
+			return j, fmt.Errorf("-skip-judge: found %q; without kvraft-lab on the PATH, expected %s, %s or %s", id, oneVote, electionSafety, stateMachineSafety)
+		}
+	}
+	if j.command == "" || j.skipped == nil {
+		return j, nil
+	}
+	// A wrong id is told before any test runs.
+	empty := filepath.Join(o.scratch, "empty.jsonl")
+	err := os.WriteFile(empty, []byte(`{"e":"run","version":1}`+"\n"), 0600)
+	if err == nil {
+		_, err = j.ask(empty)
+	}
+	return j, err
 }
 
 func (j judge) describe() string {
-	if j != "" {
-		return "Judged by kvraft-lab check."
+	text := "Judged by kvraft-lab check."
+	if j.command == "" {
+		text = "kvraft-lab is not on the PATH, so only three rules are checked:\none leader in a term, one vote in a term, one command at an index."
 	}
-	return "kvraft-lab is not on the PATH, so only three rules are checked:\none leader in a term, one vote in a term, one command at an index."
+	if j.skipped != nil {
+		text += " Skipped: " + strings.Join(j.skipped, ", ") + "."
+	}
+	return text
 }
 
-// check returns a report for the student. For kvraft-lab a failed test counts as a violation.
-func (j judge) check(trace string) (report string, violated bool, err error) {
-	if j != "" {
-		cmd := exec.Command(string(j), "check", trace)
-		output, err := cmd.CombinedOutput()
-		if err != nil && cmd.ProcessState.ExitCode() != 1 && (cmd.ProcessState.ExitCode() != 2 || hasMessages(trace)) {
-			return "", false, fmt.Errorf("kvraft-lab check has not judged the trace (%v): %s", err, output)
-		}
-		return string(output), cmd.ProcessState.ExitCode() == 1, nil
+// ask returns the output of kvraft-lab check, if that is a verdict.
+func (j judge) ask(args ...string) ([]byte, error) {
+	for _, id := range j.skipped {
+		args = append(args, "--skip-judge", id)
 	}
+	cmd := exec.Command(j.command, append([]string{"check"}, args...)...)
+	output, err := cmd.CombinedOutput()
+	if code := cmd.ProcessState.ExitCode(); code < 0 || code > 2 {
+		return nil, fmt.Errorf("kvraft-lab check has given no verdict (%v): %s", err, output)
+	}
+	return output, nil
+}
+
+func (j judge) check(trace string) (v verdict, err error) {
+	if j.command == "" {
+		return j.checkAlone(trace)
+	}
+	var told struct {
+		Verdict string
+		Runs    []struct{ Violations, Notes []finding }
+	}
+	output, err := j.ask("--json", trace)
+	if err == nil {
+		err = json.Unmarshal(output, &told)
+	}
+	for _, run := range told.Runs {
+		v.violations, v.notes = append(v.violations, run.Violations...), append(v.notes, run.Notes...)
+	}
+	if told.Verdict != "clean" && v.violations == nil {
+		text, _ := os.ReadFile(trace)
+		v.untold = hasMessages(text)
+	}
+	return v, err
+}
+
+func (j judge) checkAlone(trace string) (v verdict, err error) {
 	lines, err := os.Open(trace)
 	if err != nil {
-		return "", false, err
+		return v, err
 	}
 	defer lines.Close()
-	report, err = firstViolation(lines)
-	return report, report != "", err
+	findings, err := checkRules(lines)
+	for _, f := range findings {
+		if f.Property == "" {
+			v.notes = append(v.notes, f)
+		} else if !among(" "+strings.Join(j.skipped, " ")+" ", f.Property) {
+			v.violations = append(v.violations, f)
+		}
+	}
+	return v, err
+}
+
+// report returns the verdict on a trace in words.
+func (j judge) report(trace string, v verdict) (text string, err error) {
+	if j.command != "" {
+		output, err := j.ask(trace)
+		if text = string(output); err != nil {
+			return "", err
+		}
+	} else {
+		for _, f := range v.violations {
+			text += fmt.Sprintf("%s, line %d, %s: %s\n", f.test, f.Line, f.Property, printable(f.Text))
+		}
+		for _, f := range v.notes {
+			text += fmt.Sprintf("%s, line %d, note: %s\n", f.test, f.Line, printable(f.Text))
+		}
+	}
+	if v.violations != nil {
+		text += "To go past this judge, add: -skip-judge " + v.violations[0].Property + "\n"
+	}
+	return text, nil
 }
 
 // hasMessages is false for a test without a cluster, of which nothing can be told.
-func hasMessages(trace string) bool {
-	text, _ := os.ReadFile(trace)
-	return bytes.Contains(text, []byte(`"e":"answer"`))
-}
-
-type fact struct {
-	E, Test           string
-	S, Life, M, Index int
-	Term              *int
-	Text              *string
-	Role              interface{}
-	Leader            bool
-	Args              struct {
-		Term *int
-	}
-	Reply struct {
-		VoteGranted bool
-	}
-}
-
-// The checks remember the first value that a run has shown for each subject.
-type checks struct {
-	test     string
-	lives    map[int]int
-	requests map[int]fact
-	first    map[string]string
-}
-
-func firstViolation(trace io.Reader) (string, error) {
-	var c *checks
-	lines := bufio.NewScanner(trace)
-	lines.Buffer(nil, 64<<20)
-	for number := 1; lines.Scan(); number++ {
-		var f fact
-		line := lines.Bytes()
-		if bytes.Contains(line, []byte(`,"m":`)) && !bytes.Contains(line, []byte("Vote")) || json.Unmarshal(line, &f) != nil {
-			continue
-		}
-		if f.E == "run" || c == nil {
-			c = &checks{f.Test, map[int]int{}, map[int]fact{}, map[string]string{}}
-		}
-		// A PreVote binds nobody.
-		if f.E == "send" && bytes.Contains(line, []byte(`"Raft.RequestVote"`)) && !bytes.Contains(bytes.ToLower(line), []byte("pre")) {
-			c.requests[f.M] = f
-		}
-		if violation := c.see(f); violation != "" {
-			return fmt.Sprintf("%s, line %d: %s\n", c.test, number, violation), nil
-		}
-	}
-	return "", lines.Err()
-}
-
-func (c *checks) see(f fact) string {
-	switch f.E {
-	case "start":
-		c.lives[f.S] = f.Life
-	case "crash":
-		delete(c.lives, f.S)
-	}
-	if f.Life == 0 || c.lives[f.S] != f.Life {
-		return ""
-	}
-	request, server := c.requests[f.M], fmt.Sprint("S", f.S)
-	switch {
-	case f.Term != nil && (f.E == "state" && f.Role == "leader" || f.E == "told" && f.Leader):
-		return c.once(fmt.Sprintf("Term %d has two leaders", *f.Term), server)
-	case f.E == "answer" && f.Reply.VoteGranted && request.Args.Term != nil:
-		return c.once(fmt.Sprintf("%s voted twice in term %d", server, *request.Args.Term), fmt.Sprint("for S", request.S))
-	case f.E == "apply" && f.Text != nil:
-		return c.once(fmt.Sprintf("Two commands were applied at index %d", f.Index), *f.Text)
-	}
-	return ""
-}
-
-func (c *checks) once(subject, value string) string {
-	if before, seen := c.first[subject]; seen && before != value {
-		return fmt.Sprintf("%s: %s, then %s.", subject, before, value)
-	}
-	c.first[subject] = value
-	return ""
-}
+func hasMessages(trace []byte) bool { return bytes.Contains(trace, []byte(`"e":"answer"`)) }

@@ -17,61 +17,63 @@ import (
 )
 
 func main() {
-	clean, err := tap(os.Args[1:])
+	code, err := tap(os.Args[1:])
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "kvraft-tap:", err)
-		os.Exit(2)
+		fmt.Fprintln(os.Stderr, "kvraft-tap:", printable(err.Error()))
+		code = noVerdict
 	}
-	if !clean {
-		os.Exit(1)
-	}
+	os.Exit(code)
 }
 
-func tap(args []string) (clean bool, err error) {
+func tap(args []string) (code int, err error) {
 	o, err := parseOptions(args)
 	if err != nil {
-		return false, err
+		return noVerdict, err
 	}
 	if o.help {
 		fmt.Printf(usage, invocation())
-		return true, nil
+		return allClean, nil
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if o.scratch, err = os.MkdirTemp("", "kvraft-tap-"); err != nil {
-		return false, err
+		return noVerdict, err
 	}
 	defer os.RemoveAll(o.scratch)
 	l, err := readLab(o)
 	if err != nil {
-		return false, err
+		return noVerdict, err
 	}
 	if err := o.fitTo(l.goMinor); err != nil {
-		return false, err
+		return noVerdict, err
 	}
 	if err := l.instrument(o); err != nil {
-		return false, err
+		return noVerdict, err
 	}
 	if o.list != nil {
 		o.run = o.list
 		fmt.Println(strings.Join(o.choose(l.tests), "\n"))
-		return true, nil
+		return allClean, nil
 	}
 	tests := o.choose(l.tests)
 	if len(tests) == 0 {
-		return false, fmt.Errorf("no test matches -run %q; this folder has %v", o.run, l.tests)
+		return noVerdict, fmt.Errorf("no test matches -run %q; this folder has %v", o.run, l.tests)
+	}
+	j, err := findJudge(o)
+	if err != nil {
+		return noVerdict, err
 	}
 	program, err := l.build(ctx, o)
 	if ctx.Err() != nil {
 		err = errors.New("interrupted")
 	}
 	if err != nil {
-		return false, err
+		return noVerdict, err
 	}
-	r := &runner{ctx: ctx, options: o, lab: l, program: program, judge: findJudge()}
+	r := &runner{ctx: ctx, options: o, lab: l, program: program, judge: j, summary: summary{known: map[string]bool{}}}
 	switch {
 	case o.wasm:
-		return true, writeModule(program, o.out, l.target.Name, tests)
+		return allClean, writeModule(program, o.out, l.target.Name, tests)
 	case o.seeds > 0:
 		return r.search(tests)
 	}

@@ -20,7 +20,9 @@ Runs the tests, and writes what the servers did to raft.jsonl. None of your file
   -jobs N     the runs at once, with -seeds (default: one for each processor)
   -wasm       builds raft.test.wasm, in which a seed repeats exactly (Go 1.25 or newer)
   -o FILE     another name for raft.jsonl or raft.test.wasm
+  -skip-judge ID,…    goes past the violations of these judges, such as one-vote
 
+Exits with 0 if every test has passed and nothing was found; with 1 after a failure or a violation; otherwise with 2.
 Other flags are those of go test, such as -race, -v, -count and -timeout.
 `
 
@@ -30,6 +32,7 @@ type options struct {
 	run, skip, list               *regexp.Regexp
 	folder, out, scratch          string
 	buildFlags, testFlags, cpus   []string
+	skipped                       []string
 }
 
 // The flags of go test that belong to the test program, and those of the build that are followed by a value.
@@ -38,7 +41,7 @@ const (
 	testValues   = " timeout parallel shuffle outputdir cpuprofile memprofile memprofilerate blockprofile" +
 		" blockprofilerate mutexprofile mutexprofilefraction trace "
 	buildValues = " tags gcflags ldflags asmflags mod modfile p vet pgo toolexec buildmode compiler pkgdir "
-	ownValues   = " run skip list cpu seeds seed jobs count o "
+	ownValues   = " skip-judge run skip list cpu seeds seed jobs count o "
 	// These run something other than each test once, or need the files as they are on disk.
 	refused = " c json bench fuzz exec overlay cover covermode coverpkg coverprofile "
 )
@@ -112,6 +115,8 @@ func (o *options) set(name, value string) (err error) {
 			return fmt.Errorf("found %q; expected numbers such as 1,2,4", value)
 		}
 		o.cpus = strings.Split(value, ",")
+	case name == "skip-judge":
+		o.skipped = append(o.skipped, strings.Split(value, ",")...)
 	case name == "o":
 		o.out = value
 	case among(refused, name):

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -21,12 +22,14 @@ type runner struct {
 	lab     *lab
 	program string
 	judge   judge
+	summary summary
 }
 
 type result struct {
 	test   string
 	seed   int
 	passed bool
+	open   string // why it has no result, if it has none
 	trace  []byte
 	output string // its end
 }
@@ -47,7 +50,7 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 		return result{}, err
 	}
 	var output tail
-	cmd := exec.CommandContext(r.ctx, r.program, append([]string{"-test.run=^" + test + "$", "-test.timeout=10m"}, r.testFlags...)...)
+	cmd := exec.CommandContext(r.ctx, r.program, append([]string{"-test.run=^" + test + "$", "-test.timeout=10m", "-test.paniconexit0"}, r.testFlags...)...)
 	if r.cpus != nil {
 		// Each seed takes the next number, because a process traces one run.
 		cmd.Args = append(cmd.Args, "-test.cpu="+r.cpus[seed%len(r.cpus)])
@@ -61,8 +64,24 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 		return result{}, failure
 	}
 	trace, err := os.ReadFile(name)
-	done := result{test, seed, failure == nil, trace[:bytes.LastIndexByte(trace, '\n')+1], output.String()}
-	if err == nil && !done.passed && r.ctx.Err() == nil {
+	done := result{test: test, seed: seed, trace: trace[:bytes.LastIndexByte(trace, '\n')+1], output: output.String()}
+	// The exit code alone proves nothing: a TestMain may hide a failure, or run no test.
+	switch last, _ := done.lastLine(); {
+	case failure != nil && r.ctx.Err() != nil:
+		done.open = "interrupted"
+	case failure == nil && last.E != "test":
+		done.open = "its process has ended without one"
+	case failure == nil && last.OK == nil:
+		done.open = "skipped"
+	case failure == nil && *last.OK:
+		done.passed = true
+	case failure == nil:
+		failure = errors.New("the test has failed")
+	}
+	if done.open != "" && len(done.trace) == 0 {
+		done.add(object{"e": "run", "version": 1, "test": test})
+	}
+	if err == nil && !done.passed && done.open == "" {
 		done.explain(failure, r.lab)
 		err = os.WriteFile(name, done.trace, 0600)
 	}
@@ -76,14 +95,23 @@ func (done *result) add(line object) {
 	done.trace = append(append(done.trace, text...), '\n')
 }
 
+type resultLine struct {
+	E, Text string
+	OK      *bool
+}
+
+func (done *result) lastLine() (last resultLine, at int) {
+	at = bytes.LastIndexByte(bytes.TrimSuffix(done.trace, []byte("\n")), '\n') + 1
+	json.Unmarshal(done.trace[at:], &last)
+	return last, at
+}
+
 // explain completes the trace of a failed test with what only its output tells: a panic, a timeout or a data race.
 func (done *result) explain(failure error, l *lab) {
 	if len(done.trace) == 0 {
 		done.add(object{"e": "run", "version": 1, "test": done.test})
 	}
-	var last struct{ E, Text string }
-	lastAt := bytes.LastIndexByte(done.trace[:len(done.trace)-1], '\n') + 1
-	if json.Unmarshal(done.trace[lastAt:], &last) == nil && last.E == "test" {
+	if last, lastAt := done.lastLine(); last.E == "test" {
 		if last.Text != "" {
 			return
 		}
@@ -101,8 +129,8 @@ func (done *result) explain(failure error, l *lab) {
 		}
 	} else if _, report, found := strings.Cut(done.output, "WARNING: DATA RACE"); found {
 		text = strings.TrimSuffix("data race at "+l.firstPlace(report), " at ")
-	} else if logged := regexp.MustCompile(`(?m)^ +(\w+\.go:\d+: .*)`).FindStringSubmatch(done.output); logged != nil {
-		text = logged[1]
+	} else if logged := regexp.MustCompile(`(?m)^ +(\w+\.go:\d+: .*(\n {8}.*)*)`).FindStringSubmatch(done.output); logged != nil {
+		text = strings.ReplaceAll(logged[1], "\n        ", "\n")
 	}
 	done.add(object{"e": "test", "name": done.test, "ok": false, "text": text})
 }
@@ -121,26 +149,30 @@ func (l *lab) firstPlace(stack string) string {
 }
 
 // record runs the tests as go test would, and keeps all their traces.
-func (r *runner) record(tests []string) (clean bool, err error) {
+func (r *runner) record(tests []string) (code int, err error) {
 	if err := r.publish(nil); err != nil {
-		return false, err
+		return noVerdict, err
 	}
 	out, err := os.Create(filepath.Join(r.scratch, "all.jsonl"))
 	if err != nil {
-		return false, err
+		return noVerdict, err
 	}
 	defer out.Close()
-	runs, failed := 0, 0
-	for ; runs < r.count*len(tests) && r.ctx.Err() == nil && (failed == 0 || !r.failfast); runs++ {
+	s, total := &r.summary, r.count*len(tests)
+	for runs := 0; runs < total; runs++ {
+		if r.ctx.Err() != nil || s.failed > 0 && r.failfast {
+			s.open = append(s.open, fmt.Sprintf("%s from %s on (not run)", counted(total-runs, "test"), tests[runs%len(tests)]))
+			break
+		}
 		done, err := r.runTest(tests[runs%len(tests)], r.seed+runs/len(tests), filepath.Join(r.scratch, "raft.jsonl"), os.Stdout)
 		if err == nil {
 			_, err = out.Write(done.trace)
 		}
 		if err != nil {
-			return false, err
+			return noVerdict, err
 		}
-		if !done.passed {
-			failed++
+		if err := s.add(done); err != nil {
+			return noVerdict, err
 		}
 	}
 	traces, err := os.ReadFile(out.Name())
@@ -148,13 +180,22 @@ func (r *runner) record(tests []string) (clean bool, err error) {
 		err = r.publish(traces)
 	}
 	if err != nil {
-		return false, err
+		return noVerdict, err
 	}
-	fmt.Printf("\n%d of %s passed. %s\n", runs-failed, counted(runs, "test"), r.judge.describe())
-	report, violated, err := r.judge.check(out.Name())
-	fmt.Print(strings.ReplaceAll(report, out.Name(), r.out))
+	fmt.Printf("\n%d of %s passed. %s\n", s.passed, counted(total, "test"), r.judge.describe())
+	v, err := r.judge.check(out.Name())
+	if err == nil {
+		err = r.printReport(out.Name(), v)
+	}
+	code = s.end(v)
 	r.pointToTrace()
-	return failed == 0 && !violated && r.ctx.Err() == nil, err
+	return code, err
+}
+
+func (r *runner) printReport(trace string, v verdict) error {
+	report, err := r.judge.report(trace, v)
+	fmt.Print(strings.ReplaceAll(report, trace, r.out))
+	return err
 }
 
 // publish makes a new file. Two taps that wrote into one would mix their runs, and a mixed run shows false violations.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -16,52 +17,116 @@ const linesShown = 15
 
 type judged struct {
 	result
-	report   string
-	violated bool
-	err      error
+	verdict
+	err error
 }
 
-// search runs each test with each seed, until one run fails or has a violation.
-func (r *runner) search(tests []string) (bool, error) {
+func (done judged) isClean() bool {
+	return done.passed && done.violations == nil && !done.untold && done.err == nil
+}
+
+// A noteKind is the notes of one code in a search.
+type noteKind struct {
+	first finding
+	run   result // the first that has it
+	runs  int
+}
+
+// search runs each test with each seed, until one run is not clean.
+func (r *runner) search(tests []string) (int, error) {
 	if err := r.publish(nil); err != nil {
-		return false, err
+		return noVerdict, err
 	}
 	fmt.Printf("%s with %s. %s\n", counted(len(tests), "test"), counted(r.seeds, "seed"), r.judge.describe())
 	var stop context.CancelFunc
 	r.ctx, stop = context.WithCancel(r.ctx)
 	defer stop()
-	total, clean, began, told := r.seeds*len(tests), 0, time.Now(), time.Now()
+	total, clean, noted, began, told := r.seeds*len(tests), 0, 0, time.Now(), time.Now()
 	progress := func() {
-		took := time.Since(began).Seconds()
-		fmt.Printf("%d of %s clean in %.1f s, %.1f a second\n", clean, counted(total, "run"), took, float64(clean)/took)
+		took, but := time.Since(began).Seconds(), ""
+		if noted > 0 {
+			but = fmt.Sprintf("; %d of them with notes", noted)
+		}
+		fmt.Printf("%d of %s clean in %.1f s, %.1f a second%s\n", clean, counted(total, "run"), took, float64(clean)/took, but)
 		told = time.Now()
 	}
 	var last judged
-	found := false
+	var kinds []*noteKind
 	for done := range r.startWorkers(tests, total) {
 		if r.ctx.Err() != nil {
 			continue
 		}
-		if last, found = done, !done.passed || done.violated || done.err != nil; found {
+		if err := r.summary.add(done.result); err != nil {
+			done.err = err
+		}
+		if last = done; !done.isClean() {
 			stop()
-		} else if clean++; time.Since(told) > 5*time.Second {
+			continue
+		}
+		if clean++; done.notes != nil {
+			noted, kinds = noted+1, countNotes(kinds, done)
+		}
+		if time.Since(told) > 5*time.Second {
 			progress()
 		}
 	}
 	progress()
-	if err := r.publish(last.trace); err != nil {
-		return false, err
+	if last.err != nil {
+		r.publish(last.trace)
+		return noVerdict, last.err
 	}
-	if last.err != nil || last.trace == nil {
-		return false, last.err
+	if clean < total && (last.test == "" || last.isClean()) {
+		r.summary.open = append(r.summary.open, counted(total-clean, "run")+" (interrupted)")
 	}
-	if found {
-		last.tell()
-		r.pointToTrace()
-	} else {
-		fmt.Printf("No test failed, and no violation was found. %s has the last run.\n", r.out)
+	return r.endSearch(last, kinds)
+}
+
+func countNotes(kinds []*noteKind, done judged) []*noteKind {
+	seen := map[string]bool{}
+	for _, note := range done.notes {
+		at := 0
+		for at < len(kinds) && kinds[at].first.Code != note.Code {
+			at++
+		}
+		if at == len(kinds) {
+			kinds = append(kinds, &noteKind{first: note, run: done.result})
+		}
+		if !seen[note.Code] {
+			seen[note.Code] = true
+			kinds[at].runs++
+		}
 	}
-	return clean == total, nil
+	return kinds
+}
+
+// endSearch keeps the trace of the run that has stopped the search; else of the first note; else of the last run.
+func (r *runner) endSearch(last judged, kinds []*noteKind) (int, error) {
+	for _, kind := range kinds {
+		fmt.Printf("note in %s, such as %s with seed %d, %s: %s\n", counted(kind.runs, "run"), kind.run.test, kind.run.seed,
+			printable(strings.TrimSuffix(fmt.Sprintf("line %d, %s", kind.first.Line, kind.first.At), ", ")), printable(kind.first.Text))
+	}
+	kept, which, stopped := last.result, "the last run", last.test != "" && !last.isClean()
+	if !stopped && kinds != nil {
+		kept, which = kinds[0].run, "the run of the first note"
+	}
+	if err := r.publish(kept.trace); err != nil {
+		return noVerdict, err
+	}
+	if !stopped {
+		code := r.summary.end(last.verdict)
+		if code == allClean {
+			fmt.Printf("No test failed, and no violation was found. %s has %s.\n", r.out, which)
+		}
+		return code, nil
+	}
+	last.tell()
+	trace := filepath.Join(r.scratch, "last.jsonl")
+	err := os.WriteFile(trace, last.trace, 0600)
+	if err == nil {
+		err = r.printReport(trace, last.verdict)
+	}
+	defer r.pointToTrace()
+	return r.summary.end(last.verdict), err
 }
 
 func (r *runner) startWorkers(tests []string, total int) <-chan judged {
@@ -79,8 +144,7 @@ func (r *runner) startWorkers(tests []string, total int) <-chan judged {
 				var done judged
 				done.result, done.err = r.runTest(tests[n%len(tests)], r.seed+n/len(tests), name, io.Discard)
 				if done.err == nil && r.ctx.Err() == nil {
-					done.report, done.violated, done.err = r.judge.check(name)
-					done.report = strings.ReplaceAll(done.report, name, r.out)
+					done.verdict, done.err = r.judge.check(name)
 				}
 				results <- done
 			}
@@ -94,20 +158,31 @@ func (r *runner) startWorkers(tests []string, total int) <-chan judged {
 }
 
 func (done judged) tell() {
-	if done.passed {
+	switch {
+	case done.open != "":
+		fmt.Printf("\n%s has no result with seed %d.\n", done.test, done.seed)
+	case done.passed && done.violations != nil:
 		fmt.Printf("\n%s passed with seed %d, but the run has a violation.\n", done.test, done.seed)
-	} else {
-		lines := strings.Split(strings.TrimSpace(done.output), "\n")
-		first := len(lines) - linesShown
-		for i := first; i >= 0; i-- {
-			if strings.HasPrefix(lines[i], "panic: ") || strings.HasPrefix(lines[i], "fatal error: ") || lines[i] == "WARNING: DATA RACE" {
-				first = i
+	case done.passed:
+		fmt.Printf("\n%s passed with seed %d, but the run could not be judged.\n", done.test, done.seed)
+	default:
+		fmt.Printf("\n%s failed with seed %d:\n%s\n\n", done.test, done.seed, printable(done.excerpt()))
+	}
+}
+
+// excerpt returns the beginning of a panic or a race, or else the end of the output with the whole complaint.
+func (done result) excerpt() string {
+	lines := strings.Split(strings.TrimSpace(done.output), "\n")
+	for i, line := range lines {
+		if strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ") || line == "WARNING: DATA RACE" {
+			if i+linesShown < len(lines) {
+				return strings.Join(lines[i:i+linesShown], "\n")
 			}
 		}
-		if first >= 0 {
-			lines = lines[first : first+linesShown]
-		}
-		fmt.Printf("\n%s failed with seed %d:\n%s\n\n", done.test, done.seed, strings.Join(lines, "\n"))
 	}
-	fmt.Print(done.report)
+	last, _ := done.lastLine()
+	if first := len(lines) - linesShown - strings.Count(last.Text, "\n"); first > 0 {
+		lines = lines[first:]
+	}
+	return strings.Join(lines, "\n")
 }

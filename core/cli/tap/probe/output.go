@@ -29,19 +29,19 @@ func Tee(w io.Writer) io.Writer {
 func (w tee) Write(p []byte) (int, error) {
 	mu.Lock()
 	lines := strings.Split(unfinished+string(p), "\n")
-	unfinished = clip(lines[len(lines)-1])
+	unfinished = clip(lines[len(lines)-1], sayLimit)
 	for _, text := range lines[:len(lines)-1] {
 		if text != "" && trace.written <= traceLimit {
-			say(clip(text))
+			say(clip(text, sayLimit))
 		}
 	}
 	mu.Unlock()
 	return w.Writer.Write(p)
 }
 
-func clip(text string) string {
-	if len(text) > sayLimit {
-		return strings.ToValidUTF8(text[:sayLimit], "") + "…"
+func clip(text string, limit int) string {
+	if len(text) > limit {
+		return strings.ToValidUTF8(text[:limit], "") + "…"
 	}
 	return text
 }
@@ -56,12 +56,14 @@ func say(text string) {
 
 var noted = map[string]bool{}
 
-// note tells the student something about the tap, once. The caller holds mu.
+// note tells the student something about the tap, once. The tap reads it in the trace. The caller holds mu.
 func note(text string) {
 	if !noted[text] {
 		noted[text] = true
 		say("kvraft-tap: " + text)
-		fmt.Fprintln(os.Stderr, "kvraft-tap:", text)
+		if inWasm {
+			fmt.Fprintln(os.Stderr, "kvraft-tap:", text)
+		}
 	}
 }
 

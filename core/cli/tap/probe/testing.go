@@ -10,6 +10,9 @@ import (
 
 var inBubble func(*testing.T, func(*testing.T))
 
+// The bytes that are kept of a complaint.
+const complaintLimit = 1 << 20
+
 // The first complaint of the tester. Guarded by mu.
 var complaint string
 
@@ -52,9 +55,10 @@ func observe(t *testing.T, test func(*testing.T)) {
 		if problem := recover(); problem != nil {
 			panic(problem) // The trace of a panic is completed from outside, in whichever goroutine it happens.
 		}
-		ok := !t.Failed()
+		ok, skipped := !t.Failed(), t.Skipped()
 		mu.Lock()
 		defer mu.Unlock()
+		trace.skipped = ok && skipped
 		finish(ok)
 	}()
 	test(t)
@@ -66,7 +70,10 @@ func finish(ok bool) {
 		beginRun(nil)
 	}
 	current.writeCalls()
-	l := event("test").text("name", trace.test).truth("ok", ok)
+	l := event("test").text("name", trace.test)
+	if !trace.skipped {
+		l = l.truth("ok", ok)
+	}
 	if !ok && complaint != "" {
 		l = l.text("text", complaint)
 	}
@@ -93,7 +100,7 @@ func Complainf(format string, a ...any) string {
 	mu.Lock()
 	defer mu.Unlock()
 	if complaint == "" {
-		complaint = clip(strings.TrimSpace(text))
+		complaint = clip(strings.TrimSpace(text), complaintLimit)
 	}
 	return text
 }

@@ -28,6 +28,7 @@ var trace struct {
 	began   time.Time
 	written int
 	opened  bool     // whether a run line has been written
+	skipped bool     // whether the test has called t.Skip
 	closed  bool     // whether the test line has been written
 	early   []string // the program's output before the run line
 }
@@ -132,6 +133,9 @@ func write(l line) {
 
 // beginRun writes a run line with these further members. The caller holds mu.
 func beginRun(members line) {
+	if trace.opened {
+		write(event("test").text("name", trace.test).truth("ok", true)) // The last run of a test tells whether it fails.
+	}
 	l := event("run").number("version", 1).text("test", trace.test).text("unit", "us").number("first", 0)
 	if Virtual {
 		l = l.number("seed", int(seed))

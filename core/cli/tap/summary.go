@@ -1,0 +1,105 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"unicode"
+)
+
+// The exit codes.
+const (
+	allClean = iota
+	faultFound
+	noVerdict
+)
+
+// A summary collects what is told once for all runs.
+type summary struct {
+	passed, failed int
+	open           []string // the tests without a result, each with the reason
+	hasMessages    bool
+	remarks        []string // the probe's own notes
+	known          map[string]bool
+}
+
+var (
+	remarkLine = regexp.MustCompile(`"e":"say","text":("kvraft-tap: .*")\}`)
+	// The parts in which remarks on one place differ.
+	remarkDetail = regexp.MustCompile(`^S\d+ | Waiting for the lock.*`)
+)
+
+// add returns an error if the probe has refused a flag.
+func (s *summary) add(done result) error {
+	switch {
+	case done.open != "":
+		s.open = append(s.open, done.test+" ("+done.open+")")
+	case done.passed:
+		s.passed++
+	default:
+		s.failed++
+	}
+	s.hasMessages = s.hasMessages || hasMessages(done.trace)
+	for _, found := range remarkLine.FindAllSubmatch(done.trace, -1) {
+		var text string
+		json.Unmarshal(found[1], &text)
+		if text = strings.TrimPrefix(text, "kvraft-tap: "); strings.HasPrefix(text, "-vars ") {
+			return errors.New(text)
+		}
+		if kind := remarkDetail.ReplaceAllString(text, ""); !s.known[kind] {
+			s.known[kind], s.remarks = true, append(s.remarks, text)
+		}
+	}
+	return nil
+}
+
+// end prints the summary, and returns the exit code.
+func (s *summary) end(v verdict) int {
+	for _, text := range s.remarks {
+		if before, flag, found := strings.Cut(text, " add: "); found {
+			text = before + " run:\n  " + commandLine() + " " + flag
+		}
+		fmt.Println("kvraft-tap:", printable(text))
+	}
+	if s.open != nil {
+		fmt.Printf("Without a result: %s.\n", strings.Join(s.open, ", "))
+	}
+	if !s.hasMessages {
+		fmt.Println("No server has answered a request, so the judges had nothing to check.")
+	}
+	switch {
+	case s.failed > 0 || v.violations != nil:
+		return faultFound
+	case s.open != nil || v.untold:
+		return noVerdict
+	}
+	return allClean
+}
+
+// commandLine returns the command by which the tap was started.
+func commandLine() string {
+	words, plain := invocation(), regexp.MustCompile(`^[\w=,./:+-]+$`)
+	for _, arg := range os.Args[1:] {
+		if !plain.MatchString(arg) {
+			arg = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
+		}
+		words += " " + arg
+	}
+	return words
+}
+
+// printable writes control characters as escapes, so that the text of a test cannot steer the terminal.
+func printable(text string) string {
+	var result strings.Builder
+	for _, r := range strings.ReplaceAll(text, "\r\n", "\n") {
+		if r != '\n' && r != '\t' && (unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r)) {
+			fmt.Fprintf(&result, `\u%04x`, r)
+		} else {
+			result.WriteRune(r)
+		}
+	}
+	return result.String()
+}
