@@ -83,11 +83,6 @@ func TestOtherWaysToWriteTheSame(t *testing.T) {
 	o.trace().says(`"vote":"voted_for"`, `"log":"store.entries"`, `"log":\["\d+:10\d"`).lacks(`"applied":`)
 }
 
-func TestVariablesUnderSeveralLocksAreNotShown(t *testing.T) {
-	folder := variant(t, "dead      int32", "dead int32; logMu sync.Mutex")
-	tapAlone(t, folder, "-virtual -run Rejoin").exits(0).says("locks mu and logMu").trace().says(`"e":"send"`).lacks(`"e":"state"`)
-}
-
 func TestServerProcessesBecomeGoroutines(t *testing.T) {
 	folder := variant(t)
 	check(os.CopyFS(filepath.Dir(folder), os.DirFS("testdata/processes")))

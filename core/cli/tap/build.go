@@ -31,7 +31,8 @@ func (l *lab) addProbe(o *options) {
 			l.added[filepath.Join(folder, name)] = text
 		}
 	}
-	l.added[filepath.Join(folder, "settings.go")] = fmt.Sprintf("package probe\n\nconst Virtual = %v\n", o.virtual)
+	l.added[filepath.Join(folder, "settings.go")] = fmt.Sprintf("package probe\n\nconst Virtual, named = %v, %q\n",
+		o.virtual, strings.Join(o.vars, ","))
 	if o.virtual && l.goMinor < 27 {
 		// An old go.mod selects the old timers, which synctest refuses. Go 1.27 no longer has them.
 		l.added[filepath.Join(l.target.Dir, "kvrafttap_test.go")] = "//go:debug asynctimerchan=0\npackage " + l.target.Name + "\n"

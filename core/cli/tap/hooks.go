@@ -33,17 +33,23 @@ func (l *lab) instrument(o *options) error {
 		return fmt.Errorf("not found in %s or its imports: a type Raft with func Make(peers []*labrpc.ClientEnd, me int, …). Nothing was run", l.target.Dir)
 	}
 	isTest := regexp.MustCompile(`^Test([^a-z.][^.]*)?$`)
-	isOperation := regexp.MustCompile(`^Clerk\.(Get string>string(,[^,]+,[^,]+)?|(Put|Append) string,string>|Put string,string,[^,]+>[^,]+)$`)
 	for _, fn := range l.target.functions() {
-		if fn.isTest() && isTest.MatchString(fn.name) && fn.signature() == "*testing.T>" && fn.params[0] != "nil" {
-			fn.prepend(fmt.Sprintf("if kvrafttap.Test(%s, %s) { return }", fn.params[0], fn.name))
+		if fn.isTest() && isTest.MatchString(fn.name) && len(fn.params) == 1 && lastName(fn.Type.Params.List[0].Type) == "T" {
+			hookTest(fn)
 			l.tests = append(l.tests, fn.name)
 		}
-		if isOperation.MatchString(fn.name + " " + fn.signature()) {
-			fn.wrap(fmt.Sprintf("done := kvrafttap.Operation(self, %q, ARGS); CALL; done(RESULTS)", fn.Name.Name))
-		}
 	}
+	hookService(l.target)
 	return nil
+}
+
+func hookTest(fn *function) {
+	t, param := fn.params[0], fn.Type.Params.List[0]
+	if t == "nil" {
+		t = "kvrafttapT"
+		fn.replace(param, t+" "+fn.types[0])
+	}
+	fn.prepend(fmt.Sprintf("if kvrafttap.Test(%s, %s) { return }", t, fn.name))
 }
 
 // hookNetwork returns the places that it has not found.
@@ -56,12 +62,15 @@ func hookNetwork(p *pkg, virtual bool) (missing []string) {
 		}
 	}
 	with("ClientEnd.Call", 3, func(fn *function) {
-		fn.wrap("r0 = kvrafttap.Call(self.endname, ARGS, self.Call_)")
+		fn.wrap("r0 = kvrafttap.Call(self, ARGS, self.Call_)")
 		fn.tail += "func (e *ClientEnd) TappedName() interface{} { return e.endname }\n"
 	})
+	if fn := p.function("Network.MakeEnd"); fn != nil && len(fn.returned) == 1 {
+		fn.wrap("CALL; kvrafttap.MakeEnd(self, RESULTS)")
+	}
 	with("Network.Connect", 2, func(fn *function) { fn.wrap("CALL; kvrafttap.Connect(self, ARGS)") })
-	with("Network.Enable", 2, func(fn *function) { fn.wrap("CALL; kvrafttap.Enable(ARGS)") })
-	with("Network.DeleteServer", 1, func(fn *function) { fn.wrap("CALL; kvrafttap.DeleteServer(ARGS)") })
+	with("Network.Enable", 2, func(fn *function) { fn.wrap("CALL; kvrafttap.Enable(self, ARGS)") })
+	with("Network.DeleteServer", 1, func(fn *function) { fn.wrap("CALL; kvrafttap.DeleteServer(self, ARGS)") })
 	with("Service.dispatch", 2, func(fn *function) {
 		calls := callsIn(fn.Body, "Call")
 		if len(calls) != 1 {
@@ -131,8 +140,9 @@ func (l *lab) hookRaft(p *pkg) bool {
 	for _, fn := range l.target.functions() {
 		conditional = conditional || !strings.HasPrefix(fn.name, "Raft.") && callsIn(fn.Body, "CondInstallSnapshot") != nil
 	}
-	maker.tail += fmt.Sprintf("var kvrafttapSource = kvrafttap.Source{Raft: (*Raft)(nil), Roles: []interface{}{%s}, Handlers: []string{%s}, Locks: %v, Conditional: %v}\n",
-		roleConstants(p), handlers, locks > 0, conditional)
+	maker.tail += fmt.Sprintf("var kvrafttapSource = kvrafttap.Source{Raft: (*Raft)(nil), Roles: []interface{}{%s}, Handlers: []string{%s}, Locks: %v, Conditional: %v,"+
+		" Writes: %#v, Measured: %#v}\n",
+		roleConstants(p), handlers, locks > 0, conditional, lockedWrites(p), measuredSlices(p))
 	maker.wrap("life := kvrafttap.Begin(kvrafttapSource, ARGS); CALL; life.Made(r0)")
 	return true
 }

@@ -21,6 +21,7 @@ Runs the tests, and writes what the servers did to raft.jsonl. None of your file
   -wasm       builds raft.test.wasm, in which a seed repeats exactly (Go 1.25 or newer)
   -o FILE     another name for raft.jsonl or raft.test.wasm
   -skip-judge ID,…    goes past the violations of these judges, such as one-vote
+  -vars NAME=FIELD,…  your fields for lock, term, vote, role, log, last, base, commit, applied, next, match
 
 Exits with 0 if every test has passed and nothing was found; with 1 after a failure or a violation; otherwise with 2.
 Other flags are those of go test, such as -race, -v, -count and -timeout.
@@ -32,7 +33,7 @@ type options struct {
 	run, skip, list               *regexp.Regexp
 	folder, out, scratch          string
 	buildFlags, testFlags, cpus   []string
-	skipped                       []string
+	vars, skipped                 []string
 }
 
 // The flags of go test that belong to the test program, and those of the build that are followed by a value.
@@ -41,10 +42,13 @@ const (
 	testValues   = " timeout parallel shuffle outputdir cpuprofile memprofile memprofilerate blockprofile" +
 		" blockprofilerate mutexprofile mutexprofilefraction trace "
 	buildValues = " tags gcflags ldflags asmflags mod modfile p vet pgo toolexec buildmode compiler pkgdir "
-	ownValues   = " skip-judge run skip list cpu seeds seed jobs count o "
+	ownValues   = " vars skip-judge run skip list cpu seeds seed jobs count o "
 	// These run something other than each test once, or need the files as they are on disk.
 	refused = " c json bench fuzz exec overlay cover covermode coverpkg coverprofile "
 )
+
+// The variables whose fields -vars can name.
+const variables = " lock term vote role log last base commit applied next match "
 
 func among(list, name string) bool { return strings.Contains(list, " "+name+" ") }
 
@@ -115,6 +119,13 @@ func (o *options) set(name, value string) (err error) {
 			return fmt.Errorf("found %q; expected numbers such as 1,2,4", value)
 		}
 		o.cpus = strings.Split(value, ",")
+	case name == "vars":
+		for _, each := range strings.Split(value, ",") {
+			if what, field, _ := strings.Cut(each, "="); !among(variables, what) || strings.Contains(what, " ") || field == "" {
+				return fmt.Errorf("found %q; expected NAME=FIELD, where NAME is one of: %s", each, strings.TrimSpace(variables))
+			}
+			o.vars = append(o.vars, each)
+		}
 	case name == "skip-judge":
 		o.skipped = append(o.skipped, strings.Split(value, ",")...)
 	case name == "o":

@@ -9,16 +9,17 @@ import (
 
 // A cluster is the servers on one network. It is one run of the trace.
 type cluster struct {
-	network   any
 	servers   []*Life     // the latest life of each server; nil before its first
 	numbers   map[any]int // by a server's name on the network
 	ends      map[any]*end
 	cut       map[[2]int]bool // the links as the trace shows them
 	connected bool            // whether the tester has enabled any end
+	hasGroups bool            // whether it has Raft groups that are not traced
 	over      bool            // whether tracing has ended
 	calls     []*call
 	clerks    map[any]*call // the latest call of each
 	clients   int
+	unseen    line // why the calls may not be all; nil if nothing says so
 }
 
 // An end is a labrpc.ClientEnd.
@@ -84,25 +85,45 @@ func (c *cluster) lockAndWrite(l line) {
 	c.write(l)
 }
 
+// The clusters by their networks, and the networks by their ends. Only the latest cluster is traced. Guarded by mu.
+var (
+	clusters = map[any]*cluster{}
+	networks = map[any]any{}
+)
+
+// MakeEnd is called with the result of Network.MakeEnd.
+func MakeEnd(network, clientEnd any) {
+	mu.Lock()
+	defer mu.Unlock()
+	networks[clientEnd] = network
+}
+
+// endOf returns what is known of a labrpc.ClientEnd. A server's own process has a network that only forwards.
+func endOf(clientEnd any) (*cluster, *end) {
+	c := clusters[networks[clientEnd]]
+	if c == nil {
+		c = current
+	}
+	return c, c.ends[clientEnd.(interface{ TappedName() any }).TappedName()]
+}
+
 // Connect is called by Network.Connect.
 func Connect(network, name, target any) {
 	mu.Lock()
 	defer mu.Unlock()
-	if network != current.network {
+	if clusters[network] == nil {
 		current.writeCalls()
-		current.over = true
-		current = &cluster{
-			network: network, numbers: map[any]int{}, ends: map[any]*end{}, cut: map[[2]int]bool{}, clerks: map[any]*call{},
-		}
+		current = &cluster{numbers: map[any]int{}, ends: map[any]*end{}, cut: map[[2]int]bool{}, clerks: map[any]*call{}}
+		clusters[network] = current
 	}
-	current.ends[name] = &end{target: target}
+	clusters[network].ends[name] = &end{target: target}
 }
 
 // Enable is called by Network.Enable.
-func Enable(name any, enabled bool) {
+func Enable(network, name any, enabled bool) {
 	mu.Lock()
 	defer mu.Unlock()
-	if e := current.ends[name]; e != nil {
+	if e := current.ends[name]; e != nil && clusters[network] == current {
 		e.enabled = enabled
 		current.connected = current.connected || enabled
 		current.showLink(e)
@@ -125,10 +146,10 @@ func (c *cluster) showLink(e *end) {
 }
 
 // DeleteServer is called by Network.DeleteServer.
-func DeleteServer(name any) {
+func DeleteServer(network, name any) {
 	mu.Lock()
 	defer mu.Unlock()
-	if server, known := current.numbers[name]; known {
+	if server, known := current.numbers[name]; known && clusters[network] == current {
 		current.servers[server].crash()
 	}
 }
@@ -156,11 +177,13 @@ func Cleanup() {
 
 // Source is what the tap has read in the source of the Raft package.
 type Source struct {
-	Raft        any      // a nil *Raft
-	Roles       []any    // the constants for follower, candidate and leader, if they were found
-	Handlers    []string // names of handlers, each followed by its place
-	Locks       bool     // whether the code uses locks
-	Conditional bool     // whether a snapshot counts only once CondInstallSnapshot accepts it
+	Raft        any        // a nil *Raft
+	Roles       []any      // the constants for follower, candidate and leader, if they were found
+	Handlers    []string   // names of handlers, each followed by its place
+	Locks       bool       // whether the code uses locks
+	Writes      [][]string // fields that are assigned under a lock, each followed by the locks that are held there
+	Measured    []string   // slices whose length the code calculates with
+	Conditional bool       // whether a snapshot counts only once CondInstallSnapshot accepts it
 }
 
 // Begin is called before Make. It returns nil for a server that is not traced.
@@ -176,8 +199,8 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 		if list.Index(i).IsNil() {
 			return nil
 		}
-		e := c.ends[list.Index(i).Interface().(interface{ TappedName() any }).TappedName()]
-		if e == nil {
+		of, e := endOf(list.Index(i).Interface())
+		if e == nil || of != c {
 			return nil
 		}
 		life.ends = append(life.ends, e)
@@ -195,6 +218,7 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 	}
 	if number, known := c.numbers[life.ends[me].target]; !known || number != me {
 		note("This test has several Raft groups. Only the first is traced.")
+		c.hasGroups = true
 		return nil
 	}
 	if before := c.servers[me]; before != nil {
@@ -209,6 +233,9 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 	}
 	for _, thing := range others {
 		life.own(thing)
+		if life.number == 1 && hasBytes(thing) {
+			c.missWrites("a server begins with a Persister that is not empty", "")
+		}
 	}
 	return life
 }

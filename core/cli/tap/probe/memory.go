@@ -18,6 +18,8 @@ type variable struct {
 	typ    reflect.Type
 	hops   []uintptr // the offsets of the pointers on the way
 	offset uintptr
+	short  string // its name without the embedded structs
+	truth  bool   // whether it is true or false, whatever its type
 }
 
 // The types of fields that hold something other than the server's present state.
@@ -35,10 +37,17 @@ func variablesOf(t reflect.Type) []*variable {
 		}
 		for j := 0; j < outer.typ.NumField(); j++ {
 			field := outer.typ.Field(j)
-			v := &variable{strings.TrimPrefix(outer.name+"."+field.Name, "."), field.Type, outer.hops, outer.offset + field.Offset}
+			v := &variable{
+				name: strings.TrimPrefix(outer.name+"."+field.Name, "."), short: outer.short,
+				typ: field.Type, hops: outer.hops, offset: outer.offset + field.Offset,
+			}
+			if !field.Anonymous {
+				v.short = strings.TrimPrefix(outer.short+"."+field.Name, ".")
+			}
 			if v.typ.Kind() == reflect.Ptr {
 				v.typ, v.hops, v.offset = v.typ.Elem(), append(append([]uintptr{}, v.hops...), v.offset), 0
 			}
+			v.truth = v.typ.Kind() == reflect.Bool || v.typ.String() == "atomic.Bool"
 			if v.typ.PkgPath() == "sync/atomic" {
 				if inner, found := v.typ.FieldByName("v"); found {
 					v.typ, v.offset = inner.Type, v.offset+inner.Offset
@@ -199,6 +208,8 @@ func (s *shape) read(list unsafe.Pointer, i int) entry {
 	}
 	return e
 }
+
+func (e entry) isBlank() bool { return e.term == 0 && e.command[0] == nil }
 
 func (e entry) json() string {
 	if e.command[0] == nil || e.command[1] == nil {

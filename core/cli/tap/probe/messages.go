@@ -25,8 +25,11 @@ var (
 
 // Call runs ClientEnd.Call. The number of the message travels behind the name of the method, where the tester does not
 // count its bytes.
-func Call(name any, method string, args, reply any, call func(string, any, any) bool) bool {
-	m := send(name, method, args)
+func Call(clientEnd any, method string, args, reply any, call func(string, any, any) bool) bool {
+	m, byClient := send(clientEnd, method, args)
+	if byClient && !strings.HasSuffix(method, ".Get") {
+		MayWrite(method)
+	}
 	if m == nil {
 		return call(method, args, reply)
 	}
@@ -57,21 +60,23 @@ func (m *Message) event(kind string, life *Life) line {
 	return life.event(kind).number("m", m.number)
 }
 
-func send(name any, method string, args any) *Message {
+func send(clientEnd any, method string, args any) (m *Message, byClient bool) {
 	fields, count := fieldsOf(reflect.ValueOf(args))
 	mu.Lock()
 	defer mu.Unlock()
-	c := current
-	e := c.ends[name]
-	if e == nil {
-		return nil
+	c, e := endOf(clientEnd)
+	if c != current && e != nil && e.owner == nil {
+		current.missWrites("the test has clients of several clusters at once", "")
+	}
+	if e == nil || c != current {
+		return nil, false
 	}
 	to, known := c.numbers[e.target]
 	if !known {
-		return nil
+		return nil, e.owner == nil
 	}
 	sent++
-	m := &Message{cluster: c, number: sent, sender: e.owner, to: to}
+	m = &Message{cluster: c, number: sent, sender: e.owner, to: to}
 	from := nobody
 	if e.owner != nil {
 		from = e.owner.server
@@ -84,7 +89,7 @@ func send(name any, method string, args any) *Message {
 		l = l.number("count", count)
 	}
 	c.write(l)
-	return m
+	return m, e.owner == nil
 }
 
 // Untag splits the name of a method from its message, which is nil if it is not traced.

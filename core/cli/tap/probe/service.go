@@ -22,6 +22,7 @@ func GetState(raft any, term int, leader bool) {
 func Start(raft, command any, index, term int, accepted bool) {
 	if life := ownerOf(raft); life != nil && accepted {
 		life.cluster.lockAndWrite(life.event("propose").number("index", index).number("term", term).command(command))
+		MayWrite("Start")
 	}
 }
 
@@ -65,20 +66,36 @@ func Took(channel, message any) {
 // A call is an operation of a Clerk.
 type call struct {
 	client   int
+	what     string // its operation and arguments
 	line     line
 	returned bool
 }
 
-// Operation is called before a Clerk's Get, Put or Append, and its result with their results.
+// Operation is called before a Clerk's Get, Put, Append or PutAppend, and its result with their results.
 func Operation(clerk any, method string, args ...any) func(results ...any) {
+	if method == "PutAppend" {
+		method, args = args[2].(string), args[:2]
+	}
 	op := strings.ToLower(method)
+	inOperation, test := origin()
 	mu.Lock()
 	defer mu.Unlock()
 	c, this := current, &call{}
-	if c.clerks == nil || c.over {
+	before := c.clerks[clerk]
+	// An operation may leave its work to another one, also in a goroutine of its own.
+	this.what = fmt.Sprint(op, args)
+	if c.clerks == nil || c.over || inOperation || test == "" && before != nil && !before.returned && before.what == this.what {
 		return func(...any) {}
 	}
-	if before := c.clerks[clerk]; before != nil && before.returned {
+	if op != "put" && op != "append" && (op != "get" || len(args) > 1) {
+		c.missWrites("the test gives PutAppend the operation "+shorten(method), test)
+		return func(...any) {}
+	}
+	// The groups of the sharding lab are one service.
+	if c.hasGroups && !strings.Contains(reflect.TypeOf(clerk).String(), "shard") {
+		c.missWrites("the test has several Raft groups", test)
+	}
+	if before != nil && before.returned {
 		this.client = before.client
 	} else {
 		c.clients++
@@ -125,8 +142,11 @@ func answerOf(op string, results []any) (l line) {
 // writeCalls writes the whole history at once: a part of it, cut off by a panic, could show a read without its write.
 func (c *cluster) writeCalls() {
 	c.over = true
-	if len(c.calls) > 0 && !trace.opened {
+	if len(c.calls) > 0 && c.servers == nil {
 		beginRun(nil)
+	}
+	if len(c.calls) > 0 && c.unseen != nil {
+		write(c.unseen)
 	}
 	for _, each := range c.calls {
 		write(each.line)

@@ -2,3 +2,6 @@ package probe
 
 // Virtual is whether tests run in virtual time. The tap replaces this file in each build.
 const Virtual = false
+
+// The values of the flag -vars, such as lock=mu,role=leads.
+const named = ""

@@ -23,55 +23,6 @@ const voteNumber, baseNumber = 1, 4
 
 var roleNames = [...]string{`"follower"`, `"candidate"`, `"leader"`}
 
-// A layout is where the variables of Figure 2 are in the Raft struct. Those that were not found are nil.
-type layout struct {
-	numbers         [len(numbers)]*variable
-	lock, role, log *variable
-	lists           [2]*variable // nextIndex and matchIndex
-	shape           *shape
-}
-
-// The layout of the one Raft type of this program. Guarded by mu.
-var raftLayout *layout
-
-func layoutOf(source Source) *layout {
-	all, found := variablesOf(reflect.TypeOf(source.Raft).Elem()), &layout{}
-	found.lock = find(all, isLock, `^mu(\.\w+)?`, "^(rw)?(mu|mutex|lock|mtx)", `^\w+`)
-	if found.lock == nil || !source.Locks {
-		note("Raft uses no sync.Mutex or sync.RWMutex, so its variables are not traced. Its messages are.")
-		return &layout{}
-	}
-	for _, v := range all {
-		if v != found.lock && find([]*variable{v}, isLock, ".*(log|term|vote|state|role|index).*") != nil {
-			note("Raft has the locks " + found.lock.name + " and " + v.name + ", so its variables are not traced. Its messages are.")
-			return &layout{lock: found.lock}
-		}
-	}
-	var missing []string
-	need := func(what string, v *variable) *variable {
-		if v == nil && what != "base" {
-			missing = append(missing, what)
-		}
-		return v
-	}
-	for i, each := range numbers {
-		found.numbers[i] = need(each.member, find(all, isNumber, each.names...))
-	}
-	isRole := func(t reflect.Type) bool { return isNumber(t) || t.Kind() == reflect.String }
-	const whose = "(cur|curr|current|my|raft|server|node|peer)?"
-	found.role = need("role", find(all, isRole, whose+"role", whose+"(state|status|identity)"))
-	isLog := func(t reflect.Type) bool { return shapeOf(t) != nil }
-	if found.log = need("log", find(all, isLog, "logs?", `(raft|tail)?logs?(entry|entries|entrys|list)?|entries|logs?\.\w+`)); found.log != nil {
-		found.shape = shapeOf(found.log.typ)
-	}
-	isList := func(t reflect.Type) bool { return t.Kind() == reflect.Slice && isNumber(t.Elem()) }
-	found.lists = [2]*variable{find(all, isList, "next(index(e?s)?)?"), find(all, isList, "match(ed)?(index(e?s)?)?")}
-	if missing != nil {
-		note("Not found in Raft, and so not traced: " + strings.Join(missing, ", ") + ". The tap knows the names of Figure 2.")
-	}
-	return found
-}
-
 // A view is what the trace has shown of one life. It is guarded by the server's own lock.
 type view struct {
 	*layout
@@ -84,6 +35,8 @@ type view struct {
 	indexes [2][]int
 	entries []entry
 	bytes   []byte // the memory of those entries
+	live    int    // the number of those entries that are in the log, and were shown
+	ending  ending
 }
 
 func newView(source Source, servers int) *view {
@@ -141,6 +94,13 @@ func (v *view) readRole() string {
 	if p == nil {
 		return ""
 	}
+	if v.role.truth {
+		// A server that is not the leader is shown as a follower.
+		if v.role.number(v.raft) != 0 {
+			return roleNames[2]
+		}
+		return roleNames[0]
+	}
 	isText := v.role.typ.Kind() == reflect.String
 	for i, constant := range v.source.Roles {
 		c := reflect.ValueOf(constant)
@@ -177,10 +137,13 @@ func (v *view) indexChange(changed bool) (l line) {
 }
 
 func (v *view) logChange(base int) (l line) {
-	if v.log == nil {
+	if v.log == nil || v.ending.givenUp {
 		return nil
 	}
 	log, shown, keep := v.log.slice(v.raft), len(v.entries), 0
+	for v.ends != nil && log.length > 1 && v.shape.read(log.data, log.length-1).isBlank() {
+		log.length-- // room for later entries
+	}
 	if !v.shape.pointers {
 		// Most Unlocks leave the log alone or append to it, and bytes are compared much faster than entries.
 		if shown <= log.length && log.beginsWith(v.bytes) {
@@ -196,17 +159,24 @@ func (v *view) logChange(base int) (l line) {
 			v.entries[keep] = e
 		}
 	}
-	if v.begun && keep == shown && keep == log.length && base == v.values[baseNumber] {
-		return nil
-	}
 	v.entries = v.entries[:keep]
 	for i := keep; i < log.length; i++ {
 		v.entries = append(v.entries, v.shape.read(log.data, i))
 	}
-	if from := firstIndex(v.entries, base); from != unknown {
-		l = l.number("from", from)
+	before := v.live
+	if v.live = v.liveLength(shown, keep); v.ending.givenUp {
+		return l.number("keep", before+1) // To keep more than was shown makes the log unknown.
 	}
-	return l.number("keep", keep).list("log", log.length-keep, func(l line, i int) line {
+	keep = least(keep, least(before, v.live))
+	if v.begun && keep == before && keep == v.live && base == v.values[baseNumber] {
+		return nil
+	}
+	if from := firstIndex(v.entries[:v.live], base); from != unknown {
+		if l = l.number("from", from); v.ending.cuts {
+			l = l.number("last", from+v.live-1)
+		}
+	}
+	return l.number("keep", keep).list("log", v.live-keep, func(l line, i int) line {
 		return append(l, v.entries[keep+i].json()...)
 	})
 }
@@ -222,4 +192,11 @@ func firstIndex(entries []entry, base int) int {
 		return from
 	}
 	return unknown
+}
+
+func least(a, b int) int {
+	if a < b {
+		return a
+	}
+	return b
 }

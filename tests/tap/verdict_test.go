@@ -1,0 +1,70 @@
+package tests
+
+import (
+	"path/filepath"
+	"testing"
+)
+
+func TestATestWithoutAResultIsNotClean(t *testing.T) {
+	folder := variant(t)
+	write(folder, "more_test.go", `package raft
+import ("os"; "strings"; "syscall"; "testing")
+func TestMain(m *testing.M) { m.Run(); os.Exit(0) }
+func TestVanishes(t *testing.T) { makeCluster(t, 3, 0).agree(); syscall.Exit(0) }
+func TestSkips(t *testing.T) { t.Skip() }
+func TestUnnamed(*testing.T) { panic("it has run") }
+func TestComplains(t *testing.T) { t.Fatal("first\x1b[2K" + strings.Repeat("\nmore", 30) + "\nlast") }`)
+	tapAlone(t, folder, "-virtual -run Vanishes|Rejoin").exits(2).says("1 of 2 tests passed", "Without a result: TestVanishes")
+	tap(t, folder, "-virtual -run Vanishes -seeds 3").exits(2).says("TestVanishes has no result").lacks("no violation")
+	tapAlone(t, folder, "-virtual -run Skips").exits(2).says(`TestSkips \(skipped\)`)
+	tapAlone(t, folder, "-virtual -run Unnamed").exits(1)
+	tapAlone(t, folder, "-virtual -run Complains -seeds 2").exits(1).says(`first\\u001b`, "last").lacks("\x1b")
+}
+
+func TestASearchTellsItsNotes(t *testing.T) {
+	t.Setenv("KVRAFT_BUG", "ignores-kill")
+	o := tap(t, "lab/raft", "-virtual -run Persist3C|Rejoin -seeds 10").exits(0)
+	o.says(`note in \d+ runs?, such as Test\w+ with seed \d, line \d+`, "the run of the first note").judged().says("note")
+}
+
+func TestTheOwnRulesCanBeSkipped(t *testing.T) {
+	t.Setenv("KVRAFT_BUG", "forgotten-vote")
+	tapAlone(t, "lab/raft", "-virtual -run ReElection -count 30 -skip-judge one-vote,election-safety").lacks(", one-vote:").says("Skipped: one-vote")
+	tapAlone(t, "lab/raft", "-skip-judge nobody").exits(2).says("state-machine-safety")
+}
+
+func TestWritersPastTheClerkAreNotAccused(t *testing.T) {
+	folder := filepath.Join(variant(t, "{ ck.request(\"put\", key, value) }", "{ ck.PutAppend(key, value, \"Put\") }",
+		"{ ck.request(\"append\", key, value) }", "{ ck.PutAppend(key, value, \"Append\") }",
+		"return labrpc.MakeServer(kv,", "made[me] = kv; return labrpc.MakeServer(kv,"), "..", "kvraft")
+	write(folder, "more.go", `package kvraft
+import "strings"
+var made [3]*KVServer
+func (ck *Clerk) PutAppend(key, value, op string) { ck.request(strings.ToLower(op), key, value) }`)
+	write(folder, "more_test.go", `package kvraft
+import ("testing"; "time"; "lab/tester")
+func begin() *Clerk {
+	ck := &Clerk{servers: tester.MakeGroup(3, StartKVServer).Ends("client", true)}
+	ck.Append("x", "a")
+	return ck
+}
+func past(write func(*Clerk, *Op)) {
+	ck := begin()
+	write(ck, &Op{"append", "x", "b", 7, 1})
+	time.Sleep(time.Second)
+	ck.Get("x")
+}
+func TestSeenPutAppend(t *testing.T) { past(func(ck *Clerk, _ *Op) { ck.PutAppend("x", "b", "Append") }) }
+func TestSeenInTurn(t *testing.T) { begin().Get("x"); begin().Get("x") }
+func TestPastHelper(t *testing.T) { past(func(ck *Clerk, _ *Op) { ck.request("append", "x", "b") }) }
+func TestPastCall(t *testing.T) { past(func(ck *Clerk, op *Op) { ck.servers[ck.leader].Call("KVServer.Request", op, &Reply{}) }) }
+func TestPastHandler(t *testing.T) { past(func(ck *Clerk, op *Op) { go made[ck.leader].Request(op, &Reply{}) }) }
+func TestPastStart(t *testing.T) { past(func(ck *Clerk, op *Op) { made[ck.leader].rf.Start(*op) }) }
+func TestPastCluster(t *testing.T) { one, other := begin(), begin(); one.Append("x", "b"); other.Get("x") }`)
+	tap(t, folder, "-virtual -run Seen|Unreliable4A").exits(0).lacks("cannot be told.*linearizability").trace().says(`"op":"append","key":"x","value":"b"`).lacks("unseen")
+	for _, way := range []string{"Helper", "Call", "Handler", "Start", "Cluster"} {
+		t.Run(way, func(t *testing.T) {
+			tap(t, folder, "-virtual -run Past"+way).trace().says(`"e":"unseen"`)
+		})
+	}
+}
