@@ -1,5 +1,6 @@
 //! The entries that a file names. Each is kept once, because traces repeat whole logs.
 
+use super::asides::Asides;
 use crate::hash::fingerprint;
 use crate::table::Table;
 use std::fmt;
@@ -41,6 +42,7 @@ pub const TEXT_MAX: usize = 60;
 pub struct Entries {
     list: Vec<Entry>,
     numbers: Table<EntryNumber>,
+    pub(super) asides: Asides,
 }
 
 impl Entries {

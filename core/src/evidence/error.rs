@@ -25,6 +25,7 @@ words! {
     MISSING "trace-missing" "The member `{member}` is missing."
     NOT_NUMBER "trace-not-number" "`{member}` must be a whole number, not `{found}`."
     NOT_COUNT "trace-not-count" "`{member}` must be a number of at least 0, not `{found}`."
+    TOO_LARGE "trace-too-large" "`{member}` is `{found}`, but the largest number here is {max}."
     NOT_SERVER "trace-not-server" "`{member}` must be a number from {first} to {last}, not `{found}`."
     NOT_TEXT "trace-not-text" "`{member}` must be a text in quotes, not `{found}`."
     NOT_TRUTH "trace-not-truth" "`{member}` must be true or false, not `{found}`."

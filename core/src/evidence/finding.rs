@@ -11,7 +11,8 @@ pub struct Review {
     pub promises: Vec<(Property, Standing)>,
     /// The first violations of each promise, in the order of the run.
     pub violations: Vec<Finding>,
-    /// Findings that break no promise of Raft but often explain a failed test, in the same order.
+    /// Findings that break no promise of Raft but often explain a failed test, in the same order;
+    /// harmless ones last.
     pub notes: Vec<Finding>,
 }
 

@@ -17,6 +17,8 @@ macro_rules! words {
     };
 }
 
+mod asides;
+
 mod entries;
 
 mod error;
@@ -49,7 +51,7 @@ pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
 pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
-pub use judges::{CAUSES, FINDING_WORDS, review};
+pub use judges::{CAUSES, FINDING_WORDS, Harm, review};
 pub use lines::{LINE_KEPT, Lines};
 pub use log::{Log, LogChange};
 pub use reader::{Limits, Reader, read};

@@ -59,7 +59,7 @@ const CASES: &[(&str, &str)] = &[
     ("applied-again", "apply s=0 index=1; <|crash s=0; start s=0>; apply s=0 index=1"),
     (
         "applied-gap",
-        "apply s=1 index=2; apply s=0 index=1; <|apply s=0 index=2 snapshot=true>; apply s=0 index=3",
+        "apply s=1 index=1; apply s=1 index=2; apply s=0 index=1; <|apply s=0 index=2 snapshot=true>; apply s=0 index=3",
     ),
     ("applied-gap", "<propose s=0 index=2|>; apply s=0 index=1; apply s=0 index=3; test ok=false"),
     ("old-snapshot", "apply s=0 index=5; apply s=0 index=<3|7> snapshot=true; test ok=false"),

@@ -4,5 +4,6 @@ mod command;
 mod findings;
 mod reading;
 mod tracer;
+mod verdicts;
 mod witness;
 mod written;

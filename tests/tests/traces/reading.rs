@@ -124,7 +124,7 @@ fn powershells_encoding_is_read_byte_by_byte() {
 #[test]
 fn damaged_traces_never_panic_and_findings_point_into_the_run() {
     const ODD: [&str; 8] =
-        ["0", "1", "2", "-1", "7", "null", "9223372036854775807", "18446744073709551616"];
+        ["0", "1", "2", "-1", "7", "null", "9007199254740992", "18446744073709551615"];
     let whole: Vec<&str> =
         include_str!("../../traces/lost-entry.jsonl").lines().take(400).collect();
     let mut findings = 0;

@@ -2,7 +2,7 @@
 
 use super::case::Case;
 use super::docket::{Docket, say};
-use super::{causes, words};
+use super::{causes, first_apply, words};
 use crate::check::Property;
 use crate::evidence::finding::Finding;
 use crate::evidence::record::What;
@@ -78,6 +78,7 @@ fn in_order(case: &Case<'_>, docket: &mut Docket) {
         if let What::Applied { index, .. } = what { Some(*index) } else { None }
     };
     let commands: BTreeSet<i64> = case.facts().filter_map(index_of).collect();
+    first_apply::judge(case, &commands, has_no_ops, docket);
     let is_complete = case.has_lives && case.run.has_all_messages;
     let shows_gaps = is_complete
         && (!case.has_snapshots || case.tells(|what| matches!(what, What::Restored { .. })));
@@ -93,6 +94,7 @@ fn in_order(case: &Case<'_>, docket: &mut Docket) {
         let explain = |word: &'static Word, (last, before): (i64, usize)| {
             let headline = say(word, &[("server", &server), ("index", &index), ("last", &last)]);
             Finding::new(at, server, headline, words::LOOK_APPLY)
+                .in_source(case.place_of_apply(at, server))
                 .shown_by(before, words::BEFORE)
                 .shown_by(at, words::AFTER)
                 .caused_by(&[causes::TWO_APPLIERS, causes::APPLIED_STALE])
@@ -101,7 +103,7 @@ fn in_order(case: &Case<'_>, docket: &mut Docket) {
         if matches!(what, What::Restored { .. }) {
             progress.snapshots.insert(index);
             if let Some(last) = progress.last.filter(|(last, _)| index < *last && has_failed) {
-                docket.note(explain(words::OLD_SNAPSHOT, last));
+                docket.note_once(words::OLD_SNAPSHOT, || explain(words::OLD_SNAPSHOT, last));
             }
             continue;
         }
@@ -110,12 +112,10 @@ fn in_order(case: &Case<'_>, docket: &mut Docket) {
         if progress.snapshots.range(previous..index).next().is_some() {
             continue;
         }
-        if index <= last.0 && (is_complete || has_failed && index < last.0) {
-            docket.violation_if(
-                is_complete,
-                Property::StateOrder,
-                explain(words::APPLIED_AGAIN, last),
-            );
+        if index <= last.0 && is_complete {
+            docket.violation(Property::StateOrder, || explain(words::APPLIED_AGAIN, last));
+        } else if index < last.0 && has_failed {
+            docket.note_once(words::APPLIED_AGAIN, || explain(words::APPLIED_AGAIN, last));
         } else if previous > last.0 && shows_gaps {
             docket.violation(Property::StateOrder, || explain(words::APPLIED_GAP, last));
         }

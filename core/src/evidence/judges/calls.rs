@@ -1,33 +1,67 @@
 //! The calls of the clients are linearizable (§8).
 
 use super::case::Case;
-use super::docket::Docket;
-use super::{causes, words};
-use crate::check::linearizability::{Judgement, MissingKey, judge_calls_with};
+use super::docket::{Docket, say};
+use super::{causes, words, writers};
+use crate::check::linearizability::{
+    Call, Counterexample, Judgement, MissingKey, judge_calls_with,
+};
 use crate::check::{Breach, Property};
-use crate::evidence::finding::Finding;
+use crate::evidence::finding::{Finding, Statement};
+use crate::sentence::Word;
+use std::collections::BTreeSet;
 
 /// The maximum number of operations that the search looks at.
 const BUDGET: u64 = 10_000_000;
+/// The maximum number of keys that are set aside, one after the other, because of other writers.
+const DOUBTED: usize = 20;
 
-pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
-    let (history, records) = (&case.run.history, &case.run.records);
-    let record_of = |operation: usize| {
-        let at =
-            records.partition_point(|record| u64::from(record.line) <= history.lines[operation]);
-        at.saturating_sub(1)
-    };
-    match judge_calls_with(&history.calls, BUDGET, MissingKey::AsShown).judgement {
-        Judgement::Linearizable(_) => {
-            docket.checks[Property::Linearizability as usize] = history.calls.len() as u64;
-        }
-        Judgement::Unknown { .. } => {}
-        Judgement::Illegal(example) => docket.violation(Property::Linearizability, || {
+/// Returns the reason to give if nothing is checked.
+pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) -> &'static Word {
+    let all = &case.run.history.calls;
+    let mut keys: BTreeSet<&str> = all.iter().map(|call| call.command.key()).collect();
+    let count = keys.len();
+    keys.retain(|key| !writers::is_declared(case, key));
+    let mut doubt = (keys.len() < count).then_some(words::UNSEEN_WRITERS);
+    for _ in 0..DOUBTED {
+        let places: Vec<usize> =
+            (0..all.len()).filter(|at| keys.contains(all[*at].command.key())).collect();
+        let calls: Vec<Call> = places.iter().map(|at| all[*at].clone()).collect();
+        let example = match judge_calls_with(&calls, BUDGET, MissingKey::AsShown).judgement {
+            Judgement::Illegal(example) => example,
+            Judgement::Linearizable(_) if doubt.is_none() => {
+                docket.checks[Property::Linearizability as usize] = calls.len() as u64;
+                return words::NO_CALLS;
+            }
+            Judgement::Linearizable(_) | Judgement::Unknown { .. } => break,
+        };
+        let Some(reason) = writers::doubt(case, &example.key) else {
             let breach = Breach::NotLinearizable { key: example.key.clone() };
-            let found = Finding::new(record_of(example.stuck), None, breach, words::LOOK_SERVICE)
-                .caused_by(&[causes::NO_DEDUPLICATION, causes::LOCAL_READ, causes::WRONG_WAITER]);
-            let culprits = example.culprits.iter().take(20).map(|one| record_of(one.operation));
-            culprits.fold(found, |found, at| found.shown_by(at, words::OPERATION))
-        }),
+            let found = explain(case, &places, &example, breach.into());
+            docket.violation(Property::Linearizability, || found);
+            break;
+        };
+        let headline = say(words::CALLS_UNEXPLAINED, &[("key", &example.key)]);
+        docket.note(explain(case, &places, &example, headline));
+        keys.remove(&*example.key);
+        doubt = doubt.or(Some(reason));
     }
+    doubt.unwrap_or(words::NO_BUDGET)
+}
+
+/// `places` has the position in the run's history of each call that was judged.
+fn explain(
+    case: &Case<'_>,
+    places: &[usize],
+    example: &Counterexample,
+    headline: Statement,
+) -> Finding {
+    let record_of = |operation: usize| {
+        let line = case.run.history.lines[places[operation]];
+        case.run.records.partition_point(|record| u64::from(record.line) <= line).saturating_sub(1)
+    };
+    let found = Finding::new(record_of(example.stuck), None, headline, words::LOOK_SERVICE)
+        .caused_by(&[causes::NO_DEDUPLICATION, causes::LOCAL_READ, causes::WRONG_WAITER]);
+    let culprits = example.culprits.iter().take(20).map(|one| record_of(one.operation));
+    culprits.fold(found, |found, at| found.shown_by(at, words::OPERATION))
 }

@@ -1,9 +1,10 @@
 //! A run as the judges look at it: its facts, with each response joined to its request.
 
 use super::words;
+use crate::evidence::asides::Aside;
 use crate::evidence::entries::{Entries, EntryNumber};
 use crate::evidence::picture::{self, Exchanges};
-use crate::evidence::record::{Content, Rpc, State, What};
+use crate::evidence::record::{Content, Record, Rpc, State, What};
 use crate::evidence::run::TestRun;
 use crate::sentence::Word;
 use crate::types::NodeId;
@@ -158,6 +159,32 @@ impl<'a> Case<'a> {
     pub(super) fn place(&self, at: usize) -> &'a str {
         let What::Shown { state, .. } = &self.run.records[at].what else { return "" };
         state.at.as_deref().unwrap_or_default()
+    }
+
+    /// The place in the source where a record applies a command: the one that it names, or else
+    /// that of the server's last change of `lastApplied`.
+    pub(super) fn place_of_apply(&self, at: usize, server: NodeId) -> &'a str {
+        let line = self.run.records[at].line;
+        if let Some(Aside::Place(place)) = self.entries.asides.between(line, line).next() {
+            return place;
+        }
+        let (mut applied, mut place) = (None, "");
+        for (at, what) in self.facts().take_while(|(before, _)| *before < at) {
+            if let What::Shown { server: shows, state } = what
+                && *shows == server
+                && state.applied.is_some()
+            {
+                let has_risen = applied.is_some() && applied < state.applied;
+                (applied, place) = (state.applied, if has_risen { self.place(at) } else { place });
+            }
+        }
+        place
+    }
+
+    /// What the lines of the run tell beyond their records.
+    pub(super) fn asides(&self) -> impl Iterator<Item = &'a Aside> + use<'a> {
+        let line = |record: Option<&Record>| record.map_or(0, |record| record.line);
+        self.entries.asides.between(line(self.run.records.first()), line(self.run.records.last()))
     }
 
     pub(super) fn term_of(&self, entry: EntryNumber) -> Option<i64> {

@@ -38,6 +38,13 @@ impl Docket {
         }
     }
 
+    /// The same, for a note that is costly to explain.
+    pub(super) fn note_once(&mut self, kind: &Word, explain: impl FnOnce() -> Finding) {
+        if self.notes.iter().all(|known| known.headline.code != kind.code) {
+            self.notes.push(explain());
+        }
+    }
+
     /// Reports a violation if it is certain, and otherwise a note.
     pub(super) fn violation_if(&mut self, is_certain: bool, property: Property, found: Finding) {
         if is_certain { self.violation(property, || found) } else { self.note(found) }

@@ -70,6 +70,15 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
     }
 }
 
+/// For each server and term, the first record in which it takes itself for the leader.
+pub(super) fn first_claims(case: &Case<'_>) -> BTreeMap<(NodeId, i64), usize> {
+    let (mut servers, mut first) = (Servers::default(), BTreeMap::new());
+    for claim in case.facts().filter_map(|(at, what)| claim(case, at, what, &mut servers)) {
+        first.entry((claim.server, claim.term)).or_insert(claim.at);
+    }
+    first
+}
+
 fn claim(case: &Case<'_>, at: usize, what: &What, servers: &mut Servers) -> Option<Claim> {
     let (server, term, by) = if let Some(step) = servers.step(case, at, what) {
         (step.server, step.begins_leading()?, Sign::Role)

@@ -12,20 +12,25 @@ mod commits;
 mod copies;
 mod disks;
 mod docket;
+mod first_apply;
 mod habits;
+mod harm;
 mod leaders;
 mod logs;
 mod order;
 mod progress;
+mod restarts;
 mod servers;
 mod votes;
 mod words;
+mod writers;
 
 pub use causes::CAUSES;
+pub use harm::Harm;
 pub use words::FINDING_WORDS;
 
 use super::entries::Entries;
-use super::finding::{Review, Standing};
+use super::finding::{Finding, Review, Standing};
 use super::record::What;
 use super::run::TestRun;
 use crate::check::Property;
@@ -45,14 +50,15 @@ pub fn review(run: &TestRun, entries: &Entries) -> Review {
     order::judge(&case, &mut docket);
     disks::judge(&case, &mut docket);
     progress::judge(&case, &mut docket);
-    calls::judge(&case, &mut docket);
+    let no_order = calls::judge(&case, &mut docket);
     habits::judge(&case, &mut docket);
 
     let Docket { checks, breaches, mut violations, mut notes } = docket;
+    let rank = |found: &Finding| (found.harm() == Harm::Harmless, found.record);
     for findings in [&mut violations, &mut notes] {
-        sort_few(findings, |one, other| one.record < other.record);
+        sort_few(findings, |one, other| rank(one) < rank(other));
     }
-    let promises = promises(&case).map(|(property, reason)| {
+    let promises = promises(&case, no_order).map(|(property, reason)| {
         let standing = match (breaches[property as usize], checks[property as usize]) {
             (0, 0) => Standing::Untold(reason),
             (0, checks) => Standing::Holds(checks),
@@ -76,7 +82,7 @@ impl Review {
 }
 
 /// Each promise, with the reason to give if its judge has found nothing to check.
-fn promises(case: &Case<'_>) -> [(Property, &'static Word); 16] {
+fn promises(case: &Case<'_>, no_order: &'static Word) -> [(Property, &'static Word); 16] {
     let is_entry = |entry: &_| case.term_of(*entry).is_none_or(|term| term > 0);
     let no_logs = if !case.shows(|state| state.log.as_ref().is_some_and(|log| log.from.is_some())) {
         Some(words::NO_LOGS)
@@ -88,7 +94,6 @@ fn promises(case: &Case<'_>) -> [(Property, &'static Word); 16] {
     let no_entries = no_logs.filter(|reason| *reason == words::NO_ENTRIES);
     let no_messages = (!case.run.has_all_messages).then_some(words::NO_MESSAGES);
     let has_disks = case.tells(|what| matches!(what, What::Persisted { .. }));
-    let no_calls = case.run.history.calls.is_empty().then_some(words::NO_CALLS);
     [
         (Property::OneVote, words::NO_VOTES),
         (Property::ElectionSafety, words::NO_LEADERS),
@@ -105,6 +110,6 @@ fn promises(case: &Case<'_>) -> [(Property, &'static Word); 16] {
         (Property::LeaderElected, no_messages.unwrap_or(words::NO_CALM)),
         (Property::QuietTerms, no_messages.unwrap_or(words::NO_CALM)),
         (Property::FollowersCatchUp, no_messages.unwrap_or(words::NO_LEADERS)),
-        (Property::Linearizability, no_calls.unwrap_or(words::NO_BUDGET)),
+        (Property::Linearizability, no_order),
     ]
 }

@@ -4,7 +4,7 @@
 use super::case::{Case, Exchange, name_or};
 use super::docket::{Docket, say};
 use super::servers::{Server, Servers, Step, Variables};
-use super::{causes, words};
+use super::{causes, leaders, words};
 use crate::check::Property;
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Role, Rpc, What};
@@ -30,6 +30,7 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
     let mut servers = Servers::default();
     let mut started = SortedMap::<NodeId, usize>::new();
     let mut votes = BTreeMap::<(NodeId, i64), Vote>::new();
+    let leaders = leaders::first_claims(case);
     let mut reported = BTreeSet::new();
     for (at, what) in case.facts() {
         if let What::Started { server } | What::Crashed { server } = what {
@@ -45,6 +46,8 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
         }
         if first.candidate == vote.candidate {
             first.is_promised |= vote.is_promised;
+        } else if let Some(leads) = elected_before(case, &leaders, vote, at) {
+            docket.note_once(words::VOTED_FOR_LEADER, || for_leader(case, *first, vote, leads));
         } else if reported.insert((vote.server, vote.term)) {
             docket.violation(Property::OneVote, || explain(case, *first, vote));
         }
@@ -54,6 +57,30 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
             docket.note(note);
         }
     }
+}
+
+/// The record in which the candidate of a vote leads its term, if that is before the vote.
+fn elected_before(
+    case: &Case<'_>,
+    leaders: &BTreeMap<(NodeId, i64), usize>,
+    vote: Vote,
+    at: usize,
+) -> Option<usize> {
+    // A response that is known only from its arrival may have been counted before that line.
+    let answered = case.exchange(at).and_then(|exchange| exchange.answered);
+    let leads = *leaders.get(&(vote.candidate, vote.term))?;
+    (leads < answered.unwrap_or(vote.span.0) && vote.candidate != vote.server).then_some(leads)
+}
+
+/// Explains a second vote that could elect nobody.
+fn for_leader(case: &Case<'_>, first: Vote, second: Vote, leads: usize) -> Finding {
+    let Vote { server, term, candidate, .. } = second;
+    let headline = say(
+        words::VOTED_FOR_LEADER,
+        &[("server", &server), ("term", &term), ("leader", &candidate)],
+    );
+    Finding { headline, causes: Vec::new(), ..explain(case, first, second) }
+        .shown_by(leads, words::LEADS)
 }
 
 /// The vote in a response, a request or an event.

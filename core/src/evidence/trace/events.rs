@@ -4,15 +4,17 @@ use super::header::Header;
 use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
-use super::{fields, indexes, roles};
+use super::{fields, indexes, roles, tails};
+use crate::evidence::asides::Aside;
 use crate::evidence::entries::Entries;
 use crate::evidence::error::{self, ReadError};
 use crate::evidence::record::{Record, Role, Stall, StallReason, State, What};
 use crate::evidence::run::{Clock, TestResult, TestRun};
+use crate::hash::fingerprint;
 use crate::history;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A first time above this, in microseconds, is taken for a date: the run then begins there.
 const HOUR: u64 = 3_600_000_000;
@@ -26,6 +28,8 @@ pub(super) struct OpenRun {
     logs: SortedMap<NodeId, ShownLog>,
     /// For each request without a response: its receiver, and the life that handles it.
     handlers: BTreeMap<u64, (NodeId, Option<u32>)>,
+    /// The fingerprints of the clients' requests.
+    requests: BTreeSet<u64>,
     calls: history::Reader,
     /// The time at which the run began; none until a line has a time.
     origin: Option<u64>,
@@ -58,7 +62,7 @@ impl OpenRun {
     ) -> Result<bool, ReadError> {
         self.line = number;
         // After the result, the tester no longer says what it does to the servers.
-        if self.has_result() && !matches!(kind, "call" | "stall") {
+        if self.has_result() && !matches!(kind, "call" | "stall" | "unseen") {
             self.text(number);
             return Ok(true);
         }
@@ -81,6 +85,11 @@ impl OpenRun {
                 self.link(line, line.required(&["on"])?.truth()?)?;
             }
             "call" => self.call(line)?,
+            "unseen" => {
+                let key = line.read(&["key"], Member::text)?.map(Into::into);
+                entries.asides.add(number, Aside::Unseen(key));
+                self.text(number);
+            }
             "stall" => self.stall(line)?,
             "test" => self.test(line)?,
             _ => {
@@ -145,6 +154,11 @@ impl OpenRun {
         let is_dead = self.is_dead(server, line)?;
         let term = line.number(fields::TERM)?;
         let index = || line.required(&["index"])?.number();
+        if kind == "apply"
+            && let Some(Ok(place)) = line.get(&["at"]).map(Member::text)
+        {
+            entries.asides.add(self.line, Aside::Place(place.into()));
+        }
         let what = match kind {
             "state" | "entries" => {
                 let mut state =
@@ -190,11 +204,18 @@ impl OpenRun {
     }
 
     fn send(&mut self, line: &Object<'_>, entries: &mut Entries) -> Result<(), ReadError> {
-        let message = line.required(&["m"])?.count()?;
+        let message = line.required(&["m"])?.id()?;
         let (from, to) = (self.server(line, &["s", "from"])?, self.server(line, &["to"])?);
-        let rpc = fields::rpc(&line.text(&["rpc", "kind"])?);
+        let name = line.text(&["rpc", "kind"])?;
         let args = line.read(&["args"], Member::object)?;
-        let mut content = fields::request(rpc, args.as_ref().unwrap_or(line), entries);
+        let args = args.as_ref().unwrap_or(line);
+        let mut content = fields::request(fields::rpc(&name), args, entries)?;
+        if from.is_none()
+            && self.requests.insert(fingerprint(&(&name, content.print)))
+            && let Some(write) = fields::write(&name, args)
+        {
+            entries.asides.add(self.line, write);
+        }
         content.count = content.count.max(line.read(&["count"], Member::count)?);
         let is_dead = from.map_or(Ok(false), |from| self.is_dead(from, line))?;
         if let Some(to) = to {
@@ -206,7 +227,7 @@ impl OpenRun {
 
     /// The beginning or the end of a handler.
     fn handle(&mut self, line: &Object<'_>, is_end: bool) -> Result<(), ReadError> {
-        let message = line.required(&["m"])?.count()?;
+        let message = line.required(&["m"])?.id()?;
         let (receiver, begun_in) = self.handlers.remove(&message).unzip();
         let server = self.server(line, &["s"])?.or(receiver);
         let mut is_dead = false;
@@ -220,7 +241,7 @@ impl OpenRun {
         }
         let what = if is_end {
             let own = line.read(&["reply"], Member::object)?;
-            let reply = fields::response(own.as_ref().unwrap_or(line));
+            let reply = fields::response(own.as_ref().unwrap_or(line))?;
             let is_told = own.is_some() || reply.term.is_some() || reply.is_granted.is_some();
             What::Answered { message, server, reply: is_told.then(|| Box::new(reply)) }
         } else {
@@ -231,9 +252,9 @@ impl OpenRun {
     }
 
     fn back(&mut self, line: &Object<'_>, is_lost: bool) -> Result<(), ReadError> {
-        let message = line.required(&["m"])?.count()?;
+        let message = line.required(&["m"])?.id()?;
         let reply =
-            line.read(&["reply"], |reply| Ok(Box::new(fields::response(&reply.object()?))))?;
+            line.read(&["reply"], |reply| Ok(Box::new(fields::response(&reply.object()?)?)))?;
         let is_lost = is_lost || line.read(&["ok"], Member::truth)? == Some(false);
         let what = if is_lost { What::Lost { message } } else { What::Returned { message, reply } };
         self.push(what, false);
@@ -253,7 +274,7 @@ impl OpenRun {
             match name {
                 "e" | "t" | "s" | "life" => {}
                 "call" | "return" => {
-                    let time = self.header.time(member)?.saturating_sub(self.origin.unwrap_or(0));
+                    let time = self.header.time(member)?;
                     members.push(format!("\"{name}\":{time}"));
                 }
                 _ => members.push(format!("\"{name}\":{json}")),
@@ -299,12 +320,20 @@ impl OpenRun {
     pub(super) fn close(self, entries: &Entries) -> TestRun {
         let (first, servers) = self.header.cluster();
         let mut run = TestRun { first, servers, history: self.calls.finish(), ..self.run };
+        // Calls are often written at the end, and may have begun before the first line.
+        let calls = &mut run.history.calls;
+        let origin = calls.iter().map(|call| call.call).fold(self.origin.unwrap_or(0), u64::min);
+        for call in calls {
+            call.call -= origin;
+            call.returned = call.returned.map(|time| time - origin);
+        }
         if self.origin.is_none() {
             run.clock = Clock::Lines;
             run.records.iter_mut().zip(0..).for_each(|(record, at)| record.time = at * 1000);
         }
         roles::name(&mut run.records);
         indexes::place(&mut run.records, entries);
+        tails::cut(&mut run.records, entries);
         run
     }
 }

@@ -1,8 +1,9 @@
 //! The variables and fields of Figure 2, by the names that programs give them.
 
 use super::object::{Member, Object};
+use crate::evidence::asides::{Aside, means_delete};
 use crate::evidence::entries::{Entries, EntryNumber};
-use crate::evidence::error::ReadError;
+use crate::evidence::error::{self, ReadError};
 use crate::evidence::record::{Content, Role, RoleMark, Rpc, State};
 use crate::hash::fingerprint;
 
@@ -24,8 +25,15 @@ const LEADER_COMMIT: &[&str] = &["leadercommit", "leadercommitindex", "commitind
 
 /// The variables of a `state` line, except the log.
 pub(super) fn state(line: &Object<'_>) -> Result<State, ReadError> {
-    let numbers = |names| line.read(names, |list| Ok(list.list(Member::number)?.into()));
-    let vote = line.nullable(VOTE).map(|vote| if vote.is_null() { Ok(-1) } else { vote.number() });
+    // Some programs write the largest signed number for "nobody" and for "no limit".
+    let is_largest = |member: Member<'_>| member.json.parse() == Ok(i64::MAX);
+    let numbers = |names| -> Result<_, ReadError> {
+        let item = |item| (!is_largest(item)).then(|| item.number()).transpose();
+        let list = line.read(names, |list| list.list(item))?;
+        Ok(list.and_then(|list| list.into_iter().collect()))
+    };
+    let vote = line.nullable(VOTE);
+    let vote = vote.map(|one| if one.is_null() || is_largest(one) { Ok(-1) } else { one.number() });
     Ok(State {
         term: line.number(TERM)?,
         vote: vote.transpose()?,
@@ -66,7 +74,8 @@ pub(super) fn entry(item: Member<'_>, entries: &mut Entries) -> Result<EntryNumb
         Some(b'"') => {
             let both = item.text()?;
             let (term, text) = both.split_once(':').unwrap_or((&both, ""));
-            Ok(entries.number(term.parse().ok(), text))
+            let term = Some(Member { json: term, ..item }).filter(|term| term.is_whole());
+            Ok(entries.number(term.map(Member::number).transpose()?, text))
         }
         Some(b'{') => command(&item.object()?, entries),
         Some(b'n') => Ok(entries.number(None, "")),
@@ -101,12 +110,16 @@ pub(super) fn rpc(name: &str) -> Rpc {
 }
 
 /// A field of a message. Its type is the program's choice, so another type is unknown, not wrong.
-fn field(fields: &Object<'_>, names: &[&str]) -> Option<i64> {
-    fields.get(names)?.number().ok()
+fn field(fields: &Object<'_>, names: &[&str]) -> Result<Option<i64>, ReadError> {
+    fields.get(names).filter(|field| field.is_whole()).map(Member::number).transpose()
 }
 
 /// The fields of a request.
-pub(super) fn request(rpc: Rpc, fields: &Object<'_>, entries: &mut Entries) -> Content {
+pub(super) fn request(
+    rpc: Rpc,
+    fields: &Object<'_>,
+    entries: &mut Entries,
+) -> Result<Content, ReadError> {
     let asks_first =
         |field: Member<'_>| field.json == "true" && field.name.to_ascii_lowercase().contains("pre");
     let rpc = if rpc == Rpc::Vote && fields.members().any(asks_first) { Rpc::PreVote } else { rpc };
@@ -115,31 +128,50 @@ pub(super) fn request(rpc: Rpc, fields: &Object<'_>, entries: &mut Entries) -> C
         Rpc::Append | Rpc::Other => (PREV_INDEX, PREV_TERM),
         Rpc::Snapshot => (BASE_INDEX, BASE_TERM),
     };
-    let list = fields.nullable(&["entries", "logentries", "logs", "log"]).and_then(|list| {
-        if list.is_null() { Some(Vec::new()) } else { list.list(|item| entry(item, entries)).ok() }
+    let list = fields.nullable(&["entries", "logentries", "logs", "log"]).map(|list| {
+        if list.is_null() { Ok(Vec::new()) } else { list.list(|item| entry(item, entries)) }
     });
-    Content {
+    // Entries of another shape are unknown, too.
+    let is_range = |code| [error::TOO_LARGE.code, error::NOT_SERVER.code].contains(&code);
+    let list = list.filter(|list| list.as_ref().err().is_none_or(|wrong| is_range(wrong.code())));
+    let list = list.transpose()?;
+    Ok(Content {
         rpc: Some(rpc),
-        term: field(fields, SENDERS_TERM),
+        term: field(fields, SENDERS_TERM)?,
         is_granted: None,
-        sender: field(fields, &["candidateid", "leaderid"]),
-        index: field(fields, index),
-        index_term: field(fields, index_term),
-        commit: field(fields, LEADER_COMMIT),
+        sender: field(fields, &["candidateid", "leaderid"]).unwrap_or_default(),
+        index: field(fields, index)?,
+        index_term: field(fields, index_term)?,
+        commit: field(fields, LEADER_COMMIT)?,
         count: list.as_ref().and_then(|list| u32::try_from(list.len()).ok()),
         entries: list.map(Into::into),
         print: print(fields),
-    }
+    })
+}
+
+/// What a client's request with this name writes; none if it names no key, or is a Get.
+pub(super) fn write(name: &str, fields: &Object<'_>) -> Option<Aside> {
+    let (key, value) = (fields.get(&["key"])?, fields.get(&["value", "val"]));
+    let is_other =
+        |one: &Member<'_>| one.name != key.name && value.is_none_or(|it| it.name != one.name);
+    let method = name.rsplit('.').next().map(Into::into);
+    let texts = fields.members().filter(is_other).filter_map(|one| one.text().ok());
+    let words: Vec<_> = texts.chain(method).collect();
+    words.iter().all(|word| !word.eq_ignore_ascii_case("get")).then(|| Aside::Request {
+        key: key.printed().into(),
+        value: value.map(Member::printed).unwrap_or_default().into(),
+        deletes: words.iter().any(|word| means_delete(word)),
+    })
 }
 
 /// The fields of a response.
-pub(super) fn response(fields: &Object<'_>) -> Content {
-    Content {
-        term: field(fields, TERM),
+pub(super) fn response(fields: &Object<'_>) -> Result<Content, ReadError> {
+    Ok(Content {
+        term: field(fields, TERM)?,
         is_granted: fields.get(GRANTED).and_then(|granted| granted.truth().ok()),
         print: print(fields),
         ..Content::default()
-    }
+    })
 }
 
 fn print(fields: &Object<'_>) -> u64 {

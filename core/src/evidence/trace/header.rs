@@ -33,7 +33,7 @@ impl Header {
         let names = line.read(&["names"], Member::object)?.unwrap_or_default();
         let run = TestRun {
             name: line.text(&["test"])?,
-            seed: line.read(&["seed"], Member::count)?,
+            seed: line.read(&["seed"], Member::id)?,
             clock: if line.text(&["unit"])? == "line" { Clock::Lines } else { Clock::Exact },
             has_all_messages: line.text(&["messages"])? == "all",
             names: Names {

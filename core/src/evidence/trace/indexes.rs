@@ -24,6 +24,8 @@ struct List {
     commit: Option<i64>,
     /// The index of the first item, if the trace tells it.
     told: Option<i64>,
+    /// The index that the first item was given last.
+    from: Option<i64>,
     is_shown: bool,
 }
 
@@ -119,13 +121,21 @@ impl<'a> Habits<'a> {
         list.items.truncate(change.keep);
         list.items.extend_from_slice(&change.entries);
         list.is_shown = true;
-        list.told = change.from.or(state.last.map(|last| last + 1 - signed(list.items.len())));
 
         let first = list.items.first().map(|first| self.entries.get(*first));
         let is_blank = first.is_some_and(|first| first.term <= Some(0) && !first.has_command())
             || first.is_some_and(|first| matches!(first.term, Some(..=0)));
         self.uses_placeholder |= is_blank;
+        // Dead items behind `last` would move the list to lower indexes than it is known to have.
+        let by_last = state.last.map(|last| {
+            let stays = list.from.filter(|_| change.keep > 0 || list.base.is_some() && !has_moved);
+            let known = stays.or_else(|| self.anchor(&list.items)).or(is_blank.then_some(0));
+            let from = last + 1 - signed(list.items.len());
+            known.filter(|known| *known <= last + 1).map_or(from, |known| known.max(from))
+        });
+        list.told = change.from.or(by_last);
         change.from = self.first_index(list, is_blank);
+        list.from = change.from;
         change.has_placeholder = is_blank
             || list
                 .base

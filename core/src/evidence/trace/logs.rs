@@ -25,7 +25,7 @@ impl ShownLog {
         if list.is_none() && keep.is_none() {
             return Ok(None);
         }
-        let keep = keep.unwrap_or(0);
+        let keep = keep.unwrap_or(0) as usize;
         // If lines of the trace are missing, the log is unknown until it is shown whole.
         if keep > self.items.len() {
             *self = Self::default();

@@ -16,6 +16,8 @@ mod object;
 
 mod roles;
 
+mod tails;
+
 mod tally;
 
 use super::error::{self, ReadError};

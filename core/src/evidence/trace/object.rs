@@ -118,19 +118,47 @@ impl<'a> Member<'a> {
         self.json == "null"
     }
 
-    /// A whole number. The largest unsigned numbers are how some programs write -1; other huge
-    /// ones are cut to [`NUMBER_MAX`].
+    fn too_large(self, max: &dyn fmt::Display) -> ReadError {
+        self.wrong(error::TOO_LARGE).with("max", max)
+    }
+
+    /// Whether it is a whole number of any size. Programs print large ones with an exponent.
+    pub(super) fn is_whole(self) -> bool {
+        let digits = self.json.trim_end_matches(".0").trim_start_matches('-');
+        let power = digits.split_once(['e', 'E']).and_then(|(_, power)| power.parse::<u32>().ok());
+        let is_number = digits.starts_with(|c: char| c.is_ascii_digit());
+        is_number && (digits.bytes().all(|c| c.is_ascii_digit()) || power >= Some(16))
+    }
+
+    /// A whole number up to [`NUMBER_MAX`]. The largest unsigned number is how some programs write
+    /// -1.
     pub(super) fn number(self) -> Result<i64, ReadError> {
-        use std::num::IntErrorKind::{NegOverflow, PosOverflow};
         match self.json.trim_end_matches(".0").parse::<i64>() {
-            Ok(number) => Ok(number.clamp(-NUMBER_MAX, NUMBER_MAX)),
-            Err(error) if matches!(error.kind(), PosOverflow | NegOverflow) => Ok(-1),
-            Err(_) => Err(self.wrong(error::NOT_NUMBER)),
+            Ok(number) if (-NUMBER_MAX..=NUMBER_MAX).contains(&number) => Ok(number),
+            _ if self.json.parse() == Ok(u64::MAX) => Ok(-1),
+            _ if !self.is_whole() => Err(self.wrong(error::NOT_NUMBER)),
+            _ if self.json.starts_with('-') => {
+                let limits = self.wrong(error::NOT_SERVER).with("first", &-NUMBER_MAX);
+                Err(limits.with("last", &NUMBER_MAX))
+            }
+            _ => Err(self.too_large(&NUMBER_MAX)),
         }
     }
 
-    pub(super) fn count<T: std::str::FromStr>(self) -> Result<T, ReadError> {
-        self.json.trim_end_matches(".0").parse().map_err(|_| self.wrong(error::NOT_COUNT))
+    /// A whole number from 0 to `max`, which is the largest of its type.
+    fn up_to<T: std::str::FromStr + fmt::Display>(self, max: &T) -> Result<T, ReadError> {
+        self.json.trim_end_matches(".0").parse().map_err(|_| {
+            let is_large = self.is_whole() && !self.json.starts_with('-');
+            if is_large { self.too_large(max) } else { self.wrong(error::NOT_COUNT) }
+        })
+    }
+
+    pub(super) fn count(self) -> Result<u32, ReadError> {
+        self.up_to(&u32::MAX)
+    }
+
+    pub(super) fn id(self) -> Result<u64, ReadError> {
+        self.up_to(&u64::MAX)
     }
 
     /// A decimal number times ten to the power of `shift`, rounded down.
@@ -138,7 +166,7 @@ impl<'a> Member<'a> {
         let scaled = || {
             let (digits, power) = self.json.split_once(['e', 'E']).unwrap_or((self.json, "0"));
             let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-            let power = i32::from(power.parse::<i8>().ok()?);
+            let power = i32::from(power.parse::<i16>().ok()?);
             let length = i32::try_from(whole.len()).ok()? + shift + power;
             let digits = whole.chars().chain(fraction.chars()).chain(std::iter::repeat('0'));
             digits.take(usize::try_from(length).unwrap_or(0)).try_fold(0_u64, |sum, digit| {
@@ -146,7 +174,12 @@ impl<'a> Member<'a> {
             })
         };
         let is_number = self.json.starts_with(|c: char| c.is_ascii_digit());
-        scaled().filter(|_| is_number).ok_or_else(|| self.wrong(error::NOT_COUNT))
+        if !is_number {
+            return Err(self.wrong(error::NOT_COUNT));
+        }
+        let unit = 10_u128.pow(shift.unsigned_abs());
+        let max = if shift < 0 { u128::from(u64::MAX) * unit } else { u128::from(u64::MAX) / unit };
+        scaled().ok_or_else(|| self.too_large(&max))
     }
 
     pub(super) fn truth(self) -> Result<bool, ReadError> {

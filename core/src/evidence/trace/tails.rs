@@ -1,0 +1,105 @@
+//! Cuts off the dead tails of logs. Some programs keep a last index beside their list, and leave
+//! replaced entries behind it until they append the next one.
+
+use crate::evidence::entries::{Entries, EntryNumber};
+use crate::evidence::log::{LogChange, signed};
+use crate::evidence::record::{Record, Rpc, State, What};
+use crate::sorted::SortedMap;
+use crate::types::NodeId;
+
+/// A server's list in its current life, as the program holds it.
+#[derive(Debug, Default)]
+struct List {
+    items: Vec<EntryNumber>,
+    from: Option<i64>,
+    has_placeholder: bool,
+    /// The number of items before those that were left behind a replaced entry.
+    fresh: usize,
+    /// The server's `last`, while the list goes on behind it.
+    last: Option<i64>,
+    /// The number of items that are in the log.
+    live: usize,
+}
+
+/// Leaves in each change of a log only the items up to the last index.
+pub(super) fn cut(records: &mut [Record], entries: &Entries) {
+    let is_lazy = cuts_lazily(records, entries);
+    let mut lists = SortedMap::<NodeId, List>::new();
+    for record in records.iter_mut().filter(|record| !record.is_after_death) {
+        if let What::Started { server } = &record.what {
+            lists.remove(server);
+        } else if let What::Shown { server, state } = &mut record.what {
+            lists.get_or_default(*server).cut(state, is_lazy, entries);
+        }
+    }
+}
+
+/// Whether a program without a traced `last` shows that items behind a replaced entry are dead: it
+/// drops them when it appends, or asks for votes without them. A program that only forgets to
+/// truncate its log does neither.
+fn cuts_lazily(records: &[Record], entries: &Entries) -> bool {
+    let mut lists = SortedMap::<NodeId, List>::new();
+    let mut is_lazy = false;
+    for record in records.iter().filter(|record| !record.is_after_death) {
+        if let What::Started { server } = &record.what {
+            lists.remove(server);
+        } else if let What::Shown { server, state } = &record.what {
+            if state.last.is_some() {
+                return false;
+            }
+            let Some(change) = &state.log else { continue };
+            let list = lists.get_or_default(*server);
+            let length = change.keep + change.entries.len();
+            is_lazy |=
+                change.keep == list.fresh && (list.fresh + 1..list.items.len()).contains(&length);
+            list.apply(change, entries);
+        } else if let What::Sent { from: Some(server), content, .. } = &record.what
+            && content.rpc == Some(Rpc::Vote)
+            && let Some(list) = lists.get(server).filter(|list| list.fresh < list.items.len())
+            && let (Some(from), Some(end)) = (list.from, list.fresh.checked_sub(1))
+        {
+            is_lazy |= content.index == Some(from + signed(end))
+                && content.index_term == entries.get(list.items[end]).term;
+        }
+    }
+    is_lazy
+}
+
+impl List {
+    fn apply(&mut self, change: &LogChange, entries: &Entries) {
+        let old = self.items.split_off(change.keep.min(self.items.len()));
+        let keep = self.items.len();
+        self.items.extend_from_slice(&change.entries);
+        let is_in_place = change.from == self.from && old.len() == change.entries.len();
+        if !is_in_place {
+            // After a snapshot or a restart, only a falling term shows where old items begin.
+            let term = |at: usize| entries.get(self.items[at]).term;
+            let mut new = keep.max(1 + usize::from(change.has_placeholder))..self.items.len();
+            let falls = new.find(|at| term(*at).is_some() && term(*at) < term(at - 1));
+            self.fresh = falls.unwrap_or(self.items.len());
+        } else if !old.is_empty() {
+            let pairs = old.iter().zip(&change.entries).rev();
+            self.fresh = self.items.len() - pairs.take_while(|(old, new)| old == new).count();
+        }
+        (self.from, self.has_placeholder) = (change.from, change.has_placeholder);
+    }
+
+    fn cut(&mut self, state: &mut State, is_lazy: bool, entries: &Entries) {
+        let mut keep = self.live;
+        if let Some(change) = &state.log {
+            keep = keep.min(change.keep);
+            self.apply(change, entries);
+        }
+        let (length, last) = (self.items.len(), state.last.or(self.last));
+        let told =
+            last.zip(self.from).and_then(|(last, from)| usize::try_from(last + 1 - from).ok());
+        let live = told.unwrap_or(if is_lazy { self.fresh } else { length }).min(length);
+        self.last = last.filter(|_| live < length);
+        let is_same = std::mem::replace(&mut self.live, live) == live;
+        if state.log.is_some() || !is_same {
+            let (keep, from, has_placeholder) = (keep.min(live), self.from, self.has_placeholder);
+            let entries = self.items[keep..live].into();
+            state.log = Some(LogChange { keep, entries, from, has_placeholder });
+        }
+    }
+}
