@@ -23,19 +23,26 @@ pub struct Parsed {
     pub history: History,
     /// Whether the file is a page of the course's tester since 2025.
     is_of_course: bool,
-    /// Whether the numbers of its clients have a sign.
-    is_signed: bool,
+    /// Whether the file is Porcupine's page, where the numbers of clients have a sign.
+    is_page: bool,
 }
 
 impl Parsed {
     /// What its answers mean. `missing` counts only where the file leaves that open.
     pub fn semantics(&self, missing: MissingKey) -> Semantics {
-        if self.is_of_course { Semantics::Course } else { Semantics::AnyStore(missing) }
+        if self.is_of_course {
+            Semantics::Course
+        } else if self.is_page {
+            // Porcupine takes calls that touch for concurrent, whoever makes them.
+            Semantics::AnyStore(missing)
+        } else {
+            Semantics::InTurn(missing)
+        }
     }
 
     /// The client of a call, as the file names it. On Porcupine's page, it may be negative.
     pub fn client(&self, call: &Call) -> i128 {
-        if self.is_signed { call.process.cast_signed().into() } else { call.process.into() }
+        if self.is_page { call.process.cast_signed().into() } else { call.process.into() }
     }
 }
 
@@ -268,7 +275,7 @@ impl Events {
         Parsed {
             history: History { calls: self.calls, lines: self.lines },
             is_of_course: self.page == Some(Page::Versioned),
-            is_signed: self.page.is_some(),
+            is_page: self.page.is_some(),
         }
     }
 }

@@ -203,3 +203,35 @@ fn calls_before_the_first_line_keep_their_times() {
         call client=2 call=1766000000003 return=1766000000004 op=get key=k answer=no-key";
     expect("run", &[(lines, "not-linearizable!")]);
 }
+
+#[test]
+fn the_calls_of_one_client_are_ordered_even_at_one_time() {
+    let put = "call client=1 call=4 return=7 op=put key=k value=a answer=ok";
+    let get = |client, end| {
+        format!("call client={client} call=7 return={end} op=get key=k answer=no-key")
+    };
+    let other_key = "call client=1 call=7 return=7 op=get key=j answer=no-key";
+    let overlaps = "call client=1 call=0 return=9 op=get key=j answer=no-key";
+    expect(
+        put,
+        &[
+            (&get(1, 9), "not-linearizable!"),
+            (&format!("{other_key};{}", get(1, 7)), "not-linearizable!"),
+            (&get(2, 9), ""),
+            (&format!("{};{overlaps}", get(1, 9)), ""),
+        ],
+    );
+}
+
+#[test]
+fn thousands_of_calls_at_one_time_are_judged() {
+    let call = |at: u32| {
+        let (start, version) = (format!("call client={} call=0 return=0 key=k", at % 5), at + 1);
+        format!(
+            r#"{start} op=put value=v{at} version={at} answer=ok
+            {start} op=get answer={{"value":"v{at}","version":{version}}};"#
+        )
+    };
+    let standing = review(&(0..3000).map(call).collect::<String>()).promises.pop();
+    assert_eq!(standing, Some((Property::Linearizability, Standing::Holds(6000))));
+}

@@ -20,8 +20,11 @@
 use super::history::{Saw, View};
 use super::prefix::starts_with;
 use super::table::{Table, hash_of};
+use super::turns;
 use crate::kv::{Answer, Command, ReadMode, VALUE_MAX};
 use crate::sorted::{sort_by_order, sort_numbers};
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 
 /// The result for a key whose written values all differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -303,7 +306,8 @@ impl<'a> Texts<'a> {
         let begins: Vec<bool> = self.segments.iter().map(|segment| !is_cas(segment)).collect();
         let (mut blocks, mut visited) = (Vec::new(), begins.clone());
         let views = self.views;
-        let is_sorted = views.is_sorted_by_key(|view| view.call);
+        let is_sorted = views.is_sorted_by_key(|view| view.call)
+            && views.iter().all(|view| view.turn.is_none());
         for (at, _) in (0u32..).zip(&begins).filter(|(_, begins)| **begins) {
             let (mut chain, mut segment) = (Chain::default(), Some(at));
             while let Some(at) = segment {
@@ -312,7 +316,9 @@ impl<'a> Texts<'a> {
                 sort_numbers(readers);
                 if !is_sorted {
                     // Operations that found the same text are ordered by their calls.
-                    let start = |&(text, one): &(u64, u32)| (text, views[one as usize].call, one);
+                    let start = |&(text, one): &(u64, u32)| {
+                        (text, views[one as usize].call, views[one as usize].turn, one)
+                    };
                     sort_by_order(readers, |a, b| start(a).cmp(&start(b)));
                 }
                 segment = chain.add(self.views, &self.segments[at as usize])?;
@@ -438,6 +444,7 @@ impl Block {
 /// Orders the blocks.
 fn sort(views: &[View<'_>], mut blocks: Vec<Block>) -> Result<Vec<u32>, Vec<u32>> {
     sort_by_order(&mut blocks, |a, b| a.rank().cmp(&b.rank()));
+    let blocks = in_turn(views, blocks)?;
     let mut order = Vec::with_capacity(views.len());
     let mut latest: Option<usize> = None;
     for (at, block) in blocks.iter().enumerate() {
@@ -457,6 +464,45 @@ fn sort(views: &[View<'_>], mut blocks: Vec<Block>) -> Result<Vec<u32>, Vec<u32>
         order.extend(&block.order);
     }
     Ok(order)
+}
+
+/// Moves each block behind those that its clients have called first. That can succeed only among
+/// blocks of one moment, whose ranks leave their order open; any other move fails in [`sort`].
+fn in_turn(views: &[View<'_>], blocks: Vec<Block>) -> Result<Vec<Block>, Vec<u32>> {
+    let pairs = turns::pairs(views);
+    if pairs.is_empty() {
+        return Ok(blocks);
+    }
+    let mut places = vec![(0, 0); views.len()];
+    for (at, block) in blocks.iter().enumerate() {
+        for (position, &operation) in block.order.iter().enumerate() {
+            places[operation as usize] = (at, position);
+        }
+    }
+    let (mut awaited, mut waiting) = (vec![0u32; blocks.len()], vec![Vec::new(); blocks.len()]);
+    for (first, second) in pairs {
+        let (before, after) = (places[first as usize], places[second as usize]);
+        if after < before && (before.0 == after.0 || blocks[after.0].is_root) {
+            return Err([&blocks[after.0].order[..], &blocks[before.0].order].concat());
+        }
+        if before.0 != after.0 {
+            awaited[after.0] += 1;
+            waiting[before.0].push(after.0);
+        }
+    }
+    // Of the blocks that wait for none, the one with the lowest rank is next.
+    let ready = (0..blocks.len()).filter(|&at| awaited[at] == 0);
+    let mut ready: BinaryHeap<_> = ready.map(Reverse).collect();
+    let (mut left, mut order): (Vec<_>, _) = (blocks.into_iter().map(Some).collect(), Vec::new());
+    while let Some(Reverse(at)) = ready.pop() {
+        order.extend(left[at].take());
+        for &next in &waiting[at] {
+            awaited[next] -= 1;
+            ready.extend((awaited[next] == 0).then_some(Reverse(next)));
+        }
+    }
+    let circle: Vec<u32> = left.into_iter().flatten().flat_map(|block| block.order).collect();
+    if circle.is_empty() { Ok(order) } else { Err(circle) }
 }
 
 /// The value that an operation writes if it takes effect. None for a Cas that is known to have

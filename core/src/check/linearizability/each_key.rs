@@ -26,7 +26,7 @@ pub fn judge_keys(history: &[Call], steps: u64, missing: MissingKey) -> Vec<Judg
 /// Like [`judge_keys`], for answers that mean what `semantics` says.
 pub fn judge_keys_as(history: &[Call], steps: u64, mut semantics: Semantics) -> Vec<JudgedKey> {
     // What one key shows about missing keys is true for the whole store.
-    if let Semantics::AnyStore(missing) = &mut semantics
+    if let Semantics::AnyStore(missing) | Semantics::InTurn(missing) = &mut semantics
         && !missing.may_be_empty(history.iter().map(View::from))
     {
         *missing = MissingKey::Told;

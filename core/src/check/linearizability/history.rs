@@ -3,6 +3,7 @@
 use super::table::{Table, hash_of};
 use crate::kv::{Answer, Command};
 use crate::sim::Operation;
+use std::num::NonZeroU32;
 
 /// One call of a client: the command, the times, and what the client learned.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -52,6 +53,15 @@ pub(super) struct View<'a> {
     /// The time by which it has certainly taken effect; [`NEVER`] if the outcome is unknown.
     pub(super) end: u64,
     pub(super) saw: Saw<'a>,
+    pub(super) turn: Option<Turn>,
+}
+
+/// The place of a call in a series of one client's calls, each of which begins as the one before
+/// returns.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Turn {
+    pub(super) series: NonZeroU32,
+    pub(super) rank: u32,
 }
 
 /// What the answer to an operation says.
@@ -85,10 +95,10 @@ impl<'a> View<'a> {
         match (returned, saw) {
             // `ErrMaybe` says no more than a missing answer.
             (None, _) | (_, Saw::Nothing | Saw::Answer(Answer::Maybe)) => {
-                Self { command, call, end: NEVER, saw: Saw::Nothing }
+                Self { command, call, end: NEVER, saw: Saw::Nothing, turn: None }
             }
             // [`NEVER`] is reserved.
-            (Some(end), _) => Self { command, call, end: end.min(NEVER - 1), saw },
+            (Some(end), _) => Self { command, call, end: end.min(NEVER - 1), saw, turn: None },
         }
     }
 

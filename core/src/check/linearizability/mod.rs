@@ -43,6 +43,8 @@ mod state;
 
 mod table;
 
+mod turns;
+
 mod witness;
 
 pub use counterexample::{ANSWERS_MAX, Counterexample, Culprit};
@@ -152,7 +154,9 @@ pub fn judge_calls_with(history: &[Call], steps: u64, missing: MissingKey) -> Ju
 
 /// Like [`judge_calls`], for answers that mean what `semantics` says.
 pub fn judge_calls_as(history: &[Call], steps: u64, semantics: Semantics) -> Judged {
-    let views = history.iter().map(|call| semantics.view(call));
+    let turns = if let Semantics::InTurn(_) = semantics { turns::of(history) } else { Vec::new() };
+    let turns = turns.iter().copied().chain(std::iter::repeat(None));
+    let views = history.iter().zip(turns).map(|(call, turn)| View { turn, ..semantics.view(call) });
     let mut judged = judge_views(history.len(), &views, steps, semantics.missing());
     if let Judgement::Illegal(found) = &mut judged.judgement {
         for Culprit { operation, could_have_seen } in &mut found.culprits {

@@ -1,8 +1,9 @@
 //! Small random histories: the search, the blocks and the witness against trying every order.
 
 use super::blocks::{self, Blocks};
-use super::history::{NEVER, Saw, View};
+use super::history::{Call, NEVER, Outcome, Saw, View};
 use super::search::{Found, search};
+use super::turns;
 use super::witness::{points, verify};
 use crate::kv::{Answer, Command, ReadMode, Store, Text};
 use crate::rng::Rng;
@@ -32,7 +33,7 @@ impl Made {
             Some(answer) => Saw::Answer(answer),
             None => Saw::Nothing,
         };
-        View { command: &self.command, call: self.call, end: self.end, saw }
+        View { command: &self.command, call: self.call, end: self.end, saw, turn: None }
     }
 }
 
@@ -129,8 +130,9 @@ fn made(rng: &mut Rng, command: impl Fn(&mut Rng, usize) -> Command, most: u64) 
     history
 }
 
-/// Whether some order of the operations explains all answers, by trying every one.
-fn is_legal(history: &[View<'_>], left: &[usize], store: &Store) -> bool {
+/// Whether some order of the operations explains all answers, by trying every one. Those with an
+/// answer and the same client stay in their order.
+fn is_legal(history: &[View<'_>], clients: &[u64], left: &[usize], store: &Store) -> bool {
     if left.iter().all(|&at| !history[at].is_known()) {
         return true;
     }
@@ -138,12 +140,18 @@ fn is_legal(history: &[View<'_>], left: &[usize], store: &Store) -> bool {
         let one = &history[at];
         // Nothing that has returned before its call may still be waiting.
         let in_time = left.iter().all(|&other| one.call <= history[other].end);
+        let is_own = |&other: &usize| {
+            history[other].is_known() && clients.get(other).is_some_and(|own| *own == clients[at])
+        };
+        let in_time = in_time && !(one.is_known() && left[..position].iter().any(is_own));
         let mut after = store.clone();
         let is_held = one.is_held_before(store);
         let found = after.execute(one.command);
         let mut rest = left.to_vec();
         rest.remove(position);
-        in_time && is_held.unwrap_or_else(|| one.saw.is(&found)) && is_legal(history, &rest, &after)
+        in_time
+            && is_held.unwrap_or_else(|| one.saw.is(&found))
+            && is_legal(history, clients, &rest, &after)
     })
 }
 
@@ -156,7 +164,7 @@ fn compare(seed: u64, count: u32, command: impl Fn(&mut Rng, usize) -> Command) 
         let views: Vec<View<'_>> =
             made.iter().map(Made::view).filter(|view| !view.says_nothing()).collect();
         let all: Vec<usize> = (0..views.len()).collect();
-        let expected = is_legal(&views, &all, &Store::default());
+        let expected = is_legal(&views, &[], &all, &Store::default());
         counts[usize::from(!expected)] += 1;
         let found = search(&views, &[], &mut 1_000_000);
         assert_eq!(
@@ -219,6 +227,46 @@ fn registers_are_judged_as_by_brute_force() {
 fn distinct_values_are_judged_as_by_brute_force() {
     let counts = compare(3, 100_000, distinct_command);
     assert!(counts.iter().all(|&count| count > 2000), "{counts:?}");
+}
+
+#[test]
+fn calls_in_turn_are_judged_as_by_brute_force() {
+    let (mut rng, mut by_turns) = (Rng::new(4), 0);
+    for round in 0..60_000 {
+        let command = [any_command, register_command, distinct_command][round % 3];
+        let mut made = made(&mut rng, command, 7);
+        // A coarse clock makes calls touch. Each goes to a client that is free.
+        let (step, mut free) = (rng.between(2, 20), Vec::new());
+        for one in &mut made {
+            (one.call, one.end) =
+                (one.call / step, if one.end == NEVER { NEVER } else { one.end / step });
+        }
+        made.sort_by_key(|one| (one.call, one.end));
+        let mut call = |one: &Made| {
+            let found = free.iter().position(|&end| end <= one.call && rng.chance(700));
+            let process = found.unwrap_or(free.len());
+            free.resize(free.len().max(process + 1), 0);
+            free[process] = one.end;
+            let (command, call, returned) = (one.command.clone(), one.call, Some(one.end));
+            Call { process: process as u64, command, call, returned, outcome: Outcome::Unknown }
+        };
+        let calls: Vec<Call> = made.iter().map(&mut call).collect();
+        let views =
+            made.iter().zip(turns::of(&calls)).map(|(one, turn)| View { turn, ..one.view() });
+        let (views, clients): (Vec<_>, Vec<_>) = views
+            .zip(calls.iter().map(|call| call.process))
+            .filter(|(view, _)| !view.says_nothing())
+            .unzip();
+        let all: Vec<usize> = (0..views.len()).collect();
+        let expected = is_legal(&views, &clients, &all, &Store::default());
+        by_turns += u32::from(expected != is_legal(&views, &[], &all, &Store::default()));
+        let found = search(&views, &[], &mut 1_000_000);
+        assert_eq!(matches!(found, Found::Order(_)), expected, "{clients:?} {}", show(&views));
+        let found = blocks::order(&views);
+        let is_right = found == Blocks::Unfit || matches!(found, Blocks::Order(_)) == expected;
+        assert!(is_right, "{clients:?} {}", show(&views));
+    }
+    assert!(by_turns > 1000, "{by_turns}");
 }
 
 fn show(views: &[View<'_>]) -> String {

@@ -173,7 +173,7 @@ impl<'a> Search<'a> {
         {
             self.replacements.put_back(operation);
             self.reads.put_back(operation);
-            self.moments.put_back(operation);
+            self.moments.put_back(operation, self.views[operation as usize].call);
             self.toggle(operation);
         }
     }
@@ -232,7 +232,7 @@ impl<'a> Search<'a> {
             }
             let is_exact = self.model.is_exact();
             if is_known || state != self.state && !(is_exact && state.is_other()) {
-                add(&mut self.choices, start, choice, &self.steps);
+                add(&mut self.choices, start, choice, &self.steps, &self.moments);
             }
         }
         if !has_looked && self.model.has_appends() {
@@ -282,15 +282,23 @@ impl<'a> Search<'a> {
     }
 }
 
-/// Adds a choice, unless one with the same effect returns earlier.
-fn add(choices: &mut Vec<Choice>, start: usize, choice: Choice, steps: &[Step<'_>]) {
+/// Adds a choice, unless one with the same effect returns earlier. Of two that return together,
+/// one for which another operation waits must be tried.
+fn add(
+    choices: &mut Vec<Choice>,
+    start: usize,
+    choice: Choice,
+    steps: &[Step<'_>],
+    moments: &Moments,
+) {
     let step = |one: &Choice| &steps[one.operation as usize];
     let same =
         |one: &&mut Choice| one.state == choice.state && Model::is_same(step(one), step(&choice));
     match choices[start..].iter_mut().find(same) {
         Some(other) if choice.end < other.end => *other = choice,
-        Some(_) => {}
-        None => choices.push(choice),
+        Some(other)
+            if other.end < choice.end || moments.next_in_turn(choice.operation).is_none() => {}
+        Some(_) | None => choices.push(choice),
     }
 }
 

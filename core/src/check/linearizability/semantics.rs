@@ -12,6 +12,10 @@ pub enum Semantics {
     /// Any store: an operation that is answered `ErrMaybe` may take effect at any time
     /// after its call, or never.
     AnyStore(MissingKey),
+    /// The same, and each client makes one call after the other: a call that begins at the time of
+    /// its client's last return comes after that call. Calls with the same times are in the order
+    /// of the history.
+    InTurn(MissingKey),
     /// The model of MIT 6.5840's tester since 2025. A Put that is answered `ErrMaybe` is tried
     /// before its return, and takes effect if its version fits then. A Put whose version does not
     /// fit is answered `ErrVersion` or `ErrMaybe`, even if the key is missing. Of a Get's answer
@@ -41,7 +45,7 @@ impl Semantics {
     /// What is left to decide about the answer "".
     pub(super) fn missing(self) -> MissingKey {
         match self {
-            Self::AnyStore(missing) => missing,
+            Self::AnyStore(missing) | Self::InTurn(missing) => missing,
             Self::Course => MissingKey::Told,
         }
     }

@@ -4,7 +4,7 @@ use super::case::Case;
 use super::docket::{Docket, say};
 use super::{causes, words, writers};
 use crate::check::linearizability::{
-    Call, Counterexample, Judgement, MissingKey, judge_calls_with,
+    Call, Counterexample, Judgement, MissingKey, Semantics, judge_calls_as,
 };
 use crate::check::{Breach, Property};
 use crate::evidence::finding::{Finding, Statement};
@@ -27,7 +27,9 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) -> &'static Word {
         let places: Vec<usize> =
             (0..all.len()).filter(|at| keys.contains(all[*at].command.key())).collect();
         let calls: Vec<Call> = places.iter().map(|at| all[*at].clone()).collect();
-        let example = match judge_calls_with(&calls, BUDGET, MissingKey::AsShown).judgement {
+        let example = match judge_calls_as(&calls, BUDGET, Semantics::InTurn(MissingKey::AsShown))
+            .judgement
+        {
             Judgement::Illegal(example) => example,
             Judgement::Linearizable(_) if doubt.is_none() => {
                 docket.checks[Property::Linearizability as usize] = calls.len() as u64;
