@@ -1,6 +1,7 @@
 //! Decides whether a cluster must make progress. It must if nothing has disturbed it for a while, a
 //! majority of every membership in use is up, and the links, disks and clocks of all running
-//! servers are good. The judges of liveness check from time to time, and report only then.
+//! servers are good. A write or a message that began under a slower setting disturbs it until it
+//! ends. The judges of liveness check from time to time, and report only then.
 
 use crate::raft::Config;
 use crate::sim::{Address, Link, Node, Order, Status, World};
@@ -16,6 +17,8 @@ pub(super) struct Calm {
     disturbances: Option<u64>,
     since: Tick,
     is_whole: bool,
+    /// Whether there was a check since then.
+    has_looked: bool,
 }
 
 /// What the judges of liveness need to know.
@@ -41,16 +44,36 @@ impl Calm {
         let heartbeat = world.setup().raft.heartbeat_interval.max(1);
         self.next_look = world.now().plus(LOOK_AFTER * heartbeat);
         let (disturbances, when) = world.disturbances();
-        let is_first = self.disturbances != Some(disturbances);
-        if is_first {
+        if self.disturbances != Some(disturbances) {
             self.disturbances = Some(disturbances);
-            self.since = when;
             self.is_whole = is_whole(world);
+            self.since = self.is_whole.then(|| slow_until(world)).flatten().unwrap_or(when);
+            self.has_looked = false;
         }
+        if world.now() < self.since {
+            return None;
+        }
+        let is_first = !std::mem::replace(&mut self.has_looked, true);
         let timeouts = world.nodes().iter().map(|node| node.raft().config().election_timeout_max);
         let timeout = timeouts.max().unwrap_or_default();
         self.is_whole.then_some(Look { since: self.since, is_first, timeout })
     }
+}
+
+/// The end of the last write or message under way that the present settings would not make so slow.
+fn slow_until(world: &World) -> Option<Tick> {
+    let (now, mut until) = (world.now(), None);
+    for disk in world.nodes().iter().map(Node::disk) {
+        let end = disk.queue().filter_map(|(_, end)| end).max();
+        until = until.max(end.filter(|end| *end > now.plus(disk.mode().latency.1)));
+    }
+    for message in world.messages() {
+        let link = world.network().link(message.from, message.to);
+        if link.is_some_and(|link| message.due > now.plus(link.delay_max)) {
+            until = until.max(Some(message.due));
+        }
+    }
+    until
 }
 
 /// Whether nothing prevents progress.
@@ -91,17 +114,19 @@ fn has_time(world: &World, node: &Node, ends: &[Address]) -> bool {
         election_timeout_min: least, election_timeout_max: most, heartbeat_interval, ..
     } = *node.raft().config();
     let (_, sync) = node.disk().mode().latency;
-    ends.iter().filter(|&&other| other != own).all(|&other| {
-        [(own, other), (other, own)].into_iter().all(|(from, to)| {
-            let Some(link) = world.network().link(from, to) else { return false };
-            let hop = link.delay_max + sync;
-            let has_time = 4 * hop <= least && 2 * hop <= most - least;
-            is_good_link(link)
-                && !world.network().is_cut(from, to)
-                && has_time
-                && heartbeat_interval + 2 * hop <= least
+    // A server without any link still waits for its disk.
+    4 * sync <= least
+        && ends.iter().filter(|&&other| other != own).all(|&other| {
+            [(own, other), (other, own)].into_iter().all(|(from, to)| {
+                let Some(link) = world.network().link(from, to) else { return false };
+                let hop = link.delay_max + sync;
+                let has_time = 4 * hop <= least && 2 * hop <= most - least;
+                is_good_link(link)
+                    && !world.network().is_cut(from, to)
+                    && has_time
+                    && heartbeat_interval + 2 * hop <= least
+            })
         })
-    })
 }
 
 fn is_good_link(link: Link) -> bool {

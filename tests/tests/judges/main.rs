@@ -6,3 +6,4 @@ mod bugs;
 mod histories;
 mod linearizability;
 mod silence;
+mod under_way;
