@@ -28,6 +28,8 @@ pub const VIOLATIONS_KEPT: usize = 100;
 pub struct Report {
     pub(super) tick: Tick,
     violations: Vec<Violation>,
+    /// The first violation of each property that has none among `violations`.
+    later: Vec<Violation>,
     checks: [u64; Property::ALL.len()],
     breaches: [u64; Property::ALL.len()],
 }
@@ -43,12 +45,20 @@ impl Report {
         self.breaches[breach.property() as usize] += 1;
         if self.violations.len() < VIOLATIONS_KEPT {
             self.violations.push(Violation { tick: self.tick, breach });
+        } else if self.breaches(breach.property()) == 1 {
+            self.later.push(Violation { tick: self.tick, breach });
         }
     }
 
     /// The violations, oldest first, at most [`VIOLATIONS_KEPT`].
     pub fn violations(&self) -> &[Violation] {
         &self.violations
+    }
+
+    /// The first violation of any property but these, even if it is not among those that are kept.
+    pub fn first_except(&self, skipped: &[Property]) -> Option<&Violation> {
+        let mut all = self.violations.iter().chain(&self.later);
+        all.find(|violation| !skipped.contains(&violation.breach.property()))
     }
 
     /// How often a property was checked.

@@ -24,6 +24,7 @@ mod trouble;
 pub use fault::{Fault, LinkFault};
 pub use finding::{Finding, Kind, Objection};
 
+use crate::check::Property;
 use crate::check::linearizability::{self, Standing, Verdict};
 use crate::hash::fingerprint;
 use crate::raft::BugSet;
@@ -60,6 +61,8 @@ pub struct Nemesis {
     versions: bool,
     /// The number of the last value in these calls. It makes each value unique.
     values: u64,
+    /// The judges whose violations do not count.
+    skipped: Vec<Property>,
 }
 
 /// The result of a seed.
@@ -114,11 +117,27 @@ impl Nemesis {
             faults.retain(|fault| *fault != Fault::Link(LinkFault::Duplicate));
         }
         let rng = root.fork(TROUBLE_STREAM);
-        let mut nemesis = Self { seed, session, rng, faults, length, pause, versions, values: 0 };
+        let mut nemesis = Self {
+            seed,
+            session,
+            rng,
+            faults,
+            length,
+            pause,
+            versions,
+            values: 0,
+            skipped: Vec::new(),
+        };
         for (client, work) in (1..).map(ClientId).zip(works) {
             nemesis.attempt(Action::Work { client: Some(client), work });
         }
         nemesis
+    }
+
+    /// The same cluster, in which the violations of these judges are no findings.
+    #[must_use]
+    pub fn skipping(self, judges: &[Property]) -> Self {
+        Self { skipped: judges.to_vec(), ..self }
     }
 
     /// The run so far.
@@ -176,7 +195,7 @@ impl Nemesis {
     }
 
     fn has_objection(&self) -> bool {
-        self.is_honest() && !self.session.report().is_clean()
+        self.is_honest() && self.session.report().first_except(&self.skipped).is_some()
     }
 
     /// The actions and their results as a scenario that ends with the same trace hash.
@@ -190,11 +209,13 @@ impl Nemesis {
         if !self.is_honest() {
             return Ok(());
         }
-        if let Some(violation) = self.session.report().violations().first() {
+        if let Some(violation) = self.session.report().first_except(&self.skipped) {
             return Err(Finding::of_judge(self.seed, violation));
         }
         // The judge that watched during the run nearly always knows the answer already.
-        if self.session.linearizability() == Standing::Linearizable {
+        if self.session.linearizability() == Standing::Linearizable
+            || self.skipped.contains(&Property::Linearizability)
+        {
             return Ok(());
         }
         match linearizability::check(self.session.world().history(), LINEARIZABILITY_STEPS) {

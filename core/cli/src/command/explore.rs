@@ -1,8 +1,10 @@
 //! `kvraft-lab explore`: random clusters with random faults, on all cores.
 
 use super::results::Results;
+use super::skip::Skip;
 use super::{FOUND, complain, say, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
+use kvraft_core::check::Property;
 use kvraft_core::nemesis::{Finding, Kind, Nemesis, Outcome};
 use kvraft_core::raft::BugSet;
 use kvraft_core::sentence::{Fact, Sentence};
@@ -36,6 +38,8 @@ pub struct Arguments {
     /// Switch on this bug in every cluster, to see how soon it is found.
     #[arg(long, value_name = "NAME", value_parser = bug)]
     bug: Option<BugSet>,
+    #[command(flatten)]
+    skip: Skip,
     /// Number of threads; by default the number of cores.
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u16).range(1..=1024))]
     jobs: Option<u16>,
@@ -117,9 +121,14 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let exploration = Exploration {
         next: AtomicU64::new(seeds.start),
         working: AtomicUsize::new(jobs),
-        results: Mutex::new(Results { of: arguments.seeds.clone(), ..Results::default() }),
+        results: Mutex::new(Results {
+            of: arguments.seeds.clone(),
+            skip: arguments.skip.clone(),
+            ..Results::default()
+        }),
         start: Instant::now(),
         bugs: arguments.bug.unwrap_or(BugSet::NONE),
+        skipped: arguments.skip.judges(),
         seeds,
         stop,
     };
@@ -152,6 +161,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 struct Exploration {
     seeds: Range<u64>,
     bugs: BugSet,
+    skipped: Vec<Property>,
     /// All seeds before this one are done or being run.
     next: AtomicU64,
     /// The number of threads that are still running.
@@ -168,7 +178,7 @@ impl Exploration {
             if seed >= self.seeds.end {
                 break;
             }
-            let outcome = explore(seed, self.bugs);
+            let outcome = explore(seed, self.bugs, &self.skipped);
             self.results.lock().expect("nobody panics with it").add(&outcome, self.bugs);
         }
         self.working.fetch_sub(1, Ordering::Relaxed);
@@ -222,15 +232,17 @@ impl Exploration {
 }
 
 /// Runs a seed. A panic becomes a finding, too.
-pub fn explore(seed: u64, bugs: BugSet) -> Outcome {
-    panic::catch_unwind(|| Nemesis::new(seed, bugs).run()).unwrap_or_else(|payload| {
-        let words = payload.downcast_ref::<String>().cloned();
-        let words = words.or_else(|| payload.downcast_ref::<&str>().map(ToString::to_string));
-        let words = words.unwrap_or_else(|| "It did not say why.".to_owned());
-        let sentence = Sentence::new("{words}", vec![("words", Fact::Said(words))]);
-        let finding = Finding { seed, kind: Kind::Panic, at: Tick(0), code: "panic", sentence };
-        Outcome { seed, hash: 0, ticks: 0, events: 0, finding: Some(finding) }
-    })
+pub fn explore(seed: u64, bugs: BugSet, skipped: &[Property]) -> Outcome {
+    panic::catch_unwind(|| Nemesis::new(seed, bugs).skipping(skipped).run()).unwrap_or_else(
+        |payload| {
+            let words = payload.downcast_ref::<String>().cloned();
+            let words = words.or_else(|| payload.downcast_ref::<&str>().map(ToString::to_string));
+            let words = words.unwrap_or_else(|| "It did not say why.".to_owned());
+            let sentence = Sentence::new("{words}", vec![("words", Fact::Said(words))]);
+            let finding = Finding { seed, kind: Kind::Panic, at: Tick(0), code: "panic", sentence };
+            Outcome { seed, hash: 0, ticks: 0, events: 0, finding: Some(finding) }
+        },
+    )
 }
 
 fn bar(seeds: &Range<u64>, limit: Option<Duration>) -> ProgressBar {

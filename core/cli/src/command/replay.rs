@@ -2,6 +2,7 @@
 
 use super::explore::bug;
 use super::run::{open, play, print_trace, save};
+use super::skip::Skip;
 use super::{FOUND, USAGE, complain, say, unreadable};
 use kvraft_core::nemesis::{Nemesis, Outcome};
 use kvraft_core::raft::BugSet;
@@ -21,6 +22,8 @@ pub struct Arguments {
     /// Switch on this bug, as `explore --bug` did. Only for a seed.
     #[arg(long, value_name = "NAME", value_parser = bug)]
     bug: Option<BugSet>,
+    #[command(flatten)]
+    skip: Skip,
     /// Write the run as a scenario. It has the same trace hash, in the page as well.
     #[arg(long, value_name = "FILE")]
     export: Option<PathBuf>,
@@ -39,6 +42,10 @@ pub fn run(arguments: &Arguments) -> ExitCode {
             complain("--bug is only for a seed; a scenario names its own bugs.");
             return ExitCode::from(USAGE);
         }
+        if !arguments.skip.judges().is_empty() {
+            complain("--skip-judge is only for a seed; a scenario says what it expects.");
+            return ExitCode::from(USAGE);
+        }
         return match open(&arguments.what) {
             Ok(scenario) => {
                 let until = scenario.until.map_or(60_000, |until| until.0);
@@ -47,7 +54,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
             Err(error) => unreadable(&error),
         };
     };
-    let mut nemesis = Nemesis::new(seed, arguments.bug.unwrap_or(BugSet::NONE));
+    let mut nemesis = Nemesis::new(seed, arguments.bug.unwrap_or(BugSet::NONE))
+        .skipping(&arguments.skip.judges());
     let outcome = nemesis.run();
     let scenario = nemesis.export();
     if arguments.trace {
@@ -59,20 +67,20 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     {
         return unreadable(&error);
     }
-    tell(&nemesis, &outcome, &scenario.to_link(), arguments.json);
+    tell(&nemesis, &outcome, &scenario.to_link(), arguments);
     if outcome.finding.is_none() { ExitCode::SUCCESS } else { ExitCode::from(FOUND) }
 }
 
-fn tell(nemesis: &Nemesis, outcome: &Outcome, link: &str, as_json: bool) {
+fn tell(nemesis: &Nemesis, outcome: &Outcome, link: &str, arguments: &Arguments) {
     let Outcome { seed, hash, ticks, events, finding } = outcome;
     let hash = format!("{hash:016x}");
-    if as_json {
+    if arguments.json {
         let finding = finding
             .as_ref()
             .map(|one| json!({ "kind": one.kind.id(), "at": one.at.0, "sentence": one.sentence.to_string() }));
         let value = json!({
             "seed": seed, "hash": hash, "ticks": ticks, "events": events, "finding": finding,
-            "link": link,
+            "link": link, "skipped": arguments.skip.ids(),
         });
         say(&value.to_string());
         return;
@@ -82,6 +90,7 @@ fn tell(nemesis: &Nemesis, outcome: &Outcome, link: &str, as_json: bool) {
     say(&format!("faults: {:?}", nemesis.faults()));
     let actions = nemesis.session().recording().len();
     say(&format!("{actions} actions, {ticks} ms, {events} events, trace hash {hash}"));
+    arguments.skip.in_words().iter().for_each(|line| say(line));
     match finding {
         Some(finding) => say(&finding.to_string()),
         None => say(&format!("seed {seed}: nothing is wrong with it")),

@@ -1,6 +1,7 @@
 //! The results of an exploration: `explore` writes them, and `merge` combines them.
 
 use super::input;
+use super::skip::{self, Skip};
 use kvraft_core::encoding::decode;
 use kvraft_core::nemesis::Outcome;
 use kvraft_core::raft::BugSet;
@@ -28,6 +29,8 @@ pub struct Results {
     pub digest: u64,
     /// The problems found.
     pub findings: Vec<Failure>,
+    /// The judges that were skipped; in combined results, for any of the seeds.
+    pub skip: Skip,
 }
 
 /// A seed with a problem.
@@ -43,13 +46,15 @@ pub struct Failure {
     pub sentence: String,
     /// The id of the bug that was switched on, if any.
     pub bug: Option<String>,
+    /// The judges that were skipped in its run.
+    pub skip: Skip,
 }
 
 impl Failure {
     /// The command that repeats the run.
     pub fn replay(&self) -> String {
         let option = self.bug.as_ref().map(|bug| format!(" --bug {bug}"));
-        format!("kvraft-lab replay {}{}", self.seed, option.unwrap_or_default())
+        format!("kvraft-lab replay {}{}{}", self.seed, option.unwrap_or_default(), self.skip.flag())
     }
 }
 
@@ -66,6 +71,7 @@ impl Results {
                 at: finding.at.0,
                 sentence: finding.sentence.to_string(),
                 bug: bugs.ids().next().map(str::to_owned),
+                skip: self.skip.clone(),
             });
         }
     }
@@ -78,6 +84,7 @@ impl Results {
         self.real_ms += other.real_ms;
         self.digest = self.digest.wrapping_add(other.digest);
         self.findings.extend(other.findings);
+        self.skip.extend(other.skip.judges());
     }
 
     /// The number of seeds that were run.
@@ -94,6 +101,7 @@ impl Results {
                 "at": one.at,
                 "sentence": one.sentence,
                 "bug": one.bug,
+                "skipped": one.skip.ids(),
                 "replay": one.replay(),
             })
         };
@@ -105,6 +113,7 @@ impl Results {
             "events": self.events,
             "realMs": self.real_ms,
             "digest": format!("{:016x}", self.digest),
+            "skipped": self.skip.ids(),
             "findings": self.findings.iter().map(failure).collect::<Vec<_>>(),
         })
     }
@@ -128,7 +137,7 @@ impl Results {
             let one = one.as_object()?;
             let (seed, at) = (number(one, "seed")?, number(one, "at")?);
             let (kind, sentence) = (text(one, "kind")?, text(one, "sentence")?);
-            Some(Failure { seed, kind, at, sentence, bug: text(one, "bug") })
+            Some(Failure { seed, kind, at, sentence, bug: text(one, "bug"), skip: skipped(one)? })
         });
         let of = object.get("of")?;
         Some(Self {
@@ -138,6 +147,7 @@ impl Results {
             events: number(object, "events")?,
             real_ms: number(object, "realMs")?,
             digest: u64::from_str_radix(&text(object, "digest")?, 16).ok()?,
+            skip: skipped(object)?,
             findings: findings.collect::<Option<_>>()?,
         })
     }
@@ -162,8 +172,17 @@ impl Results {
             self.real_ms / 1000,
             self.digest,
         );
-        failures.chain([total]).collect()
+        failures.chain(self.skip.in_words()).chain([total]).collect()
     }
+}
+
+/// The member `skipped`, which may be missing.
+fn skipped(object: &Map<String, Value>) -> Option<Skip> {
+    let mut skip = Skip::default();
+    for id in object.get("skipped").map_or(Some(&Vec::new()), Value::as_array)? {
+        skip.extend([skip::judge(id.as_str()?).ok()?]);
+    }
+    Some(skip)
 }
 
 fn pair(range: &Range<u64>) -> Value {

@@ -19,6 +19,11 @@ pub fn judge(id: &str) -> Result<Property, String> {
 }
 
 impl Skip {
+    /// Skips these judges, too.
+    pub fn extend(&mut self, judges: impl IntoIterator<Item = Property>) {
+        self.judges.extend(judges);
+    }
+
     /// The skipped judges, each once, in the order of [`Property::ALL`].
     pub fn judges(&self) -> Vec<Property> {
         Property::ALL.into_iter().filter(|judge| self.judges.contains(judge)).collect()
