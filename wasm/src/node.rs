@@ -99,7 +99,17 @@ fn failure_of(result: &JsValue) -> Failure {
 /// Whether a trace can be read, and no judge reports a violation in it.
 #[wasm_bindgen]
 pub fn keeps_promises(trace: &str) -> bool {
-    evidence::read(trace).is_ok_and(|read| {
-        read.runs.iter().all(|run| evidence::review(run, &read.entries).violations.is_empty())
-    })
+    notes_if_clean(trace).is_some()
+}
+
+/// The codes of the judges' notes on a trace; none if it cannot be read or has a violation.
+#[wasm_bindgen]
+pub fn notes_if_clean(trace: &str) -> Option<Vec<String>> {
+    let (read, mut codes) = (evidence::read(trace).ok()?, Vec::new());
+    for run in &read.runs {
+        let review = evidence::review(run, &read.entries);
+        review.violations.is_empty().then_some(())?;
+        codes.extend(review.notes.iter().map(|note| note.headline.code.to_owned()));
+    }
+    Some(codes)
 }

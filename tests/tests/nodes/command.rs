@@ -107,3 +107,36 @@ fn wrong_arguments_are_explained() {
         assert!(code == expected_code && printed.contains(expected), "{options}: {printed}");
     }
 }
+
+#[test]
+fn a_skipped_judge_does_not_stop_the_search() {
+    let (folder, node_with_bug) = (folder("skip"), [LAB, "node", "--serve", "--bug", "vote-twice"]);
+    let options = "--test ManyElections --wait 600 --json --seeds";
+    let (_, printed) = node(&folder, &format!("{options} 0..100"), &node_with_bug);
+    let runs = printed.lines().count();
+    let skip = "--skip-judge one-vote,election-safety";
+    let (code, printed) = node(&folder, &format!("{options} 0..{runs} {skip}"), &node_with_bug);
+    assert!(code == 0 && printed.contains(r#"["election-safety","one-vote"]"#), "{printed}");
+}
+
+#[cfg(unix)]
+#[test]
+fn the_notes_of_runs_that_pass_are_told_and_a_trace_shows_them() {
+    // Our node, except that it shows the commit index 0 in place of 2.
+    let script = format!(
+        r#""{LAB}" node --serve | while IFS= read -r line; do case $line in
+        *'"commit":2,'*) printf '%s\n' "${{line%%'"commit":2,'*}}"'"commit":0,'"${{line#*'"commit":2,'}}";;
+        *) printf '%s\n' "$line";; esac; done"#
+    );
+    let (folder, program) = (folder("notes"), ["sh", "-c", &script]);
+    let options = "--test BasicAgree,InitialElection --seeds 3..5 --wait 600";
+    let (code, printed) = node(&folder, options, &program);
+    assert!(
+        code == 0 && printed.contains("note in 2 runs, first in BasicAgree3B, seed 3"),
+        "{printed}"
+    );
+    assert_eq!(printed.matches("lowered its commit index").count(), 1);
+    let kept = fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept");
+    assert!(kept.lines().next().is_some_and(|run| run.contains("BasicAgree3B")));
+    assert!(node(&folder, &format!("{options} --json"), &program).1.contains("commit-went-back"));
+}

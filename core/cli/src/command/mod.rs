@@ -14,6 +14,7 @@ mod input;
 mod lab;
 mod merge;
 mod node;
+mod notes;
 mod output;
 mod replay;
 mod results;

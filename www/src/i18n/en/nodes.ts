@@ -12,6 +12,7 @@ export const nodes = {
   'node.trust': '{name} will run in this browser. Run only code that you trust.',
   'node.running': 'Running …',
   'node.progress': '{test}, seed {seed}; {passed} passed',
+  'node.noted': '{passed} passed, none failed, but the judges have notes. The views show a run for each kind.',
   'node.passed': '{passed} passed, none failed. The views show the last run.',
   'node.failed': '{passed} passed, then {test} failed with seed {seed}.',
   'node.broken': '{passed} passed, then a judge reported a violation in {test} with seed {seed}.',

@@ -12,6 +12,7 @@ export const nodes = {
   'node.trust': '{name} 将在这个浏览器里运行。请只运行你信任的代码。',
   'node.running': '正在运行……',
   'node.progress': '{test}，种子 {seed}；已通过 {passed} 次',
+  'node.noted': '通过 {passed} 次，没有失败，但裁判有提示。每种提示都有一次模拟显示在视图里。',
   'node.passed': '通过 {passed} 次，没有失败。视图显示的是最后一次模拟。',
   'node.failed': '通过 {passed} 次；{test} 在种子 {seed} 下失败。',
   'node.broken': '通过 {passed} 次；裁判在 {test}（种子 {seed}）中报告了违反。',

@@ -117,6 +117,7 @@ class NodeControls extends LitElement {
     if (outcome === undefined) return say('node.trust', { name: this.#program.name });
     if (outcome.kind === 'trouble') return '';
     if (outcome.kind === 'stopped') return say('node.stopped', { passed: this.#at?.passed ?? 0 });
+    if (outcome.kinds > 0) return say('node.noted', { passed: outcome.at.passed + 1 });
     if (outcome.isClean) return say('node.passed', { passed: outcome.at.passed + 1 });
     return say(outcome.run.failure === undefined ? 'node.broken' : 'node.failed', factsOf(outcome.at));
   }

@@ -28,16 +28,22 @@ async function work(order: Order): Promise<Outcome> {
   const nodes = await loadNodes(order.program, print).catch(String);
   if (typeof nodes !== 'function') return { kind: 'trouble', why: nodes === undefined ? 'class' : 'load', detail: nodes?.slice(0, 300) ?? '' };
   const tests = tools.tests(order.test);
+  /** For each kind of note, the trace of the first run that has it. */
+  const noted = new Map<string, string>();
   for (let passed = order.stuckAt?.passed ?? 0; ; passed++) {
     const [test = '', seed] = [tests[Math.floor(passed / order.seeds)], order.seed + (passed % order.seeds)];
     const at = { passed, test, seed, line: 0, isExact: false };
     printed = [];
     const run = tools.run(test, String(seed), order.amongOurs, watched(nodes, at, order.stuckAt));
     scope.postMessage({ kind: 'judging' });
-    const isClean = run.failure === undefined && tools.keepsPromises(run.trace);
+    const notes = run.failure === undefined ? tools.notesIfClean(run.trace) : undefined;
+    for (const code of notes ?? []) if (!noted.has(code)) noted.set(code, run.trace);
+    const isClean = notes !== undefined;
     if (!isClean || passed + 1 >= tests.length * order.seeds) {
       const shown = printed.map((text, server) => (text !== '' && server === (run.failure?.server ?? server) ? `S${server}:\n${text}` : ''));
-      return { kind: 'ended', at, run, isClean, printed: shown.join('') };
+      const kinds = isClean ? noted.size : 0;
+      const trace = kinds === 0 ? run.trace : [...new Set(noted.values())].join('');
+      return { kind: 'ended', at, run: { ...run, trace }, isClean, kinds, printed: shown.join('') };
     }
   }
 }

@@ -33,7 +33,15 @@ export interface Order extends Search {
 }
 
 export type Outcome =
-  | { readonly kind: 'ended'; readonly at: Position; readonly run: NodeRunView; readonly isClean: boolean; readonly printed: string }
+  | {
+      readonly kind: 'ended';
+      readonly at: Position;
+      readonly run: NodeRunView;
+      readonly isClean: boolean;
+      /** The number of kinds of notes in a clean search. If there are any, the trace has the first run with each. */
+      readonly kinds: number;
+      readonly printed: string;
+    }
   | { readonly kind: 'trouble'; readonly why: 'load' | 'class' | 'stuck' | 'worker'; readonly detail: string }
   | { readonly kind: 'stopped' };
 

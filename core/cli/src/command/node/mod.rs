@@ -47,7 +47,7 @@ pub struct Arguments {
     among_ours: bool,
     #[command(flatten)]
     skip: Skip,
-    /// The file for the trace of the run that failed, or else of the last run.
+    /// The file for the trace of the run that failed, or else of one with a note, or else of the last.
     #[arg(long, value_name = "FILE", default_value = "raft.jsonl")]
     out: PathBuf,
     /// The time for one line. The first line of a process may take six times as long.

@@ -1,5 +1,6 @@
 //! Judges the trace of a run, and tells the result.
 
+use crate::command::notes::Notes;
 use crate::command::review;
 use crate::command::skip::Skip;
 use kvraft_core::evidence::{self, Evidence, Review};
@@ -47,6 +48,10 @@ impl Judged {
         self.run.failure.is_none() && !self.has_violation()
     }
 
+    pub fn add_notes(&self, notes: &mut Notes) {
+        notes.add((self.test, self.seed), &self.run.trace, (&self.evidence, &self.reviews));
+    }
+
     pub fn in_words(&self, aftermath: &Aftermath) -> Vec<String> {
         let Self { test, seed, run, .. } = self;
         let mut lines = vec![String::new()];
@@ -90,6 +95,8 @@ impl Judged {
             "virtualMs": run.virtual_ms, "rpcs": run.rpcs, "lines": run.lines,
             "skipped": self.skipped,
         });
+        let mut judged = review::in_json("", &self.evidence, &self.reviews)["runs"][0].take();
+        object["notes"] = judged["notes"].take();
         if let Some(failure) = &run.failure {
             object["failure"] = json!({
                 "code": failure.code, "text": failure.to_string(), "server": failure.server,
@@ -97,8 +104,7 @@ impl Judged {
             });
         }
         if let Some(Aftermath { stderr, repeats }) = aftermath {
-            object["violations"] =
-                review::in_json("", &self.evidence, &self.reviews)["runs"][0]["violations"].take();
+            object["violations"] = judged["violations"].take();
             object["stderr"] = json!(stderr);
             object["repeats"] = json!(repeats);
         }

@@ -3,6 +3,7 @@
 use super::Arguments;
 use super::cluster::{Cluster, Launcher};
 use super::report::{Aftermath, Judged};
+use crate::command::notes::Notes;
 use crate::command::{FOUND, say, say_lines};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use kvraft_core::node::{AmongOurs, Run, Test, failure};
@@ -20,6 +21,7 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
     };
     let mut cluster = Cluster::start(launch)?;
     let (start, mut clean, mut trace) = (Instant::now(), 0_u64, String::new());
+    let mut notes = Notes::default();
     arguments.skip.in_words().into_iter().for_each(tell);
     tell(format!("{:width$}  passed  virtual s       RPCs   wall s", "test"));
     for test in &tests {
@@ -30,6 +32,7 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
             let judged = Judged::new(test.name, seed, run, &arguments.skip)?;
             if !judged.is_clean() {
                 drop(bar);
+                notes.in_words().into_iter().for_each(tell);
                 let stderr = cluster.end();
                 let aftermath =
                     Aftermath { stderr, repeats: repeats(arguments, test, &judged, launch) };
@@ -51,6 +54,7 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
             if arguments.json {
                 say(&judged.in_json(None).to_string());
             }
+            judged.add_notes(&mut notes);
             clean += 1;
             virtual_ms += judged.run.virtual_ms;
             rpcs += judged.run.rpcs;
@@ -62,9 +66,12 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
             (virtual_ms / 1000, virtual_ms / 100 % 10, begin.elapsed().as_secs_f64());
         tell(format!("{:width$} {seeds:7} {seconds:8}.{tenths} {rpcs:10} {wall:8.2}", test.name));
     }
-    keep(arguments, &trace)?;
+    notes.in_words().into_iter().for_each(tell);
+    keep(arguments, notes.kept().map_or(&trace, |(_, trace)| trace))?;
+    let kept = notes.kept().map(|(name, _)| format!("The trace of {name}, with its note,"));
+    let kept = kept.as_deref().unwrap_or("The last run's trace");
     let (wall, out) = (start.elapsed().as_secs_f64(), arguments.out.display());
-    tell(format!("{clean} passed, 0 failed, {wall:.2} s. The last run's trace is in {out}."));
+    tell(format!("{clean} passed, 0 failed, {wall:.2} s. {kept} is in {out}."));
     Ok(ExitCode::SUCCESS)
 }
 

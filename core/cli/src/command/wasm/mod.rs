@@ -5,6 +5,7 @@ mod suite;
 mod ticket;
 
 use super::explore::seeds;
+use super::notes::Notes;
 use super::skip::Skip;
 use super::wasi::{Limits, Stop};
 use super::{FOUND, USAGE, complain, printable, review, say, say_lines, unreadable};
@@ -55,7 +56,7 @@ pub struct Arguments {
     /// The maximum number of runs for shrinking.
     #[arg(long, value_name = "N", default_value_t = 100, requires = "shrink")]
     tries: u32,
-    /// Write the trace of the last run to this file.
+    /// Write the trace of the last run to this file; if all are clean, that of one with a note.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Stop a run after about this many million instructions.
@@ -64,7 +65,8 @@ pub struct Arguments {
     /// Print the names of the tests, and run none.
     #[arg(long)]
     list: bool,
-    /// Print the last run as `check --json` does, with `tried`, `replay`, `stopped`, `skipped` and `story`.
+    /// Print the last run as `check --json` does, with `tried`, `replay`, `stopped`, `skipped`, `story`,
+    /// and the `notes` of all runs.
     #[arg(long, conflicts_with = "list")]
     json: bool,
 }
@@ -146,11 +148,19 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
         output: OUTPUT_MAX,
     };
     let start = Instant::now();
-    let (mut trial, tried) = search(suite, plan, limits)?;
+    let mut notes = Notes::default();
+    let (mut trial, tried) = search(suite, plan, limits, &mut notes)?;
+    let kept = notes.kept().filter(|_| trial.is_clean() && tried > 1);
     let clean = tried - u64::from(!trial.is_clean());
     if !arguments.json {
         arguments.skip.in_words().iter().for_each(|line| say(line));
         say(&format!("clean runs: {clean} of {tried}, in {:.1} s", start.elapsed().as_secs_f64()));
+        if tried > 1 {
+            say_lines(notes.in_words());
+        }
+        if let Some(((name, _), out)) = kept.zip(arguments.out.as_ref()) {
+            say(&format!("The trace of {name}, with its note, is in {}.", out.display()));
+        }
     }
     let mut story = Vec::new();
     if arguments.shrink && trial.has_failed() {
@@ -172,6 +182,7 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
             ("replay", json!(ticket)),
             ("stopped", json!(stopped)),
             ("skipped", json!(arguments.skip.ids())),
+            ("notes", notes.in_json()),
             ("story", json!(story)),
         ] {
             value[key] = member;
@@ -184,7 +195,7 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
         say(&format!("To repeat it: kvraft-lab wasm {name} --replay {ticket}{skip}"));
     }
     if let Some(path) = &arguments.out
-        && let Err(error) = fs::write(path, &trial.trace)
+        && let Err(error) = fs::write(path, kept.map_or(&*trial.trace, |(_, trace)| trace))
     {
         return Ok(unreadable(&format!("{}: {error}", path.display())));
     }
@@ -193,7 +204,12 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
 
 /// The first run that is not clean, or else the last; and the number of runs up to it. Neither
 /// depends on the number of processors.
-fn search(suite: &Suite, plan: &Plan, limits: Limits) -> Result<(Trial, u64), String> {
+fn search(
+    suite: &Suite,
+    plan: &Plan,
+    limits: Limits,
+    notes: &mut Notes,
+) -> Result<(Trial, u64), String> {
     /// Each thread may use all the memory that a module is allowed.
     const THREADS_MAX: usize = 4;
     let threads = thread::available_parallelism().map_or(1, usize::from).min(THREADS_MAX);
@@ -219,6 +235,8 @@ fn search(suite: &Suite, plan: &Plan, limits: Limits) -> Result<(Trial, u64), St
         for trial in batch {
             let trial = trial?;
             tried += 1;
+            let Trial { ticket, trace, evidence, reviews, .. } = &trial;
+            notes.add((&ticket.test, ticket.seed), trace, (evidence, reviews));
             if !trial.is_clean() {
                 return Ok((trial, tried));
             }
