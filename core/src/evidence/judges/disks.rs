@@ -5,25 +5,14 @@
 
 use super::case::{Case, Exchange};
 use super::docket::{self, Docket, say};
-use super::restarts::Restarts;
+use super::restarts::{Promises, Restarts};
 use super::servers::{Server, Servers, Step};
 use super::{causes, words};
 use crate::check::{Breach, Property};
-use crate::evidence::entries::EntryNumber;
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Rpc, What};
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
-
-/// What a server has promised to keep. Each promise has the record of its response.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Promises {
-    pub(super) term: Option<(i64, usize)>,
-    /// The term and the candidate, as long as the server shows that vote.
-    pub(super) vote: Option<(i64, NodeId, usize)>,
-    /// The last index that was acknowledged and is still in the log, with its entry.
-    pub(super) entry: Option<(i64, usize, Option<EntryNumber>)>,
-}
 
 /// A server's disk and its promises.
 #[derive(Default)]

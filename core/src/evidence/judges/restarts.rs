@@ -6,7 +6,6 @@
 
 use super::case::{Case, name_or};
 use super::copies::Copies;
-use super::disks::Promises;
 use super::docket::{Docket, say};
 use super::logs::log_end;
 use super::servers::{Servers, Step, Variables};
@@ -22,6 +21,16 @@ use crate::types::NodeId;
 
 /// A server may show its initial values before it reads its disk; for this long, in ms.
 const READING: u64 = 100;
+
+/// What a server has promised to keep. Each promise has the record of its response.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Promises {
+    pub(super) term: Option<(i64, usize)>,
+    /// The term and the candidate, as long as the server shows that vote.
+    pub(super) vote: Option<(i64, NodeId, usize)>,
+    /// The last index that was acknowledged and is still in the log, with its entry.
+    pub(super) entry: Option<(i64, usize, Option<EntryNumber>)>,
+}
 
 /// What a server has shown in a life.
 #[derive(Clone, Copy, Default)]
