@@ -201,7 +201,7 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'link-damaged': [link('AQAA'), link('')],
   'not-a-run': [brought('hello')],
   'file-empty': [brought(' ')],
-  'file-encoding': [brought(Uint8Array.of(0x7b, 0x22, 0xb5, 0xda, 0xd2, 0xbb)), brought(Uint8Array.of(0x89, 0x50, 0x0d, 0x0a, 0x1a))],
+  'file-encoding': [brought(Uint8Array.of(0x7b, 0x22, 0xb5, 0xda, 0xd2, 0xbb)), brought(Uint8Array.of(0x89, 0x50, 0x0d, 0x0a, 0x1a)), brought('PK\x03\x04'), brought('%PDF-1.7')],
   'file-trace': [brought('{"tag":"trace","event":{}}')],
   'many-links': [brought('#r=AQAAAAAAAA #r=AQBBBBBBBB')],
   'file-history': [(): LabError => mistake('file-history', 'This is no scenario. Drop it on the page of KVRaft Lab to see it.')],

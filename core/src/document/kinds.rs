@@ -1,6 +1,6 @@
 //! The kinds of documents, and the errors for texts that are none.
 
-use crate::encoding::NotUnicode;
+use crate::encoding::{Binary, NotUnicode};
 use crate::scenario::LinkError;
 use crate::sentence::{self, Fact, Facts, Sentence};
 use std::fmt;
@@ -48,6 +48,8 @@ pub enum Unknown {
     Link(LinkError),
     /// It contains this number of links, which do not all have the same run.
     Links(usize),
+    /// It is an archive, a picture or the like.
+    Binary(Binary),
 }
 
 impl Unknown {
@@ -55,7 +57,7 @@ impl Unknown {
     pub fn code(&self) -> &'static str {
         match self {
             Self::Empty => "file-empty",
-            Self::Encoding(_) => "file-encoding",
+            Self::Encoding(_) | Self::Binary(_) => "file-encoding",
             Self::Begins(_) => "not-a-run",
             Self::Trace => "file-trace",
             Self::Links(_) => "many-links",
@@ -67,9 +69,12 @@ impl Unknown {
     pub fn into_sentence(self) -> Sentence {
         match self {
             Self::Link(error) => error.into_sentence(),
-            Self::Empty | Self::Encoding(_) | Self::Begins(_) | Self::Trace | Self::Links(_) => {
-                Sentence::new(self.template(), self.facts())
-            }
+            Self::Empty
+            | Self::Encoding(_)
+            | Self::Begins(_)
+            | Self::Trace
+            | Self::Links(_)
+            | Self::Binary(_) => Sentence::new(self.template(), self.facts()),
         }
     }
 
@@ -80,12 +85,13 @@ impl Unknown {
                 "The file is not UTF-8; save it as UTF-8. It seems to be {found}."
             }
             Self::Encoding(_) => "The file is not UTF-8; save it as UTF-8.",
+            Self::Binary(binary) => binary.refusal().0,
             Self::Trace => {
                 "This trace was exported for other tools. Open the run by its link or its scenario file."
             }
             Self::Links(_) => "The text has {count} links with different runs; open one at a time.",
             Self::Begins(_) | Self::Link(_) => {
-                "This is neither a scenario file nor a link. A scenario file begins with a brace; this one begins with `{found}`."
+                "This is neither a scenario file nor a link, and no trace, log or history. A scenario file begins with a brace; this one begins with `{found}`."
             }
         }
     }
@@ -97,6 +103,10 @@ impl Unknown {
             Self::Encoding(NotUnicode { perhaps, .. }) => {
                 perhaps.name().map(|name| ("found", Fact::name(&name))).into_iter().collect()
             }
+            Self::Binary(binary) => {
+                let (_, fact, name) = binary.refusal();
+                vec![(fact, Fact::name(&name))]
+            }
             Self::Empty | Self::Trace | Self::Link(_) => Facts::new(),
         }
     }
@@ -106,9 +116,12 @@ impl fmt::Display for Unknown {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Link(error) => error.fmt(f),
-            Self::Empty | Self::Encoding(_) | Self::Begins(_) | Self::Trace | Self::Links(_) => {
-                sentence::fill(self.template(), &self.facts(), f)
-            }
+            Self::Empty
+            | Self::Encoding(_)
+            | Self::Begins(_)
+            | Self::Trace
+            | Self::Links(_)
+            | Self::Binary(_) => sentence::fill(self.template(), &self.facts(), f),
         }
     }
 }

@@ -3,11 +3,11 @@
 //!
 //! | document | condition |
 //! | --- | --- |
-//! | [`Document::Scenario`] | it begins with a brace: a scenario, a recording |
+//! | [`Document::Scenario`] | it begins with a brace, and is none of the others: a scenario, a recording |
 //! | [`Document::Link`] | it contains `#r=`, in an address, a tag, Markdown or a mail; or it is the part after `#r=` |
 //! | [`Document::Address`] | it names a scenario of the page: an address with `scenario=`, a tag |
 //! | [`Document::History`] | [`history`] can read it |
-//! | [`Document::Evidence`] | it has lines of a trace, or of the log of a Raft |
+//! | [`Document::Evidence`] | it has lines of a trace, of `go test`, or of the log of a Raft |
 //!
 //! A code fence around the text, white space in a link, and signs after a link that cannot be part
 //! of it are ignored.
@@ -19,14 +19,24 @@ mod link;
 pub use kinds::{Document, Unknown};
 pub use link::{FoundLink, links};
 
-use crate::encoding;
+use crate::encoding::{self, Binary, Decoder};
 use crate::evidence;
 use crate::history;
 use serde_json::{Deserializer, Value};
 
 /// Recognises the content of a file.
 pub fn open(bytes: &[u8]) -> Result<Document, Unknown> {
-    recognize(&encoding::decode(bytes).map_err(Unknown::Encoding)?)
+    if let Some(binary) = Binary::of(bytes) {
+        return Err(Unknown::Binary(binary));
+    }
+    encoding::decode(bytes).map_or_else(
+        // Programs print any bytes into their logs.
+        |error| match recognize(&Decoder::lenient().decode(bytes).unwrap_or_default()) {
+            Ok(Document::Evidence) => Ok(Document::Evidence),
+            Ok(_) | Err(_) => Err(Unknown::Encoding(error)),
+        },
+        |text| recognize(&text),
+    )
 }
 
 /// Recognises a text.
@@ -34,20 +44,37 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
     let text = bare(text);
     match text.chars().next() {
         None => Err(Unknown::Empty),
-        Some('{') if text.starts_with("{Node ") => Ok(Document::Evidence),
         Some('{') => object(text),
-        Some('[') if object(text[1..].trim_start()) == Ok(Document::Evidence) => {
-            Ok(Document::Evidence)
+        Some('[') if text[1..].trim_start().starts_with('{') => {
+            match object(text[1..].trim_start()) {
+                Ok(kind @ (Document::Evidence | Document::History)) => Ok(kind),
+                Ok(_) | Err(_) => lines(text),
+            }
         }
-        Some('[' | '(') if is_history(text) => Ok(Document::History),
+        Some('(') if text[1..].trim_start().starts_with("{:") => Ok(Document::History),
+        Some('<') if history::is_page(text) => Ok(Document::History),
         Some(_) if evidence::is_trace(text) => Ok(Document::Evidence),
-        Some(_) => match link::find(text) {
-            Some(found) => found,
-            None if is_history(text) => Ok(Document::History),
-            None if text.starts_with("(?<tick>") => Err(Unknown::Trace),
-            None if evidence::is_log(text) => Ok(Document::Evidence),
-            None => Err(Unknown::Begins(beginning(text))),
-        },
+        Some(_) => lines(text),
+    }
+}
+
+/// Recognises a text whose beginning does not tell what it is.
+fn lines(text: &str) -> Result<Document, Unknown> {
+    let link = link::find(text);
+    if let Some(Ok(link @ Document::Link { .. })) = link {
+        return Ok(link);
+    }
+    // A test may print a history, which must not hide that the test has failed.
+    let is_history = has_operations(text);
+    if (!is_history || text.contains("FAIL")) && evidence::is_test_output(text) {
+        return Ok(Document::Evidence);
+    }
+    match link {
+        Some(found) => found,
+        None if is_history => Ok(Document::History),
+        None if text.starts_with("(?<tick>") => Err(Unknown::Trace),
+        None if evidence::is_log(text) => Ok(Document::Evidence),
+        None => Err(Unknown::Begins(beginning(text))),
     }
 }
 
@@ -66,34 +93,44 @@ fn object(text: &str) -> Result<Document, Unknown> {
     if text.starts_with("{:") {
         return Ok(Document::History);
     }
-    let first = Deserializer::from_str(text).into_iter::<Value>().next();
-    let has = |name: &str| matches!(&first, Some(Ok(value)) if value.get(name).is_some());
-    if has("e") {
+    let line = text.lines().next().unwrap_or_default();
+    let mut values = Deserializer::from_str(text).into_iter::<Value>();
+    let first = values.next().and_then(Result::ok);
+    let rest = text[values.byte_offset()..].trim_start();
+    let has = |name: &str| match &first {
+        Some(value) => value.get(name).is_some(),
+        None => line.contains(&format!("\"{name}\":")),
+    };
+    let is_log = match &first {
+        Some(_) => has("Action") || has("msg") || rest.starts_with('{') || evidence::is_log(rest),
+        None => evidence::is_test_output(text) || line.len() > 1 && evidence::is_log(text),
+    };
+    if has("e") || text.starts_with("{Node ") {
         Ok(Document::Evidence)
     } else if has("op") && has("client") || has("type") && has("process") {
         Ok(Document::History)
     } else if has("tag") && has("event") {
         Err(Unknown::Trace)
-    } else {
+    } else if has("format") || !is_log && !has("client") {
         Ok(Document::Scenario(text.to_owned()))
+    } else if has("client") && !has("msg") {
+        // A line of a history with a mistake, which its reader names.
+        Ok(Document::History)
+    } else {
+        Ok(Document::Evidence)
     }
 }
 
-/// Whether a history begins with this text. On a console, other lines may come before it.
-fn is_history(text: &str) -> bool {
-    const LINES: usize = 1000;
-    if let Some(inner) = text.strip_prefix(['[', '(']) {
-        let inner = inner.trim_start();
-        return inner.starts_with("{:") || matches!(object(inner), Ok(Document::History));
-    }
-    if text.starts_with('<') {
-        return history::is_page(text);
-    }
-    text.starts_with("#jepsen")
-        || text
-            .lines()
-            .take(LINES)
-            .any(|line| history::Format::of(line) == Some(history::Format::Jepsen))
+/// Whether a line begins an operation of a history. Comments and the lines of a console may come
+/// before it.
+fn has_operations(text: &str) -> bool {
+    let is_call = |line: &str| {
+        line.starts_with("{:")
+            || line.starts_with("{\"") && line.contains("\"client\"") && line.contains("\"op\"")
+            || line.contains(":invoke")
+                && history::Format::of(line) == Some(history::Format::Jepsen)
+    };
+    text.starts_with("#jepsen") || text.lines().any(is_call)
 }
 
 /// The first word, for the error message.

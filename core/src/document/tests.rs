@@ -106,7 +106,7 @@ fn what_nobody_knows_is_told_with_what_it_seems_to_be() {
     assert_eq!(refusal(" \n"), "The file is empty.");
     let begins = |found: &str| {
         format!(
-            "This is neither a scenario file nor a link. A scenario file begins with a brace; this one begins with `{found}`."
+            "This is neither a scenario file nor a link, and no trace, log or history. A scenario file begins with a brace; this one begins with `{found}`."
         )
     };
     assert_eq!(refusal(&format!("// my first\n{SCENARIO}")), begins("//"));

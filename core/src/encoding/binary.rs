@@ -45,26 +45,23 @@ impl Binary {
         MARKS.iter().find(|(_, at, mark)| has(*at, mark)).map(|(kind, ..)| *kind)
     }
 
-    /// The name of the format.
-    pub fn name(self) -> &'static str {
-        let (Self::Archive(name) | Self::Other(name)) = self;
-        name
-    }
-
-    /// The sentence that refuses an archive.
-    pub(crate) const ARCHIVE: &str = "The file is packed with {found}; unpack it first.";
-    /// The sentence that refuses any other kind.
-    pub(crate) const OTHER: &str = "The file is in the format {found}; expected a text.";
-
-    /// The sentence that refuses this kind, with `{found}` for its name.
-    pub(crate) fn template(self) -> &'static str {
-        if matches!(self, Self::Archive(_)) { Self::ARCHIVE } else { Self::OTHER }
+    /// The sentence that refuses a file of this kind, and the name and the value of its fact.
+    pub(crate) fn refusal(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Self::Archive(name) => {
+                ("The file is packed with {archive}; unpack it first.", "archive", name)
+            }
+            Self::Other(name) => {
+                ("The file is in the format {format}; expected a text.", "format", name)
+            }
+        }
     }
 }
 
 impl fmt::Display for Binary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.template().replace("{found}", self.name()))
+        let (template, fact, name) = self.refusal();
+        f.write_str(&template.replace(&format!("{{{fact}}}"), name))
     }
 }
 

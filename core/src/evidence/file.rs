@@ -27,10 +27,11 @@ pub struct Reading {
     pub style: &'static str,
     /// The number of lines that are not empty.
     pub lines: u32,
-    /// The number of those that have a known server or belong to the tester. At most `lines`.
+    /// The number of those that gave a fact: an event of a trace, a line of the tester, or a line of
+    /// a text that the judges rely on. At most `lines`.
     pub understood: u32,
     /// The number of lines of a text that name a term.
     pub with_term: u32,
-    /// The first line that was not understood.
+    /// The first line that gave neither a fact nor a guess.
     pub first_unread: Option<u32>,
 }

@@ -1,5 +1,7 @@
 //! The text of a file, kept so that each fact can be shown with its line.
 
+use super::usage::Use;
+
 /// The maximum number of bytes of a line that are kept for display. A longer one ends with `…`.
 pub const LINE_KEPT: usize = 2000;
 
@@ -9,6 +11,8 @@ pub struct Lines {
     text: String,
     /// For each line, the offset of its end in `text`.
     ends: Vec<usize>,
+    /// For each line of a text log, what it is used for. Empty for a trace.
+    uses: Vec<Use>,
 }
 
 impl Lines {
@@ -30,6 +34,20 @@ impl Lines {
     pub fn get(&self, number: u32) -> &str {
         let end_of = |back| self.ends.get((number as usize).checked_sub(back)?).copied();
         end_of(1).map_or("", |end| &self.text[end_of(2).unwrap_or(0)..end])
+    }
+
+    /// What the line with this number is used for; none if it is not a line of a text log.
+    pub fn use_of(&self, number: u32) -> Option<Use> {
+        self.uses.get((number as usize).checked_sub(1)?).copied()
+    }
+
+    /// The number of lines of a text log that gave only a guess.
+    pub fn guessed(&self) -> u32 {
+        self.uses.iter().map(|used| u32::from(matches!(used, Use::Guess(_)))).sum()
+    }
+
+    pub(super) fn set_uses(&mut self, uses: Vec<Use>) {
+        self.uses = uses;
     }
 
     /// All lines, with their numbers.

@@ -17,6 +17,8 @@ macro_rules! words {
     };
 }
 
+mod apply_error;
+
 mod asides;
 
 mod entries;
@@ -45,6 +47,8 @@ mod text;
 
 mod trace;
 
+mod usage;
+
 mod scenario;
 
 pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
@@ -58,6 +62,8 @@ pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
 pub use run::{Clock, Names, TestResult, TestRun};
 pub use text::is_log;
+pub(crate) use text::is_test_output;
 pub use trace::is_trace;
+pub use usage::{Doubt, Use};
 
 pub use scenario::same_on_correct_raft;

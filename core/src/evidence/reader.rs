@@ -3,8 +3,9 @@
 use super::error::{self, ReadError};
 use super::file::Evidence;
 use super::lines::Lines;
+use super::text::{self, Cluster, Unwrapper};
 use super::trace::Trace;
-use crate::encoding::{Decoder, NotUnicode};
+use crate::encoding::{Binary, Decoder, NotUnicode};
 
 /// The maximum length of a line in bytes.
 const LINE_MAX: usize = 16 << 20;
@@ -26,26 +27,59 @@ impl Default for Limits {
 }
 
 /// Reads a trace or a log. After an error, it must not be used further.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Reader {
     limits: Limits,
     bytes: u64,
+    /// The first bytes, as many as are enough to recognise a file that is no text.
+    first: Vec<u8>,
     decoder: Decoder,
     /// The beginning of a line whose end has not arrived yet.
     partial: String,
+    unwrapper: Unwrapper,
     lines: Lines,
     trace: Trace,
+    /// The first error in a line that looks like one of a trace, while the file may still be a log.
+    suspended: Option<ReadError>,
+    cluster: Cluster,
+}
+
+impl Default for Reader {
+    fn default() -> Self {
+        Self::new(Limits::default())
+    }
 }
 
 impl Reader {
     /// An empty reader.
     pub fn new(limits: Limits) -> Self {
-        Self { limits, ..Self::default() }
+        Self {
+            limits,
+            bytes: 0,
+            first: Vec::new(),
+            decoder: Decoder::lenient(),
+            partial: String::new(),
+            unwrapper: Unwrapper::default(),
+            lines: Lines::default(),
+            trace: Trace::default(),
+            suspended: None,
+            cluster: Cluster::Unknown,
+        }
+    }
+
+    /// Tells the reader that the lines of each test in a text log, or all if it has no tests, come
+    /// from one cluster. Otherwise only the titles of the course's Raft tests say so.
+    pub fn expect_one_cluster(&mut self) {
+        self.cluster = Cluster::One;
     }
 
     /// Reads the next bytes of the file, divided anywhere.
     pub fn bytes(&mut self, bytes: &[u8]) -> Result<(), ReadError> {
         self.bytes += bytes.len() as u64;
+        self.first.extend(bytes.iter().take(Binary::ENOUGH - self.first.len()));
+        if let Some(binary) = Binary::of(&self.first) {
+            return Err(not_text(binary));
+        }
         if self.bytes > self.limits.bytes {
             return Err(self.too_long());
         }
@@ -77,10 +111,18 @@ impl Reader {
             if self.lines.count() >= self.limits.lines {
                 return Err(self.too_long());
             }
-            self.lines.push(line);
-            self.trace.line(self.lines.count(), line)?;
+            let unwrapped = self.unwrapper.line(line);
+            self.keep(unwrapped.as_deref().unwrap_or(line))?;
         }
         Ok(())
+    }
+
+    fn keep(&mut self, line: &str) -> Result<(), ReadError> {
+        self.lines.push(line);
+        if let Err(error) = self.trace.line(self.lines.count(), line) {
+            self.suspended.get_or_insert(error);
+        }
+        self.suspended.take_if(|_| self.trace.is_evident()).map_or(Ok(()), Err)
     }
 
     fn too_long(&self) -> ReadError {
@@ -90,22 +132,51 @@ impl Reader {
 
     /// The runs, at the end of the file.
     pub fn end(mut self) -> Result<Evidence, ReadError> {
+        let stray = self.decoder.stray();
+        let last = std::mem::take(&mut self.decoder).finish().map_err(in_encoding)?;
         // A killed test may leave half of a character.
-        let last = std::mem::take(&mut self.decoder).finish().unwrap_or_default();
-        self.text(&last)?;
+        self.text(last.trim_end_matches(char::REPLACEMENT_CHARACTER))?;
         if !self.partial.is_empty() {
             self.text("\n")?;
         }
-        if self.lines.iter().all(|(_, line)| line.trim().is_empty()) {
+        let unfinished = self.unwrapper.rest();
+        if !unfinished.is_empty() {
+            self.keep(&unfinished)?;
+        }
+        let Self { lines, trace, suspended, cluster, .. } = self;
+        if lines.iter().all(|(_, line)| line.trim().is_empty()) {
             return Err(ReadError::new(error::EMPTY).in_line(1));
         }
-        let evidence = self.trace.end()?.unwrap_or_else(|| {
-            let mut log = Evidence::default();
-            (log.runs, log.reading) = super::text::read(&self.lines, &mut log.entries);
-            log
-        });
-        Ok(Evidence { lines: self.lines, ..evidence })
+        let is_evident = trace.is_evident();
+        let traced = suspended.map_or_else(|| trace.end(), Err);
+        if is_evident || !matches!(traced, Ok(None)) && !is_log(&lines) {
+            let mut evidence = traced?.unwrap_or_default();
+            if evidence.reading.first_unread.is_some() {
+                text::add_results(&lines, &mut evidence.runs);
+            }
+            return Ok(Evidence { lines, ..evidence });
+        }
+        let log = text::read(lines, cluster);
+        match stray.filter(|_| log.reading.understood == 0 && !is_log(&log.lines)) {
+            Some(stray) => Err(in_encoding(stray)),
+            None => Ok(log),
+        }
     }
+}
+
+/// Whether the lines that are not those of a trace look like a log.
+fn is_log(lines: &Lines) -> bool {
+    let others = || lines.iter().map(|(_, line)| line).filter(|line| !super::is_trace(line));
+    let first: Vec<&str> = others().take(1000).collect();
+    text::is_log(&first.join("\n")) || others().any(text::is_test_output)
+}
+
+fn not_text(binary: Binary) -> ReadError {
+    let error = match binary {
+        Binary::Archive(name) => ReadError::new(error::ARCHIVE).with("archive", &name),
+        Binary::Other(name) => ReadError::new(error::BINARY).with("format", &name),
+    };
+    error.in_line(1)
 }
 
 fn in_encoding(found: NotUnicode) -> ReadError {

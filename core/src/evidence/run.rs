@@ -37,6 +37,17 @@ impl TestRun {
         is_there.then_some(NodeId(number))
     }
 
+    /// Whether its test has failed, or it cannot go on.
+    pub fn has_failed(&self) -> bool {
+        self.result.as_ref().is_some_and(|result| !result.is_passed) || self.is_stalled()
+    }
+
+    /// Whether it is a test of which the file does not say that it has passed or failed. A run
+    /// without a name, such as that of real servers, is no test.
+    pub fn lacks_result(&self) -> bool {
+        !self.name.is_empty() && self.result.is_none() && !self.is_stalled()
+    }
+
     /// Whether it has ended in a deadlock, an endless loop or a panic.
     pub fn is_stalled(&self) -> bool {
         self.records.iter().any(|record| matches!(record.what, What::Stalled(_)))

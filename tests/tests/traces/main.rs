@@ -2,6 +2,7 @@
 
 mod command;
 mod findings;
+mod logs;
 mod reading;
 mod tracer;
 mod verdicts;

@@ -1,37 +1,37 @@
 //! `kvraft-lab check`: checks whether client histories are linearizable, whether a traced Raft
 //! keeps its promises, or whether recordings solve a challenge.
 
-use super::{complain, history, input, review, say_lines};
+use super::content::{self, Content, Failure};
+use super::explain::{self, Explained};
+use super::skip::Skip;
+use super::{complain, history, review, say_lines};
 use kvraft_core::check::linearizability::{Judgement, MissingKey};
-use kvraft_core::document::{self, Document};
-use kvraft_core::encoding::Decoder;
-use kvraft_core::evidence::{self, Evidence, ReadError};
-use kvraft_core::history::{Limits, LineError, Parsed, Reader, Wrong};
-use serde_json::json;
-use std::io::{self, Read};
+use kvraft_core::evidence;
+use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 /// Check client histories, or a trace or log of your own Raft.
 ///
-/// A trace (`raft.jsonl`) or the output of `go test`: prints each test, and the first promise of
-/// Raft that it breaks. Exits with 1 if a promise is broken or a test has failed, else 2 if no
-/// promise could be checked, else 0.
+/// A trace (`raft.jsonl`), the output of `go test` or a log of servers: prints each test, and the
+/// first promise of Raft that it breaks. Exits with 1 if a promise is broken or a test has failed;
+/// else with 2 if a test has no result or no promise could be checked; else with 0.
 ///
 /// A history: is there an order of the operations, each at one moment between its call and its
 /// return, that explains every answer?
 ///
-/// Reads JSON Lines (see the documentation of `kvraft_core::history`), histories of Jepsen,
-/// Maelstrom and Elle (`history.edn`, `history.txt`, JSON, the console's log), and the page or log
-/// of Porcupine. Exits with 0 if all are linearizable, 1 if one is not, else 2 if one could not be
-/// decided within the budget; 64 for wrong arguments, 65 for a file that cannot be read.
+/// Reads JSON Lines such as
+/// {"client":1,"call":0,"return":9,"op":"put","key":"x","value":"a","answer":"ok"}, histories of
+/// Jepsen, Maelstrom and Elle (`history.edn`, `history.txt`, JSON, the console's log), and the page
+/// or log of Porcupine. Exits with 0 if all are linearizable, 1 if one is not, else 2 if one could
+/// not be decided within the budget; 64 for wrong arguments, 65 for a file that cannot be read.
 ///
 /// With `--challenge`, the files are recordings (scenario files or links) that the page shares.
 /// Exits with 0 if all solve the challenge, else 2 if one breaks its rules, 1 if one does not reach
 /// the goals.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The histories, traces or logs; `-` is standard input.
+    /// The histories, traces or logs, also packed with gzip; `-` is standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Check recordings against a challenge of the page, or against a challenge file.
@@ -48,6 +48,15 @@ pub struct Arguments {
     /// `no-key`.
     #[arg(long, value_name = "HOW", value_enum, default_value_t = Missing::AsShown)]
     missing_key: Missing,
+    /// Also print what was made of each line.
+    #[arg(long, conflicts_with = "challenge")]
+    explain: bool,
+    /// The lines of each test in a log, or all if it has no tests, come from one cluster. Without
+    /// this, only the titles of the course's Raft tests say so.
+    #[arg(long, conflicts_with = "challenge")]
+    one_cluster: bool,
+    #[command(flatten)]
+    skip: Skip,
 }
 
 /// The reply to a Get of a missing key.
@@ -74,9 +83,6 @@ const RAN_OUT: u8 = 2;
 /// The exit code for a file that cannot be read or parsed (`EX_DATAERR`).
 const UNREADABLE: u8 = 65;
 
-/// The number of bytes that are read at a time.
-const PIECE: u64 = 1 << 18;
-
 /// Checks every file.
 pub fn run(arguments: &Arguments) -> ExitCode {
     if let Some(challenge) = &arguments.challenge {
@@ -98,61 +104,43 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     ExitCode::from(order.into_iter().find(|code| codes.contains(code)).unwrap_or(YES))
 }
 
-/// What a file contains.
-enum Content {
-    History(Parsed),
-    Evidence(Evidence),
-}
-
-/// Why a file cannot be checked.
-enum Failure {
-    File(io::Error),
-    Line { line: u64, words: String, is_too_long: bool },
-}
-
-impl From<LineError> for Failure {
-    fn from(LineError { line, kind }: LineError) -> Self {
-        Self::Line { line, words: kind.to_string(), is_too_long: kind == Wrong::TooLong }
-    }
-}
-
-impl From<ReadError> for Failure {
-    fn from(error: ReadError) -> Self {
-        let words = error.sentence().to_string();
-        Self::Line { line: error.line.into(), words, is_too_long: error.is_too_long() }
-    }
-}
-
 /// The exit code and the output for one file.
 fn judge(file: &Path, arguments: &Arguments) -> (u8, Vec<String>) {
     let name = file.display().to_string();
-    let named = |mut lines: Vec<String>| {
-        lines[0].insert_str(0, &format!("{name}: "));
-        lines
-    };
-    match read(file) {
+    let mut reader = evidence::Reader::default();
+    if arguments.one_cluster {
+        reader.expect_one_cluster();
+    }
+    match content::read(file, reader) {
         Ok(Content::Evidence(evidence)) => {
-            let reviews = review::reviews(&evidence);
-            let text = if arguments.json {
-                vec![review::in_json(&name, &evidence, &reviews).to_string()]
+            let mut reviews = review::reviews(&evidence);
+            arguments.skip.apply(&mut reviews);
+            let explained = arguments.explain.then(|| explain::lines(&evidence));
+            let lines = if arguments.json {
+                let mut object = review::in_json(&name, &evidence, &reviews);
+                object["skipped"] = arguments.skip.ids().into();
+                as_json(object, explained)
             } else {
-                named(review::in_words(&evidence, &reviews))
+                let mut lines = review::in_words(&evidence, &reviews);
+                lines.extend(arguments.skip.in_words());
+                as_words(&name, lines, explained)
             };
-            (review::exit_code(&evidence, &reviews), text)
+            (review::exit_code(&evidence, &reviews), lines)
         }
-        Ok(Content::History(history)) => {
-            let judged = history::judge(&history, arguments.budget, arguments.missing_key.into());
+        Ok(Content::History(parsed)) => {
+            let judged = history::judge(&parsed, arguments.budget, arguments.missing_key.into());
             let code = match &judged.judgement {
                 Judgement::Linearizable(_) => YES,
                 Judgement::Illegal(_) => NO,
                 Judgement::Unknown { .. } => RAN_OUT,
             };
-            let text = if arguments.json {
-                vec![history::in_json(&name, &history, &judged).to_string()]
+            let explained = arguments.explain.then(|| explain::calls(&parsed.history));
+            let lines = if arguments.json {
+                as_json(history::in_json(&name, &parsed, &judged), explained)
             } else {
-                named(history::in_words(&history, &judged))
+                as_words(&name, history::in_words(&parsed, &judged), explained)
             };
-            (code, text)
+            (code, lines)
         }
         Err(Failure::Line { line, words, is_too_long: true }) => {
             let words = format!("gave up at line {line}: {words}");
@@ -163,7 +151,7 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, Vec<String>) {
         }
         Err(failure) => {
             let (line, words) = match failure {
-                Failure::File(error) => (None, error.to_string()),
+                Failure::File(words) => (None, words),
                 Failure::Line { line, words, .. } => (Some(line), words),
             };
             if arguments.json {
@@ -176,27 +164,22 @@ fn judge(file: &Path, arguments: &Arguments) -> (u8, Vec<String>) {
     }
 }
 
-/// Reads a file in pieces, because it may be long. Its beginning tells what it is.
-fn read(file: &Path) -> Result<Content, Failure> {
-    let mut input = input::open(file).map_err(Failure::File)?;
-    let mut next = || {
-        let mut piece = Vec::new();
-        input.by_ref().take(PIECE).read_to_end(&mut piece).map(|_| piece).map_err(Failure::File)
-    };
-    let mut piece = next()?;
-    let beginning = Decoder::default().decode(&piece).unwrap_or_default();
-    if document::recognize(&beginning) == Ok(Document::Evidence) {
-        let mut reader = evidence::Reader::default();
-        while !piece.is_empty() {
-            reader.bytes(&piece)?;
-            piece = next()?;
-        }
-        return Ok(Content::Evidence(reader.end()?));
+/// The verdict comes last, where it stays in sight after the lines of a long file.
+fn as_words<'a>(
+    name: &str,
+    mut verdict: Vec<String>,
+    explained: Option<impl Iterator<Item = Explained<'a>>>,
+) -> Vec<String> {
+    verdict[0].insert_str(0, &format!("{name}: "));
+    explained.into_iter().flatten().map(|line| line.in_words()).chain(verdict).collect()
+}
+
+fn as_json<'a>(
+    mut verdict: Value,
+    explained: Option<impl Iterator<Item = Explained<'a>>>,
+) -> Vec<String> {
+    if let Some(lines) = explained {
+        verdict["explained"] = lines.map(|line| line.in_json()).collect();
     }
-    let mut reader = Reader::new(Limits::default());
-    while !piece.is_empty() {
-        reader.bytes(&piece)?;
-        piece = next()?;
-    }
-    Ok(Content::History(reader.parsed()?))
+    vec![verdict.to_string()]
 }

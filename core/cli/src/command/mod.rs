@@ -5,8 +5,10 @@
 
 mod attempt;
 mod check;
+mod content;
 mod digest;
 mod exhaust;
+mod explain;
 mod explore;
 mod gallery;
 mod history;

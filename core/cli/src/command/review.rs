@@ -1,67 +1,106 @@
 //! Prints what the judges say of a trace or a log of somebody's own Raft.
 
 use super::FOUND;
-use kvraft_core::evidence::{Clock, Evidence, Finding, Review, Standing, TestRun, review};
+use kvraft_core::evidence::{Clock, Evidence, Finding, Review, Standing, TestRun};
 use serde_json::{Value, json};
 
-/// The exit code if no promise could be checked.
+/// The exit code if there are no grounds to call a file clean.
 const UNTOLD: u8 = 2;
 
 /// The number of characters of a line that are printed.
 const WIDTH: usize = 200;
+/// The number of lines of a complaint that are printed; `--json` has all.
+const COMPLAINT_LINES: usize = 60;
 
 /// Judges each run of a file.
 pub fn reviews(evidence: &Evidence) -> Vec<Review> {
-    evidence.runs.iter().map(|run| review(run, &evidence.entries)).collect()
-}
-
-fn has_failed(run: &TestRun) -> bool {
-    run.result.as_ref().is_some_and(|result| !result.is_passed) || run.is_stalled()
+    evidence.runs.iter().map(|run| evidence.review(run)).collect()
 }
 
 fn holding(review: &Review) -> usize {
     review.promises.iter().filter(|(_, standing)| matches!(standing, Standing::Holds(_))).count()
 }
 
-/// 1 if a promise is broken or a test has failed; else 2 if nothing could be checked; else 0.
+/// Whether no judge could check anything.
+fn is_untold(reviews: &[Review]) -> bool {
+    let mut promises = reviews.iter().flat_map(|review| &review.promises);
+    promises.all(|(_, standing)| matches!(standing, Standing::Untold(_)))
+}
+
+fn has_contradiction(reviews: &[Review]) -> bool {
+    reviews.iter().flat_map(|review| &review.notes).any(Finding::supposes_one_cluster)
+}
+
+/// 1 if a promise is broken or a test has failed; else 2 if a test has no result, nothing could be
+/// checked, or lines contradict each other; else 0.
 pub fn exit_code(evidence: &Evidence, reviews: &[Review]) -> u8 {
-    if evidence.runs.iter().any(has_failed) || reviews.iter().any(|one| !one.violations.is_empty())
-    {
+    let any = |is: fn(&TestRun) -> bool| evidence.runs.iter().any(is);
+    if any(TestRun::has_failed) || reviews.iter().any(|one| !one.violations.is_empty()) {
         FOUND
-    } else if reviews.iter().all(|review| holding(review) == 0) {
+    } else if any(TestRun::lacks_result) || is_untold(reviews) || has_contradiction(reviews) {
         UNTOLD
     } else {
         0
     }
 }
 
+/// What the file was taken for, and how much it gave.
+fn headline(evidence: &Evidence, reviews: &[Review]) -> String {
+    let reading = &evidence.reading;
+    let share = |part: u32| u64::from(part) * 100 / u64::from(reading.lines.max(1));
+    let guessed = match evidence.lines.guessed() {
+        0 => String::new(),
+        guessed => format!(", {} % guessed", share(guessed)),
+    };
+    let untold = if is_untold(reviews) { "no promise could be checked; " } else { "" };
+    let (style, understood, lines) = (reading.style, share(reading.understood), reading.lines);
+    format!("{untold}read as `{style}`; {understood} % of {lines} lines understood{guessed}")
+}
+
+/// The lines that say why a test has not passed.
+fn complaint(run: &TestRun) -> Vec<String> {
+    if run.lacks_result() {
+        return vec!["no result: the test did not end, or was skipped".to_owned()];
+    }
+    let failed = run.result.as_ref().filter(|result| !result.is_passed);
+    let mut all = failed.map_or("", |result| &result.text).lines();
+    let mut lines: Vec<String> = all.by_ref().take(COMPLAINT_LINES).map(shortened).collect();
+    let more = all.count();
+    lines.extend((more > 0).then(|| format!("… and {more} more lines, which `--json` has")));
+    lines
+}
+
+/// A long line without its middle: two long values mostly differ at their ends.
+fn shortened(text: &str) -> String {
+    let half = 2 * WIDTH;
+    if text.len() <= 2 * half {
+        return text.trim().to_owned();
+    }
+    let (end, start) = (text.floor_char_boundary(half), text.ceil_char_boundary(text.len() - half));
+    format!("{} … {}", &text[..end], &text[start..])
+}
+
 /// The tests and their findings, as lines for a terminal.
 pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> Vec<String> {
-    let reading = &evidence.reading;
-    let share = u64::from(reading.understood) * 100 / u64::from(reading.lines.max(1));
-    let mut lines = vec![format!(
-        "read as `{}`; {share} % of {} lines understood",
-        reading.style, reading.lines
-    )];
+    let mut lines = vec![headline(evidence, reviews)];
     for (run, review) in evidence.runs.iter().zip(reviews) {
         lines.push(summary(run, review));
-        let complaint = run.result.iter().filter(|result| !result.is_passed);
-        lines.extend(
-            complaint
-                .flat_map(|result| result.text.lines().take(3))
-                .map(|text| format!("      {}", cut(text))),
-        );
+        lines.extend(complaint(run).iter().map(|text| format!("      {text}")));
         // Later violations are mostly consequences of the first, so only that one is explained.
         let mut told = Vec::new();
         for finding in review.violations.iter().chain(&review.notes) {
             if !told.contains(&finding.headline.code) {
                 let kind = finding.property.map_or("note", |property| property.id());
+                let is_grave = finding.property.is_some() || finding.supposes_one_cluster();
+                let is_explained = told.is_empty() && (is_grave || run.has_failed());
+                let place = finding.at.as_ref().filter(|_| !is_explained);
                 lines.push(format!(
-                    "      {kind}, {}: {}",
+                    "      {kind}, {}: {}{}",
                     moment(run, finding.record),
-                    finding.headline.sentence
+                    finding.headline.sentence,
+                    place.map_or(String::new(), |at| format!(" ({at})"))
                 ));
-                if told.is_empty() && (finding.property.is_some() || has_failed(run)) {
+                if is_explained {
                     lines.extend(
                         explanation(evidence, run, finding)
                             .iter()
@@ -73,17 +112,22 @@ pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> Vec<String> {
         }
     }
     lines.extend(never_told(reviews));
+    if has_contradiction(reviews) {
+        lines.push("if each run is one cluster, `--one-cluster` says so".to_owned());
+    }
     let broken = reviews.iter().filter(|review| !review.violations.is_empty()).count();
-    let failed = evidence.runs.iter().filter(|run| has_failed(run)).count();
-    lines.push(format!(
-        "runs: {}, failed: {failed}, with a broken promise: {broken}",
-        reviews.len()
-    ));
+    let count = |is: fn(&TestRun) -> bool| evidence.runs.iter().filter(|run| is(run)).count();
+    let open = match count(TestRun::lacks_result) {
+        0 => String::new(),
+        open => format!(", without a result: {open}"),
+    };
+    let (runs, failed) = (reviews.len(), count(TestRun::has_failed));
+    lines.push(format!("runs: {runs}, failed: {failed}, with a broken promise: {broken}{open}"));
     lines
 }
 
 fn summary(run: &TestRun, review: &Review) -> String {
-    let result = if has_failed(run) { "FAIL" } else { run.result.as_ref().map_or("?", |_| "ok") };
+    let result = if run.has_failed() { "FAIL" } else { run.result.as_ref().map_or("?", |_| "ok") };
     let name = if run.name.is_empty() { "a run without a name" } else { &run.name };
     let seed = run.seed.map_or(String::new(), |seed| format!(", seed {seed}"));
     let broken =
@@ -138,7 +182,8 @@ fn never_told(reviews: &[Review]) -> Vec<String> {
         .collect()
 }
 
-fn cut(text: &str) -> String {
+/// The beginning of a line of a file.
+pub fn cut(text: &str) -> String {
     let text = text.trim();
     text.char_indices().nth(WIDTH).map_or(text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }
@@ -158,6 +203,7 @@ pub fn in_json(name: &str, evidence: &Evidence, reviews: &[Review]) -> Value {
         "style": evidence.reading.style,
         "lines": evidence.reading.lines,
         "understood": evidence.reading.understood,
+        "guessed": evidence.lines.guessed(),
         "runs": runs.collect::<Value>(),
     })
 }

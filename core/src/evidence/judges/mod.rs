@@ -8,6 +8,7 @@ mod applies;
 mod calls;
 mod case;
 mod causes;
+mod clusters;
 mod commits;
 mod copies;
 mod disks;
@@ -21,6 +22,7 @@ mod order;
 mod progress;
 mod restarts;
 mod servers;
+mod tester;
 mod votes;
 mod words;
 mod writers;
@@ -52,6 +54,7 @@ pub fn review(run: &TestRun, entries: &Entries) -> Review {
     progress::judge(&case, &mut docket);
     let no_order = calls::judge(&case, &mut docket);
     habits::judge(&case, &mut docket);
+    tester::judge(&case, &mut docket);
 
     let Docket { checks, breaches, mut violations, mut notes } = docket;
     let rank = |found: &Finding| (found.harm() == Harm::Harmless, found.record);

@@ -17,6 +17,7 @@ words! {
     APPLIED_GAP "applied-gap" "{server} applied index {index} right after index {last}."
     APPLIED_FIRST "applied-first" "{server} applied index {index} first, without a snapshot."
     APPLIED_LATE "applied-first-after-snapshot" "{server} applied index {index} first, but its snapshot ends at index {last}."
+    APPLIED_EARLY "applied-early" "{server} applied index {index} before index {last}."
     COMMITTED_OTHER "committed-other" "{server} committed `{command}` at index {index}, where {first} committed `{other}`."
     COMMITTED_EARLY "committed-early" "{server} committed index {index} when only {holders} had the entry: no majority."
     COMMITTED_CUT "committed-cut" "{server} removed the entry at index {index}, which was committed."
@@ -46,6 +47,8 @@ words! {
     LOCK_HELD "stall-lock" "Time stands still: {server} waits with its lock held."
     SPINS "stall-spin" "Time stands still: a loop never sleeps."
     PANICKED "stall-panic" "The program panicked: {text}"
+    LEADERS_IF_ONE "leaders-if-one-cluster" "Lines {first} and {second} show two leaders of term {term}. If this is one cluster, that is a violation."
+    BROKEN_IF_ONE "broken-if-one-cluster" "Lines {first} and {second} contradict each other. If this is one cluster, that is a violation."
     A_SERVER "a-server" "a server"
 
     // Clues.
@@ -97,6 +100,7 @@ words! {
     RESTART "proof-restart" "restarts"
     KILLED "proof-killed" "is killed"
     CALM "proof-calm" "the last fault"
+    TESTER_SAW "proof-tester" "the tester saw it"
     HERE "proof-here" "here"
     OPERATION "proof-operation" "contradicts the others"
 
@@ -113,6 +117,8 @@ words! {
     IT_PERSISTED "not-unsaved" "it persisted after the change"
 
     // Why a promise cannot be told.
+    CLUSTERS "untold-clusters" "the lines may come from several clusters"
+    GROUPS "untold-groups" "the lines name several Raft groups"
     NO_LEADERS "untold-leaders" "no leader with its term is known in this run"
     NO_VOTES "untold-votes" "no vote with its term is known in this run"
     NO_MESSAGES "untold-messages" "not all messages are in this trace"

@@ -22,6 +22,7 @@ pub(super) enum Token {
     Become,
     Is,
     Win,
+    Success,
     Majority,
     Start,
     Election,
@@ -103,6 +104,9 @@ pub(super) fn english(word: &str) -> Option<&'static [Token]> {
         "becomefollower" | "tofollower" | "converttofollower" => &[T::Become, FOLLOWER],
         "is" | "am" | "im" => &[T::Is],
         "win" | "wins" | "won" => &[T::Win],
+        "success" | "succeeds" | "succeeded" | "successful" => &[T::Success],
+        "leads" => &[T::Win, LEADER],
+        "follows" => &[T::Become, FOLLOWER],
         "majority" => &[T::Majority],
         "start" | "starts" | "started" | "starting" | "begin" | "begins" | "attempting"
         | "kickoff" | "initiating" | "launch" => &[T::Start],

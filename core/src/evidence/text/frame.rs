@@ -1,9 +1,21 @@
-//! What `go test` and the course's tester print: it divides a log into tests.
+//! Divides a log into tests, and gives each its result, by what Go and the course's tester print.
+//!
+//! No failure may get lost. One that belongs to no test, such as a failed build, gets a section of
+//! its own.
 
-use super::tokens::span;
-use crate::evidence::lines::Lines;
+use super::complaint::{Complaint, Message, is_compile_error};
+use super::marks::{self, Mark, starts};
+use super::printed::Printed;
+use super::stacks::{self, Dump};
 use crate::evidence::record::{Stall, StallReason};
-use std::borrow::Cow;
+use crate::evidence::run::TestResult;
+
+/// The name of a section for a failure outside all tests.
+const PROCESS: &str = "go test";
+/// The maximum number of lines between two titles of one test: those of servers that start.
+const TITLES_APART: u32 = 50;
+/// The number of errors of the compiler that are kept.
+const ERRORS_KEPT: usize = 10;
 
 /// The part of a log that belongs to one test.
 #[derive(Debug, Default)]
@@ -11,11 +23,9 @@ pub(super) struct Section {
     /// The number of lines before it. It ends where the next one begins.
     pub after: u32,
     /// Go's name of the test.
-    pub name: String,
+    name: String,
     /// The course's title of the test, and its line.
     pub title: Option<(String, u32)>,
-    pub is_passed: Option<bool>,
-    pub complaint: String,
     /// The time that the test took, in microseconds.
     pub duration: Option<u64>,
     /// The number of servers, which the tester prints for a test that passes.
@@ -24,8 +34,38 @@ pub(super) struct Section {
     pub panic: Option<(Stall, u32)>,
     /// The line of the first result.
     pub end: Option<u32>,
-    /// Whether Go has given its verdict, or the process has ended.
-    is_closed: bool,
+    is_passed: Option<bool>,
+    complaint: Complaint,
+    /// Whether it began with `=== RUN`. It has then not passed until Go says so.
+    is_announced: bool,
+    /// Whether Go has given its verdict.
+    has_verdict: bool,
+    /// Whether its process has ended.
+    is_over: bool,
+}
+
+impl Section {
+    /// Go's name of the test, or else its title; empty if the lines belong to no test.
+    pub(super) fn name(&self) -> &str {
+        let title = self.title.as_ref().filter(|_| self.name.is_empty());
+        title.map_or(&self.name, |(title, _)| title)
+    }
+
+    pub(super) fn result(&self) -> Option<TestResult> {
+        // Go misses a race in another process, in which the tester of 2026 runs each server.
+        let is_passed = self.is_passed.or(self.complaint.has_race().then_some(false))?
+            && !self.complaint.has_race();
+        let text = if is_passed { String::new() } else { self.complaint.text() };
+        Some(TestResult { is_passed, text })
+    }
+
+    fn is_running(&self) -> bool {
+        self.title.is_some() && self.end.is_none()
+    }
+
+    fn awaits_verdict(&self) -> bool {
+        self.is_announced && !self.has_verdict && !self.is_over
+    }
 }
 
 /// The tests of a log.
@@ -33,206 +73,241 @@ pub(super) struct Section {
 pub(super) struct Frame {
     pub sections: Vec<Section>,
     /// For each line, whether the tester or Go has printed it.
-    pub is_testers: Vec<bool>,
+    is_testers: Vec<bool>,
     /// Whether a test began before another had ended, so that their lines may be mixed.
     pub is_mixed: bool,
     current: Section,
     /// The last line that the tester has printed.
     last: u32,
-    /// Whether the lines are those of a stack trace or of a report of a race.
-    is_in_dump: bool,
-}
-
-/// A line without the escape sequences for colours.
-pub(super) fn plain(line: &str) -> Cow<'_, str> {
-    let line = line.trim_start_matches('\u{feff}').trim_end();
-    let Some((first, rest)) = line.split_once('\u{1b}') else { return line.into() };
-    let parts = rest.split('\u{1b}');
-    let parts =
-        parts.filter_map(|part| Some(part.split_once(|c: char| c.is_ascii_alphabetic())?.1));
-    [first].into_iter().chain(parts).collect::<String>().into()
+    /// Whether the reason is known, should the process that is running fail.
+    is_explained: bool,
+    /// The last line that ended a package, if any package has failed.
+    failed_package: Option<u32>,
+    compile_errors: Vec<String>,
 }
 
 impl Frame {
-    pub(super) fn of(lines: &Lines) -> Self {
+    pub(super) fn of(printed: &Printed<'_>) -> Self {
         let mut frame = Self::default();
-        for (number, line) in lines.iter() {
-            let line = plain(line);
-            let text = line.trim();
-            let is_testers = frame.beginning(number, text)
-                || frame.result(number, text)
-                || frame.trouble(number, text);
-            frame.is_testers.push(is_testers);
-            if is_testers {
-                frame.last = number;
-            }
+        let mut number = 1;
+        while number <= printed.count() {
+            let line = printed.get(number);
+            let end = match marks::of(line.trim()) {
+                Some(mark) => {
+                    frame.mark(printed, number, mark);
+                    Some(number)
+                }
+                None => frame.trouble(printed, number, &line),
+            };
+            frame.last = end.unwrap_or(frame.last);
+            number = end.unwrap_or(number);
+            frame.is_testers.resize(number as usize, end.is_some());
+            number += 1;
         }
-        frame.begin(lines.count());
+        frame.begin(printed.count());
         frame
+    }
+
+    pub(super) fn is_testers(&self, number: u32) -> bool {
+        self.is_testers[number as usize - 1]
     }
 
     fn begin(&mut self, after: u32) {
         let next = Section { after, ..Section::default() };
         self.sections.push(std::mem::replace(&mut self.current, next));
-        self.is_in_dump = false;
     }
 
-    fn beginning(&mut self, number: u32, text: &str) -> bool {
-        let Section { title, end, name: current, .. } = &self.current;
-        let is_running = title.is_some() && end.is_none();
-        if let Some(name) = text.strip_prefix("=== RUN") {
-            if title.is_some() || end.is_some() || !current.is_empty() {
-                self.begin(number - 1);
+    fn mark(&mut self, printed: &Printed<'_>, number: u32, mark: Mark<'_>) {
+        let line = printed.get(number);
+        match mark {
+            Mark::Run(name) => return self.announce(number, name),
+            Mark::Parallel => return self.is_mixed = true,
+            Mark::Title(title) => return self.entitle(number, title),
+            Mark::Passed { duration, servers } => {
+                if self.current.end.is_some() && !self.current.awaits_verdict() {
+                    self.begin(self.last);
+                }
+                let section = &mut self.current;
+                (section.duration, section.servers) = (duration, servers);
+                section.is_passed = (!section.is_announced).then_some(true);
             }
-            name.trim().clone_into(&mut self.current.name);
-        } else if let Some(next) = title_in(text) {
-            if title.is_some() || end.is_some() {
-                // The tester starts the servers before it prints the title.
-                self.begin(if is_running { number - 1 } else { self.last });
+            Mark::Verdict { name, is_passed, duration } => self.verdict(name, is_passed, duration),
+            Mark::Exit { is_passed: true } | Mark::Package { is_passed: true } => {
+                let section = &mut self.current;
+                if !section.is_over && !section.has_verdict && !self.is_mixed {
+                    section.is_passed.get_or_insert(true);
+                }
             }
-            self.current.title = Some((next.to_owned(), number));
-        } else {
-            let is_parallel = starts(text, &["=== PAUSE", "=== CONT", "=== NAME"]);
-            self.is_mixed |= is_parallel;
-            return is_parallel;
+            // After several packages, Go repeats that one of them has failed.
+            Mark::Exit { .. }
+                if self.failed_package == Some(self.last) && line.trim() == "FAIL" => {}
+            Mark::Exit { .. } | Mark::Package { .. } => self.unexplained(printed, number, &line),
+            Mark::Signal if self.is_explained => {}
+            Mark::Signal => {
+                self.open_test();
+                self.is_explained = true;
+            }
+            Mark::TooLong => self.fail(line.trim().to_owned()),
         }
-        self.is_mixed |= is_running;
-        true
-    }
-
-    fn result(&mut self, number: u32, text: &str) -> bool {
-        if let Some((_, figures)) = text.split_once("... Passed") {
-            if self.current.end.is_some() {
-                self.begin(self.last);
-            }
-            let mut figures = figures.split(' ').filter(|word| span(word, u8::is_ascii_digit) > 0);
-            self.current.duration = figures.next().and_then(seconds);
-            self.current.servers = figures.next().and_then(|word| word.parse().ok());
-            self.current.is_passed = Some(true);
-        } else if starts(text, &["--- PASS: ", "--- FAIL: ", "--- SKIP: "]) {
-            self.verdict(text);
-            self.is_in_dump = false;
-        } else if text == "PASS" || starts(text, &["ok  ", "ok\t"]) {
-            self.close(Some(true));
-        } else if text == "FAIL" || starts(text, &["FAIL\t", "FAIL  ", "exit status "]) {
-            self.close(Some(false));
-        } else if text.trim_start_matches("^C").starts_with("signal: ") {
-            self.close(None);
-        } else {
-            return false;
+        if let Mark::Package { is_passed } = mark {
+            self.is_explained &= is_passed;
+            self.failed_package = (!is_passed || self.failed_package.is_some()).then_some(number);
         }
+        self.current.is_over |= matches!(mark, Mark::Exit { .. } | Mark::Package { .. });
         self.current.end.get_or_insert(number);
-        true
     }
 
-    /// Reads `--- FAIL: TestBackup3B (13.51s)`.
-    fn verdict(&mut self, text: &str) {
-        let rest = &text["--- PASS: ".len()..];
-        let (name, time) = rest.split_once(" (").unwrap_or((rest, ""));
-        let is_passed = (!text.starts_with("--- SKIP")).then(|| text.starts_with("--- PASS"));
-        // Subtests and parallel tests end long after they began.
-        let mut earlier = self.sections.iter_mut().rev().take(100);
-        if self.current.name != name
-            && let Some(open) = earlier.find(|test| test.name == name && !test.is_closed)
-        {
-            (open.is_passed, open.is_closed) = (is_passed, true);
-            return;
-        }
-        if self.current.is_closed {
-            self.begin(self.last);
+    fn announce(&mut self, number: u32, name: &str) {
+        self.is_mixed |= self.current.is_running();
+        if !self.current.name().is_empty() || self.current.end.is_some() {
+            self.begin(number - 1);
         }
         name.clone_into(&mut self.current.name);
-        self.current.duration = seconds(time);
-        (self.current.is_passed, self.current.is_closed) = (is_passed, true);
+        self.current.is_announced = true;
     }
 
-    /// The process has ended. Its result is that of a test that has none of its own.
-    fn close(&mut self, is_passed: Option<bool>) {
-        if self.current.end.is_none() {
-            self.current.is_passed = self.current.is_passed.or(is_passed);
+    fn entitle(&mut self, number: u32, title: &str) {
+        let section = &self.current;
+        // Some tests have several parts. Since 2025 some print a title for their cluster, and at
+        // once another for themselves.
+        let is_same_test = section.title.as_ref().is_some_and(|(first, line)| {
+            let is_second = section.is_running()
+                && number - line <= TITLES_APART
+                && !first.starts_with("Test (")
+                && first.ends_with("network)");
+            first != title && (section.awaits_verdict() || is_second)
+        });
+        if is_same_test {
+            return;
         }
-        (self.current.is_closed, self.is_in_dump) = (true, false);
+        if section.title.is_some() || section.end.is_some() {
+            self.is_mixed |= section.is_running();
+            // The tester starts the servers before it prints the title.
+            self.begin(if section.is_running() { number - 1 } else { self.last });
+        }
+        self.current.title = Some((title.to_owned(), number));
     }
 
-    /// Reads complaints, panics and races.
-    fn trouble(&mut self, number: u32, text: &str) -> bool {
+    fn verdict(&mut self, name: &str, is_passed: Option<bool>, duration: Option<u64>) {
+        self.is_explained |= is_passed == Some(false);
+        let is_open = |test: &Section| test.name == name && !test.has_verdict;
+        if !is_open(&self.current) {
+            // Subtests and parallel tests end long after they began.
+            let mut earlier = self.sections.iter_mut().rev().take(1000);
+            if let Some(open) = earlier.find(|test| is_open(test)) {
+                return (open.is_passed, open.has_verdict) = (is_passed, true);
+            }
+            if self.current.has_verdict || self.current.is_over || self.current.is_announced {
+                self.begin(self.last);
+            }
+        }
         let section = &mut self.current;
-        if starts(text, &["panic: ", "fatal error: "]) {
-            if section.panic.is_none() {
-                text.clone_into(&mut section.complaint);
-                let stall = Stall {
-                    why: StallReason::Panic,
-                    server: None,
-                    at: String::new(),
-                    waiting: Vec::new(),
-                    text: text.trim_start_matches("panic: ").to_owned(),
-                };
-                section.panic = (!text.contains("test timed out")).then_some((stall, number));
-            }
-            section.end.get_or_insert(number);
-            (section.is_passed, self.is_in_dump) = (Some(false), true);
-        } else if text == "WARNING: DATA RACE" {
-            self.is_in_dump = true;
-        } else if text == "==================" {
-            self.is_in_dump = false;
-        } else if self.is_in_dump {
-            if let Some((stall, _)) =
-                section.panic.as_mut().filter(|(stall, _)| stall.at.is_empty())
-            {
-                own_place(text).unwrap_or_default().clone_into(&mut stall.at);
-            }
-        } else if let Some(complaint) = complaint_in(text) {
-            if section.complaint.is_empty() || !complaint.starts_with("testing.go") {
-                complaint.clone_into(&mut section.complaint);
-            }
-        } else {
-            // Since 2025 the tester prints its stack with a complaint.
-            self.is_in_dump = text.starts_with("goroutine ")
-                && text.ends_with("[running]:")
-                && !section.complaint.is_empty();
-            return self.is_in_dump
-                || starts(
-                    text,
-                    &["info: wrote visualization", "labgob ", "warning: term changed"],
-                );
+        name.clone_into(&mut section.name);
+        (section.is_passed, section.has_verdict, section.duration) = (is_passed, true, duration);
+    }
+
+    /// The test that has begun and has no result; or else a section for the process itself.
+    fn open_test(&mut self) -> &mut Section {
+        let section = &self.current;
+        if section.is_passed.is_some() || section.has_verdict || section.is_over {
+            self.begin(self.last);
         }
-        true
+        if self.current.name().is_empty() {
+            PROCESS.clone_into(&mut self.current.name);
+        }
+        &mut self.current
     }
-}
 
-fn starts(text: &str, beginnings: &[&str]) -> bool {
-    beginnings.iter().any(|beginning| text.starts_with(beginning))
-}
-
-/// `Test (3A): initial election ...`, also after a print that lacks its line break.
-fn title_in(text: &str) -> Option<&str> {
-    let Some(text) = text.strip_suffix("...") else {
-        return (text.starts_with("Test (") && text.contains("): ")).then_some(text);
-    };
-    let at = text.find("Test (").or_else(|| text.find("Test: "));
-    Some(text[at.or(text.ends_with("reliable network)").then_some(0))?..].trim_end())
-}
-
-fn complaint_in(text: &str) -> Option<&str> {
-    let file = &text[..span(text, |byte| byte.is_ascii_alphanumeric() || *byte == b'_')];
-    let is_testers = ["config", "testing"].contains(&file) || file.ends_with("test");
-    if is_testers && text[file.len()..].starts_with(".go:") || text.starts_with("Fatal: ") {
-        return Some(text);
+    /// The test whose servers are running. They go on for a moment after `... Passed`.
+    fn running_test(&mut self) -> &mut Section {
+        let section = &self.current;
+        if section.is_over || section.has_verdict && section.is_passed != Some(false) {
+            return self.open_test();
+        }
+        &mut self.current
     }
-    text.contains("apply error: ").then(|| text.trim_start_matches(|c: char| !c.is_alphabetic()))
-}
 
-/// `raft.go:125` from a line of a stack trace, unless the file is one of Go's.
-fn own_place(text: &str) -> Option<&str> {
-    let is_gos =
-        ["/runtime/", "/testing/", "/src/log/", "/sync/"].iter().any(|part| text.contains(part));
-    let place = text.rsplit(['/', '\\']).next()?.split(' ').next()?;
-    (place.contains(".go:") && !is_gos).then_some(place)
-}
+    fn fail(&mut self, message: String) {
+        let section = self.running_test();
+        section.complaint.add(message);
+        section.is_passed = Some(false);
+        self.is_explained = true;
+    }
 
-/// `13.51s` in microseconds, to a tenth of a second.
-fn seconds(text: &str) -> Option<u64> {
-    let (whole, fraction) = text.split_once('.')?;
-    let tenths = fraction.chars().next()?.to_digit(10)?;
-    Some((u64::from(whole.parse::<u32>().ok()?) * 10 + u64::from(tenths)) * 100_000)
+    /// The process has failed. Unless the reason is known, its last words are the best hint.
+    fn unexplained(&mut self, printed: &Printed<'_>, number: u32, line: &str) {
+        let errors = std::mem::take(&mut self.compile_errors);
+        let is_unbuilt = line.ends_with(" failed]");
+        if std::mem::replace(&mut self.is_explained, true) && !is_unbuilt {
+            return;
+        }
+        let message = if is_unbuilt {
+            [vec!["the tests were not built".to_owned()], errors].concat().join("\n")
+        } else if self.last + 1 < number {
+            format!("{}\n{line}", printed.get(number - 1)).trim().to_owned()
+        } else {
+            line.trim().to_owned()
+        };
+        let section = self.open_test();
+        section.complaint.add(message);
+        section.is_passed = Some(false);
+    }
+
+    /// Reads a complaint, a panic or a race. Returns its last line, if this line begins one.
+    fn trouble(&mut self, printed: &Printed<'_>, number: u32, line: &str) -> Option<u32> {
+        let text = line.trim();
+        if stacks::is_crash(text) {
+            return Some(self.crash(number, text, &Dump::after(printed, number)));
+        }
+        if text == stacks::RACE {
+            let dump = Dump::after(printed, number);
+            let race: Vec<String> = [text.to_owned()].into_iter().chain(dump.accesses()).collect();
+            self.running_test().complaint.add_race(race.join("\n"));
+            self.is_explained = true;
+            return Some(dump.end);
+        }
+        if let Some(message) = Message::at(printed, number, line) {
+            if message.is_fatal {
+                self.fail(message.text);
+            } else {
+                self.current.complaint.add(message.text);
+            }
+            return Some(message.end);
+        }
+        if text.starts_with("goroutine ") && stacks::label(text).is_some() {
+            return Some(Dump::after(printed, number - 1).end);
+        }
+        if is_compile_error(text) {
+            if self.compile_errors.len() < ERRORS_KEPT {
+                self.compile_errors.push(text.to_owned());
+            }
+            return Some(number);
+        }
+        self.current.complaint.overhear(line);
+        let others = ["info: wrote visualization", "labgob ", "warning: term changed"];
+        (text == stacks::RULE || starts(text, &others)).then_some(number)
+    }
+
+    fn crash(&mut self, number: u32, text: &str, dump: &Dump) -> u32 {
+        let is_waiting = ["test timed out", "all goroutines are asleep", "SIGQUIT"];
+        let is_waiting = is_waiting.iter().any(|words| text.contains(words));
+        let waits = dump.waits().filter(|_| is_waiting);
+        self.fail([text.to_owned()].into_iter().chain(waits).collect::<Vec<_>>().join("\n"));
+        let section = &mut self.current;
+        if let Some(test) = dump.test.as_ref().filter(|_| !section.is_announced) {
+            section.name.clone_from(test);
+        }
+        if section.panic.is_none() && !is_waiting {
+            let stall = Stall {
+                why: StallReason::Panic,
+                server: None,
+                at: dump.first_place(),
+                waiting: Vec::new(),
+                text: text.trim_start_matches("panic: ").to_owned(),
+            };
+            section.panic = Some((stall, number));
+        }
+        section.end.get_or_insert(number);
+        dump.end
+    }
 }

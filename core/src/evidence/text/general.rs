@@ -138,9 +138,15 @@ fn role(tokens: &[T], server: i64) -> Found {
             | [T::Role(_), T::To | T::Arrow, T::Role(role), after @ ..]
             | [T::Become, T::To | T::Become, T::Role(role), after @ ..]
             | [T::Become, T::Role(role), after @ ..] => (*role, after, true),
-            [T::Win, T::Election | LEADER, after @ ..] | [T::Win, T::For, LEADER, after @ ..] => {
-                (Role::Leader, after, true)
-            }
+            [T::Win, T::Election | LEADER, after @ ..]
+            | [T::Win, T::For, LEADER, after @ ..]
+            | [T::Election, T::Win, after @ ..] => (Role::Leader, after, true),
+            // "Starts election: success" tells of a call that has returned.
+            [T::Election, T::Success, after @ ..] => (
+                Role::Leader,
+                after,
+                before.iter().rev().take(2).all(|it| is_prefix(*it) || *it == T::Other),
+            ),
             [T::Is, LEADER, after @ ..] => (Role::Leader, after, false),
             [T::Start, T::Election, ..]
             | [T::Election | T::Vote, T::Start, ..]
@@ -186,7 +192,10 @@ fn vote(tokens: &[T], server: i64) -> Found {
             before.iter().all(|token| is_prefix(*token) || matches!(token, T::At | T::Grant));
         let is_reported =
             before.iter().any(|token| matches!(token, T::Send | T::Receive | T::Start | T::Reply));
-        if is_reported || names_other(before, server) || before.last() == Some(&T::Other) {
+        if is_reported
+            || names_other(before, server)
+            || matches!(before.last(), Some(T::Other | T::Success))
+        {
             return None;
         }
         // A killed server goes on voting for itself, in terms in which its next life votes, too.

@@ -1,6 +1,8 @@
 //! What one line means, before it is held against the other lines of its test.
 
+use crate::evidence::apply_error::ApplyError;
 use crate::evidence::record::{Role, Rpc};
+use crate::evidence::usage::Doubt;
 
 /// The meaning of a line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,6 +20,32 @@ pub(super) struct Meaning {
     pub is_sure: bool,
     /// Whether the line speaks of groups or shards.
     pub names_group: bool,
+    /// Why a line that was sure by itself no longer is.
+    pub doubt: Option<Doubt>,
+}
+
+impl Meaning {
+    /// Makes the line a guess for this reason, unless a condition holds.
+    pub(super) fn require(&mut self, holds: bool, doubt: Doubt) {
+        if self.is_sure && !holds {
+            (self.is_sure, self.doubt) = (false, Some(doubt));
+        }
+    }
+
+    pub(super) fn why_guessed(&self) -> Doubt {
+        let is_judged = matches!(
+            self.event,
+            Some(Event::Role(Role::Leader) | Event::Vote(_) | Event::Apply(..))
+        );
+        self.doubt.unwrap_or(if is_judged { Doubt::Wording } else { Doubt::Kind })
+    }
+}
+
+impl From<ApplyError<'_>> for Meaning {
+    /// The entry is drawn. It is judged by the complaint, because the lines before it may lack others.
+    fn from(ApplyError { server, index, .. }: ApplyError<'_>) -> Self {
+        Self { server: Some(server), event: Some(Event::Apply(index, None)), ..Self::default() }
+    }
 }
 
 /// What a line says that its server does.

@@ -1,63 +1,92 @@
 //! Reads what people's own programs print: the output of `go test`, with their lines in it.
 //!
-//! The `frame` divides the text into tests. The `style` of the log gives each line a `meaning`,
-//! mostly in the `general` way, from the `tokens` of a `dictionary`. Then `trust` holds the lines
-//! of a test against each other, and only what is left beyond doubt reaches the judges.
+//! The `frame` divides the `printed` lines into tests, by the `marks`, `complaint`s and `stacks`
+//! among them. The `style` of the log gives each other line a `meaning`, mostly in the `general`
+//! way, from the `tokens` of a `dictionary`. Then `trust` holds the lines of a test against each
+//! other, and only what is left beyond doubt reaches the judges.
 
+mod beside;
+mod complaint;
 mod dictionary;
 mod etcd;
 mod frame;
 mod general;
+mod marks;
 mod meaning;
+mod printed;
 mod records;
 mod sniff;
+mod stacks;
 mod style;
 mod time;
 mod tokens;
 mod trust;
+mod wrapped;
 
+pub(super) use beside::add_results;
 pub use sniff::is_log;
+pub(crate) use sniff::is_test_output;
+pub(super) use trust::Cluster;
+pub(super) use wrapped::Unwrapper;
 
+use super::apply_error::ApplyError;
 use super::entries::Entries;
-use super::file::{Reading, SERVERS_MAX};
+use super::file::{Evidence, SERVERS_MAX};
 use super::lines::Lines;
 use super::record::What;
-use super::run::{TestResult, TestRun};
-use frame::{Frame, Section, plain};
+use super::run::TestRun;
+use super::usage::{Doubt, Use};
+use frame::{Frame, Section};
 use meaning::{Event, Meaning};
+use printed::Printed;
 use records::Recorder;
 use std::ops::RangeInclusive;
 use style::Style;
 use time::Stamp;
-use trust::Cluster;
 
-/// Reads a log. Each line that is not empty becomes a record.
-pub(super) fn read(lines: &Lines, entries: &mut Entries) -> (Vec<TestRun>, Reading) {
-    let frame = Frame::of(lines);
-    let is_testers = |line: u32| frame.is_testers[line as usize - 1];
-    let own = lines.iter().filter(|(line, text)| !is_testers(*line) && !text.is_empty());
-    let style = Style::of(own.map(|(_, text)| plain(text)));
-    let mut reading = Reading { style: style.name(), ..Reading::default() };
-    let mut runs = Vec::new();
+/// Reads a log. Each line that is not empty becomes a record. `told` is what the user says of the
+/// servers of each test.
+pub(super) fn read(mut lines: Lines, told: Cluster) -> Evidence {
+    let printed = Printed::new(&lines, |_| false);
+    let frame = Frame::of(&printed);
+    let own = (1..=printed.count()).filter(|line| !frame.is_testers(*line));
+    let style = Style::of(own.map(|line| printed.get(line)).filter(|text| !text.is_empty()));
+    let mut log = Evidence::default();
+    log.reading.style = style.name();
+    let mut uses = vec![Use::Text; printed.count() as usize];
     for (place, section) in frame.sections.iter().enumerate() {
-        let last = frame.sections.get(place + 1).map_or(lines.count(), |next| next.after);
-        let mut test = Test::read(lines, section.after + 1..=last, style, &frame);
+        let last = frame.sections.get(place + 1).map_or(printed.count(), |next| next.after);
+        let mut test = Test::read(&printed, section.after + 1..=last, style, &frame);
         let mut run = test.cluster(section);
         test.learn_terms();
-        test.doubt(section, frame.is_mixed);
-        test.record(section, &mut run, entries);
+        test.doubt(section, frame.is_mixed, told);
+        test.record(section, &mut run, &mut log.entries);
         for (line, meaning) in test.numbers.iter().zip(&test.meanings) {
-            reading.lines += 1;
-            reading.with_term += u32::from(meaning.term.is_some());
-            if meaning.server.is_some() || is_testers(*line) {
-                reading.understood += 1;
-            } else {
-                reading.first_unread.get_or_insert(*line);
+            let used =
+                if frame.is_testers(*line) { Use::Tester } else { use_of(&run, *line, meaning) };
+            uses[*line as usize - 1] = used;
+            log.reading.lines += 1;
+            log.reading.with_term += u32::from(meaning.term.is_some());
+            log.reading.understood += u32::from(matches!(used, Use::Tester | Use::Fact));
+            if used == Use::Text {
+                log.reading.first_unread.get_or_insert(*line);
             }
         }
-        runs.push(run);
+        log.runs.push(run);
     }
-    (runs, reading)
+    lines.set_uses(uses);
+    Evidence { lines, ..log }
+}
+
+/// What has become of a line of the program's own.
+fn use_of(run: &TestRun, line: u32, meaning: &Meaning) -> Use {
+    let records = &run.records[run.records.partition_point(|record| record.line < line)..];
+    let mut own = records.iter().take_while(|record| record.line == line);
+    match own.find(|record| !matches!(record.what, What::Said { .. })) {
+        None => Use::Text,
+        Some(record) if record.is_guess => Use::Guess(meaning.why_guessed()),
+        Some(_) => Use::Fact,
+    }
 }
 
 /// The lines of one test that are not empty. The lists have the same length.
@@ -69,17 +98,32 @@ struct Test {
 }
 
 impl Test {
-    fn read(lines: &Lines, numbers: RangeInclusive<u32>, style: Style, frame: &Frame) -> Self {
-        let (mut test, mut ids) = (Self::default(), etcd::Ids::default());
+    fn read(
+        printed: &Printed<'_>,
+        numbers: RangeInclusive<u32>,
+        style: Style,
+        frame: &Frame,
+    ) -> Self {
+        let of_etcd = numbers.clone().take_while(|_| style == Style::Etcd);
+        let mut ids = etcd::Ids::of(of_etcd.map(|number| printed.get(number)));
+        let mut test = Self::default();
         for number in numbers {
-            let line = plain(lines.get(number));
-            if !line.is_empty() {
-                let is_testers = frame.is_testers[number as usize - 1];
-                let (stamp, words) = time::split(if is_testers { "" } else { &line });
-                test.numbers.push(number);
-                test.stamps.push(stamp);
-                test.meanings.push(style.read(words, &mut ids));
+            let line = printed.get(number);
+            if line.is_empty() {
+                continue;
             }
+            let (stamp, meaning) = if frame.is_testers(number) {
+                (None, ApplyError::of(&line).map(Meaning::from).unwrap_or_default())
+            } else {
+                let (stamp, words) = time::split(&line);
+                let mut meaning = style.read(words, &mut ids);
+                // Text in a code page is lost, and with it perhaps a "not".
+                meaning.require(!line.contains("\u{fffd}\u{fffd}"), Doubt::Wording);
+                (stamp.or_else(|| printed.stamp(number)), meaning)
+            };
+            test.numbers.push(number);
+            test.stamps.push(stamp);
+            test.meanings.push(meaning);
         }
         test
     }
@@ -102,13 +146,9 @@ impl Test {
         let told = section.servers.filter(|servers| *servers <= SERVERS_MAX);
         let may_count_from_1 = section.title.is_none() || told.is_some_and(|told| end == told + 1);
         let first = u32::from(may_count_from_1 && end > 0 && seen.min() != Some(0));
-        let title = section.title.as_ref().filter(|_| section.name.is_empty());
-        let text = |is_passed| if is_passed { String::new() } else { section.complaint.clone() };
         let run = TestRun {
-            name: title.map_or(&section.name, |(title, _)| title).clone(),
-            result: section
-                .is_passed
-                .map(|is_passed| TestResult { is_passed, text: text(is_passed) }),
+            name: section.name().to_owned(),
+            result: section.result(),
             servers: told.unwrap_or(end - first),
             first,
             ..TestRun::default()
@@ -137,19 +177,19 @@ impl Test {
             line.names_group |= !is_term && line.is_sure && line.unlabelled != line.server;
             if is_term && line.term.is_none() && (0..1_000_000).contains(&number) {
                 line.term = Some(number);
-                line.is_sure &= equal >= 10;
+                line.require(equal >= 10, Doubt::Wording);
             }
         }
     }
 
-    fn doubt(&mut self, section: &Section, is_mixed: bool) {
+    fn doubt(&mut self, section: &Section, is_mixed: bool, told: Cluster) {
         let occurs = |event| self.meanings.iter().any(|line| line.event == Some(event));
         let (has_starts, has_connects) = (occurs(Event::Start), occurs(Event::Link(true)));
         // Before the title and after the result, servers of another test may speak.
         let own =
             section.title.as_ref().map_or(0, |(_, line)| *line)..section.end.unwrap_or(u32::MAX);
         for (number, line) in self.numbers.iter().zip(&mut self.meanings) {
-            line.is_sure &= own.contains(number);
+            line.require(own.contains(number), Doubt::OutsideTest);
             // A log that never tells of a server's return would show it as gone for ever.
             line.event.take_if(|event| {
                 *event == Event::Crash && !has_starts
@@ -157,10 +197,8 @@ impl Test {
             });
         }
         let title = section.title.as_ref().filter(|_| !is_mixed);
-        trust::doubt(
-            &mut self.meanings,
-            title.map_or(Cluster::Unknown, |(title, _)| Cluster::of(title)),
-        );
+        let known = title.map_or(Cluster::Unknown, |(title, _)| Cluster::of(title));
+        trust::doubt(&mut self.meanings, known, told);
     }
 
     fn record(&self, section: &Section, run: &mut TestRun, entries: &mut Entries) {

@@ -1,16 +1,48 @@
 //! Tells a log from other texts, without the dictionary: the page does this before it has loaded
 //! the reader.
 
+/// Whether a text has, anywhere, a line that only `go test` or the course's tester prints.
+pub(crate) fn is_test_output(text: &str) -> bool {
+    const MARKS: [&str; 13] = [
+        "=== RUN",
+        "--- FAIL:",
+        "--- PASS:",
+        "... Passed",
+        "FAIL\t",
+        "ok  \t",
+        "[build failed]",
+        "[running]:",
+        "WARNING: DATA RACE",
+        "apply error: ",
+        "*** Test killed",
+        "reliable network)...",
+        "panic: ",
+    ];
+    text.split(['\n', '\r']).any(|line| {
+        let line = line[..line.floor_char_boundary(400)].trim();
+        let is_odd = |c: char| !c.is_ascii() && c.is_whitespace();
+        let spaced = (!line.is_ascii()).then(|| line.replace(is_odd, " "));
+        let line = spaced.as_deref().unwrap_or(line);
+        let is_title =
+            line.ends_with("...") && (line.contains("Test (") || line.contains("Test: "));
+        // Code and prose put such words in quotes.
+        let is_quoted = |mark| line.split(mark).next().is_some_and(|it| it.ends_with(['"', '`']));
+        is_title
+            || MARKS.iter().any(|mark| line.contains(mark) && !is_quoted(mark))
+            || line.starts_with("Fatal: ")
+            || line.contains("\"Action\":")
+    })
+}
+
 /// Whether a text looks like the output of `go test`, or of servers that speak of Raft.
 pub fn is_log(text: &str) -> bool {
-    const FRAME: [&str; 4] = ["=== RUN ", "--- FAIL: ", "--- PASS: ", "... Passed"];
     const WORDS: [&str; 12] = [
         "term",
-        "leader",
+        "lead",
         "vote",
         "elect",
         "candidate",
-        "follower",
+        "follow",
         "heartbeat",
         "commit",
         "peer[",
@@ -18,16 +50,15 @@ pub fn is_log(text: &str) -> bool {
         "选举",
         "投票",
     ];
-    let (mut lines, mut telling) = (0, 0);
+    if is_test_output(text) {
+        return true;
+    }
+    let (mut lines, mut telling, mut timed) = (0, 0, 0);
     for line in text.split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty()).take(1000) {
         let line = &line[..line.floor_char_boundary(200)];
         // Jepsen's console may speak of Raft for long before its history begins.
-        if line.contains("jepsen") {
+        if line.contains(" jepsen.") {
             return false;
-        }
-        let is_title = line.starts_with("Test") && line.ends_with("...") && line.contains(": ");
-        if is_title || FRAME.iter().any(|mark| line.contains(mark)) && !line.contains(['"', '`']) {
-            return true;
         }
         // A log names a time or a server first. Prose, code and indented JSON seldom do.
         let has_prefix = line.bytes().take(24).any(|byte| byte.is_ascii_digit())
@@ -40,8 +71,9 @@ pub fn is_log(text: &str) -> bool {
         let is_terse = line.contains(' ') && names(b'S') && names(b'T') || line.contains("CMIT");
         let line = line.to_ascii_lowercase();
         lines += 1;
+        timed += usize::from(has_prefix && super::time::of_day(&line).is_some());
         telling +=
             usize::from(has_prefix && (is_terse || WORDS.iter().any(|word| line.contains(word))));
     }
-    telling >= 2 && telling * 12 >= lines
+    telling >= 2 && telling * 12 >= lines || timed * 2 > lines
 }

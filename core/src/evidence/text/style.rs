@@ -22,16 +22,24 @@ pub(super) enum Style {
 }
 
 impl Style {
-    /// The style of a log with these first lines.
-    pub(super) fn of(lines: impl Iterator<Item = impl AsRef<str>>) -> Self {
-        let styles: Vec<Self> = lines.take(500).map(|line| Self::of_line(line.as_ref())).collect();
+    /// The style of a log, mostly by its first lines.
+    pub(super) fn of(mut all: impl Iterator<Item = impl AsRef<str>>) -> Self {
+        let lines: Vec<_> = all.by_ref().take(500).collect();
+        let styles: Vec<Self> = lines.iter().map(|line| Self::of_line(line.as_ref())).collect();
         // etcd's Raft is a library: most lines are those of the program around it.
         let shares =
             [(Self::RaftCourse, 3), (Self::Dslogs, 3), (Self::NodeBraces, 3), (Self::Etcd, 500)];
         let is_common = |(style, one_in): &(Self, usize)| {
             styles.iter().filter(|other| *other == style).count() * one_in >= styles.len().max(1)
         };
-        shares.into_iter().find(is_common).map_or(Self::Any, |(style, _)| style)
+        let changes = lines.iter().filter(|line| etcd::is_change_of_role(line.as_ref())).count();
+        let common = shares.into_iter().find(is_common).map(|(style, _)| style);
+        // A real server may print much before its first election.
+        common.unwrap_or_else(|| {
+            let is_etcd =
+                changes * 2 > lines.len() || all.any(|line| etcd::has_own_id(line.as_ref()));
+            if is_etcd { Self::Etcd } else { Self::Any }
+        })
     }
 
     fn of_line(line: &str) -> Self {
@@ -61,7 +69,11 @@ impl Style {
             Self::Dslogs => any(after_topic(text).unwrap_or(text)),
             Self::RaftCourse => raft_course(text).unwrap_or_else(|| any(text)),
             Self::NodeBraces => node_braces(text),
-            Self::Etcd => ids.read(text).unwrap_or_else(|| Meaning { is_sure: false, ..any(text) }),
+            Self::Etcd => ids.read(text).unwrap_or_else(|| {
+                let meaning = any(text);
+                let server = meaning.server.filter(|_| !ids.are_renumbered());
+                Meaning { server, is_sure: false, ..meaning }
+            }),
             Self::Any => any(text),
         }
     }

@@ -1,9 +1,9 @@
 //! The logs here are our own, in the shapes that students' logs have.
 
-use super::{is_log, read};
+use super::{Cluster, is_log, read};
 use crate::check::Property;
 use crate::document::{Document, recognize};
-use crate::evidence::{Clock, Entries, Lines, Reading, Record, TestRun, What, review};
+use crate::evidence::{Clock, Lines, Reading, Record, TestRun, What};
 use crate::rng::Rng;
 
 const TITLE: &str = "Test (3B): agreement ...\n";
@@ -11,7 +11,8 @@ const TITLE: &str = "Test (3B): agreement ...\n";
 fn open(text: &str) -> (Vec<TestRun>, Reading) {
     let mut lines = Lines::default();
     text.lines().for_each(|line| lines.push(line));
-    read(&lines, &mut Entries::default())
+    let log = read(lines, Cluster::Unknown);
+    (log.runs, log.reading)
 }
 
 /// A record in short, with `?` for a guess; nothing for mere text.
@@ -48,7 +49,7 @@ fn line(text: &str) -> String {
 fn broken(text: &str) -> Vec<&'static str> {
     let evidence = crate::evidence::read(text).expect("any text can be read");
     let found = evidence.runs.iter().flat_map(|run| {
-        let review = review(run, &evidence.entries);
+        let review = evidence.review(run);
         [review.violations, review.notes].concat()
     });
     found.map(|finding| finding.property.map_or("note", Property::id)).collect()
@@ -104,7 +105,8 @@ const STYLES: [(&str, &str, &str); 5] = [
 fn each_style_is_recognised_and_read() {
     for (style, text, expected) in STYLES {
         let (runs, reading) = open(text);
-        assert_eq!((reading.style, reading.understood), (style, reading.lines));
+        let facts = expected.split(", ").filter(|event| !event.ends_with('?')).count();
+        assert_eq!((reading.style, reading.understood as usize), (style, facts));
         assert_eq!(runs[0].records.len(), text.lines().count(), "{style}");
         assert_eq!(events(text), expected);
         assert_eq!(recognize(text), Ok(Document::Evidence), "{style}");
@@ -156,7 +158,7 @@ fn a_line_that_denies_or_reports_is_no_event() {
 fn a_prefix_without_labels_is_learned() {
     let others = "[4] S2 got something, term 4\n".repeat(10);
     assert_eq!(line(&format!("{others}[4] S2 becomes leader")), "S2 Leader T4");
-    assert_eq!(line("[100] S2 becomes leader"), "S2 Leader");
+    assert_eq!(line("[100] S2 becomes leader"), "S2 Leader?");
     let (runs, _) = open("p0(L,1) hello");
     let What::Shown { state, .. } = &runs[0].records[0].what else { panic!("{runs:?}") };
     assert_eq!((state.term, format!("{:?}", state.role)), (Some(1), "Some(Named(Leader))".into()));
@@ -177,7 +179,7 @@ fn two_leaders_are_reported_only_within_one_cluster() {
         &[TITLE, "[100] ", one, "[101] ", two],
         &[TITLE, one, "S2 becomes leader in T2\n", two],
     ] {
-        assert_eq!(broken(&parts.concat()), [""; 0], "{parts:?}");
+        assert!(broken(&parts.concat()).iter().all(|kind| *kind == "note"), "{parts:?}");
     }
 }
 
@@ -246,16 +248,16 @@ fn the_frame_gives_the_tests_and_their_ends() {
     let expected = [
         ("TestOne3A", 3, Some((true, ""))),
         ("TestTwo3A", 5, Some((false, "config.go:44: no leader"))),
-        ("TestThree4A", 5, Some((false, "testing.go:13: race detected"))),
+        ("TestThree4A", 5, Some((false, "WARNING: DATA RACE\ntesting.go:13: race detected"))),
         ("Test (3C): four", 0, Some((false, "panic: boom"))),
         ("Test (3C): five", 0, None),
     ];
     assert_eq!(tests.collect::<Vec<_>>(), expected);
-    assert_eq!((reading.lines, reading.understood, reading.first_unread), (26, 25, Some(18)));
+    assert_eq!((reading.lines, reading.understood, reading.first_unread), (26, 24, Some(5)));
     let (_, reading) = open(
-        "Fatal: no leader\ngoroutine 7 [running]:\nlab.check()\n--- FAIL: TestA (1.0s)\nhello",
+        "Fatal: no leader\ngoroutine 7 [running]:\nlab.check()\n\t/lab/test.go:1\n--- FAIL: TestA (1.0s)\nhello",
     );
-    assert_eq!(reading.first_unread, Some(5));
+    assert_eq!(reading.first_unread, Some(6));
     assert_eq!(events(FRAMED), "boom at raft.go:125");
 }
 

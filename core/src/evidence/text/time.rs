@@ -34,7 +34,7 @@ pub(super) fn split(line: &str) -> (Option<Stamp>, &str) {
 }
 
 /// Finds `15:04:05` or `15:04:05.000` near the beginning.
-fn of_day(line: &str) -> Option<u64> {
+pub(super) fn of_day(line: &str) -> Option<u64> {
     let is_time = |part: &[u8]| {
         part[2] == b':'
             && part[5] == b':'

@@ -99,6 +99,13 @@ impl List {
             self.is_open = false;
             return chain.len() + usize::from(text[chain.len()..].starts_with(['T', 'Z']));
         }
+        // An id or an address in hexadecimal is no number with a word after it.
+        let word = span(text, u8::is_ascii_alphanumeric);
+        let digits = text[..word].strip_prefix("0x").unwrap_or(&text[..word]);
+        if length < word && digits.len() >= 6 && digits.bytes().all(|c| c.is_ascii_hexdigit()) {
+            self.add(&[Token::Other]);
+            return word;
+        }
         let Ok(number) = text[..length].parse() else {
             self.add(&[Token::Other]);
             return length;
@@ -131,6 +138,17 @@ impl List {
             [b'-' | b'=', b'>', ..] => self.add(&[Token::Arrow]),
             [b'<', b'-' | b'=', ..] => self.add(&[Token::Back]),
             [b'\'', b's', ..] => {}
+            // A time zone: `+00:00`, `-0700`.
+            [b'+' | b'-', b'0' | b'1', b'0'..=b'9', b':', b'0'..=b'4', b'0' | b'5', ..]
+                if !self.is_open =>
+            {
+                return 6;
+            }
+            [b'+' | b'-', b'0' | b'1', b'0'..=b'9', b'0'..=b'4', b'0' | b'5', ..]
+                if !self.is_open && span(&text[1..], u8::is_ascii_digit) == 4 =>
+            {
+                return 5;
+            }
             [b'-', b'1', ..] if self.is_open && !self.ends_with_number() => {
                 return self.number(text);
             }

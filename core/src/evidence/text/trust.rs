@@ -3,12 +3,14 @@
 
 use super::meaning::{Event, Meaning};
 use crate::evidence::record::Role;
+use crate::evidence::usage::Doubt;
 use crate::sorted::{SortedMap, sort_by_number};
 
-/// What the frame says about the servers of a test.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Cluster {
+/// What the frame or the user says about the servers of a test.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::evidence) enum Cluster {
     /// The lines may come from several clusters that use the same numbers.
+    #[default]
     Unknown,
     /// There is one cluster.
     One,
@@ -32,16 +34,24 @@ impl Cluster {
 }
 
 /// Turns each line into a guess that could accuse a correct program.
-pub(super) fn doubt(lines: &mut [Meaning], cluster: Cluster) {
-    let is_one = cluster != Cluster::Unknown
-        && !lines.iter().any(|line| line.names_group)
-        && !begins_again(lines);
+pub(super) fn doubt(lines: &mut [Meaning], known: Cluster, told: Cluster) {
+    for line in lines.iter_mut() {
+        line.require(
+            line.event != Some(Event::Role(Role::Leader)) || line.term.is_some(),
+            Doubt::Wording,
+        );
+    }
+    let has_groups = lines.iter().any(|line| line.names_group);
+    let seen = if has_groups || begins_again(lines) { Cluster::Unknown } else { known };
+    let cluster = seen.max(told);
     doubt_votes(lines);
-    doubt_applied(lines, if is_one { cluster } else { Cluster::Unknown });
-    // Where several clusters may speak, a contradiction is more likely a sign of that than a bug.
-    if !is_one && has_contradiction(lines) {
+    doubt_applied(lines, cluster);
+    if cluster == Cluster::Unknown {
+        // Where several clusters may speak, a contradiction is more likely a sign of that than a bug.
+        let is_consistent = !has_contradiction(lines);
         for line in lines {
-            line.is_sure = false;
+            let holds = is_consistent && !matches!(line.event, Some(Event::Apply(..)));
+            line.require(holds, if has_groups { Doubt::Groups } else { Doubt::Clusters });
         }
     }
 }
@@ -62,7 +72,8 @@ fn doubt_votes(lines: &mut [Meaning]) {
     let mut terms = SortedMap::default();
     for line in lines.iter_mut() {
         if let Some(Event::Vote(candidate)) = line.event {
-            line.is_sure &= line.term.is_some() && terms.get(&candidate).copied() == line.term;
+            let is_same = line.term.is_some() && terms.get(&candidate).copied() == line.term;
+            line.require(is_same, Doubt::VoteTerm);
         }
         if let (Some(server), Some(term)) = (line.server, line.term) {
             terms.insert(server, term);
@@ -73,7 +84,7 @@ fn doubt_votes(lines: &mut [Meaning]) {
         let (Some(server), Some(term)) = (line.server, line.term) else { continue };
         let next = terms.insert(server, term);
         if matches!(line.event, Some(Event::Vote(_))) {
-            line.is_sure &= next == Some(term);
+            line.require(next == Some(term), Doubt::VoteTerm);
         }
     }
 }
@@ -100,10 +111,8 @@ fn doubt_applied(lines: &mut [Meaning], cluster: Cluster) {
         let known = servers.get_or_default(server);
         known.repeats |= index <= known.index && (line.term.is_none() || line.term <= known.term);
         let goes_back = (1..known.index).contains(&index) && cluster == Cluster::WithoutRestarts;
-        line.is_sure &= has_leader
-            && cluster != Cluster::Unknown
-            && !known.repeats
-            && (index == known.index + 1 || goes_back);
+        let is_next = !known.repeats && (index == known.index + 1 || goes_back);
+        line.require(has_leader && is_next, Doubt::ApplyOrder);
         if line.is_sure {
             (known.index, known.term) = (index, line.term);
         }

@@ -33,6 +33,7 @@ pub(super) struct Trace {
     open: Option<OpenRun>,
     /// The error of a line that ends too early. It is none if no line of its run follows.
     cut_off: Option<ReadError>,
+    has_run_line: bool,
 }
 
 impl Trace {
@@ -77,6 +78,7 @@ impl Trace {
     fn event(&mut self, number: u32, kind: &str, line: &Object<'_>) -> Result<bool, ReadError> {
         if kind == "run" {
             self.close();
+            self.has_run_line = true;
             self.open = Some(OpenRun::new(line)?);
             return Ok(true);
         }
@@ -84,6 +86,12 @@ impl Trace {
             self.close();
         }
         self.open.get_or_insert_default().event((number, kind), line, &mut self.evidence.entries)
+    }
+
+    /// Whether the lines so far are beyond doubt those of a trace. A log may have a line or two that
+    /// happen to look so.
+    pub(super) fn is_evident(&self) -> bool {
+        self.has_run_line || self.evidence.reading.understood > 2
     }
 
     fn close(&mut self) {

@@ -9,6 +9,8 @@ export const findings: Readonly<Record<string, string>> = {
   'trace-empty': '文件是空的。',
   'trace-encoding': '文件不是 UTF-8；请另存为 UTF-8。',
   'trace-code-page': '文件不是 UTF-8，看起来是 {found}；请另存为 UTF-8。',
+  'trace-archive': '文件是 {archive} 压缩包；请先解压。',
+  'trace-binary': '文件是 {format} 格式；应为文本。',
   'trace-too-long': '文件超过 {lines} 行或 {bytes} 字节；请一次少跟踪几个测试。',
   'trace-line-too-long': '这一行超过 16 MiB；请每行只写一个事件。',
   'trace-syntax': '第 {column} 列的 JSON 无效；请每行写一个完整的对象。',
@@ -36,6 +38,7 @@ export const findings: Readonly<Record<string, string>> = {
   'applied-gap': '{server} 应用索引 {last} 之后，直接跳到了索引 {index}。',
   'applied-first': '{server} 没有快照，却最先应用了索引 {index}。',
   'applied-first-after-snapshot': '{server} 最先应用了索引 {index}，而它的快照只到索引 {last}。',
+  'applied-early': '{server} 先应用了索引 {index}，而索引 {last} 还没有应用。',
   'committed-other': '{server} 在索引 {index} 提交了 `{command}`，而 {first} 提交的是 `{other}`。',
   'committed-early': '{server} 提交索引 {index} 时，只有 {holders} 有这个条目：不是多数派。',
   'committed-cut': '{server} 删除了索引 {index} 处已提交的条目。',
@@ -65,6 +68,8 @@ export const findings: Readonly<Record<string, string>> = {
   'stall-lock': '时间停住了：{server} 拿着锁在等待。',
   'stall-spin': '时间停住了：有一个循环从不休眠。',
   'stall-panic': '程序发生 panic：{text}',
+  'leaders-if-one-cluster': '第 {first} 行和第 {second} 行显示任期 {term} 有两个领导者。如果这是同一个集群，就违背了承诺。',
+  'broken-if-one-cluster': '第 {first} 行和第 {second} 行互相矛盾。如果这是同一个集群，就违背了承诺。',
   'a-server': '一台服务器',
 
   // Clues.
@@ -116,6 +121,7 @@ export const findings: Readonly<Record<string, string>> = {
   'proof-restart': '重启',
   'proof-killed': '被终止',
   'proof-calm': '最后一次故障',
+  'proof-tester': '测试程序看到的',
   'proof-here': '这里',
   'proof-operation': '与其他操作矛盾',
 
@@ -132,6 +138,8 @@ export const findings: Readonly<Record<string, string>> = {
   'not-unsaved': '修改之后它持久化过',
 
   // Why a promise cannot be told.
+  'untold-clusters': '这些行可能来自多个集群',
+  'untold-groups': '这些行提到了多个 Raft 组',
   'untold-leaders': '没有见到带任期的领导者',
   'untold-votes': '没有见到带任期的选票',
   'untold-messages': '轨迹里的消息不全',

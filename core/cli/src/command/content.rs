@@ -1,0 +1,113 @@
+//! Reads a file for `kvraft-lab check`, whichever of the known kinds it is.
+
+use super::input;
+use kvraft_core::document::{self, Document, Unknown};
+use kvraft_core::encoding::{Binary, Decoder};
+use kvraft_core::evidence::{self, Evidence, ReadError};
+use kvraft_core::history::{self, LineError, Parsed, Wrong};
+use kvraft_core::scenario::Scenario;
+use std::io::{self, Read};
+use std::path::Path;
+
+/// The number of bytes that are read at a time. The first of these tell what the file is, and a log
+/// of CI may have megabytes before its first test.
+const PIECE: u64 = 4 << 20;
+
+/// The end of each message about a file of another kind.
+const KINDS: &str = "`check` reads a trace (raft.jsonl), the output of `go test`, a log of Raft \
+    servers, or a history of clients (JSON Lines, Jepsen, Porcupine).";
+
+/// What a file contains.
+pub enum Content {
+    History(Parsed),
+    Evidence(Evidence),
+}
+
+/// Why a file cannot be checked.
+pub enum Failure {
+    File(String),
+    Line { line: u64, words: String, is_too_long: bool },
+}
+
+impl From<io::Error> for Failure {
+    fn from(error: io::Error) -> Self {
+        Self::File(error.to_string())
+    }
+}
+
+impl From<LineError> for Failure {
+    fn from(LineError { line, kind }: LineError) -> Self {
+        Self::Line { line, words: kind.to_string(), is_too_long: kind == Wrong::TooLong }
+    }
+}
+
+impl From<ReadError> for Failure {
+    fn from(error: ReadError) -> Self {
+        let words = error.sentence().to_string();
+        Self::Line { line: error.line.into(), words, is_too_long: error.is_too_long() }
+    }
+}
+
+/// Reads a file in pieces, because it may be long. `of_runs` gets it if it is a trace or a log.
+pub fn read(file: &Path, mut of_runs: evidence::Reader) -> Result<Content, Failure> {
+    let mut input = input::open(file)?;
+    let mut next = || {
+        let mut piece = Vec::new();
+        input.by_ref().take(PIECE).read_to_end(&mut piece).map(|_| piece)
+    };
+    let mut piece = next()?;
+    let other = |seems: &str| Failure::File(format!("{seems} {KINDS}"));
+    match Binary::of(&piece) {
+        Some(Binary::WEBASSEMBLY) => {
+            return Err(other("This is a module; `kvraft-lab wasm` or `kvraft-lab node` runs it."));
+        }
+        Some(binary) => return Err(other(&binary.to_string())),
+        None => {}
+    }
+    let beginning = Decoder::lenient().decode(&piece).unwrap_or_default();
+    let seems = match document::recognize(&beginning) {
+        Ok(Document::Evidence) => {
+            while !piece.is_empty() {
+                of_runs.bytes(&piece)?;
+                piece = next()?;
+            }
+            return Ok(Content::Evidence(of_runs.end()?));
+        }
+        Ok(Document::History) | Err(Unknown::Empty) => None,
+        found => Some(seeming(&found, &beginning)),
+    };
+    // A history may also begin after more lines of a console than were looked at.
+    let mut of_calls = history::Reader::new(history::Limits::default());
+    let parsed = loop {
+        if piece.is_empty() {
+            break of_calls.parsed();
+        }
+        if let Err(error) = of_calls.bytes(&piece) {
+            break Err(error);
+        }
+        piece = next()?;
+    };
+    parsed
+        .map(Content::History)
+        .map_err(|error| seems.map_or_else(|| error.into(), |it| other(&it)))
+}
+
+/// What a text seems to be that is neither a trace, a log nor a history.
+fn seeming(found: &Result<Document, Unknown>, text: &str) -> String {
+    let played = "`kvraft-lab run` plays it, and `check --challenge` judges it as a solution.";
+    match found {
+        Ok(Document::Scenario(json)) if Scenario::from_json(json).is_ok() => {
+            format!("This is a scenario; {played}")
+        }
+        Ok(Document::Scenario(_)) => "This seems to be JSON of another kind.".to_owned(),
+        Ok(_) | Err(Unknown::Link(_) | Unknown::Links(_)) => format!("This is a link; {played}"),
+        Err(error @ Unknown::Trace) => error.to_string(),
+        Err(_) if text.trim_start().starts_with('<') => {
+            "This seems to be a web page, but not one of Porcupine.".to_owned()
+        }
+        Err(_) if text.lines().any(|line| line.starts_with("package ")) => {
+            "This seems to be source code; run its tests through `kvraft-lab tap`.".to_owned()
+        }
+        Err(_) => "No line tells of a test, a Raft server or a call of a client.".to_owned(),
+    }
+}
