@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 
 import { problems } from './axe.ts';
 import { expect, test, type LabPage, type Locator, type Page } from './lab.ts';
@@ -170,6 +171,26 @@ test('a log says how it was read, and keeps its lines', async ({ lab, page }) =>
   await expect(room.getByTestId('own-reading')).toContainText(/No run was found.*Dear diary/s);
   await choose(room, lines({ e: 'run' }, { e: 'commit', s: 1 }));
   await expect(room.getByRole('alert')).toHaveText('raft.jsonl Line 2: The member index is missing.');
+});
+
+test('the headline of a log claims no more than its lines show', async ({ lab }) => {
+  const room = await enter(lab);
+  const read = (buffer: Buffer): Promise<void> =>
+    room.getByTestId('own-file').setInputFiles({ name: 'raft.log', mimeType: 'text/plain', buffer });
+  const begun = 'Test (3B): rejoin ...\nS1 naps\n';
+  for (const [log, headline] of [
+    [`${begun}--- FAIL: TestRejoin3B (1.00s)\n`, 'Rejoin3B fails. These lines say too little'],
+    [`${begun}apply error: commit index=4 server=1 7 != server=0 8\n`, 'S1 applied 7 at index 4'],
+    [`${begun}S1 T1 becomes leader\nsignal: killed\n`, 'has no result'],
+    ['S0 T3 becomes leader\nS1 T3 becomes leader\n', 'Lines 1 and 2 show two leaders of term 3'],
+  ] as const) {
+    await read(gzipSync(log));
+    await expect(room.locator('.found')).toContainText(headline);
+  }
+  await room.getByTestId('own-one-cluster').click();
+  await expect(room.locator('.found')).toContainText('S1 became leader of term 3');
+  await read(Buffer.from('PK\x03\x04'));
+  await expect(room.getByRole('alert')).toContainText('packed with zip');
 });
 
 test('a chosen file is read again after it has changed', async ({ lab, page }) => {

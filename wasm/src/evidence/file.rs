@@ -4,7 +4,7 @@ use super::review::ReviewView;
 use super::run::RecordedRun;
 use crate::error::LabError;
 use crate::session::to_js;
-use kvraft_core::evidence::{Clock, Evidence, ReadError, Reader, TestRun, review};
+use kvraft_core::evidence::{Clock, Evidence, ReadError, Reader, TestRun};
 use kvraft_core::sentence::{Fact, Sentence};
 use serde::Serialize;
 use std::rc::Rc;
@@ -22,6 +22,12 @@ impl EvidenceReader {
     #[wasm_bindgen(constructor)]
     pub fn new() -> Self {
         Self::default()
+    }
+
+    /// Says that the lines of each test in a text log come from one cluster.
+    #[wasm_bindgen(js_name = expectOneCluster)]
+    pub fn expect_one_cluster(&mut self) {
+        self.0.expect_one_cluster();
     }
 
     /// Reads the next piece, which may end anywhere.
@@ -51,6 +57,8 @@ pub struct ReadingView {
     /// The number of lines that are not empty.
     lines: u32,
     understood: u32,
+    /// The number of lines of a text that gave only a guess.
+    guessed: u32,
     with_term: u32,
     first_unread: Option<u32>,
     runs: Vec<TestView>,
@@ -61,6 +69,8 @@ pub struct ReadingView {
 pub struct TestView {
     name: String,
     passed: Option<bool>,
+    /// Whether it is a test that has neither passed nor failed.
+    lacks_result: bool,
     /// What the tester said.
     complaint: String,
     seed: Option<String>,
@@ -78,6 +88,7 @@ impl From<&TestRun> for TestView {
         Self {
             name: run.name.clone(),
             passed: run.result.as_ref().map(|result| result.is_passed),
+            lacks_result: run.lacks_result(),
             complaint: run.result.as_ref().map(|result| result.text.clone()).unwrap_or_default(),
             seed: run.seed.map(|seed| seed.to_string()),
             servers: run.servers,
@@ -107,6 +118,7 @@ impl EvidenceFile {
             style: reading.style,
             lines: reading.lines,
             understood: reading.understood,
+            guessed: self.0.lines.guessed(),
             with_term: reading.with_term,
             first_unread: reading.first_unread,
             runs: runs.iter().map(TestView::from).collect(),
@@ -121,7 +133,7 @@ impl EvidenceFile {
     /// Judges a run, counted from 0.
     pub fn review(&self, run: usize) -> Result<Ts<ReviewView>, JsValue> {
         let run = self.test(run)?;
-        to_js(&ReviewView::new(&review(run, &self.0.entries), run))
+        to_js(&ReviewView::new(&self.0.review(run), run))
     }
 
     /// Prepares a run for the views.

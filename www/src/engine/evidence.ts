@@ -27,7 +27,12 @@ const PIECE = 128 << 10;
 const SLICE = 40;
 
 /** `report` gets the finished share of the work, 0 to 1. Rejects with the reader's error, or when it is aborted. */
-export async function readEvidence(blob: Blob, report?: (share: number) => void, signal?: AbortSignal): Promise<Evidence> {
+export async function readEvidence(
+  blob: Blob,
+  report?: (share: number) => void,
+  signal?: AbortSignal,
+  options: { readonly isOneCluster?: boolean } = {},
+): Promise<Evidence> {
   await loadTools();
   const { EvidenceReader } = await import('../../../wasm/pkg/tools/kvraft_tools.js');
   let due = performance.now() + SLICE;
@@ -40,6 +45,7 @@ export async function readEvidence(blob: Blob, report?: (share: number) => void,
     signal?.throwIfAborted();
   };
   const reader = new EvidenceReader();
+  if (options.isOneCluster === true) reader.expectOneCluster();
   let file: EvidenceFile | undefined;
   try {
     for (let from = 0; from < blob.size; from += BLOCK) {

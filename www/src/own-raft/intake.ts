@@ -2,13 +2,12 @@
 import type { ReactiveControllerHost } from 'lit';
 import { toLabError } from '../engine/errors.ts';
 import { readEvidence, type Evidence } from '../engine/evidence.ts';
+import { MIB_MAX, unpacked } from '../engine/unpack.ts';
 import { watchFile } from './file-watch.ts';
 import type { SourceControls } from './source.ts';
 import { SOURCES } from './sources.ts';
 import type { Speech } from './speech.ts';
 
-/** The size of the largest file, in MiB. A page has less memory than the command. */
-const MIB_MAX = 256;
 const PROGRAM = /\.(wasm|m?js)$/i;
 
 export class Intake {
@@ -22,6 +21,9 @@ export class Intake {
   isWatched = false;
   /** When the file was last read again. */
   reread: Date | undefined;
+  /** The file as it was last read, and whether the reader has said that it is of one cluster. */
+  #blob: Blob | undefined;
+  #isOneCluster = false;
   readonly #host: ReactiveControllerHost;
   /** They end with the file, and with each reading of it. */
   #file = new AbortController();
@@ -36,8 +38,8 @@ export class Intake {
     this.#reading.abort();
     this.#file = new AbortController();
     this.name = '';
-    this.isWatched = false;
-    this.controls = this.reread = undefined;
+    this.isWatched = this.#isOneCluster = false;
+    this.controls = this.reread = this.#blob = undefined;
     this.#show(undefined);
   }
 
@@ -65,6 +67,12 @@ export class Intake {
     }
   }
 
+  /** Reads the file again as the log of one cluster. */
+  async expectOneCluster(): Promise<void> {
+    this.#isOneCluster = true;
+    if (this.#blob !== undefined) await this.#read(this.#blob);
+  }
+
   async #run(file: File, signal: AbortSignal): Promise<void> {
     const program = { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
     for (const load of SOURCES) {
@@ -89,7 +97,8 @@ export class Intake {
     };
     report(0);
     try {
-      this.#show(await readEvidence(blob, report, signal));
+      this.#blob = blob;
+      this.#show(await readEvidence(await unpacked(blob), report, signal, { isOneCluster: this.#isOneCluster }));
     } catch (error) {
       if (!signal.aborted) this.#fail(error);
     }

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Evidence } from '../engine/evidence.ts';
 import type { Speech } from './speech.ts';
-import { firstFinding, mostUrgent, standing, totals } from './summary.ts';
+import { firstFinding, mostUrgent, standing, supposesOneCluster, totals } from './summary.ts';
 import { headline } from './verdict.ts';
 
 /** The number of lines that are quoted from a text without a run. */
@@ -23,8 +23,16 @@ export function readingText({ style, lines, understood, with_term, runs }: Evide
   return parts.join(' · ');
 }
 
-export function readingCard(evidence: Evidence, show: () => void, close: () => void, speech: Speech): TemplateResult {
+export interface CardActions {
+  readonly show: () => void;
+  readonly close: () => void;
+  /** Reads the text again as the log of one cluster. */
+  readonly asOneCluster: () => void;
+}
+
+export function readingCard(evidence: Evidence, { show, close, asOneCluster }: CardActions, speech: Speech): TemplateResult {
   const { say } = speech;
+  const isInDoubt = evidence.runs.some(({ findings }) => findings.some(supposesOneCluster));
   const from = evidence.first_unread ?? 1;
   const canShow = hasRun(evidence);
   return html`<div class="panel card" data-testid="own-reading">
@@ -37,6 +45,7 @@ export function readingCard(evidence: Evidence, show: () => void, close: () => v
     }
     <p class="buttons">
       ${canShow ? html`<button class="primary" data-testid="own-show" @click=${show}>${say('read.show')}</button>` : nothing}
+      ${isInDoubt ? html`<button data-testid="own-one-cluster" @click=${asOneCluster}>${say('read.one-cluster')}</button>` : nothing}
       <button @click=${close}>${say('another')}</button>
     </p>
     <p class="muted">${say('read.more')}</p>
@@ -45,19 +54,20 @@ export function readingCard(evidence: Evidence, show: () => void, close: () => v
 
 function understood(evidence: Evidence, speech: Speech): TemplateResult {
   const { say, t } = speech;
-  const { lines, with_term, first_unread, runs } = evidence;
+  const { lines, guessed, first_unread, runs } = evidence;
   const run = mostUrgent(runs);
   const finding = run && firstFinding(run);
   const promises = totals(runs);
   const judged = promises.filter((promise) => promise.standing !== 'untold').map(({ property }) => speech.judge(property));
   return html`<p><span class="muted">${say('read.as')}</span><br /><b class="as">${readingText(evidence, speech)}</b></p>
     <svg class="share" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true">
+      <rect width=${percent(evidence.understood + guessed, lines)} height="1"></rect>
       <rect width=${percent(evidence.understood, lines)} height="1"></rect>
-      <rect width=${percent(with_term, lines)} height="1"></rect>
     </svg>
-    <p class="key muted" aria-hidden="true"><i></i>${say('read.with-term')} <i></i>${say('read.without-term')}</p>
+    <p class="key muted" aria-hidden="true"><i></i>${say('read.facts')} <i></i>${say('read.guesses')}</p>
     <h3 class="found" tabindex="-1">${headline(runs, run, finding, speech)}</h3>
     ${quoted(evidence, finding?.lines ?? [])}
+    ${finding === undefined && run?.complaint ? html`<p class="complaint mono">${run.complaint}</p>` : nothing}
     <dl>
       <dt>${say('read.judged')}</dt>
       <dd>${judged.join(t('list.comma')) || say('read.judged.none')}</dd>

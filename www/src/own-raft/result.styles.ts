@@ -114,6 +114,7 @@ export const resultStyles = css`
     display: -webkit-box;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 5;
+    white-space: pre-line;
     overflow: hidden;
     padding-inline: 0.375rem;
     border-bottom: 0.375rem solid transparent;

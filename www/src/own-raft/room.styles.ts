@@ -210,6 +210,12 @@ export const roomStyles = css`
     font-size: var(--size-1);
     line-height: 1.8;
   }
+  .complaint {
+    max-height: 12rem;
+    overflow: hidden;
+    font-size: var(--size-1);
+    white-space: pre-line;
+  }
   .quoted p {
     overflow: hidden;
     text-overflow: ellipsis;

@@ -6,7 +6,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './door.ts';
 import { Intake } from './intake.ts';
-import { hasRun, readingCard, readingText } from './reading-card.ts';
+import { hasRun, readingCard, readingText, type CardActions } from './reading-card.ts';
 import './result.ts';
 import { roomStyles } from './room.styles.ts';
 import { speechIn, withCode } from './speech.ts';
@@ -93,9 +93,13 @@ export class KvraftOwnRaft extends LitElement {
     void this.enter();
   };
 
-  readonly #confirm = (): void => {
-    this.confirmed = true;
-    void this.enter();
+  readonly #card: CardActions = {
+    show: () => {
+      this.confirmed = true;
+      void this.enter();
+    },
+    close: this.#close,
+    asOneCluster: () => void this.#intake.expectOneCluster().then(() => this.enter()),
   };
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -108,7 +112,7 @@ export class KvraftOwnRaft extends LitElement {
     const { say, t } = speech;
     const { name, evidence, controls, progress, problem, isWatched, reread } = this.#intake;
     const isShown = evidence !== undefined && hasRun(evidence) && (evidence.style === 'trace' || this.confirmed || controls !== undefined);
-    const card = evidence === undefined || isShown ? undefined : readingCard(evidence, this.#confirm, this.#close, speech);
+    const card = evidence === undefined || isShown ? undefined : readingCard(evidence, this.#card, speech);
     const again = reread === undefined ? say('private') : say('reread', { time: reread.toLocaleTimeString(this.language) });
     const about = [name, ...(progress !== undefined ? [say('reading')] : isShown ? [readingText(evidence, speech), again] : [])];
     const origin = controls !== undefined ? 'program' : isWatched ? 'watched' : 'file';

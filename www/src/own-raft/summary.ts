@@ -3,6 +3,8 @@ import type { DiagnosisView, JudgedRun, PromiseView } from '../engine/evidence.t
 
 export const isBroken = (run: JudgedRun): boolean => run.promises.some(({ standing }) => standing === 'broken');
 const isStall = (finding: DiagnosisView): boolean => finding.waiting !== undefined;
+/** Whether it is the note that a log contradicts itself, unless it has several clusters. */
+export const supposesOneCluster = ({ headline }: DiagnosisView): boolean => headline.code.endsWith('-if-one-cluster');
 export const hasFailed = (run: JudgedRun): boolean => run.passed === false || run.findings.some(isStall);
 
 /** The run that needs attention first; undefined if all are clean. Notes alone count only if the result is unknown. */
@@ -11,13 +13,14 @@ export function mostUrgent(runs: readonly JudgedRun[]): JudgedRun | undefined {
     runs.find((run) => hasFailed(run) && isBroken(run)) ??
     runs.find(isBroken) ??
     runs.find(hasFailed) ??
-    runs.find((run) => firstFinding(run) !== undefined)
+    runs.find((run) => firstFinding(run) !== undefined) ??
+    runs.find((run) => run.lacks_result)
   );
 }
 
 /** The finding that a run opens with: a violation, a standstill, or a note that may explain a failure. */
 export function firstFinding({ findings, passed }: JudgedRun): DiagnosisView | undefined {
-  const note = passed === true ? undefined : findings[0];
+  const note = findings.find(supposesOneCluster) ?? (passed === true ? undefined : findings[0]);
   return findings.find(({ property }) => property !== undefined) ?? findings.find(isStall) ?? note;
 }
 

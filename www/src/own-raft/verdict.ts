@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { DiagnosisView, JudgedRun } from '../engine/evidence.ts';
 import type { Recording } from './recording.ts';
 import { withCode, type Speech } from './speech.ts';
-import { entryOf, standing, totals } from './summary.ts';
+import { entryOf, standing, supposesOneCluster, totals } from './summary.ts';
 
 /** A headline with more characters is set smaller. */
 const LONG = 60;
@@ -20,8 +20,10 @@ export function headline(runs: readonly JudgedRun[], run: JudgedRun | undefined,
     const at = text.indexOf(stressed);
     return html`${withCode(text.slice(0, at))}<span class="alarm">${stressed}</span>${withCode(text.slice(at + stressed.length))}`;
   }
-  if (run?.passed === false) return say('verdict.failed', { test: testName(run, speech) });
-  if (standing(run?.promises ?? totals(runs), 'holds').length === 0) return say('verdict.untold');
+  const isUntold = standing(run?.promises ?? totals(runs), 'holds').length === 0;
+  if (run?.passed === false) return say(isUntold ? 'verdict.failed.untold' : 'verdict.failed', { test: testName(run, speech) });
+  if (run?.lacks_result === true) return say('verdict.no-result', { test: testName(run, speech) });
+  if (isUntold) return say('verdict.untold');
   return run === undefined && 1 < runs.length ? say('verdict.clean.all', { count: runs.length }) : say('verdict.clean');
 }
 
@@ -38,6 +40,7 @@ function clue(recording: Recording, finding: DiagnosisView, speech: Speech): Tem
   const { run } = recording;
   const remarks = [say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) })];
   if (finding.waiting !== undefined) remarks.push(say('verdict.stalled'));
+  else if (supposesOneCluster(finding)) remarks.push(say('verdict.clusters'));
   else if (finding.property === undefined) remarks.push(say('verdict.note'));
   else if (finding !== run.findings[0]) remarks.push(say('verdict.later'));
   else if (run.passed === true) remarks.push(say('verdict.passes'));

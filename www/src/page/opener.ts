@@ -43,6 +43,10 @@ export class Opener {
 
   /** Opens dropped, pasted or typed content after recognising its kind. */
   async open(brought: string | Uint8Array, name: string, tell: boolean): Promise<LabError | undefined> {
+    if (typeof brought !== 'string' && brought[0] === 0x1f) {
+      const { unpacked } = await import('../engine/unpack.ts');
+      brought = new Uint8Array(await (await unpacked(new Blob([brought as BlobPart]))).arrayBuffer());
+    }
     let moment: number | undefined;
     const open = (): void | Promise<void> => {
       const { kind, text, at } = this.#lab.recognize(brought);
