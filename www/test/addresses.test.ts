@@ -39,7 +39,7 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 describe('the repository', () => {
   it('names no address and no package of a registry from which to get the project', { timeout: 60_000 }, () => {
-    const files = filesOf(':!CHANGELOG.md', ':!www/test/addresses.test.ts');
+    const files = filesOf(':!www/test/addresses.test.ts');
     expect(files.flatMap((path) => forbiddenIn(read(path)).map((line) => `${path}: ${line}`))).toEqual([]);
   });
 
