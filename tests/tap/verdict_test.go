@@ -27,6 +27,13 @@ func TestASearchTellsItsNotes(t *testing.T) {
 	o.says(`note in \d+ runs?, such as Test\w+ with seed \d, line \d+`, "the run of the first note").judged().says("note")
 }
 
+func TestASearchGoesPastASkippedJudge(t *testing.T) {
+	t.Setenv("KVRAFT_BUG", "executes-twice")
+	tap(t, "lab/kvraft", "-virtual -run Unreliable -seeds 500").exits(1).says("-skip-judge linearizability")
+	tap(t, "lab/kvraft", "-virtual -run Unreliable -seeds 20 -skip-judge linearizability").exits(0).says("Skipped: linearizability")
+	tap(t, "lab/kvraft", "-skip-judge nobody").exits(2).says("one-vote")
+}
+
 func TestTheOwnRulesCanBeSkipped(t *testing.T) {
 	t.Setenv("KVRAFT_BUG", "forgotten-vote")
 	tapAlone(t, "lab/raft", "-virtual -run ReElection -count 30 -skip-judge one-vote,election-safety").lacks(", one-vote:").says("Skipped: one-vote")
@@ -64,7 +71,9 @@ func TestPastCluster(t *testing.T) { one, other := begin(), begin(); one.Append(
 	tap(t, folder, "-virtual -run Seen|Unreliable4A").exits(0).lacks("cannot be told.*linearizability").trace().says(`"op":"append","key":"x","value":"b"`).lacks("unseen")
 	for _, way := range []string{"Helper", "Call", "Handler", "Start", "Cluster"} {
 		t.Run(way, func(t *testing.T) {
-			tap(t, folder, "-virtual -run Past"+way).trace().says(`"e":"unseen"`)
+			o := tap(t, folder, "-virtual -run Past"+way)
+			o.trace().says(`"e":"unseen"`)
+			o.exits(0)
 		})
 	}
 }

@@ -67,6 +67,7 @@ func TestTheRulesAgreeOnVotes(t *testing.T) {
 		return ask(1, 0, 2, more) + grant(1, 2, 1) + ask(2, 1, 2, more) + grant(2, 2, 1)
 	}
 	const restart = `{"e":"crash","s":0,"life":1}` + "\n" + `{"e":"start","s":0,"life":2}` + "\n"
+	const leads = `{"e":"state","s":1,"life":1,"term":3,"vote":1,"role":"leader"}` + "\n"
 	both := ask(1, 0, 2, "") + ask(2, 1, 0, "")
 	for name, each := range map[string]struct {
 		lines  string
@@ -78,6 +79,7 @@ func TestTheRulesAgreeOnVotes(t *testing.T) {
 		"other names":            {strings.NewReplacer("VoteGranted", "granted", "RequestVote", "WantVote").Replace(twice("")), true},
 		"own vote":               {both + grant(2, 0, 1), true},
 		"own vote lost by crash": {both + restart + grant(2, 0, 2), false},
+		"for the known leader":   {both + ask(3, 1, 2, "") + grant(3, 2, 1) + leads + grant(2, 0, 1), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			trace := filepath.Join(t.TempDir(), "raft.jsonl")
