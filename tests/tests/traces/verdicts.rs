@@ -162,10 +162,10 @@ fn a_number_that_is_too_large_is_refused_with_the_largest() {
 
 #[test]
 fn calls_are_not_accused_where_others_can_write() {
-    let start = r#"run messages=all; send t=1 m=1 to=0 rpc=KV.Put key=k value=a; receive m=1
+    let start = "run messages=all; send t=1 m=1 to=0 rpc=KV.Put key=k value=a; receive m=1
         propose s=0 text={put,k,a}; answer m=1
         call client=1 call=1 return=2 op=put key=k value=a answer=ok
-        call client=1 call=3 return=4 op=put key=j value=b answer=ok"#;
+        call client=1 call=3 return=4 op=put key=j value=b answer=ok";
     for (lines, read, expected) in [
         ("test ok=true", "", "broken"),
         ("test ok=true", "aa", "broken"),
