@@ -1,5 +1,6 @@
 //! The course's tester checks every entry that a server applies, and ends the process with a line
-//! such as `apply error: commit index=2 server=0 102 != server=2 103`.
+//! such as `apply error: commit index=2 server=0 102 != server=2 103`. The tester of
+//! 2026 fails the test with the same words instead, without the first two.
 
 /// The words with which such a line begins.
 pub(super) const MARK: &str = "apply error: ";
@@ -24,16 +25,15 @@ pub(super) enum Fault<'a> {
 impl<'a> ApplyError<'a> {
     /// Reads a line that has the tester's words anywhere in it.
     pub(super) fn of(line: &'a str) -> Option<Self> {
-        let (_, text) = line.split_once(MARK)?;
-        if let Some(text) = text.strip_prefix("commit index=") {
+        if let Some((_, text)) = line.split_once("commit index=") {
             let (index, text) = text.split_once(" server=")?;
             let (one, other) = text.split_once(" != server=")?;
             let ((server, command), (first, other)) = (number(one)?, number(other)?);
             let fault = Fault::Differs { command, first, other };
             return Some(Self { server, index: index.parse().ok()?, fault });
         }
-        let (server, text) = number(text.strip_prefix("server ")?)?;
-        let text = text.strip_prefix("apply out of order")?;
+        let (before, text) = line.split_once(" apply out of order")?;
+        let (server, _) = number(before.rsplit_once("server ")?.1)?;
         let (expected, index) = match text.strip_prefix(", expected index ") {
             Some(text) => text.split_once(", got ").map(|(one, got)| (one.parse().ok(), got))?,
             None => (None, text.trim_start()),

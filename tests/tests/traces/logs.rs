@@ -53,6 +53,9 @@ fn a_failure_is_never_lost() {
     ] {
         expect(format!("{BEGUN}{PASSED}{end}\n"), 1, &[part, "failed: 1"]);
     }
+    let twice =
+        format!("--- FAIL: TestFirst (1.00s)\n{BEGUN}09:00:00 nil snapshot\nexit status 1\n");
+    expect(twice, 1, &["nil snapshot", "failed: 2"]);
     let packages = format!("{FAILED}ok  \tcourse/kv\t1.0s\nFAIL\n");
     expect(packages, 1, &ITS_VERDICT);
 }
@@ -120,6 +123,8 @@ fn the_testers_apply_error_is_a_violation() {
         let log =
             format!("{BEGUN}{PASSED}2026/01/05 09:00:00 apply error: {error}\nexit status 1\n");
         expect(log, 1, &[finding, ", line 4", "1 BROKEN", "runs: 1, failed: 1"]);
+        let of_2026 = format!("{BEGUN}    test.go:9: {error}\n--- FAIL: TestA (1.00s)\n");
+        expect(of_2026, 1, &[finding, ", line 3"]);
     }
 }
 

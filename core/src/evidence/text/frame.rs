@@ -238,7 +238,10 @@ impl Frame {
     fn unexplained(&mut self, printed: &Printed<'_>, number: u32, line: &str) {
         let errors = std::mem::take(&mut self.compile_errors);
         let is_unbuilt = line.ends_with(" failed]");
-        if std::mem::replace(&mut self.is_explained, true) && !is_unbuilt {
+        // The failure of an earlier test does not explain why the process ends in this one.
+        let is_cut_short = self.current.is_running() && self.current.is_passed.is_none();
+        let is_new = is_unbuilt || is_cut_short && !self.is_mixed;
+        if std::mem::replace(&mut self.is_explained, true) && !is_new {
             return;
         }
         let message = if is_unbuilt {
