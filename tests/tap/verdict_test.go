@@ -21,6 +21,12 @@ func TestComplains(t *testing.T) { t.Fatal("first\x1b[2K" + strings.Repeat("\nmo
 	tapAlone(t, folder, "-virtual -run Complains -seeds 2").exits(1).says(`first\\u001b`, "last").lacks("\x1b")
 }
 
+func TestAWrongApplyHasThePlaceOfItsSend(t *testing.T) {
+	t.Setenv("KVRAFT_BUG", "apply-out-of-order")
+	o := tap(t, "lab/raft", "-virtual -run Snapshot3D -seeds 50").exits(1)
+	o.says("applyCh`. \\(" + placeOf("raft.go", "go func() { applyCh <- message }()"))
+}
+
 func TestASearchTellsItsNotes(t *testing.T) {
 	t.Setenv("KVRAFT_BUG", "ignores-kill")
 	o := tap(t, "lab/raft", "-virtual -run Persist3C|Rejoin -seeds 10").exits(0)

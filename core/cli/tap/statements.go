@@ -14,6 +14,7 @@ var (
 	lockType = regexp.MustCompile(`^(sync|.*/go-deadlock)\.(RW)?Mutex$`)
 	// Whether such a thing is an apply channel is decided when the test runs.
 	channelName = regexp.MustCompile(`(?i)appl|commit|msg|ch(an|annel)?$`)
+	plainName   = regexp.MustCompile(`^[\w.]+$`)
 )
 
 func (f *file) hookStatements(virtual bool) {
@@ -32,12 +33,12 @@ func (f *file) hookStatements(virtual bool) {
 				f.hookReceived(n.Body.Lbrace+1, n.X, n.Key)
 			}
 		case *ast.BlockStmt:
-			f.hookReceives(n.List)
+			f.hookChannels(n.List)
 		case *ast.CaseClause:
-			f.hookReceives(n.Body)
+			f.hookChannels(n.Body)
 		case *ast.CommClause:
 			f.hookReceive(n.Colon+1, n.Comm)
-			f.hookReceives(n.Body)
+			f.hookChannels(n.Body)
 		case *ast.IfStmt:
 			f.hookReceive(n.Body.Lbrace+1, n.Init)
 		case *ast.ForStmt:
@@ -75,9 +76,14 @@ func (f *file) hookCall(call *ast.CallExpr) {
 	}
 }
 
-func (f *file) hookReceives(statements []ast.Stmt) {
+func (f *file) hookChannels(statements []ast.Stmt) {
 	for _, statement := range statements {
 		f.hookReceive(statement.End(), statement)
+		// The channel is evaluated twice, so it must be a plain name.
+		if send, ok := statement.(*ast.SendStmt); ok && !f.isTest() && plainName.MatchString(f.source(send.Chan)) &&
+			channelName.MatchString(lastName(send.Chan)) {
+			f.insert(send.Pos(), fmt.Sprintf("kvrafttap.Sending(%s, %q); ", f.source(send.Chan), f.place(send)))
+		}
 	}
 }
 

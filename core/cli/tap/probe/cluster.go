@@ -39,6 +39,7 @@ type Life struct {
 	told           int64 // atomic: the last result of GetState
 	view           *view
 	guard          *guard
+	sends          sends // guarded by mu
 }
 
 const (

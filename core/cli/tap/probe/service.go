@@ -40,12 +40,48 @@ func Persist(persister any) {
 	}
 }
 
+// The sends on an apply channel that have begun and were not received yet.
+type sends struct {
+	count int
+	place string // their place in the source; "" if they have different ones
+}
+
+// Sending is called before a value is sent on something that may be an apply channel.
+func Sending(channel any, place string) {
+	if life := ownerOf(channel); life != nil {
+		mu.Lock()
+		defer mu.Unlock()
+		if life.sends.count > 0 && life.sends.place != place {
+			place = ""
+		}
+		life.sends = sends{life.sends.count + 1, place}
+	}
+}
+
+// received returns the place of the send that was just received, or "" if that is not certain.
+func (life *Life) received() string {
+	mu.Lock()
+	defer mu.Unlock()
+	if life.sends.count == 0 {
+		return ""
+	}
+	life.sends.count--
+	return life.sends.place
+}
+
 // Took is called when a value was received from something that may be an apply channel. A channel of the tap's own in
 // between would be simpler, but its buffer would hide deadlocks.
 func Took(channel, message any) {
 	life, v := ownerOf(channel), reflect.Indirect(reflect.ValueOf(message))
 	if life == nil || v.Kind() != reflect.Struct {
 		return
+	}
+	place := life.received()
+	write := func(l line) {
+		if place != "" {
+			l = l.text("at", place)
+		}
+		life.cluster.lockAndWrite(l)
 	}
 	indexOf := func(kind string) (int, bool) {
 		valid, index := v.FieldByName(kind+"Valid"), v.FieldByName(kind+"Index")
@@ -56,10 +92,10 @@ func Took(channel, message any) {
 	}
 	if index, valid := indexOf("Snapshot"); valid {
 		if !life.view.source.Conditional {
-			life.cluster.lockAndWrite(life.event("apply").number("index", index).truth("snapshot", true))
+			write(life.event("apply").number("index", index).truth("snapshot", true))
 		}
 	} else if index, valid := indexOf("Command"); valid && v.FieldByName("Command").IsValid() {
-		life.cluster.lockAndWrite(life.event("apply").number("index", index).command(v.FieldByName("Command").Interface()))
+		write(life.event("apply").number("index", index).command(v.FieldByName("Command").Interface()))
 	}
 }
 
