@@ -66,7 +66,8 @@ fn lines(text: &str) -> Result<Document, Unknown> {
     }
     // A test may print a history, which must not hide that the test has failed.
     let is_history = has_operations(text);
-    if (!is_history || text.contains("FAIL")) && evidence::is_test_output(text) {
+    let has_failed = || text.contains("--- FAIL") || text.contains("FAIL\t");
+    if (!is_history || has_failed()) && evidence::is_test_output(text) {
         return Ok(Document::Evidence);
     }
     match link {

@@ -150,6 +150,7 @@ fn go_test_json_is_read_from_its_output() {
     let halves = FAILED.split_inclusive('\n').flat_map(|line| <[_; 2]>::from(line.split_at(3)));
     let events: Vec<String> = halves.map(|half| event(half).to_string()).collect();
     expect(format!("{{\"Action\":\"start\"}}\n{}", events.join("\n")), 1, &ITS_VERDICT);
+    expect(r#"{"Output":"--- FAIL: TestA (1.0s)\n","Action":"output"}"#, 1, &["100 % of 1 lines"]);
     expect(r#"{"Action":"fail","Test":"TestOnly"}"#, 1, &["FAIL  TestOnly"]);
 }
 
@@ -244,7 +245,8 @@ fn a_failure_has_its_place_and_its_whole_complaint() {
 
 #[test]
 fn logs_of_real_servers_have_their_servers_and_leaders() {
-    let logs: [(&str, fn(usize, &str, u8) -> String); 5] = [
+    type Line = fn(usize, &str, u8) -> String;
+    let logs: [(&str, Line); 5] = [
         ("etcd", |id, role, term| {
             format!("INFO: {}e00c0ffee00beef became {role} at term {term}", id * 3)
         }),

@@ -138,15 +138,18 @@ fn role(tokens: &[T], server: i64) -> Found {
             | [T::Role(_), T::To | T::Arrow, T::Role(role), after @ ..]
             | [T::Become, T::To | T::Become, T::Role(role), after @ ..]
             | [T::Become, T::Role(role), after @ ..] => (*role, after, true),
-            [T::Win, T::Election | LEADER, after @ ..]
-            | [T::Win, T::For, LEADER, after @ ..]
-            | [T::Election, T::Win, after @ ..] => (Role::Leader, after, true),
-            // "Starts election: success" tells of a call that has returned.
-            [T::Election, T::Success, after @ ..] => (
-                Role::Leader,
-                after,
-                before.iter().rev().take(2).all(|it| is_prefix(*it) || *it == T::Other),
-            ),
+            [T::Win, T::Election | LEADER, after @ ..] | [T::Win, T::For, LEADER, after @ ..] => {
+                (Role::Leader, after, true)
+            }
+            // With other words around them, these may tell of a call that has returned, or of
+            // another server.
+            [T::Election, T::Success | T::Win, after @ ..] => {
+                let is_alone = before.iter().all(|token| is_prefix(*token));
+                (Role::Leader, after, is_alone && !matches!(after, [T::From | T::For, ..]))
+            }
+            [T::Leads, T::At, T::Term(_)] | [T::Leads, T::Term(_)] => {
+                (Role::Leader, &[][..], before.is_empty())
+            }
             [T::Is, LEADER, after @ ..] => (Role::Leader, after, false),
             [T::Start, T::Election, ..]
             | [T::Election | T::Vote, T::Start, ..]

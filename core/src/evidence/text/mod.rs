@@ -62,13 +62,13 @@ pub(super) fn read(mut lines: Lines, told: Cluster) -> Evidence {
         test.doubt(section, frame.is_mixed, told);
         test.record(section, &mut run, &mut log.entries);
         for (line, meaning) in test.numbers.iter().zip(&test.meanings) {
-            let used =
+            let purpose =
                 if frame.is_testers(*line) { Use::Tester } else { use_of(&run, *line, meaning) };
-            uses[*line as usize - 1] = used;
+            uses[*line as usize - 1] = purpose;
             log.reading.lines += 1;
             log.reading.with_term += u32::from(meaning.term.is_some());
-            log.reading.understood += u32::from(matches!(used, Use::Tester | Use::Fact));
-            if used == Use::Text {
+            log.reading.understood += u32::from(matches!(purpose, Use::Tester | Use::Fact));
+            if purpose == Use::Text {
                 log.reading.first_unread.get_or_insert(*line);
             }
         }

@@ -80,8 +80,9 @@ impl Dump {
             if let Some(label) = label(text) {
                 dump.stacks.push(Stack { label: label.to_owned(), own: None, course: None });
             } else if let Some(place) = place(text) {
-                let last = dump.stacks.last_mut();
-                last.into_iter().for_each(|stack| stack.add(&before, text, place));
+                if let Some(stack) = dump.stacks.last_mut() {
+                    stack.add(&before, text, place);
+                }
             } else if before == "running tests:" {
                 dump.test = text.split(' ').next().map(str::to_owned);
             } else if text == RULE {

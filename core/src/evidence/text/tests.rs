@@ -146,11 +146,14 @@ fn a_line_that_denies_or_reports_is_no_event() {
         "S2 grants pre-vote to S1 in T4",
         "S2 T4 votedFor 1, vote for -1",
         "S2 T4 apply 0, commit 3",
+        "S2 T4 timeout leads to a retry",
     ] {
         assert_eq!(line(text), "", "{text}");
     }
     assert_eq!(line("S2 T4 becomes leader for T3"), "S2 Leader T4?");
     assert_eq!(line("become leader, id:2, term:4"), "S2 Leader T4?");
+    assert_eq!(line("S2 T4 election won by 1"), "S2 Leader T4?");
+    assert_eq!(line("S2 T4 start election success"), "S2 Candidate T4?");
     assert_eq!(line("S2 T4 thinks 1 became leader"), "S2 Leader T4?");
 }
 

@@ -15,9 +15,13 @@ pub(in crate::evidence) struct Unwrapper {
 impl Unwrapper {
     /// The printed line that ends in this one, empty if none does; none if this line is no event.
     pub(in crate::evidence) fn line(&mut self, line: &str) -> Option<String> {
-        let is_event = starts(line, &["{\"Time\"", "{\"Action\"", "{\"ImportPath\"", "{\"log\""]);
-        let is_inside = !is_event && !line.starts_with('{') && line.contains("{\"Time\":");
-        let at = if is_inside { line.find("{\"Time\":")? } else { is_event.then_some(0)? };
+        // The lines of a trace are most of what is read, so they are not searched.
+        if starts(line, &["{\"t\":", "{\"e\":"])
+            || !line.starts_with("{\"log\":") && !line.contains("\"Action\":")
+        {
+            return None;
+        }
+        let at = line.find("{\"")?;
         let event: Value = serde_json::from_str(&line[at..]).ok()?;
         let text = |name: &str| event.get(name).and_then(Value::as_str);
         let output = match text("Action") {
