@@ -20,7 +20,7 @@ const LOOKS = /(accessibility|axe|looks|low|screenshots|small|states)\.spec\.ts$
 const DETAILS =
   /(all-panels|answers|calm|calm-challenge|chinese|first-picture|folds|frame-rate|hosting|keys|large|learn|lessons|log-view|long-run|motion|offline|own-node|own-raft|package|palette|pictures|print|return|search|statistics|until|wasm-controls)\.spec\.ts$/;
 /** The tests that need Go and the command. */
-const TAP = /wasm-hosts\.spec\.ts$/;
+const TAP = /was[im]-hosts\.spec\.ts$/;
 /** The README's lines. They compile, and build the page again. */
 const INSTALL = /install\.spec\.ts$/;
 const launchOptions = executablePath === undefined ? {} : { executablePath, args: CHROMIUM_ARGS };

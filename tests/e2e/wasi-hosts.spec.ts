@@ -1,15 +1,12 @@
 /** The page and the command give a module the same answers, and they are those of WASI. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { writeFileSync } from 'node:fs';
 
-import { expect, test } from 'vitest';
+import { expect, test } from '@playwright/test';
 
-import { Process, compile } from '../src/engine/wasi.ts';
+import { builtCommand } from '../../www/scripts/go.mjs';
+import { Process, compile } from '../../www/src/engine/wasi.ts';
 
-const COMMAND = fileURLToPath(new URL('../../target/debug/kvraft-lab', import.meta.url));
 const [EVENTS, DONE] = [512, 1000];
 const YEAR_2000 = 946_684_800_000_000_000n;
 
@@ -64,17 +61,22 @@ const CASES: [name: string, data: number[], calls: Call[], at: number, code: num
   ['a closed stream is gone', [], [['fd_close', 1], ['fd_write', 1, 0, 0, DONE]], DONE, 8000],
 ];
 
-test.each(CASES)('in the page, %s', async (_, data, calls, at, code) => {
-  const setup = { arguments: [], environment: [], seed: 0, outputMax: 100, write: (): void => {} };
-  const process = new Process(await compile(moduleOf(data, calls, at), 1 << 20), setup);
-  expect(process.call('step')).toEqual({ why: 'exited', detail: String(code) });
+let program: string;
+
+test.beforeAll(async () => {
+  program = process.env['KVRAFT_LAB'] ?? (await builtCommand());
 });
 
-// The tests in Rust build the command.
-test.skipIf(!existsSync(COMMAND)).each(CASES)('in the command, %s', (_, data, calls, at, code) => {
-  const cwd = mkdtempSync(join(tmpdir(), 'kvraft-wasi-'));
-  writeFileSync(join(cwd, 'a.wasm'), moduleOf(data, calls, at));
-  const { stdout } = spawnSync(COMMAND, ['node', 'a.wasm', '--test', 'Hello'], { cwd, encoding: 'utf8' });
-  rmSync(cwd, { recursive: true });
-  expect(stdout).toContain(`ended with exit code ${code}.`);
-});
+for (const [name, data, calls, at, code] of CASES) {
+  test(`in the page and in the command, ${name}`, async () => {
+    const module = moduleOf(data, calls, at);
+    const setup = { arguments: [], environment: [], seed: 0, outputMax: 100, write: (): void => {} };
+    const instance = new Process(await compile(module, 1 << 20), setup);
+    expect(instance.call('step')).toEqual({ why: 'exited', detail: String(code) });
+
+    const cwd = test.info().outputPath();
+    writeFileSync(test.info().outputPath('a.wasm'), module);
+    const { stdout } = spawnSync(program, ['node', 'a.wasm', '--test', 'Hello'], { cwd, encoding: 'utf8' });
+    expect(stdout).toContain(`ended with exit code ${code}.`);
+  });
+}
