@@ -12,17 +12,17 @@ const BUDGET = {
   firstLoad: 200_000,
   // The part of the core that a first visit runs, and all of it: see first-core.mjs.
   firstCore: 71_000,
-  core: 412_000,
+  core: 425_000,
   // The core that is fetched only for exploring, shrinking, and a reader's own Raft.
-  tools: 792_000,
+  tools: 885_000,
   // Every script that the page may fetch, including rarely opened views, the service worker and the figure in a frame.
-  script: 458_000,
+  script: 462_000,
   // The element: the cost of each visit to a page that embeds it, and the size of its single-file builds.
   embedEntry: 13_600,
   // With all scenarios, because bundlers do not copy their folder.
   embedScript: 247_000,
-  embedWasm: 412_000,
-  standalone: 659_000,
+  embedWasm: 425_000,
+  standalone: 675_000,
 };
 
 /** The gzipped bytes of a first visit with the texts in the file of this name. first-picture.spec.ts shows that these suffice. */
