@@ -4,13 +4,13 @@ use crate::written::jsonl;
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-/// The exit code and all output for a trace on standard input.
-fn check(trace: &str, flags: &[&str]) -> (Option<i32>, String) {
+/// The exit code and all output for a file on standard input.
+pub fn check(file: impl AsRef<[u8]>, flags: &[&str]) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kvraft-lab"));
     command.args(["check", "-"]).args(flags).stdin(Stdio::piped());
     let mut child =
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it was built");
-    child.stdin.take().expect("it is piped").write_all(trace.as_bytes()).expect("it reads");
+    child.stdin.take().expect("it is piped").write_all(file.as_ref()).expect("it reads");
     let output = child.wait_with_output().expect("it ends");
     (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into())
 }

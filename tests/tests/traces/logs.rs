@@ -1,27 +1,15 @@
 //! `kvraft-lab check` on the output of `go test` and on logs of servers, as people bring them.
 
+use crate::command::check;
 use flate2::{Compression, write::GzEncoder};
 use serde_json::{Value, json};
 use std::io::Write;
-use std::process::{Command, Stdio};
-
-/// The exit code and all output for a file on standard input.
-fn check(file: impl AsRef<[u8]>, flags: &[&str]) -> (i32, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kvraft-lab"));
-    command.args(["check", "-"]).args(flags).stdin(Stdio::piped());
-    let mut child =
-        command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it was built");
-    child.stdin.take().expect("it is piped").write_all(file.as_ref()).expect("it reads");
-    let output = child.wait_with_output().expect("it ends");
-    let words = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into();
-    (output.status.code().expect("no signal has ended it"), words)
-}
 
 #[track_caller]
 fn expect(file: impl AsRef<[u8]>, code: i32, parts: &[&str]) {
     let (found, words) = check(&file, &[]);
     let file = String::from_utf8_lossy(file.as_ref());
-    assert_eq!(found, code, "{file}\n\n{words}");
+    assert_eq!(found, Some(code), "{file}\n\n{words}");
     for part in parts {
         assert!(words.contains(part), "no {part:?} for\n{file}\n\n{words}");
     }
@@ -299,9 +287,9 @@ fn two_leaders_outside_the_course_are_told_and_judged_on_request() {
         &["two leaders"],
     );
     let (code, words) = check(log, &["--one-cluster"]);
-    assert!(code == 1 && words.contains("election-safety, line 3"), "{words}");
+    assert!(code == Some(1) && words.contains("election-safety, line 3"), "{words}");
     let (code, words) = check(log, &["--one-cluster", "--skip-judge", "election-safety"]);
-    assert!(code != 1 && words.contains("skipped judges: election-safety"), "{words}");
+    assert!(code != Some(1) && words.contains("skipped judges: election-safety"), "{words}");
 }
 
 #[test]
