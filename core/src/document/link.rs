@@ -39,8 +39,12 @@ pub(super) fn find(text: &str) -> Option<Result<Document, Unknown>> {
         });
     }
     let text = unescaped(text);
-    let is_cut = text.split(MARK).skip(1).any(|behind| behind.starts_with(is_of_run));
-    if is_cut || text.trim_end().ends_with(MARK) {
+    // A run that is too short still gets the error that names its first wrong character.
+    let mut behind = text.match_indices(MARK).map(|(at, _)| at + MARK.len());
+    if let Some(start) = behind.find(|start| text[*start..].starts_with(is_of_run)) {
+        return Some(run(&text, start).map_err(Unknown::Link));
+    }
+    if text.trim_end().ends_with(MARK) {
         return Some(Err(Unknown::Link(LinkError::Damaged)));
     }
     address(&text).map(Ok)

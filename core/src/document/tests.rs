@@ -53,6 +53,7 @@ fn a_link_is_found_wherever_it_stands() {
     for cut in ["#r=AbC", "#r=", "https://example.org/?scenario=figure-8#r="] {
         assert_eq!(recognize(cut), Err(Unknown::Link(LinkError::Damaged)), "{cut}");
     }
+    assert_eq!(recognize("#r=AbC!").map_err(|error| error.code()), Err("link-bad-character"));
     let short = format!("https://example.org/#r={}", &run[..run.len() - 9]);
     assert_eq!(recognize(&short), Err(Unknown::Link(LinkError::Damaged)));
 }
