@@ -8,7 +8,7 @@ import { goEnv } from '../../www/scripts/go.mjs';
 import { root } from '../../www/scripts/run.mjs';
 import { expect, test } from '../embed/notes.ts';
 
-/** The home of a user who has only the clone, a project and a lab. */
+/** A new home folder, with only the clone, a project and a lab. */
 let home = '';
 let env: NodeJS.ProcessEnv = {};
 

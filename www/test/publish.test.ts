@@ -97,7 +97,7 @@ describe('the branch of the site', { timeout: 60_000 }, () => {
 describe.skipIf(process.platform === 'win32')('the archive of a compiled command', () => {
   const target = 'aarch64-apple-darwin';
 
-  /** Packs a script that stands in for the command. */
+  /** Packs a script instead of the compiled command. */
   function packed(script: string): Promise<string> {
     const program = join(folder, 'kvraft-lab');
     writeFileSync(program, `#!/bin/sh\n${script}\n`, { mode: 0o755 });

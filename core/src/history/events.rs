@@ -33,7 +33,7 @@ impl Parsed {
         if self.is_of_course {
             Semantics::Course
         } else if self.is_page {
-            // Porcupine takes calls that touch for concurrent, whoever makes them.
+            // Porcupine treats calls that share an instant as concurrent, even those of one client.
             Semantics::AnyStore(missing)
         } else {
             Semantics::InTurn(missing)

@@ -201,7 +201,7 @@ fn the_github_recipe_compiles_what_it_has_checked_out() {
 fn a_pod_without_the_command_compiles_it_only_from_the_repository_that_it_is_given() {
     let trial = Trial::new("pod", "", 0);
     fs::remove_file(trial.folder.join("bin/kvraft-lab")).expect("it is there");
-    // Stands in for cargo, and prints its arguments.
+    // A fake cargo that prints its arguments.
     symlink("/bin/echo", trial.folder.join("bin/cargo")).expect("it can be linked");
     let job = yaml("kubernetes.yaml");
     let container = &job["spec"]["template"]["spec"]["containers"][0];
