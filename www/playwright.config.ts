@@ -4,7 +4,7 @@ import { defineConfig } from '@playwright/test';
 
 import { CHROMIUM_ARGS, findFirefox, findHeadless } from './scripts/browser.mjs';
 
-// scripts/test.mjs picks a free port; `npx playwright test` by hand uses this one.
+// scripts/test/test.mjs picks a free port; `npx playwright test` by hand uses this one.
 const port = process.env['KVRAFT_PORT'] ?? '4173';
 const baseURL = `http://127.0.0.1:${port}/some/course/`;
 const executablePath = findHeadless();

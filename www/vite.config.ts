@@ -1,17 +1,17 @@
 import { defineConfig } from 'vitest/config';
 
-import { catalogs } from './scripts/catalogs.mjs';
-import { exhibits } from './scripts/exhibits.mjs';
-import { firstCore } from './scripts/first-core.mjs';
-import { guides } from './scripts/guides.mjs';
-import { hints } from './scripts/hints.mjs';
-import { offline } from './scripts/offline.mjs';
-import { searchIndex } from './scripts/search-index.mjs';
-import { SITE, siteUrl } from './scripts/site-url.mjs';
-import { slim } from './scripts/slim.mjs';
-import { startChunkOf } from './scripts/start-chunks.mjs';
-import { galleryStrips } from './scripts/strips.mjs';
-import { tap } from './scripts/tap.mjs';
+import { catalogs } from './scripts/plugins/catalogs.mjs';
+import { exhibits } from './scripts/plugins/exhibits.mjs';
+import { firstCore } from './scripts/build/first-core.mjs';
+import { guides } from './scripts/plugins/guides.mjs';
+import { hints } from './scripts/plugins/hints.mjs';
+import { offline } from './scripts/plugins/offline.mjs';
+import { searchIndex } from './scripts/plugins/search-index.mjs';
+import { SITE, siteUrl } from './scripts/build/site-url.mjs';
+import { slim } from './scripts/plugins/slim.mjs';
+import { startChunkOf } from './scripts/plugins/start-chunks.mjs';
+import { galleryStrips } from './scripts/plugins/strips.mjs';
+import { tap } from './scripts/plugins/tap.mjs';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server

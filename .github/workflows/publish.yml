@@ -76,7 +76,7 @@ jobs:
         with:
           node-version-file: .nvmrc
       - run: rustup toolchain install stable --profile minimal --no-self-update --target ${{ matrix.target }}
-      - run: node www/scripts/prebuilt.mjs --target ${{ matrix.target }}
+      - run: node www/scripts/build/prebuilt.mjs --target ${{ matrix.target }}
       - uses: actions/upload-artifact@v7
         with:
           name: command-${{ matrix.target }}
@@ -106,7 +106,7 @@ jobs:
           node-version-file: .nvmrc
       - uses: actions/download-artifact@v8
         with: { name: page, path: www/dist }
-      - run: node www/scripts/publish.mjs ${{ github.ref_type == 'tag' && '--release' || '' }}
+      - run: node www/scripts/build/publish.mjs ${{ github.ref_type == 'tag' && '--release' || '' }}
       - if: github.ref_type == 'tag'
         uses: actions/download-artifact@v8
         with: { pattern: command-*, merge-multiple: true, path: target/prebuilt }

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
-import { SITE } from '../../www/scripts/site-url.mjs';
+import { SITE } from '../../www/scripts/build/site-url.mjs';
 import { expect, test } from './lab.ts';
 
 /** Requested addresses on other hosts. */

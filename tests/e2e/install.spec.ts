@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
-import { goEnv } from '../../www/scripts/go.mjs';
+import { goEnv } from '../../www/scripts/test/go.mjs';
 import { root } from '../../www/scripts/run.mjs';
 import { expect, test } from '../embed/notes.ts';
 

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
-import { writeWorker } from '../../www/scripts/offline.mjs';
+import { writeWorker } from '../../www/scripts/plugins/offline.mjs';
 import { expect, test as base } from './lab.ts';
 
 const TYPES: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 
 import decode from 'qr/decode.js';
 
-import { SITE } from '../../www/scripts/site-url.mjs';
+import { SITE } from '../../www/scripts/build/site-url.mjs';
 import type { KvraftLabElement } from '../../www/src/embed/api.ts';
 import { expect, test, type LabPage, type Page } from './lab.ts';
 

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 
 import { expect, test } from '@playwright/test';
 
-import { builtCommand } from '../../www/scripts/go.mjs';
+import { builtCommand } from '../../www/scripts/test/go.mjs';
 import { Process, compile } from '../../www/src/engine/wasi.ts';
 
 const [EVENTS, DONE] = [512, 1000];

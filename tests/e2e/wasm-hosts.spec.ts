@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 
 import { expect, test } from '@playwright/test';
 
-import { buildModule, builtCommand } from '../../www/scripts/go.mjs';
+import { buildModule, builtCommand } from '../../www/scripts/test/go.mjs';
 import { openSuite } from '../../www/src/own-raft/wasm/suite.ts';
 import { runTest } from '../../www/src/own-raft/wasm/test-run.ts';
 import { BAD, ENDLESS, give, PANICKING, PASSING, savedTrace } from './wasm-modules.ts';

@@ -35,7 +35,7 @@ html_last_updated_fmt = None
 
 
 def setup(app):
-    """Takes the text of each guide from scripts/guide-sources.mjs, which has put in the addresses."""
+    """Takes the text of each guide from scripts/build/guide-sources.mjs, which has put in the addresses."""
     sources = json.loads(Path(os.environ["KVRAFT_SOURCES"]).read_text(encoding="utf-8"))
 
     def replace(_app, name, source):

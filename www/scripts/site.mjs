@@ -13,7 +13,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, write
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { filesBelow, sha256 } from './offline.mjs';
+import { filesBelow, sha256 } from './plugins/offline.mjs';
 import { options, say, www } from './run.mjs';
 
 const VERSION_FOLDER = /^v\d+\.\d+\.\d+(-[0-9a-z.]+)?$/;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 import { options, root, say, www } from './run.mjs';
 import { FOR_CORE, setUpOrExit } from './setup.mjs';
-import { buildWasmToServe } from './wasm.mjs';
+import { buildWasmToServe } from './build/wasm.mjs';
 
 const { port, host, open } = options({
   port: { type: 'string' },

@@ -3,10 +3,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-import { guideSources, relinked } from '../scripts/guide-sources.mjs';
-import { guidePages } from '../scripts/guides.mjs';
+import { guideSources, relinked } from '../scripts/build/guide-sources.mjs';
+import { guidePages } from '../scripts/plugins/guides.mjs';
 import { root } from '../scripts/run.mjs';
-import { addressesOf, put } from '../scripts/site-url.mjs';
+import { addressesOf, put } from '../scripts/build/site-url.mjs';
 
 // Anybody can register a name that is free. So no file may send a reader to an address, or to a name in a registry,
 // for a part of this project: only a build that is told where it is published may.

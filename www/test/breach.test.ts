@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { beforeAll, describe, expect, test } from 'vitest';
 
-import { exhibitFiles } from '../scripts/exhibits.mjs';
+import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync, type ViolationView } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { breachText, namedIn, type Found } from '../src/narration/violation-text.ts';
 import { loadLanguage, translator } from '../src/i18n/translate.ts';

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 
 import * as whole from '../../wasm/pkg/page/kvraft_wasm.js';
-import { buildFirstCore, firstFile } from '../scripts/first-core.mjs';
-import { ROUTINE, refresh } from '../scripts/first-visits.mjs';
-import { wasmFile } from '../scripts/wasm.mjs';
+import { buildFirstCore, firstFile } from '../scripts/build/first-core.mjs';
+import { ROUTINE, refresh } from '../scripts/build/first-visits.mjs';
+import { wasmFile } from '../scripts/build/wasm.mjs';
 import { kindsBelow } from '../src/narration/event-text.ts';
 
 const options = { servers: 5, clients: 2, seed: '42', request_timeout: 8000 };

@@ -10,7 +10,7 @@ import type { GalleryEntry } from '../src/simulation/scenario-files.ts';
 import { translator } from '../src/i18n/translate.ts';
 import { gallery as texts } from '../src/i18n/en/gallery.ts';
 import { storyOf } from '../src/simulation/scenario.ts';
-import { strips } from '../scripts/strips.mjs';
+import { strips } from '../scripts/plugins/strips.mjs';
 
 const folder = new URL('../../core/cli/gallery/scenarios/', import.meta.url);
 const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8');

@@ -3,8 +3,8 @@ import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
-import { galleryFiles } from '../scripts/exhibits.mjs';
-import { guidePages } from '../scripts/guides.mjs';
+import { galleryFiles } from '../scripts/plugins/exhibits.mjs';
+import { guidePages } from '../scripts/plugins/guides.mjs';
 
 // Checks the plain guides that every build has. Sphinx checks its own pages.
 

@@ -1,7 +1,7 @@
 /** The library as the page has it. */
 import { readFileSync } from 'node:fs';
 
-import { topics } from '../scripts/search-index.mjs';
+import { topics } from '../scripts/plugins/search-index.mjs';
 import { described } from '../src/dialogs/library-files.ts';
 import { Library, type Answer } from '../src/dialogs/library-search.ts';
 

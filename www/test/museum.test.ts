@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { beforeAll, expect, test } from 'vitest';
 
-import { exhibitFiles } from '../scripts/exhibits.mjs';
+import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { isTextKey } from '../src/i18n/translate.ts';
 import { museum as en } from '../src/i18n/en/museum.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { ending, libtest, playwright, vitest } from '../scripts/outcome.mjs';
+import { ending, libtest, playwright, vitest } from '../scripts/test/outcome.mjs';
 
 /** The output of cargo for two crates, with one failure. */
 const CARGO = `

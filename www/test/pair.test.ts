@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { beforeAll, describe, expect, test } from 'vitest';
 
-import { exhibitFiles } from '../scripts/exhibits.mjs';
+import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { Pair, corrected } from '../src/dialogs/paired-runs.ts';
 import { Engine } from '../src/engine/engine.ts';

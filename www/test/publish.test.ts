@@ -5,9 +5,9 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { guideSources } from '../scripts/guide-sources.mjs';
-import { pack } from '../scripts/prebuilt.mjs';
-import { publish } from '../scripts/publish.mjs';
+import { guideSources } from '../scripts/build/guide-sources.mjs';
+import { pack } from '../scripts/build/prebuilt.mjs';
+import { publish } from '../scripts/build/publish.mjs';
 
 let folder = '';
 let origin = '';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { filesBelow, writeMaps, writeWorker } from '../scripts/offline.mjs';
-import { addressesOf } from '../scripts/site-url.mjs';
+import { filesBelow, writeMaps, writeWorker } from '../scripts/plugins/offline.mjs';
+import { addressesOf } from '../scripts/build/site-url.mjs';
 import { fingerprint, layOut } from '../scripts/site.mjs';
 
 let folder = '';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
-import { joinTap } from '../scripts/tap.mjs';
+import { joinTap } from '../scripts/plugins/tap.mjs';
 
 const MAIN = '// About.\npackage main\n\nimport (\n\t"fmt"\n\n\t"os" // for Exit\n)\n\nfunc main() {}\n';
 

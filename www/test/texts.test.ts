@@ -4,7 +4,7 @@ import { parseAst } from 'rolldown/parseAst';
 import ts from 'typescript';
 import { expect, test, vi } from 'vitest';
 
-import { catalogs, compile } from '../scripts/catalogs.mjs';
+import { catalogs, compile } from '../scripts/plugins/catalogs.mjs';
 import { grouped, timeText, translator } from '../src/i18n/translate.ts';
 import { preferredLanguage } from '../src/i18n/language.ts';
 import { catalog } from '../src/i18n/catalog.ts';

@@ -1,5 +1,5 @@
 //! Runs the sixteen tests of Lab 3A through the library. It needs no system around it, so
-//! `www/scripts/bench-lab.mjs` can measure it as WebAssembly in a browser.
+//! `www/scripts/bench/bench-lab.mjs` can measure it as WebAssembly in a browser.
 
 use kvraft_lab::lab::{Failure, ROWS};
 

@@ -1,6 +1,6 @@
 //! Joins the sources of the tap into `kvraft-tap.go`, the one file that `go run` needs.
 //!
-//! The command's `build.rs` has this file as a module. For the page, `www/scripts/tap.mjs` compiles
+//! The command's `build.rs` has this file as a module. For the page, `www/scripts/plugins/tap.mjs` compiles
 //! it alone, so it uses only the standard library.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,4 +1,4 @@
-/** The element in notes that the real tools have made (www/scripts/samples.mjs builds them). */
+/** The element in notes that the real tools have made (www/scripts/test/samples.mjs builds them). */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';

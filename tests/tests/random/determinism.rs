@@ -25,7 +25,7 @@ fn running_again_changes_nothing() {
 }
 
 /// The tests in the browser compare their results with the same numbers, and
-/// `www/scripts/determinism.mjs` those of a release build and of Node.
+/// `www/scripts/test/determinism.mjs` those of a release build and of Node.
 #[test]
 fn a_thousand_seeds_have_their_digests() {
     let each = SEEDS_EACH as u64;

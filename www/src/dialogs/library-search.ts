@@ -4,7 +4,7 @@ import { hasTerm, mentions, searchable, termsOf, testNamedIn } from './search-te
 
 type InLanguages = Readonly<Record<string, string>>;
 
-/** Something that the page can open; scripts/search-index.mjs reads these from their files. */
+/** Something that the page can open; scripts/plugins/search-index.mjs reads these from their files. */
 export interface Topic {
   readonly kind: 'lesson' | 'challenge' | 'scenario' | 'bug';
   readonly id: string;

@@ -1,4 +1,4 @@
-/** The address of the published page: from scripts/site-url.mjs, inserted by the build. Empty if there is none. */
+/** The address of the published page: from scripts/build/site-url.mjs, inserted by the build. Empty if there is none. */
 declare const KVRAFT_SITE: string;
 
 /** Host names of the reader's own machine; a local file has an empty one. */

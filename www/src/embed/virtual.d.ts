@@ -1,4 +1,4 @@
-/** Modules created by scripts/embed.mjs. */
+/** Modules created by scripts/build/embed.mjs. */
 declare module 'virtual:kvraft-wasm' {
   /** The core, compressed with gzip and encoded as base64. */
   export const wasm: string;

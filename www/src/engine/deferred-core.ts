@@ -1,6 +1,6 @@
 /**
  * Starts the page on the first core, and later replaces it by the whole one. The first core has only the code for a
- * run that nobody has touched, and traps anywhere else; scripts/first-core.mjs makes it. Such a run depends only on its
+ * run that nobody has touched, and traps anywhere else; scripts/build/first-core.mjs makes it. Such a run depends only on its
  * options and its time, so the whole core repeats it exactly. Without `startSmall` the core is whole from the start.
  */
 import type * as Bindings from '../../../wasm/pkg/page/kvraft_wasm.js';

@@ -1,6 +1,6 @@
 /**
  * Texts and their types. Texts are ICU messages (`{name}`, `{count, plural, one {…} other {…}}`), compiled by
- * scripts/catalogs.mjs during the build. The type of a text contains the names of its values, so TypeScript rejects
+ * scripts/plugins/catalogs.mjs during the build. The type of a text contains the names of its values, so TypeScript rejects
  * `t('ring.term')` without a `term`.
  */
 

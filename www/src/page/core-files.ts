@@ -1,4 +1,4 @@
-/** Loads the core while the page renders: the first core, if the document has begun to fetch it; see scripts/hints.mjs. */
+/** Loads the core while the page renders: the first core, if the document has begun to fetch it; see scripts/plugins/hints.mjs. */
 import { startSmall } from '../engine/deferred-core.ts';
 import { loadCore } from '../engine/engine.ts';
 

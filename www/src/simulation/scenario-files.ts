@@ -8,7 +8,7 @@ export interface GalleryEntry {
   readonly title: Readonly<Record<string, string>>;
 }
 
-/** A summary of a scenario's run; see scripts/strips.mjs. */
+/** A summary of a scenario's run; see scripts/plugins/strips.mjs. */
 export interface Strip {
   readonly caption: Readonly<Record<string, string>>;
   readonly source: string;

@@ -1,5 +1,5 @@
 //! Rewrites a WebAssembly module. `merge` joins its constants. `probe` and `prune` reduce it to the
-//! code that some runs have reached; www/scripts/first-core.mjs says what for.
+//! code that some runs have reached; www/scripts/build/first-core.mjs says what for.
 
 mod constants;
 mod coverage;

@@ -1,0 +1,94 @@
+// node www/scripts/bench/bench-load.mjs [--peer=FOLDER] [--drawn=SELECTOR] [--loads=9]
+// Measures first visits of the built page, in turns with another page if its folder is given. A page counts as drawn
+// in the first frame after five servers are in its document; `--drawn` finds those of the other page. Our first
+// paint shows the cluster with running timers, but it takes no input yet, so it does not count as drawn.
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { extname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+
+import { chromium } from '@playwright/test';
+
+import { percentile } from './bench-page.mjs';
+import { CHROMIUM_ARGS, findChromium } from '../browser.mjs';
+import { grouped, options, say, www } from '../run.mjs';
+
+const { peer, drawn, loads } = options({
+  peer: { type: 'string' },
+  drawn: { type: 'string', default: '#servers .server' },
+  loads: { type: 'string', default: '9' },
+});
+const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm', '.svg': 'image/svg+xml' };
+const SLOW = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
+/** The first load is all that is requested until this many ms after the first picture. */
+const FIRST_SECOND = 1000;
+
+const ours = { folder: join(www, 'dist'), servers: '[data-server]' };
+const pages = [
+  { name: 'KVRaft Lab', ...ours },
+  { name: 'in Chinese', ...ours, locale: 'zh-CN' },
+  ...(peer === undefined ? [] : [{ name: 'the other page', folder: peer, servers: drawn }]),
+];
+const hosts = await Promise.all(pages.map(({ folder }) => host(folder)));
+const browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });
+try {
+  say('| line | page | first paint, ms | cluster drawn, ms | thread until then, ms | first load, gzip |');
+  for (const [line, conditions] of [['local', undefined], ['1.6 Mbit/s, 150 ms', SLOW]]) {
+    const visits = pages.map(() => []);
+    for (let load = 0; load < Number(loads); load++) {
+      for (const [i, page] of pages.entries()) visits[i].push(await visit(page, hosts[i], conditions));
+    }
+    for (const [i, all] of visits.entries()) {
+      const medians = all[0].map((_, column) => grouped(Math.round(percentile(all.map((each) => each[column]), 50))));
+      say(`| ${line} | ${pages[i].name} | ${medians.join(' | ')} |`);
+    }
+  }
+} finally {
+  await browser.close();
+  for (const { server } of hosts) server.close();
+}
+
+/** Serves a folder as public hosts do: compressed, from memory. Counts the bytes. */
+async function host(folder) {
+  const zipped = new Map();
+  const server = createServer((request, response) => {
+    const file = join(folder, new URL(request.url, 'http://localhost').pathname.replace(/\/$/, '/index.html'));
+    if (!existsSync(file)) return void response.writeHead(404).end();
+    if (!zipped.has(file)) zipped.set(file, gzipSync(readFileSync(file), { level: 9 }));
+    served.bytes += zipped.get(file).length;
+    response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'text/plain', 'content-encoding': 'gzip' }).end(zipped.get(file));
+  });
+  const served = { server, bytes: 0 };
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+  return served;
+}
+
+async function visit({ servers, locale = 'en' }, served, conditions) {
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale });
+  const page = await context.newPage();
+  await page.addInitScript(watch, servers);
+  const cdp = await context.newCDPSession(page);
+  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
+  if (conditions !== undefined) await cdp.send('Network.emulateNetworkConditions', conditions);
+  await page.waitForTimeout(500); // the browser is still busy with its new window
+  served.bytes = 0;
+  const told = page.waitForEvent('console', (message) => message.text().startsWith('drawn '));
+  await page.goto(`http://127.0.0.1:${served.server.address().port}/`, { waitUntil: 'commit' });
+  const time = Number((await told).text().split(' ')[1]);
+  const { metrics } = await cdp.send('Performance.getMetrics');
+  await page.waitForTimeout(FIRST_SECOND);
+  const { bytes } = served;
+  const paint = await page.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime);
+  await context.close();
+  return [paint, time, 1000 * metrics.find(({ name }) => name === 'TaskDuration').value, bytes];
+}
+
+/** Runs in the page, because a check from outside would add work. */
+function watch(servers) {
+  const look = () => {
+    const ring = document.querySelector('kvraft-app')?.shadowRoot?.querySelector('kvraft-ring')?.shadowRoot;
+    if (5 <= (ring ?? document).querySelectorAll(servers).length) console.debug('drawn', performance.now());
+    else requestAnimationFrame(look);
+  };
+  requestAnimationFrame(look);
+}

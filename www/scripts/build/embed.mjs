@@ -1,0 +1,162 @@
+// Builds www/dist/embed, the element <kvraft-lab>: as a module that fetches its parts on demand, as one classic script,
+// and as a notebook widget. The folder is also the npm package. Vite's library mode would inline the wasm into the
+// script, which makes it a third larger and is refused by strict policies.
+import { createHash } from 'node:crypto';
+import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
+
+import { scenarioFiles } from '../plugins/exhibits.mjs';
+import { root, runNpm, say, www } from '../run.mjs';
+import { slim } from '../plugins/slim.mjs';
+import { SITE } from './site-url.mjs';
+import { wasmFile } from './wasm.mjs';
+
+export const embedFolder = join(www, 'dist', 'embed');
+/** The folder as an npm package, published beside the page: users need neither Rust nor this repository. */
+export const tarball = join(www, 'dist', 'kvraft-lab.tgz');
+const source = (name) => join(www, 'src', 'embed', name);
+/** The expression in the glue code from which it fetches the core. */
+const GLUE = /new URL\('kvraft_wasm_bg\.wasm', import\.meta\.url\)/;
+const define = { KVRAFT_SITE: JSON.stringify(SITE), 'process.env.NODE_ENV': '"production"' };
+const target = { transform: { target: 'es2022', define } };
+
+/** Builds the element. Build the page first, because that empties the folder. */
+export async function buildEmbed() {
+  const { rolldown } = await import('rolldown');
+  rmSync(embedFolder, { recursive: true, force: true });
+  mkdirSync(embedFolder, { recursive: true });
+  await modules(rolldown);
+  await inOneFile(rolldown, 'standalone.ts', { format: 'iife', name: 'KvraftLabScript' }, 'kvraft-lab.standalone.js');
+  await inOneFile(rolldown, 'anywidget.ts', { format: 'es' }, 'kvraft-lab.anywidget.mjs');
+  for (const [name, text] of scenarios()) writeInto(join('scenarios', name), text);
+  describe();
+  await pack();
+  say(`www/dist/embed: ${readdirSync(embedFolder).join(' ')}`);
+}
+
+/** One small entry, with its chunks and the core beside it; all addresses are relative. */
+async function modules(rolldown) {
+  const bytes = readFileSync(wasmFile);
+  // A new name for each content, so that old glue code never loads a newer core.
+  const name = `kvraft-${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}.wasm`;
+  const bundle = await rolldown({
+    input: { 'kvraft-lab': source('index.ts') },
+    plugins: [glue(`new URL('./${name}', import.meta.url)`), inside(), ownUnit(), texts(), slim()],
+    ...target,
+  });
+  await bundle.write({
+    dir: embedFolder,
+    format: 'es',
+    minify: true,
+    entryFileNames: '[name].js',
+    chunkFileNames: 'assets/[name]-[hash].js',
+  });
+  writeInto(join('assets', name), bytes);
+}
+
+async function inOneFile(rolldown, entry, output, file) {
+  const bundle = await rolldown({
+    input: source(entry),
+    // The page passes the core to the glue code, which fetches nothing.
+    plugins: [glue('undefined'), inside(), ownUnit(), texts(), slim()],
+    ...target,
+  });
+  await bundle.write({
+    file: join(embedFolder, file),
+    ...output,
+    minify: true,
+    codeSplitting: false,
+    // Modules that are fetched late elsewhere must not run early here: the page may contain a second copy.
+    strictExecutionOrder: true,
+  });
+}
+
+/** Imported late, because it needs npm packages, which are installed after this file is first read. */
+async function texts() {
+  const { catalogs } = await import('../plugins/catalogs.mjs');
+  return catalogs();
+}
+
+/** Replaces the address of the core in the glue code. */
+function glue(address) {
+  return {
+    name: 'kvraft-glue',
+    transform(code, id) {
+      if (!id.endsWith('kvraft_wasm.js')) return null;
+      if (!GLUE.test(code)) this.error('the glue of the wasm does not say any more where it fetches the core');
+      return code.replace(GLUE, address);
+    },
+  };
+}
+
+/**
+ * The page measures in rem. In other people's pages a rem can be anything (10 px in mdBook), so the figure uses its own
+ * unit, `--rem`.
+ */
+function ownUnit() {
+  return {
+    name: 'kvraft-own-unit',
+    transform(code, id) {
+      // Texts for readers keep the word rem.
+      if (!/[\\/]www[\\/]src[\\/](?!i18n[\\/])/.test(id)) return null;
+      return code
+        .replace(/(?<![\w.-])(-?\d*\.?\d+)rem\b/g, 'calc($1 * var(--rem))')
+        .replaceAll('getComputedStyle(document.documentElement).fontSize', "'16px'");
+    },
+  };
+}
+
+/** Provides the core and the scenarios as modules. */
+function inside() {
+  const modules = {
+    'virtual:kvraft-wasm': () => {
+      const wasm = gzipSync(readFileSync(wasmFile), { level: 9 }).toString('base64');
+      return `export const wasm = ${JSON.stringify(wasm)};\n`;
+    },
+    'virtual:kvraft-scenarios': () => {
+      // Browsers parse JSON faster than the same data as JavaScript.
+      const files = JSON.stringify(JSON.stringify(Object.fromEntries(scenarios())));
+      return `export const scenarios = JSON.parse(${files});\n`;
+    },
+  };
+  return {
+    name: 'kvraft-inside',
+    resolveId: (wanted) => (wanted in modules ? `\0${wanted}` : null),
+    load: (id) => (id.startsWith('\0virtual:kvraft-') ? modules[id.slice(1)]() : null),
+  };
+}
+
+/** The files of the scenarios' folder, including those of the bugs, without white space. */
+function scenarios() {
+  return [...scenarioFiles()].map(([name, text]) => [name, JSON.stringify(JSON.parse(text))]);
+}
+
+function describe() {
+  const folder = join(www, 'package');
+  const { version } = JSON.parse(readFileSync(join(www, 'package.json'), 'utf8'));
+  const description = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  writeInto('package.json', `${JSON.stringify({ ...description, version }, null, 2)}\n`);
+  for (const name of readdirSync(folder).filter((each) => each !== 'package.json')) {
+    cpSync(join(folder, name), join(embedFolder, name), { recursive: true });
+  }
+  copyFileSync(source('api.ts'), join(embedFolder, 'kvraft-lab.d.ts'));
+  for (const name of ['CHANGELOG.md', 'LICENSE-APACHE', 'LICENSE-MIT']) copyFileSync(join(root, name), join(embedFolder, name));
+}
+
+async function pack() {
+  const { name, version } = JSON.parse(readFileSync(join(embedFolder, 'package.json'), 'utf8'));
+  const { ok, output } = await runNpm(['pack', embedFolder, '--pack-destination', dirname(tarball)], { quiet: true });
+  if (!ok) throw new Error(`npm could not pack ${embedFolder}:\n${output}`);
+  // Remove the version from the file name: the address of a release already contains it, and links stay valid.
+  renameSync(join(dirname(tarball), `${name}-${version}.tgz`), tarball);
+}
+
+function writeInto(name, content) {
+  const file = join(embedFolder, name);
+  mkdirSync(join(file, '..'), { recursive: true });
+  writeFileSync(file, content);
+}
+
+if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) await buildEmbed();

@@ -1,0 +1,81 @@
+// The guides of www/docs are written for a reader with a clone. This file makes them the sources of a built site, for
+// the plain pages and for Sphinx: it adds the lines that need a published address, and redirects the links to files.
+import { readFileSync, readdirSync } from 'node:fs';
+import { join, posix } from 'node:path';
+
+import { www } from '../run.mjs';
+import { ADDRESSES, filled } from './site-url.mjs';
+
+/** @typedef {import('./site-url.mjs').Addresses} Addresses */
+
+/** In a guide, the place of the parts with this name; in www/docs/published, the beginning of such a part. */
+const MARK = /^<!-- published: ([\w-]+) -->\n/gm;
+/** A link that leaves the folder of the guides. */
+const TO_FILE = /\[([^[\]]*)\]\((\.\.\/\.\.\/[^)]*)\)/g;
+
+/** @param {string[]} path below www/docs */
+const read = (...path) => readFileSync(join(www, 'docs', ...path), 'utf8').replaceAll('\r\n', '\n');
+
+/**
+ * The Markdown of each guide in a language, by its name.
+ * @param {string} language
+ * @param {Addresses} addresses
+ * @returns {Map<string, string>}
+ */
+export function guideSources(language, addresses = ADDRESSES) {
+  const parts = publishedParts(language, addresses);
+  /** @type {(mark: string, name: string) => string} */
+  const part = (_, name) => {
+    const text = parts.get(name);
+    if (text === undefined) throw new Error(`www/docs/published/${language}.md has no part "${name}"`);
+    return text;
+  };
+  /** @type {(link: string, words: string, target: string) => string} */
+  const link = (_, words, target) => {
+    const path = posix.join('www/docs', language, target);
+    const address = inRepository(path, addresses);
+    if (address !== undefined) return `[${words}](${address})`;
+    if (words.includes(path)) return words;
+    return language === 'en' ? `${words} (\`${path}\`)` : `${words}（\`${path}\`）`;
+  };
+  const source = (/** @type {string} */ file) => read(language, file).replace(MARK, part).replace(TO_FILE, link);
+  return new Map(readdirSync(join(www, 'docs', language)).map((file) => [file.replace(/\.md$/, ''), source(file)]));
+}
+
+/**
+ * For each name, the text of those parts whose addresses are known.
+ * @param {string} language
+ * @param {Addresses} addresses
+ * @returns {Map<string, string>}
+ */
+function publishedParts(language, addresses) {
+  const parts = new Map();
+  const [, ...pieces] = read('published', `${language}.md`).split(MARK);
+  for (let i = 0; i < pieces.length; i += 2) {
+    parts.set(pieces[i], (parts.get(pieces[i]) ?? '') + (filled(pieces[i + 1], addresses) ?? ''));
+  }
+  return parts;
+}
+
+/**
+ * The address of a file or folder of the repository, if that is published.
+ * @param {string} path
+ * @param {Addresses} addresses
+ */
+function inRepository(path, addresses) {
+  return filled(`%REPOSITORY%/blob/HEAD/${path}`, addresses);
+}
+
+/**
+ * A page of rustdoc for the site: its links to guides lead to their pages, those to other files into the repository.
+ * @param {string} html
+ * @param {string} place the page's path below docs/
+ * @param {Addresses} addresses
+ */
+export function relinked(html, place, addresses = ADDRESSES) {
+  return html.replace(/<a href="(?:\.\.\/)+((?:www|core)\/[^"]*|README\.md)">(.*?)<\/a>/gs, (_, path, words) => {
+    const guide = /^www\/docs\/(.*)\.md$/.exec(path)?.[1];
+    const address = guide ? posix.relative(posix.dirname(place), `${guide}.html`) : inRepository(path, addresses);
+    return address === undefined ? `${words} (<code>${path}</code>)` : `<a href="${address}">${words}</a>`;
+  });
+}

@@ -1,0 +1,149 @@
+// The guides of www/docs as plain pages. Every build and `npm start` have them, because the page's help links to them.
+// `npm run docs` replaces them with Sphinx's pages, which have a search and the references. The guides are written in
+// MyST; this file understands the parts of MyST that they use.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { Marked } from 'marked';
+
+import { guideSources } from '../build/guide-sources.mjs';
+import { ADDRESSES } from '../build/site-url.mjs';
+
+const docs = fileURLToPath(new URL('../../docs/', import.meta.url));
+const NAMES = { en: 'KVRaft Lab guides', 'zh-CN': 'KVRaft Lab 指南' };
+/** The element as built, and its source code during development. */
+const BUILT = '../../embed/kvraft-lab.js';
+const SOURCE = '/src/embed/index.ts';
+/** The module with the scenarios for bundlers. During development the scenarios are served as files. */
+const BUNDLED = 'virtual:kvraft-scenarios';
+/** The address of the guides, whatever the folder of the page. */
+const PLACE = /\/(docs\/(?:[\w-]+\/)?[\w-]+\.html)$/;
+
+/** All pages: their paths below the page's folder, and their HTML. */
+export function guidePages(element = BUILT, addresses = ADDRESSES) {
+  const pages = new Map([['docs/index.html', '<!doctype html><meta http-equiv="refresh" content="0; url=en/index.html">\n']]);
+  for (const language of Object.keys(NAMES)) {
+    for (const [name, text] of guideSources(language, addresses)) {
+      const main = markdownFor(language, addresses.site).parse(plain(text, language));
+      pages.set(`docs/${language}/${name}.html`, page(language, name, element, main));
+    }
+  }
+  return pages;
+}
+
+function page(language, name, element, main) {
+  const list = [...read(language, 'index').matchAll(/^```\{toctree\}\n([\s\S]*?)^```$/gm)].flatMap(([, body]) => entries(body));
+  const nav = ['index', ...list].map((each) => `<a href="${each}.html"${each === name ? ' aria-current="page"' : ''}>${titleOf(language, each)}</a>`);
+  return `<!doctype html>
+<html lang="${language}">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${name === 'index' ? '' : `${titleOf(language, name)} · `}${NAMES[language]}</title>
+<link rel="icon" href="../../icon.svg" type="image/svg+xml">
+<style>${STYLE}</style>
+<script type="module" src="${element}"></script>
+</head>
+<body>
+<nav>${nav.join('\n')}</nav>
+<main>
+${main}</main>
+</body>
+</html>
+`;
+}
+
+const read = (language, name) => readFileSync(join(docs, language, `${name}.md`), 'utf8');
+const titleOf = (language, name) => /^# (.*)$/m.exec(read(language, name))[1];
+const entries = (toctree) => toctree.split('\n').filter((line) => /^[\w-]+$/.test(line));
+
+/** A guide without MyST directives: lists of pages, included parts of other files, and anchors. */
+function plain(text, language) {
+  return text
+    .replace(/^```\{(toctree|include|literalinclude)\} ?(.*)\n([\s\S]*?)^```$/gm, (_, kind, file, body) => {
+      if (kind === 'toctree') {
+        const caption = /^:caption: (.*)$/m.exec(body)?.[1] ?? '';
+        return `**${caption}**\n\n${entries(body).map((name) => `- [${titleOf(language, name)}](${name}.md)`).join('\n')}`;
+      }
+      const piece = pieceOf(readFileSync(join(docs, language, file), 'utf8'), body);
+      return kind === 'include' ? piece : `\`\`\`\n${piece}\`\`\``;
+    })
+    .replace(/^\(([\w-]+)\)=\n+/gm, '<a id="$1"></a>\n\n');
+}
+
+/** The part of a file between the two markers that the directive's options name. */
+function pieceOf(text, options) {
+  const option = (name) => new RegExp(`^:${name}: "(.*)"$`, 'm').exec(options)?.[1];
+  const after = option('start-after');
+  const from = after === undefined ? text.indexOf(option('start-at')) : text.indexOf(after) + after.length;
+  return text.slice(from, text.indexOf(option('end-before'), from));
+}
+
+function markdownFor(language, site) {
+  const speak = language === 'en' ? '' : `&lang=${language}`;
+  return new Marked({
+    renderer: {
+      heading({ tokens, depth, text }) {
+        return `<h${depth} id="${slug(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+      },
+      link({ href, tokens }) {
+        const [address, words] = [addressOf(href, speak, site), this.parser.parseInline(tokens)];
+        return address === undefined ? words : `<a href="${address.replaceAll('&', '&amp;')}">${words}</a>`;
+      },
+    },
+  });
+}
+
+const slug = (text) => text.toLowerCase().replaceAll(/[^\p{L}\p{N}\s_-]/gu, '').trim().replaceAll(/\s/g, '-');
+
+/**
+ * The link schemes of conf.py. Only `npm run docs` builds the references, so these pages link to the published ones,
+ * and have no such link if there is no site.
+ */
+function addressOf(href, speak, site) {
+  const [, scheme, path] = /^(lab|story|site|rust):(.*)$/.exec(href) ?? [];
+  if (scheme === 'lab') return `../../index.html?${path.replace(/^\?/, '')}${speak}`;
+  if (scheme === 'story') return `../../index.html?scenario=${path}${speak}`;
+  const published = (place) => (site === '' ? undefined : site + place);
+  if (scheme === 'rust') return published(`docs/rust/kvraft_core/${path}`);
+  if (scheme === 'site') return /^docs\/typescript/.test(path) ? published(path) : `../../${path}`;
+  return /^https?:/.test(href) ? href : href.replace(/\.md(#|$)/, '.html$1');
+}
+
+const STYLE = `
+:root { color-scheme: light dark; font: 1rem/1.6 system-ui, sans-serif; }
+body { margin: 0 auto; max-width: 72rem; padding: 1rem; display: grid; gap: 0 2rem; }
+nav { display: flex; flex-wrap: wrap; gap: 0.25rem 1rem; align-content: start; }
+nav [aria-current] { font-weight: 600; color: inherit; text-decoration: none; }
+main { min-width: 0; }
+table { border-collapse: collapse; display: block; overflow-x: auto; }
+th, td { text-align: start; vertical-align: top; padding: 0.25rem 0.75rem 0.25rem 0; border-bottom: 1px solid color-mix(in srgb, currentcolor 20%, transparent); }
+pre { overflow-x: auto; padding: 0.75rem; background: color-mix(in srgb, currentcolor 8%, transparent); }
+code { font-size: 0.875em; }
+@media (min-width: 60rem) {
+  body { grid-template-columns: 14rem minmax(0, 1fr); }
+  nav { flex-direction: column; flex-wrap: nowrap; padding-top: 1.5rem; }
+}
+`;
+
+/** @returns {import('vite').Plugin} */
+export function guides() {
+  return {
+    name: 'guides',
+    resolveId: (id) => (id === BUNDLED ? `\0${id}` : undefined),
+    load: (id) => (id === `\0${BUNDLED}` ? 'export const scenarios = {};' : undefined),
+    generateBundle() {
+      for (const [fileName, source] of guidePages()) this.emitFile({ type: 'asset', fileName, source });
+    },
+    configureServer(server) {
+      server.middlewares.use((request, response, next) => {
+        const { pathname } = new URL(request.url ?? '/', 'http://localhost');
+        const place = PLACE.exec(pathname)?.[1];
+        const text = place && guidePages(SOURCE).get(place);
+        if (text === undefined) next();
+        else response.setHeader('content-type', 'text/html').end(text);
+      });
+    },
+  };
+}

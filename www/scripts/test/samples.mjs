@@ -1,0 +1,192 @@
+// node scripts/test/samples.mjs [--only=sphinx,mdbook,docusaurus,reveal,jupyter,…]
+// Builds the sample notes in tests/embed/tools with the real tools, following the teachers' guide: copies the sources,
+// adds the element's files and a scenario, and runs the tool. The results are in tests/embed/tools/build.
+import { createHash } from 'node:crypto';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+import { tarball } from '../build/embed.mjs';
+import { pythonOf } from '../python.mjs';
+import { must, options, root, runNpm, say, SetupError, spoken, which, www } from '../run.mjs';
+
+const tools = join(root, 'tests', 'embed', 'tools');
+const built = join(tools, 'build');
+const embed = join(www, 'dist', 'embed');
+/** The path under which serve.mjs serves the results: Docusaurus needs it at build time. */
+const PLACE = '/some/samples/';
+const MDBOOK = '0.5.4';
+
+/** Each function builds its sample, or returns why it cannot. The slowest come first. */
+const SAMPLES = {
+  async docusaurus() {
+    const folder = join(tools, 'docusaurus');
+    const files = join(folder, 'static');
+    rmSync(files, { recursive: true, force: true });
+    cpSync(embed, join(files, 'kvraft'), { recursive: true });
+    story(files);
+    await npmCi(folder);
+    const program = join(folder, 'node_modules', '@docusaurus', 'core', 'bin', 'docusaurus.mjs');
+    const out = join(built, 'docusaurus');
+    const env = { SAMPLE_BASE: `${PLACE}docusaurus/`, DO_NOT_TRACK: '1', NODE_ENV: 'production' };
+    await must(process.execPath, [program, 'build', '--out-dir', out], { cwd: folder, env });
+  },
+
+  async mdbook() {
+    const program = await mdbook();
+    const source = copied('mdbook', 'src/kvraft');
+    story(join(source, 'src', 'week-3'));
+    await must(program, ['build', source, '--dest-dir', join(built, 'mdbook')]);
+  },
+
+  async 'jupyter-book'() {
+    const source = copied('jupyter-book');
+    mkdirSync(join(source, '_static'));
+    cpSync(join(embed, 'kvraft-lab.standalone.js'), join(source, '_static', 'kvraft-lab.standalone.js'));
+    story(join(source, '_static'));
+    const program = (await python())('jupyter-book');
+    await must(program, ['build', source, '--path-output', source, '--warningiserror']);
+    cpSync(join(source, '_build', 'html'), join(built, 'jupyter-book'), { recursive: true });
+  },
+
+  /** Without a theme, which it would download during the build. */
+  async 'jupyter-book-2'() {
+    const source = copied('jupyter-book-2');
+    cpSync(join(embed, 'kvraft-lab.anywidget.mjs'), join(source, 'kvraft-lab.anywidget.mjs'));
+    await must((await python())('myst'), ['build', '--site'], { cwd: source });
+    cpSync(join(source, '_build', 'site'), join(built, 'jupyter-book-2'), { recursive: true });
+  },
+
+  async jupyter() {
+    const program = (await python())('python');
+    // Otherwise a question about fetching news would cover the notebook.
+    const settings = join(program, '..', '..', 'share', 'jupyter', 'lab', 'settings');
+    mkdirSync(settings, { recursive: true });
+    const quiet = { '@jupyterlab/apputils-extension:notification': { fetchNews: 'false', checkForUpdates: false } };
+    writeFileSync(join(settings, 'overrides.json'), JSON.stringify(quiet));
+    copied('jupyter', 'kvraft', join(built, 'jupyter'));
+  },
+
+  async sphinx() {
+    const source = copied('sphinx', '_static/kvraft');
+    story(join(source, '_static'));
+    const program = await pythonOf(join(www, 'docs'));
+    await must(program('sphinx-build'), ['-q', '-W', '-b', 'html', source, join(built, 'sphinx')]);
+  },
+
+  async mkdocs() {
+    const source = copied('mkdocs', 'docs/kvraft');
+    story(join(source, 'docs'));
+    await must((await python())('mkdocs'), ['build', '--strict', '--site-dir', join(built, 'mkdocs')], { cwd: source });
+  },
+
+  async pandoc() {
+    const to = copied('pandoc', 'kvraft', join(built, 'pandoc'));
+    story(to);
+    const program = await must((await python())('python'), ['-c', 'import pypandoc; print(pypandoc.get_pandoc_path())']);
+    await must(program.trim(), ['--standalone', 'crash.md', '--output', 'crash.html'], { cwd: to });
+  },
+
+  async vite() {
+    const source = copied('vite');
+    story(join(source, 'public'));
+    // Installed like the published package, but from the local file.
+    await npm(['install', tarball, '--offline', '--ignore-scripts'], source);
+    const program = join(www, 'node_modules', 'vite', 'bin', 'vite.js');
+    await must(process.execPath, [program, 'build', '--base=./', `--outDir=${join(built, 'vite')}`], { cwd: source });
+  },
+
+  async reveal() {
+    await npmCi(join(tools, 'reveal'));
+    copied('reveal', 'kvraft', join(built, 'reveal'));
+    cpSync(join(tools, 'reveal', 'node_modules', 'reveal.js', 'dist'), join(built, 'reveal', 'reveal'), { recursive: true });
+  },
+};
+
+/** The Python tools share one environment, because half of their packages are the same. */
+let environment;
+const python = () => (environment ??= pythonOf(join(tools, 'python')));
+
+/** The installed mdBook, or one compiled here, which takes half a minute and is cached in cargo's target folder. */
+async function mdbook() {
+  if (which('mdbook')) return 'mdbook';
+  const { target_directory: target } = JSON.parse(await must('cargo', ['metadata', '--no-deps', '--format-version', '1', '--quiet']));
+  const place = join(target, 'mdbook');
+  const program = join(place, 'bin', process.platform === 'win32' ? 'mdbook.exe' : 'mdbook');
+  if (existsSync(program)) return program;
+  say(`Set-up: mdbook ${MDBOOK}, compiled by cargo (a minute, once) …`);
+  const small = ['--locked', '--debug', '--no-default-features', '--root', place];
+  await must('cargo', ['install', 'mdbook', '--version', MDBOOK, ...small], { env: { CARGO_PROFILE_DEV_DEBUG: '0' } });
+  return program;
+}
+
+/**
+ * Builds all samples, or the named ones. Throws with the last lines of a failure. Returns the skipped ones with
+ * reasons.
+ */
+export async function buildSamples(names = Object.keys(SAMPLES)) {
+  if (!existsSync(tarball)) throw new SetupError('the samples need the element: npm --prefix www run build');
+  const skipped = new Map();
+  const failed = [];
+  const waiting = [...names];
+  const build = async (name) => {
+    const began = Date.now();
+    rmSync(join(built, name), { recursive: true, force: true });
+    const reason = await SAMPLES[name]();
+    if (reason === undefined) return say(`${name}: built in ${spoken(Date.now() - began)}`);
+    skipped.set(name, reason);
+    return say(`${name}: skipped, ${reason}`);
+  };
+  // Two at a time: while one downloads, the other computes.
+  const lane = async () => {
+    while (waiting.length > 0 && failed.length === 0) await build(waiting.shift()).catch((error) => failed.push(error));
+  };
+  await Promise.all([lane(), lane()]);
+  if (failed.length > 0) throw failed[0];
+  return skipped;
+}
+
+/** The scenario in the teachers' guide, word for word, so that the guide is tested, too. */
+function story(folder) {
+  const guide = readFileSync(join(www, 'docs', 'en', 'teachers.md'), 'utf8');
+  const [, text] = /```json\n([\s\S]*?)```/.exec(guide) ?? [];
+  if (text === undefined) throw new SetupError('the guide for teachers has no story any more');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'my-story.json'), text);
+}
+
+/** Copies a sample's sources, and the element's files to `place`. */
+function copied(name, place, to = join(built, 'sources', name)) {
+  rmSync(to, { recursive: true, force: true });
+  const own = (path) => !/[\\/](node_modules|\.venv)([\\/]|$)/.test(path.slice(tools.length));
+  cpSync(join(tools, name), to, { recursive: true, filter: own });
+  if (place !== undefined) cpSync(embed, join(to, place), { recursive: true });
+  return to;
+}
+
+/** Installs the packages of a folder's lock file. */
+async function npmCi(folder) {
+  const stamp = join(folder, 'node_modules', '.kvraft-installed');
+  const wanted = createHash('sha256').update(readFileSync(join(folder, 'package-lock.json'))).digest('hex');
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return;
+  say(`Set-up: npm packages of ${folder} (a minute or two) …`);
+  await npm(['ci', '--fetch-timeout=30000', '--fetch-retries=3', '--prefer-offline', '--ignore-scripts'], folder);
+  mkdirSync(join(folder, 'node_modules'), { recursive: true });
+  writeFileSync(stamp, wanted);
+}
+
+async function npm(args, cwd) {
+  const { ok, output } = await runNpm([...args, '--no-fund', '--no-audit'], { cwd, quiet: true });
+  if (!ok) throw new SetupError(`${output.trimEnd().split('\n').slice(-40).join('\n')}\n\nThis failed in ${cwd}: npm ${args.join(' ')}`);
+}
+
+if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
+  const { only } = options({ only: { type: 'string', default: Object.keys(SAMPLES).join(',') } });
+  try {
+    await buildSamples(only.split(','));
+  } catch (error) {
+    if (!(error instanceof SetupError)) throw error;
+    console.error(error.message);
+    process.exit(1);
+  }
+}
