@@ -16,70 +16,30 @@ that a small cluster can come to; [`nemesis`] makes random trouble, and judges h
 // On docs.rs, each item shows the feature it needs.
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
+// The library.
+pub mod kv;
+pub mod raft;
 pub mod types;
 
+// These folders are private, so that each item has one path: `kvraft_core::sim`, and `crate::sim`.
+mod support;
 #[cfg(feature = "lab")]
-pub mod sentence;
-
-pub mod encoding;
-
-pub mod rng;
-
-pub mod hash;
-
-pub mod tape;
-
-pub mod sorted;
-pub mod table;
+pub use support::{canon, sentence};
+pub use support::{encoding, hash, rng, sorted, table, tape};
 
 #[cfg(feature = "lab")]
-pub mod canon;
-
-pub mod raft;
-
-pub mod kv;
+mod lab;
+#[cfg(feature = "json")]
+pub use lab::{challenge, document};
+#[cfg(feature = "lab")]
+pub use lab::{check, console, event_text as trace, export, history, scenario, session, sim};
 
 #[cfg(feature = "lab")]
-pub mod sim;
-
+mod search;
 #[cfg(feature = "lab")]
-pub mod check;
-
-#[cfg(feature = "lab")]
-pub mod history;
-
-#[cfg(feature = "lab")]
-pub mod trace;
-
-#[cfg(feature = "lab")]
-pub mod console;
-
-#[cfg(feature = "lab")]
-pub mod scenario;
+pub use search::{model, nemesis, shrink};
 
 #[cfg(feature = "json")]
-pub mod evidence;
-
+mod own_raft;
 #[cfg(feature = "json")]
-pub mod document;
-
-#[cfg(feature = "lab")]
-pub mod session;
-
-#[cfg(feature = "json")]
-pub mod challenge;
-
-#[cfg(feature = "lab")]
-pub mod export;
-
-#[cfg(feature = "lab")]
-pub mod model;
-
-#[cfg(feature = "lab")]
-pub mod shrink;
-
-#[cfg(feature = "lab")]
-pub mod nemesis;
-
-#[cfg(feature = "json")]
-pub mod node;
+pub use own_raft::{evidence, node};

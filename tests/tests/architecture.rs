@@ -6,6 +6,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// The private folders of `core/src` that group its modules, and the modules in each.
+const GROUPS: [(&str, &str); 4] = [
+    ("support", "canon encoding hash rng sentence sorted table tape"),
+    ("lab", "challenge check console document event_text export history scenario session sim"),
+    ("search", "model nemesis shrink"),
+    ("own_raft", "evidence node"),
+];
+
 /// Each module of the core, with the modules that it may name. All arrows point up this list.
 const ARROWS: [(&str, &[&str]); 26] = [
     ("types", &[]),
@@ -155,10 +163,19 @@ impl Source {
         self.path.rsplit('/').next().expect("a path has a last part")
     }
 
-    /// The top module of the crate to which the file belongs.
+    /// The top folder or file to which the file belongs.
     fn module(&self) -> &str {
         let first = self.path.split('/').next().expect("a path has a first part");
         first.strip_suffix(".rs").unwrap_or(first)
+    }
+
+    /// For a file of the core, its module as the code names it, without the group: `raft/log.rs` is
+    /// `raft::log`, `lab/sim/mod.rs` is `sim`. Empty for a file that only declares modules.
+    fn core_path(&self) -> Vec<String> {
+        let path = self.path.trim_end_matches(".rs").trim_end_matches("/mod");
+        let is_group = |part: &&str| *part == "lib" || GROUPS.iter().any(|(name, _)| name == part);
+        let parts = path.split('/').skip_while(is_group);
+        parts.map(|part| if part == "event_text" { "trace" } else { part }.to_owned()).collect()
     }
 
     /// The code before the unit tests, which may use anything.
@@ -241,16 +258,19 @@ fn contains_word(code: &str, word: &str) -> bool {
 #[test]
 fn modules_know_only_those_they_may() {
     for source in sources("core/src") {
+        let core_path = source.core_path();
         // A file of unit tests may use anything.
-        if source.name() == "lib.rs" || source.name().ends_with("tests.rs") {
+        let Some(module) = core_path.first().filter(|_| !source.name().ends_with("tests.rs"))
+        else {
             continue;
-        }
-        let module = source.module();
+        };
         let (_, allowed) = ARROWS
             .iter()
-            .find(|(known, _)| *known == module)
+            .find(|(known, _)| known == module)
             .unwrap_or_else(|| panic!("module {module} is not in the table of arrows"));
-        for named in named_modules(source.without_tests()) {
+        // Only a limit of visibility names a group.
+        let code = source.without_tests().replace("pub(in crate::", "");
+        for named in named_modules(&code) {
             let path = &source.path;
             let ok = named == module || allowed.contains(&named);
             assert!(ok, "core/src/{path} names `crate::{named}`; {module} may know {allowed:?}");
@@ -270,10 +290,19 @@ fn the_table_of_arrows_has_no_circle() {
         }
         known.push(module);
     }
-    let order = fs::read_to_string(root().join("core/src/lib.rs")).expect("lib.rs is there");
-    let declared = order.lines().filter_map(|line| line.strip_prefix("pub mod "));
-    let declared: Vec<&str> = declared.map(|name| name.trim_end_matches(';')).collect();
-    assert_eq!(declared, known, "lib.rs declares the modules in reading order");
+}
+
+#[test]
+fn modules_stand_in_their_groups() {
+    let modules_in = |folder: &str| -> Vec<String> {
+        let sources = sources(folder);
+        let names: BTreeSet<&str> = sources.iter().map(Source::module).collect();
+        names.into_iter().filter(|name| !["lib", "mod"].contains(name)).map(str::to_owned).collect()
+    };
+    assert_eq!(modules_in("core/src").join(" "), "kv lab own_raft raft search support types");
+    for (group, modules) in GROUPS {
+        assert_eq!(modules_in(&format!("core/src/{group}")).join(" "), modules);
+    }
 }
 
 /// A module of the core with its path, and the paths that its code names.
@@ -285,16 +314,13 @@ struct Module {
 impl Module {
     /// All modules, without unit tests. `raft/mod.rs` is `raft`, `raft/log.rs` is `raft::log`.
     fn all() -> Vec<Self> {
-        let is_read =
-            |source: &Source| source.name() != "lib.rs" && !source.name().ends_with("tests.rs");
-        let sources: Vec<Source> = sources("core/src").into_iter().filter(is_read).collect();
-        let path = |source: &Source| -> Vec<String> {
-            let path = source.path.trim_end_matches(".rs").trim_end_matches("/mod");
-            path.split('/').map(str::to_owned).collect()
+        let is_read = |source: &Source| {
+            !source.core_path().is_empty() && !source.name().ends_with("tests.rs")
         };
-        let known: Vec<Vec<String>> = sources.iter().map(path).collect();
+        let sources: Vec<Source> = sources("core/src").into_iter().filter(is_read).collect();
+        let known: Vec<Vec<String>> = sources.iter().map(Source::core_path).collect();
         let module = |source: &Source| {
-            let (path, code) = (path(source), source.without_tests());
+            let (path, code) = (source.core_path(), source.without_tests());
             let mut named = named_paths(code, &path);
             if source.name() == "mod.rs" {
                 named.extend(known.iter().filter(|other| names_child(code, &path, other)).cloned());

@@ -2,7 +2,7 @@ import { teller } from '../teller.ts';
 import { breaches } from './breaches.ts';
 import { errors } from './errors.ts';
 
-/** What is said of a trace, by code. The English texts are in core/src/evidence. */
+/** What is said of a trace, by code. The English texts are in core/src/own_raft/evidence. */
 export const findings: Readonly<Record<string, string>> = {
   // Errors of the reader.
   'trace-line': '第 {line} 行：{problem}',

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 /// Unwraps one line after the other.
 #[derive(Debug, Default)]
-pub(in crate::evidence) struct Unwrapper {
+pub(in crate::own_raft::evidence) struct Unwrapper {
     /// The beginning of a printed line whose end has not arrived yet. Go divides long ones.
     partial: String,
     /// Whether any event had output. Without it, the results must come from the other events.
@@ -14,7 +14,7 @@ pub(in crate::evidence) struct Unwrapper {
 
 impl Unwrapper {
     /// The printed line that ends in this one, empty if none does; none if this line is no event.
-    pub(in crate::evidence) fn line(&mut self, line: &str) -> Option<String> {
+    pub(in crate::own_raft::evidence) fn line(&mut self, line: &str) -> Option<String> {
         // The lines of a trace are most of what is read, so they are not searched.
         if starts(line, &["{\"t\":", "{\"e\":"])
             || !line.starts_with("{\"log\":") && !line.contains("\"Action\":")
@@ -41,7 +41,7 @@ impl Unwrapper {
     }
 
     /// Takes the text that is left.
-    pub(in crate::evidence) fn rest(&mut self) -> String {
+    pub(in crate::own_raft::evidence) fn rest(&mut self) -> String {
         std::mem::take(&mut self.partial).trim_end().replace(['\n', '\r'], " ")
     }
 }

@@ -200,7 +200,7 @@ fn every_event_has_its_place_in_the_documentation() {
     let (etcd, shiviz) = (docs(include_str!("etcd.rs")), docs(include_str!("shiviz.rs")));
     let table: Vec<&str> = etcd.lines().filter(|line| line.starts_with("//! |")).collect();
     let ours = table.iter().filter_map(|row| row.split('|').nth(1)).collect::<Vec<_>>().join("\n");
-    let (world, raft) = (include_str!("../sim/event.rs"), include_str!("../raft/effects.rs"));
+    let (world, raft) = (include_str!("../sim/event.rs"), include_str!("../../raft/effects.rs"));
     let of_world = variants(world, "Event");
     assert!(of_world.len() >= 27, "{of_world:?}");
     for variant in of_world.iter().filter(|variant| **variant != "Raft") {

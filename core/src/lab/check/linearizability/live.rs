@@ -40,7 +40,7 @@ pub enum Standing {
 /// History variables: what each key holds in the order of application, and what each client waits
 /// for.
 #[derive(Clone, Debug, Default)]
-pub(in crate::check) struct Live {
+pub(in crate::lab::check) struct Live {
     keys: Table<(Text, Held)>,
     clients: SortedMap<ClientId, Client>,
     /// Keys with answers that did not agree.
@@ -103,7 +103,7 @@ const STEPS_EACH: u64 = 256;
 
 impl Live {
     /// What is known so far.
-    pub(in crate::check) fn standing(&self) -> Standing {
+    pub(in crate::lab::check) fn standing(&self) -> Standing {
         let illegal = self.doubted.iter().find(|(_, doubt)| doubt.illegal_at.is_some());
         let open =
             || self.doubted.iter().find(|(_, doubt)| !doubt.is_settled || doubt.returned > 0);
@@ -117,7 +117,7 @@ impl Live {
     }
 
     /// Approximate memory that a clone needs, in bytes.
-    pub(in crate::check) fn own_bytes(&self) -> u64 {
+    pub(in crate::lab::check) fn own_bytes(&self) -> u64 {
         let bytes = |(_, held): &(Text, Held)| {
             let texts: usize = held.texts.iter().map(String::len).sum();
             texts + held.before.len() * size_of::<(Holding, Tick)>() + 2 * size_of::<Held>()
@@ -127,7 +127,7 @@ impl Live {
 
     /// Judges the doubted keys while their calls are all there. Returns which calls are needed
     /// afterwards.
-    pub(in crate::check) fn shorten(
+    pub(in crate::lab::check) fn shorten(
         &mut self,
         history: &Tape<Operation>,
         recent: usize,
@@ -144,7 +144,11 @@ impl Live {
     }
 
     /// For each call, whether it must stay in the history. The proof of a violation does.
-    pub(in crate::check) fn needed(&self, history: &Tape<Operation>, recent: usize) -> Vec<bool> {
+    pub(in crate::lab::check) fn needed(
+        &self,
+        history: &Tape<Operation>,
+        recent: usize,
+    ) -> Vec<bool> {
         let mut stays = shorten::needed(history, recent);
         for (stays, one) in stays.iter_mut().zip(history) {
             let doubt = self.doubted.get(one.command.key());
@@ -154,12 +158,12 @@ impl Live {
     }
 
     /// A client made a call.
-    pub(in crate::check) fn called(&mut self, now: Tick, client: ClientId, command: &Command) {
+    pub(in crate::lab::check) fn called(&mut self, now: Tick, client: ClientId, command: &Command) {
         self.clients.get_or_default(client).open = Some((now, command.clone()));
     }
 
     /// A request was applied at an index at which no server had applied anything before.
-    pub(in crate::check) fn applied(
+    pub(in crate::lab::check) fn applied(
         &mut self,
         now: Tick,
         request: &Request,
@@ -195,7 +199,7 @@ impl Live {
     }
 
     /// A client received its answer, or gave up.
-    pub(in crate::check) fn returned(
+    pub(in crate::lab::check) fn returned(
         &mut self,
         now: Tick,
         (client, number): (ClientId, RequestNumber),

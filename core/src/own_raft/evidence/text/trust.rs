@@ -8,7 +8,7 @@ use crate::sorted::{SortedMap, sort_by_number};
 
 /// What the frame or the user says about the servers of a test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::evidence) enum Cluster {
+pub(in crate::own_raft::evidence) enum Cluster {
     /// The lines may come from several clusters that use the same numbers.
     #[default]
     Unknown,

@@ -8,7 +8,7 @@ use crate::evidence::run::{Clock, TestRun};
 
 /// Gives each result to the run of its name, or else to the run without a name that it lies in. A
 /// test that has not passed and has no run gets an empty one.
-pub(in crate::evidence) fn add_results(lines: &Lines, runs: &mut Vec<TestRun>) {
+pub(in crate::own_raft::evidence) fn add_results(lines: &Lines, runs: &mut Vec<TestRun>) {
     let frame = Frame::of(&Printed::new(lines, |line| line.trim_start().starts_with('{')));
     let traced = runs.len();
     // Tests come in the same order in both, so the search for a name goes on where it has ended.
