@@ -1,0 +1,164 @@
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+
+import { root } from '../scripts/run.mjs';
+import { checkExempt, LIST } from '../scripts/test/exempt.mjs';
+import { checkFormat, checkLints, checkTypes, format } from '../scripts/test/lint.mjs';
+
+const SETTINGS = ['.oxfmtrc.json', '.oxlintrc.json', 'tsconfig.json', 'www/tsconfig.json', 'www/tsconfig.test.json'];
+const FLOATING = "import { rm } from 'node:fs/promises';\n\nrm('x');\n";
+/** Fails each check: the format, the lints and the types. */
+const OLD = `${FLOATING}export function twice(n) { return n * "2" }\n`;
+
+const numbered = (name: string, count: number) =>
+  Array.from({ length: count }, (_, n) => `export const ${name}${n} = ${n};\n`).join('');
+
+/** A repository with the project's settings. Its release has two scripts, and a later commit lists them. */
+function repository() {
+  const folder = mkdtempSync(join(tmpdir(), 'kvraft-lint-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], {
+      cwd: folder,
+      encoding: 'utf8',
+      stdio: 'pipe',
+    }).trim();
+  const write = (path: string, text: string) => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  };
+  const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+  const list = (...paths: string[]) => write(LIST, ['# A comment.', ...paths, ''].join('\n'));
+  const commit = () => {
+    git('add', '--all');
+    git('commit', '--no-gpg-sign', '--message', 'change');
+  };
+
+  git('init');
+  write('.gitignore', 'node_modules\n');
+  write('www/old.mjs', OLD);
+  write('www/long.mjs', numbered('a', 20));
+  for (const path of SETTINGS) copyFileSync(join(root, path), join(folder, path));
+  symlinkSync(join(root, 'www', 'node_modules'), join(folder, 'www', 'node_modules'), 'junction');
+  commit();
+  const released = git('rev-parse', '--short', 'HEAD');
+  list('www/old.mjs', 'www/long.mjs');
+  commit();
+  return { folder, released, git, write, read, list, commit };
+}
+
+const PASSED = { ok: true, output: '' };
+const failed = (text: string) => ({ ok: false, output: expect.stringContaining(text) });
+
+describe('scripts', { timeout: 120_000 }, () => {
+  test('an exempt file passes, also where a new one imports it, and fails each check without its line', async () => {
+    const clone = repository();
+    clone.write('www/new.mjs', "import { twice } from './old.mjs';\n\nexport const four = twice(2);\n");
+    for (const check of [checkFormat, checkLints, checkTypes]) expect(await check(clone)).toMatchObject({ ok: true });
+    clone.list();
+    for (const check of [checkFormat, checkLints, checkTypes]) expect(await check(clone)).toEqual(failed('old.mjs'));
+  });
+
+  test('a floating promise fails in each folder, tests included', async () => {
+    const clone = repository();
+    const paths = ['core/cli/starters/a.js', 'tests/e2e/a.spec.ts', 'wasm/a.mjs', 'www/scripts/a.mjs', 'www/test/a.ts'];
+    for (const path of paths) clone.write(path, FLOATING);
+    clone.write('www/src/a.ts', "fetch('x');\n");
+    const { ok, output } = await checkLints(clone);
+    const floating = output.split('\n').filter((line) => line.includes('no-floating-promises'));
+    expect(ok).toBe(false);
+    expect(new Set(floating.map((line) => line.split(':')[0]))).toEqual(new Set([...paths, 'www/src/a.ts']));
+  });
+
+  test('a bad format fails until it is formatted, and exempt files stay as they are', async () => {
+    const clone = repository();
+    clone.write('tests/new.cjs', 'exports.a = "a"');
+    expect(await checkFormat(clone)).toEqual(failed('tests/new.cjs'));
+    await format(clone);
+    expect([clone.read('tests/new.cjs'), clone.read('www/old.mjs')]).toEqual(["exports.a = 'a';\n", OLD]);
+    expect(await checkFormat(clone)).toEqual(PASSED);
+  });
+
+  test('a wrong or missing type fails in a new script, but not in a test', async () => {
+    const clone = repository();
+    const text = "/** @type {number} */\nexport const n = 'one';\nexport const same = (x) => x;\n";
+    for (const path of ['www/scripts/test/new.mjs', 'tests/new.mjs']) clone.write(path, text);
+    const { ok, output } = await checkTypes(clone);
+    expect(ok).toBe(false);
+    expect(output.match(/^\S+ error TS\d+/gm)).toEqual([
+      'www/scripts/test/new.mjs(2,14): error TS2322',
+      'www/scripts/test/new.mjs(3,22): error TS7006',
+    ]);
+  });
+
+  test('a new script cannot switch its types off', async () => {
+    const clone = repository();
+    clone.write('www/new.mjs', '// @ts-nocheck\nexport const same = (x) => x;\n');
+    expect(await checkTypes(clone)).toEqual(failed('new.mjs: a comment switches the type checker off'));
+  });
+});
+
+describe('the list of exempt files', { timeout: 60_000 }, () => {
+  test('refuses a new file, also a copy of an old one or one in the place of an old one', () => {
+    const clone = repository();
+    clone.git('rm', 'www/long.mjs');
+    clone.commit();
+    clone.write('www/long.mjs', numbered('a', 20));
+    clone.write('www/copy.mjs', OLD);
+    clone.list('www/old.mjs', 'www/long.mjs', 'www/copy.mjs');
+    clone.commit();
+    expect(checkExempt(clone)).toEqual(failed('www/copy.mjs does not descend'));
+    expect(checkExempt(clone)).toEqual(failed('www/long.mjs does not descend'));
+  });
+
+  test('refuses a missing file and a pattern', () => {
+    const clone = repository();
+    clone.git('rm', 'www/old.mjs');
+    clone.list('www/old.mjs', 'www/*.mjs');
+    expect(checkExempt(clone)).toEqual(failed('www/old.mjs does not exist'));
+    expect(checkExempt(clone)).toEqual(failed('www/*.mjs does not exist'));
+  });
+
+  test('follows a file through its moves, committed or not', async () => {
+    const clone = repository();
+    clone.git('mv', 'www/old.mjs', 'www/moved.mjs');
+    clone.commit();
+    expect(await format(clone)).toEqual(failed('www/old.mjs has moved: change its line to www/moved.mjs'));
+    expect(clone.read('www/moved.mjs')).toBe(OLD);
+    clone.list('www/moved.mjs', 'www/long.mjs');
+    clone.commit();
+    clone.git('mv', 'www/moved.mjs', 'again.mjs');
+    clone.list('again.mjs', 'www/long.mjs');
+    expect(checkExempt(clone)).toEqual(PASSED);
+  });
+
+  test('refuses a file that has left it, under any name', () => {
+    const clone = repository();
+    clone.list('www/long.mjs');
+    clone.commit();
+    expect(checkExempt(clone)).toEqual(PASSED);
+    clone.git('mv', 'www/old.mjs', 'www/moved.mjs');
+    clone.list('www/moved.mjs', 'www/long.mjs');
+    clone.commit();
+    expect(checkExempt(clone)).toEqual(failed('www/moved.mjs has left the list before'));
+  });
+
+  test('refuses a rewritten file, but not one that has grown or shrunk', () => {
+    const clone = repository();
+    for (const text of [numbered('a', 60), numbered('a', 3)]) {
+      clone.write('www/long.mjs', text);
+      expect(checkExempt(clone)).toEqual(PASSED);
+    }
+    clone.write('www/long.mjs', numbered('a', 5) + numbered('b', 15));
+    expect(checkExempt(clone)).toEqual(failed('www/long.mjs is rewritten'));
+  });
+
+  test('says what to do in a clone without the history', () => {
+    const clone = repository();
+    clone.git('clone', '--no-local', '--depth=1', '.', 'shallow');
+    expect(checkExempt({ ...clone, folder: join(clone.folder, 'shallow') })).toEqual(failed('git fetch --unshallow'));
+  });
+});
