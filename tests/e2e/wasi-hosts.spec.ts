@@ -30,7 +30,13 @@ function moduleOf(data: number[], calls: readonly Call[], at: number): Uint8Arra
     [2, names.map((name, place) => [...text('wasi_snapshot_preview1'), ...text(name), 0, place])],
     [3, [[names.length]]],
     [5, [[0, 1]]],
-    [7, [[...text('memory'), 2, 0], [...text('step'), 0, names.length]]],
+    [
+      7,
+      [
+        [...text('memory'), 2, 0],
+        [...text('step'), 0, names.length],
+      ],
+    ],
     [10, [sized([0, ...made, ...exit])]],
     [11, [[0, 0x41, 0, 0x0b, ...sized(data)]]],
   ];
@@ -58,7 +64,16 @@ const CASES: [name: string, data: number[], calls: Call[], at: number, code: num
   ['the clock has a resolution', [], [['clock_res_get', 1, 0]], 0, 1000 % 256],
   ['a stream is a character device', [], [['fd_filestat_get', 1, 0]], 16, 2],
   ['a stream can be closed', [7], [['fd_close', 0]], 0, 7],
-  ['a closed stream is gone', [], [['fd_close', 1], ['fd_write', 1, 0, 0, DONE]], DONE, 8000],
+  [
+    'a closed stream is gone',
+    [],
+    [
+      ['fd_close', 1],
+      ['fd_write', 1, 0, 0, DONE],
+    ],
+    DONE,
+    8000,
+  ],
 ];
 
 let program: string;

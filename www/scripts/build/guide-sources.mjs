@@ -52,7 +52,8 @@ function publishedParts(language, addresses) {
   const parts = new Map();
   const [, ...pieces] = read('published', `${language}.md`).split(MARK);
   for (let i = 0; i < pieces.length; i += 2) {
-    parts.set(pieces[i], (parts.get(pieces[i]) ?? '') + (filled(pieces[i + 1], addresses) ?? ''));
+    const [name, text = ''] = pieces.slice(i, i + 2);
+    parts.set(name, (parts.get(name) ?? '') + (filled(text, addresses) ?? ''));
   }
   return parts;
 }

@@ -17,7 +17,9 @@ async function compile(target) {
   // The help names the site. On Windows the C runtime is linked in, because not every machine has it.
   const env = { KVRAFT_SITE: SITE, ...(target.endsWith('-msvc') && { RUSTFLAGS: '-Ctarget-feature=+crt-static' }) };
   const output = await must('cargo', [...args, '--message-format=json-render-diagnostics'], { env });
-  return JSON.parse(/"executable":("[^"]*kvraft-lab(?:\.exe)?")/.exec(output)[1]);
+  const quoted = /"executable":("[^"]*kvraft-lab(?:\.exe)?")/.exec(output)?.[1];
+  if (quoted === undefined) throw new SetupError(`cargo has built no program kvraft-lab for ${target}.`);
+  return JSON.parse(quoted);
 }
 
 /**
@@ -43,7 +45,7 @@ export async function pack({ program, target, version, out }) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const { target } = options({ target: { type: 'string' } });
+  const { target } = /** @type {{ target?: string }} */ (options({ target: { type: 'string' } }));
   const { version } = JSON.parse(readFileSync(join(www, 'package.json'), 'utf8'));
   try {
     if (target === undefined) throw new SetupError('prebuilt.mjs needs --target, such as x86_64-unknown-linux-musl');

@@ -104,14 +104,14 @@ function git(cwd, args, env = {}) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const { release } = options({ release: { type: 'boolean', default: false } });
+  const { release } = /** @type {{ release?: boolean }} */ (options({ release: { type: 'boolean' } }));
   const dist = join(www, 'dist');
   const { version } = JSON.parse(readFileSync(join(www, 'package.json'), 'utf8'));
   try {
     if (!existsSync(join(dist, 'index.html'))) throw new Error('publish.mjs needs a build (npm run build) in www/dist');
     publish({ clone: root, dist, ...(release ? { release: version } : {}) });
   } catch (error) {
-    console.error(error.message);
+    console.error(error instanceof Error ? error.message : error);
     process.exit(1);
   }
   say(`Pushed the site to gh-pages${release ? `, with v${version}` : ''}.`);

@@ -42,7 +42,7 @@ function addressIn(env, name) {
  */
 function pagesOf(repository) {
   const [, owner, name] = /^https:\/\/github\.com\/([^/]+)\/([^/]+)$/.exec(repository) ?? [];
-  if (owner === undefined) return '';
+  if (owner === undefined || name === undefined) return '';
   const host = `${owner.toLowerCase()}.github.io`;
   return name.toLowerCase() === host ? `https://${host}` : `https://${host}/${name}`;
 }
@@ -75,7 +75,10 @@ export function filled(text, { site, repository, release }) {
  * @param {Addresses} addresses
  */
 export function put(text, addresses = ADDRESSES) {
-  return text.split('\n').flatMap((line) => filled(line, addresses) ?? []).join('\n');
+  return text
+    .split('\n')
+    .flatMap((line) => filled(line, addresses) ?? [])
+    .join('\n');
 }
 
 /** Fills in the addresses of index.html. @returns {import('vite').Plugin} */

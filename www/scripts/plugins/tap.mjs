@@ -36,7 +36,9 @@ export function tap() {
       this.emitFile({ type: 'asset', fileName: NAME, source: joinTap() });
     },
     configureServer(server) {
-      server.middlewares.use(`/${NAME}`, (_, response) => response.setHeader('content-type', 'text/plain; charset=utf-8').end(joinTap()));
+      server.middlewares.use(`/${NAME}`, (_, response) =>
+        response.setHeader('content-type', 'text/plain; charset=utf-8').end(joinTap()),
+      );
     },
   };
 }

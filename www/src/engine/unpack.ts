@@ -13,7 +13,7 @@ export async function unpacked(file: Blob, most: number = MIB_MAX << 20): Promis
   const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
   const pieces: BlobPart[] = [];
   try {
-    for (let size = 0; size <= most; ) {
+    for (let size = 0; size <= most;) {
       const { done, value } = await reader.read();
       if (done) return new Blob(pieces);
       pieces.push(value);
