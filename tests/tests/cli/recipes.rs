@@ -56,9 +56,14 @@ fn list(value: &Yaml) -> &[Yaml] {
 }
 
 fn slurm(trial: &Trial) -> Output {
+    slurm_with(trial, SEEDS, &[])
+}
+
+fn slurm_with(trial: &Trial, seeds: &str, variables: &[(&str, &str)]) -> Output {
     let mut shell = trial.program("sh");
-    shell.arg(recipe("slurm.sh")).arg(SEEDS).args(trial.options.split_whitespace());
-    shell.env("LOST", trial.lost.to_string()).output().expect("there is a shell")
+    shell.arg(recipe("slurm.sh")).arg(seeds).args(trial.options.split_whitespace());
+    shell.env("LOST", trial.lost.to_string()).envs(variables.iter().copied());
+    shell.output().expect("there is a shell")
 }
 
 fn kubernetes(trial: &Trial) -> Output {
@@ -220,6 +225,44 @@ fn a_pod_without_the_command_compiles_it_only_from_the_repository_that_it_is_giv
 #[test]
 fn a_slurm_array() {
     gives_the_results_of_one_machine("slurm", slurm);
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_cancelled_slurm_task_keeps_its_results() {
+    // `--for` only ends the task if the recipe fails to.
+    let trial = Trial::new("slurm-cancelled", "--for 2m", 0);
+    let variables = [("SBATCH_ARRAY_INX", "1-1"), ("CANCELLED", "1")];
+    let (code, printed) = results(&slurm_with(&trial, "0..1000000000", &variables));
+    assert_eq!(code, Some(1));
+    let (missing, kept) = printed.split_once("..1000000000 were not run\n").expect(&printed);
+    let end = missing.strip_prefix("the seeds ").expect(&printed);
+    // The task may have been cancelled before its first seed.
+    assert!(end == "0" || kept == results(&lab(&format!("explore --seeds 0..{end}"))).1, "{kept}");
+}
+
+#[test]
+fn slurm_without_results_ends_with_the_reason() {
+    for (options, array, reason) in [
+        ("--bug none", "1-8", "unknown bug \"none\""),
+        ("", "1-1001", "Invalid job array specification"),
+    ] {
+        let trial = Trial::new("slurm-without-results", options, 0);
+        let output = slurm_with(&trial, SEEDS, &[("SBATCH_ARRAY_INX", array)]);
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(65), "{said}");
+        assert!(said.contains(reason) && said.ends_with("No shard has results.\n"), "{said}");
+    }
+}
+
+#[test]
+fn slurm_gets_no_job_without_the_command() {
+    let trial = Trial::new("slurm-without-command", "", 0);
+    fs::remove_file(trial.folder.join("bin/kvraft-lab")).expect("it is there");
+    let output = slurm(&trial);
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(127), "{said}");
+    assert!(said.contains("kvraft-lab") && !said.contains("Submitted"), "{said}");
 }
 
 #[test]
