@@ -5,8 +5,9 @@
 //! ```
 //! use kvraft_core::scenario::Scenario;
 //!
-//! let error = Scenario::from_json(r#"{ "format": 1, "serverz": 3 }"#).expect_err("a misspelt
-//! key"); assert_eq!(error.to_string(), "There is no key `serverz` here. Did you mean `servers`?");
+//! let file = r#"{ "format": 1, "serverz": 3 }"#;
+//! let error = Scenario::from_json(file).expect_err("a misspelt key");
+//! assert_eq!(error.to_string(), "There is no key `serverz` here. Did you mean `servers`?");
 //! ```
 
 mod challenge;
