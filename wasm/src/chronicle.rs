@@ -1,7 +1,7 @@
 //! The events of a run as flat arrays of numbers, for views of many thousands of events.
 
-use crate::frame::number;
-use crate::session::{Session, from_number};
+use crate::frame::{from_number, number};
+use crate::session::Session;
 use js_sys::Float64Array;
 use kvraft_core::raft::Event as Raft;
 use kvraft_core::session::{BranchId, Happened, Reader, Session as Core};

@@ -1,7 +1,7 @@
 //! The calls of clients, and whether some order explains them, in the form that the page draws.
 
-use crate::frame::number;
-use crate::session::{Session, from_number, list, performance};
+use crate::frame::{from_number, number};
+use crate::session::{Session, list, performance};
 use crate::view::{self, OperationView};
 use kvraft_core::check::linearizability::{Counterexample, Ledger, Ruling};
 use kvraft_core::kv::Command;

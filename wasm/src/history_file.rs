@@ -1,9 +1,9 @@
 //! A client history from a file, drawn like that of a run: the same columns as [`crate::history`].
 
 use crate::error::LabError;
-use crate::frame::number;
+use crate::frame::{from_number, number};
 use crate::history::what;
-use crate::session::{from_number, list};
+use crate::session::list;
 use crate::view::{self, OperationView, OutcomeName};
 use kvraft_core::check::linearizability::{
     Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, Semantics, judge_keys_as,

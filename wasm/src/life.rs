@@ -1,8 +1,8 @@
 //! The history of an entry, and the content, cause and effects of a message, for the inspector.
 
 use crate::event::{self, EventView};
-use crate::frame::number;
-use crate::session::{Session, from_number, list};
+use crate::frame::{from_number, number};
+use crate::session::{Session, list};
 use crate::view::{VALUE_SHOWN, command, cut};
 use kvraft_core::kv::Op;
 use kvraft_core::raft::{Entry, Envelope, Message, Payload};

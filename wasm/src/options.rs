@@ -1,7 +1,7 @@
 //! Converts the options of sessions and servers from JavaScript, and checks every number.
 
 use crate::error::LabError;
-use crate::session::from_number;
+use crate::frame::from_number;
 use crate::view::SessionOptions;
 use js_sys::Reflect;
 use kvraft_core::kv::{ClerkConfig, KvConfig};

@@ -2,7 +2,7 @@
 
 use crate::error::LabError;
 use crate::event::{self, EventView};
-use crate::frame::{self, number};
+use crate::frame::{self, from_number, number};
 use crate::options;
 use crate::view::{
     self, ClientView, JudgeView, LogsView, OperationView, Outcome, ServerView, SessionOptions,
@@ -256,10 +256,4 @@ pub(crate) fn list<T: Tsify + Serialize>(
 
 pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
     value.into_ts().map_err(|error| LabError::said("internal", &error).into())
-}
-
-/// A whole number from JavaScript. Anything else, and a negative number, counts as 0.
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "`as` saturates")]
-pub(crate) fn from_number(number: f64) -> u64 {
-    number as u64
 }

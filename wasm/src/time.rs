@@ -2,8 +2,8 @@
 
 use crate::error::{LabError, LabErrorFacts};
 use crate::event::{self, EventView};
-use crate::frame::number;
-use crate::session::{Session, from_number, list, to_js};
+use crate::frame::{from_number, number};
+use crate::session::{Session, list, to_js};
 use kvraft_core::scenario::{Deadline, Scenario, Texts, Verdict};
 use kvraft_core::sentence::{Fact, Sentence};
 use kvraft_core::session::{Branch, BranchId, Difference, Mark, MarkKind, Place, Session as Core};
