@@ -2,7 +2,6 @@ import { defineConfig } from 'vitest/config';
 
 import { catalogs } from './scripts/plugins/catalogs.mjs';
 import { exhibits } from './scripts/plugins/exhibits.mjs';
-import { firstCore } from './scripts/build/first-core.mjs';
 import { guides } from './scripts/plugins/guides.mjs';
 import { hints } from './scripts/plugins/hints.mjs';
 import { offline } from './scripts/plugins/offline.mjs';
@@ -15,7 +14,7 @@ import { tap } from './scripts/plugins/tap.mjs';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), galleryStrips(), searchIndex(), siteUrl(), firstCore(), hints(), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), galleryStrips(), searchIndex(), siteUrl(), hints(), offline()],
   define: { KVRAFT_SITE: JSON.stringify(SITE) },
   server: {
     fs: { allow: ['.', '../wasm/pkg'] },

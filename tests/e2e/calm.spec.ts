@@ -1,27 +1,15 @@
 import { problems } from './axe.ts';
-import { expect, overlap, REST, still, test } from './lab.ts';
+import { expect, overlap, still, test } from './lab.ts';
 
 test.use({ allPanels: false });
 
-test('a bare address plays the introduction on the first core, and it can be skipped', async ({ lab, page }) => {
-  const asked: string[] = [];
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(REST, async (route) => {
-    asked.push(route.request().resourceType());
-    if (asked.at(-1) === 'fetch') await released;
-    await route.continue();
-  });
+test('a bare address plays the introduction, and it can be skipped', async ({ lab, page }) => {
   await lab.open('');
-  // Time waits at the first command.
-  await expect.poll(() => lab.ask((app) => app.time), { timeout: 45_000 }).toBe(225);
-  await expect(page.getByTestId('headline')).toHaveText('S1 is the leader.');
+  await expect(page.getByTestId('headline')).toHaveText('S1 is the leader.', { timeout: 45_000 });
   await page.getByRole('button', { name: 'Skip intro' }).click();
-  release();
   await expect(page.getByTestId('headline')).toContainText('Your turn');
   await expect(page.locator('.chip.stored')).toHaveText(Array<string>(5).fill('x = 1'));
   await expect(page.getByTestId('cut-hint')).toBeAttached();
-  expect(asked).toEqual(['fetch']);
 });
 
 test('with reduced motion it opens at the end, paused; the keyboard reaches the actions and the next step', async ({ lab, page }) => {

@@ -1,20 +1,22 @@
-// The first load of a bare address: a picture without scripts until the scripts are there, and only what the first screen needs.
+// The first load of a bare address: a picture without scripts until scripts and core are there, and only what the first screen needs.
 import type { Locator, Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
-import { expect, LEADER, REST, test } from './lab.ts';
+import { expect, LEADER, test } from './lab.ts';
 
 test.use({ allPanels: false });
 
 const centres = (circles: Locator): Promise<number[]> =>
   circles.evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).flatMap((box) => [box.x + box.width / 2, box.y + box.height / 2]));
 
-/** Opens a bare address. Its scripts arrive when the result is called. */
-async function openWithoutScripts(page: Page): Promise<() => void> {
+const CORE = '**/*.wasm';
+
+/** Opens an address. The files that match arrive when the result is called. */
+async function openWithout(page: Page, files = '**/assets/*', query = ''): Promise<() => void> {
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/assets/*', (route) => released.then(() => route.continue()));
-  await page.goto('./', { waitUntil: 'commit' });
+  await page.route(files, (route) => released.then(() => route.continue()));
+  await page.goto(`./${query}`, { waitUntil: 'commit' });
   return release;
 }
 
@@ -26,7 +28,7 @@ for (const [locale, width, height, title, action] of [
     test.use({ locale, viewport: { width, height } });
 
     test('the cluster appears where the first picture has shown it', async ({ page }) => {
-      const release = await openWithoutScripts(page);
+      const release = await openWithout(page);
       await expect(page.locator('#first-picture p:visible b')).toHaveText(title);
       await expect(page.locator('#first-picture div b:visible')).toHaveCount(5);
       const before = await centres(page.locator('#first-picture div b'));
@@ -37,28 +39,82 @@ for (const [locale, width, height, title, action] of [
       await expect.poll(async () => Math.max(...(await centres(servers)).map((at, i) => Math.abs(at - (before[i] ?? 0))))).toBeLessThan(4);
     });
 
-    test('a leader is elected without the whole core, the closed panels and the other language', async ({ page }) => {
-      const withheld = [REST, /\/panels-/, /\/zh-cn-(?!first)/, locale === 'en' ? /\/zh-cn-/ : /\/english-/];
+    test('a leader is elected and crashed without the closed panels and the other language', async ({ page }) => {
+      const withheld = [/\/panels-/, /\/zh-cn-(?!first)/, locale === 'en' ? /\/zh-cn-/ : /\/english-/];
       for (const file of withheld) await page.route(file, () => {});
       await page.goto('./');
       await expect(page.locator(LEADER)).toBeVisible({ timeout: 30_000 });
       await expect(page.getByTestId('act-crash')).toContainText(action);
-      // A click must not freeze the page while it waits for the whole core.
       await page.getByTestId('act-crash').click();
-      await expect(page.getByTestId('act-crash')).toHaveClass('pending');
+      await expect(page.locator('.down-mark')).toHaveCount(1);
     });
   });
 }
 
+test('the first picture stays until the core has come, which is fetched once', async ({ lab, page }) => {
+  const asked: string[] = [];
+  page.on('request', (request) => void (request.url().endsWith('.wasm') && asked.push(request.url())));
+  const release = await openWithout(page, CORE);
+  await expect(page.getByTestId('act-write')).toBeDisabled();
+  await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
+  release();
+  await expect(page.locator('#first-picture')).toHaveCount(0);
+  await lab.leader();
+  expect(asked).toHaveLength(1);
+});
+
+test.describe('before the core has come', () => {
+  test('a command that is typed into the palette waits for it', async ({ page }) => {
+    const release = await openWithout(page, CORE);
+    await expect(page.getByTestId('act-write')).toBeDisabled();
+    const fetched = page.waitForResponse(/command-palette/);
+    await page.keyboard.press('Control+k');
+    await fetched;
+    await page.keyboard.type('crash 2');
+    await page.keyboard.press('Enter');
+    release();
+    await expect(page.locator('[data-server="2"]')).toHaveAttribute('data-status', 'crashed');
+  });
+
+  test('the key that pauses waits for it', async ({ lab, page }) => {
+    const release = await openWithout(page, CORE);
+    await expect(page.getByTestId('act-write')).toBeDisabled();
+    await page.keyboard.press('Space');
+    release();
+    await lab.ask((app) => app.ready);
+    expect(await lab.ask((app) => app.playing)).toBe(false);
+  });
+
+  test('a scenario that is opened waits for it', async ({ lab, page }) => {
+    const release = await openWithout(page, CORE, '?seed=42');
+    await expect(page.getByTestId('act-write')).toBeDisabled();
+    await lab.ask((app) => void app.openScenario('{"format": 1, "servers": 3}'));
+    release();
+    await expect(page.locator('kvraft-ring [data-server]')).toHaveCount(3);
+  });
+
+  test.describe('among all panels', () => {
+    test.use({ allPanels: true });
+
+    test('a typed seed waits for it', async ({ lab, page }) => {
+      const release = await openWithout(page, CORE, '?seed=42');
+      await page.getByTestId('seed').fill('7');
+      await page.getByTestId('seed').press('Enter');
+      release();
+      await expect.poll(() => lab.ask((app) => app.seed)).toBe('7');
+    });
+  });
+});
+
 test('the first picture does not hide a core that cannot be loaded', async ({ page }) => {
-  await page.route('**/*.wasm', (route) => route.abort());
+  await page.route(CORE, (route) => route.abort());
   await page.goto('./');
   await expect(page.getByTestId('load-failed')).toBeVisible();
   await expect(page.locator('#first-picture')).toHaveCount(0);
 });
 
 test('the timers of the first picture run as those of the run do', async ({ lab, page }) => {
-  const release = await openWithoutScripts(page);
+  const release = await openWithout(page);
   const [arcs, line] = [page.locator('#first-picture [pathLength]'), page.locator('#first-picture i:visible')];
   await expect(arcs).toHaveCount(5);
   const goTo = (ms: number): Promise<void> =>
@@ -85,7 +141,7 @@ test('the timers of the first picture run as those of the run do', async ({ lab,
 });
 
 test('the run continues where the first picture is, instead of starting again', async ({ page }) => {
-  const release = await openWithoutScripts(page);
+  const release = await openWithout(page);
   await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
   const first = page.evaluate(async () => {
     const app = document.querySelector<KvraftApp>('kvraft-app');
@@ -99,7 +155,7 @@ test('the run continues where the first picture is, instead of starting again', 
 
 test('with reduced motion the first picture does not move', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openWithoutScripts(page);
+  await openWithout(page);
   await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 });

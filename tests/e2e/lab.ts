@@ -31,9 +31,6 @@ export interface LabPage {
 
 export const LEADER = '[data-server][data-role="leader"][data-status="up"]';
 
-/** The whole core, which a first visit fetches later: www/src/engine/deferred-core.ts. */
-export const REST = /\/kvraft_wasm_bg[^/]*\.wasm$/;
-
 export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: boolean }>({
   /** Whether the reader has chosen all panels. Without that choice the page shows the calm screen. */
   allPanels: [true, { option: true }],
@@ -51,10 +48,7 @@ export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: b
       if (message.type() === 'error') troubles.push(`console: ${message.text()}`);
     });
     page.on('pageerror', (error) => troubles.push(`uncaught: ${error.message}`));
-    page.on('requestfailed', (request) => {
-      // Leaving the page cancels the request for the rest of its core.
-      if (!REST.test(request.url())) troubles.push(`failed: ${request.url()}`);
-    });
+    page.on('requestfailed', (request) => troubles.push(`failed: ${request.url()}`));
     page.on('response', (response) => {
       if (400 <= response.status()) troubles.push(`${response.status()}: ${response.url()}`);
     });

@@ -1,6 +1,5 @@
 /** Connects the page's element with the document: its language, its theme, and offline use. */
 import type { KvraftApp } from './page/app.ts';
-import './page/core-files.ts'; // first, because the element loads the core when it is defined
 import './page/app.ts';
 import { removeFirstPicture } from './page/first-picture.ts';
 import { keepOffline } from './page/offline.ts';

@@ -58,7 +58,7 @@ async function directed() {
 
 test.each([16, 100])('the introduction tells its story in 23 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
   const played = await directed();
-  await played.director.introduce(false);
+  played.director.introduce(false);
   played.watch(23, gap);
   expect(played.titles).toEqual([
     'Five servers keep one store.',
@@ -73,7 +73,7 @@ test.each([16, 100])('the introduction tells its story in 23 s, with frames of %
     'Your turn. Can you make them forget x?',
   ]);
   const skipped = await directed();
-  await skipped.director.introduce(true);
+  skipped.director.introduce(true);
   skipped.at(played.lab.view.now);
   expect(skipped.lab.engine?.hash()).toBe(played.lab.engine?.hash());
   expect([1, 2, 3, 4, 5].map((id) => storedOn(skipped.director.values, id)?.text)).toEqual(Array(5).fill('x = 1'));
@@ -81,7 +81,7 @@ test.each([16, 100])('the introduction tells its story in 23 s, with frames of %
 
 test('an action ends the introduction, and waits for a leader if it needs one', async () => {
   const { lab, director, watch } = await directed();
-  await director.introduce(false);
+  director.introduce(false);
   director.act('crash');
   expect(director.pending).toEqual(['crash']);
   watch(30);

@@ -15,7 +15,7 @@ let memory: WebAssembly.Memory;
 beforeAll(async () => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
   ({ memory } = initSync({ module: readFileSync(wasm) }));
-  core = await loadCore(true);
+  core = await loadCore();
 });
 
 test('hours of calls with the history open need no more memory, and the past stays', { timeout: 300_000 }, () => {

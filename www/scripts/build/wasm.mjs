@@ -14,7 +14,7 @@ const TARGET = 'wasm32-unknown-unknown';
  * module that explores and shrinks is fetched on demand, and all of it is optimised for speed. Neither binds single
  * servers.
  */
-const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 's', isPruned: true, quick: ['kvraft-core'] };
+const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 's', quick: ['kvraft-core'] };
 const TOOLS = { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'], level: '3' };
 /** Packages that the profile `serve` optimises besides the core, so that fast playback works. */
 const QUICK = ['kvraft-wasm', 'serde-wasm-bindgen'];
@@ -23,12 +23,6 @@ const OPTIMISE = ['-O', '--one-caller-inline-max-function-size=10'];
 
 export const wasmFile = fileOf(PAGE);
 export const toolsFile = fileOf(TOOLS);
-/** The page's module before wasm-opt, with names and separate constants. Only optimised builds have it. */
-export const linkedFile = linkedIn(PAGE.folder);
-
-function linkedIn(folder) {
-  return join(folder, '.linked.wasm');
-}
 
 function fileOf({ name, folder }) {
   return join(folder, `${name}_bg.wasm`);
@@ -76,15 +70,13 @@ export async function buildBindings(profile = 'release') {
  * Cargo decides whether anything changed. The second half (bindings and wasm-opt, about 10 s) is skipped if the module
  * was made from the same output of cargo.
  */
-async function build({ name, folder, features, isPruned = false, quick = [] }, profile, env = {}) {
-  const keepsLinked = isPruned && profile === 'release';
+async function build({ name, folder, features, quick = [] }, profile, env = {}) {
   const bind = await hostProgram('kvraft-bind');
   if (bind === undefined) return false;
   const compiled = await run('cargo', [
-    ...['rustc', '--lib', '--profile', profile, '--target', TARGET, '--package', 'kvraft-wasm'],
+    ...['build', '--lib', '--profile', profile, '--target', TARGET, '--package', 'kvraft-wasm'],
     ...['--no-default-features', '--features', features.join()],
     ...(profile === 'serve' ? QUICK : quick).flatMap((name) => ['--config', `profile.${profile}.package.${name}.opt-level=2`]),
-    ...(keepsLinked ? ['--', '-Clink-arg=--no-merge-data-segments'] : []),
   ], { env });
   if (!compiled.ok) return false;
 
@@ -97,24 +89,13 @@ async function build({ name, folder, features, isPruned = false, quick = [] }, p
   // Its package.json tells Node that the files here and in the folders below are ES modules.
   cpSync(join(crate, 'package'), pkg, { recursive: true });
   const file = fileOf({ name, folder });
-  rmSync(linkedIn(folder), { force: true });
-  if (keepsLinked) {
-    renameSync(file, linkedIn(folder));
-    if (!(await rewrite('merge', linkedIn(folder), file))) return false;
-  }
   if (profile === 'release' && !(await optimise(file))) return false;
   writeFileSync(stampOf(folder), wanted);
   return true;
 }
 
-/** Runs wasm/bind/src/rewrite; returns whether it succeeded. */
-export async function rewrite(...args) {
-  const program = await hostProgram('kvraft-rewrite');
-  return program !== undefined && (await run(program, args)).ok;
-}
-
 /** Runs wasm-opt on a file in place; returns whether it succeeded. */
-export async function optimise(file) {
+async function optimise(file) {
   const smaller = `${file}.smaller`;
   const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...OPTIMISE]);
   if (ok) renameSync(smaller, file);
@@ -123,7 +104,7 @@ export async function optimise(file) {
 
 /**
  * Compiles a program of the crate `wasm/bind`.
- * @param {'kvraft-bind' | 'kvraft-rewrite' | 'kvraft-wasm-test'} name
+ * @param {'kvraft-bind' | 'kvraft-wasm-test'} name
  * @returns {Promise<string | undefined>} its path
  */
 export async function hostProgram(name) {
@@ -134,11 +115,11 @@ export async function hostProgram(name) {
 }
 
 /** The stamp says what a folder was built from; it is written last, so it marks a complete folder. */
-export function isFrom(folder, wanted) {
+function isFrom(folder, wanted) {
   return existsSync(stampOf(folder)) && readFileSync(stampOf(folder), 'utf8') === wanted;
 }
 
-export function stampOf(folder) {
+function stampOf(folder) {
   return join(folder, '.built-from');
 }
 

@@ -1,20 +1,17 @@
-// Makes index.html fetch all that the first picture needs at once, beside the scripts: the core's glue code, the core
-// that suits the visit, and the reader's language. Its styles are inlined, because they would block the first paint.
+// Makes index.html fetch all that the first picture needs at once, beside the scripts: the core, its glue code, and the
+// reader's language. Its styles are inlined, because they would block the first paint.
 
 /** The page whose start this speeds up. The figure in a frame fetches its core only when it is near the window. */
 const PAGE = '/index.html';
 
 /**
- * Runs in the document's head. A wrong guess only costs time: src/page/core-files.ts uses the core that is fetched
- * here, and the page fetches whatever else it needs. Also decides on the picture of src/page/first-picture.css.
+ * Runs in the document's head. A wrong guess only costs time, because the page fetches whatever it needs. Also decides
+ * on the picture of src/page/first-picture.css.
  */
-function preload({ first, whole, english, chinese }) {
+function preload({ english, chinese }) {
   const hint = (facts) => document.head.appendChild(Object.assign(document.createElement('link'), { crossOrigin: '', ...facts }));
   const query = new URLSearchParams(location.search);
-  const isPlain =
-    location.hash === '' &&
-    [...query.keys()].every((name) => /^(seed|servers|clients|speed|lang|theme)$/.test(name)) &&
-    performance.getEntriesByType('navigation')[0]?.type === 'navigate';
+  const isBare = location.search + location.hash === '' && performance.getEntriesByType('navigation')[0]?.type === 'navigate';
   let language = query.get('lang');
   let view = null;
   const root = document.documentElement;
@@ -23,13 +20,10 @@ function preload({ first, whole, english, chinese }) {
     view = localStorage.getItem('kvraft-lab.view');
     root.dataset.theme = query.get('theme') ?? localStorage.getItem('kvraft-lab.theme') ?? 'auto';
   } catch {}
-  const isSmall = isPlain && !/space-time|history/.test(view);
-  const core = hint({ rel: 'preload', as: 'fetch', href: isSmall ? first : whole });
-  if (isSmall) core.dataset.wholeCore = whole;
   language ??= navigator.languages.find((tag) => /^(en|zh)/i.test(tag));
   root.lang = /^zh/i.test(language) ? 'zh-CN' : 'en';
   hint({ rel: 'modulepreload', href: root.lang === 'en' ? english : chinese });
-  root.toggleAttribute('data-introduces', isPlain && !view && location.search === '');
+  root.toggleAttribute('data-introduces', isBare && !view);
 }
 
 /** @returns {import('vite').Plugin} */
@@ -48,10 +42,10 @@ export function hints() {
           return `./${found.fileName}`;
         };
         const texts = { english: address(/\/english-/), chinese: address(/\/zh-cn-first-/) };
-        const files = { first: address(/kvraft_first.*\.wasm$/), whole: address(/kvraft_wasm_bg.*\.wasm$/), ...texts };
         const tags = [
           { tag: 'link', attrs: { rel: 'modulepreload', href: address(/kvraft_wasm-.*\.js$/), crossorigin: true } },
-          { tag: 'script', children: `(${preload})(${JSON.stringify(files)})` },
+          { tag: 'script', children: `(${preload})(${JSON.stringify(texts)})` },
+          { tag: 'link', attrs: { rel: 'preload', as: 'fetch', href: address(/kvraft_wasm_bg.*\.wasm$/), crossorigin: true } },
         ];
         return {
           html: html.replace(/<link rel="stylesheet"[^>]*href="\.\/([^"]+)">/, (_, name) => `<style>${bundle[name].source}</style>`),

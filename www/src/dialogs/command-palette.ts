@@ -29,7 +29,6 @@ import { palette as chinese } from '../i18n/zh-cn/palette.ts';
 import { settings as chineseSettings } from '../i18n/zh-cn/settings.ts';
 import { fetchExhibits } from './bug-catalog.ts';
 import type { Theme } from '../simulation/url-options.ts';
-import { wholeCore } from '../engine/deferred-core.ts';
 import { PRESETS, SETTINGS, type Preset } from '../engine/settings.ts';
 import { recalledEntries, remember } from '../simulation/browser-storage.ts';
 import type { Ahead, Typed } from '../ui/type-ahead.ts';
@@ -123,7 +122,7 @@ export class KvraftPalette extends LitElement {
   async show(ahead?: Ahead): Promise<void> {
     if (this.open) return;
     this.#circumstances = this.host.read();
-    void this.#learn();
+    this.#words = this.host.complete('', 0);
     this.typed = '';
     this.at = 0;
     this.#gather();
@@ -151,13 +150,6 @@ export class KvraftPalette extends LitElement {
     this.#library = library;
     this.#isLoading = false;
     this.#gather();
-  }
-
-  /** Reads the first words of commands, which are known once the whole core is loaded. */
-  async #learn(): Promise<void> {
-    await wholeCore().catch(() => undefined); // the first command that needs the rest reports the failure
-    this.#words = this.host.complete('', 0);
-    this.requestUpdate();
   }
 
   #gather(): void {

@@ -42,7 +42,7 @@ export interface BesideWish {
 /** Shows a bug beside the correct cluster. Throws a `LabError` if the scenario cannot be fetched. */
 export async function showBeside(root: ParentNode & Node, { bug, name, t, language }: BesideWish): Promise<void> {
   const [core, json] = await Promise.all([
-    loadCore(true),
+    loadCore(),
     fetchScenario(storyId(bug)),
     texts.speak(language),
   ]);

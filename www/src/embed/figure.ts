@@ -191,7 +191,7 @@ export class Figure {
     // The core and the scenario load in parallel.
     const { core } = this.#place.parts;
     try {
-      if (core !== undefined) await loadCore(true, core);
+      if (core !== undefined) await loadCore(core);
     } catch (error) {
       const { code, message } = toLabError(error);
       return { code, message, name: '' };

@@ -27,7 +27,6 @@ import type {
 } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import type { ExplorationView, FindingView, HistoryFile, Shrinker, ShrinkView } from '../../../wasm/pkg/tools/kvraft_tools.js';
 import { decodeFrame, type ClusterView } from './frame.ts';
-import { ensureCoreCompleteSync, movable, onEitherCore, startCore, wholeCore } from './deferred-core.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
 import { PastCommits, type PastCommit } from './past-commit.ts';
 import { LabError, toLabError } from './errors.ts';
@@ -119,35 +118,28 @@ export interface Tools {
 }
 
 /**
- * Loads the core, once; as `compile` has it, if it is not fetched from beside its glue. Unless it is wanted `whole`, it
- * may be the first core of deferred-core.ts. Rejects with code `load` when the browser cannot fetch or run it.
+ * Loads the core, once; as `compile` has it, if it is not fetched from beside its glue. Rejects with code `load` when
+ * the browser cannot fetch or run it.
  */
-export async function loadCore(whole: boolean, compile?: () => Promise<WebAssembly.Module>): Promise<Core> {
-  const core = await loadAnyCore(compile);
-  if (whole) await wholeCore();
-  return core;
-}
-
-const loadAnyCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebAssembly.Module>): Promise<Core> => {
+export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebAssembly.Module>): Promise<Core> => {
   const wasm = await import('../../../wasm/pkg/page/kvraft_wasm.js');
-  await (compile === undefined ? startCore(wasm) : wasm.default({ module_or_path: await compile() }));
+  await (compile === undefined ? wasm.default() : wasm.default({ module_or_path: await compile() }));
   return {
     start: ({ settings = {}, ...options }) =>
       guard(() => {
         // It refuses sizes that the page cannot show, whatever the settings.
-        const plain = movable(() => lasting(new wasm.Session({ ...options, request_timeout: REQUEST_TIMEOUT })));
-        if (Object.keys(settings).length === 0) return new Engine(plain);
+        const plain = new wasm.Session({ ...options, request_timeout: REQUEST_TIMEOUT });
+        if (Object.keys(settings).length === 0) return new Engine(lasting(plain));
         plain.free();
-        ensureCoreCompleteSync();
         return new Engine(lasting(wasm.Session.play(fileOf({ ...options, settings }))));
       }),
-    play: (json) => wholly(() => new Engine(lasting(wasm.Session.play(json)))),
-    openLink: (link) => wholly(() => new Engine(lasting(wasm.Session.open_link(link)))),
-    recognize: (bytes) => wholly(() => wasm.recognize(bytes)),
-    randomSeed: () => onEitherCore(() => wasm.random_seed()),
-    quote: (word) => wholly(() => wasm.quote(word)),
-    typedLines: (text) => wholly(() => wasm.typed_lines(text)),
-    challenge: (json) => wholly(() => new wasm.Challenge(json)),
+    play: (json) => guard(() => new Engine(lasting(wasm.Session.play(json)))),
+    openLink: (link) => guard(() => new Engine(lasting(wasm.Session.open_link(link)))),
+    recognize: (bytes) => guard(() => wasm.recognize(bytes)),
+    randomSeed: () => wasm.random_seed(),
+    quote: (word) => wasm.quote(word),
+    typedLines: (text) => guard(() => wasm.typed_lines(text)),
+    challenge: (json) => guard(() => new wasm.Challenge(json)),
   };
 });
 
@@ -189,14 +181,6 @@ function guard<T>(call: () => T): T {
   }
 }
 
-/** The same for a call that needs the whole core. */
-function wholly<T>(call: () => T): T {
-  return guard(() => {
-    ensureCoreCompleteSync();
-    return call();
-  });
-}
-
 /** One run: a thin, typed cover over the core's session. */
 export class Engine {
   readonly #session: Session;
@@ -230,7 +214,7 @@ export class Engine {
   }
   /** Executes one line of the action language now. Throws `LabError`. */
   run(line: string): Outcome {
-    return wholly(() => this.#session.run(line));
+    return guard(() => this.#session.run(line));
   }
   view(): ClusterView {
     return decodeFrame(this.#session.frame(), this.#session.majorities());
@@ -297,13 +281,7 @@ export class Engine {
   hash(): string {
     return this.#session.hash();
   }
-  /** Undefined if the answer needs a network: then the line is checked when it is sent. */
   complete(line: string, cursor: number): readonly string[] {
-    try {
-      ensureCoreCompleteSync();
-    } catch {
-      return [];
-    }
     return this.#session.complete(line, cursor);
   }
   servers(): number {

@@ -201,7 +201,7 @@ async function loadLesson(id: string, language: Language): Promise<Lesson> {
 
 /** Fetches a lesson, and starts or continues it. The page's own run only gives it its address. */
 export async function openLesson(lab: Lab, id: string, language: Language): Promise<LessonSession> {
-  const [lesson, { play, randomSeed }] = await Promise.all([loadLesson(id, language), loadCore(true)]);
+  const [lesson, { play, randomSeed }] = await Promise.all([loadLesson(id, language), loadCore()]);
   const keep = (progress: Progress): void => keepLesson(id, progress);
   const session = new LessonSession(id, lesson, { play, randomSeed, keep }, recalledLesson(id));
   lab.playFile(scenarioOf({ lesson, seed: randomSeed() }), id, 'lesson');

@@ -19,7 +19,7 @@ export class CorrectRun {
     if (json === undefined) return undefined;
     const file = JSON.parse(json) as { until: number };
     const scenario = JSON.stringify({ ...file, title: { en: title } });
-    return new CorrectRun(scenario, file.until, (await loadCore(true)).play(scenario), recording.run.first);
+    return new CorrectRun(scenario, file.until, (await loadCore()).play(scenario), recording.run.first);
   }
 
   private constructor(scenario: string, until: number, engine: Engine, first: number) {

@@ -51,7 +51,8 @@ export class DialogHost {
 
   async showPalette(label: string): Promise<void> {
     await this.lateFields.open('kvraft-palette', label, async (ahead) => {
-      await import('../dialogs/command-palette.ts');
+      // Its entries and commands depend on the run.
+      await Promise.all([import('../dialogs/command-palette.ts'), this.#page.ready]);
       const palette = this.#page.renderRoot.querySelector<KvraftPalette>('kvraft-palette');
       await palette?.updateComplete;
       await palette?.show(ahead);

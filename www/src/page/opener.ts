@@ -22,11 +22,18 @@ export class Opener {
     lab.onaction = () => adoptRecording(lab);
   }
 
+  /** Runs an action that needs the core: at once, or after the first run has begun if the core is still on its way. */
+  withCore(action: () => void): void {
+    if (this.#lab.awaitsCore) void this.#page.ready.then(action);
+    else action();
+  }
+
   /**
    * Opens something. If that fails, the error is shown here or returned to the caller, and the current run continues.
    */
   async try(name: string, open: () => void | Promise<void>, tell = true): Promise<LabError | undefined> {
     const page = this.#page;
+    if (this.#lab.awaitsCore) await page.ready;
     try {
       await open();
     } catch (caught) {
@@ -106,7 +113,7 @@ export class Opener {
 
   /** Restarts the run, possibly with another seed or number of servers. */
   restart(change: { readonly seed?: string; readonly servers?: number }): void {
-    this.#lab.restart(change);
+    this.withCore(() => this.#lab.restart(change));
     this.#page.selection = undefined;
   }
 

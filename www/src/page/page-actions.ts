@@ -37,10 +37,18 @@ export class PageActions {
     this.#opener = opener;
     this.#dialogs = dialogs;
     this.#lessons = lessons;
-    this.runs = {
+    const onRun: ActionRuns = {
       ...timeActions(lab),
-      palette: () => void dialogs.showPalette(lab.t('palette.label')),
       bookmark: () => void runLine(lab, 'bookmark'),
+      'new-seed': () => {
+        lab.newSeed();
+        page.selection = undefined;
+      },
+    };
+    const waiting = Object.entries(onRun).map(([id, run]) => [id, (way: 1 | -1) => opener.withCore(() => run(way))] as const);
+    this.runs = {
+      ...Object.fromEntries(waiting),
+      palette: () => void dialogs.showPalette(lab.t('palette.label')),
       'next-message': (way) => part('kvraft-ring')?.nextMessage(way),
       names: () => {
         page.names = !page.names;
@@ -55,10 +63,6 @@ export class PageActions {
       },
       print: () => window.print(),
       'own-raft': () => void page.openOwnRaft(),
-      'new-seed': () => {
-        lab.newSeed();
-        page.selection = undefined;
-      },
       level: () => this.speakTo(presenter.level === 'expert' ? 'newcomer' : 'expert'),
     };
   }

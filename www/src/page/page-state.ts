@@ -17,6 +17,8 @@ export interface PageState extends ReactiveControllerHost {
   readonly ownerDocument: Document;
   readonly shadowRoot: ShadowRoot | null;
   readonly renderRoot: HTMLElement | DocumentFragment;
+  /** Resolves when the first run has begun, or loading has failed. */
+  readonly ready: Promise<void>;
 
   language: Language;
   theme: Theme;

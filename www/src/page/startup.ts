@@ -1,5 +1,5 @@
 /** Starts the page: with the run in its address, with the stored one, or with a new one. */
-import { wholeCore } from '../engine/deferred-core.ts';
+import { loadCore } from '../engine/engine.ts';
 import { LabError, toLabError } from '../engine/errors.ts';
 import { loadFirstTexts, loadLanguage } from '../i18n/translate.ts';
 import { isReload, recalledRun } from '../simulation/browser-storage.ts';
@@ -25,6 +25,8 @@ export async function startPage(
   lessons: LessonHost,
   screen: CalmScreen,
 ): Promise<void> {
+  // The core compiles while the texts load. `lab.open` reports a failure.
+  loadCore().catch(() => undefined);
   const { servers, clients, seed, scenario, settings, lesson, challenge } = options;
   const isSet = 0 < Object.keys(settings).length;
   const link = linkIn(location.hash);
@@ -55,9 +57,7 @@ export async function startPage(
   const isBare = plain && screen.isBare && location.hash === '' && page.problems.length === 0;
   await (isBare ? loadFirstTexts : loadLanguage)(page.language);
   await lab.open({ servers, clients }, introduces ? OVERTURE_SEED : seed, plain ? undefined : begin);
-  const later = firstInput(page.ownerDocument);
-  void later.then(wholeCore).catch(() => undefined); // the call that needs it reports the failure
-  const panels = loadPanels(page, lab, screen, isBare ? later : undefined);
+  const panels = loadPanels(page, lab, screen, isBare ? firstInput(page.ownerDocument) : undefined);
   const ready = lab.load.kind === 'ready';
   const back = ready && typeof kept === 'object' && lab.resume(kept);
   if (kept !== undefined && !back) page.note = 'note.not-restored';
@@ -70,7 +70,7 @@ export async function startPage(
     page.guide?.kind === 'lesson';
   if (still) lab.playback.pause();
   else if (ready) lab.playback.play();
-  if (introduces && ready) void screen.director.introduce(still, later, firstPictureStart(page.ownerDocument));
+  if (introduces && ready) screen.director.introduce(still, firstPictureStart(page.ownerDocument));
   await panels;
 }
 

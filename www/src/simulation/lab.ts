@@ -130,6 +130,11 @@ export class Lab {
     this.playback.onframe = (moment) => this.#frame(moment);
   }
 
+  /** Whether the core is still on its way. Until it has arrived, no run can begin. */
+  get awaitsCore(): boolean {
+    return this.#core === undefined && this.load.kind === 'loading';
+  }
+
   get start(): StartOptions {
     return this.#start;
   }
@@ -139,8 +144,8 @@ export class Lab {
   }
 
   /**
-   * Loads the core and starts a run: `first` if given, or a plain one if that fails. With `first`, the whole core is
-   * loaded at once. Never rejects, because a failure is a state that the page shows.
+   * Loads the core and starts a run: `first` if given, or a plain one if that fails. Never rejects, because a failure is
+   * a state that the page shows.
    */
   async open(
     options: Pick<StartOptions, 'servers' | 'clients'>,
@@ -150,7 +155,7 @@ export class Lab {
     this.load = { kind: 'loading' };
     this.onchange();
     try {
-      this.#core = await loadCore(first !== undefined);
+      this.#core = await loadCore();
       const begun = (await first?.()) ?? false;
       this.load = { kind: 'ready' };
       if (begun) this.onchange();

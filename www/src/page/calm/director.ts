@@ -1,6 +1,5 @@
 /** Directs the run on the calm screen: its introduction, its pace, its headline, and actions that wait. No DOM. */
 import { FLOWS_FROM } from '../../cluster/message-flows.ts';
-import { isCoreWhole, wholeCore } from '../../engine/deferred-core.ts';
 import type { ViolationView } from '../../engine/engine.ts';
 import { leaderOf } from '../../engine/frame.ts';
 import { glyphOf } from '../../narration/message-text.ts';
@@ -34,8 +33,6 @@ export class Director {
   situation: Situation | undefined;
   /** The actions that wait for a leader, oldest first. */
   pending: readonly Step[] = [];
-  /** The action that waits for the whole core. */
-  delayed: Step | undefined;
   /** The violation for the headline. */
   violation: ViolationView | undefined;
   readonly scenario: ScenarioPace;
@@ -72,45 +69,18 @@ export class Director {
     this.#lab.playback.speed = speed;
   };
 
-  /**
-   * Starts the introduction, or continues one that has played `since` a real time. It fetches the whole core `later`,
-   * and resolves then; without it the run just goes on.
-   */
-  async introduce(isStill: boolean, later?: Promise<void>, since?: number): Promise<void> {
+  /** Starts the introduction, or continues one that has played `since` a real time. */
+  introduce(isStill: boolean, since?: number): void {
     this.#overture = new Overture(this.#lab, since);
-    if (!isStill) await later;
-    await this.#prepare(isStill);
+    if (isStill) this.skip();
   }
 
-  skip(): Promise<void> {
-    return this.#prepare(true);
-  }
-
-  async #prepare(finishes: boolean): Promise<void> {
-    try {
-      await wholeCore();
-    } catch {
-      this.#overture = undefined;
-    }
-    if (this.#overture?.isInterrupted !== false) return;
-    this.#overture.canAct = true;
-    if (finishes) this.#overture.finish();
+  skip(): void {
+    if (this.#overture?.isInterrupted === false) this.#overture.finish();
   }
 
   /** Executes a step, at once or when there is a leader, and lets time run. */
   act(step: Step): void {
-    if (isCoreWhole()) return this.#act(step);
-    // On a slow line the picture keeps moving until the whole core is there.
-    const act = (): void => {
-      this.delayed = undefined;
-      this.#act(step);
-    };
-    if (this.delayed !== step) void wholeCore().then(act, act);
-    this.delayed = step;
-    this.#lab.onchange();
-  }
-
-  #act(step: Step): void {
     const lab = this.#lab;
     const lines = linesOf(step, lab);
     this.#overture = undefined;

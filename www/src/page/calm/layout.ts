@@ -49,7 +49,7 @@ export function calmLayout(page: PageState, lab: Lab, screen: CalmScreen, conten
         ${ACTIONS.filter(([step]) => screen.allows(step)).map(
           ([step, icon]) => html`<button
             data-testid="act-${step}"
-            class=${director.delayed === step || director.pending.includes(step) ? 'pending' : ''}
+            class=${director.pending.includes(step) ? 'pending' : ''}
             aria-pressed=${step === 'lose' ? 0 < lab.loss : nothing}
             ?disabled=${isOff(step)}
             @click=${press(step)}

@@ -32,8 +32,6 @@ const BEATS: readonly Beat[] = [
 ];
 
 export class Overture {
-  /** Whether the whole core, which executes commands, has arrived. Until then time waits at the first command. */
-  canAct = false;
   readonly #lab: Lab;
   #beat = 0;
   /** The counts of actions and jumps after the last own one. Any other ends the introduction. */
@@ -68,7 +66,7 @@ export class Overture {
   /** Starts the next beat if it is due. */
   follow(): void {
     const next = BEATS[this.#beat + 1];
-    if (next?.tick !== this.#lab.view.now || (next.line !== undefined && !this.canAct)) return;
+    if (next?.tick !== this.#lab.view.now) return;
     if (next.line !== undefined) runLine(this.#lab, next.line);
     this.#beat++;
     this.#own = this.#counts();

@@ -104,7 +104,7 @@ export class CalmScreen implements ReactiveController {
 
   readonly act = (step: Step): void => {
     const { violation } = this.director;
-    if (step === 'skip') void this.director.skip();
+    if (step === 'skip') this.director.skip();
     else if (step === 'part') this.director.scenario.goOn();
     else if (step === 'scenarios') this.#find<HTMLElement>('#stories')?.showPopover();
     else if (step === 'diagram') this.#page.choose('space-time');
