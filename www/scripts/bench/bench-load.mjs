@@ -2,6 +2,8 @@
 // Measures first visits of the built page, in turns with another page if its folder is given. A page counts as drawn
 // in the first frame after five servers are in its document; `--drawn` finds those of the other page. Our first
 // paint shows the cluster with running timers, but it takes no input yet, so it does not count as drawn.
+// In visits of their own, a reader presses the button that writes a value as soon as it is there: the last two columns
+// tell when the client sends that request, and when it has the reply. The other page has them if it is a build of ours.
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
@@ -23,20 +25,25 @@ const SLOW = { offline: false, latency: 150, downloadThroughput: 200_000, upload
 /** The first load is all that is requested until this many ms after the first picture. */
 const FIRST_SECOND = 1000;
 
-const ours = { folder: join(www, 'dist'), servers: '[data-server]' };
+const ours = { folder: join(www, 'dist'), servers: '[data-server]', takesPut: true };
+const other = (folder) =>
+  readFileSync(join(folder, 'index.html'), 'utf8').includes('<kvraft-app') ? { ...ours, folder } : { folder, servers: drawn };
 const pages = [
   { name: 'KVRaft Lab', ...ours },
   { name: 'in Chinese', ...ours, locale: 'zh-CN' },
-  ...(peer === undefined ? [] : [{ name: 'the other page', folder: peer, servers: drawn }]),
+  ...(peer === undefined ? [] : [{ name: 'the other page', ...other(peer) }]),
 ];
 const hosts = await Promise.all(pages.map(({ folder }) => host(folder)));
 const browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });
 try {
-  say('| line | page | first paint, ms | cluster drawn, ms | thread until then, ms | first load, gzip |');
+  say('| line | page | first paint, ms | cluster drawn, ms | thread until then, ms | first load, gzip | put sent, ms | put answered, ms |');
   for (const [line, conditions] of [['local', undefined], ['1.6 Mbit/s, 150 ms', SLOW]]) {
     const visits = pages.map(() => []);
     for (let load = 0; load < Number(loads); load++) {
-      for (const [i, page] of pages.entries()) visits[i].push(await visit(page, hosts[i], conditions));
+      for (const [i, page] of pages.entries()) {
+        const seen = await untouched(page, hosts[i], conditions);
+        visits[i].push([...seen, ...(page.takesPut ? await writing(page, hosts[i], conditions) : [])]);
+      }
     }
     for (const [i, all] of visits.entries()) {
       const medians = all[0].map((_, column) => grouped(Math.round(percentile(all.map((each) => each[column]), 50))));
@@ -63,18 +70,24 @@ async function host(folder) {
   return served;
 }
 
-async function visit({ servers, locale = 'en' }, served, conditions) {
+/** Opens a page with an empty cache. Returns when `script` has told its times in the console. */
+async function visit({ servers, locale = 'en' }, served, conditions, script) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale });
   const page = await context.newPage();
-  await page.addInitScript(watch, servers);
+  await page.addInitScript(script, servers);
   const cdp = await context.newCDPSession(page);
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
   if (conditions !== undefined) await cdp.send('Network.emulateNetworkConditions', conditions);
   await page.waitForTimeout(500); // the browser is still busy with its new window
   served.bytes = 0;
-  const told = page.waitForEvent('console', (message) => message.text().startsWith('drawn '));
+  const told = page.waitForEvent('console', (message) => message.text().startsWith('times '));
   await page.goto(`http://127.0.0.1:${served.server.address().port}/`, { waitUntil: 'commit' });
-  const time = Number((await told).text().split(' ')[1]);
+  return { context, page, cdp, times: (await told).text().split(' ').slice(1).map(Number) };
+}
+
+/** A visit without any input. */
+async function untouched(site, served, conditions) {
+  const { context, page, cdp, times: [time] } = await visit(site, served, conditions, watch);
   const { metrics } = await cdp.send('Performance.getMetrics');
   await page.waitForTimeout(FIRST_SECOND);
   const { bytes } = served;
@@ -83,12 +96,33 @@ async function visit({ servers, locale = 'en' }, served, conditions) {
   return [paint, time, 1000 * metrics.find(({ name }) => name === 'TaskDuration').value, bytes];
 }
 
+/** A visit that writes a value. */
+async function writing(site, served, conditions) {
+  const { context, times } = await visit(site, served, conditions, put);
+  await context.close();
+  return times;
+}
+
 /** Runs in the page, because a check from outside would add work. */
 function watch(servers) {
   const look = () => {
     const ring = document.querySelector('kvraft-app')?.shadowRoot?.querySelector('kvraft-ring')?.shadowRoot;
-    if (5 <= (ring ?? document).querySelectorAll(servers).length) console.debug('drawn', performance.now());
+    if (5 <= (ring ?? document).querySelectorAll(servers).length) console.debug('times', performance.now());
     else requestAnimationFrame(look);
   };
   requestAnimationFrame(look);
+}
+
+/** Runs in the page, too. */
+async function put() {
+  const until = async (holds) => {
+    while (!holds()) await new Promise(requestAnimationFrame);
+    return performance.now();
+  };
+  const app = () => document.querySelector('kvraft-app');
+  const button = () => app()?.shadowRoot?.querySelector('[data-testid=act-write]:enabled');
+  const isWaiting = () => app().view.clients.some(({ waiting }) => waiting);
+  await until(() => button() && document.getElementById('first-picture') === null);
+  button().click();
+  console.debug('times', await until(isWaiting), await until(() => !isWaiting()));
 }
