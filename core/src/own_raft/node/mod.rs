@@ -17,6 +17,7 @@
 //! The protocol is described in
 //! [the manual](../../../../www/docs/en/nodes.md).
 
+#[path = "../../course/failure.rs"]
 pub mod failure;
 
 mod member;
@@ -43,14 +44,19 @@ mod exchange;
 
 mod clients;
 
+#[path = "../../course/tester.rs"]
 mod tester;
 
+#[path = "../../course/raft.rs"]
 mod raft_lab;
 
+#[path = "../../course/durable.rs"]
 mod durable_lab;
 
+#[path = "../../course/kv.rs"]
 mod kv_lab;
 
+#[path = "../../course/suite.rs"]
 mod suite;
 
 pub use failure::Failure;
