@@ -11,7 +11,8 @@
 What the feature `lab` adds, in reading order: [`sim`] is a deterministic world of
 servers, disks, network and clients; [`check`] holds the judges that watch a run; [`scenario`] tells how a run
 begins and what is done in it; [`session`] is the boundary that pages and tools use; [`model`] searches all
-that a small cluster can come to; [`nemesis`] makes random trouble, and judges how a cluster lives through it."
+that a small cluster can come to; [`nemesis`] makes random trouble, and judges how a cluster lives through it;
+[`course`] has the tests of MIT 6.5840."
 )]
 // On docs.rs, each item shows the feature it needs.
 #![cfg_attr(docsrs, feature(doc_cfg))]
@@ -38,6 +39,9 @@ pub use lab::{check, console, event_text as trace, export, history, scenario, se
 mod search;
 #[cfg(feature = "lab")]
 pub use search::{model, nemesis, shrink};
+
+#[cfg(feature = "lab")]
+pub mod course;
 
 #[cfg(feature = "json")]
 mod own_raft;

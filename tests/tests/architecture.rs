@@ -15,7 +15,7 @@ const GROUPS: [(&str, &str); 4] = [
 ];
 
 /// Each module of the core, with the modules that it may name. All arrows point up this list.
-const ARROWS: [(&str, &[&str]); 26] = [
+const ARROWS: [(&str, &[&str]); 27] = [
     ("types", &[]),
     ("sentence", &[]),
     ("encoding", &[]),
@@ -59,7 +59,8 @@ const ARROWS: [(&str, &[&str]); 26] = [
             "session", "sorted",
         ],
     ),
-    ("node", &["types", "sentence", "rng", "hash", "raft", "kv", "evidence"]),
+    ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check"]),
+    ("node", &["types", "sentence", "rng", "raft", "kv", "evidence", "course"]),
 ];
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
@@ -299,7 +300,10 @@ fn modules_stand_in_their_groups() {
         let names: BTreeSet<&str> = sources.iter().map(Source::module).collect();
         names.into_iter().filter(|name| !["lib", "mod"].contains(name)).map(str::to_owned).collect()
     };
-    assert_eq!(modules_in("core/src").join(" "), "kv lab own_raft raft search support types");
+    assert_eq!(
+        modules_in("core/src").join(" "),
+        "course kv lab own_raft raft search support types"
+    );
     for (group, modules) in GROUPS {
         assert_eq!(modules_in(&format!("core/src/{group}")).join(" "), modules);
     }

@@ -1,15 +1,14 @@
-//! A world whose events are all checked by the judges. The lab suite and the swarm tests run on it.
+//! A world whose events are all checked by the judges. Unlike a session, it keeps no past.
 
 use kvraft_core::check::linearizability::{self, Standing, Verdict};
 use kvraft_core::check::{Checker, Report};
+use kvraft_core::course;
 use kvraft_core::kv::{Answer, Command};
 use kvraft_core::sim::{Action, ActionError, Node, Outcome, Setup, Workload, World};
 use kvraft_core::types::{ClientId, NodeId, Tick};
 
-/// The maximum number of configurations that the search for a linearization visits. The lab's
-/// histories need a few thousand. The verdict Unknown fails a test, so a limit that is too low is
-/// noticed.
-pub const LINEARIZABILITY_STEPS: u64 = 1_000_000;
+/// The maximum number of configurations that the search for a linearization visits.
+pub const LINEARIZABILITY_STEPS: u64 = course::LINEARIZABILITY_STEPS;
 
 /// A world that the judges watch.
 #[derive(Clone, Debug)]

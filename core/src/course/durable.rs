@@ -1,178 +1,187 @@
-//! The course's tests of persistence (3C) and of snapshots (3D). The ledger sees to it that no applied
-//! command is lost.
+//! The course's tests of persistence (3C) and of snapshots (3D). No script checks that applied commands
+//! survive: the cluster fails when a server applies another one at their index.
 
-use super::failure::Result;
-use super::raft_lab::leader_and_followers;
-use super::world::{ELECTION, NodeWorld};
+use super::cluster::Reliability;
+use super::failure::{self, Failure, Result, ensure};
+use super::raft::leader_and_followers;
+use super::tester::{ELECTION, Tester};
 
-pub fn persist_1(world: &mut NodeWorld<'_>) -> Result {
-    world.one(3)?;
-    world.restart_all(0)?;
-    world.one(3)?;
-    let leader = world.one_leader()?;
-    world.restart(leader)?;
-    world.one(3)?;
+pub fn persist_1(tester: &mut Tester<'_>) -> Result {
+    tester.one(3)?;
+    tester.restart_all(0)?;
+    tester.one(3)?;
+    let leader = tester.one_leader()?;
+    tester.restart(leader)?;
+    tester.one(3)?;
     // First the leader misses a command, then a follower.
     for place in 0..2 {
-        let victim = leader_and_followers::<2>(world)?[place];
-        world.disconnect(&[victim]);
-        world.one(2)?;
-        world.restart(victim)?;
-        world.one(3)?;
+        let victim = leader_and_followers::<2>(tester)?[place];
+        tester.disconnect(&[victim]);
+        tester.one(2)?;
+        tester.restart(victim)?;
+        tester.one(3)?;
     }
     Ok(())
 }
 
-pub fn persist_2(world: &mut NodeWorld<'_>) -> Result {
+pub fn persist_2(tester: &mut Tester<'_>) -> Result {
     for _ in 0..5 {
-        world.one(5)?;
-        let [leader, first, second, third, fourth] = leader_and_followers(world)?;
-        world.disconnect(&[first, second]);
-        world.one(3)?;
-        world.disconnect(&[leader, third, fourth]);
-        world.restart(first)?;
-        world.restart(second)?;
-        world.sleep(ELECTION)?;
-        world.restart(third)?;
-        world.one(3)?;
-        world.connect(&[leader, fourth]);
+        tester.one(5)?;
+        let [leader, first, second, third, fourth] = leader_and_followers(tester)?;
+        tester.disconnect(&[first, second]);
+        tester.one(3)?;
+        tester.disconnect(&[leader, third, fourth]);
+        tester.restart(first)?;
+        tester.restart(second)?;
+        tester.sleep(ELECTION)?;
+        tester.restart(third)?;
+        tester.one(3)?;
+        tester.connect(&[leader, fourth]);
     }
-    world.one(5)
+    tester.one(5)
 }
 
-pub fn persist_3(world: &mut NodeWorld<'_>) -> Result {
-    world.one(3)?;
-    let [leader, follower, behind] = leader_and_followers(world)?;
-    world.disconnect(&[behind]);
-    world.one(2)?;
-    world.crash(follower);
-    world.restart(leader)?;
-    world.connect(&[behind]);
-    world.one(2)?;
-    world.revive(follower)?;
-    world.one(3)
+pub fn persist_3(tester: &mut Tester<'_>) -> Result {
+    tester.one(3)?;
+    let [leader, follower, behind] = leader_and_followers(tester)?;
+    tester.disconnect(&[behind]);
+    tester.one(2)?;
+    tester.crash(follower);
+    tester.restart(leader)?;
+    tester.connect(&[behind]);
+    tester.one(2)?;
+    tester.revive(follower)?;
+    tester.one(3)
 }
 
 /// Offers each server a command. Returns the last connected one that accepts.
-fn start_everywhere(world: &mut NodeWorld<'_>) -> Result<Option<u32>> {
+fn start_everywhere(tester: &mut Tester<'_>) -> Result<Option<u32>> {
     let mut leader = None;
-    for server in world.all() {
-        if !world.start(server, 1)?.is_empty() && world.machine(server).side.is_some() {
+    for server in tester.all() {
+        if !tester.start(server, 1)?.is_empty() && tester.is_connected(server) {
             leader = Some(server);
         }
     }
     Ok(leader)
 }
 
-/// On a reliable network, leaders crash. On an unreliable one they are disconnected, and responses come late.
-pub fn figure_8(world: &mut NodeWorld<'_>) -> Result {
-    let is_unreliable = world.network.is_unreliable;
-    world.one(1)?;
+/// On a reliable network, leaders crash. On an unreliable one they are disconnected, and responses
+/// come late from round 200 to the end.
+pub fn figure_8(tester: &mut Tester<'_>) -> Result {
+    let is_unreliable = tester.is_unreliable;
+    tester.one(1)?;
     for round in 0..1000 {
-        world.network.reorders = is_unreliable && round >= 200;
-        let leader = start_everywhere(world)?;
-        let most = if world.rng.chance(100) { ELECTION / 2 } else { 13 };
-        let pause = world.rng.below(most);
-        world.sleep(pause)?;
+        if is_unreliable && round == 200 {
+            tester.cluster.set_network(Reliability::LateResponses);
+        }
+        let leader = start_everywhere(tester)?;
+        let most = if tester.rng.chance(100) { ELECTION / 2 } else { 13 };
+        let pause = tester.rng.below(most);
+        tester.sleep(pause)?;
         match leader {
-            Some(leader) if !is_unreliable => world.crash(leader),
-            Some(leader) if world.rng.chance(500) => world.disconnect(&[leader]),
+            Some(leader) if !is_unreliable => tester.crash(leader),
+            Some(leader) if tester.rng.chance(500) => tester.disconnect(&[leader]),
             _ => {}
         }
-        if world.reachable().len() < 3 {
-            let server = world.any_server();
-            world.revive(server)?;
+        if tester.reachable().len() < 3 {
+            let server = tester.any_server();
+            tester.revive(server)?;
         }
     }
-    // The course goes on holding responses back. Then a correct Raft misses the deadline with some seeds.
-    world.network.reorders = false;
-    world.revive_all()?;
-    world.one(5)
+    tester.revive_all()?;
+    tester.one(5)
 }
 
-pub fn unreliable_agree(world: &mut NodeWorld<'_>) -> Result {
+pub fn unreliable_agree(tester: &mut Tester<'_>) -> Result {
     for _ in 0..50 {
         for _ in 0..4 {
-            start_everywhere(world)?;
+            start_everywhere(tester)?;
         }
-        world.one(1)?;
+        tester.one(1)?;
     }
-    world.network.is_unreliable = false;
-    world.one(5)
+    tester.cluster.set_network(Reliability::Reliable);
+    tester.one(5)
 }
 
-pub fn churn(world: &mut NodeWorld<'_>) -> Result {
+pub fn churn(tester: &mut Tester<'_>) -> Result {
+    let mut rounds_with_majority = 0;
     for _ in 0..20 {
-        let [cut, revived, crashed] = [(); 3].map(|()| world.any_server());
-        if world.rng.chance(200) {
-            world.disconnect(&[cut]);
+        let [cut, revived, crashed] = [(); 3].map(|()| tester.any_server());
+        if tester.rng.chance(200) {
+            tester.disconnect(&[cut]);
         }
-        if world.rng.chance(500) {
-            world.revive(revived)?;
+        if tester.rng.chance(500) {
+            tester.revive(revived)?;
         }
-        if world.rng.chance(200) {
-            world.crash(crashed);
+        if tester.rng.chance(200) {
+            tester.crash(crashed);
         }
-        let end = world.now + 7 * ELECTION / 10;
-        while world.now < end {
-            start_everywhere(world)?;
-            let pause = world.rng.below(80);
-            world.sleep(pause)?;
+        rounds_with_majority += u32::from(tester.reachable().len() >= 3);
+        let end = tester.cluster.now() + 7 * ELECTION / 10;
+        while tester.cluster.now() < end {
+            start_everywhere(tester)?;
+            let pause = tester.rng.below(80);
+            tester.sleep(pause)?;
         }
     }
-    world.network.is_unreliable = false;
-    world.revive_all()?;
-    world.sleep(ELECTION)?;
-    world.one(5)
+    let last = tester.cluster.last_applied();
+    let commands = last - tester.no_ops(1..last + 1);
+    ensure(commands > 5 || rounds_with_majority <= 10, || {
+        Failure::new(failure::FEW_COMMITS).with("count", &commands)
+    })?;
+    tester.cluster.set_network(Reliability::Reliable);
+    tester.revive_all()?;
+    tester.sleep(ELECTION)?;
+    tester.one(5)
 }
 
 /// Thirty rounds in which `harm` is done to one server while the others go on.
-fn snapshots<'a>(world: &mut NodeWorld<'a>, harm: fn(&mut NodeWorld<'a>, u32)) -> Result {
-    world.one(3)?;
+fn snapshots<'a>(tester: &mut Tester<'a>, harm: fn(&mut Tester<'a>, u32)) -> Result {
+    tester.one(3)?;
     for round in 0..30 {
-        let [leader, follower] = leader_and_followers(world)?;
-        harm(world, if round % 3 == 1 { leader } else { follower });
-        let count = world.reachable().len();
-        world.one(count)?;
-        if let Some(leader) = world.leader()? {
-            let commands = world.rng.between(5, 14);
-            world.start(leader, commands)?;
+        let [leader, follower] = leader_and_followers(tester)?;
+        harm(tester, if round % 3 == 1 { leader } else { follower });
+        let count = tester.reachable().len();
+        tester.one(count)?;
+        if let Some(leader) = tester.leader()? {
+            let commands = tester.rng.between(5, 14);
+            tester.start(leader, commands)?;
         }
-        world.one(count)?;
-        world.check_log_sizes()?;
-        world.revive_all()?;
-        world.one(3)?;
+        tester.one(count)?;
+        tester.check_log_sizes()?;
+        tester.revive_all()?;
+        tester.one(3)?;
     }
     Ok(())
 }
 
-pub fn snapshot_basic(world: &mut NodeWorld<'_>) -> Result {
-    snapshots(world, |_, _| {})
+pub fn snapshot_basic(tester: &mut Tester<'_>) -> Result {
+    snapshots(tester, |_, _| {})
 }
 
-pub fn snapshot_install(world: &mut NodeWorld<'_>) -> Result {
-    snapshots(world, |world, victim| world.disconnect(&[victim]))
+pub fn snapshot_install(tester: &mut Tester<'_>) -> Result {
+    snapshots(tester, |tester, victim| tester.disconnect(&[victim]))
 }
 
-pub fn snapshot_crash(world: &mut NodeWorld<'_>) -> Result {
-    snapshots(world, NodeWorld::crash)
+pub fn snapshot_crash(tester: &mut Tester<'_>) -> Result {
+    snapshots(tester, Tester::crash)
 }
 
-pub fn snapshot_all_crash(world: &mut NodeWorld<'_>) -> Result {
+pub fn snapshot_all_crash(tester: &mut Tester<'_>) -> Result {
     for _ in 0..5 {
-        (0..world.rng.between(6, 15)).try_for_each(|_| world.one(3))?;
-        world.restart_all(0)?;
-        world.one(3)?;
+        (0..tester.rng.between(6, 15)).try_for_each(|_| tester.one(3))?;
+        tester.restart_all(0)?;
+        tester.one(3)?;
     }
-    world.check_log_sizes()
+    tester.check_log_sizes()
 }
 
-pub fn snapshot_init(world: &mut NodeWorld<'_>) -> Result {
-    (0..21).try_for_each(|_| world.one(3))?;
+pub fn snapshot_init(tester: &mut Tester<'_>) -> Result {
+    (0..21).try_for_each(|_| tester.one(3))?;
     // The write after the first restart must not lose the snapshot.
     for _ in 0..2 {
-        world.restart_all(0)?;
-        world.one(3)?;
+        tester.restart_all(0)?;
+        tester.one(3)?;
     }
-    world.check_log_sizes()
+    tester.check_log_sizes()
 }

@@ -1,5 +1,6 @@
 //! Why a run fails: a node breaks the protocol, a limit is reached, or the test's demand is not met.
 
+use crate::hash::fingerprint;
 use crate::sentence::{Fact, Sentence, Word};
 use std::fmt;
 
@@ -46,22 +47,31 @@ impl fmt::Display for Failure {
 
 impl std::error::Error for Failure {}
 
-pub(super) type Result<T = ()> = std::result::Result<T, Failure>;
+pub(crate) type Result<T = ()> = std::result::Result<T, Failure>;
 
-pub(super) fn ensure(holds: bool, otherwise: impl FnOnce() -> Failure) -> Result {
+pub(crate) fn ensure(holds: bool, otherwise: impl FnOnce() -> Failure) -> Result {
     if holds { Ok(()) } else { Err(otherwise()) }
 }
 
 /// Fails with a text that names `count` and `most`, if the count is too high.
-pub(super) fn at_most(count: usize, most: usize, text: &'static Word) -> Result {
+pub(crate) fn at_most(count: usize, most: usize, text: &'static Word) -> Result {
     ensure(count <= most, || Failure::new(text).with("count", &count).with("most", &most))
 }
 
 /// The first characters of a text.
-pub(super) fn clipped(text: &str, most: usize) -> String {
+pub(crate) fn clipped(text: &str, most: usize) -> String {
     match text.char_indices().nth(most) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
+    }
+}
+
+/// A command as a failure or a trace shows it. Long commands that differ only at their ends stay different.
+pub(crate) fn text_of(command: Option<&str>) -> String {
+    match command {
+        None => "no-op".to_owned(),
+        Some(short) if short.len() <= 56 => short.to_owned(),
+        Some(long) => format!("{}{:08x}", clipped(long, 44), fingerprint(&long) >> 32),
     }
 }
 
@@ -102,12 +112,16 @@ texts! {
     TWO_LEADERS = "two-leaders", "S{one} and S{other} both lead term {term}.";
     MINORITY_LEADER = "minority-leader", "{server} became leader without a majority.";
     TERMS = "terms", "The servers do not stay in one term, although the network is reliable.";
+    TERM_ZERO = "term-zero", "{server} shows term 0 after an election. The first election is for term 1.";
     NO_AGREEMENT = "no-agreement", "The command `{command}` was not applied in time by {count} of the servers.";
     REFUSED = "refused", "{server} is leader, but gave no `index` for a command.";
+    WRONG_INDEX = "wrong-index", "A command got index {index}; expected {expected}.";
+    FEW_COMMITS = "few-commits", "Only {count} commands were applied, although a majority was connected most of the time.";
     MINORITY_COMMIT = "minority-commit", "Index {index} was applied without a majority.";
     MANY_RPCS = "many-rpcs", "The servers sent {count} requests; expected at most {most}.";
     MANY_BYTES = "many-bytes", "The servers sent {count} bytes; expected at most {most}. Send each command to each follower once.";
     NO_SNAPSHOT = "no-snapshot", "{server} has saved no snapshot.";
+    UNASKED_SNAPSHOT = "unasked-snapshot", "{server} has saved a snapshot in a test without snapshots.";
     LONG_LOG = "long-log", "{server} has saved a log of {count} entries; with snapshots, expected at most {most}.";
     LARGE_SNAPSHOT = "large-snapshot", "{server} has a snapshot of {count} bytes for one key; expected at most {most}.";
     NO_REPLY = "no-reply", "C{client} got no reply within {seconds} s, although it reaches a majority.";

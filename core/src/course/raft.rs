@@ -1,180 +1,191 @@
-//! The course's tests of elections (3A) and of the log (3B). None expects a certain index, so a
-//! leader may append a no-op.
+//! The course's tests of elections (3A) and of the log (3B). Indexes are only compared with each other,
+//! so a leader may begin its term with a no-op.
 
 use super::failure::{self, Failure, Result, at_most, ensure};
-use super::world::{ELECTION, NodeWorld};
+use super::tester::{Attempts, ELECTION, Tester, follows, refused};
 
 /// Not the course's: it demands only that the nodes speak the protocol, also after a restart.
-pub fn hello(world: &mut NodeWorld<'_>) -> Result {
+pub fn hello(tester: &mut Tester<'_>) -> Result {
     for _ in 0..2 {
-        let before = world.traffic.responses;
-        let is_heard = world.wait(5 * ELECTION, |world| world.traffic.responses >= before + 2)?;
+        let before = tester.cluster.traffic().responses;
+        let is_heard =
+            tester.wait(5 * ELECTION, |tester| tester.cluster.traffic().responses >= before + 2)?;
         ensure(is_heard, || Failure::new(failure::SILENT))?;
-        world.start(0, 1)?;
-        world.restart_all(100)?;
+        tester.start(0, 1)?;
+        tester.restart_all(100)?;
     }
     Ok(())
 }
 
-pub fn initial_election(world: &mut NodeWorld<'_>) -> Result {
-    world.one_leader()?;
-    world.sleep(50)?;
-    let term = world.memory(0).term();
-    let differs = world.wait(2 * ELECTION, |world| {
-        world.all().any(|server| world.memory(server).term() != term)
+pub fn initial_election(tester: &mut Tester<'_>) -> Result {
+    tester.one_leader()?;
+    tester.sleep(50)?;
+    let term = tester.cluster.term(0);
+    let differs = tester.wait(2 * ELECTION, |tester| {
+        tester.all().any(|server| tester.cluster.term(server) != term)
     })?;
     ensure(!differs, || Failure::new(failure::TERMS))?;
-    world.one_leader().map(drop)
+    ensure(term > 0, || Failure::new(failure::TERM_ZERO).of(0))?;
+    tester.one_leader().map(drop)
 }
 
-pub fn re_election(world: &mut NodeWorld<'_>) -> Result {
-    let first = world.one_leader()?;
-    world.disconnect(&[first]);
-    world.one_leader()?;
-    world.connect(&[first]);
-    let [second, other] = leader_and_followers(world)?;
-    world.disconnect(&[second, other]);
-    world.sleep(2 * ELECTION)?;
-    if let Some(leader) = world.leader()? {
+pub fn re_election(tester: &mut Tester<'_>) -> Result {
+    let first = tester.one_leader()?;
+    tester.disconnect(&[first]);
+    tester.one_leader()?;
+    tester.connect(&[first]);
+    let [second, other] = leader_and_followers(tester)?;
+    tester.disconnect(&[second, other]);
+    tester.sleep(2 * ELECTION)?;
+    if let Some(leader) = tester.leader()? {
         return Err(Failure::new(failure::MINORITY_LEADER).of(leader));
     }
-    world.connect(&[other]);
-    world.one_leader()?;
-    world.connect(&[second]);
-    world.one_leader().map(drop)
+    tester.connect(&[other]);
+    tester.one_leader()?;
+    tester.connect(&[second]);
+    tester.one_leader().map(drop)
 }
 
 /// The leader, and the servers after it.
-pub fn leader_and_followers<const N: usize>(world: &mut NodeWorld<'_>) -> Result<[u32; N]> {
-    let leader = world.one_leader()?;
-    Ok(world.ring_from(leader))
+pub fn leader_and_followers<const N: usize>(tester: &mut Tester<'_>) -> Result<[u32; N]> {
+    let leader = tester.one_leader()?;
+    Ok(tester.ring_from(leader))
 }
 
-pub fn many_elections(world: &mut NodeWorld<'_>) -> Result {
-    world.one_leader()?;
+pub fn many_elections(tester: &mut Tester<'_>) -> Result {
+    tester.one_leader()?;
     for _ in 0..9 {
-        let cut = [(); 3].map(|()| world.any_server());
-        world.disconnect(&cut);
-        world.one_leader()?;
-        world.connect(&cut);
+        let cut = [(); 3].map(|()| tester.any_server());
+        tester.disconnect(&cut);
+        tester.one_leader()?;
+        tester.connect(&cut);
     }
-    world.one_leader().map(drop)
+    tester.one_leader().map(drop)
 }
 
-pub fn basic_agree(world: &mut NodeWorld<'_>) -> Result {
-    (0..3).try_for_each(|_| world.one(3))
+pub fn basic_agree(tester: &mut Tester<'_>) -> Result {
+    let first = tester.one_try(3)?;
+    (0..2).try_for_each(|before| follows(tester.one_try(3)?, first + before))
 }
 
-pub fn rpc_bytes(world: &mut NodeWorld<'_>) -> Result {
-    world.one(3)?;
-    let before = world.traffic.bytes;
-    for _ in 0..10 {
-        let command = format!("{:x<5000}", world.new_command());
-        world.agree_on(&command, 3)?;
+pub fn rpc_bytes(tester: &mut Tester<'_>) -> Result {
+    let first = tester.one_try(3)?;
+    let bytes = tester.cluster.traffic().bytes;
+    for before in 0..10 {
+        let command = format!("{:x<5000}", tester.new_command());
+        follows(tester.agree_on(&command, 3, Attempts::One)?, first + before)?;
     }
-    at_most(world.traffic.bytes - before, 3 * 10 * 5000 + 50_000, failure::MANY_BYTES)
+    at_most(tester.cluster.traffic().bytes - bytes, 3 * 10 * 5000 + 50_000, failure::MANY_BYTES)
 }
 
-/// Two of three servers agree, now and after an election timeout.
-fn two_agree(world: &mut NodeWorld<'_>) -> Result {
-    world.one(2)?;
-    world.sleep(ELECTION)?;
-    world.one(2)
+/// Two of three servers agree, now and after an election timeout. Returns the last index.
+fn two_agree(tester: &mut Tester<'_>) -> Result<u64> {
+    tester.one_try(2)?;
+    tester.sleep(ELECTION)?;
+    tester.one_try(2)
 }
 
-pub fn follower_failure(world: &mut NodeWorld<'_>) -> Result {
-    world.one(3)?;
-    let [_, follower] = leader_and_followers(world)?;
-    world.disconnect(&[follower]);
-    two_agree(world)?;
-    let [leader, followers @ ..] = leader_and_followers::<3>(world)?;
-    world.disconnect(&followers);
-    world.no_commit(&[leader])
+pub fn follower_failure(tester: &mut Tester<'_>) -> Result {
+    tester.one_try(3)?;
+    let [_, follower] = leader_and_followers(tester)?;
+    tester.disconnect(&[follower]);
+    let last = two_agree(tester)?;
+    let [leader, followers @ ..] = leader_and_followers::<3>(tester)?;
+    tester.disconnect(&followers);
+    follows(tester.no_commit(&[leader], leader)?, last)
 }
 
-pub fn leader_failure(world: &mut NodeWorld<'_>) -> Result {
-    world.one(3)?;
-    let first = world.one_leader()?;
-    world.disconnect(&[first]);
-    two_agree(world)?;
-    let second = world.one_leader()?;
-    world.disconnect(&[second]);
-    world.no_commit(&[0, 1, 2])
+pub fn leader_failure(tester: &mut Tester<'_>) -> Result {
+    tester.one_try(3)?;
+    let first = tester.one_leader()?;
+    tester.disconnect(&[first]);
+    two_agree(tester)?;
+    let second = tester.one_leader()?;
+    tester.disconnect(&[second]);
+    tester.no_commit(&[0, 1, 2], second).map(drop)
 }
 
-pub fn fail_agree(world: &mut NodeWorld<'_>) -> Result {
-    world.one(3)?;
-    let [_, follower] = leader_and_followers(world)?;
-    world.disconnect(&[follower]);
-    world.one(2)?;
-    two_agree(world)?;
-    world.one(2)?;
-    world.connect(&[follower]);
-    world.one(3)?;
-    world.sleep(ELECTION)?;
-    world.one(3)
+pub fn fail_agree(tester: &mut Tester<'_>) -> Result {
+    tester.one_try(3)?;
+    let [_, follower] = leader_and_followers(tester)?;
+    tester.disconnect(&[follower]);
+    tester.one_try(2)?;
+    two_agree(tester)?;
+    tester.one_try(2)?;
+    tester.connect(&[follower]);
+    tester.one(3)?;
+    tester.sleep(ELECTION)?;
+    tester.one(3)
 }
 
-pub fn fail_no_agree(world: &mut NodeWorld<'_>) -> Result {
-    world.one(5)?;
-    let [leader, followers @ ..] = leader_and_followers::<4>(world)?;
-    world.disconnect(&followers);
-    world.no_commit(&[leader])?;
-    world.connect(&followers);
-    let second = world.one_leader()?;
-    ensure(!world.start(second, 1)?.is_empty(), || Failure::new(failure::REFUSED).of(second))?;
-    world.one(5)
+pub fn fail_no_agree(tester: &mut Tester<'_>) -> Result {
+    let first = tester.one_try(5)?;
+    let [leader, followers @ ..] = leader_and_followers::<4>(tester)?;
+    tester.disconnect(&followers);
+    follows(tester.no_commit(&[leader], leader)?, first)?;
+    tester.connect(&followers);
+    let second = tester.one_leader()?;
+    let (index, _) = tester.start(second, 1)?.pop().ok_or_else(|| refused(second))?;
+    tester.one(5)?;
+    // Between the two are the no-ops of new leaders, and perhaps the command without a majority.
+    let last = first + 2 + tester.no_ops(first + 1..index);
+    ensure((first + 1..=last).contains(&index), || {
+        let failure = Failure::new(failure::WRONG_INDEX).with("index", &index);
+        failure.with("expected", &format_args!("{}–{last}", first + 1))
+    })
 }
 
-pub fn concurrent_starts(world: &mut NodeWorld<'_>) -> Result {
-    world.one(3)?;
-    let leader = world.one_leader()?;
-    world.agree_at_once(leader, 5)
+pub fn concurrent_starts(tester: &mut Tester<'_>) -> Result {
+    tester.one(3)?;
+    let leader = tester.one_leader()?;
+    tester.agree_at_once(leader, 5)
 }
 
-pub fn rejoin(world: &mut NodeWorld<'_>) -> Result {
-    world.one(3)?;
-    let first = world.one_leader()?;
-    world.disconnect(&[first]);
-    world.start(first, 3)?;
-    world.one(2)?;
-    let second = world.one_leader()?;
-    world.disconnect(&[second]);
-    world.connect(&[first]);
-    world.one(2)?;
-    world.connect(&[second]);
-    world.one(3)
+pub fn rejoin(tester: &mut Tester<'_>) -> Result {
+    tester.one(3)?;
+    let first = tester.one_leader()?;
+    tester.disconnect(&[first]);
+    tester.start(first, 3)?;
+    tester.one(2)?;
+    let second = tester.one_leader()?;
+    tester.disconnect(&[second]);
+    tester.connect(&[first]);
+    tester.one(2)?;
+    tester.connect(&[second]);
+    tester.one(3)
 }
 
-pub fn backup(world: &mut NodeWorld<'_>) -> Result {
-    world.one(5)?;
-    let [first, follower, others @ ..] = leader_and_followers::<5>(world)?;
-    world.disconnect(&others);
-    world.start(first, 50)?;
-    world.sleep(ELECTION / 2)?;
-    world.disconnect(&[first, follower]);
-    world.connect(&others);
-    (0..50).try_for_each(|_| world.one(3))?;
-    let second = world.one_leader()?;
+pub fn backup(tester: &mut Tester<'_>) -> Result {
+    tester.one(5)?;
+    let [first, follower, others @ ..] = leader_and_followers::<5>(tester)?;
+    tester.disconnect(&others);
+    tester.start(first, 50)?;
+    tester.sleep(ELECTION / 2)?;
+    tester.disconnect(&[first, follower]);
+    tester.connect(&others);
+    (0..50).try_for_each(|_| tester.one(3))?;
+    let second = tester.one_leader()?;
     let third = others[usize::from(others[0] == second)];
-    world.disconnect(&[third]);
-    world.start(second, 50)?;
-    world.sleep(ELECTION / 2)?;
-    world.disconnect(&others);
-    world.connect(&[first, follower, third]);
-    (0..50).try_for_each(|_| world.one(3))?;
-    world.revive_all()?;
-    world.one(5)
+    tester.disconnect(&[third]);
+    tester.start(second, 50)?;
+    tester.sleep(ELECTION / 2)?;
+    tester.disconnect(&others);
+    tester.connect(&[first, follower, third]);
+    (0..50).try_for_each(|_| tester.one(3))?;
+    tester.revive_all()?;
+    tester.one(5)
 }
 
-pub fn count(world: &mut NodeWorld<'_>) -> Result {
-    world.one_leader()?;
-    at_most(world.traffic.requests, 30, failure::MANY_RPCS)?;
-    let leader = world.one_leader()?;
-    let before = world.traffic.requests;
-    world.agree_at_once(leader, 11)?;
-    at_most(world.traffic.requests - before, (10 + 1 + 3) * 3, failure::MANY_RPCS)?;
-    let before = world.traffic.requests;
-    world.sleep(ELECTION)?;
-    at_most(world.traffic.requests - before, 60, failure::MANY_RPCS)
+pub fn count(tester: &mut Tester<'_>) -> Result {
+    tester.one_leader()?;
+    let requests = tester.cluster.traffic().requests;
+    ensure(requests > 0, || Failure::new(failure::SILENT))?;
+    at_most(requests, 30, failure::MANY_RPCS)?;
+    let leader = tester.one_leader()?;
+    let before = tester.cluster.traffic().requests;
+    tester.agree_at_once(leader, 12)?;
+    at_most(tester.cluster.traffic().requests - before, (10 + 1 + 3) * 3, failure::MANY_RPCS)?;
+    let before = tester.cluster.traffic().requests;
+    tester.sleep(ELECTION)?;
+    at_most(tester.cluster.traffic().requests - before, 60, failure::MANY_RPCS)
 }

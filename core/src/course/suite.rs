@@ -1,16 +1,19 @@
-//! The list of tests, by the course's names since 2025.
+//! The table of the tests, by the course's names since 2025.
 
-use super::failure::{Failure, Result};
-use super::kv_lab::Stress::{Partitions, Restarts, SharedKeys};
-use super::kv_lab::{self, generic};
-use super::nodes::Nodes;
-use super::world::NodeWorld;
-use super::{durable_lab, raft_lab};
-use serde_json::json;
+use super::cluster::{Cluster, Limits, Reliability};
+use super::failure::Result;
+use super::kv::{self, Stress};
+use super::tester::Tester;
+use super::{durable, raft};
+use crate::rng::Rng;
 
-type Script = fn(&mut NodeWorld<'_>) -> Result;
+#[derive(Clone, Copy, Debug)]
+enum Script {
+    Own(fn(&mut Tester<'_>) -> Result),
+    Generic(Stress),
+}
 
-/// A test for nodes.
+/// A test of the course.
 #[derive(Clone, Copy, Debug)]
 pub struct Test {
     /// Its name, which ends with its part of the lab: `ReElection3A`.
@@ -23,99 +26,109 @@ pub struct Test {
     script: Script,
 }
 
-/// A test that was run with one seed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Run {
-    /// Why the test failed. A test may pass although the judges find a violation in its trace.
-    pub failure: Option<Failure>,
-    /// The content of a `raft.jsonl`.
-    pub trace: String,
-    /// The virtual time at its end, in ms.
-    pub virtual_ms: u64,
-    /// The number of lines that nodes were given.
-    pub lines: u64,
-    /// The number of requests between servers.
-    pub rpcs: u64,
-}
-
-const fn raft(name: &'static str, servers: u32, script: Script) -> Test {
+const fn raft(name: &'static str, servers: u32, script: fn(&mut Tester<'_>) -> Result) -> Test {
     kv(name, servers, 0, script)
 }
 
-const fn kv(name: &'static str, servers: u32, clients: u32, script: Script) -> Test {
-    Test { name, servers, clients, is_unreliable: false, script }
+const fn kv(
+    name: &'static str,
+    servers: u32,
+    clients: u32,
+    script: fn(&mut Tester<'_>) -> Result,
+) -> Test {
+    Test { name, servers, clients, is_unreliable: false, script: Script::Own(script) }
 }
 
-const CALM: Script = |world| generic(world, &[]);
-const PARTITIONS: Script = |world| generic(world, &[Partitions]);
-const RESTARTS: Script = |world| generic(world, &[Restarts]);
-const BOTH: Script = |world| generic(world, &[Partitions, Restarts]);
-const SHARED: Script = |world| generic(world, &[Partitions, Restarts, SharedKeys]);
+const CALM: Stress = Stress { partitions: false, restarts: false, shared_keys: false };
+const PARTITIONS: Stress = Stress { partitions: true, ..CALM };
+const RESTARTS: Stress = Stress { restarts: true, ..CALM };
+const BOTH: Stress = Stress { partitions: true, ..RESTARTS };
+const SHARED: Stress = Stress { shared_keys: true, ..BOTH };
 
 impl Test {
-    /// All tests, in the course's order. The first demands only that the nodes speak the protocol.
+    /// All tests, in the course's order. The first demands only that the servers talk to each other.
     pub const ALL: &[Self] = &[
-        raft("Hello", 3, raft_lab::hello),
-        raft("InitialElection3A", 3, raft_lab::initial_election),
-        raft("ReElection3A", 3, raft_lab::re_election),
-        raft("ManyElections3A", 7, raft_lab::many_elections),
-        raft("BasicAgree3B", 3, raft_lab::basic_agree),
-        raft("RPCBytes3B", 3, raft_lab::rpc_bytes),
-        raft("FollowerFailure3B", 3, raft_lab::follower_failure),
-        raft("LeaderFailure3B", 3, raft_lab::leader_failure),
-        raft("FailAgree3B", 3, raft_lab::fail_agree),
-        raft("FailNoAgree3B", 5, raft_lab::fail_no_agree),
-        raft("ConcurrentStarts3B", 3, raft_lab::concurrent_starts),
-        raft("Rejoin3B", 3, raft_lab::rejoin),
-        raft("Backup3B", 5, raft_lab::backup),
-        raft("Count3B", 3, raft_lab::count),
-        raft("Persist13C", 3, durable_lab::persist_1),
-        raft("Persist23C", 5, durable_lab::persist_2),
-        raft("Persist33C", 3, durable_lab::persist_3),
-        raft("Figure83C", 5, durable_lab::figure_8),
-        raft("UnreliableAgree3C", 5, durable_lab::unreliable_agree).unreliable(),
-        raft("Figure8Unreliable3C", 5, durable_lab::figure_8).unreliable(),
-        raft("ReliableChurn3C", 5, durable_lab::churn),
-        raft("UnreliableChurn3C", 5, durable_lab::churn).unreliable(),
-        raft("SnapshotBasic3D", 3, durable_lab::snapshot_basic),
-        raft("SnapshotInstall3D", 3, durable_lab::snapshot_install),
-        raft("SnapshotInstallUnreliable3D", 3, durable_lab::snapshot_install).unreliable(),
-        raft("SnapshotInstallCrash3D", 3, durable_lab::snapshot_crash),
-        raft("SnapshotInstallUnCrash3D", 3, durable_lab::snapshot_crash).unreliable(),
-        raft("SnapshotAllCrash3D", 3, durable_lab::snapshot_all_crash),
-        raft("SnapshotInit3D", 3, durable_lab::snapshot_init),
-        kv("Basic4B", 5, 1, CALM),
-        kv("Speed4B", 3, 1, kv_lab::speed),
-        kv("Concurrent4B", 5, 5, CALM),
-        kv("Unreliable4B", 5, 5, CALM).unreliable(),
-        kv("UnreliableOneKey4B", 3, 5, kv_lab::one_key).unreliable(),
-        kv("OnePartition4B", 5, 3, kv_lab::one_partition),
-        kv("ManyPartitionsOneClient4B", 5, 1, PARTITIONS),
-        kv("ManyPartitionsManyClients4B", 5, 5, PARTITIONS),
-        kv("PersistOneClient4B", 5, 1, RESTARTS),
-        kv("PersistConcurrent4B", 5, 5, RESTARTS),
-        kv("PersistConcurrentUnreliable4B", 5, 5, RESTARTS).unreliable(),
-        kv("PersistPartition4B", 5, 5, BOTH),
-        kv("PersistPartitionUnreliable4B", 5, 5, BOTH).unreliable(),
-        kv("PersistPartitionUnreliableLinearizable4B", 7, 15, SHARED).unreliable(),
-        kv("SnapshotRPC4C", 3, 1, kv_lab::snapshot_rpc),
-        kv("SnapshotSize4C", 3, 1, kv_lab::snapshot_size),
-        kv("Speed4C", 3, 1, kv_lab::speed),
-        kv("SnapshotRecover4C", 5, 1, RESTARTS),
-        kv("SnapshotRecoverManyClients4C", 5, 20, RESTARTS),
-        kv("SnapshotUnreliable4C", 5, 5, CALM).unreliable(),
-        kv("SnapshotUnreliableRecover4C", 5, 5, RESTARTS).unreliable(),
-        kv("SnapshotUnreliableRecoverConcurrentPartition4C", 5, 5, BOTH).unreliable(),
-        kv("SnapshotUnreliableRecoverConcurrentPartitionLinearizable4C", 7, 15, SHARED)
+        raft("Hello", 3, raft::hello),
+        raft("InitialElection3A", 3, raft::initial_election),
+        raft("ReElection3A", 3, raft::re_election),
+        raft("ManyElections3A", 7, raft::many_elections),
+        raft("BasicAgree3B", 3, raft::basic_agree),
+        raft("RPCBytes3B", 3, raft::rpc_bytes),
+        raft("FollowerFailure3B", 3, raft::follower_failure),
+        raft("LeaderFailure3B", 3, raft::leader_failure),
+        raft("FailAgree3B", 3, raft::fail_agree),
+        raft("FailNoAgree3B", 5, raft::fail_no_agree),
+        raft("ConcurrentStarts3B", 3, raft::concurrent_starts),
+        raft("Rejoin3B", 3, raft::rejoin),
+        raft("Backup3B", 5, raft::backup),
+        raft("Count3B", 3, raft::count),
+        raft("Persist13C", 3, durable::persist_1),
+        raft("Persist23C", 5, durable::persist_2),
+        raft("Persist33C", 3, durable::persist_3),
+        raft("Figure83C", 5, durable::figure_8),
+        raft("UnreliableAgree3C", 5, durable::unreliable_agree).unreliable(),
+        raft("Figure8Unreliable3C", 5, durable::figure_8).unreliable(),
+        raft("ReliableChurn3C", 5, durable::churn),
+        raft("UnreliableChurn3C", 5, durable::churn).unreliable(),
+        raft("SnapshotBasic3D", 3, durable::snapshot_basic),
+        raft("SnapshotInstall3D", 3, durable::snapshot_install),
+        raft("SnapshotInstallUnreliable3D", 3, durable::snapshot_install).unreliable(),
+        raft("SnapshotInstallCrash3D", 3, durable::snapshot_crash),
+        raft("SnapshotInstallUnCrash3D", 3, durable::snapshot_crash).unreliable(),
+        raft("SnapshotAllCrash3D", 3, durable::snapshot_all_crash).unreliable(),
+        raft("SnapshotInit3D", 3, durable::snapshot_init).unreliable(),
+        Self::generic("Basic4B", 5, 1, CALM),
+        kv("Speed4B", 3, 1, kv::speed),
+        Self::generic("Concurrent4B", 5, 5, CALM),
+        Self::generic("Unreliable4B", 5, 5, CALM).unreliable(),
+        kv("UnreliableOneKey4B", 3, 5, kv::one_key).unreliable(),
+        kv("OnePartition4B", 5, 3, kv::one_partition),
+        Self::generic("ManyPartitionsOneClient4B", 5, 1, PARTITIONS),
+        Self::generic("ManyPartitionsManyClients4B", 5, 5, PARTITIONS),
+        Self::generic("PersistOneClient4B", 5, 1, RESTARTS),
+        Self::generic("PersistConcurrent4B", 5, 5, RESTARTS),
+        Self::generic("PersistConcurrentUnreliable4B", 5, 5, RESTARTS).unreliable(),
+        Self::generic("PersistPartition4B", 5, 5, BOTH),
+        Self::generic("PersistPartitionUnreliable4B", 5, 5, BOTH).unreliable(),
+        Self::generic("PersistPartitionUnreliableLinearizable4B", 7, 15, SHARED).unreliable(),
+        kv("SnapshotRPC4C", 3, 1, kv::snapshot_rpc),
+        kv("SnapshotSize4C", 3, 1, kv::snapshot_size),
+        kv("Speed4C", 3, 1, kv::speed),
+        Self::generic("SnapshotRecover4C", 5, 1, RESTARTS),
+        Self::generic("SnapshotRecoverManyClients4C", 5, 20, RESTARTS),
+        Self::generic("SnapshotUnreliable4C", 5, 5, CALM).unreliable(),
+        Self::generic("SnapshotUnreliableRecover4C", 5, 5, RESTARTS).unreliable(),
+        Self::generic("SnapshotUnreliableRecoverConcurrentPartition4C", 5, 5, BOTH).unreliable(),
+        Self::generic("SnapshotUnreliableRecoverConcurrentPartitionLinearizable4C", 7, 15, SHARED)
             .unreliable(),
     ];
 
     /// The names that stand for several tests.
     pub const GROUPS: &[&str] = &["raft", "kv", "all", "3A", "3B", "3C", "3D", "4B", "4C"];
 
-    const fn unreliable(self) -> Self {
+    /// The course's generic test of the service: three rounds in which clients append and read.
+    pub const fn generic(name: &'static str, servers: u32, clients: u32, stress: Stress) -> Self {
+        Self { name, servers, clients, is_unreliable: false, script: Script::Generic(stress) }
+    }
+
+    /// The same test on the unreliable network: messages take up to 26 ms, and one in ten is lost.
+    pub const fn unreliable(self) -> Self {
         Self { is_unreliable: true, ..self }
+    }
+
+    /// Whether it begins on the unreliable network.
+    pub const fn is_unreliable(&self) -> bool {
+        self.is_unreliable
+    }
+
+    /// Whether the servers take snapshots, as they do in the parts 3D and 4C.
+    pub const fn has_snapshots(&self) -> bool {
+        matches!(self.name.as_bytes(), [.., b'3', b'D'] | [.., b'4', b'C'])
+    }
+
+    /// The options of a generic test; none for any other.
+    pub const fn stress(&self) -> Option<Stress> {
+        if let Script::Generic(stress) = self.script { Some(stress) } else { None }
     }
 
     /// The tests of a group, or the one with this name, or else those with it in their names. Case
@@ -135,36 +148,30 @@ impl Test {
         Self::ALL.iter().copied().filter(is_meant).collect()
     }
 
-    /// Runs the test. The same seed gives the same run, if each node's output follows from its input.
-    pub fn run(&self, seed: u64, nodes: &mut dyn Nodes) -> Run {
-        let mut world = NodeWorld::new(nodes, self.servers, seed);
-        world.network.is_unreliable = self.is_unreliable;
-        let mut intervals = [("3D", 10), ("4C", 25)].into_iter();
-        world.snapshot_every =
-            intervals.find_map(|(part, every)| self.name.ends_with(part).then_some(every));
-        world.add_clients(self.clients);
-        let failure = world.revive_all().and_then(|()| (self.script)(&mut world)).err();
-        (0..self.clients).for_each(|client| world.end_call(client, None));
-        // Persistence is a later part of the lab, also for a node among servers that have it.
-        if world.nodes.are_mixed() && !world.machine(0).saved.is_written {
-            world.trace.omit_writes();
-        }
+    /// The network at the start.
+    pub(crate) fn network(&self) -> Reliability {
+        if self.is_unreliable { Reliability::Unreliable } else { Reliability::Reliable }
+    }
 
-        let NodeWorld { mut trace, now, lines, traffic, .. } = world;
-        let text = failure.as_ref().map(ToString::to_string).unwrap_or_default();
-        trace.object(
-            now,
-            "test",
-            &json!({ "name": self.name, "ok": failure.is_none(), "text": text }),
-        );
-        let mut head = json!({
-            "e": "run", "version": 1, "test": self.name, "seed": seed,
-            "servers": self.servers, "first": 0, "unit": "ms",
-        });
-        if !trace.has_own_kinds {
-            head["messages"] = "all".into();
+    /// Runs the script on a new cluster, whose servers are connected by [`Self::network`].
+    pub(crate) fn play(&self, cluster: &mut dyn Cluster, limits: Limits, seed: u64) -> Result {
+        let mut tester = self.tester(cluster, limits, seed);
+        tester.revive_all()?;
+        match self.script {
+            Script::Own(script) => script(&mut tester),
+            Script::Generic(stress) => kv::generic(&mut tester, stress),
         }
-        trace.text.insert_str(0, &format!("{head}\n"));
-        Run { failure, trace: trace.text, virtual_ms: now, lines, rpcs: traffic.requests as u64 }
+    }
+
+    pub(super) fn tester<'a>(
+        &self,
+        cluster: &'a mut dyn Cluster,
+        limits: Limits,
+        seed: u64,
+    ) -> Tester<'a> {
+        let Self { servers, clients, is_unreliable, .. } = *self;
+        // The clusters take the streams 1 and 2.
+        let (rng, sides) = (Rng::new(seed).fork(3), vec![Some(0); servers as usize]);
+        Tester { cluster, limits, servers, clients, is_unreliable, rng, sides, commands: 0 }
     }
 }

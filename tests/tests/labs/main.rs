@@ -1,4 +1,125 @@
-//! The tests of MIT's labs, in virtual time, with their original names.
+//! The course's tests on our servers in the simulation; their scripts are in `core/src/course`. Each
+//! runs with twenty seeds; `KVRAFT_SEEDS=a..b` selects others.
 
-mod lab_kv;
-mod lab_raft;
+use kvraft_core::course::Test;
+use kvraft_core::raft::Bug;
+use kvraft_tests::lab::{self, Figures, Generic, ROWS, ROWS_3B, Row};
+use std::ops::Range;
+
+fn seeds() -> Range<u64> {
+    let chosen = std::env::var("KVRAFT_SEEDS").unwrap_or_else(|_| "0..20".to_owned());
+    let (from, to) = chosen.split_once("..").expect("KVRAFT_SEEDS is a range such as 0..20");
+    let number = |text: &str| text.parse().expect("seeds are numbers");
+    number(from)..number(to)
+}
+
+fn assert_passes(name: &str) {
+    let (tests, mut failures) = (Test::named(name), Vec::new());
+    assert!(!tests.is_empty(), "{name} names no test");
+    for test in tests {
+        for seed in seeds() {
+            let failure = test.simulate(test.setup(seed)).err();
+            failures.extend(failure.map(|why| format!("{}, seed {seed}: {why}", test.name)));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn elections_3a() {
+    assert_passes("Hello");
+    assert_passes("3A");
+}
+
+#[test]
+fn log_3b() {
+    assert_passes("3B");
+}
+
+#[test]
+fn persistence_3c() {
+    assert_passes("3C");
+}
+
+#[test]
+fn snapshots_3d() {
+    assert_passes("3D");
+}
+
+#[test]
+fn service_4b() {
+    assert_passes("4B");
+}
+
+#[test]
+fn service_with_snapshots_4c() {
+    assert_passes("4C");
+}
+
+#[test]
+fn bugs_are_caught_by_the_scripts_and_by_the_judges() {
+    for (bug, name, code) in [
+        (Bug::SilentHeartbeats, "BasicAgree", "no-agreement"),
+        (Bug::SnapshotSentOnce, "SnapshotInstall3D", "no-agreement"),
+        (Bug::VoteTwice, "ManyElections", "violation"),
+        (Bug::IgnoreCandidateLog, "Persist33C", "violation"),
+    ] {
+        let test = Test::named(name)[0];
+        let is_caught = |seed| {
+            let mut setup = test.setup(seed);
+            setup.bugs = setup.bugs.with(bug);
+            test.simulate(setup).is_err_and(|failure| failure.code == code)
+        };
+        assert!((0..40).any(is_caught), "{bug:?}");
+    }
+}
+
+fn row(title: &str) -> Row {
+    *ROWS.iter().chain(&ROWS_3B).find(|row| row.name == title).expect("the lab has this row")
+}
+
+/// The figures that do not depend on the machine.
+fn figures(row: Row, seed: u64) -> [u64; 5] {
+    let Figures { virtual_ms, rpcs, ops, elections, checks, .. } = row.run(seed).expect("passes");
+    [virtual_ms, rpcs, ops, elections, checks]
+}
+
+#[test]
+fn the_rows_are_the_tests_of_the_service_in_their_order() {
+    let mut rows: Vec<Row> = ROWS.into_iter().chain(ROWS_3B).collect();
+    rows.dedup_by(|one, other| {
+        [one, other].iter().all(|row| matches!(row.test, lab::Test::OnePartition(_)))
+    });
+    let tests = Test::named("kv");
+    assert_eq!(rows.len(), tests.len());
+    for (row, test) in rows.into_iter().zip(tests) {
+        let passed = test.simulate(test.setup(4)).expect("it passes");
+        assert_eq!(figures(row, 4)[3..], [passed.elections, passed.checks], "{}", row.name);
+    }
+}
+
+#[test]
+fn recovery_from_snapshots_has_twenty_clients() {
+    let test = row("restarts, snapshots, many clients").test;
+    assert!(matches!(test, lab::Test::Generic(Generic { clients: 20, .. })));
+}
+
+#[test]
+fn each_stage_of_the_partition_counts_its_own_calls() {
+    let titles = ["progress in majority", "no progress in minority", "completion after heal"];
+    assert_eq!(titles.map(|title| figures(row(title), 1)[2]), [2, 5, 1]);
+}
+
+#[test]
+fn a_seed_decides_the_figures() {
+    let row = row("unreliable net, restarts, partitions, many clients");
+    assert_eq!(figures(row, 4), figures(row, 4));
+    assert_ne!(figures(row, 4), figures(row, 5));
+}
+
+#[test]
+fn a_line_of_the_table_fits_its_head() {
+    let line = row("ops complete fast enough").run(1).expect("it passes").to_string();
+    assert_eq!(line.find("linearizable"), Figures::HEAD.find("verdict"), "{line}");
+    assert!(line.starts_with("ops complete fast enough ") && line.contains(" 1002 "), "{line}");
+}

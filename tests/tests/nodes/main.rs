@@ -1,6 +1,7 @@
 //! Nodes that read a line and print a line: their world, its tests, and the command.
 
 mod command;
+mod course;
 mod protocol;
 mod service;
 #[cfg(unix)]

@@ -1,4 +1,4 @@
-/** The failures of `core/src/own_raft/node/failure.rs` in Chinese. A test of the core compares codes and facts. */
+/** The failures of `core/src/course/failure.rs` in Chinese. A test of the core compares codes and facts. */
 import type { Language } from './language.ts';
 
 const CHINESE: Readonly<Record<string, string>> = {
@@ -29,12 +29,16 @@ const CHINESE: Readonly<Record<string, string>> = {
   'two-leaders': 'S{one} 和 S{other} 都是任期 {term} 的领导者。',
   'minority-leader': '{server} 没有多数派却成为了领导者。',
   'terms': '网络可靠，但各服务器没有保持在同一个任期。',
+  'term-zero': '{server} 在选举之后显示任期 0。第一次选举的任期是 1。',
   'no-agreement': '命令 `{command}` 没有及时被 {count} 台服务器应用。',
   'refused': '{server} 是领导者，却没有为命令给出 `index`。',
+  'wrong-index': '一条命令得到了索引 {index}；应为 {expected}。',
+  'few-commits': '大部分时间都有多数派连通，却只应用了 {count} 条命令。',
   'minority-commit': '索引 {index} 没有多数派却被应用了。',
   'many-rpcs': '服务器发送了 {count} 个请求；最多应为 {most} 个。',
   'many-bytes': '服务器发送了 {count} 字节；最多应为 {most} 字节。每条命令只应向每个跟随者发送一次。',
   'no-snapshot': '{server} 没有保存快照。',
+  'unasked-snapshot': '这个测试不使用快照，{server} 却保存了快照。',
   'long-log': '{server} 保存的日志有 {count} 个条目；使用快照时最多应为 {most} 个。',
   'large-snapshot': '只有一个键，{server} 的快照却有 {count} 字节；最多应为 {most} 字节。',
   'no-reply': 'C{client} 能连到多数派，却在 {seconds} 秒内没有得到回复。',

@@ -2,7 +2,7 @@
 
 use super::explore::seeds;
 use super::{FOUND, complain, say};
-use crate::lab::{Figures, ROWS, ROWS_3B, Row};
+use crate::lab::{Figures, Row, TABLE};
 use kvraft_core::check::linearizability::Verdict;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -38,39 +38,6 @@ const JOBS: usize = 4;
 
 const YEARS: &str = "These are the tests of the key/value lab: 3A and 3B up to 2023, 4A and 4B in \
     2024, 4B and 4C since 2025. Since 2024, Lab 3 is Raft itself; its tests are not among them.";
-
-/// The Go function of each of [`ROWS`], without `Test` and the lab's number.
-const FUNCTIONS: [&str; ROWS.len()] = [
-    "Basic",
-    "Speed",
-    "Concurrent",
-    "Unreliable",
-    "UnreliableOneKey",
-    "OnePartition",
-    "OnePartition",
-    "OnePartition",
-    "ManyPartitionsOneClient",
-    "ManyPartitionsManyClients",
-    "PersistOneClient",
-    "PersistConcurrent",
-    "PersistConcurrentUnreliable",
-    "PersistPartition",
-    "PersistPartitionUnreliable",
-    "PersistPartitionUnreliableLinearizable",
-];
-
-/// The same for [`ROWS_3B`].
-const FUNCTIONS_3B: [&str; ROWS_3B.len()] = [
-    "SnapshotRPC",
-    "SnapshotSize",
-    "Speed",
-    "SnapshotRecover",
-    "SnapshotRecoverManyClients",
-    "SnapshotUnreliable",
-    "SnapshotUnreliableRecover",
-    "SnapshotUnreliableRecoverConcurrentPartition",
-    "SnapshotUnreliableRecoverConcurrentPartitionLinearizable",
-];
 
 /// Runs the tests.
 pub fn run(arguments: &Arguments) -> ExitCode {
@@ -145,19 +112,22 @@ fn in_order<T, R: Send>(
 /// The rows that `tests` name, each with its lab's number up to 2023.
 fn chosen(tests: &[String]) -> Vec<(&'static str, &'static Row)> {
     // 4B was the second lab in 2024, and is the first since 2025, so this name selects both.
-    let first = ROWS.iter().zip(FUNCTIONS).map(|row| (["3A", "4A", "4B"], row));
-    let second = ROWS_3B.iter().zip(FUNCTIONS_3B).map(|row| (["3B", "4B", "4C"], row));
-    let rows = first.chain(second).filter(|(numbers, (row, function))| {
-        let is_number = |text: &str| numbers.iter().any(|one| one.eq_ignore_ascii_case(text));
+    let numbers = |row: &Row| match row.max_raft_state {
+        None => ["3A", "4A", "4B"],
+        Some(_) => ["3B", "4B", "4C"],
+    };
+    let rows = TABLE.iter().filter(|(known, row)| {
+        let (function, _part) = known.name.split_at(known.name.len() - 2);
+        let is_number = |text: &str| numbers(row).iter().any(|one| one.eq_ignore_ascii_case(text));
         let is_meant = |test: &str| {
-            let rest = test.strip_prefix("Test").unwrap_or(test).strip_prefix(*function);
+            let rest = test.strip_prefix("Test").unwrap_or(test).strip_prefix(function);
             is_number(test)
                 || row.name.contains(test)
                 || rest.is_some_and(|rest| rest.is_empty() || is_number(rest))
         };
         tests.is_empty() || tests.iter().any(|test| is_meant(test))
     });
-    rows.map(|([lab, ..], (row, _))| (lab, row)).collect()
+    rows.map(|(_, row)| (numbers(row)[0], row)).collect()
 }
 
 fn object(lab: &str, row: &Row, seed: u64, result: &Result<Figures, String>) -> Value {

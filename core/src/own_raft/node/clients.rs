@@ -27,15 +27,6 @@ impl NodeWorld<'_> {
         }
     }
 
-    pub fn is_calling(&self, client: u32) -> bool {
-        self.callers[client as usize].call.is_some()
-    }
-
-    /// Begins a call of a client that has none under way.
-    pub fn call(&mut self, client: u32, command: Command) {
-        self.step_clerk(client, Some(ClerkInput::Call(command)));
-    }
-
     pub fn step_clerk(&mut self, client: u32, input: Option<ClerkInput>) {
         let (caller, mut effects) = (&mut self.callers[client as usize], Vec::new());
         let tick = ClerkInput::Tick { elapsed: self.now - caller.clock };
@@ -64,7 +55,7 @@ impl NodeWorld<'_> {
         if let Some(answer) = answer {
             // As in the course, a missing key reads as an empty value.
             let value = if let Answer::Value(value) = &answer { &**value } else { "" };
-            caller.read = matches!(request.command, Command::Get { .. }).then(|| value.to_owned());
+            caller.read = matches!(request.command, Command::Get { .. }).then(|| value.into());
             line["return"] = self.now.into();
             line["answer"] = match caller.read.as_deref() {
                 None => "ok".into(),
@@ -84,7 +75,7 @@ impl NodeWorld<'_> {
             return self.tell(server, &format!(r#""request":{}"#, to_json(request)));
         }
         let command = format!("C{client}#{number} {}", request.command);
-        if self.propose(server, &command, Some(request))?.is_none() {
+        if self.offer(server, &command, Some(request))?.is_none() {
             self.reply(
                 server,
                 ClientReply { client, number, reply: Reply::WrongLeader { hint: None } },

@@ -1,13 +1,13 @@
 //! Gives a node a line, and carries out the line that it prints.
 
-use super::failure::{self, Failure, Result, at_most, clipped, ensure};
+use super::failure::{self, Failure, Result, at_most, clipped, ensure, text_of};
 use super::ledger::snapshot_data;
 use super::member::{self, Member};
 use super::message::RpcResponse;
 use super::network::{Cargo, RpcCall};
 use super::nodes::LINE_MAX;
 use super::output::{Application, Expected, Outgoing, Output};
-use super::trace::{add_log, text_of};
+use super::trace::add_log;
 use super::world::NodeWorld;
 use crate::kv::Op;
 use serde_json::{Map, Value, json};
@@ -29,7 +29,7 @@ enum Occasion<'a> {
 
 impl NodeWorld<'_> {
     /// Begins a new life of a server that is down.
-    pub fn boot(&mut self, server: u32) -> Result {
+    pub fn begin_life(&mut self, server: u32) -> Result {
         self.trace.server(self.now, "start", server);
         let machine = self.machine_mut(server);
         machine.life += 1;
@@ -66,7 +66,7 @@ impl NodeWorld<'_> {
     }
 
     /// The lab's `Start`. Returns the index of the command, if the server accepts it.
-    pub fn propose(
+    pub fn offer(
         &mut self,
         server: u32,
         command: &str,

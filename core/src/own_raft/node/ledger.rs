@@ -2,8 +2,7 @@
 //! must apply the same, so one copy of the service is enough: a server's state is its index.
 
 use super::disk::{STORAGE_MAX, size_of_entry};
-use super::failure::{self, Failure, Result, at_most, ensure};
-use super::trace::text_of;
+use super::failure::{self, Failure, Result, at_most, ensure, text_of};
 use crate::kv::{Answer, Op, Request, Seen, Sessions, Store};
 use crate::types::LogIndex;
 use std::collections::BTreeMap;

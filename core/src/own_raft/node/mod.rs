@@ -2,7 +2,7 @@
 //!
 //! A *node* is a program that reads a line of JSON and prints a line of JSON. It has no threads, clock,
 //! network or disk: the world here has them all, so a seed decides the whole run. [`Test::run`] runs a
-//! test of the course on any [`Nodes`], and writes a trace for [`evidence`](crate::evidence).
+//! test of the [course](crate::course) on any [`Nodes`], and writes a trace for [`evidence`](crate::evidence).
 //! [`Witness`] is this crate's Raft as a node.
 //!
 //! ```
@@ -16,9 +16,6 @@
 //!
 //! The protocol is described in
 //! [the manual](../../../../www/docs/en/nodes.md).
-
-#[path = "../../course/failure.rs"]
-pub mod failure;
 
 mod member;
 
@@ -44,22 +41,9 @@ mod exchange;
 
 mod clients;
 
-#[path = "../../course/tester.rs"]
-mod tester;
+mod on_nodes;
 
-#[path = "../../course/raft.rs"]
-mod raft_lab;
-
-#[path = "../../course/durable.rs"]
-mod durable_lab;
-
-#[path = "../../course/kv.rs"]
-mod kv_lab;
-
-#[path = "../../course/suite.rs"]
-mod suite;
-
-pub use failure::Failure;
+pub use crate::course::{Failure, Test, failure};
 pub use nodes::{LINE_MAX, Nodes};
-pub use suite::{Run, Test};
+pub use on_nodes::Run;
 pub use witness::{AmongOurs, Witness, Witnesses};

@@ -3,6 +3,7 @@
 use super::failure::{self, Failure, Result, ensure};
 use super::message::RpcKind;
 use super::output::ClientReply;
+use crate::course::cluster::Reliability;
 use crate::kv::Op;
 use crate::rng::Rng;
 use std::collections::BTreeMap;
@@ -48,10 +49,8 @@ pub struct Flight {
 
 pub struct Network {
     rng: Rng,
-    /// Whether messages take up to 26 ms instead of 5, and one in ten is lost.
-    pub is_unreliable: bool,
-    /// Whether two responses in three are held for 200 to 2,200 ms.
-    pub reorders: bool,
+    /// On the reliable network, a message takes 1 to 5 ms.
+    pub reliability: Reliability,
     /// The messages by their arrival and their request's number, which is under way once at a time.
     flights: BTreeMap<(u64, u64), Flight>,
     /// The size of all `flights`.
@@ -63,24 +62,28 @@ pub struct Network {
 impl Network {
     pub fn new(rng: Rng) -> Self {
         let (flights, arrivals) = (BTreeMap::new(), BTreeMap::new());
-        Self { rng, is_unreliable: false, reorders: false, flights, bytes: 0, arrivals }
+        Self { rng, reliability: Reliability::Reliable, flights, bytes: 0, arrivals }
     }
 
     /// Sends a message. It takes at least 1 ms, so that no exchange can keep time from passing.
     pub fn send(&mut self, now: u64, id: u64, cargo: Cargo, is_linked: bool) {
-        let mut arrival = now + self.rng.between(1, if self.is_unreliable { 26 } else { 5 });
-        if self.reorders && matches!(cargo, Cargo::Response(..)) && self.rng.chance(667) {
+        let is_unreliable = self.reliability != Reliability::Reliable;
+        let mut arrival = now + self.rng.between(1, if is_unreliable { 26 } else { 5 });
+        if self.reliability == Reliability::LateResponses
+            && matches!(cargo, Cargo::Response(..))
+            && self.rng.chance(667)
+        {
             let most = self.rng.below(2000);
             arrival += 200 + self.rng.between(0, most);
         }
         if let Cargo::Message(call) = &cargo
-            && !self.is_unreliable
+            && !is_unreliable
         {
             let latest = self.arrivals.entry((call.from, call.to)).or_default();
             arrival = arrival.max(*latest);
             *latest = arrival;
         }
-        let is_lost = !is_linked || (self.is_unreliable && self.rng.chance(100));
+        let is_lost = !is_linked || (is_unreliable && self.rng.chance(100));
         self.bytes += cargo.bytes();
         self.flights.insert((arrival, id), Flight { id, cargo, is_lost });
     }

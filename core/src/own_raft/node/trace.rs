@@ -1,9 +1,8 @@
 //! Writes the lines of `raft.jsonl`.
 
 use super::disk::Saved;
-use super::failure::clipped;
+use super::failure::text_of;
 use super::message::{LogEntry, RpcKind, RpcRequest};
-use crate::hash::fingerprint;
 use serde_json::{Map, Value};
 use std::fmt::{self, Write};
 
@@ -73,15 +72,6 @@ fn args(request: &RpcRequest) -> String {
         format!(r#","args":{args},"count":{count}"#)
     } else {
         format!(r#","args":{args}"#)
-    }
-}
-
-/// A command as the trace shows it. Long commands that differ only at their ends stay different.
-pub fn text_of(command: Option<&str>) -> String {
-    match command {
-        None => "no-op".to_owned(),
-        Some(short) if short.len() <= 56 => short.to_owned(),
-        Some(long) => format!("{}{:08x}", clipped(long, 44), fingerprint(&long) >> 32),
     }
 }
 

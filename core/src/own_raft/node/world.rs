@@ -1,5 +1,5 @@
 //! The state of a run, and its time. `exchange.rs` talks to the nodes, `clients.rs` moves the clients,
-//! and `tester.rs` has the faults and the checks that tests are made of.
+//! and `on_nodes.rs` runs the course's tests on it.
 
 use super::disk::Saved;
 use super::failure::Result;
@@ -7,14 +7,12 @@ use super::ledger::Ledger;
 use super::network::{Cargo, Flight, Network};
 use super::nodes::Nodes;
 use super::trace::Trace;
-use crate::kv::{Clerk, Op};
+use crate::course::cluster::Traffic;
+use crate::kv::{Clerk, Op, Text};
 use crate::rng::Rng;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::ops::Range;
-
-/// The time that the course allows for an election, in ms.
-pub const ELECTION: u64 = 1000;
 
 /// What the world knows of one server.
 #[derive(Default)]
@@ -45,16 +43,6 @@ pub struct Memory {
     pub asked: BTreeMap<u32, (u64, u64)>,
 }
 
-impl Memory {
-    pub fn term(&self) -> u64 {
-        self.state.get("term").and_then(Value::as_u64).unwrap_or_default()
-    }
-
-    pub fn is_leader(&self) -> bool {
-        self.state.get("role").is_some_and(|role| role == "leader")
-    }
-}
-
 /// A client of the key/value service.
 pub struct Caller {
     pub clerk: Clerk,
@@ -65,15 +53,7 @@ pub struct Caller {
     /// The call under way, and its time.
     pub call: Option<(Op, u64)>,
     /// The value that its last call has read.
-    pub read: Option<String>,
-}
-
-/// The traffic between servers since the run began.
-#[derive(Clone, Copy, Default)]
-pub struct Traffic {
-    pub requests: usize,
-    pub responses: usize,
-    pub bytes: usize,
+    pub read: Option<Text>,
 }
 
 pub struct NodeWorld<'a> {
@@ -88,13 +68,10 @@ pub struct NodeWorld<'a> {
     pub network: Network,
     pub ledger: Ledger,
     pub trace: Trace,
+    /// The traffic between servers.
     pub traffic: Traffic,
     /// The number of entries between two snapshots; none in a test without snapshots.
     pub snapshot_every: Option<u64>,
-    /// The number of commands that the tester has made.
-    pub commands: u64,
-    /// The tester's random numbers.
-    pub rng: Rng,
     /// The nodes' random numbers.
     pub dice: Rng,
 }
@@ -124,9 +101,7 @@ impl<'a> NodeWorld<'a> {
             trace: Trace::default(),
             traffic: Traffic::default(),
             snapshot_every: None,
-            commands: 0,
             dice: rng.fork(2),
-            rng: rng.fork(3),
         }
     }
 
@@ -183,23 +158,8 @@ impl<'a> NodeWorld<'a> {
         self.network.send(self.now, id, cargo, is_linked);
     }
 
-    pub fn sleep(&mut self, ms: u64) -> Result {
-        self.wait(ms, |_| false).map(drop)
-    }
-
-    /// Lets time pass until a condition holds, for `most` ms at most. Returns whether it holds.
-    pub fn wait(&mut self, most: u64, holds: impl Fn(&Self) -> bool) -> Result<bool> {
-        let end = self.now + most;
-        while !holds(self) {
-            if !self.step_until(end)? {
-                return Ok(false);
-            }
-        }
-        Ok(true)
-    }
-
     /// Handles the next event. Without one until `end`, goes there and returns false.
-    fn step_until(&mut self, end: u64) -> Result<bool> {
+    pub fn handle_next(&mut self, end: u64) -> Result<bool> {
         let timers =
             self.all().filter_map(|server| Some((self.memory(server).timer?, Due::Timer(server))));
         let retries = self.callers.iter().filter_map(|Caller { clerk, clock, .. }| {
