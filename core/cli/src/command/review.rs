@@ -85,31 +85,8 @@ pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> Vec<String> {
     let mut lines = vec![headline(evidence, reviews)];
     for (run, review) in evidence.runs.iter().zip(reviews) {
         lines.push(summary(run, review));
-        lines.extend(complaint(run).iter().map(|text| format!("      {text}")));
-        // Later violations are mostly consequences of the first, so only that one is explained.
-        let mut told = Vec::new();
-        for finding in review.violations.iter().chain(&review.notes) {
-            if !told.contains(&finding.headline.code) {
-                let kind = finding.property.map_or("note", |property| property.id());
-                let is_grave = finding.property.is_some() || finding.supposes_one_cluster();
-                let is_explained = told.is_empty() && (is_grave || run.has_failed());
-                let place = finding.at.as_ref().filter(|_| !is_explained);
-                lines.push(format!(
-                    "      {kind}, {}: {}{}",
-                    moment(run, finding.record),
-                    finding.headline.sentence,
-                    place.map_or(String::new(), |at| format!(" ({at})"))
-                ));
-                if is_explained {
-                    lines.extend(
-                        explanation(evidence, run, finding)
-                            .iter()
-                            .map(|line| format!("        {line}")),
-                    );
-                }
-                told.push(finding.headline.code);
-            }
-        }
+        let details = complaint(run).into_iter().chain(findings_in_words(evidence, run, review));
+        lines.extend(details.map(|text| format!("      {text}")));
     }
     lines.extend(never_told(reviews));
     if has_contradiction(reviews) {
@@ -123,6 +100,33 @@ pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> Vec<String> {
     };
     let (runs, failed) = (reviews.len(), count(TestRun::has_failed));
     lines.push(format!("runs: {runs}, failed: {failed}, with a broken promise: {broken}{open}"));
+    lines
+}
+
+/// The first violation or note of each kind in a run, as lines for a terminal.
+pub fn findings_in_words(evidence: &Evidence, run: &TestRun, review: &Review) -> Vec<String> {
+    let (mut lines, mut told) = (Vec::new(), Vec::new());
+    for finding in review.violations.iter().chain(&review.notes) {
+        if told.contains(&finding.headline.code) {
+            continue;
+        }
+        let kind = finding.property.map_or("note", |property| property.id());
+        let is_grave = finding.property.is_some() || finding.supposes_one_cluster();
+        // Later violations are mostly consequences of the first, so only that one is explained.
+        let is_explained = told.is_empty() && (is_grave || run.has_failed());
+        let place = finding.at.as_ref().filter(|_| !is_explained);
+        lines.push(format!(
+            "{kind}, {}: {}{}",
+            moment(run, finding.record),
+            finding.headline.sentence,
+            place.map_or(String::new(), |at| format!(" ({at})"))
+        ));
+        if is_explained {
+            lines
+                .extend(explanation(evidence, run, finding).iter().map(|line| format!("  {line}")));
+        }
+        told.push(finding.headline.code);
+    }
     lines
 }
 
@@ -217,6 +221,20 @@ fn run_in_json(run: &TestRun, review: &Review) -> Value {
         };
         (property.id(), standing)
     });
+    json!({
+        "test": run.name,
+        "seed": run.seed,
+        "servers": run.servers,
+        "passed": run.result.as_ref().map(|result| result.is_passed),
+        "complaint": run.result.as_ref().map(|result| &result.text),
+        "promises": promises.collect::<Value>(),
+        "violations": findings_in_json(run, &review.violations),
+        "notes": findings_in_json(run, &review.notes),
+    })
+}
+
+/// Violations or notes of a run, as a list.
+pub fn findings_in_json(run: &TestRun, findings: &[Finding]) -> Value {
     let finding = |finding: &Finding| {
         let record = &run.records[finding.record];
         json!({
@@ -231,14 +249,5 @@ fn run_in_json(run: &TestRun, review: &Review) -> Value {
             "proof": finding.proof.iter().map(|(at, _)| run.records[*at].line).collect::<Value>(),
         })
     };
-    json!({
-        "test": run.name,
-        "seed": run.seed,
-        "servers": run.servers,
-        "passed": run.result.as_ref().map(|result| result.is_passed),
-        "complaint": run.result.as_ref().map(|result| &result.text),
-        "promises": promises.collect::<Value>(),
-        "violations": review.violations.iter().map(finding).collect::<Value>(),
-        "notes": review.notes.iter().map(finding).collect::<Value>(),
-    })
+    findings.iter().map(finding).collect()
 }

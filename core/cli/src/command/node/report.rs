@@ -17,6 +17,7 @@ pub struct Judged {
     test: &'static str,
     pub seed: u64,
     pub run: Run,
+    /// The trace as it was read. It has one run, and so `reviews` has one review.
     evidence: Evidence,
     reviews: Vec<Review>,
     skipped: Vec<&'static str>,
@@ -75,12 +76,11 @@ impl Judged {
                 lines.extend(stderr.lines().skip(skipped).map(|line| format!("  {line}")));
             }
         }
-        if self.has_violation() || self.reviews.iter().any(|review| !review.notes.is_empty()) {
+        let findings =
+            review::findings_in_words(&self.evidence, &self.evidence.runs[0], &self.reviews[0]);
+        if !findings.is_empty() {
             lines.push("The judges:".to_owned());
-            // The findings are the indented lines, after the test's complaint.
-            let words = review::in_words(&self.evidence, &self.reviews);
-            let findings = words.iter().filter_map(|line| line.strip_prefix("    "));
-            lines.extend(findings.skip(run.failure.is_some().into()).map(str::to_owned));
+            lines.extend(findings.iter().map(|line| format!("  {line}")));
         }
         if aftermath.repeats == Some(false) {
             lines.push(DIFFERS.to_owned());
@@ -95,8 +95,8 @@ impl Judged {
             "virtualMs": run.virtual_ms, "rpcs": run.rpcs, "lines": run.lines,
             "skipped": self.skipped,
         });
-        let mut judged = review::in_json("", &self.evidence, &self.reviews)["runs"][0].take();
-        object["notes"] = judged["notes"].take();
+        let (traced, review) = (&self.evidence.runs[0], &self.reviews[0]);
+        object["notes"] = review::findings_in_json(traced, &review.notes);
         if let Some(failure) = &run.failure {
             object["failure"] = json!({
                 "code": failure.code, "text": failure.to_string(), "server": failure.server,
@@ -104,7 +104,7 @@ impl Judged {
             });
         }
         if let Some(Aftermath { stderr, repeats }) = aftermath {
-            object["violations"] = judged["violations"].take();
+            object["violations"] = review::findings_in_json(traced, &review.violations);
             object["stderr"] = json!(stderr);
             object["repeats"] = json!(repeats);
         }
