@@ -1,4 +1,5 @@
 /** A Chinese reader sees no English: these tests check every text of every view, and every error message. */
+import { frames } from './frames.ts';
 import { test, expect, type LabPage } from './lab.ts';
 
 /** All visible text nodes and where they are, including those in shadow roots; without commands and code. */
@@ -76,13 +77,17 @@ for (const sheet of ['help-button', 'palette-button', 'stories', 'settings', 'mu
       await new Promise((resolve) => setTimeout(resolve, 300));
       await route.continue();
     });
+    const loading = new Set<unknown>();
+    page.on('request', (request) => loading.add(request));
+    page.on('requestfinished', (request) => loading.delete(request));
     await page.getByTestId(sheet).first().click();
     // Once there is more text than the page alone has, the sheet's own texts have loaded.
     await expect.poll(() => page.locator(':popover-open, dialog[open]').count()).toBeGreaterThan(0);
     await expect.poll(async () => (await readable(lab)).length).toBeGreaterThan(10);
-    for (let look = 0; look < 6; look += 1) {
+    // Look while parts load, and three more times after the last.
+    for (let look = 0; look < 3; look = loading.size === 0 ? look + 1 : 0) {
       expect(await english(lab)).toEqual([]);
-      await page.waitForTimeout(250);
+      await frames(page, 10);
     }
   });
 }

@@ -1,3 +1,4 @@
+import { frames } from './frames.ts';
 import { expect, test } from './lab.ts';
 import type { Page } from '@playwright/test';
 
@@ -21,7 +22,7 @@ test('seeds are explored while the page stays usable, until somebody stops it', 
   await expect(page.getByTestId('explore-toggle')).toHaveText('Start');
   await expect.poll(() => explorers(page)).toBe(0);
   const stopped = await seeds(page);
-  await page.waitForTimeout(1200);
+  await frames(page, 75); // a search reports once a second
   expect(await seeds(page)).toBe(stopped);
 });
 

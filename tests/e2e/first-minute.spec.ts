@@ -1,3 +1,4 @@
+import { frames, framesRequested } from './frames.ts';
 import { LEADER, expect, test } from './lab.ts';
 
 test('a stored value survives the crash of the leader', async ({ lab, page }) => {
@@ -110,7 +111,7 @@ test('frames stay within their budget at top speed', async ({ lab }) => {
   await lab.open('?seed=42&servers=9&speed=10');
   await lab.leader();
   for (let i = 0; i < 8; i++) await lab.ask((app) => app.run('put x 1'));
-  await lab.page.waitForTimeout(2000);
+  await frames(lab.page, 120);
   const times = [...(await lab.ask((app) => [...app.frameTimes]))].sort((a, b) => a - b);
   // A generous limit, because test machines are slow and shared. People notice the median.
   expect(times[Math.floor(times.length / 2)]).toBeLessThan(10);
@@ -120,17 +121,6 @@ test('a paused page requests no frames', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await page.getByTestId('play').click();
-  await page.waitForTimeout(300);
-  const frames = await page.evaluate(async () => {
-    let count = 0;
-    const original = window.requestAnimationFrame;
-    window.requestAnimationFrame = (callback) => {
-      count += 1;
-      return original.call(window, callback);
-    };
-    await new Promise((resolve) => setTimeout(resolve, 500));
-    window.requestAnimationFrame = original;
-    return count;
-  });
-  expect(frames).toBe(0);
+  await frames(page);
+  expect(await framesRequested(page)).toBe(0);
 });

@@ -1,3 +1,4 @@
+import { DRAWN, frames } from './frames.ts';
 import { expect, test } from './lab.ts';
 
 test('messages are drawn as flows at high speed, one by one at low speed and when paused', async ({
@@ -53,7 +54,7 @@ test('with reduced motion the flows do not move', async ({ lab, page }) => {
   await expect(flow).toBeAttached();
   for (let i = 0; i < 3; i += 1) {
     expect(await flow.getAttribute('stroke-dashoffset')).toBe('0.0');
-    await page.waitForTimeout(50);
+    await frames(page, DRAWN);
   }
 });
 

@@ -117,7 +117,9 @@ for (const [name, size] of [
       await page.goto(`./?lang=${lang}&seed=18446744073709551615`);
       await page.locator('kvraft-app').evaluate((app) => (app as KvraftApp).ready);
       await page.locator('[data-role="leader"]').waitFor();
-      await page.waitForTimeout(2000);
+      // The new leader commits its first entry within this virtual time.
+      const time = (): Promise<number> => page.locator('kvraft-app').evaluate((app) => (app as KvraftApp).time);
+      await expect.poll(time, { intervals: [100] }).toBeGreaterThan((await time()) + 100);
       const { sum, said } = await page.evaluate(() => (globalThis as unknown as { seen: { sum: number; said: string[] } }).seen);
       expect(sum, said.join(', ')).toBeLessThan(0.0005);
     });

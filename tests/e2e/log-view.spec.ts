@@ -1,3 +1,4 @@
+import { DRAWN, frames } from './frames.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 /** A scenario of one hour with seed 42 and 50 clients. Before its end, the page does not compact the logs. */
@@ -42,7 +43,7 @@ async function diverged(lab: LabPage): Promise<void> {
     app.run('c2 put kept 1');
     app.seek(1500);
   });
-  await lab.page.waitForTimeout(200);
+  await frames(lab.page, DRAWN);
 }
 
 test('drawing a hundred thousand entries costs as much as drawing a hundred', async ({ lab, page }) => {
@@ -97,7 +98,7 @@ test('drawing a hundred thousand entries costs as much as drawing a hundred', as
   await expect.poll(async () => (await seen()).includes('35720')).toBe(true);
   const before = await seen();
   await lab.ask((app) => app.seek(app.time + 50));
-  await page.waitForTimeout(300);
+  await frames(page);
   expect(await seen()).toEqual(before);
 
   // Back to the newest entries.
@@ -165,7 +166,7 @@ test('the visible entries stay in place while older ones are compacted into a sn
     for (let client = 1; client <= 40; client++) app.run(`c${client} put x 1 @${leader}`);
     app.seek(app.time + 30);
   });
-  await page.waitForTimeout(300);
+  await frames(page, DRAWN);
   const last = await lab.ask((app) => Math.max(...app.view.servers.map((s) => s.lastIndex)));
   const read = last - 25;
   await page.getByTestId('log-jump').fill(String(read));

@@ -1,3 +1,4 @@
+import { frames } from './frames.ts';
 import { expect, test } from './lab.ts';
 
 test('switching on a bug starts a new run with it, and the page says so until the bug is removed', async ({
@@ -112,7 +113,7 @@ test('if the names of the bugs cannot be fetched, the run goes on without repeat
     app.pause();
     for (let tick = 10; tick < 200; tick += 10) app.seek(tick);
   });
-  await page.waitForTimeout(500);
+  await frames(page);
   expect(asked).toBe(1);
 });
 

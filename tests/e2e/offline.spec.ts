@@ -10,6 +10,7 @@ import type { Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { writeWorker } from '../../www/scripts/plugins/offline.mjs';
+import { frames } from './frames.ts';
 import { expect, test as base } from './lab.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -166,9 +167,13 @@ test('a host in the middle of an update causes no mix of versions', async ({ pag
 
 test('a page in a frame caches nothing', async ({ page, host, address }) => {
   writeFileSync(join(host.folder, 'host.html'), '<!doctype html><title>Notes</title><iframe src="./?seed=42" width=900 height=800></iframe>');
+  await page.clock.install();
   await page.goto(`${address}host.html`);
   const frame = page.frameLocator('iframe');
   await expect(frame.locator('[data-server]')).toHaveCount(5);
-  await page.waitForTimeout(500);
+  await frame.locator('kvraft-app').evaluate((app) => (app as KvraftApp).ready);
+  // A page of its own registers the service worker some seconds later.
+  await page.clock.fastForward('01:00');
+  await frames(page);
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
 });

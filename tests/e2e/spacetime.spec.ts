@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 
 import { problems } from './axe.ts';
+import { DRAWN, frames } from './frames.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 /** Two seconds with calls, a crash, a partition and its healing; paused at the end. */
@@ -78,7 +79,7 @@ test('a click on an event goes to its moment in every view', async ({ lab, page 
   await openPlot(page, 'space-time');
   const crash = await placeOf(page, CRASHED).catch(() => undefined);
   await page.getByTestId('zoom-all').click();
-  await page.waitForTimeout(100);
+  await frames(page, DRAWN);
   const place = await placeOf(page, CRASHED);
   expect(place.tick).toBe(700);
   expect(crash).toBeDefined();
@@ -106,13 +107,13 @@ test('a click between events goes to that tick, a drag does not', async ({ lab, 
       return (app?.querySelector('kvraft-spacetime') as unknown as Held).span;
     });
   await page.getByTestId('zoom-in').click();
-  await page.waitForTimeout(50);
+  await frames(page, DRAWN);
   const before = await span();
   await page.mouse.move(box.x + box.width / 2, box.y + box.height - 60);
   await page.mouse.down();
   await page.mouse.move(box.x + box.width / 2 + 120, box.y + box.height - 60, { steps: 6 });
   await page.mouse.up();
-  await page.waitForTimeout(50);
+  await frames(page, DRAWN);
   const after = await span();
   expect(after.from).toBeLessThan(before.from);
   expect(after.to - after.from).toBeCloseTo(before.to - before.from);
@@ -120,7 +121,7 @@ test('a click between events goes to that tick, a drag does not', async ({ lab, 
   const wheel = { x: box.x + box.width / 2, y: box.y + 80 };
   await page.mouse.move(wheel.x, wheel.y);
   await page.mouse.wheel(0, -240);
-  await page.waitForTimeout(50);
+  await frames(page, DRAWN);
   const near = await span();
   expect(near.to - near.from).toBeLessThan(after.to - after.from);
   // Click on the axis, where there is no event.
@@ -169,7 +170,7 @@ test('hovering over an event shows its causes and its effects', async ({ lab, pa
   await eventful(lab);
   await openPlot(page, 'space-time');
   await page.getByTestId('zoom-all').click();
-  await page.waitForTimeout(100);
+  await frames(page, DRAWN);
   const ink = () =>
     page.evaluate(() => {
       const app = document.querySelector('kvraft-app')?.shadowRoot;
@@ -180,7 +181,7 @@ test('hovering over an event shows its causes and its effects', async ({ lab, pa
       return drawn;
     });
   await page.mouse.move(5, 5);
-  await page.waitForTimeout(100);
+  await frames(page, DRAWN);
   const without = await ink();
   const { x, y } = await placeOf(page, BECAME_LEADER);
   await page.mouse.move(x, y);
@@ -244,7 +245,7 @@ test('with reduced motion only requested changes move', async ({ lab, page }) =>
   for (let i = 0; i < 5; i++) await page.getByTestId('step').click();
   await expect(page.locator('.plot .empty')).toHaveCount(0);
   const time = await lab.ask((app) => app.time);
-  await page.waitForTimeout(200);
+  await frames(page);
   expect(await lab.ask((app) => app.time)).toBe(time);
 });
 
@@ -265,7 +266,7 @@ test('the history: a click on a bar goes to its moment and says when the call to
   await expect.poll(() => lab.ask((app) => app.time)).toBeGreaterThan(440);
   // The same with the mouse.
   await page.getByTestId('zoom-all').click();
-  await page.waitForTimeout(100);
+  await frames(page, DRAWN);
   const box = (await plot.boundingBox())!;
   const x = await page.evaluate(() => {
     const app = document.querySelector('kvraft-app')?.shadowRoot;

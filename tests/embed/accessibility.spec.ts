@@ -1,4 +1,5 @@
 import { problems } from '../e2e/axe.ts';
+import { frames } from '../e2e/frames.ts';
 import { FIGURE, expect, test, type Page } from './notes.ts';
 
 /** Headings below a figure's are the page's, which may stand at any level: their order is not the figure's to choose. */
@@ -33,7 +34,7 @@ for (const [name, width, theme, lang] of [
       figure.controls = 'none';
       return figure.pause();
     }, '#own');
-    await page.waitForTimeout(200);
+    await frames(page);
     expect(await ownProblems(page)).toEqual([]);
   });
 }

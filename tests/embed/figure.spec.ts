@@ -1,26 +1,11 @@
 import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import type { Page } from '../e2e/lab.ts';
+import { DRAWN, frames, framesRequested } from '../e2e/frames.ts';
 import { FIGURE, expect, heardBy, test } from './notes.ts';
 
 const PLAIN = 'plain/course/week-3/index.html';
 const from = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-
-/** How many frames the page asks for in half a second. */
-async function framesAsked(page: Page): Promise<number> {
-  return page.evaluate(async () => {
-    let asked = 0;
-    const request = globalThis.requestAnimationFrame;
-    globalThis.requestAnimationFrame = (callback) => {
-      asked += 1;
-      return request(callback);
-    };
-    await new Promise((resolve) => setTimeout(resolve, 500));
-    globalThis.requestAnimationFrame = request;
-    return asked;
-  });
-}
 
 test('one tag in a sub-folder shows a scenario, which runs and can be asked', async ({ notes, page }) => {
   await notes.open(PLAIN);
@@ -114,8 +99,8 @@ test('while it stands it asks for no frames', async ({ notes, page }) => {
   await notes.open(PLAIN);
   await notes.ready();
   await notes.ask((figure) => figure.seek(9000));
-  await page.waitForTimeout(500);
-  expect(await framesAsked(page)).toBe(0);
+  await frames(page);
+  expect(await framesRequested(page)).toBe(0);
 });
 
 test('an eager one is ready before it is near; a language of its own is heeded', async ({ notes, page }) => {
@@ -150,19 +135,8 @@ test('taken out for good it gives its run back; put in again it begins anew', as
   await expect.poll(() => notes.ask((figure) => figure.time, '#own')).toBeGreaterThan(600);
   await page.locator('#own').getByTestId('play').click();
   await expect.poll(() => notes.ask((figure) => figure.playing, '#own')).toBe(false);
-  const asked = await page.evaluate(async () => {
-    let frames = 0;
-    const request = globalThis.requestAnimationFrame;
-    await new Promise((resolve) => setTimeout(resolve, 300));
-    globalThis.requestAnimationFrame = (callback) => {
-      frames += 1;
-      return request(callback);
-    };
-    await new Promise((resolve) => setTimeout(resolve, 300));
-    globalThis.requestAnimationFrame = request;
-    return frames;
-  });
-  expect(asked).toBe(0);
+  await frames(page);
+  expect(await framesRequested(page)).toBe(0);
 });
 
 test('attributes are properties, and change what is shown', async ({ notes, page }) => {
@@ -289,7 +263,7 @@ test('keys act in the figure only when it has the focus', async ({ notes, page }
   await page.keyboard.press('.');
   await page.locator('body').click({ position: { x: 5, y: 5 } });
   await page.keyboard.press('.');
-  await page.waitForTimeout(200);
+  await frames(page);
   expect(await notes.ask((figure) => figure.time, '#own')).toBe(before);
   await page.locator('#own').locator('[data-server="1"]').focus();
   await page.keyboard.press('.');
@@ -344,7 +318,7 @@ test('how large letters are around it is nothing to its measures', async ({ note
   const before = await measures();
   expect(before[2]).toBe(28);
   await page.evaluate(() => document.documentElement.style.setProperty('font-size', '24px'));
-  await page.waitForTimeout(100);
+  await frames(page, DRAWN);
   expect(await measures()).toEqual(before);
 });
 
@@ -366,7 +340,7 @@ test('with less motion it does not play by itself', async ({ notes, page }) => {
   await notes.open('many/index.html');
   await page.locator('#f1').scrollIntoViewIfNeeded();
   await notes.ready('#f1');
-  await page.waitForTimeout(300);
+  await frames(page);
   expect(await notes.ask((figure) => [figure.time, figure.playing], '#f1')).toEqual([0, false]);
 });
 
@@ -409,7 +383,7 @@ test('a named session outlives a reload, one without a name does not', async ({ 
 test('ten figures cost nothing until they are seen, and share one core', async ({ notes, page }) => {
   await notes.open('many/index.html');
   await page.evaluate(() => customElements.whenDefined('kvraft-lab'));
-  await page.waitForTimeout(300);
+  await frames(page);
   const parts = (): readonly string[] => notes.fetched.filter((url) => /\.wasm$|\/assets\/figure-/.test(url));
   expect(parts()).toEqual([]);
   for (let i = 1; i <= 10; i++) {
@@ -435,7 +409,7 @@ test('out of sight time stands, and no frame is asked for', async ({ notes, page
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => notes.ask((figure) => figure.playing, '#f1')).toBe(false);
   const time = await notes.ask((figure) => figure.time, '#f1');
-  expect(await framesAsked(page)).toBe(0);
+  expect(await framesRequested(page)).toBe(0);
   expect(await notes.ask((figure) => figure.time, '#f1')).toBe(time);
   await page.locator('#f1').scrollIntoViewIfNeeded();
   await expect.poll(() => notes.ask((figure) => figure.time, '#f1')).toBeGreaterThan(time);
@@ -444,7 +418,7 @@ test('out of sight time stands, and no frame is asked for', async ({ notes, page
 test('on a slide it loads when the slide is shown, stands when it is left, and Space in it is its own', async ({ notes, page }) => {
   await notes.open('slides/index.html');
   await page.evaluate(() => customElements.whenDefined('kvraft-lab'));
-  await page.waitForTimeout(300);
+  await frames(page);
   expect(notes.fetched.filter((url) => url.endsWith('.wasm'))).toEqual([]);
   await page.keyboard.press('ArrowRight');
   await notes.ready();
@@ -493,7 +467,7 @@ test('behind what is folded it loads when that is opened, in a shadow root as we
     const root = here.querySelector('div')?.attachShadow({ mode: 'open' });
     if (root !== undefined) root.innerHTML = '<section lang="zh-CN"><kvraft-lab seed="3" view="ring"></kvraft-lab></section>';
   });
-  await page.waitForTimeout(300);
+  await frames(page);
   expect(notes.fetched.filter((url) => url.endsWith('.wasm'))).toEqual([]);
   await page.getByText('Solution').click();
   await expect(page.getByTestId('open')).toHaveText('在 KVRaft Lab 中打开');
@@ -562,7 +536,6 @@ for (const width of [320, 390, 640, 900]) {
       await notes.ask((figure) => figure.seek(760), '#own');
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       expect(wide).toBeLessThanOrEqual(0);
-      await page.waitForTimeout(200);
       await page.screenshot({ path: `screenshots/embed-${width}-${theme}-${lang}.png`, fullPage: true });
     });
   }

@@ -5,6 +5,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 
 import type { KvraftLabElement } from '../../../www/src/embed/api.ts';
+import { frames } from '../../e2e/frames.ts';
 import { FIGURE, expect, test, type Notes, type Page } from '../notes.ts';
 
 const built = (path: string): string => fileURLToPath(new URL(`build/${path}`, import.meta.url));
@@ -182,9 +183,9 @@ test('Reveal.js: a figure plays while its slide is shown', async ({ notes, page 
   // The slide is left: it stands still, and goes on when the slide comes back.
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('h2', { hasText: 'Nothing was lost' })).toBeVisible();
-  await page.waitForTimeout(300);
+  await expect.poll(() => notes.ask((figure) => figure.playing)).toBe(false);
   const left = await time();
-  await page.waitForTimeout(700);
+  await frames(page);
   expect(await time()).toBe(left);
   await page.keyboard.press('ArrowLeft');
   await expect.poll(time).toBeGreaterThan(left);
