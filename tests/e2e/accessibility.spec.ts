@@ -1,5 +1,5 @@
 import { problems } from './axe.ts';
-import { expect, test } from './lab.ts';
+import { elected, expect, test } from './lab.ts';
 
 // axe.spec.ts runs axe on every view of the desktop page; these tests cover the phone and all other checks.
 
@@ -10,8 +10,7 @@ for (const [name, query, size, scheme] of [
   test(`axe finds nothing: ${name}`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await page.emulateMedia({ colorScheme: scheme });
-    await lab.open(query);
-    await lab.leader();
+    await elected(lab, query);
     await lab.type('speed 1/2');
     await lab.type('put x 1');
     await lab.type('put x hello world');
@@ -223,8 +222,7 @@ for (const [sheet, heading] of [
 
 for (const lang of ['en', 'zh-CN'] as const) {
   test(`at any width the header fits the window and the suggestions fit into one row: ${lang}`, async ({ lab, page }) => {
-    await lab.open(`?seed=42&lang=${lang}`);
-    await lab.leader();
+    await elected(lab, `?seed=42&lang=${lang}`);
     for (const width of [320, 360, 390, 430, 768, 1000, 1024, 1280, 1320, 1366, 1440, 1920]) {
       await page.setViewportSize({ width, height: 900 });
       if (1000 <= width) await page.getByTestId('try').locator('button').nth(1).click();

@@ -1,4 +1,4 @@
-import { expect, test } from './lab.ts';
+import { elected, expect, test } from './lab.ts';
 
 test.beforeEach(async ({ lab }) => {
   await lab.open();
@@ -147,8 +147,7 @@ test('pasted text that cannot be opened is explained with its place in both lang
 }) => {
   test.setTimeout(120_000);
   for (const lang of ['en', 'zh-CN'] as const) {
-    await lab.open(`?seed=42&lang=${lang}`);
-    await lab.leader();
+    await elected(lab, `?seed=42&lang=${lang}`);
     await lab.ask((app) => {
       app.pause();
       app.run('crash 2');
@@ -181,8 +180,7 @@ test('pasted text that cannot be opened is explained with its place in both lang
 
 for (const [lang, text] of [['en', /There are entries 1 to \d+\./], ['zh-CN', /现有条目 1 到 \d+。/]] as const) {
   test(`an invalid index is explained beside its field: ${lang}`, async ({ lab, page }) => {
-    await lab.open(`?seed=42&lang=${lang}`);
-    await lab.leader();
+    await elected(lab, `?seed=42&lang=${lang}`);
     const field = page.getByTestId('log-jump');
     const message = (): Promise<string> => field.evaluate((it) => (it as HTMLInputElement).validationMessage);
     // There are rows for future entries, too.

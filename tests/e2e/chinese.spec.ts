@@ -1,6 +1,6 @@
 /** A Chinese reader sees no English: these tests check every text of every view, and every error message. */
 import { frames } from './frames.ts';
-import { test, expect, type LabPage } from './lab.ts';
+import { elected, test, expect, type LabPage } from './lab.ts';
 
 /** All visible text nodes and where they are, including those in shadow roots; without commands and code. */
 const readable = (lab: LabPage): Promise<readonly string[]> =>
@@ -37,8 +37,7 @@ async function english(lab: LabPage): Promise<readonly string[]> {
 const LINES = ['crash 2', 'crash 2', 'put x 1', 'cut 1 3', 'loss 200', 'crush 1', 'put', 'goto x', 'speed 0', 'help'];
 
 async function begin(lab: LabPage): Promise<void> {
-  await lab.open('?seed=42&lang=zh-CN');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=zh-CN');
   await lab.ask((app) => app.pause());
   for (const line of LINES) await lab.type(line);
   await expect(lab.errors).toHaveCount(6);
@@ -57,8 +56,7 @@ test('no view contains English', async ({ lab, page }) => {
 });
 
 test('messages in the event list are in Chinese, too', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=zh-CN');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=zh-CN');
   await lab.type('put x 1');
   await page.getByRole('checkbox', { name: '含消息' }).check();
   const lines = page.getByTestId('events').locator('li');

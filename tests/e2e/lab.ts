@@ -102,6 +102,18 @@ export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: b
   },
 });
 
+/** Opens the page and skips to its first leader, which takes four seconds at the default speed. Time runs on. */
+export async function elected(lab: LabPage, query: string): Promise<void> {
+  await lab.open(query);
+  await lab.ask(async (app) => {
+    while (!app.view.servers.some(({ role }) => role === 'leader')) {
+      app.seek(app.time + 20);
+      await new Promise(requestAnimationFrame);
+    }
+  });
+  await lab.leader();
+}
+
 /** A put is applied (seed 42), S4 leads, and time is paused. */
 export async function still(lab: LabPage): Promise<void> {
   await lab.open('?seed=42&lang=en');

@@ -5,7 +5,7 @@
 import type { Page } from '@playwright/test';
 
 import type { KvraftRing } from '../../www/src/cluster/ring.ts';
-import { expect, test, type LabPage } from './lab.ts';
+import { elected, expect, test, type LabPage } from './lab.ts';
 
 /** Several kinds of messages in flight: one will be lost, one is held. */
 async function busy(lab: LabPage): Promise<void> {
@@ -94,8 +94,7 @@ const WITHOUT: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 for (const [name, without] of Object.entries(WITHOUT)) {
   test(`where ${name}, the page paints the canvas itself`, async ({ lab, page }) => {
     await without(page);
-    await lab.open('?seed=42&lang=en');
-    await lab.leader();
+    await elected(lab, '?seed=42&lang=en');
     await expect(page.locator('kvraft-ring canvas')).toHaveClass(/moving/);
     await expect.poll(() => lab.painted((pen) => pen.getImageData(0, 0, 300, 300).data.some((each) => each !== 0))).toBe(true);
     // If a worker had the canvas, the page could not get a context for it.
@@ -104,15 +103,13 @@ for (const [name, without] of Object.entries(WITHOUT)) {
 }
 
 test('a worker paints the canvas', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=en');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=en');
   await expect(page.locator('kvraft-ring canvas')).toHaveClass(/moving/);
   expect(page.workers().map((each) => each.url())).toContainEqual(expect.stringMatching(/painter/));
 });
 
 test('timers run on the canvas, in the theme of the page', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=en&theme=light');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=en&theme=light');
   await lab.ask((app) => app.run('speed 1/20'));
   const id = await lab.ask((app) => app.view.servers.find((each) => each.role === 'follower')!.id);
   // The part of a timer's arc that disappears last is just right of its top.

@@ -1,5 +1,5 @@
 import { problems } from './axe.ts';
-import { eventful, expect, still, test } from './lab.ts';
+import { elected, eventful, expect, still, test } from './lab.ts';
 
 test('the palette understands rough typing, with the keyboard only', async ({ lab, page }) => {
   await lab.open();
@@ -158,8 +158,7 @@ for (const [name, query, size] of [
 ] as const) {
   test(`axe finds nothing in the palette: ${name}`, async ({ lab, page }) => {
     await page.setViewportSize(size);
-    await lab.open(`?seed=42${query}`);
-    await lab.leader();
+    await elected(lab, `?seed=42${query}`);
     await lab.ask((app) => {
       app.pause();
       app.seek(1000);

@@ -1,12 +1,11 @@
-import { expect, test } from './lab.ts';
+import { elected, expect, test } from './lab.ts';
 
 for (const [name, width, height] of [
   ['a slide', 1280, 720],
   ['A4', 720, 1040],
 ] as const) {
   test(`${name} shows the figure and its caption, and no controls`, async ({ lab, page }) => {
-    await lab.open('?seed=42&lang=en&theme=dark');
-    await lab.leader();
+    await elected(lab, '?seed=42&lang=en&theme=dark');
     await lab.ask((app) => {
       app.pause();
       app.seek(400);
@@ -58,8 +57,7 @@ for (const [name, width, height] of [
 }
 
 test('printing while time runs gives a drawing with dark ink, timers and messages', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=en&theme=dark');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=en&theme=dark');
   const picture = page.locator('kvraft-ring .picture');
   await expect(picture).toHaveClass(/moving/);
   // In one call: no frame may come between the event and the check.

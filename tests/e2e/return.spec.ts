@@ -1,4 +1,4 @@
-import { expect, test, type Page } from './lab.ts';
+import { elected, expect, test, type Page } from './lab.ts';
 
 const moment = (app: { time: number; hash: string; playing: boolean }) =>
   `${app.time} ${app.hash} ${app.playing}`;
@@ -128,8 +128,7 @@ for (const [how, replace] of [
 }
 
 test('a run without actions is not kept', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=en');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=en');
   await page.getByTestId('new-seed').click();
   await expect(page.getByTestId('console-output')).not.toContainText('kept');
   await page.locator('h1').click();

@@ -1,4 +1,4 @@
-import { expect, test } from './lab.ts';
+import { elected, expect, test } from './lab.ts';
 
 test('a preset is chosen, changed and applied; the address reproduces the run', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/4');
@@ -71,8 +71,7 @@ test('an invalid value is refused beside its field, with the message of the core
 });
 
 test('an invalid value is refused in Chinese, with the values allowed', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=zh-CN');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=zh-CN');
   await page.getByTestId('settings').click();
   for (const [key, value, told] of [
     ['network.loss', '200', '应为 0 到 100 的百分比，至多一位小数，实际是 200。'],

@@ -4,7 +4,7 @@ import decode from 'qr/decode.js';
 
 import { SITE } from '../../www/scripts/build/site-url.mjs';
 import type { KvraftLabElement } from '../../www/src/embed/api.ts';
-import { expect, test, type LabPage, type Page } from './lab.ts';
+import { elected, expect, test, type LabPage, type Page } from './lab.ts';
 
 async function share(page: Page): Promise<void> {
   await page.getByTestId('share').click();
@@ -231,8 +231,7 @@ test('the cluster is saved as a self-contained picture, in its colours', async (
 });
 
 test('a film of the cluster has the requested length, and moves', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=en');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=en');
   await share(page);
   await page.getByTestId('film-seconds').fill('2');
   await page.getByTestId('film-seconds').blur();
@@ -263,8 +262,7 @@ test('a film of the cluster has the requested length, and moves', async ({ lab, 
 });
 
 test('a film can be stopped', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=zh-CN');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=zh-CN');
   await share(page);
   await page.getByTestId('film-seconds').fill('600');
   await page.getByTestId('film-seconds').blur();

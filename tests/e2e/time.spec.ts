@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 
 import type { Page } from '@playwright/test';
 
-import { eventful, expect, test, type LabPage } from './lab.ts';
+import { elected, eventful, expect, test, type LabPage } from './lab.ts';
 
 const state = (lab: LabPage) => lab.ask((app) => `${app.time} ${app.hash} ${app.branch}`);
 
@@ -279,8 +279,7 @@ test('a link restores the session, and a broken one is explained', async ({ lab,
 });
 
 test('a message can be held, released and dropped by hand', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=en');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=en');
   await page.locator('h1').click();
   await lab.ask((app) => app.pause());
   await lab.type('speed 1/100');
