@@ -1,8 +1,8 @@
 import { statSync, writeFileSync } from 'node:fs';
 
-import type { KvraftApp } from '../../www/src/page/app.ts';
-import { expect, test } from './lab.ts';
-import { withPalette } from './png.ts';
+import type { KvraftApp } from '../../../www/src/page/app.ts';
+import { expect, test } from '../lab.ts';
+import { withPalette } from '../png.ts';
 
 const SIZES = [
   ['desktop', { width: 1440, height: 900 }],
