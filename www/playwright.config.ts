@@ -14,8 +14,8 @@ if (firefox === undefined && process.env['TEST_WORKER_INDEX'] === undefined) {
   console.log('No Firefox that can be driven here (143 or newer, no snap): its tests are skipped. FIREFOX may name one.');
 }
 
-/** Every state of the page in each theme, language and size, looked at by axe, by measures and as pictures. */
-const LOOKS = /(accessibility|axe|looks|low|screenshots|small|states)\.spec\.ts$/;
+/** Every state of the page in each theme, language and size, looked at by axe and by measures. */
+const LOOKS = /(accessibility|axe|looks|low|sizes|small|states)\.spec\.ts$/;
 /** Each key, text and view by itself; what people do most is tested without these. */
 const DETAILS =
   /(all-panels|answers|calm|calm-challenge|chinese|first-picture|folds|frame-rate|hosting|keys|large|learn|lessons|log-view|long-run|motion|offline|own-node|own-raft|package|palette|pictures|print|return|search|statistics|until|wasm-controls)\.spec\.ts$/;

@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import type { KvraftBeside } from '../../www/src/dialogs/compare-runs.ts';
 import { problems } from './axe.ts';
 import { expect, test, type LabPage } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 async function open(lab: LabPage, page: Page, bug: string, query = '?seed=42&lang=en'): Promise<void> {
   await lab.open(query);
@@ -106,6 +107,6 @@ for (const [name, theme, lang, width, height, bug] of [
       const box = (await page.locator(`[data-side=${side}] kvraft-ring`).boundingBox())!;
       expect(Math.min(box.width, box.height)).toBeGreaterThan(120);
     }
-    await page.screenshot({ path: `screenshots/beside-${name}-${theme}-${lang}.png` });
+    await screenshot(page, `beside-${name}-${theme}-${lang}`);
   });
 }

@@ -2,6 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 import { expect, test } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 // The design system of www/docs/en/design.md: a sheet of its tokens for people to look at, and tests of its rules.
 
@@ -66,7 +67,7 @@ for (const theme of ['light', 'dark'] as const) {
       },
       { colours: COLOURS, sizes: SIZES, gaps: GAPS },
     );
-    await page.screenshot({ path: `screenshots/design-${theme}.png` });
+    await screenshot(page, `design-${theme}`);
     // Every colour is valid, and no two terms share one.
     const painted = drawn.slice(0, COLOURS.length);
     expect(painted).not.toContain('rgba(0, 0, 0, 0)');

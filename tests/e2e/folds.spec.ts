@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 
 import { problems } from './axe.ts';
 import { expect, test, type LabPage } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 /** Thirty seconds with two elections, a crash and few calls; paused at the end. */
 async function calm(lab: LabPage, query = '?seed=42&lang=en'): Promise<void> {
@@ -229,19 +230,20 @@ for (const [name, theme, lang, width, height] of [
       await calm(lab, `?seed=42&lang=${lang}&theme=${theme}`);
       await page.locator(width < 1000 ? `[data-tab=${stage}]` : `[data-stage=${stage}]`).click();
       await expect(page.locator('.plot .cursor span')).toHaveText(/ ms$/);
+      await expect(page.locator('.plot .cursor')).toBeVisible();
       await page.getByTestId('fold').click();
       await expect.poll(async () => (await breaks(page)).length).toBeGreaterThan(3);
       await page.getByTestId('zoom-all').click();
       await page.mouse.move(1, 1);
       expect(await problems(page)).toEqual([]);
-      await page.screenshot({ path: `screenshots/folds-${stage}-${name}-${theme}-${lang}.png` });
+      await screenshot(page, `folds-${stage}-${name}-${theme}-${lang}`);
       // Zoomed in, with one stretch unfolded.
       const box = (await page.getByTestId('plot').boundingBox())!;
       const [, second] = await breaks(page);
       await page.mouse.click(box.x + second!.x, box.y + box.height / 2);
       await expect.poll(() => ask(page, ({ folding }) => folding.opened.length)).toBe(1);
       await page.mouse.move(1, 1);
-      await page.screenshot({ path: `screenshots/folds-${stage}-open-${name}-${theme}-${lang}.png` });
+      await screenshot(page, `folds-${stage}-open-${name}-${theme}-${lang}`);
     });
   }
 }

@@ -31,6 +31,11 @@ export interface LabPage {
 
 export const LEADER = '[data-server][data-role="leader"][data-status="up"]';
 
+export const SIZES = [
+  ['desktop', { width: 1440, height: 900 }],
+  ['phone', { width: 390, height: 844 }],
+] as const;
+
 export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: boolean }>({
   /** Whether the reader has chosen all panels. Without that choice the page shows the calm screen. */
   allPanels: [true, { option: true }],

@@ -1,5 +1,6 @@
 import { problems } from './axe.ts';
 import { expect, test } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 test('a challenge refuses forbidden actions, and can be solved', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -96,13 +97,10 @@ for (const [name, query, size] of [
   ['phone', '&lang=en&theme=light', { width: 390, height: 844 }],
   ['phone-dark', '&lang=zh-CN&theme=dark', { width: 390, height: 844 }],
 ] as const) {
-  test(`axe finds nothing, with screenshots for people: ${name}`, async ({ lab, page }) => {
+  test(`axe finds nothing: ${name}`, async ({ lab, page }) => {
     test.setTimeout(60_000);
     await page.setViewportSize(size);
-    const shot = async (what: string): Promise<void> => {
-      await page.waitForTimeout(300);
-      await page.screenshot({ path: `screenshots/${what}-${name}.png` });
-    };
+    const shot = (what: string): Promise<void> => screenshot(page, `${what}-${name}`);
     await lab.open(`?challenge=one-cut-link${query}`);
     await page.getByTestId('hint').click();
     await lab.ask((app) => app.seek(3000));

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 
 import type { Page } from '@playwright/test';
 
-import { expect, test, type LabPage } from './lab.ts';
+import { LEADER, expect, test, type LabPage } from './lab.ts';
 import { pixelsOf } from './png.ts';
 
 /**
@@ -149,6 +149,7 @@ async function busy(lab: LabPage): Promise<void> {
     app.run('append x 2');
     app.seek(434);
   });
+  await expect(lab.page.locator(LEADER)).toHaveCount(1);
 }
 
 async function parted(lab: LabPage): Promise<void> {

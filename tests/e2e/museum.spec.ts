@@ -1,5 +1,6 @@
 import { frames } from './frames.ts';
 import { expect, test } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 test('switching on a bug starts a new run with it, and the page says so until the bug is removed', async ({
   lab,
@@ -62,7 +63,7 @@ test('a violation is explained in Chinese', async ({ lab, page }) => {
   await lab.open('?scenario=bugs/half-is-enough&lang=zh-CN&speed=10');
   await expect(page.getByTestId('violation')).toContainText('不是多数', { timeout: 15_000 });
   await expect(page.getByTestId('narrator')).toContainText(/违反一条性质：.*不是多数/);
-  await page.screenshot({ path: 'screenshots/desktop-finding.png' });
+  await screenshot(page, 'desktop-finding');
 });
 
 test("a bug's scenario without the bug has no violation, and a link restores the bug", async ({ lab, page }) => {

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 
 import { problems } from './axe.ts';
 import { eventful, expect, still, test, type LabPage } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 async function search(page: Page, typed: string): Promise<void> {
   if ((await page.getByTestId('search-input').count()) === 0) {
@@ -150,6 +151,6 @@ for (const [name, theme, lang, width, height] of LOOKS) {
     await expect(page.getByTestId('search-count')).toContainText('1');
     expect(await problems(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
-    await page.screenshot({ path: `screenshots/search-${name}-${theme}-${lang}.png` });
+    await screenshot(page, `search-${name}-${theme}-${lang}`);
   });
 }

@@ -5,6 +5,7 @@ import decode from 'qr/decode.js';
 import { SITE } from '../../www/scripts/build/site-url.mjs';
 import type { KvraftLabElement } from '../../www/src/embed/api.ts';
 import { elected, expect, test, type LabPage, type Page } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 async function share(page: Page): Promise<void> {
   await page.getByTestId('share').click();
@@ -157,10 +158,10 @@ test('a QR reader gets the address of the run, and the code can fill the screen'
   });
   const read = decode({ ...image, data: Uint8Array.from(image.data) });
   expect(read).toBe(`${named(page)}?scenario=figure-8&lang=en&at=9000`);
-  await page.screenshot({ path: 'screenshots/share-qr.png' });
+  await screenshot(page, 'share-qr');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
-  await page.screenshot({ path: 'screenshots/share.png' });
+  await screenshot(page, 'share');
 });
 
 test('a run that is too long for a QR code says so', async ({ lab, page }) => {

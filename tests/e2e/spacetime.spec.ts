@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import { problems } from './axe.ts';
 import { DRAWN, frames } from './frames.ts';
 import { expect, test, type LabPage } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 /** Two seconds with calls, a crash, a partition and its healing; paused at the end. */
 async function eventful(lab: LabPage, query = '?seed=42&lang=en'): Promise<void> {
@@ -422,7 +423,7 @@ for (const [name, theme, lang, width, height] of [
     await page.getByTestId('lanes-button').click();
     await page.locator('[data-lane=C1]').uncheck();
     expect(await problems(page)).toEqual([]);
-    await page.screenshot({ path: `screenshots/lanes-${name}-${theme}-${lang}.png` });
+    await screenshot(page, `lanes-${name}-${theme}-${lang}`);
   });
 }
 

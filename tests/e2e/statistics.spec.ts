@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 
 import { problems } from './axe.ts';
 import { eventful, expect, test, type LabPage } from './lab.ts';
+import { screenshot } from './screenshot.ts';
 
 const row = (page: Page, table: string, name: string) =>
   page.locator(`[data-table=${table}] tbody tr`).filter({ has: page.getByRole('rowheader', { name, exact: true }) });
@@ -108,8 +109,8 @@ for (const [name, theme, lang, width, height] of [
     expect(await problems(page)).toEqual([]);
     const fits = await page.locator('kvraft-statistics').evaluate((sheet) => sheet.scrollWidth <= sheet.clientWidth);
     expect(fits).toBe(true);
-    await page.screenshot({ path: `screenshots/statistics-${name}-${theme}-${lang}.png` });
+    await screenshot(page, `statistics-${name}-${theme}-${lang}`);
     await page.locator('[data-table=histogram]').scrollIntoViewIfNeeded();
-    await page.screenshot({ path: `screenshots/statistics-${name}-${theme}-${lang}-end.png` });
+    await screenshot(page, `statistics-${name}-${theme}-${lang}-end`);
   });
 }

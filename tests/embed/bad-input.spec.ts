@@ -1,3 +1,4 @@
+import { screenshot } from '../e2e/screenshot.ts';
 import { FIGURE, expect, heardBy, test, type Notes, type Page } from './notes.ts';
 
 /** What the page around was before a figure failed in it, to be compared with afterwards. */
@@ -102,7 +103,7 @@ for (const [lang, texts] of [
       // What the page has for such a case stands there as well.
       await expect(page.locator(FIGURE).getByText('What was meant')).toBeVisible();
       expect(await hostPage(page)).toEqual(before);
-      await page.screenshot({ path: `screenshots/embed-missing-${lang}.png` });
+      await screenshot(page, `embed-missing-${lang}`);
     });
 
     test('a file that is not there, or cannot be had', async ({ notes, page }) => {
@@ -205,7 +206,7 @@ for (const [lang, texts] of [
     test('a policy that forgets WebAssembly', async ({ notes, page }) => {
       await notes.open('no-wasm/index.html');
       await isTold({ page, notes }, 'wasm-blocked', texts.blocked);
-      await page.screenshot({ path: `screenshots/embed-blocked-${lang}.png` });
+      await screenshot(page, `embed-blocked-${lang}`);
     });
   });
 }
@@ -237,7 +238,7 @@ test('figures without an end tag: the page is there all the same, below them', a
   expect(new Set(places).size).toBe(places.length);
   expect((figure?.y ?? 0) + (figure?.height ?? 0)).toBeLessThan(places[1] ?? 0);
   expect(warnings.filter((text) => text.includes('has no end tag'))).toHaveLength(2);
-  await page.screenshot({ path: 'screenshots/figure-unclosed.png', fullPage: true });
+  await screenshot(page, 'figure-unclosed', { fullPage: true });
 });
 
 test('in a browser that is too old, a figure says so and offers no other try', async ({ notes, page }) => {

@@ -2,6 +2,7 @@ import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { DRAWN, frames, framesRequested } from '../e2e/frames.ts';
+import { screenshot } from '../e2e/screenshot.ts';
 import { FIGURE, expect, heardBy, test } from './notes.ts';
 
 const PLAIN = 'plain/course/week-3/index.html';
@@ -424,7 +425,7 @@ test('on a slide it loads when the slide is shown, stands when it is left, and S
   await notes.ready();
   await expect.poll(() => notes.ask((figure) => figure.time)).toBeGreaterThan(0);
   await expect(page.locator(FIGURE).locator('.root')).toHaveAttribute('data-scheme', 'dark');
-  await page.screenshot({ path: 'screenshots/embed-slide.png' });
+  await screenshot(page, 'embed-slide');
   await page.keyboard.press('ArrowRight');
   await expect.poll(() => notes.ask((figure) => figure.playing)).toBe(false);
   await page.keyboard.press('ArrowLeft');
@@ -445,7 +446,7 @@ test('under the strict policy that the manual states all views run, and nothing 
   await page.locator(FIGURE).locator('[data-server="2"]').click();
   await notes.ask((figure) => figure.export('svg'));
   expect(await heardBy(page, 'policy')).toEqual([]);
-  await page.screenshot({ path: 'screenshots/embed-strict.png', fullPage: true });
+  await screenshot(page, 'embed-strict', { fullPage: true });
 });
 
 test('two copies of its script are one element', async ({ notes, page }) => {
@@ -493,7 +494,7 @@ test('a frame is as high as its figure', async ({ notes, page }) => {
   await expect.poll(async () => (await heights())[0]).toBeGreaterThan(300);
   const [wide, figure] = await heights();
   expect(wide).toBe(figure);
-  await page.screenshot({ path: 'screenshots/embed-frame.png' });
+  await screenshot(page, 'embed-frame');
   await page.setViewportSize({ width: 360, height: 800 });
   await expect.poll(async () => (await heights())[0]).not.toBe(wide);
   await expect.poll(async () => { const [frame, own] = await heights(); return frame - own; }).toBe(0);
@@ -508,7 +509,7 @@ test('without any server, by one classic script', async ({ notes, page }) => {
     await page.goto(pathToFileURL(`${folder}/index.html`).href);
     await notes.ready();
     expect(await notes.ask((figure) => figure.state)).toMatchObject({ time: 3000, scenario: 'figure-7' });
-    await page.screenshot({ path: 'screenshots/embed-file.png', fullPage: true });
+    await screenshot(page, 'embed-file', { fullPage: true });
     await page.locator('#inline').scrollIntoViewIfNeeded();
     await notes.ready('#inline');
     await expect(page.locator('#inline').getByTestId('title')).toHaveText('Of my own');
@@ -521,7 +522,7 @@ test('without any server, by one classic script', async ({ notes, page }) => {
   }
 });
 
-/** For people to look at: a column of notes at several widths, in both lights and languages. */
+/** Nothing is wider than the window: a column of notes at several widths, in both lights and languages. */
 for (const width of [320, 390, 640, 900]) {
   for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']] as const) {
     test(`in ${width} px, ${theme}, ${lang}`, async ({ notes, page }) => {
@@ -536,7 +537,7 @@ for (const width of [320, 390, 640, 900]) {
       await notes.ask((figure) => figure.seek(760), '#own');
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       expect(wide).toBeLessThanOrEqual(0);
-      await page.screenshot({ path: `screenshots/embed-${width}-${theme}-${lang}.png`, fullPage: true });
+      await screenshot(page, `embed-${width}-${theme}-${lang}`, { fullPage: true });
     });
   }
 }

@@ -1,13 +1,6 @@
-import { statSync, writeFileSync } from 'node:fs';
-
-import type { KvraftApp } from '../../../www/src/page/app.ts';
-import { expect, test } from '../lab.ts';
-import { withPalette } from '../png.ts';
-
-const SIZES = [
-  ['desktop', { width: 1440, height: 900 }],
-  ['phone', { width: 390, height: 844 }],
-] as const;
+import { DRAWN, frames } from '../frames.ts';
+import { SIZES, expect, test } from '../lab.ts';
+import { screenshot } from '../screenshot.ts';
 
 /** For people to look at: the same moment of the same run in every size, theme and language. */
 for (const [name, size] of SIZES) {
@@ -25,55 +18,10 @@ for (const [name, size] of SIZES) {
           while (app.time < 434) app.step();
         });
         await expect(page.locator('[data-server][data-role="leader"]')).toHaveCount(1);
-        await page.waitForTimeout(200);
-        await page.screenshot({ path: `screenshots/${name}-${theme}-${lang}.png` });
+        await screenshot(page, `${name}-${theme}-${lang}`);
       });
     }
   }
-}
-
-/** A follower receives a snapshot with entries that it missed, while another server is isolated. */
-async function snapshotInFlight(app: KvraftApp): Promise<void> {
-  /** The drawing follows time one frame later. */
-  const step = async (): Promise<void> => {
-    app.step();
-    await new Promise(requestAnimationFrame);
-  };
-  app.pause();
-  while (app.time < 400) await step();
-  const leader = app.view.servers.find((server) => server.role === 'leader')?.id ?? 1;
-  const [behind = 1, apart = 1] = [2, 3, 4, 5, 1].filter((id) => id !== leader);
-  app.run(`crash ${behind}`);
-  for (let i = 1; i <= 9; i++) app.run(`${i % 2 === 0 ? 'c2 ' : ''}put key${i} ${i}`);
-  while (app.time < 900) await step();
-  const others = app.view.servers.map((server) => server.id).filter((id) => id !== behind);
-  for (const id of others) app.run(`compact ${id}`);
-  app.run(`members ${others.join(' ')} learners ${behind}`);
-  while (app.time < 1000) await step();
-  app.run(`partition ${apart}`);
-  app.run(`restart ${behind}`);
-  app.run('put y 2');
-  for (let i = 0; i < 500; i++) {
-    if (app.view.messages.some((message) => message.kind === 'install-snapshot')) break;
-    await step();
-  }
-  await step();
-}
-
-for (const [name, size] of SIZES) {
-  test(`${name} with a snapshot in flight`, async ({ lab, page }) => {
-    await page.setViewportSize(size);
-    await lab.open(`?seed=42&theme=light&lang=${name === 'phone' ? 'zh-CN' : 'en'}`);
-    await lab.ask(snapshotInFlight);
-    await expect(page.locator('[data-kind="install-snapshot"]')).not.toHaveCount(0);
-    await page.waitForTimeout(200);
-    await page.screenshot({ path: `screenshots/${name}-snapshot.png` });
-    if (name === 'phone') {
-      await page.locator('[data-tab=logs]').click();
-      await expect(page.getByTestId('compacted').first()).toBeVisible();
-      await page.screenshot({ path: 'screenshots/phone-logs.png' });
-    } else await expect(page.getByTestId('compacted').first()).toBeVisible();
-  });
 }
 
 for (const [name, query, lines] of [
@@ -90,8 +38,7 @@ for (const [name, query, lines] of [
     for (const line of lines) await lab.type(line);
     await lab.type('stop');
     await page.locator('[data-judge] button').first().click();
-    await page.waitForTimeout(200);
-    await page.screenshot({ path: `screenshots/desktop-${name}.png` });
+    await screenshot(page, `desktop-${name}`);
   });
 }
 
@@ -117,8 +64,7 @@ for (const [name, size] of SIZES) {
         await page.locator(size.width < 1000 ? `[data-tab=${stage}]` : `[data-stage=${stage}]`).click();
         await expect(page.locator('.plot .cursor')).toBeVisible();
         if (stage === 'space-time' && name === 'desktop') await page.getByTestId('zoom-all').click();
-        await page.waitForTimeout(300);
-        await page.screenshot({ path: `screenshots/${stage}-${name}-${theme}-${lang}.png` });
+        await screenshot(page, `${stage}-${name}-${theme}-${lang}`);
       }
     });
   }
@@ -145,9 +91,9 @@ for (const [name, size] of SIZES) {
         app.seek(1218);
       });
       if (name === 'phone') await page.locator('[data-tab=logs]').click();
-      await page.waitForTimeout(200);
+      await frames(page, DRAWN);
       await page.locator('kvraft-logs tr.splits .doomed').first().hover();
-      await page.screenshot({ path: `screenshots/${name}-differ-${theme}.png` });
+      await screenshot(page, `${name}-differ-${theme}`);
     });
   }
 }
@@ -179,102 +125,14 @@ for (const [name, size] of SIZES) {
         await page.locator('kvraft-logs [data-index="2"] td.command').click();
       }
       if (name === 'phone') await page.locator('[data-tab=inspect]').click();
-      await page.waitForTimeout(300);
-      await page.screenshot({ path: `screenshots/${name}-inspected-${what}.png` });
+      await screenshot(page, `${name}-inspected-${what}`);
     });
   }
-}
-
-for (const [name, size] of SIZES) {
-  test(`${name} at top speed`, async ({ lab, page }) => {
-    await page.setViewportSize(size);
-    await lab.open(`?seed=42&lang=en&theme=${name === 'phone' ? 'dark' : 'light'}&speed=10`);
-    await lab.leader();
-    await lab.type('all work 0 0');
-    await lab.type('loss 10');
-    await expect.poll(() => lab.ring((ring) => ring.flows?.length ?? 0)).toBeGreaterThan(0);
-    await page.waitForTimeout(1500);
-    await page.screenshot({ path: `screenshots/${name}-flows.png` });
-  });
-}
-
-for (const [name, size] of SIZES) {
-  test(`${name} with 31 servers`, async ({ lab, page }) => {
-    await page.setViewportSize(size);
-    await lab.open('?seed=42&lang=en&theme=light&speed=1/20');
-    await lab.ask(async (app) => {
-      const title = { en: 'Thirty-one', 'zh-CN': '三十一台' };
-      const options = { format: 1, id: 'many', title, servers: 31, clients: 2, until: 5000 };
-      await app.openScenario(JSON.stringify({ ...options, steps: [] }));
-      app.pause();
-      app.seek(500);
-      app.run('put x 1');
-      app.run('crash 7');
-      if (innerWidth > 1000) {
-        const ids = Array.from({ length: 31 }, (_, i) => i + 1);
-        app.run(`partition ${ids.slice(0, 9).join(' ')} | ${ids.slice(9).join(' ')}`);
-      }
-      app.seek(536);
-    });
-    await expect(page.locator('[data-server]')).toHaveCount(31);
-    await page.waitForTimeout(300);
-    await page.screenshot({ path: `screenshots/${name}-many.png` });
-  });
 }
 
 test('the help sheet', async ({ lab, page }) => {
   await lab.open();
   await page.getByTestId('help-button').click();
   await expect(page.getByTestId('help')).toBeVisible();
-  await page.screenshot({ path: 'screenshots/help.png' });
-});
-
-for (const [name, size, query] of [
-  ['desktop', { width: 1440, height: 900 }, '?seed=42&lang=en&theme=light&bugs=vote-twice'],
-  ['desktop-dark', { width: 1440, height: 900 }, '?seed=42&lang=zh-CN&theme=dark&bugs=vote-twice,no-noop'],
-  ['phone', { width: 390, height: 844 }, '?seed=42&lang=en&theme=light&bugs=vote-twice'],
-] as const) {
-  test(`the museum and the settings: ${name}`, async ({ lab, page }) => {
-    await page.setViewportSize(size);
-    await lab.open(query);
-    await lab.leader();
-    await lab.type('stop');
-    await expect(page.getByTestId('broken')).toBeVisible();
-    await page.screenshot({ path: `screenshots/${name}-broken.png` });
-    if (size.width < 1000) await page.locator('.toggle-settings').click();
-    await page.getByTestId('museum').click();
-    await expect(page.locator('[data-bug="vote-twice"]')).toContainText('§5.2');
-    await page.waitForTimeout(200);
-    await page.screenshot({ path: `screenshots/${name}-museum.png` });
-    await page.keyboard.press('Escape');
-    await page.getByTestId('settings').click();
-    await page.locator('[data-preset=lab]').click();
-    await page.locator('#network\\.loss').fill('200');
-    await page.locator('#network\\.loss').press('Enter');
-    await expect(page.getByTestId('setting-wrong')).toBeVisible();
-    await page.screenshot({ path: `screenshots/${name}-settings.png` });
-  });
-}
-
-test.describe('on the calm screen', () => {
-  test.use({ allPanels: false });
-
-  /** The picture in the README, regenerated on request. */
-  test('the picture of the README', async ({ lab, page }) => {
-    test.skip(process.env['UPDATE_SCREENSHOT'] !== '1', 'UPDATE_SCREENSHOT=1 makes it');
-    await lab.open('?seed=12&theme=light&lang=en&at=225');
-    await lab.ask(async (app) => {
-      for (const [tick, line] of [[225, 'put x 1'], [320, 'crash leader'], [620, 'c2 put x 2 @3']] as const) {
-        app.seek(tick);
-        app.run(line);
-      }
-      await new Promise(requestAnimationFrame);
-      while (app.view.servers[2]?.lastIndex !== 4) app.seek(app.time + 1);
-      app.seek(app.time + 10);
-    });
-    await page.waitForTimeout(800);
-    const file = 'public/screenshot.png';
-    writeFileSync(file, withPalette(await page.screenshot()));
-    expect(statSync(file).size).toBeLessThan(200_000);
-  });
+  await screenshot(page, 'help');
 });

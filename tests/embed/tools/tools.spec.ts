@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 import type { KvraftLabElement } from '../../../www/src/embed/api.ts';
 import { frames } from '../../e2e/frames.ts';
+import { screenshot } from '../../e2e/screenshot.ts';
 import { FIGURE, expect, test, type Notes, type Page } from '../notes.ts';
 
 const built = (path: string): string => fileURLToPath(new URL(`build/${path}`, import.meta.url));
@@ -24,7 +25,7 @@ async function runs(notes: Notes, page: Page, name: string): Promise<void> {
   expect(verdict.expectations.every((each) => each.verdict === 'met')).toBe(true);
   expect(state?.servers.some((server) => server.commitIndex > 1)).toBe(true);
   expect(await notes.errors()).toEqual([]);
-  await page.screenshot({ path: `screenshots/notes-${name}.png` });
+  await screenshot(page, `notes-${name}`);
 }
 
 /** The story of the teachers' guide, from where the recipe lays it; and what stands below is still there. */
@@ -73,7 +74,7 @@ for (const language of ['en', 'zh-CN'] as const) {
       }
       expect(await notes.errors()).toEqual([]);
       onlyOurs(notes, page);
-      await page.screenshot({ path: `screenshots/guide-${name}-${language}.png` });
+      await screenshot(page, `guide-${name}-${language}`);
     }
     // What a guide says of stories is what the page plays.
     await page.goto(`./docs/${language}/students.html`);
@@ -104,7 +105,7 @@ for (const [tool, path] of Object.entries(MADE)) {
     await page.goto(`../samples/${path}`);
     await runs(notes, page, path.split('/')[0] ?? '');
     await tellsOwnStory(notes, page);
-    await page.screenshot({ path: `screenshots/notes-${path.split('/')[0]}-whole.png`, fullPage: true });
+    await screenshot(page, `notes-${path.split('/')[0]}-whole`, { fullPage: true });
   });
 }
 
@@ -151,7 +152,7 @@ test('Jupyter Book 2: its page shows the widget as its theme does', async ({ not
     return figure.time;
   });
   expect(time).toBe(2000);
-  await page.screenshot({ path: 'screenshots/notes-jupyter-book-2.png' });
+  await screenshot(page, 'notes-jupyter-book-2');
   // The reader goes on to another page of the book.
   await page.evaluate(() => (globalThis as unknown as { leave(): void }).leave());
   await expect(figure).toHaveCount(0);
@@ -179,7 +180,7 @@ test('Reveal.js: a figure plays while its slide is shown', async ({ notes, page 
   await notes.ready();
   const time = (): Promise<number> => notes.ask((figure) => figure.time);
   await expect.poll(time).toBeGreaterThan(5);
-  await page.screenshot({ path: 'screenshots/notes-reveal.png' });
+  await screenshot(page, 'notes-reveal');
   // The slide is left: it stands still, and goes on when the slide comes back.
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('h2', { hasText: 'Nothing was lost' })).toBeVisible();
