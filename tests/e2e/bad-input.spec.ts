@@ -1,9 +1,5 @@
 import { elected, expect, test } from './lab.ts';
 
-test.beforeEach(async ({ lab }) => {
-  await lab.open();
-});
-
 test.afterEach(async ({ lab }) => {
   // The simulation goes on, whatever was typed.
   const before = await lab.ask((app) => app.time);
@@ -27,6 +23,7 @@ for (const [line, code] of [
   ['speed fast', 'bad-speed'],
 ] as const) {
   test(`${line} is an error: ${code}`, async ({ lab }) => {
+    await lab.open();
     await lab.type(line);
     await expect(lab.errors).toHaveAttribute('data-code', code);
     await expect(lab.errors).toContainText(/\w+.*\./);
@@ -36,12 +33,14 @@ for (const [line, code] of [
 }
 
 test('a caret marks the wrong word', async ({ lab }) => {
+  await lab.open();
   await lab.type('put x hello world');
   const caret = lab.errors.locator('.caret');
   await expect(caret.locator('div').last()).toHaveText('put x hello ^');
 });
 
 test('for a value with spaces the error suggests quotes, which work', async ({ lab, page }) => {
+  await lab.open();
   await lab.leader();
   await lab.type('put x hello world');
   await page.getByRole('button', { name: 'put x "hello world"' }).click();
@@ -51,6 +50,7 @@ test('for a value with spaces the error suggests quotes, which work', async ({ l
 });
 
 test('pasted text is executed line by line, however it is written', async ({ lab, page }) => {
+  await lab.open();
   const input = page.getByTestId('console-input');
   await lab.ask((app) => app.pause());
   await input.focus();
@@ -68,12 +68,14 @@ test('pasted text is executed line by line, however it is written', async ({ lab
 });
 
 test('a mistyped command suggests the nearest', async ({ lab, page }) => {
+  await lab.open();
   await lab.type('putt x 1');
   await page.getByRole('button', { name: 'put x 1' }).click();
   await expect(page.getByTestId('console-input')).toHaveValue('put x 1');
 });
 
 test('keys and values may be emoji, or anything in quotes', async ({ lab, page }) => {
+  await lab.open();
   await lab.leader();
   await lab.type('speed 1/2');
   await lab.type('put 😀 "a \\"quoted\\" 🎉"');
@@ -84,6 +86,7 @@ test('keys and values may be emoji, or anything in quotes', async ({ lab, page }
 });
 
 test('markup is shown as text', async ({ lab, page }) => {
+  await lab.open();
   await lab.leader();
   await lab.type('put "<img src=x onerror=alert(1)>" "<b>bold</b>"');
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
@@ -92,6 +95,7 @@ test('markup is shown as text', async ({ lab, page }) => {
 });
 
 test('more than a megabyte is refused in one sentence, and shown in part', async ({ lab, page }) => {
+  await lab.open();
   await lab.leader();
   await lab.type(`put x ${'y'.repeat(1_500_000)}`);
   await expect(lab.errors).toHaveAttribute('data-code', 'value-too-long');
@@ -101,6 +105,7 @@ test('more than a megabyte is refused in one sentence, and shown in part', async
 });
 
 test('a crashed server cannot crash again', async ({ lab }) => {
+  await lab.open();
   await lab.type('crash 2');
   await lab.type('crash 2');
   await expect(lab.errors).toHaveAttribute('data-code', 'already-crashed');
@@ -202,6 +207,7 @@ for (const [lang, text] of [['en', /There are entries 1 to \d+\./], ['zh-CN', /�
 }
 
 test('a bookmark may have any name: it is text, and part of the link', async ({ lab, page }) => {
+  await lab.open();
   await lab.leader();
   const names = ['<b>bold</b>', '"a', "a'b,c:d&e=f #", 'a' + '😀'.repeat(70)];
   for (const [i, name] of names.entries()) {
@@ -226,6 +232,7 @@ test('an invalid seed is explained where it was typed, and the run goes on', asy
   lab,
   page,
 }) => {
+  await lab.open();
   await page.getByTestId('seed').fill('-5');
   await page.getByTestId('seed').press('Enter');
   await expect(page.getByTestId('notice')).toContainText('a seed is a whole number');
