@@ -23,7 +23,9 @@ const DETAILS =
 const TAP = /was[im]-hosts\.spec\.ts$/;
 /** The README's lines. They compile, and build the page again. */
 const INSTALL = /install\.spec\.ts$/;
-const launchOptions = executablePath === undefined ? {} : { executablePath, args: CHROMIUM_ARGS };
+/** Without a graphics card, Chromium would emulate one, which takes more processor time than plain drawing. */
+const args = [...CHROMIUM_ARGS, '--disable-gpu'];
+const launchOptions = executablePath === undefined ? {} : { executablePath, args };
 
 export default defineConfig({
   // The set-up links tests/e2e/node_modules to ours, so that imports work there, and in the other browser tests.
@@ -32,6 +34,7 @@ export default defineConfig({
   outputDir: 'test-results',
   reporter: 'list',
   retries: 0, // a test that passes the second time is a failing test
+  fullyParallel: true, // no worker waits while another one ends a long file
   workers: Math.min(availableParallelism(), 4),
   timeout: 60_000,
   // On a busy machine a frame may take long, so wait long enough for each state.
@@ -47,13 +50,15 @@ export default defineConfig({
   projects: [
     { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, /firefox\.spec\.ts$/], use: { launchOptions } },
     { name: 'details', testMatch: DETAILS, use: { launchOptions } },
-    { name: 'tap', testMatch: TAP, timeout: 600_000, use: { launchOptions } }, // they compile first
+    // They compile first, once in each worker.
+    { name: 'tap', testMatch: TAP, timeout: 600_000, fullyParallel: false, use: { launchOptions } },
     { name: 'install', testMatch: INSTALL, timeout: 1_200_000, use: { launchOptions, actionTimeout: 60_000 } },
     { name: 'looks', testMatch: LOOKS, use: { launchOptions } },
     {
       // The system's Firefox, driven by WebDriver BiDi: Playwright's own would be another download.
       name: 'firefox',
       testMatch: 'firefox.spec.ts',
+      fullyParallel: false, // one start is enough
       timeout: 120_000, // it takes about ten seconds to start, and longer the first time
       use: {
         browserName: 'firefox',
