@@ -433,7 +433,7 @@ test('the diagram follows a jump into the far past of a long run', async ({ lab,
     app.run('all work 20 50');
     app.seek(1_200_000);
   });
-  await page.locator('[data-stage=space-time]').click();
+  await openPlot(page, 'space-time');
   const shows = (tick: number): Promise<boolean> =>
     page.locator('kvraft-spacetime').evaluate((plot, now) => {
       const { store, span } = plot as HTMLElement & Held;
