@@ -28,8 +28,9 @@ const SAMPLES = {
     await npmCi(folder);
     const program = join(folder, 'node_modules', '@docusaurus', 'core', 'bin', 'docusaurus.mjs');
     const out = join(built, 'docusaurus');
-    const env = { SAMPLE_BASE: `${PLACE}docusaurus/`, DO_NOT_TRACK: '1', NODE_ENV: 'production' };
-    await must(process.execPath, [program, 'build', '--out-dir', out], { cwd: folder, env });
+    const env = { SAMPLE_BASE: `${PLACE}docusaurus/`, DO_NOT_TRACK: '1', NODE_ENV: 'production', DOCUSAURUS_NO_PERSISTENT_CACHE: '1' };
+    // The element is a static file. To minify and cache Docusaurus's own scripts would take half of the time.
+    await must(process.execPath, [program, 'build', '--no-minify', '--out-dir', out], { cwd: folder, env });
   },
 
   async mdbook() {
