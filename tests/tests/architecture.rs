@@ -103,6 +103,18 @@ const PACKAGES: [(&str, &[&str]); 6] = [
     ("wasm/bind", &[]),
 ];
 
+/// The files that name a bug, besides the catalogue, the rules and the page's texts. None of them
+/// changes what a server does.
+const NAME_BUGS: [(&str, &str); 7] = [
+    ("core/src/search/model/bugs.rs", "has the scope in which to search for each"),
+    ("core/src/search/model/scope.rs", "a bug that treats servers differently forbids symmetry"),
+    ("core/src/search/model/state.rs", "a bug that counts old votes makes them part of a state"),
+    ("www/src/dialogs/bug-catalog.ts", "sorts them into groups"),
+    ("www/src/engine/past-commit.ts", "without no-ops, an entry on every disk proves no commit"),
+    ("www/src/engine/settings.ts", "shows the bug `no-noop` as a setting"),
+    ("www/src/page/calm/screen.ts", "offers a first bug to try"),
+];
+
 /// The only file of `raft` that may use random numbers: it chooses the election timeouts.
 const RAFT_WITH_DICE: &str = "server.rs";
 
@@ -509,14 +521,29 @@ fn packages_depend_only_on_those_they_may() {
     }
 }
 
+/// Whoever asks for one bug must name it, as a variant or by its id.
 #[test]
 fn only_rules_ask_for_bugs() {
-    for source in sources("core/src") {
-        if !["rules.rs", "bug.rs"].contains(&source.name()) {
-            let asks = source.code.contains(".has(") || source.code.contains(".has_extra(");
-            assert!(!asks, "core/src/{} asks for bugs", source.path);
+    let catalogue = fs::read_to_string(root().join("core/src/raft/bug.rs")).expect("it is there");
+    let bugs = catalogue.lines().filter_map(|line| line.strip_suffix("\",")?.split_once(" = \""));
+    let names: Vec<String> = bugs
+        .map(|(variant, id)| (variant.trim(), id))
+        .flat_map(|(variant, id)| [format!("::{variant}"), format!("\"{id}\""), format!("'{id}'")])
+        .collect();
+    assert!(names.contains(&"::VoteTwice".to_owned()));
+    let folders =
+        [("core/src", "rs"), ("core/cli/src", "rs"), ("wasm/src", "rs"), ("www/src", "ts")];
+    let mut naming = BTreeSet::new();
+    for (folder, ending) in folders {
+        for source in sources_in(folder, ending) {
+            let is_free = ["rules.rs", "bug.rs", "tests.rs"].contains(&source.name());
+            let code = source.without_tests();
+            if !is_free && source.module() != "i18n" && names.iter().any(|one| code.contains(one)) {
+                naming.insert(format!("{folder}/{}", source.path));
+            }
         }
     }
+    assert_eq!(naming, NAME_BUGS.map(|(path, _)| path.to_owned()).into());
 }
 
 #[test]

@@ -22,7 +22,7 @@
 
 use goldenscript::{Argument, Context};
 use kvraft_core::kv::{Command, Text};
-use kvraft_core::raft::{Bug, BugSet, Config, Pace, Payload, Progress, Role};
+use kvraft_core::raft::{BugId, BugSet, Config, Pace, Payload, Progress, Role};
 use kvraft_core::session::{Recorded, Session};
 use kvraft_core::sim::{Action, Address, DiskFault, Event, Node, Setup, Status, Summary, World};
 use kvraft_core::types::{EntryId, LogIndex, Term};
@@ -221,7 +221,7 @@ impl Runner {
                 "commit_notice" => setup.raft.commit_notice = value.parse()?,
                 "joint" => setup.raft.joint_consensus = value.parse()?,
                 "retry" => setup.clerk.retry_after = value.parse()?,
-                "bug" => setup.bugs = setup.bugs.with(bug(value)?),
+                "bug" => setup.bugs = setup.bugs.plus(BugId::named(value).ok_or("no such bug")?),
                 _ => return Err(format!("{key}?").into()),
             }
         }
@@ -295,10 +295,6 @@ fn shortened(line: String) -> String {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
     }
-}
-
-fn bug(id: &str) -> Result<Bug, Box<dyn Error>> {
-    Ok(*Bug::ALL.iter().find(|bug| bug.id() == id).ok_or("no such bug")?)
 }
 
 fn role(node: &Node) -> String {

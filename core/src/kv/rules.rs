@@ -1,33 +1,34 @@
 //! The rules of the service that decide correctness. This is the only file in `kv` that asks for
 //! bugs.
 
-use crate::raft::{Bug, BugSet};
+use crate::raft::{BugId, BugSet};
 use crate::types::{EntryId, Term};
 
 /// A request that was executed before is answered from the table of sessions and not executed again
 /// (paper §8). `asked_here` says whether this server received the request from the client.
 pub fn answers_duplicates(bugs: BugSet, asked_here: bool) -> bool {
-    !bugs.has(Bug::ForgetDuplicates) && (asked_here || !bugs.has(Bug::DeduplicateWhereAsked))
+    !bugs.contains(BugId::ForgetDuplicates)
+        && (asked_here || !bugs.contains(BugId::DeduplicateWhereAsked))
 }
 
 /// A client that waits for an entry of term `waiting` receives the answer of `applied` only if that
 /// is the same entry. After a change of leader, the index may hold another command (diss. §6.3).
 pub fn is_the_awaited(bugs: BugSet, waiting: Term, applied: EntryId) -> bool {
-    bugs.has(Bug::AnswerByIndex) || waiting == applied.term
+    bugs.contains(BugId::AnswerByIndex) || waiting == applied.term
 }
 
 /// A leader confirms that it is still leader before it answers a read outside the log (diss. §6.4).
 pub fn confirms_reads(bugs: BugSet) -> bool {
-    !bugs.has(Bug::ReadUnconfirmed)
+    !bugs.contains(BugId::ReadUnconfirmed)
 }
 
 /// A waiting client is told to retry as soon as this server no longer leads the term in which the
 /// request was proposed.
 pub fn keeps_waiting(bugs: BugSet, waiting: Term, leading: Option<Term>) -> bool {
-    bugs.has(Bug::AnswerByIndex) || leading == Some(waiting)
+    bugs.contains(BugId::AnswerByIndex) || leading == Some(waiting)
 }
 
 /// The table of sessions is part of the state, and so of every snapshot (paper §8, diss. §6.3).
 pub fn snapshots_sessions(bugs: BugSet) -> bool {
-    !bugs.has(Bug::SessionsNotInSnapshot)
+    !bugs.contains(BugId::SessionsNotInSnapshot)
 }

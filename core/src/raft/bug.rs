@@ -1,10 +1,11 @@
 //! The catalogue of teaching bugs. Each is a mistake that real implementations made, and can be
-//! switched on. Only files named `rules.rs` ask for them; an architecture test checks this.
+//! switched on. Only files named `rules.rs` act on them; an architecture test checks this.
 
 use std::fmt;
 
-macro_rules! bugs {
-    ($(#[$about:meta])* enum $kind:ident; $($(#[$doc:meta])* $name:ident = $id:literal,)*) => {
+/// Declares an enum of bugs, with their ids.
+macro_rules! bug_enum {
+    ($(#[$about:meta])* $kind:ident { $($(#[$doc:meta])* $name:ident = $id:literal,)* }) => {
         $(#[$about])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum $kind {
@@ -31,11 +32,33 @@ macro_rules! bugs {
     };
 }
 
-bugs! {
-    /// One bug. The documentation of each variant says which rule it breaks and which judge
-    /// reports it. Programs may match all variants, so the catalogue continues in [`ExtraBug`].
-    enum Bug;
+/// Declares [`BugId`] with all bugs, and an enum for each part of the catalogue.
+macro_rules! catalogue {
+    ($($(#[$about:meta])* $part:ident { $($(#[$doc:meta])* $name:ident = $id:literal,)* })*) => {
+        bug_enum! {
+            /// One bug of the catalogue. The documentation of each variant says which rule it
+            /// breaks and which judge reports it.
+            #[non_exhaustive]
+            BugId { $($($(#[$doc])* $name = $id,)*)* }
+        }
+        $(
+            bug_enum! { $(#[$about])* $part { $($(#[$doc])* $name = $id,)* } }
 
+            impl From<$part> for BugId {
+                fn from(bug: $part) -> Self {
+                    match bug {
+                        $($part::$name => Self::$name,)*
+                    }
+                }
+            }
+        )*
+    };
+}
+
+catalogue! {
+/// The first part of the catalogue. Programs may match all variants, so it cannot grow:
+/// prefer [`BugId`], which has every bug.
+Bug {
     /// Votes again in a term in which it has voted (paper §5.2). Judge: `one-vote`.
     VoteTwice = "vote-twice",
     /// Grants votes without comparing logs (paper §5.4.1). Judge: `leader-completeness`.
@@ -201,17 +224,27 @@ bugs! {
     EchoOldRound = "echo-old-round",
 }
 
-bugs! {
-    /// The rest of the catalogue. Unlike [`Bug`], it can grow without breaking a program.
-    #[non_exhaustive]
-    enum ExtraBug;
-
+/// The bugs of [`BugId`] that [`Bug`] lacks. A new bug is added at the end of this list.
+#[non_exhaustive]
+ExtraBug {
     /// Restarts the election timer when it refuses a vote, so a candidate that cannot win delays
     /// those that can (Figure 2, Followers). Judge: `quiet-terms`.
     RefusalRestartsTimer = "refusal-restarts-timer",
     /// Keeps `votedFor` when it enters a later term, and so refuses all other candidates (Figure 2,
     /// `votedFor`). Judge: `quiet-terms`.
     KeepOldVote = "keep-old-vote",
+}
+}
+
+impl BugId {
+    /// The bug with this name in scenarios and on the page.
+    pub fn named(id: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|bug| bug.id() == id)
+    }
+
+    fn bit(self) -> u128 {
+        1 << self as u128
+    }
 }
 
 /// The bugs of a server; none by default. Only the laboratory can add one: without the feature
@@ -225,41 +258,63 @@ impl BugSet {
     /// No bug.
     pub const NONE: Self = Self { bits: 0 };
 
+    /// The set of these bugs.
+    #[cfg(feature = "lab")]
+    pub fn of(bugs: impl IntoIterator<Item = BugId>) -> Self {
+        bugs.into_iter().fold(Self::NONE, Self::plus)
+    }
+
     /// This set with `bug` added.
     #[cfg(feature = "lab")]
-    pub fn with(self, bug: Bug) -> Self {
-        Self { bits: self.bits | 1 << bug as u128 }
+    pub fn plus(self, bug: BugId) -> Self {
+        Self { bits: self.bits | bug.bit() }
     }
 
-    /// Whether the set contains `bug`. Only `rules.rs` may ask.
-    pub fn has(self, bug: Bug) -> bool {
-        cfg!(feature = "lab") && self.bits & 1 << bug as u128 != 0
+    /// Whether the set contains `bug`. In a server, only `rules.rs` may ask.
+    pub fn contains(self, bug: BugId) -> bool {
+        cfg!(feature = "lab") && self.bits & bug.bit() != 0
     }
 
-    /// Whether the set contains `bug`. Only `rules.rs` may ask.
-    pub fn has_extra(self, bug: ExtraBug) -> bool {
-        cfg!(feature = "lab") && self.bits & 1 << (Bug::ALL.len() + bug as usize) != 0
+    /// All bugs in the set, in the order of the catalogue.
+    pub fn members(self) -> impl Iterator<Item = BugId> {
+        BugId::ALL.iter().copied().filter(move |&bug| self.contains(bug))
     }
 
-    /// The ids of the whole catalogue: those of [`Bug`], then those of [`ExtraBug`].
+    /// The ids of the whole catalogue.
     pub fn catalogue() -> impl Iterator<Item = &'static str> {
-        Bug::ALL.iter().map(|bug| bug.id()).chain(ExtraBug::ALL.iter().map(|bug| bug.id()))
+        BugId::ALL.iter().map(|bug| bug.id())
     }
 
     /// This set with the bug `id` added; none if the catalogue has no such bug.
     #[cfg(feature = "lab")]
     pub fn with_id(self, id: &str) -> Option<Self> {
-        let bit = Self::catalogue().position(|known| known == id)?;
-        Some(Self { bits: self.bits | 1 << bit })
+        BugId::named(id).map(|bug| self.plus(bug))
     }
 
     /// The ids of all bugs in the set.
     pub fn ids(self) -> impl Iterator<Item = &'static str> {
-        let numbered = Self::catalogue().enumerate();
-        numbered.filter(move |(bit, _)| self.bits & 1 << bit != 0).map(|(_, id)| id)
+        self.members().map(BugId::id)
     }
 
-    /// The [`Bug`]s in the set. [`Self::ids`] also names its [`ExtraBug`]s.
+    /// [`Self::plus`] for a [`Bug`].
+    #[cfg(feature = "lab")]
+    pub fn with(self, bug: Bug) -> Self {
+        self.plus(bug.into())
+    }
+
+    /// [`Self::contains`] for a [`Bug`].
+    pub fn has(self, bug: Bug) -> bool {
+        self.contains(bug.into())
+    }
+
+    /// [`Self::contains`] for an [`ExtraBug`].
+    #[deprecated(note = "use `contains`, which takes every bug")]
+    pub fn has_extra(self, bug: ExtraBug) -> bool {
+        self.contains(bug.into())
+    }
+
+    /// The [`Bug`]s in the set, without its [`ExtraBug`]s.
+    #[deprecated(note = "use `members`, which leaves no bug out")]
     pub fn iter(self) -> impl Iterator<Item = Bug> {
         Bug::ALL.iter().copied().filter(move |&bug| self.has(bug))
     }
@@ -268,6 +323,6 @@ impl BugSet {
 #[cfg(feature = "lab")]
 impl FromIterator<Bug> for BugSet {
     fn from_iter<I: IntoIterator<Item = Bug>>(bugs: I) -> Self {
-        bugs.into_iter().fold(Self::NONE, Self::with)
+        Self::of(bugs.into_iter().map(BugId::from))
     }
 }

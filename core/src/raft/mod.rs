@@ -136,7 +136,7 @@ mod getters;
 
 mod quiet;
 
-pub use bug::{Bug, BugSet, ExtraBug};
+pub use bug::{Bug, BugId, BugSet, ExtraBug};
 pub use config::{Config, ConfigError};
 pub use effects::{
     Change, ChangeRefused, Effect, Effects, Event, Ignored, Input, NotLeader, ReadKind, Sink,

@@ -4,7 +4,7 @@
 use kvraft_core::check::Property;
 use kvraft_core::check::linearizability::{self, Verdict as History};
 use kvraft_core::nemesis::Nemesis;
-use kvraft_core::raft::BugSet;
+use kvraft_core::raft::{Bug, BugId, BugSet, ExtraBug};
 use kvraft_core::scenario::{Condition, Scenario, Texts, Verdict};
 use kvraft_core::session::Session;
 use kvraft_core::shrink::Shrinker;
@@ -90,6 +90,20 @@ fn every_bug_is_caught_by_its_judge_and_nothing_without_it() {
     let caught = all - failures.len();
     println!("bugs caught: {caught}/{all}");
     assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+#[expect(deprecated, reason = "programs of earlier releases call them")]
+fn the_parts_of_the_catalogue_name_the_same_bugs_as_the_whole() {
+    let first = Bug::ALL.iter().map(|&bug| (bug.id(), BugId::from(bug)));
+    let parts = first.chain(ExtraBug::ALL.iter().map(|&bug| (bug.id(), BugId::from(bug))));
+    assert!(parts.eq(BugId::ALL.iter().map(|&bug| (bug.id(), bug))));
+
+    let set = BugSet::NONE.with(Bug::NoNoop).plus(BugId::KeepOldVote);
+    assert!(set.members().eq([BugId::NoNoop, BugId::KeepOldVote]));
+    assert!(set.iter().eq([Bug::NoNoop]));
+    assert!(set.has(Bug::NoNoop) && !set.has(Bug::VoteTwice));
+    assert!(set.has_extra(ExtraBug::KeepOldVote) && !set.has_extra(ExtraBug::RefusalRestartsTimer));
 }
 
 /// A judge that never reports a violation proves nothing, so each must report one in some exhibit,

@@ -7,7 +7,7 @@ use kvraft_core::check::linearizability::{
 use kvraft_core::history::{parse, to_line};
 use kvraft_core::kv::{Answer, Command, ReadMode, Store, Text};
 use kvraft_core::nemesis::Nemesis;
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::session::Session;
 use kvraft_core::sim::Setup;
 use proptest::prelude::*;
@@ -270,8 +270,8 @@ fn a_run_can_be_exported_and_judged() {
 #[test]
 fn the_live_verdict_is_that_of_the_whole_history() {
     let mut counts = [0; 3];
-    let of_bug = |bug: &Bug| BugSet::NONE.with(*bug);
-    for bugs in [BugSet::NONE].into_iter().chain(Bug::ALL.iter().map(of_bug)) {
+    let of_bug = |bug: &BugId| BugSet::NONE.plus(*bug);
+    for bugs in [BugSet::NONE].into_iter().chain(BugId::ALL.iter().map(of_bug)) {
         for seed in 0..30 {
             let mut nemesis = Nemesis::new(seed, bugs);
             nemesis.trouble(4_000);

@@ -3,8 +3,8 @@
 
 use kvraft_core::check::Property;
 use kvraft_core::kv::Command;
-use kvraft_core::model::{Bounds, Call, Finding, Reach, Scope, Search, reach};
-use kvraft_core::raft::{Bug, Change};
+use kvraft_core::model::{Bounds, Call, Finding, Reach, Scope, Search, reach_of};
+use kvraft_core::raft::{BugId, BugSet, Change};
 use kvraft_core::scenario::{Scenario, Verdict};
 use kvraft_core::session::Session;
 use kvraft_core::types::{ClientId, NodeId};
@@ -64,8 +64,8 @@ fn a_change_of_members_is_safe_in_a_small_scope() {
     assert_eq!(members, (757, 2_039, 26));
 }
 
-fn scope_of(bug: Bug) -> Option<Scope> {
-    match reach(bug) {
+fn scope_of(bug: BugId) -> Option<Scope> {
+    match reach_of(bug) {
         Reach::Within(scope) => Some(*scope),
         Reach::Beyond(reason) => {
             assert!(!reason.is_empty());
@@ -75,21 +75,21 @@ fn scope_of(bug: Bug) -> Option<Scope> {
 }
 
 /// Bugs whose searches visit more states than a test should.
-const LONG: [Bug; 10] = [
-    Bug::AnswerByIndex,
-    Bug::CompareLengths,
-    Bug::DeduplicateWhereAsked,
-    Bug::InstallOldSnapshot,
-    Bug::LearnerStands,
-    Bug::LeaseOverTransfer,
-    Bug::ReadUnconfirmed,
-    Bug::ReuseRound,
-    Bug::SnapshotCutsTail,
-    Bug::SnapshotKeepsTail,
+const LONG: [BugId; 10] = [
+    BugId::AnswerByIndex,
+    BugId::CompareLengths,
+    BugId::DeduplicateWhereAsked,
+    BugId::InstallOldSnapshot,
+    BugId::LearnerStands,
+    BugId::LeaseOverTransfer,
+    BugId::ReadUnconfirmed,
+    BugId::ReuseRound,
+    BugId::SnapshotCutsTail,
+    BugId::SnapshotKeepsTail,
 ];
 
 /// Plays a finding in the same way as the page or `kvraft-lab run`.
-fn plays(bug: Bug, finding: &Finding, scope: &Scope) {
+fn plays(bug: BugId, finding: &Finding, scope: &Scope) {
     let written = finding.scenario(scope).to_json().to_string();
     let scenario = Scenario::from_json(&written).expect("it is a scenario");
     let until = scenario.until.expect("it ends");
@@ -105,7 +105,7 @@ fn plays(bug: Bug, finding: &Finding, scope: &Scope) {
 #[test]
 fn bugs_are_found_by_the_fewest_steps_and_the_findings_replay() {
     let (mut found, mut within) = (0, 0);
-    for &bug in Bug::ALL {
+    for &bug in BugId::ALL {
         let Some(scope) = scope_of(bug) else { continue };
         within += 1;
         if LONG.contains(&bug) {
@@ -125,9 +125,9 @@ fn bugs_are_found_by_the_fewest_steps_and_the_findings_replay() {
 
 #[test]
 fn without_its_bug_a_scope_is_clean() {
-    for bug in [Bug::VoteTwice, Bug::CommitOldTerms, Bug::TruncateAlways, Bug::JointAsOne] {
+    for bug in [BugId::VoteTwice, BugId::CommitOldTerms, BugId::TruncateAlways, BugId::JointAsOne] {
         let mut scope = scope_of(bug).expect("it is within reach");
-        scope.setup.bugs = scope.setup.bugs.iter().filter(|one| *one != bug).collect();
+        scope.setup.bugs = BugSet::of(scope.setup.bugs.members().filter(|one| *one != bug));
         let mut search = Search::new(scope, None);
         search.run(|search| search.states() < 50_000);
         assert_eq!(search.finding(), None, "{bug}");
@@ -141,7 +141,7 @@ fn equivalent_orders_are_reduced_without_changing_any_result() {
         let counts = (search.states(), search.transitions(), search.depth(), search.cuts());
         (counts, search.finding().cloned())
     };
-    for &bug in Bug::ALL {
+    for &bug in BugId::ALL {
         let Some(scope) = scope_of(bug) else { continue };
         // A search for one property continues after violations of the others.
         for (wanted, most) in [(None, 25_000), (Some(Property::StateMachineSafety), 2_000)] {
@@ -230,6 +230,14 @@ fn the_bugs_of_a_setup_stay_beside_that_of_the_option() {
     );
     let found = Scenario::from_json(&fs::read_to_string(out).expect("written")).expect("it is one");
     assert_eq!(found.setup.bugs.ids().collect::<Vec<_>>(), ["vote-twice", "keep-old-vote"]);
+}
+
+#[test]
+fn the_option_takes_the_whole_catalogue() {
+    let refused = lab(&["exhaust", "--bug", "keep-old-vote"]);
+    let reason = String::from_utf8_lossy(&refused.stderr);
+    assert!(reason.contains("time stands still. Try `kvraft-lab run bugs/keep-old-vote`"));
+    assert_eq!(code(&["exhaust", "--bug", "keep-old-vote", "--term", "1"]), Some(0));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use kvraft_core::kv::{Answer, Command, Seen, Sessions, Store};
 use kvraft_core::raft::{
-    Bug, BugSet, Campaign, Change, Config, Conflict, Durable, Effect, Envelope, Input, Leader,
+    BugId, BugSet, Campaign, Change, Config, Conflict, Durable, Effect, Envelope, Input, Leader,
     Membership, Message, Mismatch, Payload, ReadId, ReadKind, WriteId,
 };
 use kvraft_core::session::Session;
@@ -236,8 +236,8 @@ fn happening() -> impl Strategy<Value = Happening> {
 }
 
 fn bugs() -> impl Strategy<Value = BugSet> {
-    let some = prop::collection::vec(prop::sample::select(Bug::ALL), 0..4);
-    some.prop_map(|bugs| bugs.into_iter().collect())
+    let some = prop::collection::vec(prop::sample::select(BugId::ALL), 0..4);
+    some.prop_map(BugSet::of)
 }
 
 /// The initial content of the disk. As on any server, its terms never decrease.

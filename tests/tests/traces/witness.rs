@@ -6,7 +6,7 @@ use crate::written::judged;
 use kvraft_core::evidence::picture::{Known, Replay};
 use kvraft_core::evidence::{self, Role};
 use kvraft_core::nemesis::Nemesis;
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use kvraft_core::sim::Status;
@@ -121,7 +121,7 @@ fn the_picture_of_a_trace_is_that_of_its_run_at_every_tick() {
 #[test]
 fn bugs_of_the_museum_are_found_in_their_traces() {
     let mut found = Vec::new();
-    for bug in Bug::ALL {
+    for bug in BugId::ALL {
         let path = format!(
             "{}/../core/cli/gallery/scenarios/bugs/{}.json",
             env!("CARGO_MANIFEST_DIR"),

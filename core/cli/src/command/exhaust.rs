@@ -1,13 +1,14 @@
 //! `kvraft-lab exhaust`: every state that a small cluster can reach.
 
+use super::explore::bug_id;
 use super::run::{open, save};
 use super::skip::{self, Skip};
 use super::{FOUND, UNREADABLE, USAGE, complain, say, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_core::check::Property;
 use kvraft_core::console;
-use kvraft_core::model::{Batch, Call, Finding, Path, Reach, Scope, Search, reach};
-use kvraft_core::raft::{Bug, BugSet, Change};
+use kvraft_core::model::{Batch, Call, Finding, Path, Reach, Scope, Search, reach_of};
+use kvraft_core::raft::{BugId, Change};
 use kvraft_core::sim::Action;
 use serde_json::{Value, json};
 use std::ops::Range;
@@ -33,8 +34,8 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE")]
     setup: Option<String>,
     /// Switch on this bug. Without further bounds, search the scope in which it is known to show.
-    #[arg(long, value_name = "NAME", value_parser = bug)]
-    bug: Option<Bug>,
+    #[arg(long, value_name = "NAME", value_parser = bug_id)]
+    bug: Option<BugId>,
     /// Look for a violation of this property only.
     #[arg(long, value_name = "PROPERTY", value_parser = skip::judge, conflicts_with = "judges")]
     judge: Option<Property>,
@@ -118,14 +119,6 @@ pub struct Arguments {
 /// The exit code for a search that stopped before its end.
 const RAN_OUT: u8 = 2;
 
-pub fn bug(name: &str) -> Result<Bug, String> {
-    let known = Bug::ALL.iter().copied().find(|bug| bug.id() == name);
-    known.ok_or_else(|| match BugSet::NONE.with_id(name) {
-        Some(_) => format!("this search cannot find {name:?}; try `kvraft-lab run bugs/{name}`"),
-        None => format!("{name:?} is no bug of the catalogue"),
-    })
-}
-
 fn action(line: &str) -> Result<Action, String> {
     console::parse(line, None).map_err(|error| error.to_string())
 }
@@ -146,12 +139,15 @@ fn change(line: &str) -> Result<Change, String> {
 
 /// The scope that the arguments describe.
 fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
-    let mut scope = match arguments.bug.map(reach) {
-        Some(Reach::Beyond(reason)) if arguments.setup.is_none() && arguments.term.is_none() => {
-            return Err((USAGE, format!("That bug cannot show in such a search: {reason}")));
+    let mut scope = match arguments.bug.map(|bug| (bug, reach_of(bug))) {
+        Some((bug, Reach::Beyond(reason)))
+            if arguments.setup.is_none() && arguments.term.is_none() =>
+        {
+            let way = format!("Try `kvraft-lab run bugs/{bug}`");
+            return Err((USAGE, format!("That bug cannot show in such a search: {reason}. {way}")));
         }
-        Some(Reach::Within(scope)) => *scope,
-        Some(Reach::Beyond(_)) | None => Scope::new(3),
+        Some((_, Reach::Within(scope))) => *scope,
+        Some((_, Reach::Beyond(_))) | None => Scope::new(3),
     };
     if let Some(file) = &arguments.setup {
         scope.setup = open(file).map_err(|error| (UNREADABLE, error))?.setup;
@@ -162,7 +158,7 @@ fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
     setup.raft.pre_vote |= arguments.pre_vote;
     setup.raft.joint_consensus &= !arguments.single_changes;
     if let Some(bug) = arguments.bug {
-        setup.bugs = setup.bugs.with(bug);
+        setup.bugs = setup.bugs.plus(bug);
     }
     let bounds = &mut scope.bounds;
     let set = |place: &mut u8, value: Option<u8>| *place = value.unwrap_or(*place);

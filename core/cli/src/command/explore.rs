@@ -6,7 +6,7 @@ use super::{FOUND, complain, say, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_core::check::Property;
 use kvraft_core::nemesis::{Finding, Kind, Nemesis, Outcome};
-use kvraft_core::raft::BugSet;
+use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::sentence::{Fact, Sentence};
 use kvraft_core::types::Tick;
 use std::ops::Range;
@@ -66,9 +66,14 @@ pub fn seeds(text: &str) -> Result<Range<u64>, String> {
 }
 
 /// Parses the name of a bug.
-pub fn bug(name: &str) -> Result<BugSet, String> {
+pub fn bug_id(name: &str) -> Result<BugId, String> {
     let unknown = || format!("unknown bug {name:?}; `kvraft-lab gallery` lists them as bugs/NAME");
-    BugSet::NONE.with_id(name).ok_or_else(unknown)
+    BugId::named(name).ok_or_else(unknown)
+}
+
+/// Parses the name of a bug, as the set that has only this bug.
+pub fn bug(name: &str) -> Result<BugSet, String> {
+    bug_id(name).map(|bug| BugSet::of([bug]))
 }
 
 fn duration(text: &str) -> Result<Duration, String> {

@@ -1,10 +1,10 @@
 //! The one rule of the simulation that decides safety. This is the only file in `sim` that asks for
 //! bugs.
 
-use crate::raft::{Bug, BugSet, WriteId};
+use crate::raft::{BugId, BugSet, WriteId};
 
 /// A message is sent only when the write it relies on is durable (paper §5, Figure 2: "updated on
 /// stable storage before responding to RPCs").
 pub fn may_leave(bugs: BugSet, after: WriteId, durable: WriteId) -> bool {
-    bugs.has(Bug::SendBeforePersist) || after <= durable
+    bugs.contains(BugId::SendBeforePersist) || after <= durable
 }

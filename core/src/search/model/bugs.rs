@@ -3,7 +3,7 @@
 
 use super::scope::{Bounds, Call, Scope};
 use crate::kv::{Command, Op, ReadMode};
-use crate::raft::{Bug, BugSet, Change, Durable, Entry, Payload};
+use crate::raft::{Bug, BugId, BugSet, Change, Durable, Entry, Payload};
 use crate::types::{ClientId, NodeId, Term};
 
 /// Whether a search can find a bug.
@@ -18,61 +18,68 @@ pub enum Reach {
 const LIVENESS: &str = "it harms nobody but those who wait, and here time stands still";
 const CLOCKS: &str = "it takes clocks that run, and here time stands still";
 
+/// [`reach_of`] for a [`Bug`].
+pub fn reach(bug: Bug) -> Reach {
+    reach_of(bug.into())
+}
+
 /// The scope in which to search for a bug.
 #[expect(clippy::too_many_lines, reason = "a line or two for each bug")]
-pub fn reach(bug: Bug) -> Reach {
+pub fn reach_of(bug: BugId) -> Reach {
     let scope = match bug {
-        Bug::VoteTwice => small(1, 2),
-        Bug::ForgetVote => small(1, 2).heartbeat(),
-        Bug::HalfIsEnough => small(1, 1).servers(2),
-        Bug::CountAnswers => small(1, 1).servers(4).copy(),
-        Bug::IgnoreCandidateLog
-        | Bug::LeaderDropsTail
-        | Bug::CountOldVotes
-        | Bug::MissingMatches => small(2, 2),
-        Bug::CompareLengths => small(3, 3).calls(1),
-        Bug::PreVoteWithoutLog => small(2, 3).and(|scope| scope.setup.raft.pre_vote = true),
-        Bug::CommitOldTerms => figure_8(),
-        Bug::IgnorePrevTerm => small(3, 3),
-        Bug::TruncateAlways => small(1, 1).calls(2),
-        Bug::UnsortedQuorum => small(1, 1).calls(1),
-        Bug::GapInBatch => small(1, 1).calls(2).and(|scope| scope.setup.raft.batch_max = 1),
-        Bug::SendBeforePersist | Bug::CountUndurable => {
+        BugId::VoteTwice => small(1, 2),
+        BugId::ForgetVote => small(1, 2).heartbeat(),
+        BugId::HalfIsEnough => small(1, 1).servers(2),
+        BugId::CountAnswers => small(1, 1).servers(4).copy(),
+        BugId::IgnoreCandidateLog
+        | BugId::LeaderDropsTail
+        | BugId::CountOldVotes
+        | BugId::MissingMatches => small(2, 2),
+        BugId::CompareLengths => small(3, 3).calls(1),
+        BugId::PreVoteWithoutLog => small(2, 3).and(|scope| scope.setup.raft.pre_vote = true),
+        BugId::CommitOldTerms => figure_8(),
+        BugId::IgnorePrevTerm => small(3, 3),
+        BugId::TruncateAlways => small(1, 1).calls(2),
+        BugId::UnsortedQuorum => small(1, 1).calls(1),
+        BugId::GapInBatch => small(1, 1).calls(2).and(|scope| scope.setup.raft.batch_max = 1),
+        BugId::SendBeforePersist | BugId::CountUndurable => {
             small(1, 1).and(|scope| scope.bounds.stalls = 1)
         }
-        Bug::CommitUnverified | Bug::AcknowledgeAll => small(2, 2).calls(1).heartbeat(),
-        Bug::HeedLateRefusals => small(2, 2).copy(),
-        Bug::SessionsNotInSnapshot => small(1, 1).calls(1).snapshot().crashes(1),
-        Bug::InstallOldSnapshot | Bug::CompactedPrevConflicts | Bug::SnapshotCutsTail => {
+        BugId::CommitUnverified | BugId::AcknowledgeAll => small(2, 2).calls(1).heartbeat(),
+        BugId::HeedLateRefusals => small(2, 2).copy(),
+        BugId::SessionsNotInSnapshot => small(1, 1).calls(1).snapshot().crashes(1),
+        BugId::InstallOldSnapshot | BugId::CompactedPrevConflicts | BugId::SnapshotCutsTail => {
             small(1, 1).calls(1).snapshot().heartbeat().copy()
         }
-        Bug::SnapshotKeepsTail => small(2, 2).calls(1).snapshot().heartbeat(),
-        Bug::ConfigurationNotInSnapshot => small(1, 1).change(&[1, 2], &[3]).snapshot().heartbeat(),
-        Bug::ChangeBeforeCommit => {
+        BugId::SnapshotKeepsTail => small(2, 2).calls(1).snapshot().heartbeat(),
+        BugId::ConfigurationNotInSnapshot => {
+            small(1, 1).change(&[1, 2], &[3]).snapshot().heartbeat()
+        }
+        BugId::ChangeBeforeCommit => {
             small(1, 1).change(&[1, 2], &[]).and(|scope| scope.setup.raft.joint_consensus = false)
         }
-        Bug::LeaveJointEarly => small(1, 1).change(&[1, 2], &[]).calls(1),
-        Bug::OutlivedConfiguration => small(2, 2).change(&[1, 2], &[]),
-        Bug::RemovedLeaderCounts | Bug::RemovedLeaderStays => {
+        BugId::LeaveJointEarly => small(1, 1).change(&[1, 2], &[]).calls(1),
+        BugId::OutlivedConfiguration => small(2, 2).change(&[1, 2], &[]),
+        BugId::RemovedLeaderCounts | BugId::RemovedLeaderStays => {
             small(1, 1).change(&[2, 3], &[]).calls(1)
         }
-        Bug::JointAsOne => small(2, 2).members(2).change(&[1, 3], &[]).heartbeat(),
-        Bug::CountLearners => small(2, 2).members(2).change(&[1, 2], &[3]),
+        BugId::JointAsOne => small(2, 2).members(2).change(&[1, 3], &[]).heartbeat(),
+        BugId::CountLearners => small(2, 2).members(2).change(&[1, 2], &[3]),
         // The other servers remember a leader until they restart.
-        Bug::LearnerStands => small(2, 2).members(2).change(&[1, 2], &[3]).heartbeat().crashes(2),
-        Bug::ForgetDuplicates => small(1, 1).calls(1).answers().copy(),
-        Bug::DeduplicateWhereAsked => {
+        BugId::LearnerStands => small(2, 2).members(2).change(&[1, 2], &[3]).heartbeat().crashes(2),
+        BugId::ForgetDuplicates => small(1, 1).calls(1).answers().copy(),
+        BugId::DeduplicateWhereAsked => {
             small(2, 2).calls(1).answers().and(|scope| scope.bounds.repeats = 1)
         }
-        Bug::AnswerByIndex => small(2, 2).calls(2).answers(),
-        Bug::ReadBeforeNoop => small(2, 2).servers(2).calls(1).read(ReadMode::Index),
-        Bug::ReadUnconfirmed | Bug::ReuseRound => {
+        BugId::AnswerByIndex => small(2, 2).calls(2).answers(),
+        BugId::ReadBeforeNoop => small(2, 2).servers(2).calls(1).read(ReadMode::Index),
+        BugId::ReadUnconfirmed | BugId::ReuseRound => {
             small(2, 2).calls(1).read(ReadMode::Index).few_messages()
         }
         // The same server becomes leader twice, and a request of its first term arrives during its
         // second.
-        Bug::EchoOldRound => small(2, 2).crashes(1).read(ReadMode::Index).few_messages(),
-        Bug::LeaseOverTransfer => {
+        BugId::EchoOldRound => small(2, 2).crashes(1).read(ReadMode::Index).few_messages(),
+        BugId::LeaseOverTransfer => {
             small(2, 1).calls(1).read(ReadMode::Lease).few_messages().and(|scope| {
                 let raft = &mut scope.setup.raft;
                 (raft.leader_stickiness, raft.check_quorum) = (true, true);
@@ -80,25 +87,27 @@ pub fn reach(bug: Bug) -> Reach {
                 scope.bounds.transfers = 1;
             })
         }
-        Bug::LeaseTooLong => return Reach::Beyond(CLOCKS),
-        Bug::CompareAsVectors
-        | Bug::PreVoteOwnTerm
-        | Bug::StickForEver
-        | Bug::PreVoteUnanswered
-        | Bug::PreVoteRestartsTimer
-        | Bug::LearnerRefuses
-        | Bug::LeavingForgetsOwnVote
-        | Bug::BackUpWindow
-        | Bug::HeartbeatFromMatch
-        | Bug::ForgetNextPage
-        | Bug::SilentHeartbeats
-        | Bug::NoSnapshotWhenEmpty
-        | Bug::SnapshotSentOnce
-        | Bug::NoNoop
-        | Bug::LastCompletionCounts
-        | Bug::TransferForEver => return Reach::Beyond(LIVENESS),
+        BugId::LeaseTooLong => return Reach::Beyond(CLOCKS),
+        BugId::CompareAsVectors
+        | BugId::PreVoteOwnTerm
+        | BugId::StickForEver
+        | BugId::PreVoteUnanswered
+        | BugId::PreVoteRestartsTimer
+        | BugId::LearnerRefuses
+        | BugId::LeavingForgetsOwnVote
+        | BugId::BackUpWindow
+        | BugId::HeartbeatFromMatch
+        | BugId::ForgetNextPage
+        | BugId::SilentHeartbeats
+        | BugId::NoSnapshotWhenEmpty
+        | BugId::SnapshotSentOnce
+        | BugId::NoNoop
+        | BugId::LastCompletionCounts
+        | BugId::RefusalRestartsTimer
+        | BugId::KeepOldVote
+        | BugId::TransferForEver => return Reach::Beyond(LIVENESS),
     };
-    let bugs = BugSet::NONE.with(bug);
+    let bugs = BugSet::NONE.plus(bug);
     Reach::Within(Box::new(scope.and(|scope| scope.setup.bugs = bugs)))
 }
 

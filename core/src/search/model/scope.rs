@@ -3,7 +3,7 @@
 use super::step::PACE;
 use crate::canon::Naming;
 use crate::kv::{ClerkConfig, Command, ReadMode};
-use crate::raft::{Bug, Change, Config};
+use crate::raft::{BugId, Change, Config};
 use crate::sim::{CLIENTS_MAX, DELAY_MAX, Link, Setup};
 use crate::types::{ClientId, NodeId};
 
@@ -158,16 +158,11 @@ impl Scope {
         usize::try_from(DELAY_MAX / PACE).unwrap_or(usize::MAX) - 1
     }
 
-    /// Whether the servers have this bug.
-    pub(super) fn has_bug(&self, bug: Bug) -> bool {
-        self.setup.bugs.with(bug) == self.setup.bugs
-    }
-
     /// The namings that do not change this scope.
     pub(super) fn namings(&self) -> Vec<Naming> {
         let servers = u8::try_from(self.setup.servers).expect("a world has few servers");
         // The median of an unsorted list depends on which server is in its middle.
-        if !self.symmetry || self.has_bug(Bug::UnsortedQuorum) {
+        if !self.symmetry || self.setup.bugs.contains(BugId::UnsortedQuorum) {
             return vec![Naming::new(&(1..=servers).collect::<Vec<u8>>())];
         }
         let all = Naming::all(servers);

@@ -7,7 +7,7 @@ use crate::canon::{Canonical, Naming, Writer};
 use crate::check::{Checker, Report};
 use crate::hash::fingerprint;
 use crate::kv::{Execution, Op, Reply};
-use crate::raft::{Bug, Envelope, Message, Role};
+use crate::raft::{BugId, Envelope, Message, Role};
 use crate::sim::{Address, Event, InFlight, Node, Packet, Spare, Status, World};
 use crate::types::{ClientId, LogIndex, RequestNumber};
 
@@ -202,7 +202,7 @@ impl State {
     /// and never will: then it can only be ignored. With a disk that stalls, terms can repeat, and
     /// with one bug, votes of old terms count.
     fn is_spent(&self, scope: &Scope, envelope: &Envelope<Op>) -> bool {
-        if scope.bounds.stalls > 0 || scope.has_bug(Bug::CountOldVotes) {
+        if scope.bounds.stalls > 0 || scope.setup.bugs.contains(BugId::CountOldVotes) {
             return false;
         }
         let Some(node) = self.world.node(envelope.to) else { return true };

@@ -1,11 +1,11 @@
-use super::bugs::{Reach, reach};
+use super::bugs::{Reach, reach_of};
 use super::orders::choices;
 use super::scope::{Bounds, Call, Scope};
 use super::search::{Path, Search};
 use super::state::State;
 use super::step::Step;
 use crate::kv::{Command, ReadMode};
-use crate::raft::{Bug, BugSet, Change};
+use crate::raft::{BugId, BugSet, Change};
 use crate::rng::Rng;
 use crate::sim::Spare;
 use crate::types::{ClientId, NodeId};
@@ -99,7 +99,7 @@ fn scopes() -> Vec<(&'static str, Scope)> {
         (
             "a bug",
             scope(bounds(2, 2), |scope| {
-                scope.setup.bugs = BugSet::NONE.with(Bug::IgnoreCandidateLog);
+                scope.setup.bugs = BugSet::NONE.plus(BugId::IgnoreCandidateLog);
             }),
         ),
     ]
@@ -224,7 +224,7 @@ fn symmetry_changes_how_many_states_there_are_and_nothing_else() {
 /// as it was, and a step that counts as a repetition leads where the other order does.
 #[test]
 fn steps_at_different_servers_commute() {
-    let with_bugs = Bug::ALL.iter().filter_map(|&bug| match reach(bug) {
+    let with_bugs = BugId::ALL.iter().filter_map(|&bug| match reach_of(bug) {
         Reach::Within(scope) => Some((bug.id(), *scope)),
         Reach::Beyond(_) => None,
     });

@@ -6,13 +6,13 @@ mod process;
 mod report;
 mod search;
 
-use super::exhaust::bug;
+use super::explore::bug_id;
 use super::explore::seeds;
 use super::skip::Skip;
 use super::{say, say_verbatim, unreadable};
 use cluster::Launcher;
 use kvraft_core::node::{Test, Witness};
-use kvraft_core::raft::Bug;
+use kvraft_core::raft::{BugId, BugSet};
 use module::ModuleNode;
 use process::ProcessNode;
 use std::ffi::OsString;
@@ -66,8 +66,8 @@ pub struct Arguments {
     #[arg(long, group = "task")]
     serve: bool,
     /// Switch on a bug of the catalogue in the node of `--serve`. May be repeated.
-    #[arg(long, value_name = "ID", value_parser = bug, conflicts_with_all = ["program", "starter", "list"])]
-    bug: Vec<Bug>,
+    #[arg(long, value_name = "ID", value_parser = bug_id, conflicts_with_all = ["program", "starter", "list"])]
+    bug: Vec<BugId>,
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
@@ -125,8 +125,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 /// The maximum length of a line for `--serve`, in bytes. It may hold all that a node has saved.
 const INPUT_LINE_MAX: u64 = 64 << 20;
 
-fn serve(bugs: &[Bug]) -> Result<ExitCode, String> {
-    let mut witness = Witness::new(bugs.iter().copied().collect());
+fn serve(bugs: &[BugId]) -> Result<ExitCode, String> {
+    let mut witness = Witness::new(BugSet::of(bugs.iter().copied()));
     let mut input = std::io::stdin().lock();
     for number in 1_u64.. {
         let mut line = String::new();
