@@ -132,7 +132,7 @@ const PROMISES: [&str; 4] = [
 ];
 
 /// The files and folders at the top of the repository, besides files whose name begins with a dot.
-const TOP: [&str; 10] = [
+const TOP: [&str; 11] = [
     "Cargo.toml",
     "Cargo.lock",
     "core",
@@ -143,6 +143,7 @@ const TOP: [&str; 10] = [
     "CHANGELOG.md",
     "rust-toolchain.toml",
     "rustfmt.toml",
+    "tsconfig.json",
 ];
 
 /// The names that the browser's binding may import from: the core, and the crates for working with
