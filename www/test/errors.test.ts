@@ -306,7 +306,7 @@ const filesIn = (folder: string, kind: string): readonly string[] =>
 test('every code has a text, and an example here', () => {
   const core = ['sim/action_error.rs', 'console/error.rs', 'scenario/json/error.rs', 'scenario/json/link.rs', 'challenge.rs'];
   const sources = [
-    ...core.map((path) => `core/src/${path}`),
+    ...core.map((path) => `core/src/lab/${path}`),
     // The errors of traces are tested in own-raft.test.ts.
     ...filesIn('wasm/src', '.rs').filter((path) => !path.includes('/evidence/')),
     ...filesIn('www/src', '.ts').filter((path) => !path.includes('/embed/') && !path.includes('/i18n/')),
