@@ -453,6 +453,16 @@ fn files_of_a_folder_do_not_know_each_other_in_circles() {
 }
 
 #[test]
+fn modules_of_the_bindings_do_not_know_each_other_in_circles() {
+    let sources = sources("wasm/src");
+    let arrows = sources.iter().flat_map(|source| {
+        let named = named_modules(source.without_tests()).into_iter();
+        named.map(|named| (source.module(), named)).filter(|(from, to)| from != to)
+    });
+    assert_eq!(circles(arrows.collect()), BTreeSet::new());
+}
+
+#[test]
 fn folders_of_the_page_import_only_those_they_may() {
     for source in sources_in("www/src", "ts") {
         let path = &source.path;
