@@ -320,7 +320,7 @@ test('every code has a text, and an example here', () => {
 
 test("every word in the core's errors has a text, and no text is unused", () => {
   // The page does not run the course's tests on the simulation.
-  const sources = [...filesIn('core/src', '.rs').filter((path) => !/\/(sentence|on_sim)\.rs$/.test(path)), 'wasm/src/options.rs', 'wasm/src/history_file.rs'];
+  const sources = [...filesIn('core/src', '.rs').filter((path) => !/\/(sentence\.rs$|course\/)/.test(path)), 'wasm/src/options.rs', 'wasm/src/history_file.rs'];
   const words = sources.flatMap((path) => [...read(path).matchAll(/&Word::new\(\s*"([a-z-]+)"/g)].map(([, code = '']) => code));
   expect(words.length).toBeGreaterThan(60);
   expect(words.filter((word) => errors.words[word] === undefined)).toEqual([]);

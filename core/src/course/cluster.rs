@@ -99,6 +99,9 @@ pub struct Limits {
     /// The time in which all servers apply several commands that a leader accepts at once, in ms.
     /// Without it, each command has the usual two seconds.
     pub burst: Option<u64>,
+    /// The number of commands that are applied during the churn at least, if a majority is connected
+    /// most of the time. The course demands none, and a Raft with long timeouts may commit none.
+    pub in_churn: u64,
     /// The interval at which the idle clients of the generic test may begin a call, in ms.
     pub call_every: u64,
     /// The chance that one does so then, in permille.

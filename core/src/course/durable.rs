@@ -2,9 +2,15 @@
 //! survive: the cluster fails when a server applies another one at their index.
 
 use super::cluster::Reliability;
-use super::failure::{self, Failure, Result, ensure};
+use super::failure::{Failure, Result, ensure};
 use super::raft::leader_and_followers;
 use super::tester::{ELECTION, Tester};
+use crate::sentence::Word;
+
+const FEW_COMMITS: &Word = &Word::new(
+    "few-commits",
+    "Only {count} commands were applied, although a majority was connected most of the time.",
+);
 
 pub fn persist_1(tester: &mut Tester<'_>) -> Result {
     tester.one(3)?;
@@ -126,8 +132,8 @@ pub fn churn(tester: &mut Tester<'_>) -> Result {
     }
     let last = tester.cluster.last_applied();
     let commands = last - tester.no_ops(1..last + 1);
-    ensure(commands > 5 || rounds_with_majority <= 10, || {
-        Failure::new(failure::FEW_COMMITS).with("count", &commands)
+    ensure(commands >= tester.limits.in_churn || rounds_with_majority <= 10, || {
+        Failure::new(FEW_COMMITS).with("count", &commands)
     })?;
     tester.cluster.set_network(Reliability::Reliable);
     tester.revive_all()?;

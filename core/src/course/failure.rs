@@ -116,7 +116,6 @@ texts! {
     NO_AGREEMENT = "no-agreement", "The command `{command}` was not applied in time by {count} of the servers.";
     REFUSED = "refused", "{server} is leader, but gave no `index` for a command.";
     WRONG_INDEX = "wrong-index", "A command got index {index}; expected {expected}.";
-    FEW_COMMITS = "few-commits", "Only {count} commands were applied, although a majority was connected most of the time.";
     MINORITY_COMMIT = "minority-commit", "Index {index} was applied without a majority.";
     MANY_RPCS = "many-rpcs", "The servers sent {count} requests; expected at most {most}.";
     MANY_BYTES = "many-bytes", "The servers sent {count} bytes; expected at most {most}. Send each command to each follower once.";

@@ -6,13 +6,13 @@
 //!
 //! ```
 //! use kvraft_core::course::Test;
-//! use kvraft_core::raft::Bug;
+//! use kvraft_core::raft::BugId;
 //!
 //! let test = Test::named("Rejoin")[0];
 //! let mut setup = test.setup(7);
 //! assert!(test.simulate(setup.clone()).is_ok());
 //!
-//! setup.bugs = setup.bugs.with(Bug::IgnorePrevTerm);
+//! setup.bugs = setup.bugs.plus(BugId::IgnorePrevTerm);
 //! assert!(test.simulate(setup).is_err());
 //! ```
 

@@ -111,7 +111,7 @@ impl Test {
         });
         // All clients call at once and without rest, up to two calls a millisecond together.
         let call_every = u64::from(self.clients / 2).max(1);
-        Limits { snapshots, burst: Some(200), call_every, call_chance: 1000 }
+        Limits { snapshots, burst: Some(200), in_churn: 6, call_every, call_chance: 1000 }
     }
 }
 

@@ -86,8 +86,8 @@ fn a_command_is_offered_again_only_where_the_course_does_so() {
 }
 
 #[test]
-fn commands_are_applied_during_the_churn() {
-    assert_fails("ReliableChurn3C", "few-commits", |_, output| output["apply"] = Value::Null);
+fn a_node_owes_progress_only_after_the_churn() {
+    assert_fails("ReliableChurn3C", "no-agreement", |_, output| output["apply"] = Value::Null);
 }
 
 #[test]

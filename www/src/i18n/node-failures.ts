@@ -33,7 +33,6 @@ const CHINESE: Readonly<Record<string, string>> = {
   'no-agreement': '命令 `{command}` 没有及时被 {count} 台服务器应用。',
   'refused': '{server} 是领导者，却没有为命令给出 `index`。',
   'wrong-index': '一条命令得到了索引 {index}；应为 {expected}。',
-  'few-commits': '大部分时间都有多数派连通，却只应用了 {count} 条命令。',
   'minority-commit': '索引 {index} 没有多数派却被应用了。',
   'many-rpcs': '服务器发送了 {count} 个请求；最多应为 {most} 个。',
   'many-bytes': '服务器发送了 {count} 字节；最多应为 {most} 字节。每条命令只应向每个跟随者发送一次。',

@@ -39,7 +39,7 @@ impl Test {
         });
         // Clients rest between calls, so that a test has about as many operations as in the course.
         let call_chance = 1000 / (2 + self.clients);
-        let limits = Limits { snapshots, burst: None, call_every: 10, call_chance };
+        let limits = Limits { snapshots, burst: None, in_churn: 0, call_every: 10, call_chance };
         let failure = self.play(&mut world, limits, seed).err();
         (0..self.clients).for_each(|client| world.end_call(client, None));
         // Persistence is a later part of the lab, also for a node among servers that have it.
