@@ -9,6 +9,7 @@ use kvraft_core::nemesis::{Finding, Kind, Nemesis, Outcome};
 use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::sentence::{Fact, Sentence};
 use kvraft_core::types::Tick;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -123,14 +124,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let _ = ctrlc::set_handler(move || flag.store(true, Ordering::Relaxed));
     let jobs = arguments.jobs.map(usize::from);
     let jobs = jobs.or(thread::available_parallelism().ok().map(usize::from)).unwrap_or(1);
+    let results =
+        Results { of: arguments.seeds.clone(), skip: arguments.skip.clone(), ..Results::default() };
     let exploration = Exploration {
         next: AtomicU64::new(seeds.start),
         working: AtomicUsize::new(jobs),
-        results: Mutex::new(Results {
-            of: arguments.seeds.clone(),
-            skip: arguments.skip.clone(),
-            ..Results::default()
-        }),
+        done: Mutex::new(Done::new(seeds.start, results)),
         start: Instant::now(),
         bugs: arguments.bug.unwrap_or(BugSet::NONE),
         skipped: arguments.skip.judges(),
@@ -172,8 +171,37 @@ struct Exploration {
     /// The number of threads that are still running.
     working: AtomicUsize,
     stop: Arc<AtomicBool>,
-    results: Mutex<Results>,
+    done: Mutex<Done>,
     start: Instant,
+}
+
+/// The seeds that have been run. Threads finish them in any order, but results that are written
+/// meanwhile must count exactly the seeds that they list, because the process may be killed.
+struct Done {
+    /// The seeds that `results` counts.
+    seeds: Range<u64>,
+    results: Results,
+    /// Outcomes that wait for an earlier seed.
+    ahead: BTreeMap<u64, Outcome>,
+}
+
+impl Done {
+    fn new(first: u64, results: Results) -> Self {
+        Self { seeds: first..first, results, ahead: BTreeMap::new() }
+    }
+
+    fn add(&mut self, outcome: Outcome, bugs: BugSet) {
+        self.ahead.insert(outcome.seed, outcome);
+        while let Some(next) = self.ahead.remove(&self.seeds.end) {
+            self.results.add(&next, bugs);
+            self.seeds.end += 1;
+        }
+    }
+
+    fn results(&self) -> Results {
+        let ranges = (!self.seeds.is_empty()).then(|| self.seeds.clone());
+        Results { ranges: ranges.into_iter().collect(), ..self.results.clone() }
+    }
 }
 
 impl Exploration {
@@ -184,7 +212,7 @@ impl Exploration {
                 break;
             }
             let outcome = explore(seed, self.bugs, &self.skipped);
-            self.results.lock().expect("nobody panics with it").add(&outcome, self.bugs);
+            self.done.lock().expect("nobody panics with it").add(outcome, self.bugs);
         }
         self.working.fetch_sub(1, Ordering::Relaxed);
     }
@@ -221,17 +249,10 @@ impl Exploration {
         bar.finish_and_clear();
     }
 
-    /// The results so far. While threads are running, a few of the listed seeds are not done yet.
+    /// The results so far.
     fn results(&self) -> Results {
-        let mut results = self.results.lock().expect("nobody panics with it").clone();
-        let end = self.next.load(Ordering::Relaxed).min(self.seeds.end);
-        let busy = self.working.load(Ordering::Relaxed) as u64;
-        let end = end.saturating_sub(busy).max(self.seeds.start);
-        if end > self.seeds.start {
-            results.ranges.push(self.seeds.start..end);
-        }
+        let mut results = self.done.lock().expect("nobody panics with it").results();
         results.real_ms = u64::try_from(self.start.elapsed().as_millis()).unwrap_or(u64::MAX);
-        results.findings.sort_by_key(|one| one.seed);
         results
     }
 }
@@ -302,6 +323,20 @@ fn can_be_written(path: &Path) -> Result<(), String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn results_in_between_count_exactly_the_seeds_that_they_list() {
+        let mut done = Done::new(10, Results::default());
+        let mut finish = |seed| {
+            done.add(Outcome { seed, hash: 0, ticks: 0, events: 1, finding: None }, BugSet::NONE);
+            let results = done.results();
+            (results.ranges.first().cloned(), results.events)
+        };
+        assert_eq!(finish(11), (None, 0));
+        assert_eq!(finish(13), (None, 0));
+        assert_eq!(finish(10), (Some(10..12), 2));
+        assert_eq!(finish(12), (Some(10..14), 4));
+    }
 
     #[test]
     fn the_shards_are_the_whole() {
