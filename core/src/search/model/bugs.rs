@@ -15,7 +15,7 @@ pub enum Reach {
     Beyond(&'static str),
 }
 
-const LIVENESS: &str = "it harms nobody but those who wait, and here time stands still";
+const LIVENESS: &str = "it only stops progress, and here time stands still";
 const CLOCKS: &str = "it takes clocks that run, and here time stands still";
 
 /// [`reach_of`] for a [`Bug`].
