@@ -36,16 +36,13 @@ function follow(title: string): void {
     for (const line of block.split('\n')) {
       if (line.startsWith('#')) folder = PLACES.find(([comment]) => line.startsWith(comment))?.[1];
       else if (folder === undefined) throw new Error(`The README does not say where to type: ${line}`);
-      else shell(folder, line.startsWith('cargo install') ? `${QUICKLY} ${line}` : line);
+      else shell(folder, line.replace(/^cargo install/, `$& ${QUICKLY}`));
     }
   }
 }
 
-/** Optimising the command would take minutes. Its own folder keeps this build from replacing an optimised one. */
-const QUICKLY = [
-  'CARGO_PROFILE_RELEASE_OPT_LEVEL=0 CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16',
-  'CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-target}/install"',
-].join(' ');
+/** A release build of the command would take minutes. The step `determinism` has compiled it with this profile. */
+const QUICKLY = '--profile serve';
 
 test.describe.configure({ mode: 'serial' });
 test.skip(process.platform === 'win32', 'The lines are those of a POSIX shell.');

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { join } from 'node:path';
 
+import { builtCommand } from './go.mjs';
 import { root, run, say } from '../run.mjs';
 import { buildWasm, toolsFile } from '../build/wasm.mjs';
 
@@ -14,9 +15,9 @@ const EACH = 50;
 
 /** @returns {Promise<{ passed: number, failed: number }>} one test for each digest and build compared */
 export async function compareDigests() {
-  const native = await nativeDigests([]);
+  const native = await nativeDigests(await builtCommand(), []);
   const others = [
-    ['the build without assertions', await nativeDigests(['--profile', 'serve'])],
+    ['the build without assertions', await nativeDigests('cargo', ['run', '-q', '--profile', 'serve', '-p', 'kvraft-lab', '--'])],
     ['WebAssembly under Node', await wasmDigests()],
   ];
   let [passed, failed] = [0, 0];
@@ -32,16 +33,14 @@ export async function compareDigests() {
   return { passed, failed };
 }
 
-async function nativeDigests(profile) {
+async function nativeDigests(program, first) {
   const command = ['digest', '--json', `--seeds=0..${SEEDS}`, `--each=${EACH}`];
-  const args = ['run', '-q', ...profile, '-p', 'kvraft-lab', '--', ...command];
-  const { ok, output } = await run('cargo', args, { quiet: true });
+  const { ok, output } = await run(program, [...first, ...command], { quiet: true });
   if (!ok) say(output);
   return ok ? JSON.parse(output.slice(output.indexOf('['))) : [];
 }
 
 async function wasmDigests() {
-  if (!(await buildWasm())) return [];
   const module = await import(pathToFileURL(join(root, 'wasm', 'pkg', 'tools', 'kvraft_tools.js')).href);
   module.initSync({ module: readFileSync(toolsFile) });
   const digests = [];
@@ -50,6 +49,7 @@ async function wasmDigests() {
 }
 
 if (process.argv[1] === import.meta.filename) {
+  if (!(await buildWasm())) process.exit(1);
   const { passed, failed } = await compareDigests();
   say(`${passed} passed, ${failed} failed`);
   process.exitCode = failed === 0 ? 0 : 1;
