@@ -1,33 +1,90 @@
+# All groups of tests, in jobs that run side by side. Those of the page test one build, the artifact `page`;
+# publish.yml calls this workflow, and publishes that artifact.
 name: CI
 
 on:
-  push:
-    branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
 
 concurrency:
   group: ci-${{ github.ref }}
-  cancel-in-progress: true
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+env:
+  KVRAFT_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
+  KVRAFT_SITE: ${{ vars.KVRAFT_SITE }} # only for a custom domain
 
 jobs:
-  test:
+  build:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 45
+    outputs:
+      release: ${{ steps.release.outputs.name }}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
         with:
-          node-version-file: .nvmrc
-          cache: npm
-          cache-dependency-path: www/package-lock.json
-      - uses: actions/cache@v6
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+        with: { job: build }
+      - name: The guides name this release, which is the version of the page, or else the newest one
+        id: release
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          if [ "$GITHUB_REF_TYPE" = tag ]; then
+            name=$GITHUB_REF_NAME
+            test "$name" = "v$(node -p "require('./www/package.json').version")"
+          else
+            name=$(gh release list --json tagName,isLatest --jq '.[] | select(.isLatest) | .tagName')
+          fi
+          echo "name=$name" >> "$GITHUB_OUTPUT"
+      - run: bash .ci/run --sudo --build
+        env:
+          KVRAFT_RELEASE: ${{ steps.release.outputs.name }}
+      - uses: actions/upload-artifact@v7
+        with: { name: page, path: www/dist, if-no-files-found: error, overwrite: true }
+      - uses: actions/upload-artifact@v7
+        with: { name: modules, path: wasm/pkg, if-no-files-found: error, overwrite: true }
+
+  page:
+    needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        groups: ['page,e2e', 'details', 'looks,notes', 'release,tap']
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    env:
+      KVRAFT_RELEASE: ${{ needs.build.outputs.release }}
+    steps:
+      - uses: actions/checkout@v7
         with:
-          path: |
-            ~/.cargo/registry
-            target
-          key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
-          restore-keys: cargo-${{ runner.os }}-
-      - run: bash .ci/run --sudo
+          fetch-depth: 0 # the list of exempt files is checked against the history
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+        with: { job: 'page-${{ strategy.job-index }}' }
+      - uses: actions/download-artifact@v8
+        with: { name: page, path: www/dist }
+      - uses: actions/download-artifact@v8
+        with: { name: modules, path: wasm/pkg }
+      - run: bash .ci/run --sudo --built --only=${{ matrix.groups }}
+
+  # These need no build of the page, or test how it is made.
+  source:
+    strategy:
+      fail-fast: false
+      matrix:
+        groups: ['rust,nodes,peers', 'wasm,api', 'install']
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the public interfaces are compared with an earlier commit
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+        with: { job: 'source-${{ strategy.job-index }}' }
+      - run: bash .ci/run --sudo --only=${{ matrix.groups }}

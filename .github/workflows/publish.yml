@@ -20,41 +20,9 @@ env:
   KVRAFT_SITE: ${{ vars.KVRAFT_SITE }} # only for a custom domain
 
 jobs:
+  # What its jobs have built and tested is what is published.
   page:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v7
-        with:
-          node-version-file: .nvmrc
-          cache: npm
-          cache-dependency-path: www/package-lock.json
-      - uses: actions/cache@v6
-        with:
-          path: |
-            ~/.cargo/registry
-            target
-          key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
-          restore-keys: cargo-${{ runner.os }}-
-      - name: The guides name this release, which is the version of the page
-        if: github.ref_type == 'tag'
-        run: |
-          test "$GITHUB_REF_NAME" = "v$(node -p "require('./www/package.json').version")"
-          echo "KVRAFT_RELEASE=$GITHUB_REF_NAME" >> "$GITHUB_ENV"
-      - name: The guides name the newest release, if there is one
-        if: github.ref_type != 'tag'
-        env:
-          GH_TOKEN: ${{ github.token }}
-        run: |
-          newest=$(gh release list --json tagName,isLatest --jq '.[] | select(.isLatest) | .tagName')
-          echo "KVRAFT_RELEASE=$newest" >> "$GITHUB_ENV"
-      # What the tests have built and tested is what is published.
-      - run: bash .ci/run --sudo
-      - uses: actions/upload-artifact@v7
-        with: { name: page, path: www/dist, if-no-files-found: error, overwrite: true }
+    uses: ./.github/workflows/ci.yml
 
   command:
     if: github.ref_type == 'tag'

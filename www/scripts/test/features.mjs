@@ -3,7 +3,8 @@
 // has no broken links. The step functions alone pass their tests and the example in the crate's documentation.
 import { pathToFileURL } from 'node:url';
 
-import { run } from '../run.mjs';
+import { libtest } from './outcome.mjs';
+import { plain, run } from '../run.mjs';
 
 // The steps for the whole workspace check the core with all features.
 const SETS = ['', 'serde', 'lab', 'json'];
@@ -17,7 +18,10 @@ export async function checkFeatures() {
     const documented = await run('cargo', ['doc', '--no-deps', ...set], { env: { RUSTDOCFLAGS: '-D warnings' } });
     if (!documented.ok) return documented;
   }
-  return run('cargo', ['test', '--package', 'kvraft-core', '--no-default-features', '--no-fail-fast']);
+  // These tests run for less time than optimising them would take.
+  const quickly = ['--config', 'profile.dev.package.kvraft-core.opt-level=0'];
+  const tested = await run('cargo', ['test', ...quickly, '--package', 'kvraft-core', '--no-default-features', '--no-fail-fast']);
+  return { ...tested, outcome: libtest(plain(tested.output)) };
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) {

@@ -6,12 +6,17 @@ import { join } from 'node:path';
 
 import { tryBindings } from '../build/bindings.mjs';
 import { findChromedriver, findChromium } from '../browser.mjs';
+import { checkBindings, checkElement } from './compatibility.mjs';
 import { compareDigests } from './determinism.mjs';
 import { buildGuides } from '../build/docs.mjs';
 import { buildEmbed } from '../build/embed.mjs';
+import { checkExempt } from './exempt.mjs';
+import { checkFeatures } from './features.mjs';
 import { testTap } from './go.mjs';
+import { checkFormat, checkLints, checkTypes } from './lint.mjs';
 import { libtest, playwright, vitest } from './outcome.mjs';
 import { plain, root, run, runNode, say, SetupError, www } from '../run.mjs';
+import { releasedTree } from './released.mjs';
 import { buildSamples } from './samples.mjs';
 import { checkSize } from '../build/size.mjs';
 import { startersEnv } from './starters.mjs';
@@ -24,9 +29,9 @@ export const GROUPS = ['rust', 'page', 'e2e'];
  * compile; the optimised modules, which take minutes to build; each key, text and view of the page; its states in every
  * theme, language and size; the guides, and notes built with other tools, which take minutes to install; benchmarks of
  * other libraries, which need forty crates; the tap, which needs Go; the README's lines, which compile the command
- * once more.
+ * once more; the comparison with the last release, which compiles that too.
  */
-export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'nodes', 'notes', 'peers', 'tap', 'install'];
+export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'nodes', 'notes', 'peers', 'tap', 'install', 'api'];
 
 /**
  * @typedef {object} Step
@@ -34,6 +39,7 @@ export const SLOW_GROUPS = ['wasm', 'release', 'details', 'looks', 'nodes', 'not
  * @property {string[]} groups the groups that run this step or need its result
  * @property {'rust' | 'page' | 'browser'} lane steps of a lane run one after the other. The first two lanes run in
  *   parallel, because each keeps only one core busy for minutes; then the browser, whose tests depend on timing
+ * @property {boolean} [publishes] whether it makes a part of what is published, in www/dist or wasm/pkg
  * @property {(groups: string[]) => Promise<{ ok: boolean, output?: string, outcome?: import('./outcome.mjs').Outcome }>} run
  *   receives the selected groups; a result without an outcome counts as one check
  */
@@ -72,6 +78,19 @@ export const STEPS = [
     run: async () => rustTests(['test', ...TESTED, '--test', 'nodes', '--', '--ignored'], await startersEnv()),
   },
   {
+    name: 'features',
+    lane: 'rust',
+    groups: ['api'],
+    run: checkFeatures,
+  },
+  {
+    name: 'crates API',
+    lane: 'rust',
+    groups: ['api'],
+    run: async () =>
+      rustTests(['test', ...TESTED, '--test', 'api', '--', '--ignored'], { KVRAFT_RELEASED: await releasedTree() }),
+  },
+  {
     name: 'peers',
     lane: 'rust',
     groups: ['peers'],
@@ -86,12 +105,17 @@ export const STEPS = [
   {
     name: 'wasm build',
     lane: 'page',
-    groups: ['wasm', 'page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap', 'install'],
+    groups: ['page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap', 'install'],
+    publishes: true,
     run: async (groups) => {
       const isOptimised = groups.includes('release') || groups.includes('install');
       return { ok: await (isOptimised ? buildWasm() : buildWasmToServe()) };
     },
   },
+  { name: 'exempt files', lane: 'page', groups: ['page'], run: () => printed(checkExempt) },
+  { name: 'oxfmt', lane: 'page', groups: ['page'], run: () => printed(checkFormat) },
+  { name: 'oxlint', lane: 'page', groups: ['page'], run: () => printed(checkLints) },
+  { name: 'script types', lane: 'page', groups: ['page'], run: () => printed(checkTypes) },
   {
     name: 'tsc',
     lane: 'page',
@@ -118,6 +142,7 @@ export const STEPS = [
     name: 'vite build',
     lane: 'page',
     groups: ['page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap', 'install'],
+    publishes: true,
     run: async () => {
       rmSync(join(www, 'dist'), { recursive: true, force: true }); // never test an older build
       const built = await runNode('vite/bin/vite.js', ['build']);
@@ -135,15 +160,6 @@ export const STEPS = [
     },
   },
   {
-    name: 'determinism',
-    lane: 'page',
-    groups: ['release'],
-    run: async () => {
-      const outcome = { ...(await compareDigests()), failures: [] };
-      return { ok: outcome.failed === 0, outcome };
-    },
-  },
-  {
     name: 'wasm tests',
     lane: 'page',
     groups: ['wasm'],
@@ -156,12 +172,37 @@ export const STEPS = [
     // The previous step has compiled them with the same settings.
     run: async () => ((await buildBindings('dev')) ? { ok: true, outcome: await tryBindings() } : { ok: false }),
   },
+  { name: 'bindings API', lane: 'page', groups: ['api'], run: () => printed(checkBindings) },
+  { name: 'element API', lane: 'page', groups: ['api'], run: () => printed(checkElement) },
   {
-    // First, because it builds www/dist again: the other steps test that build, and add the guides to it.
+    name: 'determinism',
+    lane: 'page',
+    groups: ['release'],
+    run: async () => {
+      const outcome = { ...(await compareDigests()), failures: [] };
+      return { ok: outcome.failed === 0, outcome };
+    },
+  },
+  {
+    // It builds www/dist again: the later steps add the guides to that build, and test it. No test of it depends on
+    // timing.
     name: 'install',
-    lane: 'browser',
+    lane: 'page',
     groups: ['install'],
     run: () => browserTests(['--project=install']),
+  },
+  {
+    name: 'guides',
+    lane: 'page',
+    groups: ['notes'],
+    publishes: true,
+    run: () => told(buildGuides),
+  },
+  {
+    name: 'sample notes',
+    lane: 'page',
+    groups: ['notes'],
+    run: () => told(buildSamples),
   },
   {
     name: 'playwright',
@@ -186,18 +227,6 @@ export const STEPS = [
     lane: 'browser',
     groups: ['looks'],
     run: () => browserTests(['--project=looks']),
-  },
-  {
-    name: 'guides',
-    lane: 'browser',
-    groups: ['notes'],
-    run: () => told(buildGuides),
-  },
-  {
-    name: 'sample notes',
-    lane: 'browser',
-    groups: ['notes'],
-    run: () => told(buildSamples),
   },
   {
     name: 'notes',
@@ -275,6 +304,13 @@ async function told(build) {
     say(error.message);
     return { ok: false, output: error.message };
   }
+}
+
+/** Runs a check that prints nothing itself. */
+async function printed(check) {
+  const result = await check();
+  if (result.output !== '') say(result.output.trimEnd());
+  return result;
 }
 
 /** A free port, so that two test runs on one machine do not collide. */
