@@ -9,11 +9,11 @@ import { wasmFile } from './wasm.mjs';
 // Gzipped bytes that a reader waits for. The other figures are only printed.
 const LIMITS = {
   // All that a first visit fetches before it takes an action, in the language that needs more.
-  firstLoad: 600_000,
+  firstLoad: 500_000,
   // The page's core, which is most of that.
-  core: 450_000,
+  core: 375_000,
   // The element in one file, with its core and all scenarios.
-  element: 700_000,
+  element: 650_000,
 };
 
 /** The gzipped bytes of a first visit with the texts in the file of this name. first-picture.spec.ts shows that these suffice. */

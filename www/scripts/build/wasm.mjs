@@ -10,16 +10,19 @@ const crate = join(root, 'wasm');
 export const pkg = join(crate, 'pkg');
 const TARGET = 'wasm32-unknown-unknown';
 /**
- * The page's module runs only whole sessions. Its core is optimised for speed, its bindings and libraries for size. The
- * module that explores and shrinks is fetched on demand, and all of it is optimised for speed. Neither binds single
- * servers.
+ * The page's module runs only whole sessions. Every visit waits for it, so it is optimised for size: its core at level
+ * `s`, because `z` would halve the speed of a run, and the rest at `z`. The module that explores and shrinks is fetched on
+ * demand, and all of it is optimised for speed. Neither binds single servers.
  */
-const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 's', quick: ['kvraft-core'] };
+const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 'z', levels: { 'kvraft-core': 's' } };
 const TOOLS = { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'], level: '3' };
 /** Packages that the profile `serve` optimises besides the core, so that fast playback works. */
-const QUICK = ['kvraft-wasm', 'serde-wasm-bindgen'];
-/** Options of wasm-opt: smallest download. Inlined functions compress worse, and browsers inline the hot ones. */
-const OPTIMISE = ['-O', '--one-caller-inline-max-function-size=10'];
+const QUICK = { 'kvraft-wasm': 2, 'serde-wasm-bindgen': 2 };
+/**
+ * Options of wasm-opt: smallest download. Functions with similar names compress better side by side. Inlined functions
+ * compress worse, and browsers inline the hot ones.
+ */
+const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-function-size=10'];
 
 export const wasmFile = fileOf(PAGE);
 export const toolsFile = fileOf(TOOLS);
@@ -46,7 +49,7 @@ export async function buildWasm() {
  * @returns {Promise<boolean>} whether wasm/pkg is up to date now
  */
 export async function buildWasmToServe() {
-  if (!(await build({ ...PAGE, features: TOOLS.features }, 'serve'))) return false;
+  if (!(await build({ ...PAGE, features: TOOLS.features, levels: QUICK }, 'serve'))) return false;
   mkdirSync(TOOLS.folder, { recursive: true });
   const page = `'../page/${PAGE.name}.js'`;
   const whole = `export * from ${page};\nexport { default } from ${page};\n`;
@@ -70,13 +73,14 @@ export async function buildBindings(profile = 'release') {
  * Cargo decides whether anything changed. The second half (bindings and wasm-opt, about 10 s) is skipped if the module
  * was made from the same output of cargo.
  */
-async function build({ name, folder, features, quick = [] }, profile, env = {}) {
+async function build({ name, folder, features, levels = {} }, profile, env = {}) {
   const bind = await hostProgram('kvraft-bind');
   if (bind === undefined) return false;
   const compiled = await run('cargo', [
-    ...['build', '--lib', '--profile', profile, '--target', TARGET, '--package', 'kvraft-wasm'],
+    // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
+    ...['rustc', '--lib', '--crate-type', 'cdylib', '--profile', profile, '--target', TARGET, '--package', 'kvraft-wasm'],
     ...['--no-default-features', '--features', features.join()],
-    ...(profile === 'serve' ? QUICK : quick).flatMap((name) => ['--config', `profile.${profile}.package.${name}.opt-level=2`]),
+    ...Object.entries(levels).flatMap(([name, level]) => ['--config', `profile.${profile}.package.${name}.opt-level=${JSON.stringify(level)}`]),
   ], { env });
   if (!compiled.ok) return false;
 
