@@ -1,6 +1,7 @@
 /**
  * Draws pictures for people into www/screenshots: those of tests/e2e/pictures, and those that tests offer on their way.
- * A name chooses files, as in `npx playwright test -c playwright.pictures.config.ts views design`.
+ * A name chooses files, as in `npx playwright test -c playwright.pictures.config.ts views design`. The tests of
+ * embed/tools need the guides and the sample notes to be built.
  */
 import { defineConfig } from '@playwright/test';
 
