@@ -49,6 +49,13 @@ fn the_search_stops_at_a_violation_in_a_test_that_passes() {
     assert_eq!(last["repeats"], true);
 }
 
+#[test]
+fn our_node_takes_the_last_bug_of_the_catalogue() {
+    let program = [LAB, "node", "--serve", "--bug", "keep-old-vote"];
+    let (code, printed) = node(&folder("last"), "--test ReElection --wait 600 --json", &program);
+    assert!(code == 1 && printed.contains("no-leader"), "{printed}");
+}
+
 #[cfg(unix)]
 #[test]
 fn a_process_that_ends_babbles_or_floods_is_named() {
