@@ -66,7 +66,9 @@ export async function buildWasmToServe() {
  * @returns {Promise<boolean>} whether it is up to date now
  */
 export async function buildBindings(profile = 'release') {
-  return build({ name: PAGE.name, folder: pkg, features: ['manual', 'tools'] }, profile);
+  // The tests of the bindings have compiled the core with this feature, which adds nothing to the module.
+  const shared = profile === 'dev' ? ['kvraft-core/serde'] : [];
+  return build({ name: PAGE.name, folder: pkg, features: ['manual', 'tools', ...shared] }, profile);
 }
 
 /**
