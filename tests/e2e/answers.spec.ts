@@ -87,7 +87,7 @@ for (const lang of ['en', 'zh-CN']) {
       await page.keyboard.press('?');
       await page.getByTestId(`guide-${name}`).click();
       await expect(page).toHaveURL(new RegExp(`/docs/${lang}/${name}.html$`));
-      await expect(page.locator('main h1')).toBeVisible();
+      await expect(page.getByRole('main').locator('h1')).toBeVisible();
     }
   });
 }

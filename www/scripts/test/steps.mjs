@@ -192,13 +192,6 @@ export const STEPS = [
     run: () => browserTests(['--project=install']),
   },
   {
-    name: 'guides',
-    lane: 'page',
-    groups: ['notes'],
-    publishes: true,
-    run: () => told(buildGuides),
-  },
-  {
     name: 'sample notes',
     lane: 'page',
     groups: ['notes'],
@@ -227,6 +220,14 @@ export const STEPS = [
     lane: 'browser',
     groups: ['looks'],
     run: () => browserTests(['--project=looks']),
+  },
+  {
+    // Not beside the lane of Rust: it copies from cargo's folder of documentation, which that lane writes.
+    name: 'guides',
+    lane: 'browser',
+    groups: ['notes'],
+    publishes: true,
+    run: () => told(buildGuides),
   },
   {
     name: 'notes',
