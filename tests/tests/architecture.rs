@@ -532,7 +532,7 @@ fn packages_depend_only_on_those_they_may() {
     }
 }
 
-/// Whoever asks for one bug must name it, as a variant or by its id.
+/// Code that asks for one bug has to name it, as a variant or by its id.
 #[test]
 fn only_rules_ask_for_bugs() {
     let catalogue = fs::read_to_string(root().join("core/src/raft/bug.rs")).expect("it is there");
