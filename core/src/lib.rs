@@ -46,4 +46,4 @@ pub mod course;
 #[cfg(feature = "json")]
 mod own_raft;
 #[cfg(feature = "json")]
-pub use own_raft::{evidence, node};
+pub use own_raft::{evidence, hunt, node};

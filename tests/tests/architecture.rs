@@ -11,11 +11,11 @@ const GROUPS: [(&str, &str); 4] = [
     ("support", "canon encoding hash rng sentence sorted table tape"),
     ("lab", "challenge check console document event_text export history scenario session sim"),
     ("search", "model nemesis shrink"),
-    ("own_raft", "evidence node"),
+    ("own_raft", "evidence hunt node"),
 ];
 
 /// Each module of the core, with the modules that it may name. All arrows point up this list.
-const ARROWS: [(&str, &[&str]); 27] = [
+const ARROWS: [(&str, &[&str]); 28] = [
     ("types", &[]),
     ("sentence", &[]),
     ("encoding", &[]),
@@ -60,7 +60,8 @@ const ARROWS: [(&str, &[&str]); 27] = [
         ],
     ),
     ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check"]),
-    ("node", &["types", "sentence", "rng", "raft", "kv", "evidence", "course"]),
+    ("hunt", &["sentence", "check", "evidence", "course"]),
+    ("node", &["types", "sentence", "rng", "raft", "kv", "evidence", "course", "hunt"]),
 ];
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only

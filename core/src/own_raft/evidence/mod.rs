@@ -7,16 +7,6 @@
 //! The format `raft.jsonl` is described in
 //! [the manual](../../../../www/docs/en/trace-format.md).
 
-/// Declares words as constants, and a list of them all.
-macro_rules! words {
-    ($(#[$doc:meta])* $all:ident: $($name:ident $code:literal $english:literal)*) => {
-        $(pub(super) const $name: &Word = &Word::new($code, $english);)*
-
-        $(#[$doc])*
-        pub const $all: &[&Word] = &[$($name),*];
-    };
-}
-
 mod apply_error;
 
 mod asides;

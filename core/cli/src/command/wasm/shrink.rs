@@ -5,6 +5,7 @@ use super::ticket::Ticket;
 use crate::command::wasi::Limits;
 use kvraft_core::check::Property;
 use kvraft_core::evidence::{Finding, Record, Rpc, What};
+use kvraft_core::hunt::Shrinker;
 use serde_json::Value;
 
 /// What a smaller run must still show.
@@ -75,18 +76,21 @@ pub fn shrink(
     let length: usize = goal.lines(&failed).into_iter().flatten().map(str::len).sum();
     let short = Limits { output: limits.output.min(2 * length + (32 << 10)), ..limits };
     let mut best = None;
-    let is_finished = reduce(goal.numbers(&failed).unwrap_or_default(), tries, |faults| {
+    let mut shrinker = Shrinker::new(goal.numbers(&failed).unwrap_or_default(), tries);
+    while let Some(faults) = shrinker.next_try() {
         progress(faults.len());
         let pinned = matches!(goal, Goal::Complaint(_)).then(|| "tester".to_owned());
         let only = Some(pinned.into_iter().chain(faults.iter().map(u64::to_string)).collect());
-        let trial = suite.run(Ticket { only, ..failed.ticket.clone() }, short).ok()?;
-        let used = goal.numbers(&trial)?;
-        best = Some(trial.ticket);
-        Some(used)
-    });
+        let trial = suite.run(Ticket { only, ..failed.ticket.clone() }, short).ok();
+        shrinker.tell(trial.and_then(|trial| {
+            let used = goal.numbers(&trial)?;
+            best = Some(trial.ticket);
+            Some(used)
+        }));
+    }
     let best = best.map_or(Ok(failed), |ticket| suite.run(ticket, limits))?;
     let faults = goal.faults(&best).unwrap_or_default();
-    let more = if is_finished { "" } else { " More `--tries` may find fewer." };
+    let more = if shrinker.is_minimal() { "" } else { " More `--tries` may find fewer." };
     let mut story = vec![format!(
         "Faults before the failure: {before} at first, {} after shrinking.{more}",
         faults.len()
@@ -103,32 +107,6 @@ pub fn shrink(
             .map(|last| line(last.time, "The test fails.")),
     });
     Ok((best, story))
-}
-
-/// Delta debugging: leaves out ever smaller stretches of the faults. If a list still fails, `fails`
-/// returns those of it that took effect. Returns whether no single fault can be left out.
-fn reduce(
-    mut faults: Vec<u64>,
-    tries: u32,
-    mut fails: impl FnMut(&[u64]) -> Option<Vec<u64>>,
-) -> bool {
-    // From the end, because a run stays the same up to the first fault that is left out.
-    let (mut stretch, mut end, mut has_shrunk) = (faults.len(), faults.len(), false);
-    for _ in 0..tries {
-        if faults.is_empty() || end == 0 && stretch == 1 && !has_shrunk {
-            return true;
-        }
-        if end == 0 {
-            (stretch, end, has_shrunk) =
-                (stretch.min(faults.len()).div_ceil(2), faults.len(), false);
-        }
-        let start = end.saturating_sub(stretch);
-        if let Some(used) = fails(&[&faults[..start], &faults[end..]].concat()) {
-            (faults, has_shrunk) = (used, true);
-        }
-        end = start.min(faults.len());
-    }
-    faults.is_empty()
 }
 
 fn in_words(fault: &Value, trial: &Trial) -> String {
@@ -157,32 +135,5 @@ fn in_words(fault: &Value, trial: &Trial) -> String {
         Some("cut") => format!("The tester isolates {from}."),
         Some("delay") => format!("{message} is delayed by {} ms.", fault["ms"]),
         _ => format!("{message} is lost."),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::reduce;
-
-    #[test]
-    fn only_the_faults_that_are_needed_remain() {
-        for needed in [&[][..], &[0], &[99], &[3, 50, 51, 98]] {
-            let mut best = None;
-            let is_finished = reduce((0..100).collect(), 100, |faults| {
-                let fails = needed.iter().all(|fault| faults.contains(fault));
-                fails.then(|| best.insert(faults.to_vec()).clone())
-            });
-            assert_eq!((is_finished, best.as_deref()), (true, Some(needed)));
-        }
-    }
-
-    #[test]
-    fn the_tries_are_limited() {
-        let mut tries = 0;
-        let is_finished = reduce((0..100).collect(), 5, |_| {
-            tries += 1;
-            None
-        });
-        assert_eq!((is_finished, tries), (false, 5));
     }
 }
