@@ -55,9 +55,9 @@ import "strings"
 var made [3]*KVServer
 func (ck *Clerk) PutAppend(key, value, op string) { ck.request(strings.ToLower(op), key, value) }`)
 	write(folder, "more_test.go", `package kvraft
-import ("testing"; "time"; "lab/tester")
+import ("testing"; "time")
 func begin() *Clerk {
-	ck := &Clerk{servers: tester.MakeGroup(3, StartKVServer).Ends("client", true)}
+	ck := MakeClerk(makeGroup(-1).Ends("client", true))
 	ck.Append("x", "a")
 	return ck
 }

@@ -28,7 +28,7 @@ func TestAModuleRepeatsAndItsFaultsCanBeSwitchedOff(t *testing.T) {
 
 // As WebAssembly, because only there no run can be unlucky.
 func TestTheCorrectLabIsNotAccused(t *testing.T) {
-	for _, folder := range []string{"lab/raft", "lab/kvraft"} {
+	for _, folder := range []string{"lab/raft", "lab/kvraft", "lab/kvraft1"} {
 		o, traces := tap(t, folder, "-wasm").exits(0), ""
 		module := o.trace().output
 		listed := regexp.MustCompile(`kvraft-tap\{.*\}$`).FindString(module[len(module)-1000:])

@@ -7,14 +7,22 @@ import (
 	"testing"
 	"time"
 
+	"lab/labrpc"
 	"lab/tester"
 )
 
 // The tester listens for signals since 2025.
 func init() { signal.Notify(make(chan os.Signal, 1), os.Interrupt) }
 
+func makeGroup(maxraftstate int) *tester.ServerGrp {
+	return tester.MakeGroup(3, func(peers []*labrpc.ClientEnd, me int, disk *tester.Persister) (*labrpc.Server, func()) {
+		kv := StartKVServer(peers, me, disk, maxraftstate)
+		return labrpc.MakeServer(kv, kv.rf), kv.Kill
+	})
+}
+
 func TestSpeed4A(t *testing.T) {
-	ck := &Clerk{servers: tester.MakeGroup(3, StartKVServer).Ends("client", true)}
+	ck := MakeClerk(makeGroup(-1).Ends("client", true))
 	ck.Put("x", "")
 	began := time.Now()
 	for i := 0; i < 50; i++ {
@@ -27,14 +35,14 @@ func TestSpeed4A(t *testing.T) {
 
 // The test checks only that the clients finish. Their history is left to the judges.
 func TestUnreliable4A(t *testing.T) {
-	g := tester.MakeGroup(3, StartKVServer)
+	g := makeGroup(-1)
 	g.Net.Reliable(false)
 	done := make(chan bool, 2)
 	for id := 0; id < cap(done); id++ {
-		ck := &Clerk{servers: g.Ends(fmt.Sprint("client", id, ">"), true), id: id}
+		ck, letter := MakeClerk(g.Ends(fmt.Sprint("client", id, ">"), true)), 'a'+id
 		go func() {
 			for i := 0; i < 4; i++ {
-				ck.Append("x", fmt.Sprintf("%c%d", 'a'+ck.id, i))
+				ck.Append("x", fmt.Sprintf("%c%d", letter, i))
 				ck.Get("x")
 			}
 			done <- true
@@ -50,5 +58,23 @@ func TestUnreliable4A(t *testing.T) {
 		case <-time.After(20 * time.Second):
 			t.Fatal("a client has not finished")
 		}
+	}
+}
+
+// One server needs the leader's snapshot, and then all start from their own.
+func TestSnapshot4B(t *testing.T) {
+	g := makeGroup(1)
+	ck := MakeClerk(g.Ends("client", true))
+	g.ShutdownServer(2)
+	ck.Put("x", "a")
+	ck.Append("x", "b")
+	g.Heal()
+	time.Sleep(time.Second)
+	for i := 0; i < 3; i++ {
+		g.ShutdownServer(i)
+	}
+	g.Heal()
+	if value := ck.Get("x"); value != "ab" {
+		t.Fatalf("x is %q, expected ab", value)
 	}
 }

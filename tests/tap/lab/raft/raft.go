@@ -26,6 +26,7 @@ type ApplyMsg struct {
 	CommandValid, SnapshotValid bool
 	Command                     interface{}
 	CommandIndex, SnapshotIndex int
+	SnapshotTerm                int
 	Snapshot                    []byte
 }
 
@@ -70,6 +71,9 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, applyC
 }
 
 func (rf *Raft) persist() {
+	if bug.Is("no-persistence") {
+		return
+	}
 	rf.persister.Save(labrpc.Encode(durable{rf.currentTerm, rf.votedFor, rf.log}), rf.snapshot)
 }
 
@@ -86,6 +90,9 @@ func (rf *Raft) GetState() (int, bool) {
 }
 
 func (rf *Raft) Start(command interface{}) (int, int, bool) {
+	if bug.Is("elections-only") {
+		return -1, -1, true // as the course's skeleton does
+	}
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	if rf.role != Leader {
@@ -126,7 +133,7 @@ func (rf *Raft) applier(applyCh chan ApplyMsg) {
 			rf.committed.Wait()
 		}
 		index := rf.lastIncludedIndex
-		message := ApplyMsg{SnapshotValid: true, SnapshotIndex: index, Snapshot: rf.snapshot}
+		message := ApplyMsg{SnapshotValid: true, SnapshotIndex: index, SnapshotTerm: rf.log[0].Term, Snapshot: rf.snapshot}
 		if rf.lastApplied >= index {
 			index = rf.lastApplied + 1
 			message = ApplyMsg{CommandValid: true, CommandIndex: index, Command: rf.at(index).Command}

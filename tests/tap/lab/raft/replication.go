@@ -111,6 +111,9 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *Reply) {
 	}
 	for i, entry := range args.Entries {
 		if !rf.has(entry.Index, entry.Term) || bug.Is("always-truncates") {
+			if entry.Index <= rf.last().Index {
+				rf.beforeOverwriting(entry.Index)
+			}
 			rf.log = append(rf.log[:entry.Index-rf.lastIncludedIndex], args.Entries[i:]...)
 			if !bug.Is("log-not-persisted") {
 				rf.persist()
@@ -138,7 +141,7 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *Reply) {
 func (rf *Raft) Snapshot(index int, snapshot []byte) {
 	rf.mu.Lock() // the service waits here
 	defer rf.mu.Unlock()
-	if index > rf.lastIncludedIndex {
+	if index > rf.lastIncludedIndex && !bug.Is("no-snapshots") {
 		rf.compact(index, rf.at(index).Term, snapshot)
 	}
 }

@@ -3,28 +3,9 @@ package tester
 
 import (
 	"fmt"
-	"sync"
 
 	"lab/labrpc"
 )
-
-// A Persister is the disk of one life of a server.
-type Persister struct {
-	mu              sync.Mutex
-	state, snapshot []byte
-}
-
-func (p *Persister) Save(state, snapshot []byte) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.state, p.snapshot = state, snapshot
-}
-
-func (p *Persister) Read() (state, snapshot []byte) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.state, p.snapshot
-}
 
 // A Starter makes a server, and returns its services and the function that kills it.
 type Starter func(peers []*labrpc.ClientEnd, me int, disk *Persister) (*labrpc.Server, func())
