@@ -22,6 +22,8 @@ fn a_seed_keeps_its_trace() {
         ("SnapshotUnreliableRecover4C", 1, BugSet::NONE),
     ]
     .map(|(test, seed, bugs)| run(test, seed, &mut Witnesses::new(bugs)).trace);
+    // The hashes are older than this member of the first line.
+    let traces = traces.map(|trace| trace.replacen(r#","nodes":true"#, "", 1));
     let hashes = traces.map(|trace| format!("{:016x}", fingerprint(&trace)));
     assert_eq!(
         hashes,

@@ -1,5 +1,6 @@
 //! Traces of other people's Raft: how they are read, and what the judges say of them.
 
+mod advice;
 mod command;
 mod findings;
 mod logs;

@@ -1,5 +1,7 @@
 //! What some lines of a trace tell beyond their records.
 
+use super::run::TestRun;
+
 /// A fact of one line that only the judges use.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Aside {
@@ -16,18 +18,42 @@ pub(super) enum Aside {
     },
 }
 
-/// The asides of a file, in the order of their lines.
+/// What the `run` line of a run tells.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Origin {
+    /// Its line in the file; 0 if the run has none.
+    pub(super) line: u32,
+    /// Whether the servers speak the protocol of nodes.
+    pub(super) is_of_nodes: bool,
+}
+
+/// The asides of a file.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Asides(Vec<(u32, Aside)>);
+pub(super) struct Asides {
+    /// In the order of their lines.
+    of_lines: Vec<(u32, Aside)>,
+    /// Each by the line of its run's first record, ascending.
+    of_runs: Vec<(u32, Origin)>,
+}
 
 impl Asides {
     pub(super) fn add(&mut self, line: u32, aside: Aside) {
-        self.0.push((line, aside));
+        self.of_lines.push((line, aside));
+    }
+
+    pub(super) fn add_origin(&mut self, run: &TestRun, origin: Origin) {
+        self.of_runs.extend(run.records.first().map(|first| (first.line, origin)));
+    }
+
+    pub(super) fn origin(&self, run: &TestRun) -> Origin {
+        let first = run.records.first().map_or(0, |first| first.line);
+        let at = self.of_runs.binary_search_by_key(&first, |(line, _)| *line);
+        at.map_or_else(|_| Origin::default(), |at| self.of_runs[at].1)
     }
 
     /// Those from the first line to the last, both included.
     pub(super) fn between(&self, first: u32, last: u32) -> impl Iterator<Item = &Aside> {
-        let rest = &self.0[self.0.partition_point(|(line, _)| *line < first)..];
+        let rest = &self.of_lines[self.of_lines.partition_point(|(line, _)| *line < first)..];
         rest.iter().take_while(move |(line, _)| *line <= last).map(|(_, aside)| aside)
     }
 }

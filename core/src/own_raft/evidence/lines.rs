@@ -2,7 +2,8 @@
 
 use super::usage::Use;
 
-/// The maximum number of bytes of a line that are kept for display. A longer one ends with `…`.
+/// The maximum number of bytes of a line that are kept for display. A longer one ends with `…`,
+/// except in a run of the hunt.
 pub const LINE_KEPT: usize = 2000;
 
 /// The lines of a file, without their line breaks.
@@ -22,6 +23,12 @@ impl Lines {
         if line.len() > LINE_KEPT {
             self.text.push('…');
         }
+        self.ends.push(self.text.len());
+    }
+
+    /// Adds the next line, however long it is.
+    pub(super) fn push_whole(&mut self, line: &str) {
+        self.text.push_str(line);
         self.ends.push(self.text.len());
     }
 

@@ -118,9 +118,14 @@ impl Reader {
     }
 
     fn keep(&mut self, line: &str) -> Result<(), ReadError> {
-        self.lines.push(line);
-        if let Err(error) = self.trace.line(self.lines.count(), line) {
+        if let Err(error) = self.trace.line(self.lines.count() + 1, line) {
             self.suspended.get_or_insert(error);
+        }
+        // The story of a hunt is read from its lines again.
+        if self.trace.is_in_hunt() {
+            self.lines.push_whole(line)
+        } else {
+            self.lines.push(line)
         }
         self.suspended.take_if(|_| self.trace.is_evident()).map_or(Ok(()), Err)
     }

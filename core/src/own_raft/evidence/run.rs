@@ -37,6 +37,11 @@ impl TestRun {
         is_there.then_some(NodeId(number))
     }
 
+    /// Whether it is a run of the hunt, not of a course's test.
+    pub fn is_hunt(&self) -> bool {
+        self.name == "Hunt"
+    }
+
     /// Whether its test has failed, or it cannot go on.
     pub fn has_failed(&self) -> bool {
         self.result.as_ref().is_some_and(|result| !result.is_passed) || self.is_stalled()

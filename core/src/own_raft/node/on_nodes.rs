@@ -56,7 +56,7 @@ impl Test {
         );
         let mut head = json!({
             "e": "run", "version": 1, "test": self.name, "seed": seed,
-            "servers": self.servers, "first": 0, "unit": "ms",
+            "servers": self.servers, "first": 0, "unit": "ms", "nodes": true,
         });
         if !trace.has_own_kinds {
             head["messages"] = "all".into();

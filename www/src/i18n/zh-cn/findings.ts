@@ -65,6 +65,7 @@ export const findings: Readonly<Record<string, string>> = {
   'old-snapshot': '{server} 已经应用到索引 {last}，却又应用了只到索引 {index} 的快照。',
   'slow-start': '一半的新命令等了至少 {wait} ms，领导者才发出消息。',
   'never-replies': '{server} 过了 {wait} ms 仍未回复客户端。',
+  'applied-unsaved': '{server} 应用了索引 {index}，却没有把它写进 `save.log`。',
   'stall-lock': '时间停住了：{server} 拿着锁在等待。',
   'stall-spin': '时间停住了：有一个循环从不休眠。',
   'stall-panic': '程序发生 panic：{text}',
@@ -80,6 +81,9 @@ export const findings: Readonly<Record<string, string>> = {
   'clue-value': '当时 `{name}` 是 {value}。',
   'clue-log-ended': '当时 `{name}` 只到索引 {last}。',
   'clue-votes': '它需要 {needed} 票，实际得到 {count} 票。',
+  'clue-all-refused': '所有投票请求都被拒绝了。',
+  'clue-had-majority': '{server} 在任期 {term} 已经得到多数派的选票。',
+  'clue-led-silently': '{server} 成为了任期 {term} 的领导者，却没有发送心跳。',
   'clue-waiting': '等这把锁的地方：{places}。',
 
   // Where to look.
@@ -95,11 +99,15 @@ export const findings: Readonly<Record<string, string>> = {
   'look-persist': '请看 `persist`、`readPersist` 和调用它们的地方。',
   'look-term': '请看每一处修改任期的地方。',
   'look-timer': '请看重置选举定时器的地方。',
+  'look-heartbeat': '请看服务器成为领导者时做了什么。',
   'look-loops': '请看各个 goroutine 里的循环。',
   'look-lock': '请找 `Lock` 和 `Unlock` 之间的发送、调用或休眠。',
   'look-snapshot': '请看你的 `InstallSnapshot` 里接受快照的地方。',
   'look-start': '请看 `Start` 追加条目之后做了什么。',
   'look-panic': '请看 panic 之前的最后几个请求。',
+  'look-node-apply': '请看把条目放进 `apply` 的地方。',
+  'look-node-save': '请看写进 `save` 的内容，以及从 `init.saved` 读回的内容。',
+  'look-node-start': '请看领导者收到 `start` 时发送了什么。',
   'look-service': '请看你的服务执行并回复请求的地方。',
 
   // What a line of a proof shows.
@@ -122,6 +130,7 @@ export const findings: Readonly<Record<string, string>> = {
   'proof-killed': '被终止',
   'proof-calm': '最后一次故障',
   'proof-tester': '测试程序看到的',
+  'proof-not-saved': '已应用，未保存',
   'proof-here': '这里',
   'proof-operation': '与其他操作矛盾',
 
@@ -153,6 +162,7 @@ export const findings: Readonly<Record<string, string>> = {
   'untold-lives': '轨迹里没有同时记录变量和重启',
   'untold-match': '没有见到 `matchIndex` 增大',
   'untold-calm': '没有见到连续两秒无故障的时段',
+  'untold-hunt': '猎错（hunt）会在故障结束后自己判断进展',
   'untold-calls': '轨迹里没有客户端的调用',
   'untold-budget': '搜索调用的顺序耗时太长',
   'untold-unseen': '测试可以绕过被跟踪的调用写入',
@@ -191,6 +201,10 @@ export const findings: Readonly<Record<string, string>> = {
   'cause-timer-on-refusal': '任何请求都会重置选举定时器',
   'cause-same-timeout': '选举超时不是随机的',
   'cause-serial-calls': '请求逐个发送，互相等待',
+  'cause-never-grants': '没有任何路径会投出选票',
+  'cause-vote-outlives-term': '之前任期的选票没有清掉',
+  'cause-votes-not-counted': '漏算了选票，例如候选人自己的一票',
+  'cause-no-heartbeats': '新的领导者不发送心跳',
   'cause-timer-not-reset': '心跳没有重置选举定时器',
   'cause-never-ends': '循环没有检查 `killed`',
   'cause-no-sleep': '循环在忙等',
@@ -201,6 +215,9 @@ export const findings: Readonly<Record<string, string>> = {
   'cause-no-deduplication': '重试的请求又执行了一次',
   'cause-local-read': '读请求没有经过日志',
   'cause-waits-for-ever': '领导者已变为跟随者，请求却还在等待',
+  'cause-log-not-saved': '日志的修改没有写进 `save`',
+  'cause-no-save': '某条路径漏了 `save`',
+  'cause-not-read': '某个变量没有保存，或没有从 `init.saved` 读回',
   'cause-wrong-waiter': '该索引上出现任何条目都算请求完成',
 };
 

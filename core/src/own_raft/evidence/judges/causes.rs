@@ -10,7 +10,16 @@ macro_rules! causes {
 
         /// All causes, for translations.
         pub const CAUSES: &[&Cause] = &[$($name),*];
+
+        const TITLES: &[Cause] = &[$(Cause { title: Word::new($code, $title), shape: "" }),*];
     };
+}
+
+impl Cause {
+    /// The same cause for a program that is not written in Go.
+    pub(super) fn without_shape(&'static self) -> &'static Self {
+        TITLES.iter().find(|bare| bare.title == self.title).unwrap_or(self)
+    }
 }
 
 causes! {
@@ -72,6 +81,14 @@ causes! {
         "time.Sleep(300 * time.Millisecond)\nrf.startElection()"
     SERIAL_CALLS "cause-serial-calls" "Requests wait for each other"
         "for peer := range rf.peers {\n    rf.peers[peer].Call(name, &args, &reply)\n}"
+    NEVER_GRANTS "cause-never-grants" "No path grants the vote"
+        "reply.Term = rf.currentTerm\nreply.VoteGranted = false"
+    VOTE_OUTLIVES_TERM "cause-vote-outlives-term" "The vote of an earlier term is kept"
+        "if args.Term > rf.currentTerm {\n    rf.currentTerm = args.Term\n}"
+    VOTES_NOT_COUNTED "cause-votes-not-counted" "A vote is not counted, such as the candidate's own"
+        "votes := 0\nfor peer := range rf.peers {"
+    NO_HEARTBEATS "cause-no-heartbeats" "A new leader sends no heartbeats"
+        "rf.role = Leader\nreturn"
     TIMER_NOT_RESET "cause-timer-not-reset" "A heartbeat does not restart the election timer"
         "if len(args.Entries) == 0 {\n    return\n}\nrf.resetTimer()"
     NEVER_ENDS "cause-never-ends" "A loop does not ask `killed`"
@@ -94,4 +111,9 @@ causes! {
         "index, _, _ := kv.rf.Start(op)\nresult := <-kv.waiting[index]"
     WRONG_WAITER "cause-wrong-waiter" "Any entry at the index completes the request"
         "<-kv.waiting[index]\nreply.Err = OK"
+
+    // Of nodes alone.
+    LOG_NOT_SAVED "cause-log-not-saved" "A change of the log is not put into `save`" ""
+    NO_SAVE "cause-no-save" "`save` is missing on one path" ""
+    NOT_READ "cause-not-read" "A variable is not saved, or is not read from `init.saved`" ""
 }

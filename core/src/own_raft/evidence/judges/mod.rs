@@ -13,11 +13,13 @@ mod commits;
 mod copies;
 mod disks;
 mod docket;
+mod elections;
 mod first_apply;
 mod habits;
 mod harm;
 mod leaders;
 mod logs;
+mod nodes;
 mod order;
 mod progress;
 mod restarts;
@@ -51,10 +53,16 @@ pub fn review(run: &TestRun, entries: &Entries) -> Review {
     applies::judge(&case, &mut docket);
     order::judge(&case, &mut docket);
     disks::judge(&case, &mut docket);
-    progress::judge(&case, &mut docket);
+    // The hunt's faults may hinder any progress. It judges progress itself, once they are over.
+    if !run.is_hunt() {
+        progress::judge(&case, &mut docket);
+    }
     let no_order = calls::judge(&case, &mut docket);
     habits::judge(&case, &mut docket);
     tester::judge(&case, &mut docket);
+    if entries.asides.origin(run).is_of_nodes {
+        nodes::judge(&case, &mut docket);
+    }
 
     let Docket { checks, breaches, mut violations, mut notes } = docket;
     let rank = |found: &Finding| (found.harm() == Harm::Harmless, found.record);
@@ -96,6 +104,7 @@ fn promises(case: &Case<'_>, no_order: &'static Word) -> [(Property, &'static Wo
     };
     let no_entries = no_logs.filter(|reason| *reason == words::NO_ENTRIES);
     let no_messages = (!case.run.has_all_messages).then_some(words::NO_MESSAGES);
+    let no_progress = case.run.is_hunt().then_some(words::HUNTED).or(no_messages);
     let has_disks = case.tells(|what| matches!(what, What::Persisted { .. }));
     [
         (Property::OneVote, words::NO_VOTES),
@@ -110,9 +119,9 @@ fn promises(case: &Case<'_>, no_order: &'static Word) -> [(Property, &'static Wo
         (Property::StateMachineSafety, no_entries.unwrap_or(words::NO_APPLIES)),
         (Property::StateOrder, words::NO_LIVES),
         (Property::DurablePromises, if has_disks { words::NO_PROMISES } else { words::NO_DISKS }),
-        (Property::LeaderElected, no_messages.unwrap_or(words::NO_CALM)),
-        (Property::QuietTerms, no_messages.unwrap_or(words::NO_CALM)),
-        (Property::FollowersCatchUp, no_messages.unwrap_or(words::NO_LEADERS)),
+        (Property::LeaderElected, no_progress.unwrap_or(words::NO_CALM)),
+        (Property::QuietTerms, no_progress.unwrap_or(words::NO_CALM)),
+        (Property::FollowersCatchUp, no_progress.unwrap_or(words::NO_LEADERS)),
         (Property::Linearizability, no_order),
     ]
 }

@@ -5,7 +5,7 @@
 
 use super::case::Case;
 use super::docket::{Docket, say};
-use super::{causes, words};
+use super::{causes, elections, words};
 use crate::check::{Breach, Property};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Rpc, What};
@@ -106,17 +106,17 @@ fn check_stretch(
         docket.checked(Property::LeaderElected);
         docket.checked(Property::QuietTerms);
     }
-    let (property, breach, usual): (_, _, &[_]) = if terms.is_empty() && length >= ELECTION {
-        let usual = &[causes::TIMER_ON_REFUSAL, causes::SAME_TIMEOUT, causes::SERIAL_CALLS];
-        (Property::LeaderElected, Breach::NoLeader { since }, usual)
+    let (property, found) = if terms.is_empty() && length >= ELECTION {
+        let breach = Breach::NoLeader { since };
+        (Property::LeaderElected, elections::explain(case, (start..end, &side), breach))
     } else if terms.len() > LEADERS {
         let elections = u32::try_from(terms.len() - 1).unwrap_or(u32::MAX);
-        let usual = &[causes::TIMER_NOT_RESET, causes::SERIAL_CALLS];
-        (Property::QuietTerms, Breach::ElectionsWithoutEnd { since, elections }, usual)
+        let breach = Breach::ElectionsWithoutEnd { since, elections };
+        let found = Finding::new(end, None, breach, words::LOOK_TIMER);
+        (Property::QuietTerms, found.caused_by(&[causes::TIMER_NOT_RESET, causes::SERIAL_CALLS]))
     } else {
         return;
     };
-    let found = Finding::new(end, None, breach, words::LOOK_TIMER).caused_by(usual);
     let found = found.shown_by(start, words::CALM).shown_by(end, words::HERE);
     docket.violation_if(case.is_passed() == Some(false), property, found);
 }

@@ -44,6 +44,7 @@ words! {
     OLD_SNAPSHOT "old-snapshot" "{server} applied a snapshot up to index {index} after it had applied index {last}."
     SLOW_START "slow-start" "Half of the new commands waited {wait} ms or more before the leader sent anything."
     NEVER_REPLIES "never-replies" "{server} had not replied to a client after {wait} ms."
+    APPLIED_UNSAVED "applied-unsaved" "{server} applied index {index}, but had not put it into `save.log`."
     LOCK_HELD "stall-lock" "Time stands still: {server} waits with its lock held."
     SPINS "stall-spin" "Time stands still: a loop never sleeps."
     PANICKED "stall-panic" "The program panicked: {text}"
@@ -59,6 +60,9 @@ words! {
     VALUE_WAS "clue-value" "`{name}` was {value}."
     LOG_ENDED "clue-log-ended" "`{name}` then ended at index {last}."
     VOTES_WERE "clue-votes" "It had {count} of the {needed} votes that it needed."
+    ALL_REFUSED "clue-all-refused" "Every vote request was refused."
+    HAD_MAJORITY "clue-had-majority" "{server} had the votes of a majority in term {term}."
+    LED_SILENTLY "clue-led-silently" "{server} became leader of term {term}, but sent no heartbeat."
     OTHERS_WAIT "clue-waiting" "The lock is awaited at {places}."
 
     // Where to look.
@@ -74,12 +78,16 @@ words! {
     LOOK_PERSIST "look-persist" "Look at `persist`, `readPersist` and their callers."
     LOOK_TERM "look-term" "Look at each place that changes the term."
     LOOK_TIMER "look-timer" "Look where the election timer restarts."
+    LOOK_HEARTBEAT "look-heartbeat" "Look at what a server does when it becomes leader."
     LOOK_LOOPS "look-loops" "Look at the loops of your goroutines."
     LOOK_LOCK "look-lock" "Look for a send, a call or a sleep between `Lock` and `Unlock`."
     LOOK_SNAPSHOT "look-snapshot" "Look where your `InstallSnapshot` accepts a snapshot."
     LOOK_START "look-start" "Look at what `Start` does after it appends the entry."
     LOOK_PANIC "look-panic" "Look at the last requests before the panic."
     LOOK_SERVICE "look-service" "Look where your service executes a request and replies to it."
+    LOOK_NODE_APPLY "look-node-apply" "Look where entries are put into `apply`."
+    LOOK_NODE_SAVE "look-node-save" "Look at what goes into `save`, and what is read from `init.saved`."
+    LOOK_NODE_START "look-node-start" "Look at what a leader sends when it gets `start`."
 
     // What a line of a proof shows.
     FIRST_VOTE "proof-first-vote" "first vote"
@@ -101,6 +109,7 @@ words! {
     KILLED "proof-killed" "is killed"
     CALM "proof-calm" "the last fault"
     TESTER_SAW "proof-tester" "the tester saw it"
+    NOT_SAVED "proof-not-saved" "applied, not saved"
     HERE "proof-here" "here"
     OPERATION "proof-operation" "contradicts the others"
 
@@ -132,6 +141,7 @@ words! {
     NO_LIVES "untold-lives" "variables and restarts are not both in this trace"
     NO_MATCH "untold-match" "no `matchIndex` is known to rise in this run"
     NO_CALM "untold-calm" "no two seconds without a fault are known in this run"
+    HUNTED "untold-hunt" "the hunt judges progress itself, after its faults"
     NO_CALLS "untold-calls" "calls of clients are not in this trace"
     NO_BUDGET "untold-budget" "the search for an order of the calls was too long"
     UNSEEN_WRITERS "untold-unseen" "the test can write without a traced call"

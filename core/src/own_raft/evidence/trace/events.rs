@@ -5,7 +5,7 @@ use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
 use super::{fields, indexes, roles, tails};
-use crate::evidence::asides::Aside;
+use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::entries::Entries;
 use crate::evidence::error::{self, ReadError};
 use crate::evidence::record::{Record, Role, Stall, StallReason, State, What};
@@ -24,6 +24,7 @@ const HOUR: u64 = 3_600_000_000;
 pub(super) struct OpenRun {
     run: TestRun,
     header: Header,
+    run_line: Origin,
     lives: Lives,
     logs: SortedMap<NodeId, ShownLog>,
     /// For each request without a response: its receiver, and the life that handles it.
@@ -38,9 +39,15 @@ pub(super) struct OpenRun {
 }
 
 impl OpenRun {
-    pub(super) fn new(line: &Object<'_>) -> Result<Self, ReadError> {
+    pub(super) fn new(number: u32, line: &Object<'_>) -> Result<Self, ReadError> {
         let (header, run) = Header::read(line)?;
-        Ok(Self { run, header, ..Self::default() })
+        // Another type is no error: other programs may have a member of this name.
+        let is_of_nodes = line.get(&["nodes"]).is_some_and(|nodes| nodes.json == "true");
+        Ok(Self { run, header, run_line: Origin { line: number, is_of_nodes }, ..Self::default() })
+    }
+
+    pub(super) fn is_hunt(&self) -> bool {
+        self.run.is_hunt()
     }
 
     pub(super) fn has_result(&self) -> bool {
@@ -317,7 +324,7 @@ impl OpenRun {
     }
 
     /// The run, with all that can be learned only from the whole of it.
-    pub(super) fn close(self, entries: &Entries) -> TestRun {
+    pub(super) fn close(self, entries: &mut Entries) -> TestRun {
         let (first, servers) = self.header.cluster();
         let mut run = TestRun { first, servers, history: self.calls.finish(), ..self.run };
         // Calls are often written at the end, and may have begun before the first line.
@@ -334,6 +341,7 @@ impl OpenRun {
         roles::name(&mut run.records);
         indexes::place(&mut run.records, entries);
         tails::cut(&mut run.records, entries);
+        entries.asides.add_origin(&run, self.run_line);
         run
     }
 }

@@ -79,7 +79,7 @@ impl Trace {
         if kind == "run" {
             self.close();
             self.has_run_line = true;
-            self.open = Some(OpenRun::new(line)?);
+            self.open = Some(OpenRun::new(number, line)?);
             return Ok(true);
         }
         if kind == "test" && self.open.as_ref().is_some_and(OpenRun::has_result) {
@@ -94,8 +94,12 @@ impl Trace {
         self.has_run_line || self.evidence.reading.understood > 2
     }
 
+    pub(super) fn is_in_hunt(&self) -> bool {
+        self.open.as_ref().is_some_and(OpenRun::is_hunt)
+    }
+
     fn close(&mut self) {
-        let run = self.open.take().map(|open| open.close(&self.evidence.entries));
+        let run = self.open.take().map(|open| open.close(&mut self.evidence.entries));
         self.evidence.runs.extend(run);
     }
 
