@@ -3,6 +3,7 @@
 mod advice;
 mod command;
 mod findings;
+mod hunts;
 mod logs;
 mod reading;
 mod tracer;

@@ -77,7 +77,7 @@ pub fn bug(name: &str) -> Result<BugSet, String> {
     bug_id(name).map(|bug| BugSet::of([bug]))
 }
 
-fn duration(text: &str) -> Result<Duration, String> {
+pub fn duration(text: &str) -> Result<Duration, String> {
     let wrong = || format!("{text:?} is no duration such as 90s, 10m or 8h");
     let (number, unit) = [("s", 1), ("m", 60), ("h", 3600)]
         .into_iter()

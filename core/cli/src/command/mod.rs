@@ -25,6 +25,7 @@ mod run;
 mod schema;
 mod shrink;
 mod skip;
+mod story;
 mod tap;
 mod trace;
 mod wasi;

@@ -1,6 +1,7 @@
 //! Prints what the judges say of a trace or a log of somebody's own Raft.
 
 use super::FOUND;
+use super::story::Story;
 use kvraft_core::evidence::{Clock, Evidence, Finding, Review, Standing, TestRun};
 use serde_json::{Value, json};
 
@@ -31,11 +32,18 @@ fn has_contradiction(reviews: &[Review]) -> bool {
     reviews.iter().flat_map(|review| &review.notes).any(Finding::supposes_one_cluster)
 }
 
-/// 1 if a promise is broken or a test has failed; else 2 if a test has no result, nothing could be
-/// checked, or lines contradict each other; else 0.
+/// The number of runs in which a hunt has a finding.
+fn found_by_hunt(evidence: &Evidence, reviews: &[Review]) -> usize {
+    let runs = evidence.runs.iter().zip(reviews);
+    runs.filter(|(run, review)| Story::of(evidence, run, review).is_some()).count()
+}
+
+/// 1 if a promise is broken, a test has failed or a hunt has a finding; else 2 if a test has no
+/// result, nothing could be checked, or lines contradict each other; else 0.
 pub fn exit_code(evidence: &Evidence, reviews: &[Review]) -> u8 {
     let any = |is: fn(&TestRun) -> bool| evidence.runs.iter().any(is);
-    if any(TestRun::has_failed) || reviews.iter().any(|one| !one.violations.is_empty()) {
+    let is_broken = reviews.iter().any(|one| !one.violations.is_empty());
+    if any(TestRun::has_failed) || is_broken || found_by_hunt(evidence, reviews) > 0 {
         FOUND
     } else if any(TestRun::lacks_result) || is_untold(reviews) || has_contradiction(reviews) {
         UNTOLD
@@ -84,8 +92,13 @@ fn shortened(text: &str) -> String {
 pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> Vec<String> {
     let mut lines = vec![headline(evidence, reviews)];
     for (run, review) in evidence.runs.iter().zip(reviews) {
-        lines.push(summary(run, review));
-        let details = complaint(run).into_iter().chain(findings_in_words(evidence, run, review));
+        let (result, told) = match Story::of(evidence, run, review) {
+            Some(story) => ("FOUND", story.in_words()),
+            None if run.has_failed() => ("FAIL", complaint(run)),
+            None => (run.result.as_ref().map_or("?", |_| "ok"), complaint(run)),
+        };
+        lines.push(format!("{result:5} {}", summary(run, review)));
+        let details = told.into_iter().chain(findings_in_words(evidence, run, review));
         lines.extend(details.map(|text| format!("      {text}")));
     }
     lines.extend(never_told(reviews));
@@ -98,8 +111,13 @@ pub fn in_words(evidence: &Evidence, reviews: &[Review]) -> Vec<String> {
         0 => String::new(),
         open => format!(", without a result: {open}"),
     };
-    let (runs, failed) = (reviews.len(), count(TestRun::has_failed));
-    lines.push(format!("runs: {runs}, failed: {failed}, with a broken promise: {broken}{open}"));
+    let runs = reviews.len();
+    let failed = if runs > 0 && count(TestRun::is_hunt) == runs {
+        format!("with a finding: {}", found_by_hunt(evidence, reviews))
+    } else {
+        format!("failed: {}", count(TestRun::has_failed))
+    };
+    lines.push(format!("runs: {runs}, {failed}, with a broken promise: {broken}{open}"));
     lines
 }
 
@@ -131,14 +149,13 @@ pub fn findings_in_words(evidence: &Evidence, run: &TestRun, review: &Review) ->
 }
 
 fn summary(run: &TestRun, review: &Review) -> String {
-    let result = if run.has_failed() { "FAIL" } else { run.result.as_ref().map_or("?", |_| "ok") };
     let name = if run.name.is_empty() { "a run without a name" } else { &run.name };
     let seed = run.seed.map_or(String::new(), |seed| format!(", seed {seed}"));
     let broken =
         review.promises.iter().filter(|(_, one)| matches!(one, Standing::Broken(_))).count();
     let (holding, untold) = (holding(review), review.promises.len() - holding(review) - broken);
     let broken = if broken > 0 { format!("{broken} BROKEN, ") } else { String::new() };
-    format!("{result:5} {name}{seed} (promises: {broken}{holding} kept, {untold} cannot be told)")
+    format!("{name}{seed} (promises: {broken}{holding} kept, {untold} cannot be told)")
 }
 
 fn moment(run: &TestRun, record: usize) -> String {
@@ -200,7 +217,13 @@ pub fn in_json(name: &str, evidence: &Evidence, reviews: &[Review]) -> Value {
         _ if reviews.iter().all(|review| review.violations.is_empty()) => "failed",
         _ => "broken",
     };
-    let runs = evidence.runs.iter().zip(reviews).map(|(run, review)| run_in_json(run, review));
+    let runs = evidence.runs.iter().zip(reviews).map(|(run, review)| {
+        let mut object = run_in_json(run, review);
+        if let Some(story) = Story::of(evidence, run, review) {
+            object["hunt"] = story.in_json();
+        }
+        object
+    });
     json!({
         "file": name,
         "verdict": verdict,

@@ -1,24 +1,26 @@
 //! `kvraft-lab wasm`: somebody's own Go tests as WebAssembly, with seeds that repeat.
 
+mod hunt;
 mod shrink;
 mod suite;
 mod ticket;
 
-use super::explore::seeds;
+use super::explore::{duration, seeds};
 use super::notes::Notes;
 use super::skip::Skip;
 use super::wasi::{Limits, Stop};
 use super::{FOUND, USAGE, complain, printable, review, say, say_lines, unreadable};
-use clap::value_parser;
+use clap::{ArgGroup, value_parser};
 use indicatif::{ProgressBar, ProgressStyle};
-use serde_json::json;
+use kvraft_core::hunt::{Faults, NAME as HUNT};
+use serde_json::{Value, json};
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Read};
 use std::ops::Range;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::thread;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 use suite::{Suite, Trial};
 use ticket::{SEED_MAX, Ticket};
 
@@ -31,16 +33,29 @@ const OUTPUT_MAX: usize = 128 << 20;
 ///
 /// Stops at the first run that is not clean. Exits with 1 if a test fails or a promise is broken; 2
 /// if a run reaches a limit; 64 for wrong arguments; 65 for a module that cannot be run.
+///
+/// With `--hunt`, a tester of our own drives your Raft instead of the tests. It prints a short run
+/// for each kind of finding, and then exits with 1.
 #[derive(clap::Args)]
+#[command(group = ArgGroup::new("shrinking").args(["shrink", "hunt"]).multiple(true))]
 pub struct Arguments {
     /// The file that `go run kvraft-tap.go -wasm` has built; `kvraft-lab tap` prints that program.
     module: PathBuf,
     /// Run only this test, or those that have this in their name. May be given several times.
     #[arg(long = "test", value_name = "NAME")]
     tests: Vec<String>,
-    /// The seeds, without the last one.
-    #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "0..1")]
-    seeds: Range<u64>,
+    /// Hunt for runs that break your Raft, with late messages, crashes and snapshots.
+    #[arg(long, conflicts_with_all = ["tests", "seed", "replay", "list"])]
+    hunt: bool,
+    /// The time of the hunt, such as 90s or 10m; 30s unless `--seeds` is given.
+    #[arg(long = "for", value_name = "TIME", value_parser = duration, requires = "hunt")]
+    duration: Option<Duration>,
+    /// The kinds or classes of faults in the hunt's runs, such as `network` or `all,-crash`.
+    #[arg(long, value_name = "LIST", value_parser = faults, allow_hyphen_values = true)]
+    faults: Option<Faults>,
+    /// The seeds, without the last one; for tests, 0..1 unless given.
+    #[arg(long, value_name = "A..B", value_parser = seeds)]
+    seeds: Option<Range<u64>>,
     /// One seed.
     #[arg(long, conflicts_with = "seeds")]
     seed: Option<u64>,
@@ -54,9 +69,10 @@ pub struct Arguments {
     #[arg(long)]
     shrink: bool,
     /// The maximum number of runs for shrinking.
-    #[arg(long, value_name = "N", default_value_t = 100, requires = "shrink")]
+    #[arg(long, value_name = "N", default_value_t = 100, requires = "shrinking")]
     tries: u32,
     /// Write the trace of the last run to this file; if all are clean, that of one with a note.
+    /// A hunt writes the runs of all its findings.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Stop a run after about this many million instructions.
@@ -78,19 +94,40 @@ struct Plan {
     only: Option<Vec<String>>,
 }
 
-/// Runs the tests.
+impl Plan {
+    fn is_hunt(&self) -> bool {
+        self.tests == [HUNT]
+    }
+}
+
+fn faults(list: &str) -> Result<Faults, String> {
+    list.parse::<Faults>().map_err(|error| error.sentence.to_string())
+}
+
+/// Runs the tests, or the hunt.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let failed = |error: String| unreadable(&format!("{}: {error}", arguments.module.display()));
-    let suite = match Suite::open(&arguments.module, arguments.skip.clone()) {
+    let suite = match Suite::open(&arguments.module, arguments.skip.clone(), arguments.faults) {
         Ok(suite) => suite,
         Err(error) => return failed(error),
+    };
+    let limits = Limits {
+        fuel: u64::from(arguments.fuel) * 1_000_000,
+        memory: MEMORY_MAX,
+        output: OUTPUT_MAX,
     };
     match plan(arguments, &suite) {
         Ok(plan) if arguments.list => {
             say_lines(&plan.tests);
             ExitCode::SUCCESS
         }
-        Ok(plan) => execute(arguments, &suite, &plan).unwrap_or_else(failed),
+        Ok(plan) if plan.is_hunt() && !suite.has_hunt => failed(
+            "The module has no hunt. Get the tap again with `kvraft-lab tap > kvraft-tap.go`, \
+             and build the module with `go run kvraft-tap.go -wasm`."
+                .to_owned(),
+        ),
+        Ok(_) if arguments.hunt => hunt::run(arguments, &suite, limits).unwrap_or_else(failed),
+        Ok(plan) => execute(arguments, &suite, &plan, limits).unwrap_or_else(failed),
         Err(error) => {
             complain(&error);
             ExitCode::from(USAGE)
@@ -101,12 +138,23 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 fn plan(arguments: &Arguments, suite: &Suite) -> Result<Plan, String> {
     let replay = arguments.replay.as_deref().map(|given| replayed(given, suite)).transpose()?;
     let seed = replay.as_ref().map(|ticket| ticket.seed).or(arguments.seed);
-    let seeds = seed.map_or(arguments.seeds.clone(), |seed| seed..seed.saturating_add(1));
+    let seeds =
+        seed.map(|seed| seed..seed.saturating_add(1)).or(arguments.seeds.clone()).unwrap_or(0..1);
     if seeds.end > SEED_MAX + 1 {
         return Err(format!("A seed is at most {SEED_MAX}."));
     }
     let wanted =
         replay.as_ref().map_or(arguments.tests.clone(), |ticket| vec![ticket.test.clone()]);
+    let only = replay.and_then(|ticket| ticket.only);
+    if arguments.hunt || wanted == [HUNT] {
+        return Ok(Plan { tests: vec![HUNT.to_owned()], seeds, only });
+    }
+    if arguments.faults.is_some() {
+        return Err("`--faults` is for `--hunt`, and for repeating one of its runs.".to_owned());
+    }
+    if suite.tests.is_empty() && !arguments.list {
+        return Err("The module has no tests; run it with `--hunt`.".to_owned());
+    }
     let fits = |name: &String, part: &String| {
         if suite.tests.contains(part) { name == part } else { name.contains(part) }
     };
@@ -119,7 +167,7 @@ fn plan(arguments: &Arguments, suite: &Suite) -> Result<Plan, String> {
     }
     let mut tests = suite.tests.clone();
     tests.retain(|name| wanted.is_empty() || wanted.iter().any(|part| fits(name, part)));
-    Ok(Plan { tests, seeds, only: replay.and_then(|ticket| ticket.only) })
+    Ok(Plan { tests, seeds, only })
 }
 
 fn replayed(given: &str, suite: &Suite) -> Result<Ticket, String> {
@@ -141,12 +189,12 @@ fn replayed(given: &str, suite: &Suite) -> Result<Ticket, String> {
     Ok(ticket)
 }
 
-fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode, String> {
-    let limits = Limits {
-        fuel: u64::from(arguments.fuel) * 1_000_000,
-        memory: MEMORY_MAX,
-        output: OUTPUT_MAX,
-    };
+fn execute(
+    arguments: &Arguments,
+    suite: &Suite,
+    plan: &Plan,
+    limits: Limits,
+) -> Result<ExitCode, String> {
     let start = Instant::now();
     let mut notes = Notes::default();
     let (mut trial, tried) = search(suite, plan, limits, &mut notes)?;
@@ -164,12 +212,26 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
     }
     let mut story = Vec::new();
     if arguments.shrink && trial.has_failed() {
-        let bar = bar(arguments.tries.into());
-        (trial, story) = shrink::shrink(suite, trial, limits, arguments.tries, |faults| {
-            bar.set_message(format!("shrinking, {faults} faults"));
-            bar.inc(1);
-        })?;
+        (trial, story) = shrink::shrink(suite, trial, limits, arguments.tries)?;
     }
+    if arguments.json || tried == 1 || !trial.is_clean() {
+        report(arguments, &trial, &story, [("tried", json!(tried)), ("notes", notes.in_json())]);
+    }
+    if let Some(path) = &arguments.out
+        && let Err(error) = fs::write(path, kept.map_or(&*trial.trace, |(_, trace)| trace))
+    {
+        return Ok(unreadable(&format!("{}: {error}", path.display())));
+    }
+    Ok(ExitCode::from(if trial.has_failed() { FOUND } else { trial.stop.map_or(0, |_| STOPPED) }))
+}
+
+/// Prints a run, and how to repeat it. `--json` adds the members in `more`.
+fn report(
+    arguments: &Arguments,
+    trial: &Trial,
+    story: &[String],
+    more: impl IntoIterator<Item = (&'static str, Value)>,
+) {
     let (name, ticket) = (arguments.module.display().to_string(), trial.ticket.to_string());
     let stopped = trial.stop.as_ref().map(|stop| format!("{stop} {}", advice(stop)));
     if arguments.json {
@@ -177,29 +239,34 @@ fn execute(arguments: &Arguments, suite: &Suite, plan: &Plan) -> Result<ExitCode
         if stopped.is_some() && !trial.has_failed() {
             value["verdict"] = json!("unknown");
         }
-        for (key, member) in [
-            ("tried", json!(tried)),
+        let members = [
             ("replay", json!(ticket)),
             ("stopped", json!(stopped)),
             ("skipped", json!(arguments.skip.ids())),
-            ("notes", notes.in_json()),
             ("story", json!(story)),
-        ] {
+        ];
+        for (key, member) in members.into_iter().chain(more) {
             value[key] = member;
         }
-        say(&value.to_string());
-    } else if tried == 1 || !trial.is_clean() {
-        let findings = trial.run().map(|_| review::in_words(&trial.evidence, &trial.reviews));
-        say_lines(findings.iter().flatten().chain(&stopped).chain(&story));
-        let skip = arguments.skip.flag();
-        say(&format!("To repeat it: kvraft-lab wasm {name} --replay {ticket}{skip}"));
+        return say(&value.to_string());
     }
-    if let Some(path) = &arguments.out
-        && let Err(error) = fs::write(path, kept.map_or(&*trial.trace, |(_, trace)| trace))
-    {
-        return Ok(unreadable(&format!("{}: {error}", path.display())));
-    }
-    Ok(ExitCode::from(if trial.has_failed() { FOUND } else { stopped.map_or(0, |_| STOPPED) }))
+    let findings = trial.run().map(|run| match &trial.story {
+        Some(found) => {
+            let judged = review::findings_in_words(&trial.evidence, run, &trial.reviews[0]);
+            [found.in_words(), judged].concat()
+        }
+        None => review::in_words(&trial.evidence, &trial.reviews),
+    });
+    say_lines(findings.iter().flatten().chain(&stopped).chain(story));
+    let faults = arguments.faults.map_or(String::new(), |faults| format!(" --faults {faults}"));
+    let skip = arguments.skip.flag();
+    say(&format!("To repeat it: kvraft-lab wasm {name} --replay {ticket}{faults}{skip}"));
+}
+
+/// The number of runs at one time. Each may use all the memory that a module is allowed.
+fn threads() -> usize {
+    const THREADS_MAX: usize = 4;
+    thread::available_parallelism().map_or(1, usize::from).min(THREADS_MAX)
 }
 
 /// The first run that is not clean, or else the last; and the number of runs up to it. Neither
@@ -210,9 +277,7 @@ fn search(
     limits: Limits,
     notes: &mut Notes,
 ) -> Result<(Trial, u64), String> {
-    /// Each thread may use all the memory that a module is allowed.
-    const THREADS_MAX: usize = 4;
-    let threads = thread::available_parallelism().map_or(1, usize::from).min(THREADS_MAX);
+    let threads = threads();
     let bar = bar((plan.seeds.end - plan.seeds.start).saturating_mul(plan.tests.len() as u64));
     let ticket = |test: &String, seed| Ticket {
         test: test.clone(),

@@ -1,11 +1,12 @@
 //! Switches off the faults that a failure does not need, and tells those that are left.
 
+use super::bar;
 use super::suite::{Suite, Trial};
 use super::ticket::Ticket;
 use crate::command::wasi::Limits;
 use kvraft_core::check::Property;
 use kvraft_core::evidence::{Finding, Record, Rpc, What};
-use kvraft_core::hunt::Shrinker;
+use kvraft_core::hunt::{self, Shrinker};
 use serde_json::Value;
 
 /// What a smaller run must still show.
@@ -14,6 +15,8 @@ enum Goal {
     /// The test fails with these words. Its cuts and crashes stay, because it expects their
     /// effects.
     Complaint(String),
+    /// The worst finding of a hunt's run has the kind and place of this one.
+    Found(Box<hunt::Finding>),
 }
 
 /// A complaint without the servers, terms and indexes of one run.
@@ -33,6 +36,7 @@ impl Goal {
         let count = match self {
             Self::Broken(_) => self.violation(trial)?.1.line as usize,
             Self::Complaint(words) => (gist(trial.complaint()?) == *words).then_some(usize::MAX)?,
+            Self::Found(goal) => trial.found().filter(|found| found.is_like(goal))?.line as usize,
         };
         Some(trial.trace.lines().take(count))
     }
@@ -46,7 +50,9 @@ impl Goal {
     /// The numbers of those that may be switched off.
     fn numbers(&self, trial: &Trial) -> Option<Vec<u64>> {
         let is_free = |fault: &&Value| {
-            matches!(self, Self::Broken(_)) || fault["what"] == "loss" || fault["what"] == "delay"
+            !matches!(self, Self::Complaint(_))
+                || fault["what"] == "loss"
+                || fault["what"] == "delay"
         };
         Some(
             self.faults(trial)?
@@ -58,18 +64,19 @@ impl Goal {
     }
 }
 
-/// The smallest run that was found in a number of tries, and its story. `progress` hears the number
-/// of faults of each try.
+/// The smallest run that was found in a number of tries, and the lines that tell of it. A run of the
+/// hunt has a story of its own.
 pub fn shrink(
     suite: &Suite,
     failed: Trial,
     limits: Limits,
     tries: u32,
-    progress: impl Fn(usize),
 ) -> Result<(Trial, Vec<String>), String> {
-    let goal = match failed.violations().first() {
-        Some(finding) => Goal::Broken(finding.property),
-        None => Goal::Complaint(gist(failed.complaint().unwrap_or_default())),
+    let bar = bar(tries.into());
+    let goal = match (failed.found(), failed.violations().first()) {
+        (Some(found), _) => Goal::Found(Box::new(found.clone())),
+        (None, Some(finding)) => Goal::Broken(finding.property),
+        (None, None) => Goal::Complaint(gist(failed.complaint().unwrap_or_default())),
     };
     let before = goal.faults(&failed).unwrap_or_default().len();
     // A try that has not failed long after the original did is given up.
@@ -78,7 +85,8 @@ pub fn shrink(
     let mut best = None;
     let mut shrinker = Shrinker::new(goal.numbers(&failed).unwrap_or_default(), tries);
     while let Some(faults) = shrinker.next_try() {
-        progress(faults.len());
+        bar.set_message(format!("shrinking, {} faults", faults.len()));
+        bar.inc(1);
         let pinned = matches!(goal, Goal::Complaint(_)).then(|| "tester".to_owned());
         let only = Some(pinned.into_iter().chain(faults.iter().map(u64::to_string)).collect());
         let trial = suite.run(Ticket { only, ..failed.ticket.clone() }, short).ok();
@@ -88,13 +96,15 @@ pub fn shrink(
             Some(used)
         }));
     }
+    bar.finish_and_clear();
     let best = best.map_or(Ok(failed), |ticket| suite.run(ticket, limits))?;
     let faults = goal.faults(&best).unwrap_or_default();
     let more = if shrinker.is_minimal() { "" } else { " More `--tries` may find fewer." };
-    let mut story = vec![format!(
-        "Faults before the failure: {before} at first, {} after shrinking.{more}",
-        faults.len()
-    )];
+    let counts = format!("{before} at first, {} after shrinking.{more}", faults.len());
+    if matches!(goal, Goal::Found(_)) {
+        return Ok((best, vec![format!("Faults and commands before the finding: {counts}")]));
+    }
+    let mut story = vec![format!("Faults before the failure: {counts}")];
     let line = |micros: u64, text: &str| format!("{:>8} ms  {text}", micros / 1000);
     story.extend(
         faults.iter().map(|fault| line(fault["t"].as_u64().unwrap_or(0), &in_words(fault, &best))),
@@ -109,6 +119,7 @@ pub fn shrink(
     Ok((best, story))
 }
 
+/// A fault of a course's test. Unlike those of the hunt, it names its request only by a number.
 fn in_words(fault: &Value, trial: &Trial) -> String {
     let name =
         |member: &str| fault[member].as_u64().map_or("a client".to_owned(), |id| format!("S{id}"));

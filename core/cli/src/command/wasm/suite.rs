@@ -5,8 +5,10 @@ use super::ticket::{self, Ticket};
 use crate::command::input;
 use crate::command::review;
 use crate::command::skip::Skip;
+use crate::command::story::Story;
 use crate::command::wasi::{Limits, MODULE_MAX, Program, Setup, Stop};
 use kvraft_core::evidence::{self, Evidence, Finding, Review, TestRun};
+use kvraft_core::hunt::{self, Faults};
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -15,6 +17,9 @@ pub struct Suite {
     pub hash: u32,
     /// The names of the tests, in the order of the source.
     pub tests: Vec<String>,
+    pub has_hunt: bool,
+    /// The faults that the hunt may use; none for the module's own choice.
+    faults: Option<Faults>,
     skip: Skip,
 }
 
@@ -24,6 +29,8 @@ pub struct Trial {
     pub trace: String,
     pub evidence: Evidence,
     pub reviews: Vec<Review>,
+    /// The findings of a hunt's run.
+    pub story: Option<Story>,
     /// Why the run has no result. This says nothing against the Raft in it.
     pub stop: Option<Stop>,
 }
@@ -38,8 +45,13 @@ impl Trial {
         Some(&self.run()?.result.as_ref().filter(|result| !result.is_passed)?.text)
     }
 
+    /// The worst finding of a hunt's run.
+    pub fn found(&self) -> Option<&hunt::Finding> {
+        self.story.as_ref()?.findings.first()
+    }
+
     pub fn has_failed(&self) -> bool {
-        !self.violations().is_empty() || self.complaint().is_some()
+        self.story.is_some() || !self.violations().is_empty() || self.complaint().is_some()
     }
 
     pub fn is_clean(&self) -> bool {
@@ -52,7 +64,7 @@ impl Trial {
 }
 
 impl Suite {
-    pub fn open(path: &Path, skip: Skip) -> Result<Self, String> {
+    pub fn open(path: &Path, skip: Skip, faults: Option<Faults>) -> Result<Self, String> {
         let bytes = input::read(path, MODULE_MAX).map_err(|error| error.to_string())?;
         let program = Program::load(&bytes).map_err(|stop| stop.to_string())?;
         let section = program.section("kvraft-tap").unwrap_or_default();
@@ -60,20 +72,24 @@ impl Suite {
         let names = section["tests"].as_array().into_iter().flatten().filter_map(Value::as_str);
         let tests: Vec<String> =
             names.filter(|name| ticket::is_test(name)).map(str::to_owned).collect();
-        if section["version"] != 1 || tests.is_empty() {
+        let has_hunt = section["hunt"] == true;
+        if section["version"] != 1 || tests.is_empty() && !has_hunt {
             return Err("The module has no list of tests that this version can read. \
                  Build it with `go run kvraft-tap.go -wasm`."
                 .to_owned());
         }
-        Ok(Self { program, hash: ticket::hash(&bytes), tests, skip })
+        Ok(Self { program, hash: ticket::hash(&bytes), tests, has_hunt, faults, skip })
     }
 
     pub fn run(&self, ticket: Ticket, limits: Limits) -> Result<Trial, String> {
         let Ticket { test, seed, only, .. } = &ticket;
         let off = only.as_ref().map(|faults| format!("!{}", faults.join(","))).unwrap_or_default();
+        let mut environment = vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")];
+        environment.extend(self.faults.map(|faults| format!("KVRAFT_FAULTS={faults}")));
+        let test = if test == hunt::NAME { "TestKvrafttapHunt" } else { test };
         let setup = Setup {
             arguments: vec!["raft.test".to_owned(), format!("-test.run=^{test}$")],
-            environment: vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")],
+            environment,
             seed: *seed,
             limits,
         };
@@ -86,7 +102,7 @@ impl Suite {
         drop(process);
         let Some(rest) = output.strip_prefix(b"{") else {
             let (trace, evidence, reviews) = Default::default();
-            return Ok(Trial { ticket, trace, evidence, reviews, stop: Some(stop) });
+            return Ok(Trial { ticket, trace, evidence, reviews, story: None, stop: Some(stop) });
         };
         let mut trace = format!("{{\"wasm\":\"{ticket}\",{}", String::from_utf8_lossy(rest));
         let mut stop = Some(stop).filter(|_| !trace.contains("\"e\":\"test\""));
@@ -100,7 +116,9 @@ impl Suite {
             evidence::read(&trace).map_err(|error| format!("The trace of {ticket}: {error}"))?;
         let mut reviews = review::reviews(&evidence);
         self.skip.apply(&mut reviews);
-        Ok(Trial { ticket, trace, evidence, reviews, stop })
+        let first = evidence.runs.first().zip(reviews.first());
+        let story = first.and_then(|(run, review)| Story::of(&evidence, run, review));
+        Ok(Trial { ticket, trace, evidence, reviews, story, stop })
     }
 }
 

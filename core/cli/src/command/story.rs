@@ -1,0 +1,70 @@
+//! Prints the findings in a run of the hunt, and the steps that lead to the worst.
+
+use kvraft_core::evidence::{Evidence, Review, TestRun};
+use kvraft_core::hunt::{Finding, Step, Verdict};
+use serde_json::{Value, json};
+
+/// What a run of the hunt has found.
+pub struct Story {
+    /// The worst first. Never empty.
+    pub findings: Vec<Finding>,
+    /// The steps before the worst.
+    steps: Vec<Step>,
+}
+
+impl Story {
+    /// None for a run without a finding, and for that of a test. Judges that the review has skipped
+    /// stay silent.
+    pub fn of(evidence: &Evidence, run: &TestRun, review: &Review) -> Option<Self> {
+        let (trace, _) = evidence.trace_of_hunt(run)?;
+        let mut findings = Verdict::read(&trace).ok()?.findings;
+        findings.retain(|finding| {
+            let violation = finding.judged.as_ref().filter(|judged| judged.property.is_some());
+            violation.is_none_or(|violation| review.violations.contains(violation))
+        });
+        Some(Self { steps: findings.first()?.story(&trace), findings })
+    }
+
+    /// The time and the sentence of each step. The last is the worst finding.
+    fn steps(&self) -> impl Iterator<Item = (u64, String)> {
+        let worst = &self.findings[0];
+        let steps = self.steps.iter().map(|step| (step.micros, &step.statement));
+        let all = steps.chain([(worst.micros, &worst.headline)]);
+        all.map(|(micros, statement)| (micros / 1000, statement.sentence.to_string()))
+    }
+
+    /// The steps, numbered.
+    fn steps_in_words(&self) -> impl Iterator<Item = String> {
+        (1..).zip(self.steps()).map(|(number, (ms, text))| {
+            format!("{number:>3}. {:>3}.{:03} s  {text}", ms / 1000, ms % 1000)
+        })
+    }
+
+    /// The worst finding with its class and its steps, and the others that no judge tells.
+    pub fn in_words(&self) -> Vec<String> {
+        let line = |finding: &Finding| {
+            let weight = if finding.is_damage { "damage" } else { "broken rule" };
+            let place = finding.at.as_ref().map_or(String::new(), |at| format!(" ({at})"));
+            format!("{weight}, {}: {}{place}", finding.kind, finding.headline.sentence)
+        };
+        let (worst, others) = (&self.findings[0], &self.findings[1..]);
+        let mut lines = vec![line(worst), format!("  {}", worst.class.word().english)];
+        lines.extend(self.steps_in_words());
+        lines.extend(others.iter().filter(|other| other.judged.is_none()).map(line));
+        lines
+    }
+
+    /// The same for programs.
+    pub fn in_json(&self) -> Value {
+        let finding = |finding: &Finding| {
+            json!({
+                "kind": finding.kind, "damage": finding.is_damage, "at": finding.at,
+                "class": finding.class.name(), "ms": finding.micros / 1000,
+                "text": finding.headline.sentence.to_string(),
+            })
+        };
+        let steps = self.steps().map(|(ms, text)| json!({ "ms": ms, "text": text }));
+        let findings: Value = self.findings.iter().map(finding).collect();
+        json!({ "findings": findings, "steps": steps.collect::<Value>() })
+    }
+}

@@ -1,0 +1,135 @@
+//! `kvraft-lab wasm --hunt`: plays the hunt of a module seed by seed, and shrinks one run for each
+//! kind of finding.
+
+use super::suite::{Suite, Trial};
+use super::ticket::Ticket;
+use super::{Arguments, STOPPED, bar, shrink, threads};
+use crate::command::wasi::Limits;
+use crate::command::{FOUND, say, say_lines, unreadable};
+use kvraft_core::hunt::{self, Finding};
+use serde_json::json;
+use std::ops::Range;
+use std::process::ExitCode;
+use std::sync::{Mutex, mpsc};
+use std::time::{Duration, Instant};
+use std::{fs, thread};
+
+/// The length of a hunt for which neither a time nor seeds are given.
+const USUAL_TIME: Duration = Duration::from_secs(30);
+
+/// The runs whose worst findings have one kind and place.
+struct Group {
+    /// The plainest of them. It has a finding.
+    trial: Trial,
+    runs: u64,
+}
+
+impl Group {
+    fn finding(&self) -> &Finding {
+        self.trial.found().expect("a group has a finding")
+    }
+}
+
+/// What the runs so far add up to.
+#[derive(Default)]
+struct Tally {
+    /// The number of runs with a result or a finding.
+    runs: u64,
+    groups: Vec<Group>,
+    /// The number of the other runs, and the first of them.
+    unfinished: Option<(u64, Trial)>,
+}
+
+impl Tally {
+    fn add(&mut self, trial: Trial) {
+        if trial.found().is_none() && !trial.is_clean() {
+            self.unfinished.get_or_insert((0, trial)).0 += 1;
+            return;
+        }
+        self.runs += 1;
+        let Some(found) = trial.found() else { return };
+        // Nobody can dispute a finding with milder faults, and fewer decisions are shrunk sooner.
+        let rank = |found: &Finding, trial: &Trial| {
+            (found.class, found.decisions.len(), trial.ticket.seed)
+        };
+        match self.groups.iter_mut().find(|group| group.finding().is_like(found)) {
+            Some(group) => {
+                group.runs += 1;
+                if rank(found, &trial) < rank(group.finding(), &group.trial) {
+                    group.trial = trial;
+                }
+            }
+            None => self.groups.push(Group { trial, runs: 1 }),
+        }
+    }
+}
+
+/// Hunts, and prints the findings.
+pub fn run(arguments: &Arguments, suite: &Suite, limits: Limits) -> Result<ExitCode, String> {
+    let start = Instant::now();
+    let time = arguments.duration.or(arguments.seeds.is_none().then_some(USUAL_TIME));
+    let seeds = arguments.seeds.clone().unwrap_or(0..super::SEED_MAX);
+    let Tally { runs, mut groups, unfinished } = search(suite, limits, seeds, time)?;
+    let seconds = start.elapsed().as_secs_f64();
+    groups.sort_by_key(|group| (!group.finding().is_damage, group.trial.ticket.seed));
+    let (kinds, without_result) = (groups.len(), unfinished.as_ref().map_or(0, |(runs, _)| *runs));
+    if !arguments.json {
+        say_lines(arguments.skip.in_words());
+        say(&format!("hunted {runs} runs in {seconds:.1} s; kinds of findings: {kinds}"));
+    }
+    let mut traces = String::new();
+    for (number, Group { trial, runs }) in (1..).zip(groups) {
+        if !arguments.json {
+            say_lines(["", &format!("Finding {number} of {kinds}; runs that have it: {runs}")]);
+        }
+        let (trial, story) = shrink::shrink(suite, trial, limits, arguments.tries)?;
+        super::report(arguments, &trial, &story, [("found", json!(runs))]);
+        traces += &trial.trace;
+    }
+    if arguments.json {
+        let summary = json!({ "runs": runs, "kinds": kinds, "unfinished": without_result });
+        say(&json!({ "summary": summary }).to_string());
+    } else if let Some((_, first)) = &unfinished {
+        say_lines(["", &format!("Runs without a result: {without_result}. The first:")]);
+        super::report(arguments, first, &[], []);
+    } else if kinds == 0 {
+        say("Nothing was found. That is no proof; `--for 10m` hunts longer.");
+    }
+    if let Some(path) = arguments.out.as_ref().filter(|_| kinds > 0)
+        && let Err(error) = fs::write(path, traces)
+    {
+        return Ok(unreadable(&format!("{}: {error}", path.display())));
+    }
+    Ok(ExitCode::from(if kinds > 0 { FOUND } else { unfinished.map_or(0, |_| STOPPED) }))
+}
+
+/// Plays the seeds, and begins no more of them after a time.
+fn search(
+    suite: &Suite,
+    limits: Limits,
+    seeds: Range<u64>,
+    time: Option<Duration>,
+) -> Result<Tally, String> {
+    let start = Instant::now();
+    let bar = bar(time.map_or(seeds.end - seeds.start, |time| time.as_secs()));
+    let seeds = Mutex::new(seeds.take_while(|_| time.is_none_or(|time| start.elapsed() < time)));
+    let next = || {
+        let seed = seeds.lock().expect("no thread panics").next()?;
+        let ticket = Ticket { test: hunt::NAME.to_owned(), seed, module: suite.hash, only: None };
+        Some(suite.run(ticket, limits))
+    };
+    thread::scope(|scope| {
+        let (sender, trials) = mpsc::channel();
+        for sender in vec![sender; threads()] {
+            scope.spawn(move || std::iter::from_fn(next).try_for_each(|run| sender.send(run).ok()));
+        }
+        let mut tally = Tally::default();
+        for trial in trials {
+            tally.add(trial?);
+            bar.set_message(format!("{} runs, {} kinds found", tally.runs, tally.groups.len()));
+            bar.set_position(time.map_or(bar.position() + 1, |_| start.elapsed().as_secs()));
+        }
+        bar.finish_and_clear();
+        Ok(tally)
+    })
+}

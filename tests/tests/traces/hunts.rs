@@ -1,0 +1,52 @@
+//! `kvraft-lab check` on the traces of a hunt.
+
+use crate::command::check;
+use crate::written::jsonl;
+use serde_json::{Value, json};
+
+/// A run in which a rule is broken before a late request, and damage is done after it.
+const DAMAGED: &str = r"run servers=3 first=0 test=Hunt seed=7
+    decision t=400 n=1 what=crash s=1; say t=650 ends=1
+    leader t=700 s=0 term=1; leader s=1 term=1
+    decision t=800 n=2 what=late-request s=0 to=2 rpc=append ms=90
+    say t=900 finding=left-behind damage=true text=Behind.; test ok=false text=Behind.";
+
+#[test]
+fn damage_comes_first_with_its_class_and_its_steps() {
+    let (code, words) = check(jsonl(DAMAGED), &[]);
+    let lines: Vec<&str> = words.lines().map(str::trim).collect();
+    assert!(lines[1].starts_with("FOUND Hunt, seed 7"), "{words}");
+    assert_eq!(lines[2], "damage, left-behind: Behind.");
+    assert!(lines[3].starts_with("This run needs a late request."), "{words}");
+    assert_eq!(lines[4], "1.   0.400 s  S1 crashes, and is down until 0.650 s.");
+    assert_eq!(lines[6], "3.   0.900 s  Behind.");
+    assert!(lines[7].starts_with("election-safety, line 5"), "{words}");
+    assert!(code == Some(1) && !words.to_lowercase().contains("fail"), "{words}");
+}
+
+#[test]
+fn each_run_of_a_file_has_its_own_story_even_after_a_long_line() {
+    let long = format!("say text={}", "x".repeat(3000));
+    let second = format!(
+        "run servers=3 test=Hunt; {long}; decision t=5 n=9 what=crash s=2
+         say t=8 finding=rollback damage=false text=Back.; test ok=true"
+    );
+    let (_, words) = check(jsonl(&format!("{DAMAGED}; {second}")), &["--json"]);
+    let object: Value = serde_json::from_str(&words).expect("it is JSON");
+    let hunt = &object["runs"][1]["hunt"];
+    assert_eq!(hunt["findings"][0]["class"], "network");
+    assert_eq!(
+        hunt["steps"],
+        json!([{ "ms": 5, "text": "S2 crashes." }, { "ms": 8, "text": "Back." }])
+    );
+    assert_eq!(check(jsonl(&second), &[]).0, Some(1));
+}
+
+#[test]
+fn a_skipped_judge_has_no_story() {
+    let trace =
+        jsonl("run servers=3 test=Hunt; leader s=0 term=1; leader s=1 term=1; test ok=true");
+    assert!(check(&trace, &[]).1.contains("broken rule, election-safety"));
+    let (code, words) = check(&trace, &["--skip-judge", "election-safety"]);
+    assert!(code != Some(1) && !words.contains("FOUND"), "{words}");
+}
