@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 )
 
@@ -24,31 +25,63 @@ func (l *lab) placeProbe() (folder, imported string) {
 }
 
 // addProbe puts the probe and the edited files into the overlay.
-func (l *lab) addProbe(o *options) {
+func (l *lab) addProbe(o *options) (probe string) {
 	folder, imported := l.placeProbe()
 	for name, text := range probeSources() {
-		if !strings.HasSuffix(name, "_test.go") && (name != "sockets.go" || l.daemons) {
-			l.added[filepath.Join(folder, name)] = text
+		if !strings.HasSuffix(name, "_test.go") && (name != "sockets.go" || l.daemons) && (l.hunts || !strings.HasPrefix(name, "hunt/")) {
+			l.added[filepath.Join(folder, name)] = strings.Replace(text, `"kvraft-tap/probe"`, strconv.Quote(imported), 1)
 		}
 	}
 	l.added[filepath.Join(folder, "settings.go")] = fmt.Sprintf("package probe\n\nconst Virtual, named = %v, %q\n",
 		o.virtual, strings.Join(o.vars, ","))
+	test := "package " + l.target.Name + "\n"
+	if l.hunts {
+		test += l.huntingTest(imported)
+	}
 	if o.virtual && l.goMinor < 27 {
 		// An old go.mod selects the old timers, which synctest refuses. Go 1.27 no longer has them.
-		l.added[filepath.Join(l.target.Dir, "kvrafttap_test.go")] = "//go:debug asynctimerchan=0\npackage " + l.target.Name + "\n"
+		test = "//go:debug asynctimerchan=0\n" + test
+	}
+	if o.virtual {
+		l.added[filepath.Join(l.target.Dir, "kvrafttap_test.go")] = test
 	}
 	for _, p := range l.packages {
 		for _, f := range p.files {
-			if f.edits != nil {
+			if f.edits != nil || f.hunts {
 				l.added[f.path] = f.probed(imported)
 			}
 		}
 	}
+	return folder
 }
 
 // build compiles the tests, and returns the path of the program.
 func (l *lab) build(ctx context.Context, o *options) (string, error) {
-	l.addProbe(o)
+	probe, program := l.addProbe(o), filepath.Join(o.scratch, "test.exe")
+	// The race detector shuffles goroutines on purpose.
+	if patched := patchedRuntime(l.settings.GOROOT); o.hunt && patched != nil && !strings.Contains(fmt.Sprint(l.flags, l.settings.GOFLAGS), "-race") {
+		patched[filepath.Join(probe, "hunt", "steady.go")] = steadyHook
+		for name, text := range patched {
+			l.added[name] = text
+		}
+		// This fails where the patches do not compile, and for a Go in the cache of modules, which allows no overlay.
+		if _, err := l.compile(ctx, o, program); err == nil {
+			l.isSteady = true
+			return program, nil
+		}
+		for name := range patched {
+			delete(l.added, name)
+		}
+	}
+	output, err := l.compile(ctx, o, program)
+	if fmt.Fprint(os.Stderr, output); err != nil {
+		return "", err
+	}
+	return program, nil
+}
+
+// compile returns the output of the go command, with the names of the student's files.
+func (l *lab) compile(ctx context.Context, o *options, program string) (string, error) {
 	overlay, copies, err := l.writeOverlay()
 	if err != nil {
 		return "", err
@@ -61,7 +94,6 @@ func (l *lab) build(ctx context.Context, o *options) (string, error) {
 		originals = append(originals, copied, name)
 	}
 	// Coverage, which GOFLAGS may ask for, would compile the files on disk.
-	program := filepath.Join(o.scratch, "test.exe")
 	args := []string{"test", "-c", "-overlay", overlay, "-o", program, "-vet=off", "-cover=false"}
 	if !strings.Contains(l.settings.GOFLAGS, "-ldflags") {
 		args = append(args, "-ldflags=-s -w")
@@ -73,15 +105,14 @@ func (l *lab) build(ctx context.Context, o *options) (string, error) {
 	cmd := exec.CommandContext(ctx, "go", append(args, l.flags...)...)
 	cmd.Dir, cmd.Env = l.folder, l.env
 	output, err := cmd.CombinedOutput()
-	fmt.Fprint(os.Stderr, strings.NewReplacer(originals...).Replace(string(output)))
 	if err != nil {
-		return "", errors.New("the tests were not built. If go test builds them with the same flags, the tap does not fit this lab: use kvraft-lock.go")
+		err = errors.New("the tests were not built. If go test builds them with the same flags, the tap does not fit this lab: use kvraft-lock.go")
 	}
-	return program, nil
+	return strings.NewReplacer(originals...).Replace(string(output)), err
 }
 
 // writeModule adds a custom section to the module, from which a host learns its tests without running it.
-func writeModule(program, out, name string, tests []string) error {
+func (l *lab) writeModule(program, out string, tests []string) error {
 	module, err := os.ReadFile(program)
 	if err != nil {
 		return err
@@ -90,7 +121,7 @@ func writeModule(program, out, name string, tests []string) error {
 		size := make([]byte, binary.MaxVarintLen64)
 		return append(size[:binary.PutUvarint(size, uint64(len(bytes)))], bytes...)
 	}
-	about, _ := json.Marshal(map[string]interface{}{"version": 1, "package": name, "tests": tests})
+	about, _ := json.Marshal(map[string]interface{}{"version": 1, "package": l.target.Name, "tests": tests, "hunt": l.hunts})
 	module = append(append(module, 0), sized(append(sized([]byte("kvraft-tap")), about...))...)
 	if err := os.WriteFile(out, module, 0644); err != nil {
 		return err

@@ -4,10 +4,12 @@ package main
 
 import (
 	"embed"
+	"io/fs"
 	"os"
+	"strings"
 )
 
-//go:embed probe/*.go
+//go:embed probe/*.go probe/hunt/*.go
 var embedded embed.FS
 
 // invocation returns the words that start the tap, for lines that the user can copy.
@@ -16,10 +18,11 @@ func invocation() string { return os.Args[0] }
 // probeSources returns the files of the probe by their names.
 func probeSources() map[string]string {
 	sources := map[string]string{}
-	files, _ := embedded.ReadDir("probe")
-	for _, file := range files {
-		text, _ := embedded.ReadFile("probe/" + file.Name())
-		sources[file.Name()] = string(text)
-	}
+	fs.WalkDir(embedded, "probe", func(name string, entry fs.DirEntry, _ error) error {
+		if text, err := embedded.ReadFile(name); err == nil {
+			sources[strings.TrimPrefix(name, "probe/")] = string(text)
+		}
+		return nil
+	})
 	return sources
 }

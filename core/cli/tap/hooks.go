@@ -18,9 +18,13 @@ func (l *lab) instrument(o *options) error {
 	if err := l.hookDaemons(); err != nil {
 		return err
 	}
-	found := false
 	for _, p := range l.packages {
-		found = found || l.hookRaft(p)
+		if l.raft == nil && l.hookRaft(p) {
+			l.raft = p
+		}
+		if o.hunt && p.Name == "labgob" {
+			continue // Each write of Raft takes its lock several times, and nothing waits with it.
+		}
 		for _, fn := range p.functions() {
 			hookTester(fn, o.wasm)
 		}
@@ -29,7 +33,7 @@ func (l *lab) instrument(o *options) error {
 			f.hookStatements(o.virtual && !among(" labrpc porcupine linearizability ", p.Name))
 		}
 	}
-	if !found {
+	if l.raft == nil {
 		return fmt.Errorf("not found in %s or its imports: a type Raft with func Make(peers []*labrpc.ClientEnd, me int, …). Nothing was run", l.target.Dir)
 	}
 	isTest := regexp.MustCompile(`^Test([^a-z.][^.]*)?$`)
@@ -40,6 +44,11 @@ func (l *lab) instrument(o *options) error {
 		}
 	}
 	hookService(l.target)
+	if err := l.canHunt(); err != nil && o.hunt {
+		return err
+	} else if l.hunts = err == nil && (o.hunt || o.wasm); l.hunts {
+		l.hookHunt()
+	}
 	return nil
 }
 
@@ -120,7 +129,7 @@ func (l *lab) hookRaft(p *pkg) bool {
 	if maker == nil || !strings.HasPrefix(maker.signature(), "[]*labrpc.ClientEnd,int,") || len(maker.returned) != 1 || p.function("Raft.Start") == nil {
 		return false
 	}
-	handlers, locks, conditional := "", 0, false
+	handlers, locks := "", 0
 	for _, fn := range p.functions() {
 		switch fn.name + " " + fn.signature() {
 		case "Raft.GetState >int,bool":
@@ -137,14 +146,21 @@ func (l *lab) hookRaft(p *pkg) bool {
 			locks += len(callsIn(fn.Body, "Lock")) + len(callsIn(fn.Body, "lock"))
 		}
 	}
-	for _, fn := range l.target.functions() {
-		conditional = conditional || !strings.HasPrefix(fn.name, "Raft.") && callsIn(fn.Body, "CondInstallSnapshot") != nil
-	}
 	maker.tail += fmt.Sprintf("var kvrafttapSource = kvrafttap.Source{Raft: (*Raft)(nil), Roles: []interface{}{%s}, Handlers: []string{%s}, Locks: %v, Conditional: %v,"+
 		" Writes: %#v, Measured: %#v}\n",
-		roleConstants(p), handlers, locks > 0, conditional, lockedWrites(p), measuredSlices(p))
+		roleConstants(p), handlers, locks > 0, l.isConditional(), lockedWrites(p), measuredSlices(p))
 	maker.wrap("life := kvrafttap.Begin(kvrafttapSource, ARGS); CALL; life.Made(r0)")
 	return true
+}
+
+// isConditional returns whether the tester or the service calls CondInstallSnapshot.
+func (l *lab) isConditional() bool {
+	for _, fn := range l.target.functions() {
+		if !strings.HasPrefix(fn.name, "Raft.") && callsIn(fn.Body, "CondInstallSnapshot") != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // roleConstants returns the constants for follower, candidate and leader, if there is exactly one of each.
@@ -181,8 +197,12 @@ var faults = map[string]string{
 	"StartServer int>": "SkipsStart", "StartServer int>error": "SkipsStart",
 }
 
+func isWrite(fn *function) bool {
+	return strings.HasPrefix(fn.name, "Persister.Save") && fn.name != "Persister.SaveSnapshot"
+}
+
 func hookTester(fn *function, wasm bool) {
-	if strings.HasPrefix(fn.name, "Persister.Save") && fn.name != "Persister.SaveSnapshot" {
+	if isWrite(fn) {
 		fn.prepend("defer kvrafttap.Persist(" + fn.self + ")")
 	}
 	if among(" config.cleanup Config.Cleanup ", fn.name) {

@@ -39,8 +39,18 @@ pub fn join(folder: &Path) -> io::Result<String> {
         "//go:build ignore\n\n{about}package main\n\nimport (\n\t{}\n)\n\n{}\n{}",
         imports.join("\n\t"),
         parts.join("\n"),
-        standalone(&sources(&folder.join("probe"))?)
+        standalone(&probe(&folder.join("probe"))?)
     ))
+}
+
+/// The files of the probe, and those of the hunt in its folder, by their paths from there.
+fn probe(folder: &Path) -> io::Result<BTreeMap<String, String>> {
+    let mut files = sources(folder)?;
+    if folder.join("hunt").is_dir() {
+        let hunt = sources(&folder.join("hunt"))?;
+        files.extend(hunt.into_iter().map(|(name, text)| (format!("hunt/{name}"), text)));
+    }
+    Ok(files)
 }
 
 /// The functions of [`EMBEDDED`], for a program without a folder around it.

@@ -16,8 +16,11 @@ type lab struct {
 	packages []*pkg
 	target   *pkg
 	labrpc   *pkg
+	raft     *pkg
 	tests    []string
 	daemons  bool // whether the tester starts servers as processes
+	hunts    bool // whether the program has the hunt
+	isSteady bool // whether its runtime is patched, so that a run of the hunt repeats
 }
 
 type pkg struct {

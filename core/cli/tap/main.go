@@ -2,6 +2,10 @@
 //
 //	go run kvraft-tap.go -run 3B
 //
+// Or it hunts for the run that breaks a Raft which passes them:
+//
+//	go run kvraft-tap.go -hunt
+//
 // It changes none of your files: go test -overlay compiles copies of them that have calls to a probe added.
 // Its licence is MIT or Apache-2.0, at your choice.
 package main
@@ -25,6 +29,11 @@ func main() {
 	os.Exit(code)
 }
 
+// interruptible returns a context that Ctrl-C ends.
+func interruptible() (context.Context, func()) {
+	return signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+}
+
 func tap(args []string) (code int, err error) {
 	o, err := parseOptions(args)
 	if err != nil {
@@ -34,7 +43,10 @@ func tap(args []string) (code int, err error) {
 		fmt.Printf(usage, invocation())
 		return allClean, nil
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	if o.wantsJSON {
+		o.json, os.Stdout = os.Stdout, os.Stderr
+	}
+	ctx, stop := interruptible()
 	defer stop()
 	if o.scratch, err = os.MkdirTemp("", "kvraft-tap-"); err != nil {
 		return noVerdict, err
@@ -56,12 +68,15 @@ func tap(args []string) (code int, err error) {
 		return allClean, nil
 	}
 	tests := o.choose(l.tests)
-	if len(tests) == 0 {
+	if len(tests) == 0 && !o.hunt {
 		return noVerdict, fmt.Errorf("no test matches -run %q; this folder has %v", o.run, l.tests)
 	}
 	j, err := findJudge(o)
 	if err != nil {
 		return noVerdict, err
+	}
+	if o.hunt {
+		fmt.Println("Building … The first time takes most of a minute.")
 	}
 	program, err := l.build(ctx, o)
 	if ctx.Err() != nil {
@@ -73,7 +88,9 @@ func tap(args []string) (code int, err error) {
 	r := &runner{ctx: ctx, options: o, lab: l, program: program, judge: j, summary: summary{known: map[string]bool{}}}
 	switch {
 	case o.wasm:
-		return allClean, writeModule(program, o.out, l.target.Name, tests)
+		return allClean, l.writeModule(program, o.out, tests)
+	case o.hunt:
+		return r.hunt()
 	case o.seeds > 0:
 		return r.search(tests)
 	}

@@ -3,15 +3,30 @@ package main
 import (
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"runtime"
 	"strconv"
 	"strings"
+	"time"
 )
 
 const usage = `Usage, in the folder of your tests: %s [flags]
 
-Runs the tests, and writes what the servers did to raft.jsonl. None of your files changes.
+None of your files changes.
+
+With -hunt, it drives your Raft or your key/value service through faults of its own, and tells
+the runs that break it (Go 1.25 or newer). It keeps them in kvraft-hunt, and plays them first the next time.
+
+  -for 30s    the time of the search; or -seeds N for N runs
+  -faults LIST        network, schedule, late, duplicate, or single kinds; -NAME takes one away
+  -failfast   stops the search at the first damage
+  -shrink=false       tells the runs as they were found
+  -json       prints an object for each finding, and a summary
+  -o FOLDER   another name for kvraft-hunt
+  The variable KVRAFT_SECRET chooses seeds that nobody can guess. -seed, -jobs, -skip-judge and -vars are as below.
+
+Without -hunt, it runs the tests, and writes what the servers did to raft.jsonl.
 
   -run 3B     only the tests whose name matches, as in go test
   -virtual    in virtual time, where sleeping takes no time (Go 1.25 or newer)
@@ -34,6 +49,12 @@ type options struct {
 	folder, out, scratch          string
 	buildFlags, testFlags, cpus   []string
 	vars, skipped                 []string
+
+	hunt, shrinks, wantsJSON, hasDuration bool
+	duration                              time.Duration
+	faults                                string
+	json                                  io.Writer // the standard output, which has nothing else then
+	given                                 []string  // the names of the flags
 }
 
 // The flags of go test that belong to the test program, and those of the build that are followed by a value.
@@ -42,9 +63,9 @@ const (
 	testValues   = " timeout parallel shuffle outputdir cpuprofile memprofile memprofilerate blockprofile" +
 		" blockprofilerate mutexprofile mutexprofilefraction trace "
 	buildValues = " tags gcflags ldflags asmflags mod modfile p vet pgo toolexec buildmode compiler pkgdir "
-	ownValues   = " vars skip-judge run skip list cpu seeds seed jobs count o "
+	ownValues   = " for faults vars skip-judge run skip list cpu seeds seed jobs count o "
 	// These run something other than each test once, or need the files as they are on disk.
-	refused = " c json bench fuzz exec overlay cover covermode coverpkg coverprofile "
+	refused = " c bench fuzz exec overlay cover covermode coverpkg coverprofile "
 )
 
 // The variables whose fields -vars can name.
@@ -53,7 +74,7 @@ const variables = " lock term vote role log last base commit applied next match 
 func among(list, name string) bool { return strings.Contains(list, " "+name+" ") }
 
 func parseOptions(args []string) (*options, error) {
-	o := &options{folder: ".", count: 1, jobs: runtime.NumCPU(), run: regexp.MustCompile("")}
+	o := &options{folder: ".", count: 1, jobs: runtime.NumCPU(), run: regexp.MustCompile(""), shrinks: true, duration: 30 * time.Second}
 	for i := 0; i < len(args); i++ {
 		if !strings.HasPrefix(args[i], "-") {
 			o.folder = args[i]
@@ -73,9 +94,13 @@ func parseOptions(args []string) (*options, error) {
 				value = args[i]
 			}
 		}
+		o.given = append(o.given, name)
 		if err := o.set(name, value); err != nil {
 			return nil, fmt.Errorf("-%s: %v", name, err)
 		}
+	}
+	if err := o.checkHunt(); err != nil {
+		return nil, err
 	}
 	if o.wasm && o.seeds > 0 {
 		return nil, errors.New("-wasm only builds the module; give the seeds to kvraft-lab wasm, or choose them in the page")
@@ -83,17 +108,37 @@ func parseOptions(args []string) (*options, error) {
 	if o.cpus != nil {
 		o.count *= len(o.cpus)
 	}
-	o.virtual = o.virtual || o.wasm
+	o.virtual = o.virtual || o.wasm || o.hunt
 	if o.out == "" && o.wasm {
 		o.out = "raft.test.wasm"
+	} else if o.out == "" && o.hunt {
+		o.out = "kvraft-hunt"
 	} else if o.out == "" {
 		o.out = "raft.jsonl"
 	}
 	return o, nil
 }
 
+// checkHunt refuses the flags that would have no effect.
+func (o *options) checkHunt() error {
+	for _, name := range o.given {
+		switch {
+		case name == "json" && !o.hunt:
+			return errors.New("-json: the tap cannot do this for tests; use go test itself")
+		case among(" for faults shrink ", name) && !o.hunt:
+			return fmt.Errorf("-%s is a flag of the hunt; add -hunt", name)
+		case name == "wasm" && o.wasm && o.hunt:
+			return errors.New("-wasm builds a module that has the hunt in it; leave out -hunt, and hunt in the page or by kvraft-lab wasm --hunt")
+		case among(" run skip list count cpu timeout ", name) && o.hunt:
+			return fmt.Errorf("-%s is a flag for tests, and the hunt runs none; -for and -seeds say how long it searches", name)
+		}
+	}
+	return nil
+}
+
 func (o *options) set(name, value string) (err error) {
-	switches := map[string]*bool{"h": &o.help, "help": &o.help, "virtual": &o.virtual, "wasm": &o.wasm, "failfast": &o.failfast}
+	switches := map[string]*bool{"h": &o.help, "help": &o.help, "virtual": &o.virtual, "wasm": &o.wasm, "failfast": &o.failfast,
+		"hunt": &o.hunt, "shrink": &o.shrinks, "json": &o.wantsJSON}
 	counts := map[string]*int{"seeds": &o.seeds, "seed": &o.seed, "jobs": &o.jobs, "count": &o.count}
 	switch {
 	case switches[name] != nil:
@@ -108,6 +153,16 @@ func (o *options) set(name, value string) (err error) {
 		if *counts[name], err = strconv.Atoi(value); err != nil || *counts[name] < least || *counts[name] > 1e9 {
 			return fmt.Errorf("found %q; expected a number from %d to 1000000000", value, least)
 		}
+	case name == "for":
+		if _, err := strconv.Atoi(value); err == nil {
+			value += "s"
+		}
+		if o.duration, err = time.ParseDuration(value); err != nil || o.duration <= 0 {
+			return fmt.Errorf("found %q; expected a time such as 30s, 5m or 1h", value)
+		}
+		o.hasDuration = true
+	case name == "faults":
+		o.faults = value
 	case name == "run":
 		o.run, err = regexp.Compile(value)
 	case name == "skip":
@@ -144,6 +199,9 @@ func (o *options) set(name, value string) (err error) {
 func (o *options) fitTo(goMinor int) error {
 	if goMinor >= 25 || !o.virtual {
 		return nil
+	}
+	if o.hunt {
+		return fmt.Errorf("-hunt needs the virtual time of Go 1.25 or newer, and this is Go 1.%d. Get it at https://go.dev/dl; your go.mod can stay as it is", goMinor)
 	}
 	if o.wasm {
 		return fmt.Errorf("-wasm needs Go 1.25 or newer, and this is Go 1.%d", goMinor)

@@ -118,7 +118,7 @@ func (done *result) explain(failure error, l *lab) {
 		done.trace = done.trace[:lastAt]
 	}
 	text := failure.Error()
-	if at := regexp.MustCompile(`(?m)^(panic|fatal error): .*`).FindStringIndex(done.output); at != nil {
+	if at := panicLine.FindStringIndex(done.output); at != nil {
 		text, _, _ = strings.Cut(done.output[at[0]:at[1]], " [recovered")
 		if !strings.HasPrefix(text, "panic: test timed out") {
 			stall := object{"e": "stall", "why": "panic", "text": text}
@@ -137,15 +137,21 @@ func (done *result) explain(failure error, l *lab) {
 
 // firstPlace returns the innermost line of the lab in a stack trace.
 func (l *lab) firstPlace(stack string) string {
+	_, place := l.firstFrame(stack)
+	return place
+}
+
+// firstFrame returns its package, too.
+func (l *lab) firstFrame(stack string) (*pkg, string) {
 	for _, frame := range regexp.MustCompile(`(?m)^\s+(\S.*)/([^/]+\.go:\d+)`).FindAllStringSubmatch(stack, 100) {
 		for _, p := range l.packages {
 			// With -trimpath, a frame has the import path instead of the folder.
 			if (frame[1] == filepath.ToSlash(p.Dir) || frame[1] == p.ImportPath) && !among(" labrpc labgob ", p.Name) {
-				return frame[2]
+				return p, frame[2]
 			}
 		}
 	}
-	return ""
+	return nil, ""
 }
 
 // record runs the tests as go test would, and keeps all their traces.

@@ -20,6 +20,7 @@ type file struct {
 	tree       *ast.File
 	edits      []edit
 	tail       string // declarations to add at the end
+	hunts      bool   // whether an edit calls the hunt
 }
 
 type edit struct {
@@ -66,8 +67,10 @@ func (f *file) surround(n ast.Node, before, after string) {
 }
 
 // redirect turns a function such as time.Sleep into the probe's of the same name, and keeps its import in use.
-func (f *file) redirect(name *ast.SelectorExpr) {
-	f.replace(name.X, "kvrafttap")
+func (f *file) redirect(name *ast.SelectorExpr) { f.redirectTo("kvrafttap", name) }
+
+func (f *file) redirectTo(owner string, name *ast.SelectorExpr) {
+	f.replace(name.X, owner)
 	f.tail += "var _ = " + f.source(name) + "\n"
 }
 
@@ -86,7 +89,7 @@ func (f *file) imported(n ast.Node) string {
 	if x, ok := selector.X.(*ast.Ident); ok && x.Obj == nil {
 		for _, spec := range f.tree.Imports {
 			imported, _ := strconv.Unquote(spec.Path.Value)
-			if spec.Name != nil && spec.Name.Name == x.Name || spec.Name == nil && strings.TrimPrefix(path.Base(imported), "go-") == x.Name {
+			if spec.Name != nil && spec.Name.Name == x.Name || spec.Name == nil && strings.TrimPrefix(path.Base(strings.TrimSuffix(imported, "/v2")), "go-") == x.Name {
 				return imported + "." + selector.Sel.Name
 			}
 		}
@@ -97,6 +100,10 @@ func (f *file) imported(n ast.Node) string {
 // probed returns the text with all edits, and with the probe imported under the name kvrafttap.
 func (f *file) probed(probe string) string {
 	f.insert(f.tree.Name.End(), "; import kvrafttap "+strconv.Quote(probe))
+	if f.hunts {
+		f.insert(f.tree.Name.End(), "; import kvrafthunt "+strconv.Quote(probe+"/hunt"))
+		f.tail += "var _ = kvrafthunt.IsOn\n"
+	}
 	// The directive keeps the added functions from claiming lines that the student's file does not have.
 	return f.edited() + "\n//line /kvrafttap/added.go:1\nconst _ = kvrafttap.Virtual\n" + f.tail
 }

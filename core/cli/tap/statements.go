@@ -42,13 +42,17 @@ func (f *file) hookStatements(virtual bool) {
 		case *ast.IfStmt:
 			f.hookReceive(n.Body.Lbrace+1, n.Init)
 		case *ast.ForStmt:
-			if virtual && !f.isTest() && !strings.Contains(f.text[f.offset(n.For):f.offset(n.Body.Lbrace)], ";") {
+			if virtual && !f.isTest() && !f.hasClauses(n) {
 				f.insert(n.For+token.Pos(len("for")), " kvrafttapLoop := (kvrafttap.Loop{});")
 				f.insert(n.Body.Lbrace, fmt.Sprintf("; kvrafttapLoop = kvrafttapLoop.Turn(%q) ", f.place(n)))
 			}
 		}
 		return true
 	})
+}
+
+func (f *file) hasClauses(loop *ast.ForStmt) bool {
+	return strings.Contains(f.text[f.offset(loop.For):f.offset(loop.Body.Lbrace)], ";")
 }
 
 func (f *file) hookCall(call *ast.CallExpr) {

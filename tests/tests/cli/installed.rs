@@ -122,7 +122,7 @@ fn the_tap_is_printed_or_written_with_every_source() {
 fn sources_of_the_tap() -> Vec<String> {
     let package = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/cli");
     let mut names = Vec::new();
-    for folder in ["tap", "tap/probe"] {
+    for folder in ["tap", "tap/probe", "tap/probe/hunt"] {
         for file in fs::read_dir(package.join(folder)).expect("it is there") {
             let file = file.expect("it can be read");
             if file.path().extension().is_some_and(|ending| ending == "go") {

@@ -54,7 +54,7 @@ var owners sync.Map
 
 func ownerOf(thing any) *Life {
 	v := reflect.ValueOf(thing)
-	if v.Kind() != reflect.Ptr && v.Kind() != reflect.Chan {
+	if untraced || v.Kind() != reflect.Ptr && v.Kind() != reflect.Chan {
 		return nil
 	}
 	found, _ := owners.Load(v.UnsafePointer())
@@ -105,8 +105,10 @@ func endOf(clientEnd any) (*cluster, *end) {
 	if c == nil {
 		c = current
 	}
-	return c, c.ends[clientEnd.(interface{ TappedName() any }).TappedName()]
+	return c, c.ends[nameOf(clientEnd)]
 }
+
+func nameOf(clientEnd any) any { return clientEnd.(interface{ TappedName() any }).TappedName() }
 
 // Connect is called by Network.Connect.
 func Connect(network, name, target any) {
@@ -192,6 +194,12 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 	if Virtual {
 		Sleep(10 * time.Microsecond) // Servers that seed their dice with the clock need different times.
 	}
+	if hunter != nil {
+		hunter.Making(others)
+	}
+	if untraced {
+		return nil
+	}
 	mu.Lock()
 	defer mu.Unlock()
 	c := current
@@ -243,6 +251,9 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 
 // Made is called with the result of Make.
 func (life *Life) Made(raft any) {
+	if hunter != nil {
+		hunter.Made(raft)
+	}
 	if life != nil && reflect.TypeOf(raft) == reflect.TypeOf(life.view.source.Raft) {
 		life.own(raft)
 		life.view.raft = reflect.ValueOf(raft).UnsafePointer()

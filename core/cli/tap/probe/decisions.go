@@ -104,6 +104,10 @@ var rolls uint64
 // Sleep replaces time.Sleep in virtual time. Like a real sleep it takes a little longer than asked, on which code such
 // as `time.Since(began) > timeout` depends.
 func Sleep(d time.Duration) {
+	if hunter != nil {
+		hunter.Sleep(d)
+		return
+	}
 	time.Sleep(d + 1 + time.Duration(mix(seed+uint64(time.Now().UnixNano()))%uint64(50*time.Microsecond)))
 }
 

@@ -11,6 +11,7 @@ type Mutex struct {
 	real    sync.RWMutex
 	virtual queueLock
 	guard   atomic.Value // a *guard, if it is the lock of a server
+	holder  Claim        // the latest, in a hunt
 }
 
 // RWMutex replaces sync.RWMutex in the lab.
@@ -43,7 +44,9 @@ func (m *Mutex) guarded() *guard {
 
 func (m *Mutex) Lock() {
 	m.guarded().waits()
-	if Virtual {
+	if hunter != nil {
+		m.takeInHunt(writer)
+	} else if Virtual {
 		m.virtual.lock(writer, true)
 	} else {
 		m.real.Lock()
@@ -73,7 +76,9 @@ func (m *Mutex) Unlock() {
 
 func (m *RWMutex) RLock() {
 	m.guarded().waits()
-	if Virtual {
+	if hunter != nil {
+		m.takeInHunt(reader)
+	} else if Virtual {
 		m.virtual.lock(reader, true)
 	} else {
 		m.real.RLock()

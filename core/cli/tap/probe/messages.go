@@ -26,9 +26,15 @@ var (
 // Call runs ClientEnd.Call. The number of the message travels behind the name of the method, where the tester does not
 // count its bytes.
 func Call(clientEnd any, method string, args, reply any, call func(string, any, any) bool) bool {
+	if untraced {
+		return hunter.Call(nameOf(clientEnd), method, args, reply, nil)
+	}
 	m, byClient := send(clientEnd, method, args)
 	if byClient && !strings.HasSuffix(method, ".Get") {
 		MayWrite(method)
+	}
+	if hunter != nil {
+		call = func(string, any, any) bool { return hunter.Call(nameOf(clientEnd), method, args, reply, m) }
 	}
 	if m == nil {
 		return call(method, args, reply)

@@ -27,11 +27,17 @@ func Tee(w io.Writer) io.Writer {
 }
 
 func (w tee) Write(p []byte) (int, error) {
+	if hunter != nil {
+		hunter.Printed(len(p))
+	}
+	if muted {
+		return len(p), nil
+	}
 	mu.Lock()
 	lines := strings.Split(unfinished+string(p), "\n")
 	unfinished = clip(lines[len(lines)-1], sayLimit)
 	for _, text := range lines[:len(lines)-1] {
-		if text != "" && trace.written <= traceLimit {
+		if text != "" && !untraced && trace.written <= traceLimit {
 			say(clip(text, sayLimit))
 		}
 	}

@@ -24,6 +24,9 @@ func Start(raft, command any, index, term int, accepted bool) {
 		life.cluster.lockAndWrite(life.event("propose").number("index", index).number("term", term).command(command))
 		MayWrite("Start")
 	}
+	if hunter != nil && accepted {
+		hunter.Started(index)
+	}
 }
 
 // CondInstallSnapshot is called with the arguments and the result of that method, in the editions that have it.
@@ -37,6 +40,9 @@ func CondInstallSnapshot(raft any, term, index int, snapshot []byte, accepted bo
 func Persist(persister any) {
 	if life := ownerOf(persister); life != nil {
 		life.cluster.lockAndWrite(life.event("persist"))
+	}
+	if hunter != nil {
+		hunter.Wrote()
 	}
 }
 
@@ -72,6 +78,9 @@ func (life *Life) received() string {
 // Took is called when a value was received from something that may be an apply channel. A channel of the tap's own in
 // between would be simpler, but its buffer would hide deadlocks.
 func Took(channel, message any) {
+	if hunter != nil {
+		defer hunter.Took(channel, message)
+	}
 	life, v := ownerOf(channel), reflect.Indirect(reflect.ValueOf(message))
 	if life == nil || v.Kind() != reflect.Struct {
 		return
@@ -109,6 +118,9 @@ type call struct {
 
 // Operation is called before a Clerk's Get, Put, Append or PutAppend, and its result with their results.
 func Operation(clerk any, method string, args ...any) func(results ...any) {
+	if untraced {
+		return func(...any) {}
+	}
 	if method == "PutAppend" {
 		method, args = args[2].(string), args[:2]
 	}

@@ -47,8 +47,11 @@ func newGuard(life *Life) *guard {
 	return &guard{life: life, name: name, holding: label("holds"), waiting: label("waits")}
 }
 
+// The hunt has labels of its own, and watches the locks itself.
+func (g *guard) isWatched() bool { return g != nil && hunter == nil }
+
 func (g *guard) waits() {
-	if g != nil {
+	if g.isWatched() {
 		g.life.stopIfFrozen()
 		pprof.SetGoroutineLabels(g.waiting)
 	}
@@ -56,7 +59,7 @@ func (g *guard) waits() {
 
 //go:norace
 func (g *guard) holds() {
-	if g != nil {
+	if g.isWatched() {
 		pprof.SetGoroutineLabels(g.holding)
 		next := hold{number: g.hold.number + 1, held: true}
 		runtime.Callers(3, next.stack[:])
@@ -66,7 +69,7 @@ func (g *guard) holds() {
 
 //go:norace
 func (g *guard) releases() {
-	if g != nil {
+	if g.isWatched() {
 		pprof.SetGoroutineLabels(context.Background())
 		g.hold.held = false
 	}
@@ -186,12 +189,16 @@ func (g *guard) places(function string) (holder string, waiting []string) {
 
 // A Loop counts the turns that a loop has made since virtual time last moved.
 type Loop struct {
-	turns int
-	at    int64
+	turns  int
+	at     int64
+	slowed bool // by the hunt
 }
 
 // Turn is called after each turn of a loop that has no counter of its own.
 func (l Loop) Turn(at string) Loop {
+	if hunter != nil {
+		return l.turnInHunt(at, spinLimit)
+	}
 	if l.turns++; l.turns%1000 != 0 {
 		return l
 	}

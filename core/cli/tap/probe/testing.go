@@ -107,6 +107,9 @@ func Complainf(format string, a ...any) string {
 
 // Exiting ends the trace before log.Fatal ends the process.
 func Exiting(text string) string {
+	if hunter != nil {
+		hunter.Exits(text)
+	}
 	mu.Lock()
 	defer mu.Unlock()
 	finish(false)

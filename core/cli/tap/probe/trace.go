@@ -23,7 +23,9 @@ const (
 // mu guards the trace and all that is known of the cluster. No code of the lab runs while it is held.
 var mu sync.Mutex
 
-var trace struct {
+var trace traceState
+
+type traceState struct {
 	test    string
 	began   time.Time
 	written int
@@ -37,7 +39,7 @@ var out = openTrace()
 var seed, _ = strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64)
 
 func openTrace() *os.File {
-	if inWasm {
+	if inWasm || os.Getenv("KVRAFT_ORDERS") != "" {
 		stdout := os.Stdout
 		os.Stdout = os.Stderr
 		return stdout

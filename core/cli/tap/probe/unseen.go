@@ -32,6 +32,9 @@ func origin() (inOperation bool, test string) {
 
 // MayWrite is called by a function that can change the service's state, and that a test may call itself.
 func MayWrite(function string) {
+	if hunter != nil {
+		return
+	}
 	if _, at := origin(); at != "" {
 		mu.Lock()
 		defer mu.Unlock()

@@ -1,0 +1,218 @@
+package main
+
+// "Is it fixed?" The findings of a hunt are kept in its folder. The next hunt plays them first.
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+const keptName = "findings.json"
+
+type keptFile struct {
+	Version  int            `json:"version"`
+	Findings []*keptFinding `json:"findings"`
+}
+
+type keptFinding struct {
+	Number int    `json:"number"`
+	Kind   string `json:"kind"`
+	At     string `json:"at,omitempty"`
+	Judge  string `json:"judge,omitempty"`
+	Text   string `json:"text"`
+	// The shrunk run, then some that were not shrunk.
+	Runs []keptRun `json:"runs"`
+	// How often it showed in the last search that found it, and what that search was allowed to do.
+	Hits     int    `json:"hits"`
+	Searched int    `json:"searched"`
+	Setting  string `json:"setting"`
+
+	shownBy *group // in this hunt; nil if it has not shown
+	isNew   bool
+}
+
+type keptRun struct {
+	Seed   uint64 `json:"seed"`
+	Number int    `json:"number"`
+	Faults string `json:"faults,omitempty"`
+	Off    string `json:"off,omitempty"`
+}
+
+func readKept(folder string) (*keptFile, error) {
+	name, kept := filepath.Join(folder, keptName), &keptFile{Version: 1}
+	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
+		return nil, fmt.Errorf("%s is a file; the hunt needs a folder for its findings, which -o names", folder)
+	}
+	text, err := os.ReadFile(name)
+	if os.IsNotExist(err) {
+		return kept, nil
+	}
+	if err == nil {
+		kept.Version = 0
+		err = json.Unmarshal(bytes.TrimPrefix(text, []byte("\ufeff")), kept)
+	}
+	if err == nil && kept.Version != 1 {
+		err = fmt.Errorf("found version %d; expected 1", kept.Version)
+	}
+	for i := 0; err == nil && i < len(kept.Findings); i++ {
+		if f := kept.Findings[i]; f == nil || f.Kind == "" || f.Runs == nil || f.Number < 1 {
+			err = fmt.Errorf("finding %d lacks its number, kind or runs", i+1)
+		}
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %v. Delete the file to forget its findings, or give -o another folder", name, err)
+	}
+	return kept, nil
+}
+
+func (h *hunt) playKept(kept *keptFile) {
+	w := h.newWorker(0)
+	defer w.stop()
+	for _, f := range kept.Findings {
+		for _, run := range f.Runs {
+			o := order{Seed: run.Seed, Number: run.Number, Faults: run.Faults, Off: run.Off, Written: &h.Written, Detail: findingsOnly}
+			play := w.play
+			if f.Judge != "" {
+				play = w.judged
+			}
+			// Another finding in the same run is news, too. After an edit, the same one may be at another line.
+			for _, l := range play(o).lines {
+				if l.Finding != "" && (l.Judge == "" || l.Finding == f.Kind) {
+					if g := h.addTo(l, o); l.Finding == f.Kind && (f.shownBy == nil || l.At == f.At) {
+						f.shownBy = g
+					}
+				}
+			}
+		}
+	}
+}
+
+// setting tells apart the searches whose counts cannot be compared.
+func (h *hunt) setting(judge string) string {
+	text := fmt.Sprintf("faults %q, without %v", h.faults, h.unwritten())
+	if judge != "" {
+		text += fmt.Sprintf(", kvraft-lab %v, skipped %v", h.judge.command != "", h.skipped)
+	}
+	return text
+}
+
+// searchedFor returns the runs in which a finding could have shown.
+func (h *hunt) searchedFor(judge string) int {
+	if judge != "" {
+		return h.judgedRuns
+	}
+	runs := h.runs
+	for _, count := range h.givenUp {
+		runs -= count
+	}
+	return runs
+}
+
+// keep gives each finding its number, and writes the traces and the list.
+func (h *hunt) keep(kept *keptFile) error {
+	traces := map[string][]byte{}
+	for _, g := range h.groups {
+		if g.best == nil {
+			continue
+		}
+		f, l := kept.entryFor(g), g.best.finding
+		f.Kind, f.At, f.Judge, f.Text, f.Runs, f.shownBy, g.kept = l.Finding, l.At, l.Judge, l.Text, nil, g, f
+		for _, o := range append([]order{g.best.order}, g.examples...) {
+			if f.Runs == nil || o.Number >= 0 {
+				f.Runs = append(f.Runs, keptRun{o.Seed, o.Number, o.Faults, o.Off})
+			}
+		}
+		if g.hits > 0 {
+			f.Hits, f.Searched, f.Setting = g.hits, h.searchedFor(l.Judge), h.setting(l.Judge)
+		}
+		traces[h.traceOf(f)] = g.best.trace
+	}
+	if len(traces) == 0 {
+		return nil
+	}
+	list, _ := json.MarshalIndent(kept, "", "  ")
+	err := os.MkdirAll(h.out, 0755)
+	for name, trace := range traces {
+		if err == nil {
+			err = replaceFile(name, trace)
+		}
+	}
+	if err == nil {
+		err = replaceFile(filepath.Join(h.out, keptName), append(list, '\n'))
+	}
+	return err
+}
+
+func (kept *keptFile) entryFor(g *group) *keptFinding {
+	highest := 0
+	for _, f := range kept.Findings {
+		if f.shownBy == g || f.shownBy == nil && f.Kind == g.Finding && f.At == g.At {
+			return f
+		} else if f.Number > highest {
+			highest = f.Number
+		}
+	}
+	kept.Findings = append(kept.Findings, &keptFinding{Number: highest + 1, isNew: true})
+	return kept.Findings[len(kept.Findings)-1]
+}
+
+func (h *hunt) traceOf(f *keptFinding) string {
+	return filepath.Join(h.out, fmt.Sprintf("%d-%s.jsonl", f.Number, filepath.Base(f.Kind)))
+}
+
+// replaceFile leaves the old file or the new one, whenever it is stopped.
+func replaceFile(name string, text []byte) error {
+	draft := fmt.Sprint(name, ".", os.Getpid())
+	if err := os.WriteFile(draft, text, 0644); err != nil {
+		return err
+	}
+	return os.Rename(draft, name)
+}
+
+// An evidence is how much it means that a kept finding has not shown.
+type evidence struct {
+	Type     string  `json:"type"`
+	Number   int     `json:"number"`
+	Kind     string  `json:"kind"`
+	Strength string  `json:"evidence"` // none, weak, fair or strong
+	Chance   float64 `json:"chance"`   // of this result if the finding were as frequent as before
+	Text     string  `json:"text"`
+}
+
+func (h *hunt) evidenceFor(f *keptFinding) evidence {
+	e, now := evidence{Type: "gone", Number: f.Number, Kind: f.Kind, Strength: "none", Chance: 1}, h.searchedFor(f.Judge)
+	e.Text = "Its kept runs no longer show it, but any edit can change a run."
+	for _, g := range h.groups {
+		if g.Finding == f.Kind && (g.kept == nil || g.kept.isNew) {
+			e.Text += " This hunt has a new finding of the same kind, which may be the same."
+			return e
+		}
+	}
+	if f.Hits < 1 || f.Searched < f.Hits || now == 0 || f.Setting != h.setting(f.Judge) {
+		e.Text += " For evidence, hunt with the same faults and judges as before."
+		return e
+	}
+	// If nothing had changed, each hit would be as likely in any run of the two searches.
+	e.Chance = math.Pow(float64(f.Searched)/float64(f.Searched+now), float64(f.Hits))
+	e.Text = fmt.Sprintf("It showed in %d of %s before, and in none of %d now. ", f.Hits, counted(f.Searched, "run"), now)
+	odds := fmt.Sprintf("1 in %.0f", 1/e.Chance)
+	if e.Chance < 1e-6 {
+		odds = "less than 1 in a million"
+	}
+	switch {
+	case e.Chance < .001:
+		e.Strength, e.Text = "strong", e.Text+"That is strong evidence of a fix: by luck, it happens "+odds+" times."
+	case e.Chance < .05:
+		e.Strength, e.Text = "fair", e.Text+"That is fair evidence of a fix: by luck, it happens "+odds+" times."
+	default:
+		needed := float64(f.Searched) * (math.Pow(.05, -1/float64(f.Hits)) - 1)
+		e.Strength, e.Text = "weak", e.Text+fmt.Sprintf("That is weak evidence: it may be luck. Fair evidence needs about %.0f runs.", needed)
+	}
+	e.Text = strings.Replace(e.Text, "a million times", "a million hunts", 1)
+	return e
+}

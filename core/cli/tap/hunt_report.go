@@ -1,0 +1,274 @@
+package main
+
+// What the hunt prints: for people, or with -json an object for each finding and a summary.
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"sort"
+	"strings"
+	"time"
+)
+
+// unwritten returns the parts that the survey has not seen at work.
+func (h *hunt) unwritten() []string {
+	parts := []string{}
+	for i, isWritten := range []bool{h.Written.Commands, h.Written.Persistence, h.Written.Snapshots} {
+		if !isWritten {
+			parts = append(parts, []string{"commands", "persistence", "snapshots"}[i])
+		}
+	}
+	return parts
+}
+
+func (h *hunt) announce() {
+	what, long := "your Raft", "for "+h.duration.String()
+	if h.lab.target != h.lab.raft {
+		what = "your key/value service and the Raft beneath it"
+	}
+	if h.seeds > 0 {
+		long = "in " + counted(h.seeds, "run")
+	}
+	fmt.Printf("Hunting %s %s, on %s.\n", what, long, counted(h.jobs, "processor"))
+	for _, part := range h.unwritten() {
+		fmt.Println(map[string]string{
+			"commands":    "No command was applied in a run without faults, so only elections are hunted.",
+			"persistence": "Nothing was written to the Persister, so no server crashes.",
+			"snapshots":   "No snapshot was saved, so the hunt is without snapshots.",
+		}[part])
+	}
+	if !h.isSteady {
+		fmt.Printf("A run may not repeat, because the tap cannot steady the scheduler of this %s. With -wasm, every run repeats.\n", h.lab.settings.GOVERSION)
+	}
+}
+
+// showProgress prints a line until its result is called: in place on a terminal, and otherwise every five seconds.
+func (h *hunt) showProgress() (stop func()) {
+	interval, end := 5*time.Second, "\n"
+	if info, err := os.Stdout.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
+		interval, end = 200*time.Millisecond, "   \r"
+	}
+	show := func(end string) {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		found := "nothing found"
+		if h.groups != nil {
+			found = counted(len(h.groups), "finding") + ", the first after " + fmt.Sprintf("%.1f s", h.groups[0].firstTime.Seconds())
+		}
+		fmt.Printf("%4.0f s: %s, %s%s", time.Since(h.began).Seconds(), counted(h.runs, "run"), found, end)
+	}
+	ticker, done := time.NewTicker(interval), make(chan bool)
+	go func() {
+		for {
+			select {
+			case <-ticker.C:
+				show(end)
+			case <-done:
+				return
+			}
+		}
+	}()
+	return func() {
+		ticker.Stop()
+		done <- true
+		show("   \n")
+	}
+}
+
+type toldFinding struct {
+	Type    string      `json:"type"`
+	Number  int         `json:"number"`
+	Kind    string      `json:"kind"`
+	Damage  bool        `json:"damage"`
+	At      string      `json:"at,omitempty"`
+	Layer   string      `json:"layer,omitempty"`
+	Judge   string      `json:"judge,omitempty"`
+	Class   string      `json:"class"`
+	Faults  []string    `json:"faults"`
+	Text    string      `json:"text"`
+	Steps   []storyStep `json:"steps"`
+	IsKept  bool        `json:"kept"`
+	Hits    int         `json:"hits"`
+	Runs    int         `json:"runs"`
+	Seconds float64     `json:"seconds"`
+	Seed    uint64      `json:"seed"`
+	Trace   string      `json:"trace"`
+}
+
+func (h *hunt) describeGroup(g *group) toldFinding {
+	l, faults := g.best.finding, []string{}
+	for _, kind := range h.Kinds {
+		for _, d := range g.best.decisions {
+			if d.What == kind.Name && kind.Class != "" {
+				faults = append(faults, kind.Name)
+				break
+			}
+		}
+	}
+	return toldFinding{
+		"finding", g.kept.Number, l.Finding, l.Damage, l.At, l.Layer, l.Judge, classes[g.best.class], faults, l.Text, g.best.story,
+		!g.kept.isNew, g.hits, h.searchedFor(l.Judge), g.firstTime.Round(time.Millisecond).Seconds(), g.best.Seed, h.traceOf(g.kept),
+	}
+}
+
+var headlines = map[string]string{
+	"conflict": "two commands at one index", "gap": "an index is skipped", "repeat": "an index is applied again",
+	"wrong-index": "Start has returned another index", "bad-snapshot": "a snapshot does not fit its index",
+	"no-leader": "no leader any more", "no-commit": "nothing is committed any more", "left-behind": "a server never catches up",
+	"deadlock": "a lock is never released", "panic": "a panic", "exit": "the process ends", "endless-output": "output without end",
+	"twice": "an Append takes effect twice", "lost": "a write is lost", "stale": "a stale read", "foreign": "a value that nobody wrote",
+	"wrong-error": "a wrong error", "never-returns": "a call never returns", "no-service": "no call returns any more",
+	"log-size": "the log grows beyond its bound", "two-leaders": "two leaders in one term",
+	"rollback": "a snapshot takes the service back", "spin": "a loop without a sleep",
+}
+
+var classTexts = map[string]string{
+	"network":   "The course's network can produce this run.",
+	"schedule":  "The course's network can produce this run, with an order of goroutines that Go allows but the tests seldom meet.",
+	"late":      "This run needs a request that arrives late. The paper allows that; the course's network never does it.",
+	"duplicate": "This run needs a request that arrives twice. The paper allows that; the course's network never does it.",
+}
+
+var layerTexts = map[string]string{
+	"raft":    "Look at your Raft first: it has gone wrong beneath the service. Hunt in its folder.",
+	"service": "The service is at fault: up to here, Raft has given every server the same commands in order.",
+	"":        "The run does not tell whether the service or the Raft beneath it is at fault. Hunt in the folder of Raft, too.",
+}
+
+func (h *hunt) printFinding(f toldFinding) {
+	rank, headline, again := "A broken rule", headlines[f.Kind], ""
+	if f.Damage {
+		rank = "Damage"
+	}
+	if headline == "" {
+		headline = f.Judge
+	}
+	if f.At != "" {
+		headline += ", at " + f.At
+	}
+	if f.IsKept {
+		again = " It is still there."
+	}
+	fmt.Printf("\nFinding %d. %s: %s.%s\n", f.Number, rank, printable(headline), again)
+	for i, step := range f.Steps {
+		fmt.Printf("%4d. %8s  %s\n", i+1, seconds(step.Ms*1000), printable(step.Text))
+	}
+	if len(f.Faults) == 0 {
+		fmt.Println("  This run has no faults.")
+	} else {
+		fmt.Println(" ", classTexts[f.Class])
+	}
+	if h.lab.target != h.lab.raft && f.Kind != "spin" && f.Kind != "endless-output" {
+		fmt.Println(" ", layerTexts[f.Layer])
+	}
+	if f.Hits > 0 {
+		fmt.Printf("  Seen in %d of %s.", f.Hits, counted(f.Runs, map[bool]string{false: "run", true: "judged run"}[f.Judge != ""]))
+	} else {
+		fmt.Print("  Seen in a kept run.")
+	}
+	fmt.Printf(" Trace: %s\n", f.Trace)
+	if f.Damage {
+		h.printJudges(f.Trace)
+	}
+}
+
+// printJudges adds the first rule that the judges see broken on the way to damage, which is nearer to the cause.
+func (h *hunt) printJudges(trace string) {
+	v, _ := h.judge.check(trace)
+	for _, f := range v.violations {
+		if countsInHunt(f) {
+			fmt.Printf("  On the way, a rule is broken: %s\n", printable(strings.TrimSuffix(f.Text+" ("+f.At+")", " ()")))
+			return
+		}
+	}
+}
+
+type toldSummary struct {
+	Type       string         `json:"type"`
+	Verdict    string         `json:"verdict"` // damage, rule, clean or none
+	Findings   int            `json:"findings"`
+	Runs       int            `json:"runs"`
+	Judged     int            `json:"judged"`
+	Requests   int            `json:"requests"`
+	Seconds    float64        `json:"seconds"`
+	Repeats    bool           `json:"repeats"`
+	Unwritten  []string       `json:"unwritten"`
+	Reached    map[string]int `json:"reached"`
+	GivenUp    map[string]int `json:"givenUp"`
+	Unrepeated []string       `json:"unrepeated"`
+}
+
+func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) {
+	s := toldSummary{"summary", "clean", 0, h.runs, h.judgedRuns, h.requests, h.searched.Round(time.Millisecond).Seconds(),
+		h.isSteady, h.unwritten(), map[string]int{}, h.givenUp, []string{}}
+	for _, situation := range h.Situations {
+		s.Reached[situation] = h.reached[situation]
+	}
+	tell := func(object interface{}, inWords func()) {
+		if h.json == nil {
+			inWords()
+		} else if err == nil {
+			err = json.NewEncoder(h.json).Encode(object)
+		}
+	}
+	for _, g := range h.groups {
+		if g.best == nil {
+			s.Unrepeated = append(s.Unrepeated, g.Text)
+			continue
+		}
+		f := h.describeGroup(g)
+		tell(f, func() { h.printFinding(f) })
+		if s.Findings++; f.Damage {
+			s.Verdict = "damage"
+		} else if s.Verdict == "clean" {
+			s.Verdict = "rule"
+		}
+	}
+	for _, f := range kept.Findings {
+		if f.shownBy == nil && !isInterrupted {
+			e := h.evidenceFor(f)
+			tell(e, func() { fmt.Printf("\nFinding %d is gone: %s\n  %s\n", f.Number, printable(f.Text), e.Text) })
+		}
+	}
+	switch counts := h.searchedFor(""); {
+	case s.Findings > 0:
+		code = faultFound
+	case isInterrupted || len(s.Unrepeated) > 0 || counts == 0 || counts < h.runs*9/10:
+		code, s.Verdict = noVerdict, "none"
+	}
+	tell(s, func() { h.printSummary(s) })
+	return code, err
+}
+
+func (h *hunt) printSummary(s toldSummary) {
+	fmt.Println()
+	var reasons []string
+	for why, count := range s.GivenUp {
+		reasons = append(reasons, fmt.Sprintf("Nothing can be told of %s: %s.", counted(count, "run"), printable(why)))
+	}
+	sort.Strings(reasons)
+	for _, text := range s.Unrepeated {
+		reasons = append(reasons, "Seen, but not repeated in a process of its own, and so no finding: "+printable(text))
+	}
+	for _, text := range reasons {
+		fmt.Println(text)
+	}
+	switch s.Verdict {
+	case "none":
+		fmt.Printf("No verdict after %s.\n", counted(s.Runs, "run"))
+	case "clean":
+		fmt.Printf("No finding in %s with %s. That is no proof. The runs in which\n", counted(s.Runs, "run"), counted(s.Requests, "request"))
+		for _, situation := range h.Situations {
+			count := fmt.Sprint(s.Reached[situation])
+			if count == "0" {
+				count = "never"
+			}
+			fmt.Printf("  %-42s %6s\n", situation+":", count)
+		}
+		fmt.Printf("%d of the runs were traced. %s\n", s.Judged, h.judge.describe())
+	default:
+		fmt.Printf("%s in %s. Drop a trace on the page of KVRaft Lab to see its run.\n", counted(s.Findings, "finding"), counted(s.Runs, "run"))
+		fmt.Println("After a fix, hunt again: the findings are played first.")
+	}
+}

@@ -1,0 +1,288 @@
+package main
+
+// A failing run is cut down in two ways, in turns: its decisions are switched off as long as it fails, and other seeds
+// with the same few kinds of faults are tried for a shorter way to the same finding.
+
+import (
+	"fmt"
+	"sort"
+	"strings"
+	"time"
+)
+
+const (
+	shrinkTries = 1200
+	// The time for all shrinking, however many findings there are.
+	shrinkTime = 20 * time.Second
+	// A story that is this short is not worth more tries.
+	shortEnough = 6
+)
+
+var classes = []string{"network", "schedule", "late", "duplicate"}
+
+// A shrunk is a run that shows the finding of a group.
+type shrunk struct {
+	played
+	finding   huntLine
+	decisions []huntLine // before the finding, each once
+	class     int        // the index in classes of the harshest of them
+	story     []storyStep
+}
+
+func (s *shrunk) isBetterThan(other *shrunk) bool {
+	switch {
+	case s == nil || other == nil:
+		return s != nil
+	case s.finding.Layer != other.finding.Layer:
+		return other.finding.Layer == "raft" // It happens without a mistake of Raft.
+	case s.class != other.class:
+		return s.class < other.class
+	}
+	return len(s.story) < len(other.story)
+}
+
+type shrinker struct {
+	*worker
+	goal     huntLine
+	tries    int
+	deadline time.Time
+}
+
+func (h *hunt) classOf(what string) int {
+	for _, kind := range h.Kinds {
+		for class, name := range classes {
+			if kind.Name == what && kind.Class == name {
+				return class
+			}
+		}
+	}
+	return 0
+}
+
+// shows returns the run if it has this finding, and otherwise nil.
+func (h *hunt) shows(p played, goal huntLine) *shrunk {
+	for _, l := range p.lines {
+		if l.Finding != goal.Finding || l.At != goal.At || l.Layer != goal.Layer && goal.Layer != "raft" {
+			continue
+		}
+		s, seen := &shrunk{played: p, finding: l}, map[int]bool{}
+		var before []huntLine
+		for _, each := range p.lines {
+			if each.Finding != "" || l.Judge != "" && each.number > l.number {
+				if each.number == l.number && l.Judge == "" {
+					break
+				}
+				continue
+			}
+			if before = append(before, each); each.N != nil && !seen[*each.N] {
+				seen[*each.N], s.decisions = true, append(s.decisions, each)
+				if class := h.classOf(each.What); class > s.class {
+					s.class = class
+				}
+			}
+		}
+		if len(before) > 0 && l.T < before[len(before)-1].T {
+			s.finding.T = before[len(before)-1].T // A panic has no time of its own.
+		}
+		s.story = tellStory(before, s.finding)
+		return s
+	}
+	return nil
+}
+
+// only returns the order for a seed with nothing but these decisions.
+func (h *hunt) only(seed uint64, decisions []huntLine) order {
+	numbers := make([]string, len(decisions))
+	for i, d := range decisions {
+		numbers[i] = fmt.Sprint(*d.N)
+	}
+	return order{Seed: seed, Number: -1, Faults: "all,duplicate", Off: "!" + strings.Join(numbers, ","), Written: &h.Written}
+}
+
+func (s *shrinker) isSpent() bool {
+	return s.tries <= 0 || s.ctx.Err() != nil || time.Now().After(s.deadline)
+}
+
+func (s *shrinker) try(o order) *shrunk {
+	s.tries--
+	if s.goal.Judge != "" {
+		s.tries -= 4
+		return s.shows(s.judged(o), s.goal)
+	}
+	if o.Detail != wholeTrace {
+		o.Detail = withSteps
+	}
+	return s.shows(s.play(o), s.goal)
+}
+
+// without returns the run without some decisions if it still fails, and otherwise the run as it is.
+func (s *shrinker) without(run *shrunk, isOff func(i int) bool) *shrunk {
+	var left []huntLine
+	for i, d := range run.decisions {
+		if !isOff(i) {
+			left = append(left, d)
+		}
+	}
+	if len(left) == len(run.decisions) || s.isSpent() {
+		return run
+	}
+	o := s.only(run.Seed, left)
+	if run.finding.Finding != "panic" && run.finding.At == "" && run.finding.T < 20e6 {
+		o.UntilMs = run.finding.T/1000*3/2 + 1000
+	}
+	if smaller := s.try(o); smaller != nil && (smaller.finding.Layer != "raft" || run.finding.Layer == "raft") {
+		return smaller
+	}
+	return run
+}
+
+// reduce leaves out whole kinds, the harshest first, and then ever shorter stretches.
+func (s *shrinker) reduce(run *shrunk) *shrunk {
+	for k := len(s.Kinds) - 1; k >= 0; k-- {
+		run = s.without(run, func(i int) bool { return run.decisions[i].What == s.Kinds[k].Name })
+	}
+	for stretch := len(run.decisions); stretch > 0 && !s.isSpent(); {
+		before := len(run.decisions)
+		stretch = (stretch + 1) / 2
+		// From the end, because a run stays the same up to the first decision that is left out.
+		for end := before; end > 0; end -= stretch {
+			run = s.without(run, func(i int) bool { return end-stretch <= i && i < end })
+		}
+		if stretch == 1 && len(run.decisions) == before {
+			break
+		}
+	}
+	return run
+}
+
+// another looks for a seed that fails in the same way, with only the kinds of faults that the best run has.
+func (s *shrinker) another(best *shrunk, seed *uint64) *shrunk {
+	o := order{Number: -1, Written: &s.Written, Faults: "-all", Off: "15"} // Decision 15 is for five servers.
+	for _, d := range best.decisions {
+		if d.What == "five-servers" {
+			o.Off = ""
+		} else if d.What != "command" && d.What != "call" {
+			o.Faults += "," + d.What
+		}
+	}
+	for !s.isSpent() {
+		*seed++
+		if o.Seed = *seed; len(best.decisions) == 0 {
+			return nil
+		}
+		s.tries-- // A whole run takes longer than one with few decisions.
+		if run := s.try(o); run != nil {
+			return run
+		}
+	}
+	return nil
+}
+
+func (s *shrinker) shrink(g *group) *shrunk {
+	// A finding counts only if it shows in a process that has played nothing else.
+	var first *shrunk
+	for i := 0; first == nil && i < 3*len(g.examples) && s.ctx.Err() == nil; i++ {
+		o := g.examples[i%len(g.examples)]
+		o.Detail = wholeTrace
+		s.stop()
+		first = s.try(o)
+	}
+	if first == nil {
+		return nil
+	}
+	var starts []*shrunk
+	for _, o := range g.examples {
+		if s.isSpent() {
+			break
+		} else if run := s.try(o); run != nil {
+			starts = append(starts, run)
+		}
+	}
+	sort.SliceStable(starts, func(i, j int) bool { return starts[i].isBetterThan(starts[j]) })
+	found, seed := []*shrunk{first}, first.Seed+1<<32
+	for best := first; !s.isSpent() && (len(best.story) > shortEnough || best.class > 0 || len(found) == 1); {
+		var run *shrunk
+		if len(starts) > 0 && len(found) <= 2 {
+			run, starts = starts[0], starts[1:]
+		} else if run = s.another(best, &seed); run == nil {
+			break
+		}
+		if run = s.reduce(run); run.isBetterThan(best) {
+			best = run
+		}
+		found = append(found, run)
+	}
+	sort.SliceStable(found, func(i, j int) bool { return found[i].isBetterThan(found[j]) })
+	for _, run := range found {
+		o := s.only(run.Seed, run.decisions)
+		o.Detail = wholeTrace
+		s.stop()
+		if run = s.try(o); run != nil {
+			return run
+		}
+	}
+	return first
+}
+
+// shrinkAll leaves the groups in the order of their harm.
+func (h *hunt) shrinkAll() {
+	sort.SliceStable(h.groups, func(i, j int) bool {
+		a, b := h.groups[i], h.groups[j]
+		return a.Damage && !b.Damage || a.Damage == b.Damage && a.examples[0].precedes(b.examples[0])
+	})
+	if h.groups != nil {
+		fmt.Printf("Shrinking %s …\n", counted(len(h.groups), "finding"))
+	}
+	next, end := 0, time.Now().Add(shrinkTime)
+	h.inParallel(func(w *worker) {
+		for {
+			h.mu.Lock()
+			number := next
+			next++
+			h.mu.Unlock()
+			if number >= len(h.groups) {
+				return
+			}
+			g, rounds := h.groups[number], (len(h.groups)-number+h.jobs-1)/h.jobs
+			s := &shrinker{w, g.huntLine, shrinkTries, time.Now().Add(time.Until(end) / time.Duration(rounds))}
+			if !h.shrinks {
+				s.tries = 0
+			}
+			g.best = s.shrink(g)
+		}
+	})
+	h.mergeGroups()
+	sort.SliceStable(h.groups, func(i, j int) bool {
+		a, b := h.groups[i], h.groups[j]
+		return a.best != nil && (b.best == nil || harmOf(a.best.finding) < harmOf(b.best.finding))
+	})
+}
+
+// mergeGroups joins the groups that differed only by a layer, which shrinking has cleared.
+func (h *hunt) mergeGroups() {
+	var merged []*group
+next:
+	for _, g := range h.groups {
+		for _, other := range merged {
+			if g.best != nil && other.best != nil && g.best.finding.isLike(other.best.finding) {
+				if other.hits += g.hits; g.best.isBetterThan(other.best) {
+					other.best = g.best
+				}
+				continue next
+			}
+		}
+		merged = append(merged, g)
+	}
+	h.groups = merged
+}
+
+// harmOf is smaller for a worse finding: a wrong result, then a server that stops, then a broken rule.
+func harmOf(l huntLine) int {
+	switch {
+	case among(" conflict twice lost stale foreign wrong-error wrong-index bad-snapshot gap ", l.Finding):
+		return 0
+	case l.Damage:
+		return 1
+	}
+	return 2
+}

@@ -1,0 +1,277 @@
+package main
+
+// A worker is a process of the lab that plays runs of the hunt, one for each order. A panic or an exit ends it, and the
+// next order starts another.
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"time"
+)
+
+const (
+	// The goroutines of a run stay behind, and each collection looks at them.
+	runsInProcess = 60
+	// A run takes milliseconds. One that takes this long is given up, and accuses nobody.
+	runTimeLimit = 20 * time.Second
+	secretName   = "KVRAFT_SECRET"
+)
+
+// How much a run writes, as in probe.Detail.
+const (
+	findingsOnly = 1 + iota
+	withSteps
+	wholeTrace
+)
+
+// An order is the one in probe/hunt/main.go.
+type order struct {
+	Seed                    uint64
+	Number, UntilMs, Detail int
+	Faults, Off             string
+	Written                 *written
+}
+
+type written struct {
+	Commands, Persistence, Snapshots bool
+	Tempo                            int
+}
+
+type survey struct {
+	Written    written
+	Kinds      []struct{ Name, Class string }
+	Situations []string
+}
+
+// A huntLine is a line that the hunt has added to a trace.
+type huntLine struct {
+	T                         int
+	E, What, Step, Text       string
+	N, Ends, S                *int
+	Command, Requests         int
+	Finding, At, Layer, Judge string
+	Damage                    bool
+	GivenUp                   string
+	Reached                   []string
+	Survey                    *survey
+	number                    int // in the trace
+}
+
+// A played is the outcome of a run.
+type played struct {
+	order
+	lines    []huntLine // steps and findings
+	result   huntLine
+	trace    []byte
+	isJudged bool
+}
+
+type worker struct {
+	*hunt
+	scratch string // a file for traces
+	cmd     *exec.Cmd
+	orders  io.WriteCloser
+	lines   *bufio.Reader
+	output  *tail
+	runs    int
+}
+
+func (w *worker) start() (err error) {
+	cmd := exec.CommandContext(w.ctx, w.program, "-test.run=^"+huntTest+"$")
+	cmd.Args = append(cmd.Args, w.testFlags...)
+	for _, variable := range os.Environ() {
+		if !strings.HasPrefix(variable, secretName+"=") {
+			cmd.Env = append(cmd.Env, variable)
+		}
+	}
+	w.output, w.runs = &tail{}, 0
+	cmd.Dir, cmd.Env, cmd.Stderr = w.lab.folder, append(cmd.Env, "KVRAFT_ORDERS=1", "GOMAXPROCS=1", "GOTRACEBACK=single"), w.output
+	if w.orders, err = cmd.StdinPipe(); err != nil {
+		return err
+	}
+	lines, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err == nil {
+		w.cmd, w.lines = cmd, bufio.NewReaderSize(lines, 1<<16)
+	}
+	return err
+}
+
+// stop ends the process, so that the next run has nothing from those before it.
+func (w *worker) stop() {
+	if w.cmd != nil {
+		w.cmd.Process.Kill()
+		w.cmd.Wait()
+		w.cmd = nil
+	}
+}
+
+var (
+	lineOfHunt = regexp.MustCompile(`^\{"t":\d+,"e":"(decision|say)"`)
+	lastOfRun  = []byte(`,"e":"test","name":"Hunt"`)
+)
+
+func (w *worker) play(o order) (p played) {
+	if p.order = o; w.runs >= runsInProcess {
+		w.stop()
+	}
+	if w.cmd == nil {
+		if err := w.start(); err != nil {
+			p.result.GivenUp = err.Error()
+			return p
+		}
+	}
+	w.runs++
+	process := w.cmd.Process
+	watchdog := time.AfterFunc(runTimeLimit, func() { process.Kill() })
+	json.NewEncoder(w.orders).Encode(o)
+	for number := 1; ; {
+		text, err := w.lines.ReadBytes('\n')
+		if err != nil {
+			break
+		} else if !bytes.HasPrefix(text, []byte(`{"t":`)) {
+			continue // The lab has printed it before the probe took its place.
+		}
+		if o.Detail == wholeTrace {
+			p.trace = append(p.trace, text...)
+		}
+		if at := bytes.IndexByte(text, ','); at > 0 && bytes.HasPrefix(text[at:], lastOfRun) {
+			if watchdog.Stop(); p.result.GivenUp != "" && o.UntilMs == 0 {
+				w.stop()
+			}
+			return p
+		}
+		p.add(text, number)
+		number++
+	}
+	w.cmd.Wait()
+	w.explainEnd(&p, !watchdog.Stop())
+	w.cmd = nil
+	return p
+}
+
+func (p *played) add(text []byte, number int) {
+	l := huntLine{number: number}
+	if !lineOfHunt.Match(text) || json.Unmarshal(text, &l) != nil {
+		return
+	}
+	if l.Requests > 0 || l.Survey != nil || l.GivenUp != "" {
+		p.result = l
+	} else if l.N != nil || l.Ends != nil || l.Step != "" || l.Finding != "" {
+		p.lines = append(p.lines, l)
+	}
+}
+
+var (
+	panicLine = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
+	// The innermost frame that is not Go's own is one of the tap's.
+	failsInTap = regexp.MustCompile(`(?m)\A(?:.*\n)*?goroutine .*\n(?:(?:panic|runtime|reflect|sync|testing|internal)\W.*\n\t.*\n)*.*kvrafttap/labrpc/probe`)
+)
+
+// explainEnd tells from the output why the process has ended in a run.
+func (w *worker) explainEnd(p *played, isLate bool) {
+	output := w.output.String()
+	last := strings.TrimSpace(output)
+	last = last[strings.LastIndexByte(last, '\n')+1:]
+	f := huntLine{Finding: "exit", Damage: true, Text: fmt.Sprintf("A server ends the process with the code %d.", w.cmd.ProcessState.ExitCode())}
+	switch all := panicLine.FindAllStringIndex(output, -1); {
+	case w.ctx.Err() != nil:
+		p.result.GivenUp = "interrupted"
+	case isLate:
+		p.result.GivenUp = "it has taken more than 20 s of real time"
+	case strings.HasPrefix(last, "kvraft-tap: "):
+		p.result.GivenUp = strings.TrimPrefix(last, "kvraft-tap: ")
+	case w.cmd.ProcessState.ExitCode() < 0:
+		p.result.GivenUp = "its process has ended: " + w.cmd.ProcessState.String()
+	case all != nil:
+		at := all[len(all)-1]
+		text, _, _ := strings.Cut(output[at[0]:at[1]], " [recovered")
+		in, place := w.lab.firstFrame(output[at[1]:])
+		isOurs := failsInTap.MatchString(output[at[1]:]) && !strings.Contains(text, "unlock of unlocked") && !strings.Contains(text, "stack overflow")
+		if in == nil || isOurs || strings.Contains(text, "bubble") || strings.Contains(text, "synctest") || strings.Contains(text, "out of memory") {
+			p.result.GivenUp = "the lab cannot run under the hunt: " + text
+			break
+		}
+		f.Finding, f.At, f.Layer = "panic", w.lab.folderOf(in)+place, w.lab.layerOf(in, p.lines)
+		f.Text = fmt.Sprintf("A server panics at %s: %s", f.At, strings.TrimPrefix(text, "panic: "))
+	case last != "" && p.Detail != findingsOnly:
+		f.Text += " Its last output: " + last
+	}
+	if p.result.GivenUp != "" {
+		return
+	}
+	f.number = bytes.Count(p.trace, []byte("\n")) + 1
+	if p.trace != nil {
+		json.Unmarshal(p.trace[bytes.LastIndex(p.trace, []byte(`{"t":`)):], &struct{ T *int }{&f.T})
+		done := result{test: "Hunt", trace: p.trace}
+		done.add(object{"e": "say", "finding": f.Finding, "damage": true, "at": f.At, "layer": f.Layer, "text": f.Text})
+		done.add(object{"e": "stall", "why": "panic", "at": f.At, "text": f.Text[strings.Index(f.Text, ": ")+2:]})
+		done.add(object{"e": "test", "name": "Hunt", "ok": false, "text": f.Text})
+		p.trace = done.trace
+	}
+	p.lines = append(p.lines, f)
+}
+
+// layerOf names the layer that is at fault for a panic in a package, if the lab has two.
+func (l *lab) layerOf(p *pkg, before []huntLine) string {
+	if l.target == l.raft {
+		return ""
+	}
+	for _, line := range before {
+		if line.Step == "raft" {
+			return "raft"
+		}
+	}
+	if p == l.raft {
+		return "raft"
+	}
+	return "service"
+}
+
+// The hunt has judges of its own for these. It knows when progress is owed, and what the edition's tester forgives.
+const judgedByHunt = " leader-elected followers-catch-up quiet-terms state-order linearizability "
+
+func countsInHunt(f finding) bool {
+	return f.Property != "" && !among(judgedByHunt, f.Property) && !strings.HasPrefix(f.Code, "applied-")
+}
+
+// judged plays a run with its whole trace, and adds the rules that the judges see broken in it.
+func (w *worker) judged(o order) played {
+	o.Detail = wholeTrace
+	p := w.play(o)
+	if p.trace == nil || os.WriteFile(w.scratch, p.trace, 0600) != nil {
+		return p
+	}
+	v, err := w.judge.check(w.scratch)
+	p.isJudged = err == nil && !v.untold
+	lines := bytes.Split(p.trace, []byte("\n"))
+	for _, f := range v.violations {
+		if !countsInHunt(f) || f.Line < 1 || f.Line > len(lines) {
+			continue
+		}
+		l := huntLine{Finding: f.Code, Judge: f.Property, Text: f.Text, number: f.Line}
+		if json.Unmarshal(lines[f.Line-1], &struct{ T *int }{&l.T}); w.lab.target != w.lab.raft {
+			l.Layer = "raft"
+		}
+		p.lines = append(p.lines, l)
+	}
+	return p
+}
+
+func (p played) damage() *huntLine {
+	for i, l := range p.lines {
+		if l.Damage {
+			return &p.lines[i]
+		}
+	}
+	return nil
+}

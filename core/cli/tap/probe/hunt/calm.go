@@ -1,0 +1,104 @@
+//go:build go1.25
+
+package hunt
+
+// After the faults all servers are up and connected, and progress is owed.
+
+import (
+	"fmt"
+	"time"
+)
+
+// The course allows 10 s for an agreement. The hunt accuses only after three times as long.
+const patience = 30 * time.Second
+
+func (w *world) calmDown() {
+	if w.isCalm {
+		return
+	}
+	w.isCalm, w.firstCalm = true, w.given+1
+	w.tell(nil, step{Step: "calm"}, "All faults end.")
+	w.heal()
+	w.relink()
+	close(w.calmed)
+	switch {
+	case w.store != nil:
+		w.closeStore()
+	case w.isSurvey():
+		w.end()
+	case !w.Written.Commands:
+		w.awaitLeader()
+	default:
+		w.awaitAgreement()
+	}
+}
+
+// await looks every 50 ms until something is done. If patience ends first, a lock that is never free is the finding, or
+// else the one that late returns.
+func (w *world) await(done func() bool, then func(), late func() *finding) {
+	deadline := w.now() + patience
+	var look func()
+	look = func() {
+		switch {
+		case done() && !w.hasOldWait():
+			then()
+		case w.now() < deadline:
+			w.after(50*ms, look)
+		case !w.blameLock():
+			w.harm(late())
+		}
+	}
+	w.after(ms, look)
+}
+
+func (w *world) noLeader() *finding {
+	return found("no-leader", "No server has become leader in 30 s without faults.")
+}
+
+func (w *world) awaitLeader() {
+	calm := w.now()
+	w.await(func() bool {
+		for _, a := range w.servers {
+			w.ask(a, nil)
+		}
+		return w.ledAt > calm+500*ms // An outdated leader has heard of the later term by then.
+	}, w.end, w.noLeader)
+}
+
+// awaitAgreement gives new commands until all services have one of them. A leader may not commit older entries before it
+// has one of its own, so the commands go on.
+func (w *world) awaitAgreement() {
+	var next time.Duration
+	behind := func() *actor {
+		for _, a := range w.servers {
+			if a.isDead || a.applied < w.goal {
+				return a
+			}
+		}
+		return nil
+	}
+	w.await(func() bool {
+		if w.goal > 0 && behind() == nil {
+			return true
+		}
+		for s := 0; s < len(w.servers) && w.now() >= next; s++ {
+			a := w.servers[s]
+			w.ask(a, func() { next = w.now() + time.Second; w.give(a) })
+		}
+		return false
+	}, w.end, func() *finding {
+		switch {
+		case w.goal == 0 && w.ledAt < w.now()-patience/2:
+			return found("no-leader", "No server has been leader for 15 s, though there are no faults.")
+		case w.goal == 0:
+			return found("no-commit", "No new command was applied in 30 s without faults, though a leader was given one again and again.")
+		}
+		a, where := behind(), "has applied nothing"
+		if a == nil {
+			return nil
+		} else if a.applied > 0 {
+			where = fmt.Sprint("is still at index ", a.applied)
+		}
+		return found("left-behind", "After 30 s without faults the service of %v %s; others have reached index %d.", a, where, w.highest)
+	})
+}

@@ -1,0 +1,266 @@
+//go:build go1.25
+
+package hunt
+
+// The clients of the key/value lab: the student's Clerks, each with one call at a time.
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+)
+
+const (
+	sharedKey = "x"
+	// The course's own limit, and the bound that its tests give the log with it.
+	courseLimit, logBound = 1000, 8 * 1000
+	callLimit             = 20 // for each client
+)
+
+// A store is the key/value side of a run.
+type store struct {
+	maxRaftState int
+	limitedBy    *decision
+	clients      []*client
+	keys         map[string]*history
+	order        []string // of the keys
+	clock        int      // counts the beginnings and ends of calls
+	returned     int
+}
+
+type client struct {
+	*actor
+	clerk    reflect.Value
+	doing    *operation
+	versions map[string]int // the last that it has seen
+	written  int
+}
+
+func (w *world) newStore() *store {
+	s := &store{maxRaftState: -1, keys: map[string]*history{}}
+	if s.limitedBy = w.decide(snapshot, 0, 1); s.limitedBy != nil {
+		s.maxRaftState = pick(&s.limitedBy.dice, 100, 400, courseLimit)
+	}
+	return s
+}
+
+func (w *world) openStore() {
+	if d := w.store.limitedBy; d != nil {
+		w.tell(d, step{}, "The servers have a maxraftstate of %d bytes.", w.store.maxRaftState)
+	}
+	d := w.diceFor(theHunt, int(clerkCall))
+	for i := range pick(&d, 1, 2, 3, 3, 4) {
+		// Some Clerks take their id from the clock.
+		w.after(time.Duration(i+1)*2*ms, func() { w.join(w.work) })
+	}
+}
+
+// join adds a client. Its script runs with mu held, which a call releases.
+func (w *world) join(script func(*client)) *client {
+	c := &client{versions: map[string]int{}}
+	c.actor = w.newActor(firstClient+len(w.store.clients), 1, func(a *actor) {
+		w.resume(a)
+		// The course's tester, too, gives each Clerk the servers in another order.
+		first := a.number % len(a.ends)
+		args := arguments(lab.offered["MakeClerk"], slices.Concat(a.ends[first:], a.ends[:first]), reflect.Value{})
+		mu.Unlock()
+		clerk := reflect.ValueOf(lab.offered["MakeClerk"].Call(args)[0].Interface())
+		w.resume(a)
+		defer mu.Unlock()
+		c.clerk = clerk
+		script(c)
+	})
+	w.connect(c.actor)
+	w.store.clients = append(w.store.clients, c)
+	return c
+}
+
+func (c *client) hasVersions() bool { return c.clerk.MethodByName("Put").Type().NumIn() == 3 }
+
+func (c *client) ownKey() string { return strings.ToLower(c.String()) }
+
+// work makes the calls of a client while there are faults. All write to the shared key, each to its own, and all read all.
+func (w *world) work(c *client) {
+	times, at := w.diceFor(c.number, int(clerkCall)), 250*ms
+	for i := 0; i < callLimit && !w.isCalm; i++ {
+		at += times.upTo(max(w.load, w.length/10) * 2 * time.Duration(times.below(2)))
+		w.rest(max(0, at-w.now()), nil)
+		w.stopIfDead(c.actor)
+		d := w.decide(clerkCall, positionAt(0, c.number, i), 1)
+		if d == nil {
+			continue
+		}
+		other := fmt.Sprint("c", 1+d.below(3))
+		call := pick(&d.dice, [][2]string{
+			{"Append", sharedKey}, {"Append", sharedKey}, {"Append", sharedKey}, {"Append", c.ownKey()}, {"Put", c.ownKey()},
+			{"Get", sharedKey}, {"Get", sharedKey}, {"Get", sharedKey}, {"Get", c.ownKey()}, {"Get", other},
+		}...)
+		if o := w.call(c, d, call[0], call[1], ""); o.err == "ErrVersion" || o.err == "ErrMaybe" {
+			w.call(c, nil, "Get", o.key, "") // Before the value is overwritten.
+		}
+	}
+}
+
+// call makes one call and judges it. Each value is written once, and ends with a semicolon.
+func (w *world) call(c *client, d *decision, kind, key, padding string) *operation {
+	o, args := &operation{client: c.actor, kind: kind, key: key}, []any{key}
+	if kind != "Get" {
+		c.written++
+		o.value = fmt.Sprintf("%s%c%d;", padding, 'a'+c.number-firstClient, c.written)
+		if args = append(args, o.value); c.hasVersions() {
+			o.kind, o.version, o.hasVersion = "Put", c.versions[key], true
+			args = append(args, o.version)
+		}
+	}
+	method := c.clerk.MethodByName(o.kind)
+	if !method.IsValid() || method.Type().NumIn() != len(args) {
+		w.giveUp("the Clerk does not have the course's " + o.kind)
+		w.stopIfDead(c.actor)
+	}
+	in := make([]reflect.Value, len(args))
+	for i, arg := range args {
+		in[i] = reflect.ValueOf(arg).Convert(method.Type().In(i))
+	}
+	if d != nil {
+		w.tell(d, step{}, "%v calls %v, and waits.", c, o)
+	}
+	c.doing = o
+	w.store.begin(o)
+	mu.Unlock()
+	results := method.Call(in)
+	w.resume(c.actor)
+	c.doing = nil
+	o.read(results)
+	if o.kind == "Get" {
+		c.versions[key] = o.version
+	} else if o.err == "OK" {
+		c.versions[key]++
+	}
+	if d != nil {
+		w.tellEnd(d)
+	}
+	if problem := w.store.end(o); problem != nil {
+		w.harm(w.blame(problem, "service"))
+		w.stopIfDead(c.actor)
+	}
+	return o
+}
+
+// Took watches what Raft hands to a key/value service. A service may cope with much, so nothing here is damage.
+func (w *world) Took(channel, message any) {
+	if w.store == nil {
+		return
+	}
+	a := w.enter()
+	defer mu.Unlock()
+	if v := reflect.ValueOf(channel); a == nil || v.Kind() != reflect.Chan || !a.applyCh.IsValid() || v.UnsafePointer() != a.applyCh.UnsafePointer() {
+		return
+	}
+	var problem *finding
+	m := readApplied(reflect.ValueOf(message))
+	switch {
+	case m.isCommand:
+		if !lab.HasSnapshots && w.store.maxRaftState > 0 {
+			a.applied = -1 // Until 2020, each solution has its own way to hand over a snapshot.
+		}
+		problem = w.apply(a, m)
+		a.applied = m.index
+	case m.isSnapshot && !lab.Conditional:
+		problem = w.install(a, m.index)
+	case m.isSnapshot:
+		a.applied = -1 // CondInstallSnapshot may refuse it.
+		w.reach(snapshotInstalled)
+	default:
+		a.applied = -1
+	}
+	if problem != nil && w.suspicion == nil {
+		w.suspicion = problem
+		write(step{E: "say", Step: "raft", Text: problem.Text}) // At once, because a panic may follow.
+	}
+	w.dawdle(a, m.index)
+}
+
+// blame names the layer. It is Raft if that has handed something wrong to a service before.
+func (w *world) blame(f *finding, otherwise string) *finding {
+	if f.Layer = otherwise; w.suspicion != nil {
+		f.Layer = "raft"
+	}
+	return f
+}
+
+// closeStore waits for the calls that are open, while a new client writes. The course lets a server find out that it has
+// lost a request by another one at the same index, so those indexes are filled.
+func (w *world) closeStore() {
+	s := w.store
+	waiting := func() *operation {
+		for _, c := range s.clients {
+			if c.doing != nil && c != s.clients[len(s.clients)-1] {
+				return c.doing
+			}
+		}
+		return nil
+	}
+	isDone, served := false, 0
+	last := w.join(func(c *client) {
+		fill := w.started + 2
+		for w.rest(30*ms, nil); waiting() != nil && (w.highest <= fill || served < 3) && served < 200; served++ {
+			w.call(c, nil, "Append", c.ownKey(), "")
+			fill = max(fill, w.started-served)
+		}
+		isDone = true
+	})
+	w.awaitCalls(last, func() bool { return isDone }, func() {
+		w.await(func() bool { return waiting() == nil }, w.readBack, func() *finding {
+			if o := waiting(); o != nil {
+				return w.blame(found("never-returns", "The %v of %v has not returned after 30 s without faults, though another Clerk is served.", o, o.client), "")
+			}
+			return nil
+		})
+	})
+}
+
+// awaitCalls waits for a client's script, and gives each of its calls all the patience.
+func (w *world) awaitCalls(c *client, isDone func() bool, then func()) {
+	doing := c.doing
+	w.await(func() bool { return isDone() || c.doing != doing }, func() {
+		if isDone() {
+			then()
+		} else {
+			w.awaitCalls(c, isDone, then)
+		}
+	}, func() *finding {
+		if c.doing == nil || c.doing != doing {
+			return nil
+		}
+		return w.blame(found("no-service", "The %v of a new Clerk has not returned after 30 s without faults.", c.doing), "")
+	})
+}
+
+// readBack reads every key. Some runs then write enough to hold the log against its bound.
+func (w *world) readBack() {
+	d, isDone := w.diceFor(theHunt, int(snapshot)), false
+	fills := w.store.maxRaftState > 0 && (d.chance(.1) || w.isSurvey())
+	reader := w.join(func(c *client) {
+		for _, key := range w.store.order {
+			w.call(c, nil, "Get", key, "")
+		}
+		for i := 0; fills && i < 80; i++ {
+			w.call(c, nil, "Put", c.ownKey(), strings.Repeat(".", 100))
+		}
+		isDone = true
+	})
+	w.awaitCalls(reader, func() bool { return isDone }, func() {
+		tooLong := func() *finding {
+			for _, a := range w.servers {
+				if state, _ := readDisk(a.disk); fills && len(state) > logBound && !w.isSurvey() {
+					return w.blame(found("log-size", "After 80 more Puts and 30 s, the Raft state of %v has %d bytes. maxraftstate is %d, and the course allows %d.",
+						a, len(state), w.store.maxRaftState, logBound), "")
+				}
+			}
+			return nil
+		}
+		w.await(func() bool { return tooLong() == nil }, w.end, tooLong)
+	})
+}

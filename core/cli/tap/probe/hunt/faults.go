@@ -1,0 +1,104 @@
+//go:build go1.25
+
+package hunt
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A kind is what a decision does. The numbers of decisions contain it, and people keep those.
+type kind int
+
+const (
+	loss kind = iota
+	delay
+	lateResponse
+	partition
+	oneWayCut
+	crash
+	snapshot
+	slowReader
+	pause
+	stall
+	crashAtWrite
+	lateRequest
+	duplicate
+	// The rest are no faults.
+	command
+	clerkCall
+	fiveServers
+	kinds
+)
+
+// A description is the name of a kind, and for a fault its class. The hunt for nodes has the same list.
+type description struct{ Name, Class string }
+
+var described = [kinds]description{
+	{"loss", "network"}, {"delay", "network"}, {"late-response", "network"}, {"partition", "network"},
+	{"one-way-cut", "network"}, {"crash", "network"}, {"snapshot", "network"},
+	{"slow-reader", "schedule"}, {"pause", "schedule"}, {"stall", "schedule"}, {"crash-at-write", "schedule"},
+	{"late-request", "late"}, {"duplicate", "duplicate"},
+	{Name: "command"}, {Name: "call"}, {Name: "five-servers"},
+}
+
+type kindSet uint
+
+func setOf(members ...kind) (set kindSet) {
+	for _, k := range members {
+		set |= 1 << k
+	}
+	return set
+}
+
+func (set kindSet) has(k kind) bool { return set>>k&1 != 0 }
+
+func named(name string) (set kindSet) {
+	for k, each := range described[:command] {
+		if name == each.Name || name == each.Class || name == "all" && kind(k) != duplicate {
+			set |= 1 << k
+		}
+	}
+	return set
+}
+
+// parseFaults reads a list such as network,pause,-snapshot. One that begins by taking away takes away from all.
+func parseFaults(list string) (set kindSet, err error) {
+	if list == "" || list[0] == '-' {
+		set = named("all")
+	}
+	for _, item := range strings.FieldsFunc(list, func(r rune) bool { return r == ',' || r == ' ' }) {
+		name, without := strings.CutPrefix(item, "-")
+		switch {
+		case named(name) == 0:
+			return 0, fmt.Errorf("found %q; expected one of: %s", name, strings.Join(faultNames(), ", "))
+		case without:
+			set &^= named(name)
+		default:
+			set |= named(name)
+		}
+	}
+	return set, nil
+}
+
+func faultNames() (names []string) {
+	classes := []string{"all"}
+	for _, each := range described[:command] {
+		if names = append(names, each.Name); each.Class != each.Name && !slices.Contains(classes, each.Class) {
+			classes = append(classes, each.Class)
+		}
+	}
+	return append(names, classes...)
+}
+
+// The first runs of a search have only the faults of the course's network, because nobody can dispute what they find.
+const networkFirst = 200
+
+// inRun returns the faults that the run with this number may have.
+func (set kindSet) inRun(number int) kindSet {
+	if gentle := set & named("network"); gentle != 0 && number >= 0 && (number < networkFirst || number%2 == 0) {
+		return gentle
+	}
+	return set
+}

@@ -1,0 +1,203 @@
+//go:build go1.25
+
+package hunt
+
+// The judge of what clients see. Each value is written once, so simple checks find a call that no order explains, and
+// can name it. Each check is implied by linearizability.
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// An operation is a call of a Clerk.
+type operation struct {
+	client           *actor
+	kind, key, value string
+	version          int
+	hasVersion       bool
+	err              string
+	began, ended     int        // on the store's clock; ended is 0 while it waits
+	floor            *operation // the key's, when it began
+}
+
+func (o *operation) String() string {
+	switch {
+	case o.kind == "Get":
+		return fmt.Sprintf("Get(%q)", o.key)
+	case o.hasVersion:
+		return fmt.Sprintf("Put(%q, %s, %d)", o.key, quoted(o.value), o.version)
+	}
+	return fmt.Sprintf("%s(%q, %s)", o.kind, o.key, quoted(o.value))
+}
+
+func quoted(value string) string {
+	if len(value) > 60 {
+		return fmt.Sprintf("%q…%q", value[:20], value[len(value)-30:])
+	}
+	return fmt.Sprintf("%q", value)
+}
+
+// outcome is the call with its result, as the subject of a sentence.
+func (o *operation) outcome() string {
+	switch {
+	case o.kind == "Get" && o.hasVersion && o.err == "OK":
+		return fmt.Sprintf("%v of %v returned %s with version %d", o, o.client, quoted(o.value), o.version)
+	case o.hasVersion:
+		return fmt.Sprintf("%v of %v returned %s", o, o.client, o.err)
+	case o.kind == "Get":
+		return fmt.Sprintf("%v of %v returned %s", o, o.client, quoted(o.value))
+	}
+	return fmt.Sprintf("%v of %v returned", o, o.client)
+}
+
+func (o *operation) read(results []reflect.Value) {
+	if o.kind == "Get" && len(results) > 0 {
+		o.value = results[0].String()
+	}
+	if o.kind == "Get" && len(results) == 3 {
+		o.hasVersion, o.version = true, int(results[1].Convert(reflect.TypeFor[int]()).Int())
+	}
+	if o.hasVersion && len(results) > 0 {
+		o.err = fmt.Sprint(results[len(results)-1])
+	}
+}
+
+// A history is what is known of one key.
+type history struct {
+	writes []*operation       // in the order in which they began
+	floor  *operation         // the call that has returned the latest state; no later Get may see an earlier one
+	ranks  map[*operation]int // of the states that calls have returned: a length, an index of states, or a version
+	states []string           // of a key with one writer: each value that it has had
+	makers map[int]*operation // with versions: the Put that made each
+}
+
+func (h *history) writer(value string) *operation {
+	if at := slices.IndexFunc(h.writes, func(o *operation) bool { return o.value == value }); at >= 0 {
+		return h.writes[at]
+	}
+	return nil
+}
+
+func (s *store) begin(o *operation) {
+	h := s.keys[o.key]
+	if h == nil {
+		h = &history{ranks: map[*operation]int{}, states: []string{""}, makers: map[int]*operation{}}
+		s.keys[o.key], s.order = h, append(s.order, o.key)
+	}
+	s.clock++
+	o.began, o.floor = s.clock, h.floor
+	if o.kind == "Get" {
+		return
+	}
+	state := o.value
+	if o.kind == "Append" {
+		state = h.states[len(h.states)-1] + state
+	}
+	h.writes, h.states = append(h.writes, o), append(h.states, state)
+}
+
+// end returns what is wrong with a call that has returned, if anything is.
+func (s *store) end(o *operation) *finding {
+	s.clock++
+	o.ended = s.clock
+	switch h := s.keys[o.key]; {
+	case o.hasVersion:
+		return h.judgeVersion(o)
+	case o.kind == "Get":
+		return h.judgeGet(o)
+	case o.key != sharedKey:
+		return h.reaches(o, len(h.states)-1)
+	}
+	return nil
+}
+
+// reaches notes that a call has shown a state. It must not be earlier than one that was shown before the call began.
+func (h *history) reaches(o *operation, rank int) *finding {
+	if rank < h.ranks[o.floor] {
+		return found("stale", "%s, though it began after %s.", o.outcome(), o.floor.outcome())
+	}
+	if h.ranks[o] = rank; rank > h.ranks[h.floor] {
+		h.floor = o
+	}
+	return nil
+}
+
+func (h *history) judgeGet(o *operation) *finding {
+	parts := slices.DeleteFunc(strings.SplitAfter(o.value, ";"), func(part string) bool { return part == "" })
+	for i, part := range parts {
+		if h.writer(part) == nil {
+			return found("foreign", "%s, but nobody has written %s to that key.", o.outcome(), quoted(part))
+		} else if slices.Contains(parts[:i], part) {
+			return found("twice", "%s: the %v has taken effect twice.", o.outcome(), h.writer(part))
+		}
+	}
+	if o.key != sharedKey {
+		if rank := slices.Index(h.states, o.value); rank >= 0 {
+			return h.reaches(o, rank)
+		}
+		return found("lost", "%s, which no order of the writes to that key gives.", o.outcome())
+	}
+	if seen := h.floor; seen != nil && !strings.HasPrefix(seen.value, o.value) && !strings.HasPrefix(o.value, seen.value) {
+		return found("lost", "%s, but %s; Appends cannot lead from one to the other.", o.outcome(), seen.outcome())
+	}
+	if problem := h.reaches(o, len(parts)); problem != nil {
+		return problem
+	}
+	for _, write := range h.writes {
+		at := slices.Index(parts, write.value)
+		if write.ended > 0 && write.ended < o.began && at < 0 {
+			return found("lost", "%s, without %s, though it began after %s.", o.outcome(), quoted(write.value), write.outcome())
+		}
+		for _, earlier := range parts[:max(at, 0)] {
+			if write.ended > 0 && h.writer(earlier).began > write.ended {
+				return found("lost", "%s, though the %v began after %s.", o.outcome(), h.writer(earlier), write.outcome())
+			}
+		}
+	}
+	return nil
+}
+
+func (h *history) judgeVersion(o *operation) *finding {
+	maker, version := h.writer(o.value), o.version
+	switch {
+	case o.kind == "Get" && o.err == "ErrNoKey":
+		maker, version = nil, 0
+	case o.kind == "Get" && o.err == "OK":
+		if maker == nil || maker.version+1 != version {
+			return found("foreign", "%s, which no Put has made.", o.outcome())
+		}
+	case o.kind == "Put" && o.err == "OK":
+		if version < h.ranks[o.floor] {
+			return found("stale", "%s, though it began after %s.", o.outcome(), o.floor.outcome())
+		}
+		version++
+	case o.kind == "Put" && o.err == "ErrMaybe":
+		return nil
+	case o.kind == "Put" && o.err == "ErrVersion":
+		if h.makers[version+1] == o {
+			return found("wrong-error", "%s, but it has taken effect. A Clerk that has retried must return ErrMaybe.", o.outcome())
+		}
+		return nil
+	default:
+		return found("wrong-error", "%s, which is no result that this call can have.", o.outcome())
+	}
+	if other := h.makers[version]; other != nil && other != maker {
+		return found("lost", "%s, but the %v of %v has made that version, too.", o.outcome(), other, other.client)
+	}
+	if h.makers[version] = maker; maker != nil && maker.err == "ErrVersion" {
+		return found("wrong-error", "%s, but it has taken effect: %s. A Clerk that has retried must return ErrMaybe.", maker.outcome(), o.outcome())
+	}
+	if problem := h.reaches(o, version); problem != nil {
+		return problem
+	}
+	for _, put := range h.writes {
+		// A Put with the present version succeeds, so after any result the key has another.
+		if o.kind == "Get" && put.ended > 0 && put.ended < o.began && put.version == version {
+			return found("wrong-error", "%s, and later %s. One of the two is wrong.", put.outcome(), o.outcome())
+		}
+	}
+	return nil
+}

@@ -1,0 +1,180 @@
+//go:build go1.25
+
+package hunt
+
+// All that differs between the editions is reached by reflection, so that the hunt compiles with any lab.
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"strings"
+	"unsafe"
+)
+
+// An Edition is what the tap has read in the source of the tester.
+type Edition struct {
+	Folder       string // the last name in the path of the hunted package
+	RaftFolder   string
+	HasSnapshots bool // whether it has the course's Snapshot and ApplyMsg, which came in 2021
+	Conditional  bool // whether it calls CondInstallSnapshot
+	Forgiving    bool // whether it ignores an index that it has applied before
+}
+
+type seam struct {
+	Edition
+	offered map[string]reflect.Value
+	start   reflect.Value // Make or StartKVServer
+	disk    reflect.Type  // the struct Persister
+}
+
+var lab = seam{offered: map[string]reflect.Value{}}
+
+// Offer is called by the lab's packages with Make, StartKVServer, MakeClerk, and End, which makes a ClientEnd.
+func Offer(name string, function any) bool {
+	lab.offered[name] = reflect.ValueOf(function)
+	return true
+}
+
+func (l *seam) hasService() bool { return l.offered["StartKVServer"].IsValid() }
+
+func (l *seam) prepare() error {
+	seedCrypto()
+	if l.start = l.offered["Make"]; l.hasService() {
+		l.start = l.offered["StartKVServer"]
+	}
+	if !l.start.IsValid() || !l.offered["End"].IsValid() {
+		return errors.New("the hunt needs func Make of Raft, or func StartKVServer")
+	}
+	for i := range l.start.Type().NumIn() {
+		switch t := l.start.Type().In(i); {
+		case t.Kind() == reflect.Pointer && t.Elem().Name() == "Persister":
+			l.disk = t.Elem()
+		case t.Kind() != reflect.Slice && t.Kind() != reflect.Int && t.Kind() != reflect.Chan:
+			return fmt.Errorf("the hunt cannot start a server that needs a %v; restore the course's parameters", t)
+		}
+	}
+	if l.disk == nil {
+		return errors.New("the hunt cannot start a server without a Persister; restore the course's parameters")
+	}
+	return nil
+}
+
+// arguments fills the parameters of a function by their types. Plain ints take the numbers in order, and a group's id is 0.
+func arguments(function reflect.Value, ends []*link, disk reflect.Value, numbers ...int) (args []reflect.Value) {
+	for i := range function.Type().NumIn() {
+		t := function.Type().In(i)
+		value := reflect.New(t).Elem()
+		switch {
+		case t == reflect.TypeFor[[]string]():
+			for _, end := range ends {
+				value = reflect.Append(value, reflect.ValueOf(serverName(end.to)))
+			}
+		case t.Kind() == reflect.Slice:
+			for _, end := range ends {
+				value = reflect.Append(value, end.clientEnd)
+			}
+		case t == reflect.TypeFor[int]() && len(numbers) > 0:
+			value, numbers = reflect.ValueOf(numbers[0]), numbers[1:]
+		case t.Kind() == reflect.Chan:
+			value = reflect.MakeChan(reflect.ChanOf(reflect.BothDir, t.Elem()), 0)
+		case disk.IsValid() && t == disk.Type():
+			value = disk
+		case t.Kind() == reflect.Pointer:
+			value = reflect.New(t.Elem())
+		}
+		args = append(args, value)
+	}
+	return args
+}
+
+// contents returns the addresses of the bytes in a Persister, by the names of its fields.
+func contents(disk reflect.Value) func(func(string, *[]byte) bool) {
+	return func(yield func(string, *[]byte) bool) {
+		for i := range lab.disk.NumField() {
+			field := lab.disk.Field(i)
+			if field.Type == reflect.TypeFor[[]byte]() && !yield(field.Name, (*[]byte)(unsafe.Add(disk.UnsafePointer(), field.Offset))) {
+				return
+			}
+		}
+	}
+}
+
+// copyDisk returns a new Persister with the bytes of another, which may be missing.
+func copyDisk(old reflect.Value) reflect.Value {
+	fresh, saved := reflect.New(lab.disk), map[string][]byte{}
+	if old.IsValid() {
+		for name, bytes := range contents(old) {
+			saved[name] = append([]byte(nil), *bytes...)
+		}
+	}
+	for name, bytes := range contents(fresh) {
+		*bytes = saved[name]
+	}
+	return fresh
+}
+
+func readDisk(disk reflect.Value) (state, snapshot []byte) {
+	for name, bytes := range contents(disk) {
+		if strings.Contains(strings.ToLower(name), "snap") {
+			snapshot = *bytes
+		} else if state == nil {
+			state = *bytes
+		}
+	}
+	return state, snapshot
+}
+
+// An applied is an ApplyMsg of any edition. It is neither a command nor a snapshot if the course would ignore it.
+type applied struct {
+	isCommand, isSnapshot bool
+	index, term           int
+	command               any
+	data                  []byte
+}
+
+// The indexes of fields, by the struct and their name; nil for one that is missing. Guarded by mu.
+var fieldIndexes = map[reflect.Type]map[string][]int{}
+
+func fieldOf(v reflect.Value, name string) reflect.Value {
+	if v = reflect.Indirect(v); v.Kind() != reflect.Struct {
+		return reflect.Value{}
+	}
+	known := fieldIndexes[v.Type()]
+	if known == nil {
+		known = map[string][]int{}
+		for _, field := range reflect.VisibleFields(v.Type()) {
+			known[field.Name] = field.Index
+		}
+		fieldIndexes[v.Type()] = known
+	}
+	if known[name] == nil {
+		return reflect.Value{}
+	}
+	field, _ := v.FieldByIndexErr(known[name])
+	return field
+}
+
+func numberIn(v reflect.Value, name string) int {
+	if field := fieldOf(v, name); field.CanInt() {
+		return int(field.Int())
+	} else if field.CanUint() {
+		return int(field.Uint())
+	}
+	return 0
+}
+
+func readApplied(message reflect.Value) (m applied) {
+	is := func(name string) bool {
+		field := fieldOf(message, name)
+		return field.Kind() == reflect.Bool && field.Bool()
+	}
+	data, command := fieldOf(message, "Snapshot"), fieldOf(message, "Command")
+	if is("SnapshotValid") && data.IsValid() && data.Type() == reflect.TypeFor[[]byte]() {
+		return applied{isSnapshot: true, index: numberIn(message, "SnapshotIndex"), term: numberIn(message, "SnapshotTerm"), data: data.Bytes()}
+	}
+	if is("CommandValid") && command.IsValid() {
+		return applied{isCommand: true, index: numberIn(message, "CommandIndex"), command: command.Interface()}
+	}
+	return m
+}

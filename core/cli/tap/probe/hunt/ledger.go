@@ -1,0 +1,110 @@
+//go:build go1.25
+
+package hunt
+
+// What the servers hand to their services, and whom they call leader. Both labs are held against this.
+
+import (
+	"time"
+
+	"kvraft-tap/probe"
+)
+
+type ledger struct {
+	commands    map[int]appliedBy // by index
+	promised    map[int]int       // the index that Start has returned for each of the hunt's commands
+	taken       map[int]bool      // the indexes that Start has returned
+	leaders     map[int]int       // by term
+	leader      int               // of the highest term
+	term        int
+	ledAt       time.Duration // when a server last said that it leads
+	highest     int           // index that was applied
+	started     int           // the highest index that Start has returned
+	sparedUntil time.Duration // no moment is answered by a fault before this
+	given       int           // the number of the last command
+	strayDraws  uint64
+}
+
+type appliedBy struct {
+	command string
+	server  *actor
+}
+
+func newLedger() ledger {
+	return ledger{commands: map[int]appliedBy{}, promised: map[int]int{}, taken: map[int]bool{}, leaders: map[int]int{}}
+}
+
+// leads is called when GetState or Start says that a server leads a term.
+func (w *world) leads(a *actor, term int) {
+	w.ledAt = w.now()
+	if term < w.term {
+		w.reach(staleLeader)
+	}
+	first, known := w.leaders[term]
+	if known && first != a.number {
+		w.breaks(finding{Kind: "two-leaders"}, "S%d and %v both say that they lead term %d.", first, a, term)
+	}
+	if known {
+		return
+	}
+	if len(w.leaders) == 0 {
+		w.seen.Tempo = tempoOf(w.now())
+	} else if a.number != w.leader {
+		w.reach(leaderChanged)
+	}
+	if w.leaders[term] = a.number; term > w.term {
+		w.leader, w.term = a.number, term
+	}
+	w.tell(nil, step{Step: "leader", S: a.id(), Term: term}, "%v becomes the leader of term %d.", a, term)
+	w.strike(elected, a)
+	if d := w.diceFor(theHunt, int(w.now()/slotLength)); w.store == nil && d.chance(.5) {
+		// A command that follows the election at once may be the leader's only one.
+		w.after(d.upTo(300*us), func() { w.offer(a, w.decide(command, w.nextPosition(command, theHunt, 1), 1)) })
+	}
+}
+
+func (w *world) Started(index int) {
+	if a := w.enter(); a != nil {
+		if w.taken[index] {
+			w.reach(indexReused)
+		}
+		w.taken[index], w.started = true, max(w.started, index)
+		w.strike(accepted, a)
+	}
+	mu.Unlock()
+}
+
+// apply notes a command that a service has received, and returns what is wrong with it, if anything is.
+func (w *world) apply(a *actor, m applied) *finding {
+	text, before := probe.TextOf(m.command), a.applied
+	first, known := w.commands[m.index]
+	switch {
+	case known && first.command != text:
+		return found("conflict", "%v applies %s at index %d, where %v has applied %s.", a, text, m.index, first.server, first.command)
+	case before >= 0 && m.index > before+1:
+		return found("gap", "%v applies index %d after index %d, so its service misses a command.", a, m.index, before)
+	case before >= 0 && m.index <= before:
+		return found("repeat", "%v applies index %d again, when its service is at index %d.", a, m.index, before)
+	}
+	if a.applied = m.index; !known {
+		w.commands[m.index] = appliedBy{text, a}
+	}
+	if m.index > w.highest {
+		w.highest, w.seen.Commands = m.index, true
+		w.strike(committed, a)
+	}
+	return nil
+}
+
+// install notes a snapshot that a service has received, and returns what is wrong with it, if anything is.
+func (w *world) install(a *actor, index int) *finding {
+	before := a.applied
+	if a.applied = index; index < before {
+		return found("rollback", "%v gives its service a snapshot up to index %d, when the service is at index %d.", a, index, before)
+	}
+	if index > before {
+		w.reach(snapshotInstalled)
+		w.strike(installed, a)
+	}
+	return nil
+}

@@ -1,0 +1,188 @@
+//go:build go1.25
+
+package hunt
+
+// The lines that the hunt adds to a trace: its steps, its findings, and what a run has reached.
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"kvraft-tap/probe"
+)
+
+type report struct {
+	seen      parts // that this run has shown to be written
+	reached   []situation
+	broken    map[string]bool
+	damage    *finding
+	suspicion *finding // the first wrong thing that Raft has handed to a key/value service
+	givenUp   string
+	firstCalm int // the number of the first command after the faults
+	goal      int // the index of such a command; 0 until one is applied
+}
+
+// A step is a decision, or another thing that the story of a run tells.
+type step struct {
+	E       string `json:"e"`
+	N       *int   `json:"n,omitempty"`
+	What    string `json:"what,omitempty"`
+	Step    string `json:"step,omitempty"`
+	Ends    *int   `json:"ends,omitempty"`
+	S       *int   `json:"s,omitempty"`
+	To      *int   `json:"to,omitempty"`
+	Side    []int  `json:"side,omitempty"`
+	RPC     string `json:"rpc,omitempty"`
+	Reply   bool   `json:"reply,omitempty"`
+	Term    int    `json:"term,omitempty"`
+	Command int    `json:"command,omitempty"`
+	Index   int    `json:"index,omitempty"`
+	Ms      int    `json:"ms,omitempty"`
+	At      string `json:"at,omitempty"`
+	Text    string `json:"text"`
+}
+
+// A finding is damage that a service or a client sees, which ends the run, or a broken rule, which does not.
+type finding struct {
+	E      string `json:"e"`
+	Kind   string `json:"finding"`
+	Damage bool   `json:"damage"`
+	At     string `json:"at,omitempty"`
+	Layer  string `json:"layer,omitempty"` // in the key/value lab: "service", "raft", or "" if the run does not tell
+	Text   string `json:"text"`
+}
+
+func found(kind, format string, a ...any) *finding {
+	return &finding{Kind: kind, Text: fmt.Sprintf(format, a...)}
+}
+
+func write(object any) {
+	text, _ := json.Marshal(object)
+	probe.WriteObject(text)
+}
+
+func (w *world) isTraced() bool { return w.Detail == probe.Everything }
+
+// tell writes a step. The decision is nil for one that cannot be switched off.
+func (w *world) tell(d *decision, s step, format string, a ...any) {
+	if w.Detail < probe.Steps || w.isOver {
+		return
+	}
+	if s.E, s.Text = "say", fmt.Sprintf(format, a...); d != nil {
+		s.E, s.N, s.What = "decision", &d.number, described[d.kind].Name
+	}
+	write(s)
+}
+
+// tellEnd writes that the effect of a decision is over.
+func (w *world) tellEnd(d *decision) {
+	w.tell(nil, step{Ends: &d.number}, "The effect of decision %d is over.", d.number)
+}
+
+// breaks writes a broken rule at once, because a panic may follow.
+func (w *world) breaks(f finding, format string, a ...any) {
+	if w.isOver || w.broken[f.Kind+f.At] {
+		return
+	}
+	if w.broken == nil {
+		w.broken = map[string]bool{}
+	}
+	if w.broken[f.Kind+f.At] = true; w.store != nil && f.Kind == "two-leaders" {
+		f.Layer = "raft"
+	}
+	f.E, f.Text = "say", fmt.Sprintf(format, a...)
+	write(f)
+}
+
+// harm ends the run with damage. Without a finding it ends without a result.
+func (w *world) harm(f *finding) {
+	if f == nil {
+		w.giveUp("a goroutine has waited for a lock for long, but not for ever")
+	}
+	if w.isOver {
+		return
+	}
+	f.E, f.Damage, w.damage = "say", true, f
+	write(f)
+	w.end()
+}
+
+// giveUp ends a run of which nothing can be told.
+func (w *world) giveUp(why string) {
+	if !w.isOver {
+		w.givenUp = why
+		w.end()
+	}
+}
+
+// A situation is something that a run can reach. A hunt without a finding is worth as much as it has reached.
+type situation string
+
+const (
+	leaderChanged         situation = "another server became leader"
+	staleLeader           situation = "an outdated leader did not know it"
+	indexReused           situation = "Start returned an index a second time"
+	responseOfOldTerm     situation = "a response arrived in a later term"
+	requestLate           situation = "a request arrived late"
+	restarted             situation = "a server restarted"
+	snapshotTaken         situation = "a service took a snapshot"
+	snapshotInstalled     situation = "a service received a snapshot"
+	restartedFromSnapshot situation = "a server restarted with a snapshot"
+	replyLost             situation = "a reply to a Clerk was lost"
+)
+
+func situations() []situation {
+	all := []situation{leaderChanged, staleLeader, indexReused, responseOfOldTerm, requestLate, restarted, snapshotInstalled, restartedFromSnapshot}
+	if lab.hasService() {
+		return append(all, replyLost)
+	}
+	return append(all, snapshotTaken)
+}
+
+func (w *world) reach(s situation) {
+	for _, each := range w.reached {
+		if each == s {
+			return
+		}
+	}
+	w.reached = append(w.reached, s)
+}
+
+// A survey tells the tap what the lab has, and the lists that only this package knows.
+type survey struct {
+	Written    parts
+	Kinds      []description
+	Situations []situation
+}
+
+type result struct {
+	E        string      `json:"e"`
+	Text     string      `json:"text"`
+	Requests int         `json:"requests"`
+	Reached  []situation `json:"reached"`
+	GivenUp  string      `json:"givenUp,omitempty"`
+	Survey   *survey     `json:"survey,omitempty"`
+}
+
+func (w *world) writeResult() {
+	r := result{E: "say", Text: "The run ends.", Requests: w.requests, Reached: w.reached, GivenUp: w.givenUp}
+	if w.givenUp != "" {
+		r.Text = "The run is given up: " + w.givenUp + "."
+	}
+	if w.isSurvey() {
+		if w.seen.Tempo = max(w.seen.Tempo, 1); w.givenUp != "" || w.damage != nil && w.store == nil {
+			// The survey was cut short. What it has not seen may be written, and the hunt will find what stopped it.
+			w.seen.Commands = true
+		}
+		w.seen.Commands = w.seen.Commands || w.store != nil
+		r.Survey = &survey{w.seen, described[:], situations()}
+	}
+	switch write(r); {
+	case w.damage != nil:
+		probe.EndHunt(w.damage.Text)
+	case w.givenUp != "":
+		probe.EndQuietly()
+	default:
+		probe.EndHunt("")
+	}
+}

@@ -1,0 +1,179 @@
+//go:build go1.25
+
+package hunt
+
+import (
+	"reflect"
+	"strconv"
+
+	"kvraft-tap/probe"
+)
+
+// What the hunt needs of a Raft in every edition.
+type raft interface {
+	GetState() (int, bool)
+	Start(any) (int, int, bool)
+}
+
+// A server is the part of an actor that a client does not have.
+type server struct {
+	disk     reflect.Value
+	raft     raft
+	applyCh  reflect.Value
+	services []reflect.Value // nil until the server has started
+	handlers map[string]reflect.Method
+	made     chan struct{} // closed then
+	writes   int
+	asking   int           // the hunt's calls of GetState and Start that have not returned
+	round    round         // of its last request to another server
+	newRound chan struct{} // closed when that changes; nil if nobody waits for it
+	applied  int           // the last index that its service has; -1 if that is unknown
+}
+
+func (a *actor) String() string {
+	if a.number >= firstClient {
+		return "C" + strconv.Itoa(a.number-firstClient+1)
+	}
+	return "S" + strconv.Itoa(a.number)
+}
+
+// id returns the number of a server for a line of the trace; nil for a client.
+func (a *actor) id() *int {
+	if a.number >= firstClient {
+		return nil
+	}
+	return &a.number
+}
+
+func (a *actor) isUp() bool { return a != nil && !a.isDead && a.services != nil }
+
+// start begins a life of a server that is down.
+func (w *world) start(s int) {
+	before, life := w.servers[s], 1
+	var saved reflect.Value
+	if before != nil {
+		if !before.isDead {
+			return
+		}
+		saved, life = before.disk, before.life+1
+		w.reach(restarted)
+	}
+	a := w.newActor(s, life, w.boot)
+	a.disk, a.made, a.handlers, w.servers[s] = copyDisk(saved), make(chan struct{}), map[string]reflect.Method{}, a
+	if _, data := readDisk(a.disk); len(data) > 0 {
+		// The service reads its own snapshot. Until 2021 Raft may wrap it, and that of a key/value service is unreadable.
+		a.applied = indexIn(data)
+		w.reach(restartedFromSnapshot)
+	}
+	w.connect(a)
+}
+
+func (w *world) boot(a *actor) {
+	w.resume(a)
+	numbers := []int{a.number}
+	if w.store != nil {
+		numbers = append(numbers, w.store.maxRaftState)
+	}
+	args := arguments(lab.start, a.ends, a.disk, numbers...)
+	mu.Unlock()
+	results := lab.start.Call(args)
+	w.resume(a)
+	defer mu.Unlock()
+	if a.raft == nil {
+		w.giveUp("the server has no Raft with the course's GetState and Start")
+		return
+	}
+	a.services = []reflect.Value{reflect.ValueOf(a.raft)}
+	for _, result := range results {
+		if result.Kind() != reflect.Slice {
+			a.services = append(a.services, reflect.ValueOf(result.Interface()))
+		}
+		for i := 0; result.Kind() == reflect.Slice && i < result.Len(); i++ {
+			a.services = append(a.services, reflect.ValueOf(result.Index(i).Interface()))
+		}
+	}
+	close(a.made)
+}
+
+// Making learns the apply channel. Some editions read it before Make returns, so the hunt's service does.
+func (w *world) Making(things []any) {
+	a := w.enter()
+	defer mu.Unlock()
+	for _, thing := range things {
+		if v := reflect.ValueOf(thing); a != nil && v.Kind() == reflect.Chan {
+			if a.applyCh = v; w.store == nil {
+				go w.serve(a)
+			}
+		}
+	}
+}
+
+func (w *world) Made(made any) {
+	if a := w.enter(); a != nil {
+		a.raft, _ = made.(raft)
+	}
+	mu.Unlock()
+}
+
+// kill ends a life. Kill is not called, because a crash runs no code.
+func (w *world) kill(a *actor) {
+	a.isDead, a.disk = true, copyDisk(a.disk)
+	if w.isTraced() {
+		probe.DeleteServer(w, a.number)
+	}
+	w.abandonCalls()
+}
+
+// Writing is called before each write to a Persister.
+func Writing() {
+	if w := hunted; w != nil {
+		a := w.enter()
+		w.nap(a, pause, 0, "a write", "the Persister")
+		w.crashAtWrite(a, 0, "just before")
+		mu.Unlock()
+	}
+}
+
+func (w *world) Wrote() {
+	if a := w.enter(); a != nil && a.disk.IsValid() {
+		a.writes++
+		_, data := readDisk(a.disk)
+		w.seen.Persistence, w.seen.Snapshots = true, w.seen.Snapshots || len(data) > 0
+		w.crashAtWrite(a, 1, "just after")
+	}
+	mu.Unlock()
+}
+
+func (w *world) crashAtWrite(a *actor, side int, when string) {
+	if !a.isUp() || !w.may(crashAtWrite) {
+		return
+	}
+	if d := w.decide(crashAtWrite, w.nextPosition(crashAtWrite, a.number, side), w.rates[crashAtWrite]); d != nil {
+		at := w.placeOfCaller("Persister")
+		w.tell(d, step{S: a.id(), At: at}, "%v crashes %s its write at %s, and is down.", a, when, at)
+		w.takeDown(a, d)
+		w.stopIfDead(a)
+	}
+}
+
+// ask calls GetState in a goroutine of the server. If the server leads, then is called with mu held.
+func (w *world) ask(a *actor, then func()) {
+	// A server that is stuck must not collect goroutines.
+	if !a.isUp() || a.asking > 3 {
+		return
+	}
+	a.asking++
+	a.spawn(func() {
+		Woke()
+		term, leads := a.raft.GetState()
+		w.resume(a)
+		defer mu.Unlock()
+		if leads {
+			w.leads(a, term)
+		}
+		if leads && then != nil && !a.isDead {
+			then()
+		}
+		a.asking--
+	})
+}

@@ -1,0 +1,132 @@
+//go:build go1.25
+
+package hunt
+
+import (
+	"errors"
+	"sync"
+	"time"
+
+	"kvraft-tap/probe"
+)
+
+// mu guards the world. No code of the lab runs while it is held.
+var mu sync.Mutex
+
+// The present run; nil in a test.
+var hunted *world
+
+// A world is one run.
+type world struct {
+	order
+	plan
+	report
+	network
+	ledger
+	store    *store // nil unless the key/value lab is hunted
+	isOff    func(number int) bool
+	turns    map[int]int
+	began    time.Time
+	servers  []*actor // the latest life of each
+	actors   map[label]*actor
+	waits    map[*wait]bool
+	spinning map[string]bool
+	output   output
+	isCalm   bool
+	calmed   chan struct{} // closed when the faults end
+	over     chan struct{} // closed when the run ends
+	isOver   bool
+}
+
+func newWorld(o order) *world {
+	w := &world{
+		order: o, turns: map[int]int{}, began: time.Now(), actors: map[label]*actor{}, waits: map[*wait]bool{},
+		spinning: map[string]bool{}, calmed: make(chan struct{}), over: make(chan struct{}), ledger: newLedger(),
+	}
+	hunted = w
+	probe.BeginHunt(w, o.Seed, o.Detail)
+	return w
+}
+
+func (w *world) now() time.Duration { return time.Since(w.began) }
+
+func (w *world) isSurvey() bool { return w.Written == nil }
+
+// after calls a function with mu held, unless the run is over by then.
+func (w *world) after(d time.Duration, do func()) {
+	time.AfterFunc(d, func() {
+		mu.Lock()
+		defer mu.Unlock()
+		if !w.isOver {
+			do()
+		}
+	})
+}
+
+func (w *world) run() {
+	mu.Lock()
+	if err := w.begin(); err != nil {
+		w.giveUp(err.Error())
+	}
+	mu.Unlock()
+	<-w.over
+	mu.Lock()
+	defer mu.Unlock()
+	w.writeResult()
+}
+
+func (w *world) begin() error {
+	allowed, err := parseFaults(w.Faults)
+	if err == nil {
+		w.isOff, err = probe.ParseOff(w.Off)
+	}
+	if err != nil {
+		return err
+	}
+	if w.UntilMs < 0 {
+		return errors.New("it was only asked for the lists")
+	}
+	if w.plan = surveyPlan(); !w.isSurvey() {
+		w.plan = makePlan(w.diceFor(), allowed.inRun(w.Number), *w.Written)
+	}
+	five := w.decide(fiveServers, 0, w.rates[fiveServers])
+	if w.servers = make([]*actor, 3); five != nil {
+		w.servers = make([]*actor, 5)
+	}
+	if lab.hasService() {
+		w.store = w.newStore()
+	}
+	for s := range w.servers {
+		w.after(time.Duration(s)*13*us, func() { w.start(s) })
+	}
+	// The first server has begun the trace by then.
+	w.after(11*us, func() {
+		if five != nil {
+			w.tell(five, step{}, "The cluster has five servers.")
+		}
+		if w.store != nil {
+			w.openStore()
+		} else {
+			w.offerCommands(w.diceFor(theHunt, int(command)))
+		}
+		w.disturb(w.diceFor(theHunt, int(partition)))
+	})
+	w.after(w.length, w.calmDown)
+	if w.UntilMs > 0 {
+		w.after(time.Duration(w.UntilMs)*ms, func() { w.giveUp("its time is over") })
+	}
+	return nil
+}
+
+// end stops all servers and clients, each goroutine at its next hook.
+func (w *world) end() {
+	if w.isOver {
+		return
+	}
+	w.isOver = true
+	for _, a := range w.actors {
+		a.isDead = true
+	}
+	probe.Cleanup()
+	close(w.over)
+}
