@@ -2,6 +2,7 @@
 
 use crate::hash::fingerprint;
 use crate::sentence::{Fact, Sentence, Word};
+use std::borrow::Cow;
 use std::fmt;
 
 /// The reason why a run has ended early.
@@ -67,11 +68,11 @@ pub(crate) fn clipped(text: &str, most: usize) -> String {
 }
 
 /// A command as a failure or a trace shows it. Long commands that differ only at their ends stay different.
-pub(crate) fn text_of(command: Option<&str>) -> String {
+pub(crate) fn text_of(command: Option<&str>) -> Cow<'_, str> {
     match command {
-        None => "no-op".to_owned(),
-        Some(short) if short.len() <= 56 => short.to_owned(),
-        Some(long) => format!("{}{:08x}", clipped(long, 44), fingerprint(&long) >> 32),
+        None => "no-op".into(),
+        Some(short) if short.len() <= 56 => short.into(),
+        Some(long) => format!("{}{:08x}", clipped(long, 44), fingerprint(&long) >> 32).into(),
     }
 }
 

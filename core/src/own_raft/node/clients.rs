@@ -72,7 +72,7 @@ impl NodeWorld<'_> {
             self.trace.message(self.now, "lost", earlier);
         }
         if self.ledger.is_foreign {
-            return self.tell(server, &format!(r#""request":{}"#, to_json(request)));
+            return self.tell(server, format_args!(r#""request":{}"#, to_json(request)));
         }
         let command = format!("C{client}#{number} {}", request.command);
         if self.offer(server, &command, Some(request))?.is_none() {

@@ -1,16 +1,16 @@
 //! What a node has saved. It gets all of it back with each `init`.
 
 use super::failure::{self, Result, at_most};
+use super::json::{List, OrNull, Quoted};
 use super::member::{Member, NUMBER_MAX};
 use super::message::LogEntry;
-use serde_json::{Value, json};
 
 /// The maximum size of a saved log, and of all applied commands, in bytes.
 pub const STORAGE_MAX: usize = 16 << 20;
 
 /// The size at which an entry is counted.
-pub fn size_of_entry(command: Option<&String>) -> usize {
-    32 + command.map_or(0, String::len)
+pub fn size_of_entry(command: Option<&str>) -> usize {
+    32 + command.map_or(0, str::len)
 }
 
 #[derive(Clone, Debug)]
@@ -18,6 +18,13 @@ pub struct SavedSnapshot {
     pub index: u64,
     pub term: u64,
     pub data: String,
+}
+
+impl SavedSnapshot {
+    pub fn to_json(&self) -> String {
+        let Self { index, term, data } = self;
+        format!(r#"{{"index":{index},"term":{term},"data":{}}}"#, Quoted(data))
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -28,7 +35,7 @@ pub struct Saved {
     pub vote: Option<u32>,
     pub snapshot: Option<SavedSnapshot>,
     /// The entries after the snapshot. None until the node saves a log: then its log is unknown, not empty.
-    pub log: Option<Vec<LogEntry>>,
+    pub log: Option<Vec<LogEntry<'static>>>,
 }
 
 impl Saved {
@@ -37,12 +44,12 @@ impl Saved {
         self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index)
     }
 
-    pub fn entries(&self) -> &[LogEntry] {
+    pub fn entries(&self) -> &[LogEntry<'static>] {
         self.log.as_deref().unwrap_or_default()
     }
 
     /// Carries out a `save`. If it writes the log, returns the number of entries that keep their place in the list.
-    pub fn write(&mut self, save: Member<'_>, servers: u32) -> Result<Option<usize>> {
+    pub fn write(&mut self, save: Member<'_, '_>, servers: u32) -> Result<Option<usize>> {
         save.only(&["term", "vote", "snapshot", "log", "from"])?;
         self.is_written = true;
         self.term = save.get("term").optional(Member::number)?.unwrap_or(self.term);
@@ -55,7 +62,7 @@ impl Saved {
         Ok(if base == self.base() { kept } else { Some(0) })
     }
 
-    fn write_snapshot(&mut self, snapshot: Member<'_>) -> Result {
+    fn write_snapshot(&mut self, snapshot: Member<'_, '_>) -> Result {
         snapshot.only(&["index", "term", "data"])?;
         let index = snapshot.get("index").between(self.base(), NUMBER_MAX)?;
         if index == 0 {
@@ -66,11 +73,11 @@ impl Saved {
             log.drain(..covered.min(log.len()));
         }
         let (term, data) = (snapshot.get("term").number()?, snapshot.get("data").text()?);
-        self.snapshot = Some(SavedSnapshot { index, term, data });
+        self.snapshot = Some(SavedSnapshot { index, term, data: data.into() });
         Ok(())
     }
 
-    fn write_log(&mut self, save: Member<'_>) -> Result<usize> {
+    fn write_log(&mut self, save: Member<'_, '_>) -> Result<usize> {
         let first = self.base() + 1;
         let log = self.log.get_or_insert_default();
         let from =
@@ -83,18 +90,16 @@ impl Saved {
             LogEntry::read(entry)
         })?;
         let equal = log[at..].iter().zip(&entries).take_while(|(old, new)| old == new).count();
-        log.truncate(at);
-        log.extend(entries);
-        let size = log.iter().map(|entry| size_of_entry(entry.command.as_ref())).sum();
+        log.truncate(at + equal);
+        log.extend(entries.into_iter().skip(equal).map(LogEntry::into_owned));
+        let size = log.iter().map(|entry| size_of_entry(entry.command.as_deref())).sum();
         at_most(size, STORAGE_MAX, failure::STORAGE_FULL)?;
         Ok(at + equal)
     }
 
-    pub fn to_json(&self) -> Value {
-        let snapshot = self.snapshot.as_ref().map(|SavedSnapshot { index, term, data }| {
-            json!({ "index": index, "term": term, "data": data })
-        });
-        let log: Value = self.entries().iter().map(LogEntry::to_json).collect();
-        json!({ "term": self.term, "vote": self.vote, "snapshot": snapshot, "log": log })
+    pub fn to_json(&self) -> String {
+        let snapshot = OrNull(self.snapshot.as_ref().map(SavedSnapshot::to_json));
+        let (term, vote, log) = (self.term, OrNull(self.vote), List(self.entries()));
+        format!(r#"{{"term":{term},"vote":{vote},"snapshot":{snapshot},"log":{log}}}"#)
     }
 }

@@ -1,16 +1,17 @@
 //! Gives a node a line, and carries out the line that it prints.
 
 use super::failure::{self, Failure, Result, at_most, clipped, ensure, text_of};
+use super::json::{OrNull, Quoted};
 use super::ledger::snapshot_data;
 use super::member::{self, Member};
 use super::message::RpcResponse;
 use super::network::{Cargo, RpcCall};
 use super::nodes::LINE_MAX;
-use super::output::{Application, Expected, Outgoing, Output};
-use super::trace::add_log;
+use super::output::{Application, Expected, Outgoing, Output, Shown};
 use super::world::NodeWorld;
 use crate::kv::Op;
-use serde_json::{Map, Value, json};
+use serde_json::json;
+use std::fmt::{self, Write};
 
 /// The maximum number of lines that nodes are given in one run.
 const LINES_MAX: u64 = 2_000_000;
@@ -22,7 +23,7 @@ const SHOWN: usize = 1000;
 /// The input of a node, as far as the meaning of its output depends on it.
 enum Occasion<'a> {
     Init { offers_service: bool },
-    Message(u64, RpcCall),
+    Message(u64, &'a RpcCall),
     Start(&'a str, Option<&'a Op>),
     Other,
 }
@@ -37,31 +38,31 @@ impl NodeWorld<'_> {
         // The service starts from the saved snapshot.
         machine.memory.applied = machine.saved.base();
         let saved = machine.saved.to_json();
-        let mut init =
-            json!({ "version": 1, "me": server, "servers": self.servers, "saved": saved });
         let offers_service = !self.callers.is_empty() && !self.nodes.are_mixed();
-        if offers_service {
-            init["clients"] = json!({ "snapshotEvery": self.snapshot_every });
-        }
-        self.converse(server, &format!(r#""init":{init}"#), Occasion::Init { offers_service })
-            .map(drop)
+        let (servers, every) = (self.servers, OrNull(self.snapshot_every));
+        let clients = offers_service.then(|| format!(r#","clients":{{"snapshotEvery":{every}}}"#));
+        let clients = clients.unwrap_or_default();
+        let init = format_args!(
+            r#""init":{{"version":1,"me":{server},"servers":{servers},"saved":{saved}{clients}}}"#
+        );
+        self.converse(server, init, Occasion::Init { offers_service }).map(drop)
     }
 
     pub fn expire_timer(&mut self, server: u32) -> Result {
         self.memory_mut(server).timer = None;
-        self.tell(server, r#""timer":true"#)
+        self.tell(server, format_args!(r#""timer":true"#))
     }
 
-    pub fn deliver_message(&mut self, id: u64, call: RpcCall) -> Result {
-        let input = format!(r#""from":{},"message":{}"#, call.from, call.json);
-        self.converse(call.to, &input, Occasion::Message(id, call)).map(drop)
+    pub fn deliver_message(&mut self, id: u64, call: &RpcCall) -> Result {
+        let input = format_args!(r#""from":{},"message":{}"#, call.from, call.json);
+        self.converse(call.to, input, Occasion::Message(id, call)).map(drop)
     }
 
     pub fn deliver_response(&mut self, call: &RpcCall, response: &str) -> Result {
         self.traffic.responses += 1;
         self.tell(
             call.from,
-            &format!(r#""from":{},"response":{response},"sent":{}"#, call.to, call.json),
+            format_args!(r#""from":{},"response":{response},"sent":{}"#, call.to, call.json),
         )
     }
 
@@ -75,12 +76,12 @@ impl NodeWorld<'_> {
         if !self.memory(server).is_up {
             return Ok(None);
         }
-        let input = format!(r#""start":{}"#, Value::from(command));
-        self.converse(server, &input, Occasion::Start(command, request))
+        let input = format_args!(r#""start":{}"#, Quoted(command));
+        self.converse(server, input, Occasion::Start(command, request))
     }
 
     /// Gives a node an input, as JSON without its braces.
-    pub fn tell(&mut self, server: u32, input: &str) -> Result {
+    pub fn tell(&mut self, server: u32, input: fmt::Arguments<'_>) -> Result {
         self.converse(server, input, Occasion::Other).map(drop)
     }
 
@@ -88,13 +89,13 @@ impl NodeWorld<'_> {
     fn converse(
         &mut self,
         server: u32,
-        input: &str,
+        input: fmt::Arguments<'_>,
         occasion: Occasion<'_>,
     ) -> Result<Option<u64>> {
         let accepted = self.exchange(server, input, occasion)?;
         while let Some(index) = self.memory_mut(server).snapshot_due.take() {
             let snapshot = json!({ "index": index, "data": snapshot_data(index) });
-            self.exchange(server, &format!(r#""snapshot":{snapshot}"#), Occasion::Other)?;
+            self.exchange(server, format_args!(r#""snapshot":{snapshot}"#), Occasion::Other)?;
         }
         Ok(accepted)
     }
@@ -102,7 +103,7 @@ impl NodeWorld<'_> {
     fn exchange(
         &mut self,
         server: u32,
-        input: &str,
+        input: fmt::Arguments<'_>,
         occasion: Occasion<'_>,
     ) -> Result<Option<u64>> {
         ensure(self.lines < LINES_MAX && self.trace.text.len() <= TRACE_MAX, || {
@@ -110,7 +111,9 @@ impl NodeWorld<'_> {
         })?;
         self.lines += 1;
         let (line, now, random) = (self.lines, self.now, self.dice.below(1 << 31));
-        let input = format!(r#"{{"line":{line},"now":{now},"random":{random},{input}}}"#);
+        let mut text = String::with_capacity(1000);
+        let _ = write!(text, r#"{{"line":{line},"now":{now},"random":{random},{input}}}"#);
+        let input = text;
         let blame = |failure: Failure, output: Option<&str>| Failure {
             input: Some(clipped(&input, SHOWN)),
             output: output.map(|output| clipped(output, SHOWN)),
@@ -137,7 +140,7 @@ impl NodeWorld<'_> {
             ("index", "start", matches!(occasion, Occasion::Start(..))),
         ] {
             let member = line.get(member);
-            ensure(is_asked || member.value.is_null(), || {
+            ensure(is_asked || member.is_null(), || {
                 member.wrong(failure::UNASKED).with("input", &input)
             })?;
         }
@@ -181,46 +184,37 @@ impl NodeWorld<'_> {
     }
 
     /// Traces the variables if they have changed, and the log after its first `kept` entries.
-    fn show(&mut self, server: u32, shown: Map<String, Value>, kept: Option<usize>) {
-        let machine = self.machine_mut(server);
-        let mut state = Map::new();
-        state.insert("s".into(), server.into());
-        if !shown.is_empty() && shown != machine.memory.state {
-            state.extend(shown.clone());
-            machine.memory.state = shown;
-        }
-        if let Some(kept) = kept {
-            add_log(&mut state, &machine.saved, kept);
-        }
-        if state.len() > 1 {
-            self.trace.object(self.now, "state", &Value::Object(state));
-        }
+    fn show(&mut self, server: u32, shown: Option<Shown>, kept: Option<usize>) {
+        let machine = &mut self.machines[server as usize];
+        let changed = shown.filter(|shown| Some(shown) != machine.memory.state.as_ref());
+        let changed = changed.map(|shown| &*machine.memory.state.insert(shown));
+        self.trace.state(self.now, server, changed, &machine.saved, kept);
     }
 
-    fn respond(&mut self, id: u64, call: RpcCall, response: Member<'_>) -> Result {
-        if response.optional(Member::object)?.is_none() {
+    fn respond(&mut self, id: u64, call: &RpcCall, response: Member<'_, '_>) -> Result {
+        let Some(whole) = response.optional(Member::object)? else {
             self.trace.message(self.now, "answer", id);
             self.trace.message(self.now, "lost", id);
             return Ok(());
-        }
+        };
         if let Some(kind) = call.kind {
             let reply = RpcResponse::read(kind, response)?.to_json(kind);
             self.trace.line(self.now, "answer", format_args!(r#""m":{id},"reply":{reply}"#));
         } else {
             self.trace.message(self.now, "answer", id);
         }
-        let response = response.value.to_string();
+        let response = whole.compact();
         self.traffic.bytes += response.len();
-        self.post(id, Cargo::Response(call, response));
+        self.post(id, Cargo::Response(call.clone(), response));
         self.network.check_load()
     }
 
-    fn send(&mut self, from: u32, Outgoing { to, request, json }: Outgoing) -> Result {
+    fn send(&mut self, from: u32, Outgoing { to, request, json }: Outgoing<'_>) -> Result {
         let id = self.trace.send(self.now, Some(from), to, request.as_ref());
         self.traffic.requests += 1;
         self.traffic.bytes += json.len();
         let (life, kind) = (self.machine(from).life, request.map(|request| request.kind));
-        self.post(id, Cargo::Message(RpcCall { from, life, to, kind, json }));
+        self.post(id, Cargo::Message(RpcCall { from, life, to, kind, json: json.into() }));
         self.network.check_load()
     }
 
@@ -228,8 +222,8 @@ impl NodeWorld<'_> {
         self.ledger.accept(command, request);
         let mut line = json!({ "s": server, "index": index, "text": text_of(Some(command)) });
         let memory = self.memory_mut(server);
-        if let Some(term) = memory.state.get("term") {
-            line["term"] = term.clone();
+        if let Some(shown) = &memory.state {
+            line["term"] = shown.term.into();
         }
         memory.started.extend(request.map(|request| (index, request.clone())));
         self.trace.object(self.now, "propose", &line);
@@ -243,21 +237,21 @@ impl NodeWorld<'_> {
         );
     }
 
-    fn apply(&mut self, server: u32, application: Application) -> Result {
+    fn apply(&mut self, server: u32, application: Application<'_>) -> Result {
         let applied = self.memory(server).applied;
         let disorder = |index: u64| {
             Failure::new(failure::APPLY_ORDER).with("index", &index).with("applied", &applied)
         };
         match application {
             Application::Entry { index, command } => {
-                let text = Value::from(text_of(command.as_deref()));
+                let text = text_of(command.as_deref());
                 self.trace.line(
                     self.now,
                     "apply",
-                    format_args!(r#""s":{server},"index":{index},"text":{text}"#),
+                    format_args!(r#""s":{server},"index":{index},"text":{}"#, Quoted(&text)),
                 );
                 ensure(index == applied + 1, || disorder(index))?;
-                self.ledger.apply(index, command)?;
+                self.ledger.apply(index, command.as_deref())?;
                 self.memory_mut(server).applied = index;
                 if !self.ledger.is_foreign
                     && self.snapshot_every.is_some_and(|every| index % every == 0)

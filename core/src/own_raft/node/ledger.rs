@@ -42,17 +42,17 @@ impl Ledger {
     }
 
     /// Notes that a server has applied an entry. Its index is at most one after the last.
-    pub fn apply(&mut self, index: u64, command: Option<String>) -> Result {
-        let wrong = |text| Failure::new(text).with("found", &text_of(command.as_deref()));
+    pub fn apply(&mut self, index: u64, command: Option<&str>) -> Result {
+        let wrong = |text| Failure::new(text).with("found", &text_of(command));
         if index <= self.last() {
             let expected = self.command(index);
-            return ensure(expected == command.as_deref(), || {
+            return ensure(expected == command, || {
                 wrong(failure::APPLY_DIFFERS)
                     .with("index", &index)
                     .with("expected", &text_of(expected))
             });
         }
-        if let Some(command) = command.as_ref().filter(|_| !self.is_foreign)
+        if let Some(command) = command.filter(|_| !self.is_foreign)
             && let Some(request) =
                 self.accepted.get(command).ok_or_else(|| wrong(failure::INVENTED))?
         {
@@ -65,8 +65,8 @@ impl Ledger {
                 execute,
             );
         }
-        self.bytes += size_of_entry(command.as_ref());
-        self.commands.push(command);
+        self.bytes += size_of_entry(command);
+        self.commands.push(command.map(str::to_owned));
         at_most(self.bytes, STORAGE_MAX, failure::STORAGE_FULL)
     }
 

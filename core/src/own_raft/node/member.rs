@@ -1,17 +1,20 @@
 //! A member of a line, with its path for error messages. A missing member and null are the same.
 
 use super::failure::{self, Failure, Result};
+use super::json::{Json, Shape, Tokens};
 use crate::sentence::Word;
-use serde_json::Value;
+use std::borrow::Cow;
 use std::fmt;
 
 /// The largest whole number that every language holds exactly.
 pub const NUMBER_MAX: u64 = (1 << 53) - 1;
 
+/// `'a` is the life of the line, and `'p` that of the path.
 #[derive(Clone, Copy)]
-pub struct Member<'a> {
-    pub value: &'a Value,
-    place: Place<'a>,
+pub struct Member<'a, 'p> {
+    /// None if it is missing.
+    pub value: Option<Json<'a>>,
+    place: Place<'p>,
 }
 
 #[derive(Clone, Copy)]
@@ -32,53 +35,68 @@ impl fmt::Display for Place<'_> {
     }
 }
 
-pub fn parse(line: &str) -> Result<Value> {
+pub fn parse(line: &str) -> Result<Tokens<'_>> {
     // Programs on Windows may begin their output with a byte order mark.
-    let line = line.trim_start_matches('\u{feff}');
-    let value = serde_json::from_str(line).ok().filter(Value::is_object);
-    value.ok_or_else(|| Failure::new(failure::NO_JSON))
+    let tokens = Tokens::parse(line.trim_start_matches('\u{feff}'));
+    let object = tokens.filter(|tokens| tokens.root().shape() == Shape::Object);
+    object.ok_or_else(|| Failure::new(failure::NO_JSON))
 }
 
-impl<'a> Member<'a> {
-    pub fn line(value: &'a Value) -> Self {
-        Self { value, place: Place::Line }
+impl<'a> Member<'a, '_> {
+    pub fn line(tokens: &'a Tokens<'a>) -> Self {
+        Self { value: Some(tokens.root()), place: Place::Line }
     }
 
-    pub fn get<'b>(&'b self, name: &'b str) -> Member<'b> {
-        Member { value: &self.value[name], place: Place::Named(&self.place, name) }
+    pub fn get<'p>(&'p self, name: &'p str) -> Member<'a, 'p> {
+        let value = self.value.and_then(|object| object.get(name));
+        Member { value, place: Place::Named(&self.place, name) }
     }
 
     /// Whether the object names this member, even as null.
     pub fn names(self, name: &str) -> bool {
-        self.value.get(name).is_some()
+        self.get(name).value.is_some()
+    }
+
+    pub fn is_null(self) -> bool {
+        self.value.is_none_or(|value| value.shape() == Shape::Keyword && value.source() == "null")
     }
 
     pub fn optional<T>(self, read: impl FnOnce(Self) -> Result<T>) -> Result<Option<T>> {
-        if self.value.is_null() { Ok(None) } else { read(self).map(Some) }
+        if self.is_null() { Ok(None) } else { read(self).map(Some) }
     }
 
+    #[cold]
     pub fn wrong(self, text: &'static Word) -> Failure {
-        let is_missing = self.value.is_null() && text != failure::UNKNOWN;
+        let is_missing = self.is_null() && text != failure::UNKNOWN;
         Failure::new(if is_missing { failure::MISSING } else { text }).with("member", &self.place)
     }
 
-    pub fn object(self) -> Result {
-        failure::ensure(self.value.is_object(), || self.wrong(failure::OBJECT))
+    fn shaped(self, shape: Shape, text: &'static Word) -> Result<Json<'a>> {
+        self.value.filter(|value| value.shape() == shape).ok_or_else(|| self.wrong(text))
+    }
+
+    pub fn object(self) -> Result<Json<'a>> {
+        self.shaped(Shape::Object, failure::OBJECT)
     }
 
     /// Demands an object with no other members than these, so that a wrong spelling is noticed.
     pub fn only(self, known: &[&str]) -> Result {
-        let object = self.value.as_object().ok_or_else(|| self.wrong(failure::OBJECT))?;
-        match object.keys().find(|name| !known.contains(&name.as_str())) {
+        let mut names = self.object()?.items().step_by(2).filter_map(Json::text);
+        match names.find(|name| !known.contains(&&**name)) {
             Some(name) => {
-                Err(self.get(name).wrong(failure::UNKNOWN).with("known", &known.join(", ")))
+                Err(self.get(&name).wrong(failure::UNKNOWN).with("known", &known.join(", ")))
             }
             None => Ok(()),
         }
     }
 
+    /// Its value, if that is a whole number without a sign.
+    pub fn as_number(self) -> Option<u64> {
+        self.value?.number()
+    }
+
     pub fn between(self, least: u64, most: u64) -> Result<u64> {
-        let number = self.value.as_u64().filter(|number| (least..=most).contains(number));
+        let number = self.as_number().filter(|number| (least..=most).contains(number));
         number.ok_or_else(|| self.wrong(failure::NUMBER).with("least", &least).with("most", &most))
     }
 
@@ -93,31 +111,35 @@ impl<'a> Member<'a> {
 
     /// A server; none for null and -1.
     pub fn server_or_nobody(self, servers: u32) -> Result<Option<u32>> {
-        if self.value == -1 { Ok(None) } else { self.optional(|server| server.below(servers)) }
+        let is_nobody = self.value.map(Json::source) == Some("-1");
+        if is_nobody { Ok(None) } else { self.optional(|server| server.below(servers)) }
     }
 
-    pub fn text(self) -> Result<String> {
-        self.value.as_str().map(str::to_owned).ok_or_else(|| self.wrong(failure::STRING))
+    pub fn text(self) -> Result<Cow<'a, str>> {
+        self.value.and_then(Json::text).ok_or_else(|| self.wrong(failure::STRING))
     }
 
     pub fn flag(self) -> Result<bool> {
-        self.value
-            .as_bool()
-            .ok_or_else(|| self.wrong(failure::CHOICE).with("known", &"true, false"))
+        let flag = self.value.and_then(|value| value.source().parse().ok());
+        flag.ok_or_else(|| self.wrong(failure::CHOICE).with("known", &"true, false"))
     }
 
     pub fn choice(self, known: &[&'static str]) -> Result<&'static str> {
-        let found = known.iter().copied().find(|name| self.value == name);
+        let text = self.value.and_then(Json::text);
+        let found = known.iter().copied().find(|name| text.as_deref() == Some(name));
         found.ok_or_else(|| self.wrong(failure::CHOICE).with("known", &known.join(", ")))
     }
 
     /// The items of a list. Null is an empty list, as Go prints it.
-    pub fn list<T>(self, read: impl Fn(Member<'_>) -> Result<T>) -> Result<Vec<T>> {
-        if self.value.is_null() {
+    pub fn list<T>(self, read: impl Fn(Member<'a, '_>) -> Result<T>) -> Result<Vec<T>> {
+        if self.is_null() {
             return Ok(Vec::new());
         }
-        let items = self.value.as_array().ok_or_else(|| self.wrong(failure::LIST))?;
-        let item = |(at, value)| read(Member { value, place: Place::Item(&self.place, at) });
-        items.iter().enumerate().map(item).collect()
+        let items = self.shaped(Shape::List, failure::LIST)?;
+        let mut list = Vec::with_capacity(items.items().count());
+        for (at, item) in items.items().enumerate() {
+            list.push(read(Member { value: Some(item), place: Place::Item(&self.place, at) })?);
+        }
+        Ok(list)
     }
 }

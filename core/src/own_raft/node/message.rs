@@ -1,26 +1,39 @@
 //! The requests of Figures 2 and 13 and their responses, as JSON. Other members travel unread.
 
 use super::failure::Result;
+use super::json::{List, OrNull, Quoted};
 use super::member::Member;
 use crate::types::{EntryId, LogIndex, Term};
-use serde_json::{Value, json};
+use std::borrow::Cow;
+use std::fmt;
 
+/// An entry. It is displayed as JSON.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LogEntry {
+pub struct LogEntry<'a> {
     pub term: u64,
     /// None for a no-op.
-    pub command: Option<String>,
+    pub command: Option<Cow<'a, str>>,
 }
 
-impl LogEntry {
-    pub fn read(entry: Member<'_>) -> Result<Self> {
+impl<'a> LogEntry<'a> {
+    pub fn read(entry: Member<'a, '_>) -> Result<Self> {
         entry.object()?;
         let command = entry.get("command").optional(Member::text)?;
         Ok(Self { term: entry.get("term").number()?, command })
     }
 
-    pub fn to_json(&self) -> Value {
-        json!({ "term": self.term, "command": self.command })
+    pub fn into_owned(self) -> LogEntry<'static> {
+        LogEntry { term: self.term, command: self.command.map(|text| text.into_owned().into()) }
+    }
+}
+
+impl fmt::Display for LogEntry<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(r#"{"term":"#)?;
+        self.term.fmt(f)?;
+        f.write_str(r#","command":"#)?;
+        OrNull(self.command.as_deref().map(Quoted)).fmt(f)?;
+        f.write_str("}")
     }
 }
 
@@ -45,7 +58,7 @@ impl RpcKind {
     }
 
     /// The kind of a message; none for a kind of the node's own, if those are allowed.
-    pub fn read(message: Member<'_>, allows_own: bool) -> Result<Option<Self>> {
+    pub fn read(message: Member<'_, '_>, allows_own: bool) -> Result<Option<Self>> {
         let kind = message.get("kind");
         if !allows_own {
             kind.choice(&Self::ALL.map(Self::name))?;
@@ -75,25 +88,30 @@ impl RpcKind {
 
 /// A request. The fields that its kind does not have are empty.
 #[derive(Clone, Debug)]
-pub struct RpcRequest {
+pub struct RpcRequest<'a> {
     pub kind: RpcKind,
     pub term: u64,
     /// A candidate's last entry, the entry before `entries`, or the last one in the snapshot.
     pub entry: EntryId,
-    pub entries: Vec<LogEntry>,
+    pub entries: Vec<LogEntry<'a>>,
     pub commit: u64,
-    pub data: String,
+    pub data: Cow<'a, str>,
 }
 
-impl RpcRequest {
+impl<'a> RpcRequest<'a> {
     pub fn new(kind: RpcKind, term: u64, entry: EntryId) -> Self {
-        Self { kind, term, entry, entries: Vec::new(), commit: 0, data: String::new() }
+        Self { kind, term, entry, entries: Vec::new(), commit: 0, data: "".into() }
     }
 
-    pub fn read(kind: RpcKind, message: Member<'_>) -> Result<Self> {
+    /// Reads only the term and the entry that it refers to.
+    pub fn read_head(kind: RpcKind, message: Member<'a, '_>) -> Result<Self> {
         let own_term = message.get("term").number()?;
         let [index, term] = kind.entry_names().map(|name| message.get(name).number());
-        let mut request = Self::new(kind, own_term, EntryId::new(LogIndex(index?), Term(term?)));
+        Ok(Self::new(kind, own_term, EntryId::new(LogIndex(index?), Term(term?))))
+    }
+
+    pub fn read(kind: RpcKind, message: Member<'a, '_>) -> Result<Self> {
+        let mut request = Self::read_head(kind, message)?;
         match kind {
             RpcKind::Vote | RpcKind::PreVote => {}
             RpcKind::Append => {
@@ -105,29 +123,28 @@ impl RpcRequest {
         Ok(request)
     }
 
-    /// The members that are numbers.
-    pub fn numbers(&self) -> Value {
-        let [index, term] = self.kind.entry_names();
-        let mut numbers =
-            json!({ "term": self.term, index: self.entry.index.0, term: self.entry.term.0 });
-        if self.kind == RpcKind::Append {
-            numbers["leaderCommit"] = self.commit.into();
-        }
-        numbers
+    /// The members that are numbers, as JSON without its braces.
+    pub fn numbers(&self) -> impl fmt::Display {
+        fmt::from_fn(|f| {
+            let ([index, term], entry) = (self.kind.entry_names(), self.entry);
+            let (own, at, of) = (self.term, entry.index.0, entry.term.0);
+            write!(f, r#""term":{own},"{index}":{at},"{term}":{of}"#)?;
+            if self.kind == RpcKind::Append {
+                write!(f, r#","leaderCommit":{}"#, self.commit)?;
+            }
+            Ok(())
+        })
     }
 
-    pub fn to_json(&self, to: u32) -> Value {
-        let mut message = self.numbers();
-        message["to"] = to.into();
-        message["kind"] = self.kind.name().into();
-        match self.kind {
-            RpcKind::Vote | RpcKind::PreVote => {}
-            RpcKind::Append => {
-                message["entries"] = self.entries.iter().map(LogEntry::to_json).collect();
+    pub fn to_json(&self, to: u32) -> impl fmt::Display {
+        fmt::from_fn(move |f| {
+            write!(f, r#"{{{},"to":{to},"kind":"{}""#, self.numbers(), self.kind.name())?;
+            match self.kind {
+                RpcKind::Vote | RpcKind::PreVote => f.write_str("}"),
+                RpcKind::Append => write!(f, r#","entries":{}}}"#, List(&self.entries)),
+                RpcKind::Snapshot => write!(f, r#","data":{}}}"#, Quoted(&self.data)),
             }
-            RpcKind::Snapshot => message["data"] = self.data.as_str().into(),
-        }
-        message
+        })
     }
 }
 
@@ -145,9 +162,9 @@ impl RpcResponse {
         Self { term, is_granted, conflict_index: None, conflict_term: None }
     }
 
-    pub fn read(kind: RpcKind, response: Member<'_>) -> Result<Self> {
+    pub fn read(kind: RpcKind, response: Member<'_, '_>) -> Result<Self> {
         // Programs write 0, -1 or null where they have no hint.
-        let hint = |name| response.get(name).value.as_u64().filter(|&hint| hint > 0);
+        let hint = |name| response.get(name).as_number().filter(|&hint| hint > 0);
         Ok(Self {
             term: response.get("term").number()?,
             is_granted: kind.verdict_name().map_or(Ok(true), |name| response.get(name).flag())?,
@@ -156,15 +173,17 @@ impl RpcResponse {
         })
     }
 
-    pub fn to_json(self, kind: RpcKind) -> Value {
-        let mut response = json!({ "term": self.term });
-        if let Some(name) = kind.verdict_name() {
-            response[name] = self.is_granted.into();
-        }
-        if let Some(index) = self.conflict_index {
-            response["conflictIndex"] = index.into();
-            response["conflictTerm"] = self.conflict_term.into();
-        }
-        response
+    pub fn to_json(self, kind: RpcKind) -> impl fmt::Display {
+        fmt::from_fn(move |f| {
+            write!(f, r#"{{"term":{}"#, self.term)?;
+            if let Some(name) = kind.verdict_name() {
+                write!(f, r#","{name}":{}"#, self.is_granted)?;
+            }
+            if let Some(index) = self.conflict_index {
+                let term = OrNull(self.conflict_term);
+                write!(f, r#","conflictIndex":{index},"conflictTerm":{term}"#)?;
+            }
+            f.write_str("}")
+        })
     }
 }

@@ -17,6 +17,8 @@
 //! The protocol is described in
 //! [the manual](../../../../www/docs/en/nodes.md).
 
+mod json;
+
 mod member;
 
 mod message;

@@ -7,6 +7,7 @@ use crate::course::cluster::Reliability;
 use crate::kv::Op;
 use crate::rng::Rng;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// The maximum number of messages under way.
 const MESSAGES_MAX: usize = 20_000;
@@ -14,13 +15,14 @@ const MESSAGES_MAX: usize = 20_000;
 const BYTES_MAX: usize = 64 << 20;
 
 /// A request from one server to another.
+#[derive(Clone)]
 pub struct RpcCall {
     pub from: u32,
     /// The sender's life. A later life does not get the response.
     pub life: u32,
     pub to: u32,
     pub kind: Option<RpcKind>,
-    pub json: String,
+    pub json: Rc<str>,
 }
 
 pub enum Cargo {

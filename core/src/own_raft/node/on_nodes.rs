@@ -6,7 +6,7 @@ use super::world::{Memory, NodeWorld};
 use crate::course::Test;
 use crate::course::cluster::{Cluster, Limits, Reliability, Snapshots, Storage, Traffic};
 use crate::kv::{ClerkInput, Command, Text};
-use serde_json::{Value, json};
+use serde_json::json;
 
 /// A test that was run with one seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -115,11 +115,11 @@ impl Cluster for NodeWorld<'_> {
     }
 
     fn is_leader(&self, server: u32) -> bool {
-        self.memory(server).state.get("role").is_some_and(|role| role == "leader")
+        self.memory(server).state.as_ref().is_some_and(|shown| shown.role == "leader")
     }
 
     fn term(&self, server: u32) -> u64 {
-        self.memory(server).state.get("term").and_then(Value::as_u64).unwrap_or_default()
+        self.memory(server).state.as_ref().map_or(0, |shown| shown.term)
     }
 
     fn applied(&self, server: u32) -> u64 {

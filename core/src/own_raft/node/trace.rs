@@ -2,8 +2,10 @@
 
 use super::disk::Saved;
 use super::failure::text_of;
+use super::json::{Escaped, List};
 use super::message::{LogEntry, RpcKind, RpcRequest};
-use serde_json::{Map, Value};
+use super::output::Shown;
+use serde_json::Value;
 use std::fmt::{self, Write};
 
 /// The number of entries that the trace shows of one request.
@@ -51,43 +53,57 @@ impl Trace {
         now: u64,
         from: Option<u32>,
         to: u32,
-        request: Option<&RpcRequest>,
+        request: Option<&RpcRequest<'_>>,
     ) -> u64 {
         self.requests += 1;
         self.has_own_kinds |= from.is_some() && request.is_none();
         let (id, rpc) = (self.requests, request.map_or("request", |request| request.kind.name()));
-        let from = from.map(|from| format!(r#","s":{from}"#)).unwrap_or_default();
-        let args = request.map(args).unwrap_or_default();
-        self.line(now, "send", format_args!(r#""m":{id}{from},"to":{to},"rpc":"{rpc}"{args}"#));
+        let members = fmt::from_fn(|f| {
+            from.iter().try_for_each(|from| write!(f, r#","s":{from}"#))?;
+            write!(f, r#","to":{to},"rpc":"{rpc}""#)?;
+            request.iter().try_for_each(|request| write_args(f, request))
+        });
+        self.line(now, "send", format_args!(r#""m":{id}{members}"#));
         id
     }
+
+    /// Writes a server's variables, and its saved log without the first `kept` entries.
+    pub fn state(
+        &mut self,
+        now: u64,
+        server: u32,
+        shown: Option<&Shown>,
+        saved: &Saved,
+        kept: Option<usize>,
+    ) {
+        let log = saved.log.as_ref().zip(kept);
+        let members = fmt::from_fn(|f| {
+            shown.iter().try_for_each(|shown| write!(f, ",{shown}"))?;
+            log.iter().try_for_each(|&(log, kept)| {
+                let (base, from, log) = (saved.base(), saved.base() + 1, entries(&log[kept..]));
+                write!(f, r#","base":{base},"from":{from},"keep":{kept},"log":{log}"#)
+            })
+        });
+        if shown.is_some() || log.is_some() {
+            self.line(now, "state", format_args!(r#""s":{server}{members}"#));
+        }
+    }
 }
 
-fn args(request: &RpcRequest) -> String {
-    let (mut args, count) = (request.numbers(), request.entries.len());
+fn write_args(f: &mut fmt::Formatter<'_>, request: &RpcRequest<'_>) -> fmt::Result {
+    let count = request.entries.len();
+    write!(f, r#","args":{{{}"#, request.numbers())?;
     if request.kind == RpcKind::Append {
-        args["entries"] = entries(&request.entries[..count.min(ENTRIES_SHOWN)]);
+        write!(f, r#","entries":{}"#, entries(&request.entries[..count.min(ENTRIES_SHOWN)]))?;
     }
-    if count > ENTRIES_SHOWN {
-        format!(r#","args":{args},"count":{count}"#)
-    } else {
-        format!(r#","args":{args}"#)
-    }
+    if count > ENTRIES_SHOWN { write!(f, r#"}},"count":{count}"#) } else { f.write_str("}") }
 }
 
-fn entries(entries: &[LogEntry]) -> Value {
-    entries
-        .iter()
-        .map(|entry| format!("{}:{}", entry.term, text_of(entry.command.as_deref())))
-        .collect()
-}
-
-/// Adds the saved log to a state, without its first `kept` entries.
-pub fn add_log(state: &mut Map<String, Value>, saved: &Saved, kept: usize) {
-    if let Some(log) = &saved.log {
-        state.insert("base".into(), saved.base().into());
-        state.insert("from".into(), (saved.base() + 1).into());
-        state.insert("keep".into(), kept.into());
-        state.insert("log".into(), entries(&log[kept..]));
-    }
+fn entries(entries: &[LogEntry<'_>]) -> impl fmt::Display {
+    List(entries.iter().map(|entry| {
+        fmt::from_fn(|f| {
+            let text = text_of(entry.command.as_deref());
+            write!(f, r#""{}:{}""#, entry.term, Escaped(&text))
+        })
+    }))
 }

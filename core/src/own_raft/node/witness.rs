@@ -1,20 +1,23 @@
 //! This crate's Raft as a node: the correct one in tests, a guilty one with its bugs, and the
 //! company of a foreign node.
 
-use super::disk::Saved;
+use super::disk::{Saved, SavedSnapshot};
 use super::failure::{self, Result};
+use super::json::{List, OrNull, Quoted};
 use super::member::{self, Member};
 use super::message::{LogEntry, RpcKind, RpcRequest, RpcResponse};
 use super::nodes::Nodes;
+use super::output::Shown;
 use crate::evidence::SERVERS_MAX;
+use crate::kv::Text;
 use crate::raft::{
     BugSet, Campaign, Config, Conflict, Durable, Effect, Effects, Entry, Envelope, Input,
     Membership, Message, Mismatch, Payload, Progress, Role, Server, Snapshot, Write,
 };
 use crate::rng::Rng;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
-use serde_json::{Value, json};
 use std::collections::VecDeque;
+use std::fmt::{self, Write as _};
 use std::sync::Arc;
 
 /// A [`Server`] that speaks the protocol.
@@ -39,9 +42,9 @@ impl Witness {
             self.life = Some(Life::new(line, now, self.bugs)?);
         }
         let running = self.life.as_mut().ok_or_else(|| line.get("init").wrong(failure::OBJECT))?;
-        let mut output = json!({ "line": line.get("line").number()? });
+        let mut output = Printed::new(line.get("line").number()?);
         running.step(line, now, &mut output)?;
-        Ok(output.to_string())
+        Ok(output.end())
     }
 }
 
@@ -98,7 +101,7 @@ impl Nodes for AmongOurs<'_> {
 /// A server between an `init` and the next.
 #[derive(Clone, Debug)]
 struct Life {
-    server: Server<String>,
+    server: Server<Text>,
     members: Arc<Membership>,
     servers: u32,
     /// The time up to which the server's clock has advanced. Never after the last input's `now`.
@@ -106,7 +109,7 @@ struct Life {
 }
 
 impl Life {
-    fn new(line: Member<'_>, now: u64, bugs: BugSet) -> Result<Self> {
+    fn new(line: Member<'_, '_>, now: u64, bugs: BugSet) -> Result<Self> {
         let init = line.get("init");
         let servers = init.get("servers").below(SERVERS_MAX + 1)?.max(1);
         let me = NodeId(init.get("me").below(servers)?);
@@ -116,7 +119,7 @@ impl Life {
         let durable = Durable {
             current_term: Term(saved.term),
             voted_for: saved.vote.map(NodeId),
-            log: saved.entries().iter().cloned().map(our_entry).collect(),
+            log: saved.entries().iter().map(our_entry).collect(),
             snapshot: saved.snapshot.map(|snapshot| {
                 let last = EntryId::new(LogIndex(snapshot.index), Term(snapshot.term));
                 Arc::new(Snapshot {
@@ -139,7 +142,7 @@ impl Life {
         Ok(Self { server, members, servers, clock: now })
     }
 
-    fn step(&mut self, line: Member<'_>, now: u64, output: &mut Value) -> Result {
+    fn step(&mut self, line: Member<'_, '_>, now: u64, output: &mut Printed) -> Result {
         // One line has one cause: a timer that is due expires with its own line, not with a message.
         let most =
             if line.names("timer") { u64::MAX } else { self.server.timer().saturating_sub(1) };
@@ -153,10 +156,9 @@ impl Life {
             for effect in effects.drain() {
                 if let Effect::Persist { id, write } = effect {
                     inputs.push_back(Input::Persisted(id));
-                    changed_from =
-                        changed_from.into_iter().chain(save(&write, &mut output["save"])).min();
+                    changed_from = changed_from.into_iter().chain(output.save(&write)).min();
                 } else {
-                    print(effect, output);
+                    output.print(effect);
                 }
             }
         }
@@ -164,22 +166,21 @@ impl Life {
             let log = self.server.log();
             let from = from.clamp(log.first_index(), log.last_index().next());
             let entries = log.after(from.previous(), usize::MAX);
-            output["save"]["from"] = from.0.into();
-            output["save"]["log"] =
-                entries.iter().map(|entry| their_entry(entry).to_json()).collect();
+            let entries = List(entries.iter().map(their_entry));
+            add(&mut output.save, format_args!(r#""from":{},"log":{entries}"#, from.0));
         }
         let due = self.clock + self.server.timer();
         // A timer that is due now is still set.
         if due > now {
-            output["timer"] = (due - now).into();
+            add(&mut output.line, format_args!(r#""timer":{}"#, due - now));
         }
-        output["state"] = self.state();
+        add(&mut output.line, format_args!(r#""state":{{{}}}"#, self.state()));
         Ok(())
     }
 
-    fn input(&self, line: Member<'_>) -> Result<Option<Input<String>>> {
+    fn input(&self, line: Member<'_, '_>) -> Result<Option<Input<Text>>> {
         if line.names("start") {
-            return Ok(Some(Input::Propose(line.get("start").text()?)));
+            return Ok(Some(Input::Propose((*line.get("start").text()?).into())));
         }
         if line.names("snapshot") {
             let snapshot = line.get("snapshot");
@@ -193,17 +194,19 @@ impl Life {
         let is_response = line.names("response");
         let message = line.get(if is_response { "sent" } else { "message" });
         let Some(kind) = RpcKind::read(message, true)? else { return Ok(None) };
-        let request = RpcRequest::read(kind, message)?;
         let (term, message) = if is_response {
-            our_response(&request, RpcResponse::read(kind, line.get("response"))?)
+            let count = message.get("entries").value.filter(|_| kind == RpcKind::Append);
+            let count = count.map_or(0, |entries| entries.items().count());
+            let request = RpcRequest::read_head(kind, message)?;
+            our_response(&request, count, RpcResponse::read(kind, line.get("response"))?)
         } else {
-            self.our_request(request)
+            self.our_request(RpcRequest::read(kind, message)?)
         };
         let (from, to) = (NodeId(from), self.server.id());
         Ok(Some(Input::Receive(Envelope { from, to, term: Term(term), message })))
     }
 
-    fn our_request(&self, request: RpcRequest) -> (u64, Message<String>) {
+    fn our_request(&self, request: RpcRequest<'_>) -> (u64, Message<Text>) {
         let RpcRequest { kind, term, entry: last, entries, commit, data } = request;
         let message = match kind {
             RpcKind::Vote => Message::RequestVote { last, campaign: Campaign::Timeout },
@@ -212,7 +215,7 @@ impl Life {
                 return (term.saturating_sub(1), Message::RequestPreVote { last, round: 0 });
             }
             RpcKind::Append => {
-                let entries = entries.into_iter().map(our_entry).collect();
+                let entries = entries.iter().map(our_entry).collect();
                 Message::AppendEntries {
                     prev: last,
                     entries,
@@ -228,49 +231,58 @@ impl Life {
         (term, message)
     }
 
-    fn state(&self) -> Value {
+    fn state(&self) -> Shown {
         let server = &self.server;
-        let mut state = json!({
-            "role": "follower",
-            "term": server.current_term().0,
-            "vote": server.voted_for().map(|vote| vote.0),
-            "commit": server.commit_index().0,
-        });
+        let mut state = Shown {
+            role: "follower",
+            term: server.current_term().0,
+            vote: Some(OrNull(server.voted_for().map(|vote| vote.0))),
+            commit: Some(server.commit_index().0),
+            next: Vec::new(),
+            matched: Vec::new(),
+        };
         match server.role() {
             Role::Follower { .. } | Role::PreCandidate { .. } => {}
-            Role::Candidate { .. } => state["role"] = "candidate".into(),
+            Role::Candidate { .. } => state.role = "candidate",
             Role::Leader(leader) => {
                 let indexes = |own: LogIndex, of: fn(&Progress) -> LogIndex| {
                     let find = |id| leader.progress.iter().find(|one| one.server == NodeId(id));
                     (0..self.servers).map(|id| find(id).map_or(own, of).0).collect()
                 };
                 let last = server.log().last_index();
-                state["role"] = "leader".into();
-                state["next"] = indexes(last.next(), |one| one.next_index);
-                state["match"] = indexes(last, |one| one.match_index);
+                state.role = "leader";
+                state.next = indexes(last.next(), |one| one.next_index);
+                state.matched = indexes(last, |one| one.match_index);
             }
         }
         state
     }
 }
 
-fn our_entry(entry: LogEntry) -> Entry<String> {
-    Entry { term: Term(entry.term), payload: entry.command.map_or(Payload::Noop, Payload::Command) }
+fn our_entry(entry: &LogEntry<'_>) -> Entry<Text> {
+    let payload =
+        entry.command.as_deref().map_or(Payload::Noop, |text| Payload::Command(text.into()));
+    Entry { term: Term(entry.term), payload }
 }
 
-fn their_entry(entry: &Entry<String>) -> LogEntry {
-    LogEntry { term: entry.term.0, command: command_of(&entry.payload) }
+fn their_entry(entry: &Entry<Text>) -> LogEntry<'_> {
+    LogEntry { term: entry.term.0, command: command_of(&entry.payload).map(Into::into) }
 }
 
-fn command_of(payload: &Payload<String>) -> Option<String> {
+fn command_of(payload: &Payload<Text>) -> Option<&str> {
     match payload {
-        Payload::Command(command) => Some(command.clone()),
+        Payload::Command(command) => Some(command),
         Payload::Noop | Payload::Membership(_) => None,
     }
 }
 
-/// The server's responses name their indexes; the paper's leave them to the request.
-fn our_response(request: &RpcRequest, response: RpcResponse) -> (u64, Message<String>) {
+/// The server's responses name their indexes; the paper's leave them to the request, which had
+/// `count` entries.
+fn our_response(
+    request: &RpcRequest<'_>,
+    count: usize,
+    response: RpcResponse,
+) -> (u64, Message<Text>) {
     // Many programs fill in their term before they adopt the request's.
     let term = response.term.max(request.term);
     let index = request.entry.index;
@@ -284,7 +296,7 @@ fn our_response(request: &RpcRequest, response: RpcResponse) -> (u64, Message<St
             let hint = response.conflict_index.map_or(index, LogIndex).min(index);
             let conflict = Conflict { term: response.conflict_term.map(Term), index: hint };
             let outcome = if response.is_granted {
-                Ok(index.plus(request.entries.len()))
+                Ok(index.plus(count))
             } else {
                 Err(Mismatch { prev_index: index, conflict })
             };
@@ -294,86 +306,124 @@ fn our_response(request: &RpcRequest, response: RpcResponse) -> (u64, Message<St
     (term, message)
 }
 
-/// Adds a write to `save`, except for entries. Returns the index from which on those must be saved.
-fn save(write: &Write<String>, save: &mut Value) -> Option<LogIndex> {
-    match write {
-        Write::HardState { current_term, voted_for } => {
-            save["term"] = current_term.0.into();
-            save["vote"] = voted_for.map(|vote| vote.0).into();
-            None
-        }
-        Write::Snapshot(snapshot) => {
-            let (last, data) = (snapshot.last, String::from_utf8_lossy(&snapshot.data));
-            save["snapshot"] = json!({ "index": last.index.0, "term": last.term.0, "data": data });
-            Some(LogIndex::ZERO)
-        }
-        Write::Log { first, .. } => Some(*first),
-    }
+/// The output while it is made. The texts are JSON without its brackets or braces.
+#[derive(Default)]
+struct Printed {
+    line: String,
+    save: String,
+    send: String,
+    apply: String,
+    /// The last term and vote that were written.
+    hard_state: Option<(u64, Option<u32>)>,
 }
 
-fn push(list: &mut Value, item: Value) {
-    match list.as_array_mut() {
-        Some(items) => items.push(item),
-        None => *list = Value::Array(vec![item]),
-    }
+/// Adds an item to a list, or a member to an object.
+fn add(text: &mut String, item: impl fmt::Display) {
+    text.extend((!text.is_empty()).then_some(','));
+    let _ = write!(text, "{item}");
 }
 
-fn print(effect: Effect<String>, output: &mut Value) {
-    match effect {
-        Effect::Send { envelope, .. } => print_message(envelope, output),
-        Effect::Apply { id, payload } => {
-            push(
-                &mut output["apply"],
-                json!({ "index": id.index.0, "command": command_of(&payload) }),
-            );
-        }
-        Effect::Restore(snapshot) => {
-            let data = String::from_utf8_lossy(&snapshot.data);
-            push(&mut output["apply"], json!({ "index": snapshot.last.index.0, "snapshot": data }));
-        }
-        Effect::Proposed(Ok(id)) => output["index"] = id.index.0.into(),
-        Effect::Proposed(Err(_))
-        | Effect::Persist { .. }
-        | Effect::ReadReady { .. }
-        | Effect::ReadRefused { .. }
-        | Effect::ChangeAccepted(_)
-        | Effect::Event(_) => {}
+impl Printed {
+    fn new(number: u64) -> Self {
+        let mut line = String::with_capacity(400);
+        let _ = write!(line, r#"{{"line":{number}"#);
+        Self { line, ..Self::default() }
     }
-}
 
-fn print_message(envelope: Envelope<String>, output: &mut Value) {
-    let Envelope { to, term: Term(term), message, .. } = envelope;
-    let mut send = |request: RpcRequest| push(&mut output["send"], request.to_json(to.0));
-    match message {
-        Message::RequestVote { last, .. } => send(RpcRequest::new(RpcKind::Vote, term, last)),
-        Message::AppendEntries { prev, entries, leader_commit, .. } => send(RpcRequest {
-            entries: entries.iter().map(their_entry).collect(),
-            commit: leader_commit.0,
-            ..RpcRequest::new(RpcKind::Append, term, prev)
-        }),
-        Message::InstallSnapshot { last, chunk, .. } => send(RpcRequest {
-            data: String::from_utf8_lossy(&chunk).into_owned(),
-            ..RpcRequest::new(RpcKind::Snapshot, term, last)
-        }),
-        Message::RequestVoteResponse { granted }
-        | Message::RequestPreVoteResponse { granted, .. } => {
-            output["response"] = RpcResponse::new(term, granted).to_json(RpcKind::Vote);
+    fn end(self) -> String {
+        let Self { mut line, mut save, send, apply, hard_state } = self;
+        if let Some((term, vote)) = hard_state {
+            add(&mut save, format_args!(r#""term":{term},"vote":{}"#, OrNull(vote)));
         }
-        Message::AppendEntriesResponse { outcome, .. } => {
-            let mut response = RpcResponse::new(term, outcome.is_ok());
-            if let Err(Mismatch { conflict, .. }) = outcome {
-                response.conflict_index = Some(conflict.index.0);
-                response.conflict_term = conflict.term.map(|term| term.0);
+        let members = [
+            (r#","save":{"#, save, "}"),
+            (r#","send":["#, send, "]"),
+            (r#","apply":["#, apply, "]"),
+        ];
+        for (start, text, end) in members.iter().filter(|(_, text, _)| !text.is_empty()) {
+            line.extend([*start, text, end]);
+        }
+        line + "}"
+    }
+
+    /// Adds a write to `save`, except for entries. Returns the index from which on those must be saved.
+    fn save(&mut self, write: &Write<Text>) -> Option<LogIndex> {
+        match write {
+            Write::HardState { current_term, voted_for } => {
+                self.hard_state = Some((current_term.0, voted_for.map(|vote| vote.0)));
+                None
             }
-            output["response"] = response.to_json(RpcKind::Append);
+            Write::Snapshot(snapshot) => {
+                let (last, data) = (snapshot.last, String::from_utf8_lossy(&snapshot.data).into());
+                let saved = SavedSnapshot { index: last.index.0, term: last.term.0, data };
+                self.save = format!(r#""snapshot":{}"#, saved.to_json());
+                Some(LogIndex::ZERO)
+            }
+            Write::Log { first, .. } => Some(*first),
         }
-        Message::InstallSnapshotResponse { .. } => {
-            output["response"] = RpcResponse::new(term, true).to_json(RpcKind::Snapshot);
+    }
+
+    fn print(&mut self, effect: Effect<Text>) {
+        match effect {
+            Effect::Send { envelope, .. } => self.print_message(envelope),
+            Effect::Apply { id, payload } => {
+                let (index, command) = (id.index.0, OrNull(command_of(&payload).map(Quoted)));
+                add(&mut self.apply, format_args!(r#"{{"index":{index},"command":{command}}}"#));
+            }
+            Effect::Restore(snapshot) => {
+                let text = String::from_utf8_lossy(&snapshot.data);
+                let (index, data) = (snapshot.last.index.0, Quoted(&text));
+                add(&mut self.apply, format_args!(r#"{{"index":{index},"snapshot":{data}}}"#));
+            }
+            Effect::Proposed(Ok(id)) => {
+                add(&mut self.line, format_args!(r#""index":{}"#, id.index.0));
+            }
+            Effect::Proposed(Err(_))
+            | Effect::Persist { .. }
+            | Effect::ReadReady { .. }
+            | Effect::ReadRefused { .. }
+            | Effect::ChangeAccepted(_)
+            | Effect::Event(_) => {}
         }
-        // The configuration and the inputs lead to none of these.
-        Message::RequestPreVote { .. }
-        | Message::TimeoutNow
-        | Message::ReadIndex { .. }
-        | Message::ReadIndexResponse { .. } => {}
+    }
+
+    fn print_message(&mut self, envelope: Envelope<Text>) {
+        let Envelope { to, term: Term(term), message, .. } = envelope;
+        let mut send = |request: RpcRequest<'_>| add(&mut self.send, request.to_json(to.0));
+        let mut respond = |response: RpcResponse, kind| {
+            add(&mut self.line, format_args!(r#""response":{}"#, response.to_json(kind)));
+        };
+        match message {
+            Message::RequestVote { last, .. } => send(RpcRequest::new(RpcKind::Vote, term, last)),
+            Message::AppendEntries { prev, entries, leader_commit, .. } => send(RpcRequest {
+                entries: entries.iter().map(their_entry).collect(),
+                commit: leader_commit.0,
+                ..RpcRequest::new(RpcKind::Append, term, prev)
+            }),
+            Message::InstallSnapshot { last, chunk, .. } => send(RpcRequest {
+                data: String::from_utf8_lossy(&chunk),
+                ..RpcRequest::new(RpcKind::Snapshot, term, last)
+            }),
+            Message::RequestVoteResponse { granted }
+            | Message::RequestPreVoteResponse { granted, .. } => {
+                respond(RpcResponse::new(term, granted), RpcKind::Vote);
+            }
+            Message::AppendEntriesResponse { outcome, .. } => {
+                let mut response = RpcResponse::new(term, outcome.is_ok());
+                if let Err(Mismatch { conflict, .. }) = outcome {
+                    response.conflict_index = Some(conflict.index.0);
+                    response.conflict_term = conflict.term.map(|term| term.0);
+                }
+                respond(response, RpcKind::Append);
+            }
+            Message::InstallSnapshotResponse { .. } => {
+                respond(RpcResponse::new(term, true), RpcKind::Snapshot);
+            }
+            // The configuration and the inputs lead to none of these.
+            Message::RequestPreVote { .. }
+            | Message::TimeoutNow
+            | Message::ReadIndex { .. }
+            | Message::ReadIndexResponse { .. } => {}
+        }
     }
 }

@@ -6,11 +6,11 @@ use super::failure::Result;
 use super::ledger::Ledger;
 use super::network::{Cargo, Flight, Network};
 use super::nodes::Nodes;
+use super::output::Shown;
 use super::trace::Trace;
 use crate::course::cluster::Traffic;
 use crate::kv::{Clerk, Op, Text};
 use crate::rng::Rng;
-use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -32,7 +32,7 @@ pub struct Memory {
     /// The time at which its timer expires.
     pub timer: Option<u64>,
     /// The variables as it has last shown them.
-    pub state: Map<String, Value>,
+    pub state: Option<Shown>,
     /// The last index that it has applied. Never above the ledger's last.
     pub applied: u64,
     /// The index of a snapshot that the service has made, until the node is told.
@@ -63,7 +63,7 @@ pub struct NodeWorld<'a> {
     /// The number of lines that nodes were given.
     pub lines: u64,
     pub servers: u32,
-    machines: Vec<Machine>,
+    pub machines: Vec<Machine>,
     pub callers: Vec<Caller>,
     pub network: Network,
     pub ledger: Ledger,
@@ -189,7 +189,7 @@ impl<'a> NodeWorld<'a> {
         let is_back = matches!(cargo, Cargo::Response(..) | Cargo::Reply { .. });
         self.trace.message(self.now, if is_back { "back" } else { "receive" }, id);
         match cargo {
-            Cargo::Message(call) => self.deliver_message(id, call),
+            Cargo::Message(call) => self.deliver_message(id, &call),
             Cargo::Response(call, response) => self.deliver_response(&call, &response),
             Cargo::Request { to, request } => self.deliver_request(id, to, &request),
             Cargo::Reply { from, reply } => {
