@@ -127,5 +127,8 @@ texts! {
     NO_REPLY = "no-reply", "C{client} got no reply within {seconds} s, although it reaches a majority.";
     MINORITY_REPLY = "minority-reply", "C{client} got a reply from a minority.";
     WRONG_VALUE = "wrong-value", "C{client} read `{found}`; expected `{expected}`.";
+    MOVED = "moved", "{server} applied `{command}` at index {index}, but it was accepted at index {expected}.";
+    NO_COMMIT = "no-commit", "A leader accepted new commands, but no server applied one within {seconds} s without a fault.";
+    LEFT_BEHIND = "left-behind", "Index {index} was applied, but {seconds} s without a fault later, {server} is still at index {applied}.";
     SLOW = "slow", "An operation took {count} ms on average; expected at most {most}. Send new entries at once, not with the next heartbeat.";
 }

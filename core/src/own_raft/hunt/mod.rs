@@ -1,4 +1,4 @@
-//! What all hunts share, whether they drive [nodes](crate::node) or a Go lab.
+//! What all hunts share, whether they drive [nodes](crate::node::Hunt) or a Go lab.
 //!
 //! A *hunt* is a tester of our own: each seed has its own mix of [`Faults`], and then calm, in which
 //! progress is owed. Each fault and each command is a numbered *decision* in the trace, and a run is
@@ -34,5 +34,7 @@ mod verdict;
 pub use faults::{Class, Fault, Faults};
 pub use shrinker::Shrinker;
 pub use story::Step;
+pub(crate) use story::text_of_mark;
 pub use verdict::{Finding, NAME, Verdict};
 pub use words::WORDS;
+pub(crate) use words::statement;

@@ -1,10 +1,14 @@
 //! Delta debugging: leaves out ever smaller stretches of a failed run's decisions.
 
+use super::verdict::Finding;
+
 /// A search for the fewest decisions with which a run still fails. It plays nothing itself: ask it
 /// for a try, play that, and tell it the result.
 #[derive(Clone, Debug)]
 pub struct Shrinker {
     best: Vec<u64>,
+    /// The kinds of decisions that are yet to be left out as a whole, the next one last.
+    topics: Vec<Vec<u64>>,
     /// The number of tries that are left.
     tries: u32,
     /// The number of decisions that a try leaves out.
@@ -20,13 +24,29 @@ impl Shrinker {
     /// A search from the decisions before a failure, for a number of tries at most.
     pub fn new(decisions: Vec<u64>, tries: u32) -> Self {
         let count = decisions.len();
-        Self { best: decisions, tries, stretch: count, end: count, has_shrunk: false }
+        Self {
+            best: decisions,
+            topics: Vec::new(),
+            tries,
+            stretch: count,
+            end: count,
+            has_shrunk: false,
+        }
+    }
+
+    /// The same for a finding. It first tries to do without each kind of fault, which saves many tries.
+    pub fn of(finding: &Finding, tries: u32) -> Self {
+        let topics = finding.by_topic.iter().rev().cloned().collect();
+        Self { topics, ..Self::new(finding.decisions.clone(), tries) }
     }
 
     /// The decisions that stay on in the next run; none when the search is over.
     pub fn next_try(&mut self) -> Option<Vec<u64>> {
         if self.tries == 0 || self.is_minimal() {
             return None;
+        }
+        if let Some(topic) = self.topics.last() {
+            return Some(self.best.iter().copied().filter(|one| !topic.contains(one)).collect());
         }
         if self.end == 0 {
             let count = self.best.len();
@@ -39,12 +59,18 @@ impl Shrinker {
     /// Takes the result of the last try: if it has failed in the same way, the decisions that took
     /// effect before the failure.
     pub fn tell(&mut self, used: Option<Vec<u64>>) {
+        self.tries = self.tries.saturating_sub(1);
+        if self.topics.pop().is_some() {
+            if let Some(used) = used {
+                (self.stretch, self.end, self.best) = (used.len(), used.len(), used);
+            }
+            return;
+        }
         let start = self.start();
         if let Some(used) = used {
             (self.best, self.has_shrunk) = (used, true);
         }
         self.end = start.min(self.best.len());
-        self.tries = self.tries.saturating_sub(1);
     }
 
     /// The fewest decisions so far with which the run fails.

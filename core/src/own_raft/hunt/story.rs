@@ -55,6 +55,11 @@ pub fn before(trace: &str, line: u32) -> Vec<Step> {
     steps
 }
 
+/// The English sentence of a decision or a step, for its member `text`.
+pub fn text_of_mark(members: &Value) -> String {
+    tell(members, None).sentence.to_string()
+}
+
 fn name_of(members: &Value) -> &str {
     members["what"].as_str().or(members["step"].as_str()).unwrap_or_default()
 }
@@ -73,7 +78,7 @@ fn tell(members: &Value, until: Option<u64>) -> Statement {
         ("five-servers", _) => &[words::FIVE_SERVERS],
         ("leader", _) => &[words::LEADER],
         ("calm", _) => &[words::CALM],
-        ("command", _) => &[words::COMMAND],
+        ("command", _) => &[words::COMMAND, words::OFFER],
         ("call", _) => &[words::CALL],
         ("loss", false) => &[words::LOSS],
         ("loss", true) => &[words::RESPONSE_LOSS],

@@ -8,6 +8,8 @@ use crate::check::Property;
 use crate::course::failure;
 use crate::evidence::{self, ReadError, Record, StallReason, Statement, TestRun, What};
 use crate::sentence::{Fact, Word};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 /// The name of a hunt in traces and in names of runs.
 pub const NAME: &str = "Hunt";
@@ -46,6 +48,8 @@ pub struct Finding {
     pub class: Class,
     /// The numbers of the decisions before it, in order.
     pub decisions: Vec<u64>,
+    /// The same numbers, divided by what they decide.
+    pub(super) by_topic: Vec<Vec<u64>>,
     /// Its line in the trace, counted from 1.
     pub line: u32,
     /// Its time since the run began.
@@ -116,6 +120,7 @@ impl Finding {
             judged: None,
             class: Class::Network,
             decisions: Vec::new(),
+            by_topic: Vec::new(),
             line,
             micros,
         }
@@ -163,6 +168,13 @@ impl Finding {
     fn follow(&mut self, marks: &[Mark]) {
         let before = marks.iter().take_while(|mark| mark.line < self.line);
         self.class = before.clone().filter_map(Mark::class).max().unwrap_or(Class::Network);
-        self.decisions = before.filter_map(Mark::decision).collect();
+        self.decisions = before.clone().filter_map(Mark::decision).collect();
+        let mut topics = BTreeMap::<_, Vec<u64>>::new();
+        for mark in before {
+            // The kinds that are farthest from the course's network are the first to be left out.
+            let topic = (Reverse(mark.class()), mark.members["what"].as_str());
+            topics.entry(topic).or_default().extend(mark.decision());
+        }
+        self.by_topic = topics.into_values().collect();
     }
 }

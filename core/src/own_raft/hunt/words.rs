@@ -25,6 +25,7 @@ words! {
     CALM "step-calm" "The faults end: all servers are up and connected."
     COMMAND "step-command" "{server} accepts the command `{command}` at index {index}."
     COMMANDS "step-commands" "{server} accepts {count} commands, the last at index {index}."
+    OFFER "step-offer" "{server} is offered the command `{command}`."
     CALL "step-call" "{from} calls `{command}`."
     LOSS "step-loss" "The {rpc} from {from} to {to} is lost."
     RESPONSE_LOSS "step-response-loss" "The response of {to} to the {rpc} of {from} is lost."

@@ -46,8 +46,13 @@ impl NodeWorld<'_> {
         }
     }
 
+    /// Writes the calls that have not returned to the history.
+    pub fn end_calls(&mut self) {
+        (0..).take(self.callers.len()).for_each(|client| self.end_call(client, None));
+    }
+
     /// Writes the call under way to the history. Without an answer, it has never returned.
-    pub fn end_call(&mut self, client: u32, answer: Option<Answer>) {
+    fn end_call(&mut self, client: u32, answer: Option<Answer>) {
         let caller = &mut self.callers[client as usize];
         let Some((request, time)) = caller.call.take() else { return };
         let mut line = to_json(&request);

@@ -1,14 +1,17 @@
 //! Gives a node a line, and carries out the line that it prints.
 
+use super::decisions::Topic;
 use super::failure::{self, Failure, Result, at_most, clipped, ensure, text_of};
 use super::json::{OrNull, Quoted};
 use super::ledger::snapshot_data;
 use super::member::{self, Member};
 use super::message::RpcResponse;
-use super::network::{Cargo, RpcCall};
+use super::network::{Cargo, Flight, RpcCall};
 use super::nodes::LINE_MAX;
 use super::output::{Application, Expected, Outgoing, Output, Shown};
-use super::world::NodeWorld;
+use super::words;
+use super::world::{Machine, NodeWorld};
+use crate::hunt::Fault;
 use crate::kv::Op;
 use serde_json::json;
 use std::fmt::{self, Write};
@@ -21,6 +24,7 @@ const TRACE_MAX: usize = 128 << 20;
 const SHOWN: usize = 1000;
 
 /// The input of a node, as far as the meaning of its output depends on it.
+#[derive(Clone, Copy)]
 enum Occasion<'a> {
     Init { offers_service: bool },
     Message(u64, &'a RpcCall),
@@ -54,12 +58,14 @@ impl NodeWorld<'_> {
     }
 
     pub fn deliver_message(&mut self, id: u64, call: &RpcCall) -> Result {
+        self.see_request(call);
         let input = format_args!(r#""from":{},"message":{}"#, call.from, call.json);
         self.converse(call.to, input, Occasion::Message(id, call)).map(drop)
     }
 
     pub fn deliver_response(&mut self, call: &RpcCall, response: &str) -> Result {
         self.traffic.responses += 1;
+        self.see_response(call);
         self.tell(
             call.from,
             format_args!(r#""from":{},"response":{response},"sent":{}"#, call.to, call.json),
@@ -110,7 +116,7 @@ impl NodeWorld<'_> {
             Failure::new(failure::RUN_TOO_LONG).with("most", &LINES_MAX).with("bytes", &TRACE_MAX)
         })?;
         self.lines += 1;
-        let (line, now, random) = (self.lines, self.now, self.dice.below(1 << 31));
+        let (line, now, random) = (self.lines, self.now, self.random(server, occasion));
         let mut text = String::with_capacity(1000);
         let _ = write!(text, r#"{{"line":{line},"now":{now},"random":{random},{input}}}"#);
         let input = text;
@@ -121,6 +127,22 @@ impl NodeWorld<'_> {
         };
         let output = self.nodes.exchange(server, &input).map_err(|failure| blame(failure, None))?;
         self.carry_out(server, &output, occasion).map_err(|failure| blame(failure, Some(&output)))
+    }
+
+    /// The `random` of a line. In a hunt it depends on few other lines, so that timers stay as they
+    /// are when a decision is switched off.
+    fn random(&mut self, server: u32, occasion: Occasion<'_>) -> u64 {
+        let Some(decisions) = self.decisions.as_mut().filter(|_| self.mix.is_some()) else {
+            return self.dice.below(1 << 31);
+        };
+        let number = match occasion {
+            Occasion::Init { .. } => decisions.next(Topic::Random, server, 0),
+            Occasion::Message(..) => decisions.next(Topic::Random, 8 + server, self.now),
+            Occasion::Start(..) | Occasion::Other => {
+                decisions.next(Topic::Random, 16 + server, self.now)
+            }
+        };
+        decisions.dice(number).below(1 << 31)
     }
 
     fn carry_out(
@@ -150,14 +172,11 @@ impl NodeWorld<'_> {
         if let Some(timer) = output.timer {
             self.memory_mut(server).timer = Some(now + timer);
         }
-        let written = line
-            .get("save")
-            .optional(|save| self.machine_mut(server).saved.write(save, servers))?;
         let is_init = matches!(occasion, Occasion::Init { .. });
-        self.show(server, output.state, if is_init { Some(0) } else { written.flatten() });
-        if written.is_some() {
-            self.trace.server(now, "persist", server);
-        }
+        let has_written = self.save_and_show(server, line.get("save"), output.state, occasion)?;
+        // The write is durable before the messages leave, so a crash can come between them.
+        let crash = (has_written && !is_init).then(|| self.roll_next(Fault::CrashAtWrite, server));
+        let crash = crash.flatten();
         match (occasion, output.index) {
             (Occasion::Init { offers_service }, _) => {
                 self.ledger.is_foreign |= offers_service && output.has_service;
@@ -166,6 +185,7 @@ impl NodeWorld<'_> {
                     self.trace_restore(server, index);
                 }
             }
+            (Occasion::Message(id, _), _) if crash.is_some() => self.trace.message(now, "lost", id),
             (Occasion::Message(id, call), _) => self.respond(id, call, line.get("response"))?,
             (Occasion::Start(command, request), Some(index)) => {
                 self.accept(server, index, command, request);
@@ -173,8 +193,15 @@ impl NodeWorld<'_> {
             (Occasion::Start(..) | Occasion::Other, _) => {}
         }
         output.apply.into_iter().try_for_each(|application| self.apply(server, application))?;
-        if let (Some(_), Some(snapshot)) = (written, &self.machine(server).saved.snapshot) {
+        if let Some(snapshot) = self.machine(server).saved.snapshot.as_ref().filter(|_| has_written)
+        {
             self.ledger.check_snapshot(snapshot.index, &snapshot.data)?;
+        }
+        if let Some((number, dice)) = crash {
+            self.trace.decision(now, number, Fault::CrashAtWrite.name(), json!({ "s": server }));
+            self.end_life(server);
+            self.crashed_at_write.push((server, number, dice));
+            return Ok(output.index);
         }
         output.send.into_iter().try_for_each(|message| self.send(server, message))?;
         if self.ledger.is_foreign {
@@ -183,12 +210,39 @@ impl NodeWorld<'_> {
         Ok(output.index)
     }
 
-    /// Traces the variables if they have changed, and the log after its first `kept` entries.
-    fn show(&mut self, server: u32, shown: Option<Shown>, kept: Option<usize>) {
-        let machine = &mut self.machines[server as usize];
-        let changed = shown.filter(|shown| Some(shown) != machine.memory.state.as_ref());
-        let changed = changed.map(|shown| &*machine.memory.state.insert(shown));
-        self.trace.state(self.now, server, changed, &machine.saved, kept);
+    /// Carries out a `save`, and traces the variables and entries that have changed. Returns whether
+    /// there was a `save`.
+    fn save_and_show(
+        &mut self,
+        server: u32,
+        save: Member<'_, '_>,
+        shown: Option<Shown>,
+        occasion: Occasion<'_>,
+    ) -> Result<bool> {
+        let Machine { saved, memory, .. } = &mut self.machines[server as usize];
+        let (base, length, vote) = (saved.base(), saved.entries().len(), (saved.term, saved.vote));
+        let written = save.optional(|save| saved.write(save, self.servers))?;
+        let kept =
+            if matches!(occasion, Occasion::Init { .. }) { Some(0) } else { written.flatten() };
+        let led = |shown: &Shown| (shown.role == "leader").then_some(shown.term);
+        let before = memory.state.as_ref().and_then(led);
+        let changed = shown.filter(|shown| Some(shown) != memory.state.as_ref());
+        let changed = changed.map(|shown| &*memory.state.insert(shown));
+        let is_elected = changed.and_then(led).is_some_and(|term| Some(term) != before);
+        self.trace.state(self.now, server, changed, saved, kept);
+        let has_voted = saved.vote.is_some() && vote != (saved.term, saved.vote);
+        let kept = written.flatten().filter(|_| base == saved.base());
+        if has_voted || kept.is_some_and(|kept| kept < saved.entries().len()) {
+            self.expose(server);
+        }
+        self.reach(words::REPLACED, kept.is_some_and(|kept| kept < length));
+        if written.is_some() {
+            self.trace.server(self.now, "persist", server);
+        }
+        if is_elected {
+            self.see_election(server);
+        }
+        Ok(written.is_some())
     }
 
     fn respond(&mut self, id: u64, call: &RpcCall, response: Member<'_, '_>) -> Result {
@@ -213,13 +267,22 @@ impl NodeWorld<'_> {
         let id = self.trace.send(self.now, Some(from), to, request.as_ref());
         self.traffic.requests += 1;
         self.traffic.bytes += json.len();
-        let (life, kind) = (self.machine(from).life, request.map(|request| request.kind));
-        self.post(id, Cargo::Message(RpcCall { from, life, to, kind, json: json.into() }));
+        let (life, kind) = (self.machine(from).life, request.as_ref().map(|request| request.kind));
+        let (term, last) = request.as_ref().map_or((0, 0), |one| (one.term, one.entry.index.0));
+        let call = RpcCall { from, life, to, kind, sent: id, term, last, json: json.into() };
+        self.post(id, Cargo::Message(call.clone()));
+        if let Some(fate) = self.duplicate(&call) {
+            let id = self.trace.send(self.now, Some(from), to, request.as_ref());
+            self.network.send(self.now, Flight { id, cargo: Cargo::Message(call), fate });
+        }
         self.network.check_load()
     }
 
     fn accept(&mut self, server: u32, index: u64, command: &str, request: Option<&Op>) {
         self.ledger.accept(command, request);
+        if self.mix.is_some() {
+            self.ledger.promise(command, index);
+        }
         let mut line = json!({ "s": server, "index": index, "text": text_of(Some(command)) });
         let memory = self.memory_mut(server);
         if let Some(shown) = &memory.state {
@@ -227,6 +290,16 @@ impl NodeWorld<'_> {
         }
         memory.started.extend(request.map(|request| (index, request.clone())));
         self.trace.object(self.now, "propose", &line);
+    }
+
+    /// Whether the world's service takes a snapshot after an entry.
+    fn takes_snapshot(&mut self, server: u32, index: u64) -> bool {
+        let Some((number, _)) = self.roll_next(Fault::Snapshot, server) else {
+            return self.snapshot_every.is_some_and(|every| index.is_multiple_of(every));
+        };
+        let members = json!({ "s": server, "index": index });
+        self.trace.decision(self.now, number, Fault::Snapshot.name(), members);
+        true
     }
 
     fn trace_restore(&mut self, server: u32, index: u64) {
@@ -253,16 +326,14 @@ impl NodeWorld<'_> {
                 ensure(index == applied + 1, || disorder(index))?;
                 self.ledger.apply(index, command.as_deref())?;
                 self.memory_mut(server).applied = index;
-                if !self.ledger.is_foreign
-                    && self.snapshot_every.is_some_and(|every| index % every == 0)
-                {
+                if !self.ledger.is_foreign && self.takes_snapshot(server, index) {
                     self.memory_mut(server).snapshot_due = Some(index);
                 }
                 self.serve(server, index);
             }
             Application::Snapshot { index, data } => {
                 self.trace_restore(server, index);
-                ensure(index >= applied, || disorder(index))?;
+                ensure(index >= applied, || disorder(index).with("snapshot", &index))?;
                 self.ledger.check_snapshot(index, &data)?;
                 let memory = self.memory_mut(server);
                 (memory.applied, memory.snapshot_due) = (index, None);

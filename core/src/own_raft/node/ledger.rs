@@ -13,6 +13,8 @@ pub struct Ledger {
     pub is_foreign: bool,
     /// The commands that a server has accepted, each with its client's request, if any.
     accepted: BTreeMap<String, Option<Op>>,
+    /// The index that each command of a hunt has got. A test may offer one command several times.
+    promised: BTreeMap<String, u64>,
     /// The applied commands from index 1 on; none for a no-op.
     commands: Vec<Option<String>>,
     /// The size of `commands`. Never above [`STORAGE_MAX`] while the run goes on.
@@ -29,6 +31,11 @@ pub fn snapshot_data(index: u64) -> String {
 impl Ledger {
     pub fn accept(&mut self, command: &str, request: Option<&Op>) {
         self.accepted.insert(command.to_owned(), request.cloned());
+    }
+
+    /// Notes the only index at which a command may be applied.
+    pub fn promise(&mut self, command: &str, index: u64) {
+        self.promised.insert(command.to_owned(), index);
     }
 
     /// The highest index that a server has applied.
@@ -51,6 +58,12 @@ impl Ledger {
                     .with("index", &index)
                     .with("expected", &text_of(expected))
             });
+        }
+        if let Some((command, expected)) = command.and_then(|one| self.promised.get_key_value(one))
+            && *expected != index
+        {
+            let moved = Failure::new(failure::MOVED).with("command", command);
+            return Err(moved.with("index", &index).with("expected", expected));
         }
         if let Some(command) = command.filter(|_| !self.is_foreign)
             && let Some(request) =

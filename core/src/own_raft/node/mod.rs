@@ -3,7 +3,7 @@
 //! A *node* is a program that reads a line of JSON and prints a line of JSON. It has no threads, clock,
 //! network or disk: the world here has them all, so a seed decides the whole run. [`Test::run`] runs a
 //! test of the [course](crate::course) on any [`Nodes`], and writes a trace for [`evidence`](crate::evidence).
-//! [`Witness`] is this crate's Raft as a node.
+//! A [`Hunt`] plays harsher runs of our own. [`Witness`] is this crate's Raft as a node.
 //!
 //! ```
 //! use kvraft_core::node::{Test, Witnesses};
@@ -31,6 +31,12 @@ mod nodes;
 
 mod witness;
 
+mod words;
+
+mod decisions;
+
+mod mix;
+
 mod trace;
 
 mod network;
@@ -39,13 +45,25 @@ mod ledger;
 
 mod world;
 
+mod watch;
+
+mod fates;
+
 mod exchange;
 
 mod clients;
 
+mod run;
+
+mod replay;
+
 mod on_nodes;
 
+mod hunt;
+
 pub use crate::course::{Failure, Test, failure};
+pub use hunt::Hunt;
 pub use nodes::{LINE_MAX, Nodes};
-pub use on_nodes::Run;
+pub use run::Run;
 pub use witness::{AmongOurs, Witness, Witnesses};
+pub use words::HUNT_WORDS;

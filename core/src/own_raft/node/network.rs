@@ -22,7 +22,19 @@ pub struct RpcCall {
     pub life: u32,
     pub to: u32,
     pub kind: Option<RpcKind>,
+    /// The number of its first copy in the trace. A later request has a higher one.
+    pub sent: u64,
+    /// Its term; 0 for a kind of the node's own.
+    pub term: u64,
+    /// The index of the entry that it refers to; 0 for a kind of the node's own.
+    pub last: u64,
     pub json: Rc<str>,
+}
+
+impl RpcCall {
+    pub fn name(&self) -> &'static str {
+        self.kind.map_or("request", RpcKind::name)
+    }
 }
 
 pub enum Cargo {
@@ -33,6 +45,11 @@ pub enum Cargo {
 }
 
 impl Cargo {
+    /// Whether it is on its way back to a caller.
+    pub fn is_back(&self) -> bool {
+        matches!(self, Self::Response(..) | Self::Reply { .. })
+    }
+
     fn bytes(&self) -> usize {
         match self {
             Self::Message(call) => call.json.len(),
@@ -46,7 +63,23 @@ pub struct Flight {
     /// The number of the request in the trace.
     pub id: u64,
     pub cargo: Cargo,
+    pub fate: Fate,
+}
+
+pub struct Fate {
+    /// The time that a message takes, in ms. At least 1, so that no exchange can keep time from passing.
+    pub delay: u64,
+    /// The further time for which the course's network holds a response.
+    pub held: u64,
     pub is_lost: bool,
+    /// The decision whose effect ends when the message arrives.
+    pub decision: Option<u64>,
+}
+
+impl Fate {
+    pub fn plain(delay: u64, is_linked: bool) -> Self {
+        Self { delay, held: 0, is_lost: !is_linked, decision: None }
+    }
 }
 
 pub struct Network {
@@ -67,27 +100,33 @@ impl Network {
         Self { rng, reliability: Reliability::Reliable, flights, bytes: 0, arrivals }
     }
 
-    /// Sends a message. It takes at least 1 ms, so that no exchange can keep time from passing.
-    pub fn send(&mut self, now: u64, id: u64, cargo: Cargo, is_linked: bool) {
+    /// What the course's network does to a message.
+    pub fn roll(&mut self, now: u64, cargo: &Cargo, is_linked: bool) -> Fate {
         let is_unreliable = self.reliability != Reliability::Reliable;
-        let mut arrival = now + self.rng.between(1, if is_unreliable { 26 } else { 5 });
-        if self.reliability == Reliability::LateResponses
-            && matches!(cargo, Cargo::Response(..))
-            && self.rng.chance(667)
-        {
+        let delay = self.rng.between(1, if is_unreliable { 26 } else { 5 });
+        let mut fate = Fate::plain(delay, is_linked);
+        if self.may_be_late(cargo) && self.rng.chance(667) {
             let most = self.rng.below(2000);
-            arrival += 200 + self.rng.between(0, most);
+            fate.held = 200 + self.rng.between(0, most);
         }
-        if let Cargo::Message(call) = &cargo
+        if let Cargo::Message(call) = cargo
             && !is_unreliable
         {
             let latest = self.arrivals.entry((call.from, call.to)).or_default();
-            arrival = arrival.max(*latest);
-            *latest = arrival;
+            *latest = (now + delay).max(*latest);
+            fate.delay = *latest - now;
         }
-        let is_lost = !is_linked || (is_unreliable && self.rng.chance(100));
-        self.bytes += cargo.bytes();
-        self.flights.insert((arrival, id), Flight { id, cargo, is_lost });
+        fate.is_lost = fate.is_lost || (is_unreliable && self.rng.chance(100));
+        fate
+    }
+
+    pub fn may_be_late(&self, cargo: &Cargo) -> bool {
+        self.reliability == Reliability::LateResponses && matches!(cargo, Cargo::Response(..))
+    }
+
+    pub fn send(&mut self, now: u64, flight: Flight) {
+        self.bytes += flight.cargo.bytes();
+        self.flights.insert((now + flight.fate.delay + flight.fate.held, flight.id), flight);
     }
 
     pub fn check_load(&self) -> Result {
@@ -100,6 +139,10 @@ impl Network {
 
     pub fn next_arrival(&self) -> Option<u64> {
         self.flights.first_key_value().map(|((arrival, _), _)| *arrival)
+    }
+
+    pub fn last_arrival(&self) -> Option<u64> {
+        self.flights.last_key_value().map(|((arrival, _), _)| *arrival)
     }
 
     pub fn take(&mut self) -> Option<Flight> {

@@ -1,33 +1,34 @@
 //! The course's tests on nodes.
 
-use super::failure::{self, Failure, Result};
+use super::decisions::Decisions;
+use super::failure::{self, Result, text_of};
 use super::nodes::Nodes;
-use super::world::{Memory, NodeWorld};
+use super::run::{Run, kind_of};
+use super::world::NodeWorld;
 use crate::course::Test;
 use crate::course::cluster::{Cluster, Limits, Reliability, Snapshots, Storage, Traffic};
+use crate::hunt::Fault;
 use crate::kv::{ClerkInput, Command, Text};
 use serde_json::json;
-
-/// A test that was run with one seed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Run {
-    /// Why the test failed. A test may pass although the judges find a violation in its trace.
-    pub failure: Option<Failure>,
-    /// The content of a `raft.jsonl`.
-    pub trace: String,
-    /// The virtual time at its end, in ms.
-    pub virtual_ms: u64,
-    /// The number of lines that nodes were given.
-    pub lines: u64,
-    /// The number of requests between servers.
-    pub rpcs: u64,
-}
 
 impl Test {
     /// Runs the test on nodes. The same seed gives the same run, if each node's output follows from its input.
     pub fn run(&self, seed: u64, nodes: &mut dyn Nodes) -> Run {
+        self.run_in(NodeWorld::new(nodes, self.servers, seed), seed)
+    }
+
+    /// The same run with its losses, late responses, partitions and crashes as decisions in the
+    /// trace, for a [`Shrinker`](crate::hunt::Shrinker); with `only`, without all others.
+    ///
+    /// A test relies on its partitions and crashes. If one is switched off, a demand that is not
+    /// met ends the run without a result.
+    pub fn replay(&self, seed: u64, only: Option<&[u64]>, nodes: &mut dyn Nodes) -> Run {
         let mut world = NodeWorld::new(nodes, self.servers, seed);
+        world.decisions = Some(Decisions::new(seed, only));
+        self.run_in(world, seed)
+    }
+
+    fn run_in(&self, mut world: NodeWorld<'_>, seed: u64) -> Run {
         world.set_network(self.network());
         let every: u16 = if self.clients == 0 { 10 } else { 25 };
         world.snapshot_every = self.has_snapshots().then_some(every.into());
@@ -41,28 +42,16 @@ impl Test {
         let call_chance = 1000 / (2 + self.clients);
         let limits = Limits { snapshots, burst: None, in_churn: 0, call_every: 10, call_chance };
         let failure = self.play(&mut world, limits, seed).err();
-        (0..self.clients).for_each(|client| world.end_call(client, None));
+        let failure = failure.filter(|failure| !world.is_off_script || kind_of(failure).is_some());
+        world.end_calls();
         // Persistence is a later part of the lab, also for a node among servers that have it.
         if world.nodes.are_mixed() && !world.machine(0).saved.is_written {
             world.trace.omit_writes();
         }
-
-        let NodeWorld { mut trace, now, lines, traffic, .. } = world;
-        let text = failure.as_ref().map(ToString::to_string).unwrap_or_default();
-        trace.object(
-            now,
-            "test",
-            &json!({ "name": self.name, "ok": failure.is_none(), "text": text }),
-        );
-        let mut head = json!({
-            "e": "run", "version": 1, "test": self.name, "seed": seed,
-            "servers": self.servers, "first": 0, "unit": "ms", "nodes": true,
-        });
-        if !trace.has_own_kinds {
-            head["messages"] = "all".into();
+        if failure.is_some() || !world.is_off_script {
+            world.trace_result(self.name, failure.as_ref());
         }
-        trace.text.insert_str(0, &format!("{head}\n"));
-        Run { failure, trace: trace.text, virtual_ms: now, lines, rpcs: traffic.requests as u64 }
+        world.into_run(self.name, seed, failure)
     }
 }
 
@@ -80,18 +69,10 @@ impl Cluster for NodeWorld<'_> {
     }
 
     fn arrange(&mut self, sides: &[Option<u32>]) {
-        let pairs = self.all().flat_map(|from| self.all().map(move |to| (from, to)));
-        let before: Vec<_> =
-            pairs.map(|(from, to)| (from, to, self.are_linked(from, to))).collect();
-        for (server, &side) in self.all().zip(sides) {
-            self.machine_mut(server).side = side;
-        }
-        for (from, to, was_linked) in before {
-            if from != to && was_linked != self.are_linked(from, to) {
-                let event = if was_linked { "cut" } else { "mend" };
-                self.trace.line(self.now, event, format_args!(r#""from":{from},"to":{to}"#));
-            }
-        }
+        let sides = self.decide_sides(sides);
+        self.relink(|world| {
+            world.machines.iter_mut().zip(sides).for_each(|(machine, side)| machine.side = side);
+        });
     }
 
     fn traffic(&self) -> Traffic {
@@ -99,14 +80,13 @@ impl Cluster for NodeWorld<'_> {
     }
 
     fn crash(&mut self, server: u32) {
-        let Memory { asked, .. } = std::mem::take(self.memory_mut(server));
-        self.trace.server(self.now, "crash", server);
-        for (_, id) in asked.into_values() {
-            self.trace.message(self.now, "lost", id);
+        if self.decide_outage(Fault::Crash, &[server]) {
+            self.end_life(server);
         }
     }
 
     fn boot(&mut self, server: u32) -> Result {
+        self.end_outages(|outage| outage.fault == Fault::Crash && outage.servers == [server]);
         self.begin_life(server)
     }
 
@@ -133,7 +113,12 @@ impl Cluster for NodeWorld<'_> {
     }
 
     fn propose(&mut self, server: u32, command: &str) -> Result<Option<u64>> {
-        self.offer(server, command, None)
+        let accepted = self.offer(server, command, None)?;
+        if let Some(index) = accepted.filter(|_| self.decisions.is_some()) {
+            let step = json!({ "s": server, "command": text_of(Some(command)), "index": index });
+            self.trace.step(self.now, "command", step);
+        }
+        Ok(accepted)
     }
 
     fn command(&self, index: u64) -> Option<&str> {

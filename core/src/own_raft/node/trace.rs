@@ -5,7 +5,8 @@ use super::failure::text_of;
 use super::json::{Escaped, List};
 use super::message::{LogEntry, RpcKind, RpcRequest};
 use super::output::Shown;
-use serde_json::Value;
+use crate::hunt::text_of_mark;
+use serde_json::{Value, json};
 use std::fmt::{self, Write};
 
 /// The number of entries that the trace shows of one request.
@@ -31,6 +32,30 @@ impl Trace {
     pub fn object(&mut self, now: u64, event: &str, object: &Value) {
         let object = object.to_string();
         self.line(now, event, format_args!("{}", &object[1..object.len() - 1]));
+    }
+
+    /// Writes a decision that takes effect.
+    pub fn decision(&mut self, now: u64, number: u64, what: &str, members: Value) {
+        self.mark(now, "decision", json!({ "n": number, "what": what }), members);
+    }
+
+    /// Writes a step of a story that is no decision.
+    pub fn step(&mut self, now: u64, step: &str, members: Value) {
+        self.mark(now, "say", json!({ "step": step }), members);
+    }
+
+    fn mark(&mut self, now: u64, event: &str, mut line: Value, members: Value) {
+        if let (Value::Object(line), Value::Object(members)) = (&mut line, members) {
+            line.extend(members);
+        }
+        line["text"] = text_of_mark(&line).into();
+        self.object(now, event, &line);
+    }
+
+    /// Writes that the effect of a decision is over.
+    pub fn ends(&mut self, now: u64, number: u64) {
+        let text = format_args!("The effect of decision {number} ends.");
+        self.line(now, "say", format_args!(r#""ends":{number},"text":"{text}""#));
     }
 
     /// Removes the `persist` lines. Then the judges leave open whether servers save in time.

@@ -1,16 +1,20 @@
 //! The state of a run, and its time. `exchange.rs` talks to the nodes, `clients.rs` moves the clients,
-//! and `on_nodes.rs` runs the course's tests on it.
+//! `on_nodes.rs` runs the course's tests on it, and `hunt/` the hunt.
 
+use super::decisions::{Decisions, Topic};
 use super::disk::Saved;
 use super::failure::Result;
 use super::ledger::Ledger;
+use super::mix::Mix;
 use super::network::{Cargo, Flight, Network};
 use super::nodes::Nodes;
 use super::output::Shown;
 use super::trace::Trace;
 use crate::course::cluster::Traffic;
+use crate::hunt::Fault;
 use crate::kv::{Clerk, Op, Text};
 use crate::rng::Rng;
+use crate::sentence::Word;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -41,6 +45,16 @@ pub struct Memory {
     pub started: BTreeMap<u64, Op>,
     /// Each client's latest request without a reply: its own number, and its number in the trace.
     pub asked: BTreeMap<u32, (u64, u64)>,
+    /// The term and the number of the latest AppendEntries that it has received in a hunt.
+    pub latest_append: (u64, u64),
+}
+
+/// A partition or a crash that a course's test has asked for, until the test ends it.
+pub struct Outage {
+    pub number: u64,
+    pub fault: Fault,
+    pub servers: Vec<u32>,
+    pub is_on: bool,
 }
 
 /// A client of the key/value service.
@@ -74,6 +88,24 @@ pub struct NodeWorld<'a> {
     pub snapshot_every: Option<u64>,
     /// The nodes' random numbers.
     pub dice: Rng,
+    /// None in a plain run of a test, whose trace has no decisions.
+    pub decisions: Option<Decisions>,
+    pub outages: Vec<Outage>,
+    /// Whether an outage was switched off. Then the test's demands prove nothing.
+    pub is_off_script: bool,
+    /// The faults of a hunt; none in a test.
+    pub mix: Option<Mix>,
+    /// The callers and receivers whose requests are lost, once for each fault that cuts them.
+    pub cuts: Vec<(u32, u32)>,
+    /// The servers at which the hunt may aim now.
+    pub exposed: Vec<u32>,
+    /// The servers whose restarts the hunt must plan, each with its decision and its dice.
+    pub crashed_at_write: Vec<(u32, u64, Rng)>,
+    pub reached: Vec<&'static Word>,
+    /// The number of times that a server has become leader.
+    pub elections: u64,
+    /// The number of commands that the hunt has made.
+    pub commands: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -102,6 +134,16 @@ impl<'a> NodeWorld<'a> {
             traffic: Traffic::default(),
             snapshot_every: None,
             dice: rng.fork(2),
+            decisions: None,
+            outages: Vec::new(),
+            is_off_script: false,
+            mix: None,
+            cuts: Vec::new(),
+            exposed: Vec::new(),
+            crashed_at_write: Vec::new(),
+            reached: Vec::new(),
+            elections: 0,
+            commands: 0,
         }
     }
 
@@ -125,13 +167,55 @@ impl<'a> NodeWorld<'a> {
         &mut self.machine_mut(server).memory
     }
 
+    /// Whether the requests of one server reach another, and their responses come back.
     pub fn are_linked(&self, one: u32, other: u32) -> bool {
         let side = self.machine(one).side;
-        side.is_some() && side == self.machine(other).side
+        side.is_some() && side == self.machine(other).side && !self.cuts.contains(&(one, other))
+    }
+
+    /// Changes sides or cuts, and traces each link that changes.
+    pub fn relink(&mut self, change: impl FnOnce(&mut Self)) {
+        let pairs = self.all().flat_map(|from| self.all().map(move |to| (from, to)));
+        let before: Vec<_> =
+            pairs.map(|(from, to)| (from, to, self.are_linked(from, to))).collect();
+        change(self);
+        for (from, to, was_linked) in before {
+            if from != to && was_linked != self.are_linked(from, to) {
+                let event = if was_linked { "cut" } else { "mend" };
+                self.trace.line(self.now, event, format_args!(r#""from":{from},"to":{to}"#));
+            }
+        }
+    }
+
+    /// Crashes a server that is up.
+    pub fn end_life(&mut self, server: u32) {
+        let Memory { asked, .. } = std::mem::take(self.memory_mut(server));
+        self.trace.server(self.now, "crash", server);
+        for (_, id) in asked.into_values() {
+            self.trace.message(self.now, "lost", id);
+        }
+    }
+
+    /// A command of the hunt that differs from all before.
+    pub fn new_command(&mut self) -> String {
+        self.commands += 1;
+        format!("c{}", self.commands)
+    }
+
+    /// Rolls the next decision of a topic and place. Returns its number and dice if it takes effect.
+    pub fn decide(&mut self, topic: Topic, place: u32, permille: u32) -> Option<(u64, Rng)> {
+        let decisions = self.decisions.as_mut().filter(|_| permille > 0)?;
+        let number = decisions.next(topic, place, self.now);
+        Some((number, decisions.roll(number, permille)?))
+    }
+
+    /// The same for a fault, at its rate in the hunt's mix.
+    pub fn roll_next(&mut self, fault: Fault, place: u32) -> Option<(u64, Rng)> {
+        self.decide(Topic::Fault(fault), place, self.mix.as_ref()?.rate(fault))
     }
 
     /// Whether a message has a way, and a receiver. It needs both when it leaves and when it arrives.
-    fn can_carry(&self, cargo: &Cargo) -> bool {
+    pub fn can_carry(&self, cargo: &Cargo) -> bool {
         let reaches = |client: u32, server| {
             let side = self.callers[client as usize].side;
             side.is_none() || side == self.machine(server).side
@@ -151,11 +235,6 @@ impl<'a> NodeWorld<'a> {
             }
             Cargo::Reply { from, reply } => reaches(reply.client, *from),
         }
-    }
-
-    pub fn post(&mut self, id: u64, cargo: Cargo) {
-        let is_linked = self.can_carry(&cargo);
-        self.network.send(self.now, id, cargo, is_linked);
     }
 
     /// Handles the next event. Without one until `end`, goes there and returns false.
@@ -181,13 +260,15 @@ impl<'a> NodeWorld<'a> {
     }
 
     fn deliver(&mut self) -> Result {
-        let Some(Flight { id, cargo, is_lost }) = self.network.take() else { return Ok(()) };
-        if is_lost || !self.can_carry(&cargo) {
+        let Some(Flight { id, cargo, fate }) = self.network.take() else { return Ok(()) };
+        if fate.is_lost || !self.can_carry(&cargo) {
             self.trace.message(self.now, "lost", id);
             return Ok(());
         }
-        let is_back = matches!(cargo, Cargo::Response(..) | Cargo::Reply { .. });
-        self.trace.message(self.now, if is_back { "back" } else { "receive" }, id);
+        if let Some(number) = fate.decision {
+            self.trace.ends(self.now, number);
+        }
+        self.trace.message(self.now, if cargo.is_back() { "back" } else { "receive" }, id);
         match cargo {
             Cargo::Message(call) => self.deliver_message(id, &call),
             Cargo::Response(call, response) => self.deliver_response(&call, &response),
