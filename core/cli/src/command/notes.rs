@@ -25,17 +25,21 @@ impl Notes {
     pub fn add(&mut self, (test, seed): (&str, u64), trace: &str, read: (&Evidence, &[Review])) {
         for (run, review) in read.0.runs.iter().zip(read.1) {
             for note in &review.notes {
-                let is_same = |kind: &&mut Kind| kind.first.headline.code == note.headline.code;
-                if let Some(kind) = self.kinds.iter_mut().find(is_same) {
-                    kind.runs += 1;
-                    continue;
-                }
-                let (first, line) = (note.clone(), run.records[note.record].line);
-                self.kinds.push(Kind { test: test.to_owned(), seed, first, line, runs: 1 });
-                if self.kept.as_ref().is_none_or(|(harm, ..)| note.harm() < *harm) {
-                    self.kept = Some((note.harm(), format!("{test}, seed {seed}"), trace.into()));
-                }
+                self.add_one((test, seed), trace, run.records[note.record].line, note);
             }
+        }
+    }
+
+    /// Adds one note of a run, with its line in the trace.
+    pub fn add_one(&mut self, (test, seed): (&str, u64), trace: &str, line: u32, note: &Finding) {
+        let is_same = |kind: &&mut Kind| kind.first.headline.code == note.headline.code;
+        if let Some(kind) = self.kinds.iter_mut().find(is_same) {
+            kind.runs += 1;
+            return;
+        }
+        self.kinds.push(Kind { test: test.to_owned(), seed, first: note.clone(), line, runs: 1 });
+        if self.kept.as_ref().is_none_or(|(harm, ..)| note.harm() < *harm) {
+            self.kept = Some((note.harm(), format!("{test}, seed {seed}"), trace.into()));
         }
         self.kinds.sort_by_key(|kind| kind.first.harm());
     }

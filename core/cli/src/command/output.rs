@@ -35,7 +35,10 @@ fn print(mut stream: impl Write, text: &str) {
 /// The text with a space for each tab, and an escape for each other character that a terminal
 /// obeys. The escapes are those of JSON, so a line of JSON keeps its meaning.
 pub fn printable(text: &str) -> Cow<'_, str> {
-    if !text.contains(is_obeyed) {
+    // The first test is much faster, and enough for most texts.
+    if text.bytes().fold(true, |all, byte| all & matches!(byte, b' '..=b'~'))
+        || !text.contains(is_obeyed)
+    {
         return text.into();
     }
     let mut shown = String::new();

@@ -1,22 +1,26 @@
-//! `kvraft-lab node`: the course's tests for a Raft in any language.
+//! `kvraft-lab node`: the course's tests and the hunt, for a Raft in any language.
 
+mod bag;
 mod cluster;
+mod hunt;
 mod module;
 mod process;
 mod report;
 mod search;
+mod shrink;
 
 use super::explore::bug_id;
 use super::explore::seeds;
 use super::skip::Skip;
-use super::{say, say_verbatim, unreadable};
+use super::{printable, say, say_verbatim, unreadable};
 use cluster::Launcher;
+use kvraft_core::hunt::Faults;
 use kvraft_core::node::{Test, Witness};
 use kvraft_core::raft::{BugId, BugSet};
 use module::ModuleNode;
 use process::ProcessNode;
 use std::ffi::OsString;
-use std::io::{BufRead, Read};
+use std::io::{BufRead, Read, Write};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -25,7 +29,8 @@ use std::time::Duration;
 /// Test your own Raft, in any language, in virtual time.
 ///
 /// Your program reads a line of JSON and prints a line of JSON; `--starter` shows how. The command
-/// stops at the first run that fails its test or in which a judge reports a violation.
+/// stops at the first run that fails its test or in which a judge reports a violation. With
+/// `--hunt` it searches harsher runs than the tests have, and tells each finding step by step.
 ///
 /// Exits with 0 if all runs are clean, else with 1; 64 for wrong arguments; 65 if the program cannot
 /// be started or the trace cannot be written.
@@ -39,9 +44,30 @@ pub struct Arguments {
     /// The tests: `raft`, `kv`, `all`, a part such as `3A`, a name, or a part of one. May be repeated.
     #[arg(long, value_parser = known_tests, default_value = "raft", value_delimiter = ',')]
     test: Vec<String>,
-    /// The seeds, without the last one.
-    #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "0..1")]
-    seeds: Range<u64>,
+    /// The seeds, without the last one. By default 0..1; in a hunt, as many as the time allows.
+    #[arg(long, value_name = "A..B", value_parser = seeds)]
+    seeds: Option<Range<u64>>,
+    /// Instead of the tests, hunt: each seed has its own mix of faults.
+    #[arg(long, conflicts_with_all = ["test", "starter", "list", "serve"])]
+    hunt: bool,
+    /// The time of the hunt's search, such as `90s` or `5m`. By default 30s, unless there are `--seeds`.
+    #[arg(long = "for", value_name = "TIME", value_parser = time, requires = "hunt")]
+    time: Option<Duration>,
+    /// The hunt's faults: kinds, classes or `all`, such as `network,late` or `all,duplicate,-crash`.
+    #[arg(long, value_name = "LIST", value_parser = faults, requires = "hunt", allow_hyphen_values = true)]
+    faults: Option<Faults>,
+    /// The number of the hunt's threads; by default the number of cores.
+    #[arg(long, value_name = "N", requires = "hunt", value_parser = clap::value_parser!(u16).range(1..=256))]
+    jobs: Option<u16>,
+    /// Switch off the faults that a failed test does not need, and tell the rest. A hunt always does.
+    #[arg(long)]
+    shrink: bool,
+    /// The maximum number of runs for shrinking one.
+    #[arg(long, value_name = "N", default_value = "500")]
+    tries: u32,
+    /// Repeat a shrunk run: the numbers of the decisions that stay on, or `none`.
+    #[arg(long, value_name = "LIST", value_parser = decisions, requires = "seeds")]
+    only: Option<Box<[u64]>>,
     /// Run your program only as S0, and our Raft as all other servers.
     #[arg(long)]
     among_ours: bool,
@@ -53,7 +79,7 @@ pub struct Arguments {
     /// The time for one line. The first line of a process may take six times as long.
     #[arg(long, value_name = "SECONDS", default_value = "5", value_parser = clap::value_parser!(u64).range(1..=86_400))]
     wait: u64,
-    /// Print an object for each run instead of the table.
+    /// Print an object for each run instead of the table; in a hunt, for each finding and the summary.
     #[arg(long)]
     json: bool,
     /// Print a program to start from.
@@ -68,6 +94,12 @@ pub struct Arguments {
     /// Switch on a bug of the catalogue in the node of `--serve`. May be repeated.
     #[arg(long, value_name = "ID", value_parser = bug_id, conflicts_with_all = ["program", "starter", "list"])]
     bug: Vec<BugId>,
+}
+
+impl Arguments {
+    fn only(&self) -> Option<&[u64]> {
+        self.only.as_deref()
+    }
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
@@ -106,6 +138,26 @@ fn known_tests(name: &str) -> Result<String, String> {
     }
 }
 
+fn time(text: &str) -> Result<Duration, String> {
+    let (number, unit) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
+    let units = [("ms", 0.001), ("s", 1.0), ("", 1.0), ("m", 60.0), ("h", 3600.0)];
+    let unit = units.iter().find(|(name, _)| *name == unit);
+    let seconds = number.parse::<f64>().ok().zip(unit).map(|(number, (_, unit))| number * unit);
+    let seconds = seconds.filter(|seconds| 0.0 < *seconds && *seconds < 1e9);
+    seconds
+        .map(Duration::from_secs_f64)
+        .ok_or_else(|| "expected a time such as 30s, 5m or 1h".into())
+}
+
+fn faults(list: &str) -> Result<Faults, String> {
+    list.parse::<Faults>().map_err(|wrong| wrong.sentence.to_string())
+}
+
+fn decisions(list: &str) -> Result<Box<[u64]>, String> {
+    let numbers = list.split(',').filter(|_| list != "none").map(str::parse);
+    numbers.collect::<Result<_, _>>().map_err(|_| "expected numbers with commas, or `none`".into())
+}
+
 /// Does the task that the arguments name.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let result = if let Some(language) = arguments.starter {
@@ -117,7 +169,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     } else if arguments.serve {
         serve(&arguments.bug)
     } else {
-        launcher(arguments).and_then(|launch| search::run(arguments, &*launch))
+        let run = if arguments.hunt { hunt::run } else { search::run };
+        launcher(arguments).and_then(|launch| run(arguments, &*launch))
     };
     result.unwrap_or_else(|error| unreadable(&error))
 }
@@ -127,9 +180,9 @@ const INPUT_LINE_MAX: u64 = 64 << 20;
 
 fn serve(bugs: &[BugId]) -> Result<ExitCode, String> {
     let mut witness = Witness::new(BugSet::of(bugs.iter().copied()));
-    let mut input = std::io::stdin().lock();
+    let (mut input, mut line) = (std::io::stdin().lock(), String::new());
     for number in 1_u64.. {
-        let mut line = String::new();
+        line.clear();
         let read = input.by_ref().take(INPUT_LINE_MAX + 1).read_line(&mut line);
         match read.map_err(|error| format!("Line {number}: {error}"))? as u64 {
             0 => break,
@@ -137,9 +190,10 @@ fn serve(bugs: &[BugId]) -> Result<ExitCode, String> {
             _ => return Err(format!("Line {number} is longer than {} MiB.", INPUT_LINE_MAX >> 20)),
         }
         let blame = |failure: kvraft_core::node::Failure| failure.with("server", &"The caller");
-        say(&witness
-            .step(line.trim_end_matches(['\n', '\r']))
-            .map_err(|failure| format!("Line {number}: {}", blame(failure)))?);
+        let output = witness.step(line.trim_end_matches(['\n', '\r']));
+        let output = output.map_err(|failure| format!("Line {number}: {}", blame(failure)))?;
+        // `say` would write a long line and its end apart, and so wake the reader twice.
+        let _ = std::io::stdout().write_all([&printable(&output), "\n"].concat().as_bytes());
     }
     Ok(ExitCode::SUCCESS)
 }

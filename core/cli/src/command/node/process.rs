@@ -1,88 +1,110 @@
-//! A node that is a process. Threads read its streams, so that it cannot keep the command waiting.
+//! A node that is a process. The caller's thread writes and reads its lines itself, because a thread
+//! in between would double the time of a line. Another thread wakes it if the process is stuck.
 
 use super::cluster::{Node, Tail, ended};
 use kvraft_core::node::{Failure, LINE_MAX, failure};
 use std::ffi::OsString;
-use std::io::{self, BufRead, BufReader, Read, Write};
-use std::process::{Child, ChildStderr, ChildStdin, ChildStdout, Command, Stdio};
-use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
-use std::sync::{Arc, Mutex};
-use std::thread::{self, JoinHandle};
+use std::io::{self, BufRead, BufReader, PipeReader, PipeWriter, Read, Write};
+use std::process::{Child, ChildStderr, Command, Stdio};
+use std::sync::{Arc, Mutex, MutexGuard, Weak};
+use std::thread;
 use std::time::{Duration, Instant};
 
 /// The first line may take this many times as long as the others, because the program must start.
 const START_FACTOR: u32 = 6;
-/// The time that a process gets to end after it has closed its output, and its streams to close after it has ended.
+/// The time that the streams of a process get to close after it was ended.
 const GRACE: Duration = Duration::from_secs(5);
+/// The interval at which the watcher looks at the deadline.
+const LOOK: Duration = Duration::from_millis(100);
+/// The interval at which a thread looks for the end of a process that is about to end.
+const LOOK_SOON: Duration = Duration::from_millis(2);
 
 pub struct ProcessNode {
-    child: Child,
-    inputs: Sender<String>,
-    outputs: Receiver<Vec<u8>>,
-    stderr: Arc<Mutex<Tail>>,
-    stderr_reader: JoinHandle<()>,
+    /// Its stdin and stdout; none once it can print no more lines.
+    pipes: Option<(PipeWriter, BufReader<PipeReader>)>,
+    shared: Arc<Mutex<Shared>>,
     wait: Duration,
     has_printed: bool,
 }
 
+/// What the threads of a process share.
+struct Shared {
+    child: Child,
+    /// The time by which the line that is awaited must have come.
+    deadline: Option<Instant>,
+    /// Whether a line has not come by its deadline.
+    is_late: bool,
+    /// Whether the watcher has woken the reader, with empty lines.
+    is_over: bool,
+    stderr: Tail,
+    has_closed_stderr: bool,
+}
+
+fn lock(shared: &Mutex<Shared>) -> MutexGuard<'_, Shared> {
+    shared.lock().expect("no holder panics")
+}
+
 impl ProcessNode {
     pub fn start(program: &OsString, arguments: &[OsString], wait: Duration) -> io::Result<Self> {
-        let mut command = Command::new(program);
-        command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        let mut child = command.spawn()?;
-        let pipes = child.stdin.take().zip(child.stdout.take()).zip(child.stderr.take());
-        let ((stdin, stdout), errors) = pipes.expect("they are piped");
-        let ((inputs, to_write), (printed, outputs)) = (channel(), channel());
-        thread::spawn(move || relay(stdin, stdout, to_write, &printed));
-        let stderr = Arc::default();
-        let tail = Arc::clone(&stderr);
-        let stderr_reader = thread::spawn(move || keep_tail(errors, &tail));
-        Ok(Self { child, inputs, outputs, stderr, stderr_reader, wait, has_printed: false })
-    }
-
-    fn why_ended(&mut self) -> Failure {
-        match soon(|| self.child.try_wait().ok().flatten()) {
-            Some(status) => ended(&format_args!("{status}.")),
-            None => ended(&"it has closed its stdout."),
-        }
+        let ((its_stdin, stdin), (stdout, its_stdout)) = (io::pipe()?, io::pipe()?);
+        let mut child = Command::new(program)
+            .args(arguments)
+            .stdin(its_stdin.try_clone()?)
+            .stdout(its_stdout.try_clone()?)
+            .stderr(Stdio::piped())
+            .spawn()?;
+        let stderr = child.stderr.take().expect("it is piped");
+        let shared = Arc::new(Mutex::new(Shared {
+            child,
+            deadline: None,
+            is_late: false,
+            is_over: false,
+            stderr: Tail::default(),
+            has_closed_stderr: false,
+        }));
+        let [watched, kept] = [(); 2].map(|()| Arc::downgrade(&shared));
+        let watcher = thread::spawn(move || watch(&watched, its_stdin, its_stdout));
+        thread::spawn(move || {
+            keep_tail(stderr, &kept);
+            watcher.thread().unpark();
+        });
+        let pipes = Some((stdin, BufReader::with_capacity(64 << 10, stdout)));
+        Ok(Self { pipes, shared, wait, has_printed: false })
     }
 }
 
-/// Asks again until there is a result, for [`GRACE`] at most.
-fn soon<T>(mut result: impl FnMut() -> Option<T>) -> Option<T> {
-    let start = Instant::now();
+/// Waits until the process has ended or is late, and then frees the thread that talks to it. To kill
+/// the process is not enough for that: one that it has started may hold the pipes.
+fn watch(shared: &Weak<Mutex<Shared>>, mut its_stdin: PipeReader, mut its_stdout: PipeWriter) {
+    let mut pause = LOOK;
     loop {
-        match result() {
-            None if start.elapsed() < GRACE => thread::sleep(Duration::from_millis(2)),
-            result => return result,
+        thread::park_timeout(pause);
+        let Some(shared) = shared.upgrade() else { return };
+        let mut shared = lock(&shared);
+        let has_ended = shared.has_closed_stderr && !matches!(shared.child.try_wait(), Ok(None));
+        shared.is_late = shared.deadline.is_some_and(|deadline| deadline <= Instant::now());
+        shared.is_over = has_ended || shared.is_late;
+        if shared.is_over {
+            break;
         }
+        pause = if shared.has_closed_stderr { LOOK_SOON } else { LOOK };
     }
+    thread::spawn(move || io::copy(&mut its_stdin, &mut io::sink()));
+    // The first may only end a line that the process has begun.
+    let _ = its_stdout.write_all(b"\n\n");
 }
 
-fn relay(
-    mut stdin: ChildStdin,
-    stdout: ChildStdout,
-    inputs: Receiver<String>,
-    outputs: &Sender<Vec<u8>>,
-) {
-    let mut stdout = BufReader::new(stdout);
-    for input in inputs {
-        // A process that no longer reads may have printed something before. That says more.
-        let _ = stdin.write_all(input.as_bytes());
-        let mut line = Vec::new();
-        // One byte too many is enough for the world to refuse the line.
-        let read = stdout.by_ref().take(LINE_MAX as u64 + 1).read_until(b'\n', &mut line);
-        line.pop_if(|last| *last == b'\n');
-        if !matches!(read, Ok(1..)) || outputs.send(line).is_err() {
+fn keep_tail(mut stderr: ChildStderr, shared: &Weak<Mutex<Shared>>) {
+    let mut buffer = [0; 8192];
+    loop {
+        let length = stderr.read(&mut buffer).unwrap_or(0);
+        let Some(shared) = shared.upgrade() else { return };
+        let mut shared = lock(&shared);
+        shared.stderr.add(&buffer[..length]);
+        if length == 0 {
+            shared.has_closed_stderr = true;
             return;
         }
-    }
-}
-
-fn keep_tail(mut stderr: ChildStderr, tail: &Mutex<Tail>) {
-    let mut buffer = [0; 8192];
-    while let Ok(length @ 1..) = stderr.read(&mut buffer) {
-        tail.lock().expect("no holder panics").add(&buffer[..length]);
     }
 }
 
@@ -90,28 +112,43 @@ impl Node for ProcessNode {
     fn exchange(&mut self, line: &str) -> Result<Vec<u8>, Failure> {
         let wait = if self.has_printed { self.wait } else { START_FACTOR * self.wait };
         self.has_printed = true;
-        // If the thread has ended, the other channel says so.
-        let _ = self.inputs.send(format!("{line}\n"));
-        self.outputs.recv_timeout(wait).map_err(|error| match error {
-            RecvTimeoutError::Timeout => {
-                Failure::new(failure::WAITS).with("seconds", &wait.as_secs())
-            }
-            RecvTimeoutError::Disconnected => self.why_ended(),
+        lock(&self.shared).deadline = Some(Instant::now() + wait);
+        let mut output = Vec::new();
+        if let Some((stdin, stdout)) = &mut self.pipes {
+            // A process that no longer reads may have printed something before. That says more.
+            let _ = stdin.write_all([line, "\n"].concat().as_bytes());
+            // One byte too many is enough for the world to refuse the line.
+            let _ = stdout.take(LINE_MAX as u64 + 1).read_until(b'\n', &mut output);
+            output.pop_if(|last| *last == b'\n');
+        }
+        let mut shared = lock(&self.shared);
+        shared.deadline = None;
+        if !(shared.is_late || shared.is_over && output.is_empty()) {
+            return Ok(output);
+        }
+        self.pipes = None;
+        Err(match shared.child.try_wait() {
+            Ok(Some(status)) => ended(&format_args!("{status}.")),
+            _ => Failure::new(failure::WAITS).with("seconds", &wait.as_secs()),
         })
     }
 
     fn end(&mut self) -> Tail {
-        let _ = self.child.kill();
+        let _ = lock(&self.shared).child.kill();
         // A program that a script has started ends with its input.
-        self.inputs = channel().0;
-        soon(|| self.stderr_reader.is_finished().then_some(()));
-        std::mem::take(&mut self.stderr.lock().expect("no holder panics"))
+        self.pipes = None;
+        let start = Instant::now();
+        while !lock(&self.shared).has_closed_stderr && start.elapsed() < GRACE {
+            thread::sleep(LOOK_SOON);
+        }
+        std::mem::take(&mut lock(&self.shared).stderr)
     }
 }
 
 impl Drop for ProcessNode {
     fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        let child = &mut lock(&self.shared).child;
+        let _ = child.kill();
+        let _ = child.wait();
     }
 }

@@ -4,8 +4,9 @@ use crate::command::notes::Notes;
 use crate::command::review;
 use crate::command::skip::Skip;
 use kvraft_core::evidence::{self, Evidence, Review};
-use kvraft_core::node::Run;
+use kvraft_core::node::{Failure, Run};
 use serde_json::{Value, json};
+use std::path::Path;
 
 /// The number of lines of stderr that are printed: of the node at fault, or else of each node.
 const STDERR_LINES: [usize; 2] = [30, 5];
@@ -29,6 +30,42 @@ pub struct Aftermath {
     pub stderr: Vec<String>,
     /// Whether a second run was the same; none if it was not tried.
     pub repeats: Option<bool>,
+}
+
+impl Aftermath {
+    /// The lines that a node has failed at, the ends of stderr, and whether the run repeats.
+    pub fn in_words(&self, failure: Option<&Failure>) -> Vec<String> {
+        let mut lines = Vec::new();
+        if let Some(failure) = failure {
+            lines.extend(failure.input.iter().map(|line| format!("  > {line}")));
+            lines.extend(failure.output.iter().map(|line| format!("  < {line}")));
+        }
+        let at_fault = failure.and_then(|failure| failure.server);
+        for (server, stderr) in (0..).zip(&self.stderr) {
+            if !stderr.is_empty() && at_fault.is_none_or(|at_fault| at_fault == server) {
+                let shown = STDERR_LINES[usize::from(at_fault.is_none())];
+                let skipped = stderr.lines().count().saturating_sub(shown);
+                lines.push(format!("The end of S{server}'s stderr:"));
+                lines.extend(stderr.lines().skip(skipped).map(|line| format!("  {line}")));
+            }
+        }
+        if self.repeats == Some(false) {
+            lines.push(DIFFERS.to_owned());
+        }
+        lines
+    }
+}
+
+pub fn failure_in_json(failure: &Failure) -> Value {
+    json!({
+        "code": failure.code, "text": failure.to_string(), "server": failure.server,
+        "input": failure.input, "output": failure.output,
+    })
+}
+
+/// Writes a trace.
+pub fn keep(file: &Path, trace: &str) -> Result<(), String> {
+    std::fs::write(file, trace).map_err(|error| format!("{}: {error}", file.display()))
 }
 
 impl Judged {
@@ -58,32 +95,18 @@ impl Judged {
         let mut lines = vec![String::new()];
         if let Some(failure) = &run.failure {
             lines.push(format!("{test}, seed {seed}, at {} ms: {failure}", run.virtual_ms));
-            lines.extend(failure.input.iter().map(|line| format!("  > {line}")));
-            lines.extend(failure.output.iter().map(|line| format!("  < {line}")));
         } else {
-            lines.push(format!(
-                "{test}, seed {seed}: the test passed, but a judge reports a violation."
-            ));
+            // A replay without some of the test's faults has no result.
+            let result =
+                if self.evidence.runs[0].result.is_some() { "the test passed, but " } else { "" };
+            lines.push(format!("{test}, seed {seed}: {result}a judge reports a violation."));
         }
-        let at_fault = run.failure.as_ref().and_then(|failure| failure.server);
-        for (server, stderr) in (0..).zip(&aftermath.stderr) {
-            if !stderr.is_empty() && at_fault.is_none_or(|at_fault| at_fault == server) {
-                let skipped = stderr
-                    .lines()
-                    .count()
-                    .saturating_sub(STDERR_LINES[usize::from(at_fault.is_none())]);
-                lines.push(format!("The end of S{server}'s stderr:"));
-                lines.extend(stderr.lines().skip(skipped).map(|line| format!("  {line}")));
-            }
-        }
+        lines.extend(aftermath.in_words(run.failure.as_ref()));
         let findings =
             review::findings_in_words(&self.evidence, &self.evidence.runs[0], &self.reviews[0]);
         if !findings.is_empty() {
             lines.push("The judges:".to_owned());
             lines.extend(findings.iter().map(|line| format!("  {line}")));
-        }
-        if aftermath.repeats == Some(false) {
-            lines.push(DIFFERS.to_owned());
         }
         lines
     }
@@ -98,10 +121,7 @@ impl Judged {
         let (traced, review) = (&self.evidence.runs[0], &self.reviews[0]);
         object["notes"] = review::findings_in_json(traced, &review.notes);
         if let Some(failure) = &run.failure {
-            object["failure"] = json!({
-                "code": failure.code, "text": failure.to_string(), "server": failure.server,
-                "input": failure.input, "output": failure.output,
-            });
+            object["failure"] = failure_in_json(failure);
         }
         if let Some(Aftermath { stderr, repeats }) = aftermath {
             object["violations"] = review::findings_in_json(traced, &review.violations);
