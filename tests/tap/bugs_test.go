@@ -75,7 +75,7 @@ func TestSeedsWithoutTheCommand(t *testing.T) {
 
 func TestStallsNameTheirLines(t *testing.T) {
 	for bug, parts := range map[string][]string{
-		"apply-under-lock":   {`"why":"lock","at":"` + placeOf("raft.go", "applyCh <- message"), `"waiting":.*` + placeOf("replication.go", "the service waits here")},
+		"apply-under-lock":   {`"why":"lock","at":"` + placeOf("raft.go", "applyCh <- message"), `"waiting":.*` + placeOf("snapshot.go", "the service waits here")},
 		"no-sleep":           {`"why":"spin","at":"` + placeOf("raft.go", "the loop of the ticker")},
 		"index-out-of-range": {`"at":"` + placeOf("raft.go", ") at(index") + `.*index out of range.*"why":"panic"`},
 	} {

@@ -21,7 +21,7 @@ func TestAVariableUnderAnotherLockIsNotShown(t *testing.T) {
 func TestABooleanRole(t *testing.T) {
 	folder := variant(t, "rf.role == Leader", "rf.isLeader", "rf.role != Leader", "!rf.isLeader", "rf.role == Candidate", "!rf.isLeader",
 		"rf.role", "rf.isLeader", "role                  int", "isLeader bool", "-1, Follower", "-1, false", "= Follower", "= false",
-		"me, Candidate\n", "me, false\n", "= Leader,", "= true,")
+		"me, Candidate\n", "me, false\n", "= Leader\n", "= true\n")
 	tap(t, folder, "-virtual -run Rejoin").exits(0).lacks("kvraft-tap:").trace().says(`"role":"leader"`, `"role":"follower"`)
 }
 

@@ -35,6 +35,7 @@ type Raft struct {
 	committed *sync.Cond
 	peers     []*labrpc.ClientEnd
 	persister *tester.Persister
+	applyCh   chan ApplyMsg
 	me        int
 	dead      int32
 
@@ -48,6 +49,7 @@ type Raft struct {
 	commitIndex           int
 	lastApplied           int // belongs to the applier, which changes it without the lock
 	nextIndex, matchIndex []int
+	compactedInOffice     bool // whether it led when it took its snapshot; only a bug asks
 }
 
 type durable struct {
@@ -56,17 +58,24 @@ type durable struct {
 }
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, applyCh chan ApplyMsg) *Raft {
-	rf := &Raft{peers: peers, me: me, persister: persister, votedFor: -1, log: []Entry{{}}}
+	rf := &Raft{peers: peers, me: me, persister: persister, applyCh: applyCh, votedFor: -1, log: []Entry{{}}}
 	rf.committed = sync.NewCond(&rf.mu)
 	if state, snapshot := persister.Read(); state != nil {
 		var saved durable
 		labrpc.Decode(state, &saved)
 		rf.currentTerm, rf.votedFor, rf.log, rf.snapshot = saved.Term, saved.Vote, saved.Log, snapshot
 		rf.lastIncludedIndex, rf.commitIndex = rf.log[0].Index, rf.log[0].Index
+		if bug.Is("vote-not-restored") {
+			rf.votedFor = -1
+		}
 	}
 	rf.resetTimer()
 	go rf.ticker()
-	go rf.applier(applyCh)
+	if bug.Is("snapshot-overtakes-applier") {
+		go rf.batchApplier()
+	} else {
+		go rf.applier(applyCh)
+	}
 	return rf
 }
 
@@ -95,7 +104,12 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	}
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	if rf.role != Leader {
+	leads := rf.role == Leader
+	if bug.Is("start-unlocks-after-check") {
+		rf.mu.Unlock()
+		rf.mu.Lock()
+	}
+	if !leads {
 		return -1, -1, false
 	}
 	entry := Entry{rf.currentTerm, rf.last().Index + 1, command}
@@ -132,8 +146,7 @@ func (rf *Raft) applier(applyCh chan ApplyMsg) {
 		for rf.lastApplied >= rf.commitIndex {
 			rf.committed.Wait()
 		}
-		index := rf.lastIncludedIndex
-		message := ApplyMsg{SnapshotValid: true, SnapshotIndex: index, SnapshotTerm: rf.log[0].Term, Snapshot: rf.snapshot}
+		index, message := rf.lastIncludedIndex, rf.snapshotMessage()
 		if rf.lastApplied >= index {
 			index = rf.lastApplied + 1
 			message = ApplyMsg{CommandValid: true, CommandIndex: index, Command: rf.at(index).Command}
@@ -151,12 +164,5 @@ func (rf *Raft) applier(applyCh chan ApplyMsg) {
 			applyCh <- message
 		}
 		rf.lastApplied = index
-	}
-}
-
-func (rf *Raft) commit(index int) {
-	if index > rf.commitIndex {
-		rf.commitIndex = index
-		rf.committed.Signal()
 	}
 }

@@ -1,7 +1,8 @@
 package raft
 
+// The leader's side of AppendEntries and InstallSnapshot.
+
 import (
-	"sort"
 	"time"
 
 	"lab/bug"
@@ -13,16 +14,14 @@ type AppendEntriesArgs struct {
 	LeaderCommit                              int
 }
 
-type InstallSnapshotArgs struct {
-	Term, LeaderId, LastIncludedIndex, LastIncludedTerm int
-	Data                                                []byte
-}
-
 type Reply struct {
 	Term          int
 	Success       bool
 	ConflictIndex int
 }
+
+// The most entries in a request with the switch small-batches, which is no bug by itself.
+const batchSize = 4
 
 func (rf *Raft) broadcast() {
 	if !bug.Is("too-many-heartbeats") {
@@ -42,115 +41,77 @@ func (rf *Raft) replicate(peer int) {
 		time.Sleep(time.Duration(30*peer) * time.Millisecond)
 		rf.mu.Lock()
 	}
-	term, prev, end := rf.currentTerm, rf.nextIndex[peer]-1, rf.lastIncludedIndex
-	method, args := "Raft.InstallSnapshot", interface{}(&InstallSnapshotArgs{term, rf.me, end, rf.log[0].Term, rf.snapshot})
-	if prev >= end || bug.Is("index-out-of-range") {
-		prevTerm := rf.at(prev).Term
-		entries := append([]Entry{}, rf.log[prev+1-end:]...)
-		method, args = "Raft.AppendEntries", &AppendEntriesArgs{term, rf.me, prev, prevTerm, entries, rf.commitIndex}
-		end = rf.last().Index
-	}
+	term := rf.currentTerm
+	method, args, end := rf.requestFor(peer)
 	var reply Reply
 	rf.mu.Unlock()
 	ok := rf.peers[peer].Call(method, args, &reply)
 	rf.mu.Lock()
-	if !ok || !rf.observe(reply.Term) || term != rf.currentTerm {
+	if !ok {
 		return
 	}
-	if bug.Is("stale-response") {
-		end = rf.last().Index
-	}
-	if reply.Success && end > rf.matchIndex[peer] {
-		rf.matchIndex[peer], rf.nextIndex[peer] = end, end+1
-		rf.countCopies()
-	} else if !reply.Success && reply.ConflictIndex > rf.matchIndex[peer] && !bug.Is("stuck-backup") {
+	switch current := rf.observe(reply.Term); {
+	case current && term == rf.currentTerm, rf.role == Leader && bug.Is("old-term-response"):
+		if reply.Success {
+			rf.acknowledged(peer, end, reply)
+		} else {
+			rf.refused(peer, reply)
+		}
+	case current && rf.role == Leader && bug.Is("refusal-without-hint"):
+		// The request was refused for its term, so the follower has not set ConflictIndex.
 		rf.nextIndex[peer] = reply.ConflictIndex
 	}
 }
 
-func (rf *Raft) countCopies() {
-	ends := append([]int{}, rf.matchIndex...)
-	ends[rf.me] = rf.last().Index
-	sort.Ints(ends)
-	index := ends[(len(ends)-1)/2]
-	if index > rf.commitIndex && (rf.at(index).Term == rf.currentTerm || bug.Is("commits-old-terms")) {
-		rf.commit(index)
+// requestFor also returns the index up to which the peer's log matches if it accepts the request.
+func (rf *Raft) requestFor(peer int) (method string, args interface{}, end int) {
+	prev, end := rf.nextIndex[peer]-1, rf.lastIncludedIndex
+	if prev < end && bug.Is("inherited-snapshot-not-sent") && !rf.compactedInOffice {
+		prev = end
 	}
-}
-
-// follows returns whether a request is from the current leader.
-func (rf *Raft) follows(term int, reply *Reply) bool {
-	current := rf.observe(term)
-	reply.Term = rf.currentTerm
-	if current {
-		rf.role = Follower
-		if !bug.Is("timer-not-reset") {
-			rf.resetTimer()
+	if prev < end && end > 0 && !bug.Is("index-out-of-range") {
+		if bug.Is("heartbeat-commits-tail") {
+			go rf.peers[peer].Call("Raft.AppendEntries", &AppendEntriesArgs{Term: rf.currentTerm, LeaderId: rf.me, LeaderCommit: rf.commitIndex}, &Reply{})
 		}
-		if bug.Is("cleared-vote") {
-			rf.votedFor = -1
-			rf.persist()
-		}
+		return "Raft.InstallSnapshot", &InstallSnapshotArgs{rf.currentTerm, rf.me, end, rf.log[0].Term, rf.snapshot}, end
 	}
-	return current
+	prevTerm := rf.at(prev).Term
+	entries := append([]Entry{}, rf.log[prev+1-end:]...)
+	if bug.Is("small-batches") && len(entries) > batchSize {
+		entries = entries[:batchSize]
+	}
+	return "Raft.AppendEntries", &AppendEntriesArgs{rf.currentTerm, rf.me, prev, prevTerm, entries, rf.commitIndex}, prev + len(entries)
 }
 
-func (rf *Raft) has(index, term int) bool {
-	return index >= rf.lastIncludedIndex && index <= rf.last().Index && rf.at(index).Term == term
-}
-
-func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *Reply) {
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	if !rf.follows(args.Term, reply) {
-		return
+func (rf *Raft) acknowledged(peer, end int, reply Reply) {
+	if bug.Is("stale-response") {
+		end = rf.last().Index
 	}
-	if reply.Success = rf.has(args.PrevLogIndex, args.PrevLogTerm); !reply.Success {
-		reply.ConflictIndex = rf.commitIndex + 1
-		return
+	if bug.Is("acknowledges-own-tail") && reply.ConflictIndex > 0 {
+		end = lower(reply.ConflictIndex-1, rf.last().Index)
 	}
-	for i, entry := range args.Entries {
-		if !rf.has(entry.Index, entry.Term) || bug.Is("always-truncates") {
-			if entry.Index <= rf.last().Index {
-				rf.beforeOverwriting(entry.Index)
-			}
-			rf.log = append(rf.log[:entry.Index-rf.lastIncludedIndex], args.Entries[i:]...)
-			if !bug.Is("log-not-persisted") {
-				rf.persist()
-			}
-			break
+	if end > rf.matchIndex[peer] || bug.Is("match-falls") {
+		rf.matchIndex[peer], rf.nextIndex[peer] = end, end+1
+		rf.countCopies()
+		if bug.Is("small-batches") && end < rf.last().Index {
+			go rf.replicate(peer)
 		}
 	}
-	if end := args.PrevLogIndex + len(args.Entries); end < args.LeaderCommit {
-		rf.commit(end)
-	} else {
-		rf.commit(args.LeaderCommit)
+}
+
+// refused ignores a refusal that an acknowledgement has overtaken.
+func (rf *Raft) refused(peer int, reply Reply) {
+	if bug.Is("heeds-late-refusals") {
+		rf.matchIndex[peer] = lower(rf.matchIndex[peer], reply.ConflictIndex-1)
+	}
+	if reply.ConflictIndex > rf.matchIndex[peer] && !bug.Is("stuck-backup") {
+		rf.nextIndex[peer] = reply.ConflictIndex
 	}
 }
 
-func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *Reply) {
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	reply.Success = rf.follows(args.Term, reply)
-	if reply.Success && (args.LastIncludedIndex > rf.commitIndex || bug.Is("old-snapshot")) {
-		rf.compact(args.LastIncludedIndex, args.LastIncludedTerm, args.Data)
-		rf.commit(args.LastIncludedIndex)
+func lower(a, b int) int {
+	if a < b {
+		return a
 	}
-}
-
-func (rf *Raft) Snapshot(index int, snapshot []byte) {
-	rf.mu.Lock() // the service waits here
-	defer rf.mu.Unlock()
-	if index > rf.lastIncludedIndex && !bug.Is("no-snapshots") {
-		rf.compact(index, rf.at(index).Term, snapshot)
-	}
-}
-
-func (rf *Raft) compact(index, term int, snapshot []byte) {
-	log := []Entry{{Term: term, Index: index}}
-	if rf.has(index, term) {
-		log = append(log, rf.log[index+1-rf.lastIncludedIndex:]...)
-	}
-	rf.log, rf.lastIncludedIndex, rf.snapshot = log, index, snapshot
-	rf.persist()
+	return b
 }
