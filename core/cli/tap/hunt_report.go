@@ -108,7 +108,7 @@ func (h *hunt) describeGroup(g *group) toldFinding {
 	}
 	return toldFinding{
 		"finding", g.kept.Number, l.Finding, l.Damage, l.At, l.Layer, l.Judge, classes[g.best.class], faults, l.Text, g.best.story,
-		!g.kept.isNew, g.hits, h.searchedFor(l.Judge), g.firstTime.Round(time.Millisecond).Seconds(), g.best.Seed, h.traceOf(g.kept),
+		!g.kept.isNew, g.hits, h.searchedFor(l.Judge), float64(g.firstTime.Milliseconds()) / 1000, g.best.Seed, h.traceOf(g.kept),
 	}
 }
 
@@ -120,7 +120,7 @@ var headlines = map[string]string{
 	"twice": "an Append takes effect twice", "lost": "a write is lost", "stale": "a stale read", "foreign": "a value that nobody wrote",
 	"wrong-error": "a wrong error", "never-returns": "a call never returns", "no-service": "no call returns any more",
 	"log-size": "the log grows beyond its bound", "two-leaders": "two leaders in one term",
-	"rollback": "a snapshot takes the service back", "spin": "a loop without a sleep",
+	"rollback": "a snapshot takes the service back", "not-replayed": "the log is not applied again after a restart", "spin": "a loop without a sleep",
 }
 
 var classTexts = map[string]string{
@@ -200,7 +200,7 @@ type toldSummary struct {
 }
 
 func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) {
-	s := toldSummary{"summary", "clean", 0, h.runs, h.judgedRuns, h.requests, h.searched.Round(time.Millisecond).Seconds(),
+	s := toldSummary{"summary", "clean", 0, h.runs, h.judgedRuns, h.requests, float64(h.searched.Milliseconds()) / 1000,
 		h.isSteady, h.unwritten(), map[string]int{}, h.givenUp, []string{}}
 	for _, situation := range h.Situations {
 		s.Reached[situation] = h.reached[situation]

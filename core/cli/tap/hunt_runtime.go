@@ -39,7 +39,8 @@ func kvrafttapRand() uint64 {
 	return kvrafttapMix(kvrafttapDice) >> 16
 }
 
-func KvrafttapSteady(seed uint64) { kvrafttapDice, getg().m.p.ptr().schedtick = seed|1, 0 }
+// The stack is large enough for gob, because a sixth of the time would go into growing it.
+func KvrafttapSteady(seed uint64) { kvrafttapDice, getg().m.p.ptr().schedtick, startingStackSize = seed|1, 0, 8<<10 }
 `
 
 const steadyHook = `package hunt

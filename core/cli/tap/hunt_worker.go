@@ -92,7 +92,8 @@ func (w *worker) start() (err error) {
 		}
 	}
 	w.output, w.runs = &tail{}, 0
-	cmd.Dir, cmd.Env, cmd.Stderr = w.lab.folder, append(cmd.Env, "KVRAFT_ORDERS=1", "GOMAXPROCS=1", "GOTRACEBACK=single"), w.output
+	cmd.Dir, cmd.Env, cmd.Stderr = w.lab.folder, append(cmd.Env, "KVRAFT_ORDERS=1", "GOMAXPROCS=1", "GOTRACEBACK=single",
+		"GODEBUG=gcshrinkstackoff=1,"+os.Getenv("GODEBUG")), w.output
 	if w.orders, err = cmd.StdinPipe(); err != nil {
 		return err
 	}

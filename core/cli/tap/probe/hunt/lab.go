@@ -64,6 +64,9 @@ func (l *seam) prepare() error {
 func arguments(function reflect.Value, ends []*link, disk reflect.Value, numbers ...int) (args []reflect.Value) {
 	for i := range function.Type().NumIn() {
 		t := function.Type().In(i)
+		if function.Type().IsVariadic() && i == function.Type().NumIn()-1 {
+			break // The tester leaves it out, too.
+		}
 		value := reflect.New(t).Elem()
 		switch {
 		case t == reflect.TypeFor[[]string]():

@@ -19,6 +19,8 @@ const (
 	// Retries without a sleep get labrpc's longest delay, and a run in which they go on is ended early.
 	burstLimit, faultyRequests, requestLimit = 24, 4000, 40000
 	longestDelay                             = 26 * ms
+	// The longest times after which labrpc fails a call over a cut link, without its long delays and with them.
+	shortSilence, longSilence = 100 * ms, 7000 * ms
 	// The objects of positions: a request has its receiver's number, and a response that number plus this.
 	responseLeg = 8
 )
@@ -149,12 +151,13 @@ func (w *world) tellOfResponse(d *decision, x *exchange, after time.Duration, fa
 func (w *world) carryRequest(x *exchange) (none reflect.Value) {
 	by, takes := w.servers[x.to], x.latency
 	if w.isCut(x.link) || !by.isUp() {
-		d := w.diceFor(int(x.position))
-		if x.from.number >= firstClient {
-			w.rest(ms+d.upTo(99*ms), nil) // The key/value tests never switch the long delays on.
-		} else {
-			w.rest(ms+d.upTo(w.silent-ms), nil)
+		d, longest := w.diceFor(int(x.position)), w.silent
+		if x.from.number >= firstClient || w.isCalm {
+			longest = shortSilence // The key/value tests never switch the long delays on.
+		} else if x.position.turn() >= 2 {
+			longest = longSilence // Retries without a sleep would take the hunt's time.
 		}
+		w.rest(ms+d.upTo(longest-ms), nil)
 		return none
 	}
 	if d := w.decide(loss, x.position, w.rates[loss]); d != nil {

@@ -62,13 +62,13 @@ func makePlan(d dice, allowed kindSet, written parts) plan {
 	p.length = pick(&d, 2000*ms, 3000*ms, 4000*ms, 7000*ms) * written.Tempo
 	p.pace, p.load = pick(&d, 400*ms, 1000*ms, 2500*ms)*written.Tempo, pick(&d, 100*ms, 300*ms, 1000*ms)*written.Tempo
 	p.outage = pick(&d, 20*ms, 500*ms, 1500*ms) * written.Tempo
-	p.silent, p.nap = pick(&d, 100*ms, 100*ms, 7000*ms), pick(&d, 2*ms, 30*ms, 600*ms)
+	p.silent, p.nap = pick(&d, shortSilence, shortSilence, longSilence), pick(&d, 2*ms, 30*ms, 600*ms)
 	return p
 }
 
 // The survey has commands and snapshots, and no other fault.
 func surveyPlan() plan {
-	p := plan{on: setOf(command, clerkCall, snapshot), length: 6000 * ms, pace: time.Hour, load: 300 * ms, silent: 100 * ms}
+	p := plan{on: setOf(command, clerkCall, snapshot), length: 6000 * ms, pace: time.Hour, load: 300 * ms, silent: shortSilence}
 	p.rates[command], p.rates[clerkCall], p.rates[snapshot] = 1, 1, .5
 	return p
 }
