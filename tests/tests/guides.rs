@@ -13,7 +13,7 @@ use std::process::{Command, Output};
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 
 /// The pages for users, which exist in both languages.
-const PAGES: [&str; 16] = [
+const PAGES: [&str; 17] = [
     "index.md",
     "page.md",
     "actions.md",
@@ -21,6 +21,7 @@ const PAGES: [&str; 16] = [
     "command.md",
     "many-machines.md",
     "histories.md",
+    "hunt.md",
     "own-raft.md",
     "tracing-locks.md",
     "text-logs.md",
