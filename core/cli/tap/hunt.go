@@ -180,8 +180,8 @@ func (h *hunt) count(p played) {
 	}
 	counted := map[*group]bool{}
 	for _, l := range p.lines {
-		// What the judges see in a run with damage is mostly that damage.
-		if l.Finding == "" || l.Judge != "" && p.damage() != nil {
+		// After a first finding, what the judges see is mostly its consequence.
+		if l.Finding == "" || l.Judge != "" && len(counted) > 0 {
 			continue
 		}
 		if g := h.addTo(l, p.order); !counted[g] {

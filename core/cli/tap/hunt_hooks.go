@@ -53,6 +53,10 @@ func (l *lab) hookHunt() {
 				fn.hunts = true
 				fn.prepend("if kvrafthunt.IsOn() { return 0 }")
 			case !among(coursePackages, p.Name) && !fn.isTest() && !strings.HasPrefix(fn.name, "Persister."):
+				if fn.name+" "+fn.signature() == "Raft.Snapshot int,[]byte>" && fn.params[0] != "nil" {
+					fn.hunts = true
+					fn.prepend("kvrafthunt.Snapshotting(" + strings.Join(fn.params, ", ") + ")")
+				}
 				fn.hookSchedule(l.folderOf(p))
 			}
 		}
@@ -181,7 +185,8 @@ func (l *lab) huntingTest(imported string) string {
 	return fmt.Sprintf(`
 import (kvrafttesting "testing"; kvrafthunt %q)
 func %s(t *kvrafttesting.T) {
-	kvrafthunt.Main(t, kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, Conditional: %v, Forgiving: %v})
+	kvrafthunt.Main(t, kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v})
 }
-`, imported+"/hunt", huntTest, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, l.isConditional(), forgiving || !hasSnapshots)
+`, imported+"/hunt", huntTest, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, l.isConditional(), forgiving || !hasSnapshots,
+		l.target.function("random_handles") != nil)
 }

@@ -132,7 +132,7 @@ var classTexts = map[string]string{
 
 var layerTexts = map[string]string{
 	"raft":    "Look at your Raft first: it has gone wrong beneath the service. Hunt in its folder.",
-	"service": "The service is at fault: up to here, Raft has given every server the same commands in order.",
+	"service": "Look at your service: up to here, Raft has given it the same commands on every server, in order.",
 	"":        "The run does not tell whether the service or the Raft beneath it is at fault. Hunt in the folder of Raft, too.",
 }
 

@@ -258,14 +258,17 @@ func (h *hunt) shrinkAll() {
 	})
 }
 
-// mergeGroups joins the groups that differed only by a layer, which shrinking has cleared.
+// mergeGroups joins the groups that differed only by a layer, which shrinking has cleared or one of them does not tell.
 func (h *hunt) mergeGroups() {
 	var merged []*group
 next:
 	for _, g := range h.groups {
 		for _, other := range merged {
-			if g.best != nil && other.best != nil && g.best.finding.isLike(other.best.finding) {
-				if other.hits += g.hits; g.best.isBetterThan(other.best) {
+			if g.best == nil || other.best == nil {
+				continue
+			}
+			if a, b := g.best.finding, other.best.finding; a.Finding == b.Finding && a.At == b.At && (a.Layer == b.Layer || a.Layer == "" || b.Layer == "") {
+				if other.hits += g.hits; a.Layer == b.Layer && g.best.isBetterThan(other.best) || a.Layer != b.Layer && b.Layer == "" {
 					other.best = g.best
 				}
 				continue next

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"sort"
 	"strings"
 	"time"
 )
@@ -175,7 +176,7 @@ func (p *played) add(text []byte, number int) {
 var (
 	panicLine = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
 	// The innermost frame that is not Go's own is one of the tap's.
-	failsInTap = regexp.MustCompile(`(?m)\A(?:.*\n)*?goroutine .*\n(?:(?:panic|runtime|reflect|sync|testing|internal)\W.*\n\t.*\n)*.*kvrafttap/labrpc/probe`)
+	failsInTap = regexp.MustCompile(`\A[^\[]*(?:\[signal.*)?\s*goroutine .*\n(?:(?:panic|runtime|reflect|sync|testing|internal)\W.*\n\t.*\n)*.*kvrafttap/labrpc/probe`)
 )
 
 // explainEnd tells from the output why the process has ended in a run.
@@ -255,6 +256,7 @@ func (w *worker) judged(o order) played {
 	v, err := w.judge.check(w.scratch)
 	p.isJudged = err == nil && !v.untold
 	lines := bytes.Split(p.trace, []byte("\n"))
+	sort.SliceStable(v.violations, func(i, j int) bool { return v.violations[i].Line < v.violations[j].Line })
 	for _, f := range v.violations {
 		if !countsInHunt(f) || f.Line < 1 || f.Line > len(lines) {
 			continue
@@ -266,13 +268,4 @@ func (w *worker) judged(o order) played {
 		p.lines = append(p.lines, l)
 	}
 	return p
-}
-
-func (p played) damage() *huntLine {
-	for i, l := range p.lines {
-		if l.Damage {
-			return &p.lines[i]
-		}
-	}
-	return nil
 }

@@ -18,6 +18,7 @@ type Hunter interface {
 	Made(raft any)
 	Started(index int)
 	Took(channel, message any)
+	Installed(index int) // by CondInstallSnapshot
 	Wrote()
 	Printed(bytes int)
 	Exits(why string)

@@ -34,6 +34,9 @@ func CondInstallSnapshot(raft any, term, index int, snapshot []byte, accepted bo
 	if life := ownerOf(raft); life != nil && accepted && life.view.source.Conditional {
 		life.cluster.lockAndWrite(life.event("apply").number("index", index).truth("snapshot", true))
 	}
+	if hunter != nil && accepted {
+		hunter.Installed(index)
+	}
 }
 
 // Persist is called by the methods that write to a Persister.

@@ -23,6 +23,7 @@ type actor struct {
 	diceSlot     time.Duration
 	locking      string         // the place of the Lock that is about to be called
 	sending      map[string]int // the places at which goroutines wait to send
+	tries        int            // the requests of a client's present call
 	server
 }
 

@@ -27,7 +27,7 @@ type store struct {
 	keys         map[string]*history
 	order        []string // of the keys
 	clock        int      // counts the beginnings and ends of calls
-	returned     int
+	layers
 }
 
 type client struct {
@@ -39,7 +39,7 @@ type client struct {
 }
 
 func (w *world) newStore() *store {
-	s := &store{maxRaftState: -1, keys: map[string]*history{}}
+	s := &store{maxRaftState: -1, keys: map[string]*history{}, layers: layers{snapshots: map[string][]int{}}}
 	if s.limitedBy = w.decide(snapshot, 0, 1); s.limitedBy != nil {
 		s.maxRaftState = pick(&s.limitedBy.dice, 100, 400, courseLimit)
 	}
@@ -62,8 +62,10 @@ func (w *world) join(script func(*client)) *client {
 	c := &client{versions: map[string]int{}}
 	c.actor = w.newActor(firstClient+len(w.store.clients), 1, func(a *actor) {
 		w.resume(a)
-		// The course's tester, too, gives each Clerk the servers in another order.
-		first := a.number % len(a.ends)
+		first := 0
+		if lab.Shuffles {
+			first = a.number % len(a.ends)
+		}
 		args := arguments(lab.offered["MakeClerk"], slices.Concat(a.ends[first:], a.ends[:first]), reflect.Value{})
 		mu.Unlock()
 		clerk := reflect.ValueOf(lab.offered["MakeClerk"].Call(args)[0].Interface())
@@ -126,7 +128,7 @@ func (w *world) call(c *client, d *decision, kind, key, padding string) *operati
 	if d != nil {
 		w.tell(d, step{}, "%v calls %v, and waits.", c, o)
 	}
-	c.doing = o
+	c.doing, c.tries = o, 0
 	w.store.begin(o)
 	mu.Unlock()
 	results := method.Call(in)
@@ -142,52 +144,10 @@ func (w *world) call(c *client, d *decision, kind, key, padding string) *operati
 		w.tellEnd(d)
 	}
 	if problem := w.store.end(o); problem != nil {
-		w.harm(w.blame(problem, "service"))
+		w.harm(w.blame(problem))
 		w.stopIfDead(c.actor)
 	}
 	return o
-}
-
-// Took watches what Raft hands to a key/value service. A service may cope with much, so nothing here is damage.
-func (w *world) Took(channel, message any) {
-	if w.store == nil {
-		return
-	}
-	a := w.enter()
-	defer mu.Unlock()
-	if v := reflect.ValueOf(channel); a == nil || v.Kind() != reflect.Chan || !a.applyCh.IsValid() || v.UnsafePointer() != a.applyCh.UnsafePointer() {
-		return
-	}
-	var problem *finding
-	m := readApplied(reflect.ValueOf(message))
-	switch {
-	case m.isCommand:
-		if !lab.HasSnapshots && w.store.maxRaftState > 0 {
-			a.applied = -1 // Until 2020, each solution has its own way to hand over a snapshot.
-		}
-		problem = w.apply(a, m)
-		a.applied = m.index
-	case m.isSnapshot && !lab.Conditional:
-		problem = w.install(a, m.index)
-	case m.isSnapshot:
-		a.applied = -1 // CondInstallSnapshot may refuse it.
-		w.reach(snapshotInstalled)
-	default:
-		a.applied = -1
-	}
-	if problem != nil && w.suspicion == nil {
-		w.suspicion = problem
-		write(step{E: "say", Step: "raft", Text: problem.Text}) // At once, because a panic may follow.
-	}
-	w.dawdle(a, m.index)
-}
-
-// blame names the layer. It is Raft if that has handed something wrong to a service before.
-func (w *world) blame(f *finding, otherwise string) *finding {
-	if f.Layer = otherwise; w.suspicion != nil {
-		f.Layer = "raft"
-	}
-	return f
 }
 
 // closeStore waits for the calls that are open, while a new client writes. The course lets a server find out that it has
@@ -214,7 +174,7 @@ func (w *world) closeStore() {
 	w.awaitCalls(last, func() bool { return isDone }, func() {
 		w.await(func() bool { return waiting() == nil }, w.readBack, func() *finding {
 			if o := waiting(); o != nil {
-				return w.blame(found("never-returns", "The %v of %v has not returned after 30 s without faults, though another Clerk is served.", o, o.client), "")
+				return w.blameForDelay(found("never-returns", "The %v of %v has not returned after 30 s without faults, though another Clerk is served.", o, o.client))
 			}
 			return nil
 		})
@@ -234,7 +194,7 @@ func (w *world) awaitCalls(c *client, isDone func() bool, then func()) {
 		if c.doing == nil || c.doing != doing {
 			return nil
 		}
-		return w.blame(found("no-service", "The %v of a new Clerk has not returned after 30 s without faults.", c.doing), "")
+		return w.blameForDelay(found("no-service", "The %v of a new Clerk has not returned after 30 s without faults.", c.doing))
 	})
 }
 
@@ -255,8 +215,8 @@ func (w *world) readBack() {
 		tooLong := func() *finding {
 			for _, a := range w.servers {
 				if state, _ := readDisk(a.disk); fills && len(state) > logBound && !w.isSurvey() {
-					return w.blame(found("log-size", "After 80 more Puts and 30 s, the Raft state of %v has %d bytes. maxraftstate is %d, and the course allows %d.",
-						a, len(state), w.store.maxRaftState, logBound), "")
+					return w.blameForDelay(found("log-size", "After 80 more Puts and 30 s, the Raft state of %v has %d bytes. maxraftstate is %d, and the course allows %d.",
+						a, len(state), w.store.maxRaftState, logBound))
 				}
 			}
 			return nil

@@ -19,6 +19,7 @@ type Edition struct {
 	HasSnapshots bool // whether it has the course's Snapshot and ApplyMsg, which came in 2021
 	Conditional  bool // whether it calls CondInstallSnapshot
 	Forgiving    bool // whether it ignores an index that it has applied before
+	Shuffles     bool // whether each Clerk gets the servers in another order; since 2025 a hint can name the leader
 }
 
 type seam struct {

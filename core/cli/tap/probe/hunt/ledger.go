@@ -11,18 +11,19 @@ import (
 )
 
 type ledger struct {
-	commands    map[int]appliedBy // by index
-	promised    map[int]int       // the index that Start has returned for each of the hunt's commands
-	taken       map[int]bool      // the indexes that Start has returned
-	leaders     map[int]int       // by term
-	leader      int               // of the highest term
-	term        int
-	ledAt       time.Duration // when a server last said that it leads
-	highest     int           // index that was applied
-	started     int           // the highest index that Start has returned
-	sparedUntil time.Duration // no moment is answered by a fault before this
-	given       int           // the number of the last command
-	strayDraws  uint64
+	commands      map[int]appliedBy // by index
+	promised      map[int]int       // the index that Start has returned for each of the hunt's commands
+	taken         map[int]bool      // the indexes that Start has returned
+	leaders       map[int]int       // by term
+	leader        int               // of the highest term
+	term          int
+	ledAt         time.Duration // when a server last said that it leads
+	highest       int           // index that was applied
+	started       int           // the highest index that Start has returned
+	startedInCalm int           // the last one, if that was after the faults
+	sparedUntil   time.Duration // no moment is answered by a fault before this
+	given         int           // the number of the last command
+	strayDraws    uint64
 }
 
 type appliedBy struct {
@@ -69,6 +70,9 @@ func (w *world) Started(index int) {
 			w.reach(indexReused)
 		}
 		w.taken[index], w.started = true, max(w.started, index)
+		if w.isCalm {
+			w.startedInCalm = index
+		}
 		w.strike(accepted, a)
 	}
 	mu.Unlock()

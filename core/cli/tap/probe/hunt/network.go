@@ -18,6 +18,7 @@ import (
 const (
 	// Retries without a sleep get labrpc's longest delay, and a run in which they go on is ended early.
 	burstLimit, faultyRequests, requestLimit = 24, 4000, 40000
+	clerkBurst                               = 10 // requests for one call
 	longestDelay                             = 26 * ms
 	// The longest times after which labrpc fails a call over a cut link, without its long delays and with them.
 	shortSilence, longSilence = 100 * ms, 7000 * ms
@@ -133,6 +134,7 @@ func (w *world) depart(x *exchange) {
 		a.round = x.round
 		w.ask(a, nil)
 	}
+	a.tries++
 	x.position = w.nextPosition(loss, a.number, x.to)
 }
 
@@ -184,7 +186,7 @@ func (w *world) carryRequest(x *exchange) (none reflect.Value) {
 		w.tellOfRequest(d, x, late, "is delayed")
 		w.rest(late, nil)
 		w.tellEnd(d)
-	} else if x.position.turn() > burstLimit {
+	} else if x.position.turn() > burstLimit || x.from.number >= firstClient && x.from.tries > clerkBurst {
 		takes = longestDelay
 	}
 	if w.rest(takes, nil); !w.deliver(x, by) {

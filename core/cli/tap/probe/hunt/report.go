@@ -16,7 +16,6 @@ type report struct {
 	reached   []situation
 	broken    map[string]bool
 	damage    *finding
-	suspicion *finding // the first wrong thing that Raft has handed to a key/value service
 	givenUp   string
 	firstCalm int // the number of the first command after the faults
 	goal      int // the index of such a command; 0 until one is applied
@@ -89,6 +88,7 @@ func (w *world) breaks(f finding, format string, a ...any) {
 	}
 	if w.broken[f.Kind+f.At] = true; w.store != nil && f.Kind == "two-leaders" {
 		f.Layer = "raft"
+		defer w.suspect(&f)
 	}
 	f.E, f.Text = "say", fmt.Sprintf(format, a...)
 	write(f)

@@ -101,6 +101,9 @@ func (w *world) blameLock() bool {
 	if problem.Layer == "raft" && len(a.sending) > 0 && w.store != nil {
 		problem.Layer = "" // It may wait for a service that has stopped reading.
 	}
+	if w.store != nil && w.store.suspicion != nil {
+		problem.Layer = "raft"
+	}
 	w.harm(problem)
 	return true
 }
@@ -148,6 +151,9 @@ func (w *world) Exits(why string) {
 	at := w.placeOfCaller("")
 	problem := found("exit", "%s ends the process at %s: %s", who, at, why)
 	problem.At, problem.Layer = at, layerOf(at)
+	if w.store != nil && w.store.suspicion != nil {
+		problem.Layer = "raft"
+	}
 	w.harm(problem)
 	w.stopIfDead(a)
 }

@@ -1,0 +1,57 @@
+package main
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestThePatchesFitThisGoAndNoOtherText(t *testing.T) {
+	goroot, _ := exec.Command("go", "env", "GOROOT").Output()
+	files := patchedRuntime(strings.TrimSpace(string(goroot)))
+	if files == nil {
+		t.Fatal("the patches do not fit the Go of the tests")
+	}
+	for _, patch := range runtimePatches {
+		other := t.TempDir()
+		folder := filepath.Join(other, "src", "runtime")
+		os.MkdirAll(folder, 0o755)
+		for name := range files {
+			text, _ := os.ReadFile(name)
+			os.WriteFile(filepath.Join(folder, filepath.Base(name)), []byte(strings.Replace(string(text), patch.old, "changed", 1)), 0o644)
+		}
+		if patchedRuntime(other) != nil {
+			t.Errorf("a runtime without %q is patched", patch.old)
+		}
+	}
+}
+
+func TestAnOlderGoIsToldWhatTheHuntNeeds(t *testing.T) {
+	o, _ := parseOptions([]string{"-hunt"})
+	if err := o.fitTo(24); err == nil || !strings.Contains(err.Error(), "Go 1.25 or newer, and this is Go 1.24") || o.fitTo(25) != nil {
+		t.Error(err)
+	}
+}
+
+func TestEvidenceGrowsWithTheHitsBeforeAndTheRunsNow(t *testing.T) {
+	for _, each := range []struct {
+		hits, now        int
+		faults, strength string
+	}{{1, 1000, "", "weak"}, {1, 30000, "", "fair"}, {5, 1000, "", "fair"}, {12, 1000, "", "strong"}, {12, 10, "", "weak"}, {12, 1000, "loss", "none"}} {
+		h := &hunt{runner: &runner{options: &options{}}, runs: each.now}
+		f := &keptFinding{Kind: "gap", Hits: each.hits, Searched: 1000, Setting: h.setting("")}
+		if h.faults = each.faults; h.evidenceFor(f).Strength != each.strength {
+			t.Errorf("%+v: %+v", each, h.evidenceFor(f))
+		}
+	}
+}
+
+func TestAFailureOfTheHuntIsNotTakenForOneOfTheLab(t *testing.T) {
+	const head = "\n\ngoroutine 7 [running]:\npanic({0x1, 0x2})\n\t/go/src/runtime/panic.go:1 +0x1\n"
+	const hunt, lab = "lab/kvrafttap/labrpc/probe/hunt.(*world).Call(0x1)\n\t/lab/kvrafttap/labrpc/probe/hunt/network.go:1\n", "lab/raft.(*Raft).at(...)\n\t/lab/raft/raft.go:1\n"
+	if !failsInTap.MatchString(head+hunt+lab) || failsInTap.MatchString(head+lab+hunt) || failsInTap.MatchString(head+lab+head+hunt) {
+		t.Error("the innermost frame of the first goroutine decides")
+	}
+}

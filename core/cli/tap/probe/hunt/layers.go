@@ -1,0 +1,102 @@
+//go:build go1.25
+
+package hunt
+
+// Whether the service or the Raft beneath it is at fault. The hunt watches what Raft hands to each service. A service
+// may cope with much, so nothing that it sees there is damage; it only moves the blame for damage that follows.
+
+import (
+	"reflect"
+	"slices"
+)
+
+type layers struct {
+	suspicion *finding         // the first wrong thing that Raft has done
+	isBlind   bool             // whether a service has received something that the hunt cannot follow
+	snapshots map[string][]int // the indexes at which services have taken each snapshot
+}
+
+// Snapshotting is called by Raft.Snapshot.
+func Snapshotting(index int, data []byte) {
+	if w := hunted; w != nil && w.store != nil {
+		w.enter()
+		defer mu.Unlock()
+		w.store.snapshots[string(data)] = append(w.store.snapshots[string(data)], index)
+	}
+}
+
+func (w *world) suspect(problem *finding) {
+	if problem != nil && w.store.suspicion == nil && !w.isOver {
+		w.store.suspicion = problem
+		write(step{E: "say", Step: "raft", Text: problem.Text}) // At once, because a panic may follow.
+	}
+}
+
+func (w *world) Took(channel, message any) {
+	if w.store == nil {
+		return
+	}
+	a := w.enter()
+	defer mu.Unlock()
+	if v := reflect.ValueOf(channel); a == nil || v.Kind() != reflect.Chan || !a.applyCh.IsValid() || v.UnsafePointer() != a.applyCh.UnsafePointer() {
+		return
+	}
+	m := readApplied(reflect.ValueOf(message))
+	if !lab.HasSnapshots && w.store.maxRaftState > 0 || !m.isCommand && !m.isSnapshot {
+		// Until 2020, each solution has its own way to hand over a snapshot.
+		a.applied, w.store.isBlind = -1, w.store.isBlind || w.store.maxRaftState > 0
+	}
+	if m.isCommand {
+		w.tookCommand(a, m)
+	} else if m.isSnapshot {
+		if at := w.store.snapshots[string(m.data)]; at != nil && !slices.Contains(at, m.index) {
+			w.suspect(found("bad-snapshot", "%v gives its service a snapshot for index %d that has the state of index %d.", a, m.index, at[0]))
+		}
+		if !lab.Conditional && (m.index > 0 || len(m.data) > 0) {
+			w.suspect(w.install(a, m.index))
+		}
+	}
+	w.dawdle(a, m.index)
+}
+
+func (w *world) tookCommand(a *actor, m applied) {
+	if _, data := readDisk(a.disk); a.applied < 0 && lab.HasSnapshots {
+		// This is its first command after a restart, and the service has read the snapshot on the disk.
+		if at := w.store.snapshots[string(data)]; at == nil {
+			w.store.isBlind = true
+		} else if m.index > slices.Max(at)+1 {
+			a.applied = slices.Max(at)
+		}
+	}
+	if problem := w.apply(a, m); problem == nil || problem.Kind != "repeat" || !lab.Conditional {
+		w.suspect(problem)
+		a.applied = m.index
+	}
+}
+
+func (w *world) Installed(index int) {
+	if a := w.enter(); a != nil && w.store != nil && lab.Conditional {
+		w.suspect(w.install(a, index))
+	}
+	mu.Unlock()
+}
+
+// blame names the layer of a wrong result, if the run tells it.
+func (w *world) blame(f *finding) *finding {
+	if w.store.suspicion != nil {
+		f.Layer = "raft"
+	} else if !w.store.isBlind && w.highest > 0 {
+		f.Layer = "service"
+	}
+	return f
+}
+
+// blameForDelay does the same for something that does not happen. Raft has done its part only if every service has the
+// last command that Start has accepted.
+func (w *world) blameForDelay(f *finding) *finding {
+	isBehind := func(a *actor) bool { return a.applied < w.startedInCalm }
+	if w.blame(f); f.Layer == "service" && (w.startedInCalm == 0 || slices.ContainsFunc(w.servers, isBehind)) {
+		f.Layer = ""
+	}
+	return f
+}
