@@ -5,8 +5,8 @@ on:
       lab:
         description: The folder to hunt in each submission
         default: src/raft
-      seeds:
-        description: The number of runs
+      runs:
+        description: The number of runs of each submission
         default: "1000"
 permissions: { contents: read }
 
@@ -24,10 +24,10 @@ jobs:
         with: { go-version: stable, cache: false }
       - env:
           LAB: ${{ inputs.lab }}
-          SEEDS: ${{ inputs.seeds }}
+          RUNS: ${{ inputs.runs }}
           SHARE: ${{ matrix.shard }}/${{ strategy.job-total }}
           KVRAFT_SECRET: ${{ secrets.KVRAFT_SECRET }}
-        run: sh class.sh hunted "$LAB" "$SHARE" -seeds "$SEEDS"
+        run: sh class.sh hunted "$LAB" "$SHARE" -seeds "$RUNS"
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:

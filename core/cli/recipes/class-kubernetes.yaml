@@ -27,11 +27,11 @@ spec:
           env:
             - { name: RESULTS, value: results }
             - { name: LAB, value: src/raft }
-            - { name: SEEDS, value: "1000" }
+            - { name: RUNS, value: "1000" }
             - { name: SHARDS, value: "8" }
             - name: KVRAFT_SECRET
               valueFrom: { secretKeyRef: { name: kvraft, key: secret, optional: true } }
           command:
             - sh
             - -c
-            - exec sh class.sh "$RESULTS" "$LAB" "$((JOB_COMPLETION_INDEX + 1))/$SHARDS" -seeds "$SEEDS" -jobs 2
+            - exec sh class.sh "$RESULTS" "$LAB" "$((JOB_COMPLETION_INDEX + 1))/$SHARDS" -seeds "$RUNS" -jobs 2

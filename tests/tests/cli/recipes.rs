@@ -1,5 +1,6 @@
 //! The recipes in `core/cli/recipes`. Their own commands run here for every index, with the variables
 //! that each system sets. The systems are stand-ins, and the command is not installed but linked.
+//! The tap is a stand-in, too: `tests/tap/class_test.go` runs `class.sh` with the real one.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -11,6 +12,9 @@ const COMMAND: &str = env!("CARGO_BIN_EXE_kvraft-lab");
 const TESTS: &str = env!("CARGO_MANIFEST_DIR");
 const SEEDS: &str = "0..11";
 const BUG: &str = "--bug send-before-persist";
+/// More students than shards, so that the first shard has two.
+const STUDENTS: [&str; 9] = ["a b", "c", "d", "e", "f", "g", "h", "i", "张三"];
+const RUNS: &str = "7";
 
 /// One run of a recipe.
 struct Trial {
@@ -131,6 +135,8 @@ fn github_job(
         text(value)
             .replace("${{ inputs.seeds }}", SEEDS)
             .replace("${{ inputs.options }}", trial.options)
+            .replace("${{ inputs.lab }}", "src/raft")
+            .replace("${{ inputs.runs }}", RUNS)
             .replace("${{ matrix.shard }}", &shard.to_string())
             .replace("${{ strategy.job-total }}", &total.to_string())
     };
@@ -141,6 +147,8 @@ fn github_job(
         }
         let with = &step["with"];
         match step["uses"].as_str().and_then(|action| action.split('@').next()) {
+            Some("actions/checkout") => put_class_into(&folder),
+            Some("actions/setup-go") => {}
             Some("actions/upload-artifact") => {
                 let name = filled(&with["name"]);
                 artifacts.retain(|(other, _)| *other != name);
@@ -148,9 +156,11 @@ fn github_job(
             }
             Some("actions/download-artifact") => {
                 let all = with["merge-multiple"].as_bool() == Some(true);
-                for (_, file) in artifacts.iter().filter(|one| all || one.0 == text(&with["name"]))
-                {
-                    symlink(file, folder.join(file.file_name().expect("a file")))
+                let target = folder.join(with["path"].as_str().unwrap_or_default());
+                fs::create_dir_all(&target).expect("it can be made");
+                let chosen = artifacts.iter().filter(|one| all || one.0 == text(&with["name"]));
+                for file in chosen.flat_map(|(_, path)| contents_of_artifact(path)) {
+                    symlink(&file, target.join(file.file_name().expect("a file")))
                         .expect("it is new");
                 }
             }
@@ -165,6 +175,14 @@ fn github_job(
         }
     }
     last.expect("the job has a script")
+}
+
+/// An artifact made of a folder has what is in the folder.
+fn contents_of_artifact(path: &Path) -> Vec<PathBuf> {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.map(|entry| entry.expect("it can be read").path()).collect(),
+        Err(_) => vec![path.to_owned()],
+    }
 }
 
 /// The exit code and the printed results, without the real time.
@@ -280,4 +298,86 @@ fn a_finding_with_a_bug_is_repeated_by_the_printed_command() {
     for line in ["explore --seeds 0..1 --bug none", &format!("replay figure-8 {BUG}")] {
         assert_eq!(lab(line).status.code(), Some(64), "{line}");
     }
+}
+
+fn put_class_into(folder: &Path) {
+    symlink(recipe("class.sh"), folder.join("class.sh")).expect("it can be linked");
+    for student in STUDENTS {
+        let lab = folder.join("submissions").join(student).join("src/raft");
+        fs::create_dir_all(lab).expect("it can be made");
+    }
+}
+
+fn table_of_class(trial: &Trial) -> Output {
+    trial.program("sh").args(["class.sh", "results"]).output().expect("there is a shell")
+}
+
+fn class_on_github(trial: &Trial) -> Output {
+    let (jobs, mut artifacts) = (&yaml("class-github.yml")["jobs"], Vec::new());
+    let strategy = &jobs["hunt"]["strategy"];
+    assert_eq!(strategy["fail-fast"].as_bool(), Some(false));
+    for shard in list(&strategy["matrix"]["shard"]).iter().filter_map(Yaml::as_i64) {
+        if shard != trial.lost {
+            github_job(trial, &jobs["hunt"], shard, &mut artifacts);
+        }
+    }
+    assert!(text(&jobs["table"]["needs"]) == "hunt" && runs_after_failure(&jobs["table"]));
+    github_job(trial, &jobs["table"], 0, &mut artifacts)
+}
+
+fn class_on_slurm(trial: &Trial) -> Output {
+    put_class_into(&trial.folder);
+    let mut sbatch = trial.program("sbatch");
+    sbatch.arg("--wait").arg(recipe("class-slurm.sh")).env("LOST", trial.lost.to_string());
+    sbatch.args(["results", "src/raft", "-seeds", RUNS]).output().expect("it has a stand-in");
+    table_of_class(trial)
+}
+
+fn class_on_kubernetes(trial: &Trial) -> Output {
+    put_class_into(&trial.folder);
+    let job = &yaml("class-kubernetes.yaml")["spec"];
+    assert_eq!(text(&job["completionMode"]), "Indexed");
+    let container = &job["template"]["spec"]["containers"][0];
+    assert_eq!(container["workingDir"], container["volumeMounts"][0]["mountPath"]);
+    let words: Vec<&str> = list(&container["command"]).iter().map(text).collect();
+    let count = job["completions"].as_i64().expect("a number");
+    for index in (0..count).filter(|index| index + 1 != trial.lost) {
+        let mut pod = trial.program(words[0]);
+        for variable in list(&container["env"]) {
+            pod.env(text(&variable["name"]), variable["value"].as_str().unwrap_or_default());
+        }
+        pod.args(&words[1..]).env("RUNS", RUNS).env("JOB_COMPLETION_INDEX", index.to_string());
+        let output = pod.output().expect("there is a shell");
+        assert!(output.status.success(), "the pod would be started again: {output:?}");
+    }
+    table_of_class(trial)
+}
+
+fn judges_every_student_or_says_who_is_missing(name: &str, system: fn(&Trial) -> Output) {
+    for (lost, missing) in [(0, &[][..]), (1, &["a b", "张三"])] {
+        let rows = STUDENTS.map(|student| {
+            let (verdict, runs) =
+                if missing.contains(&student) { ("missing", "0") } else { ("clean", RUNS) };
+            format!("{verdict}\t{runs}\t{student}\t\n")
+        });
+        let table = format!("verdict\truns\tsubmission\tdetails\n{}", rows.concat());
+        let output = system(&Trial::new(name, "", lost));
+        assert_eq!(String::from_utf8_lossy(&output.stdout), table, "{output:?}");
+        assert_eq!(output.status.code(), Some(i32::from(lost != 0)));
+    }
+}
+
+#[test]
+fn a_class_in_a_github_matrix() {
+    judges_every_student_or_says_who_is_missing("class-github", class_on_github);
+}
+
+#[test]
+fn a_class_in_a_slurm_array() {
+    judges_every_student_or_says_who_is_missing("class-slurm", class_on_slurm);
+}
+
+#[test]
+fn a_class_in_a_kubernetes_job() {
+    judges_every_student_or_says_who_is_missing("class-kubernetes", class_on_kubernetes);
 }
