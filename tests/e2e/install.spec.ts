@@ -26,7 +26,7 @@ function shell(folder: string, line: string): string {
   return stdout;
 }
 
-/** Runs every line of a chapter of the README. */
+/** Runs every line of a chapter of the README. A hunt makes only a few runs. */
 function follow(title: string): void {
   const chapters = readFileSync(join(root, 'README.md'), 'utf8').split('\n## ');
   const blocks = [...(chapters.find((text) => text.startsWith(title)) ?? '').matchAll(/^```sh\n(.*?)\n```$/gms)];
@@ -36,7 +36,7 @@ function follow(title: string): void {
     for (const line of block.split('\n')) {
       if (line.startsWith('#')) folder = PLACES.find(([comment]) => line.startsWith(comment))?.[1];
       else if (folder === undefined) throw new Error(`The README does not say where to type: ${line}`);
-      else shell(folder, line.replace(/^cargo install/, `$& ${QUICKLY}`));
+      else shell(folder, line.replace(/^cargo install/, `$& ${QUICKLY}`).replace(' -hunt ', ' -hunt -seeds 20 '));
     }
   }
 }

@@ -2,6 +2,7 @@
 //! in it are valid, and its lists are complete.
 
 use kvraft_core::console;
+use kvraft_core::hunt::Fault;
 use kvraft_core::scenario::Scenario;
 use kvraft_core::types::NodeId;
 use serde_json::Value;
@@ -230,5 +231,24 @@ fn the_guide_to_scenarios_lists_the_whole_gallery() {
         let rows = guide.lines().filter_map(|line| line.strip_prefix("| ["));
         let listed: BTreeSet<&str> = rows.filter_map(|row| row.split(']').next()).collect();
         assert_eq!(listed, ids, "{language}");
+    }
+}
+
+#[test]
+fn the_guide_to_the_hunt_lists_each_fault_in_its_class() {
+    let all = Fault::ALL.iter().map(|fault| (fault.class().name(), fault.name()));
+    let all: Vec<(&str, &str)> = all.collect();
+    for language in LANGUAGES {
+        let guide = guide(language, "hunt.md");
+        let rows = guide.lines().skip_while(|line| !line.starts_with("| `network`"));
+        let mut class = "";
+        let mut listed = Vec::new();
+        for row in rows.take_while(|line| line.starts_with('|')) {
+            // Only the first row of a class names it.
+            let mut cells = row.split('|').skip(1).map(|cell| code_in(cell).next());
+            class = cells.next().flatten().unwrap_or(class);
+            listed.push((class, cells.next().flatten().unwrap_or_default()));
+        }
+        assert_eq!(listed, all, "{language}");
     }
 }
