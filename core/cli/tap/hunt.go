@@ -20,7 +20,7 @@ import (
 const (
 	// One run of this many is traced and given to the judges, which takes several times as long. It is odd, so that
 	// both mixes of faults are judged.
-	judgedShare = 25
+	judgedShare = 11
 	// The failing runs of a group from which shrinking may start, and with which the next hunt begins.
 	examplesKept = 8
 )
@@ -31,19 +31,19 @@ type hunt struct {
 	isSteady bool // whether the runtime was patched, so that a run repeats
 	began    time.Time
 
-	mu                         sync.Mutex
-	groups                     []*group
-	runs, judgedRuns, requests int
-	givenUp, reached           map[string]int // the runs, by the reason and by the situation
-	searched                   time.Duration
+	mu               sync.Mutex
+	groups           []*group
+	runs, requests   int
+	counted          tally          // the runs that have a result
+	givenUp, reached map[string]int // the runs, by the reason and by the situation
+	searched         time.Duration
 }
 
 // A group is the findings of one kind at one place.
 type group struct {
 	huntLine          // the first
 	examples  []order // those with the course's faults first
-	hits      int     // the runs of the search that have it
-	firstRun  int
+	hits      [2]int  // the runs of the search that have it, by their mix
 	firstTime time.Duration
 	best      *shrunk // nil unless a process of its own has repeated it
 	kept      *keptFinding
@@ -97,7 +97,7 @@ func (h *hunt) inParallel(work func(*worker)) {
 	all.Wait()
 }
 
-// takeSurvey finds out which parts of the lab are written.
+// takeSurvey finds out whether the lab applies commands, and how long its timeouts are.
 func (h *hunt) takeSurvey() error {
 	w := h.newWorker(0)
 	defer w.stop()
@@ -169,11 +169,14 @@ func (h *hunt) count(p played) {
 	if p.result.GivenUp == "interrupted" {
 		return
 	}
+	mix := h.mixOf(p.order)
 	if h.runs, h.requests = h.runs+1, h.requests+p.result.Requests; p.isJudged {
-		h.judgedRuns++
+		h.counted.judged[mix]++
 	}
 	if p.result.GivenUp != "" {
 		h.givenUp[p.result.GivenUp]++
+	} else {
+		h.counted.all[mix]++
 	}
 	for _, situation := range p.result.Reached {
 		h.reached[situation]++
@@ -186,7 +189,7 @@ func (h *hunt) count(p played) {
 		}
 		if g := h.addTo(l, p.order); !counted[g] {
 			counted[g] = true
-			g.hits++
+			g.hits[mix]++
 		}
 	}
 }
@@ -200,12 +203,12 @@ func (h *hunt) addTo(l huntLine, o order) *group {
 		}
 	}
 	if g == nil {
-		g = &group{huntLine: l, firstRun: h.runs, firstTime: time.Since(h.began)}
+		g = &group{huntLine: l, firstTime: time.Since(h.began)}
 		h.groups = append(h.groups, g)
 	}
 	g.examples = append(g.examples, o)
 	// The order of the runs, and not that in which the processors have finished them.
-	sort.SliceStable(g.examples, func(i, j int) bool { return g.examples[i].precedes(g.examples[j]) })
+	sort.SliceStable(g.examples, func(i, j int) bool { return h.precedes(g.examples[i], g.examples[j]) })
 	if len(g.examples) > examplesKept {
 		g.examples = g.examples[:examplesKept]
 	}
@@ -213,10 +216,32 @@ func (h *hunt) addTo(l huntLine, o order) *group {
 }
 
 // precedes prefers a run that is shrunk already, then one with only the faults of the course's network.
-func (o order) precedes(other order) bool {
-	isHarsh := func(o order) bool { return o.Number >= 200 && o.Number%2 == 1 }
-	if isHarsh(o) != isHarsh(other) {
-		return isHarsh(other)
+func (h *hunt) precedes(o, other order) bool {
+	if h.mixOf(o) != h.mixOf(other) {
+		return h.mixOf(o) == gentle
 	}
 	return o.Number < other.Number
 }
+
+// The mixes of faults: only those of the course's network, or all that are allowed.
+const gentle, harsh = 0, 1
+
+func (h *hunt) mixOf(o order) int {
+	if o.Number >= h.NetworkFirst && o.Number%2 == 1 {
+		return harsh
+	}
+	return gentle
+}
+
+// A tally counts runs by their mix.
+type tally struct{ all, judged [2]int }
+
+// seenBy returns the runs in which a judge could have found something; "" is the hunt itself.
+func (t tally) seenBy(judge string) [2]int {
+	if judge != "" {
+		return t.judged
+	}
+	return t.all
+}
+
+func total(byMix [2]int) int { return byMix[gentle] + byMix[harsh] }

@@ -20,14 +20,17 @@ type keptFile struct {
 }
 
 type keptFinding struct {
-	Number int    `json:"number"`
-	Kind   string `json:"kind"`
-	At     string `json:"at,omitempty"`
-	Judge  string `json:"judge,omitempty"`
-	Text   string `json:"text"`
+	Number int      `json:"number"`
+	Kind   string   `json:"kind"`
+	At     string   `json:"at,omitempty"`
+	Judge  string   `json:"judge,omitempty"`
+	Text   string   `json:"text"`
+	Faults []string `json:"faults"` // of the shrunk run
 	// The shrunk run, then some that were not shrunk.
 	Runs []keptRun `json:"runs"`
-	// How often it showed in the last search that found it, and what that search was allowed to do.
+	// How often it showed in the last search that found it, and what that search was allowed to do. Only the runs of one
+	// mix count: those with the course's faults, if it showed in any of them.
+	Mix      int    `json:"mix"`
 	Hits     int    `json:"hits"`
 	Searched int    `json:"searched"`
 	Setting  string `json:"setting"`
@@ -60,8 +63,8 @@ func readKept(folder string) (*keptFile, error) {
 		err = fmt.Errorf("found version %d; expected 1", kept.Version)
 	}
 	for i := 0; err == nil && i < len(kept.Findings); i++ {
-		if f := kept.Findings[i]; f == nil || f.Kind == "" || f.Runs == nil || f.Number < 1 {
-			err = fmt.Errorf("finding %d lacks its number, kind or runs", i+1)
+		if f := kept.Findings[i]; f == nil || f.Kind == "" || f.Runs == nil || f.Number < 1 || f.Mix != gentle && f.Mix != harsh {
+			err = fmt.Errorf("finding %d lacks its number, kind, mix or runs", i+1)
 		}
 	}
 	if err != nil {
@@ -94,23 +97,11 @@ func (h *hunt) playKept(kept *keptFile) {
 
 // setting tells apart the searches whose counts cannot be compared.
 func (h *hunt) setting(judge string) string {
-	text := fmt.Sprintf("faults %q, without %v", h.faults, h.unwritten())
+	text := fmt.Sprintf("faults %q, commands %v", h.faults, h.Written.Commands)
 	if judge != "" {
 		text += fmt.Sprintf(", kvraft-lab %v, skipped %v", h.judge.command != "", h.skipped)
 	}
 	return text
-}
-
-// searchedFor returns the runs in which a finding could have shown.
-func (h *hunt) searchedFor(judge string) int {
-	if judge != "" {
-		return h.judgedRuns
-	}
-	runs := h.runs
-	for _, count := range h.givenUp {
-		runs -= count
-	}
-	return runs
 }
 
 // keep gives each finding its number, and writes the traces and the list.
@@ -122,13 +113,17 @@ func (h *hunt) keep(kept *keptFile) error {
 		}
 		f, l := kept.entryFor(g), g.best.finding
 		f.Kind, f.At, f.Judge, f.Text, f.Runs, f.shownBy, g.kept = l.Finding, l.At, l.Judge, l.Text, nil, g, f
+		f.Faults = h.faultsOf(g.best)
 		for _, o := range append([]order{g.best.order}, g.examples...) {
 			if f.Runs == nil || o.Number >= 0 {
 				f.Runs = append(f.Runs, keptRun{o.Seed, o.Number, o.Faults, o.Off})
 			}
 		}
-		if g.hits > 0 {
-			f.Hits, f.Searched, f.Setting = g.hits, h.searchedFor(l.Judge), h.setting(l.Judge)
+		if total(g.hits) > 0 {
+			if f.Mix = gentle; g.hits[gentle] == 0 {
+				f.Mix = harsh
+			}
+			f.Hits, f.Searched, f.Setting = g.hits[f.Mix], h.counted.seenBy(l.Judge)[f.Mix], h.setting(l.Judge)
 		}
 		traces[h.traceOf(f)] = g.best.trace
 	}
@@ -185,7 +180,7 @@ type evidence struct {
 }
 
 func (h *hunt) evidenceFor(f *keptFinding) evidence {
-	e, now := evidence{Type: "gone", Number: f.Number, Kind: f.Kind, Strength: "none", Chance: 1}, h.searchedFor(f.Judge)
+	e, now := evidence{Type: "gone", Number: f.Number, Kind: f.Kind, Strength: "none", Chance: 1}, h.counted.seenBy(f.Judge)[f.Mix]
 	e.Text = "Its kept runs no longer show it, but any edit can change a run."
 	for _, g := range h.groups {
 		if g.Finding == f.Kind && (g.kept == nil || g.kept.isNew) {
@@ -193,26 +188,31 @@ func (h *hunt) evidenceFor(f *keptFinding) evidence {
 			return e
 		}
 	}
-	if f.Hits < 1 || f.Searched < f.Hits || now == 0 || f.Setting != h.setting(f.Judge) {
+	if f.Hits < 1 || f.Searched < f.Hits || f.Setting != h.setting(f.Judge) {
 		e.Text += " For evidence, hunt with the same faults and judges as before."
+		return e
+	}
+	needs, lacks := " "+strings.Join(f.Faults, " ")+" ", " "+strings.Join(h.unwritten(), " ")+" "
+	if now == 0 || among(needs, "snapshot") && among(lacks, "snapshots") || strings.Contains(needs, "crash") && among(lacks, "persistence") {
+		e.Text += " That is no evidence, because no run of this search had the faults that it needs."
 		return e
 	}
 	// If nothing had changed, each hit would be as likely in any run of the two searches.
 	e.Chance = math.Pow(float64(f.Searched)/float64(f.Searched+now), float64(f.Hits))
-	e.Text = fmt.Sprintf("It showed in %d of %s before, and in none of %d now. ", f.Hits, counted(f.Searched, "run"), now)
-	odds := fmt.Sprintf("1 in %.0f", 1/e.Chance)
+	e.Text = fmt.Sprintf("Of the runs %s, it showed in %d of %d before, and in none of %d now. ",
+		[]string{"with the course's faults", "with all faults"}[f.Mix], f.Hits, f.Searched, now)
+	odds := fmt.Sprintf("1 of %.0f hunts", 1/e.Chance)
 	if e.Chance < 1e-6 {
-		odds = "less than 1 in a million"
+		odds = "fewer than 1 of a million hunts"
 	}
 	switch {
 	case e.Chance < .001:
-		e.Strength, e.Text = "strong", e.Text+"That is strong evidence of a fix: by luck, it happens "+odds+" times."
+		e.Strength, e.Text = "strong", e.Text+"That is strong evidence of a fix: luck would do it in "+odds+"."
 	case e.Chance < .05:
-		e.Strength, e.Text = "fair", e.Text+"That is fair evidence of a fix: by luck, it happens "+odds+" times."
+		e.Strength, e.Text = "fair", e.Text+"That is fair evidence of a fix: luck would do it in "+odds+"."
 	default:
-		needed := float64(f.Searched) * (math.Pow(.05, -1/float64(f.Hits)) - 1)
-		e.Strength, e.Text = "weak", e.Text+fmt.Sprintf("That is weak evidence: it may be luck. Fair evidence needs about %.0f runs.", needed)
+		needed := math.Floor(float64(f.Searched)*(math.Pow(.05, -1/float64(f.Hits))-1)) + 1
+		e.Strength, e.Text = "weak", e.Text+fmt.Sprintf("That is weak evidence: it may be luck. Fair evidence needs %.0f such runs.", needed)
 	}
-	e.Text = strings.Replace(e.Text, "a million times", "a million hunts", 1)
 	return e
 }

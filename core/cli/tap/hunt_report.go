@@ -11,15 +11,23 @@ import (
 	"time"
 )
 
-// unwritten returns the parts that the survey has not seen at work.
+// unwritten returns the parts that no run has seen at work.
 func (h *hunt) unwritten() []string {
 	parts := []string{}
-	for i, isWritten := range []bool{h.Written.Commands, h.Written.Persistence, h.Written.Snapshots} {
+	for i, isWritten := range []bool{
+		h.Written.Commands, h.reached["a server wrote to its Persister"] > 0, h.reached["a server saved a snapshot"] > 0,
+	} {
 		if !isWritten {
 			parts = append(parts, []string{"commands", "persistence", "snapshots"}[i])
 		}
 	}
 	return parts
+}
+
+var unwrittenTexts = map[string]string{
+	"commands":    "No command was applied in a run without faults, so only elections are hunted.",
+	"persistence": "Nothing was written to the Persister, so no server has crashed.",
+	"snapshots":   "No snapshot was saved, so the hunt was without snapshots.",
 }
 
 func (h *hunt) announce() {
@@ -31,12 +39,8 @@ func (h *hunt) announce() {
 		long = "in " + counted(h.seeds, "run")
 	}
 	fmt.Printf("Hunting %s %s, on %s.\n", what, long, counted(h.jobs, "processor"))
-	for _, part := range h.unwritten() {
-		fmt.Println(map[string]string{
-			"commands":    "No command was applied in a run without faults, so only elections are hunted.",
-			"persistence": "Nothing was written to the Persister, so no server crashes.",
-			"snapshots":   "No snapshot was saved, so the hunt is without snapshots.",
-		}[part])
+	if !h.Written.Commands {
+		fmt.Println(unwrittenTexts["commands"])
 	}
 	if !h.isSteady {
 		fmt.Printf("A run may not repeat, because the tap cannot steady the scheduler of this %s. With -wasm, every run repeats.\n", h.lab.settings.GOVERSION)
@@ -96,19 +100,24 @@ type toldFinding struct {
 	Trace   string      `json:"trace"`
 }
 
-func (h *hunt) describeGroup(g *group) toldFinding {
-	l, faults := g.best.finding, []string{}
+func (h *hunt) faultsOf(run *shrunk) []string {
+	faults := []string{}
 	for _, kind := range h.Kinds {
-		for _, d := range g.best.decisions {
+		for _, d := range run.decisions {
 			if d.What == kind.Name && kind.Class != "" {
 				faults = append(faults, kind.Name)
 				break
 			}
 		}
 	}
+	return faults
+}
+
+func (h *hunt) describeGroup(g *group) toldFinding {
+	l, faults := g.best.finding, h.faultsOf(g.best)
 	return toldFinding{
 		"finding", g.kept.Number, l.Finding, l.Damage, l.At, l.Layer, l.Judge, classes[g.best.class], faults, l.Text, g.best.story,
-		!g.kept.isNew, g.hits, h.searchedFor(l.Judge), float64(g.firstTime.Milliseconds()) / 1000, g.best.Seed, h.traceOf(g.kept),
+		!g.kept.isNew, total(g.hits), total(h.counted.seenBy(l.Judge)), float64(g.firstTime.Milliseconds()) / 1000, g.best.Seed, h.traceOf(g.kept),
 	}
 }
 
@@ -200,7 +209,7 @@ type toldSummary struct {
 }
 
 func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) {
-	s := toldSummary{"summary", "clean", 0, h.runs, h.judgedRuns, h.requests, float64(h.searched.Milliseconds()) / 1000,
+	s := toldSummary{"summary", "clean", 0, h.runs, total(h.counted.judged), h.requests, float64(h.searched.Milliseconds()) / 1000,
 		h.isSteady, h.unwritten(), map[string]int{}, h.givenUp, []string{}}
 	for _, situation := range h.Situations {
 		s.Reached[situation] = h.reached[situation]
@@ -221,6 +230,9 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 		tell(f, func() { h.printFinding(f) })
 		if s.Findings++; f.Damage {
 			s.Verdict = "damage"
+			if h.Written.Commands {
+				s.Unwritten = []string{} // A part may have failed before it has done its work.
+			}
 		} else if s.Verdict == "clean" {
 			s.Verdict = "rule"
 		}
@@ -231,7 +243,7 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 			tell(e, func() { fmt.Printf("\nFinding %d is gone: %s\n  %s\n", f.Number, printable(f.Text), e.Text) })
 		}
 	}
-	switch counts := h.searchedFor(""); {
+	switch counts := total(h.counted.all); {
 	case s.Findings > 0:
 		code = faultFound
 	case isInterrupted || len(s.Unrepeated) > 0 || counts == 0 || counts < h.runs*9/10:
@@ -253,6 +265,9 @@ func (h *hunt) printSummary(s toldSummary) {
 	}
 	for _, text := range reasons {
 		fmt.Println(text)
+	}
+	for i := 0; i < len(s.Unwritten) && s.Verdict != "none"; i++ {
+		fmt.Println(unwrittenTexts[s.Unwritten[i]])
 	}
 	switch s.Verdict {
 	case "none":

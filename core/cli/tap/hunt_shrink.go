@@ -228,7 +228,7 @@ func (s *shrinker) shrink(g *group) *shrunk {
 func (h *hunt) shrinkAll() {
 	sort.SliceStable(h.groups, func(i, j int) bool {
 		a, b := h.groups[i], h.groups[j]
-		return a.Damage && !b.Damage || a.Damage == b.Damage && a.examples[0].precedes(b.examples[0])
+		return a.Damage && !b.Damage || a.Damage == b.Damage && h.precedes(a.examples[0], b.examples[0])
 	})
 	if h.groups != nil {
 		fmt.Printf("Shrinking %s …\n", counted(len(h.groups), "finding"))
@@ -268,7 +268,8 @@ next:
 				continue
 			}
 			if a, b := g.best.finding, other.best.finding; a.Finding == b.Finding && a.At == b.At && (a.Layer == b.Layer || a.Layer == "" || b.Layer == "") {
-				if other.hits += g.hits; a.Layer == b.Layer && g.best.isBetterThan(other.best) || a.Layer != b.Layer && b.Layer == "" {
+				other.hits = [2]int{other.hits[gentle] + g.hits[gentle], other.hits[harsh] + g.hits[harsh]}
+				if a.Layer == b.Layer && g.best.isBetterThan(other.best) || a.Layer != b.Layer && b.Layer == "" {
 					other.best = g.best
 				}
 				continue next

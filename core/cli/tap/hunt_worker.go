@@ -41,14 +41,15 @@ type order struct {
 }
 
 type written struct {
-	Commands, Persistence, Snapshots bool
-	Tempo                            int
+	Commands bool
+	Tempo    int
 }
 
 type survey struct {
-	Written    written
-	Kinds      []struct{ Name, Class string }
-	Situations []string
+	Written      written
+	NetworkFirst int
+	Kinds        []struct{ Name, Class string }
+	Situations   []string
 }
 
 // A huntLine is a line that the hunt has added to a trace.

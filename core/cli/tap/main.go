@@ -12,6 +12,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -45,6 +46,11 @@ func tap(args []string) (code int, err error) {
 	}
 	if o.wantsJSON {
 		o.json, os.Stdout = os.Stdout, os.Stderr
+		defer func() {
+			if err != nil {
+				json.NewEncoder(o.json).Encode(object{"type": "summary", "verdict": "none", "error": err.Error()})
+			}
+		}()
 	}
 	ctx, stop := interruptible()
 	defer stop()

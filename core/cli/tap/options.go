@@ -38,7 +38,7 @@ Without -hunt, it runs the tests, and writes what the servers did to raft.jsonl.
   -skip-judge ID,…    goes past the violations of these judges, such as one-vote
   -vars NAME=FIELD,…  your fields for lock, term, vote, role, log, last, base, commit, applied, next, match
 
-Exits with 0 if every test has passed and nothing was found; with 1 after a failure or a violation; otherwise with 2.
+Exits with 0 if nothing was found and no test has failed; with 1 after a finding or a failure; without a verdict with 2.
 Other flags are those of go test, such as -race, -v, -count and -timeout.
 `
 

@@ -80,6 +80,7 @@ func (w *world) stopIfDead(a *actor) {
 
 // rest releases mu for a time, or until the faults end.
 func (w *world) rest(d time.Duration, wake <-chan struct{}) {
+	calmed := w.calmed
 	mu.Unlock()
 	defer mu.Lock()
 	if d <= 30*ms {
@@ -91,7 +92,7 @@ func (w *world) rest(d time.Duration, wake <-chan struct{}) {
 	select {
 	case <-timer.C:
 	case <-wake:
-	case <-w.calmed:
+	case <-calmed:
 	}
 }
 

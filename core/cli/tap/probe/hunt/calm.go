@@ -16,21 +16,34 @@ func (w *world) calmDown() {
 	if w.isCalm {
 		return
 	}
-	w.isCalm, w.firstCalm = true, w.given+1
+	last := w.decide(partition, positionAt(0, theHunt, objects-1), .25)
+	w.isCalm = true
 	w.tell(nil, step{Step: "calm"}, "All faults end.")
+	switch w.mend(); {
+	case w.isSurvey():
+		w.end()
+	case w.store != nil:
+		w.closeStore()
+	case !w.Written.Commands:
+		w.awaitLeader()
+	case last != nil:
+		// A majority owes progress without the others.
+		w.split(last, w.victim(last))
+		w.awaitAgreement("while a majority was connected", func() {
+			w.mend()
+			w.awaitAgreement("without faults", w.end)
+		})
+	default:
+		w.awaitAgreement("without faults", w.end)
+	}
+}
+
+// mend heals the network, and ends each wait that a fault has caused.
+func (w *world) mend() {
 	w.heal()
 	w.relink()
 	close(w.calmed)
-	switch {
-	case w.store != nil:
-		w.closeStore()
-	case w.isSurvey():
-		w.end()
-	case !w.Written.Commands:
-		w.awaitLeader()
-	default:
-		w.awaitAgreement()
-	}
+	w.calmed = make(chan struct{})
 }
 
 // await looks every 50 ms until something is done. If patience ends first, a lock that is never free is the finding, or
@@ -65,13 +78,14 @@ func (w *world) awaitLeader() {
 	}, w.end, w.noLeader)
 }
 
-// awaitAgreement gives new commands until all services have one of them. A leader may not commit older entries before it
+// awaitAgreement gives new commands until all connected services have one of them. A leader may not commit older entries before it
 // has one of its own, so the commands go on.
-func (w *world) awaitAgreement() {
+func (w *world) awaitAgreement(when string, then func()) {
 	var next time.Duration
+	w.firstCalm, w.goal = w.given+1, 0
 	behind := func() *actor {
 		for _, a := range w.servers {
-			if a.isDead || a.applied < w.goal {
+			if !w.side[a.number] && (a.isDead || a.applied < w.goal) {
 				return a
 			}
 		}
@@ -82,16 +96,17 @@ func (w *world) awaitAgreement() {
 			return true
 		}
 		for s := 0; s < len(w.servers) && w.now() >= next; s++ {
-			a := w.servers[s]
-			w.ask(a, func() { next = w.now() + time.Second; w.give(a) })
+			if a := w.servers[s]; !w.side[s] {
+				w.ask(a, func() { next = w.now() + time.Second; w.give(a) })
+			}
 		}
 		return false
-	}, w.end, func() *finding {
+	}, then, func() *finding {
 		switch {
 		case w.goal == 0 && w.ledAt < w.now()-patience/2:
-			return found("no-leader", "No server has been leader for 15 s, though there are no faults.")
+			return found("no-leader", "No server has been leader for 15 s %s.", when)
 		case w.goal == 0:
-			return found("no-commit", "No new command was applied in 30 s without faults, though a leader was given one again and again.")
+			return found("no-commit", "No new command was applied in 30 s %s, though a leader was given one again and again.", when)
 		}
 		a, where := behind(), "has applied nothing"
 		if a == nil {
@@ -99,6 +114,6 @@ func (w *world) awaitAgreement() {
 		} else if a.applied > 0 {
 			where = fmt.Sprint("is still at index ", a.applied)
 		}
-		return found("left-behind", "After 30 s without faults the service of %v %s; others have reached index %d.", a, where, w.highest)
+		return found("left-behind", "After 30 s %s, the service of %v %s; others have reached index %d.", when, a, where, w.highest)
 	})
 }

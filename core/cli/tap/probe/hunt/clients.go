@@ -201,7 +201,7 @@ func (w *world) awaitCalls(c *client, isDone func() bool, then func()) {
 // readBack reads every key. Some runs then write enough to hold the log against its bound.
 func (w *world) readBack() {
 	d, isDone := w.diceFor(theHunt, int(snapshot)), false
-	fills := w.store.maxRaftState > 0 && (d.chance(.1) || w.isSurvey())
+	fills := w.store.maxRaftState > 0 && d.chance(.1)
 	reader := w.join(func(c *client) {
 		for _, key := range w.store.order {
 			w.call(c, nil, "Get", key, "")
@@ -214,7 +214,7 @@ func (w *world) readBack() {
 	w.awaitCalls(reader, func() bool { return isDone }, func() {
 		tooLong := func() *finding {
 			for _, a := range w.servers {
-				if state, _ := readDisk(a.disk); fills && len(state) > logBound && !w.isSurvey() {
+				if state, _ := readDisk(a.disk); fills && len(state) > logBound && w.has(snapshotSaved) {
 					return w.blameForDelay(found("log-size", "After 80 more Puts and 30 s, the Raft state of %v has %d bytes. maxraftstate is %d, and the course allows %d.",
 						a, len(state), w.store.maxRaftState, logBound))
 				}

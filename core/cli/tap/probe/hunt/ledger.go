@@ -95,7 +95,9 @@ func (w *world) apply(a *actor, m applied) *finding {
 	}
 	if m.index > w.highest {
 		w.highest, w.seen.Commands = m.index, true
-		w.strike(committed, a)
+		if w.strike(committed, a); w.isSurvey() {
+			w.end()
+		}
 	}
 	return nil
 }

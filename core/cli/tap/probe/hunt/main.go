@@ -26,19 +26,19 @@ import (
 // An order asks for one run.
 type order struct {
 	Seed    uint64
-	Number  int    // of the run in its search; it chooses the classes of faults. Negative for all classes
+	Number  int    // of the run in its search; it chooses the classes of faults. Negative for all allowed kinds at once
 	Faults  string // as in the flag -faults
 	Off     string // as in KVRAFT_OFF
 	UntilMs int    // the run is given up at this time; 0 for never, and negative for at once
 	Detail  probe.Detail
-	Written *parts // nil for a survey, which finds that out
+	Written *traits // nil for a survey, which finds that out
 }
 
 // Main plays the orders on the standard input. A host of WebAssembly gives one by variables, as it does for a test.
 func Main(t *testing.T, edition Edition) {
 	lab.Edition = edition
 	runtime.GOMAXPROCS(1)
-	debug.SetMaxStack(64 << 20)
+	debug.SetMaxStack(16 << 20)
 	if err := lab.prepare(); err != nil {
 		fmt.Fprintln(os.Stderr, "kvraft-tap:", err)
 		os.Exit(2)

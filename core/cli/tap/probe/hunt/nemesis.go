@@ -28,11 +28,15 @@ func (w *world) disturb(times dice) {
 		if d := w.decide(partition, w.nextPosition(partition, theHunt, 0), w.rates[partition]); d != nil {
 			w.isolate(d, w.victim(d))
 		}
+		blackout := times.chance(.1)
 		for i := range len(w.servers) {
 			if d := w.decide(oneWayCut, w.nextPosition(oneWayCut, theHunt, i), w.rates[oneWayCut]/2); d != nil {
 				w.cut(d)
 			}
-			if d := w.decide(crash, w.nextPosition(crash, theHunt, i), w.rates[crash]/2); d != nil {
+			at := w.nextPosition(crash, theHunt, i)
+			if d := w.decide(crash, at, 1); d != nil && blackout {
+				w.crash(d, w.servers[i])
+			} else if d := w.decide(crash, at, w.rates[crash]/2); d != nil {
 				w.crash(d, w.victim(d))
 			}
 		}
@@ -81,6 +85,20 @@ func (w *world) stored(x *exchange) {
 
 // isolate replaces the partition by one that has this server in a minority. The rest can go on.
 func (w *world) isolate(d *decision, a *actor) {
+	w.split(d, a)
+	w.after((200*ms+d.upTo(2000*ms))*w.Written.Tempo, func() {
+		if w.splitBy != d {
+			return
+		}
+		w.heal()
+		if w.relink(); w.store == nil {
+			// An outdated leader is about to hear of a later term.
+			w.offer(w.servers[a.number], w.decide(command, w.nextPosition(command, theHunt, 2), .5))
+		}
+	})
+}
+
+func (w *world) split(d *decision, a *actor) {
 	w.heal()
 	w.splitBy, w.side[a.number] = d, true
 	if other := (a.number + 1 + d.below(4)) % len(w.servers); d.chance(.5) && len(w.servers) > 3 {
@@ -95,12 +113,6 @@ func (w *world) isolate(d *decision, a *actor) {
 	}
 	w.tell(d, step{Side: side}, "%s %s cut off from the others.", strings.Join(names, " and "), []string{"is", "are"}[len(side)-1])
 	w.relink()
-	w.after((200*ms+d.upTo(2000*ms))*w.Written.Tempo, func() {
-		if w.splitBy == d {
-			w.heal()
-			w.relink()
-		}
-	})
 }
 
 func (w *world) heal() {
@@ -126,7 +138,8 @@ func (w *world) cut(d *decision) {
 }
 
 func (w *world) crash(d *decision, a *actor) {
-	if a.isUp() {
+	// A Raft that never writes has not come to persistence yet.
+	if a.isUp() && w.has(persisted) {
 		w.tell(d, step{S: a.id()}, "%v crashes, and is down.", a)
 		w.takeDown(a, d)
 	}

@@ -76,7 +76,7 @@ func (w *world) connect(a *actor) {
 
 func (w *world) isCut(l *link) bool {
 	from := l.from.number
-	return !w.isCalm && (w.cuts[from][l.to] > 0 || from < firstClient && w.side[from] != w.side[l.to])
+	return !w.isCalm && w.cuts[from][l.to] > 0 || from < firstClient && w.side[from] != w.side[l.to]
 }
 
 // relink is called after a link was cut or mended.
@@ -154,7 +154,10 @@ func (w *world) carryRequest(x *exchange) (none reflect.Value) {
 	by, takes := w.servers[x.to], x.latency
 	if w.isCut(x.link) || !by.isUp() {
 		d, longest := w.diceFor(int(x.position)), w.silent
-		if x.from.number >= firstClient || w.isCalm {
+		if w.isCalm && w.isCut(x.link) {
+			w.rest(longSilence/2+d.upTo(longSilence/2), nil) // The majority must not wait for these calls.
+			return none
+		} else if x.from.number >= firstClient || w.isCalm {
 			longest = shortSilence // The key/value tests never switch the long delays on.
 		} else if x.position.turn() >= 2 {
 			longest = longSilence // Retries without a sleep would take the hunt's time.

@@ -19,20 +19,15 @@ type plan struct {
 	nap     time.Duration    // the longest pause
 }
 
-// The parts of a lab that are written.
-type parts struct {
-	Commands, Persistence, Snapshots bool
+// What a run has to know of the lab before it begins. Whether it persists and takes snapshots, each run sees for itself.
+type traits struct {
+	Commands bool // whether it applies any
 	// 1, 2 or 4. A Raft with long timeouts needs longer runs, which cost it no more.
 	Tempo time.Duration
 }
 
-func makePlan(d dice, allowed kindSet, written parts) plan {
-	if !written.Persistence {
-		allowed &^= setOf(crash, crashAtWrite)
-	}
-	if !written.Snapshots {
-		allowed &^= setOf(snapshot)
-	}
+// Nothing but the field on depends on what is allowed, so a list of decisions gives one run under any such set.
+func makePlan(d dice, allowed kindSet, isMixed bool, written traits) plan {
 	p := plan{on: kindSet(d.next())}
 	if d.chance(.4) {
 		p.on |= setOf(snapshot)
@@ -45,7 +40,10 @@ func makePlan(d dice, allowed kindSet, written parts) plan {
 			p.strikes = append(p.strikes, k)
 		}
 	}
-	if p.on = p.on&allowed | setOf(fiveServers); written.Commands {
+	if p.on &= allowed; p.on == 0 || !isMixed {
+		p.on = allowed
+	}
+	if p.on |= setOf(fiveServers); written.Commands {
 		p.on |= setOf(command, clerkCall)
 	}
 	p.rates = [kinds]float64{
@@ -60,16 +58,16 @@ func makePlan(d dice, allowed kindSet, written parts) plan {
 	}
 	p.aim[elected] = pick(&d, 0, .3, .8)
 	p.length = pick(&d, 2000*ms, 3000*ms, 4000*ms, 7000*ms) * written.Tempo
-	p.pace, p.load = pick(&d, 400*ms, 1000*ms, 2500*ms)*written.Tempo, pick(&d, 100*ms, 300*ms, 1000*ms)*written.Tempo
+	p.pace, p.load = pick(&d, 300*ms, 700*ms, 1500*ms)*written.Tempo, pick(&d, 100*ms, 300*ms, 1000*ms)*written.Tempo
 	p.outage = pick(&d, 20*ms, 500*ms, 1500*ms) * written.Tempo
 	p.silent, p.nap = pick(&d, shortSilence, shortSilence, longSilence), pick(&d, 2*ms, 30*ms, 600*ms)
 	return p
 }
 
-// The survey has commands and snapshots, and no other fault.
+// The survey has no faults, and ends when a command is applied.
 func surveyPlan() plan {
-	p := plan{on: setOf(command, clerkCall, snapshot), length: 6000 * ms, pace: time.Hour, load: 300 * ms, silent: shortSilence}
-	p.rates[command], p.rates[clerkCall], p.rates[snapshot] = 1, 1, .5
+	p := plan{on: setOf(command, clerkCall), length: 10 * time.Second, pace: time.Hour, load: 300 * ms, silent: shortSilence}
+	p.rates[command], p.rates[clerkCall] = 1, 1
 	return p
 }
 

@@ -7,12 +7,13 @@ package hunt
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"kvraft-tap/probe"
 )
 
 type report struct {
-	seen      parts // that this run has shown to be written
+	seen      traits
 	reached   []situation
 	broken    map[string]bool
 	damage    *finding
@@ -125,34 +126,36 @@ const (
 	responseOfOldTerm     situation = "a response arrived in a later term"
 	requestLate           situation = "a request arrived late"
 	restarted             situation = "a server restarted"
-	snapshotTaken         situation = "a service took a snapshot"
+	persisted             situation = "a server wrote to its Persister"
+	snapshotSaved         situation = "a server saved a snapshot"
 	snapshotInstalled     situation = "a service received a snapshot"
 	restartedFromSnapshot situation = "a server restarted with a snapshot"
 	replyLost             situation = "a reply to a Clerk was lost"
 )
 
 func situations() []situation {
-	all := []situation{leaderChanged, staleLeader, indexReused, responseOfOldTerm, requestLate, restarted, snapshotInstalled, restartedFromSnapshot}
+	all := []situation{leaderChanged, staleLeader, indexReused, responseOfOldTerm, requestLate, persisted, restarted,
+		snapshotSaved, snapshotInstalled, restartedFromSnapshot}
 	if lab.hasService() {
 		return append(all, replyLost)
 	}
-	return append(all, snapshotTaken)
+	return all
 }
 
 func (w *world) reach(s situation) {
-	for _, each := range w.reached {
-		if each == s {
-			return
-		}
+	if !w.has(s) {
+		w.reached = append(w.reached, s)
 	}
-	w.reached = append(w.reached, s)
 }
+
+func (w *world) has(s situation) bool { return slices.Contains(w.reached, s) }
 
 // A survey tells the tap what the lab has, and the lists that only this package knows.
 type survey struct {
-	Written    parts
-	Kinds      []description
-	Situations []situation
+	Written      traits
+	NetworkFirst int
+	Kinds        []description
+	Situations   []situation
 }
 
 type result struct {
@@ -170,12 +173,9 @@ func (w *world) writeResult() {
 		r.Text = "The run is given up: " + w.givenUp + "."
 	}
 	if w.isSurvey() {
-		if w.seen.Tempo = max(w.seen.Tempo, 1); w.givenUp != "" || w.damage != nil && w.store == nil {
-			// The survey was cut short. What it has not seen may be written, and the hunt will find what stopped it.
-			w.seen.Commands = true
-		}
-		w.seen.Commands = w.seen.Commands || w.store != nil
-		r.Survey = &survey{w.seen, described[:], situations()}
+		// If the survey was cut short, commands may be written, and the hunt will find what stopped it.
+		w.seen = traits{w.seen.Commands || w.givenUp != "" || w.damage != nil || w.store != nil, max(w.seen.Tempo, 1)}
+		r.Survey = &survey{w.seen, networkFirst, described[:], situations()}
 	}
 	switch write(r); {
 	case w.damage != nil:

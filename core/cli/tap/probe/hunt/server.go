@@ -141,15 +141,17 @@ func Writing() {
 func (w *world) Wrote() {
 	if a := w.enter(); a != nil && a.disk.IsValid() {
 		a.writes++
-		_, data := readDisk(a.disk)
-		w.seen.Persistence, w.seen.Snapshots = true, w.seen.Snapshots || len(data) > 0
+		w.reach(persisted)
+		if _, data := readDisk(a.disk); len(data) > 0 {
+			w.reach(snapshotSaved)
+		}
 		w.crashAtWrite(a, 1, "just after")
 	}
 	mu.Unlock()
 }
 
 func (w *world) crashAtWrite(a *actor, side int, when string) {
-	if !a.isUp() || !w.may(crashAtWrite) {
+	if !a.isUp() || !w.may(crashAtWrite) || !w.has(persisted) {
 		return
 	}
 	if d := w.decide(crashAtWrite, w.nextPosition(crashAtWrite, a.number, side), w.rates[crashAtWrite]); d != nil {

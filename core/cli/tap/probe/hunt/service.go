@@ -117,7 +117,7 @@ func (w *world) serveCommand(a *actor, m applied) {
 		w.harm(found("wrong-index", "%v applies %d at index %d, but Start has returned index %d for it.", a, number, m.index, index))
 	}
 	w.stopIfDead(a)
-	if isOurs && w.isCalm && number >= w.firstCalm && w.goal == 0 {
+	if isOurs && w.firstCalm > 0 && number >= w.firstCalm && w.goal == 0 {
 		w.goal = m.index
 	}
 	w.dawdle(a, m.index)
@@ -127,7 +127,6 @@ func (w *world) serveCommand(a *actor, m applied) {
 	rf, can := a.raft.(interface{ Snapshot(int, []byte) })
 	if d := w.decide(snapshot, w.nextPosition(snapshot, a.number, 0), w.rates[snapshot]); d != nil && can && lab.HasSnapshots {
 		w.tell(d, step{S: a.id(), Index: m.index}, "The service of %v takes a snapshot up to index %d.", a, m.index)
-		w.reach(snapshotTaken)
 		data := snapshotOf(m.index)
 		w.callRaft(a, func() { rf.Snapshot(m.index, data) })
 	}

@@ -98,6 +98,9 @@ func (w *world) blameLock() bool {
 	if problem.At = first.holder.At; !slices.ContainsFunc(waits, func(each *wait) bool { return layerOf(each.holder.At) != layerOf(problem.At) }) {
 		problem.Layer = layerOf(problem.At)
 	}
+	if problem.At == "" && len(a.sending) > 0 {
+		problem.At = slices.Min(slices.Collect(maps.Keys(a.sending))) // It has the lock from a sync.Cond.
+	}
 	if problem.Layer == "raft" && len(a.sending) > 0 && w.store != nil {
 		problem.Layer = "" // It may wait for a service that has stopped reading.
 	}

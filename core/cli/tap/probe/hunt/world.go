@@ -33,7 +33,7 @@ type world struct {
 	spinning map[string]bool
 	output   output
 	isCalm   bool
-	calmed   chan struct{} // closed when the faults end
+	calmed   chan struct{} // closed when the faults end, and again when a last partition does
 	over     chan struct{} // closed when the run ends
 	isOver   bool
 }
@@ -87,7 +87,7 @@ func (w *world) begin() error {
 		return errors.New("it was only asked for the lists")
 	}
 	if w.plan = surveyPlan(); !w.isSurvey() {
-		w.plan = makePlan(w.diceFor(), allowed.inRun(w.Number), *w.Written)
+		w.plan = makePlan(w.diceFor(), allowed.inRun(w.Number), w.Number >= 0, *w.Written)
 	}
 	five := w.decide(fiveServers, 0, w.rates[fiveServers])
 	if w.servers = make([]*actor, 3); five != nil {

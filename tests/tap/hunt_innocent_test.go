@@ -1,0 +1,150 @@
+package tests
+
+// Labs that are unusual and correct. A tester that is stricter than the course's, or careless, accuses each of them.
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// edit replaces texts in one file of a variant. Each must be there.
+func edit(t *testing.T, folder, name string, pairs ...string) {
+	text := string(must(os.ReadFile(filepath.Join(folder, name))))
+	for i := 0; i < len(pairs); i += 2 {
+		if !strings.Contains(text, pairs[i]) {
+			t.Fatalf("%s lacks %q", name, pairs[i])
+		}
+		text = strings.Replace(text, pairs[i], pairs[i+1], 1)
+	}
+	write(folder, name, text)
+}
+
+func TestTheCorrectLabsAreCleanUnderAllFaults(t *testing.T) {
+	for _, folder := range []string{"lab/raft", "lab/kvraft", "lab/kvraft1"} {
+		tap(t, folder, "-hunt -seeds 300 -faults all,duplicate").exits(0).says("No finding in 300 runs", "27 of the runs were traced").lacks("never|Nothing can be told")
+	}
+}
+
+func TestAnUnusualRaftIsNotAccused(t *testing.T) {
+	folder := variant(t)
+	edit(t, folder, "raft.go",
+		// It wraps the snapshot that it saves.
+		"rf.log}), rf.snapshot)", "rf.log}), wrap(rf.snapshot))", "saved.Log, snapshot", "saved.Log, unwrap(snapshot)",
+		// Make has a parameter of its own, and a crashed server would complain.
+		"applyCh chan ApplyMsg) *Raft {", "applyCh chan ApplyMsg, group ...int) *Raft {", "go rf.ticker()", "go rf.ticker()\n\trf.watch()",
+		"func (rf *Raft) Kill() {", `func (rf *Raft) Kill() { panic("Kill is no part of a crash");`)
+	// The handler's reply has another type than the caller's.
+	edit(t, folder, "election.go", "reply *RequestVoteReply) {", "reply *voteReply) {",
+		// It asks for votes before it persists, and it has long timeouts.
+		"rf.role = Leader\n", "rf.role = Leader\n\trf.persist()\n", "300+rand.Intn(200)", "1500+rand.Intn(1500)")
+	write(folder, "unusual.go", `package raft
+
+import "time"
+
+type voteReply struct {
+	VoteGranted bool
+	Term, Extra int
+}
+
+func wrap(data []byte) []byte {
+	if data == nil {
+		return nil
+	}
+	return append([]byte("wrapped"), data...)
+}
+
+func unwrap(data []byte) []byte {
+	if data == nil {
+		return nil
+	}
+	return data[len("wrapped"):]
+}
+
+// The tester of this edition never calls it.
+func (rf *Raft) CondInstallSnapshot(term, index int, data []byte) bool { return false }
+
+func (rf *Raft) watch() {
+	beats := make(chan bool)
+	go func() {
+		for {
+			time.Sleep(time.Second)
+			beats <- true
+		}
+	}()
+	go func() {
+		for {
+			select {
+			case <-beats:
+			case <-time.After(5 * time.Second):
+				panic("no beat")
+			}
+		}
+	}()
+}
+`)
+	t.Setenv("KVRAFT_BUG", "candidacy-not-persisted")
+	tap(t, folder, "-hunt -seeds 150").exits(0).says(`became leader: +\d\d`, `restarted with a snapshot: +\d`, `received a snapshot: +\d`)
+}
+
+const testerOf2021 = `package raft
+
+func applier(rf *Raft, m ApplyMsg, lastApplied int) bool {
+	return m.SnapshotValid && rf.CondInstallSnapshot(m.SnapshotTerm, m.SnapshotIndex, m.Snapshot) || m.CommandIndex > lastApplied
+}
+`
+
+func TestTheHuntForgivesWhatTheEditionsTesterForgives(t *testing.T) {
+	folder := variant(t)
+	// It sends each command twice, and an old snapshot that only CondInstallSnapshot refuses.
+	edit(t, folder, "raft.go", "\t\trf.lastApplied = index\n", `		if rf.lastApplied = index; message.CommandValid {
+			applyCh <- message
+		} else {
+			applyCh <- ApplyMsg{SnapshotValid: true, SnapshotIndex: -1, Snapshot: []byte{1}}
+		}
+`)
+	write(folder, "install.go", "package raft\n\nfunc (rf *Raft) CondInstallSnapshot(term, index int, data []byte) bool { return index > 0 }\n")
+	huntIn(t, folder, "", "-seeds 5 -shrink=false").exits(1).says("an index is applied again")
+	write(folder, "config.go", testerOf2021)
+	huntIn(t, folder, "", "-seeds 60").exits(0).says(`received a snapshot: +\d`)
+}
+
+func TestALockThatServersShareGivesNoVerdictOfADeadlock(t *testing.T) {
+	folder := variant(t)
+	edit(t, folder, "raft.go", "// the loop of the ticker", "\n\t\tprinting.Lock()\n\t\ttime.Sleep(5 * time.Millisecond)\n\t\tprinting.Unlock()", "type durable", "var printing sync.Mutex\n\ntype durable")
+	huntIn(t, folder, "", "-seeds 20").exits(2).says("servers share a lock", "No verdict").lacks("Finding")
+}
+
+func TestWhatOneRunLeavesToTheNextIsNoFinding(t *testing.T) {
+	folder := variant(t)
+	edit(t, folder, "raft.go", "\trf.committed = ", "\tif lives++; lives > 100 {\n\t\tpanic(\"too many\")\n\t}\n\trf.committed = ", "type durable", "var lives int\n\ntype durable")
+	huntIn(t, folder, "", "-seeds 50 -jobs 1").exits(2).says("not repeated in a process of its own").lacks("Finding")
+}
+
+func TestAMistakeOfRaftIsNotBlamedOnTheService(t *testing.T) {
+	o := huntIn(t, "lab/kvraft", "log-not-persisted", "-seeds 150 -faults crash,partition -shrink=false -json").exits(1)
+	findings, _ := o.objects()
+	for _, f := range findings {
+		if f.Layer == "service" {
+			t.Errorf("%+v", f)
+		}
+	}
+	o.says(`"layer":"raft"`)
+	// Raft waits with its lock for a service that waits for that lock, and nothing wrong is delivered.
+	if f := huntIn(t, "lab/kvraft", "apply-under-lock", "-seeds 20 -shrink=false -json").exits(1).finding("deadlock"); f.Layer == "service" {
+		t.Errorf("%+v", f)
+	}
+}
+
+// Until 2024 the tester shuffles the servers for each Clerk, and since 2025 it does not.
+func TestAClerkMayFollowAHintWhereTheTesterKeepsTheOrder(t *testing.T) {
+	folder := filepath.Join(variant(t), "..", "kvraft")
+	edit(t, folder, "server.go", "Done  bool", "Done bool\n\tNext int", "*reply = kv.submit(*op)", "*reply = kv.submit(*op)\n\t\treply.Next = kv.next",
+		"maxraftstate: maxraftstate,", "maxraftstate: maxraftstate, next: (me + 1) % len(servers),", "\tstore   store", "\tnext int\n\tstore store", "Reply{true, value}", "Reply{Done: true, Value: value}")
+	edit(t, folder, "client.go", "var reply Reply", "reply := Reply{Next: -1}", "ck.leader = (ck.leader + 1) % len(ck.servers)",
+		"if ck.leader = (ck.leader + 1) % len(ck.servers); reply.Next >= 0 {\n\t\t\tck.leader = reply.Next\n\t\t}")
+	huntIn(t, folder, "", "-seeds 30").exits(0)
+	write(folder, "config.go", "package kvraft\n\nfunc random_handles() {}\n")
+	huntIn(t, folder, "", "-seeds 30 -shrink=false").exits(1).says("has not returned")
+}

@@ -1,0 +1,206 @@
+package tests
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// A told is a line of -hunt -json.
+type told struct {
+	Type, Kind, At, Layer, Class, Trace, Verdict, Evidence, Text string
+	Number, Hits, Runs                                           int
+	Seed                                                         uint64
+	Damage, Kept, Repeats                                        bool
+	Faults, Unwritten                                            []string
+	Steps                                                        []struct{ Text string }
+}
+
+// huntIn hunts with nothing but Go, and with these bugs of the lab.
+func huntIn(t *testing.T, folder, bugs, flags string) outcome {
+	t.Setenv("KVRAFT_BUG", bugs)
+	return tapAlone(t, folder, "-hunt "+flags)
+}
+
+func (o outcome) objects() (findings []told, summary told) {
+	for text := range strings.Lines(o.output) {
+		if strings.HasPrefix(text, "{") {
+			findings, summary = append(findings, told{}), told{}
+			check(json.Unmarshal([]byte(text), &summary))
+			findings[len(findings)-1] = summary
+		}
+	}
+	return findings[:max(0, len(findings)-1)], summary
+}
+
+func (o outcome) finding(kind string) told {
+	o.t.Helper()
+	findings, _ := o.objects()
+	at := slices.IndexFunc(findings, func(f told) bool { return f.Kind == kind })
+	if at < 0 {
+		o.t.Fatalf("%s\nhas no finding %s", o.output, kind)
+	}
+	return findings[at]
+}
+
+func TestAFindingIsShrunkToldKeptAndGoneAfterItsFix(t *testing.T) {
+	folder := variant(t)
+	before := filesOf(filepath.Dir(folder))
+	o := huntIn(t, folder, "log-not-persisted", "-seeds 60 -faults crash -json").exits(1)
+	f := o.finding("conflict")
+	if f.Class != "network" || !f.Damage || f.Kept || len(f.Steps) > 12 || !reflect.DeepEqual(f.Faults, []string{"crash"}) {
+		t.Errorf("%+v", f)
+	}
+	if !reflect.DeepEqual(before, filesOf(filepath.Dir(folder))) {
+		t.Error("the hunt has changed the lab")
+	}
+	run(t, ".", given("KVRAFT_LAB"), "check", f.Trace).exits(1).says("index")
+
+	// One other run cannot find it, so the kept run has.
+	again := "-o " + o.file + " -shrink=false -faults crash "
+	huntIn(t, folder, "log-not-persisted", again+"-seed 1000 -seeds 1").exits(1).
+		says(`Finding \d\. Damage: two commands at one index\. It is still there\.`, `1\. +0\.\d+ s  S\d becomes the leader`, "course's network can produce")
+	huntIn(t, folder, "", again+"-seeds 2").exits(0).says(`Finding \d is gone`, "weak evidence")
+	huntIn(t, folder, "", again+"-seeds 200").exits(0).says(`in none of 200 now\. That is strong evidence`, `a server restarted: +\d+`, `arrived late: +never`)
+}
+
+// A finding is told only if a fresh process repeats its run, so this compares a run from a batch with one alone, too.
+func TestASeedGivesTheSameTraceOnAnyNumberOfProcessors(t *testing.T) {
+	// Random numbers of every sort, select and the order of a map decide what happens.
+	folder := variant(t, "go 1.15", "go 1.22", `"math/rand"
+	"time"`, `"math/rand/v2"
+	"time"`, "rand.Intn(200)", "rand.IntN(100)+rand.N(50)+coin()", "for peer := range rf.peers {\n\t\tif peer != rf.me {", "for peer := range many() {\n\t\tif peer != rf.me && peer < len(rf.peers) {")
+	write(folder, "chance.go", `package raft
+
+import (
+	"math/rand"
+	"time"
+)
+
+var dice = rand.New(rand.NewSource(time.Now().UnixNano()))
+
+func coin() int {
+	ready := make(chan bool)
+	close(ready)
+	select {
+	case <-ready:
+		return 0
+	case <-ready:
+		return dice.Intn(50)
+	}
+}
+
+func many() map[int]bool {
+	all := map[int]bool{}
+	for i := 0; i < 20; i++ {
+		all[i] = true
+	}
+	return all
+}
+`)
+	var traces []string
+	for _, jobs := range []string{"1", "3"} {
+		o := huntIn(t, folder, "log-not-persisted", "-seeds 40 -faults network,-snapshot -shrink=false -json -jobs "+jobs).exits(1)
+		if _, summary := o.objects(); !summary.Repeats {
+			t.Fatal(o.output)
+		}
+		traces = append(traces, string(must(os.ReadFile(o.finding("conflict").Trace))))
+	}
+	if traces[0] != traces[1] {
+		t.Error("the traces differ")
+	}
+}
+
+func TestAnAccidentEndsOnlyItsRun(t *testing.T) {
+	for _, each := range [][3]string{
+		{"exits", "exit", placeOf("accidents.go", "os.Exit(")},
+		{"fatal", "exit", placeOf("accidents.go", "log.Fatalf(")},
+		{"endless-loop", "spin", placeOf("accidents.go", "for first :=")},
+		{"endless-output", "endless-output", placeOf("accidents.go", "fmt.Printf(")},
+		{"endless-recursion", "panic", ""},
+		{"apply-under-lock", "deadlock", ""},
+	} {
+		t.Run(each[0], func(t *testing.T) {
+			o := huntIn(t, "lab/raft", each[0], "-seeds 12 -shrink=false -json").exits(1)
+			f := o.finding(each[1])
+			if _, summary := o.objects(); summary.Runs != 12 || f.At == "" || each[2] != "" && f.At != each[2] {
+				t.Error(o.output)
+			}
+		})
+	}
+}
+
+func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
+	o := huntIn(t, "lab/raft", "index-out-of-range,log-not-persisted", "-seeds 60 -shrink=false -json").exits(1)
+	findings, _ := o.objects()
+	if panics := o.finding("panic"); findings[0].Kind != "conflict" || panics.Hits < 10 || panics.At != placeOf("raft.go", ") at(index") {
+		t.Error(o.output)
+	}
+	o = huntIn(t, "lab/raft", "no-sleep,log-not-persisted", "-seeds 12 -faults crash -shrink=false -json").exits(1)
+	if findings, _ = o.objects(); !findings[0].Damage || o.finding("spin").Damage {
+		t.Error("damage ranks above a broken rule:", o.output)
+	}
+}
+
+func TestAnUnfinishedLabIsHuntedWithinWhatIsWritten(t *testing.T) {
+	huntIn(t, "lab/raft", "no-snapshots,no-persistence", "-seeds 40").exits(0).says("so no server has crashed", "without snapshots", `restarted: +never`, `became leader: +\d`)
+	huntIn(t, "lab/raft", "elections-only", "-seeds 40").exits(0).says("only elections are hunted")
+	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says("both say that they lead term")
+}
+
+// The survey, a run without faults, must not take a part that fails for one that is not written.
+func TestAPartThatFailsAtOnceIsStillHunted(t *testing.T) {
+	huntIn(t, "lab/raft", "snapshot-drops-suffix", "-seeds 10 -shrink=false").exits(1).lacks("No snapshot was saved")
+}
+
+func TestAMajorityOwesProgressWithoutTheOthers(t *testing.T) {
+	huntIn(t, "lab/raft", "waits-for-all-votes", "-seeds 30 -faults partition -shrink=false").exits(1).says("while a majority was connected")
+}
+
+func TestAFindingNamesTheFaultsThatTheCourseLacks(t *testing.T) {
+	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults late-request -shrink=false").exits(1).
+		says("needs a request that arrives late", "Look at your service").lacks("sent twice|Look at your Raft")
+	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults duplicate -shrink=false").exits(1).says("sent twice", "needs a request that arrives twice")
+}
+
+func TestASecretChoosesSeedsAndStaysHidden(t *testing.T) {
+	folder := variant(t, "func Make(peers", "func init() {\n\tif os.Getenv(\"KVRAFT_SECRET\") != \"\" {\n\t\tpanic(\"seen\")\n\t}\n}\n\nfunc Make(peers", `"sync/atomic"`, "\"os\"\n\t\"sync/atomic\"")
+	seeds := map[uint64]bool{}
+	for _, secret := range []string{"plum", "plum", "李子"} {
+		t.Setenv("KVRAFT_SECRET", secret)
+		o := huntIn(t, folder, "log-not-persisted", "-seeds 30 -faults crash -shrink=false -json").exits(1).lacks(secret)
+		seeds[o.finding("conflict").Seed] = true
+	}
+	if len(seeds) != 2 {
+		t.Error(seeds)
+	}
+}
+
+func TestWrongInputOfTheHuntIsRefused(t *testing.T) {
+	for flags, words := range map[string]string{
+		"-hunt -for soon":     "expected a time such as 30s",
+		"-for 5s":             "add -hunt",
+		"-json":               "use go test itself",
+		"-hunt -run 3B":       "the hunt runs none",
+		"-hunt -wasm":         "leave out -hunt",
+		"-hunt -faults lossy": `-faults: found "lossy"; expected one of: loss, delay,`,
+	} {
+		tapAlone(t, "lab/raft", flags).exits(2).says(words)
+	}
+	kept := t.TempDir()
+	for text, words := range map[string]string{
+		"{":                               "unexpected end",
+		`{"version":2}`:                   "found version 2; expected 1",
+		`{"version":1,"findings":[null]}`: "finding 1 lacks",
+	} {
+		write(kept, "findings.json", text)
+		tapAlone(t, "lab/raft", "-hunt -o "+kept).exits(2).says("findings.json: ", words)
+		if filesOf(kept)[filepath.Join(kept, "findings.json")] != text {
+			t.Error("the file was changed")
+		}
+	}
+}
