@@ -161,6 +161,12 @@ func TestAMajorityOwesProgressWithoutTheOthers(t *testing.T) {
 	huntIn(t, "lab/raft", "waits-for-all-votes", "-seeds 30 -faults partition -shrink=false").exits(1).says("while a majority was connected")
 }
 
+func TestRetriesWithoutEndAreAFindingAndNoLostRun(t *testing.T) {
+	folder := variant(t)
+	edit(t, folder, "replication.go", "rf.refused(peer, reply)", "go rf.replicate(peer)")
+	huntIn(t, folder, "", "-seeds 6 -faults partition -shrink=false").exits(1).says("A broken rule: requests without end").lacks("Nothing can be told")
+}
+
 func TestAFindingNamesTheFaultsThatTheCourseLacks(t *testing.T) {
 	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults late-request -shrink=false").exits(1).
 		says("needs a request that arrives late", "Look at your service").lacks("sent twice|Look at your Raft")

@@ -12,6 +12,9 @@ import (
 // The course allows 10 s for an agreement. The hunt accuses only after three times as long.
 const patience = 30 * time.Second
 
+// Retries without a sleep and without an effect would take a hundred runs' time to wait out. They prove no damage.
+const stormLimit = 15000
+
 func (w *world) calmDown() {
 	if w.isCalm {
 		return
@@ -49,13 +52,17 @@ func (w *world) mend() {
 // await looks every 50 ms until something is done. If patience ends first, a lock that is never free is the finding, or
 // else the one that late returns.
 func (w *world) await(done func() bool, then func(), late func() *finding) {
-	deadline := w.now() + patience
+	began, requests := w.now(), w.requests
 	var look func()
 	look = func() {
 		switch {
 		case done() && !w.hasOldWait():
 			then()
-		case w.now() < deadline:
+		case w.requests > requests+stormLimit:
+			w.breaks(finding{Kind: "storm"}, "After the faults, %d requests were sent in %.1f s, and they have not brought the progress that is owed.",
+				w.requests-requests, (w.now() - began).Seconds())
+			w.end()
+		case w.now() < began+patience:
 			w.after(50*ms, look)
 		case !w.blameLock():
 			w.harm(late())
