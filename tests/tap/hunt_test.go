@@ -167,6 +167,18 @@ func TestRetriesWithoutEndAreAFindingAndNoLostRun(t *testing.T) {
 	huntIn(t, folder, "", "-seeds 6 -faults partition -shrink=false").exits(1).says("A broken rule: requests without end").lacks("Nothing can be told")
 }
 
+// The hunt itself calls these, and the finding keeps its number when an edit moves its line.
+func TestAPanicInStartOrInAClerkHasItsOwnWordsAndLine(t *testing.T) {
+	raft := variant(t)
+	service := filepath.Join(raft, "..", "kvraft")
+	edit(t, service, "client.go", "ck.number++", `ck.number++; if ck.number > 1 { panic("the Clerk gives up") }`)
+	huntIn(t, service, "", "-seeds 2 -shrink=false").exits(1).says(`panics at client.go:\d+: the Clerk gives up`, "Look at your service")
+	edit(t, raft, "raft.go", "entry := Entry{", `if leads { panic("full") }; entry := Entry{`)
+	o := huntIn(t, raft, "", "-seeds 2 -shrink=false").exits(1).says("panics at " + placeOf("raft.go", "entry := Entry{") + ": full")
+	edit(t, raft, "raft.go", "type durable", "\n\ntype durable")
+	huntIn(t, raft, "", "-seeds 2 -shrink=false -o "+o.file).exits(1).says(`Finding 1\. .* It is still there`).lacks("Finding 2|is gone")
+}
+
 func TestAFindingNamesTheFaultsThatTheCourseLacks(t *testing.T) {
 	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults late-request -shrink=false").exits(1).
 		says("needs a request that arrives late", "Look at your service").lacks("sent twice|Look at your Raft")
@@ -192,6 +204,7 @@ func TestWrongInputOfTheHuntIsRefused(t *testing.T) {
 		"-for 5s":             "add -hunt",
 		"-json":               "use go test itself",
 		"-hunt -run 3B":       "the hunt runs none",
+		"-hunt -vars term=x":  "Raft has no such field",
 		"-hunt -wasm":         "leave out -hunt",
 		"-hunt -faults lossy": `-faults: found "lossy"; expected one of: loss, delay,`,
 	} {

@@ -109,8 +109,10 @@ func (h *hunt) takeSurvey() error {
 		return errors.New("-faults: " + p.result.GivenUp)
 	}
 	h.survey = *p.result.Survey
-	if p = w.play(order{Detail: findingsOnly}); p.result.Survey != nil {
+	if p = w.play(order{Detail: wholeTrace}); p.result.Survey != nil {
 		h.survey = *p.result.Survey
+	} else if strings.HasPrefix(p.result.GivenUp, "-vars ") {
+		return errors.New(p.result.GivenUp)
 	}
 	return nil
 }

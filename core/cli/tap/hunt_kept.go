@@ -35,8 +35,8 @@ type keptFinding struct {
 	Searched int    `json:"searched"`
 	Setting  string `json:"setting"`
 
-	shownBy *group // in this hunt; nil if it has not shown
-	isNew   bool
+	shownAt        map[string]bool // the places at which its runs now show its kind
+	isFound, isNew bool            // in this hunt
 }
 
 type keptRun struct {
@@ -77,6 +77,7 @@ func (h *hunt) playKept(kept *keptFile) {
 	w := h.newWorker(0)
 	defer w.stop()
 	for _, f := range kept.Findings {
+		f.shownAt = map[string]bool{}
 		for _, run := range f.Runs {
 			o := order{Seed: run.Seed, Number: run.Number, Faults: run.Faults, Off: run.Off, Written: &h.Written, Detail: findingsOnly}
 			play := w.play
@@ -86,9 +87,8 @@ func (h *hunt) playKept(kept *keptFile) {
 			// Another finding in the same run is news, too. After an edit, the same one may be at another line.
 			for _, l := range play(o).lines {
 				if l.Finding != "" && (l.Judge == "" || l.Finding == f.Kind) {
-					if g := h.addTo(l, o); l.Finding == f.Kind && (f.shownBy == nil || l.At == f.At) {
-						f.shownBy = g
-					}
+					h.addTo(l, o)
+					f.shownAt[l.At] = f.shownAt[l.At] || l.Finding == f.Kind
 				}
 			}
 		}
@@ -107,12 +107,13 @@ func (h *hunt) setting(judge string) string {
 // keep gives each finding its number, and writes the traces and the list.
 func (h *hunt) keep(kept *keptFile) error {
 	traces := map[string][]byte{}
+	kept.match(h.groups)
 	for _, g := range h.groups {
 		if g.best == nil {
 			continue
 		}
-		f, l := kept.entryFor(g), g.best.finding
-		f.Kind, f.At, f.Judge, f.Text, f.Runs, f.shownBy, g.kept = l.Finding, l.At, l.Judge, l.Text, nil, g, f
+		f, l := g.kept, g.best.finding
+		f.Kind, f.At, f.Judge, f.Text, f.Runs = l.Finding, l.At, l.Judge, l.Text, nil
 		f.Faults = h.faultsOf(g.best)
 		for _, o := range append([]order{g.best.order}, g.examples...) {
 			if f.Runs == nil || o.Number >= 0 {
@@ -143,17 +144,28 @@ func (h *hunt) keep(kept *keptFile) error {
 	return err
 }
 
-func (kept *keptFile) entryFor(g *group) *keptFinding {
+// match gives each group an entry of its own: one at its place, else one whose run shows it at another line, else a new one.
+func (kept *keptFile) match(groups []*group) {
 	highest := 0
-	for _, f := range kept.Findings {
-		if f.shownBy == g || f.shownBy == nil && f.Kind == g.Finding && f.At == g.At {
-			return f
-		} else if f.Number > highest {
-			highest = f.Number
+	for _, moved := range []bool{false, true} {
+		for _, f := range kept.Findings {
+			for _, g := range groups {
+				if g.best != nil && g.kept == nil && !f.isFound && f.Kind == g.Finding && (f.At == g.At || moved && f.shownAt[g.At]) {
+					g.kept, f.isFound = f, true
+				}
+			}
+			if f.Number > highest {
+				highest = f.Number
+			}
 		}
 	}
-	kept.Findings = append(kept.Findings, &keptFinding{Number: highest + 1, isNew: true})
-	return kept.Findings[len(kept.Findings)-1]
+	for _, g := range groups {
+		if g.best != nil && g.kept == nil {
+			highest++
+			g.kept = &keptFinding{Number: highest, isFound: true, isNew: true}
+			kept.Findings = append(kept.Findings, g.kept)
+		}
+	}
 }
 
 func (h *hunt) traceOf(f *keptFinding) string {
@@ -183,8 +195,8 @@ func (h *hunt) evidenceFor(f *keptFinding) evidence {
 	e, now := evidence{Type: "gone", Number: f.Number, Kind: f.Kind, Strength: "none", Chance: 1}, h.counted.seenBy(f.Judge)[f.Mix]
 	e.Text = "Its kept runs no longer show it, but any edit can change a run."
 	for _, g := range h.groups {
-		if g.Finding == f.Kind && (g.kept == nil || g.kept.isNew) {
-			e.Text += " This hunt has a new finding of the same kind, which may be the same."
+		if g.Finding == f.Kind && (g.kept == nil || g.kept.isNew || g.At == f.At || f.shownAt[g.At]) {
+			e.Text = "This hunt has another finding of the same kind, which may be the same."
 			return e
 		}
 	}

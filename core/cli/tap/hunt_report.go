@@ -239,7 +239,7 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 		}
 	}
 	for _, f := range kept.Findings {
-		if f.shownBy == nil && !isInterrupted {
+		if !f.isFound && !isInterrupted {
 			e := h.evidenceFor(f)
 			tell(e, func() { fmt.Printf("\nFinding %d is gone: %s\n  %s\n", f.Number, printable(f.Text), e.Text) })
 		}

@@ -95,7 +95,7 @@ func (w *worker) start() (err error) {
 	}
 	w.output, w.runs = &tail{}, 0
 	cmd.Dir, cmd.Env, cmd.Stderr = w.lab.folder, append(cmd.Env, "KVRAFT_ORDERS=1", "GOMAXPROCS=1", "GOTRACEBACK=single",
-		"GODEBUG=gcshrinkstackoff=1,"+os.Getenv("GODEBUG")), w.output
+		"GODEBUG=gcshrinkstackoff=1,"+os.Getenv("GODEBUG")), io.MultiWriter(w.output)
 	if w.orders, err = cmd.StdinPipe(); err != nil {
 		return err
 	}
@@ -167,7 +167,9 @@ func (p *played) add(text []byte, number int) {
 	if !lineOfHunt.Match(text) || json.Unmarshal(text, &l) != nil {
 		return
 	}
-	if l.Requests > 0 || l.Survey != nil || l.GivenUp != "" {
+	if strings.HasPrefix(l.Text, "kvraft-tap: -vars ") {
+		p.result.GivenUp = strings.TrimPrefix(l.Text, "kvraft-tap: ") // The process ends next.
+	} else if l.Requests > 0 || l.Survey != nil || l.GivenUp != "" {
 		p.result = l
 	} else if l.N != nil || l.Ends != nil || l.Step != "" || l.Finding != "" {
 		p.lines = append(p.lines, l)
@@ -187,6 +189,7 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	last = last[strings.LastIndexByte(last, '\n')+1:]
 	f := huntLine{Finding: "exit", Damage: true, Text: fmt.Sprintf("A server ends the process with the code %d.", w.cmd.ProcessState.ExitCode())}
 	switch all := panicLine.FindAllStringIndex(output, -1); {
+	case p.result.GivenUp != "":
 	case w.ctx.Err() != nil:
 		p.result.GivenUp = "interrupted"
 	case isLate:

@@ -36,7 +36,7 @@ type label unsafe.Pointer
 //go:linkname presentLabel runtime/pprof.runtime_getProfLabel
 func presentLabel() unsafe.Pointer
 
-// newActor returns an actor, and runs its first goroutine.
+// newActor returns an actor, and runs its first goroutine. The caller is a goroutine of the hunt, which needs no label.
 func (w *world) newActor(number, life int, first func(*actor)) *actor {
 	a := &actor{number: number, life: life, diceSlot: -1, sending: map[string]int{}}
 	d := w.diceFor(number, life, 0)

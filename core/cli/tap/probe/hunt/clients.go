@@ -70,9 +70,9 @@ func (w *world) join(script func(*client)) *client {
 		mu.Unlock()
 		clerk := reflect.ValueOf(lab.offered["MakeClerk"].Call(args)[0].Interface())
 		w.resume(a)
-		defer mu.Unlock()
 		c.clerk = clerk
 		script(c)
+		mu.Unlock() // Not deferred: the Clerk may panic, and does not hold it then.
 	})
 	w.connect(c.actor)
 	w.store.clients = append(w.store.clients, c)

@@ -123,8 +123,8 @@ func (w *world) depart(x *exchange) {
 	a := x.from
 	if w.requests++; w.requests > requestLimit {
 		w.giveUp("it has sent 40,000 requests")
-	} else if w.requests > faultyRequests {
-		w.calmDown()
+	} else if w.requests == faultyRequests {
+		w.after(0, w.calmDown)
 	}
 	if a.number < firstClient && x.round != a.round {
 		if a.newRound != nil && x.term != a.round.term || a.newRound != nil && !isVote(x.method) && isVote(a.round.method) {

@@ -163,12 +163,16 @@ type result struct {
 	Text     string      `json:"text"`
 	Requests int         `json:"requests"`
 	Reached  []situation `json:"reached"`
+	Missed   []situation `json:"missed,omitempty"`
 	GivenUp  string      `json:"givenUp,omitempty"`
 	Survey   *survey     `json:"survey,omitempty"`
 }
 
 func (w *world) writeResult() {
-	r := result{E: "say", Text: "The run ends.", Requests: w.requests, Reached: w.reached, GivenUp: w.givenUp}
+	r := result{E: "say", Text: "The run ends.", Requests: w.requests, Reached: append([]situation{}, w.reached...), GivenUp: w.givenUp}
+	if w.isTraced() {
+		r.Missed = slices.DeleteFunc(situations(), w.has)
+	}
 	if w.givenUp != "" {
 		r.Text = "The run is given up: " + w.givenUp + "."
 	}

@@ -173,7 +173,6 @@ func (w *world) ask(a *actor, then func()) {
 		Woke()
 		term, leads := a.raft.GetState()
 		w.resume(a)
-		defer mu.Unlock()
 		if leads {
 			w.leads(a, term)
 		}
@@ -181,5 +180,6 @@ func (w *world) ask(a *actor, then func()) {
 			then()
 		}
 		a.asking--
+		mu.Unlock() // Not deferred: Start may panic, and does not hold it then.
 	})
 }
