@@ -48,18 +48,21 @@ func TestAClassIsHuntedInShares(t *testing.T) {
 	submit(folder, "broken", chosen, "undeclared")
 	submit(folder, "early", chosen, `os.Getenv("KVRAFT_NO_BUG") + "no-snapshots"`)
 	check(os.Mkdir(filepath.Join(folder, "submissions", "empty"), 0o755))
+	submit(folder, "typo", chosen, "(")
 	submit(folder, "张 三", chosen, `os.Getenv("KVRAFT_NO_BUG") + "exits"`)
 	rows := []string{
 		"clean\t20\tAda Lovelace\t",
 		"unbuilt\t0\tbroken\t",
 		"partial\t20\tearly\twithout snapshots",
 		"none\t0\tempty\t",
+		"unbuilt\t0\ttypo\t",
 		"damage\t20\t张 三\texit",
 	}
 	t.Setenv("KVRAFT_SECRET", "the teacher's")
-	class(t, folder, "results src/raft 1/2 -seeds 20 -shrink=false").exits(0).hasRows(rows[0], rows[2], rows[4])
-	class(t, folder, "results").exits(1).hasRows(rows[0], "missing\t0\tbroken\t", rows[2], "missing\t0\tempty\t", rows[4])
-	class(t, folder, "results src/raft 2/2 -seeds 20").exits(0).hasRows(rows[1], rows[3])
+	class(t, folder, "results src/raft 1/2 -seeds 20").exits(0).hasRows(rows[0], rows[2], rows[4])
+	class(t, folder, "results").exits(1).hasRows(rows[0], "missing\t0\tbroken\t", rows[2],
+		"missing\t0\tempty\t", rows[4], "missing\t0\t张 三\t")
+	class(t, folder, "results src/raft 2/2 -seeds 20 -shrink=false").exits(0).hasRows(rows[1], rows[3], rows[5])
 	class(t, folder, "results").exits(0).hasRows(rows...)
 
 	results := filepath.Join(folder, "results")

@@ -5,6 +5,9 @@
 set -eu
 export LC_ALL=C # every machine must list the students in the same order
 
+# What the tap says if the compiler, the go command or the parser refuses a submission.
+unbuilt='^kvraft-tap: (the tests were not built|go test cannot build|go: |.*\.go:[0-9]+:[0-9]+: )'
+
 fail() {
   echo "class.sh: $1" >&2
   exit 64
@@ -29,7 +32,7 @@ row() {
     unwritten=$(member summary unwritten)
     if [ -z "$verdict" ]; then
       verdict=none
-      if grep -Eq '^kvraft-tap: (the tests were not built|go test cannot build)' "$out/log.txt"; then verdict=unbuilt; fi
+      if grep -Eq "$unbuilt" "$out/log.txt"; then verdict=unbuilt; fi
     elif [ -n "$unwritten" ]; then
       details="${details:+$details; }without $unwritten"
       if [ "$verdict" = clean ]; then verdict=partial; fi
