@@ -205,6 +205,7 @@ func TestWrongInputOfTheHuntIsRefused(t *testing.T) {
 		"-json":               "use go test itself",
 		"-hunt -run 3B":       "the hunt runs none",
 		"-hunt -vars term=x":  "Raft has no such field",
+		"-hunt -faults -all":  "leaves no fault",
 		"-hunt -wasm":         "leave out -hunt",
 		"-hunt -faults lossy": `-faults: found "lossy"; expected one of: loss, delay,`,
 	} {

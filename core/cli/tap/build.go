@@ -103,7 +103,7 @@ func (l *lab) compile(ctx context.Context, o *options, program string) (string, 
 		args = append(args, "-trimpath")
 	}
 	cmd := exec.CommandContext(ctx, "go", append(args, l.flags...)...)
-	cmd.Dir, cmd.Env = l.folder, l.env
+	cmd.Dir, cmd.Env = l.folder, append([]string{"GOTMPDIR=" + o.scratch}, l.env...) // An interrupted build leaves nothing.
 	output, err := cmd.CombinedOutput()
 	if err != nil {
 		err = errors.New("the tests were not built. If go test builds them with the same flags, the tap does not fit this lab: use kvraft-lock.go")

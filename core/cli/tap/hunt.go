@@ -67,12 +67,13 @@ func (r *runner) hunt() (int, error) {
 	h.playKept(kept)
 	h.search()
 	// After Ctrl-C, what was found is still told. A second one ends that, too.
-	isInterrupted, stop := h.ctx.Err() != nil, func() {}
+	isInterrupted, limit, stop := h.ctx.Err() != nil, shrinkTime, func() {}
 	if isInterrupted {
 		h.ctx, stop = interruptible()
+		limit /= 5
 	}
 	defer stop()
-	h.shrinkAll()
+	h.shrinkAll(limit)
 	if err := h.keep(kept); err != nil {
 		return noVerdict, err
 	}

@@ -250,11 +250,11 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 	case isInterrupted || len(s.Unrepeated) > 0 || counts == 0 || counts < h.runs*9/10:
 		code, s.Verdict = noVerdict, "none"
 	}
-	tell(s, func() { h.printSummary(s) })
+	tell(s, func() { h.printSummary(s, isInterrupted) })
 	return code, err
 }
 
-func (h *hunt) printSummary(s toldSummary) {
+func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 	fmt.Println()
 	var reasons []string
 	for why, count := range s.GivenUp {
@@ -263,6 +263,9 @@ func (h *hunt) printSummary(s toldSummary) {
 	sort.Strings(reasons)
 	for _, text := range s.Unrepeated {
 		reasons = append(reasons, "Seen, but not repeated in a process of its own, and so no finding: "+printable(text))
+	}
+	if isInterrupted {
+		reasons = append(reasons, "The hunt was interrupted.")
 	}
 	for _, text := range reasons {
 		fmt.Println(text)
@@ -282,7 +285,12 @@ func (h *hunt) printSummary(s toldSummary) {
 			}
 			fmt.Printf("  %-42s %6s\n", situation+":", count)
 		}
-		fmt.Printf("%d of the runs were traced. %s\n", s.Judged, h.judge.describe())
+		if h.counted.all[harsh] == 0 && h.faults == "" {
+			fmt.Printf("The first %d runs have only the faults of the course's network, and this hunt had no others.\n", h.NetworkFirst)
+		}
+		if s.Judged > 0 {
+			fmt.Printf("%d of the runs were traced. %s\n", s.Judged, h.judge.describe())
+		}
 	default:
 		fmt.Printf("%s in %s. Drop a trace on the page of KVRaft Lab to see its run.\n", counted(s.Findings, "finding"), counted(s.Runs, "run"))
 		fmt.Println("After a fix, hunt again: the findings are played first.")

@@ -46,6 +46,7 @@ type shrinker struct {
 	goal     huntLine
 	tries    int
 	deadline time.Time
+	isHasty  bool // until a run that was shrunk in haste has not held
 }
 
 func (h *hunt) classOf(what string) int {
@@ -110,7 +111,7 @@ func (s *shrinker) try(o order) *shrunk {
 		return s.shows(s.judged(o), s.goal)
 	}
 	if o.Detail != wholeTrace {
-		o.Detail = withSteps
+		o.Detail, o.IsHasty = withSteps, s.isHasty
 	}
 	return s.shows(s.play(o), s.goal)
 }
@@ -127,7 +128,7 @@ func (s *shrinker) without(run *shrunk, isOff func(i int) bool) *shrunk {
 		return run
 	}
 	o := s.only(run.Seed, left)
-	if run.finding.Finding != "panic" && run.finding.At == "" && run.finding.T < 20e6 {
+	if run.finding.Finding != "panic" && run.finding.At == "" {
 		o.UntilMs = run.finding.T/1000*3/2 + 1000
 	}
 	if smaller := s.try(o); smaller != nil && (smaller.finding.Layer != "raft" || run.finding.Layer == "raft") {
@@ -179,16 +180,15 @@ func (s *shrinker) another(best *shrunk, seed *uint64) *shrunk {
 }
 
 func (s *shrinker) shrink(g *group) *shrunk {
-	// A finding counts only if it shows in a process that has played nothing else.
-	var first *shrunk
-	for i := 0; first == nil && i < 3*len(g.examples) && s.ctx.Err() == nil; i++ {
-		o := g.examples[i%len(g.examples)]
-		o.Detail = wholeTrace
-		s.stop()
-		first = s.try(o)
+	var best *shrunk
+	for i := 0; best == nil && i < 3*len(g.examples) && s.ctx.Err() == nil; i++ {
+		best = s.confirm(g.examples[i%len(g.examples)])
 	}
-	if first == nil {
+	if best == nil {
 		return nil
+	}
+	if best.Number < 0 && len(best.story) <= 2*shortEnough {
+		return best // An earlier hunt has shrunk it.
 	}
 	var starts []*shrunk
 	for _, o := range g.examples {
@@ -199,33 +199,34 @@ func (s *shrinker) shrink(g *group) *shrunk {
 		}
 	}
 	sort.SliceStable(starts, func(i, j int) bool { return starts[i].isBetterThan(starts[j]) })
-	found, seed := []*shrunk{first}, first.Seed+1<<32
-	for best := first; !s.isSpent() && (len(best.story) > shortEnough || best.class > 0 || len(found) == 1); {
+	seed := best.Seed + 1<<32
+	for round := 0; !s.isSpent() && (len(best.story) > shortEnough || best.class > 0 || round == 0); round++ {
 		var run *shrunk
-		if len(starts) > 0 && len(found) <= 2 {
+		if len(starts) > 0 && round < 2 {
 			run, starts = starts[0], starts[1:]
 		} else if run = s.another(best, &seed); run == nil {
 			break
 		}
 		if run = s.reduce(run); run.isBetterThan(best) {
-			best = run
-		}
-		found = append(found, run)
-	}
-	sort.SliceStable(found, func(i, j int) bool { return found[i].isBetterThan(found[j]) })
-	for _, run := range found {
-		o := s.only(run.Seed, run.decisions)
-		o.Detail = wholeTrace
-		s.stop()
-		if run = s.try(o); run != nil {
-			return run
+			if run = s.confirm(s.only(run.Seed, run.decisions)); run == nil {
+				s.isHasty = false
+			} else if run.isBetterThan(best) {
+				best = run
+			}
 		}
 	}
-	return first
+	return best
+}
+
+// confirm plays a run with all patience and its whole trace, in a process that has played nothing else. No other run counts.
+func (s *shrinker) confirm(o order) *shrunk {
+	s.stop()
+	o.Detail = wholeTrace
+	return s.try(o)
 }
 
 // shrinkAll leaves the groups in the order of their harm.
-func (h *hunt) shrinkAll() {
+func (h *hunt) shrinkAll(limit time.Duration) {
 	sort.SliceStable(h.groups, func(i, j int) bool {
 		a, b := h.groups[i], h.groups[j]
 		return a.Damage && !b.Damage || a.Damage == b.Damage && h.precedes(a.examples[0], b.examples[0])
@@ -233,7 +234,7 @@ func (h *hunt) shrinkAll() {
 	if h.groups != nil {
 		fmt.Printf("Shrinking %s …\n", counted(len(h.groups), "finding"))
 	}
-	next, end := 0, time.Now().Add(shrinkTime)
+	next, end := 0, time.Now().Add(limit)
 	h.inParallel(func(w *worker) {
 		for {
 			h.mu.Lock()
@@ -244,7 +245,7 @@ func (h *hunt) shrinkAll() {
 				return
 			}
 			g, rounds := h.groups[number], (len(h.groups)-number+h.jobs-1)/h.jobs
-			s := &shrinker{w, g.huntLine, shrinkTries, time.Now().Add(time.Until(end) / time.Duration(rounds))}
+			s := &shrinker{w, g.huntLine, shrinkTries, time.Now().Add(time.Until(end) / time.Duration(rounds)), true}
 			if !h.shrinks {
 				s.tries = 0
 			}

@@ -37,6 +37,7 @@ type order struct {
 	Seed                    uint64
 	Number, UntilMs, Detail int
 	Faults, Off             string
+	IsHasty                 bool
 	Written                 *written
 }
 

@@ -124,7 +124,7 @@ func (o *options) checkHunt() error {
 	for _, name := range o.given {
 		switch {
 		case name == "json" && !o.hunt:
-			return errors.New("-json: the tap cannot do this for tests; use go test itself")
+			return errors.New("-json is a flag of the hunt; add -hunt, or for tests use go test itself")
 		case among(" for faults shrink ", name) && !o.hunt:
 			return fmt.Errorf("-%s is a flag of the hunt; add -hunt", name)
 		case name == "wasm" && o.wasm && o.hunt:
@@ -154,10 +154,10 @@ func (o *options) set(name, value string) (err error) {
 			return fmt.Errorf("found %q; expected a number from %d to 1000000000", value, least)
 		}
 	case name == "for":
-		if _, err := strconv.Atoi(value); err == nil {
-			value += "s"
+		if o.duration, err = time.ParseDuration(value); err != nil {
+			o.duration, err = time.ParseDuration(value + "s")
 		}
-		if o.duration, err = time.ParseDuration(value); err != nil || o.duration <= 0 {
+		if err != nil || o.duration <= 0 {
 			return fmt.Errorf("found %q; expected a time such as 30s, 5m or 1h", value)
 		}
 		o.hasDuration = true

@@ -10,7 +10,12 @@ import (
 )
 
 // The course allows 10 s for an agreement. The hunt accuses only after three times as long.
-const patience = 30 * time.Second
+func (w *world) patience() time.Duration {
+	if w.IsHasty {
+		return 5 * time.Second * w.Written.Tempo
+	}
+	return 30 * time.Second
+}
 
 // Retries without a sleep and without an effect would take a hundred runs' time to wait out. They prove no damage.
 const stormLimit = 15000
@@ -21,7 +26,7 @@ func (w *world) calmDown() {
 	}
 	last := w.decide(partition, positionAt(0, theHunt, objects-1), .25)
 	w.isCalm = true
-	w.tell(nil, step{Step: "calm"}, "All faults end.")
+	w.tell(nil, step{Step: "calm"}, "All faults so far end.")
 	switch w.mend(); {
 	case w.isSurvey():
 		w.end()
@@ -62,7 +67,7 @@ func (w *world) await(done func() bool, then func(), late func() *finding) {
 			w.breaks(finding{Kind: "storm"}, "After the faults, %d requests were sent in %.1f s, and they have not brought the progress that is owed.",
 				w.requests-requests, (w.now() - began).Seconds())
 			w.end()
-		case w.now() < began+patience:
+		case w.now() < began+w.patience():
 			w.after(50*ms, look)
 		case !w.blameLock():
 			w.harm(late())
@@ -110,7 +115,7 @@ func (w *world) awaitAgreement(when string, then func()) {
 		return false
 	}, then, func() *finding {
 		switch {
-		case w.goal == 0 && w.ledAt < w.now()-patience/2:
+		case w.goal == 0 && w.ledAt < w.now()-w.patience()/2:
 			return found("no-leader", "No server has been leader for 15 s %s.", when)
 		case w.goal == 0:
 			return found("no-commit", "No new command was applied in 30 s %s, though a leader was given one again and again.", when)

@@ -166,6 +166,9 @@ func (w *world) closeStore() {
 	last := w.join(func(c *client) {
 		fill := w.started + 2
 		for w.rest(30*ms, nil); waiting() != nil && (w.highest <= fill || served < 3) && served < 200; served++ {
+			if served == 0 {
+				w.tell(nil, step{Step: "clerk"}, "A new Clerk, %v, writes to %q again and again.", c, c.ownKey())
+			}
 			w.call(c, nil, "Append", c.ownKey(), "")
 			fill = max(fill, w.started-served)
 		}
@@ -205,6 +208,9 @@ func (w *world) readBack() {
 	reader := w.join(func(c *client) {
 		for _, key := range w.store.order {
 			w.call(c, nil, "Get", key, "")
+		}
+		if fills {
+			w.tell(nil, step{Step: "clerk"}, "A new Clerk, %v, makes 80 Puts of 100 bytes.", c)
 		}
 		for i := 0; fills && i < 80; i++ {
 			w.call(c, nil, "Put", c.ownKey(), strings.Repeat(".", 100))

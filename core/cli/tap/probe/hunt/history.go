@@ -103,7 +103,20 @@ func (s *store) begin(o *operation) {
 func (s *store) end(o *operation) *finding {
 	s.clock++
 	o.ended = s.clock
-	switch h := s.keys[o.key]; {
+	problem := s.keys[o.key].judge(o)
+	for i := 0; problem != nil && problem.Kind == "foreign" && i < len(s.order); i++ {
+		for _, write := range s.keys[s.order[i]].writes {
+			if write.key != o.key && (strings.HasPrefix(o.value, write.value) || strings.Contains(o.value, ";"+write.value)) {
+				problem.Text += fmt.Sprintf(" It is from the %v of %v.", write, write.client)
+				return problem
+			}
+		}
+	}
+	return problem
+}
+
+func (h *history) judge(o *operation) *finding {
+	switch {
 	case o.hasVersion:
 		return h.judgeVersion(o)
 	case o.kind == "Get":

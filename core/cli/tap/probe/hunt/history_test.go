@@ -80,6 +80,12 @@ func TestAContradictionNamesBothCalls(t *testing.T) {
 	}
 }
 
+func TestAValueOfAnotherKeyNamesItsWriter(t *testing.T) {
+	if _, text := judge("Append c a;, Get x a;"); !strings.Contains(text, `from the Append("c", "a;") of C1`) {
+		t.Error(text)
+	}
+}
+
 // Each call takes effect at a random moment between its beginning and its end.
 func TestNoLinearizableHistoryIsAccused(t *testing.T) {
 	for seed := range 3000 {

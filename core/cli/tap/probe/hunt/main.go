@@ -30,6 +30,7 @@ type order struct {
 	Faults  string // as in the flag -faults
 	Off     string // as in KVRAFT_OFF
 	UntilMs int    // the run is given up at this time; 0 for never, and negative for at once
+	IsHasty bool   // whether it waits only briefly for progress. Its finding is then a guess, for shrinking
 	Detail  probe.Detail
 	Written *traits // nil for a survey, which finds that out
 }

@@ -65,7 +65,7 @@ func (w *world) hasOldWait() bool { return w.waitsOver(time.Second) != nil }
 
 // blameLock ends the run if a lock is the reason why it is stuck.
 func (w *world) blameLock() bool {
-	waits := w.waitsOver(patience / 3)
+	waits := w.waitsOver(w.patience() / 3)
 	if waits == nil {
 		return false
 	}

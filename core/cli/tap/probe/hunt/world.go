@@ -4,6 +4,7 @@ package hunt
 
 import (
 	"errors"
+	"fmt"
 	"sync"
 	"time"
 
@@ -83,7 +84,9 @@ func (w *world) begin() error {
 	if err != nil {
 		return err
 	}
-	if w.UntilMs < 0 {
+	if w.UntilMs < 0 && allowed == 0 {
+		return fmt.Errorf("found %q, which leaves no fault", w.Faults)
+	} else if w.UntilMs < 0 {
 		return errors.New("it was only asked for the lists")
 	}
 	if w.plan = surveyPlan(); !w.isSurvey() {
