@@ -8,6 +8,7 @@ use kvraft_core::check::Property;
 use kvraft_core::evidence::{Finding, Record, Rpc, What};
 use kvraft_core::hunt::{self, Shrinker};
 use serde_json::Value;
+use std::collections::BTreeSet;
 
 /// What a smaller run must still show.
 enum Goal {
@@ -54,13 +55,10 @@ impl Goal {
                 || fault["what"] == "loss"
                 || fault["what"] == "delay"
         };
-        Some(
-            self.faults(trial)?
-                .iter()
-                .filter(is_free)
-                .filter_map(|fault| fault["n"].as_u64())
-                .collect(),
-        )
+        let (faults, mut seen) = (self.faults(trial)?, BTreeSet::new());
+        let numbers = faults.iter().filter(is_free).filter_map(|fault| fault["n"].as_u64());
+        // A burst of commands has one number on several lines.
+        Some(numbers.filter(|number| seen.insert(*number)).collect())
     }
 }
 
@@ -83,7 +81,12 @@ pub fn shrink(
     let length: usize = goal.lines(&failed).into_iter().flatten().map(str::len).sum();
     let short = Limits { output: limits.output.min(2 * length + (32 << 10)), ..limits };
     let mut best = None;
-    let mut shrinker = Shrinker::new(goal.numbers(&failed).unwrap_or_default(), tries);
+    let mut shrinker = match &goal {
+        Goal::Found(found) => Shrinker::of(found, tries),
+        Goal::Broken(_) | Goal::Complaint(_) => {
+            Shrinker::new(goal.numbers(&failed).unwrap_or_default(), tries)
+        }
+    };
     while let Some(faults) = shrinker.next_try() {
         bar.set_message(format!("shrinking, {} faults", faults.len()));
         bar.inc(1);
