@@ -19,6 +19,8 @@ mod frame;
 pub mod history;
 #[cfg(feature = "tools")]
 pub mod history_file;
+#[cfg(feature = "tools")]
+pub mod hunt;
 pub mod life;
 #[cfg(feature = "manual")]
 pub mod manual;

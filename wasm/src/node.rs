@@ -1,11 +1,13 @@
-//! Runs the course's tests on nodes that JavaScript provides, for Web Workers.
+//! Runs the course's tests and the hunt on nodes that JavaScript provides, for Web Workers.
 
 use crate::error::{LabError, by_name};
+use crate::evidence::PhraseView;
 use crate::options;
 use crate::session::to_js;
 use js_sys::{Function, Reflect};
 use kvraft_core::evidence;
-use kvraft_core::node::{AmongOurs, Failure, Test, failure};
+use kvraft_core::hunt::Faults;
+use kvraft_core::node::{AmongOurs, Failure, Hunt, Nodes, Test, failure};
 use kvraft_core::sentence::Sentence;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -43,6 +45,12 @@ pub struct NodeFailureView {
     pub output: Option<String>,
 }
 
+impl From<Failure> for NodeFailureView {
+    fn from(Failure { code, sentence, server, input, output }: Failure) -> Self {
+        Self { code, message: sentence.to_string(), facts: sentence, server, input, output }
+    }
+}
+
 #[wasm_bindgen(typescript_custom_section)]
 const EXCHANGE: &str = "export type NodeExchange = (server: number, line: string) => \
     string | undefined | { reason: string } | { seconds: string };";
@@ -66,26 +74,69 @@ pub fn run_node_test(
         return Err(LabError::invalid("test", &"expected one name of `node_tests`").into());
     };
     let seed = options::seed(seed)?;
-    let mut nodes = |server: u32, line: &str| {
-        let result = exchange.call2(&JsValue::NULL, &server.into(), &line.into());
-        let result = result.map_err(|thrown| failure_of(&thrown))?;
-        result.as_string().ok_or_else(|| failure_of(&result))
-    };
+    let mut nodes = nodes_of(exchange);
     let run = if among_ours {
         test.run(seed, &mut AmongOurs::new(&mut nodes))
     } else {
         test.run(seed, &mut nodes)
     };
-    let failure =
-        run.failure.map(|Failure { code, sentence, server, input, output }| NodeFailureView {
-            code,
-            message: sentence.to_string(),
-            facts: sentence,
-            server,
-            input,
-            output,
-        });
-    to_js(&NodeRunView { trace: run.trace, failure })
+    to_js(&NodeRunView { trace: run.trace, failure: run.failure.map(NodeFailureView::from) })
+}
+
+/// A run of the hunt on nodes.
+#[derive(Debug, Serialize, Tsify)]
+pub struct NodeHuntView {
+    trace: String,
+    /// What has ended the run.
+    #[tsify(optional)]
+    failure: Option<NodeFailureView>,
+    /// The situations that it has reached, and the others that matter for these nodes.
+    reached: Vec<PhraseView>,
+    missed: Vec<PhraseView>,
+    /// What the hunt leaves out or adds for these nodes, and why.
+    remarks: Vec<PhraseView>,
+}
+
+/// A hunt within the parts of Raft that a node has.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct NodeHunt(Hunt);
+
+#[wasm_bindgen]
+impl NodeHunt {
+    /// Plays a few calm runs, to see which parts are written. A node may end in them.
+    #[wasm_bindgen(constructor)]
+    pub fn new(#[wasm_bindgen(unchecked_param_type = "NodeExchange")] exchange: &Function) -> Self {
+        Self(Hunt::new(Faults::default(), &mut nodes_of(exchange)))
+    }
+
+    /// Plays the run of a seed; with `only`, without all other decisions.
+    #[expect(clippy::needless_pass_by_value, reason = "JavaScript can lend no optional list")]
+    pub fn run(
+        &self,
+        seed: &str,
+        #[wasm_bindgen(unchecked_param_type = "NodeExchange")] exchange: &Function,
+        only: Option<Vec<u64>>,
+    ) -> Result<Ts<NodeHuntView>, JsValue> {
+        let run = self.0.run(options::seed(seed)?, only.as_deref(), &mut nodes_of(exchange));
+        let (reached, missed): (Vec<_>, Vec<_>) =
+            self.0.situations().into_iter().partition(|word| run.reached.contains(word));
+        to_js(&NodeHuntView {
+            trace: run.trace,
+            failure: run.failure.map(NodeFailureView::from),
+            reached: reached.into_iter().map(PhraseView::from).collect(),
+            missed: missed.into_iter().map(PhraseView::from).collect(),
+            remarks: self.0.remarks().iter().map(PhraseView::from).collect(),
+        })
+    }
+}
+
+fn nodes_of(exchange: &Function) -> impl Nodes {
+    move |server: u32, line: &str| {
+        let result = exchange.call2(&JsValue::NULL, &server.into(), &line.into());
+        let result = result.map_err(|thrown| failure_of(&thrown))?;
+        result.as_string().ok_or_else(|| failure_of(&result))
+    }
 }
 
 fn failure_of(result: &JsValue) -> Failure {

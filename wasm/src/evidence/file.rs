@@ -132,8 +132,7 @@ impl EvidenceFile {
 
     /// Judges a run, counted from 0.
     pub fn review(&self, run: usize) -> Result<Ts<ReviewView>, JsValue> {
-        let run = self.test(run)?;
-        to_js(&ReviewView::new(&self.0.review(run), run))
+        to_js(&ReviewView::new(&self.0, self.test(run)?))
     }
 
     /// Prepares a run for the views.

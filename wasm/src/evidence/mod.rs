@@ -7,9 +7,12 @@ mod line;
 mod moment;
 mod review;
 mod run;
+mod story;
 
 pub use self::file::{EvidenceFile, EvidenceReader};
+pub(crate) use self::review::PhraseView;
 pub use self::run::RecordedRun;
+pub(crate) use self::story::CatchView;
 
 /// A number of a trace for JavaScript.
 #[expect(clippy::cast_precision_loss, reason = "it is only shown")]

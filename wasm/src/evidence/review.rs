@@ -1,8 +1,9 @@
 //! What the judges say of a run.
 
+use super::story::{StoryView, stories};
 use crate::error::by_name;
 use kvraft_core::check::Property;
-use kvraft_core::evidence::{Finding, Review, Standing, Statement, TestRun, What};
+use kvraft_core::evidence::{Evidence, Finding, Standing, Statement, TestRun, What};
 use kvraft_core::sentence::{Sentence, Word};
 use serde::Serialize;
 use tsify::Tsify;
@@ -35,6 +36,10 @@ pub struct ReviewView {
     promises: Vec<PromiseView>,
     /// The violations, then the notes.
     findings: Vec<DiagnosisView>,
+    /// The findings of a hunt's run, the worst first.
+    stories: Vec<StoryView>,
+    /// Whether its servers are nodes.
+    is_of_nodes: bool,
 }
 
 /// The answer of one judge.
@@ -73,13 +78,14 @@ pub struct DiagnosisView {
 #[derive(Debug, Serialize, Tsify)]
 pub struct CauseView {
     title: PhraseView,
-    /// A few lines of Go.
+    /// A few lines of Go; empty for nodes.
     shape: &'static str,
     ruled_out: Option<PhraseView>,
 }
 
 impl ReviewView {
-    pub(super) fn new(review: &Review, run: &TestRun) -> Self {
+    pub(super) fn new(file: &Evidence, run: &TestRun) -> Self {
+        let review = file.review(run);
         let promise = |&(property, standing): &(Property, Standing)| {
             let (standing, count, why) = match standing {
                 Standing::Holds(checks) => ("holds", checks, None),
@@ -92,6 +98,8 @@ impl ReviewView {
         Self {
             promises: review.promises.iter().map(promise).collect(),
             findings: findings.map(|finding| diagnosis(finding, run)).collect(),
+            stories: stories(file, run, &review),
+            is_of_nodes: file.is_of_nodes(run),
         }
     }
 }
