@@ -7,7 +7,7 @@ import { expect, test } from '@playwright/test';
 import { buildModule, builtCommand } from '../../www/scripts/test/go.mjs';
 import { openSuite } from '../../www/src/own-raft/wasm/suite.ts';
 import { runTest } from '../../www/src/own-raft/wasm/test-run.ts';
-import { BAD, ENDLESS, give, PANICKING, PASSING, savedTrace } from './wasm-modules.ts';
+import { BAD, ENDLESS, give, hunting, PANICKING, PASSING, savedTrace } from './wasm-modules.ts';
 
 const SEEDS = Number(process.env['KVRAFT_SEEDS'] ?? 2);
 let program: string;
@@ -63,6 +63,31 @@ test('a failure is shrunk, and its link and its trace repeat it', async ({ page 
   expect([again.code, again.trace()]).toEqual([1, trace]);
   await page.goto(`./?lang=en#own-raft&wasm=${replay}`);
   expect(await savedTrace(await give(page, module), Number(replay.split('.')[1]))).toBe(trace);
+});
+
+test('a hunt shrinks its finding, which the page repeats and tells in the same steps', async ({ page }) => {
+  const module = readFileSync(await buildModule('always-truncates'));
+  const hunted = command(module, '--hunt', '--seeds', '0..2', '--tries', '10', '--json');
+  expect(hunted.code, hunted.text).toBe(1);
+  type Found = { story: [string]; replay: string; runs: [{ hunt: { steps: { text: string }[] } }] };
+  const { story, replay, runs } = JSON.parse(hunted.text.split('\n')[0] ?? '') as Found;
+  const [before = 0, after = 0] = story[0].match(/\d+/g)?.map(Number) ?? [];
+  expect(after).toBeLessThan(before);
+  await page.goto(`./?lang=en#own-raft&wasm=${replay}`);
+  const controls = await give(page, module);
+  expect(hunted.trace().startsWith(await savedTrace(controls, Number(replay.split('.')[1])))).toBe(true);
+  const steps = runs[0].hunt.steps.map(({ text }) => text.replaceAll('`', ''));
+  await expect(page.getByTestId('own-story').getByRole('button')).toContainText(steps);
+});
+
+test('a hunt without a finding says what it has reached, and an older module how to get one', () => {
+  const run = (last: string) => hunting(`{"e":"run","servers":3,"test":"Hunt"}\n{"e":"say","reached":["a restart"]}\n${last}\n`);
+  const clean = command(run('{"e":"test","ok":true}'), '--hunt', '--seeds', '0..5');
+  expect([clean.code, clean.text]).toEqual([0, expect.stringMatching(/hunted 5 runs.*\n +5 runs: a restart\nNothing was found/)]);
+  const givenUp = command(run('{"e":"test"}'), '--hunt', '--seeds', '0..5');
+  expect([givenUp.code, givenUp.text]).toEqual([2, expect.stringContaining('gave up 5')]);
+  const older = command(PASSING, '--hunt');
+  expect([older.code, older.text]).toEqual([65, expect.stringContaining('The module has no hunt.')]);
 });
 
 test('a panic ends the trace with its place', async () => {

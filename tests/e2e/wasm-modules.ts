@@ -9,12 +9,13 @@ const END = '{"t":2,"e":"test","ok":true}\n';
 const PANIC = 'panic: "boom"\n\ngoroutine 1:\n\truntime/panic.go:7 +0x1\n\tlab/raft/raft.go:12 +0x2\n';
 
 /** `$say` writes a part of the memory to a stream. */
-function moduleOf(body: string, more = ''): Buffer {
+function moduleOf(body: string, more = '', data = '', section = {}): Buffer {
   const wasi = (name: string, type: string): string => `(import "wasi_snapshot_preview1" "${name}" (func $${name} ${type}))`;
   const module = binaryen.parseText(`(module ${more}
     ${wasi('fd_write', '(param i32 i32 i32 i32) (result i32)')}
     ${wasi('path_create_directory', '(param i32 i32 i32) (result i32)')}
     ${wasi('proc_exit', '(param i32)')}
+    ${data}
     (memory (export "memory") 20)
     ${[BEGIN, END, PANIC].map((text, place) => `(data (i32.const ${100 + 100 * place}) ${JSON.stringify(text)})`).join('')}
     (func $say (param i32 i32 i32)
@@ -22,7 +23,7 @@ function moduleOf(body: string, more = ''): Buffer {
       (i32.store (i32.const 4) (local.get 2))
       (drop (call $fd_write (local.get 0) (i32.const 0) (i32.const 1) (i32.const 8))))
     (func $start (export "_start") ${body}))`);
-  module.addCustomSection('kvraft-tap', Buffer.from('{"version":1,"tests":["TestOne","TestTwo"]}'));
+  module.addCustomSection('kvraft-tap', Buffer.from(JSON.stringify({ version: 1, tests: ['TestOne', 'TestTwo'], ...section })));
   return Buffer.from(module.emitBinary());
 }
 
@@ -33,6 +34,10 @@ const exit = '(call $proc_exit (i32.const 2))';
 export const PASSING = moduleOf(begin + say(1, 200, END.length));
 export const PANICKING = moduleOf(begin + say(2, 300, PANIC.length) + exit);
 export const ENDLESS = moduleOf('(loop $again (br $again))');
+
+/** A module whose hunt has the same trace in each run. */
+export const hunting = (trace: string): Buffer =>
+  moduleOf(say(1, 1000, trace.length), '', `(data (i32.const 1000) ${JSON.stringify(trace)})`, { hunt: true });
 
 /** Each with what both hosts say of it, and the command's exit code. */
 export const BAD: readonly (readonly [module: Buffer, words: RegExp, code: number])[] = [

@@ -10,6 +10,7 @@ export type {
   PhraseView,
   PromiseView,
   RecordedRun,
+  StoryView,
 } from '../../../wasm/pkg/tools/kvraft_tools.js';
 
 /** A run with its review. `at` is its position in the file. */

@@ -52,10 +52,10 @@ const CHINESE: Readonly<Record<string, string>> = {
 interface Failure {
   readonly code: string;
   readonly message: string;
-  readonly facts: Readonly<Record<string, string>>;
+  readonly facts: Readonly<Record<string, string | readonly string[]>>;
 }
 
 export function failureText(language: Language, { code, message, facts }: Failure): string {
   const text = language === 'en' ? undefined : CHINESE[code];
-  return text?.replace(/\{(\w+)\}/g, (_, name: string) => facts[name] ?? '') ?? message;
+  return text?.replace(/\{(\w+)\}/g, (_, name: string) => String(facts[name] ?? '')) ?? message;
 }

@@ -8,7 +8,7 @@ import { stakesText } from '../narration/why-it-matters.ts';
 import { addressOfNamed } from '../ui/copy.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { leadersText } from './correct-run.ts';
-import { ENDANGERED, RULES } from './rules.ts';
+import { ENDANGERED, RULES, WITHOUT_GO } from './rules.ts';
 import { withCode, type Speech } from './speech.ts';
 
 export function causes(finding: DiagnosisView, { say, tell }: Speech): TemplateResult | typeof nothing {
@@ -33,7 +33,7 @@ function codeLine(line: string): TemplateResult {
   return at < 0 ? html`<p>${line}</p>` : html`<p class="marked"><b>${line.slice(0, at)}</b><i>${line.slice(at)}</i></p>`;
 }
 
-export function rule({ property, headline }: DiagnosisView, { say, lookUp, t, language }: Speech): TemplateResult | typeof nothing {
+export function rule({ property, headline }: DiagnosisView, program: 'go' | 'nodes', { say, lookUp, t, language }: Speech): TemplateResult | typeof nothing {
   const name = property ?? ENDANGERED[headline.code] ?? headline.code;
   const found = RULES[name];
   if (found === undefined) return nothing;
@@ -44,7 +44,7 @@ export function rule({ property, headline }: DiagnosisView, { say, lookUp, t, la
   return html`<section data-testid="own-rule">
     <h3>${say('explain')} <span class="muted">${section === '' ? nothing : say('explain.paper', { section })}</span></h3>
     <p>${withCode(lookUp(`rule.${name}`))} <span class="muted">${stakesText(property ?? '', t)}</span></p>
-    <p class="buttons">${link('lesson', lesson)} ${link('scenario', scenario)}</p>
+    <p class="buttons">${link('lesson', program === 'nodes' ? (WITHOUT_GO[lesson] ?? lesson) : lesson)} ${link('scenario', scenario)}</p>
   </section>`;
 }
 

@@ -8,7 +8,7 @@ import { linkNotice } from './wasm/texts.ts';
 export interface DoorActions {
   readonly choose: () => void;
   readonly read: (text: string) => void;
-  readonly sample: () => void;
+  readonly sample: (of: 'hunt' | 'trace') => void;
 }
 
 const LOG = '003415 VOTE S3 votes for S0 in T1\n003417 VOTE S0 received vote from S3 in T1';
@@ -35,7 +35,7 @@ export function door(card: TemplateResult | undefined, act: DoorActions, speech:
       ${commandLine(`curl -O ${tap}`, speech)}
       <h3>${say('door.run')}</h3>
       <p class="muted">${withCode(say('door.run.note'))}</p>
-      ${commandLine(`${TAP} -run 3A`, speech)}
+      ${commandLine(`${TAP} -hunt`, speech)}
     </div>
     ${
       card ??
@@ -43,10 +43,10 @@ export function door(card: TemplateResult | undefined, act: DoorActions, speech:
         <div class="lanes" aria-hidden="true">${[0, 1, 2, 3, 4].map((server) => html`<i data-name="S${server}"></i>`)}</div>
         <div class="invite">
           <h3>${say('door.drop')}</h3>
-          <p class="muted">${say('door.drop.note')}</p>
+          <p class="muted">${withCode(say('door.drop.note'))}</p>
           <p class="buttons">
             <button class="primary" data-testid="own-choose" @click=${act.choose}>${say('door.choose')}</button>
-            <button data-testid="own-sample" @click=${act.sample}>${say('door.sample')}</button>
+            <button data-testid="own-hunt-sample" @click=${() => act.sample('hunt')}>${say('door.sample')}</button>
           </p>
           <p class="muted">${say('door.private')}</p>
         </div>
@@ -61,7 +61,9 @@ export function door(card: TemplateResult | undefined, act: DoorActions, speech:
     <div class="others">
       <div>
         <h3>${say('door.rare')}</h3>
-        <p class="muted">${say('door.rare.note')} <a href=${guide}>${say('door.guide')}</a></p>
+        <p class="muted">${withCode(say('door.rare.note'))} <a href=${guide}>${say('door.guide')}</a></p>
+        ${commandLine(`${TAP} -run 3A`, speech)}
+        <button class="link" data-testid="own-sample" @click=${() => act.sample('trace')}>${say('door.rare.sample')}</button>
       </div>
       <div>
         <h3>${say('door.languages')}</h3>

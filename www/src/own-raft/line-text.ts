@@ -1,5 +1,6 @@
 /** A line of a trace in a few words. The reader's own lines stay as they are. Pure. */
 import type { LineView } from '../engine/evidence.ts';
+import { HUNT } from './hunt/orders.ts';
 import type { Speech } from './speech.ts';
 
 export interface LineWords {
@@ -24,9 +25,9 @@ function printed(line: string): string {
   try {
     const { e, text, ok, name, op, key, value, answer } = JSON.parse(line) as Readonly<Record<string, unknown>>;
     const joined = (...parts: unknown[]): string => parts.filter((part) => typeof part === 'string').join(' ');
-    if (e === 'test' && typeof ok === 'boolean') return joined(ok ? 'ok' : 'FAIL', name, text);
+    if (e === 'test' && typeof ok === 'boolean') return joined(name === HUNT ? undefined : ok ? 'ok' : 'FAIL', name, text);
     if (e === 'call' && op !== undefined) return joined(op, key, value, '→', JSON.stringify(answer) ?? '?');
-    return e === 'say' && typeof text === 'string' ? text : line;
+    return (e === 'say' || e === 'decision') && typeof text === 'string' ? text : line;
   } catch {
     return line;
   }

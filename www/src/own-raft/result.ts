@@ -1,12 +1,15 @@
 /** A file that was read: the answer, the tests, the views of one run, and the advice. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import type { DiagnosisView, Evidence, JudgedRun } from '../engine/evidence.ts';
+import type { DiagnosisView, Evidence, JudgedRun, StoryView } from '../engine/evidence.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { causes, rule, sameOnCorrect, type Comparison } from './advice.ts';
 import { commandLine } from './command-line.ts';
 import { commonStyles } from './common.styles.ts';
 import { CorrectRun } from './correct-run.ts';
+import { HUNT } from './hunt/orders.ts';
+import { storyStyles } from './hunt/story.styles.ts';
+import { causeOf, findingList, stepList, stepsOf, storyVerdict } from './hunt/story.ts';
 import { overview } from './overview.ts';
 import { Recording } from './recording.ts';
 import { resultStyles } from './result.styles.ts';
@@ -28,9 +31,11 @@ export class KvraftOwnResult extends LitElement {
     origin: { attribute: false },
     recording: { state: true },
     finding: { state: true },
+    story: { state: true },
+    step: { state: true },
     correct: { state: true },
   };
-  static override styles = [shared, commonStyles, resultStyles];
+  static override styles = [shared, commonStyles, resultStyles, storyStyles];
 
   /** Set once, before the first update. */
   declare evidence: Evidence;
@@ -42,6 +47,9 @@ export class KvraftOwnResult extends LitElement {
   /** The open run; undefined for the overview. */
   declare recording: Recording | undefined;
   declare finding: DiagnosisView | undefined;
+  /** The open finding of a hunt, which `finding` explains; and the position of its step that the views show. */
+  declare story: StoryView | undefined;
+  declare step: number;
   /** Null if the run has none; undefined while it is being made. */
   declare correct: CorrectRun | null | undefined;
 
@@ -55,9 +63,9 @@ export class KvraftOwnResult extends LitElement {
   }
 
   protected override willUpdate(): void {
-    if (this.hasUpdated) return;
     const { runs, style } = this.evidence;
-    this.#open(mostUrgent(runs) ?? (runs.length === 1 || style !== 'trace' ? longest(runs) : undefined));
+    if (!this.hasUpdated) this.#open(mostUrgent(runs) ?? (runs.length === 1 || style !== 'trace' ? longest(runs) : undefined));
+    this.toggleAttribute('story', this.story !== undefined);
   }
 
   /** Scrolls the list of tests to the open one, without moving the page. */
@@ -69,8 +77,21 @@ export class KvraftOwnResult extends LitElement {
   }
 
   readonly #open = (run?: JudgedRun, finding = run && firstFinding(run)): void => {
-    const { recording, correct } = this;
+    this.#load(run);
     this.finding = finding;
+    this.story = undefined;
+    if (run?.stories[0] !== undefined) this.#tell(run, run.stories[0]);
+  };
+
+  readonly #tell = (run: JudgedRun, story: StoryView): void => {
+    this.#load(run);
+    this.story = story;
+    this.finding = this.recording && causeOf(run, story, this.recording);
+    this.#moved(story.record);
+  };
+
+  #load(run: JudgedRun | undefined): void {
+    const { recording, correct } = this;
     if (run === recording?.run) return;
     const next = run && new Recording(this.evidence, run);
     this.recording = next;
@@ -81,6 +102,19 @@ export class KvraftOwnResult extends LitElement {
       correct?.free();
       if (next !== undefined && next === this.recording) void this.#simulate(next);
     });
+  }
+
+  readonly #goTo = (record: number): void => {
+    const views = this.renderRoot.querySelector<KvraftRecordedViews>('kvraft-recorded-views');
+    if (views === null) return;
+    views.showRecord(record);
+    // On a small screen, the views are below the steps.
+    if (innerHeight / 2 < views.getBoundingClientRect().top) views.scrollIntoView({ block: 'nearest' });
+  };
+
+  readonly #moved = (record: number): void => {
+    const { story } = this;
+    if (story !== undefined) this.step = stepsOf(story, this.finding).filter((step) => step.record <= record).length - 1;
   };
 
   async #simulate(recording: Recording): Promise<void> {
@@ -97,18 +131,22 @@ export class KvraftOwnResult extends LitElement {
   };
 
   override render(): TemplateResult {
-    const { recording, finding, speech, evidence: { runs } } = this;
-    return html`${verdict(runs, recording, finding, speech)} ${this.#again()}
-      <div class="panel list scroll" role="group" tabindex="0" aria-label=${speech.say('tests')}>
-        ${testList(runs, recording?.run, this.#open, speech)}
-        ${recording && promiseList(recording.run, finding, (next) => (this.finding = next), speech)}
+    const { recording, finding, story, speech, evidence: { runs } } = this;
+    const isOneHunt = runs.length === 1 && runs[0]?.name === HUNT;
+    const hasOnlyStories = runs.every(({ stories }) => stories.length > 0);
+    return html`${story === undefined ? verdict(runs, recording, finding, speech) : storyVerdict(story, finding, speech)} ${this.#again()}
+      <div class="panel list scroll" role="group" tabindex="0" aria-label=${speech.say(story === undefined ? 'tests' : 'story')}>
+        ${story && recording && stepList(stepsOf(story, finding), { recording, current: this.step, go: this.#goTo }, speech)}
+        ${story && findingList(runs, story, this.#tell, speech)}
+        ${isOneHunt || hasOnlyStories ? nothing : testList(runs, recording?.run, this.#open, speech)}
+        ${story === undefined ? recording && promiseList(recording.run, finding, (next) => (this.finding = next), speech) : nothing}
       </div>
       ${recording === undefined ? overview(runs, this.#visit, speech) : keyed(recording, this.#views(recording))}
       <div class="panel advice scroll" role="group" tabindex="0" aria-label=${speech.say('advice')}>
-        ${finding && [causes(finding, speech), rule(finding, speech)]}
+        ${finding && [causes(finding, speech), rule(finding, recording?.run.is_of_nodes === true ? 'nodes' : 'go', speech)]}
         ${recording === undefined ? this.#invitation() : this.correct === undefined ? nothing : sameOnCorrect(this.#comparison(recording), speech)}
         ${
-          finding === undefined && this.origin !== 'program' && this.evidence.style === 'trace'
+          finding === undefined && story === undefined && this.origin !== 'program' && this.evidence.style === 'trace'
             ? html`<section><h3>${speech.say('ci')}</h3><p>${speech.say('ci.note')}</p>${commandLine('kvraft-lab check raft.jsonl', speech)}</section>`
             : nothing
         }
@@ -120,7 +158,7 @@ export class KvraftOwnResult extends LitElement {
       return html`<div class="overview"><section class="panel"><p>${this.speech.say('run.empty')}</p></section></div>`;
     }
     return html`<kvraft-recorded-views .recording=${recording} .finding=${this.finding} .correct=${this.correct ?? undefined}
-      .speech=${this.speech} .theme=${this.theme}></kvraft-recorded-views>`;
+      .moment=${this.story?.record} .moved=${this.#moved} .speech=${this.speech} .theme=${this.theme}></kvraft-recorded-views>`;
   }
 
   /** The next command to run, for tests of Go. */
@@ -129,6 +167,9 @@ export class KvraftOwnResult extends LitElement {
     const run = this.recording?.run ?? longest(runs);
     const command = run && commandFor(run);
     if (origin === 'program' || command === undefined) return nothing;
+    if (run?.name === HUNT) {
+      return this.story === undefined ? nothing : html`<div class="again" data-testid="own-again"><p class="muted">${speech.say('again.hunt')}</p>${commandLine(command, speech)}</div>`;
+    }
     const why = style !== 'trace' ? 'text' : mostUrgent(runs) === undefined ? 'rare' : origin;
     // A run with a seed came from virtual time, where a seed does not repeat a run exactly.
     const whole = why === 'rare' || run?.seed !== undefined ? `${this.recording === undefined ? TAP : command} -virtual -seeds 100` : command;
@@ -149,7 +190,7 @@ export class KvraftOwnResult extends LitElement {
   #comparison(recording: Recording): Comparison | undefined {
     const { correct, finding, speech } = this;
     if (correct == null) return undefined;
-    const time = Math.min(correct.until, Math.floor(recording.timeOf(finding?.record ?? recording.last)) + SETTLED);
+    const time = Math.min(correct.until, Math.floor(recording.timeOf(finding?.record ?? this.story?.record ?? recording.last)) + SETTLED);
     const term = OF_ELECTIONS.includes(finding?.property ?? '') && time < correct.until ? Number(finding?.headline.facts['term']) : 0;
     return {
       time,

@@ -147,6 +147,7 @@ export const roomStyles = css`
     display: grid;
     justify-items: center;
     gap: var(--gap-3);
+    max-width: 28rem;
     padding: var(--gap-4);
     border-radius: var(--round-3);
     background: var(--surface);
@@ -166,7 +167,15 @@ export const roomStyles = css`
     padding-top: var(--gap-4);
     border-top: 1px solid var(--line);
   }
-  .others .mono {
+  .others button.link {
+    padding: 0;
+    text-align: start;
+    white-space: normal;
+  }
+  .others .command {
+    margin-top: var(--gap-1);
+  }
+  .others :is(.mono, .command) {
     font-size: var(--size-1);
     overflow-wrap: anywhere;
   }

@@ -11,8 +11,6 @@ import './result.ts';
 import { roomStyles } from './room.styles.ts';
 import { speechIn, withCode } from './speech.ts';
 
-const SAMPLE = 'sample-trace.jsonl';
-
 /** Chromium's dialog, whose file can be read again after it has changed. */
 type WithPicker = Window & { showOpenFilePicker?(): Promise<readonly [FileSystemFileHandle]> };
 
@@ -68,7 +66,7 @@ export class KvraftOwnRaft extends LitElement {
   readonly #door: DoorActions = {
     choose: () => void this.#choose(),
     read: (text) => void this.enter(new File([text], '')),
-    sample: () => void this.enter(fetchSample()),
+    sample: (of) => void this.enter(fetchSample(`sample-${of}.jsonl`)),
   };
 
   async #choose(): Promise<void> {
@@ -127,17 +125,17 @@ export class KvraftOwnRaft extends LitElement {
       </header>
       <main>
         <input type="file" hidden data-testid="own-file" @change=${this.#chosen} />
-        ${controls}
+        ${controls && keyed(controls, html`<kvraft-hunt .controls=${controls} .speech=${speech}></kvraft-hunt>`)} ${controls}
         ${problem && html`<p class="problem" role="alert" data-testid="own-problem"><b>${name}</b> ${withCode(problem(speech))}</p>`}
         ${isShown ? keyed(evidence, result) : controls === undefined ? door(card, this.#door, speech) : card}
       </main>`;
   }
 }
 
-async function fetchSample(): Promise<File> {
-  const response = await fetch(`./${SAMPLE}`);
+async function fetchSample(name: string): Promise<File> {
+  const response = await fetch(`./${name}`);
   if (!response.ok) throw new DOMException(response.statusText, 'NotFoundError');
-  return new File([await response.blob()], SAMPLE);
+  return new File([await response.blob()], name);
 }
 
 customElements.define('kvraft-own-raft', KvraftOwnRaft);

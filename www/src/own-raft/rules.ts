@@ -20,6 +20,9 @@ export const RULES: Readonly<Record<string, readonly [section: string, lesson: s
   'stall-lock': ['', 'lab-applier', ''],
 };
 
+/** For each lesson about goroutines and locks, the one that suits a node. */
+export const WITHOUT_GO: Readonly<Record<string, string>> = { 'lab-applier': 'replication' };
+
 /** The promise that a note endangers, by the note's code. */
 export const ENDANGERED: Readonly<Record<string, string>> = {
   'same-refusal': 'followers-catch-up',
@@ -28,6 +31,7 @@ export const ENDANGERED: Readonly<Record<string, string>> = {
   'cut-without-conflict': 'committed-immutable',
   'commit-went-back': 'state-order',
   'old-snapshot': 'state-order',
+  'applied-unsaved': 'durable-promises',
 };
 
 /** The promises that decide who wins a term. */

@@ -1,5 +1,9 @@
 /** A source of runs: it takes a program that was dropped, runs it, and gives the room its trace. */
 import type { Language } from '../i18n/language.ts';
+import type { Quarry } from './hunt/orders.ts';
+import type { Example } from './hunt/search.ts';
+import type { Trouble } from './node/orders.ts';
+import type { Trouble as Stop } from './wasm/runner.ts';
 
 /** A dropped file whose name ends in `.wasm`, `.js` or `.mjs`. */
 export interface Program {
@@ -17,7 +21,15 @@ export interface SourceHost {
  * The controls of a source: one wrapping row below the room's header, which also shows the source's progress and
  * errors. The room sets `language`, and removes the element when another file is opened.
  */
-export type SourceControls = HTMLElement & { language: Language };
+export interface SourceControls extends HTMLElement {
+  language: Language;
+  /** The program for a hunt; `none` if it has no hunt, and undefined if the controls show why it cannot run at all. */
+  quarry(): Promise<Quarry | 'none' | undefined>;
+  /** Makes a run of the hunt the one that the views show, and that the controls save. */
+  showHunted(example: Example): void;
+  /** Why a run of the hunt has no result, as a sentence. */
+  explain(why: Stop | Trouble): string;
+}
 
 export interface RunSource {
   claims(program: Program): boolean;

@@ -1,5 +1,6 @@
 /** What the runs of a file add up to. Pure. */
 import type { DiagnosisView, JudgedRun, PromiseView } from '../engine/evidence.ts';
+import { HUNT } from './hunt/orders.ts';
 
 export const isBroken = (run: JudgedRun): boolean => run.promises.some(({ standing }) => standing === 'broken');
 const isStall = (finding: DiagnosisView): boolean => finding.waiting !== undefined;
@@ -10,6 +11,8 @@ export const hasFailed = (run: JudgedRun): boolean => run.passed === false || ru
 /** The run that needs attention first; undefined if all are clean. Notes alone count only if the result is unknown. */
 export function mostUrgent(runs: readonly JudgedRun[]): JudgedRun | undefined {
   return (
+    runs.find(({ stories }) => stories[0]?.found.is_damage) ??
+    runs.find(({ stories }) => stories.length > 0) ??
     runs.find((run) => hasFailed(run) && isBroken(run)) ??
     runs.find(isBroken) ??
     runs.find(hasFailed) ??
@@ -63,7 +66,8 @@ export function groups<T>(items: readonly T[], keyOf: (item: T) => unknown): rea
 
 export const TAP = 'go run kvraft-tap.go';
 
-/** The command that runs one test again. A name from a file gets into it only if it means nothing to a shell. */
-export function commandFor({ name }: Pick<JudgedRun, 'name'>): string | undefined {
+/** The command that runs one test, or the hunt, again. A name from a file gets into it only if it means nothing to a shell. */
+export function commandFor({ name, is_of_nodes }: Pick<JudgedRun, 'name'> & { readonly is_of_nodes?: boolean }): string | undefined {
+  if (name === HUNT && is_of_nodes !== true) return `${TAP} -hunt`;
   return /^Test\w+$/.test(name) ? `${TAP} -run ${name}` : undefined;
 }

@@ -6,7 +6,7 @@ import { withCode, type Speech } from './speech.ts';
 import { entryOf, standing, supposesOneCluster, totals } from './summary.ts';
 
 /** A headline with more characters is set smaller. */
-const LONG = 60;
+export const LONG = 60;
 
 export const testName = ({ name, at }: JudgedRun, { say }: Speech): string => name.replace(/^Test(?=\w)/, '') || say('run', { number: at + 1 });
 
@@ -36,7 +36,7 @@ export function verdict(runs: readonly JudgedRun[], recording: Recording | undef
 }
 
 function clue(recording: Recording, finding: DiagnosisView, speech: Speech): TemplateResult {
-  const { say, tell } = speech;
+  const { say } = speech;
   const { run } = recording;
   const remarks = [say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) })];
   if (finding.waiting !== undefined) remarks.push(say('verdict.stalled'));
@@ -47,12 +47,15 @@ function clue(recording: Recording, finding: DiagnosisView, speech: Speech): Tem
   else if (run.passed === false) remarks.push(say('verdict.began'));
   const { index, term } = entryOf(finding) ?? {};
   if (index !== undefined && term !== undefined) remarks.push(say('verdict.entry', { index, term }));
-  // The places that wait for a lock have a picture instead.
-  return html`<p class="clue" data-testid="own-clue">
-      ${finding.clue === undefined || finding.waiting?.length ? nothing : withCode(tell(finding.clue))} ${withCode(tell(finding.look))}
-      ${finding.at === undefined ? nothing : html`<code class="place">${finding.at}</code>`}
-    </p>
+  return html`<p class="clue" data-testid="own-clue">${advice(finding, speech)}</p>
     <p class="muted">${remarks.join(' ')}</p>`;
+}
+
+/** The variable that shows a finding, and where to look. */
+export function advice(finding: DiagnosisView, { tell }: Speech): TemplateResult {
+  // The places that wait for a lock have a picture instead.
+  return html`${finding.clue === undefined || finding.waiting?.length ? nothing : withCode(tell(finding.clue))} ${withCode(tell(finding.look))}
+    ${finding.at === undefined ? nothing : html`<code class="place">${finding.at}</code>`}`;
 }
 
 function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, { say }: Speech): TemplateResult {

@@ -43,6 +43,7 @@ export class KvraftRecordedViews extends LitElement {
     speech: { attribute: false },
     theme: { attribute: false },
     finding: { attribute: false },
+    moment: { attribute: false },
     correct: { attribute: false },
     record: { state: true },
     time: { state: true },
@@ -58,6 +59,10 @@ export class KvraftRecordedViews extends LitElement {
   declare speech: Speech;
   declare theme: string;
   declare finding: DiagnosisView | undefined;
+  /** The record of what was found, if that is not `finding`, which then is its cause. */
+  declare moment: number | undefined;
+  /** Hears each record that is shown. */
+  declare moved: (record: number) => void;
   declare correct: CorrectRun | undefined;
   /** The current moment, and the clock, which may be later than that record. */
   declare record: number;
@@ -92,6 +97,10 @@ export class KvraftRecordedViews extends LitElement {
     this.upper = 'beside';
     this.#seek(time);
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('[data-tab=beside]')?.focus());
+  }
+
+  showRecord(record: number): void {
+    this.#go(record);
   }
 
   get #end(): number {
@@ -131,8 +140,8 @@ export class KvraftRecordedViews extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     const { recording, finding } = this;
     this.#order ??= new EventOrder(recording);
-    if (this.hasUpdated && !changed.has('finding')) return;
-    this.#go(finding?.record ?? recording.last);
+    if (this.hasUpdated && !changed.has('finding') && !changed.has('moment')) return;
+    this.#go(this.moment ?? finding?.record ?? recording.last);
     this.server = finding?.server ?? recording.run.first;
     this.upper = finding?.waiting?.length ? 'stall' : finding?.property === 'linearizability' ? 'history' : 'space-time';
     this.lower = finding?.proof.length && finding.waiting === undefined ? 'proof' : 'lines';
@@ -219,6 +228,7 @@ export class KvraftRecordedViews extends LitElement {
   #transport(): TemplateResult {
     const { recording, speech, finding } = this;
     const { say, t } = speech;
+    const found = this.moment ?? finding?.record;
     const isExact = recording.run.clock === 'exact';
     const text = (time: number): string => (isExact ? timeText(time) : recording.when(recording.recordAt(time), speech));
     const button = (name: keyof typeof ICONS, act: () => void): TemplateResult =>
@@ -231,7 +241,7 @@ export class KvraftRecordedViews extends LitElement {
       ${button('next', () => this.#go(this.record + 1))}
       <b class="clock" data-testid="own-time">${text(this.time)}</b>
       <kvraft-scrubber .t=${t} .timeText=${text} .marks=${this.#order?.marks} .end=${this.#end} .until=${this.#end} .disabled=${false}></kvraft-scrubber>
-      ${finding === undefined ? nothing : html`<button class="plain" data-testid="own-moment" @click=${() => this.#go(finding.record)}>${say('go.moment')}</button>`}
+      ${found === undefined ? nothing : html`<button class="plain" data-testid="own-moment" @click=${() => this.#go(found)}>${say('go.moment')}</button>`}
     </div>`;
   }
 
@@ -273,6 +283,7 @@ export class KvraftRecordedViews extends LitElement {
   protected override updated(changed: PropertyValues<this>): void {
     const { recording, renderRoot } = this;
     if (changed.has('upper')) this.#showEntry();
+    if (changed.has('record')) this.moved(this.record);
     this.style.setProperty('--servers', String(recording.run.servers));
     for (const [name, view] of [['.yours', this.#view], ['.correct', this.#correctView]] as const) {
       const ring = renderRoot.querySelector<KvraftRing>(name);

@@ -25,6 +25,7 @@ export const wasmTests = {
   'wasm.why.output': 'The module was stopped after {output} MiB of output. Switch your debug prints off.',
   'wasm.why.files': 'The module asked for a file, and has no files here. Print to the standard output instead.',
   'wasm.why.time': 'The module was stopped after {time} seconds. Choose a shorter test, or run this one without -wasm.',
+  'wasm.why.given-up': 'The hunt gave it up: {detail}.',
   'wasm.why.stopped': 'You stopped the run.',
   'wasm.why.worker': 'The part of the page that runs tests could not be loaded. Check the connection, then run again.',
   'wasm.earlier': 'The views still show the run before.',

@@ -26,6 +26,7 @@ export const wasmTests: Readonly<Record<keyof typeof english, string>> = {
   'wasm.why.output': '模块的输出达到 {output} MiB，已被停止。请关闭调试打印。',
   'wasm.why.files': '模块试图打开文件，但这里没有文件。请改为打印到标准输出。',
   'wasm.why.time': '模块运行了 {time} 秒，已被停止。请选择较短的测试，或不加 -wasm 运行这个测试。',
+  'wasm.why.given-up': '猎错放弃了这次运行：{detail}。',
   'wasm.why.stopped': '你停止了运行。',
   'wasm.why.worker': '页面中负责运行测试的部分加载失败。请检查网络连接后重新运行。',
   'wasm.earlier': '视图显示的仍是上一次运行。',

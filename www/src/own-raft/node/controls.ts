@@ -10,11 +10,15 @@ import { catalog, type Language, type Say } from '../../i18n/translate.ts';
 import { nodes as zhCN } from '../../i18n/zh-cn/nodes.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
+import { HUNT, type Quarry } from '../hunt/orders.ts';
+import '../hunt/panel.ts';
+import type { Example } from '../hunt/search.ts';
 import { sourceStyles } from '../source.styles.ts';
 import type { Program, RunSource, SourceHost } from '../source.ts';
 import { styles } from './controls.styles.ts';
-import { WAIT, type Outcome, type Position } from './orders.ts';
+import { WAIT, type Outcome, type Position, type Trouble } from './orders.ts';
 import { search } from './search.ts';
+import type { Trouble as Stop } from '../wasm/runner.ts';
 
 const GROUPS = ['Raft', 'KV', '3A', '3B', '3C', '3D', '4B', '4C'];
 
@@ -48,6 +52,24 @@ class NodeControls extends LitElement {
     this.#running?.abort();
   }
 
+  async quarry(): Promise<Quarry> {
+    return { kind: 'node', program: this.#program };
+  }
+
+  showHunted({ seed, played }: Example): void {
+    this.#running?.abort();
+    this.#running = undefined;
+    const at = { passed: 0, test: HUNT, seed, line: 0, isExact: false };
+    this.#outcome = { kind: 'ended', at, run: played, isClean: false, kinds: 0, printed: played.printed };
+    void this.#host.show(new Blob([played.trace]));
+    this.requestUpdate();
+  }
+
+  explain(trouble: Stop | Trouble): string {
+    const { why, detail } = 'kind' in trouble ? trouble : ({ why: 'worker', detail: '' } as const);
+    return this.#say(`node.why.${why}`, { name: this.#program.name, detail, seconds: WAIT });
+  }
+
   get #say(): Say<typeof en> {
     return catalog<typeof en>(this.language, this.language === 'en' ? en : zhCN).say;
   }
@@ -66,13 +88,14 @@ class NodeControls extends LitElement {
     if (this.#running !== undefined) return this.#running.abort();
     const form = new FormData(event.target as HTMLFormElement);
     chosen = { test: String(form.get('test')), seed: Number(form.get('seed')), seeds: Number(form.get('seeds')), amongOurs: form.has('among') };
-    this.#running = new AbortController();
+    const running = (this.#running = new AbortController());
     this.#at = this.#outcome = undefined;
     this.requestUpdate();
-    const outcome = await search({ ...chosen, program: this.#program }, this.#running.signal, (at) => {
+    const outcome = await search({ ...chosen, program: this.#program }, running.signal, (at) => {
       if (at.passed !== this.#at?.passed) this.requestUpdate();
       this.#at = at;
     });
+    if (this.#running !== running) return;
     if (outcome.kind === 'ended') await this.#host.show(new Blob([outcome.run.trace]));
     [this.#running, this.#outcome] = [undefined, outcome];
     this.requestUpdate();
@@ -105,7 +128,7 @@ class NodeControls extends LitElement {
       </div>
       <label><input name="among" type="checkbox" ?checked=${chosen.amongOurs} /> ${say('node.among')}</label>
       <div class="together">
-        <button class="run primary">${say(isRunning ? 'node.stop' : 'node.run')}</button>
+        <button class="run">${say(isRunning ? 'node.stop' : 'node.run')}</button>
         <button type="button" ?disabled=${trace === undefined} @click=${() => download(new Blob([trace ?? '']), 'raft.jsonl')}>${say('node.save')}</button>
       </div>
     </form>`;
@@ -117,6 +140,7 @@ class NodeControls extends LitElement {
     if (outcome === undefined) return say('node.trust', { name: this.#program.name });
     if (outcome.kind === 'trouble') return '';
     if (outcome.kind === 'stopped') return say('node.stopped', { passed: this.#at?.passed ?? 0 });
+    if (outcome.at.test === HUNT) return say('node.hunted', factsOf(outcome.at));
     if (outcome.kinds > 0) return say('node.noted', { passed: outcome.at.passed + 1 });
     if (outcome.isClean) return say('node.passed', { passed: outcome.at.passed + 1 });
     return say(outcome.run.failure === undefined ? 'node.broken' : 'node.failed', factsOf(outcome.at));
@@ -124,10 +148,8 @@ class NodeControls extends LitElement {
 
   #warning(): TemplateResult | typeof nothing {
     const outcome = this.#outcome;
-    if (outcome?.kind === 'trouble') {
-      return html`<p role="alert">${this.#say(`node.why.${outcome.why}`, { name: this.#program.name, detail: outcome.detail, seconds: WAIT })}</p>`;
-    }
-    if (outcome?.kind !== 'ended' || outcome.run.failure === undefined) return nothing;
+    if (outcome?.kind === 'trouble') return html`<p role="alert">${this.explain(outcome)}</p>`;
+    if (outcome?.kind !== 'ended' || outcome.run.failure === undefined || outcome.at.test === HUNT) return nothing;
     const parts = failureText(this.language, outcome.run.failure).split('`');
     return html`<p role="alert">${parts.map((part, at) => (at % 2 === 0 ? part : html`<code>${part}</code>`))}</p>`;
   }
@@ -137,7 +159,7 @@ class NodeControls extends LitElement {
     const { input, output } = this.#outcome.run.failure ?? {};
     const text = [input && `> ${input}`, output && `< ${output}`, this.#outcome.printed].filter(Boolean).join('\n');
     if (text === '') return nothing;
-    return html`<details ?open=${input !== undefined}>
+    return html`<details ?open=${input !== undefined && this.#outcome.at.test !== HUNT}>
       <summary>${this.#say('node.details')}</summary>
       <pre tabindex="0">${text}</pre>
     </details>`;

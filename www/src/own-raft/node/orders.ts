@@ -32,18 +32,20 @@ export interface Order extends Search {
   readonly stuckAt: Position | undefined;
 }
 
-export type Outcome =
-  | {
-      readonly kind: 'ended';
-      readonly at: Position;
-      readonly run: NodeRunView;
-      readonly isClean: boolean;
-      /** The number of kinds of notes in a clean search. If there are any, the trace has the first run with each. */
-      readonly kinds: number;
-      readonly printed: string;
-    }
-  | { readonly kind: 'trouble'; readonly why: 'load' | 'class' | 'stuck' | 'worker'; readonly detail: string }
-  | { readonly kind: 'stopped' };
+export interface Ended {
+  readonly kind: 'ended';
+  readonly at: Position;
+  readonly run: NodeRunView;
+  readonly isClean: boolean;
+  /** The number of kinds of notes in a clean search. If there are any, the trace has the first run with each. */
+  readonly kinds: number;
+  readonly printed: string;
+}
 
-/** While `running`, the reader's code has its turn: at a position, or while it is loaded. */
-export type Report = Outcome | { readonly kind: 'running'; readonly at?: Position } | { readonly kind: 'judging' };
+export type Trouble = { readonly kind: 'trouble'; readonly why: 'load' | 'class' | 'stuck' | 'worker'; readonly detail: string };
+export type Unfinished = Trouble | { readonly kind: 'stopped' };
+export type Outcome = Ended | Unfinished;
+
+/** The reader's code has its turn: at a position, or outside a run. */
+export type Running = { readonly kind: 'running'; readonly at?: Position | undefined };
+export type Report<Result = Ended> = Result | Unfinished | Running | { readonly kind: 'judging' };

@@ -4,6 +4,10 @@ import type { Language } from '../../i18n/language.ts';
 import { copyText } from '../../ui/copy.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
+import { HUNT, type Quarry } from '../hunt/orders.ts';
+import '../hunt/panel.ts';
+import type { Example } from '../hunt/search.ts';
+import type { Trouble as WorkerTrouble } from '../node/orders.ts';
 import { sourceStyles } from '../source.styles.ts';
 import type { Program, RunSource, SourceHost } from '../source.ts';
 import { LIMITS } from './limits.ts';
@@ -38,6 +42,8 @@ class WasmControls extends LitElement {
   declare language: Language;
   readonly #name: string;
   readonly #host: SourceHost;
+  /** It ends when the module is compiled, or refused. */
+  readonly #opening: Promise<Suite | Trouble>;
   #suite: Suite | undefined;
   #ticket: Ticket | undefined;
   /** Stops the run that is under way; undefined between runs. */
@@ -54,7 +60,8 @@ class WasmControls extends LitElement {
     this.language = 'en';
     this.#name = program.name;
     this.#host = host;
-    void this.#open(program);
+    this.#opening = openSuite(program.bytes);
+    void this.#open();
   }
 
   override disconnectedCallback(): void {
@@ -63,8 +70,29 @@ class WasmControls extends LitElement {
     this.#running = undefined;
   }
 
-  async #open({ bytes }: Program): Promise<void> {
-    const suite = await openSuite(bytes);
+  async quarry(): Promise<Quarry | 'none' | undefined> {
+    const suite = await this.#opening;
+    if ('why' in suite) return undefined;
+    return suite.tests.includes(HUNT) ? { kind: 'module', compiled: suite.compiled, hash: suite.hash } : 'none';
+  }
+
+  showHunted({ seed, only, played }: Example): void {
+    if (this.#suite === undefined) return;
+    this.#running?.abort();
+    this.#running = this.#wanted = this.#trouble = this.#isCopied = undefined;
+    this.#ticket = { test: HUNT, seed, module: this.#suite.hash, ...(only && { only: only.map(String) }) };
+    [this.#trace, this.#hasShown] = [new Blob([played.trace]), true];
+    void this.#host.show(this.#trace);
+    this.requestUpdate();
+  }
+
+  explain(trouble: Trouble | WorkerTrouble): string {
+    const why = 'kind' in trouble ? (trouble.why === 'stuck' ? 'time' : 'worker') : trouble.why;
+    return sayIn(this.language)(`wasm.why.${why}`, { ...LIMITS, detail: 'detail' in trouble ? trouble.detail : '' });
+  }
+
+  async #open(): Promise<void> {
+    const suite = await this.#opening;
     await this.updateComplete;
     if (!this.isConnected) return;
     if ('why' in suite) {
@@ -129,7 +157,7 @@ class WasmControls extends LitElement {
       <label>
         ${say('wasm.test')}
         <select @change=${chooseTest}>
-          ${this.#suite?.tests.map((name) => html`<option ?selected=${name === test}>${name}</option>`)}
+          ${this.#suite?.tests.map((name) => html`<option .selected=${name === test}>${name}</option>`)}
         </select>
       </label>
       <div class="together">
@@ -159,7 +187,7 @@ class WasmControls extends LitElement {
 
   #warning(): string | undefined {
     const [say, trouble, wanted] = [sayIn(this.language), this.#trouble, this.#wanted];
-    if (trouble !== undefined) return say(`wasm.why.${trouble.why}`, { ...LIMITS, detail: 'detail' in trouble ? trouble.detail : '' });
+    if (trouble !== undefined) return this.explain(trouble);
     return wanted === undefined ? undefined : say('wasm.link.other', { wanted });
   }
 }

@@ -4,7 +4,7 @@ import { LIMITS } from './limits.ts';
 import type { Order, Report } from './test.worker.ts';
 
 /** Why a run has no result. */
-export type Trouble = Stop | { readonly why: 'time' | 'stopped' | 'worker' | 'large' | 'tests' };
+export type Trouble = Stop | { readonly why: 'time' | 'stopped' | 'worker' | 'large' | 'tests' } | { readonly why: 'given-up'; readonly detail: string };
 
 export interface Ended {
   /** The trace as far as it came. */

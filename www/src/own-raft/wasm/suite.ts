@@ -1,6 +1,7 @@
 /** Opens a module of tests that the tap has built. */
 import { compile, type Compiled } from '../../engine/wasi.ts';
 import { customSection } from '../../engine/wasm-sections.ts';
+import { HUNT } from '../hunt/orders.ts';
 import { LIMITS, MIB } from './limits.ts';
 import type { Trouble } from './runner.ts';
 import { hashOf, isTest } from './ticket.ts';
@@ -8,15 +9,15 @@ import { hashOf, isTest } from './ticket.ts';
 export interface Suite {
   readonly compiled: Compiled;
   readonly hash: string;
-  /** The names of the tests, in the order of the source. */
+  /** The names of the tests, in the order of the source; then `Hunt`, if the module has the hunt. */
   readonly tests: readonly [string, ...string[]];
 }
 
 export async function openSuite(bytes: Uint8Array<ArrayBuffer>): Promise<Suite | Trouble> {
   if (bytes.length > LIMITS.module * MIB) return { why: 'large' };
   try {
-    const { version, tests } = JSON.parse(customSection(bytes, 'kvraft-tap') ?? '{}') as Record<string, unknown>;
-    const [first, ...others] = version === 1 && Array.isArray(tests) ? tests.filter(isTest) : [];
+    const { version, tests, hunt } = JSON.parse(customSection(bytes, 'kvraft-tap') ?? '{}') as Record<string, unknown>;
+    const [first, ...others] = version === 1 && Array.isArray(tests) ? [...tests.filter(isTest), ...(hunt === true ? [HUNT] : [])] : [];
     if (first === undefined) return { why: 'tests' };
     return { compiled: await compile(bytes, LIMITS.memory * MIB), hash: hashOf(bytes), tests: [first, ...others] };
   } catch (error) {

@@ -1,5 +1,6 @@
 /** One run of a module of tests. `core/cli/src/command/wasm/suite.rs` writes the same trace, to the byte. */
 import { Process, type Compiled, type Stop } from '../../engine/wasi.ts';
+import { HUNT } from '../hunt/orders.ts';
 import { LIMITS, MIB } from './limits.ts';
 import { ticketText, type Ticket } from './ticket.ts';
 
@@ -26,7 +27,7 @@ export function runTest(compiled: Compiled, ticket: Ticket, take: (piece: string
     pending = '';
   };
   const process = new Process(compiled, {
-    arguments: ['raft.test', `-test.run=^${test}$`],
+    arguments: ['raft.test', `-test.run=^${test === HUNT ? 'TestKvrafttapHunt' : test}$`],
     environment: [`KVRAFT_SEED=${seed}`, `KVRAFT_OFF=${only === undefined ? '' : `!${only.join(',')}`}`],
     seed,
     outputMax: LIMITS.output * MIB,

@@ -1,0 +1,132 @@
+/** The hunt in the page: the story of a trace, and the search in a node and in a module. */
+import { readFileSync } from 'node:fs';
+
+import { expect, type Locator, type Page } from '@playwright/test';
+
+import { problems } from './axe.ts';
+import { test } from './lab.ts';
+import { give, hunting, PASSING, savedTrace } from './wasm-modules.ts';
+
+const STARTER = readFileSync(new URL('../../core/cli/starters/raft.mjs', import.meta.url), 'utf8');
+
+const traceOf = (...lines: readonly object[]): string =>
+  [{ e: 'run', servers: 3, first: 0, test: 'Hunt', seed: 0 }, ...lines]
+    .map((line) => `${JSON.stringify(line)}\n`)
+    .join('');
+
+/** A rule is broken first; only the hunt sees the damage. */
+const BEHIND = traceOf(
+  { t: 400, e: 'decision', n: 1, what: 'crash', s: 1 },
+  { t: 400, e: 'crash', s: 1 },
+  { t: 650, e: 'say', ends: 1 },
+  { t: 650, e: 'start', s: 1 },
+  { t: 700, e: 'leader', s: 0, term: 1 },
+  { t: 700, e: 'leader', s: 1, term: 1 },
+  { t: 800, e: 'decision', n: 2, what: 'late-request', s: 0, to: 2, rpc: 'append', ms: 90 },
+  { t: 900, e: 'say', finding: 'left-behind', damage: true, text: 'S2 has applied nothing.' },
+  { t: 900, e: 'test', ok: false, text: 'S2 has applied nothing.' },
+);
+
+async function open(page: Page, language: string, name: string, text: string): Promise<Locator> {
+  await page.goto(`./?lang=${language}#own-raft`);
+  await expect(page.getByTestId('own-door')).toContainText('kvraft-tap.go -hunt');
+  await page.getByTestId('own-file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  return page.locator('kvraft-hunt');
+}
+
+test('a trace shows its damage, its class and its steps, each of which goes to its moment', async ({
+  page,
+  troubles,
+}) => {
+  await open(page, 'en', '1-left-behind.jsonl', BEHIND);
+  await expect(page.getByTestId('own-headline')).toHaveText('S2 has applied nothing.');
+  await expect(page.getByTestId('own-kind')).toHaveText('Damage A server never catches up');
+  await expect(page.getByTestId('own-class')).toContainText('This run needs a late request.');
+  await expect(page.getByTestId('own-clue')).toContainText('S1 became leader of term 1');
+  await expect(page.locator('kvraft-own-result').getByText(/\bfail/i)).toHaveCount(0);
+  await expect(page.getByTestId('own-time')).toHaveText('900 ms');
+  const steps = page.getByTestId('own-story').getByRole('button');
+  await expect(steps).toHaveText([
+    /1\s+S1 crashes, and is down until 0.650\ss/,
+    /✗\s+S1 became leader/,
+    /2\s+The AppendEntries/,
+    /3\s+S2 has/,
+  ]);
+  await steps.first().press('Enter');
+  await expect(page.getByTestId('own-time')).toHaveText('400 ms');
+  await expect(steps.first()).toHaveAttribute('aria-current', 'step');
+  expect(await problems(page)).toEqual([]);
+
+  await page.getByTestId('own-findings').getByRole('button', { name: 'Broken rule' }).click();
+  await expect(page.getByTestId('own-class')).toContainText("The course's network can produce this run.");
+  await expect(steps).toHaveCount(2);
+  expect(troubles).toEqual([]);
+});
+
+test('the door’s sample leads from the damage to the line of its cause', async ({ page }) => {
+  await page.goto('./?lang=en#own-raft');
+  await page.getByTestId('own-hunt-sample').click();
+  await expect(page.getByTestId('own-kind')).toContainText('Two commands at one index');
+  await expect(page.getByTestId('own-clue')).toContainText(/S1 removed the entry at index 2.*follower\.go:\d+/s);
+  await expect(page.getByTestId('own-again')).toContainText('kvraft-tap.go -hunt');
+});
+
+test('the story is told in Chinese', async ({ page }) => {
+  await open(page, 'zh-CN', '1-left-behind.jsonl', BEHIND);
+  await expect(page.getByTestId('own-headline')).toHaveText('有服务器始终追不上');
+  await expect(page.getByTestId('own-story')).toContainText('S1 崩溃，宕机到 0.650 s。');
+});
+
+test('a node is hunted, and its finding is shrunk', async ({ page, troubles }) => {
+  const source = STARTER.replace('const out = {};', "if (this.term === 3) throw new Error('oh'); const out = {};");
+  const hunt = await open(page, 'en', 'raft.mjs', source);
+  await hunt.getByRole('button', { name: 'Hunt' }).click();
+  await expect(page.getByTestId('own-headline')).toContainText('has ended: Error: oh');
+  await hunt.getByRole('button', { name: 'Stop' }).click();
+  await expect(hunt.getByRole('status')).toContainText('You stopped the hunt. 1 kind of finding in');
+  await expect(hunt.getByRole('listitem')).toHaveText(/The program ends\s+[\d\s]+runs?\s*$/);
+  // It needs no fault.
+  await expect(page.getByTestId('own-story').getByRole('button')).toHaveCount(1);
+  expect(await problems(page)).toEqual([]);
+  expect(troubles).toEqual([]);
+});
+
+test('a hunt says why a program cannot be hunted', async ({ page }) => {
+  const hunt = await open(page, 'en', 'raft.mjs', 'class Raft {}');
+  await hunt.getByRole('button', { name: 'Hunt' }).click();
+  await expect(hunt.getByRole('alert')).toContainText('export default class Raft');
+  await give(page, PASSING);
+  await hunt.getByRole('button', { name: 'Hunt' }).click();
+  await expect(hunt.getByRole('alert')).toContainText('This module has no hunt.');
+});
+
+test('a finding in a module has a link', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const module = hunting(
+    traceOf({ t: 5, e: 'say', finding: 'gap', damage: true, text: 'A gap.' }, { e: 'test', ok: false }),
+  );
+  await page.goto('./?lang=en#own-raft');
+  const [controls, hunt] = [await give(page, module), page.locator('kvraft-hunt')];
+  await hunt.getByRole('button', { name: 'Hunt' }).click();
+  await expect(controls.getByRole('combobox')).toHaveValue('Hunt');
+  await hunt.getByRole('button', { name: 'Stop' }).click();
+  const seed = Number(await controls.getByRole('spinbutton').inputValue());
+  const trace = await savedTrace(controls, seed);
+  await controls.getByRole('button', { name: 'Copy link' }).click();
+  await expect(controls.getByRole('status')).toContainText('Link copied');
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  expect(await savedTrace(await give(page, module), seed)).toBe(trace);
+  await expect(page.getByTestId('own-headline')).toHaveText('A gap.');
+});
+
+test('a hunt without a finding ends by itself, and says what its runs have reached', async ({ page }) => {
+  await page.clock.install();
+  await page.goto('./?lang=zh-CN#own-raft');
+  await give(page, hunting(traceOf({ e: 'say', reached: ['a server restarted'] }, { e: 'test', ok: true })));
+  const hunt = page.locator('kvraft-hunt');
+  await hunt.getByRole('button', { name: '猎错' }).click();
+  await expect(hunt).toContainText(/已运行 [1-9]/);
+  await page.clock.fastForward(30_000);
+  await expect(hunt.getByRole('status')).toContainText('没有发现');
+  await expect(page.getByTestId('hunt-reach')).toContainText('服务器重启');
+});

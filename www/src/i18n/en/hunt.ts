@@ -1,0 +1,26 @@
+/** The hunt in the page. Words between backticks are shown as code. */
+export const hunt = {
+  'hunt.start': 'Hunt',
+  'hunt.stop': 'Stop',
+  'hunt.invite': 'Search {seconds} seconds for a run that breaks your Raft.',
+  'hunt.running': 'Hunting …',
+  'hunt.shrinking': 'Shrinking the findings …',
+  'hunt.progress': '{count, plural, one {{runs} run} other {{runs} runs}}, {seconds} s left',
+  'hunt.found':
+    '{kinds, plural, one {{kinds} kind of finding} other {{kinds} kinds of findings}} in {count, plural, one {{runs} run} other {{runs} runs}}.',
+  'hunt.nothing':
+    'Nothing found in {count, plural, one {{runs} run} other {{runs} runs}}. That is no proof; another hunt tries new seeds.',
+  'hunt.no-run': 'No run came to its end, so nothing can be said.',
+  'hunt.stopped': 'You stopped the hunt.',
+  'hunt.findings': 'Findings of the hunt',
+  'hunt.times': '{count, plural, one {{count} run} other {{count} runs}}',
+  'hunt.state.found': 'not shrunk',
+  'hunt.state.shrinking': 'shrinking …',
+  'hunt.reached': 'Reached:',
+  'hunt.missed': 'Never reached:',
+  'hunt.unfinished':
+    '{count, plural, one {{count} run has} other {{count} runs have}} no result, the first with seed {seed}.',
+  'hunt.old':
+    'This module has no hunt. Download the tap again, and build the module with `go run kvraft-tap.go -wasm`.',
+  'hunt.tap': 'Download the tap',
+} as const;
