@@ -23,7 +23,7 @@ const BEHIND = traceOf(
   { t: 700, e: 'leader', s: 0, term: 1 },
   { t: 700, e: 'leader', s: 1, term: 1 },
   { t: 800, e: 'decision', n: 2, what: 'late-request', s: 0, to: 2, rpc: 'append', ms: 90 },
-  { t: 900, e: 'say', finding: 'left-behind', damage: true, text: 'S2 has applied nothing.' },
+  { t: 900, e: 'say', finding: 'left-behind', damage: true, layer: 'raft', text: 'S2 has applied nothing.' },
   { t: 900, e: 'test', ok: false, text: 'S2 has applied nothing.' },
 );
 
@@ -41,7 +41,7 @@ test('a trace shows its damage, its class and its steps, each of which goes to i
   await open(page, 'en', '1-left-behind.jsonl', BEHIND);
   await expect(page.getByTestId('own-headline')).toHaveText('S2 has applied nothing.');
   await expect(page.getByTestId('own-kind')).toHaveText('Damage A server never catches up');
-  await expect(page.getByTestId('own-class')).toContainText('This run needs a late request.');
+  await expect(page.getByTestId('own-class')).toContainText(/This run needs a late request.*Look at your Raft first/s);
   await expect(page.getByTestId('own-clue')).toContainText('S1 became leader of term 1');
   await expect(page.locator('kvraft-own-result').getByText(/\bfail/i)).toHaveCount(0);
   await expect(page.getByTestId('own-time')).toHaveText('900 ms');

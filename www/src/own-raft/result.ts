@@ -134,7 +134,7 @@ export class KvraftOwnResult extends LitElement {
     const { recording, finding, story, speech, evidence: { runs } } = this;
     const isOneHunt = runs.length === 1 && runs[0]?.name === HUNT;
     const hasOnlyStories = runs.every(({ stories }) => stories.length > 0);
-    return html`${story === undefined ? verdict(runs, recording, finding, speech) : storyVerdict(story, finding, speech)} ${this.#again()}
+    return html`${story && recording ? storyVerdict(story, finding, recording, speech) : verdict(runs, recording, finding, speech)} ${this.#again()}
       <div class="panel list scroll" role="group" tabindex="0" aria-label=${speech.say(story === undefined ? 'tests' : 'story')}>
         ${story && recording && stepList(stepsOf(story, finding), { recording, current: this.step, go: this.#goTo }, speech)}
         ${story && findingList(runs, story, this.#tell, speech)}

@@ -105,6 +105,8 @@ export const ownRaft = {
   'story.rule': 'Broken rule',
   'story.cause': 'The first broken promise:',
   'story.note': 'Noticed before it:',
+  'story.layer.service': 'Look at your service: up to here, Raft has given it the same commands on every server.',
+  'story.layer.raft': 'Look at your Raft first: it has gone wrong beneath the service.',
   'story.all': 'All findings in this run',
   'story.file': 'All findings in this file',
 

@@ -103,6 +103,8 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'story.rule': '违反规则',
   'story.cause': '第一条被违背的承诺：',
   'story.note': '此前还注意到：',
+  'story.layer.service': '请看你的服务：到这里为止，Raft 在每台服务器上交给它的命令都相同。',
+  'story.layer.raft': '请先看你的 Raft：它在服务之下已经出了错。',
   'story.all': '这次运行的全部发现',
   'story.file': '这个文件的全部发现',
 

@@ -17,7 +17,19 @@ export function causeOf({ findings }: JudgedRun, { judged, record, time }: Story
   return earlier.find(({ property }) => property !== undefined) ?? earlier.at(-1);
 }
 
-export function storyVerdict(story: StoryView, cause: DiagnosisView | undefined, speech: Speech): TemplateResult {
+/** Whether a finding of the key/value lab blames the service or the Raft beneath it. */
+function layerOf({ record }: StoryView, recording: Recording): 'service' | 'raft' | undefined {
+  const line = recording.core.line(record)?.text ?? '';
+  return (['service', 'raft'] as const).find((layer) => line.includes(`"layer":"${layer}"`));
+}
+
+export function storyVerdict(
+  story: StoryView,
+  cause: DiagnosisView | undefined,
+  recording: Recording,
+  speech: Speech,
+): TemplateResult {
+  const layer = layerOf(story, recording);
   const { say } = speech;
   const { found } = story;
   const [kind, sentence] = [kindOf(found, speech), sentenceOf(found, speech)];
@@ -32,6 +44,7 @@ export function storyVerdict(story: StoryView, cause: DiagnosisView | undefined,
     <h2 class=${LONG < (sentence ?? kind).length ? 'long' : ''} tabindex="-1" data-testid="own-headline">${withCode(sentence ?? kind)}</h2>
     <p class="clue" data-testid="own-class">
       <b>${found.rarity === 0 ? html`<span aria-hidden="true">✓</span> ` : nothing}${told(found.class, speech)}</b>
+      ${layer && say(`story.layer.${layer}`)}
     </p>
     ${
       cause &&
