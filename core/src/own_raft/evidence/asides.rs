@@ -1,7 +1,5 @@
 //! What some lines of a trace tell beyond their records.
 
-use super::run::TestRun;
-
 /// A fact of one line that only the judges use.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Aside {
@@ -41,13 +39,12 @@ impl Asides {
         self.of_lines.push((line, aside));
     }
 
-    pub(super) fn add_origin(&mut self, run: &TestRun, origin: Origin) {
-        self.of_runs.extend(run.records.first().map(|first| (first.line, origin)));
+    pub(super) fn add_origin(&mut self, first_line: Option<u32>, origin: Origin) {
+        self.of_runs.extend(first_line.map(|line| (line, origin)));
     }
 
-    pub(super) fn origin(&self, run: &TestRun) -> Origin {
-        let first = run.records.first().map_or(0, |first| first.line);
-        let at = self.of_runs.binary_search_by_key(&first, |(line, _)| *line);
+    pub(super) fn origin(&self, first_line: Option<u32>) -> Origin {
+        let at = self.of_runs.binary_search_by_key(&first_line, |(line, _)| Some(*line));
         at.map_or_else(|_| Origin::default(), |at| self.of_runs[at].1)
     }
 

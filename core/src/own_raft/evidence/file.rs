@@ -23,14 +23,14 @@ pub struct Evidence {
 impl Evidence {
     /// Whether the servers of one of its runs are [nodes](crate::node).
     pub fn is_of_nodes(&self, run: &TestRun) -> bool {
-        self.entries.asides.origin(run).is_of_nodes
+        self.entries.asides.origin(run.first_line()).is_of_nodes
     }
 
     /// If one of its runs is a hunt's: the trace of that run alone, for [`hunt`](crate::hunt), and the
     /// number of the file's lines before it.
     pub fn trace_of_hunt(&self, run: &TestRun) -> Option<(String, u32)> {
         let last = run.records.last().filter(|_| run.is_hunt())?.line;
-        let before = self.entries.asides.origin(run).line.checked_sub(1)?;
+        let before = self.entries.asides.origin(run.first_line()).line.checked_sub(1)?;
         let lines = (before + 1..=last).flat_map(|number| [self.lines.get(number), "\n"]);
         Some((lines.collect(), before))
     }

@@ -123,9 +123,9 @@ impl Reader {
         }
         // The story of a hunt is read from its lines again.
         if self.trace.is_in_hunt() {
-            self.lines.push_whole(line)
+            self.lines.push_whole(line);
         } else {
-            self.lines.push(line)
+            self.lines.push(line);
         }
         self.suspended.take_if(|_| self.trace.is_evident()).map_or(Ok(()), Err)
     }

@@ -37,6 +37,11 @@ impl TestRun {
         is_there.then_some(NodeId(number))
     }
 
+    /// The line of its first record.
+    pub(super) fn first_line(&self) -> Option<u32> {
+        self.records.first().map(|first| first.line)
+    }
+
     /// Whether it is a run of the hunt, not of a course's test.
     pub fn is_hunt(&self) -> bool {
         self.name == "Hunt"

@@ -94,7 +94,7 @@ pub fn run(arguments: &Arguments, suite: &Suite, limits: Limits) -> Result<ExitC
     let start = Instant::now();
     let time = arguments.duration.or(arguments.seeds.is_none().then_some(USUAL_TIME));
     let Tally { runs, mut groups, situations, given_up, unfinished } =
-        search(suite, limits, arguments.seeds.clone(), time)?;
+        search(suite, limits, arguments.seeds.as_ref(), time)?;
     let seconds = start.elapsed().as_secs_f64();
     groups.sort_by_key(|group| (!group.finding().is_damage, group.trial.ticket.seed));
     let (kinds, without_result) = (groups.len(), unfinished.as_ref().map_or(0, |(runs, _)| *runs));
@@ -145,12 +145,12 @@ pub fn run(arguments: &Arguments, suite: &Suite, limits: Limits) -> Result<ExitC
 fn search(
     suite: &Suite,
     limits: Limits,
-    given: Option<Range<u64>>,
+    given: Option<&Range<u64>>,
     time: Option<Duration>,
 ) -> Result<Tally, String> {
     let start = Instant::now();
     let is_past = |parts: u32| time.is_some_and(|time| start.elapsed() >= time / parts);
-    let seeds = given.clone().unwrap_or(0..SEED_MAX);
+    let seeds = given.cloned().unwrap_or(0..SEED_MAX);
     let bar = bar(time.map_or(seeds.end - seeds.start, |time| time.as_secs()));
     let is_wanted = |seed: &u64| given.is_some() || *seed >= GENTLE_SEEDS || !is_past(2);
     let seeds = Mutex::new(seeds.take_while(|_| !is_past(1)).filter(is_wanted));

@@ -38,6 +38,7 @@ const OUTPUT_MAX: usize = 128 << 20;
 /// for each kind of finding, and then exits with 1.
 #[derive(clap::Args)]
 #[command(group = ArgGroup::new("shrinking").args(["shrink", "hunt"]).multiple(true))]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command")]
 pub struct Arguments {
     /// The file that `go run kvraft-tap.go -wasm` has built; `kvraft-lab tap` prints that program.
     module: PathBuf,

@@ -15,7 +15,7 @@ use std::ops::Range;
 pub(super) fn explain(
     case: &Case<'_>,
     (records, side): (Range<usize>, &[NodeId]),
-    breach: Breach,
+    breach: &Breach,
 ) -> Finding {
     let new = |look| Finding::new(records.end, None, breach.clone(), look);
     let is_within = |one: &&Exchange<'_>| {
@@ -61,12 +61,12 @@ fn leader(
 
 /// The first vote that completes a majority, with its term.
 fn majority<'a>(case: &Case<'_>, votes: &[&'a Exchange<'a>]) -> Option<(&'a Exchange<'a>, i64)> {
-    let mut voters = BTreeMap::<_, BTreeSet<NodeId>>::new();
+    let mut by_election = BTreeMap::<_, BTreeSet<NodeId>>::new();
     votes.iter().filter(|one| one.is_granted()).find_map(|one| {
         let term = one.request.term?;
-        let voters = voters.entry((one.from, term)).or_default();
-        voters.extend([one.from, one.to]);
-        (voters.len() >= case.majority()).then_some((*one, term))
+        let supporters = by_election.entry((one.from, term)).or_default();
+        supporters.extend([one.from, one.to]);
+        (supporters.len() >= case.majority()).then_some((*one, term))
     })
 }
 

@@ -60,7 +60,7 @@ pub fn review(run: &TestRun, entries: &Entries) -> Review {
     let no_order = calls::judge(&case, &mut docket);
     habits::judge(&case, &mut docket);
     tester::judge(&case, &mut docket);
-    if entries.asides.origin(run).is_of_nodes {
+    if entries.asides.origin(run.first_line()).is_of_nodes {
         nodes::judge(&case, &mut docket);
     }
 

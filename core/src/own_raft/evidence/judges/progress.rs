@@ -108,7 +108,7 @@ fn check_stretch(
     }
     let (property, found) = if terms.is_empty() && length >= ELECTION {
         let breach = Breach::NoLeader { since };
-        (Property::LeaderElected, elections::explain(case, (start..end, &side), breach))
+        (Property::LeaderElected, elections::explain(case, (start..end, &side), &breach))
     } else if terms.len() > LEADERS {
         let elections = u32::try_from(terms.len() - 1).unwrap_or(u32::MAX);
         let breach = Breach::ElectionsWithoutEnd { since, elections };

@@ -341,7 +341,7 @@ impl OpenRun {
         roles::name(&mut run.records);
         indexes::place(&mut run.records, entries);
         tails::cut(&mut run.records, entries);
-        entries.asides.add_origin(&run, self.run_line);
+        entries.asides.add_origin(run.first_line(), self.run_line);
         run
     }
 }
