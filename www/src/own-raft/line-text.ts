@@ -1,6 +1,6 @@
 /** A line of a trace in a few words. The reader's own lines stay as they are. Pure. */
 import type { LineView } from '../engine/evidence.ts';
-import { HUNT } from './hunt/orders.ts';
+import { HUNT } from './hunt/name.ts';
 import type { Speech } from './speech.ts';
 
 export interface LineWords {

@@ -7,7 +7,7 @@ import { causes, rule, sameOnCorrect, type Comparison } from './advice.ts';
 import { commandLine } from './command-line.ts';
 import { commonStyles } from './common.styles.ts';
 import { CorrectRun } from './correct-run.ts';
-import { HUNT } from './hunt/orders.ts';
+import { HUNT } from './hunt/name.ts';
 import { storyStyles } from './hunt/story.styles.ts';
 import { causeOf, findingList, stepList, stepsOf, storyVerdict } from './hunt/story.ts';
 import { overview } from './overview.ts';

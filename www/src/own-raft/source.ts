@@ -3,13 +3,8 @@ import type { Language } from '../i18n/language.ts';
 import type { Quarry } from './hunt/orders.ts';
 import type { Example } from './hunt/search.ts';
 import type { Trouble } from './node/orders.ts';
+import type { Program } from './program.ts';
 import type { Trouble as Stop } from './wasm/runner.ts';
-
-/** A dropped file whose name ends in `.wasm`, `.js` or `.mjs`. */
-export interface Program {
-  readonly name: string;
-  readonly bytes: Uint8Array<ArrayBuffer>;
-}
 
 /** What the room does for a source. */
 export interface SourceHost {

@@ -2,9 +2,10 @@
 import { loadHuntTools, wide, type HuntTools, type NodeHunt, type PhraseView } from '../../engine/hunt-tools.ts';
 import type { Report, Unfinished } from '../node/orders.ts';
 import { watchNodes, type WatchedNodes } from '../node/watched-nodes.ts';
-import type { Program } from '../source.ts';
+import type { Program } from '../program.ts';
 import { runTest } from '../wasm/test-run.ts';
-import { HUNT, type Order, type Played, type Quarry, type Setup } from './orders.ts';
+import { HUNT } from './name.ts';
+import type { Order, Played, Quarry, Setup } from './orders.ts';
 
 type Unjudged = Omit<Played, 'found'>;
 

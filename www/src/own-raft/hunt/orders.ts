@@ -3,11 +3,8 @@ import type { CatchView, PhraseView } from '../../engine/hunt-tools.ts';
 import type { NodeRunView } from '../../engine/node-tools.ts';
 import type { Compiled } from '../../engine/wasi.ts';
 import type { Position } from '../node/orders.ts';
-import type { Program } from '../source.ts';
+import type { Program } from '../program.ts';
 import type { Trouble as Stop } from '../wasm/runner.ts';
-
-/** The name of a hunt's runs, in place of that of a test. */
-export const HUNT = 'Hunt';
 
 export type Quarry =
   | { readonly kind: 'node'; readonly program: Program }

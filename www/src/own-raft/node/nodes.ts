@@ -1,7 +1,7 @@
 /** Makes the nodes of a cluster from a program: objects of its class, or instances of its module. For a Worker. */
 import type { NodeExchange } from '../../engine/node-tools.ts';
 import { compile, Process } from '../../engine/wasi.ts';
-import type { Program } from '../source.ts';
+import type { Program } from '../program.ts';
 
 const MEMORY_MAX = 256 * 2 ** 20;
 const OUTPUT_MAX = 8 * 2 ** 20;

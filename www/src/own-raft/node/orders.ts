@@ -1,6 +1,6 @@
 /** The messages between the page and the Worker that tests a node. */
 import type { NodeRunView } from '../../engine/node-tools.ts';
-import type { Program } from '../source.ts';
+import type { Program } from '../program.ts';
 
 /** The time after which a node counts as stuck, in seconds. */
 export const WAIT = 5;

@@ -1,6 +1,6 @@
 /** The reader's nodes in a Worker: they tell the page how far they are, and keep what they print. */
 import type { NodeExchange } from '../../engine/node-tools.ts';
-import type { Program } from '../source.ts';
+import type { Program } from '../program.ts';
 import { loadNodes } from './nodes.ts';
 import { WAIT, type Position, type Running, type Unfinished } from './orders.ts';
 

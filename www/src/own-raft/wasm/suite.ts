@@ -1,7 +1,7 @@
 /** Opens a module of tests that the tap has built. */
 import { compile, type Compiled } from '../../engine/wasi.ts';
 import { customSection } from '../../engine/wasm-sections.ts';
-import { HUNT } from '../hunt/orders.ts';
+import { HUNT } from '../hunt/name.ts';
 import { LIMITS, MIB } from './limits.ts';
 import type { Trouble } from './runner.ts';
 import { hashOf, isTest } from './ticket.ts';

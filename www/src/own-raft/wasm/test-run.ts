@@ -1,6 +1,6 @@
 /** One run of a module of tests. `core/cli/src/command/wasm/suite.rs` writes the same trace, to the byte. */
 import { Process, type Compiled, type Stop } from '../../engine/wasi.ts';
-import { HUNT } from '../hunt/orders.ts';
+import { HUNT } from '../hunt/name.ts';
 import { LIMITS, MIB } from './limits.ts';
 import { ticketText, type Ticket } from './ticket.ts';
 

@@ -1,0 +1,5 @@
+/** A dropped file whose name ends in `.wasm`, `.js` or `.mjs`. */
+export interface Program {
+  readonly name: string;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+}
