@@ -110,6 +110,29 @@ func TestTheHuntForgivesWhatTheEditionsTesterForgives(t *testing.T) {
 	huntIn(t, folder, "", "-seeds 60").exits(0).says(`received a snapshot: +\d`)
 }
 
+func TestARaftOf2021MayGoOnWhereItWas(t *testing.T) {
+	folder := variant(t)
+	write(folder, "config.go", testerOf2021)
+	write(folder, "install.go", "package raft\n\nfunc (rf *Raft) CondInstallSnapshot(term, index int, data []byte) bool { return true }\n")
+	edit(t, folder, "raft.go", "Term, Vote int\n", "Term, Vote, Commit int\n", "rf.votedFor, rf.log})", "rf.votedFor, rf.commitIndex, rf.log})",
+		"\t\tif bug.Is(\"vote-not-restored", "\t\trf.lastApplied = saved.Commit\n\t\tif bug.Is(\"vote-not-restored")
+	huntIn(t, folder, "", "-seeds 40 -faults crash,slow-reader -shrink=false").exits(1).says("A broken rule: after a restart").lacks("Damage")
+}
+
+// The tap takes a field by its name for the base of the log. Here that field never changes.
+func TestCompactionIsNoLossOfEntriesIfTheBaseIsMisread(t *testing.T) {
+	for name, placeholder := range map[string]string{"with its index": "index", "without": "0"} {
+		t.Run(name, func(t *testing.T) {
+			folder := variant(t, "lastIncludedIndex", "cut", "func (rf *Raft) last() Entry { return rf.log[len(rf.log)-1] }",
+				"func (rf *Raft) last() Entry { return Entry{Term: rf.log[len(rf.log)-1].Term, Index: rf.cut + len(rf.log) - 1} }")
+			edit(t, folder, "snapshot.go", "Index: index}}", "Index: "+placeholder+"}}")
+			edit(t, folder, "raft.go", "\tdead  ", "\tsnapshotIndex int\n\tdead  ", "Term, Vote int\n", "Term, Vote, Cut int\n", "rf.votedFor, rf.log})", "rf.votedFor, rf.cut, rf.log})",
+				"rf.log[0].Index, rf.log[0].Index", "saved.Cut, saved.Cut")
+			tap(t, folder, "-hunt -seeds 110 -faults crash,snapshot,partition").exits(0)
+		})
+	}
+}
+
 func TestALockThatServersShareGivesNoVerdictOfADeadlock(t *testing.T) {
 	folder := variant(t)
 	edit(t, folder, "raft.go", "// the loop of the ticker", "\n\t\tprinting.Lock()\n\t\ttime.Sleep(5 * time.Millisecond)\n\t\tprinting.Unlock()", "type durable", "var printing sync.Mutex\n\ntype durable")

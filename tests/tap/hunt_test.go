@@ -149,7 +149,7 @@ func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
 func TestAnUnfinishedLabIsHuntedWithinWhatIsWritten(t *testing.T) {
 	huntIn(t, "lab/raft", "no-snapshots,no-persistence", "-seeds 40").exits(0).says("so no server has crashed", "without snapshots", `restarted: +never`, `became leader: +\d`)
 	huntIn(t, "lab/raft", "elections-only", "-seeds 40").exits(0).says("only elections are hunted")
-	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says("both say that they lead term")
+	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says("both said that they lead term")
 }
 
 // The survey, a run without faults, must not take a part that fails for one that is not written.

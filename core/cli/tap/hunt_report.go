@@ -129,7 +129,7 @@ var headlines = map[string]string{
 	"twice": "an Append takes effect twice", "lost": "a write is lost", "stale": "a stale read", "foreign": "a value that nobody wrote",
 	"wrong-error": "a wrong error", "never-returns": "a call never returns", "no-service": "no call returns any more",
 	"log-size": "the log grows beyond its bound", "two-leaders": "two leaders in one term",
-	"rollback": "a snapshot takes the service back", "not-replayed": "the log is not applied again after a restart", "storm": "requests without end",
+	"rollback": "a snapshot takes the service back", "not-replayed": "after a restart, the log is not applied from its beginning", "storm": "requests without end",
 	"spin": "a loop without a sleep",
 }
 

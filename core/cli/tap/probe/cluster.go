@@ -242,6 +242,7 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 	}
 	for _, thing := range others {
 		life.own(thing)
+		life.view.watchDisk(thing)
 		if life.number == 1 && hasBytes(thing) {
 			c.missWrites("a server begins with a Persister that is not empty", "")
 		}

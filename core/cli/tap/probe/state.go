@@ -37,6 +37,10 @@ type view struct {
 	bytes   []byte // the memory of those entries
 	live    int    // the number of those entries that are in the log, and were shown
 	ending  ending
+	// The snapshot in its Persister, and whether the log was last shown as unknown because of it.
+	disk     unsafe.Pointer
+	snapshot *variable
+	isHidden bool
 }
 
 func newView(source Source, servers int) *view {
@@ -44,6 +48,14 @@ func newView(source Source, servers int) *view {
 		raftLayout = layoutOf(source)
 	}
 	return &view{layout: raftLayout, source: source, servers: servers}
+}
+
+// watchDisk learns where the snapshot is, if something is a Persister.
+func (v *view) watchDisk(thing any) {
+	if disk := reflect.ValueOf(thing); disk.Kind() == reflect.Ptr && disk.Type().Elem().Name() == "Persister" {
+		isBytes := func(t reflect.Type) bool { return t == reflect.TypeOf([]byte{}) }
+		v.disk, v.snapshot = disk.UnsafePointer(), find(variablesOf(disk.Type().Elem()), isBytes, "snapshot")
+	}
 }
 
 func (v *view) names() (l line) {
@@ -171,7 +183,17 @@ func (v *view) logChange(base int) (l line) {
 	if v.begun && keep == before && keep == v.live && base == v.values[baseNumber] {
 		return nil
 	}
-	if from := firstIndex(v.entries[:v.live], base); from != unknown {
+	from := firstIndex(v.entries[:v.live], base)
+	if v.isHidden {
+		keep = 0
+	}
+	// The variable that was taken for the base does not follow the snapshot, and no entry tells where the log begins.
+	// Some persist only after they have unlocked, so a log that becomes empty counts as a snapshot, too.
+	hasSnapshot := v.snapshot.slice(v.disk).length > 0 || v.live == 0 && before > 0
+	if v.isHidden = from <= 0 && v.live <= 1 && (base == 0 || base == -1) && hasSnapshot; v.isHidden {
+		return l.number("keep", before+1)
+	}
+	if from != unknown {
 		if l = l.number("from", from); v.ending.cuts {
 			l = l.number("last", from+v.live-1)
 		}
@@ -188,7 +210,7 @@ func firstIndex(entries []entry, base int) int {
 		return unknown
 	}
 	from := entries[last].index - last
-	if last == 0 && (base == unknown || from == base || from == base+1) || last > 0 && from >= 0 && entries[1].index == from+1 {
+	if last == 0 && (base == unknown || from >= base) || last > 0 && from >= 0 && entries[1].index == from+1 {
 		return from
 	}
 	return unknown

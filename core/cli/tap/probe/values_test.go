@@ -64,7 +64,7 @@ func TestIndexesAreToldOnlyWhereEntriesCarryThem(t *testing.T) {
 	for _, each := range []struct {
 		indexes    []int
 		base, from int
-	}{{[]int{0}, 0, 0}, {[]int{0, 10, 11}, 9, 9}, {[]int{10}, 9, 10}, {[]int{0}, 9, unknown}, {[]int{0, 0}, 0, unknown}, {nil, 0, unknown}} {
+	}{{[]int{0}, 0, 0}, {[]int{0, 10, 11}, 9, 9}, {[]int{10}, 9, 10}, {[]int{0}, 9, unknown}, {[]int{5}, 0, 5}, {[]int{0, 0}, 0, unknown}, {nil, 0, unknown}} {
 		var entries []entry
 		for _, index := range each.indexes {
 			entries = append(entries, entry{index: index})

@@ -198,7 +198,7 @@ func (h *history) judgeVersion(o *operation) *finding {
 		return found("wrong-error", "%s, which is no result that this call can have.", o.outcome())
 	}
 	if other := h.makers[version]; other != nil && other != maker {
-		return found("lost", "%s, but the %v of %v has made that version, too.", o.outcome(), other, other.client)
+		return found("lost", "%s, but the %v of %v is also known to have made version %d. Only one can have.", o.outcome(), other, other.client, version)
 	}
 	if h.makers[version] = maker; maker != nil && maker.err == "ErrVersion" {
 		return found("wrong-error", "%s, but it has taken effect: %s. A Clerk that has retried must return ErrMaybe.", maker.outcome(), o.outcome())

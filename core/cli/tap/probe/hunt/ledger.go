@@ -43,7 +43,7 @@ func (w *world) leads(a *actor, term int) {
 	}
 	first, known := w.leaders[term]
 	if known && first != a.number {
-		w.breaks(finding{Kind: "two-leaders"}, "S%d and %v both say that they lead term %d.", first, a, term)
+		w.breaks(finding{Kind: "two-leaders"}, "S%d and %v have both said that they lead term %d.", first, a, term)
 	}
 	if known {
 		return

@@ -297,7 +297,9 @@ func (w *world) carryResponse(x *exchange) bool {
 	if d := w.decide(lateResponse, at, w.rates[lateResponse]); d != nil {
 		late := pick(&d.dice, d.upTo(300*ms), d.upTo(2000*ms), 2000*ms)
 		w.tellOfResponse(d, x, 200*ms+late, "held back")
-		w.rest(200*ms, nil)
+		mu.Unlock()
+		time.Sleep(200 * ms) // labrpc holds none back for less, so the end of the faults does not shorten this.
+		mu.Lock()
 		// A late response does most harm just after its caller has started an election, or has won one.
 		for until := w.now() + late; !w.isCalm && !a.isDead && w.now() < until; {
 			if a.newRound == nil {

@@ -17,18 +17,18 @@ type raft interface {
 
 // A server is the part of an actor that a client does not have.
 type server struct {
-	disk      reflect.Value
-	raft      raft
-	applyCh   reflect.Value
-	services  []reflect.Value // nil until the server has started
-	handlers  map[string]reflect.Method
-	made      chan struct{} // closed then
-	writes    int
-	asking    int           // the hunt's calls of GetState and Start that have not returned
-	round     round         // of its last request to another server
-	newRound  chan struct{} // closed when that changes; nil if nobody waits for it
-	applied   int           // the last index that its service has; -1 if that is unknown
-	resumable int           // the last index that an earlier life has applied, until this one has applied any
+	disk       reflect.Value
+	raft       raft
+	applyCh    reflect.Value
+	services   []reflect.Value // nil until the server has started
+	handlers   map[string]reflect.Method
+	made       chan struct{} // closed then
+	writes     int
+	asking     int           // the hunt's calls of GetState and Start that have not returned
+	round      round         // of its last request to another server
+	newRound   chan struct{} // closed when that changes; nil if nobody waits for it
+	applied    int           // the last index that its service has; -1 if that is unknown
+	hasApplied bool          // any command, in this life
 }
 
 func (a *actor) String() string {
@@ -61,9 +61,6 @@ func (w *world) start(s int) {
 	}
 	a := w.newActor(s, life, w.boot)
 	a.disk, a.made, a.handlers, w.servers[s] = copyDisk(saved), make(chan struct{}), map[string]reflect.Method{}, a
-	if before != nil {
-		a.resumable = max(before.applied, before.resumable)
-	}
 	if _, data := readDisk(a.disk); len(data) > 0 {
 		// The service reads its own snapshot. Until 2021 Raft may wrap it, and that of a key/value service is unreadable.
 		a.applied = indexIn(data)

@@ -103,13 +103,13 @@ func (w *world) serveCommand(a *actor, m applied) {
 			return
 		}
 	}
-	// Until 2021 the tester keeps a server's commands through a crash, so a Raft may go on where it was.
-	if lab.Forgiving && a.applied >= 0 && m.index > a.applied+1 && m.index <= a.resumable+1 {
-		w.breaks(finding{Kind: "not-replayed"}, "%v restarts and goes on at index %d. A service that has lost its state needs those from index %d on.",
+	// Until 2021 the tester keeps a server's commands through a crash, and reads on after Kill. So a Raft may go on where it was.
+	if lab.Forgiving && a.life > 1 && !a.hasApplied && a.applied >= 0 && m.index > a.applied+1 {
+		w.breaks(finding{Kind: "not-replayed"}, "%v restarts, and the first index that it applies is %d. A service that has lost its state needs those from index %d on.",
 			a, m.index, a.applied+1)
 		a.applied = m.index - 1
 	}
-	a.resumable = 0
+	a.hasApplied = true
 	number, isOurs := m.command.(int)
 	if problem := w.apply(a, m); problem != nil {
 		w.harm(problem)
