@@ -41,6 +41,7 @@ type link struct {
 	to        int
 	clientEnd reflect.Value
 	latency   time.Duration
+	slowUntil time.Duration // when its last request of a burst arrives
 }
 
 // A round is the requests of one kind and term. Names are only a hint here: no verdict depends on them.
@@ -190,7 +191,12 @@ func (w *world) carryRequest(x *exchange) (none reflect.Value) {
 		w.rest(late, nil)
 		w.tellEnd(d)
 	} else if x.position.turn() > burstLimit || x.from.number >= firstClient && x.from.tries > clerkBurst {
-		takes = longestDelay
+		x.slowUntil = max(x.slowUntil, w.now()+longestDelay)
+	}
+	if x.slowUntil > w.now() && takes > 0 {
+		// No step tells of this delay, so it must not reorder the link's requests.
+		x.slowUntil++
+		takes = max(takes, x.slowUntil-w.now())
 	}
 	if w.rest(takes, nil); !w.deliver(x, by) {
 		return none
