@@ -13,6 +13,7 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'step-command': '{server} 在索引 {index} 接受命令 `{command}`。',
   'step-commands': '{server} 接受 {count} 条命令，最后一条在索引 {index}。',
   'step-offer': '把命令 `{command}` 交给 {server}。',
+  'step-offers': '把 {count} 条命令交给 {server}。',
   'step-call': '{from} 调用 `{command}`。',
   'step-loss': '{from} 发给 {to} 的 {rpc} 丢失。',
   'step-response-loss': '{to} 对 {from} 的 {rpc} 的响应丢失。',
@@ -60,6 +61,9 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'kind-two-leaders': '同一个任期有两个领导者',
   'kind-rollback': '快照让服务倒退了',
   'kind-spin': '循环从不休眠',
+  'kind-not-replayed': '重启后没有重新应用日志',
+  'kind-storm': '请求没完没了',
+  'kind-stale-tail': '快照之后留下了与它矛盾的条目',
   'kind-protocol': '输出了节点协议不允许的行',
 
   'hunt-not-for-nodes': '节点没有线程、锁和通道，所以这些故障不适用：{faults}。',

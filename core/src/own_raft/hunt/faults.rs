@@ -174,13 +174,22 @@ impl FromStr for Faults {
 impl fmt::Display for Faults {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let all = Self::default();
-        let names: Vec<_> = match self.0 {
+        let shortest = |fault: Fault| {
+            let mut class = Fault::ALL.iter().filter(|other| other.class() == fault.class());
+            if class.all(|other| self.contains(*other)) {
+                fault.class().name()
+            } else {
+                fault.name()
+            }
+        };
+        let mut names: Vec<_> = match self.0 {
             0 => vec!["-all"],
             bits if bits & all.0 == all.0 => {
                 ["all"].into_iter().chain(Self(bits & !all.0).iter().map(Fault::name)).collect()
             }
-            _ => self.iter().map(Fault::name).collect(),
+            _ => self.iter().map(shortest).collect(),
         };
+        names.dedup();
         f.write_str(&names.join(","))
     }
 }

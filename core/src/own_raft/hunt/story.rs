@@ -42,8 +42,10 @@ pub fn before(trace: &str, line: u32) -> Vec<Step> {
             facts.push(("count", Fact::Number(count as u64)));
             filled(word, &facts)
         };
+        let are_accepted = row.iter().all(|mark| mark.members["index"].is_u64());
+        let commands = if are_accepted { words::COMMANDS } else { words::OFFERS };
         match (name_of(&first.members), row.len()) {
-            ("command", count @ 2..) if let Some(all) = together(words::COMMANDS, count) => {
+            ("command", count @ 2..) if let Some(all) = together(commands, count) => {
                 steps.push(step(first, all));
             }
             ("leader", count @ 3..) if let Some(rest) = together(words::LEADERS, count - 1) => {
@@ -122,9 +124,9 @@ fn filled(word: &'static Word, known: &Facts) -> Option<Statement> {
 fn facts_of(members: &Value, until: Option<u64>) -> Facts {
     let server = |server: &Value| Some(format!("S{}", server.as_u64()?));
     let client = members["client"].as_u64().map(|client| format!("C{client}"));
-    let text = |name: &str| match &members[name] {
-        Value::Number(number) => Some(number.to_string()),
-        other => other.as_str().map(str::to_owned),
+    let text = |name: &str| {
+        let number = || members[name].as_number().map(ToString::to_string);
+        members[name].as_str().map(str::to_owned).or_else(number)
     };
     let side = members["side"].as_array().filter(|side| !side.is_empty());
     let side = side.and_then(|side| side.iter().map(server).collect::<Option<Vec<_>>>());

@@ -9,14 +9,10 @@ use crate::course::failure;
 use crate::evidence::{self, ReadError, Record, StallReason, Statement, TestRun, What};
 use crate::sentence::{Fact, Word};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of a hunt in traces and in names of runs.
 pub const NAME: &str = "Hunt";
-
-/// The judges that expect a network as gentle as the course's. In a hunt, the calm judges progress.
-const OF_PROGRESS: [Property; 3] =
-    [Property::LeaderElected, Property::FollowersCatchUp, Property::QuietTerms];
 
 /// All that is wrong in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,14 +59,11 @@ impl Verdict {
     }
 
     /// The same without some judges.
-    pub fn skipping(trace: &str, judges: &[Property]) -> Result<Self, ReadError> {
+    pub fn skipping(trace: &str, skipped: &[Property]) -> Result<Self, ReadError> {
         let read = evidence::read(trace)?;
         let Some(run) = read.runs.first() else { return Ok(Self::default()) };
         let mut review = evidence::review(run, &read.entries);
-        review.skip(judges);
-        if run.name == NAME {
-            review.skip(&OF_PROGRESS);
-        }
+        review.skip(skipped);
         let said = Mark::all(trace, run, &["\"finding\""]);
         let judged = review.by_harm().into_iter().filter_map(|found| Finding::judged(run, found));
         let (damage, rules): (Vec<_>, Vec<_>) =
@@ -168,7 +161,10 @@ impl Finding {
     fn follow(&mut self, marks: &[Mark]) {
         let before = marks.iter().take_while(|mark| mark.line < self.line);
         self.class = before.clone().filter_map(Mark::class).max().unwrap_or(Class::Network);
-        self.decisions = before.clone().filter_map(Mark::decision).collect();
+        // A burst of commands has one number on several lines.
+        let mut seen = BTreeSet::new();
+        let numbers = before.clone().filter_map(Mark::decision);
+        self.decisions = numbers.filter(|number| seen.insert(*number)).collect();
         let mut topics = BTreeMap::<_, Vec<u64>>::new();
         for mark in before {
             // The kinds that are farthest from the course's network are the first to be left out.

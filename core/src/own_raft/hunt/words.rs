@@ -26,6 +26,7 @@ words! {
     COMMAND "step-command" "{server} accepts the command `{command}` at index {index}."
     COMMANDS "step-commands" "{server} accepts {count} commands, the last at index {index}."
     OFFER "step-offer" "{server} is offered the command `{command}`."
+    OFFERS "step-offers" "{server} is offered {count} commands."
     CALL "step-call" "{from} calls `{command}`."
     LOSS "step-loss" "The {rpc} from {from} to {to} is lost."
     RESPONSE_LOSS "step-response-loss" "The response of {to} to the {rpc} of {from} is lost."
@@ -72,6 +73,9 @@ words! {
     LOG_SIZE "kind-log-size" "The log grows beyond its bound"
     TWO_LEADERS "kind-two-leaders" "Two leaders in one term"
     ROLLBACK "kind-rollback" "A snapshot takes the service back"
+    NOT_REPLAYED "kind-not-replayed" "The log is not applied again after a restart"
+    STORM "kind-storm" "Requests without end"
+    STALE_TAIL "kind-stale-tail" "Entries are kept after a snapshot that contradicts them"
     SPIN "kind-spin" "A loop without a sleep"
     PROTOCOL "kind-protocol" "A line that the node protocol does not allow"
 }
