@@ -33,6 +33,15 @@ impl Failure {
         self
     }
 
+    /// Its facts, by their names.
+    #[cfg(feature = "json")]
+    pub(crate) fn names(&self) -> impl Iterator<Item = (&'static str, &str)> {
+        let facts = self.sentence.facts.iter();
+        facts.filter_map(
+            |(name, fact)| if let Fact::Name(text) = fact { Some((*name, &**text)) } else { None },
+        )
+    }
+
     /// Names the server.
     pub fn of(mut self, server: u32) -> Self {
         self.server = Some(server);
@@ -127,6 +136,8 @@ texts! {
     NO_REPLY = "no-reply", "C{client} got no reply within {seconds} s, although it reaches a majority.";
     MINORITY_REPLY = "minority-reply", "C{client} got a reply from a minority.";
     WRONG_VALUE = "wrong-value", "C{client} read `{found}`; expected `{expected}`.";
+    SNAPSHOT_BACK = "snapshot-back", "{server} saved a snapshot up to index {index} over one up to index {base}.";
+    STALE_TAIL = "stale-tail", "{server} saved an entry of term {old} after a snapshot of term {term}. The terms in a log never decrease.";
     MOVED = "moved", "{server} applied `{command}` at index {index}, but it was accepted at index {expected}.";
     NO_COMMIT = "no-commit", "A leader accepted new commands, but no server applied one within {seconds} s without a fault.";
     LEFT_BEHIND = "left-behind", "Index {index} was applied, but {seconds} s without a fault later, {server} is still at index {applied}.";

@@ -2,10 +2,13 @@
 
 mod command;
 mod course;
+mod hunt;
+mod hunt_command;
 mod protocol;
 mod service;
 #[cfg(unix)]
 mod starters;
+mod story;
 mod witness;
 
 use kvraft_core::evidence;

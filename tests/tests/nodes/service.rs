@@ -1,7 +1,9 @@
 //! Nodes with a key/value service of their own.
 
+use crate::hunt::findings;
 use crate::{complaints, run};
-use kvraft_core::node::{Failure, Nodes, Witness};
+use kvraft_core::hunt::Faults;
+use kvraft_core::node::{Failure, Hunt, Nodes, Witness};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -48,15 +50,15 @@ impl Service {
             line["start"] = request.to_string().into();
         }
         let mut output = parse(&self.raft.step(&line.to_string())?);
-        if line["start"].is_string() && output["index"].take().is_null() {
+        if request.is_object() && line["start"].is_string() && output["index"].take().is_null() {
             replies.push(
                 json!({ "client": request["client"], "number": request["number"], "ok": false }),
             );
         }
         for entry in output["apply"].as_array().into_iter().flatten() {
-            replies.extend(
-                entry["command"].as_str().map(|command| self.execute(&parse(command), flaw)),
-            );
+            // A run without clients has commands that are no requests.
+            let request = entry["command"].as_str().filter(|command| command.starts_with('{'));
+            replies.extend(request.map(|command| self.execute(&parse(command), flaw)));
         }
         output["reply"] = replies.into();
         output["service"] = true.into();
@@ -80,4 +82,19 @@ fn a_correct_service_passes_where_a_flawed_one_fails() {
         let found = complaints(&run(test, 0, &mut services(Some(flaw))));
         assert!(found.contains(&code), "{test}: {found:?}");
     }
+}
+
+#[test]
+fn the_hunt_tells_a_correct_service_from_a_flawed_one() {
+    let faults: Faults = "all,-snapshot".parse().expect("they exist");
+    let hunt = Hunt::new(faults, &mut services(None));
+    assert!(hunt.remarks().iter().any(|remark| remark.code == "hunt-service"));
+    let kinds = |flaw: Option<Flaw>| -> Vec<String> {
+        let mut nodes = services(flaw);
+        let seeds = 190..if flaw.is_some() { 600 } else { 220 };
+        findings(&hunt, seeds, &mut nodes).map(|(_, finding)| finding.kind).take(1).collect()
+    };
+    assert_eq!(kinds(None), [""; 0]);
+    assert_eq!(kinds(Some(Flaw::ExecutesDuplicates)), ["linearizability"]);
+    assert_eq!(kinds(Some(Flaw::ReadsLocally)), ["linearizability"]);
 }

@@ -43,6 +43,8 @@ const CHINESE: Readonly<Record<string, string>> = {
   'no-reply': 'C{client} 能连到多数派，却在 {seconds} 秒内没有得到回复。',
   'minority-reply': 'C{client} 从少数派得到了回复。',
   'wrong-value': 'C{client} 读到了 `{found}`；应为 `{expected}`。',
+  'snapshot-back': '{server} 用截至索引 {index} 的快照覆盖了截至索引 {base} 的快照。',
+  'stale-tail': '{server} 在任期 {term} 的快照之后保存了任期 {old} 的条目。日志中的任期不会减小。',
   'moved': '{server} 在索引 {index} 应用了 `{command}`，但这条命令被接受时的索引是 {expected}。',
   'no-commit': '领导者接受了新命令，但在没有故障的 {seconds} 秒内，没有服务器应用其中任何一条。',
   'left-behind': '索引 {index} 已被应用，但在没有故障的 {seconds} 秒之后，{server} 仍停在索引 {applied}。',

@@ -25,8 +25,13 @@ impl Story {
         Some(Self { steps: findings.first()?.story(&trace), findings })
     }
 
+    /// The story of one finding, from the trace in which it was found.
+    pub fn of_finding(finding: &Finding, trace: &str) -> Self {
+        Self { steps: finding.story(trace), findings: vec![finding.clone()] }
+    }
+
     /// The time and the sentence of each step. The last is the worst finding.
-    fn steps(&self) -> impl Iterator<Item = (u64, String)> {
+    pub fn steps(&self) -> impl Iterator<Item = (u64, String)> {
         let worst = &self.findings[0];
         let steps = self.steps.iter().map(|step| (step.micros, &step.statement));
         let all = steps.chain([(worst.micros, &worst.headline)]);
@@ -34,7 +39,7 @@ impl Story {
     }
 
     /// The steps, numbered.
-    fn steps_in_words(&self) -> impl Iterator<Item = String> {
+    pub fn steps_in_words(&self) -> impl Iterator<Item = String> {
         (1..).zip(self.steps()).map(|(number, (ms, text))| {
             format!("{number:>3}. {:>3}.{:03} s  {text}", ms / 1000, ms % 1000)
         })

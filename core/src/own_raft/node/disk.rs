@@ -1,6 +1,6 @@
 //! What a node has saved. It gets all of it back with each `init`.
 
-use super::failure::{self, Result, at_most};
+use super::failure::{self, Failure, Result, at_most, ensure};
 use super::json::{List, OrNull, Quoted};
 use super::member::{Member, NUMBER_MAX};
 use super::message::LogEntry;
@@ -64,7 +64,10 @@ impl Saved {
 
     fn write_snapshot(&mut self, snapshot: Member<'_, '_>) -> Result {
         snapshot.only(&["index", "term", "data"])?;
-        let index = snapshot.get("index").between(self.base(), NUMBER_MAX)?;
+        let index = snapshot.get("index").number()?;
+        ensure(index >= self.base(), || {
+            Failure::new(failure::SNAPSHOT_BACK).with("index", &index).with("base", &self.base())
+        })?;
         if index == 0 {
             return Ok(());
         }

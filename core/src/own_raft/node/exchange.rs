@@ -238,6 +238,7 @@ impl NodeWorld<'_> {
         self.reach(words::REPLACED, kept.is_some_and(|kept| kept < length));
         if written.is_some() {
             self.trace.server(self.now, "persist", server);
+            self.see_write(server);
         }
         if is_elected {
             self.see_election(server);

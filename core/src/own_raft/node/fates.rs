@@ -1,6 +1,7 @@
 //! What happens to a message: on the course's network, on that network with some faults switched
 //! off, or in a hunt.
 
+use super::decisions::Topic;
 use super::mix::{Mix, one_of};
 use super::network::{Cargo, Fate, Flight, RpcCall};
 use super::world::NodeWorld;
@@ -37,8 +38,9 @@ impl NodeWorld<'_> {
             &[Fault::Loss, Fault::LateRequest, Fault::Delay]
         };
         let (Some(mix), Some(decisions)) = (&self.mix, &self.decisions) else { return };
-        let rolled =
-            |&fault: &Fault| Some((fault, decisions.roll(first + fault as u64, mix.rate(fault))?));
+        let rolled = |&fault: &Fault| {
+            Some((fault, decisions.roll(first + fault as u64, mix.rate_for(fault, cargo.kind()))?))
+        };
         let Some((fault, mut dice)) = faults.iter().find_map(rolled) else { return };
         let number = first + fault as u64;
         if fault == Fault::Loss {
@@ -72,10 +74,11 @@ impl NodeWorld<'_> {
 
     /// The fate of a second copy of a request, if the hunt makes one.
     pub fn duplicate(&mut self, call: &RpcCall) -> Option<Fate> {
-        let Mix { latency, .. } =
-            *self.mix.as_ref().filter(|mix| mix.rate(Fault::Duplicate) > 0)?;
+        let mix = self.mix.as_ref()?;
+        let (latency, rate) = (mix.latency, mix.rate_for(Fault::Duplicate, call.kind));
         let cargo = Some(Cargo::Message(call.clone())).filter(|cargo| self.can_carry(cargo))?;
-        let (number, mut dice) = self.roll_next(Fault::Duplicate, place_of(&cargo))?;
+        let (number, mut dice) =
+            self.decide(Topic::Fault(Fault::Duplicate), place_of(&cargo), rate)?;
         let delay = delay(Fault::Duplicate, latency, &mut dice);
         self.trace_fault(number, Fault::Duplicate, &cargo, Some(delay));
         Some(Fate { decision: Some(number), ..Fate::plain(delay, true) })

@@ -34,7 +34,7 @@ struct Token {
 
 pub struct Tokens<'a> {
     line: &'a str,
-    tokens: Vec<Token>,
+    list: Vec<Token>,
     /// The offset up to which the line is read.
     at: usize,
     /// Whether each value is already written as [`Json::compact`] writes it.
@@ -45,8 +45,8 @@ impl<'a> Tokens<'a> {
     /// None if the line is no JSON.
     pub fn parse(line: &'a str) -> Option<Self> {
         let line = line.trim_end_matches(['\r', '\n', ' ', '\t']);
-        let tokens = Vec::with_capacity(line.len() / 4);
-        let mut new = Self { line, tokens, at: 0, is_compact: true };
+        let list = Vec::with_capacity(line.len() / 4);
+        let mut new = Self { line, list, at: 0, is_compact: true };
         new.value(0)?;
         (new.at == line.len()).then_some(new)
     }
@@ -85,7 +85,7 @@ impl<'a> Tokens<'a> {
 
     fn container(&mut self, shape: Shape, last: u8, depth: u32) -> Option<()> {
         (depth < DEPTH_MAX).then_some(())?;
-        let place = self.tokens.len();
+        let place = self.list.len();
         self.push(shape, self.at + 1)?;
         let mut is_over = self.takes(last);
         while !is_over {
@@ -97,8 +97,8 @@ impl<'a> Tokens<'a> {
             is_over = !self.takes(b',');
             (!is_over || self.takes(last)).then_some(())?;
         }
-        let (end, after) = (self.at.try_into().ok()?, self.tokens.len().try_into().ok()?);
-        self.tokens[place] = Token { end, after, ..self.tokens[place] };
+        let (end, after) = (self.at.try_into().ok()?, self.list.len().try_into().ok()?);
+        self.list[place] = Token { end, after, ..self.list[place] };
         Some(())
     }
 
@@ -117,7 +117,8 @@ impl<'a> Tokens<'a> {
     #[inline]
     fn word(&mut self) -> Option<()> {
         let rest = &self.line.as_bytes()[self.at..];
-        let is_part = |byte: &&u8| byte.is_ascii_alphanumeric() || b"+-.".contains(byte);
+        let is_part =
+            |byte: &&u8| matches!(byte, b'0'..=b'9' | b'a'..=b'z' | b'E' | b'+' | b'-' | b'.');
         let word = &rest[..rest.iter().take_while(is_part).count()];
         let shape = match word {
             [b'0'..=b'9'] => Shape::Digits,
@@ -139,8 +140,8 @@ impl<'a> Tokens<'a> {
             unusual(self.line.get(start..end)?)?;
         }
         let (start, end) = (start.try_into().ok()?, end.try_into().ok()?);
-        let after = (self.tokens.len() + 1).try_into().ok()?;
-        self.tokens.push(Token { shape, start, end, after });
+        let after = (self.list.len() + 1).try_into().ok()?;
+        self.list.push(Token { shape, start, end, after });
         Some(())
     }
 }
@@ -164,8 +165,9 @@ pub struct Json<'a> {
 }
 
 impl<'a> Json<'a> {
+    #[inline]
     fn token(self) -> Token {
-        self.all.tokens[self.at as usize]
+        self.all.list[self.at as usize]
     }
 
     pub fn shape(self) -> Shape {
@@ -173,10 +175,12 @@ impl<'a> Json<'a> {
     }
 
     /// The value as it is written.
+    #[inline]
     pub fn source(self) -> &'a str {
         &self.all.line[self.token().start as usize..self.token().end as usize]
     }
 
+    #[inline]
     pub fn number(self) -> Option<u64> {
         let add = |number: u64, digit: u8| 10 * number + u64::from(digit - b'0');
         match self.shape() {
@@ -186,11 +190,12 @@ impl<'a> Json<'a> {
         }
     }
 
+    #[inline]
     pub fn text(self) -> Option<Cow<'a, str>> {
         let source = self.source();
         match self.shape() {
             Shape::Text => Some(source[1..source.len() - 1].into()),
-            Shape::Unusual => serde_json::from_str::<String>(source).ok().map(Cow::Owned),
+            Shape::Unusual => unusual(source)?.as_str().map(|text| text.to_owned().into()),
             Shape::Object | Shape::List | Shape::Digits | Shape::Keyword => None,
         }
     }
@@ -208,16 +213,26 @@ impl<'a> Json<'a> {
     /// The member of an object. Of two with the same name, the last counts.
     #[inline]
     pub fn get(self, name: &str) -> Option<Self> {
-        (self.shape() == Shape::Object).then_some(())?;
-        let (mut at, after, mut found) = (self.at + 1, self.token().after, None);
+        let Token { shape, after, .. } = self.token();
+        (shape == Shape::Object).then_some(())?;
+        let Tokens { line, list, .. } = self.all;
+        let (mut at, mut found) = (self.at + 1, None);
         while at < after {
-            let (key, value) = (Self { at, ..self }, Self { at: at + 1, ..self });
-            let Token { shape, start, end, .. } = key.token();
-            let may_be = shape == Shape::Unusual || (end - start) as usize == name.len() + 2;
-            if may_be && key.text().is_some_and(|key| key == name) {
-                found = Some(value);
+            let Token { shape, start, end, .. } = list[at as usize];
+            let is_named = if shape == Shape::Text {
+                // Names are short, and most differ in their length or their first letter.
+                (end - start) as usize == name.len() + 2
+                    && name
+                        .bytes()
+                        .zip(&line.as_bytes()[start as usize + 1..])
+                        .all(|(a, b)| a == *b)
+            } else {
+                Self { at, ..self }.text().is_some_and(|key| key == name)
+            };
+            if is_named {
+                found = Some(Self { at: at + 1, ..self });
             }
-            at = value.token().after;
+            at = list[at as usize + 1].after;
         }
         found
     }

@@ -50,6 +50,13 @@ impl Cargo {
         matches!(self, Self::Response(..) | Self::Reply { .. })
     }
 
+    pub fn kind(&self) -> Option<RpcKind> {
+        match self {
+            Self::Message(call) | Self::Response(call, _) => call.kind,
+            Self::Request { .. } | Self::Reply { .. } => None,
+        }
+    }
+
     fn bytes(&self) -> usize {
         match self {
             Self::Message(call) => call.json.len(),

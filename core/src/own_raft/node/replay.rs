@@ -17,7 +17,9 @@ impl NodeWorld<'_> {
         let mut sides = asked.to_vec();
         for group in groups {
             if !self.decide_outage(Fault::Partition, &group) {
-                group.into_iter().for_each(|server| sides[server as usize] = Some(0));
+                for server in group {
+                    sides[server as usize] = Some(0);
+                }
             }
         }
         sides

@@ -2,8 +2,8 @@
 
 use super::failure::{self, Failure};
 use super::world::NodeWorld;
-use crate::sentence::{Fact, Word};
-use serde_json::{Map, Value, json};
+use crate::sentence::Word;
+use serde_json::json;
 
 /// A test or a hunt that was run with one seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,11 +25,12 @@ pub struct Run {
 
 /// The failures that are wrong whatever the faults were, by their kinds of findings. Those that
 /// `kind_of` tells apart by their facts are missing.
-const KINDS: [(&str, &[&Word]); 8] = [
+const KINDS: [(&str, &[&Word]); 9] = [
     ("conflict", &[failure::APPLY_DIFFERS, failure::INVENTED]),
     ("wrong-index", &[failure::MOVED]),
     ("bad-snapshot", &[failure::WRONG_SNAPSHOT]),
     ("two-leaders", &[failure::TWO_LEADERS]),
+    ("rollback", &[failure::SNAPSHOT_BACK]),
     ("exit", &[failure::ENDED]),
     ("endless-loop", &[failure::WAITS]),
     (
@@ -68,19 +69,12 @@ fn look_up(table: &[(&'static str, &[&Word])], failure: &Failure) -> Option<&'st
     table.iter().find(|(_, texts)| has_it(texts)).map(|(kind, _)| *kind)
 }
 
-fn facts(failure: &Failure) -> impl Iterator<Item = (&'static str, &str)> {
-    let facts = failure.sentence.facts.iter();
-    facts.filter_map(
-        |(name, fact)| if let Fact::Name(text) = fact { Some((*name, &**text)) } else { None },
-    )
-}
-
 /// The kind of finding of a failure; none if only a test's demand is not met.
 pub fn kind_of(failure: &Failure) -> Option<&'static str> {
     if failure.code != failure::APPLY_ORDER.code {
         return look_up(&KINDS, failure);
     }
-    let number = |wanted| facts(failure).find(|(name, _)| *name == wanted)?.1.parse::<u64>().ok();
+    let number = |wanted| failure.names().find(|(name, _)| *name == wanted)?.1.parse::<u64>().ok();
     Some(match number("snapshot") {
         Some(_) => "rollback",
         None if number("index") > number("applied") => "gap",
@@ -95,13 +89,7 @@ impl NodeWorld<'_> {
         if let Some(failure) = failure.filter(|_| self.decisions.is_some()) {
             let kind = kind_of(failure).or(look_up(&DEMANDS, failure));
             let is_damage = kind.is_some_and(|kind| kind != "rollback" && kind != "two-leaders");
-            let facts: Map<_, _> =
-                facts(failure).map(|(name, fact)| (name.to_owned(), Value::from(fact))).collect();
-            let finding = json!({
-                "finding": kind.unwrap_or(failure.code), "damage": is_damage,
-                "code": failure.code, "facts": facts, "text": text,
-            });
-            self.trace.object(self.now, "say", &finding);
+            self.trace.finding(self.now, kind.unwrap_or(failure.code), is_damage, failure);
         }
         let result = json!({ "name": name, "ok": failure.is_none(), "text": text });
         self.trace.object(self.now, "test", &result);

@@ -1,12 +1,12 @@
 //! Writes the lines of `raft.jsonl`.
 
 use super::disk::Saved;
-use super::failure::text_of;
+use super::failure::{Failure, text_of};
 use super::json::{Escaped, List};
 use super::message::{LogEntry, RpcKind, RpcRequest};
 use super::output::Shown;
 use crate::hunt::text_of_mark;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use std::fmt::{self, Write};
 
 /// The number of entries that the trace shows of one request.
@@ -50,6 +50,17 @@ impl Trace {
         }
         line["text"] = text_of_mark(&line).into();
         self.object(now, event, &line);
+    }
+
+    /// Writes a failure as a finding, with the code and the facts that a translation needs.
+    pub fn finding(&mut self, now: u64, kind: &str, is_damage: bool, failure: &Failure) {
+        let facts: Map<_, _> =
+            failure.names().map(|(name, fact)| (name.into(), fact.into())).collect();
+        let finding = json!({
+            "finding": kind, "damage": is_damage,
+            "code": failure.code, "facts": facts, "text": failure.to_string(),
+        });
+        self.object(now, "say", &finding);
     }
 
     /// Writes that the effect of a decision is over.

@@ -1,6 +1,7 @@
 //! What a hunt notices while the world runs: the moments at which it aims, and the situations that
 //! it has reached.
 
+use super::failure::{self, Failure};
 use super::message::RpcKind;
 use super::network::RpcCall;
 use super::words;
@@ -33,6 +34,20 @@ impl NodeWorld<'_> {
         self.reach(words::NEW_LEADER, self.elections > 1);
         self.reach(words::OLD_LEADER, self.leaders().len() > 1);
         self.expose(server);
+    }
+
+    /// Tells of entries that should have gone with a snapshot (Figure 13, rule 7). The judges cannot
+    /// see that, because a trace has no term of a snapshot. The run goes on, and may show damage.
+    pub fn see_write(&mut self, server: u32) {
+        let saved = &self.machine(server).saved;
+        if let (Some(snapshot), Some(first)) = (&saved.snapshot, saved.entries().first())
+            && first.term < snapshot.term
+            && self.mix.is_some()
+        {
+            let broken = Failure::new(failure::STALE_TAIL).with("old", &first.term);
+            let broken = broken.with("term", &snapshot.term).of(server);
+            self.trace.finding(self.now, broken.code, false, &broken);
+        }
     }
 
     pub fn see_request(&mut self, call: &RpcCall) {

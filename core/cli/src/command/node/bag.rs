@@ -4,7 +4,7 @@ use super::Arguments;
 use super::report::{Aftermath, failure_in_json, keep};
 use super::shrink::Case;
 use crate::command::notes::Notes;
-use kvraft_core::evidence::Harm;
+use kvraft_core::evidence::{Finding, Harm};
 use kvraft_core::hunt::{Class, Fault, NAME, Verdict};
 use kvraft_core::node::{Hunt, Run};
 use serde_json::{Value, json};
@@ -93,7 +93,7 @@ impl Bag {
     pub fn sort(&mut self) {
         self.groups.sort_by_key(|group| {
             let finding = &group.cases[0].finding;
-            let harm = finding.judged.as_ref().map_or(Harm::Damage, |found| found.harm());
+            let harm = finding.judged.as_ref().map_or(Harm::Damage, Finding::harm);
             (!finding.is_damage, harm, finding.class, finding.kind.clone())
         });
     }

@@ -134,7 +134,7 @@ impl Hunter<'_> {
                 |only: Option<&[u64]>, nodes: &mut dyn Nodes| self.hunt.run(seed, only, nodes);
             *case = case.clone().shrunk(self.arguments, cluster, &play, deadline)?;
         }
-        let rank = |case: &Case| (case.finding.class, case.story().len());
+        let rank = |case: &Case| (case.finding.class, case.story().steps().count());
         let case = cases.into_iter().min_by_key(rank).expect("a group has a case");
         let mut fresh = Cluster::start(self.launch, self.arguments.among_ours)?;
         let again = fresh.lend(|nodes| self.hunt.run(case.seed, case.only.as_deref(), nodes));

@@ -9,8 +9,7 @@ mod report;
 mod search;
 mod shrink;
 
-use super::explore::bug_id;
-use super::explore::seeds;
+use super::explore::{bug_id, duration, seeds};
 use super::skip::Skip;
 use super::{printable, say, say_verbatim, unreadable};
 use cluster::Launcher;
@@ -51,7 +50,7 @@ pub struct Arguments {
     #[arg(long, conflicts_with_all = ["test", "starter", "list", "serve"])]
     hunt: bool,
     /// The time of the hunt's search, such as `90s` or `5m`. By default 30s, unless there are `--seeds`.
-    #[arg(long = "for", value_name = "TIME", value_parser = time, requires = "hunt")]
+    #[arg(long = "for", value_name = "TIME", value_parser = duration, requires = "hunt")]
     time: Option<Duration>,
     /// The hunt's faults: kinds, classes or `all`, such as `network,late` or `all,duplicate,-crash`.
     #[arg(long, value_name = "LIST", value_parser = faults, requires = "hunt", allow_hyphen_values = true)]
@@ -136,17 +135,6 @@ fn known_tests(name: &str) -> Result<String, String> {
     } else {
         Ok(name.to_owned())
     }
-}
-
-fn time(text: &str) -> Result<Duration, String> {
-    let (number, unit) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
-    let units = [("ms", 0.001), ("s", 1.0), ("", 1.0), ("m", 60.0), ("h", 3600.0)];
-    let unit = units.iter().find(|(name, _)| *name == unit);
-    let seconds = number.parse::<f64>().ok().zip(unit).map(|(number, (_, unit))| number * unit);
-    let seconds = seconds.filter(|seconds| 0.0 < *seconds && *seconds < 1e9);
-    seconds
-        .map(Duration::from_secs_f64)
-        .ok_or_else(|| "expected a time such as 30s, 5m or 1h".into())
 }
 
 fn faults(list: &str) -> Result<Faults, String> {

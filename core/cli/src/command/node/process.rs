@@ -62,10 +62,10 @@ impl ProcessNode {
             stderr: Tail::default(),
             has_closed_stderr: false,
         }));
-        let [watched, kept] = [(); 2].map(|()| Arc::downgrade(&shared));
-        let watcher = thread::spawn(move || watch(&watched, its_stdin, its_stdout));
+        let [one, other] = [(); 2].map(|()| Arc::downgrade(&shared));
+        let watcher = thread::spawn(move || watch(&one, its_stdin, its_stdout));
         thread::spawn(move || {
-            keep_tail(stderr, &kept);
+            keep_tail(stderr, &other);
             watcher.thread().unpark();
         });
         let pipes = Some((stdin, BufReader::with_capacity(64 << 10, stdout)));

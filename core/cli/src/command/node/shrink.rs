@@ -2,7 +2,8 @@
 
 use super::Arguments;
 use super::cluster::Cluster;
-use kvraft_core::hunt::{Finding, Shrinker, Step, Verdict};
+use crate::command::story::Story;
+use kvraft_core::hunt::{Finding, Shrinker, Verdict};
 use kvraft_core::node::{Nodes, Run};
 use serde_json::{Value, json};
 use std::time::Instant;
@@ -65,8 +66,8 @@ impl Case {
         Ok(self)
     }
 
-    pub fn story(&self) -> Vec<Step> {
-        self.finding.story(&self.run.trace)
+    pub fn story(&self) -> Story {
+        Story::of_finding(&self.finding, &self.run.trace)
     }
 
     /// The flags that name its seed, its decisions and its company.
@@ -79,26 +80,16 @@ impl Case {
         let more = if self.may_shrink { " More `--tries` or time may find fewer." } else { "" };
         let (before, after) = (self.at_first, self.finding.decisions.len());
         let count = format!("Decisions: {before} at first, {after} in this run.{more}");
-        let steps = (1..).zip(self.steps()).map(|(number, (micros, text))| {
-            format!("{number:4}. {:3}.{:03} s  {text}", micros / 1_000_000, micros / 1000 % 1000)
-        });
-        [count].into_iter().chain(steps).collect()
+        [count].into_iter().chain(self.story().steps_in_words()).collect()
     }
 
     pub fn in_json(&self) -> Value {
-        let step = |(micros, text): (u64, String)| json!({ "ms": micros / 1000, "text": text });
         json!({
             "finding": self.finding.kind, "damage": self.finding.is_damage,
             "class": self.finding.class.name(), "text": self.finding.headline.sentence.to_string(),
             "seed": self.seed, "only": self.only, "decisionsAtFirst": self.at_first,
-            "steps": self.steps().map(step).collect::<Value>(),
+            "steps": self.story().in_json()["steps"],
         })
-    }
-
-    fn steps(&self) -> impl Iterator<Item = (u64, String)> {
-        let steps = self.story().into_iter().map(|step| (step.micros, step.statement));
-        let last = (self.finding.micros, self.finding.headline.clone());
-        steps.chain([last]).map(|(micros, statement)| (micros, statement.sentence.to_string()))
     }
 }
 

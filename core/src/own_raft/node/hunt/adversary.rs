@@ -18,8 +18,11 @@ use std::collections::BTreeMap;
 const OUTAGES: [Fault; 3] = [Fault::Partition, Fault::OneWayCut, Fault::Crash];
 /// The maximum number of commands or calls. It bounds the work that is left for the calm.
 const WORK_MAX: u64 = 80;
-/// The maximum number of cuts and crashes at a time. With more, little else would happen.
-const OUTAGES_MAX: usize = 3;
+/// The longest time that an outage waits for an election, in ms.
+const ELECTION_MAX: u64 = 3000;
+
+/// The place of the decision on a new leader's command. The ranks of leaders are below it.
+const ELECTED: u32 = 8;
 
 /// What ends an outage.
 enum Repair {
@@ -32,11 +35,15 @@ pub struct Adversary<'a, 'b> {
     mix: Mix,
     /// The repairs to come, by their times and the numbers of their decisions.
     repairs: BTreeMap<(u64, u64), Repair>,
+    /// The keys of the repairs that follow the next election, each with its time after that.
+    after_election: Vec<((u64, u64), u64)>,
+    /// The number of elections that it has seen.
+    elections: u64,
 }
 
 impl<'a, 'b> Adversary<'a, 'b> {
     pub fn new(world: &'a mut NodeWorld<'b>, mix: Mix) -> Self {
-        Self { world, mix, repairs: BTreeMap::new() }
+        Self { world, mix, repairs: BTreeMap::new(), after_election: Vec::new(), elections: 0 }
     }
 
     /// Starts the servers, plays the faults, repairs all, and lets the late messages arrive.
@@ -64,6 +71,7 @@ impl<'a, 'b> Adversary<'a, 'b> {
 
     fn run_until(&mut self, end: u64) -> Result {
         loop {
+            self.follow_election()?;
             self.react();
             let due = self.repairs.keys().next().map(|(time, _)| *time).filter(|time| *time <= end);
             if self.world.handle_next(due.unwrap_or(end))? {
@@ -75,6 +83,25 @@ impl<'a, 'b> Adversary<'a, 'b> {
             self.world.trace.ends(self.world.now, number);
             self.repair(repair)?;
         }
+    }
+
+    /// After an election, brings repairs forward, and may give the new leader a command at once.
+    fn follow_election(&mut self) -> Result {
+        if std::mem::replace(&mut self.elections, self.world.elections) == self.elections {
+            return Ok(());
+        }
+        for (key, wait) in self.after_election.drain(..) {
+            if let Some(repair) = self.repairs.remove(&key) {
+                self.repairs.insert((self.world.now + wait, key.1), repair);
+            }
+        }
+        if let Some(&leader) = self.world.leaders().first()
+            && self.world.callers.is_empty()
+            && let Some((number, _)) = self.roll_work(ELECTED, self.mix.work)
+        {
+            self.offer(number, leader)?;
+        }
+        Ok(())
     }
 
     /// Plans the restart of each server that has crashed at a write, and aims at the exposed ones.
@@ -97,7 +124,9 @@ impl<'a, 'b> Adversary<'a, 'b> {
     /// Begins an outage. Without a target it counts servers from the leader, so that it keeps its
     /// meaning when another server leads in a shrunk run.
     fn strike(&mut self, fault: Fault, number: u64, mut dice: Rng, target: Option<u32>) {
-        if self.repairs.len() >= OUTAGES_MAX {
+        // Two outages of three servers leave no majority.
+        let most = self.world.servers as usize / 2 + usize::from(dice.chance(400));
+        if self.repairs.len() >= most + usize::from(target.is_some()) {
             return;
         }
         let world = &mut *self.world;
@@ -130,9 +159,18 @@ impl<'a, 'b> Adversary<'a, 'b> {
     }
 
     fn plan(&mut self, number: u64, dice: &mut Rng, repair: Repair) {
-        // A server that is back at once still meets the election or the leader that it has left.
-        let is_short = matches!(repair, Repair::Restart(_)) && dice.chance(400);
-        let time = self.world.now + dice.between(1, if is_short { 20 } else { self.mix.longest });
+        let now = self.world.now;
+        let time = if dice.chance(500) {
+            // This suits any node's timeouts, and survives the shifts of time in a shrunk run.
+            let most = one_of(dice, &[10, 200, 600]);
+            self.after_election.push(((now + ELECTION_MAX, number), dice.between(1, most)));
+            now + ELECTION_MAX
+        } else if matches!(repair, Repair::Restart(_)) && dice.chance(600) {
+            // A server that is back at once still meets the election or the leader that it has left.
+            now + dice.between(1, 20)
+        } else {
+            now + dice.between(1, self.mix.longest)
+        };
         self.repairs.insert((time, number), repair);
         let down = self.world.all().filter(|server| !self.world.is_up(*server)).count();
         self.world.reach(words::MAJORITY_DOWN, 2 * down > self.world.servers as usize);

@@ -4,6 +4,7 @@ use crate::course::cluster::Cluster;
 use crate::kv::Command;
 use crate::node::failure::{self, Failure, Result, ensure};
 use crate::node::world::NodeWorld;
+use crate::sentence::Word;
 
 /// The time for each demand, in ms: three times the course's. It is enough for a leader that backs
 /// up by one entry with each heartbeat.
@@ -22,13 +23,7 @@ pub fn demand_progress(world: &mut NodeWorld<'_>, has_log: bool) -> Result {
         let has_leader = wait(world, PATIENCE, |world| !world.leaders().is_empty())?;
         return ensure(has_leader, || Failure::new(failure::NO_LEADER));
     }
-    let index = if world.callers.is_empty() { commit(world)? } else { serve(world)? };
-    let lags = |world: &NodeWorld<'_>| world.all().find(|server| world.applied(*server) < index);
-    wait(world, PATIENCE, |world| lags(world).is_none())?;
-    lags(world).map_or(Ok(()), |server| {
-        let failure = Failure::new(failure::LEFT_BEHIND).with("seconds", &(PATIENCE / 1000));
-        Err(failure.with("index", &index).with("applied", &world.applied(server)).of(server))
-    })
+    if world.callers.is_empty() { agree(world) } else { serve(world) }
 }
 
 /// Lets time pass until a condition holds, for `most` ms at most. Returns whether it holds.
@@ -42,51 +37,84 @@ fn wait(
     Ok(holds(world))
 }
 
-/// Offers commands until a server applies one. Returns its index.
-fn commit(world: &mut NodeWorld<'_>) -> Result<u64> {
-    let (end, mut accepted, mut refuser) = (world.now + PATIENCE, Vec::new(), None);
-    while world.now < end {
-        let mut pause = POLL;
-        for leader in world.leaders() {
-            let command = world.new_command();
-            if let Some(index) = world.offer(leader, &command, None)? {
-                accepted.push((index, command));
-                pause = RETRY;
-                break;
-            }
-            refuser = Some(leader);
-        }
-        let applied = |world: &NodeWorld<'_>| {
-            let mut accepted = accepted.iter();
-            accepted
-                .find(|(index, command)| world.command(*index) == Some(command))
-                .map(|one| one.0)
-        };
-        wait(world, pause, |world| applied(world).is_some())?;
-        if let Some(index) = applied(world) {
-            return Ok(index);
-        }
+/// Offers commands until all servers have applied one. The first that is applied somewhere is not
+/// enough: a later leader without a no-op tells of its commit only with a command of its own.
+fn agree(world: &mut NodeWorld<'_>) -> Result {
+    let mut offers = Offers::default();
+    if !offers.until(world, |world, offers| offers.applied(world).is_some())? {
+        return Err(match offers.refuser {
+            _ if !offers.accepted.is_empty() => in_time(failure::NO_COMMIT),
+            Some(leader) => Failure::new(failure::REFUSED).of(leader),
+            None => Failure::new(failure::NO_LEADER),
+        });
     }
-    Err(match refuser {
-        _ if !accepted.is_empty() => {
-            Failure::new(failure::NO_COMMIT).with("seconds", &(PATIENCE / 1000))
-        }
-        Some(leader) => Failure::new(failure::REFUSED).of(leader),
-        None => Failure::new(failure::NO_LEADER),
+    let index = offers.applied(world).expect("one was applied");
+    let lags = |world: &NodeWorld<'_>| world.all().find(|server| world.applied(*server) < index);
+    offers.until(world, |world, _| lags(world).is_none())?;
+    lags(world).map_or(Ok(()), |server| {
+        let failure = in_time(failure::LEFT_BEHIND).with("index", &index);
+        Err(failure.with("applied", &world.applied(server)).of(server))
     })
 }
 
+fn in_time(text: &'static Word) -> Failure {
+    Failure::new(text).with("seconds", &(PATIENCE / 1000))
+}
+
+/// The commands of the calm.
+#[derive(Default)]
+struct Offers {
+    /// Those that a leader has accepted, with their indexes.
+    accepted: Vec<(u64, String)>,
+    /// The last leader that has refused one.
+    refuser: Option<u32>,
+    /// The time of the next.
+    due: u64,
+}
+
+impl Offers {
+    /// The index of one that a server has applied.
+    fn applied(&self, world: &NodeWorld<'_>) -> Option<u64> {
+        let is_applied = |(index, command): &&(u64, String)| world.command(*index) == Some(command);
+        self.accepted.iter().find(is_applied).map(|(index, _)| *index)
+    }
+
+    /// Goes on until a condition holds, for [`PATIENCE`] at most. Returns whether it holds.
+    fn until(
+        &mut self,
+        world: &mut NodeWorld<'_>,
+        holds: impl Fn(&NodeWorld<'_>, &Self) -> bool,
+    ) -> Result<bool> {
+        let end = world.now + PATIENCE;
+        while !wait(world, self.due.saturating_sub(world.now), |world| holds(world, self))? {
+            if world.now >= end {
+                return Ok(false);
+            }
+            self.due = world.now + POLL;
+            for leader in world.leaders() {
+                let command = world.new_command();
+                if let Some(index) = world.offer(leader, &command, None)? {
+                    self.accepted.push((index, command));
+                    self.due = world.now + RETRY;
+                    break;
+                }
+                self.refuser = Some(leader);
+            }
+        }
+        Ok(true)
+    }
+}
+
 /// Lets the calls under way return, and then writes and reads, so that the history shows what is
-/// lost or doubled. Returns the last index that a server has applied.
-fn serve(world: &mut NodeWorld<'_>) -> Result<u64> {
+/// lost or doubled.
+fn serve(world: &mut NodeWorld<'_>) -> Result {
     let finish = |world: &mut NodeWorld<'_>| {
         let clients = (0..).take(world.callers.len());
         let waits =
             |world: &NodeWorld<'_>| clients.clone().find(|client| world.is_calling(*client));
         wait(world, PATIENCE, |world| waits(world).is_none())?;
         if let Some(client) = waits(world) {
-            let failure = Failure::new(failure::NO_REPLY).with("client", &client);
-            return Err(failure.with("seconds", &(PATIENCE / 1000)));
+            return Err(in_time(failure::NO_REPLY).with("client", &client));
         }
         // The history must show that the next call begins after these have returned.
         wait(world, 1, |_| false).map(drop)
@@ -98,5 +126,5 @@ fn serve(world: &mut NodeWorld<'_>) -> Result<u64> {
         world.call(0, command);
         finish(world)?;
     }
-    Ok(world.last_applied())
+    Ok(())
 }
