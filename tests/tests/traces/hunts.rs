@@ -2,6 +2,7 @@
 
 use crate::command::check;
 use crate::written::jsonl;
+use kvraft_core::hunt::Verdict;
 use serde_json::{Value, json};
 
 /// A run in which a rule is broken before a late request, and damage is done after it.
@@ -49,4 +50,14 @@ fn a_skipped_judge_has_no_story() {
     assert!(check(&trace, &[]).1.contains("broken rule, election-safety"));
     let (code, words) = check(&trace, &["--skip-judge", "election-safety"]);
     assert!(code != Some(1) && !words.contains("FOUND"), "{words}");
+}
+
+#[test]
+fn a_decision_before_the_run_line_belongs_to_the_hunt() {
+    let trace = jsonl(&format!("decision t=11 n=15 what=five-servers; {DAMAGED}"));
+    let verdict = Verdict::read(&trace).expect("it is a trace");
+    assert_eq!(verdict.findings[0].decisions, [15, 1, 2]);
+    let (_, words) = check(&trace, &[]);
+    assert!(words.contains("1.   0.000 s  The cluster has five servers."), "{words}");
+    assert!(words.contains("runs: 1,"), "{words}");
 }

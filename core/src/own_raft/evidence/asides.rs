@@ -19,7 +19,7 @@ pub(super) enum Aside {
 /// What the `run` line of a run tells.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Origin {
-    /// Its line in the file; 0 if the run has none.
+    /// Its line in the file, or that of a prelude; 0 if the run has none.
     pub(super) line: u32,
     /// Whether the servers speak the protocol of nodes.
     pub(super) is_of_nodes: bool,

@@ -46,6 +46,19 @@ impl OpenRun {
         Ok(Self { run, header, run_line: Origin { line: number, is_of_nodes }, ..Self::default() })
     }
 
+    /// Whether it has only text, and no `run` line. A hunt may decide the size of its cluster before that.
+    pub(super) fn is_prelude(&self) -> bool {
+        let is_text = |record: &Record| matches!(record.what, What::Said { .. });
+        self.run_line.line == 0 && !self.has_result() && self.run.records.iter().all(is_text)
+    }
+
+    /// Takes over the lines of a prelude. Their times had no unit yet.
+    pub(super) fn begin_with(&mut self, prelude: Self) {
+        self.run_line.line = prelude.run.first_line().unwrap_or(self.run_line.line);
+        let untimed = |record| Record { time: 0, ..record };
+        self.run.records.extend(prelude.run.records.into_iter().map(untimed));
+    }
+
     pub(super) fn is_hunt(&self) -> bool {
         self.run.is_hunt()
     }

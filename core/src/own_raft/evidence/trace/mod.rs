@@ -77,9 +77,13 @@ impl Trace {
 
     fn event(&mut self, number: u32, kind: &str, line: &Object<'_>) -> Result<bool, ReadError> {
         if kind == "run" {
-            self.close();
             self.has_run_line = true;
-            self.open = Some(OpenRun::new(number, line)?);
+            let mut run = OpenRun::new(number, line)?;
+            if let Some(prelude) = self.open.take_if(|open| run.is_hunt() && open.is_prelude()) {
+                run.begin_with(prelude);
+            }
+            self.close();
+            self.open = Some(run);
             return Ok(true);
         }
         if kind == "test" && self.open.as_ref().is_some_and(OpenRun::has_result) {
