@@ -66,8 +66,8 @@ test('a failure is shrunk, and its link and its trace repeat it', async ({ page 
 });
 
 test('a hunt shrinks its finding, which the page repeats and tells in the same steps', async ({ page }) => {
-  const module = readFileSync(await buildModule('always-truncates'));
-  const hunted = command(module, '--hunt', '--seeds', '0..2', '--tries', '10', '--json');
+  const module = readFileSync(await buildModule('exits'));
+  const hunted = command(module, '--hunt', '--seeds', '0..8', '--tries', '8', '--json');
   expect(hunted.code, hunted.text).toBe(1);
   type Found = { story: [string]; replay: string; runs: [{ hunt: { steps: { text: string }[] } }] };
   const { story, replay, runs } = JSON.parse(hunted.text.split('\n')[0] ?? '') as Found;
@@ -83,7 +83,7 @@ test('a hunt shrinks its finding, which the page repeats and tells in the same s
 test('a hunt without a finding says what it has reached, and an older module how to get one', () => {
   const run = (last: string) => hunting(`{"e":"run","servers":3,"test":"Hunt"}\n{"e":"say","reached":["a restart"]}\n${last}\n`);
   const clean = command(run('{"e":"test","ok":true}'), '--hunt', '--seeds', '0..5');
-  expect([clean.code, clean.text]).toEqual([0, expect.stringMatching(/hunted 5 runs.*\n +5 runs: a restart\nNothing was found/)]);
+  expect([clean.code, clean.text]).toEqual([0, expect.stringMatching(/hunted 5 runs.*\n.*\n +5  a restart\nNothing was found/)]);
   const givenUp = command(run('{"e":"test"}'), '--hunt', '--seeds', '0..5');
   expect([givenUp.code, givenUp.text]).toEqual([2, expect.stringContaining('gave up 5')]);
   const older = command(PASSING, '--hunt');

@@ -122,7 +122,8 @@ pub fn run(arguments: &Arguments, suite: &Suite, limits: Limits) -> Result<ExitC
         say_lines(["", &format!("Runs without a result: {without_result}. The first:")]);
         super::report(arguments, first, &[], []);
     } else if kinds == 0 {
-        say_lines(situations.iter().map(|(name, runs)| format!("{runs:>8} runs: {name}")));
+        say_lines((!situations.is_empty()).then_some("Runs in which this happened:"));
+        say_lines(situations.iter().map(|(name, runs)| format!("{runs:>8}  {name}")));
         say("Nothing was found. That is no proof; `--for 10m` hunts longer.");
     }
     if let Some(path) = arguments.out.as_ref().filter(|_| kinds > 0)
