@@ -133,6 +133,23 @@ func TestCompactionIsNoLossOfEntriesIfTheBaseIsMisread(t *testing.T) {
 	}
 }
 
+func TestALockForEachPeerMayBeHeldOverItsCalls(t *testing.T) {
+	for name, call := range map[string]string{
+		"once":              "ok := rf.peers[peer].Call(method, args, &reply)",
+		"until it succeeds": "ok := false\n\tfor !ok {\n\t\tok = rf.peers[peer].Call(method, args, &reply)\n\t}",
+	} {
+		t.Run(name, func(t *testing.T) {
+			folder := variant(t)
+			edit(t, folder, "raft.go", "\tdead  ", "\tlines [5]sync.Mutex\n\tdead  ")
+			edit(t, folder, "replication.go", "ok := rf.peers[peer].Call(method, args, &reply)",
+				"rf.lines[peer].Lock()\n\t"+call+"\n\trf.lines[peer].Unlock()")
+			// A slow applier lets the queue grow before the majority has its command.
+			edit(t, folder, "raft.go", "\t\trf.lastApplied = index\n", "\t\trf.lastApplied = index\n\t\ttime.Sleep(100 * time.Millisecond)\n")
+			huntIn(t, folder, "", "-seeds 30 -faults partition -shrink=false").exits(0).lacks("Nothing can be told")
+		})
+	}
+}
+
 func TestALockThatServersShareGivesNoVerdictOfADeadlock(t *testing.T) {
 	folder := variant(t)
 	edit(t, folder, "raft.go", "// the loop of the ticker", "\n\t\tprinting.Lock()\n\t\ttime.Sleep(5 * time.Millisecond)\n\t\tprinting.Unlock()", "type durable", "var printing sync.Mutex\n\ntype durable")

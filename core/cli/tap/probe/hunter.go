@@ -31,8 +31,9 @@ type Hunter interface {
 
 // A Claim is a call of Lock.
 type Claim struct {
-	By any
-	At string
+	By    any
+	At    string
+	Since time.Duration // when it began to wait, or to hold the lock
 }
 
 // The present run of the hunt; nil in a test. It changes only between runs, as do the next two.

@@ -61,7 +61,8 @@ func (w *world) await(done func() bool, then func(), late func() *finding) {
 	var look func()
 	look = func() {
 		switch {
-		case done() && !w.hasOldWait():
+		// A goroutine may keep a lock for one peer for as long as that peer is cut off.
+		case done() && (w.splitBy != nil || !w.hasOldWait()):
 			then()
 		case w.requests > requests+stormLimit:
 			w.breaks(finding{Kind: "storm"}, "After the faults, %d requests were sent in %.1f s, and they have not brought the progress that is owed.",
@@ -69,6 +70,14 @@ func (w *world) await(done func() bool, then func(), late func() *finding) {
 			w.end()
 		case w.now() < began+w.patience():
 			w.after(50*ms, look)
+		case w.splitBy != nil && w.hasOldWait():
+			problem := late()
+			w.mend()
+			w.after(w.patience()/2, func() {
+				if !w.blameLock() {
+					w.harm(problem)
+				}
+			})
 		case !w.blameLock():
 			w.harm(late())
 		}

@@ -21,7 +21,6 @@ import (
 type wait struct {
 	holder *probe.Claim
 	waiter probe.Claim
-	since  time.Duration
 }
 
 func (w *world) Claims() probe.Claim {
@@ -30,33 +29,35 @@ func (w *world) Claims() probe.Claim {
 	if a == nil {
 		return probe.Claim{}
 	}
-	claim := probe.Claim{By: a, At: a.locking}
+	claim := probe.Claim{By: a, At: a.locking, Since: w.now()}
 	a.locking = ""
 	return claim
 }
 
 func (w *world) Waits(holder *probe.Claim, waiter probe.Claim) func() {
-	this := &wait{holder, waiter, w.now()}
+	this := &wait{holder, waiter}
 	mu.Lock()
 	defer mu.Unlock()
 	w.waits[this] = true
 	return func() {
 		mu.Lock()
 		delete(w.waits, this)
+		holder.Since = w.now()
 		mu.Unlock()
 		Woke()
 	}
 }
 
-// waitsOver returns the waits of living servers that have lasted this long, the oldest first.
+// waitsOver returns the waits of living servers for a lock that one goroutine has held for this long, the oldest first. A
+// long queue that moves is no such wait.
 func (w *world) waitsOver(length time.Duration) (waits []*wait) {
 	for each := range w.waits {
-		if a, _ := each.waiter.By.(*actor); a != nil && !a.isDead && w.now()-each.since > length {
+		if a, _ := each.waiter.By.(*actor); a != nil && !a.isDead && w.now()-max(each.holder.Since, each.waiter.Since) > length {
 			waits = append(waits, each)
 		}
 	}
 	slices.SortFunc(waits, func(a, b *wait) int {
-		return cmp.Or(cmp.Compare(a.since, b.since), cmp.Compare(a.waiter.At, b.waiter.At), cmp.Compare(a.holder.At, b.holder.At))
+		return cmp.Or(cmp.Compare(a.waiter.Since, b.waiter.Since), cmp.Compare(a.waiter.At, b.waiter.At), cmp.Compare(a.holder.At, b.holder.At))
 	})
 	return waits
 }
@@ -89,7 +90,7 @@ func (w *world) blameLock() bool {
 	problem := found("deadlock", "%v has not released %s for more than 10 s.", a, lock)
 	maps.DeleteFunc(a.sending, func(_ string, count int) bool { return count == 0 })
 	if len(a.sending) > 0 {
-		problem.Text += " It waits to send at " + strings.Join(slices.Sorted(maps.Keys(a.sending)), ", ") + "."
+		problem.Text += " Its goroutines wait to send at " + strings.Join(slices.Sorted(maps.Keys(a.sending)), ", ") + "."
 	}
 	if len(waiting) > 0 {
 		problem.Text += " Waiting for the lock: " + strings.Join(slices.Sorted(maps.Keys(waiting)), ", ") + "."
@@ -98,7 +99,7 @@ func (w *world) blameLock() bool {
 	if problem.At = first.holder.At; !slices.ContainsFunc(waits, func(each *wait) bool { return layerOf(each.holder.At) != layerOf(problem.At) }) {
 		problem.Layer = layerOf(problem.At)
 	}
-	if problem.At == "" && len(a.sending) > 0 {
+	if problem.At == "" && len(a.sending) == 1 {
 		problem.At = slices.Min(slices.Collect(maps.Keys(a.sending))) // It has the lock from a sync.Cond.
 	}
 	if problem.Layer == "raft" && len(a.sending) > 0 && w.store != nil {
