@@ -13,6 +13,8 @@ import (
 // A told is a line of -hunt -json.
 type told struct {
 	Type, Kind, At, Layer, Class, Trace, Verdict, Evidence, Text string
+	Judge                                                        string
+	Seconds                                                      float64
 	Number, Hits, Runs                                           int
 	Seed                                                         uint64
 	Damage, Kept, Repeats                                        bool

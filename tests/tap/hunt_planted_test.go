@@ -1,0 +1,104 @@
+package tests
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func (p plant) name() string { return p.folder + ":" + p.switches }
+
+func (p plant) isBorneOutBy(f told) bool { return slices.Contains(strings.Fields(p.kinds), f.Kind) }
+
+// hunt searches until the first damage. It sets no variable of this process, so that tests can run in parallel.
+func (p plant) hunt(t *testing.T, flags string) (findings []told, summary told) {
+	cmd := exec.Command(given("KVRAFT_TAP"), append(strings.Fields("-hunt -json -failfast -shrink=false "+flags), "-o", t.TempDir())...)
+	cmd.Dir, cmd.Env = filepath.Join("lab", p.folder), append(os.Environ(), "KVRAFT_BUG="+p.switches)
+	output, _ := cmd.CombinedOutput()
+	findings, summary = outcome{output: string(output)}.objects()
+	if summary.Runs == 0 || summary.Verdict == "none" || len(summary.Unwritten) > 0 {
+		t.Fatalf("%s", output)
+	}
+	return findings, summary
+}
+
+// buildOnce leaves nothing on the PATH but a go command that builds each folder of the lab only once.
+func buildOnce(t *testing.T) {
+	folder, goCommand := t.TempDir(), must(exec.LookPath("go"))
+	run(t, "testdata/once", goCommand, "build", "-o", filepath.Join(folder, filepath.Base(goCommand))).exits(0)
+	t.Setenv("ONCE_GO", goCommand)
+	t.Setenv("ONCE_FOLDER", folder)
+	t.Setenv("PATH", folder)
+}
+
+func TestEachSwitchIsListed(t *testing.T) {
+	inLab, listed := map[string]bool{}, strings.Fields(otherSwitches)
+	for _, text := range filesOf("lab") {
+		for _, match := range regexp.MustCompile(`bug\.Is\("(.*?)"\)`).FindAllStringSubmatch(text, -1) {
+			inLab[match[1]] = true
+		}
+	}
+	for _, p := range planted {
+		listed = append(listed, strings.Split(p.switches, ",")...)
+	}
+	slices.Sort(listed)
+	if names := slices.Sorted(maps.Keys(inLab)); !slices.Equal(names, slices.Compact(listed)) {
+		t.Errorf("the lab has\n%v\nand planted_test.go has\n%v", names, listed)
+	}
+}
+
+// With Go alone, and with one worker, so that the first damage is always the same.
+func TestTheHuntFindsThePlantedBugs(t *testing.T) {
+	buildOnce(t)
+	for _, p := range planted {
+		if p.due == harmless {
+			continue
+		}
+		t.Run(p.name(), func(t *testing.T) {
+			t.Parallel()
+			// A broken rule does not stop a search, so the first searches for one are short.
+			limits := map[due][]int{damage: {5000}, rule: {5, 100, 1000}}[p.due]
+			var findings []told
+			for _, runs := range limits {
+				findings, _ = p.hunt(t, fmt.Sprintf("-jobs 1 -seeds %d -faults %s", runs, cmp.Or(neededFaults[p.switches], "all")))
+				if slices.ContainsFunc(findings, func(f told) bool { return p.isBorneOutBy(f) && (f.Damage || p.due == rule) }) {
+					return
+				}
+			}
+			t.Errorf("expected one of: %s; found: %+v", p.kinds, findings)
+		})
+	}
+}
+
+// Prints the seconds until each bug is found. It takes ten minutes: KVRAFT_MEASURE=1 go test -timeout 1h -run SecondsUntil
+func TestSecondsUntilFound(t *testing.T) {
+	if os.Getenv("KVRAFT_MEASURE") == "" {
+		t.Skip("KVRAFT_MEASURE is not set")
+	}
+	t.Setenv("PATH", filepath.Dir(given("KVRAFT_LAB"))+string(os.PathListSeparator)+os.Getenv("PATH"))
+	fmt.Println("| bug | source | damage | broken rule | runs | Go alone |\n| --- | --- | --- | --- | ---: | --- |")
+	for _, p := range planted {
+		t.Run(p.name(), func(t *testing.T) {
+			findings, summary := p.hunt(t, "-for 30s")
+			cells, alone := map[bool]string{}, "no"
+			slices.SortFunc(findings, func(a, b told) int { return int(1000 * (b.Seconds - a.Seconds)) })
+			for _, f := range findings {
+				cells[f.Damage] = fmt.Sprintf("%s, %.1f s", f.Kind, f.Seconds) // The earliest comes last.
+				if slices.Contains([]string{"", "one-vote", "election-safety", "state-machine-safety"}, f.Judge) {
+					alone = "yes"
+				}
+			}
+			fmt.Printf("| %s | %s | %s | %s | %d | %s |\n", p.name(), p.source, cells[true], cells[false], summary.Runs, alone)
+			if len(findings) > 0 && !slices.ContainsFunc(findings, p.isBorneOutBy) {
+				t.Errorf("expected one of: %s; found: %+v", p.kinds, findings)
+			}
+		})
+	}
+}
