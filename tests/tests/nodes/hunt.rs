@@ -80,12 +80,22 @@ fn our_node_is_clean_under_every_fault_and_in_every_situation() {
     assert_eq!(hunt.in_use(), faults("all,duplicate,-slow-reader,-pause,-stall"));
 }
 
-/// Such a leader tells of its predecessor's last commit only with a command of its own.
+/// A new leader without a no-op tells of its predecessor's last commit only with a command of its own.
 #[test]
-fn a_node_without_no_ops_is_not_accused_of_leaving_a_server_behind() {
-    let mut nodes = guilty("no-noop");
-    let hunt = Hunt::new(Faults::default(), &mut nodes);
-    assert_eq!(findings(&hunt, 0..300, &mut nodes).next(), None);
+fn a_server_that_catches_up_only_with_the_next_command_is_not_left_behind() {
+    let (mut inner, mut held) = (Witnesses::default(), Vec::new());
+    let mut nodes = |server, line: &str| {
+        let mut output = parse(&inner.exchange(server, line)?);
+        if server == 2 && line.contains(r#""init""#) {
+            held.clear();
+        } else if server == 2 {
+            held.extend(output["apply"].as_array().into_iter().flatten().cloned());
+            output["apply"] = held.drain(..held.len().saturating_sub(1)).collect();
+        }
+        Ok(output.to_string())
+    };
+    let hunt = Hunt::new(faults("-all"), &mut nodes);
+    assert_eq!(hunt.run(0, Some(&[]), &mut nodes).failure, None);
 }
 
 #[test]
