@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -185,6 +186,16 @@ func TestAFindingNamesTheFaultsThatTheCourseLacks(t *testing.T) {
 	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults late-request -shrink=false").exits(1).
 		says("needs a request that arrives late", "Look at your service").lacks("sent twice|Look at your Raft")
 	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults duplicate -shrink=false").exits(1).says("sent twice", "needs a request that arrives twice")
+}
+
+func TestATraceBeginsWithItsRunAndNumbersClerksAsTheStoryDoes(t *testing.T) {
+	f := huntIn(t, "lab/kvraft", "table-not-in-snapshot", "-seeds 60 -failfast -shrink=false -json").exits(1).finding("twice")
+	o := outcome{t: t, file: f.Trace}.trace().says(`^\{"t":\d+,"e":"run"`, "maxraftstate")
+	for _, call := range regexp.MustCompile(`"e":"call","client":(\d+),.*"op":"append".*"value":"(\w)`).FindAllStringSubmatch(o.says(`"op":"append"`).output, -1) {
+		if call[1][0]-'1' != call[2][0]-'a' {
+			t.Error("C1 writes a, C2 writes b, and so on:", call[0])
+		}
+	}
 }
 
 func TestASecretChoosesSeedsAndStaysHidden(t *testing.T) {

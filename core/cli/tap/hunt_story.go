@@ -23,12 +23,12 @@ func tellStory(lines []huntLine, finding huntLine) (story []storyStep) {
 	}
 	var firstOfRow, previous huntLine
 	for _, l := range lines {
-		text := l.Text
+		text, isCommands := l.Text, l.What == "command" && previous.What == "command"
 		switch {
 		case l.Ends != nil, l.Step == "calm" && !hasFaults:
 			continue
-		case l.Command > 0 && previous.Command == l.Command-1 && previous.Command > 0 && *previous.S == *l.S:
-			text = fmt.Sprintf("S%d is given the commands %d to %d.", *l.S, firstOfRow.Command, l.Command)
+		case isCommands && *previous.S == *l.S:
+			text = fmt.Sprintf("S%d is given the commands %v to %v.", *l.S, firstOfRow.Command, l.Command)
 			story[len(story)-1].Text, previous = text, l
 			continue
 		case l.N != nil:

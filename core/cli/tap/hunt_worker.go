@@ -58,7 +58,8 @@ type huntLine struct {
 	T                         int
 	E, What, Step, Text       string
 	N, Ends, S                *int
-	Command, Requests         int
+	Requests                  int
+	Command                   interface{} // a number, or the text of a call
 	Finding, At, Layer, Judge string
 	Damage                    bool
 	GivenUp                   string

@@ -66,7 +66,20 @@ func BeginHunt(h Hunter, runSeed uint64, detail Detail) {
 func WriteObject(object []byte) {
 	mu.Lock()
 	defer mu.Unlock()
-	write(append(line{','}, object[1:len(object)-1]...))
+	if l := append(line{','}, object[1:len(object)-1]...); trace.opened {
+		write(l)
+	} else {
+		trace.held = append(trace.held, l)
+	}
+}
+
+// NameClerk gives the calls of a Clerk the number that it has in the story.
+func NameClerk(clerk any, client int) {
+	mu.Lock()
+	defer mu.Unlock()
+	if current.clerks != nil {
+		current.clerks[clerk] = &call{client: client, returned: true}
+	}
 }
 
 // EndHunt writes the last line of a run. The damage is "" if there was none.

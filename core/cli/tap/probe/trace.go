@@ -33,6 +33,7 @@ type traceState struct {
 	skipped bool     // whether the test has called t.Skip
 	closed  bool     // whether the test line has been written
 	early   []string // the program's output before the run line
+	held    []line   // the hunt's lines before it
 }
 
 var out = openTrace()
@@ -147,5 +148,8 @@ func beginRun(members line) {
 	for _, text := range trace.early {
 		say(text)
 	}
-	trace.early = nil
+	for _, l := range trace.held {
+		write(l)
+	}
+	trace.early, trace.held = nil, nil
 }

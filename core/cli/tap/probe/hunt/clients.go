@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"kvraft-tap/probe"
 )
 
 const (
@@ -71,6 +73,7 @@ func (w *world) join(script func(*client)) *client {
 		clerk := reflect.ValueOf(lab.offered["MakeClerk"].Call(args)[0].Interface())
 		w.resume(a)
 		c.clerk = clerk
+		probe.NameClerk(clerk.Interface(), a.client())
 		script(c)
 		mu.Unlock() // Not deferred: the Clerk may panic, and does not hold it then.
 	})
@@ -126,7 +129,7 @@ func (w *world) call(c *client, d *decision, kind, key, padding string) *operati
 		in[i] = reflect.ValueOf(arg).Convert(method.Type().In(i))
 	}
 	if d != nil {
-		w.tell(d, step{}, "%v calls %v, and waits.", c, o)
+		w.tell(d, step{Client: c.client(), Command: o.String()}, "%v calls %v, and waits.", c, o)
 	}
 	c.doing, c.tries = o, 0
 	w.store.begin(o)

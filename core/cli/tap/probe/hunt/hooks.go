@@ -33,7 +33,7 @@ func (w *world) nap(a *actor, k kind, site int, before, at string) {
 		length = 30 * ms
 	}
 	length = 100*us + d.upTo(length)
-	w.tell(d, step{S: a.id(), At: at, Ms: int(length / ms)}, "A goroutine of %v pauses before %s at %s.", a, before, at)
+	w.tell(d, step{S: a.id(), Client: a.client(), At: at, Ms: int(length / ms)}, "A goroutine of %v pauses before %s at %s.", a, before, at)
 	w.rest(length, nil)
 	w.stopIfDead(a)
 	w.tellEnd(d)

@@ -128,7 +128,7 @@ func (w *world) cut(d *decision) {
 	if w.store != nil && len(w.store.clients) > 0 && d.chance(.3) {
 		from, to = w.store.clients[d.below(len(w.store.clients))].actor, w.leader
 	}
-	w.tell(d, step{S: from.id(), To: &to}, "The calls from %v to S%d fail.", from, to)
+	w.tell(d, step{S: from.id(), Client: from.client(), To: &to}, "The calls from %v to S%d fail.", from, to)
 	w.cuts[from.number][to]++
 	w.relink()
 	w.untilCalm(d, 100*ms+d.upTo(w.pace), func() {

@@ -142,11 +142,11 @@ func (w *world) depart(x *exchange) {
 func isVote(method string) bool { return strings.Contains(method, "Vote") }
 
 func (w *world) tellOfRequest(d *decision, x *exchange, after time.Duration, fate string) {
-	w.tell(d, step{S: x.from.id(), To: &x.to, RPC: x.rpc(), Ms: int(after / ms)}, "The %s from %v to S%d %s.", x.rpc(), x.from, x.to, fate)
+	w.tell(d, step{S: x.from.id(), Client: x.from.client(), To: &x.to, RPC: x.rpc(), Ms: int(after / ms)}, "The %s from %v to S%d %s.", x.rpc(), x.from, x.to, fate)
 }
 
 func (w *world) tellOfResponse(d *decision, x *exchange, after time.Duration, fate string) {
-	w.tell(d, step{S: x.from.id(), To: &x.to, RPC: x.rpc(), Reply: true, Ms: int(after / ms)},
+	w.tell(d, step{S: x.from.id(), Client: x.from.client(), To: &x.to, RPC: x.rpc(), Reply: true, Ms: int(after / ms)},
 		"The response of S%d to the %s of %v is %s.", x.to, x.rpc(), x.from, fate)
 }
 

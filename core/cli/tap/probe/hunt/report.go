@@ -35,7 +35,8 @@ type step struct {
 	RPC     string `json:"rpc,omitempty"`
 	Reply   bool   `json:"reply,omitempty"`
 	Term    int    `json:"term,omitempty"`
-	Command int    `json:"command,omitempty"`
+	Client  int    `json:"client,omitempty"`
+	Command any    `json:"command,omitempty"` // the number of a command, or a call
 	Index   int    `json:"index,omitempty"`
 	Ms      int    `json:"ms,omitempty"`
 	At      string `json:"at,omitempty"`

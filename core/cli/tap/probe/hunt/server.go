@@ -33,7 +33,7 @@ type server struct {
 
 func (a *actor) String() string {
 	if a.number >= firstClient {
-		return "C" + strconv.Itoa(a.number-firstClient+1)
+		return "C" + strconv.Itoa(a.client())
 	}
 	return "S" + strconv.Itoa(a.number)
 }
@@ -45,6 +45,9 @@ func (a *actor) id() *int {
 	}
 	return &a.number
 }
+
+// client returns the number of a client for a line of the trace; 0 for a server.
+func (a *actor) client() int { return max(0, a.number-firstClient+1) }
 
 func (a *actor) isUp() bool { return a != nil && !a.isDead && a.services != nil }
 

@@ -102,7 +102,6 @@ func (w *world) begin() error {
 	for s := range w.servers {
 		w.after(time.Duration(s)*13*us, func() { w.start(s) })
 	}
-	// The first server has begun the trace by then.
 	w.after(11*us, func() {
 		if five != nil {
 			w.tell(five, step{}, "The cluster has five servers.")
