@@ -5,7 +5,6 @@ use super::review::PhraseView;
 use kvraft_core::evidence::{Evidence, Review, TestRun};
 use kvraft_core::hunt::{Class, Finding, Verdict};
 use serde::Serialize;
-use std::collections::BTreeSet;
 use tsify::Tsify;
 
 /// Damage or a broken rule that a hunt has found.
@@ -31,8 +30,6 @@ pub struct CatchView {
 
 impl From<&Finding> for CatchView {
     fn from(finding: &Finding) -> Self {
-        // A burst of commands has one number on several lines.
-        let mut seen = BTreeSet::new();
         Self {
             kind: finding.kind.clone(),
             at: finding.at.clone(),
@@ -42,7 +39,7 @@ impl From<&Finding> for CatchView {
             headline: (&finding.headline).into(),
             class: finding.class.word().into(),
             rarity: Class::ALL.iter().filter(|milder| **milder < finding.class).count(),
-            decisions: finding.decisions.iter().copied().filter(|one| seen.insert(*one)).collect(),
+            decisions: finding.decisions.clone(),
         }
     }
 }

@@ -8,7 +8,6 @@ use kvraft_core::check::Property;
 use kvraft_core::evidence::{Finding, Record, Rpc, What};
 use kvraft_core::hunt::{self, Shrinker};
 use serde_json::Value;
-use std::collections::BTreeSet;
 
 /// What a smaller run must still show.
 enum Goal {
@@ -50,15 +49,14 @@ impl Goal {
 
     /// The numbers of those that may be switched off.
     fn numbers(&self, trial: &Trial) -> Option<Vec<u64>> {
+        if let Self::Found(goal) = self {
+            return Some(trial.found().filter(|found| found.is_like(goal))?.decisions.clone());
+        }
         let is_free = |fault: &&Value| {
-            !matches!(self, Self::Complaint(_))
-                || fault["what"] == "loss"
-                || fault["what"] == "delay"
+            matches!(self, Self::Broken(_)) || fault["what"] == "loss" || fault["what"] == "delay"
         };
-        let (faults, mut seen) = (self.faults(trial)?, BTreeSet::new());
-        let numbers = faults.iter().filter(is_free).filter_map(|fault| fault["n"].as_u64());
-        // A burst of commands has one number on several lines.
-        Some(numbers.filter(|number| seen.insert(*number)).collect())
+        let faults = self.faults(trial)?;
+        Some(faults.iter().filter(is_free).filter_map(|fault| fault["n"].as_u64()).collect())
     }
 }
 
