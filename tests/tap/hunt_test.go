@@ -152,7 +152,7 @@ func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
 func TestAnUnfinishedLabIsHuntedWithinWhatIsWritten(t *testing.T) {
 	huntIn(t, "lab/raft", "no-snapshots,no-persistence", "-seeds 40").exits(0).says("so no server has crashed", "without snapshots", `restarted: +never`, `became leader: +\d`)
 	huntIn(t, "lab/raft", "elections-only", "-seeds 40").exits(0).says("only elections are hunted")
-	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says("both said that they lead term")
+	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says(`leader of term \d+, too`, "both said that they lead term")
 }
 
 // The survey, a run without faults, must not take a part that fails for one that is not written.
@@ -184,8 +184,8 @@ func TestAPanicInStartOrInAClerkHasItsOwnWordsAndLine(t *testing.T) {
 
 func TestAFindingNamesTheFaultsThatTheCourseLacks(t *testing.T) {
 	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults late-request -shrink=false").exits(1).
-		says("needs a request that arrives late", "Look at your service").lacks("sent twice|Look at your Raft")
-	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults duplicate -shrink=false").exits(1).says("sent twice", "needs a request that arrives twice")
+		says("has a request that arrives late", "Look at your service").lacks("sent twice|Look at your Raft")
+	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults duplicate -shrink=false").exits(1).says("sent twice", "has a request that arrives twice")
 }
 
 func TestATraceBeginsWithItsRunAndNumbersClerksAsTheStoryDoes(t *testing.T) {
@@ -236,4 +236,26 @@ func TestWrongInputOfTheHuntIsRefused(t *testing.T) {
 			t.Error("the file was changed")
 		}
 	}
+}
+
+func TestTheHuntForNodesHasTheSameFaults(t *testing.T) {
+	names := func(o outcome) []string {
+		_, list, _ := strings.Cut(o.says("expected one of: loss").output, "expected one of: ")
+		list, _, _ = strings.Cut(list, "\n")
+		return slices.Sorted(slices.Values(regexp.MustCompile(`[a-z-]+`).FindAllString(list, -1)))
+	}
+	ofNodes := names(run(t, ".", given("KVRAFT_LAB"), "node", "--hunt", "--faults", "x", "program"))
+	if ofLabs := names(tapAlone(t, "lab/raft", "-hunt -faults x")); !slices.Equal(ofLabs, ofNodes) {
+		t.Errorf("the tap has %v, and kvraft-lab %v", ofLabs, ofNodes)
+	}
+}
+
+// As an editor on Windows saves it.
+func TestFindingsOfVersion1Open(t *testing.T) {
+	kept := t.TempDir()
+	write(kept, "findings.json", "\ufeff"+strings.ReplaceAll(`{"version": 1, "findings": [
+		{"number": 7, "kind": "gap", "text": "S0 applies index 6 after index 2.", "faults": ["snapshot"],
+		 "runs": [{"seed": 40, "number": -1, "faults": "all,duplicate", "off": "!15,8388621"}, {"seed": 40, "number": 40}],
+		 "mix": 0, "hits": 9, "searched": 10, "setting": "faults \"\", commands true"}]}`, "\n", "\r\n"))
+	huntIn(t, "lab/raft", "", "-seeds 20 -o "+kept).exits(0).says("Finding 7 is gone: S0 applies index 6", "in 9 of 10 before, and in none of 20 now")
 }

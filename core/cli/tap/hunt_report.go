@@ -136,8 +136,8 @@ var headlines = map[string]string{
 var classTexts = map[string]string{
 	"network":   "The course's network can produce this run.",
 	"schedule":  "The course's network can produce this run, with an order of goroutines that Go allows but the tests seldom meet.",
-	"late":      "This run needs a request that arrives late. The paper allows that; the course's network never does it.",
-	"duplicate": "This run needs a request that arrives twice. The paper allows that; the course's network never does it.",
+	"late":      "This run has a request that arrives late. The paper allows that; the course's network never does it.",
+	"duplicate": "This run has a request that arrives twice. The paper allows that; the course's network never does it.",
 }
 
 var layerTexts = map[string]string{

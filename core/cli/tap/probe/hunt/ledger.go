@@ -43,6 +43,9 @@ func (w *world) leads(a *actor, term int) {
 	}
 	first, known := w.leaders[term]
 	if known && first != a.number {
+		if !w.broken["two-leaders"] {
+			w.tell(nil, step{Step: "leader", S: a.id(), Term: term}, "%v becomes the leader of term %d, too.", a, term)
+		}
 		w.breaks(finding{Kind: "two-leaders"}, "S%d and %v have both said that they lead term %d.", first, a, term)
 	}
 	if known {

@@ -119,7 +119,7 @@ func (w *world) Spins(at string, isSure bool) bool {
 	defer mu.Unlock()
 	if isSure && a != nil {
 		w.spinning[at] = true
-		w.breaks(finding{Kind: "spin", At: at}, "The loop at %s runs without a sleep, and takes a whole processor.", at)
+		w.breaks(finding{Kind: "spin", At: at}, "The loop at %s runs without a sleep, and keeps a processor busy for as long as it waits.", at)
 	}
 	return isSure || w.spinning[at]
 }
