@@ -133,6 +133,14 @@ func TestCompactionIsNoLossOfEntriesIfTheBaseIsMisread(t *testing.T) {
 	}
 }
 
+// Until 2020 there is no SnapshotValid.
+func TestASnapshotThatComesAsACommandIsNoMistakeOfRaft(t *testing.T) {
+	raft := variant(t, "SnapshotValid", "IsState")
+	service := filepath.Join(raft, "..", "kvraft")
+	edit(t, raft, "snapshot.go", "ApplyMsg{IsState: true,", "ApplyMsg{IsState: true, CommandValid: true, CommandIndex: rf.lastIncludedIndex, Command: rf.snapshot,")
+	huntIn(t, service, "table-not-in-snapshot", "-seeds 60 -shrink=false -json").exits(1).says(`"kind":"twice"`).lacks(`"layer":"raft"`)
+}
+
 func TestALockForEachPeerMayBeHeldOverItsCalls(t *testing.T) {
 	for name, call := range map[string]string{
 		"once":              "ok := rf.peers[peer].Call(method, args, &reply)",

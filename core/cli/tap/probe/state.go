@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"unsafe"
 )
 
@@ -148,6 +149,8 @@ func (v *view) indexChange(changed bool) (l line) {
 	return l
 }
 
+var baseBeginsBelowZero int32
+
 func (v *view) logChange(base int) (l line) {
 	if v.log == nil || v.ending.givenUp {
 		return nil
@@ -190,7 +193,12 @@ func (v *view) logChange(base int) (l line) {
 	// The variable that was taken for the base does not follow the snapshot, and no entry tells where the log begins.
 	// Some persist only after they have unlocked, so a log that becomes empty counts as a snapshot, too.
 	hasSnapshot := v.snapshot.slice(v.disk).length > 0 || v.live == 0 && before > 0
-	if v.isHidden = from <= 0 && v.live <= 1 && (base == 0 || base == -1) && hasSnapshot; v.isHidden {
+	if base == -1 {
+		atomic.StoreInt32(&baseBeginsBelowZero, 1)
+	}
+	// Where the base begins at -1, a base of 0 is a snapshot, which the judges would take for none.
+	isCompacted := v.live <= 1 && (base == 0 || base == -1) && hasSnapshot || base == 0 && atomic.LoadInt32(&baseBeginsBelowZero) == 1
+	if v.isHidden = from <= 0 && isCompacted; v.isHidden {
 		return l.number("keep", before+1)
 	}
 	if from != unknown {

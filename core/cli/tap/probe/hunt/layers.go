@@ -42,11 +42,12 @@ func (w *world) Took(channel, message any) {
 		return
 	}
 	m := readApplied(reflect.ValueOf(message))
-	if !lab.HasSnapshots && w.store.maxRaftState > 0 || !m.isCommand && !m.isSnapshot {
-		// Until 2020, each solution has its own way to hand over a snapshot.
+	if !lab.HasSnapshots && w.store.maxRaftState > 0 {
+		// Until 2020, each solution has its own way to hand over a snapshot, even as a command.
+		w.highest, w.store.isBlind = max(w.highest, m.index), true
+	} else if !m.isCommand && !m.isSnapshot {
 		a.applied, w.store.isBlind = -1, w.store.isBlind || w.store.maxRaftState > 0
-	}
-	if m.isCommand {
+	} else if m.isCommand {
 		w.tookCommand(a, m)
 	} else if m.isSnapshot {
 		if at := w.store.snapshots[string(m.data)]; at != nil && !slices.Contains(at, m.index) {
