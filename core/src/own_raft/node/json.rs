@@ -324,7 +324,9 @@ mod tests {
         let expected = serde_json::from_str::<Value>(line).ok();
         let tokens = Tokens::parse(line);
         let compact = tokens.as_ref().map(|tokens| tokens.root().compact());
-        assert_eq!(compact.as_deref().and_then(unusual), expected, "{line}");
+        // Both are written and read again, because that may round a large number differently.
+        let rewritten = expected.as_ref().and_then(|value| unusual(&value.to_string()));
+        assert_eq!(compact.as_deref().and_then(unusual), rewritten, "{line}");
         assert_eq!(tokens.is_some(), expected.is_some(), "{line}");
         for (name, value) in expected.iter().filter_map(Value::as_object).flatten() {
             let found = tokens.as_ref().and_then(|tokens| tokens.root().get(name)).expect(line);
