@@ -7,11 +7,11 @@ import { fitted } from '../src/cluster/message-glyphs.ts';
 import { ChallengeSession } from '../src/lessons/challenge-session.ts';
 import { ruleText } from '../src/narration/raft-rules.ts';
 import { Director } from '../src/page/calm/director.ts';
-import { tallyOf } from '../src/page/calm/majority.ts';
+import { tallyOf } from '../src/simulation/majority.ts';
 import { OVERTURE_SEED } from '../src/page/calm/overture.ts';
 import { wordsOf } from '../src/page/calm/situation.ts';
 import { areWorking } from '../src/page/calm/steps.ts';
-import { carriedBy, commandOf, isCommitted, storedOn } from '../src/page/calm/values.ts';
+import { carriedBy, commandOf, isCommitted, storedOn } from '../src/simulation/values.ts';
 import { runLines } from '../src/simulation/command-runner.ts';
 import { Lab } from '../src/simulation/lab.ts';
 

@@ -9,7 +9,7 @@ import { signal, stayAt } from '../../ui/view-events.ts';
 import { digestStyles } from './digest.styles.ts';
 import { promiseName } from './situation.ts';
 import { calmTexts } from './texts.ts';
-import { commandOf, entryAt, isCommitted, quotedIfNeeded, type Entry, type Values } from './values.ts';
+import { commandOf, entryAt, isCommitted, quotedIfNeeded, type Entry, type Values } from '../../simulation/values.ts';
 
 /** The number of log indexes in view, and of turning points. */
 const COLUMNS = 6;

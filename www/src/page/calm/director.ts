@@ -6,12 +6,12 @@ import { glyphOf } from '../../narration/message-text.ts';
 import { runLines } from '../../simulation/command-runner.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import { SPEED_DEFAULT, type Moment } from '../../simulation/playback.ts';
-import { reachesMajority } from './majority.ts';
+import { reachesMajority } from '../../simulation/majority.ts';
 import { Overture } from './overture.ts';
 import { ScenarioPace } from './scenario-pace.ts';
 import { canAgree, situationOf, type Situation, type SituationName, type Step } from './situation.ts';
 import { isPossible, linesOf } from './steps.ts';
-import { NO_VALUES, carriedBy, readValues } from './values.ts';
+import { NO_VALUES, carriedBy, readValues } from '../../simulation/values.ts';
 
 /** The least real ms for which a headline stays while time runs, and the same for two leaders. */
 const DWELL = 1400;

@@ -10,10 +10,10 @@ import { hasBit, type ClusterView, type ServerNode } from '../../engine/frame.ts
 import type { Translate } from '../../i18n/translate.ts';
 import { hueOf } from '../../ui/tokens.ts';
 import { dialBox, dialPlace, type DialPlace } from './dial-place.ts';
-import { tallyOf } from './majority.ts';
+import { tallyOf } from '../../simulation/majority.ts';
 import { pictureStyles } from './picture.styles.ts';
 import { calmTexts } from './texts.ts';
-import { NO_VALUES, carriedBy, isCommitted, latestWrite, storedOn } from './values.ts';
+import { NO_VALUES, carriedBy, isCommitted, latestWrite, storedOn } from '../../simulation/values.ts';
 
 type Drawn = SVGTemplateResult | typeof nothing;
 

@@ -2,7 +2,7 @@
 import type { MarkView } from '../../engine/engine.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Situation } from './situation.ts';
-import { commandOf } from './values.ts';
+import { commandOf } from '../../simulation/values.ts';
 
 /** With more requests than this, their marks would hide the crashes and cuts. */
 const MOST = 12;

@@ -9,9 +9,9 @@ import { isTextKey, type Params, type Translate } from '../../i18n/translate.ts'
 import { narrate } from '../../narration/event-text.ts';
 import { breachText } from '../../narration/violation-text.ts';
 import type { Happening } from '../../simulation/event-feed.ts';
-import { countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from './majority.ts';
+import { countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../../simulation/majority.ts';
 import { calmTexts, type CalmKey } from './texts.ts';
-import { commandOf, isCommitted, quotedIfNeeded, type Values } from './values.ts';
+import { commandOf, isCommitted, quotedIfNeeded, type Values } from '../../simulation/values.ts';
 
 type Named<Key, Before extends string, After extends string = ''> = Key extends `${Before}${infer Name}${After}` ? Name : never;
 export type SituationName = Named<CalmKey, 'now.', '.more'>;

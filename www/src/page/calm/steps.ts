@@ -2,7 +2,7 @@
 import { teachingPartition } from '../../cluster/menu-items.ts';
 import { leaderOf } from '../../engine/frame.ts';
 import type { Lab } from '../../simulation/lab.ts';
-import { inRole, reachesMajority } from './majority.ts';
+import { inRole, reachesMajority } from '../../simulation/majority.ts';
 import { canAgree, type Step } from './situation.ts';
 
 /** The commands of a step at this moment; undefined if it has to wait for a leader. */

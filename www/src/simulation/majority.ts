@@ -1,5 +1,5 @@
 /** Counts towards a majority: votes, copies, or the servers within reach. Pure. */
-import { bitsOf, leaderOf, majoritiesOf, serversOf, type ClusterView, type ServerNode } from '../../engine/frame.ts';
+import { bitsOf, leaderOf, majoritiesOf, serversOf, type ClusterView, type ServerNode } from '../engine/frame.ts';
 import { entryAt, latestWrite, type Values } from './values.ts';
 
 export interface Count {

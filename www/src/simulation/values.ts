@@ -1,7 +1,7 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
-import type { Engine, LogsView, ServerView } from '../../engine/engine.ts';
-import type { ClusterView, MessageInFlight } from '../../engine/frame.ts';
-import { isCommittedIn, type EntryView } from '../../simulation/entry-fate.ts';
+import type { Engine, LogsView, ServerView } from '../engine/engine.ts';
+import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
+import { isCommittedIn, type EntryView } from './entry-fate.ts';
 
 /** The number of latest log indexes that are read. */
 const WINDOW = 16;
