@@ -10,7 +10,7 @@ test('the first click waits for a leader, the buttons stay, and a new run has no
   await crash.click();
   await expect(page.locator('[data-status=crashed]')).toHaveCount(2);
   expect(await crash.boundingBox()).toEqual(box);
-  await page.getByRole('button', { name: 'Put a value' }).click();
+  await page.getByRole('button', { name: 'Write a value' }).click();
   await expect(page.getByRole('button', { name: 'Read it back' })).toBeVisible();
   await page.getByTestId('new-seed').click();
   await expect(page.getByRole('button', { name: 'Read it back' })).toBeHidden();

@@ -36,7 +36,7 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   // The page's own run is paused meanwhile.
   expect(await lab.ask((app) => app.playing)).toBe(false);
   await page.getByTestId('beside-start').click();
-  await expect(page.getByTestId('verdict-broken')).toHaveText('No judge reports a violation');
+  await expect(page.getByTestId('verdict-broken')).toHaveText('No promise is broken');
   await expect(page.getByTestId('beside-says')).toHaveText('Both runs are still the same.');
   await expect(page.getByTestId('beside-facts')).toContainText('With the bug: S2 votes for S3');
   await expect(page.getByTestId('beside-facts')).toContainText('Without the bug: S2 refuses to vote for S3');
@@ -45,8 +45,8 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   const [violation, correct] = [(await page.getByTestId('go-violation').boundingBox())!, (await page.locator('[data-side=correct]').boundingBox())!];
   expect(violation.x, 'the violation is below the run that has it').toBeLessThan(correct.x);
   await page.getByTestId('go-violation').click();
-  await expect(page.getByTestId('verdict-broken')).toHaveText('One Vote is violated');
-  await expect(page.getByTestId('verdict-correct')).toHaveText('No judge reports a violation');
+  await expect(page.getByTestId('verdict-broken')).toHaveText('One Vote is broken');
+  await expect(page.getByTestId('verdict-correct')).toHaveText('No promise is broken');
   const [one, other] = await times(page);
   expect(one).toBe(other);
   await expect(page.locator('[data-side=broken] kvraft-ring [data-server]')).toHaveCount(3);

@@ -24,7 +24,7 @@ test('the suggestions crash, put, read, partition, lose messages and heal', asyn
   await lab.open('?seed=42&lang=en&speed=1/2');
   const first = await lab.leader();
   const invitation = (name: RegExp) => page.locator('#cluster').getByRole('button', { name });
-  await invitation(/Put a value/).click();
+  await invitation(/Write a value/).click();
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
   await invitation(/Read it back/).click();
   await expect(lab.replies.last()).toHaveText(/^✓ 1 /, { timeout: 15_000 });

@@ -137,9 +137,9 @@ test('every item in the menu of a client does what it says', async ({ lab, page 
   const open = (): Promise<void> => page.locator('[data-client="2"]').click();
   const done = new Set<string>();
   for (const [line, told] of [
-    ['c2 put x 1', /Time is stopped/],
+    ['c2 put x 1', /Time is paused/],
     ['c2 again', /✓ c2 again/],
-    ['c2 get x', /Time is stopped/],
+    ['c2 get x', /Time is paused/],
     ['c2 work 20 50', /✓ c2 work 20 50/],
     ['c2 rest', /✓ c2 rest/],
     ['c2 patience 500', /✓ c2 patience 500/],

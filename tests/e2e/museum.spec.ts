@@ -62,7 +62,7 @@ test('a bug shows its effect, and its judge reports a violation', async ({ lab, 
 test('a violation is explained in Chinese', async ({ lab, page }) => {
   await lab.open('?scenario=bugs/half-is-enough&lang=zh-CN&speed=10');
   await expect(page.getByTestId('violation')).toContainText('不是多数', { timeout: 15_000 });
-  await expect(page.getByTestId('narrator')).toContainText(/违反一条性质：.*不是多数/);
+  await expect(page.getByTestId('narrator')).toContainText(/一项保证被违反：.*不是多数/);
   await screenshot(page, 'desktop-finding');
 });
 

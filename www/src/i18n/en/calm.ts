@@ -78,7 +78,7 @@ export const calm = {
   'step.ask-old': 'Ask the old leader',
   'step.read': 'Read it back',
   'step.heal': 'Heal the network',
-  'step.restart': 'Bring every server back',
+  'step.restart': 'Restart every server',
   'step.diagram': 'See it in space-time',
   'step.bug': 'See a real bug break it',
   'step.beside': 'See it beside the correct one',
@@ -110,7 +110,7 @@ export const calm = {
   'so-far.crashed': '{s} crashed',
   'so-far.restarted': '{s} restarted',
   'so-far.cut': 'The network was cut',
-  'so-far.healed': 'The network was mended',
+  'so-far.healed': 'The network was healed',
   'so-far.violation': 'Broken: {promise}',
 
   'view.label': 'View',

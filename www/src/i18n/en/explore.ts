@@ -25,7 +25,7 @@ export const explore = {
   'explore.any': 'Open any seed',
   'explore.any.go': 'Open',
   'explore.bad-seed': 'This is not a seed; expected a whole number from 0 to 18446744073709551615.',
-  'explore.current': 'A judge reports a violation in the current run.',
+  'explore.current': 'A promise is broken in the current run.',
   'explore.shrinking':
     '{count, plural, one {{trials} try} other {{trials} tries}}: {actions, plural, one {{actions} action} other {{actions} actions}}, {servers, plural, one {{servers} server} other {{servers} servers}} left',
   'explore.cancel': 'Cancel',

@@ -8,7 +8,7 @@ export const gallery = {
   copied: 'Copied: {address}',
   legend:
     'Each strip shows a run, with a line for each server: the colour is the term, a full line is the leader, a gap is a crash.',
-  broken: 'a judge reports a violation',
+  broken: 'a promise is broken',
   'story.loading': 'Loading the list…',
   'story.leave': 'Leave scenario',
   'story.own': 'Your own scenario',

@@ -1,7 +1,7 @@
 /** Gestures on the cluster: drawn walls and loops, dragged servers, long presses, links by keyboard; names of messages. */
 export const gestures = {
   'menu.cut-both': 'Cut {a} and {b} both ways',
-  'menu.mend-both': 'Mend {a} and {b} both ways',
+  'menu.mend-both': 'Heal {a} and {b} both ways',
   'carry.none': 'Onto another server: same side. Away from all: isolated',
   'carry.heal': 'Release to heal the network',
   'ring.link': 'Link {a}–{b}',
@@ -19,7 +19,7 @@ export const gestures = {
   'mark.restarted': 'restart',
   'mark.cut': 'network cut',
   'mark.healed': 'network healed',
-  'mark.violation': 'a property is violated',
+  'mark.violation': 'a promise is broken',
   'ring.labels': 'Names',
   'ring.labels.label': 'Show what each message is',
 } as const;

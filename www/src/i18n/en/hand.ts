@@ -12,7 +12,7 @@ export const hand = {
   'menu.delay': 'Slow {a} → {b}: 100 to 300 ms',
   'menu.lossy': 'Lose half of {a} → {b}',
   'menu.link-calm': 'All links as at the start',
-  'menu.put': 'Put a value',
+  'menu.put': 'Write a value',
   'menu.get': 'Read it',
   'menu.again': 'Retry now',
   'menu.work': 'Work by itself',

@@ -48,7 +48,7 @@ export const learn = {
   without: 'Break the rule',
   'without.back': 'Restore the rule',
   'without.title': 'The same run, without the rule.',
-  violation: 'A judge, one of the checkers that watch every step, reports:',
+  violation: 'A judge checks each promise of Raft at every step. This one is broken:',
   again: 'Start again',
   next: 'Next: {title}',
   others: 'All lessons and challenges',

@@ -15,7 +15,7 @@ export const nodes = {
   'node.noted': '{passed} passed, none failed, but the judges have notes. The views show a run for each kind.',
   'node.passed': '{passed} passed, none failed. The views show the last run.',
   'node.failed': '{passed} passed, then {test} failed with seed {seed}.',
-  'node.broken': '{passed} passed, then a judge reported a violation in {test} with seed {seed}.',
+  'node.broken': '{passed} passed, then a promise was broken in {test} with seed {seed}.',
   'node.hunted': 'The views show the hunt’s run with seed {seed}.',
   'node.stopped': 'You stopped the tests; {passed} passed.',
   'node.details': 'Last lines and console output',

@@ -90,7 +90,7 @@ export const ownRaft = {
   'verdict.where': '{test} at {when}.',
   'verdict.entry': '{index}@{term} is the entry at index {index}, of term {term}.',
   'verdict.began': 'Your test fails. This is the first broken promise, so start here.',
-  'verdict.later': 'An earlier violation may be the cause of this one.',
+  'verdict.later': 'An earlier broken promise may be the cause of this one.',
   'verdict.passes': 'The test still passes.',
   'verdict.note': 'This alone breaks no promise, but it can fail a test.',
   'verdict.stalled': 'No promise was judged after this moment.',
@@ -251,5 +251,5 @@ export const ownRaft = {
   'e.crash': 'crashes',
   'e.start': 'starts',
   'e.cut': 'the tester cuts the link',
-  'e.mend': 'the tester mends the link',
+  'e.mend': 'the tester heals the link',
 } as const;

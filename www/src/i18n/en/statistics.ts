@@ -24,7 +24,7 @@ export const statistics = {
   'elections.leaderless': 'Without a leader, ms',
   'elections.crashes': 'Crashes',
   'elections.restarts': 'Restarts',
-  'elections.pauses': 'Pauses',
+  'elections.pauses': 'Freezes',
   'elections.cuts': 'Cuts and partitions',
 
   leaders: 'Who led',

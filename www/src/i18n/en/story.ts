@@ -68,7 +68,7 @@ export const story = {
   'say.resumed': '{s} wakes up again and does not know how long it slept.',
   'say.cut': 'The link from {s} to {p} is cut.',
   'say.partitioned': 'The network splits: {sides}. Nothing passes between the sides.',
-  'say.mended': 'The link from {s} to {p} is mended.',
+  'say.mended': 'The link from {s} to {p} is healed.',
   'say.healed': 'The network is whole again.',
   'say.tuned': 'The environment changes: the network, a disk or a client.',
   'say.cut.request': 'Messages from {c} no longer reach {p}.',
@@ -117,7 +117,7 @@ export const story = {
   'say.quiet':
     '{s} leads. Its heartbeats, the dots, reset every timer before it runs out, so nobody else starts an election.',
   'say.gave-up': '{c} gives up: no reply came in time. The request may or may not have taken effect.',
-  'say.violation': 'A property is violated: {text}',
+  'say.violation': 'A promise is broken: {text}',
   'story.delivered': '{to} receives {message} from {from}.',
   'story.sent': '{from} sends {what} to {to} ({message}).',
   'story.dropped.lost': '{message} is lost on the way.',

@@ -59,7 +59,7 @@ export const why = {
   'why.restarted':
     'Commit index and store are not saved; both are rebuilt from the log once the leader says how far it is committed. Raft paper §5.5, Figure 2.',
   'why.paused':
-    'To the others, a long pause looks like a crash. A leader that wakes up may still believe that it leads, but it can commit nothing, and the first higher term corrects it. Raft paper §5.1.',
+    'To the others, a frozen server looks like a crashed one. A leader that wakes up may still believe that it leads, but it can commit nothing, and the first higher term corrects it. Raft paper §5.1.',
   'why.resumed': 'The first message with a higher term tells it what it missed. Raft paper §5.1.',
   'why.cut':
     'Raft needs only a majority of servers that can talk to each other; one broken direction can make a leader step down. Raft paper §5.3, §5.6.',
@@ -76,7 +76,7 @@ export const why = {
     'Any two majorities share a server, and here that may be the bridge alone: it votes once in a term, so there is still one leader. Raft paper §5.2.',
   'why.cut-one-way':
     'A server that hears the leader follows it, but its responses must arrive for entries to be committed. Raft paper §5.3.',
-  'why.calmed': 'Cuts, crashes and pauses remain: use heal, restart and resume for those.',
+  'why.calmed': 'Cut links, and crashed or frozen servers, stay so: use heal, restart and resume for those.',
   'why.held':
     'A network may delay a message for any time. Raft must be safe whenever the message arrives. Raft paper §2.',
   'why.released': 'The message may be long out of date; its term shows that. Raft paper §5.1.',
@@ -85,7 +85,7 @@ export const why = {
   'why.disk-full':
     'A server that cannot keep its promises must not make any: it stops, as after a crash, until there is room. Raft paper Figure 2.',
   'why.writes-lost':
-    'Raft relies on disks that keep what they report. A forgotten vote or entry can break every property. Raft paper §5, Figure 2.',
+    'Raft relies on disks that keep what they report. A forgotten vote or entry can break every promise. Raft paper §5, Figure 2.',
   'why.tuned.lie':
     'Raft relies on disks that keep what they report; what a lying disk has reported is lost in the next crash. Raft paper §5, Figure 2.',
   'why.tuned.disorder':
@@ -102,5 +102,5 @@ export const why = {
     'Only silence starts an election: a server that hears nothing for a whole timeout assumes that the leader is dead. Raft paper §5.2.',
   'why.gave-up':
     'Silence proves nothing: the entry may have been committed by a leader that could not reply. Raft paper §8.',
-  'why.violation': 'These properties must hold in every run. Raft paper Figure 3.',
+  'why.violation': 'These promises must hold in every run. Raft paper Figure 3.',
 } as const;

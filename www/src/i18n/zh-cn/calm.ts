@@ -79,7 +79,7 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'step.ask-old': '去问旧领导者',
   'step.read': '把它读回来',
   'step.heal': '恢复网络',
-  'step.restart': '恢复所有服务器',
+  'step.restart': '重启所有服务器',
   'step.diagram': '在时空图中查看',
   'step.bug': '看真实缺陷如何破坏它',
   'step.beside': '与正确的实现对比',
@@ -111,7 +111,7 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'so-far.crashed': '{s} 崩溃',
   'so-far.restarted': '{s} 重启',
   'so-far.cut': '网络被切断',
-  'so-far.healed': '网络得到修复',
+  'so-far.healed': '网络恢复',
   'so-far.violation': '违反：{promise}',
 
   'view.label': '视图',

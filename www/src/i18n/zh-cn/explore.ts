@@ -1,7 +1,7 @@
 /** Exploring random clusters, in Chinese. */
 export const explore = {
   'explore.title': '搜寻缺陷',
-  'explore.note': '随机的集群，随机的故障，各由一个种子生成，所有裁判全程监督：任何种子都不应打破 Raft 的承诺。',
+  'explore.note': '随机的集群，随机的故障，各由一个种子生成，所有裁判全程监督：任何种子都不应违反 Raft 的保证。',
   'explore.first': '起始种子',
   'explore.first.any': '任意',
   'explore.start': '开始',
@@ -24,7 +24,7 @@ export const explore = {
   'explore.any': '打开任意种子',
   'explore.any.go': '打开',
   'explore.bad-seed': '这不是种子：应为 0 到 18446744073709551615 的整数。',
-  'explore.current': '当前的模拟中有裁判报告违反。',
+  'explore.current': '当前的模拟中有保证被违反。',
   'explore.shrinking': '已尝试 {trials} 次：剩 {actions} 个操作、{servers} 台服务器',
   'explore.cancel': '取消',
   'explore.story': '打开目前最小的',

@@ -69,8 +69,8 @@ export const findings: Readonly<Record<string, string>> = {
   'stall-lock': '时间停住了：{server} 拿着锁在等待。',
   'stall-spin': '时间停住了：有一个循环从不休眠。',
   'stall-panic': '程序发生 panic：{text}',
-  'leaders-if-one-cluster': '第 {first} 行和第 {second} 行显示任期 {term} 有两个领导者。如果这是同一个集群，就违背了承诺。',
-  'broken-if-one-cluster': '第 {first} 行和第 {second} 行互相矛盾。如果这是同一个集群，就违背了承诺。',
+  'leaders-if-one-cluster': '第 {first} 行和第 {second} 行显示任期 {term} 有两个领导者。如果这是同一个集群，就违反了保证。',
+  'broken-if-one-cluster': '第 {first} 行和第 {second} 行互相矛盾。如果这是同一个集群，就违反了保证。',
   'a-server': '一台服务器',
 
   // Clues.

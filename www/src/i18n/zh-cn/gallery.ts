@@ -8,7 +8,7 @@ export const gallery: Readonly<Record<keyof typeof english, string>> = {
   copy: '复制“{name}”的地址',
   copied: '已复制：{address}',
   legend: '每条小图是一次模拟，每台服务器一行：颜色是任期，粗线是领导者，空缺是崩溃。',
-  broken: '裁判报告违反',
+  broken: '一项保证被违反',
   'story.loading': '正在加载列表……',
   'story.leave': '离开场景',
   'story.own': '自己的场景',

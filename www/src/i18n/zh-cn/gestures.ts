@@ -2,9 +2,9 @@ import type { gestures as english } from '../en/gestures.ts';
 
 export const gestures: Readonly<Record<keyof typeof english, string>> = {
   'menu.cut-both': '切断 {a} 与 {b} 的双向链路',
-  'menu.mend-both': '修复 {a} 与 {b} 的双向链路',
+  'menu.mend-both': '恢复 {a} 与 {b} 的双向链路',
   'carry.none': '拖到另一台服务器上：归为一侧。拖离所有服务器：单独隔离',
-  'carry.heal': '松手即修复网络',
+  'carry.heal': '松手即恢复网络',
   'ring.link': '链路 {a}–{b}',
   'ring.link.cut': '链路 {a}–{b}，双向切断',
   'ring.link.one-way': '链路 {a}–{b}，{from} → {to} 切断',
@@ -20,7 +20,7 @@ export const gestures: Readonly<Record<keyof typeof english, string>> = {
   'mark.restarted': '重启',
   'mark.cut': '网络被切断',
   'mark.healed': '网络恢复',
-  'mark.violation': '违反一条性质',
+  'mark.violation': '一项保证被违反',
   'ring.labels': '名称',
   'ring.labels.label': '显示每条消息是什么',
 };

@@ -48,7 +48,7 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   without: '去掉这条规则',
   'without.back': '恢复这条规则',
   'without.title': '同一次模拟，去掉这条规则。',
-  violation: '裁判（盯着每一步的检查器）报告违反：',
+  violation: '裁判在每一步检查 Raft 的各项保证。这一项被违反了：',
   again: '重新开始',
   next: '下一课：{title}',
   others: '全部课程与挑战',

@@ -15,7 +15,7 @@ export const nodes = {
   'node.noted': '通过 {passed} 次，没有失败，但裁判有提示。每种提示都有一次模拟显示在视图里。',
   'node.passed': '通过 {passed} 次，没有失败。视图显示的是最后一次模拟。',
   'node.failed': '通过 {passed} 次；{test} 在种子 {seed} 下失败。',
-  'node.broken': '通过 {passed} 次；裁判在 {test}（种子 {seed}）中报告了违反。',
+  'node.broken': '通过 {passed} 次；随后在 {test}（种子 {seed}）中有保证被违反。',
   'node.hunted': '视图显示的是猎错中种子为 {seed} 的运行。',
   'node.stopped': '你停止了测试；已通过 {passed} 次。',
   'node.details': '最后的输入、输出和控制台内容',

@@ -11,7 +11,7 @@ export const stakes: Readonly<Record<keyof typeof english, string>> = {
   'judge.linearizability.why': '客户端看到了单台机器绝不会给出的回复：数据丢失、陈旧或重复。',
   'judge.one-vote.why': '一台服务器投出两票，两个候选人就可能赢得同一任期。',
   'judge.majority-elects.why': '没有多数派支持，就可能同时选出另一个领导者。',
-  'judge.durable-promises.why': '服务器此刻崩溃就会忘记承诺，而其他服务器已据此行事。',
+  'judge.durable-promises.why': '服务器此刻崩溃就会忘记自己答应过的事，而其他服务器已据此行事。',
   'judge.committed-on-quorum.why': '下一个领导者可能来自缺少该条目的服务器：条目就会丢失。',
   'judge.committed-immutable.why': '已提交的可能已向客户端确认，现在却消失或变成别的。',
   'judge.state-order.why': '服务器应用了未提交的条目，或者退回到旧状态。',

@@ -25,7 +25,7 @@ export const statistics: Readonly<Record<keyof typeof english, string>> = {
   'elections.leaderless': '无领导者（ms）',
   'elections.crashes': '崩溃',
   'elections.restarts': '重启',
-  'elections.pauses': '暂停',
+  'elections.pauses': '冻结',
   'elections.cuts': '切断与分区',
 
   leaders: '谁担任领导者',
