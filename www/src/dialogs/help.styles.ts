@@ -2,12 +2,13 @@ import { css } from 'lit';
 
 export const helpStyles = css`
   dialog {
-    width: min(73.75rem, calc(100vw - 1.5rem));
+    width: min(44rem, calc(100vw - 1.5rem));
     max-height: calc(100dvh - 1.5rem);
   }
   .top {
     position: sticky;
     top: 0;
+    z-index: 1;
     display: flex;
     align-items: center;
     justify-content: space-between;
@@ -18,33 +19,51 @@ export const helpStyles = css`
   h2 {
     font-size: var(--size-4);
   }
+  .first {
+    margin: var(--gap-4) var(--gap-5);
+    padding-inline-start: var(--gap-5);
+    font-size: var(--size-3);
+  }
+  .first li {
+    margin-block: var(--gap-3);
+  }
+  .first li::marker {
+    color: var(--muted);
+    font-weight: 700;
+  }
+  h3 {
+    font-size: inherit;
+  }
+  p {
+    color: var(--muted);
+  }
   .guides {
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 4px 18px;
-    padding: var(--gap-3) var(--gap-5) 0;
+    gap: 0 var(--gap-4);
+    padding: var(--gap-3) var(--gap-5);
+    border-top: 1px solid var(--line);
   }
   .guides a {
     display: inline-flex;
     align-items: center;
-    min-height: 24px;
+    min-height: var(--target-row);
     color: inherit;
   }
-  .columns {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(18.75rem, 100%), 1fr));
-    gap: var(--gap-5);
-    padding: var(--gap-4) var(--gap-5) var(--gap-5);
+  details {
+    border-top: 1px solid var(--line);
   }
-  @media (min-width: 1000px) {
-    .columns {
-      grid-template-columns: 1.55fr 1fr 0.95fr;
-    }
+  summary {
+    padding: var(--gap-3) var(--gap-5);
+    font-weight: 700;
+    cursor: pointer;
   }
-  h3 {
-    padding-bottom: 0.375rem;
-    font-size: var(--size-3);
+  summary:focus-visible {
+    outline-offset: -2px;
+  }
+  details > :is(dl, p) {
+    padding: 0 var(--gap-5) var(--gap-3);
   }
   dl div {
     display: grid;
@@ -65,10 +84,6 @@ export const helpStyles = css`
     line-height: 1.6;
   }
   dd {
-    color: var(--muted);
-  }
-  p {
-    padding-top: 0.5rem;
     color: var(--muted);
   }
   dl.signs svg {

@@ -1,4 +1,4 @@
-/** The help sheet: every command, every key, every sign. */
+/** The help sheet: the five things that people need first, the guides, and then every sign, key and command. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { reference } from '../i18n/en/reference.ts';
@@ -47,7 +47,16 @@ function keysOf(meaning: ReferenceKey): readonly string[] {
   return actions.length === 1 && actions[0]?.bothWays ? [key, `Shift ${key.toUpperCase()}`] : keys;
 }
 
-const GUIDES = ['teachers', 'students', 'engineers', 'reference'] as const;
+/** What people need first, each with its keys. */
+const FIRST = [
+  ['store', []],
+  ['break', []],
+  ['time', [...ACTIONS.play.keys.slice(0, 1), ...ACTIONS.undo.keys]],
+  ['learn', []],
+  ['find', ACTIONS.palette.keys],
+] as const;
+
+const GUIDES = ['page', 'own-raft', 'hunt', 'students', 'teachers', 'engineers', 'reference'] as const;
 
 /** The address of a guide in the page's language. */
 function guideOf(name: string): string {
@@ -89,51 +98,58 @@ export class KvraftHelp extends LitElement {
         <h2 id="title">${t('help.title')}</h2>
         <button @click=${close}>${t('help.close')}</button>
       </div>
+      <ol class="first" data-testid="help-first">
+        ${FIRST.map(
+          ([name, keys]) =>
+            html`<li>
+              <h3>${t(`first.${name}`)} ${keys.map((key) => html`<kbd>${key}</kbd> `)}</h3>
+              <p>${t(`first.${name}.how`)}</p>
+            </li>`,
+        )}
+      </ol>
       <nav class="guides" aria-label=${t('guides.label')}>
         <strong>${t('guides.label')}</strong>
         ${GUIDES.map((name) => html`<a href=${guideOf(name)} data-testid=${`guide-${name}`}>${t(`guides.${name}`)}</a>`)}
       </nav>
-      <div class="columns">
-        <section>
-          <h3>${t('help.commands')}</h3>
-          <dl>
-            ${COMMANDS.map(
-              ([syntax, meaning]) =>
-                html`<div>
-                  <dt class="mono">${syntax}</dt>
-                  <dd>${t(meaning)}</dd>
-                </div>`,
-            )}
-          </dl>
-          <p>${t('help.quotes')}</p>
-        </section>
-        <section>
-          <h3>${t('help.signs')}</h3>
-          <dl class="signs">
-            ${SIGNS.list.map(
-              ([drawing, meaning]) =>
-                html`<div>
-                  <dt aria-hidden="true">${drawing}</dt>
-                  <dd>${t(meaning)}</dd>
-                </div>`,
-            )}
-          </dl>
-          <p>${t('sign.term')}</p>
-        </section>
-        <section>
-          <h3>${t('help.keys')}</h3>
-          <dl class="keys">
-            ${KEYS.map(
-              ([meaning, keys = keysOf(meaning)]) =>
-                html`<div>
-                  <dt>${keys.map((key) => html`<kbd>${isKey(key) ? t(key) : key}</kbd> `)}</dt>
-                  <dd>${t(meaning)}</dd>
-                </div>`,
-            )}
-          </dl>
-          <p>${t('help.keys.note')}</p>
-        </section>
-      </div>
+      <details data-testid="help-signs">
+        <summary>${t('help.signs')}</summary>
+        <dl class="signs">
+          ${SIGNS.list.map(
+            ([drawing, meaning]) =>
+              html`<div>
+                <dt aria-hidden="true">${drawing}</dt>
+                <dd>${t(meaning)}</dd>
+              </div>`,
+          )}
+        </dl>
+        <p>${t('sign.term')}</p>
+      </details>
+      <details data-testid="help-keys">
+        <summary>${t('help.keys')}</summary>
+        <dl class="keys">
+          ${KEYS.map(
+            ([meaning, keys = keysOf(meaning)]) =>
+              html`<div>
+                <dt>${keys.map((key) => html`<kbd>${isKey(key) ? t(key) : key}</kbd> `)}</dt>
+                <dd>${t(meaning)}</dd>
+              </div>`,
+          )}
+        </dl>
+        <p>${t('help.keys.note')}</p>
+      </details>
+      <details data-testid="help-commands">
+        <summary>${t('help.commands')}</summary>
+        <dl>
+          ${COMMANDS.map(
+            ([syntax, meaning]) =>
+              html`<div>
+                <dt class="mono">${syntax}</dt>
+                <dd>${t(meaning)}</dd>
+              </div>`,
+          )}
+        </dl>
+        <p>${t('help.quotes')}</p>
+      </details>
     </dialog>`;
   }
 }
