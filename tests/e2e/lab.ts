@@ -4,12 +4,17 @@ import type { Locator, Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import type { KvraftRing } from '../../www/src/cluster/ring.ts';
+import type { Panel } from '../../www/src/ui/tabs.ts';
 
 /** The page, as a person uses it. */
 export interface LabPage {
   readonly page: Page;
   /** Opens the page. The default seed makes every run the same. */
   open(query?: string): Promise<void>;
+  /** Shows a panel by its switch or its tab, unless it is shown. */
+  show(panel: Panel): Promise<void>;
+  /** Opens a dialog by its button in the header, or in the menu More. */
+  dialog(id: string): Promise<void>;
   /** Types a line into the console and sends it. */
   type(line: string): Promise<void>;
   /** Waits for a leader and returns its id. */
@@ -37,8 +42,8 @@ export const SIZES = [
 ] as const;
 
 export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: boolean }>({
-  /** Whether the reader has chosen all panels. Without that choice the page shows the calm screen. */
-  allPanels: [true, { option: true }],
+  /** Whether the reader has switched all panels on. */
+  allPanels: [false, { option: true }],
 
   context: async ({ context, allPanels }, use) => {
     // Blank pages and sandboxed frames have no storage.
@@ -67,7 +72,19 @@ export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: b
         await page.goto(`./${query}`);
         await page.locator('kvraft-app').evaluate((app) => (app as KvraftApp).ready);
       },
+      async show(panel) {
+        const button = page.locator(`[data-panel=${panel}]`);
+        const pane = page.locator(`.pane#${panel}`);
+        await expect(pane.or(button).first()).toBeVisible();
+        if (!(await pane.isVisible())) await button.click();
+      },
+      async dialog(id) {
+        const button = page.locator(`header [popovertarget=${id}]:visible`);
+        if ((await button.count()) === 0) await page.getByTestId('more').click();
+        await button.click();
+      },
       async type(line) {
+        await lab.show('console');
         const input = page.getByTestId('console-input');
         await input.fill(line);
         await input.press('Enter');

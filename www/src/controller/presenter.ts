@@ -87,8 +87,6 @@ export class Presenter {
   onchange: () => void = () => {};
   /** Replaces the narrator: called after the events have been read, it returns the sentence for screen readers. */
   narrator: ((moment: Moment) => string) | undefined;
-  /** Returns a sentence that matters more than the latest event, if there is one. */
-  urgent: ((moment: Moment) => Narration | undefined) | undefined;
   /** Updates of further views, which take their turn with the lists. */
   otherLists: readonly (() => void)[] = [];
 
@@ -97,7 +95,6 @@ export class Presenter {
   readonly #announce: (text: string) => void;
   readonly #inspection = new Inspection();
   readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
-  #urgent: Narration | undefined;
   #allEvents = false;
   /** The text of each client's current request. */
   #requests: ReadonlyMap<number, string> = new Map();
@@ -206,7 +203,6 @@ export class Presenter {
             : 'load.stopped';
       return { text: t(key), why: undefined, alarm: false };
     }
-    if (this.#urgent !== undefined) return this.#urgent;
     const { told } = feed;
     if (told === undefined) {
       const key = !playback.playing
@@ -283,7 +279,7 @@ export class Presenter {
   readonly #lists = [
     (engine: Engine, moment: Moment) => this.#showTurns(engine, moment),
     () => this.#showList(),
-    () => this.#showLogs(),
+    () => this.showLogs(),
     (_: Engine, moment: Moment) => this.#showInspector(moment.playing),
     () => {
       this.#showRequests();
@@ -303,10 +299,7 @@ export class Presenter {
     this.#showTime(engine);
     this.#readEvents(engine);
     this.#showJudges(moment);
-    const isNew = feed.tell(moment.realTime, moment.playing);
-    const before = this.#urgent?.text;
-    this.#urgent = this.urgent?.(moment);
-    if (isNew || before !== this.#urgent?.text) this.#showNarration();
+    if (feed.tell(moment.realTime, moment.playing)) this.#showNarration();
     this.#showStory(engine);
     this.#tellAloud(moment);
   }
@@ -382,7 +375,7 @@ export class Presenter {
   #tellAloud(moment: Moment): void {
     const { feed, playback, t } = this.#lab;
     const { told } = feed;
-    const own = this.narrator?.(moment) ?? this.#urgent?.text;
+    const own = this.narrator?.(moment);
     const isNews = told !== undefined && (this.level === 'expert' ? 2 : 3) <= told.weight;
     if (moment.realTime - this.#announced.at < ANNOUNCE || 1 < playback.speed) return;
     const text = own ?? (isNews ? narrate(told.event, told.context, t, this.level).text : undefined);
@@ -415,7 +408,7 @@ export class Presenter {
     return playing && RACING_FROM <= speed && !view.checkVisibility();
   }
 
-  #showLogs(): void {
+  showLogs(): void {
     const { view, engine, timeJumpCount } = this.#lab;
     const logs = this.#part('kvraft-logs');
     const leader = leaderOf(view);

@@ -38,7 +38,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { COMMANDS, referenceIn } from '../simulation/command-reference.ts';
 import type { Complete } from '../panels/console.ts';
 import { signal } from '../ui/view-events.ts';
-import type { Tab } from '../ui/tabs.ts';
+import type { Panel } from '../ui/tabs.ts';
 import type { ActionId } from '../ui/actions.ts';
 
 /** What the page provides for the palette's entries. */
@@ -48,7 +48,7 @@ export interface PaletteHost {
   readonly sheet: (name: SheetName, field: string | undefined) => void;
   readonly run: (id: ActionId, way: 1 | -1) => void;
   readonly forget: (tick: number) => void;
-  readonly view: (tab: Tab) => void;
+  readonly view: (panel: Panel) => void;
   readonly story: (id: string) => void;
   readonly guide: (kind: 'lesson' | 'challenge', id: string) => void;
   readonly bugs: (bugs: readonly string[]) => void;

@@ -13,7 +13,7 @@ import { SERVERS_MAX, parseSeed, parseSpeed, type Theme } from '../simulation/ur
 import { speedText } from '../simulation/playback.ts';
 import type { Preset } from '../engine/settings.ts';
 import type { Turn } from '../simulation/time-travel.ts';
-import type { Tab } from '../ui/tabs.ts';
+import { PANELS, type Panel } from '../ui/tabs.ts';
 import { type ActionId, ACTIONS } from '../ui/actions.ts';
 
 export type PaletteText = keyof typeof english;
@@ -25,7 +25,7 @@ export type EntryAction =
   | { readonly kind: 'run'; readonly lines: readonly string[] }
   /** Puts the beginning of a command into the console, for the reader to complete. */
   | { readonly kind: 'fill'; readonly line: string }
-  | { readonly kind: 'view'; readonly tab: Tab }
+  | { readonly kind: 'view'; readonly tab: Panel }
   | { readonly kind: 'sheet'; readonly sheet: SheetName; readonly field?: string }
   | { readonly kind: 'story' | 'lesson' | 'challenge'; readonly id: string }
   | { readonly kind: 'bug'; readonly id: string; readonly on: boolean }
@@ -287,7 +287,6 @@ function messageEntries(view: ClusterView, make: EntryBuilder, t: Translate): re
 }
 
 function viewEntries({ branches }: Circumstances, make: EntryBuilder): readonly PaletteEntry[] {
-  const tabs: readonly Tab[] = ['cluster', 'logs', 'space-time', 'history', 'inspect', 'events'];
   const sheets: readonly (readonly [SheetName, TextKey, PaletteText?])[] = [
     ['stories', 'story.label'],
     ['learn', 'learn.label', 'learn.words'],
@@ -299,7 +298,7 @@ function viewEntries({ branches }: Circumstances, make: EntryBuilder): readonly 
   ];
   const all = 1 < branches ? [...sheets, ['futures', 'futures.label'] as const] : sheets;
   return [
-    ...tabs.map((tab) => {
+    ...PANELS.map((tab) => {
       const [one, other] = make.page(`tab.${tab}`);
       const texts = [make.own('show', { view: one })[0], make.own('show', { view: other })[1]];
       return make.entry('group.views', texts, { kind: 'view', tab });

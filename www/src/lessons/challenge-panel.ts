@@ -102,7 +102,7 @@ export class KvraftChallenge extends readIn(own, LitElement) {
           ${view.allow.length === 0 ? say('allowed.all') : view.allow.map((verb) => html`<code>${verb}</code>`)}
         </p>
         <p class="muted" data-testid="moves">${moves}${session.solvedBefore && session.attempt?.verdict !== 'solved' ? html` · ${say('solved.before')}` : nothing}</p>
-        ${session.attempt?.verdict === 'solved' ? nothing : html`<slot></slot>${this.#hints(text)}`}
+        ${session.attempt?.verdict === 'solved' ? nothing : this.#hints(text)}
       </div>
     `;
   }

@@ -22,17 +22,14 @@ import { appStyles } from './app.styles.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { printStyles } from './print.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { stageStyles } from './stages.styles.ts';
 import { tokens } from '../ui/tokens.ts';
 import { clusterPanel, type ClusterActions, type ClusterState } from '../cluster/cluster-panel.ts';
-import { brokenBar, noteBar, FIND, noticeBar, pageHeader, preferences, storyBar } from './header.ts';
-import { ringKey } from '../cluster/ring-key.ts';
-import '../panels/narrator.ts';
+import { brokenBar, noteBar, FIND, noticeBar, preferences, storyBar } from './header.ts';
 import '../cluster/ring.ts';
 import '../panels/scrubber.ts';
 import { onSignal, type Found, type Selection } from '../ui/view-events.ts';
-import { isStage, loadStage, stageBar, type Stage } from '../diagrams/diagram-tabs.ts';
-import { tabBar, type Tab } from '../ui/tabs.ts';
+import type { Stage } from '../diagrams/diagram-tabs.ts';
+import type { Panel } from '../ui/tabs.ts';
 import '../panels/transport.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
 import { runLine, undoAction } from '../simulation/command-runner.ts';
@@ -45,14 +42,14 @@ import { OwnRaftHost } from './own-raft-host.ts';
 import { PageActions } from './page-actions.ts';
 import { dialogActions, dialogs } from './dialogs.ts';
 import { RunKeeper } from './keep-run.ts';
-import { PhoneMenu } from './phone-menu.ts';
-import { steadyTryBar } from './try-bar.ts';
 import { startPage } from './startup.ts';
-import { challengeStyles } from './calm/challenge.styles.ts';
 import { calmLayout, type Contents } from './calm/layout.ts';
 import { layoutStyles } from './calm/layout.styles.ts';
+import { paneStyles } from './calm/panes.styles.ts';
+import { sceneStyles } from './calm/scene.styles.ts';
 import { CalmScreen } from './calm/screen.ts';
-import { calmButton, topBar } from './calm/top-bar.ts';
+import { calmTexts } from './calm/texts.ts';
+import { topBar } from './calm/top-bar.ts';
 import { topBarStyles } from './calm/top-bar.styles.ts';
 import { withKey } from '../ui/actions.ts';
 
@@ -73,14 +70,11 @@ export class KvraftApp extends LitElement implements PageState {
   static override properties = {
     language: { state: true },
     theme: { reflect: true },
-    tab: { reflect: true },
-    stage: { reflect: true },
-    wide: { reflect: true, type: Boolean },
+    wide: { state: true },
     problems: { state: true },
     trouble: { state: true },
     historyFile: { state: true },
     selection: { state: true },
-    settings: { state: true },
     allEvents: { state: true },
     searching: { state: true },
     found: { state: true },
@@ -88,25 +82,20 @@ export class KvraftApp extends LitElement implements PageState {
     note: { state: true },
     guide: { state: true },
     guided: { reflect: true },
-    inspecting: { reflect: true, type: Boolean },
     own: { reflect: true, type: Boolean },
-    calm: { reflect: true, type: Boolean },
     names: { state: true },
     panelsLoaded: { state: true },
   };
-  static override styles = [shared, tokens, pastStyles, appStyles, stageStyles, topBarStyles, layoutStyles, challengeStyles, printStyles];
+  static override styles = [shared, tokens, pastStyles, appStyles, topBarStyles, sceneStyles, paneStyles, layoutStyles, printStyles];
 
   declare language: Language;
   declare theme: Theme;
-  declare tab: Tab;
-  declare stage: Stage;
   declare wide: boolean;
   declare problems: readonly OptionProblem[];
   declare trouble: Trouble | undefined;
   declare note: TextKey | undefined;
   declare historyFile: FileHistory | undefined;
   declare selection: Selection | undefined;
-  declare settings: boolean;
   declare allEvents: boolean;
   declare searching: boolean;
   declare guide: Guide | undefined;
@@ -119,10 +108,6 @@ export class KvraftApp extends LitElement implements PageState {
   declare exhibits: ReadonlyMap<string, Exhibit>;
   /** The kind of the open guide, for styles. */
   declare guided: Guide['kind'] | undefined;
-  /** Whether something is selected. Beside a challenge there is room only for the logs or the inspector. */
-  declare inspecting: boolean;
-  /** Whether the calm screen is shown, not all panels. */
-  declare calm: boolean;
 
   readonly ready: Promise<void>;
 
@@ -166,14 +151,11 @@ export class KvraftApp extends LitElement implements PageState {
     const { options, problems } = readOptions(location.search);
     this.language = options.lang ?? recalledLanguage() ?? preferredLanguage(navigator.languages);
     this.theme = options.theme ?? recalledTheme() ?? 'auto';
-    this.tab = 'cluster';
-    this.stage = 'logs';
     this.wide = false;
     this.problems = problems;
     this.trouble = undefined;
     this.historyFile = undefined;
     this.selection = undefined;
-    this.settings = false;
     this.allEvents = false;
     this.searching = false;
     this.found = null;
@@ -181,7 +163,6 @@ export class KvraftApp extends LitElement implements PageState {
     this.note = undefined;
     this.guide = undefined;
     this.guided = undefined;
-    this.inspecting = false;
     this.names = false;
     this.panelsLoaded = false;
     this.#screen = new CalmScreen(this, this.#lab, this.#presenter, (bug) => void this.#showBeside(bug));
@@ -200,7 +181,6 @@ export class KvraftApp extends LitElement implements PageState {
       if (this.guide?.kind === 'challenge') this.guide.look();
     };
     this.#presenter.onchange = () => this.requestUpdate();
-    new PhoneMenu(this, this.#lab);
     followViews(this, this.#lab, {
       select: (selection) => (this.selection = selection),
       restart: () => this.#opener.restart({}),
@@ -234,6 +214,9 @@ export class KvraftApp extends LitElement implements PageState {
   }
   get end(): number {
     return this.#lab.engine?.end() ?? 0;
+  }
+  get stage(): Stage {
+    return this.#screen.shown.stage;
   }
   get branch(): number {
     return this.#lab.engine?.branch() ?? 0;
@@ -297,17 +280,17 @@ export class KvraftApp extends LitElement implements PageState {
     const t = translator(this.language);
     lab.t = t;
     lab.language = this.language;
-    const contents = this.#contents(t);
+    const isLesson = this.guide?.kind === 'lesson';
     return html`
-      ${this.#header(t)}
+      ${isLesson ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.guide !== undefined ? nothing : storyBar(lab.story, () => this.#opener.restart({}), this.language, t)}
         ${noteBar(this.note, () => (this.note = undefined), t)}
-        ${brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
+        ${isLesson ? nothing : brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
       </div>
       <div class="hidden-text" role="status" data-testid="announcer"></div>
-      ${this.calm ? calmLayout(this, lab, this.#screen, contents, t) : this.#allPanels(contents, t)}
+      ${isLesson ? html`<main>${this.#lessons.render(t)}</main>` : calmLayout(this, lab, this.#screen, this.#contents(t), t)}
       <kvraft-help .t=${t}></kvraft-help>
       <kvraft-palette .t=${t} .language=${this.language} .host=${this.#actions.palette}></kvraft-palette>
       ${dialogs(this, lab, this.#dialogActions, this.#dialogs.onToggle, t)}
@@ -317,89 +300,18 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   #header(t: Translate): TemplateResult {
-    const { language, theme, settings, names } = this;
-    const state = { ...this.#lab.start, language, theme, settings, names, isExpert: this.#presenter.level === 'expert' };
-    const { header } = this.#actions;
-    if (this.calm) return topBar(state, this.#screen, header, t);
-    return pageHeader(state, header, calmButton(this.#screen, t), t);
-  }
-
-  /** The arrangement with every panel open. */
-  #allPanels(contents: Contents, t: Translate): TemplateResult {
-    return html`
-      <kvraft-narrator steady ?scripted=${this.#lab.story !== undefined} role="region" aria-label=${t('narrator.label')} .t=${t}></kvraft-narrator>
-      ${tabBar(this.tab, (tab) => this.choose(tab), t)}
-      <main>
-        ${contents.guide}
-        <div class="columns">
-          <section class="panel cluster" aria-label=${t('ring.label')} id="cluster">
-            <h2 class="heading">
-              <span class="title">${t('ring.label')}</span>
-              ${ringKey(t)}
-              <button
-                class="plain names"
-                data-testid="names"
-                aria-pressed=${this.names}
-                title=${withKey(t('ring.labels.label'), 'names')}
-                @click=${() => this.#actions.run('names')}
-              >
-                ${t('ring.labels')}
-              </button>
-            </h2>
-            ${contents.past}
-            ${contents.cluster}
-            ${this.guide === undefined ? steadyTryBar(this.#lab, this.#screen.act, t) : nothing}
-          </section>
-          <section class="panel logs" aria-label=${t('logs.label')} id="logs">
-            <h2 class="hidden-text">${t('logs.label')}</h2>
-            ${this.stage === 'logs' ? stageBar('logs', (stage) => this.choose(stage), t) : nothing}
-            ${contents.logs}
-          </section>
-          ${this.#plot(contents, t)}
-          <section class="panel inspect" aria-label=${t('inspect.label')} id="inspect">
-            <h2 class="heading">${t('inspect.label')}</h2>
-            ${contents.inspector}
-          </section>
-        </div>
-        ${contents.caption}
-        <section class="panel transport" aria-label=${t('transport.label')}>
-          <kvraft-transport .t=${t}>
-            ${contents.time}
-          </kvraft-transport>
-        </section>
-        <div class="bottom">
-          <section class="panel console" aria-label=${t('console.label')}>
-            ${this.panelsLoaded ? html`<kvraft-console .t=${t} .language=${this.language}></kvraft-console>` : nothing}
-          </section>
-          <div class="sides" id="events">
-            <section class="panel side events" aria-label=${t('events.label')}>
-              <h2 class="heading">
-                ${t('events.label')}
-                ${contents.eventTools}
-              </h2>
-              ${contents.events}
-            </section>
-            <section class="panel side judges" aria-label=${t('judges.label')}>
-              <h2 class="heading">${t('judges.label')}</h2>
-              ${contents.judges}
-            </section>
-          </div>
-        </div>
-      </main>
-    `;
+    const { language, theme, names } = this;
+    const state = { ...this.#lab.start, language, theme, names, isExpert: this.#presenter.level === 'expert' };
+    return topBar(state, this.#screen, this.#actions.header, t);
   }
 
   #contents(t: Translate): Contents {
     const lab = this.#lab;
-    const { stage, language, theme, wide } = this;
     return {
-      guide: this.#lessons.render(this.#screen, t),
+      panels: this.#panels(t),
+      guide: this.#lessons.render(t),
       past: this.#presenter.pastNotice(),
       cluster: clusterPanel(this.#clusterState(), this.#clusterActions, t),
-      logs: this.panelsLoaded ? html`<kvraft-logs .t=${t} .selection=${this.selection}></kvraft-logs>` : nothing,
-      inspector: this.panelsLoaded
-        ? html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} store-first ?closable=${this.calm} .t=${t}></kvraft-inspector>`
-        : nothing,
       caption: html`<p class="figure-caption" data-testid="figure-caption">
         ${this.#presenter.told().text} <span>${this.#figure(t)}</span>
       </p>`,
@@ -415,46 +327,67 @@ export class KvraftApp extends LitElement implements PageState {
           <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d=${FORK}></path></svg
           >${lab.travel.branches}
         </button>`,
-      eventTools: html`<button
-          class="plain find"
-          data-testid="search-events"
-          aria-pressed=${this.searching}
-          aria-label=${t('events.search')}
-          title=${withKey(t('events.search'), 'search')}
-          @click=${() => void this.#actions.search(!this.searching)}
-        >
-          <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg>
-        </button>
-        <button
-          class="plain find"
-          data-testid="statistics"
-          popovertarget="statistics"
-          aria-label=${t('events.statistics')}
-          title=${t('events.statistics')}
-        >
-          <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 14V9h3v5zM6.5 14V2h3v12zM11 14V6h3v8z"></path></svg>
-        </button>
-        <label class="all" title=${t('events.all.label')}>
-          <input
-            type="checkbox"
-            .checked=${this.allEvents}
-            @change=${(event: Event) => this.#actions.showAllEvents((event.target as HTMLInputElement).checked)}
-          />${t('events.all')}
-        </label>`,
-      events: html`${
-          this.searching
-            ? html`<kvraft-search .t=${t} .language=${this.language} .level=${this.#presenter.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`
-            : nothing
-        }
-        ${this.panelsLoaded ? html`<kvraft-events .t=${t}></kvraft-events>` : nothing}`,
-      judges: this.panelsLoaded ? html`<kvraft-judges class="more" .t=${t} .language=${this.language} .act=${this.#actions.judges}></kvraft-judges>` : nothing,
-      plot: html`${stage === 'history' ? this.#fileBar(t) : nothing}
-        ${
-          stage === 'space-time'
-            ? html`<kvraft-spacetime .t=${t} .language=${language} .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>`
-            : html`<kvraft-history .t=${t} .language=${language} .theme=${theme} .wide=${wide}></kvraft-history>`
-        }`,
     };
+  }
+
+  #panels(t: Translate): Contents['panels'] {
+    const { language, theme, wide, selection } = this;
+    const loaded = (view: TemplateResult): TemplateResult | typeof nothing => (this.panelsLoaded ? view : nothing);
+    const search = html`<kvraft-search .t=${t} .language=${language} .level=${this.#presenter.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`;
+    return {
+      logs: {
+        view: loaded(html`<kvraft-logs .t=${t} .selection=${selection}></kvraft-logs>`),
+        beside: html`<span class="about">${calmTexts(t)('calm.logs.about')}</span>`,
+      },
+      'so-far': { view: html`<kvraft-so-far></kvraft-so-far>`, beside: this.#promises(t) },
+      inspect: {
+        view: loaded(html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} store-first ?closable=${!this.#screen.choices.has('inspect')} .t=${t}></kvraft-inspector>`),
+      },
+      'space-time': { view: html`<kvraft-spacetime .t=${t} .language=${language} .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>` },
+      history: { view: html`${this.#fileBar(t)}<kvraft-history .t=${t} .language=${language} .theme=${theme} .wide=${wide}></kvraft-history>` },
+      events: { view: html`${this.searching ? search : nothing} ${loaded(html`<kvraft-events .t=${t}></kvraft-events>`)}`, beside: this.#eventTools(t) },
+      console: { view: loaded(html`<kvraft-console .t=${t} .language=${language}></kvraft-console>`) },
+      judges: { view: loaded(html`<kvraft-judges class="more" .t=${t} .language=${language} .act=${this.#actions.judges}></kvraft-judges>`) },
+    };
+  }
+
+  /** Whether all promises hold; the button shows their judges. */
+  #promises(t: Translate): TemplateResult {
+    const say = calmTexts(t);
+    const { promises: { all, broken }, shown } = this.#screen;
+    return html`<button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-expanded=${shown.has('judges')}
+      ?hidden=${all === 0} @click=${() => (shown.isTabbed && !shown.has('judges') ? shown.call('judges') : shown.toggle('judges'))}>
+      ${broken === 0 ? say('calm.promises', { all }) : say('calm.promises.broken', { broken, all })}
+    </button>`;
+  }
+
+  #eventTools(t: Translate): TemplateResult {
+    return html`<button
+      class="plain find"
+      data-testid="search-events"
+      aria-pressed=${this.searching}
+      aria-label=${t('events.search')}
+      title=${withKey(t('events.search'), 'search')}
+      @click=${() => void this.#actions.search(!this.searching)}
+    >
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg>
+    </button>
+    <button
+      class="plain find"
+      data-testid="statistics"
+      popovertarget="statistics"
+      aria-label=${t('events.statistics')}
+      title=${t('events.statistics')}
+    >
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 14V9h3v5zM6.5 14V2h3v12zM11 14V6h3v8z"></path></svg>
+    </button>
+    <label class="all" title=${t('events.all.label')}>
+      <input
+        type="checkbox"
+        .checked=${this.allEvents}
+        @change=${(event: Event) => this.#actions.showAllEvents((event.target as HTMLInputElement).checked)}
+      />${t('events.all')}
+    </label>`;
   }
 
   /** The title of the scenario; empty for a run without one. */
@@ -478,26 +411,8 @@ export class KvraftApp extends LitElement implements PageState {
     this.#part('kvraft-ring')?.rest();
   };
 
-  choose(tab: Tab): void {
-    this.tab = tab;
-    if (!isStage(tab)) return;
-    this.stage = tab;
-    void loadStage(tab).then(() => this.#lab.playback.invalidate());
-    // The used tab bar has been replaced by another one, so move the focus there.
-    const again = `.stages [data-stage=${tab}]`;
-    void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>(again)?.focus());
-  }
-
-  /** The space-time diagram or the history, once it has been opened. */
-  #plot(contents: Contents, t: Translate): TemplateResult | typeof nothing {
-    const { stage } = this;
-    if (stage === 'logs') return nothing;
-    const label = t(`tab.${stage}`);
-    return html`<section class="panel plot" aria-label=${label} id=${stage}>
-      <h2 class="hidden-text">${label}</h2>
-      ${stageBar(stage, (next) => this.choose(next), t)}
-      ${contents.plot}
-    </section>`;
+  choose(panel: Panel): void {
+    this.#screen.shown.open(panel);
   }
 
   /** The name of the history file, and the way back to the run. */
@@ -515,8 +430,6 @@ export class KvraftApp extends LitElement implements PageState {
   protected override willUpdate(): void {
     this.#lessons.follow();
     this.guided = this.guide?.kind;
-    this.calm = this.#screen.isShown;
-    this.inspecting = this.selection !== undefined;
     const bugs = this.#lab.bugs.join(' ');
     if (bugs === this.#named) return;
     this.#named = bugs;
@@ -536,7 +449,7 @@ export class KvraftApp extends LitElement implements PageState {
       selection: this.selection,
       names: this.names,
       allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
-      decor: this.calm ? this.#screen.picture : undefined,
+      decor: this.#screen.picture,
     };
   }
 

@@ -5,63 +5,22 @@ import { OWN, SERVERS_MAX, type OptionProblem, type Theme } from '../simulation/
 import type { Language } from '../i18n/language.ts';
 import { textIn, type Story } from '../simulation/scenario.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
-import { type ActionId, withKey } from '../ui/actions.ts';
+import type { ActionId } from '../ui/actions.ts';
 
 export interface HeaderState {
   readonly seed: string;
   readonly servers: number;
   readonly language: Language;
   readonly theme: Theme;
-  /** On a phone: whether the menu is open. */
-  readonly settings: boolean;
 }
 
 export interface HeaderActions {
-  readonly toggleSettings: () => void;
   readonly seedTyped: (event: Event) => void;
   readonly servers: (count: number) => void;
   readonly language: () => void;
   readonly theme: () => void;
   /** Runs an action that also has a key or an entry in the palette. */
   readonly run: (id: ActionId) => void;
-}
-
-/** The header above all panels; `back` is the button that leads to the calm screen. */
-export function pageHeader(state: HeaderState, act: HeaderActions, back: unknown, t: Translate): TemplateResult {
-  return html`<header>
-    <h1>${t('title')}</h1>
-    <button
-      class="plain toggle-settings"
-      aria-expanded=${state.settings}
-      @click=${act.toggleSettings}
-    >
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${state.settings ? CLOSE : MENU}></path></svg>
-      <span>${t('header.menu')}</span>
-    </button>
-    ${runSettings(state, act, back, t)}
-    <span class="gap"></span>
-    <button
-      class="plain"
-      data-testid="palette-button"
-      aria-label=${t('palette.label')}
-      aria-haspopup="dialog"
-      aria-keyshortcuts="Control+K Meta+K"
-      title=${withKey(t('palette.label'), 'palette')}
-      @click=${() => act.run('palette')}
-    >
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg>
-    </button>
-    ${preferences(state, act, t)}
-    <button
-      class="plain"
-      data-testid="help-button"
-      aria-label=${`? ${t('header.help')}`}
-      title=${t('header.help')}
-      @click=${() => act.run('help')}
-    >
-      <b aria-hidden="true">?</b>
-    </button>
-  </header>`;
 }
 
 /** The buttons for language and theme. */
@@ -87,18 +46,6 @@ export function preferences(state: Pick<HeaderState, 'language' | 'theme'>, act:
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${ICONS[state.theme]}></path></svg>
     </button>
   `;
-}
-
-function runSettings(state: HeaderState, act: HeaderActions, back: unknown, t: Translate): TemplateResult {
-  return html`<div class="settings ${state.settings ? 'open' : ''}">
-    ${PLACES.map(
-      ([name, sheet, label]) => html`<button data-testid=${name} popovertarget=${sheet} title=${t(`header.${name}.title`)}>
-        ${t(label)}
-      </button>`,
-    )}
-    <button class="own" data-testid="own-raft" @click=${() => act.run('own-raft')}>${t('header.own')}</button>
-    ${sizeAndSeed(state, act, t)} ${back}
-  </div>`;
 }
 
 /** The fields for the number of servers and the seed. */
@@ -212,17 +159,6 @@ export function brokenBar(
   </section>`;
 }
 
-/** The dialogs in the header: the button, the id of the dialog, and the label. */
-const PLACES = [
-  ['learn', 'learn', 'learn.label'],
-  ['stories', 'stories', 'story.label'],
-  ['museum', 'museum', 'museum.label'],
-  ['explore', 'explorer', 'explore.label'],
-  ['settings', 'settings', 'settings.label'],
-  ['share', 'share', 'share.label'],
-] as const;
-const MENU = 'M2 3.5h12v1.6H2zM2 7.2h12v1.6H2zM2 10.9h12v1.6H2z';
-const CLOSE = 'M3.9 2.8L8 6.9l4.1-4.1 1.1 1.1L9.1 8l4.1 4.1-1.1 1.1L8 9.1l-4.1 4.1-1.1-1.1L6.9 8 2.8 3.9z';
 /** A die that shows five: its outline and five dots. */
 const DICE =
   'M3.5 1.5h9a2 2 0 0 1 2 2v9a2 2 0 0 1-2 2h-9a2 2 0 0 1-2-2v-9a2 2 0 0 1 2-2zM3.7 3v10h8.6V3zM4.4 4.9a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0zM9.2 4.9a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0zM6.8 8a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0zM4.4 11.1a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0zM9.2 11.1a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0z';

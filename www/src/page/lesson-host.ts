@@ -7,7 +7,6 @@ import type { ChallengeActions } from '../lessons/challenge-panel.ts';
 import type { LessonActions } from '../lessons/lesson-panel.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
 import type { Lab } from '../simulation/lab.ts';
-import type { CalmScreen } from './calm/screen.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
@@ -46,7 +45,6 @@ export class LessonHost {
       this.#opener.closeHistory();
       page.guide = guide;
       this.#run = this.#lab.engine;
-      page.tab = 'cluster';
     };
     return this.#opener.try(id, open, tell);
   }
@@ -67,21 +65,14 @@ export class LessonHost {
     }
   }
 
-  /** Among all panels, a challenge has no actions below the cluster. */
-  #networkButtons(screen: CalmScreen, t: Translate): TemplateResult | typeof nothing {
-    if (screen.isShown || !screen.allows('cut')) return nothing;
-    return html`<button data-testid="challenge-network" @click=${() => screen.act('cut')}>${t('try.cut')}</button>
-      <button ?hidden=${this.#lab.view.cuts.length === 0} @click=${() => screen.act('heal')}>${t('try.heal')}</button>`;
-  }
-
-  render(screen: CalmScreen, t: Translate): TemplateResult | typeof nothing {
+  render(t: Translate): TemplateResult | typeof nothing {
     const { guide, language } = this.#page;
     if (guide === undefined) return nothing;
-    return html`<section class=${guide.kind === 'lesson' ? 'lesson' : 'panel guide'} aria-label=${t(`guide.${guide.kind}`)} id="guide">
+    return html`<section class=${guide.kind === 'lesson' ? 'lesson' : 'guide'} aria-label=${t(`guide.${guide.kind}`)} id="guide">
       ${
         guide.kind === 'lesson'
           ? html`<kvraft-lesson .t=${t} .language=${language} .session=${guide} .act=${this.#actions}></kvraft-lesson>`
-          : html`<kvraft-challenge .language=${language} .session=${guide} .story=${this.#lab.story} .act=${this.#actions}>${this.#networkButtons(screen, t)}</kvraft-challenge>`
+          : html`<kvraft-challenge .language=${language} .session=${guide} .story=${this.#lab.story} .act=${this.#actions}></kvraft-challenge>`
       }
     </section>`;
   }

@@ -33,7 +33,6 @@ export class OwnRaftHost {
   async open(file?: File, handle?: Promise<FileSystemHandle | null>): Promise<void> {
     const page = this.#page;
     page.own = true;
-    page.settings = false;
     this.#lab.playback.pause();
     if (!isRoom()) {
       this.#before = location.hash;

@@ -55,7 +55,10 @@ export class PageActions {
         lab.playback.invalidate();
       },
       search: () => void this.search(),
-      console: () => part('kvraft-console')?.focus(),
+      console: () => {
+        page.choose('console');
+        void page.updateComplete.then(() => part('kvraft-console')?.updateComplete).then(() => part('kvraft-console')?.focus());
+      },
       help: () => void dialogs.showHelp(),
       deselect: () => {
         page.selection = undefined;
@@ -121,7 +124,7 @@ export class PageActions {
       page.renderRoot.querySelector<HTMLElement>('.find')?.focus();
       return;
     }
-    if (page.tab !== 'events') page.tab = 'events';
+    page.choose('events');
     await this.#dialogs.lateFields.open('kvraft-search', this.#lab.t('events.search'), async (ahead) => {
       await import('../panels/event-search.ts');
       await page.updateComplete;
@@ -146,7 +149,6 @@ export class PageActions {
   };
 
   readonly header: HeaderActions = {
-    toggleSettings: () => (this.#page.settings = !this.#page.settings),
     seedTyped: (event) => this.#seedTyped(event),
     servers: (servers) => this.#opener.restart({ servers }),
     language: () => void this.switchLanguage(),
@@ -182,7 +184,7 @@ export class PageActions {
       this.#page.requestUpdate();
     },
     sheet: (name, field) => void this.#dialogs.open(name, field),
-    view: (tab) => this.#page.choose(tab),
+    view: (panel) => this.#page.choose(panel),
     story: (id) => void this.#opener.openScenario(id, true),
     guide: (kind, id) => void this.#lessons.open(kind, id, true),
     bugs: (bugs) => this.#setBugs(bugs),

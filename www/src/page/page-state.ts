@@ -10,7 +10,7 @@ import type { TextKey } from '../i18n/translate.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
 import type { OptionProblem, Theme } from '../simulation/url-options.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
-import type { Tab } from '../ui/tabs.ts';
+import type { Panel } from '../ui/tabs.ts';
 import type { Selection } from '../ui/view-events.ts';
 
 export interface PageState extends ReactiveControllerHost {
@@ -22,10 +22,9 @@ export interface PageState extends ReactiveControllerHost {
 
   language: Language;
   theme: Theme;
-  /** On a phone, the visible panel. */
-  tab: Tab;
-  /** The view beside the cluster, and whether it also takes the cluster's place. */
-  stage: Stage;
+  /** The first diagram that is shown, or else the logs. */
+  readonly stage: Stage;
+  /** Whether the diagrams also take the cluster's place. */
   wide: boolean;
   /** The invalid parameters of the address. */
   problems: readonly OptionProblem[];
@@ -36,8 +35,6 @@ export interface PageState extends ReactiveControllerHost {
   /** A client history from a file, shown in place of the run's. */
   historyFile: FileHistory | undefined;
   selection: Selection | undefined;
-  /** On a phone: whether the menu is open. */
-  settings: boolean;
   /** Whether the list shows all events, not only important ones. */
   allEvents: boolean;
   /** Whether the search in events is open. */
@@ -49,8 +46,8 @@ export interface PageState extends ReactiveControllerHost {
   /** Whether the panels around the cluster are loaded. */
   panelsLoaded: boolean;
 
-  /** Shows a panel: on a phone in place of the others, on a desktop beside the cluster. */
-  choose(tab: Tab): void;
+  /** Shows a panel: on a phone in place of the others, on a desktop with them. */
+  choose(panel: Panel): void;
   /** Whether the room for the reader's own Raft is shown in place of the laboratory. */
   own: boolean;
   /** Shows that room, with a file if one is given. */

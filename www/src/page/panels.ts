@@ -1,5 +1,4 @@
-/** The panels that the calm screen opens on demand. */
+/** The panels that the screen opens on demand. */
 import '../panels/events.ts';
 import '../panels/inspector.ts';
 import '../panels/judges.ts';
-import '../panels/logs.ts';

@@ -8,7 +8,6 @@ export const printStyles = css`
   @media print {
     :host {
       display: block;
-      height: auto;
       min-height: 0;
       padding: 0;
       background: none;
@@ -19,42 +18,26 @@ export const printStyles = css`
       -webkit-print-color-adjust: exact;
     }
     header,
-    nav,
-    kvraft-narrator,
-    .names,
+    kvraft-headline,
     .notice,
-    .past,
-    .try,
-    .names,
-    .stages,
-    .transport,
-    .bottom,
     .drop,
-    .panel.inspect,
-    .panel.guide,
-    .story button {
+    .story button,
+    .scene > :not(.picture),
+    .past,
+    .corner,
+    .tabs,
+    .head button,
+    .guide,
+    .time,
+    .pane:not(#stores, #logs, #space-time, #history) {
       display: none !important;
     }
-    .columns {
-      display: grid !important;
-      grid-template-columns: minmax(0, 1.25fr) minmax(0, 1fr);
-      gap: 5mm;
+    main .upper {
+      min-height: 100mm !important;
     }
-    .panel.cluster,
-    .panel.logs,
-    .panel.plot {
-      display: flex !important;
-      height: 115mm;
-      min-height: 0;
-      border: 0;
+    .scene,
+    .pane {
       break-inside: avoid;
-    }
-    :host(:not([stage='logs'])) .panel.logs,
-    :host([stage='logs']) .panel.plot {
-      display: none !important;
-    }
-    .panel.plot {
-      grid-column: auto;
     }
     .figure-caption {
       display: block;
@@ -65,11 +48,6 @@ export const printStyles = css`
       display: block;
       color: var(--muted);
       font-size: var(--size-2);
-    }
-  }
-  @media print and (orientation: portrait) {
-    .columns {
-      grid-template-columns: minmax(0, 1fr);
     }
   }
 `;

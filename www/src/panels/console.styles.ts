@@ -7,7 +7,6 @@ export const consoleStyles = css`
     min-height: 0;
   }
   .output {
-    display: var(--output, block);
     position: relative;
     flex: 1;
     min-height: 0;
@@ -68,7 +67,7 @@ export const consoleStyles = css`
     align-items: center;
     gap: 0.25rem;
     padding: 0.375rem 0.5rem 0.5rem var(--gap-4);
-    border-top: var(--output-line, 1px) solid var(--line);
+    border-top: 1px solid var(--line);
   }
   .prompt {
     font: 600 var(--size-4) var(--mono);

@@ -2,7 +2,6 @@
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { translator, type Translate } from '../i18n/translate.ts';
 import type { Level } from '../narration/event-text.ts';
-import { FitText } from '../ui/fit-text.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
 
@@ -24,7 +23,6 @@ export class KvraftNarrator extends LitElement {
     story: { attribute: false },
     level: { attribute: false },
     open: { state: true },
-    steady: { type: Boolean },
   };
   static override styles = [
     shared,
@@ -121,67 +119,6 @@ export class KvraftNarrator extends LitElement {
           min-height: 4.05em;
         }
       }
-      /* In the page nothing below may move: long sentences get smaller letters, and the rule opens above the panels. */
-      :host([steady]) {
-        position: relative;
-      }
-      .steady {
-        --size: var(--size-5);
-        height: 2rem;
-        overflow: auto;
-        padding-top: 2px;
-      }
-      div.steady > .said {
-        min-height: 0;
-        padding: 0;
-        font-size: max(var(--size-1), var(--fit, 1) * var(--size));
-        line-height: 1.2;
-      }
-      div.steady.two > .said + .said {
-        --size: var(--size-2);
-        font-size: var(--size);
-      }
-      :host([scripted]) .steady {
-        height: clamp(3.25rem, 8vh, 4.5rem);
-      }
-      :host([steady]) .why {
-        position: absolute;
-        z-index: 5;
-        inset: 100% 0 auto auto;
-        max-width: 27rem;
-        padding: var(--gap-4);
-        border: 1px solid var(--line);
-        border-radius: var(--round-3);
-        background: var(--raised);
-        color: var(--ink);
-        box-shadow: 0 0.5rem 1.75rem var(--shadow);
-      }
-      @container (max-width: 1287px) {
-        .steady {
-          --size: var(--size-4);
-        }
-      }
-      @container (max-width: 1187px) {
-        .steady {
-          height: 2.75rem;
-        }
-      }
-      @container (max-width: 967px) {
-        .steady {
-          --size: var(--size-3);
-        }
-      }
-      @container (max-width: 463px) {
-        .steady {
-          height: 3.55rem;
-        }
-        :host([scripted]) .steady {
-          height: 5.5rem;
-        }
-        :host([steady]) .ask.open {
-          flex-direction: row;
-        }
-      }
     `,
   ];
 
@@ -192,8 +129,6 @@ export class KvraftNarrator extends LitElement {
   /** The audience. */
   declare level: Level;
   declare open: boolean;
-  /** Whether its height is fixed. The attribute `scripted` then adds room for the narration of a scenario. */
-  declare steady: boolean;
 
   constructor() {
     super();
@@ -202,14 +137,13 @@ export class KvraftNarrator extends LitElement {
     this.story = '';
     this.level = 'newcomer';
     this.open = false;
-    new FitText(this, '.steady');
   }
 
   override render(): TemplateResult {
     const { t, told } = this;
     const { why } = told;
     return html`
-      <div class="${this.story === '' ? '' : 'two'} ${this.steady ? 'steady' : ''}" tabindex=${this.steady ? 0 : nothing}>
+      <div class=${this.story === '' ? '' : 'two'}>
         ${this.story === '' ? nothing : html`<p class="said" data-testid="told">${this.story}</p>`}
         <p class="said ${told.alarm ? 'alarm' : ''}" data-testid="narrator">${told.text}</p>
       </div>

@@ -68,13 +68,8 @@ export const transportStyles = css`
     color: var(--muted);
     white-space: nowrap;
   }
-  .rewind,
-  .earlier,
-  .later {
-    display: var(--turns, inline-flex);
-  }
   input {
-    width: var(--speed-width, 7.25rem);
+    width: 5.5rem;
     min-width: 3.125rem;
     min-height: var(--target);
     margin: 0;
@@ -120,8 +115,8 @@ export const transportStyles = css`
     }
     /* If there is no room beside the others, the speed gets a row of its own. */
     .speed {
-      flex: 1 0 var(--speed-least, 5.5rem);
-      min-width: var(--speed-least, auto);
+      flex: 1 0 4rem;
+      min-width: 4rem;
       max-width: 18rem;
       gap: 0.25rem;
     }
@@ -153,7 +148,7 @@ export const transportStyles = css`
       display: none;
     }
   }
-  /* On the calm screen: one row at every width. */
+  /* With the play button alone: one row at every width. */
   :host([brief]) {
     flex-wrap: nowrap;
     gap: var(--gap-2);

@@ -1,35 +1,12 @@
-/** The tab bar of a phone, which shows one panel at a time. */
-import { html, type TemplateResult } from 'lit';
-import type { Translate } from '../i18n/translate.ts';
+/** The panels of the screen, and the keys of a bar of tabs. */
 
-export const TABS = ['cluster', 'logs', 'space-time', 'history', 'inspect', 'events'] as const;
-export type Tab = (typeof TABS)[number];
+/** The panels that a wide window shows only on request. */
+export const SWITCHES = ['inspect', 'space-time', 'history', 'events', 'console', 'judges'] as const;
+export const PANELS = ['logs', 'so-far', ...SWITCHES] as const;
+export type Switch = (typeof SWITCHES)[number];
+export type Panel = (typeof PANELS)[number];
 
-export function tabBar(shown: Tab, choose: (tab: Tab) => void, t: Translate): TemplateResult {
-  return html`<nav aria-label=${t('tab.label')}>
-    <div
-      class="tabs"
-      role="tablist"
-      aria-label=${t('tab.label')}
-      @keydown=${(event: KeyboardEvent) => chooseByArrow(event, TABS, shown, choose)}
-    >
-      ${TABS.map(
-        (tab) =>
-          html`<button
-            role="tab"
-            id=${`tab-${tab}`}
-            aria-controls=${tab}
-            aria-selected=${shown === tab}
-            tabindex=${shown === tab ? 0 : -1}
-            data-tab=${tab}
-            @click=${() => choose(tab)}
-          >
-            ${t(`tab.${tab}`)}
-          </button>`,
-      )}
-    </div>
-  </nav>`;
-}
+export const isSwitch = (name: string): name is Switch => SWITCHES.some((each) => each === name);
 
 /** Arrow keys select the next or the previous tab, wrap around at the ends, and move the focus. */
 export function chooseByArrow<T>(event: KeyboardEvent, tabs: readonly T[], shown: T, choose: (tab: T) => void): void {

@@ -9,7 +9,8 @@ type Diagram = KvraftSpacetime | KvraftHistory;
 export class DiagramChoices {
   readonly #page: PageState;
   readonly #choices: ViewChoices;
-  readonly #seen = new WeakSet<Diagram>();
+  /** Whether each diagram was folded at its last update. */
+  readonly #folded = new WeakMap<Diagram, boolean>();
   /** Whether the list of lanes still has to be opened and focused. */
   #wantsLanes = false;
 
@@ -19,23 +20,25 @@ export class DiagramChoices {
   }
 
   /** Gives the stored choice to a diagram that has just appeared, and follows its own button from then on. */
-  follow(): Diagram | null {
-    const diagram = this.#page.renderRoot.querySelector<Diagram>(':is(kvraft-spacetime, kvraft-history):defined');
-    if (this.#wantsLanes && diagram?.localName === 'kvraft-spacetime') {
-      diagram.sheet = 'lanes';
-      diagram.requestUpdate();
+  follow(): readonly Diagram[] {
+    const diagrams = [...this.#page.renderRoot.querySelectorAll<Diagram>(':is(kvraft-spacetime, kvraft-history):defined')];
+    for (const diagram of diagrams) {
+      if (this.#wantsLanes && diagram.localName === 'kvraft-spacetime') {
+        diagram.sheet = 'lanes';
+        diagram.requestUpdate();
+      }
+      if (this.#folded.has(diagram)) continue;
+      if (this.#choices.has('fold')) diagram.fold(true);
+      this.#folded.set(diagram, diagram.folded);
+      diagram.addController({ hostUpdated: () => this.#updated(diagram) });
     }
-    if (diagram === null || this.#seen.has(diagram)) return diagram;
-    this.#seen.add(diagram);
-    if (this.#choices.has('fold')) diagram.fold(true);
-    diagram.addController({ hostUpdated: () => this.#updated(diagram) });
-    return diagram;
+    return diagrams;
   }
 
   readonly toggleFold = (): void => {
     const isOn = !this.#choices.has('fold');
     this.#choices.set('fold', isOn);
-    this.follow()?.fold(isOn);
+    for (const diagram of this.follow()) diagram.fold(isOn);
     if (isOn && this.#page.stage === 'logs') this.#page.choose('space-time');
   };
 
@@ -47,7 +50,8 @@ export class DiagramChoices {
   };
 
   #updated(diagram: Diagram): void {
-    this.#choices.set('fold', diagram.folded);
+    if (diagram.folded !== this.#folded.get(diagram)) this.#choices.set('fold', diagram.folded);
+    this.#folded.set(diagram, diagram.folded);
     // The list is empty until the diagram has been loaded and has seen the run.
     const lane = this.#wantsLanes ? diagram.renderRoot.querySelector<HTMLElement>('.lanes input') : null;
     if (lane === null) return;

@@ -1,19 +1,28 @@
-/** The calm screen below its top bar: headline, cluster, four actions, logs and time. Other panels come on demand. */
+/** The screen below its header: the headline, the cluster with its actions, the panels, and the time line. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { ringKey } from '../../cluster/ring-key.ts';
-import { stageBar } from '../../diagrams/diagram-tabs.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { Lab } from '../../simulation/lab.ts';
+import { PANELS, type Panel } from '../../ui/tabs.ts';
 import type { PageState } from '../page-state.ts';
+import { pane, switchBar, tabBar, type PaneParts } from './panes.ts';
 import type { CalmScreen } from './screen.ts';
 import { repair, type Step } from './situation.ts';
 import { areWorking, isPossible } from './steps.ts';
 import { calmTexts } from './texts.ts';
 
-/** The contents that both arrangements of the page show. */
-export type Contents = Readonly<
-  Record<'cluster' | 'past' | 'logs' | 'plot' | 'inspector' | 'eventTools' | 'events' | 'judges' | 'time' | 'caption' | 'guide', unknown>
->;
+/** The parts that the page gives to the layout. */
+export interface Contents {
+  readonly panels: Readonly<Record<Panel, PaneParts>>;
+  readonly cluster: unknown;
+  /** The notice that the reader is viewing the past. */
+  readonly past: unknown;
+  readonly time: unknown;
+  /** The caption of a printed figure. */
+  readonly caption: unknown;
+  /** The panel of a challenge. */
+  readonly guide: unknown;
+}
 
 const ACTIONS = [
   ['crash', 'M8 1.5a6.5 6.5 0 1 0 .01 0zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6'],
@@ -22,98 +31,70 @@ const ACTIONS = [
   ['lose', 'M1 8h5M9 8h.1M12 8h.1M15 8h.1'],
 ] as const;
 
-export function calmLayout(page: PageState, lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): TemplateResult {
-  const say = calmTexts(t);
-  const { choices, director } = screen;
-  const { stage, panelsLoaded } = page;
-  const isOff = (step: Step): boolean => lab.load.kind !== 'ready' || !isPossible(step, lab) || !screen.allows(step);
-  // A double click is one action.
-  const press = (step: Step) => (event: MouseEvent) => event.detail < 2 && screen.act(step);
-  // A command from a menu or the search may have an answer that only the console shows.
-  const hasAnswer = ['error', 'help'].includes(lab.transcript.entries.at(-1)?.kind ?? '');
-  const isWhole = repair(lab.view) === undefined && lab.loss === 0;
-  return html`<main class="calm ${stage === 'logs' && !choices.has('details') ? '' : 'tall'}">
-    ${contents.guide}
-    <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${lab.story !== undefined && page.guide === undefined} .t=${t} .act=${screen.act}></kvraft-headline>
-    <section class="scene" id="cluster" aria-label=${t('ring.label')}>
-      <h2 class="hidden-text">${t('ring.label')}</h2>
-      <div class="picture">
-        ${contents.cluster} ${contents.past}
-        <button class="plain corner" data-testid="act-work" aria-pressed=${areWorking(lab.engine?.recording() ?? '')} ?hidden=${isOff('work')} @click=${press('work')}>
-          ${say('step.work')}
-        </button>
-        <button class="corner end" data-testid="act-repair" ?hidden=${isWhole || isOff('repair')} @click=${press('repair')}>${say('step.repair')}</button>
+export function calmLayout(
+  page: PageState,
+  lab: Lab,
+  screen: CalmScreen,
+  contents: Contents,
+  t: Translate,
+): TemplateResult {
+  const { choices, director, shown } = screen;
+  const panes = (...panels: readonly Panel[]): unknown =>
+    panels.map((panel) => pane(panel, contents.panels[panel], shown, t));
+  const isScripted = lab.story !== undefined && page.guide === undefined;
+  const isWide = page.wide && shown.stage !== 'logs';
+  const hasStore = 0 < lab.start.clients;
+  const look = `${shown.isTabbed ? 'tabbed' : 'switched'} ${hasStore ? '' : 'storeless'} ${isWide ? 'wide' : ''}`;
+  return html`<main class=${look} style="--servers: ${lab.start.servers}">
+    <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .t=${t} .act=${screen.act}></kvraft-headline>
+    <div class="work">
+      ${contents.guide}
+      <div class="middle">
+        <div class="upper">
+          ${scene(lab, screen, contents, t)}
+          <div class="aside">${shown.isTabbed ? tabBar(PANELS, shown, t) : nothing} ${panes('logs', 'so-far')}</div>
+        </div>
+        <div class="dock">${panes('space-time', 'history', 'events')}</div>
       </div>
-      ${choices.has('signs') ? ringKey(t) : nothing}
-      <div class="actions">
-        ${ACTIONS.filter(([step]) => screen.allows(step)).map(
-          ([step, icon]) => html`<button
-            data-testid="act-${step}"
-            class=${director.pending.includes(step) ? 'pending' : ''}
-            aria-pressed=${step === 'lose' ? 0 < lab.loss : nothing}
-            ?disabled=${isOff(step)}
-            @click=${press(step)}
-          >
-            <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d=${icon}></path></svg>${say(`step.${step}`)}
-          </button>`,
-        )}
-      </div>
-    </section>
-    <div class="aside">
-      <section class="upper" id=${stage} aria-label=${t(`tab.${stage}`)}>
-        <h2 class="hidden-text">${t(`tab.${stage}`)}</h2>
-        ${stageBar(stage, (next) => page.choose(next), t)}
-        ${stage !== 'logs' ? contents.plot : choices.has('details') ? contents.logs : html`<kvraft-log-ends class="digest"></kvraft-log-ends>`}
-      </section>
-      ${lower(page, screen, contents, t)}
-      <section class="line ${hasAnswer || choices.has('console') ? 'open' : ''}" aria-label=${t('console.label')}>
-        ${panelsLoaded ? html`<kvraft-console .t=${t} .language=${page.language}></kvraft-console>` : nothing}
-      </section>
+      <div class="side">${panes('inspect', 'judges', 'console')}</div>
     </div>
     ${contents.caption}
     <section class="time" aria-label=${t('transport.label')}>
-      <kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? say('calm.auto') : undefined} .t=${t}>${contents.time}</kvraft-transport>
+      <kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? calmTexts(t)('calm.auto') : undefined} .t=${t}>${contents.time}</kvraft-transport>
+      ${shown.isTabbed ? nothing : switchBar(shown, t)}
     </section>
   </main>`;
 }
 
-/** The place below the logs, which the story so far, the events, the inspector and the judges share. */
-function lower(page: PageState, screen: CalmScreen, contents: Contents, t: Translate): TemplateResult {
+/** The cluster, with what the reader can do to it. */
+function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): TemplateResult {
   const say = calmTexts(t);
-  const { all, broken } = screen.promises;
-  const listsEvents = page.searching || screen.choices.has('events');
-  const shown = page.searching ? 'list' : page.selection !== undefined ? 'inspector' : screen.showsJudges ? 'judges' : 'list';
-  const list = (events: boolean) => () => {
-    page.searching = false;
-    screen.choices.set('events', events);
-  };
-  const close = (): void => {
-    page.selection = undefined;
-    page.renderRoot.querySelector<HTMLElement>('.promises')?.focus({ preventScroll: true });
-  };
-  return html`
-    <section class="lower ${listsEvents ? 'long' : ''}" id="events" aria-label=${t('events.label')} ?hidden=${shown !== 'list'}>
-      <div class="switch">
-        <button class="tab" aria-pressed=${!listsEvents} @click=${list(false)}>${say('so-far.label')}</button>
-        <button class="tab" aria-pressed=${listsEvents} @click=${list(true)}>${t('events.label')}</button>
-        ${listsEvents ? contents.eventTools : nothing}
+  const isOff = (step: Step): boolean => lab.load.kind !== 'ready' || !isPossible(step, lab) || !screen.allows(step);
+  // A double click is one action.
+  const press = (step: Step) => (event: MouseEvent) => event.detail < 2 && screen.act(step);
+  const isWhole = repair(lab.view) === undefined && lab.loss === 0;
+  const action = ([step, icon]: (typeof ACTIONS)[number]): TemplateResult =>
+    html`<button
+      data-testid="act-${step}"
+      class=${screen.director.pending.includes(step) ? 'pending' : ''}
+      aria-pressed=${step === 'lose' ? 0 < lab.loss : nothing}
+      ?disabled=${isOff(step)}
+      @click=${press(step)}
+    >
+      <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d=${icon}></path></svg>${say(`step.${step}`)}
+    </button>`;
+  return html`<section class="scene" id="cluster" aria-label=${t('ring.label')}>
+    <h2 class="hidden-text">${t('ring.label')}</h2>
+    <div class="picture">
+      ${contents.cluster} ${contents.past}
+      <div class="corner end">
+        <button class="plain" data-testid="act-work" aria-pressed=${areWorking(lab.engine?.recording() ?? '')} ?hidden=${isOff('work')} @click=${press('work')}>
+          ${say('step.work')}
+        </button>
+        <button data-testid="act-repair" ?hidden=${isWhole || isOff('repair')} @click=${press('repair')}>${say('step.repair')}</button>
       </div>
-      ${listsEvents ? contents.events : html`<kvraft-so-far class="digest"></kvraft-so-far>`}
-    </section>
-    ${
-      shown === 'inspector'
-        ? html`<section class="lower card" id="inspect" aria-label=${t('inspect.label')}>
-            <div class="switch"><h2 class="heading">${t('inspect.label')}</h2><button class="plain" @click=${close}>${say('calm.close')}</button></div>
-            ${contents.inspector}
-          </section>`
-        : nothing
-    }
-    <section class="lower card ${broken === 0 ? '' : 'alarm'}" id="judges" aria-label=${t('judges.label')} ?hidden=${shown !== 'judges'}>
-      ${contents.judges}
-    </section>
-    <button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-controls="judges"
-      aria-expanded=${shown === 'judges'} ?hidden=${all === 0} @click=${screen.toggleJudges}>
-      ${broken === 0 ? say('calm.promises', { all }) : say('calm.promises.broken', { broken, all })}
-    </button>
-  `;
+    </div>
+    ${screen.choices.has('signs') ? ringKey(t) : nothing}
+    <div class="actions">${ACTIONS.filter(([step]) => screen.allows(step)).map(action)}</div>
+  </section>`;
 }

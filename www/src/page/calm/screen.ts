@@ -2,34 +2,31 @@
 import type { ReactiveController } from 'lit';
 import { FLOWS_FROM } from '../../cluster/message-flows.ts';
 import type { Presenter } from '../../controller/presenter.ts';
-import { loadStage } from '../../diagrams/diagram-tabs.ts';
 import { namedIn } from '../../narration/violation-text.ts';
-import type { Narration } from '../../panels/narrator.ts';
 import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Moment } from '../../simulation/playback.ts';
 import { textIn } from '../../simulation/scenario.ts';
 import type { PageState } from '../page-state.ts';
 import { DiagramChoices } from './diagram-choices.ts';
-import type { Digest } from './digest.ts';
+import type { KvraftSoFar } from './digest.ts';
 import { Director } from './director.ts';
 import type { Headline, KvraftHeadline } from './headline.ts';
 import './headline.ts';
 import { ValuePicture } from './picture.ts';
 import { requestMarks } from './request-marks.ts';
-import { wordsOf, type Situation, type SituationName, type Step } from './situation.ts';
+import { ShownPanels } from './shown-panels.ts';
+import { wordsOf, type Situation, type Step } from './situation.ts';
 import { samplesOf } from './steps.ts';
 import { calmTexts } from './texts.ts';
 import { ViewChoices } from './view-choices.ts';
 
 /** The bug that is offered to a reader who could not break the correct cluster. */
 const FIRST_BUG = 'vote-twice';
-/** Situations that the latest event does not explain. Above all panels they are told in its place. */
-const UNEXPLAINED: readonly SituationName[] = ['stuck', 'stuck.leaderless', 'silent', 'candidates', 'two-leaders', 'broken.append'];
-const DIGESTS = ['kvraft-log-ends', 'kvraft-so-far'];
 
 export class CalmScreen implements ReactiveController {
   readonly choices: ViewChoices;
+  readonly shown: ShownPanels;
   readonly director: Director;
   readonly diagrams: DiagramChoices;
   readonly picture = new ValuePicture();
@@ -40,8 +37,8 @@ export class CalmScreen implements ReactiveController {
   readonly #lab: Lab;
   readonly #presenter: Presenter;
   readonly #beside: (bug: string) => void;
-  /** Whether a violation has opened the judges. Unlike the reader's choice, this is not remembered. */
-  #isAlarmed = false;
+  /** The console's latest line at the last update. */
+  #answer: unknown;
   #judged = '';
   #marked = '';
   #arrangement = '';
@@ -53,18 +50,16 @@ export class CalmScreen implements ReactiveController {
     this.#presenter = presenter;
     this.#beside = beside;
     this.choices = new ViewChoices(() => page.requestUpdate());
+    this.shown = new ShownPanels(page, this.choices, this.refill);
     this.diagrams = new DiagramChoices(page, this.choices);
     this.director = new Director(lab);
     page.addController(this);
-    if (!this.isShown) return;
     page.names = this.choices.has('names');
-    page.stage = (['space-time', 'history'] as const).find((stage) => this.choices.has(stage)) ?? 'logs';
-    void loadStage(page.stage).then(() => lab.playback.invalidate());
   }
 
   /** Lessons have an arrangement of their own. */
   get isShown(): boolean {
-    return !this.choices.has('panels') && this.#page.guide?.kind !== 'lesson';
+    return this.#page.guide?.kind !== 'lesson';
   }
 
   /** Whether a step may be offered; a challenge allows only some. */
@@ -82,24 +77,6 @@ export class CalmScreen implements ReactiveController {
   readonly refill = (): void => {
     this.#presenter.refill();
     this.#page.requestUpdate();
-  };
-
-  get showsJudges(): boolean {
-    return this.#isAlarmed || this.choices.has('judges');
-  }
-
-  readonly toggleJudges = (): void => {
-    this.choices.set('judges', this.#page.selection !== undefined || !this.showsJudges);
-    this.#isAlarmed = false;
-    this.#page.selection = undefined;
-    this.#page.requestUpdate();
-  };
-
-  /** Switches between the calm screen and all panels, and keeps the focus on the way back. */
-  readonly togglePanels = async (): Promise<void> => {
-    this.choices.set('panels');
-    await this.#page.updateComplete;
-    this.#find<HTMLElement>('[data-testid=view]')?.focus();
   };
 
   readonly act = (step: Step): void => {
@@ -125,21 +102,27 @@ export class CalmScreen implements ReactiveController {
     }
   };
 
+  hostUpdate(): void {
+    // A command from a menu or the search may have an answer that only the console shows.
+    const answer = this.#lab.transcript.entries.at(-1);
+    if (answer !== this.#answer && (answer?.kind === 'error' || answer?.kind === 'help')) this.shown.call('console');
+    this.#answer = answer;
+  }
+
   hostUpdated(): void {
-    const { isShown, choices } = this;
-    const { names, stage, searching, selection } = this.#page;
+    const { isShown, shown } = this;
+    const { names, selection } = this.#page;
     this.#lab.playback.pacer = isShown ? this.director.span : undefined;
     this.#presenter.narrator = isShown ? this.#tell : undefined;
-    this.#presenter.otherLists = isShown ? DIGESTS.map((name) => () => this.#showDigest(name)) : [];
-    this.#presenter.urgent = isShown || this.#page.guide?.kind === 'lesson' ? undefined : this.#urgent;
-    const arrangement = isShown ? `${choices.toString()} ${stage} ${searching}` : '';
+    this.#presenter.otherLists = isShown ? [() => this.#find<KvraftSoFar>('kvraft-so-far:defined')?.show(this.#lab)] : [];
+    const arrangement = isShown ? shown.toString() : '';
     if (arrangement !== this.#arrangement) this.#presenter.refill();
     this.#arrangement = arrangement;
     if (!isShown) return;
-    choices.set('names', names);
-    for (const each of ['space-time', 'history'] as const) choices.set(each, stage === each);
+    shown.fetch();
+    this.choices.set('names', names);
     if (this.#lab.load.kind !== 'ready') this.#say({ title: this.#presenter.told().text, more: '' });
-    // On a phone the inspector is below the logs.
+    // On a phone the inspector is below the other panel.
     if (selection !== this.#selection && selection?.kind === 'entry') this.#find('#inspect')?.scrollIntoView({ block: 'nearest' });
     this.#selection = selection;
   }
@@ -151,7 +134,7 @@ export class CalmScreen implements ReactiveController {
     this.director.read(moment);
     const { values } = this.director;
     // An entry appears in the logs in the same frame as in the picture, while the eye can follow it.
-    if (values !== this.picture.values && this.#lab.playback.speed < FLOWS_FROM) this.#showDigest('kvraft-log-ends');
+    if (values !== this.picture.values && this.#lab.playback.speed < FLOWS_FROM) this.#presenter.showLogs();
     const before = this.picture.values.servers;
     const hasNews = values.servers.some(({ role, commit_index: commit }, i) => role === 'leader' && (role !== before[i]?.role || commit !== before[i].commit_index));
     this.picture.values = values;
@@ -174,7 +157,7 @@ export class CalmScreen implements ReactiveController {
     const reason = story === '' || isAlarm ? words.more : '';
     const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : reason;
     const more = this.#aboutAction() ?? usual;
-    const next = situation.next === 'diagram' && this.#page.stage !== 'logs' ? 'bug' : situation.next;
+    const next = situation.next === 'diagram' && this.shown.has('space-time') ? 'bug' : situation.next;
     this.#say({ title: words.title, more, story, isAlarm, why: situation.why, next, part: director.scenario.coming?.name });
     this.#mark(situation);
     this.diagrams.follow();
@@ -193,18 +176,6 @@ export class CalmScreen implements ReactiveController {
     if (step === undefined) return isRefused ? say('calm.refused') : undefined;
     return say(`calm.waits.${step.startsWith('write') ? 'write' : step.startsWith('cut') ? 'cut' : 'crash'}`);
   }
-
-  readonly #urgent = (moment: Moment): Narration | undefined => {
-    const { t, feed } = this.#lab;
-    if (this.#presenter.level === 'expert') return undefined;
-    this.director.read(moment);
-    const situation = this.director.tell(moment);
-    const alarm = this.director.violation !== undefined;
-    const isForgotten = alarm && feed.told?.event.kind !== 'violation';
-    if (!isForgotten && !UNEXPLAINED.includes(situation.name)) return undefined;
-    const { title, more } = wordsOf(situation, t);
-    return { text: `${title} ${more}`, why: situation.why, alarm };
-  };
 
   /** Gives the time line its words, and the marks of requests. */
   #mark(situation: Situation): void {
@@ -226,13 +197,9 @@ export class CalmScreen implements ReactiveController {
     const judges = engine.judges();
     const broken = judges.filter(({ violations }) => 0 < violations).length;
     if (broken === this.promises.broken && judges.length === this.promises.all) return;
-    this.#isAlarmed = 0 < broken;
+    this.shown.call('judges', 0 < broken);
     this.promises = { all: judges.length, broken };
     this.#page.requestUpdate();
-  }
-
-  #showDigest(name: string): void {
-    this.#find<Digest>(`${name}:defined`)?.show(this.#lab, this.director.values);
   }
 
   #say(said: Headline): void {

@@ -1,10 +1,28 @@
 import { css } from 'lit';
 
-/** The top of the calm screen, and its menus. */
+/** The top of the screen, and its menus. */
 export const topBarStyles = css`
   .bar {
+    display: flex;
+    align-items: center;
     gap: 2px;
     min-height: 3.5rem;
+  }
+  h1 {
+    margin: 0 var(--gap-4) 0 0;
+    font-size: var(--size-4);
+    letter-spacing: -0.01em;
+    white-space: nowrap;
+  }
+  .bar label {
+    display: flex;
+    align-items: center;
+    gap: 0.375rem;
+    color: var(--muted);
+  }
+  .dice {
+    padding: 0;
+    fill-rule: evenodd;
   }
   .bar > button {
     padding-inline: 0.625rem;
@@ -27,7 +45,7 @@ export const topBarStyles = css`
     box-shadow: 0 0.5rem 1.75rem var(--shadow);
     font-size: var(--size-3);
   }
-  .choices > :is(button.plain, label) {
+  .bar .choices > :is(button.plain, label) {
     display: flex;
     justify-content: start;
     gap: var(--gap-2);
@@ -63,11 +81,6 @@ export const topBarStyles = css`
   .choices .name {
     width: 4em;
   }
-  @media (min-width: 1000px) and (max-width: 1439px) {
-    .to-calm span {
-      display: none;
-    }
-  }
   @media (max-width: 1099px) {
     .seek span {
       display: none;
@@ -79,7 +92,7 @@ export const topBarStyles = css`
     }
   }
   @media (min-width: 800px) {
-    .bar .choices > button.narrow {
+    .bar .choices > button.plain.narrow {
       display: none;
     }
   }
@@ -88,8 +101,8 @@ export const topBarStyles = css`
       gap: 0;
       min-height: 3rem;
     }
-    .bar h1 {
-      padding: 0;
+    h1 {
+      margin-inline-end: var(--gap-1);
     }
     .bar > button {
       padding-inline: 0.375rem;
@@ -97,6 +110,11 @@ export const topBarStyles = css`
     }
     .bar > .roomy {
       display: none;
+    }
+  }
+  @media (max-height: 660px) {
+    .bar {
+      min-height: 2.75rem;
     }
   }
 `;

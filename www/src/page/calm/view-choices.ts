@@ -1,21 +1,14 @@
 /** The parts of the page that the reader has opened. They stay open at the next visit. */
 import { recall, remember } from '../../simulation/browser-storage.ts';
+import { SWITCHES, type Switch } from '../../ui/tabs.ts';
 
-export type ViewChoice =
-  | 'panels'
-  | 'names'
-  | 'signs'
-  | 'details'
-  | 'controls'
-  | 'fold'
-  | 'events'
-  | 'judges'
-  | 'console'
-  | 'space-time'
-  | 'history';
+export type ViewChoice = Switch | 'names' | 'signs' | 'controls' | 'fold';
+
+/** What the stored word `panels` stands for. */
+const ALL_PANELS: readonly ViewChoice[] = [...SWITCHES, 'controls'];
 
 export class ViewChoices {
-  readonly #open = new Set(recall('view')?.split(' '));
+  readonly #open = new Set(recall('view')?.split(' ').flatMap((word) => (word === 'panels' ? ALL_PANELS : word)));
   readonly #onchange: () => void;
 
   constructor(onchange: () => void) {
@@ -33,6 +26,15 @@ export class ViewChoices {
     remember('view', this.toString());
     this.#onchange();
   }
+
+  get hasAllPanels(): boolean {
+    return SWITCHES.every((each) => this.has(each));
+  }
+
+  readonly toggleAllPanels = (): void => {
+    const isOpen = !this.hasAllPanels;
+    for (const each of ALL_PANELS) this.set(each, isOpen);
+  };
 
   toString(): string {
     return [...this.#open].join(' ').trim();
