@@ -11,6 +11,7 @@ import { page } from './en/page.ts';
 import type { reference } from './en/reference.ts';
 import type { sharing } from './en/sharing.ts';
 import type { stakes } from './en/stakes.ts';
+import { store } from './en/store.ts';
 import { story } from './en/story.ts';
 import type { terse } from './en/terse.ts';
 import { until } from './en/until.ts';
@@ -19,6 +20,7 @@ import type { why } from './en/why.ts';
 /** The texts that a first visit needs. */
 export const en = {
   ...page,
+  ...store,
   ...story,
   ...control,
   ...entry,

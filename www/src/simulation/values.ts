@@ -29,13 +29,27 @@ export interface Values {
   readonly window: LogsView;
   /** The current request of each client. */
   readonly requests: readonly (Command | undefined)[];
+  /** The key that the servers show; without one, each shows its latest write. */
+  readonly key?: string | undefined;
 }
+
+/** A store, and the number of its keys. The core lists only the first 200. */
+export type Store = Pick<ServerView, 'store' | 'store_keys'>;
+
+/** The core cuts keys and values after this many characters. */
+const LISTED = 200;
 
 export const NO_VALUES: Values = { servers: [], logs: [], window: { from: 1, to: 0, servers: [] }, requests: [] };
 
-/** A long line may end anywhere, because the core cuts it. */
+/** The words of a line, without quotes and escapes. A long line may end anywhere, because the core cuts it. */
+export function wordsIn(line: string): readonly string[] {
+  const unescaped = (_: string, code: string | undefined, sign = ''): string =>
+    code === undefined ? ({ n: '\n', t: '\t' }[sign] ?? sign) : String.fromCodePoint(Number.parseInt(code, 16));
+  return [...line.matchAll(/"((?:\\.|[^"\\])*)"?|\S+/g)].map(([word, inner]) => inner?.replace(/\\(?:u\{(\w+)\}|(.))/g, unescaped) ?? word);
+}
+
 export function commandOf(line: string): Command {
-  const [verb, key, value = '…'] = [...line.matchAll(/"((?:\\.|[^"\\])*)"?|\S+/g)].map(([word, inner]) => inner ?? word);
+  const [verb, key, value = '…'] = wordsIn(line);
   if (verb === 'put') return { key, text: `${key} = ${quotedIfNeeded(value)}` };
   // Without quotes, readers expect 1 += 1 to be 2.
   if (verb === 'append') return { key, text: `${key} += "${value}"` };
@@ -81,14 +95,45 @@ export function latestWrite({ logs }: Values, server: number, after: number, las
   return logs[server - 1]?.filter(({ key, index }) => key !== undefined && after < index && index <= last).at(-1);
 }
 
-/** The latest pair in a server's store, with the term of its write if that is known, and the number of other keys. */
-export function storedOn(values: Values, id: number): { text: string; term: number; others: number } | undefined {
+/** A key as the core lists it. */
+export function listedKey(key: string): string {
+  const letters = Array.from(key);
+  return letters.length <= LISTED ? key : `${letters.slice(0, LISTED).join('')}…`;
+}
+
+/** The value of a key; undefined if the store has none, and null if it may be among the keys that are not listed. */
+export function valueIn({ store, store_keys: count }: Store, key: string): string | undefined | null {
+  return store.find((pair) => pair.key === key)?.value ?? (store.length < count ? null : undefined);
+}
+
+/** The keys of any of these stores, sorted. */
+export function keysIn(stores: readonly Store[]): readonly string[] {
+  return [...new Set(stores.flatMap(({ store }) => store.map(({ key }) => key)))].sort();
+}
+
+export interface Stored {
+  readonly key: string;
+  readonly value: string;
+  /** The value alone if the reader has chosen the key, otherwise `x = 1`. */
+  readonly text: string;
+  /** The term of its write; 0 if that is not known. */
+  readonly term: number;
+  /** The number of other keys, unless the reader has chosen one. */
+  readonly others: number;
+}
+
+/** The pair that a server shows; undefined if its store is empty. */
+export function storedOn(values: Values, id: number): Stored | undefined {
   const server = values.servers[id - 1];
-  if (server === undefined) return undefined;
-  const write = latestWrite(values, id, 0, server.last_applied);
-  const pair = server.store.find(({ key }) => key === write?.key) ?? server.store[0];
-  if (pair === undefined) return undefined;
-  return { text: `${pair.key} = ${pair.value}`, term: pair.key === write?.key ? write.term : 0, others: server.store_keys - 1 };
+  const first = server?.store[0];
+  if (server === undefined || first === undefined) return undefined;
+  const writes = values.logs[id - 1]?.filter(({ key, index }) => key !== undefined && index <= server.last_applied) ?? [];
+  const key = values.key ?? server.store.find((pair) => pair.key === writes.at(-1)?.key)?.key ?? first.key;
+  const found = valueIn(server, key);
+  const value = found === null ? '?' : found === '' ? '""' : (found ?? '–');
+  const term = writes.filter((write) => write.key === key).at(-1)?.term ?? 0;
+  if (values.key !== undefined) return { key, value, term, text: value, others: 0 };
+  return { key, value, term, text: `${key} = ${value}`, others: server.store_keys - 1 };
 }
 
 /** The value that a message carries. */

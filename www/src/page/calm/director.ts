@@ -1,17 +1,18 @@
 /** Directs the run on the calm screen: its introduction, its pace, its headline, and actions that wait. No DOM. */
 import { FLOWS_FROM } from '../../cluster/message-flows.ts';
-import type { ViolationView } from '../../engine/engine.ts';
+import type { Engine, ViolationView } from '../../engine/engine.ts';
+import { LabError } from '../../engine/errors.ts';
 import { leaderOf } from '../../engine/frame.ts';
 import { glyphOf } from '../../narration/message-text.ts';
-import { runLines } from '../../simulation/command-runner.ts';
+import { runLine, runLines, type LineResult } from '../../simulation/command-runner.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import { SPEED_DEFAULT, type Moment } from '../../simulation/playback.ts';
 import { reachesMajority } from '../../simulation/majority.ts';
 import { Overture } from './overture.ts';
 import { ScenarioPace } from './scenario-pace.ts';
 import { canAgree, situationOf, type Situation, type SituationName, type Step } from './situation.ts';
-import { isPossible, linesOf } from './steps.ts';
-import { NO_VALUES, carriedBy, readValues } from '../../simulation/values.ts';
+import { isPossible, lastKey, linesOf } from './steps.ts';
+import { NO_VALUES, carriedBy, listedKey, readValues } from '../../simulation/values.ts';
 
 /** The least real ms for which a headline stays while time runs, and the same for two leaders. */
 const DWELL = 1400;
@@ -30,6 +31,8 @@ const SOON = 5000;
 
 export class Director {
   values = NO_VALUES;
+  /** The reader's key: the one of the latest request by hand, or the one chosen since. */
+  key: string | undefined;
   situation: Situation | undefined;
   /** The actions that wait for a leader, oldest first. */
   pending: readonly Step[] = [];
@@ -42,6 +45,8 @@ export class Director {
   #read = { jumps: -1, events: -1, at: 0 };
   #told = { cause: '', at: 0 };
   #judged = '';
+  /** The run and the number of actions when the key was last looked for. */
+  #keyed: { readonly engine?: Engine | undefined; readonly acted?: number } = {};
   #pendingAt = 0;
   /** The number of actions when the waiting ones were dropped for lack of a majority. */
   #refusedAt: number | undefined;
@@ -82,7 +87,7 @@ export class Director {
   /** Executes a step, at once or when there is a leader, and lets time run. */
   act(step: Step): void {
     const lab = this.#lab;
-    const lines = linesOf(step, lab);
+    const lines = linesOf(step, lab, this.key);
     this.#overture = undefined;
     if (lines === undefined) {
       if (!this.pending.includes(step)) this.pending = [...this.pending, step];
@@ -90,6 +95,31 @@ export class Director {
     } else runLines(lab, lines);
     lab.playback.play();
     lab.onchange();
+  }
+
+  /** Sends a request, and lets time run. */
+  request(line: string): LineResult {
+    const result = runLine(this.#lab, line);
+    if (result instanceof LabError) return result;
+    this.#followKey();
+    this.#lab.playback.play();
+    return result;
+  }
+
+  /** Chooses the key that the servers show. */
+  choose(key: string | undefined): void {
+    this.key = key;
+    this.values = { ...this.values, key: key === undefined ? undefined : listedKey(key) };
+    this.#lab.playback.invalidate();
+  }
+
+  #followKey(): void {
+    const { engine, acted } = this.#lab;
+    const before = this.#keyed;
+    if (engine === before.engine && acted === before.acted) return;
+    this.#keyed = { engine, acted };
+    if (before.engine !== undefined && engine !== before.engine) this.choose(undefined);
+    else if (this.#overture?.isInterrupted !== false && 0 < acted) this.choose(lastKey(engine?.recording() ?? '') ?? this.key);
   }
 
   /** The virtual ms that pass in `elapsed` real ms; undefined at a constant speed. */
@@ -132,9 +162,10 @@ export class Director {
     if (this.#overture?.isInterrupted === true) this.#overture = undefined;
     this.#overture?.follow();
     this.scenario.follow();
+    this.#followKey();
     const [first, ...others] = this.pending;
     if (first === undefined) return;
-    const lines = this.#pendingAt === lab.timeJumpCount ? linesOf(first, lab) : [];
+    const lines = this.#pendingAt === lab.timeJumpCount ? linesOf(first, lab, this.key) : [];
     // An action must not strike much later, after a repair or in another run.
     if (lines === undefined && canAgree(lab.view)) return;
     if (lines === undefined) this.#refusedAt = lab.acted;
@@ -149,7 +180,7 @@ export class Director {
     const isEarly = playing && FLOWS_FROM <= playback.speed && realTime - this.#read.at < REREAD;
     if (engine === undefined || (jumps === this.#read.jumps && (isEarly || view.eventCount === this.#read.events))) return;
     this.#read = { jumps, events: view.eventCount, at: realTime };
-    this.values = readValues(engine, view);
+    this.values = { ...readValues(engine, view), key: this.values.key };
   }
 
   /** Chooses the headline; call it after the events have been read. */

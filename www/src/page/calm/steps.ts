@@ -3,16 +3,31 @@ import { teachingPartition } from '../../cluster/menu-items.ts';
 import { leaderOf } from '../../engine/frame.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import { inRole, reachesMajority } from '../../simulation/majority.ts';
+import { wordsIn } from '../../simulation/values.ts';
 import { canAgree, type Step } from './situation.ts';
 
-/** The commands of a step at this moment; undefined if it has to wait for a leader. */
-export function linesOf(step: Step, { view, loss, engine }: Lab): readonly string[] | undefined {
+/** A request as a line. A new client is sent to the leader, because it would first try the servers one by one. */
+export function requestLine(lab: Lab, client: number, verb: string, words: readonly string[]): string {
+  const leader = leaderOf(lab.view);
+  const first = leader !== undefined && lab.view.clients[client - 1]?.number === 0 ? [`@${leader.id}`] : [];
+  return [`c${client}`, verb, ...words.map((word) => lab.quote(word)), ...first].join(' ');
+}
+
+/** The key of the last action, if that is a request. */
+export function lastKey(recording: string): string | undefined {
+  const [, rest] = /(?:^|\n)\d+ (?:c\d+ )?(?:put|append|get|cas|delete) ([^\n]*)\n?$/.exec(recording) ?? [];
+  return wordsIn(rest ?? '')[0];
+}
+
+/** The commands of a step at this moment, on the reader's key; undefined if it has to wait for a leader. */
+export function linesOf(step: Step, lab: Lab, key?: string): readonly string[] | undefined {
+  const { view, loss, engine } = lab;
   const leader = leaderOf(view);
   const recording = engine?.recording() ?? '';
   const idle = view.clients.find(({ waiting }) => !waiting);
   const client = `c${idle?.id ?? 1}`;
   const written = [...recording.matchAll(/\b(?:put|append) ("(?:\\.|[^"\\])*"|\S+)/g)];
-  const put = `${client} put x ${written.length + 1}`;
+  const put = `${client} put ${lab.quote(key ?? 'x')} ${written.length + 1}`;
   const heal = view.cuts.length === 0 ? [] : ['heal'];
   const restart = view.servers.flatMap(({ id, status }) => (status === 'up' ? [] : `${status === 'paused' ? 'resume' : 'restart'} ${id}`));
   switch (step) {
@@ -26,12 +41,11 @@ export function linesOf(step: Step, { view, loss, engine }: Lab): readonly strin
     case 'write-now':
       // Without a majority the request is sent, so that it gets stuck.
       if (leader === undefined) return canAgree(view) ? undefined : [put];
-      // A new client would first try the servers one by one.
-      return [idle?.number === 0 ? `${put} @${leader.id}` : put];
+      return [requestLine(lab, idle?.id ?? 1, 'put', [key ?? 'x', String(written.length + 1)])];
     case 'ask-old':
       return [`${put} @${inRole(view, 'leader').at(-1)?.id ?? 1}`];
     case 'read':
-      return [`${client} get ${written.at(-1)?.[1] ?? 'x'}`];
+      return [`${client} get ${key === undefined ? (written.at(-1)?.[1] ?? 'x') : lab.quote(key)}`];
     case 'lose':
       return [loss === 0 ? 'loss 20' : 'loss 0'];
     case 'work':

@@ -1,0 +1,100 @@
+/** Connects the form, the table of stores and the choice of a key with the page's run. */
+import { html, nothing, type TemplateResult } from 'lit';
+import { LabError } from '../../engine/errors.ts';
+import { leaderOf } from '../../engine/frame.ts';
+import { errorText, type Translate } from '../../i18n/translate.ts';
+import type { KvraftStoreForm, StoreRequest, Verb } from '../../panels/store-form.ts';
+import '../../panels/store-form.ts';
+import type { KvraftKeyChoice } from '../../panels/store-key.ts';
+import type { KvraftStores } from '../../panels/stores.ts';
+import '../../panels/stores.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import type { PageState } from '../page-state.ts';
+import type { Director } from './director.ts';
+import { requestLine } from './steps.ts';
+
+export class StoreHost {
+  readonly #page: PageState;
+  readonly #lab: Lab;
+  readonly #director: Director;
+  /** The note on the latest request, while it is true. It ends with the next action or jump in time. */
+  #note: { readonly text: () => string | undefined; readonly counts: string } | undefined;
+
+  constructor(page: PageState, lab: Lab, director: Director) {
+    this.#page = page;
+    this.#lab = lab;
+    this.#director = director;
+  }
+
+  form(t: Translate): TemplateResult | typeof nothing {
+    const { view, start, engine } = this.#lab;
+    const clients = engine === undefined ? start.clients : view.clients.length;
+    if (clients === 0) return nothing;
+    const { guide } = this.#page;
+    const allows =
+      guide?.kind === 'challenge' ? (verb: Verb) => guide.allows(verb === 'get' ? 'get x' : `${verb} x 1`) : undefined;
+    return html`<kvraft-store-form .t=${t} .clients=${clients} .allows=${allows} .send=${this.#send} .choose=${this.#choose}></kvraft-store-form>`;
+  }
+
+  table(t: Translate): TemplateResult {
+    return html`<kvraft-stores .t=${t} .choose=${this.#choose}></kvraft-stores>`;
+  }
+
+  keyChoice(t: Translate): TemplateResult {
+    return html`<kvraft-key-choice .t=${t} .choose=${this.#choose}></kvraft-key-choice>`;
+  }
+
+  /** Brings the three up to date; it takes its turn with the lists. */
+  readonly show = (): void => {
+    const { values, key } = this.#director;
+    const root = this.#page.renderRoot;
+    const form = root.querySelector<KvraftStoreForm>('kvraft-store-form');
+    const choice = root.querySelector<KvraftKeyChoice>('kvraft-key-choice');
+    const table = root.querySelector<KvraftStores>('kvraft-stores');
+    const note = this.#note?.counts === this.#counts() ? this.#note.text() : undefined;
+    if (note === undefined) this.#note = undefined;
+    if (form !== null) Object.assign(form, { key, note });
+    if (choice !== null) choice.values = values;
+    if (table !== null && (table.servers !== values.servers || table.key !== values.key)) {
+      Object.assign(table, { servers: values.servers, key: values.key, view: this.#lab.view });
+    }
+  };
+
+  readonly #choose = (key: string): void => {
+    this.#note = undefined;
+    this.#director.choose(key);
+    this.show();
+  };
+
+  readonly #send = (request: StoreRequest): void => {
+    const text = this.#attempt(request);
+    this.#note = { text, counts: this.#counts() };
+    this.show();
+  };
+
+  /** Sends a request if that is possible, and returns its note. */
+  #attempt({ client, verb, key, value }: StoreRequest): () => string | undefined {
+    const lab = this.#lab;
+    const { guide } = this.#page;
+    if (key === '') return () => lab.t('form.no-key');
+    if (lab.engine === undefined) return () => (lab.engine === undefined ? lab.t('console.not-ready') : undefined);
+    const line = requestLine(lab, client, verb, verb === 'get' ? [key] : [key, value]);
+    if (guide?.kind === 'challenge' && !guide.allows(line)) return () => lab.t('form.forbidden');
+    const branch = lab.engine.branch();
+    const result = this.#director.request(line);
+    if (result instanceof LabError) return () => errorText(result, lab.language);
+    const number = result?.kind === 'submitted' ? result.number : 0;
+    const isBranch = lab.engine.branch() !== branch;
+    return () => {
+      const { number: current = 0, waiting = false } = lab.view.clients[client - 1] ?? {};
+      if (current < number) return lab.t('form.queued', { c: `C${client}` });
+      if (number < current || !waiting) return undefined;
+      if (leaderOf(lab.view) === undefined) return lab.t('form.no-leader', { c: `C${client}` });
+      return isBranch ? lab.t('form.branch') : undefined;
+    };
+  }
+
+  #counts(): string {
+    return `${this.#lab.acted} ${this.#lab.timeJumpCount}`;
+  }
+}

@@ -1,0 +1,136 @@
+/** The form with which a client puts, appends or gets. It only collects the request; its host sends it. */
+import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import type { Translate } from '../i18n/translate.ts';
+import { shared } from '../ui/shared.styles.ts';
+import { storeFormStyles } from './store-form.styles.ts';
+
+export const VERBS = ['put', 'append', 'get'] as const;
+export type Verb = (typeof VERBS)[number];
+
+export interface StoreRequest {
+  readonly client: number;
+  readonly verb: Verb;
+  readonly key: string;
+  readonly value: string;
+}
+
+/** More clients than this are chosen from a list. */
+const SIDE_BY_SIDE = 2;
+/** The code of a key press that belongs to an input method. Safari sends it after the composition has ended. */
+const COMPOSING = 229;
+
+export class KvraftStoreForm extends LitElement {
+  static override properties = {
+    t: { attribute: false },
+    clients: { attribute: false },
+    key: { attribute: false },
+    note: { attribute: false },
+    allows: { attribute: false },
+    client: { state: true },
+  };
+  static override styles = [shared, storeFormStyles];
+
+  declare t: Translate;
+  /** The number of clients. */
+  declare clients: number;
+  /** A key that was chosen elsewhere; it replaces the typed one when it changes. */
+  declare key: string | undefined;
+  /** The reason why the latest request waits or was refused. */
+  declare note: string | undefined;
+  declare allows: ((verb: Verb) => boolean) | undefined;
+  declare send: (request: StoreRequest) => void;
+  declare choose: (key: string) => void;
+  declare client: number;
+
+  constructor() {
+    super();
+    this.client = 1;
+  }
+
+  protected override willUpdate(): void {
+    if (this.clients < this.client) this.client = 1;
+  }
+
+  override render(): TemplateResult {
+    const { t } = this;
+    const field = (name: 'key' | 'value', first: string): TemplateResult =>
+      html`<label class="field">
+        <span>${t(`form.${name}`)}</span>
+        <input
+          name=${name}
+          value=${first}
+          autocomplete="off"
+          autocapitalize="off"
+          autocorrect="off"
+          spellcheck="false"
+          enterkeyhint=${name === 'key' ? 'next' : 'send'}
+          @keydown=${this.#onKey}
+          @change=${name === 'key' ? this.#onKeyTyped : nothing}
+        />
+      </label>`;
+    return html`<div class="form" role="group" aria-label=${t('form.label')}>
+      ${this.#clients()} ${field('key', 'x')} ${field('value', 'hello')}
+      ${VERBS.map(
+        (verb) =>
+          html`<button
+            data-testid="store-${verb}"
+            title=${t(`form.${verb}.hint`)}
+            aria-disabled=${this.allows?.(verb) === false}
+            @click=${(event: MouseEvent) => event.detail !== 2 && this.#send(verb)}
+          >
+            ${t(`form.${verb}`)}
+          </button>`,
+      )}
+      <p role="status">${this.note === undefined ? nothing : html`<span>${this.note}</span>`}</p>
+    </div>`;
+  }
+
+  protected override updated(changed: PropertyValues<this>): void {
+    if (changed.has('key') && this.key !== undefined) this.#field('key').value = this.key;
+  }
+
+  #clients(): TemplateResult {
+    const name = this.t('form.client');
+    const ids = Array.from({ length: this.clients }, (_, i) => i + 1);
+    if (SIDE_BY_SIDE < ids.length) {
+      const onChange = ({ target }: Event): number => (this.client = (target as HTMLSelectElement).selectedIndex + 1);
+      return html`<select class="clients" aria-label=${name} @change=${onChange}>
+        ${ids.map((id) => html`<option .selected=${id === this.client}>C${id}</option>`)}
+      </select>`;
+    }
+    return html`<div class="clients" role="group" aria-label=${name}>
+      ${ids.map((id) => html`<button aria-pressed=${id === this.client} @click=${() => (this.client = id)}>C${id}</button>`)}
+    </div>`;
+  }
+
+  #field(name: 'key' | 'value'): HTMLInputElement {
+    return this.renderRoot.querySelector(`[name=${name}]`) as HTMLInputElement;
+  }
+
+  /** A space around a key is a slip, and nobody could see it in the table. */
+  get #typedKey(): string {
+    const { value } = this.#field('key');
+    return value === this.key ? value : value.trim();
+  }
+
+  readonly #onKeyTyped = (): void => {
+    if (this.#typedKey !== '') this.choose(this.#typedKey);
+  };
+
+  /** Enter in Key goes on to Value, and there it puts. */
+  readonly #onKey = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || event.repeat || event.isComposing || event.keyCode === COMPOSING) return;
+    const value = this.#field('value');
+    if (event.target === value) this.#send('put');
+    value.focus();
+    value.select();
+  };
+
+  #send(verb: Verb): void {
+    const key = this.#typedKey;
+    if (key === '') this.#field('key').focus();
+    this.send({ client: this.client, verb, key, value: this.#field('value').value });
+  }
+}
+
+customElements.define('kvraft-store-form', KvraftStoreForm);

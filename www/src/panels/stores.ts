@@ -1,0 +1,140 @@
+/** The stores of all servers as a table: servers are rows, and keys are columns. It takes plain data and a box. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import type { ServerView } from '../engine/engine.ts';
+import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
+import type { Translate } from '../i18n/translate.ts';
+import { isCut, reachesMajority } from '../simulation/majority.ts';
+import { keysIn, valueIn } from '../simulation/values.ts';
+import { Sized } from '../ui/resize-controller.ts';
+import { shared } from '../ui/shared.styles.ts';
+import { hueOf } from '../ui/tokens.ts';
+import { columnsOf, lagOf } from './store-columns.ts';
+import { keySelect } from './store-key.ts';
+import { storesStyles } from './stores.styles.ts';
+
+/** In px: the two outer columns together, and the least width of a key's column. */
+const OUTER = 156;
+const COLUMN = 56;
+/** The last letters of a long value stay in view, because Append changes them. */
+const TAIL = 3;
+
+export class KvraftStores extends LitElement {
+  static override properties = {
+    t: { attribute: false },
+    view: { attribute: false },
+    servers: { attribute: false },
+    other: { attribute: false },
+    covered: { attribute: false },
+    key: { attribute: false },
+    room: { state: true },
+  };
+  static override styles = [shared, storesStyles];
+
+  declare t: Translate;
+  declare view: ClusterView | undefined;
+  declare servers: readonly ServerView[] | undefined;
+  /** The servers of another run. Values that differ from theirs are marked. */
+  declare other: readonly ServerView[] | undefined;
+  /** The servers whose values are hidden. */
+  declare covered: readonly number[] | undefined;
+  /** The chosen key, which always has a column. */
+  declare key: string | undefined;
+  declare choose: ((key: string) => void) | undefined;
+  /** The number of columns for keys. */
+  declare room: number;
+
+  constructor() {
+    super();
+    this.room = 3;
+    new Sized(this, ({ width }) => (this.room = Math.max(2, Math.floor((width - OUTER) / COLUMN))));
+  }
+
+  override render(): TemplateResult {
+    const { t, servers = [], other = [], key: chosen, room } = this;
+    const all = keysIn([...servers, ...other]);
+    const count = Math.max(new Set([...all, chosen ?? all].flat()).size, ...servers.map((each) => each.store_keys));
+    const keys = columnsOf(servers, other, chosen, count <= room ? room : room - 1);
+    const more = count - keys.length;
+    return html`<div class="scroll" tabindex=${keys.length === 0 ? 0 : nothing}>
+      <table aria-label=${t('stores.label')} style="--rows: ${servers.length + 1}">
+        <tr>
+          <th scope="col" class="name"><span class="hidden-text">${t('stores.server')}</span></th>
+          ${keys.map(
+            (key) =>
+              html`<th scope="col" class=${key === chosen ? 'chosen' : ''}>
+                <button class="plain" title=${key} aria-pressed=${key === chosen} @click=${() => this.#choose(key)}>
+                  <span>${key}</span>
+                </button>
+              </th>`,
+          )}
+          ${keys.length === 0 ? html`<th scope="col">${t('stores.none')}</th>` : nothing}
+          ${
+            more === 0
+              ? nothing
+              : html`<th scope="col" class="others">
+                  <label class="choice"
+                    ><span aria-hidden="true">+${more}</span>
+                    ${keySelect(t('stores.more', { count: more }), [...servers, ...other], undefined, this.#choose, t)}</label
+                  >
+                </th>`
+          }
+          <th scope="col" class="applied">${t('stores.applied')}</th>
+        </tr>
+        ${servers.map((server, i) => this.#row(server, other[i], keys, keys.length === 0 || 0 < more))}
+      </table>
+    </div>`;
+  }
+
+  readonly #choose = (key: string): void => {
+    this.key = key;
+    this.choose?.(key);
+  };
+
+  #row(server: ServerView, other: ServerView | undefined, keys: readonly string[], hasGap: boolean): TemplateResult {
+    const { t } = this;
+    const { id, status, disk } = server;
+    const isCovered = this.covered?.includes(id) ?? false;
+    const lag = isCovered ? 0 : lagOf(server, this.servers ?? []);
+    const note = isCovered ? '?' : t(disk.last_index === 0 ? 'stores.no-disk' : 'stores.lost');
+    return html`<tr data-server=${id} class=${0 < lag ? 'lags' : ''}>
+      <th scope="row">S${id}${this.#marks(server)}</th>
+      ${
+        isCovered || status === 'crashed'
+          ? html`<td class="note" colspan=${keys.length + Number(hasGap) + 1} title=${note}>${note}</td>`
+          : html`${keys.map((key) => this.#cell(key, server, other))} ${hasGap ? html`<td></td>` : nothing}
+              <td class="applied">
+                ${server.last_applied} ${0 < lag ? html`<b>${t('stores.behind', { count: lag })}</b>` : nothing}
+              </td>`
+      }
+    </tr>`;
+  }
+
+  #marks({ id, status, role, current_term: term }: ServerView): unknown {
+    const { t, view = EMPTY_VIEW } = this;
+    const mark = (sign: string, name: string, hue?: number): TemplateResult =>
+      html`<span role="img" aria-label=${name} title=${name} data-hue=${hue ?? nothing}>${sign}</span>`;
+    if (status === 'crashed') return mark('✕', t('status.crashed'));
+    const node = view.servers[id - 1];
+    const isIsolated =
+      node !== undefined && !reachesMajority(node, view) && view.servers.some((each) => isCut(view, id, each.id));
+    return [
+      role === 'leader' ? mark('★', t('role.leader'), hueOf(term)) : nothing,
+      isIsolated ? mark('/', t('stores.isolated')) : nothing,
+    ];
+  }
+
+  #cell(key: string, server: ServerView, other: ServerView | undefined): TemplateResult {
+    const value = valueIn(server, key);
+    const letters = Array.from(value === null ? '?' : value === '' ? '""' : (value ?? '–'));
+    const title =
+      value === null ? this.t('stores.unlisted', { count: server.store.length }) : (value ?? this.t('stores.missing'));
+    const cut = letters.length < 2 * TAIL ? letters.length : -TAIL;
+    const text = html`<span>${letters.slice(0, cut).join('')}</span><span>${letters.slice(cut).join('')}</span>`;
+    const differs = other !== undefined && value !== valueIn(other, key);
+    return html`<td class=${key === this.key ? 'chosen' : ''} title=${title} @click=${() => this.#choose(key)}>
+      ${differs ? html`<mark class="value">${text}</mark>` : html`<div class="value">${text}</div>`}
+    </td>`;
+  }
+}
+
+customElements.define('kvraft-stores', KvraftStores);
