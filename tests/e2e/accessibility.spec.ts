@@ -1,3 +1,4 @@
+import { PANELS } from '../../www/src/ui/tabs.ts';
 import { problems } from './axe.ts';
 import { elected, expect, test } from './lab.ts';
 
@@ -19,18 +20,16 @@ for (const [name, query, size, scheme] of [
     await lab.type('cut 2 3');
     await lab.type('stop');
     expect(await problems(page)).toEqual([]);
-    if (size.width < 1000) {
-      for (const tab of ['logs', 'space-time', 'history', 'inspect', 'events']) {
-        await page.locator(`[data-tab=${tab}]`).click();
-        expect(await problems(page)).toEqual([]);
-      }
-      await page.locator('[data-tab=cluster]').click();
+    for (const panel of PANELS) {
+      await lab.show(panel);
+      expect(await problems(page), panel).toEqual([]);
     }
     await lab.server(2).click();
     await expect(page.getByTestId('server-menu')).toBeVisible();
     expect(await problems(page)).toEqual([]);
     await page.keyboard.press('Escape');
-    await page.getByTestId('help-button').click();
+    await page.keyboard.press('?');
+    await expect(page.getByTestId('help')).toBeVisible();
     expect(await problems(page)).toEqual([]);
   });
 }
@@ -45,8 +44,8 @@ for (const [name, query, size] of [
       app.pause();
       app.seek(12_000);
     });
-    for (const stage of ['space-time', 'history']) {
-      await page.locator(size.width < 1000 ? `[data-tab=${stage}]` : `[data-stage=${stage}]`).click();
+    for (const stage of ['space-time', 'history'] as const) {
+      await lab.show(stage);
       await expect(page.getByTestId('plot')).toBeVisible();
       await page.getByTestId('plot').focus();
       await page.keyboard.press('ArrowLeft');
@@ -56,7 +55,7 @@ for (const [name, query, size] of [
         expect(await problems(page)).toEqual([]);
       }
       const small = await page
-        .locator('.plot button:visible, .plot select:visible')
+        .locator('.pane button:visible, .pane select:visible')
         .evaluateAll((all) => all.filter((each) => each.getBoundingClientRect().height < 24).length);
       expect(small).toBe(0);
     }
@@ -69,17 +68,14 @@ for (const [name, query, width] of [
   test(`axe finds nothing in the museum and the settings: ${name}`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height: 850 });
     await lab.open(query);
-    await page.locator('.toggle-settings').click();
-    await page.getByTestId('museum').click();
+    await lab.dialog('museum');
     await page.getByTestId('museum-search').fill('vote');
     await expect(page.locator('[data-bug]').first()).toContainText('§');
     await page.getByRole('switch').first().click();
     await expect(page.getByTestId('broken')).toBeVisible();
     expect(await problems(page)).toEqual([]);
     await page.keyboard.press('Escape');
-    // The menu closed when another run began.
-    await page.locator('.toggle-settings').click();
-    await page.getByTestId('settings').click();
+    await lab.dialog('settings');
     await page.locator('#network\\.loss').fill('200');
     await page.locator('#network\\.loss').press('Enter');
     await expect(page.getByTestId('setting-wrong')).toBeVisible();
@@ -128,9 +124,9 @@ test.describe('with reduced motion', () => {
   test('nothing moves until asked, and then it jumps', async ({ lab, page }) => {
     await lab.open('?seed=42&lang=en');
     expect(await lab.ask((app) => app.playing)).toBe(false);
-    await expect(page.getByTestId('narrator')).toContainText('Press Play, or Step');
+    await expect(page.getByTestId('next-step')).toHaveText('Let time run');
     await expect(page.getByTestId('play')).toBeVisible();
-    await page.getByTestId('step').click();
+    await page.keyboard.press('.');
     expect(await lab.ask((app) => app.time)).toBeGreaterThan(0);
     await lab.ask((app) => {
       app.play();
@@ -157,6 +153,7 @@ test.describe('with reduced motion', () => {
 
 test('the language and the theme are remembered', async ({ lab, page }) => {
   await lab.open('?seed=42');
+  await page.getByTestId('more').click();
   await page.getByTestId('language').click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await page.getByTestId('theme').click();
@@ -189,20 +186,14 @@ for (const [name, query, size] of [
     expect(await problems(page)).toEqual([]);
     await page.keyboard.press('Escape');
     for (const sheet of ['stories', 'share']) {
-      if (size.width < 1000 && !(await page.getByTestId(sheet).isVisible())) {
-        await page.locator('.toggle-settings').click();
-      }
-      await page.getByTestId(sheet).click();
+      await lab.dialog(sheet);
       await expect(page.locator(`#${sheet} h2`)).toBeVisible();
       expect(await problems(page)).toEqual([]);
       await page.keyboard.press('Escape');
     }
-    if (size.width < 1000) {
-      await page.locator('.toggle-settings').click();
-      await page.locator('[data-tab=events]').click();
-      await expect(page.getByTestId('expectations')).toBeVisible();
-      expect(await problems(page)).toEqual([]);
-    }
+    await lab.show('judges');
+    await expect(page.getByTestId('expectations')).toBeVisible();
+    expect(await problems(page)).toEqual([]);
   });
 }
 
@@ -215,17 +206,17 @@ for (const [sheet, heading] of [
 ] as const) {
   test(`a sheet is in Chinese when it first opens: ${sheet}`, async ({ lab, page }) => {
     await lab.open('?seed=42&lang=zh-CN');
-    await page.getByTestId(sheet).click();
+    await lab.dialog(sheet);
     await expect(page.locator(`kvraft-${sheet} h2`).first()).toHaveText(heading);
   });
 }
 
 for (const lang of ['en', 'zh-CN'] as const) {
-  test(`at any width the header fits the window and the suggestions fit into one row: ${lang}`, async ({ lab, page }) => {
+  test(`at any width the header fits the window and the actions fit into one row: ${lang}`, async ({ lab, page }) => {
     await elected(lab, `?seed=42&lang=${lang}`);
     for (const width of [320, 360, 390, 430, 768, 1000, 1024, 1280, 1320, 1366, 1440, 1920]) {
       await page.setViewportSize({ width, height: 900 });
-      if (1000 <= width) await page.getByTestId('try').locator('button').nth(1).click();
+      await expect(page.locator('main')).toHaveClass(width < 1000 ? /tabbed/ : /switched/);
       const found = await page.locator('kvraft-app').evaluate((app) => {
         const buttons = (selector: string): readonly DOMRect[] =>
           [...app.shadowRoot!.querySelectorAll(`${selector} button`)]
@@ -234,7 +225,7 @@ for (const lang of ['en', 'zh-CN'] as const) {
         return {
           right: Math.max(...buttons('header').map((each) => each.right)),
           scrolls: document.documentElement.scrollWidth,
-          rows: new Set(buttons('.try').map((each) => Math.round(each.top))).size,
+          rows: new Set(buttons('.actions').map((each) => Math.round(each.top))).size,
         };
       });
       expect({ width, ...found, right: found.right <= width }).toEqual({ width, right: true, scrolls: width, rows: 1 });

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 
+import { SWITCHES } from '../../www/src/ui/tabs.ts';
 import { problems } from './axe.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
@@ -27,13 +28,18 @@ const sheet =
   (name: string, then: (page: Page) => Promise<void> = () => Promise.resolve()) =>
   async (lab: LabPage, page: Page): Promise<void> => {
     await busy(lab);
-    await page.getByTestId(name).click();
+    await lab.dialog(name);
     await expect(page.locator(`:popover-open h2`).first()).toBeVisible();
     await then(page);
   };
 
 const VIEWS: readonly View[] = [
   { name: 'a cluster that runs', query: 'speed=1/2', show: async (lab) => void (await lab.leader()) },
+  { name: 'all panels', show: async (lab, page) => {
+    await busy(lab);
+    for (const panel of SWITCHES) await lab.show(panel);
+    await expect(page.getByTestId('plot')).toHaveCount(2);
+  } },
   { name: 'flows', query: 'speed=10', show: async (lab) => {
     await lab.leader();
     await lab.ask((app) => app.run('all work 0 5'));
@@ -86,18 +92,22 @@ const VIEWS: readonly View[] = [
   } },
   { name: 'expert, and why', show: async (lab, page) => {
     await busy(lab);
-    for (const button of await page.locator('kvraft-narrator button').all()) await button.click();
+    await page.getByTestId('view').click();
+    await page.getByRole('checkbox', { name: /Expert|专家/ }).check();
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: /Why|为什么/ }).click();
+    await expect(page.getByTestId('why')).toBeVisible();
   } },
   { name: 'the space-time diagram', show: async (lab, page) => {
     await busy(lab);
-    await page.locator('[data-stage=space-time]').click();
+    await lab.show('space-time');
     await page.getByTestId('plot').focus();
     await page.keyboard.press('ArrowLeft');
     await page.getByTestId('legend-button').click();
   } },
   { name: 'the history', show: async (lab, page) => {
     await busy(lab);
-    await page.locator('[data-stage=history]').click();
+    await lab.show('history');
     await page.getByTestId('plot').focus();
     await page.keyboard.press('ArrowLeft');
     await page.getByTestId('export-button').click();
@@ -107,7 +117,7 @@ const VIEWS: readonly View[] = [
       app.pause();
       app.seek(12_000);
     });
-    await page.locator('[data-stage=history]').click();
+    await lab.show('history');
     await expect(page.getByTestId('plot')).toBeVisible();
     await page.locator('[data-judge][data-broken=true] button').first().click();
   } },
@@ -135,10 +145,10 @@ const VIEWS: readonly View[] = [
   { name: 'settings', show: sheet('settings') },
   { name: 'the museum, something broken', query: 'bugs=vote-twice', show: sheet('museum', async (page) =>
     expect(page.locator('[data-bug]').first()).toBeVisible()) },
-  { name: 'explore', show: sheet('explore') },
+  { name: 'explore', show: sheet('explorer') },
   { name: 'help', show: async (lab, page) => {
     await busy(lab);
-    await page.getByTestId('help-button').click();
+    await page.getByRole('banner').getByRole('button', { name: /Help|帮助/ }).click();
     await expect(page.getByTestId('help')).toBeVisible();
   } },
   { name: 'everything you can do', show: async (lab, page) => {

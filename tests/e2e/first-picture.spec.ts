@@ -4,8 +4,6 @@ import type { Locator, Page } from '@playwright/test';
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { expect, LEADER, test } from './lab.ts';
 
-test.use({ allPanels: false });
-
 const centres = (circles: Locator): Promise<number[]> =>
   circles.evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).flatMap((box) => [box.x + box.width / 2, box.y + box.height / 2]));
 
@@ -93,16 +91,13 @@ test.describe('before the core has come', () => {
     await expect(page.locator('kvraft-ring [data-server]')).toHaveCount(3);
   });
 
-  test.describe('among all panels', () => {
-    test.use({ allPanels: true });
-
-    test('a typed seed waits for it', async ({ lab, page }) => {
-      const release = await openWithout(page, CORE, '?seed=42');
-      await page.getByTestId('seed').fill('7');
-      await page.getByTestId('seed').press('Enter');
-      release();
-      await expect.poll(() => lab.ask((app) => app.seed)).toBe('7');
-    });
+  test('a typed seed waits for it', async ({ lab, page }) => {
+    const release = await openWithout(page, CORE, '?seed=42');
+    await page.getByTestId('more').click();
+    await page.getByTestId('seed').fill('7');
+    await page.getByTestId('seed').press('Enter');
+    release();
+    await expect.poll(() => lab.ask((app) => app.seed)).toBe('7');
   });
 });
 

@@ -39,10 +39,10 @@ test('on 4K the diagram is larger, too, and a click goes to the moment under the
     app.pause();
     app.seek(1000);
   });
-  await page.locator('[data-stage=space-time]').click();
-  await expect(page.locator('.plot .cursor')).toBeVisible();
+  await lab.show('space-time');
+  await expect(page.locator('#space-time .cursor')).toBeVisible();
   await page.getByTestId('zoom-all').click();
-  const cursor = page.locator('.plot .cursor');
+  const cursor = page.locator('#space-time .cursor');
   const end = (await cursor.boundingBox())!.x;
   const plot = (await page.getByTestId('plot').boundingBox())!;
   // On the axis, half way between the lane names and the current time: no event can be hit there.

@@ -24,7 +24,9 @@ interface Part {
 
 const PARTS: readonly Part[] = [
   { selector: 'header', at: [0, 1, 2, -1] },
-  { selector: '.panel', at: [1, 1, -14, -6] },
+  { selector: '.scene', at: [0, 0.5, -2, 0] },
+  { selector: '.pane', at: [0, 1, -2, -2] },
+  { selector: '.time', at: [0, 1, 2, -2] },
   { selector: 'kvraft-ring', at: [0, 0, 3, 3] },
   { selector: '.server .body', at: [0.5, 0.5, 0, -15] },
   { selector: '.server .track', at: [0.5, 1] },
@@ -37,8 +39,8 @@ const PARTS: readonly Part[] = [
   { selector: 'kvraft-logs tbody td [data-hue]', at: [0, 0.5, 4, 0], most: 12 },
   { selector: 'kvraft-scrubber svg', at: [0.1, 0.5] },
   { selector: '[data-testid=play]', at: [0, 0.5, 4, 0] },
-  { selector: '[data-testid=console-input]', at: [1, 1, -4, -4] },
-  { selector: '.plot canvas', at: 'mean' },
+  { selector: 'kvraft-store-form', at: [0.5, 0, 0, 3] },
+  { selector: ':is(#space-time, #history) canvas', at: 'mean' },
 ];
 
 /** The numbers of a part: left, top, width, height, and the colour there. */
@@ -161,10 +163,10 @@ async function parted(lab: LabPage): Promise<void> {
   });
 }
 
-const stage = (name: string) => async (lab: LabPage, page: Page): Promise<void> => {
+const stage = (name: 'space-time' | 'history') => async (lab: LabPage, page: Page): Promise<void> => {
   await busy(lab);
-  await page.locator(`[data-stage=${name}]:visible, [data-tab=${name}]:visible`).first().click();
-  await expect(page.locator('.plot .cursor')).toBeVisible();
+  await lab.show(name);
+  await expect(page.locator(`#${name} .cursor`)).toBeVisible();
 };
 
 const VIEWS: readonly View[] = [
@@ -219,11 +221,11 @@ const FIRST = VIEWS[0]!;
 const SIGN = 20;
 
 for (const [what, host, css, culprit] of [
-  ['a panel 8 px further right', 'kvraft-app', '.panel.cluster { transform: translateX(8px) }', '.panel 1'],
-  ['a row 8 px lower', 'kvraft-app', '.panel.transport { margin-top: 8px }', '.panel 1 is'],
+  ['a panel 8 px further right', 'kvraft-app', '.aside { transform: translateX(8px) }', '.pane 1'],
+  ['a row 8 px lower', 'kvraft-app', '.work { margin-top: 8px }', '.scene 1 is'],
   ['a term without its hue', 'kvraft-app', ':host { --term-0: #767676 !important }', '.server .body'],
   ['followers filled', 'kvraft-ring', '.body { fill: var(--hue) }', '.server .body 1'],
-  ['a surface a shade too dark', 'kvraft-app', ':host { --surface: #eeeeee !important }', '.panel 1'],
+  ['a surface a shade too dark', 'kvraft-app', ':host { --surface: #eeeeee !important }', '.server .body 1'],
   ['clients gone', 'kvraft-ring', '.client { display: none }', '.client-body 1 is gone'],
   ['messages hollow', 'kvraft-ring', '.message .solid { fill: none; stroke: none }', '.message'],
 ] as const) {

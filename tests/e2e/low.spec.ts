@@ -1,6 +1,7 @@
 /** Phones in landscape, and the smallest in portrait: nothing is cut off, out of reach or too small for a finger. */
 import type { Page } from '@playwright/test';
 
+import { PANELS } from '../../www/src/ui/tabs.ts';
 import { eventful, expect, test } from './lab.ts';
 
 test.use({ hasTouch: true, isMobile: true });
@@ -38,14 +39,16 @@ for (const [width, height, lang] of [
   test(`at ${width} × ${height} every tab and sheet is within reach: ${lang}`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await eventful(lab);
-    if (lang !== 'en') await page.getByTestId('language').tap();
+    if (lang !== 'en') {
+      for (const button of ['more', 'language', 'more']) await page.getByTestId(button).tap();
+    }
     await lab.ask((app) => {
       app.seek(1000);
       app.run('put y 2');
     });
-    for (const tab of ['logs', 'space-time', 'history', 'inspect', 'events', 'cluster']) {
-      await page.locator(`[data-tab=${tab}]`).tap();
-      await expect(page.locator(`[data-tab=${tab}]`)).toHaveAttribute('aria-selected', 'true');
+    for (const tab of PANELS) {
+      await page.locator(`[data-panel=${tab}]`).tap();
+      await expect(page.locator(`[data-panel=${tab}]`)).toHaveAttribute('aria-selected', 'true');
       expect(await misses(page), tab).toEqual([]);
     }
     for (const sheet of SHEETS) {
@@ -68,10 +71,10 @@ for (const [width, height, lang] of [
   });
 }
 
-test('a phone in landscape shows the cluster, time and the console at once', async ({ lab, page }) => {
+test('a phone in landscape shows the headline, the cluster, its actions and time at once', async ({ lab, page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await eventful(lab);
-  for (const part of ['kvraft-ring', '.panel.transport', '[data-testid=console-input]', '[data-testid=narrator]']) {
+  for (const part of ['kvraft-ring', '.actions', '.time', '[data-testid=headline]']) {
     const box = (await page.locator(part).boundingBox())!;
     expect(box.y, part).toBeGreaterThanOrEqual(0);
     expect(box.y + box.height, part).toBeLessThanOrEqual(390);

@@ -35,7 +35,7 @@ for (const [name, size] of SIZES) {
     await expect(page.locator('[data-kind="install-snapshot"]')).not.toHaveCount(0);
     await screenshot(page, `${name}-snapshot`);
     if (name === 'phone') {
-      await page.locator('[data-tab=logs]').click();
+      await lab.show('logs');
       await expect(page.getByTestId('compacted').first()).toBeVisible();
       await screenshot(page, 'phone-logs');
     } else await expect(page.getByTestId('compacted').first()).toBeVisible();
@@ -89,12 +89,11 @@ for (const [name, size, query] of [
     await lab.type('stop');
     await expect(page.getByTestId('broken')).toBeVisible();
     await screenshot(page, `${name}-broken`);
-    if (size.width < 1000) await page.locator('.toggle-settings').click();
-    await page.getByTestId('museum').click();
+    await lab.dialog('museum');
     await expect(page.locator('[data-bug="vote-twice"]')).toContainText('§5.2');
     await screenshot(page, `${name}-museum`);
     await page.keyboard.press('Escape');
-    await page.getByTestId('settings').click();
+    await lab.dialog('settings');
     await page.locator('[data-preset=lab]').click();
     await page.locator('#network\\.loss').fill('200');
     await page.locator('#network\\.loss').press('Enter');

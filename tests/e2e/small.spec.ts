@@ -4,15 +4,17 @@ import { eventful, expect, still, test, type Locator } from './lab.ts';
 const boxOf = async (part: Locator): Promise<{ x: number; y: number; width: number; height: number }> =>
   (await part.boundingBox())!;
 
-test('a phone shows the legend of the shapes, and the whole ring below it', async ({ lab, page }) => {
+test('a phone shows the key to the signs on request, below the whole ring', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await still(lab);
+  await page.getByTestId('view').click();
+  await page.getByRole('checkbox', { name: 'Key to the signs' }).check();
   const [key, ring] = [await boxOf(page.getByTestId('ring-key')), await boxOf(page.locator('kvraft-ring'))];
   await expect(page.getByTestId('ring-key').getByText('heartbeat')).toBeVisible();
-  expect(key.y + key.height).toBeLessThanOrEqual(ring.y + 1);
-  expect(key.height).toBeLessThan(30);
-  expect(ring.height).toBeGreaterThan(300);
-  expect(ring.y + ring.height).toBeLessThan(844);
+  expect(ring.y + ring.height).toBeLessThanOrEqual(key.y + 1);
+  expect(key.height).toBeLessThan(40);
+  expect(ring.height).toBeGreaterThanOrEqual(280);
+  expect(key.y + key.height).toBeLessThan(844);
 });
 
 for (const [width, height] of [
@@ -36,8 +38,8 @@ for (const [width, height] of [
 test('on a phone the tools of the diagram and of the history fit into one line', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await still(lab);
-  for (const view of ['space-time', 'history']) {
-    await page.locator(`[data-tab=${view}]`).click();
+  for (const view of ['space-time', 'history'] as const) {
+    await lab.show(view);
     await expect(page.getByTestId('export-button')).toBeVisible();
     const tops = await page.locator('.tools button:visible').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
     expect(Math.max(...tops) - Math.min(...tops), view).toBeLessThan(2);
@@ -47,7 +49,7 @@ test('on a phone the tools of the diagram and of the history fit into one line',
 test("on a phone the rows of the inspector's two lists are level", async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await still(lab);
-  await page.locator('[data-tab=inspect]').click();
+  await lab.show('inspect');
   const rows = page.locator('kvraft-inspector .pair dl');
   await expect(rows).toHaveCount(2);
   const tops = (list: Locator): Promise<number[]> =>
@@ -65,7 +67,7 @@ for (const [width, height] of [
   test(`at ${width} × ${height} the judges fit into their columns, and a shadow says that there is more below`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await eventful(lab);
-    if (width < 1000) await page.locator('[data-tab=events]').click();
+    for (const panel of ['inspect', 'console', 'judges'] as const) await lab.show(panel);
     const judges = page.locator('kvraft-judges');
     const edge = await judges.evaluate((panel) => panel.getBoundingClientRect().right - parseFloat(getComputedStyle(panel).paddingRight));
     await expect(judges.locator('.checks:visible').first()).toBeVisible();
@@ -89,6 +91,7 @@ test('under load the names of the judges stay whole', async ({ lab, page }) => {
     app.run('all work 0 30');
     app.seek(9000);
   });
+  await lab.show('judges');
   const rows = page.locator('kvraft-judges li button');
   await expect(rows.locator('.checks:visible').filter({ hasText: /[0-9]{3}|k/ }).first()).toBeVisible();
   const cut = await rows
@@ -104,10 +107,9 @@ for (const [width, height] of [
   test(`at ${width} × ${height} the newest events are visible, and a scrolled list stays where it is`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await eventful(lab);
-    if (width < 1000) await page.locator('[data-tab=events]').click();
+    await lab.show('events');
     const list = page.getByTestId('events');
-    // Room for five lines; more on a phone, where the judges need little room as long as no violation is found.
-    expect((await boxOf(list)).height).toBeGreaterThan(width < 1000 ? 150 : 90);
+    expect((await boxOf(list)).height).toBeGreaterThan(150);
     const top = (at: number): Promise<number> =>
       list.evaluate((el, n) => el.querySelectorAll('li')[n]!.getBoundingClientRect().top - el.getBoundingClientRect().top, at);
     expect(await top(0)).toBeGreaterThanOrEqual(0);

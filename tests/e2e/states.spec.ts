@@ -1,6 +1,7 @@
 /** The look of interactive elements under the pointer, with the focus, and when selected. */
 import type { Page } from '@playwright/test';
 
+import { SWITCHES } from '../../www/src/ui/tabs.ts';
 import { eventful, expect, still, test } from './lab.ts';
 
 /** Presses Tab again and again, and returns the focused elements whose outline is missing or cut off. */
@@ -44,18 +45,20 @@ async function outlines(page: Page, most: number): Promise<readonly string[]> {
 
 test('the focused element has a visible outline: the page', async ({ lab, page }) => {
   await eventful(lab);
-  expect(await outlines(page, 60)).toEqual([]);
+  for (const panel of SWITCHES) await lab.show(panel);
+  expect(await outlines(page, 100)).toEqual([]);
 });
 
 test('the focused element has a visible outline: a sheet', async ({ lab, page }) => {
   await still(lab);
-  await page.getByTestId('stories').press('Enter');
+  await page.getByRole('button', { name: 'Scenarios' }).press('Enter');
   await expect(page.locator('kvraft-stories li button').first()).toBeVisible();
   expect(await outlines(page, 8)).toEqual([]);
 });
 
 test('the element under the pointer is highlighted on every background', async ({ lab, page }) => {
   await eventful(lab);
+  await lab.show('judges');
   const shown = async (what: string): Promise<string> => {
     const target = page.locator(what).first();
     const look = (): Promise<string> =>
@@ -70,14 +73,14 @@ test('the element under the pointer is highlighted on every background', async (
     await expect.poll(look, { message: what }).not.toBe(before);
     return look();
   };
-  for (const what of ['[data-testid=theme]', '[data-testid=learn]', '[data-testid=play]', '[data-testid=names]', 'kvraft-judges summary', 'kvraft-logs .cell', '[data-server="2"]', '[data-client="1"]']) {
+  for (const what of ['[data-testid=view]', '[data-testid=act-cut]', '[data-testid=play]', '[data-panel=judges]', 'kvraft-judges summary', 'kvraft-logs .cell', '[data-server="2"]', '[data-client="1"]']) {
     expect(await shown(what), what).not.toBe('none');
   }
 });
 
 test('disabled controls look disabled', async ({ lab, page }) => {
   await still(lab);
-  await page.getByTestId('settings').click();
+  await lab.dialog('settings');
   const apply = page.locator('kvraft-settings .foot button.primary');
   await expect(apply).toBeDisabled();
   expect(await apply.evaluate((each) => Number(getComputedStyle(each).opacity))).toBeLessThan(0.6);
@@ -86,13 +89,13 @@ test('disabled controls look disabled', async ({ lab, page }) => {
 test.describe('in forced colours', () => {
   test.use({ contextOptions: { forcedColors: 'active' } });
 
-  test('the selected tab, pressed buttons, entries and lanes can still be told apart', async ({ lab, page }) => {
+  test('switches, pressed buttons, entries and lanes can still be told apart', async ({ lab, page }) => {
     await eventful(lab);
     const ground = (what: string): Promise<string> =>
       page.locator(what).first().evaluate((each) => getComputedStyle(each).backgroundColor);
-    expect(await ground('[data-stage=logs]')).not.toBe(await ground('[data-stage=history]'));
     expect(await ground('kvraft-logs .cell:not(.pending, .unaware, .known, .doomed)')).not.toBe(await ground('kvraft-logs .scroll'));
-    await page.locator('[data-stage=space-time]').click();
+    await lab.show('space-time');
+    expect(await ground('[data-panel=space-time]')).not.toBe(await ground('[data-panel=history]'));
     const plot = page.locator('kvraft-spacetime');
     await expect(plot.getByTestId('export-button')).toBeVisible();
     expect(await ground('kvraft-spacetime [aria-pressed=true]')).not.toBe(await ground('kvraft-spacetime [aria-pressed=false]'));

@@ -1,0 +1,107 @@
+/** The switches of the one screen: each makes room for its panel, and All panels is all of them. */
+import { SWITCHES } from '../../www/src/ui/tabs.ts';
+import { expect, overlap, still, test, type Page } from './lab.ts';
+
+const shownPanels = (page: Page) => page.locator('.pane').evaluateAll((all) => all.map(({ id }) => id).toSorted());
+const ALWAYS = ['logs', 'so-far', 'stores'];
+const ALL = [...ALWAYS, ...SWITCHES].toSorted();
+
+test('each switch adds its panel, replaces none, and is remembered', async ({ lab, page }) => {
+  await still(lab);
+  const expected = [...ALWAYS];
+  for (const panel of SWITCHES) {
+    await page.locator(`[data-panel=${panel}]`).click();
+    expected.push(panel);
+    await expect.poll(() => shownPanels(page)).toEqual(expected.toSorted());
+  }
+  await page.getByRole('button', { name: 'Close History' }).click();
+  await expect(page.getByRole('button', { name: 'History', exact: true, pressed: false })).toBeFocused();
+  await page.reload();
+  await expect.poll(() => shownPanels(page)).toEqual(ALL.filter((each) => each !== 'history'));
+  await page.getByTestId('view').click();
+  await page.getByRole('checkbox', { name: 'All panels' }).check();
+  await expect.poll(() => shownPanels(page)).toEqual(ALL);
+  await page.getByRole('checkbox', { name: 'All panels' }).uncheck();
+  await expect.poll(() => shownPanels(page)).toEqual(ALWAYS);
+});
+
+for (const [stored, panels] of [
+  ['panels', SWITCHES],
+  ['details console names space-time', ['console', 'space-time']],
+  ['events judges history', ['events', 'judges', 'history']],
+] as const) {
+  test(`the stored choice "${stored}" opens its panels`, async ({ lab, page }) => {
+    await page.addInitScript((words) => localStorage.setItem('kvraft-lab.view', words), stored);
+    await still(lab);
+    expect(await shownPanels(page)).toEqual([...ALWAYS, ...panels].toSorted());
+  });
+}
+
+test('a selection, a violation and an error show their panels, which are not remembered', async ({ lab, page }) => {
+  await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=1900');
+  await expect(page.locator('#judges')).toBeVisible();
+  await lab.server(1).click();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('#inspect')).toContainText('S1');
+  await lab.ask((app) => app.run('crsh 1'));
+  await expect(lab.errors).toBeVisible();
+  await page.getByRole('button', { name: 'Close Console' }).click();
+  await expect(page.locator('#console')).toBeHidden();
+  await still(lab);
+  expect(await shownPanels(page)).toEqual(ALWAYS);
+});
+
+for (const [width, height] of [
+  [1440, 900],
+  [390, 844],
+] as const) {
+  test(`one key leads to a command at ${width} × ${height}`, async ({ lab, page }) => {
+    await page.setViewportSize({ width, height });
+    await still(lab);
+    await page.keyboard.type('/crash 2\n');
+    await expect(lab.server(2)).toHaveAttribute('data-status', 'crashed');
+    await expect(page.getByTestId('console-input')).toBeInViewport();
+  });
+}
+
+test('a message that is clicked in Space-time has its fields in the inspector beside it', async ({ lab, page }) => {
+  await still(lab);
+  await lab.show('space-time');
+  await page.getByTestId('plot').focus();
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('#inspect')).toContainText('term');
+  for (const part of ['kvraft-ring', 'kvraft-logs', 'kvraft-spacetime'])
+    await expect(page.locator(part)).toBeInViewport();
+});
+
+test.describe('with all panels', () => {
+  test.use({ allPanels: true });
+
+  for (const [width, height] of [
+    [1440, 900],
+    [1024, 768],
+    [1920, 1080],
+  ] as const) {
+    test(`all fit ${width} × ${height}, and none covers another`, async ({ lab, page }) => {
+      await page.setViewportSize({ width, height });
+      await still(lab);
+      await lab.ask((app) => app.seek(700));
+      await expect(page.getByTestId('past')).toBeVisible();
+      const parts = await page.locator('.pane, .actions, .past, .time, #title, .second, .steps').all();
+      const boxes = (await Promise.all(parts.map((each) => each.boundingBox()))).filter((box) => box !== null);
+      const covered = boxes.flatMap((a, i) => boxes.slice(0, i).flatMap((b) => (overlap(a, b) ? [[a, b]] : [])));
+      expect(covered).toEqual([]);
+      const size = await page.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]');
+      expect(size).toEqual([width, height]);
+    });
+  }
+
+  test('a stuck request is explained, and Play beckons after an action', async ({ lab, page }) => {
+    await still(lab);
+    await expect(page.getByTestId('play')).toHaveCSS('animation-name', 'none');
+    for (const line of ['crash 1', 'crash 2', 'crash 3', 'put z 9']) await lab.type(line);
+    await expect(page.getByTestId('headline')).toContainText('C1 is stuck: S4 reaches only 2 of 5.');
+    await expect(page.getByTestId('play')).toHaveCSS('animation-name', 'beckon');
+  });
+});
