@@ -15,6 +15,10 @@ export interface LabPage {
   show(panel: Panel): Promise<void>;
   /** Opens a dialog by its button in the header, or in the menu More. */
   dialog(id: string): Promise<void>;
+  /** Opens a menu of the header, unless it is open. */
+  menu(name: 'view' | 'more'): Promise<Locator>;
+  /** Switches an item of the menu View on, and closes the menu. */
+  option(label: string): Promise<void>;
   /** Types a line into the console and sends it. */
   type(line: string): Promise<void>;
   /** Waits for a leader and returns its id. */
@@ -80,8 +84,17 @@ export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: b
       },
       async dialog(id) {
         const button = page.locator(`header [popovertarget=${id}]:visible`);
-        if ((await button.count()) === 0) await page.getByTestId('more').click();
+        if ((await button.count()) === 0) await lab.menu('more');
         await button.click();
+      },
+      async menu(name) {
+        const menu = page.locator(`#${name}-menu`);
+        if (!(await menu.isVisible())) await page.getByTestId(name).click();
+        return menu;
+      },
+      async option(label) {
+        await (await lab.menu('view')).getByLabel(label).check();
+        await page.getByTestId('view').click();
       },
       async type(line) {
         await lab.show('console');
