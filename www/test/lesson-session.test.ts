@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 
 import { worstSchedule } from '../src/lessons/goroutines.ts';
 import { readLesson, type Lesson } from '../src/lessons/lesson-file.ts';
-import { LessonSession } from '../src/lessons/lesson-session.ts';
+import { LessonSession, NO_ANSWER } from '../src/lessons/lesson-session.ts';
 import type { Progress } from '../src/lessons/saved-progress.ts';
 import { lessonOf, play, read } from './lessons.ts';
 
@@ -28,31 +28,43 @@ function walk(session: LessonSession, step: number): LessonSession {
 const down = ({ film }: LessonSession): readonly number[] =>
   film.last.servers.filter(({ status }) => status === 'crashed').map(({ id }) => id);
 
-test('what the reader does stays in the run, also after a reload', () => {
+test('what the reader does stays in the run until the goal is reached, and the next step says that it was undone', () => {
   const session = open(lessonOf('elections'), 2);
   const { now } = session.film.last.view;
   session.act('crash 3');
   expect([down(session), session.chosen, session.film.last.view.now]).toEqual([[3], undefined, now]);
+  session.undoActs();
+  expect(down(session)).toEqual([]);
+  session.act('crash 1');
   session.act('crash leader');
   session.next();
-  expect([session.step, down(session)]).toEqual([3, [3, 4]]);
-  expect(open(session.lesson, 0, stored).take.links).toEqual(session.take.links);
+  expect([session.step, down(session), session.undoneIn]).toEqual([3, [4], 2]);
+  expect(open(session.lesson, 0, stored).take.moments).toEqual(session.take.moments);
 });
 
-test('a run that the reader has led elsewhere is noticed, and only the reader undoes it', () => {
+test('the solution in other words is not called undone', () => {
   const session = open(lessonOf('elections'), 2);
-  session.act('crash 3');
-  walk(session, 4);
-  expect([session.strayed, down(session)]).toEqual([true, [3, 4]]);
-  session.undoActs();
-  expect([session.step, down(session)]).toEqual([2, []]);
-  expect(walk(session, 4).strayed).toBe(false);
+  session.act('crash 4');
+  expect([session.chosen, session.undoneIn]).toEqual([NO_ANSWER, undefined]);
+});
+
+test('stored progress with stray actions continues at its step, without them', () => {
+  const kept = { seed: '1', done: 4, chosen: { 2: -1 }, finished: false, edition: 2, acts: { 2: ['crash 1', 'crash 4'] } };
+  const session = open(lessonOf('elections'), 0, kept);
+  expect([session.step, down(session), session.strayed]).toEqual([4, [4], false]);
+});
+
+test('a panel that would give the answer away arrives with the answer', () => {
+  const session = open(lessonOf('clients'), 1);
+  expect(session.panels.has('sessions')).toBe(false);
+  session.choose(0);
+  expect(session.panels.has('sessions')).toBe(true);
 });
 
 test('a command that the core refuses is explained, and not kept', () => {
   const session = open(lessonOf('elections'), 2);
   session.act('crsh 1');
-  expect([session.refusal?.suggestion, session.actedIn]).toEqual(['crash', []]);
+  expect([session.refusal?.suggestion, session.acts]).toEqual(['crash', []]);
 });
 
 test('a marked answer that the run contradicts is found', () => {
@@ -86,7 +98,7 @@ test('a lesson in the first syntax plays with any seed, and time never goes back
 
 test('progress without an edition continues an unchanged lesson; a rewritten one starts again, and stays done', () => {
   const kept = { seed: '7', done: 3, chosen: { 0: 2, 1: 1 }, finished: true };
-  expect(open(FIRST_SYNTAX, 0, kept).take.links).toEqual(open(FIRST_SYNTAX, 3, undefined, '7').take.links);
+  expect(open(FIRST_SYNTAX, 0, kept).take.moments).toEqual(open(FIRST_SYNTAX, 3, undefined, '7').take.moments);
   const rewritten = open(lessonOf('elections'), 0, kept);
   expect([rewritten.step, rewritten.chosen]).toEqual([0, undefined]);
   rewritten.choose(1);

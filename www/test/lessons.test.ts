@@ -36,7 +36,7 @@ test('the addresses of the first ten lessons stay', () => {
 
 describe.each(IDS)('%s', { timeout: 60_000 }, (id) => {
   const [lesson, chinese] = [lessonOf(id), lessonOf(id, 'zh-cn')];
-  const script = { play, lesson, seed: '1', acts: {} };
+  const script = { play, lesson, seed: '1' };
   const blocks = lesson.parts.flatMap(({ block }) => block ?? []);
 
   test('the run does what the text says, and no step plays longer than eight seconds', () => {
@@ -50,7 +50,7 @@ describe.each(IDS)('%s', { timeout: 60_000 }, (id) => {
       expect.soft({ reached, error, untrue, right }, place).toEqual({ reached: true, untrue: [], right: expected });
       mayBreak ||= checks.some((check) => check.includes('violation'));
       if (!mayBreak) expect.soft(after.violation?.text, place).toBeUndefined();
-      if (kind === 'try') expect(record({ ...script, acts: { [step]: [] } }, step).reached, place).toBe(false);
+      if (kind === 'try') expect(record({ ...script, acts: [] }, step).reached, place).toBe(false);
       expect(Math.max(intro.length, event.length), place).toBeLessThan(8000);
       return [intro, event].map(({ length }) => (length / 1000).toFixed(1)).join('+').replace(/^0\.0\+/, '');
     });
@@ -91,6 +91,26 @@ describe.each(IDS)('%s', { timeout: 60_000 }, (id) => {
       }
     }
   });
+});
+
+test('a timer that restarts in the timer lesson grows by a third of a turn at least', () => {
+  const script = { play, lesson: lessonOf('lab-timer'), seed: '1' };
+  const { config } = JSON.parse(script.lesson.setup) as { config: { election_timeout: [number, number] } };
+  for (const step of [1, 2]) {
+    const take = record(script, step);
+    const [before = 0, after = 0] = [take.before, take.after].map(({ view }) => view.servers[2]?.timerDue);
+    expect(after - before).toBeGreaterThan(config.election_timeout[1] / 3);
+  }
+});
+
+test('a lab lesson ends at Your own Raft, and no headline reads as a numbered item', () => {
+  for (const [language] of LANGUAGES) {
+    for (const { id, track } of index) {
+      const { parts } = lessonOf(id, language);
+      if (track === 'lab') expect(parts.at(-1)?.text.at(-1)?.raw, id).toContain('](#own-raft)');
+      for (const { block } of parts) expect(block?.headline ?? '').not.toMatch(/^\d+\. /);
+    }
+  }
 });
 
 test('Chinese lessons, scenarios and challenges use the terms of the glossary', () => {

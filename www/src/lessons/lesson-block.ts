@@ -4,7 +4,7 @@ import { STATEMENTS_MAX, type Goroutine } from './goroutines.ts';
 import { FACTS, isFact } from './lesson-facts.ts';
 
 export const KINDS = ['run', 'ask', 'try', 'quiz', 'order'] as const;
-const PANELS = ['logs', 'terms', 'stores', 'timers', 'calls', 'next', 'sessions', 'members'] as const;
+const PANELS = ['logs', 'terms', 'stores', 'timers', 'calls', 'next', 'match', 'sessions', 'members'] as const;
 export type Panel = (typeof PANELS)[number];
 
 /** One stretch of a run. */
@@ -50,8 +50,9 @@ export interface Block {
   look: string[];
   /** The servers whose stores are hidden until the reader has answered. */
   cover: string[];
-  /** The panels that arrive with this step. */
+  /** The panels that arrive with this step, and those that arrive when the reader has answered it. */
   show: Panel[];
+  reveal: Panel[];
   /** The index of the entry whose copies the leader counts. */
   dial?: number;
   /** The server in whose place the reader votes. */
@@ -67,7 +68,7 @@ export interface Block {
 }
 
 const WITHIN = 30_000;
-const ALWAYS = ['=', ':', 'look', 'show', 'dial'];
+const ALWAYS = ['=', ':', 'look', 'show', 'reveal', 'dial'];
 const TIME = ['do', 'wait', 'within', 'mark', 'check'];
 const RUN = [...TIME, 'until', 'then', 'ready'];
 const QUESTION = ['?', '-', '+', 'because'];
@@ -83,7 +84,7 @@ const TEXTS = { '?': 'question', '=': 'headline', ':': 'reason', '~': 'broken', 
 
 /** Throws a `LessonError`. */
 export function readBlock(kind: Block['kind'], line: number, body: Lines): Readonly<Block> {
-  const block: Block = { kind, line, intro: [], event: [], answers: [], checks: [], look: [], cover: [], show: [], goroutines: [] };
+  const block: Block = { kind, line, intro: [], event: [], answers: [], checks: [], look: [], cover: [], show: [], reveal: [], goroutines: [] };
   let open: Course | undefined;
   const course = (): Course => {
     if (open === undefined) block.event.push((open = { lines: [], wait: 0, within: WITHIN, marks: [] }));
@@ -158,7 +159,8 @@ export function readBlock(kind: Block['kind'], line: number, body: Lines): Reado
         block[word].push(...each(/^(C\d+|S\d+(:\d+)?)$/, 'names such as S1, C1 or S1:2'));
         break;
       case 'show':
-        block.show.push(...(each(new RegExp(`^(${PANELS.join('|')})$`), `one of ${PANELS.join(', ')}`) as Panel[]));
+      case 'reveal':
+        block[word].push(...(each(new RegExp(`^(${PANELS.join('|')})$`), `one of ${PANELS.join(', ')}`) as Panel[]));
         break;
       case 'dial':
         block.dial = Number(like(/^\d+$/, 'an index'));

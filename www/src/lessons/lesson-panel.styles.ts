@@ -50,7 +50,7 @@ export const lessonStyles = css`
     padding-top: var(--gap-2);
   }
   h2 {
-    padding-bottom: var(--gap-1);
+    padding-block: var(--gap-1);
     font-size: clamp(1.25rem, 2.4vw, 2.25rem);
     letter-spacing: -0.02em;
     line-height: 1.2;
@@ -58,15 +58,15 @@ export const lessonStyles = css`
   h2:focus-visible {
     outline: none;
   }
-  #text {
+  .text {
     max-width: 68rem;
     color: var(--muted);
     font-size: var(--size-4);
   }
-  #text :is(ul, ol) {
+  .text :is(ul, ol) {
     padding-inline-start: 1.3em;
   }
-  #text strong, a {
+  .text strong, a {
     color: var(--ink);
   }
   code {
@@ -217,7 +217,7 @@ export const lessonStyles = css`
     .words {
       min-height: 10.25rem;
     }
-    #text {
+    .text {
       font-size: var(--size-3);
       line-height: 1.35;
     }
@@ -274,7 +274,7 @@ export const lessonStyles = css`
     .words {
       min-height: 0;
     }
-    #text {
+    .text {
       font-size: var(--size-2);
     }
     :host > .stage {

@@ -114,13 +114,14 @@ export class KvraftLesson extends readIn(own, LitElement) {
     const { session, t, room } = this;
     const scene: Scene = { session, t, phase: this.#phase, ...session.film.at(this.#projector.position) };
     const recalled = this.others.find(({ id }) => id === session.block?.from);
-    const [headline, words] = wordsOf(scene, this.language, recalled?.title[this.language]);
+    const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language]);
     const instead = cards(scene) ?? ballot(scene) ?? goroutines(scene);
     return html`
       ${this.#top()}
       <div class="words" data-testid="lesson-words" data-phase=${scene.phase}>
-        <h2 tabindex="-1" aria-describedby="text">${inline(headline)}</h2>
-        <div id="text" aria-live="polite">${words}</div>
+        <div id="premise" class="text">${premise}</div>
+        <h2 tabindex="-1" aria-describedby="premise text">${inline(headline)}</h2>
+        <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
       <div class="stage ${recalled === undefined ? '' : 'aside'} ${showsTerms(session) ? '' : 'one-hue'}">
         <div class="picture" ?hidden=${instead !== undefined}>${clusterPicture(scene, room.width, room.height)}</div>
@@ -169,8 +170,9 @@ export class KvraftLesson extends readIn(own, LitElement) {
     }
     const go = button('go', 'primary', say('continue'), () => this.#forward());
     if (this.#phase === 'playing') return [back, nothing, button('skip', '', say('skip'), () => this.#forward())];
-    if (this.#phase === 'open') return [back, nothing, block.kind === 'run' ? go : button('show', 'plain', say('show'), () => session.choose())];
-    if (session.strayed) return [back, 0 < session.actedIn.length ? button('undo', '', say('undo'), () => session.undoActs()) : again, go];
+    const undo = session.acts.length === 0 ? nothing : button('undo', 'plain', say('undo'), () => session.undoActs());
+    if (this.#phase === 'open') return [back, undo, block.kind === 'run' ? go : button('show', 'plain', say('show'), () => session.choose())];
+    if (session.strayed) return [back, again, go];
     const rule = say(session.broken === undefined ? 'without' : 'without.back');
     return [back, block.without === undefined ? nothing : button('rule', '', rule, () => session.switchRule()), go];
   }
@@ -181,7 +183,6 @@ export class KvraftLesson extends readIn(own, LitElement) {
     const projector = this.#projector;
     const say = own.say;
     const known = session.block?.kind === 'order' && phase === 'open' ? session.placed : shot.marks.length;
-    const link = (session.broken ?? session.take).links[phase === 'open' ? 0 : 1];
     const now = timeText(Math.floor(time));
     return html`<div class="time">
       <button class="replay" aria-label=${say('replay')} title=${say('replay')} ?disabled=${film.length === 0} @click=${() => projector.play()}>
@@ -197,10 +198,15 @@ export class KvraftLesson extends readIn(own, LitElement) {
         @input=${(event: Event) => projector.seek(((event.target as HTMLInputElement).valueAsNumber * film.length) / 100)}
       />
       <ol class="marks">${marksOf(session.lesson.parts).map((mark, at) => html`<li class=${at < known ? 'known' : ''}>${at < known ? mark : at + 1}</li>`)}</ol>
-      <button class="plain" data-testid="lesson-experiment" title=${say('experiment.note')} @click=${() => this.act.experiment(link, film.last.view.now)}>
+      <button class="plain" data-testid="lesson-experiment" title=${say('experiment.note')} @click=${() => this.#experiment()}>
         ${say('experiment')}
       </button>
     </div>`;
+  }
+
+  #experiment(): void {
+    const { link, tick } = this.session.experiment();
+    this.act.experiment(link, tick);
   }
 
   #forward(): void {

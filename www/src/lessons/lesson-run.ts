@@ -9,7 +9,6 @@ import { worstSchedule } from './goroutines.ts';
 import type { Block, Course } from './lesson-block.ts';
 import { factHolds, isFact, type Observed } from './lesson-facts.ts';
 import type { Lesson } from './lesson-file.ts';
-import type { Acts } from './saved-progress.ts';
 
 /** Among the reader's actions: let a second pass. */
 export const WAIT = 'wait';
@@ -24,9 +23,16 @@ export interface Script {
   readonly lesson: Lesson;
   /** Used if the lesson has none. */
   readonly seed: string;
-  readonly acts: Acts;
+  /** The reader's commands in the recorded step, in place of its solution. Earlier steps always play their solutions. */
+  readonly acts?: readonly string[];
   /** Switches a rule off; see `Block.without`. */
   readonly without?: string | undefined;
+}
+
+/** A moment of a run, by the actions that led to it. */
+export interface Moment {
+  readonly recording: string;
+  readonly tick: number;
 }
 
 /** The recording of a step. */
@@ -41,8 +47,8 @@ export interface Take extends Observed {
   readonly error: LabError | undefined;
   /** The statements of the text that the run contradicts. */
   readonly untrue: readonly string[];
-  /** The run as a link, before the event and after it. */
-  readonly links: readonly [string, string];
+  /** Before the event and after it. */
+  readonly moments: readonly [Moment, Moment];
 }
 
 /** The scenario with which a lesson starts. */
@@ -84,8 +90,7 @@ class Recorder {
     for (const [at, { block: earlier }] of lesson.parts.slice(0, step).entries()) {
       this.#play(earlier?.intro);
       if (at === 0 && block?.kind === 'order') whole = this.#start();
-      for (const line of acts[at] ?? []) this.#act(line);
-      this.#play(this.#eventOf(earlier, at));
+      this.#play(earlier?.event);
     }
     [this.#reached, this.#error] = [true, undefined];
 
@@ -93,13 +98,13 @@ class Recorder {
     if (step === 0) this.#play(block?.intro);
     let intro = this.#start();
     if (0 < step) this.#play(block?.intro);
-    for (const line of acts[step] ?? []) {
+    for (const line of acts ?? []) {
       intro = this.#start();
       this.#act(line);
     }
-    const link = this.#engine.link();
+    const moment = this.#moment();
     const event = this.#start();
-    this.#play(this.#eventOf(block, step));
+    this.#play(acts === undefined ? block?.event : block?.event.map((course) => ({ ...course, lines: [] })));
 
     const [before, after] = [event[0], this.#shot()];
     const events = this.#engine.events(before.view.eventCount, after.view.eventCount);
@@ -113,7 +118,7 @@ class Recorder {
       event: new Film(whole ?? [...event, ...statements]),
       reached: this.#reached,
       error: this.#error,
-      links: [link, this.#engine.link()],
+      moments: [moment, this.#moment()],
     };
   }
 
@@ -126,10 +131,8 @@ class Recorder {
     return { right, untrue: [...(expected === undefined ? [] : [expected]), ...checks].filter((text) => !holds(text)) };
   }
 
-  /** The reader's actions take the place of the solution. */
-  #eventOf(block: Block | undefined, step: number): readonly Course[] | undefined {
-    const isOwn = block?.kind === 'try' && this.#script.acts[step] !== undefined;
-    return isOwn ? block.event.map((course) => ({ ...course, lines: [] })) : block?.event;
+  #moment(): Moment {
+    return { recording: this.#engine.recording(), tick: this.#engine.now() };
   }
 
   #act(line: string): void {

@@ -3,12 +3,13 @@ import { loadCore } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { Language } from '../i18n/language.ts';
 import type { Lab } from '../simulation/lab.ts';
+import { experimentAt, type Experiment } from './experiment.ts';
 import type { Film } from './film.ts';
 import type { Block, Panel } from './lesson-block.ts';
 import { readLesson, type Lesson } from './lesson-file.ts';
 import { fetchLesson, lessonFile } from './lesson-list.ts';
 import { record, scenarioOf, type Script, type Take } from './lesson-run.ts';
-import { keepLesson, recalledLesson, type Acts, type Progress } from './saved-progress.ts';
+import { keepLesson, recalledLesson, type Progress } from './saved-progress.ts';
 
 /** In place of an answer: the reader gave none of the lesson's. */
 export const NO_ANSWER = -1;
@@ -35,6 +36,10 @@ export class LessonSession {
   /** In an `order`: the number of marks in place, and the last one that came too early. */
   placed = 0;
   misplaced: number | undefined;
+  /** The reader's commands in a `try` that is still open. */
+  acts: readonly string[] = [];
+  /** The latest step in which the lesson's solution replaced other commands of the reader. */
+  undoneIn: number | undefined;
   /** Why the reader's last command was refused. */
   refusal: LabError | undefined;
   /** Called when any of this changes. */
@@ -43,7 +48,6 @@ export class LessonSession {
   readonly #around: Surroundings;
   #seed: string;
   #chosen: Record<number, number> = {};
-  #acts: Acts = {};
   #finished: boolean;
   #language: Language | undefined;
 
@@ -55,7 +59,7 @@ export class LessonSession {
     this.#seed = kept?.seed ?? around.randomSeed();
     this.#finished = kept?.finished === true;
     if (kept !== undefined && (kept.edition ?? 1) === lesson.edition && kept.done < lesson.parts.length - 1) {
-      [this.step, this.#chosen, this.#acts] = [kept.done, { ...kept.chosen }, kept.acts ?? {}];
+      [this.step, this.#chosen] = [kept.done, { ...kept.chosen }];
     }
     this.take = this.#record();
   }
@@ -75,13 +79,8 @@ export class LessonSession {
 
   /** The panels that have arrived so far. */
   get panels(): ReadonlySet<Panel> {
-    const named = this.lesson.parts.map(({ block }) => block?.show ?? []);
-    return new Set(named.flat().length === 0 ? USUAL : named.slice(0, this.step + 1).flat());
-  }
-
-  /** The steps up to this one in which the reader has acted. */
-  get actedIn(): readonly number[] {
-    return Object.keys(this.#acts).map(Number).filter((step) => step <= this.step);
+    const named = this.lesson.parts.flatMap(({ block }) => [block?.show ?? [], block?.reveal ?? []]);
+    return new Set(named.flat().length === 0 ? USUAL : named.slice(0, 2 * this.step + (this.chosen === undefined ? 1 : 2)).flat());
   }
 
   /** Whether the run is not the one that the step's text explains. */
@@ -92,28 +91,32 @@ export class LessonSession {
 
   /** Answers the step, which lets its event happen. Without an answer, the lesson shows what happens. */
   choose(answer = NO_ANSWER): void {
-    const { block, step } = this;
-    if (block === undefined || this.chosen !== undefined) return;
-    const acts = this.#acts[step];
-    if (acts !== undefined) {
-      this.#acts = { ...this.#acts, [step]: [...acts, ...block.event.flatMap(({ lines }) => lines)] };
-      this.take = this.#record();
+    if (this.block === undefined || this.chosen !== undefined) return;
+    if (0 < this.acts.length) {
+      // The following texts explain the lesson's own run, so that one continues.
+      const theirs = this.take.moments[1];
+      [this.acts, this.take] = [[], this.#record()];
+      this.undoneIn = theirs.recording === this.take.moments[1].recording ? undefined : this.step;
     }
-    this.#chosen[step] = answer;
+    this.#chosen[this.step] = answer;
     this.#changed();
   }
 
-  /** Does a command of the reader in a `try`. It stays in the run, whether it reaches the goal or not. */
+  /** Does a command of the reader in a `try`. It stays in the run until the goal is reached. */
   act(line: string): void {
     if (this.block?.kind !== 'try' || this.chosen !== undefined) return;
-    const acts = { ...this.#acts, [this.step]: [...(this.#acts[this.step] ?? []), line] };
+    const acts = [...this.acts, line];
     const take = this.#record({ acts });
     this.refusal = take.error;
-    if (take.error === undefined) {
-      [this.#acts, this.take] = [acts, take];
-      if (take.reached) this.#chosen[this.step] = NO_ANSWER;
-    }
-    this.#changed();
+    if (take.error === undefined) [this.acts, this.take] = [acts, take];
+    if (take.error === undefined && take.reached) this.choose();
+    else this.onchange();
+  }
+
+  /** The moment that is shown, as a run for the page. */
+  experiment(): Experiment {
+    const without = this.broken === undefined ? undefined : this.block?.without;
+    return experimentAt(this.#script({ without }), (this.broken ?? this.take).moments[this.chosen === undefined ? 0 : 1]);
   }
 
   /** Picks an entry, or no longer. */
@@ -150,15 +153,15 @@ export class LessonSession {
     if (0 < this.step) this.#enter(this.step - 1);
   }
 
-  /** Returns to the first step in which the reader acted, without those actions. */
   undoActs(): void {
-    this.#restartAt(this.actedIn[0] ?? this.step);
+    this.#enter(this.step);
   }
 
   /** Starts again; a lesson without a seed gets another run. */
   again(): void {
     this.#seed = this.#around.randomSeed();
-    this.#restartAt(0);
+    [this.#chosen, this.undoneIn] = [{}, undefined];
+    this.#enter(0);
   }
 
   /** Switches to another language. */
@@ -169,28 +172,26 @@ export class LessonSession {
     this.onchange();
   }
 
-  #restartAt(step: number): void {
-    this.#acts = {};
-    this.#chosen = Object.fromEntries(Object.entries(this.#chosen).filter(([at]) => Number(at) < step));
-    this.#enter(step);
-  }
-
   #enter(step: number): void {
     this.step = step;
     this.take = this.#record();
     this.broken = this.misplaced = this.refusal = undefined;
-    [this.picked, this.placed] = [[], 0];
+    [this.acts, this.picked, this.placed] = [[], [], 0];
     this.#finished ||= this.block === undefined;
     this.#changed();
   }
 
   #record(change: Partial<Script> = {}): Take {
-    return record({ play: this.#around.play, lesson: this.lesson, seed: this.#seed, acts: this.#acts, ...change }, this.step);
+    return record(this.#script(change), this.step);
+  }
+
+  #script(change: Partial<Script>): Script {
+    return { play: this.#around.play, lesson: this.lesson, seed: this.#seed, ...change };
   }
 
   #changed(): void {
     const { edition } = this.lesson;
-    this.#around.keep({ seed: this.#seed, done: this.step, chosen: this.#chosen, finished: this.#finished, edition, acts: this.#acts });
+    this.#around.keep({ seed: this.#seed, done: this.step, chosen: this.#chosen, finished: this.#finished, edition });
     this.onchange();
   }
 }
@@ -199,11 +200,12 @@ async function loadLesson(id: string, language: Language): Promise<Lesson> {
   return readLesson(await fetchLesson(id, language), lessonFile(id, language));
 }
 
-/** Fetches a lesson, and starts or continues it. The page's own run only gives it its address. */
-export async function openLesson(lab: Lab, id: string, language: Language): Promise<LessonSession> {
+/** Fetches a lesson, and starts it or continues it: as it was `left`, or as stored. The page's own run only gives it its address. */
+export async function openLesson(lab: Lab, id: string, language: Language, left?: LessonSession): Promise<LessonSession> {
   const [lesson, { play, randomSeed }] = await Promise.all([loadLesson(id, language), loadCore()]);
   const keep = (progress: Progress): void => keepLesson(id, progress);
-  const session = new LessonSession(id, lesson, { play, randomSeed, keep }, recalledLesson(id));
+  const session = left ?? new LessonSession(id, lesson, { play, randomSeed, keep }, recalledLesson(id));
+  session.lesson = lesson;
   lab.playFile(scenarioOf({ lesson, seed: randomSeed() }), id, 'lesson');
   lab.playback.pause();
   return session;

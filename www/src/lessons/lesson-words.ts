@@ -27,8 +27,11 @@ export function cards({ session }: Scene): TemplateResult | undefined {
   return html`<div class="cards notes">${sections.map((tokens) => html`<div class="card">${markdown(tokens)}</div>`)}</div>`;
 }
 
-/** The headline as Markdown, and what is below it. `recalled` is the title of the lesson that a quiz recalls. */
-export function wordsOf({ session, phase }: Scene, language: Language, recalled: string | undefined): readonly [string, unknown] {
+/**
+ * The headline as Markdown, what is below it, and the premise above a question. `recalled` is the title of the lesson
+ * that a quiz recalls.
+ */
+export function wordsOf({ session, phase }: Scene, language: Language, recalled: string | undefined): readonly [string, unknown, unknown?] {
   const { block, take, lesson } = session;
   const say = own.say;
   if (session.broken !== undefined) {
@@ -37,7 +40,7 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
   if (phase === 'told' && block !== undefined) {
     const found = block.answers[take.right[0] ?? -1]?.text;
     if (session.strayed) {
-      const why = 0 < session.actedIn.length ? say('strayed') : say('missed', { line: block.line });
+      const why = say('missed', { line: block.line });
       return [found ?? lesson.title, html`<p data-testid="strayed">${why} ${take.error && errorText(take.error, language)}</p>`];
     }
     const { text: answer = '', because } = block.answers[session.chosen ?? -1] ?? {};
@@ -48,12 +51,11 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
   }
   const [text = []] = sectionsOf(session);
   const [first, ...rest] = text;
-  const heading = block?.question === undefined && isHeading(first, 2) ? first.text : undefined;
-  const hint = recalled !== undefined ? say('recall', { title: recalled }) : phase === 'open' ? hintOf(session, language) : undefined;
-  return [
-    block?.question ?? heading ?? lesson.title,
-    html`${markdown(heading === undefined ? text : rest)}${hint === undefined ? nothing : html`<p><strong>${hint}</strong></p>`}`,
-  ];
+  const heading = isHeading(first, 2) ? first.text : undefined;
+  const hint = phase === 'open' ? hintOf(session, language) : undefined;
+  const below = hint === undefined ? nothing : html`<p><strong>${hint}</strong></p>`;
+  if (block?.question === undefined) return [heading ?? lesson.title, [markdown(heading === undefined ? text : rest), below]];
+  return [block.question, below, [recalled === undefined ? nothing : html`<p>${say('recall', { title: recalled })}</p>`, markdown(text)]];
 }
 
 function hintOf(session: LessonSession, language: Language): string | undefined {
@@ -63,7 +65,8 @@ function hintOf(session: LessonSession, language: Language): string | undefined 
     const [before = '', mark = ''] = marksOf(lesson.parts).slice(misplaced - 1);
     return own.say('order.later', { mark, before });
   }
-  if (session.actedIn.includes(session.step)) return own.say('task.open');
+  if (0 < session.acts.length) return own.say('task.open');
+  if (session.undoneIn === session.step - 1) return own.say('task.undone');
   if (block?.pick !== undefined) return own.say('pick');
   return asksForParty(session) ? own.say('click') : undefined;
 }

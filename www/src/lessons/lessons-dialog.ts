@@ -25,6 +25,12 @@ export class KvraftLearn extends readIn(own, Sheet) {
       :host {
         width: min(38.75rem, calc(100vw - 1rem));
       }
+      nav {
+        display: flex;
+        flex-wrap: wrap;
+        gap: var(--gap-2);
+        padding-bottom: var(--gap-3);
+      }
       section {
         gap: var(--gap-1);
       }
@@ -58,6 +64,25 @@ export class KvraftLearn extends readIn(own, Sheet) {
         font-size: var(--size-1);
         font-weight: 600;
         color: var(--muted);
+      }
+      @media (min-width: 1000px) {
+        :host {
+          width: min(76rem, calc(100vw - 1rem));
+        }
+        nav {
+          display: none;
+        }
+        .lists {
+          display: grid;
+          grid-template-columns: 5fr 5fr 4fr;
+          align-items: start;
+          gap: var(--gap-5);
+        }
+        section {
+          margin-top: 0;
+          padding-top: 0;
+          border-top: 0;
+        }
       }
     `,
   ];
@@ -106,29 +131,41 @@ export class KvraftLearn extends readIn(own, Sheet) {
     const say = own.say;
     const none = lessons === undefined ? say('loading') : say('unreachable');
     return html`
-      <section>
-        <h2>${say('lessons')}</h2>
-        <p class="muted">${say('lessons.note')}</p>
-        <div role="alert">
-          ${this.trouble === undefined ? nothing : troubleText(this.trouble, this.language, this.t)}
-        </div>
-        ${(lessons?.length ?? 0) === 0 ? html`<p class="muted">${none}</p>` : nothing}
-        <ol data-testid="lessons">${this.#lessons(false)}</ol>
-      </section>
-      <section>
-        <h2>${say('track')}</h2>
-        <p class="muted">${say('track.note')}</p>
-        <ol data-testid="lab-lessons">${this.#lessons(true)}</ol>
-      </section>
-      <section>
-        <h2>${say('challenges')}</h2>
-        <p class="muted">${say('challenges.note')}</p>
-        <div data-testid="challenges">
-          ${([1, 2, 3] as const).map((level) => this.#level(level, challenges ?? []))}
-        </div>
-        <p class="said" role="status" data-testid="learn-said">${this.said}</p>
-      </section>
+      <nav aria-label=${this.t('learn.label')}>
+        ${(['track', 'challenges'] as const).map((list) => html`<button data-testid="to-${list}" @click=${() => this.#goTo(list)}>${say(list)} ↓</button>`)}
+      </nav>
+      <div class="lists">
+        <section>
+          <h2>${say('lessons')}</h2>
+          <p class="muted">${say('lessons.note')}</p>
+          <div role="alert">
+            ${this.trouble === undefined ? nothing : troubleText(this.trouble, this.language, this.t)}
+          </div>
+          ${(lessons?.length ?? 0) === 0 ? html`<p class="muted">${none}</p>` : nothing}
+          <ol data-testid="lessons">${this.#lessons(false)}</ol>
+        </section>
+        <section id="track">
+          <h2>${say('track')}</h2>
+          <p class="muted">${say('track.note')}</p>
+          <ol data-testid="lab-lessons">${this.#lessons(true)}</ol>
+        </section>
+        <section id="challenges">
+          <h2>${say('challenges')}</h2>
+          <p class="muted">${say('challenges.note')}</p>
+          <div data-testid="challenges">
+            ${([1, 2, 3] as const).map((level) => this.#level(level, challenges ?? []))}
+          </div>
+          <p class="said" role="status" data-testid="learn-said">${this.said}</p>
+        </section>
+      </div>
     `;
+  }
+
+  /** In a narrow window the lists stand below each other. */
+  #goTo(list: string): void {
+    const section = this.renderRoot.querySelector(`#${list}`);
+    section?.scrollIntoView();
+    section?.querySelector('button')?.focus({ preventScroll: true });
   }
 
   #lessons(ofLab: boolean): readonly TemplateResult[] {

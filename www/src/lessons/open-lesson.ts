@@ -12,13 +12,14 @@ export async function openGuide(
   place: Guide['kind'],
   id: string,
   language: Language,
+  left?: LessonSession,
 ): Promise<Guide> {
   if (place === 'lesson') {
     const [{ openLesson }] = await Promise.all([
       import('./lesson-session.ts'),
       import('./lesson-panel.ts'),
     ]);
-    return openLesson(lab, id, language);
+    return openLesson(lab, id, language, left);
   }
   const [{ openChallenge }] = await Promise.all([
     import('./challenge-session.ts'),

@@ -1,9 +1,6 @@
 /** The reader's progress, stored in this browser. It contains nothing personal. */
 import { recall, remember } from '../simulation/browser-storage.ts';
 
-/** The reader's own commands, by step. */
-export type Acts = Readonly<Record<number, readonly string[]>>;
-
 /** The stored progress, from which a lesson can continue. */
 export interface Progress {
   readonly seed: string;
@@ -15,7 +12,6 @@ export interface Progress {
   readonly finished: boolean;
   /** The edition of the lesson whose steps are meant; 1 if absent. */
   readonly edition?: number;
-  readonly acts?: Acts;
 }
 
 const LESSONS = 'lessons';
@@ -34,7 +30,7 @@ function kept(key: string): Kept {
 
 function isProgress(value: unknown): value is Progress {
   if (typeof value !== 'object' || value === null) return false;
-  const { seed, done, chosen, finished, acts } = value as Kept;
+  const { seed, done, chosen, finished } = value as Kept;
   return (
     typeof seed === 'string' &&
     /^\d{1,20}$/.test(seed) &&
@@ -43,7 +39,6 @@ function isProgress(value: unknown): value is Progress {
     typeof chosen === 'object' &&
     chosen !== null &&
     Object.values(chosen).every((each) => Number.isSafeInteger(each)) &&
-    Object.values(acts ?? {}).every((lines) => Array.isArray(lines) && lines.every((line) => typeof line === 'string')) &&
     typeof finished === 'boolean'
   );
 }
