@@ -165,7 +165,10 @@ export class KvraftApp extends LitElement implements PageState {
     this.guided = undefined;
     this.names = false;
     this.panelsLoaded = false;
-    this.#screen = new CalmScreen(this, this.#lab, this.#presenter, (bug) => void this.#showBeside(bug));
+    this.#screen = new CalmScreen(this, this.#lab, this.#presenter, {
+      beside: (bug) => void this.#showBeside(bug),
+      lesson: (id) => void this.#lessons.open('lesson', id, true),
+    });
     this.#texts = loadFirstTexts(this.language).then(() => {
       this.#readable = true;
     });
@@ -335,6 +338,7 @@ export class KvraftApp extends LitElement implements PageState {
     const loaded = (view: TemplateResult): TemplateResult | typeof nothing => (this.panelsLoaded ? view : nothing);
     const search = html`<kvraft-search .t=${t} .language=${language} .level=${this.#presenter.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`;
     return {
+      stores: { view: this.#screen.store.table(t), beside: html`<span class="about">${t('stores.about')}</span>` },
       logs: {
         view: loaded(html`<kvraft-logs .t=${t} .selection=${selection}></kvraft-logs>`),
         beside: html`<span class="about">${calmTexts(t)('calm.logs.about')}</span>`,

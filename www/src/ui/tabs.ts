@@ -2,7 +2,7 @@
 
 /** The panels that a wide window shows only on request. */
 export const SWITCHES = ['inspect', 'space-time', 'history', 'events', 'console', 'judges'] as const;
-export const PANELS = ['logs', 'so-far', ...SWITCHES] as const;
+export const PANELS = ['stores', 'logs', 'so-far', ...SWITCHES] as const;
 export type Switch = (typeof SWITCHES)[number];
 export type Panel = (typeof PANELS)[number];
 

@@ -85,6 +85,8 @@ export const calm = {
   'step.moment': 'Go to that moment',
   'step.part': 'Go on to {part}',
   'step.scenarios': 'Choose another scenario',
+  'step.learn': 'Or start with lesson 1',
+  'step.disks': 'Take the lesson on disks',
   'step.play': 'Let time run',
   'step.skip': 'Skip intro',
 

@@ -16,7 +16,7 @@ export const store = {
   'form.no-leader': 'There is no leader now. {c} keeps trying.',
   'form.branch': 'You acted in the past, so a new branch starts here.',
 
-  'stores.label': 'Stores',
+  'tab.stores': 'Stores',
   'stores.about': 'what each server has applied',
   'stores.server': 'Server',
   'stores.applied': 'applied up to',

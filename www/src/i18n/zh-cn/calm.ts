@@ -86,6 +86,8 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'step.moment': '回到那一刻',
   'step.part': '继续看 {part}',
   'step.scenarios': '换一个场景',
+  'step.learn': '或者从第 1 课学起',
+  'step.disks': '学习磁盘这一课',
   'step.play': '让时间继续',
   'step.skip': '跳过开场',
 

@@ -17,7 +17,7 @@ export const store: Readonly<Record<keyof typeof english, string>> = {
   'form.no-leader': '现在没有领导者，{c} 会不断重试。',
   'form.branch': '你在过去进行了操作，所以从这里开始一个新分支。',
 
-  'stores.label': '键值表',
+  'tab.stores': '键值表',
   'stores.about': '各服务器已应用的内容',
   'stores.server': '服务器',
   'stores.applied': '已应用到',

@@ -80,6 +80,9 @@ export const layoutStyles = css`
   .switched.storeless .aside {
     flex-grow: 20;
   }
+  .switched #stores {
+    flex: 0 1 calc(3.5rem + var(--servers) * clamp(1.25rem, 3.3vh, 1.875rem));
+  }
   .switched #logs {
     flex: 0 1 calc(5.25rem + var(--servers) * clamp(1.75rem, 4.4vh, 3.5rem));
   }
@@ -141,7 +144,10 @@ export const layoutStyles = css`
   .tabbed .pane.tab {
     order: 1;
   }
-  .tabbed :is(#logs, #so-far) {
+  .tabbed kvraft-store-form {
+    margin-top: var(--gap-1);
+  }
+  .tabbed :is(#stores, #logs, #so-far) {
     flex-basis: calc(3.5rem + var(--servers) * 1.75rem);
   }
   .tabbed #console {

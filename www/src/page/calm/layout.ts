@@ -43,7 +43,8 @@ export function calmLayout(
     panels.map((panel) => pane(panel, contents.panels[panel], shown, t));
   const isScripted = lab.story !== undefined && page.guide === undefined;
   const isWide = page.wide && shown.stage !== 'logs';
-  const hasStore = 0 < lab.start.clients;
+  const { hasStore } = shown;
+  const tabs = PANELS.filter((panel) => hasStore || panel !== 'stores');
   const look = `${shown.isTabbed ? 'tabbed' : 'switched'} ${hasStore ? '' : 'storeless'} ${isWide ? 'wide' : ''}`;
   return html`<main class=${look} style="--servers: ${lab.start.servers}">
     <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .t=${t} .act=${screen.act}></kvraft-headline>
@@ -52,7 +53,7 @@ export function calmLayout(
       <div class="middle">
         <div class="upper">
           ${scene(lab, screen, contents, t)}
-          <div class="aside">${shown.isTabbed ? tabBar(PANELS, shown, t) : nothing} ${panes('logs', 'so-far')}</div>
+          <div class="aside">${shown.isTabbed ? [screen.store.form(t), tabBar(tabs, shown, t)] : nothing} ${panes('stores', 'logs', 'so-far')}</div>
         </div>
         <div class="dock">${panes('space-time', 'history', 'events')}</div>
       </div>
@@ -87,6 +88,7 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
     <h2 class="hidden-text">${t('ring.label')}</h2>
     <div class="picture">
       ${contents.cluster} ${contents.past}
+      ${screen.store.keyChoice(t)}
       <div class="corner end">
         <button class="plain" data-testid="act-work" aria-pressed=${areWorking(lab.engine?.recording() ?? '')} ?hidden=${isOff('work')} @click=${press('work')}>
           ${say('step.work')}
@@ -95,6 +97,7 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
       </div>
     </div>
     ${screen.choices.has('signs') ? ringKey(t) : nothing}
+    ${screen.shown.isTabbed ? nothing : screen.store.form(t)}
     <div class="actions">${ACTIONS.filter(([step]) => screen.allows(step)).map(action)}</div>
   </section>`;
 }

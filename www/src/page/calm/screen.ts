@@ -18,16 +18,26 @@ import { requestMarks } from './request-marks.ts';
 import { ShownPanels } from './shown-panels.ts';
 import { wordsOf, type Situation, type Step } from './situation.ts';
 import { samplesOf } from './steps.ts';
+import { StoreHost } from './store-host.ts';
 import { calmTexts } from './texts.ts';
 import { ViewChoices } from './view-choices.ts';
 
 /** The bug that is offered to a reader who could not break the correct cluster. */
 const FIRST_BUG = 'vote-twice';
+/** The lessons that next steps lead to. */
+const LESSONS = { learn: 'one-server', disks: 'disks' };
+
+/** What a next step may open in place of the screen, or above it. */
+interface Openers {
+  readonly beside: (bug: string) => void;
+  readonly lesson: (id: string) => void;
+}
 
 export class CalmScreen implements ReactiveController {
   readonly choices: ViewChoices;
   readonly shown: ShownPanels;
   readonly director: Director;
+  readonly store: StoreHost;
   readonly diagrams: DiagramChoices;
   readonly picture = new ValuePicture();
   /** The number of judges, and of those that report a violation. */
@@ -36,7 +46,7 @@ export class CalmScreen implements ReactiveController {
   readonly #page: PageState;
   readonly #lab: Lab;
   readonly #presenter: Presenter;
-  readonly #beside: (bug: string) => void;
+  readonly #open: Openers;
   /** The console's latest line at the last update. */
   #answer: unknown;
   #judged = '';
@@ -44,15 +54,16 @@ export class CalmScreen implements ReactiveController {
   #arrangement = '';
   #selection: PageState['selection'];
 
-  constructor(page: PageState, lab: Lab, presenter: Presenter, beside: (bug: string) => void) {
+  constructor(page: PageState, lab: Lab, presenter: Presenter, open: Openers) {
     this.#page = page;
     this.#lab = lab;
     this.#presenter = presenter;
-    this.#beside = beside;
+    this.#open = open;
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new ShownPanels(page, this.choices, this.refill);
     this.diagrams = new DiagramChoices(page, this.choices);
     this.director = new Director(lab);
+    this.store = new StoreHost(page, lab, this.director);
     page.addController(this);
     page.names = this.choices.has('names');
   }
@@ -85,7 +96,8 @@ export class CalmScreen implements ReactiveController {
     else if (step === 'part') this.director.scenario.goOn();
     else if (step === 'scenarios') this.#find<HTMLElement>('#stories')?.showPopover();
     else if (step === 'diagram') this.#page.choose('space-time');
-    else if (step === 'bug' || step === 'beside') this.#beside(this.#lab.bugs[0] ?? FIRST_BUG);
+    else if (step === 'bug' || step === 'beside') this.#open.beside(this.#lab.bugs[0] ?? FIRST_BUG);
+    else if (step === 'learn' || step === 'disks') this.#open.lesson(LESSONS[step]);
     else if (step === 'moment' && violation !== undefined) this.#lab.travel.toFinding(violation.judge, violation.tick);
     else this.director.act(step);
   };
@@ -103,6 +115,7 @@ export class CalmScreen implements ReactiveController {
   };
 
   hostUpdate(): void {
+    this.shown.hasStore = 0 < this.#lab.start.clients;
     // A command from a menu or the search may have an answer that only the console shows.
     const answer = this.#lab.transcript.entries.at(-1);
     if (answer !== this.#answer && (answer?.kind === 'error' || answer?.kind === 'help')) this.shown.call('console');
@@ -114,7 +127,7 @@ export class CalmScreen implements ReactiveController {
     const { names, selection } = this.#page;
     this.#lab.playback.pacer = isShown ? this.director.span : undefined;
     this.#presenter.narrator = isShown ? this.#tell : undefined;
-    this.#presenter.otherLists = isShown ? [() => this.#find<KvraftSoFar>('kvraft-so-far:defined')?.show(this.#lab)] : [];
+    this.#presenter.otherLists = isShown ? [this.store.show, () => this.#find<KvraftSoFar>('kvraft-so-far:defined')?.show(this.#lab)] : [];
     const arrangement = isShown ? shown.toString() : '';
     if (arrangement !== this.#arrangement) this.#presenter.refill();
     this.#arrangement = arrangement;
@@ -135,6 +148,7 @@ export class CalmScreen implements ReactiveController {
     const { values } = this.director;
     // An entry appears in the logs in the same frame as in the picture, while the eye can follow it.
     if (values !== this.picture.values && this.#lab.playback.speed < FLOWS_FROM) this.#presenter.showLogs();
+    if (values !== this.picture.values && this.director.isPaced) this.store.show();
     const before = this.picture.values.servers;
     const hasNews = values.servers.some(({ role, commit_index: commit }, i) => role === 'leader' && (role !== before[i]?.role || commit !== before[i].commit_index));
     this.picture.values = values;

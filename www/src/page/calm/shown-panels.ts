@@ -7,8 +7,8 @@ import type { ViewChoices } from './view-choices.ts';
 const DIAGRAMS = ['space-time', 'history'] as const;
 
 export class ShownPanels {
-  /** The chosen tab. Unlike a switch, it is not remembered. */
-  tab: Panel = 'logs';
+  /** Whether the run has clients. Without them nothing is stored. */
+  hasStore = true;
 
   readonly #page: PageState;
   readonly #choices: ViewChoices;
@@ -16,6 +16,8 @@ export class ShownPanels {
   readonly #tabbed = matchMedia('(max-width: 999px), (max-height: 500px)');
   /** The panels that the run has opened, because they have something to say. They are not remembered either. */
   readonly #called = new Set<Switch>();
+  /** The chosen tab. Unlike a switch, it is not remembered. */
+  #tab: Panel = 'stores';
   readonly #fetched = new Set<Stage>();
 
   /** `onload` is called when the code of a diagram has arrived. */
@@ -30,12 +32,17 @@ export class ShownPanels {
     return this.#tabbed.matches;
   }
 
+  get tab(): Panel {
+    return this.#tab === 'stores' && !this.hasStore ? 'logs' : this.#tab;
+  }
+
   /** The first diagram that is shown, or else the logs. */
   get stage(): Stage {
     return DIAGRAMS.find((each) => this.has(each)) ?? 'logs';
   }
 
   has(panel: Panel): boolean {
+    if (panel === 'stores' && !this.hasStore) return false;
     if (isSwitch(panel) && this.#isCalled(panel)) return true;
     return this.isTabbed ? panel === this.tab : !isSwitch(panel) || this.#choices.has(panel);
   }
@@ -44,7 +51,7 @@ export class ShownPanels {
     if (this.isTabbed) {
       // A tab that is chosen takes the place of everything that was open.
       for (const each of SWITCHES) if (each !== panel) this.#dismiss(each);
-      this.tab = panel;
+      this.#tab = panel;
     } else if (isSwitch(panel)) this.#choices.set(panel, true);
     this.#page.requestUpdate();
   }
@@ -52,7 +59,7 @@ export class ShownPanels {
   close(panel: Switch): void {
     this.#dismiss(panel);
     if (!this.isTabbed) this.#choices.set(panel, false);
-    else if (this.tab === panel) this.tab = 'logs';
+    else if (this.tab === panel) this.#tab = 'stores';
     this.#page.requestUpdate();
   }
 

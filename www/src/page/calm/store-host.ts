@@ -27,8 +27,7 @@ export class StoreHost {
   }
 
   form(t: Translate): TemplateResult | typeof nothing {
-    const { view, start, engine } = this.#lab;
-    const clients = engine === undefined ? start.clients : view.clients.length;
+    const { clients } = this.#lab.start;
     if (clients === 0) return nothing;
     const { guide } = this.#page;
     const allows =
@@ -41,7 +40,7 @@ export class StoreHost {
   }
 
   keyChoice(t: Translate): TemplateResult {
-    return html`<kvraft-key-choice .t=${t} .choose=${this.#choose}></kvraft-key-choice>`;
+    return html`<kvraft-key-choice class="corner" .t=${t} .choose=${this.#choose}></kvraft-key-choice>`;
   }
 
   /** Brings the three up to date; it takes its turn with the lists. */
