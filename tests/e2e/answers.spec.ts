@@ -13,11 +13,11 @@ test('the name of a failing test gets an answer, and Enter opens its lesson', as
 
 test('Scenarios and Bugs give the same answer, and the bug shows 11 beside 1', async ({ lab, page }) => {
   await still(lab);
-  await page.getByTestId('stories').click();
+  await lab.dialog('stories');
   await page.getByTestId('story-search').fill('applied twice');
   await expect(page.locator('#stories').getByTestId('answer')).toContainText('the client retried');
   await expect(page.locator('[data-story]').first()).toHaveAttribute('data-story', 'lost-reply-broken');
-  await page.getByTestId('museum').click();
+  await lab.dialog('museum');
   await expect(page.getByRole('region', { name: 'Six famous ones' }).locator('[data-bug]')).toHaveCount(6);
   await page.getByTestId('museum-search').fill('applied twice');
   await expect(page.locator('#museum').getByTestId('answer')).toContainText('the client retried');
@@ -30,7 +30,7 @@ test('Scenarios and Bugs give the same answer, and the bug shows 11 beside 1', a
 
 test('the hunt for bugs opens from Bugs', async ({ lab, page }) => {
   await still(lab);
-  await page.getByTestId('museum').click();
+  await lab.dialog('museum');
   await page.getByTestId('museum-hunt').click();
   await expect(page.locator('#explorer h2')).toBeVisible();
 });
@@ -40,7 +40,7 @@ test('a shared link opens at its moment with the whole run, and an action there 
   await lab.ask((app) => app.seek(700));
   const moment = () => lab.ask((app) => [app.time, app.hash, app.playing]);
   const shared = await moment();
-  await page.getByTestId('share').click();
+  await lab.dialog('share');
   await expect(page.getByTestId('link')).toHaveValue(/&at=700$/);
   const link = await page.getByTestId('link').inputValue();
   await page.getByTestId('link-at-moment').uncheck();
@@ -58,7 +58,7 @@ test('a shared link opens at its moment with the whole run, and an action there 
   await expect(page.getByTestId('futures-button')).toBeVisible();
   expect(await lab.ask((app) => app.view.servers.every(({ status }) => status === 'up'))).toBe(true);
 
-  await page.getByTestId('stories').click();
+  await lab.dialog('stories');
   await page.getByTestId('paste').fill(link);
   await page.getByTestId('open-pasted').click();
   await expect.poll(moment).toEqual(shared);
@@ -67,7 +67,7 @@ test('a shared link opens at its moment with the whole run, and an action there 
 test('a link names a moment after the first hour', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&servers=1&at=4000000');
   const hash = await lab.ask((app) => app.hash);
-  await page.getByTestId('share').click();
+  await lab.dialog('share');
   await expect(page.getByTestId('link')).toHaveValue(/&at=4000000$/);
   const link = await page.getByTestId('link').inputValue();
   await page.goto('about:blank');

@@ -51,6 +51,7 @@ test('for a value with spaces the error suggests quotes, which work', async ({ l
 
 test('pasted text is executed line by line, however it is written', async ({ lab, page }) => {
   await lab.open();
+  await lab.show('console');
   const input = page.getByTestId('console-input');
   await lab.ask((app) => app.pause());
   await input.focus();
@@ -77,6 +78,7 @@ test('a mistyped command suggests the nearest', async ({ lab, page }) => {
 test('keys and values may be emoji, or anything in quotes', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
+  await lab.show('inspect');
   await lab.type('speed 1/2');
   await lab.type('put 😀 "a \\"quoted\\" 🎉"');
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
@@ -88,6 +90,7 @@ test('keys and values may be emoji, or anything in quotes', async ({ lab, page }
 test('markup is shown as text', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
+  await lab.show('inspect');
   await lab.type('put "<img src=x onerror=alert(1)>" "<b>bold</b>"');
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
   await expect(page.getByTestId('store')).toContainText('<b>bold</b>');
@@ -158,7 +161,7 @@ test('pasted text that cannot be opened is explained with its place in both lang
       app.run('crash 2');
     });
     const before = await lab.ask((app) => `${app.seed} ${app.time} ${app.hash}`);
-    await page.getByTestId('stories').click();
+    await lab.dialog('stories');
     for (const [pasted, place, en, zh] of [
       ['hello', '', 'neither a scenario file', '既不是场景文件'],
       ['https://example.org/lab', '', 'neither a scenario file', '既不是场景文件'],
@@ -215,7 +218,7 @@ test('a bookmark may have any name: it is text, and part of the link', async ({ 
     await lab.type(`bookmark ${name}`);
   }
   await expect(page.locator('[data-bookmark]')).toHaveCount(4);
-  await page.getByTestId('share').click();
+  await lab.dialog('share');
   const link = page.getByTestId('link');
   await expect(link).toHaveValue(/&b=100:/);
   const address = await link.inputValue();
@@ -233,6 +236,7 @@ test('an invalid seed is explained where it was typed, and the run goes on', asy
   page,
 }) => {
   await lab.open();
+  await lab.menu('more');
   await page.getByTestId('seed').fill('-5');
   await page.getByTestId('seed').press('Enter');
   await expect(page.getByTestId('notice')).toContainText('a seed is a whole number');

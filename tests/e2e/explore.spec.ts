@@ -10,7 +10,7 @@ const explorers = (page: Page): number => page.workers().filter((each) => /explo
 
 test('seeds are explored while the page stays usable, until somebody stops it', async ({ lab, page }) => {
   await lab.open();
-  await page.getByTestId('explore').click();
+  await lab.dialog('explorer');
   await page.getByTestId('explore-first').fill('7');
   await page.getByTestId('explore-toggle').click();
   await expect.poll(() => seeds(page), { timeout: 15_000 }).toBeGreaterThan(0);
@@ -28,7 +28,7 @@ test('seeds are explored while the page stays usable, until somebody stops it', 
 
 test('any seed opens as a recorded session', async ({ lab, page }) => {
   await lab.open();
-  await page.getByTestId('explore').click();
+  await lab.dialog('explorer');
   await page.getByTestId('explore-any').fill('-1');
   await page.getByTestId('explore-open').click();
   await expect(page.getByTestId('explore-trouble')).toContainText('This is not a seed');
@@ -42,7 +42,7 @@ test('any seed opens as a recorded session', async ({ lab, page }) => {
 test('a session with a violation can be shrunk', async ({ lab, page }) => {
   await lab.open('?scenario=stale-read&lang=en&speed=10');
   await expect.poll(() => lab.ask((app) => app.view.violations), { timeout: 20_000 }).toBeGreaterThan(0);
-  await page.getByTestId('explore').click();
+  await lab.dialog('explorer');
   await page.getByTestId('shrink').click();
   await page.getByTestId('shrunk-open').click({ timeout: 20_000 });
   await expect(page.locator('#explorer')).toBeHidden();
@@ -52,7 +52,7 @@ test('a session with a violation can be shrunk', async ({ lab, page }) => {
 test('without workers the page itself explores', async ({ lab, page }) => {
   await page.addInitScript('delete globalThis.Worker');
   await lab.open();
-  await page.getByTestId('explore').click();
+  await lab.dialog('explorer');
   await page.getByTestId('explore-toggle').click();
   await expect.poll(() => seeds(page), { timeout: 15_000 }).toBeGreaterThan(0);
   await page.getByTestId('explore-toggle').click();
@@ -69,7 +69,7 @@ test('a finding opens shortly before it happens', async ({ lab, page }) => {
     terminate() {}
   }`);
   await lab.open();
-  await page.getByTestId('explore').click();
+  await lab.dialog('explorer');
   await page.getByTestId('explore-toggle').click();
   await expect(page.locator('[data-finding="7"]')).toContainText('Nobody leads.');
   await page.getByRole('button', { name: 'Open this seed: 7' }).click();

@@ -34,6 +34,7 @@ test('the first minute: a value survives its leader, and time goes back', async 
   await page.locator('h1').click();
   await page.keyboard.press('Control+z');
   await expect(page.getByTestId('console-output')).toContainText('before: get x');
+  await lab.show('judges');
   await expect(page.getByTestId('judges').locator('[data-broken="false"]')).toHaveCount(24);
 });
 
@@ -48,13 +49,14 @@ test('a wall can be drawn, the diagram and the history open, a scenario plays', 
   await page.mouse.move(ring.x + ring.width - 6, y, { steps: 4 });
   await page.mouse.up();
   await expect(page.locator('[data-wall="1"]')).toBeVisible();
-  for (const stage of ['space-time', 'history']) {
-    await page.locator(`[data-stage=${stage}]`).click();
-    await expect(page.getByTestId('plot')).toBeVisible();
+  for (const stage of ['space-time', 'history'] as const) {
+    await lab.show(stage);
+    await expect(page.locator(`#${stage}`).getByTestId('plot')).toBeVisible();
   }
   await lab.open('?scenario=leader-crash&lang=en&speed=10');
-  await expect(page.getByTestId('narrator')).not.toBeEmpty();
+  await expect(page.getByTestId('headline')).not.toBeEmpty();
   await expect.poll(() => lab.ask((app) => app.playing), { timeout: 20_000 }).toBe(false);
+  await lab.show('judges');
   const expected = page.getByTestId('expectations').locator('li');
   await expect(expected.locator('nth=0')).toHaveAttribute('data-verdict', 'met');
   await expect(page.getByTestId('expectations').locator('[data-verdict=failed]')).toHaveCount(0);

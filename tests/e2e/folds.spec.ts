@@ -43,10 +43,11 @@ const breaks = (page: Page) => ask(page, (plot) => plot.folding.folds.spans.map(
 /** Pixels between the crash at 11 s and the call at 18 s. */
 const apart = (page: Page) => ask(page, (plot) => plot.xAt(18_000) - plot.xAt(11_000));
 
-async function openPlot(page: Page, stage: 'space-time' | 'history'): Promise<void> {
-  await page.locator(`[data-stage=${stage}]`).click();
-  await expect(page.locator('.plot .cursor span')).toHaveText(/ ms$/);
-  await expect(page.locator('.plot .empty')).toHaveCount(0);
+async function openPlot(lab: LabPage, stage: 'space-time' | 'history'): Promise<void> {
+  const { page } = lab;
+  await lab.show(stage);
+  await expect(page.locator('.dock .cursor span')).toHaveText(/ ms$/);
+  await expect(page.locator('.dock .empty')).toHaveCount(0);
 }
 
 async function exported(page: Page): Promise<string> {
@@ -58,7 +59,7 @@ async function exported(page: Page): Promise<string> {
 
 test('quiet stretches are folded; a click unfolds one, and its handle folds it again', async ({ lab, page }) => {
   await calm(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
   const plain = await apart(page);
   const button = page.getByTestId('fold');
@@ -100,7 +101,7 @@ test('quiet stretches are folded; a click unfolds one, and its handle folds it a
 
 test('a click on an event after a break goes to its moment', async ({ lab, page }) => {
   await calm(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('fold').click();
   await page.getByTestId('zoom-all').click();
   await expect.poll(() => ask(page, ({ span }) => Math.round(span.from))).toBeLessThan(10);
@@ -120,7 +121,7 @@ test('a click on an event after a break goes to its moment', async ({ lab, page 
 
 test('with the keyboard: arrows stop at a break, Enter unfolds it, Shift Q folds it again', async ({ lab, page }) => {
   await calm(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   const plot = page.getByTestId('plot');
   await plot.focus();
   await plot.press('q');
@@ -154,7 +155,7 @@ test('while time runs, the picture moves only when a page turns', async ({ lab, 
     app.pause();
     app.seek(3000);
   });
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('fold').click();
   await lab.ask((app) => app.play());
   const seen = await page.evaluate(async () => {
@@ -186,7 +187,7 @@ test('while time runs, the picture moves only when a page turns', async ({ lab, 
 
 test('the history folds the times without a pending call', async ({ lab, page }) => {
   await calm(lab);
-  await openPlot(page, 'history');
+  await openPlot(lab, 'history');
   await page.getByTestId('zoom-all').click();
   const plain = await apart(page);
   await page.getByTestId('fold').click();
@@ -206,7 +207,7 @@ test('the history folds the times without a pending call', async ({ lab, page })
 
 test('a break around a search hit is unfolded', async ({ lab, page }) => {
   await calm(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('fold').click();
   await expect.poll(async () => (await breaks(page)).length).toBe(5);
   await page.keyboard.press('s');
@@ -228,9 +229,9 @@ for (const [name, theme, lang, width, height] of [
     test(`folded ${stage}, ${name} ${theme} ${lang}: axe finds nothing`, async ({ lab, page }) => {
       await page.setViewportSize({ width, height });
       await calm(lab, `?seed=42&lang=${lang}&theme=${theme}`);
-      await page.locator(width < 1000 ? `[data-tab=${stage}]` : `[data-stage=${stage}]`).click();
-      await expect(page.locator('.plot .cursor span')).toHaveText(/ ms$/);
-      await expect(page.locator('.plot .cursor')).toBeVisible();
+      await lab.show(stage);
+      await expect(page.locator('.dock .cursor span')).toHaveText(/ ms$/);
+      await expect(page.locator('.dock .cursor')).toBeVisible();
       await page.getByTestId('fold').click();
       await expect.poll(async () => (await breaks(page)).length).toBeGreaterThan(3);
       await page.getByTestId('zoom-all').click();

@@ -70,7 +70,7 @@ test('bookmarks are part of a link, and survive a damaged end of it', async ({ l
   await lab.leader();
   await lab.ask((app) => app.pause());
   await lab.type('bookmark the first, of all: 分裂 & more');
-  await page.getByTestId('share').click();
+  await lab.dialog('share');
   const link = await page.getByTestId('link').inputValue();
   expect(link).toContain('&b=');
   const marks = page.locator('kvraft-scrubber [data-bookmark]');

@@ -63,6 +63,7 @@ test('from an entry to its client, its neighbours, and the servers that have it'
 
 test('the inspector shows the fields, the causes and the effects of a message', async ({ lab, page }) => {
   await committed(lab);
+  await lab.show('inspect');
   // Back to when the entry was in flight.
   const id = await lab.ask((app) => {
     app.seek(500);

@@ -32,24 +32,17 @@ test('the leader can be crashed through its menu with the keyboard only', async 
 test('Tab reaches everything and leaves everything', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
+  await lab.show('console');
+  await lab.option('All time controls');
+  await page.locator('h1').click();
   const seen = new Set<string>();
-  await page.locator('body').focus();
-  for (let i = 0; i < 120; i++) {
+  for (let i = 0; i < 120 && !seen.has('BODY'); i++) {
     await page.keyboard.press('Tab');
-    const name = await page.evaluate(() => {
-      let element = document.activeElement;
-      while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
-      return (
-        element?.getAttribute('data-testid') ??
-        element?.getAttribute('data-server') ??
-        element?.tagName ??
-        ''
-      );
-    });
+    const name = await focused(page);
     seen.add(name);
-    if (name === 'BODY') break;
+    if (name === 'more') await page.keyboard.press('Enter');
   }
-  for (const name of ['seed', 'new-seed', 'servers', 'language', 'theme', 'help-button']) {
+  for (const name of ['seed', 'new-seed', 'servers', 'language', 'theme', 'Help', 'server', 'Judges']) {
     expect(seen).toContain(name);
   }
   for (const name of ['play', 'step', 'reset', 'speed', 'console-input', 'console-run']) {
@@ -92,6 +85,7 @@ test('Tab completes in the console only when there is something to complete', as
   page,
 }) => {
   await lab.open();
+  await lab.show('console');
   const input = page.getByTestId('console-input');
   await input.focus();
   await page.keyboard.type('parti');
@@ -135,13 +129,14 @@ test('when paused, messages can be reached and read', async ({ lab, page }) => {
   }).toPass();
 });
 
-/** The focused element, also inside shadow roots: its test id, its server, or else its text. */
+/** The focused element, also inside shadow roots: its test id, its server, a button's text, or else its tag. */
 function focused(page: Page): Promise<string> {
   return page.evaluate(() => {
     let element = document.activeElement;
     while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
     const { testid, server, story } = (element as HTMLElement | null)?.dataset ?? {};
-    return testid ?? story ?? (server === undefined ? (element?.tagName ?? '') : 'server');
+    const name = element instanceof HTMLButtonElement ? element.innerText.trim() : (element?.tagName ?? '');
+    return testid ?? story ?? (server === undefined ? name : 'server');
   });
 }
 
@@ -201,7 +196,7 @@ test('the first minute with the keyboard only: put, crash, get, go back, act aga
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
   await expect(lab.server(leader)).toHaveAttribute('data-status', 'up');
 
-  await tabTo(page, 'stories');
+  await tabTo(page, 'Scenarios');
   await keyboard.press('Enter');
   await expect(page.getByTestId('gallery').first()).toBeVisible();
   await tabTo(page, 'leader-crash');
@@ -209,7 +204,7 @@ test('the first minute with the keyboard only: put, crash, get, go back, act aga
   await expect(page.getByTestId('story')).toContainText('The leader crashes');
   await expect.poll(() => lab.ask((app) => app.time)).toBeGreaterThan(0);
 
-  await tabTo(page, 'share');
+  await tabTo(page, 'Share');
   await keyboard.press('Enter');
   await tabTo(page, 'link');
   await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+(&at=\d+)?$/);

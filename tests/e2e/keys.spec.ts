@@ -114,11 +114,11 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await expect(title).toHaveText(first!);
   },
   'show what each message is': async (lab) => {
-    const button = lab.page.getByTestId('names');
+    const option = lab.page.getByLabel('Names of messages');
     await lab.page.keyboard.press('t');
-    await expect(button).toHaveAttribute('aria-pressed', 'true');
+    await expect(option).toBeChecked();
     await lab.page.keyboard.press('t');
-    await expect(button).toHaveAttribute('aria-pressed', 'false');
+    await expect(option).not.toBeChecked();
   },
   'in space-time and history: zoom in, zoom out, follow, fold quiet stretches; arrows go from event to event': async (lab) => {
     const { page } = lab;
@@ -128,9 +128,9 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
         const { from, to } = (plot as unknown as { span: { from: number; to: number } }).span;
         return to - from;
       });
-    for (const stage of ['space-time', 'history']) {
-      await page.locator(`[data-stage=${stage}]`).click();
-      await expect(page.locator('.plot .cursor span')).toHaveText(/ ms$/);
+    for (const stage of ['space-time', 'history'] as const) {
+      await lab.show(stage);
+      await expect(page.locator('.dock .cursor span')).toHaveText(/ ms$/);
       const plot = page.getByTestId('plot');
       await plot.focus();
       const wide = await span();
@@ -150,7 +150,7 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
       await expect(page.getByTestId('fold')).toHaveAttribute('aria-pressed', 'true');
       await plot.press('q');
       await expect(page.getByTestId('fold')).toHaveAttribute('aria-pressed', 'false');
-      await page.locator('[data-stage=logs]').click();
+      await page.locator(`[data-panel=${stage}]`).click();
     }
   },
   'in the logs: from entry to entry, to the newest': async (lab) => {
@@ -167,6 +167,7 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await expect(card).toContainText('put x 1');
   },
   'in the events: from line to line; Enter or a click goes to its moment': async (lab) => {
+    await lab.show('events');
     const list = lab.page.getByTestId('events');
     const before = await time(lab);
     const fourth = (await list.locator('li').nth(3).textContent())!.trim();
@@ -198,6 +199,7 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await expect(lab.page.getByTestId('client-menu')).toBeVisible();
   },
   'draw across the cluster: a wall; around some servers: a wall around them': async (lab) => {
+    await lab.show('console');
     const { mouse } = lab.page;
     const ring = (await lab.page.locator('kvraft-ring').boundingBox())!;
     const top = (await lab.server(1).boundingBox())!;
@@ -220,6 +222,7 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await expect(lab.page.getByTestId('console-echo').last()).toContainText(/partition (2 \| 1 3 4 5|1 3 4 5 \| 2)/);
   },
   'drag a server onto another: both are on one side; away from all: it is isolated': async (lab) => {
+    await lab.show('console');
     const { mouse } = lab.page;
     const place = async (id: number): Promise<{ x: number; y: number }> => {
       const box = (await lab.server(id).locator('.body').boundingBox())!;
@@ -249,12 +252,13 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     // The help closes by its button, by a click beside it, and by Escape.
     await lab.page.getByTestId('help').getByRole('button', { name: 'Close' }).click();
     await expect(lab.page.getByTestId('help')).toBeHidden();
-    await lab.page.getByTestId('help-button').click();
+    await lab.page.getByRole('button', { name: 'Help', exact: true }).click();
     await expect(lab.page.getByTestId('help')).toBeVisible();
     await lab.page.mouse.click(3, 3);
     await expect(lab.page.getByTestId('help')).toBeHidden();
   },
   close: async (lab) => {
+    await lab.show('inspect');
     await lab.server(2).click();
     await expect(lab.page.getByTestId('server-menu')).toBeVisible();
     await expect(lab.page.locator('kvraft-inspector .title')).toContainText('S2');
@@ -285,6 +289,7 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await expect(count).toHaveText(/^(\d+) of \1$/);
   },
   'in the console: complete the word shown': async (lab) => {
+    await lab.show('console');
     const input = lab.page.getByTestId('console-input');
     for (const [typed, line] of [['parti', 'partition '], ['until comm', 'until committed ']] as const) {
       await input.fill('');

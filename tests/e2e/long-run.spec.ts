@@ -3,6 +3,7 @@ import { expect, test } from './lab.ts';
 test('a long run takes snapshots and says so; its history keeps the chosen key and follows into the past', async ({ lab, page }) => {
   test.setTimeout(200_000);
   await lab.open('?seed=42&lang=en');
+  await lab.show('console');
   await lab.ask((app) => {
     app.pause();
     app.run('all work 20 50');
@@ -11,7 +12,7 @@ test('a long run takes snapshots and says so; its history keeps the chosen key a
   });
   await expect(page.locator('kvraft-console')).toContainText('compact auto: the servers now take snapshots');
   await lab.ask((app) => app.pause());
-  await page.locator('[data-stage=history]').click();
+  await lab.show('history');
   const [verdict, key] = [page.getByTestId('verdict'), page.getByTestId('history-key')];
   await expect(verdict).toContainText(/Linearizable · recent calls: \d{3}\s*$/);
   await key.selectOption({ label: 'k3' });
@@ -20,7 +21,6 @@ test('a long run takes snapshots and says so; its history keeps the chosen key a
   await lab.ask((app) => app.seek(100_000));
   await expect(verdict).toContainText(/Linearizable · recent calls: \d,?\d{3}/);
   await expect(key.locator(':checked')).toHaveText('k3');
-  await page.locator('[data-stage=logs]').click();
   await expect(page.locator('kvraft-logs .cell').first()).toBeAttached();
   await page.getByTestId('log-jump').fill('5');
   await page.getByTestId('log-jump').press('Enter');
@@ -31,7 +31,7 @@ test('at top speed the logs rest behind their tab, and catch up when it is opene
   await lab.open('?seed=42&lang=en&speed=100');
   await lab.ask((app) => app.run('all work 20 50'));
   const rows = async (): Promise<number> => Number(await page.locator('kvraft-logs table').getAttribute('aria-rowcount'));
-  await page.locator('[data-stage=history]').click();
+  await lab.show('history');
   await expect(page.locator('kvraft-logs')).toBeHidden();
   const before = await rows();
   await expect.poll(() => lab.ask((app) => app.view.servers[0]?.lastIndex), { timeout: 45_000 }).toBeGreaterThan(before + 3000);

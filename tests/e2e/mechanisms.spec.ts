@@ -5,6 +5,7 @@ test('the menu of a server transfers leadership and takes a snapshot', async ({
   page,
 }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
+  await lab.show('events');
   const first = await lab.leader();
   const next = (first % 5) + 1;
   await lab.type('put x 1');
@@ -36,6 +37,7 @@ test('entries contained in every snapshot share one row of the logs', async ({ l
 
 test('members join and leave; the logs show it', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
+  await lab.show('events');
   const leader = await lab.leader();
   await lab.type('put x 1');
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
@@ -49,6 +51,7 @@ test('members join and leave; the logs show it', async ({ lab, page }) => {
 
 test('the description of a judge can be read with the keyboard', async ({ lab, page }) => {
   await lab.open();
+  await lab.show('judges');
   const judge = page.getByRole('button', { name: 'Log Matching' });
   await judge.focus();
   await page.keyboard.press('Enter');

@@ -109,9 +109,9 @@ test('after one visit the whole page works without a network', async ({ page, ho
   // None of these was opened while there was a network: a scenario by its address, a diagram, the museum, Chinese.
   await open(page, address, '?scenario=figure-8&lang=zh-CN');
   await expect(page.getByTestId('told')).toBeVisible();
-  await page.locator('[data-stage=space-time]').click();
-  await expect(page.locator('.plot .cursor')).toBeVisible();
-  await page.getByTestId('museum').click();
+  await page.locator('[data-panel=space-time]').click();
+  await expect(page.locator('.dock .cursor')).toBeVisible();
+  await page.locator('[popovertarget=museum]:visible').click();
   await expect(page.locator('[data-bug="vote-twice"]')).toBeVisible();
 });
 

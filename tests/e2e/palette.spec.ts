@@ -4,6 +4,7 @@ import { elected, eventful, expect, still, test } from './lab.ts';
 test('the palette understands rough typing, with the keyboard only', async ({ lab, page }) => {
   await lab.open();
   const leader = await lab.leader();
+  await lab.show('console');
   // It opens from a text field, too.
   await page.getByTestId('console-input').focus();
   await page.keyboard.press('Control+k');
@@ -72,6 +73,7 @@ test('the palette opens everything: scenarios, bugs, settings, views, times, lan
 test('each kind of entry does what it says', async ({ lab, page }) => {
   test.setTimeout(120_000);
   await eventful(lab);
+  await lab.show('console');
   await page.evaluate(() => (window.print = () => void (document.title = 'printed')));
   const time = (): Promise<number> => lab.ask((app) => app.time);
   const choose = async (typed: string, deed: string): Promise<void> => {
@@ -135,6 +137,7 @@ test('a command started in the palette is completed in the console, which report
 }) => {
   await lab.open();
   await lab.leader();
+  await lab.show('console');
   await page.keyboard.press('Control+k');
   const field = page.getByTestId('palette-input');
   await field.fill('store a value');

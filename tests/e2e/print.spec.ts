@@ -6,6 +6,7 @@ for (const [name, width, height] of [
 ] as const) {
   test(`${name} shows the figure and its caption, and no controls`, async ({ lab, page }) => {
     await elected(lab, '?seed=42&lang=en&theme=dark');
+    await lab.show('console');
     await lab.ask((app) => {
       app.pause();
       app.seek(400);
@@ -13,14 +14,14 @@ for (const [name, width, height] of [
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ media: 'print' });
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
-    for (const shown of ['.panel.cluster', '.panel.logs']) {
+    for (const shown of ['#cluster', '#logs']) {
       const box = (await page.locator(shown).boundingBox())!;
       expect(box.width).toBeGreaterThan(300);
       expect(box.height).toBeGreaterThan(300);
       expect(box.x + box.width).toBeLessThanOrEqual(width);
     }
     await expect(page.getByTestId('figure-caption')).toContainText(/Seed 42 · 400 ms/);
-    for (const hidden of ['play', 'console-input', 'palette-button', 'try', 'narrator']) {
+    for (const hidden of ['play', 'console-input', 'palette-button', 'act-crash', 'headline']) {
       await expect(page.getByTestId(hidden)).toBeHidden();
     }
     await expect(page.locator('kvraft-logs')).toBeVisible();
@@ -33,22 +34,19 @@ for (const [name, width, height] of [
     expect(scheme).toBe('light');
     const paper = await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
     expect(paper).toBe('rgb(255, 255, 255)');
-    const surface = await page
-      .locator('.panel.logs')
-      .evaluate((panel) => getComputedStyle(panel).backgroundColor);
-    expect(surface).toBe('rgb(255, 255, 255)');
+    await expect(page.locator('#logs')).toHaveCSS('--surface', '#fff');
     await expect(page.getByTestId('figure-caption')).toContainText(/S\d/);
   });
 
   test(`${name} shows the diagram and the history without controls, too`, async ({ lab, page }) => {
-    for (const stage of ['space-time', 'history']) {
+    for (const stage of ['space-time', 'history'] as const) {
       await lab.open('?seed=42&lang=en');
-      await page.locator(`[data-stage=${stage}]`).click();
-      await expect(page.getByTestId('plot')).toBeVisible();
+      await lab.show(stage);
+      await expect(page.locator(`#${stage}`).getByTestId('plot')).toBeVisible();
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ media: 'print' });
       await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
-      await expect(page.getByTestId('plot')).toBeVisible();
+      await expect(page.locator(`#${stage}`).getByTestId('plot')).toBeVisible();
       await expect(page.locator('button:visible, input:visible, select:visible')).toHaveCount(0);
       await page.emulateMedia({ media: 'screen' });
       await page.setViewportSize({ width: 1440, height: 900 });

@@ -1,4 +1,4 @@
-import { elected, expect, test, type Page } from './lab.ts';
+import { elected, expect, test, type LabPage } from './lab.ts';
 
 const moment = (app: { time: number; hash: string; playing: boolean }) =>
   `${app.time} ${app.hash} ${app.playing}`;
@@ -30,6 +30,7 @@ test('a reload continues a scenario with its narration', async ({ lab, page }) =
   await page.reload();
   await lab.ask((app) => app.ready);
   expect(await lab.ask(moment)).toBe(left);
+  await lab.show('judges');
   await expect(page.getByTestId('expectations')).toBeVisible();
 });
 
@@ -41,7 +42,7 @@ test('a newly opened page starts a new run, and so does one whose stored data we
   await expect(page.locator('[data-server][data-status=crashed]')).toHaveCount(0);
 
   await lab.type('crash 2');
-  await page.getByTestId('settings').click();
+  await lab.dialog('settings');
   await page.getByTestId('forget').click();
   await expect(page.getByTestId('settings-said')).toHaveText('Forgotten.');
   expect(await page.evaluate('Object.keys(localStorage).length')).toBe(0);
@@ -78,27 +79,27 @@ for (const [name, spoil] of [
 
 test('the expert level uses notation, and is remembered', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/20');
-  const level = page.getByTestId('level');
-  await expect(level).toHaveAttribute('aria-pressed', 'false');
-  await level.click();
-  await expect(level).toHaveAttribute('aria-pressed', 'true');
+  const level = page.getByLabel('Expert notation');
+  await expect(level).not.toBeChecked();
+  await lab.option('Expert notation');
   // Any sentence will do: which event is told first depends on the speed of the machine.
-  await expect(page.getByTestId('narrator')).toHaveText(/→|\w = |fsync/, { timeout: 15_000 });
+  await expect(page.getByTestId('subline')).toHaveText(/→|\w = |fsync/, { timeout: 15_000 });
   await page.reload();
-  await expect(level).toHaveAttribute('aria-pressed', 'true');
-  await page.getByTestId('language').click();
-  await expect(level).toHaveText('专家');
-  await level.press('Enter');
-  await expect(level).toHaveAttribute('aria-pressed', 'false');
+  await expect(level).toBeChecked();
+  await (await lab.menu('more')).getByTestId('language').click();
+  const chinese = (await lab.menu('view')).getByLabel('专家记法');
+  await chinese.press('Space');
+  await expect(chinese).not.toBeChecked();
 });
 
 for (const [how, replace] of [
-  ['another seed', (page) => page.getByTestId('new-seed').click()],
-  ['another number of servers', (page) => page.getByTestId('servers').selectOption('3')],
-  ['the beginning', (page) => page.getByTestId('reset').click()],
-] as readonly (readonly [string, (page: Page) => Promise<unknown>])[]) {
+  ['another seed', async (lab) => (await lab.menu('more')).getByTestId('new-seed').click()],
+  ['another number of servers', async (lab) => (await lab.menu('more')).getByTestId('servers').selectOption('3')],
+  ['the beginning', (lab) => lab.option('All time controls').then(() => lab.page.getByTestId('reset').click())],
+] as readonly (readonly [string, (lab: LabPage) => Promise<unknown>])[]) {
   test(`the previous run can be restored: ${how}`, async ({ lab, page }) => {
     await lab.open('?seed=42&lang=en');
+    await lab.show('console');
     await lab.ask((app) => {
       app.pause();
       app.seek(800);
@@ -110,7 +111,7 @@ for (const [how, replace] of [
       app.seek(2000);
     });
     const left = await lab.ask(moment);
-    await replace(page);
+    await replace(lab);
     await expect(page.getByTestId('console-output')).toContainText('The previous run is kept');
     await expect.poll(() => lab.ask((app) => app.hash)).not.toBe(left.split(' ')[1]);
     await page.locator('h1').click();
@@ -129,7 +130,8 @@ for (const [how, replace] of [
 
 test('a run without actions is not kept', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en');
-  await page.getByTestId('new-seed').click();
+  await lab.show('console');
+  await (await lab.menu('more')).getByTestId('new-seed').click();
   await expect(page.getByTestId('console-output')).not.toContainText('kept');
   await page.locator('h1').click();
   await page.keyboard.press('Control+z');
@@ -145,6 +147,6 @@ test('after a reload the embed code still contains the actions', async ({ lab, p
   });
   await page.reload();
   await lab.ask((app) => app.ready);
-  await page.getByTestId('share').click();
+  await lab.dialog('share');
   await expect(page.getByTestId('code')).toHaveValue(/<kvraft-lab scenario="#r=[\w-]+"/);
 });

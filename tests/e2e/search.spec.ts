@@ -19,6 +19,7 @@ test('the code of the search is fetched only when the search is opened', async (
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await eventful(lab);
+  await lab.show('events');
   expect(fetched.filter((url) => /\/search/.test(url))).toEqual([]);
   await page.getByTestId('search-events').click();
   await expect(page.getByTestId('search-input')).toBeFocused();
@@ -122,7 +123,7 @@ test('the palette and the help list the search', async ({ lab, page }) => {
   await page.getByTestId('palette-input').fill('search the events');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('search-input')).toBeFocused();
-  await page.getByTestId('help-button').click();
+  await page.getByRole('button', { name: 'Help', exact: true }).click();
   await expect(page.getByTestId('help')).toContainText('search the events; Enter, Shift Enter: next, previous result');
 });
 

@@ -2,7 +2,7 @@ import { elected, expect, test } from './lab.ts';
 
 test('a preset is chosen, changed and applied; the address reproduces the run', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/4');
-  await page.getByTestId('settings').click();
+  await lab.dialog('settings');
   await expect(page.locator('[data-preset=paper]')).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByTestId('apply')).toBeDisabled();
   await page.locator('[data-preset=production]').click();
@@ -45,7 +45,7 @@ test('an invalid value is refused beside its field, with the message of the core
   await lab.leader();
   const run = await lab.ask((app) => app.hash !== '');
   expect(run).toBe(true);
-  await page.getByTestId('settings').click();
+  await lab.dialog('settings');
   const timeout = page.getByLabel('Election timeout');
   await timeout.fill('300-150');
   await page.getByTestId('apply').click();
@@ -72,7 +72,7 @@ test('an invalid value is refused beside its field, with the message of the core
 
 test('an invalid value is refused in Chinese, with the values allowed', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=zh-CN');
-  await page.getByTestId('settings').click();
+  await lab.dialog('settings');
   for (const [key, value, told] of [
     ['network.loss', '200', '应为 0 到 100 的百分比，至多一位小数，实际是 200。'],
     ['network.delay', '30-5', '都是不超过 60000 的整数，较小的在前，实际是 [30,5]。'],
@@ -97,7 +97,7 @@ test('the core checks settings in an address, too', async ({ lab, page }) => {
 
 test('a scenario plays under other settings', async ({ lab, page }) => {
   await lab.open('?scenario=leader-crash&lang=en');
-  await page.getByTestId('settings').click();
+  await lab.dialog('settings');
   await expect(page.locator('[data-setting=servers]')).toHaveCount(0);
   await page.getByLabel('PreVote').check();
   await page.getByTestId('apply').click();

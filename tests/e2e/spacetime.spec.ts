@@ -59,10 +59,11 @@ async function placeOf(page: Page, kind: number): Promise<{ x: number; y: number
 const BECAME_LEADER = 8;
 const CRASHED = 19;
 
-async function openPlot(page: Page, stage: 'space-time' | 'history'): Promise<void> {
-  await page.locator(`[data-stage=${stage}]`).click();
-  await expect(page.locator('.plot .cursor span')).toHaveText(/ ms$/);
-  await expect(page.locator('.plot .empty')).toHaveCount(0);
+async function openPlot(lab: LabPage, stage: 'space-time' | 'history'): Promise<void> {
+  const { page } = lab;
+  await lab.show(stage);
+  await expect(page.locator('.dock .cursor span')).toHaveText(/ ms$/);
+  await expect(page.locator('.dock .empty')).toHaveCount(0);
 }
 
 test('the code of the diagram is fetched only when it is opened', async ({ lab, page }) => {
@@ -70,14 +71,14 @@ test('the code of the diagram is fetched only when it is opened', async ({ lab, 
   page.on('request', (request) => fetched.push(request.url()));
   await eventful(lab);
   expect(fetched.filter((url) => /spacetime|history|time-plot/.test(url))).toEqual([]);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   expect(fetched.filter((url) => /spacetime/.test(url))).toHaveLength(1);
   expect(fetched.filter((url) => /history/.test(url))).toEqual([]);
 });
 
 test('a click on an event goes to its moment in every view', async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   const crash = await placeOf(page, CRASHED).catch(() => undefined);
   await page.getByTestId('zoom-all').click();
   await frames(page, DRAWN);
@@ -99,7 +100,7 @@ test('a click on an event goes to its moment in every view', async ({ lab, page 
 
 test('a click between events goes to that tick, a drag does not', async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
   const box = (await page.getByTestId('plot').boundingBox())!;
   const span = () =>
@@ -134,11 +135,11 @@ test('a click between events goes to that tick, a drag does not', async ({ lab, 
 
 test('with the keyboard: from event to event, and to its moment', async ({ lab, page }) => {
   await eventful(lab);
-  await page.locator('[data-stage=logs]').focus();
-  await page.keyboard.press('ArrowRight');
+  await page.locator('[data-panel=space-time]').focus();
+  await page.keyboard.press('Enter');
   const plot = page.getByTestId('plot');
-  await expect(page.locator('.plot .cursor span')).toHaveText(/ ms$/);
-  await expect(page.locator('[data-stage=space-time]')).toBeFocused();
+  await expect(page.locator('.dock .cursor span')).toHaveText(/ ms$/);
+  await expect(page.locator('[data-panel=space-time]')).toBeFocused();
   await plot.focus();
   const says = page.getByTestId('plot-says');
   await page.keyboard.press('ArrowLeft');
@@ -169,7 +170,7 @@ test('with the keyboard: from event to event, and to its moment', async ({ lab, 
 
 test('hovering over an event shows its causes and its effects', async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
   await frames(page, DRAWN);
   const ink = () =>
@@ -192,7 +193,7 @@ test('hovering over an event shows its causes and its effects', async ({ lab, pa
 
 test('an export contains what is visible, with title and legend', async ({ lab, page }) => {
   await eventful(lab, '?seed=42&lang=zh-CN&theme=light');
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   const file = async (kind: 'svg' | 'png'): Promise<Buffer> => {
     await page.getByTestId('export-button').click();
     const download = page.waitForEvent('download');
@@ -219,7 +220,7 @@ test('an export contains what is visible, with title and legend', async ({ lab, 
 test('the diagram grows with the run, and draws nothing while it is hidden', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1');
   await lab.leader();
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   const count = () =>
     page.evaluate(() => {
       const app = document.querySelector('kvraft-app')?.shadowRoot;
@@ -227,11 +228,11 @@ test('the diagram grows with the run, and draws nothing while it is hidden', asy
     });
   const first = await count();
   await expect.poll(count).toBeGreaterThan(first);
-  await page.locator('[data-stage=logs]').click();
+  await page.locator('[data-panel=space-time]').click();
   expect(await count()).toBe(-1);
   // A new branch replaces the events of the old one.
   await lab.ask((app) => app.pause());
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await lab.ask((app) => app.seek(300));
   await lab.ask((app) => app.run('crash 1'));
   await expect.poll(count).toBeLessThan(first);
@@ -241,10 +242,11 @@ test('the diagram grows with the run, and draws nothing while it is hidden', asy
 test('with reduced motion only requested changes move', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('?seed=42&lang=en');
-  await page.locator('[data-stage=space-time]').click();
-  await expect(page.locator('.plot .empty')).toHaveText('Nothing has happened yet.');
+  await lab.show('space-time');
+  await expect(page.locator('.dock .empty')).toHaveText('Nothing has happened yet.');
+  await lab.option('All time controls');
   for (let i = 0; i < 5; i++) await page.getByTestId('step').click();
-  await expect(page.locator('.plot .empty')).toHaveCount(0);
+  await expect(page.locator('.dock .empty')).toHaveCount(0);
   const time = await lab.ask((app) => app.time);
   await frames(page);
   expect(await lab.ask((app) => app.time)).toBe(time);
@@ -252,7 +254,7 @@ test('with reduced motion only requested changes move', async ({ lab, page }) =>
 
 test('the history: a click on a bar goes to its moment and says when the call took effect', async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'history');
+  await openPlot(lab, 'history');
   await expect(page.getByTestId('verdict')).toContainText('Linearizable');
   const plot = page.getByTestId('plot');
   await plot.focus();
@@ -274,7 +276,8 @@ test('the history: a click on a bar goes to its moment and says when the call to
     const { span } = app?.querySelector('kvraft-history') as unknown as Held;
     return (405 - span.from) / (span.to - span.from);
   });
-  const top = 30 + (box.height - 56 - 2 * 96) / 2 + 48;
+  const pitch = Math.min(96, (box.height - 56) / 2);
+  const top = 30 + (box.height - 56 - 2 * pitch) / 2 + pitch / 2;
   await page.mouse.click(box.x + 40 + x * (box.width - 50), box.y + top);
   await expect(page.getByTestId('clock')).toHaveText('400 ms');
   await expect(page.locator('kvraft-inspector')).toBeHidden();
@@ -282,7 +285,7 @@ test('the history: a click on a bar goes to its moment and says when the call to
 
 test('heartbeats can be hidden, so that messages with content stand out', async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
   const lines = async (): Promise<number> => {
     await page.getByTestId('export-button').click();
@@ -304,7 +307,7 @@ test('heartbeats can be hidden, so that messages with content stand out', async 
 
 test('the history shows faults of the cluster while calls waited', async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'history');
+  await openPlot(lab, 'history');
   await page.getByTestId('zoom-all').click();
   await page.getByTestId('export-button').click();
   const download = page.waitForEvent('download');
@@ -324,7 +327,7 @@ test('the history names the calls that contradict each other', async ({ lab, pag
     app.pause();
     app.seek(12_000);
   });
-  await openPlot(page, 'history');
+  await openPlot(lab, 'history');
   await expect(page.getByTestId('verdict')).toHaveText(/Not linearizable: 3 calls on x contradict each other/);
   const plot = page.getByTestId('plot');
   await plot.focus();
@@ -349,7 +352,7 @@ const named = (svg: string): readonly string[] =>
 
 test('lanes can be hidden and shown with their messages, in the exported picture too', async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
   const all = await picture(page);
   expect(named(all)).toEqual(['S1', 'S2', 'S3', 'S4', 'S5', 'C1', 'C2']);
@@ -371,7 +374,7 @@ test('lanes can be hidden and shown with their messages, in the exported picture
 
 test("a click on a lane's name opens the list of lanes; H hides the current lane", async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   const box = (await page.getByTestId('plot').boundingBox())!;
   await page.mouse.click(box.x + 18, box.y + box.height / 2);
   await expect(page.getByTestId('lanes')).toBeVisible();
@@ -391,7 +394,7 @@ test("a click on a lane's name opens the list of lanes; H hides the current lane
 
 test('search hits are marked in the diagram', async ({ lab, page }) => {
   await eventful(lab);
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
   const disc = /a12 12 0 1 0 24 0/g;
   expect((await picture(page)).match(disc)).toBeNull();
@@ -412,14 +415,13 @@ for (const [name, theme, lang, width, height] of [
   test(`lanes and hits, ${name} ${theme} ${lang}: axe finds nothing`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await eventful(lab, `?seed=42&lang=${lang}&theme=${theme}`);
-    if (width < 1000) await page.locator('[data-tab=space-time]').click();
-    else await page.locator('[data-stage=space-time]').click();
-    await expect(page.locator('.plot .cursor span')).toHaveText(/ ms$/);
+    await lab.show('space-time');
+    await expect(page.locator('.dock .cursor span')).toHaveText(/ ms$/);
     await page.keyboard.press('s');
     await page.getByTestId('search-input').fill('kind:became-leader');
     await expect(page.getByTestId('hits')).toBeVisible();
     await page.keyboard.press('Enter');
-    if (width < 1000) await page.locator('[data-tab=space-time]').click();
+    await lab.show('space-time');
     await page.getByTestId('lanes-button').click();
     await page.locator('[data-lane=C1]').uncheck();
     expect(await problems(page)).toEqual([]);
@@ -433,7 +435,7 @@ test('the diagram follows a jump into the far past of a long run', async ({ lab,
     app.run('all work 20 50');
     app.seek(1_200_000);
   });
-  await openPlot(page, 'space-time');
+  await openPlot(lab, 'space-time');
   const shows = (tick: number): Promise<boolean> =>
     page.locator('kvraft-spacetime').evaluate((plot, now) => {
       const { store, span } = plot as HTMLElement & Held;

@@ -7,9 +7,9 @@ import { screenshot } from './screenshot.ts';
 const row = (page: Page, table: string, name: string) =>
   page.locator(`[data-table=${table}] tbody tr`).filter({ has: page.getByRole('rowheader', { name, exact: true }) });
 
-async function open(page: Page): Promise<void> {
-  await page.getByTestId('statistics').click();
-  await expect(page.getByTestId('statistics-about')).toContainText('Counted from');
+async function open(lab: LabPage): Promise<void> {
+  await lab.dialog('statistics');
+  await expect(lab.page.getByTestId('statistics-about')).toContainText('Counted from');
 }
 
 test('the code of the statistics is fetched on demand, and its numbers agree with the run', async ({ lab, page }) => {
@@ -17,7 +17,7 @@ test('the code of the statistics is fetched on demand, and its numbers agree wit
   page.on('request', (request) => fetched.push(request.url()));
   await eventful(lab);
   expect(fetched.filter((url) => /statistics/.test(url))).toEqual([]);
-  await open(page);
+  await open(lab);
   const events = await lab.ask((app) => app.view.eventCount);
   await expect(page.getByTestId('statistics-about')).toHaveText(`Counted from ${events} events, up to 1\u202f500 ms.`);
   await expect(row(page, 'elections', 'Elections won').locator('td')).toHaveText('2');
@@ -35,7 +35,7 @@ test('the code of the statistics is fetched on demand, and its numbers agree wit
 test('it counts up to the current moment, or everything simulated', async ({ lab, page }) => {
   await eventful(lab);
   await lab.ask((app) => app.seek(500));
-  await open(page);
+  await open(lab);
   const here = await lab.ask((app) => app.view.eventCount);
   await expect(page.getByTestId('statistics-about')).toHaveText(`Counted from ${here} events, up to 500 ms.`);
   await expect(row(page, 'elections', 'Crashes')).toHaveCount(0);
@@ -51,7 +51,7 @@ test('it counts up to the current moment, or everything simulated', async ({ lab
 test('the statistics can be copied as text and as CSV', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await eventful(lab);
-  await open(page);
+  await open(lab);
   const copied = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
   await page.getByTestId('statistics-text').click();
   await expect(page.getByTestId('statistics-said')).toHaveText('Copied.');
@@ -66,7 +66,7 @@ test('without permission to copy, the text is shown so that it can be copied by 
     Object.defineProperty(navigator, 'clipboard', { value: { writeText: () => Promise.reject(new Error('no')) } });
   });
   await eventful(lab);
-  await open(page);
+  await open(lab);
   await page.getByTestId('statistics-csv').click();
   await expect(page.getByTestId('statistics-by-hand')).toHaveValue(/^section,of,what,value/);
 });
@@ -103,7 +103,7 @@ for (const [name, theme, lang, width, height] of [
     await page.setViewportSize({ width, height });
     await lab.open(`?seed=42&lang=${lang}&theme=${theme}`);
     await busy(lab);
-    if (width < 1000) await page.locator('[data-tab=events]').click();
+    await lab.show('events');
     await page.getByTestId('statistics').click();
     await expect(page.locator('[data-table=histogram]')).toBeVisible();
     expect(await problems(page)).toEqual([]);

@@ -8,6 +8,7 @@ const state = (lab: LabPage) => lab.ask((app) => `${app.time} ${app.hash} ${app.
 
 test('going back and forth again gives the same moments', async ({ lab, page }) => {
   await eventful(lab);
+  await lab.show('events');
   const now = await state(lab);
   await expect(page.getByTestId('past')).toHaveCount(0);
   await lab.ask((app) => app.seek(700));
@@ -33,9 +34,11 @@ test('going back and forth again gives the same moments', async ({ lab, page }) 
 
 test('a line of the event list goes to its moment, with the mouse and the keyboard', async ({ lab, page }) => {
   await eventful(lab);
+  await lab.show('events');
   const now = await state(lab);
   const list = page.getByTestId('events');
   const lines = list.locator('li');
+  await expect(lines.first()).toBeVisible();
   const newest = (await lines.first().textContent())!.trim();
   const asked = lines.filter({ hasText: 'requests put x 1' });
   const told = await asked.locator('time').textContent();
@@ -108,6 +111,7 @@ test('the scrubber can be dragged, and time runs on afterwards', async ({ lab, p
 
 test('with the keyboard: steps, seconds, both ends, turns, and undo', async ({ lab, page }) => {
   await eventful(lab);
+  await lab.show('console');
   const end = await state(lab);
   const time = () => lab.ask((app) => app.time);
   const line = page.getByTestId('scrubber');
@@ -188,6 +192,7 @@ async function withGallery(page: Page): Promise<void> {
 test('a scenario named in the address is narrated, judged, and left again', async ({ lab, page }) => {
   await withGallery(page);
   await lab.open('?scenario=sample&lang=en&speed=10');
+  await lab.show('judges');
   await expect(page.getByTestId('story')).toContainText('A leader falls');
   await expect(page.locator('[data-server]')).toHaveCount(3);
   await expect(page.getByTestId('told')).toHaveText('It falls.');
@@ -198,12 +203,13 @@ test('a scenario named in the address is narrated, judged, and left again', asyn
   await expect.poll(() => lab.ask((app) => app.playing)).toBe(false);
   expect(await lab.ask((app) => app.time)).toBe(2000);
   await expect(page).toHaveURL(/\?scenario=sample&speed=10&lang=en$/);
+  await lab.menu('more');
   await page.getByTestId('language').click();
   await expect(page.getByTestId('story')).toContainText('领导者倒下');
   await page.getByTestId('seed').fill('7');
   await page.getByTestId('seed').press('Enter');
   await expect(page).toHaveURL(/scenario=sample&seed=7&/);
-  await page.getByTestId('stories').click();
+  await lab.dialog('stories');
   await page.getByTestId('story-leave').click();
   await expect(page.getByTestId('story')).toHaveCount(0);
 });
@@ -212,7 +218,7 @@ test('the list of scenarios, a scenario file, and errors in one', async ({ lab, 
   await withGallery(page);
   await eventful(lab);
   const before = await state(lab);
-  await page.getByTestId('stories').click();
+  await lab.dialog('stories');
   const chooser = page.waitForEvent('filechooser');
   await page.getByTestId('open-file').click();
   const wrong = JSON.stringify({ ...FILE, steps: [{ at: 5, doo: 'put x 1' }] });
@@ -228,7 +234,7 @@ test('the list of scenarios, a scenario file, and errors in one', async ({ lab, 
   await page.getByTestId('paste').fill(JSON.stringify(FILE));
   await page.getByTestId('open-pasted').click();
   await expect(page.getByTestId('story')).toContainText('A leader falls');
-  await page.getByTestId('stories').click();
+  await lab.dialog('stories');
   await page.locator('[data-story]', { hasText: 'A leader falls' }).click();
   await expect(page).toHaveURL(/scenario=sample/);
   // A file with an error is dropped on the page: the error is shown, and the run goes on.
@@ -249,7 +255,7 @@ test('a link restores the session, and a broken one is explained', async ({ lab,
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await eventful(lab);
   const hash = await lab.ask((app) => app.hash);
-  await page.getByTestId('share').click();
+  await lab.dialog('share');
   await page.getByTestId('copy-link').click();
   await expect(page.getByTestId('link-said')).toHaveText(/Copied: \d+ characters\./);
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -280,6 +286,7 @@ test('a link restores the session, and a broken one is explained', async ({ lab,
 
 test('a message can be held, released and dropped by hand', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en');
+  await lab.show('inspect');
   await page.locator('h1').click();
   await lab.ask((app) => app.pause());
   await lab.type('speed 1/100');
@@ -324,7 +331,7 @@ test('time runs backwards, and to the next turn of a kind; moments can be named'
   expect(await lab.ask((app) => app.playing)).toBe(false);
   await page.keyboard.press('Shift+E');
   await page.keyboard.press('e');
-  await expect(page.getByTestId('narrator')).toContainText(/votes|leads|election/);
+  await expect(page.getByTestId('headline')).toContainText(/votes|leads|election/);
   const there = await time();
   await lab.type('bookmark The vote');
   await expect(page.locator(`[data-bookmark="${there}"]`)).toBeAttached();

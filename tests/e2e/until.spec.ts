@@ -45,7 +45,8 @@ test('any condition of a scenario works, and an invalid one is reported with its
   }
   await expect(lab.errors.first().locator('.caret div').last()).toHaveText('until ^');
   // Clicked by a Chinese reader.
-  await lab.page.getByTestId('language').click();
+  await (await lab.menu('more')).getByTestId('language').click();
+  await lab.page.keyboard.press('Escape');
   await lab.type('until moon');
   await expect(lab.errors.last()).toContainText('这里不认识“moon”。');
 });
@@ -65,6 +66,7 @@ test('goto reaches a time that has not been simulated, within a limit', async ({
 
 test('a split vote can be provoked, and undone as one action', async ({ lab, page }) => {
   await led(lab);
+  await lab.show('console');
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('election timers fire');
   await page.keyboard.press('Enter');
@@ -94,7 +96,7 @@ test('message names and the narrator’s level are in the palette, too', async (
     await page.keyboard.press('Enter');
   };
   await choose('message names');
-  await expect(page.getByTestId('names')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByLabel('Names of messages')).toBeChecked();
   await choose('expert');
-  await expect(page.getByTestId('level')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByLabel('Expert notation')).toBeChecked();
 });

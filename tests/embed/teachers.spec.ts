@@ -52,7 +52,7 @@ for (const [language, why, expert] of [
     // Say why.
     await page.getByRole('button', { name: why, exact: true }).click();
     await expect(page.locator('kvraft-app')).toContainText(/§\s?\d/);
-    await page.getByRole('button', { name: expert }).first().click();
+    await lab.option(expert);
     // Let them break it.
     await lab.ask((app) => app.seek(9000));
     const whole = await moment();

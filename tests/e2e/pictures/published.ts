@@ -73,25 +73,21 @@ test('the preview', async ({ lab, page }) => {
   );
 });
 
-test.describe('on the calm screen', () => {
-  test.use({ allPanels: false });
-
-  test('the picture of the README', async ({ lab, page }) => {
-    await lab.open('?seed=12&theme=light&lang=en&at=225');
-    await lab.ask(async (app) => {
-      for (const [tick, line] of [
-        [225, 'put x 1'],
-        [320, 'crash leader'],
-        [620, 'c2 put x 2 @3'],
-      ] as const) {
-        app.seek(tick);
-        app.run(line);
-      }
-      await new Promise(requestAnimationFrame);
-      while (app.view.servers[2]?.lastIndex !== 4) app.seek(app.time + 1);
-      app.seek(app.time + 10);
-    });
-    await frames(page, 50);
-    writeFileSync(new URL('screenshot.png', PUBLIC), withPalette(await page.screenshot()));
+test('the picture of the README', async ({ lab, page }) => {
+  await lab.open('?seed=12&theme=light&lang=en&at=225');
+  await lab.ask(async (app) => {
+    for (const [tick, line] of [
+      [225, 'put x 1'],
+      [320, 'crash leader'],
+      [620, 'c2 put x 2 @3'],
+    ] as const) {
+      app.seek(tick);
+      app.run(line);
+    }
+    await new Promise(requestAnimationFrame);
+    while (app.view.servers[2]?.lastIndex !== 4) app.seek(app.time + 1);
+    app.seek(app.time + 10);
   });
+  await frames(page, 50);
+  writeFileSync(new URL('screenshot.png', PUBLIC), withPalette(await page.screenshot()));
 });

@@ -37,6 +37,7 @@ for (const [name, query, lines] of [
     await lab.leader();
     for (const line of lines) await lab.type(line);
     await lab.type('stop');
+    await lab.show('judges');
     await page.locator('[data-judge] button').first().click();
     await screenshot(page, `desktop-${name}`);
   });
@@ -61,8 +62,8 @@ for (const [name, size] of SIZES) {
         app.seek(2300);
       });
       for (const stage of ['space-time', 'history'] as const) {
-        await page.locator(size.width < 1000 ? `[data-tab=${stage}]` : `[data-stage=${stage}]`).click();
-        await expect(page.locator('.plot .cursor')).toBeVisible();
+        await lab.show(stage);
+        await expect(page.locator(`#${stage} .cursor`)).toBeVisible();
         if (stage === 'space-time' && name === 'desktop') await page.getByTestId('zoom-all').click();
         await screenshot(page, `${stage}-${name}-${theme}-${lang}`);
       }
@@ -90,7 +91,7 @@ for (const [name, size] of SIZES) {
         app.run('c2 put next 1');
         app.seek(1218);
       });
-      if (name === 'phone') await page.locator('[data-tab=logs]').click();
+      await lab.show('logs');
       await frames(page, DRAWN);
       await page.locator('kvraft-logs tr.splits .doomed').first().hover();
       await screenshot(page, `${name}-differ-${theme}`);
@@ -121,10 +122,10 @@ for (const [name, size] of SIZES) {
       if (what === 'message') await page.locator(`[data-message="${id}"]`).click();
       else {
         await lab.ask((app) => app.seek(487));
-        if (name === 'phone') await page.locator('[data-tab=logs]').click();
+        await lab.show('logs');
         await page.locator('kvraft-logs [data-index="2"] td.command').click();
       }
-      if (name === 'phone') await page.locator('[data-tab=inspect]').click();
+      await lab.show('inspect');
       await screenshot(page, `${name}-inspected-${what}`);
     });
   }
@@ -132,7 +133,7 @@ for (const [name, size] of SIZES) {
 
 test('the help sheet', async ({ lab, page }) => {
   await lab.open();
-  await page.getByTestId('help-button').click();
+  await page.getByRole('button', { name: 'Help', exact: true }).click();
   await expect(page.getByTestId('help')).toBeVisible();
   await screenshot(page, 'help');
 });

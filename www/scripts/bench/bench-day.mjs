@@ -1,6 +1,6 @@
 // node www/scripts/bench/bench-day.mjs [--minutes=30] [--servers=5] [--clients=2] [--view=panels]
-// Measures a long day of the built page (www/dist): 100×, all clients at work, and the logs, the history and the
-// space-time diagram open for a third of each minute, because they share one place. In each third the leader crashes
+// Measures a long day of the built page (www/dist): 100×, all clients at work, and the history and the
+// space-time diagram each open for a third of each minute. In each third the leader crashes
 // and restarts. Memory is the proportional set size of all the browser's processes, so this needs Linux. It includes
 // garbage, so it is also measured after a forced collection: after the first minute, and after the last.
 import { spawn } from 'node:child_process';
@@ -25,7 +25,7 @@ const { minutes, servers, clients, view } = options({
   minutes: { type: 'string', default: '30' },
   servers: { type: 'string', default: '5' },
   clients: { type: 'string', default: '2' },
-  view: { type: 'string', default: 'panels' }, // `details` is the calm screen with whole logs
+  view: { type: 'string', default: 'panels' }, // the stored choice; empty for a first visit's screen
 });
 if (!(1 <= Number(minutes)) || process.platform !== 'linux') {
   say('This measurement needs Linux, and at least 1 for --minutes.');
@@ -101,7 +101,10 @@ async function oneMinute(page, app, system) {
   const [sizes, actions] = [[], []];
   for (const stage of STAGES) {
     const end = performance.now() + MINUTE / STAGES.length;
-    await page.locator(`[data-stage=${stage}]`).dispatchEvent('click');
+    for (const diagram of STAGES.slice(1)) {
+      const wrong = page.locator(`[data-panel=${diagram}][aria-pressed=${diagram !== stage}]`);
+      await wrong.evaluateAll((switches) => switches.forEach((each) => each.click()));
+    }
     await page.waitForTimeout(SAMPLE);
     const leader = await app.evaluate((element) => element.view.servers.find(({ role }) => role === 'leader')?.id ?? 1);
     const lines = [`crash ${leader}`, `restart ${leader}`];

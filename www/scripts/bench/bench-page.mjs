@@ -108,7 +108,7 @@ async function answers(page) {
   for (let i = 0; i < made / 4; i++) {
     await page.locator(`[data-server="${1 + (i % 5)}"]`).click({ force: true });
     await page.keyboard.press('Escape');
-    await page.locator(i % 2 === 0 ? '[data-stage=space-time]' : '[data-stage=logs]').click({ force: true });
+    await page.locator('[data-panel=space-time]').click({ force: true });
     await page.keyboard.press('m');
     await page.waitForTimeout(50);
   }

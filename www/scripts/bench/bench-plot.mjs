@@ -52,7 +52,7 @@ async function run([events, lines, folded]) {
     app.seek(app.time + 5000);
     await new Promise(requestAnimationFrame);
   }
-  app.shadowRoot.querySelector('[data-stage=space-time]').click();
+  app.shadowRoot.querySelector('[data-panel=space-time]').click();
   const frame = () => new Promise(requestAnimationFrame);
   let plot;
   do {
