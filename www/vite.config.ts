@@ -1,21 +1,27 @@
 import { defineConfig } from 'vitest/config';
 
+import description from './package.json' with { type: 'json' };
 import { catalogs } from './scripts/plugins/catalogs.mjs';
 import { exhibits } from './scripts/plugins/exhibits.mjs';
 import { guides } from './scripts/plugins/guides.mjs';
 import { hints } from './scripts/plugins/hints.mjs';
 import { offline } from './scripts/plugins/offline.mjs';
 import { searchIndex } from './scripts/plugins/search-index.mjs';
-import { SITE, siteUrl } from './scripts/build/site-url.mjs';
+import { ADDRESSES, SITE, siteUrl } from './scripts/build/site-url.mjs';
 import { slim } from './scripts/plugins/slim.mjs';
+import { standalone } from './scripts/plugins/standalone.mjs';
 import { startChunkOf } from './scripts/plugins/start-chunks.mjs';
 import { galleryStrips } from './scripts/plugins/strips.mjs';
 import { tap } from './scripts/plugins/tap.mjs';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), galleryStrips(), searchIndex(), siteUrl(), hints(), offline()],
-  define: { KVRAFT_SITE: JSON.stringify(SITE) },
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), standalone(), galleryStrips(), searchIndex(), siteUrl(), hints(), offline()],
+  define: {
+    KVRAFT_SITE: JSON.stringify(SITE),
+    KVRAFT_RELEASE: JSON.stringify(ADDRESSES.release),
+    KVRAFT_VERSION: JSON.stringify(description.version),
+  },
   server: {
     fs: { allow: ['.', '../wasm/pkg'] },
     // `npm start` reloads the page when a rebuilt wasm is complete; file by file would be too early.

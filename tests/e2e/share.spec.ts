@@ -1,24 +1,28 @@
 import { readFile } from 'node:fs/promises';
+import { pathToFileURL } from 'node:url';
 
 import decode from 'qr/decode.js';
 
-import { SITE } from '../../www/scripts/build/site-url.mjs';
+import { ADDRESSES, SITE } from '../../www/scripts/build/site-url.mjs';
 import type { KvraftLabElement } from '../../www/src/embed/api.ts';
 import { elected, expect, test, type LabPage, type Page } from './lab.ts';
 import { screenshot } from './screenshot.ts';
 
 async function share(page: Page): Promise<void> {
-  await page.getByTestId('share').click();
+  await page.getByRole('banner').getByRole('button', { name: /^(Share|分享)$/ }).click();
   await expect(page.getByTestId('code')).toBeVisible();
 }
 
 /** The page that codes name: the published site, if the build has one. */
 const named = (page: Page): string => SITE || new URL('./', page.url()).href;
 
+/** The folder that tag and frame name: that of the release, if the build knows one. */
+const folder = (page: Page): string => (SITE && ADDRESSES.release ? `${SITE}${ADDRESSES.release}/` : named(page));
+
 /** Opens another page that contains the code, with the page under test in the place of the one that it names. */
 async function embedded(page: Page, code: string): Promise<void> {
-  expect(code).toContain(`src="${named(page)}embed`);
-  const here = code.replaceAll(named(page), new URL('./', page.url()).href);
+  expect(code).toContain(`src="${folder(page)}embed`);
+  const here = code.replaceAll(folder(page), new URL('./', page.url()).href);
   await page.goto('../notes/bad/index.html');
   // Scripts inserted as text do not run, so they are replaced by new script elements.
   await page.evaluate((html) => {
@@ -57,11 +61,62 @@ test('the tag shows the same run at the same moment on another page', async ({ l
   await share(page);
   const code = page.getByTestId('code');
   await expect(code).toHaveValue(/^<script type="module"[\s\S]*<kvraft-lab scenario="#r=[\w-]+" at="1600">/);
-  await page.getByTestId('at-moment').uncheck();
+  await page.getByTestId('link-at-moment').uncheck();
   await expect(code).not.toHaveValue(/at="/);
-  await page.getByTestId('at-moment').check();
+  await page.getByTestId('link-at-moment').check();
   await embedded(page, await code.inputValue());
   expect(await stateOf(page)).toEqual(moment);
+});
+
+test('Share pauses the run and names one moment; the run goes on when it closes', async ({ lab, page }) => {
+  await elected(lab, '?seed=42&lang=en');
+  await share(page);
+  expect(await lab.ask((app) => app.playing)).toBe(false);
+  const { time } = await momentOf(lab);
+  await expect(page.locator('#share').getByText(/\d ms/)).toHaveText([`Open at ${time} ms`]);
+  await expect(page.getByTestId('link')).toHaveValue(new RegExp(`&at=${time}$`));
+  await expect(page.getByTestId('code')).toHaveValue(new RegExp(` at="${time}"`));
+  const [figure, trace] = [await page.getByTestId('download-html').boundingBox(), await page.getByTestId('download-etcd').boundingBox()];
+  expect(figure!.y).toBeLessThan(trace!.y);
+  await page.keyboard.press('Escape');
+  await expect.poll(() => lab.ask((app) => app.playing)).toBe(true);
+});
+
+const MARKUP = '</title></kvraft-lab><b>粗</b> & "more"';
+for (const [lang, play] of [['en', 'Play'], ['zh-CN', '播放']] as const) {
+  test(`${lang}: the HTML file shows the same moment from a disk, without a network`, async ({ lab, page, context }, info) => {
+    await lab.open(`?scenario=figure-8&lang=${lang}&at=9000`);
+    if (lang === 'zh-CN') {
+      const own = { format: 1, id: 'own', title: { en: MARKUP }, until: 2000, steps: [{ at: 500, do: 'put x "</script>"' }] };
+      await page.evaluate(`document.querySelector('kvraft-app').openScenario(${JSON.stringify(JSON.stringify(own))})`);
+      await lab.ask((app) => (app.pause(), app.seek(1500)));
+    }
+    const moment = await momentOf(lab);
+    await share(page);
+    const download = page.waitForEvent('download');
+    await page.getByTestId('download-html').click();
+    const path = info.outputPath((await download).suggestedFilename());
+    await (await download).saveAs(path);
+    await context.setOffline(true);
+    const asked: string[] = [];
+    page.on('request', (request) => asked.push(request.url()));
+    await page.goto(pathToFileURL(path).href);
+    expect(await stateOf(page)).toEqual(moment);
+    await expect(page).toHaveTitle(lang === 'en' ? /^Figure 8/ : MARKUP);
+    await expect(page.getByTestId('title')).toContainText(lang === 'en' ? 'Figure 8' : MARKUP);
+    await expect(page.getByText(/^KVRaft Lab \d+\.\d+\.\d+/)).toBeVisible();
+    await page.getByRole('button', { name: play }).first().click();
+    await expect.poll(async () => (await stateOf(page)).time).toBeGreaterThan(moment.time);
+    expect(asked.filter((url) => !url.startsWith('blob:'))).toEqual([pathToFileURL(path).href]);
+  });
+}
+
+test("a host without the element's script gives no broken file, and the sheet says why", async ({ lab, page }) => {
+  await page.route('**/kvraft-lab.standalone.js', (route) => route.fulfill({ contentType: 'text/html', body: '<p>Home' }));
+  await lab.open('?seed=42&lang=en');
+  await share(page);
+  await page.getByTestId('download-html').click();
+  await expect(page.getByTestId('html-said')).toContainText('embed/kvraft-lab.standalone.js, which could not be loaded');
 });
 
 test('on a local address the code names the published page or this one, and says which', async ({ lab, page }) => {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 
-import { frameCode, markdownCode, tagCode, type Embedding } from '../src/dialogs/embed-codes.ts';
+import { fileCode, frameCode, markdownCode, pinned, tagCode, type Embedding } from '../src/dialogs/embed-codes.ts';
 
 const FIGURE: Embedding = {
   page: 'https://a.edu/lab/',
+  folder: 'https://a.edu/lab/',
   attributes: [
     ['scenario', 'figure-8'],
     ['view', 'ring spacetime'],
@@ -50,4 +51,28 @@ test('the Markdown code is a link with plain text', () => {
 
 test('a title of several lines does not end its Markdown block', () => {
   expect(tagCode({ ...FIGURE, title: 'one\n\ntwo' })).toContain('>one two</a>');
+});
+
+test('tag and frame name the release in place of a page that changes', () => {
+  const site = 'https://a.edu/lab/';
+  const folder = pinned(site, site, 'v1.2.3');
+  expect(tagCode({ ...FIGURE, folder })).toContain('src="https://a.edu/lab/v1.2.3/embed/kvraft-lab.js"');
+  expect(frameCode({ ...FIGURE, folder })).toContain('src="https://a.edu/lab/v1.2.3/embed.html?');
+  expect(pinned(`${site}latest/`, site, 'v1.2.3')).toBe(folder);
+  // An older release and a copy on another host have no such folder, and a site may have no release.
+  for (const page of [`${site}v1.0.0/`, 'https://b.edu/lab/']) expect(pinned(page, site, 'v1.2.3')).toBe(page);
+  expect(pinned(site, site, '')).toBe(site);
+  expect(pinned('http://localhost/', '', 'v1.2.3')).toBe('http://localhost/');
+});
+
+test('the file has one script, which means the same as before, and names its version and no address', () => {
+  const script = 'return ["</SCRIPT>", `<!--<script>`, /<!--/.test("<!--"), "$&"]';
+  const file = fileCode({ ...FIGURE, title: '</title><script>' }, script, 'zh-CN', '1.2.3');
+  const [before = '', ...rest] = file.split('\n<script>');
+  const [inline = '', ...after] = rest.join().split(/<\/script|<!--/i);
+  expect(after).toEqual(['>\n</html>\n']);
+  expect(new Function(inline)()).toEqual(new Function(script)());
+  expect(before).toContain('<title>&lt;/title&gt;&lt;script&gt;</title>');
+  expect(before).not.toMatch(/<script|https?:/);
+  expect(before).toContain('KVRaft Lab 1.2.3');
 });

@@ -28,8 +28,8 @@ export async function buildEmbed() {
   rmSync(embedFolder, { recursive: true, force: true });
   mkdirSync(embedFolder, { recursive: true });
   await modules(rolldown);
-  await inOneFile(rolldown, 'standalone.ts', { format: 'iife', name: 'KvraftLabScript' }, 'kvraft-lab.standalone.js');
-  await inOneFile(rolldown, 'anywidget.ts', { format: 'es' }, 'kvraft-lab.anywidget.mjs');
+  writeInto('kvraft-lab.standalone.js', await standaloneScript());
+  writeInto('kvraft-lab.anywidget.mjs', await inOneFile('anywidget.ts', { format: 'es' }));
   for (const [name, text] of scenarios()) writeInto(join('scenarios', name), text);
   describe();
   await pack();
@@ -56,21 +56,27 @@ async function modules(rolldown) {
   writeInto(join('assets', name), bytes);
 }
 
-async function inOneFile(rolldown, entry, output, file) {
+/** The element as one classic script. @returns {Promise<string>} */
+export function standaloneScript() {
+  return inOneFile('standalone.ts', { format: 'iife', name: 'KvraftLabScript' });
+}
+
+async function inOneFile(entry, output) {
+  const { rolldown } = await import('rolldown');
   const bundle = await rolldown({
     input: source(entry),
     // The page passes the core to the glue code, which fetches nothing.
     plugins: [glue('undefined'), inside(), ownUnit(), texts(), slim()],
     ...target,
   });
-  await bundle.write({
-    file: join(embedFolder, file),
+  const made = await bundle.generate({
     ...output,
     minify: true,
     codeSplitting: false,
     // Modules that are fetched late elsewhere must not run early here: the page may contain a second copy.
     strictExecutionOrder: true,
   });
+  return made.output[0].code;
 }
 
 /** Imported late, because it needs npm packages, which are installed after this file is first read. */

@@ -1,8 +1,10 @@
-/** Creates the codes that embed a run in other pages: a tag, a frame, or Markdown. Pure. */
+/** Creates the codes that embed a run in other pages: a tag, a frame, Markdown, or a whole HTML file. Pure. */
 
 export interface Embedding {
   /** The address of KVRaft Lab, ending with a slash. */
   readonly page: string;
+  /** The folder from which a tag or a frame loads the element: the page, or one of its releases. */
+  readonly folder: string;
   /** The attributes of the element. */
   readonly attributes: readonly (readonly [name: string, value: string])[];
   readonly title: string;
@@ -16,22 +18,21 @@ export interface Embedding {
  * A script and the element. Markdown must treat them as one HTML block, so each tag has its own line, and no line is
  * empty.
  */
-export function tagCode({ page, attributes, title, address }: Embedding): string {
-  const written = attributes.map(([name, value]) => ` ${name}="${escaped(value)}"`).join('');
+export function tagCode({ folder, attributes, title, address }: Embedding): string {
   return [
-    `<script type="module" src="${escaped(page)}embed/kvraft-lab.js"></script>`,
-    `<kvraft-lab${written}>`,
+    `<script type="module" src="${escaped(folder)}embed/kvraft-lab.js"></script>`,
+    `<kvraft-lab${written(attributes)}>`,
     `<a href="${escaped(address)}">${escaped(oneLine(title))}</a>`,
     '</kvraft-lab>',
   ].join('\n');
 }
 
-export function frameCode({ page, attributes, title, height }: Embedding): string {
+export function frameCode({ folder, attributes, title, height }: Embedding): string {
   const link = attributes.find(([name, value]) => name === 'scenario' && value.startsWith('#r='))?.[1] ?? '';
   const query = new URLSearchParams(attributes.filter(([, value]) => value !== link).map(([...each]) => each));
   // Commas and slashes have no special meaning in a query; without escapes they are easier to read.
   const options = query.toString().replaceAll('%2C', ',').replaceAll('%2F', '/');
-  const source = `${page}embed.html${options === '' ? '' : `?${options}`}${link}`;
+  const source = `${folder}embed.html${options === '' ? '' : `?${options}`}${link}`;
   return `<iframe src="${escaped(source)}" title="${escaped(title)}" width="100%" height="${height}" loading="lazy" style="border: 0"></iframe>`;
 }
 
@@ -39,6 +40,33 @@ export function markdownCode({ title, address }: Embedding): string {
   // Escape characters that have a meaning in Markdown or HTML.
   const text = oneLine(title).replace(/[\\`*_~^$|{}[\]<>]|&(?=[#\w])/g, '\\$&');
   return `[${text}](<${address.replace(/[<>]/g, encodeURIComponent)}>)`;
+}
+
+/** A page that needs no other file and no network. `script` is the element as one classic script. */
+export function fileCode({ attributes, title }: Embedding, script: string, language: string, version: string): string {
+  // In HTML these would end the script, or hide its end. In the script's strings and patterns the escape means the same.
+  const inline = script.replace(/<(?=\/script|!--)/gi, '\\x3C');
+  return `<!doctype html>
+<html lang="${language}">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${escaped(oneLine(title))}</title>
+<style>body { max-width: 72rem; margin: 1rem auto; padding: 0 0.5rem; font-family: system-ui, sans-serif }</style>
+<kvraft-lab${written(attributes)}>${escaped(oneLine(title))}</kvraft-lab>
+<p><small>KVRaft Lab ${escaped(version)}</small></p>
+<script>${inline}</script>
+</html>
+`;
+}
+
+/** The folder of a release in place of the published site's newest build, which changes. Other pages stay. */
+export function pinned(page: string, site: string, release: string): string {
+  return release !== '' && (page === site || page === `${site}latest/`) ? `${site}${release}/` : page;
+}
+
+function written(attributes: Embedding['attributes']): string {
+  return attributes.map(([name, value]) => ` ${name}="${escaped(value)}"`).join('');
 }
 
 /** An empty line would end an HTML block or a link in Markdown. */

@@ -1,11 +1,15 @@
 /** Describes the page's run as an embedded figure: the attributes of the element. */
 import { addressOf, scenarioAddress } from '../simulation/run-address.ts';
-import type { Embedding } from './embed-codes.ts';
+import { pinned, type Embedding } from './embed-codes.ts';
 import type { KvraftView } from '../embed/api.ts';
 import { heightOf } from '../embed/reserved-height.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { textIn } from '../simulation/scenario.ts';
 import type { Stage } from '../diagrams/diagram-tabs.ts';
+
+/** The published site and its newest release, inserted by the build. Each is empty if it is not known. */
+declare const KVRAFT_SITE: string;
+declare const KVRAFT_RELEASE: string;
 
 /** The views of a figure that correspond to the page's current view. */
 const VIEWS: Readonly<Record<Stage, readonly KvraftView[]>> = {
@@ -21,6 +25,7 @@ export function embeddingOf(lab: Lab, page: string, stage: Stage, atMoment: bool
   const title = story === undefined ? '' : textIn(story.title, language);
   return {
     page,
+    folder: pinned(page, KVRAFT_SITE, KVRAFT_RELEASE),
     attributes: [
       ...runAttributes(lab),
       ...(stage === 'logs' ? [] : [['view', views.join(' ')] as const]),

@@ -1,16 +1,20 @@
-/** More ways to share a run: codes for course notes, a QR code, pictures and a film. Fetched when it is shown. */
-import { LitElement, css, html, nothing, svg, type TemplateResult } from 'lit';
+/** More ways to share a run: a figure as a file or a code, a QR code, pictures and a film. Fetched when it is shown. */
+import { LitElement, css, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
 import { pageAddress } from '../simulation/run-address.ts';
 import { download } from '../ui/download.ts';
-import { frameCode, markdownCode, tagCode, type Embedding } from './embed-codes.ts';
+import { fileCode, frameCode, markdownCode, tagCode, type Embedding } from './embed-codes.ts';
 import { canFilm, film } from './record-video.ts';
-import { grouped, timeText, type Say } from '../i18n/translate.ts';
+import { grouped, type Say } from '../i18n/translate.ts';
 import { share as english } from '../i18n/en/share.ts';
 import { groundOf, paint, standing, type Drawing } from '../cluster/export-picture.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { sheetStyles } from '../ui/sheet.styles.ts';
 import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
 import { copyText } from '../ui/copy.ts';
+import { signal } from '../ui/view-events.ts';
+
+/** The version of the page, inserted by the build. */
+declare const KVRAFT_VERSION: string;
 
 export interface ShareMoreActions {
   readonly now: () => number;
@@ -28,6 +32,8 @@ export interface ShareMoreActions {
 const FORMS = ['tag', 'frame', 'markdown', 'json'] as const;
 type Form = (typeof FORMS)[number];
 
+/** The element as one classic script, relative to the page. */
+const SCRIPT = 'embed/kvraft-lab.standalone.js';
 /** The capacity of the largest QR code with the weakest error correction, in bytes. */
 const QR_MOST = 2953;
 /** The longest film, in seconds. */
@@ -41,11 +47,12 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
   static override properties = {
     language: { attribute: false },
     act: { attribute: false },
+    embedding: { attribute: false },
     form: { state: true },
-    atMoment: { state: true },
     qr: { state: true },
     seconds: { state: true },
     left: { state: true },
+    filed: { state: true },
     saved: { state: true },
     said: { state: true },
   };
@@ -92,8 +99,7 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
         background: var(--sunken);
         font-weight: 600;
       }
-      .forms input,
-      .at [type='checkbox'] {
+      .forms input {
         margin: 0;
       }
       .at {
@@ -156,14 +162,15 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
   ];
 
   declare act: ShareMoreActions;
+  declare embedding: Embedding;
   declare form: Form;
-  /** Whether the figure opens at the current moment, not at the beginning. */
-  declare atMoment: boolean;
   /** The modules of the QR code, or the reason why there is none. */
   declare qr: readonly (readonly boolean[])[] | string | undefined;
   /** The requested length of a film, and the remaining seconds of the current recording. */
   declare seconds: number;
   declare left: number | undefined;
+  /** The results of making the HTML file, of making a picture, and of copying. */
+  declare filed: string;
   declare saved: string;
   declare said: string;
 
@@ -176,24 +183,30 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
     this.saved = '';
     this.language = 'en';
     this.form = 'tag';
-    this.atMoment = true;
+    this.filed = '';
     this.qr = undefined;
     this.said = '';
   }
 
-  /** The run has changed or has advanced. */
-  renew(): void {
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (!changed.has('embedding')) return;
     this.qr = undefined;
     this.said = '';
-    this.requestUpdate();
+    this.filed = '';
   }
 
   override render(): TemplateResult {
     const say = this.#say;
+    const { page, folder } = this.embedding;
     return html`
       <section aria-label=${say('embed')}>
         <h3>${say('embed')}</h3>
-        <p class="muted">${say('embed.note')}</p>
+        <p class="muted">${say('html.note')}</p>
+        <div class="row">
+          <button data-testid="download-html" @click=${() => void this.#file()}>${say('html')}</button>
+          <span class="said" role="status" data-testid="html-said">${this.filed}</span>
+        </div>
+        <p class="muted">${say('embed.note')} ${page === folder ? nothing : say('pinned', { release: folder.split('/').at(-2) ?? '' })}</p>
         ${this.#elsewhere()}
         <fieldset class="forms">
           <legend>${say('form')}</legend>
@@ -209,15 +222,6 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
             >`,
           )}
         </fieldset>
-        <label class="at"
-          ><input
-            type="checkbox"
-            data-testid="at-moment"
-            .checked=${this.atMoment}
-            ?disabled=${this.form === 'json'}
-            @change=${this.#toggle}
-          />${say('at', { time: timeText(this.act.now()) })}</label
-        >
         <textarea
           readonly
           rows="5"
@@ -253,7 +257,7 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
   /** On the reader's own machine, says which page the codes name. */
   #elsewhere(): TemplateResult | typeof nothing {
     if (!this.act.isLocal()) return nothing;
-    const { page } = this.act.embedding(this.atMoment);
+    const { page } = this.embedding;
     if (page === pageAddress()) return html`<p data-testid="local">${this.#say('local')}</p>`;
     return html`<p data-testid="published">${this.#say('published', { page })}</p>`;
   }
@@ -287,6 +291,22 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
     input.value = String(this.seconds);
   };
 
+  async #file(): Promise<void> {
+    const { embedding, language } = this;
+    this.filed = this.#say('html.making');
+    const response = await fetch(pageAddress() + SCRIPT).catch(() => undefined);
+    // Some hosts answer with their first page if a file is missing.
+    const isScript = response?.ok === true && response.headers.get('content-type')?.includes('html') !== true;
+    const script = isScript ? await response.text().catch(() => undefined) : undefined;
+    if (script === undefined) {
+      this.filed = this.#say('html.failed', { script: SCRIPT });
+      return;
+    }
+    const name = 'kvraft-figure.html';
+    download(new Blob([fileCode(embedding, script, language, KVRAFT_VERSION)], { type: 'text/html' }), name);
+    this.filed = this.#say('saved', { name });
+  }
+
   async #picture(form: 'svg' | 'png'): Promise<void> {
     await this.#made(async () => {
       const drawing = this.act.drawing();
@@ -319,6 +339,7 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
       return [blob, ending];
     });
     this.left = undefined;
+    if (this.checkVisibility()) signal(this, 'lab-play', { playing: false });
   }
 
   /** Creates and saves a file, and reports the result. */
@@ -359,7 +380,7 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
       </button>
       <dialog aria-label=${say('qr.label')} data-testid="qr-dialog">
         ${picture}
-        <p>${this.#address()}</p>
+        <p>${this.embedding.address}</p>
         <button autofocus @click=${() => this.#dialog?.close()}>${say('qr.close')}</button>
       </dialog>`;
   }
@@ -372,12 +393,8 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
     return texts.say;
   }
 
-  #address(): string {
-    return this.act.embedding(this.atMoment).address;
-  }
-
   #code(): string {
-    const embedding = this.act.embedding(this.atMoment);
+    const { embedding } = this;
     switch (this.form) {
       case 'tag':
         return tagCode(embedding);
@@ -397,12 +414,6 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
     this.said = '';
   }
 
-  #toggle(event: Event): void {
-    this.atMoment = (event.target as HTMLInputElement).checked;
-    this.qr = undefined;
-    this.said = '';
-  }
-
   async #copy(): Promise<void> {
     const code = this.#code();
     const copied = await copyText(code);
@@ -411,7 +422,7 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
   }
 
   async #draw(): Promise<void> {
-    const address = this.#address();
+    const { address } = this.embedding;
     if (QR_MOST < address.length) {
       this.qr = this.#say('qr.too-long', { count: address.length, shown: grouped(address.length), most: grouped(QR_MOST) });
       return;

@@ -4,10 +4,12 @@ import { download } from '../ui/download.ts';
 import type { TraceFormat } from '../engine/engine.ts';
 import { grouped, timeText, withTexts, type Language, type Say } from '../i18n/translate.ts';
 import { sharing } from '../i18n/en/sharing.ts';
-import type { KvraftShareMore, ShareMoreActions } from './share-embed.ts';
+import type { Embedding } from './embed-codes.ts';
+import type { ShareMoreActions } from './share-embed.ts';
 import { TICK_MAX } from '../simulation/url-options.ts';
 import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
+import { signal } from '../ui/view-events.ts';
 
 const texts = withTexts(sharing);
 
@@ -42,7 +44,7 @@ export class KvraftShare extends Sheet {
     t: { attribute: false },
     language: { attribute: false },
     act: { attribute: false },
-    link: { state: true },
+    shared: { state: true },
     copied: { state: true },
     said: { state: true },
     tracing: { state: true },
@@ -50,39 +52,48 @@ export class KvraftShare extends Sheet {
 
   declare language: Language;
   declare act: ShareActions;
-  declare link: string;
+  /** The run as it was when the sheet opened. A film moves time, but changes nothing here. */
+  declare shared: { readonly now: number; readonly link: string; readonly embedding: Embedding } | undefined;
   /** The result of copying the link. */
   declare copied: string;
   declare said: string;
   /** Whether a trace is being exported. */
   declare tracing: boolean;
 
-  /** The time at which the link was made, and whether the reader wants it to open there. */
-  #now = 0;
+  /** Whether link and figure open at the current moment, not at the beginning. */
   #atMoment = true;
+  #waits = false;
 
   constructor() {
     super();
     this.language = 'en';
-    this.link = '';
     this.copied = '';
     this.said = '';
     this.tracing = false;
-  }
-
-  /** Shows the link and the file of the current session. */
-  protected override opened(): void {
-    this.link = '';
-    this.said = '';
-    void import('./share-embed.ts').then(() => {
-      this.renderRoot.querySelector<KvraftShareMore>('kvraft-share-more')?.renew();
+    this.addEventListener('beforetoggle', (event) => {
+      if (event.newState === 'closed') this.#wait(false);
     });
   }
 
+  protected override opened(): void {
+    this.#wait(true);
+    this.shared = undefined;
+    this.said = '';
+    void import('./share-embed.ts');
+  }
+
+  /** The run is paused while the sheet is open, so that the picture behind it shows the moment that is shared. */
+  #wait(waits: boolean): void {
+    if (waits !== this.#waits) signal(this, 'lab-wait', { waits });
+    this.#waits = waits;
+  }
+
   protected override willUpdate(): void {
-    if (this.link !== '') return;
-    this.#now = this.act.more.now();
-    this.link = this.act.link(this.#atMoment && 0 < this.#now && this.#now <= TICK_MAX);
+    if (this.shared !== undefined) return;
+    const { act } = this;
+    const now = act.more.now();
+    const atMoment = this.#atMoment && 0 < now && now <= TICK_MAX;
+    this.shared = { now, link: act.link(atMoment), embedding: act.more.embedding(atMoment) };
     this.copied = '';
   }
 
@@ -100,7 +111,7 @@ export class KvraftShare extends Sheet {
           readonly
           aria-label=${this.#say('share.link')}
           data-testid="link"
-          .value=${this.link}
+          .value=${this.shared?.link ?? ''}
           @focus=${(event: Event) => (event.target as HTMLInputElement).select()}
         />
         <button class="primary" data-testid="copy-link" @click=${() => void this.#copy()}>
@@ -111,44 +122,47 @@ export class KvraftShare extends Sheet {
         ${this.#moment()}
         <span class="said" role="status" data-testid="link-said">${this.copied}</span>
       </div>
-      <div class="row">
-        <button data-testid="download" @click=${this.#download}>${this.#say('share.download')}</button>
-      </div>
-      <p class="muted">${this.#say('share.trace-note')}</p>
-      <div class="row">
-        ${TRACES.map(
-          (format) =>
-            html`<button
-              data-testid=${`download-${format}`}
-              ?disabled=${this.tracing}
-              @click=${() => void this.#trace(format)}
-            >
-              ${this.#say(`share.${format}`)}
-            </button>`,
-        )}
-        <span class="said" role="status" data-testid="share-said">${this.said}</span>
-      </div>
-      <kvraft-share-more .language=${this.language} .act=${this.act.more}></kvraft-share-more>
+      <kvraft-share-more .language=${this.language} .act=${this.act.more} .embedding=${this.shared?.embedding}></kvraft-share-more>
+      <section aria-label=${this.#say('share.tools')}>
+        <h3>${this.#say('share.tools')}</h3>
+        <p class="muted">${this.#say('share.trace-note')}</p>
+        <div class="row">
+          <button data-testid="download" @click=${this.#download}>${this.#say('share.download')}</button>
+          ${TRACES.map(
+            (format) =>
+              html`<button
+                data-testid=${`download-${format}`}
+                ?disabled=${this.tracing}
+                @click=${() => void this.#trace(format)}
+              >
+                ${this.#say(`share.${format}`)}
+              </button>`,
+          )}
+          <span class="said" role="status" data-testid="share-said">${this.said}</span>
+        </div>
+      </section>
     `;
   }
 
   #moment(): TemplateResult | typeof nothing {
-    if (this.#now === 0) return nothing;
-    if (TICK_MAX < this.#now) return html`<span class="muted">${this.#say('share.too-late')}</span>`;
+    const now = this.shared?.now ?? 0;
+    if (now === 0) return nothing;
+    if (TICK_MAX < now) return html`<span class="muted">${this.#say('share.too-late')}</span>`;
     const toggle = (): void => {
       this.#atMoment = !this.#atMoment;
-      this.link = '';
+      this.shared = undefined;
     };
     return html`<label>
       <input type="checkbox" data-testid="link-at-moment" .checked=${this.#atMoment} @change=${toggle} />
-      ${this.#say('share.at', { time: timeText(this.#now) })}
+      ${this.#say('share.at', { time: timeText(now) })}
     </label>`;
   }
 
   async #copy(): Promise<void> {
-    const copied = await copyText(this.link);
+    const link = this.shared?.link ?? '';
+    const copied = await copyText(link);
     if (!copied) this.renderRoot.querySelector('input')?.select();
-    const count = this.link.length;
+    const count = link.length;
     this.copied = copied ? this.#say('share.copied', { count, shown: grouped(count) }) : this.#say('share.by-hand');
   }
 

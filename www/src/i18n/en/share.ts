@@ -1,12 +1,16 @@
 /** Sharing in course notes and lecture halls; fetched with that part of the sheet. */
 export const share = {
-  'at': 'at this moment ({time})',
-  'embed': 'In course notes',
-  'embed.note': 'Embed this figure, live, in another page.',
+  'embed': 'A running figure',
+  'html.note': 'One file with everything inside. It opens by a double click, and needs no network.',
+  'html': 'Download as one HTML file',
+  'html.making': 'Making the file …',
+  'html.failed': 'The file needs {script}, which could not be loaded. Check the network, and try again.',
+  'embed.note': 'Or embed the figure in your course notes.',
+  'pinned': 'Tag and frame use release {release}, which never changes.',
   'published':
     'This page is on your own machine, where nobody else can open it: tag, frame, Markdown and QR code point to the published page, {page}',
   'local':
-    'This page is on your own machine, so tag, frame, Markdown and QR code work only here. For other readers, put the page on a web server and share from there.',
+    'This page is on your own machine, so tag, frame, Markdown and QR code work only here. For other readers, use the HTML file, or put the page on a web server.',
   'form': 'Form',
   'form.tag': 'Tag',
   'form.frame': 'Frame',

@@ -1,16 +1,17 @@
 /** The sheet for sharing. */
 export const sharing = {
   'share.note':
-    'The link and the file hold this branch: how it started, and every action in it. Anyone who opens them sees the same run, event by event.',
+    'The link holds this branch: how it started, and every action in it. Anyone who opens it sees the same run, event by event.',
   'share.link': 'Link to this session',
   'share.at': 'Open at {time}',
   'share.too-late': 'It opens at the start: a link can name a moment in the first 24 hours only.',
   'share.copy': 'Copy link',
   'share.copied': 'Copied: {count, plural, one {{shown} character} other {{shown} characters}}.',
   'share.by-hand': 'Select the link and copy it by hand.',
-  'share.download': 'Download as a file',
+  'share.tools': 'For other tools',
+  'share.download': 'Scenario (JSON)',
   'share.trace-note':
-    'For other tools, every event up to the time shown: a trace for a TLA+ specification, in the words of etcd-io/raft’s trace validation, and a log with vector clocks for ShiViz.',
+    'The run as a scenario that you can edit. Or every event so far: a trace for a TLA+ specification, in the words of etcd-io/raft’s trace validation, and a log with vector clocks for ShiViz.',
   'share.etcd': 'Trace (etcd)',
   'share.shiviz': 'Log (ShiViz)',
   'share.writing': 'Writing …',

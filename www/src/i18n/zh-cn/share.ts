@@ -1,11 +1,15 @@
 import type { share as en } from '../en/share.ts';
 
 export const share: Readonly<Record<keyof typeof en, string>> = {
-  'at': '在当前时刻（{time}）',
-  'embed': '用于课程讲义',
-  'embed.note': '把这幅图嵌入另一个页面，仍可操作。',
+  'embed': '可运行的图',
+  'html.note': '所有内容都在一个文件里，双击即可打开，无需联网。',
+  'html': '下载为单个 HTML 文件',
+  'html.making': '正在生成文件……',
+  'html.failed': '生成文件需要 {script}，但未能加载。请检查网络后重试。',
+  'embed.note': '也可以把这幅图嵌入课程讲义。',
+  'pinned': '标签和内嵌框架使用版本 {release}，它不会再改变。',
   'published': '此页面在你自己的电脑上，别人打不开，所以标签、内嵌框架、Markdown 和二维码都指向已发布的页面：{page}',
-  'local': '此页面在你自己的电脑上，所以标签、内嵌框架、Markdown 和二维码只在本机有效。要给别人看，请把页面放到网站上，再从那里分享。',
+  'local': '此页面在你自己的电脑上，所以标签、内嵌框架、Markdown 和二维码只在本机有效。要给别人看，请使用 HTML 文件，或把页面放到网站上。',
   'form': '形式',
   'form.tag': '标签',
   'form.frame': '内嵌框架',
