@@ -185,7 +185,6 @@ export const viewsStyles = css`
   @media (max-width: 799px) {
     :host {
       grid-template-rows: none;
-      --jump: none;
     }
     .content, .lower {
       display: flex;

@@ -10,7 +10,7 @@ import type { DiagnosisView } from '../engine/evidence.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { timeText } from '../i18n/translate.ts';
 import '../panels/logs.ts';
-import type { KvraftLogs } from '../panels/logs.ts';
+import type { LogMark } from '../panels/logs.ts';
 import '../panels/scrubber.ts';
 import type { KvraftScrubber } from '../panels/scrubber.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -210,17 +210,19 @@ export class KvraftRecordedViews extends LitElement {
 
   #logs(): TemplateResult {
     const { read, view, leader, partial } = this.recording.logs(this.record, this.speech);
-    return html`<kvraft-logs .t=${this.speech.t} .read=${read} .view=${view} .leader=${leader} .partial=${partial} .timeJumpCount=${this.record}></kvraft-logs>`;
+    const entry = this.finding && entryOf(this.finding);
+    const index = entry && entry.index + 1 - (partial?.firstIndex ?? 1);
+    const marks = index === undefined ? [] : view.servers.map(({ id }): LogMark => ({ kind: 'lit', server: id, index }));
+    return html`<kvraft-logs .t=${this.speech.t} .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .timeJumpCount=${this.record}></kvraft-logs>`;
   }
 
   #bothLogs(): TemplateResult {
     const { say, t } = this.speech;
-    const partial = { firstIndex: 1, unknown: say('unknown'), copy: t('logs.volatile'), empty: say('logs.empty') };
     return html`<div class="lower halves">
       <section class="panel"><h3>${say('yours')}</h3>${this.#logs()}</section>
       <section class="panel">
         <h3>${say('correct')}</h3>
-        <kvraft-logs .t=${t} .read=${this.correct?.logsAt(this.time)} .view=${this.#correctView} .partial=${partial} .timeJumpCount=${this.time}></kvraft-logs>
+        <kvraft-logs .t=${t} .read=${this.correct?.logsAt(this.time)} .view=${this.#correctView} .timeJumpCount=${this.time}></kvraft-logs>
       </section>
     </div>`;
   }
@@ -272,17 +274,8 @@ export class KvraftRecordedViews extends LitElement {
     </div>`;
   }
 
-  /** Scrolls the reader's logs to the entry of the finding, once they know their height. */
-  #showEntry(): void {
-    const logs = this.renderRoot.querySelector<KvraftLogs>('kvraft-logs');
-    const entry = this.finding && entryOf(this.finding);
-    if (logs === null || entry === undefined) return;
-    requestAnimationFrame(() => setTimeout(() => logs.isConnected && logs.goTo(entry.index + 1 - (logs.partial?.firstIndex ?? 1))));
-  }
-
   protected override updated(changed: PropertyValues<this>): void {
     const { recording, renderRoot } = this;
-    if (changed.has('upper')) this.#showEntry();
     if (changed.has('record')) this.moved(this.record);
     this.style.setProperty('--servers', String(recording.run.servers));
     for (const [name, view] of [['.yours', this.#view], ['.correct', this.#correctView]] as const) {

@@ -1,78 +1,68 @@
-/** One cell in the table of logs: its look, and its words for screen readers. */
+/** One piece of a row of the logs: its look, and its words for screen readers. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
+import { changesMembers, type LogView } from '../simulation/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
-import type { EntryLook } from '../simulation/entry-fate.ts';
+import { briefOf, type Piece } from './log-pieces.ts';
+import { countOf, type Plan } from './log-plan.ts';
 
-/** Everything that a cell shows. */
-export interface CellFacts {
-  /** The number in the server's name. */
-  readonly server: number;
-  /** Undefined if no entry is known here. */
-  readonly look: EntryLook | undefined;
-  readonly term: number;
-  readonly isDurable: boolean;
-  readonly changesMembers: boolean;
-  readonly isFresh: boolean;
-  readonly isSelected: boolean;
-  /** Whether the log reaches this index. */
-  readonly isInLog: boolean;
-  /** Whether the leader's matchIndex, or its nextIndex, points here. */
-  readonly isMatch: boolean;
-  readonly isNext: boolean;
-  readonly hasCursor: boolean;
-}
-
-/** In logs that are known only in part: the words for a missing entry, and for one after `durable_index`. */
-export interface PartialWords {
+/** The differences of a recorded run, whose logs are known only in part. */
+export interface PartialLogs {
+  /** The index in the first column: 0 or 1. Columns are read from 1 on in either case. */
+  readonly firstIndex: number;
+  /** The words for a missing entry, for a log with nothing up to `durable_index`, and for empty logs. */
   readonly unknown: string;
   readonly copy: string;
+  readonly empty: string;
 }
 
-export interface LogCell {
-  readonly facts: CellFacts;
-  readonly marks: string;
-  readonly label: string;
-  readonly content: TemplateResult | typeof nothing;
+/** What all rows share. */
+export interface Drawing {
+  readonly plan: Plan;
+  readonly partial: PartialLogs | undefined;
+  /** The difference between the index that a column shows and its number. */
+  readonly offset: number;
+  readonly t: Translate;
 }
 
-export function isAlike(one: CellFacts, other: CellFacts): boolean {
-  let name: keyof CellFacts;
-  for (name in one) if (one[name] !== other[name]) return false;
-  return true;
+export function cellOf(
+  piece: Piece,
+  looks: string,
+  { plan, offset, t }: Drawing,
+): TemplateResult | typeof nothing {
+  const { kind, term, entry } = piece;
+  if (kind === 'none') return nothing;
+  const width = countOf(piece) * plan.column;
+  let [verb, text, corner, look] = ['', '', '', `cell ${kind} ${looks}`];
+  if (kind === 'snapshot') {
+    text = width < 72 ? '…' : t('logs.snapshot');
+    if (190 <= width) text = t('logs.snapshot.to', { last: piece.to + offset });
+  } else if (plan.label === 'term' || entry === undefined) {
+    if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
+  } else {
+    const brief = briefOf(entry.text);
+    ({ verb, text } = brief);
+    corner = plan.label === 'command' ? String(term) : '';
+    look += ` command ${brief.isIdle ? 'idle' : ''} ${verb === '' || text === '' ? 'single' : ''}`;
+  }
+  if (entry !== undefined && !plan.isBars && changesMembers(entry)) look += ' members';
+  // prettier-ignore
+  return html`<span class=${look} data-hue=${hueOf(term)} data-verb=${verb} data-term=${corner}><b>${text || verb}</b></span>`;
 }
 
-export function logCell(facts: CellFacts, partial: PartialWords | undefined, t: Translate): LogCell {
-  const { server, look, term } = facts;
-  const words: string[] = [];
-  const marks: string[] = [];
-  let content: LogCell['content'] = nothing;
-  if (look !== undefined) {
-    words.push(t('ring.term', { term }), look === 'pending' ? t('logs.uncommitted') : t(`logs.cell.${look}`));
-    if (!facts.isDurable) words.push(partial?.copy ?? t('logs.cell.volatile'));
-    if (facts.changesMembers) words.push(t('logs.cell.members'));
-    const looks = [
-      'cell',
-      look,
-      facts.isDurable ? '' : 'dashed',
-      facts.changesMembers ? 'round' : '',
-      facts.isFresh ? 'fresh' : '',
-      facts.isSelected ? 'selected' : '',
-    ];
-    content = html`<span class=${looks.join(' ')} data-hue=${hueOf(term)}>${term}</span>`;
-  } else if (partial !== undefined && facts.isInLog) {
-    words.push(partial.unknown);
-    content = html`<span class="muted">?</span>`;
+export function wordsOf(piece: Piece, log: LogView, drawing: Drawing): string {
+  const { plan, partial, offset, t } = drawing;
+  const { kind, term, entry, look } = piece;
+  const [first, last] = [piece.from + offset, piece.to + offset];
+  const words = [
+    entry?.text ?? '',
+    first === last ? t('logs.entry', { index: first }) : t('logs.entries', { first, last }),
+    term === 0 || plan.label === 'command-only' ? '' : t('ring.term', { term }),
+  ];
+  if (look !== undefined && look !== 'pending') words.push(t(`logs.cell.${look}`));
+  else words.push(kind === 'unknown' ? (partial?.unknown ?? '') : t(`logs.${kind}`));
+  if (entry !== undefined && log.durable_index < piece.from) {
+    words.push(partial?.copy ?? t('logs.volatile'));
   }
-  if (facts.isMatch) {
-    marks.push('match');
-    words.push(t('logs.cell.match'));
-  }
-  if (facts.isNext) {
-    marks.push('next');
-    words.push(t('logs.cell.next'));
-  }
-  if (facts.hasCursor) marks.push('cursor');
-  const label = words.length === 0 ? t('logs.cell.none', { server }) : t('logs.cell.at', { server, words: words.join(', ') });
-  return { facts, marks: marks.join(' '), label, content };
+  return words.filter((word) => word !== '').join(t('list.comma'));
 }

@@ -1,405 +1,428 @@
 import { css } from 'lit';
 
-/** Scales with the text size, which is larger on large screens or by the reader's choice. */
-const SCALE =
-  typeof document === 'undefined'
-    ? 1
-    : (parseFloat(getComputedStyle(document.documentElement).fontSize) || 16) / 16;
-/** The height of a row in pixels. All rows have the same height, because only the visible ones are rendered. */
-export const ROW = Math.round(28 * SCALE);
-/** The height of the row with the names. */
-export const HEAD = Math.round(30 * SCALE);
-
+/** `--names`, `--column`, `--notes` and `--row` come from the plan; `--at` and `--n` count columns. */
 export const logsStyles = css`
   :host {
     display: flex;
     flex-direction: column;
-    min-height: 0;
     position: relative;
-  }
-  /* Beside the panel's heading, if there is one. */
-  .tools {
-    position: absolute;
-    inset-block-start: -2rem;
-    inset-inline-end: var(--gap-3);
-    display: flex;
-    align-items: center;
-    gap: 0.375rem;
-    font-size: var(--size-1);
-  }
-  .tools input {
-    width: 5.5em;
-    min-height: var(--target-small);
-  }
-  .tools .follow {
-    min-height: var(--target-small);
-    padding: 0 0.5rem;
-    gap: 0.25rem;
-  }
-  .tools .follow svg {
-    width: 0.8125rem;
-    height: 0.8125rem;
-  }
-  .scroll {
-    flex: 1;
     min-height: 0;
-    position: relative;
-    /* Rows are moved by our own calculation, which the browser's scroll anchoring would disturb. */
-    overflow-anchor: none;
+    container-type: size;
+    contain-intrinsic-size: 20rem calc(var(--rows, 5) * 2.75rem + 3.5rem);
   }
-  table {
-    table-layout: fixed;
-    border-collapse: separate;
-    border-spacing: 0;
+  .grid {
+    --gap: 4px;
+    --under: 8px;
+    --text: var(--size-1);
+    flex: 1 1 0;
+    overflow-x: hidden;
+    overscroll-behavior: auto;
+    touch-action: pan-y pinch-zoom;
+    user-select: none;
+    font-size: var(--text);
   }
-  thead th {
+  .low {
+    --under: min(7px, var(--row) / 4);
+  }
+  .large {
+    --gap: 9px;
+    --under: 18px;
+    --text: var(--size-3);
+  }
+  .tight {
+    --gap: 3px;
+  }
+  .bars {
+    --gap: 1px;
+  }
+  .indexes {
     position: sticky;
     top: 0;
-    z-index: 1;
-    height: ${HEAD}px;
-    background: var(--surface);
-    border-bottom: 1px solid var(--line);
-    padding: 0.5rem 0 0 0.6875rem;
-    text-align: center;
+    z-index: 2;
+    height: 1.375rem;
+    background: var(--paper);
+    color: var(--muted);
+  }
+  .indexes span {
+    position: absolute;
+    left: calc(var(--names) + (var(--at) + 0.5) * var(--column));
+    translate: -50%;
+    line-height: 1.125rem;
+  }
+  .indexes .splits {
+    color: var(--ink);
+    font-weight: 700;
+  }
+  .row {
+    display: flex;
+    position: relative;
+    isolation: isolate;
+    height: var(--row);
+    padding-bottom: var(--under);
+    scroll-margin-top: 1.375rem;
     white-space: nowrap;
   }
-  thead th.index,
-  tbody th {
-    width: max(3.375rem, var(--digits, 1) * 0.5rem + 0.875rem);
-    text-align: end;
-    padding-inline-end: 0.625rem;
+  .row.lit {
+    border-radius: var(--round-1);
+    background: linear-gradient(var(--tint) calc(100% - var(--under)), transparent 0);
   }
-  thead th.leads {
-    color: var(--ink);
-    font-weight: 650;
+  .row.quiet .slot {
+    filter: grayscale(1);
   }
-  /* Above the server's name, as in the ring, because narrow columns have no room beside it. */
-  thead th.leads::before {
-    content: '★' / '';
-    position: absolute;
-    inset: 2px 0 auto;
-    padding-inline-start: 0.6875rem;
-    font-size: 0.625rem;
+  .name,
+  .note {
+    flex: none;
+    align-self: center;
     line-height: 1;
   }
-  thead th.command {
-    width: 34%;
+  .name {
+    width: var(--names);
+    padding-left: 2px;
+    font-weight: 650;
+  }
+  .large .name {
+    font-size: var(--size-5);
+  }
+  .name::after {
+    content: attr(data-sign);
+    margin-left: 0.25em;
+    color: var(--ink);
+  }
+  .name.leader::after {
+    color: var(--hue);
+  }
+  .name.crashed,
+  .quiet .name,
+  .note {
+    color: var(--muted);
+  }
+  .note {
+    width: var(--notes);
+    text-indent: 0.625em;
+  }
+  :is(.has-lost, .has-broken) .note {
+    color: var(--broken);
+    font-weight: 650;
+  }
+  .slot {
+    flex: none;
+    display: flex;
+    justify-content: center;
+    width: calc(var(--n) * var(--column));
+  }
+  .slot.none {
+    background: linear-gradient(var(--line), var(--line)) center / 100% 1px no-repeat;
+  }
+  .slot button {
+    flex: 1;
+    align-items: stretch;
+    min-width: 0;
+    min-height: 0;
+    padding: 0;
+    border: 0;
+    background: none;
+  }
+  .cell {
+    flex: none;
+    display: grid;
+    place-content: center;
+    width: max(2px, 100% - var(--gap));
+    overflow: hidden;
+    border: 1.5px solid var(--hue);
+    border-radius: min(0.5rem, var(--row) / 5);
+    background: var(--hue);
+    color: var(--on-term);
+    font-size: clamp(var(--size-1), min(var(--row) * 0.36, var(--column) * 0.45), 1.625rem);
+    line-height: 1.2;
+  }
+  [role='grid'] .cell {
+    cursor: pointer;
+  }
+  .cell[data-hue='-1'] {
+    --hue: var(--muted);
+  }
+  .cell b {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    font-weight: 650;
+  }
+  /* The verb and the term share the first line, and the rest has the second. */
+  .command {
+    grid-template: 'verb term' auto 'text text' auto / minmax(0, 1fr) auto;
+    place-content: center stretch;
+    padding: 0 0.3em;
+    font-size: var(--text);
     text-align: start;
-    padding-inline-start: 0.5rem;
   }
-  tbody tr {
-    height: ${ROW}px;
-  }
-  tbody th {
-    font-size: var(--size-1);
-  }
-  td {
-    padding: 2px 1px 2px 0.6875rem;
-    text-align: center;
-    position: relative;
-  }
-  td.command {
-    padding-inline-start: 0.5rem;
-    text-align: start;
-    font-family: var(--mono);
-    font-size: var(--size-1);
-    white-space: nowrap;
+  .command::before {
+    content: attr(data-verb) / '';
+    grid-area: verb;
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  td.command.pending {
-    color: var(--muted);
+  .command::after {
+    content: attr(data-term) / '';
+    grid-area: term;
+    padding-left: 1px;
+    font-size: 0.85em;
   }
-  .cell {
-    display: block;
-    height: ${ROW - 5}px;
-    line-height: ${ROW - 9}px;
-    border: 2px solid var(--hue);
-    border-radius: var(--round-1);
-    font-weight: 650;
-    color: var(--on-term);
-    background: var(--hue);
+  .command b {
+    grid-area: text;
   }
-  /* The fill shows the state: not committed, committed but unknown to this server, known, applied. */
-  :is(.cell, footer i):is(.pending, .doomed) {
-    background: transparent;
-    color: var(--hue);
-    border-width: 1.5px;
+  .low .command,
+  .command.single {
+    grid-template: 'text term' auto / minmax(0, 1fr) auto;
   }
-  .cell:is(.unaware, .known) {
-    color: var(--hue);
-    background: color-mix(in oklab, var(--hue) 14%, var(--surface));
+  :is(.low .command, .command.single)::before {
+    content: none;
   }
-  .cell.known {
-    border-inline-start-width: 0.5625rem;
-    padding-inline-end: 0.4375rem;
+  .idle b,
+  .cell.snapshot b {
+    font-weight: 400;
   }
-  .cell.doomed {
-    border-style: dotted;
-    text-decoration: line-through;
-    text-decoration-thickness: 1.5px;
+  .cell.snapshot {
+    font-size: var(--text);
   }
-  .cell.dashed {
+  .cell.committed.idle {
+    border-width: 1px;
+    background: color-mix(in oklab, var(--hue) 20%, var(--surface));
+    color: var(--ink);
+  }
+  .cell.open,
+  .legend .open {
     border-style: dashed;
+    background: color-mix(in oklab, var(--hue) 6%, var(--surface));
+    color: var(--hue);
   }
-  .cell.round {
-    border-radius: var(--round-pill);
+  .cell.members {
+    border-radius: min(1rem, var(--row) / 2);
+    padding-inline: 0.55em;
   }
-  .stub,
-  footer i.hatched {
-    background: repeating-linear-gradient(-45deg, var(--hatch) 0 1.5px, transparent 1.5px 6px);
-    border: 1.5px dashed var(--faint);
+  .cell.unknown,
+  .legend :is(.unknown, .copy),
+  .row.copy .slot:not(.none, .unknown) {
+    border-color: var(--hatch);
+    background: repeating-linear-gradient(-45deg, var(--hatch) 0 2px, transparent 2px 6px);
   }
-  .stub {
-    display: block;
-    height: ${ROW - 5}px;
-    line-height: ${ROW - 9}px;
+  /* What only messages tell of a log lies on hatched ground. */
+  .row.copy .slot:not(.unknown) {
+    padding-block: 0 min(6px, var(--row) / 6);
+  }
+  .legend .copy {
+    border-width: 0.375rem 0 0;
+    border-color: var(--muted);
+  }
+  .cell.lost {
+    --hue: var(--broken);
+    border: 2px solid var(--broken);
+  }
+  .lost b {
+    text-decoration: line-through;
+  }
+  .cell.selected,
+  [aria-pressed='true'] .cell {
+    box-shadow:
+      0 0 0 1px var(--surface),
+      0 0 0 3px var(--ink);
+  }
+  [aria-pressed='false'] .cell {
+    box-shadow: 0 0 0 3px var(--tint);
+  }
+  .grid:focus-visible #cursor {
+    outline: 2px solid var(--ink);
+    outline-offset: 1px;
     border-radius: var(--round-1);
-    color: var(--muted);
-    font-size: var(--size-1);
   }
-  /* The cell spans the rows of the snapshot; its last index is beside the rest of the log. */
-  td.gone {
-    vertical-align: bottom;
-  }
-  td.gone .stub {
-    position: absolute;
-    inset: 2px 1px 3px 0.6875rem;
-    height: auto;
-    display: flex;
-    align-items: flex-end;
-    justify-content: center;
-  }
-  .stub b {
-    white-space: nowrap;
-    font-weight: 600;
-    padding: 0 1px;
-    border-radius: var(--round-1);
-    background: var(--surface);
-  }
-  tr.gone td {
-    padding-inline-end: 0.625rem;
-  }
-  tr.gone .stub {
-    padding-inline-start: 0.875rem;
-    text-align: start;
-  }
-  @media (hover: hover) {
-    .cell:hover {
-      box-shadow:
-        0 0 0 1.5px var(--surface),
-        0 0 0 3px var(--faint);
+  @media (prefers-reduced-motion: no-preference) {
+    .fresh {
+      animation: fresh 0.25s;
     }
   }
-  .cell.fresh {
-    box-shadow:
-      0 0 0 2px var(--surface),
-      0 0 0 3.5px var(--hue);
+  @keyframes fresh {
+    from {
+      scale: 0.85;
+    }
   }
-  /* The leader's view of a follower: a dot at its matchIndex, a pointer at its nextIndex. */
-  td.match::after,
-  td.next::before {
+  .signs {
     position: absolute;
-    color: var(--ink);
+    inset: 0 0 var(--under) var(--names);
     pointer-events: none;
   }
-  td.match::after {
-    content: '';
-    inset-block-end: 0;
-    inset-inline-end: 2px;
-    width: 0.5625rem;
-    height: 0.5625rem;
-    border-radius: 50%;
-    background: var(--ink);
-    border: 2px solid var(--surface);
+  .signs > * {
+    --left: calc(var(--at, 0) * var(--column));
+    position: absolute;
+    left: var(--left);
   }
-  td.next::before {
-    content: '▸' / '';
-    inset-block-start: 0;
-    inset-inline-start: 1px;
-    line-height: ${ROW}px;
-    font-size: 0.75rem;
+  .signs small {
+    top: 50%;
+    translate: 0 -50%;
+    padding: 0 0.375em;
+    background: var(--paper);
+    color: var(--muted);
+    font-size: inherit;
   }
-  .cell.selected {
-    box-shadow:
-      0 0 0 1.5px var(--surface),
-      0 0 0 3.5px var(--ink);
-  }
-  /* On the whole row, because a background on the cells would cover the outline of the entry above. */
-  tr.shown,
-  tr.shown > th {
+  .outline {
+    z-index: -1;
+    inset-block: max(-5px, var(--under) / -2);
+    width: calc(var(--n) * var(--column) + 4px);
+    margin-left: -2px;
+    border-radius: min(0.75rem, var(--row) / 4);
     background: var(--tint);
   }
-  table:focus-visible {
-    outline: none;
+  .outline,
+  .legend .conflict {
+    border: 2px solid var(--ink);
   }
-  .scroll:has(> table:focus-visible) {
-    outline: 2px solid var(--ink);
-    outline-offset: -2px;
+  .outline.lit {
+    border: 1px solid var(--faint);
+    box-shadow: 0 0 0 2px var(--tint);
   }
-  table:focus-visible td.cursor {
-    outline: 2px solid var(--ink);
-    outline-offset: -2px;
-    border-radius: var(--round-2);
+  .outline.broken {
+    border-color: var(--broken);
+    background: var(--broken);
   }
-  table:focus-visible td.cursor:has(.cell) {
-    outline: none;
+  i:is(.commit, .next, .match) {
+    width: 0.625rem;
+    height: 0.375rem;
+    border: 0;
+    border-radius: 0;
+    background: var(--ink);
+    clip-path: polygon(50% 0, 100% 100%, 0 100%);
   }
-  table:focus-visible td.cursor .cell {
-    outline: 2px solid var(--ink);
-    outline-offset: 1.5px;
+  i.next {
+    width: 0.4375rem;
+    height: 0.625rem;
+    clip-path: polygon(0 0, 100% 50%, 0 100%);
   }
-  .differs {
-    margin-inline-end: 0.25rem;
-    font-weight: 700;
-    color: var(--ink);
+  i.match {
+    width: 0.5rem;
+    height: 0.5rem;
+    border: 1px solid var(--surface);
+    border-radius: 50%;
+    clip-path: none;
   }
-  tr.broken :is(.differs, th) {
-    color: var(--broken);
+  .signs .commit {
+    top: calc(100% + 1px);
+    left: calc(var(--left) + var(--column) / 2 - 0.3125rem);
+    max-height: calc(var(--under) - 1px);
   }
-  thead th.index,
-  tbody th {
-    position: sticky;
-    inset-inline-start: 0;
-    background: var(--surface);
+  .signs .next {
+    top: calc(50% - 0.3125rem);
+    margin-left: -0.1875rem;
   }
-  tbody th {
-    z-index: 1;
+  .signs .match {
+    bottom: -0.125rem;
+    left: calc(var(--left) + var(--column) - var(--gap) / 2 - 0.375rem);
   }
-  thead th.index {
-    z-index: 2;
-  }
-  .dense thead th.command {
-    width: 25%;
-  }
-  .wide thead th.command {
-    width: 7.875rem;
-  }
-  .dense td {
-    padding-inline-start: 0.5625rem;
-  }
-  .empty {
-    padding: var(--gap-4);
-  }
-  /* Here fill and colour carry information. */
-  @media (forced-colors: active) {
-    .scroll,
-    footer {
-      forced-color-adjust: none;
-    }
-  }
-  /* The footer has the same height with the legend and with an entry, so that nothing jumps. */
   footer {
-    height: 4.125rem;
-    overflow: hidden;
-    padding: 0.25rem var(--gap-3);
-    border-top: 1px solid var(--line);
-    font-size: var(--size-1);
-  }
-  /* In a small figure the rows need the room. */
-  footer:has(.legend) {
-    display: var(--legend, block);
-  }
-  .legend {
+    flex: none;
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
-    align-content: center;
-    gap: 0 0.875rem;
-    height: 100%;
+    gap: var(--gap-2);
+    min-height: 2rem;
+    font-size: var(--size-1);
+    line-height: 1rem;
+  }
+  /* Its height is a whole number of lines, so a sign that does not fit is left out whole. */
+  .legend {
+    --hue: var(--muted);
+    flex: 1;
+    display: var(--legend, flex);
+    flex-wrap: wrap;
+    column-gap: var(--gap-3);
+    min-width: 0;
+    max-height: 2rem;
+    overflow: hidden;
     color: var(--muted);
   }
-  .card p {
+  .legend span {
     display: flex;
-    gap: 0.5rem;
-    align-items: baseline;
-    min-width: 0;
+    align-items: center;
+    gap: 0.3125rem;
+    height: 1rem;
     white-space: nowrap;
   }
-  .card p + p {
-    display: block;
-    white-space: normal;
+  :where(.legend i) {
+    flex: none;
+    width: 1rem;
+    height: 0.6875rem;
+    border: 1.5px solid var(--hue);
+    border-radius: 3px;
+    background: var(--hue);
+  }
+  .legend .conflict {
+    background: var(--tint);
+  }
+  .tools {
+    display: flex;
+    margin-left: auto;
+  }
+  .tools :is(button, input) {
+    min-width: var(--target-row);
+    min-height: var(--target-row);
+    padding: 0 0.375rem;
+    gap: 0.25rem;
+  }
+  .tools input {
+    width: 4.5em;
+  }
+  @container (max-width: 520px) {
+    .tools button span {
+      display: none;
+    }
+  }
+  @container (max-width: 420px) {
+    .legend:has(+ .tools > :nth-child(4)) {
+      display: none;
+    }
+  }
+  @container (max-height: 190px) {
+    footer {
+      min-height: 1rem;
+    }
+    .legend {
+      max-height: 1rem;
+    }
+  }
+  .over {
+    position: absolute;
+    inset: auto 0 0;
+    z-index: 3;
+    padding: var(--gap-1) var(--gap-2);
+    border: 1px solid var(--line);
+    border-radius: var(--round-2);
+    background: var(--raised);
+    box-shadow: 0 2px 8px var(--shadow);
+    font-size: var(--size-1);
     line-height: 1.35;
-    padding-top: 1px;
+    overflow-wrap: anywhere;
+  }
+  .over.above {
+    inset: 0 0 auto;
+  }
+  @media (hover: hover) {
+    .over {
+      pointer-events: none;
+    }
   }
   .card .term {
     font-weight: 600;
     color: var(--hue);
   }
-  .card .mono {
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .card .origin {
-    margin-inline-start: auto;
+  .card p > * {
+    margin-right: 0.25rem;
   }
   .card .alarm {
     color: var(--broken);
     font-weight: 600;
   }
-  .legend span {
-    display: inline-flex;
-    align-items: center;
-    gap: 0.3125rem;
-  }
-  footer i {
-    display: inline-block;
-    width: 0.875rem;
-    height: 0.75rem;
-    border: 1.5px solid var(--muted);
-    border-radius: calc(var(--round-1) / 2);
-  }
-  footer i.applied {
-    background: var(--muted);
-  }
-  footer i:is(.unaware, .known) {
-    background: color-mix(in oklab, var(--muted) 18%, var(--surface));
-  }
-  footer i.known {
-    border-inline-start-width: 0.3125rem;
-  }
-  footer i.dashed {
-    border-style: dashed;
-  }
-  footer i.round {
-    border-radius: var(--round-pill);
-  }
-  footer i.dot {
-    width: 0.375rem;
-    height: 0.375rem;
-    border: 0;
-    border-radius: 50%;
-    background: var(--ink);
-  }
-  /* In a narrow column with tabs the arrow alone must do. */
-  @media (min-width: 1000px) and (max-width: 1439px) {
-    .tools .follow span {
-      display: none;
-    }
-    .tools .follow {
-      min-width: 1.75rem;
-      padding: 0;
-    }
-    .tools input {
-      width: 5em;
-    }
-    .tools form {
-      display: var(--jump, block);
+  /* Here fill and colour carry information. */
+  @media (forced-colors: active) {
+    .grid,
+    .legend {
+      forced-color-adjust: none;
     }
   }
-  @container (max-width: 967px) {
-    .tools {
-      position: static;
-      padding: 0.25rem 0.5rem;
-      justify-content: flex-end;
-      border-bottom: 1px solid var(--line);
-    }
-    .tools form {
-      flex: 1;
-    }
-  }
-  /* Controls are useless on paper. */
   @media print {
     .tools {
       display: none;

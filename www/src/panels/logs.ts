@@ -1,58 +1,41 @@
 /**
- * The logs side by side: a row for each index, a column for each server, so that gaps and conflicts are easy to see.
- * Only the visible rows are read and rendered, so a log of a million entries costs as much as one of fifty.
+ * The logs of all servers: a row for each server, a column for each index. It fills the box that it
+ * is given, and reads only the indexes that it shows.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { repeat } from 'lit/directives/repeat.js';
-import type { LogsView, OperationView, ServerView } from '../engine/engine.ts';
-import {
-  changesMembers,
-  entryAt,
-  fateOf,
-  entryLookOf,
-  rowOf,
-  type EntryRef,
-  type EntryView,
-  type LogView,
-  type Row,
-} from '../simulation/entry-fate.ts';
+import type { OperationView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
-import { extentOf, renamed, rowAt, topOf, type Named, type Scroll } from '../ui/virtual-rows.ts';
-import { HEAD, ROW, logsStyles } from './logs.styles.ts';
+import { fateOf } from '../simulation/entry-fate.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { entryCard } from './entry-card.ts';
-import { isAlike, logCell, type CellFacts, type LogCell, type PartialWords } from './log-cell.ts';
 import { signal, type Selection } from '../ui/view-events.ts';
+import { entryCard } from './entry-card.ts';
+import { wordsOf, type PartialLogs } from './log-cell.ts';
+import { logLegend, logTools } from './log-footer.ts';
+import { differenceOf, piecesOf, type Piece } from './log-pieces.ts';
+import { NEWEST, countOf, indexesOf, planOf, ticksOf } from './log-plan.ts';
+import type { LogLabel, Place, Plan } from './log-plan.ts';
+import { LogReader, type Range, type ReadLogs } from './log-reader.ts';
+import { includes, logRow } from './log-row.ts';
+import type { LogMark, LogRow, Peer, RowDrawing } from './log-row.ts';
+import { logsStyles } from './logs.styles.ts';
 
-/** Rows rendered beyond the edges, so that scrolling shows no gaps. */
-const SPARE = 12;
-/** Fewer while the newest entries are followed; after scrolling away the others appear one frame later. */
-const SPARE_FOLLOWING = 4;
-/** The number of columns that fit side by side. */
-const FITTING = 9;
-const NO_LOGS: LogsView = { from: 1, to: 0, servers: [] };
+export type { LogLabel, LogMark, PartialLogs, ReadLogs };
 
-/** Reads the logs from index `from` to `to`; undefined before a run has begun. */
-export type ReadLogs = (from: number, to: number) => LogsView | undefined;
 /** Returns a client's call, if it is among its latest. */
 export type ReadCall = (client: number, number: number) => OperationView | undefined;
 
-/** The differences of a recorded run, whose logs are known only in part. */
-export interface PartialLogs extends PartialWords {
-  /** The index in the first row: 0 or 1. Rows are read from 1 on in either case. */
-  readonly firstIndex: number;
-  /** The words for a table without rows. */
-  readonly empty: string;
-}
-
-type Peer = Pick<ServerView['peers'][number], 'server' | 'next_index' | 'match_index'>;
-
-/** A cell of the table: an index and a server; 0 is the column of the command. */
 interface Cell {
-  readonly index: number;
   readonly server: number;
+  readonly index: number;
 }
+
+/** The size of text, in pixels, for which the plan's sizes are meant. */
+const TEXT = 13;
+/** A pointer that moves this many pixels drags the logs. */
+const DRAG = 8;
+/** The height that the entry's card may need. */
+const CARD = 72;
 
 export class KvraftLogs extends LitElement {
   static override properties = {
@@ -61,11 +44,17 @@ export class KvraftLogs extends LitElement {
     view: { attribute: false },
     leader: { attribute: false },
     partial: { attribute: false },
+    range: { attribute: false },
+    label: { attribute: false },
+    marks: { attribute: false },
+    notes: { attribute: false },
+    plain: { type: Boolean },
     timeJumpCount: { attribute: false },
     selection: { attribute: false },
-    following: { state: true },
+    place: { state: true },
     cursor: { state: true },
     pointed: { state: true },
+    box: { state: true },
   };
   static override styles = [shared, logsStyles];
 
@@ -73,42 +62,43 @@ export class KvraftLogs extends LitElement {
   declare read: ReadLogs;
   /** The cluster at the last change of a log, a commit index or an applied index. */
   declare view: ClusterView;
-  /** The leader's state, for its marks about the followers. */
+  /** The leader's state, with which the followers are compared. */
   declare leader: { readonly id: number; readonly peers: readonly Peer[] } | undefined;
   declare partial: PartialLogs | undefined;
-  /** Changes with every jump in time and every new run; after these, no change is highlighted. */
+  /** The indexes and the label, if they are not to be chosen from the data. */
+  declare range: Range | undefined;
+  declare label: LogLabel | undefined;
+  declare marks: readonly LogMark[];
+  /** A text for the end of a server's row. */
+  declare notes: ReadonlyMap<number, string> | undefined;
+  /** Whether it is a picture only, which compares nothing by itself, and selects nothing. */
+  declare plain: boolean;
+  /** Changes with every jump in time and every new run; after these, no entry is shown as new. */
   declare timeJumpCount: number;
   declare selection: Selection | undefined;
-  /** Whether the newest entries stay visible. */
-  declare following: boolean;
-  /** The cell with the keyboard cursor. */
+  declare place: Place | undefined;
+  /** The cell with the keyboard cursor, and the one that the card describes. */
   declare cursor: Cell | undefined;
-  /** The cell under the pointer. */
   declare pointed: Cell | undefined;
+  /** The room for indexes and rows in the plan's pixels, and the size of one such pixel. */
+  declare box: { readonly width: number; readonly height: number; readonly unit: number };
 
   readCall: ReadCall = () => undefined;
+  /** Hears a click on an entry that is marked as a choice. */
+  pick: (server: number, index: number) => void = () => {};
 
-  /** The previous view; differences from it are highlighted. */
   #before: ClusterView = EMPTY_VIEW;
-  /** The first index that some log still contains; all earlier entries share one row. */
-  #above = 0;
-  #last = 0;
-  #logs: LogsView = NO_LOGS;
-  #rows: Named = new Map();
-  /** The last cell that was rendered in each server's column. */
-  readonly #cellsAbove = new Map<number, LogCell>();
-  /** The height of the scrollable area. It is stored, because reading it during a frame would force another layout. */
-  #height = 600;
-  /** Whether the newest entries were followed at the last update. The first time, the observer scrolls to them. */
-  #followed = true;
-  /** Runs after layout, when reading sizes and scrolling are cheap; at other times they would force another layout. */
-  readonly #observer = new ResizeObserver(() => {
-    const box = this.#box;
-    if (box === null) return;
-    if (this.following) box.scrollTop = box.scrollHeight;
-    if (box.clientHeight === this.#height) return;
-    this.#height = box.clientHeight;
-    this.requestUpdate();
+  /** What was drawn last. */
+  #logs: LogReader;
+  #plan: Plan;
+  #rows: readonly LogRow[] = [];
+  #drag: { readonly x: number; readonly from: number; hasMoved: boolean } | undefined;
+  /** The part of a column that the wheel has turned. */
+  #turned = 0;
+  readonly #observer = new ResizeObserver(([entry]) => {
+    const unit = parseFloat(getComputedStyle(this).fontSize) / TEXT;
+    const { width = 0, height = 0 } = entry?.contentRect ?? {};
+    if (0 < width) this.box = { width: width / unit, height: height / unit, unit };
   });
 
   constructor() {
@@ -116,22 +106,17 @@ export class KvraftLogs extends LitElement {
     this.t = translator('en');
     this.read = () => undefined;
     this.view = EMPTY_VIEW;
+    this.marks = [];
+    this.plain = false;
     this.timeJumpCount = 0;
-    this.following = true;
+    this.box = { width: 520, height: 220, unit: 1 };
+    this.#logs = new LogReader(this.read, this.view);
+    this.#plan = planOf(this.#logs, this.box);
   }
 
   override connectedCallback(): void {
     super.connectedCallback();
-    if (this.hasUpdated) this.#observe();
-  }
-
-  protected override firstUpdated(): void {
-    this.#observe();
-  }
-
-  /** Observes the scrollable area and its content. */
-  #observe(): void {
-    for (const each of this.renderRoot.querySelectorAll('.scroll, table')) this.#observer.observe(each);
+    void this.updateComplete.then(() => this.isConnected && this.#observer.observe(this.#grid));
   }
 
   override disconnectedCallback(): void {
@@ -139,471 +124,289 @@ export class KvraftLogs extends LitElement {
     this.#observer.disconnect();
   }
 
-  /** Shows an entry in the middle of the view, and puts the keyboard cursor there. */
+  /** Whether nextIndex and matchIndex are drawn: these change without a change of any log. */
+  get showsPeers(): boolean {
+    const isAsked = this.plain || this.pointed !== undefined || this.selection?.kind === 'server';
+    return isAsked || (this.#plan.label === 'term' && !this.#plan.isBars);
+  }
+
+  /** Shows an index as a cell, and puts the keyboard cursor there. */
   goTo(index: number): void {
-    const at = Math.max(1, Math.min(index, this.#last));
-    this.cursor = { index: at, server: this.cursor?.server ?? 0 };
-    const box = this.#box;
-    if (box === null) return;
-    const scroll = this.#scroll();
-    this.following = false;
-    box.scrollTop = topOf(at - this.#above - 1 - scroll.height / ROW / 2, scroll);
+    if (!this.hasUpdated || this.#plan.isBars || !includes(this.#plan, index)) {
+      this.place = { index, at: 0.5 };
+    }
+    this.cursor = { index, server: this.cursor?.server ?? this.leader?.id ?? 1 };
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    const { selection, marks, notes, range, label, box } = this;
+    const isJump = changed.has('timeJumpCount');
+    this.#before = isJump ? EMPTY_VIEW : (changed.get('view') ?? this.#before);
+    if (isJump) this.pointed = undefined;
+    if (changed.has('selection') && selection?.kind === 'entry') this.goTo(selection.index);
+
+    const logs = new LogReader(this.read, this.view, this.partial !== undefined);
+    // The reader's choice ends with its run, and the wish for the newest entries when nothing else matters.
+    const isOver = logs.last <= 1 || (this.place === NEWEST && logs.parting() === undefined);
+    if (isOver) this.place = undefined;
+    const longest = Math.max(0, ...[...(notes?.values() ?? [])].map(widthOf));
+    const wishes = { ...box, range, label, place: this.place };
+    const marked = marks.find(({ index }) => index !== undefined)?.index;
+    this.#logs = logs;
+    this.#plan = planOf(logs, { ...wishes, marked, notes: notes || this.plain ? longest : undefined });
+    if (this.cursor !== undefined) {
+      const { from, to } = this.#plan;
+      const index = Math.max(from, Math.min(to, logs.last, this.cursor.index));
+      this.cursor = { index, server: Math.min(this.cursor.server, this.view.servers.length) };
+    }
+    this.#rows = this.#rowsOf(logs, this.#plan);
+    this.style.setProperty('--rows', String(this.#rows.length || 5));
+  }
+
+  #rowsOf(logs: LogReader, plan: Plan): LogRow[] {
+    const { leader, plain, cursor, t } = this;
+    const { servers } = logs.newest;
+    const led = plain ? undefined : servers.find(({ server }) => server === leader?.id);
+    const pieces = piecesOf(logs, plan, plan.isBars);
+    // Logs that were seen at different times prove no violation.
+    const broken = plan.isBars || logs.isPartial || plain ? [] : indexesOf(plan);
+    return this.view.servers.flatMap((node, i) => {
+      const [log, server] = [servers[i], node.id];
+      if (log === undefined) return [];
+      const difference = led && differenceOf(logs, log, led);
+      const marks = this.marks.filter((mark) => mark.server === server);
+      if (difference?.from !== undefined) {
+        marks.unshift({ kind: 'conflict', server, index: difference.from, to: node.lastIndex });
+      }
+      for (const index of broken) {
+        const isBroken = index <= log.commit_index && logs.row(index).broken;
+        if (isBroken) marks.push({ kind: 'broken', server, index });
+      }
+      let note = log === led ? t('logs.server.leader') : '';
+      if (difference !== undefined) note = t(`logs.note.${difference.kind}`);
+      if (plan.isBars) note = String(node.lastIndex + this.#offset);
+      else if (plan.label !== 'term' && difference?.from === undefined) note = '';
+      return {
+        log,
+        node,
+        marks,
+        pieces: pieces[i] ?? [],
+        note: this.notes === undefined ? note : (this.notes.get(server) ?? ''),
+        peer: leader?.peers.find((peer) => peer.server === server),
+        showsPeer: this.showsPeers,
+        seen: this.#before.servers[i]?.lastIndex ?? Number.POSITIVE_INFINITY,
+        cursor: cursor?.server === server ? cursor.index : undefined,
+      };
+    });
   }
 
   override render(): TemplateResult {
-    const { t } = this;
-    const last = this.view.servers.reduce((most, server) => Math.max(most, server.lastIndex), 0);
-    const ends = this.read(Math.max(1, last), Math.max(1, last))?.servers ?? [];
-    // Entries that no log contains any longer share one row, which has the index of the last one.
-    const gone = ends.length === 0 ? 0 : Math.min(...ends.map((log) => log.first_index)) - 1;
-    this.#last = last;
-    this.style.setProperty('--digits', String(String(last).length));
-    this.#shift(Math.max(0, gone - 1));
-    const extent = extentOf(this.#scroll(), this.following ? SPARE_FOLLOWING : SPARE);
-    const [from, to] = [extent.start + this.#above + 1, extent.end + this.#above];
-    this.#logs = this.read(from, Math.max(from, Math.min(to, last))) ?? NO_LOGS;
-    const { servers } = this.#logs;
-    const rows = Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
-    this.#rows = renamed(this.#rows, rows);
-    this.#cellsAbove.clear();
-    const peers = new Map(this.leader?.peers.map((peer) => [peer.server, peer]));
-    return html`
-      ${this.#tools()}
-      <div class="scroll" @scroll=${this.#scrolled}>
-        <table
-          class=${servers.length <= 6 ? '' : servers.length <= FITTING ? 'dense' : 'dense wide'}
-          role="grid"
-          tabindex="0"
-          aria-label=${t('logs.label')}
-          aria-readonly="true"
-          aria-rowcount=${last + 1}
-          aria-activedescendant=${
-            this.cursor === undefined || this.cursor.index < from || to < this.cursor.index
-              ? nothing
-              : nameOf(this.cursor)
-          }
-          @keydown=${this.#keydown}
-          @focusin=${this.#focused}
-          @click=${this.#clicked}
-          @pointerover=${this.#over}
-          @pointerleave=${() => (this.pointed = undefined)}
-        >
-          <thead>
-            <tr aria-rowindex="1">
-              <th class="index" scope="col">${t('logs.index')}</th>
-              ${servers.map(
-                (log) =>
-                  html`<th scope="col" class=${log.server === this.leader?.id ? 'leads' : ''}>
-                    S${this.#number(log.server)}
-                  </th>`,
-              )}
-              <th class="command" scope="col">${t('logs.command')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            ${spacer(extent.above, servers.length)}
-            ${repeat(
-              rows,
-              // Each entry keeps its row element, so little has to be drawn again. A row that leaves at one end is
-              // reused at the other: refilling it costs a third of creating a new one.
-              (index) => this.#rows.get(index),
-              (index) =>
-                0 < gone && index === gone
-                  ? this.#goneRow(gone, servers.length)
-                  : this.#row(index, Math.max(from, gone + 1), to, peers),
-            )}
-            ${spacer(extent.below, servers.length)}
-          </tbody>
-        </table>
-        ${last === 0 ? html`<p class="empty muted">${this.partial?.empty ?? t('logs.empty')}</p>` : nothing}
+    const { t, view, partial, selection, plain, box } = this;
+    const [logs, plan, offset] = [this.#logs, this.#plan, this.#offset];
+    const drawing: RowDrawing = { plan, view, partial, selection, offset, t, isPlain: plain };
+    const sizes = (['names', 'column', 'notes', 'row'] as const).map(
+      (name) => `--${name}:${plan[name] * box.unit}px`,
+    );
+    const ticks = ticksOf({ ...plan, from: plan.from + offset, to: plan.to + offset });
+    const splits = (index: number): boolean => !plan.isBars && !plain && logs.row(index).splits;
+    const ways = { place: this.place, go: this.#go, jump: this.#jump };
+    return html`<div
+        class="grid scroll ${plan.size} ${plan.isBars ? 'bars' : ''} ${plan.column < 40 ? 'tight' : ''}"
+        role=${plain ? 'table' : 'grid'}
+        tabindex=${plain ? nothing : 0}
+        aria-label=${t('logs.label')}
+        aria-activedescendant=${this.cursor === undefined ? nothing : 'cursor'}
+        .style=${sizes.join(';')}
+        @keydown=${this.#keydown}
+        @focus=${this.#focused}
+        @blur=${this.#unpoint}
+        @click=${this.#clicked}
+        @wheel=${this.#wheel}
+        @pointerdown=${this.#pressed}
+        @pointermove=${this.#moved}
+        @pointerleave=${(event: PointerEvent) => event.pointerType !== 'touch' && this.#unpoint()}
+      >
+        <div class="indexes" aria-hidden="true">
+          ${ticks.map(
+            (tick) =>
+              html`<span
+                class=${splits(tick - offset) ? 'splits' : ''}
+                .style=${`--at:${tick - offset - plan.from}`}
+                >${tick}</span
+              >`,
+          )}
+        </div>
+        ${this.#rows.map((row) => logRow(row, drawing))}
       </div>
-      <footer data-testid="log-footer">${this.#card() ?? this.#legend()}</footer>
-    `;
+      <footer>
+        ${
+          logs.last === 0 && !plain
+            ? html`<p class="empty muted">${partial?.empty ?? t('logs.empty')}</p>`
+            : logLegend(this.#rows, drawing)
+        }
+        ${this.range === undefined ? logTools(logs, drawing, ways) : nothing}
+      </footer>
+      ${this.#card(drawing)}`;
   }
 
-  /** Controls to go to an index, or to follow the newest entries. */
-  #tools(): TemplateResult {
-    const { t } = this;
-    return html`<div class="tools">
-      <form novalidate @submit=${this.#jump}>
-        <input
-          name="index"
-          placeholder=${t('logs.jump')}
-          inputmode="numeric"
-          autocomplete="off"
-          data-testid="log-jump"
-          aria-label=${t('logs.jump.label')}
-          title=${t('logs.jump.range', { first: Math.min(1, this.#last), last: this.#last })}
-          @input=${(event: Event) => (event.target as HTMLInputElement).setCustomValidity('')}
-        />
-      </form>
-      <button
-        class="plain follow"
-        data-testid="log-follow"
-        aria-pressed=${this.following}
-        aria-label=${t('logs.follow.label')}
-        title=${t('logs.follow.label')}
-        @click=${() => (this.following = !this.following)}
-      >
-        <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${TAIL}></path></svg>
-        <span>${t('logs.follow')}</span>
-      </button>
+  /** Describes the pointed piece, at the edge of the box where it does not cover its row. */
+  #card(drawing: RowDrawing): TemplateResult | typeof nothing {
+    const { pointed, t } = this;
+    const [piece, log] = [this.#pieceAt(pointed), this.#rows[(pointed?.server ?? 0) - 1]?.log];
+    if (piece === undefined || log === undefined || piece.kind === 'none') return nothing;
+    const [logs, index] = [this.#logs, piece.from];
+    const hasFate = piece.entry !== undefined && !logs.isPartial;
+    const fate = hasFate ? fateOf(logs.around(index), logs.row(index), piece.term) : undefined;
+    const { client = 0, number = 0 } = piece.entry ?? {};
+    const call = client === 0 ? undefined : this.readCall(client, number);
+    const bottom = (log.server + 0.5) * this.#plan.row - this.#grid.scrollTop / this.box.unit;
+    const isAbove = this.box.height - CARD / 2 < bottom && CARD < bottom;
+    return html`<div class="over ${isAbove ? 'above' : ''}" @click=${this.#unpoint}>
+      ${
+        fate === undefined
+          ? html`<p data-testid="entry-card">${wordsOf(piece, log, drawing)}</p>`
+          : entryCard({ index, term: piece.term }, fate, call, t)
+      }
     </div>`;
   }
 
-  #row(
-    index: number,
-    from: number,
-    to: number,
-    peers: ReadonlyMap<number, Peer>,
-  ): TemplateResult {
-    const { t } = this;
-    const { servers } = this.#logs;
-    const row = rowOf(this.#logs, index);
-    // Logs that were seen at different times prove no violation.
-    const differs = row.broken && this.partial === undefined ? 'broken' : row.splits ? 'splits' : '';
-    return html`<tr
-      data-index=${index}
-      aria-rowindex=${index + 1}
-      class="${differs} ${this.#shown?.index === index ? 'shown' : ''}"
-    >
-      ${
-        index <= this.#last
-          ? html`<th scope="row">
-              ${
-                differs === ''
-                  ? nothing
-                  : html`<span class="differs" title=${t(`logs.row.${differs}`)}>≠</span
-                      ><span class="hidden-text">${t(`logs.row.${differs}`)}</span>`
-              }${index + this.#offset}
-            </th>`
-          : html`<td></td>`
-      }
-      ${servers.map((log, i) =>
-        index < log.first_index
-          ? this.#stub(log, index, from, to)
-          : this.#cell(log, row, row.entries[i], peers.get(log.server)),
-      )}
-      ${this.#command(row)}
-    </tr>`;
+  get #grid(): HTMLElement {
+    return this.renderRoot.querySelector('.grid') as HTMLElement;
   }
 
-  /** The row that represents all entries that no log contains any longer. */
-  #goneRow(gone: number, servers: number): TemplateResult {
-    const text = this.t('logs.snapshot.row', { first: 1 + this.#offset, last: gone + this.#offset });
-    return html`<tr class="gone" data-index=${gone} aria-rowindex=${gone + 1}>
-      <td colspan=${servers + 2} id=${nameOf({ index: gone, server: 0 })}>
-        <span class="stub" data-testid="compacted"><b>${text}</b></span>
-      </td>
-    </tr>`;
-  }
-
-  /** One cell for the visible part of the entries that this log no longer contains. */
-  #stub(log: LogView, index: number, from: number, to: number): TemplateResult | typeof nothing {
-    if (index !== from) return nothing;
-    const last = log.first_index - 1;
-    return html`<td
-      class="gone"
-      rowspan=${Math.min(last, to) - from + 1}
-      aria-label=${this.t('logs.cell.snapshot', { server: this.#number(log.server), last: last + this.#offset })}
-    >
-      <span class="stub" data-testid="compacted"><b>…${last + this.#offset}</b></span>
-    </td>`;
-  }
-
-  #cell(log: LogView, row: Row, entry: EntryView | undefined, peer: Peer | undefined): TemplateResult {
-    const { index } = row;
-    const { server } = log;
-    const facts: CellFacts = {
-      server: this.#number(server),
-      term: entry?.term ?? 0,
-      look: entry && entryLookOf(row, log, entry),
-      isDurable: index <= log.durable_index,
-      changesMembers: entry !== undefined && changesMembers(entry),
-      isFresh: this.#isFresh(log, index),
-      isSelected: entry !== undefined && this.#isSelected(index, entry.term),
-      isInLog: index <= Math.min(this.#last, log.last_index),
-      isMatch: peer?.match_index === index,
-      isNext: peer?.next_index === index,
-      hasCursor: this.cursor?.index === index && this.cursor.server === server,
-    };
-    // Most cells are like the one above them.
-    const above = this.#cellsAbove.get(server);
-    const cell = above !== undefined && isAlike(above.facts, facts) ? above : logCell(facts, this.partial, this.t);
-    this.#cellsAbove.set(server, cell);
-    return html`<td class=${cell.marks} id=${nameOf({ index, server })} data-log=${server} aria-label=${cell.label}>${cell.content}</td>`;
-  }
-
-  /** The number in a server's name. */
-  #number(server: number): number {
-    return server + (this.view.first ?? 1) - 1;
-  }
-
-  /** The difference between the index that a row shows and its number. */
   get #offset(): number {
     return (this.partial?.firstIndex ?? 1) - 1;
   }
 
-  #isSelected(index: number, term: number): boolean {
-    const { selection } = this;
-    if (selection?.kind !== 'entry' || selection.index !== index) return false;
-    return selection.term === undefined || selection.term === term;
+  #pieceAt(cell: Cell | undefined): Piece | undefined {
+    return cell && this.#rows[cell.server - 1]?.pieces.find((each) => includes(each, cell.index));
   }
 
-  #isFresh(log: LogView, index: number): boolean {
-    const before = this.#before.servers[log.server - 1];
-    if (before === undefined) return false;
-    return (
-      before.lastIndex < index || (before.commitIndex < index && index <= log.commit_index)
-    );
+  #cellOf(event: MouseEvent): Cell | undefined {
+    const slot = (event.target as Element).closest<HTMLElement>('.slot');
+    if (slot === null) return undefined;
+    const server = Number(slot.parentElement?.dataset['log']);
+    const inside = (event.clientX - slot.getBoundingClientRect().left) / this.#column;
+    const index = Number(slot.dataset['index']) + (this.#plan.isBars ? Math.floor(inside) : 0);
+    return { server, index };
   }
 
-  /** The command at an index: of the committed entry, or else of the one with the highest term. */
-  #command({ index, best, settled }: Row): TemplateResult {
-    const at = { index, server: 0 };
-    const cursor = this.cursor?.index === index && this.cursor.server === 0 ? 'cursor' : '';
-    const pending = settled === undefined ? 'pending' : '';
-    return html`<td class="command ${pending} ${cursor}" id=${nameOf(at)}>${best?.text ?? nothing}</td>`;
+  get #column(): number {
+    return this.#plan.column * this.box.unit;
   }
 
-  /** The cell described below the table: the one under the pointer, or else the keyboard cursor. */
-  get #shown(): Cell | undefined {
-    return this.pointed ?? this.cursor;
+  readonly #unpoint = (): void => {
+    this.pointed = undefined;
+  };
+
+  /** A button that has done its work may go away; the focus then stays in the logs. */
+  readonly #go = (place: Place | undefined): void => {
+    this.place = place;
+    void this.updateComplete.then(() => this.shadowRoot?.activeElement ?? this.#grid.focus());
+  };
+
+  readonly #jump = (index: number): void => {
+    this.goTo(Math.max(this.#logs.first, Math.min(this.#logs.last, index)));
+    this.#grid.focus();
+    this.pointed = this.cursor;
+  };
+
+  /** Moves the columns, so that they begin at an index. */
+  #slide(from: number): void {
+    if (this.range !== undefined || this.#plan.isBars || from === this.#plan.from) return;
+    this.place = this.#logs.last < from + countOf(this.#plan) ? NEWEST : { index: from, at: 0 };
+    this.pointed = undefined;
   }
 
-  #card(): TemplateResult | undefined {
-    const shown = this.#shown;
-    const ref = shown === undefined ? undefined : this.#entryAt(shown);
-    if (ref === undefined || this.partial !== undefined) return undefined;
-    const fate = fateOf(this.#logs, rowOf(this.#logs, ref.index), ref.term);
-    if (fate === undefined) return undefined;
-    const { client, number } = fate.entry;
-    const call = client === 0 ? undefined : this.readCall(client, number);
-    return entryCard(ref, fate, call, this.t);
-  }
-
-  /** The entry of a cell: that of its log, or the row's best one if the log has none. */
-  #entryAt({ index, server }: Cell): EntryRef | undefined {
-    const log = this.#logs.servers.find((each) => each.server === server);
-    const own = log === undefined ? undefined : entryAt(log, index, this.#logs.from);
-    const entry = own ?? rowOf(this.#logs, index).best;
-    return entry === undefined ? undefined : { index, term: entry.term };
-  }
-
-  #legend(): TemplateResult {
-    const { t } = this;
-    const { servers } = this.#logs;
-    const seen = new Set<string>();
-    for (const log of servers) {
-      if (1 < log.first_index) seen.add('snapshot');
-      if (log.last_applied < log.commit_index) seen.add('known');
-      if (log.entries.some(changesMembers)) seen.add('members');
-    }
-    const sign = (look: string, key: Parameters<Translate>[0]): TemplateResult =>
-      html`<span><i class=${look}></i>${t(key)}</span>`;
-    return html`<div class="legend" aria-hidden="true">
-      ${sign('applied', 'logs.applied')}
-      ${seen.has('known') ? sign('known', 'logs.known') : nothing}
-      ${sign('unaware', 'logs.unaware')} ${sign('', 'logs.uncommitted')}
-      ${
-        this.partial === undefined
-          ? sign('dashed', 'logs.volatile')
-          : html`<span><i class="dashed"></i>${this.partial.copy}</span><span>? ${this.partial.unknown}</span>`
-      }
-      ${sign('dot', 'logs.match')}
-      <span>▸ ${t('logs.next')}</span>
-      ${seen.has('snapshot') ? sign('hatched', 'logs.snapshot') : nothing}
-      ${seen.has('members') ? sign('round', 'logs.members') : nothing}
-    </div>`;
-  }
-
-  /** Scrolls to an entry that was selected elsewhere. */
-  #showSelected(): void {
-    const { selection } = this;
-    if (selection?.kind !== 'entry' || this.cursor?.index === selection.index) return;
-    const from = this.#logs.from;
-    if (from + SPARE < selection.index && selection.index < from + this.#logs.to - SPARE) return;
-    this.goTo(selection.index);
-  }
-
-  protected override willUpdate(changed: PropertyValues<this>): void {
-    const before = changed.get('view');
-    if (changed.has('timeJumpCount')) this.pointed = undefined;
-    if (before === undefined) return;
-    this.#before = changed.has('timeJumpCount') ? EMPTY_VIEW : before;
-  }
-
-  protected override updated(changed: PropertyValues<this>): void {
-    if (changed.has('selection')) this.#showSelected();
-    // With many servers the table scrolls sideways, so that its columns stay legible.
-    const table = this.renderRoot.querySelector<HTMLElement>('table');
-    const columns = this.view.servers.length;
-    const least = columns <= FITTING ? '' : `${180 + columns * 32}px`;
-    if (table !== null && table.style.minWidth !== least) table.style.minWidth = least;
-    const box = this.#box;
-    // Afterwards the observer keeps the newest entries visible.
-    if (box !== null && this.following && !this.#followed) box.scrollTop = box.scrollHeight;
-    this.#followed = this.following;
-  }
-
-  get #box(): HTMLElement | null {
-    return this.renderRoot.querySelector<HTMLElement>('.scroll');
-  }
-
-  /** One row beyond the end, where the nextIndex of a complete follower points. */
-  #scroll(): Scroll {
-    const box = this.#box;
-    const rows = this.#last + 1 - this.#above;
-    const height = Math.max(ROW, this.#height - HEAD);
-    const top = this.following ? Number.POSITIVE_INFINITY : (box?.scrollTop ?? 0);
-    return { rows, row: ROW, height, top };
-  }
-
-  /** When rows disappear at the top, keep the visible entries in place. */
-  #shift(above: number): void {
-    if (above === this.#above) return;
-    const before = this.#scroll();
-    const seen = rowAt(before) + this.#above;
-    this.#above = above;
-    const box = this.#box;
-    if (box !== null && !this.following) box.scrollTop = topOf(seen - above, this.#scroll());
-  }
-
-  #scrolled(event: Event): void {
-    const box = event.target as HTMLElement;
-    const atEnd = box.scrollHeight - box.clientHeight - box.scrollTop < ROW;
-    if (atEnd && this.following) return;
-    this.following = atEnd;
-    this.requestUpdate();
-  }
-
-  #jump(event: Event): void {
+  #wheel(event: WheelEvent): void {
+    const [along, across] = [event.deltaX, event.deltaY];
+    if (!event.shiftKey && Math.abs(along) <= Math.abs(across)) return;
     event.preventDefault();
-    const form = event.currentTarget as HTMLFormElement;
-    const input = form.elements.namedItem('index') as HTMLInputElement;
-    const typed = input.value.trim();
-    if (typed === '') return;
-    if (!/^\d+$/.test(typed) || this.#last === 0) {
-      // The browser shows the message beside the field, with our text.
-      input.setCustomValidity(input.title);
-      input.reportValidity();
+    this.#turned += (along || across) / this.#column;
+    this.#slide(this.#plan.from + Math.trunc(this.#turned));
+    this.#turned %= 1;
+  }
+
+  #pressed(event: PointerEvent): void {
+    this.#drag = { x: event.clientX, from: this.#plan.from, hasMoved: false };
+  }
+
+  #moved(event: PointerEvent): void {
+    const drag = event.buttons === 1 ? this.#drag : undefined;
+    if (this.plain) return;
+    if (drag !== undefined) {
+      drag.hasMoved ||= DRAG < Math.abs(event.clientX - drag.x);
+      this.#slide(drag.from - Math.round((event.clientX - drag.x) / this.#column));
       return;
     }
-    this.goTo(Number(typed) - this.#offset);
-    input.value = String((this.cursor?.index ?? 1) + this.#offset);
-    this.renderRoot.querySelector<HTMLElement>('table')?.focus();
-  }
-
-  #cellOf(event: Event): Cell | undefined {
-    const target = event.target as Element;
-    const index = Number(target.closest<HTMLElement>('tr')?.dataset['index'] ?? 'NaN');
-    if (!(index <= this.#last)) return undefined;
-    return { index, server: Number(target.closest<HTMLElement>('td')?.dataset['log'] ?? 0) };
-  }
-
-  #over(event: PointerEvent): void {
-    // A finger cannot hover.
-    if (event.pointerType !== 'touch') this.pointed = this.#cellOf(event);
-  }
-
-  #clicked(event: Event): void {
+    this.#drag = undefined;
     const cell = this.#cellOf(event);
-    if (cell === undefined) return;
+    const isSame = this.#pieceAt(cell) === this.#pieceAt(this.pointed);
+    if (!isSame) this.pointed = cell;
+  }
+
+  #clicked(event: MouseEvent): void {
+    const [cell, hasMoved] = [this.#cellOf(event), this.#drag?.hasMoved];
+    this.#drag = undefined;
+    if (cell === undefined || hasMoved === true) return;
+    if ((event.target as Element).closest('[data-pick]')) this.pick(cell.server, cell.index);
+    else if (!this.plain) this.#choose(cell);
+  }
+
+  /** Opens a bar into its cells, or selects an entry: that of the cell, or else the best one at its index. */
+  #choose(cell: Cell): void {
+    const { index } = cell;
     this.cursor = cell;
-    this.#select(cell);
+    this.pointed = cell;
+    if (this.#plan.isBars) return this.goTo(index);
+    const term = (this.#pieceAt(cell)?.entry ?? this.#logs.row(index).best)?.term;
+    if (term === undefined) return;
+    signal(this, 'lab-select', { selection: { kind: 'entry', index, term } });
   }
 
-  #select(cell: Cell): void {
-    const entry = this.#entryAt(cell);
-    if (entry !== undefined) signal(this, 'lab-select', { selection: { kind: 'entry', ...entry } });
-  }
-
-  /** The keyboard cursor starts at the newest visible entry. */
+  /** The keyboard cursor starts at the leader's newest entry in view. */
   #focused(): void {
-    if (this.cursor !== undefined || this.#last === 0) return;
-    const scroll = this.#scroll();
-    const bottom = this.following ? this.#last : this.#above + rowAt(scroll) + scroll.height / ROW;
-    this.cursor = { index: Math.max(1, Math.min(this.#last, Math.floor(bottom))), server: 0 };
+    if (!this.#grid.matches(':focus-visible')) return;
+    const server = this.leader?.id ?? 1;
+    this.cursor ??= { server, index: Math.min(this.#plan.to, this.#logs.last) };
+    this.pointed = this.cursor;
   }
 
   #keydown(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey || this.cursor === undefined) return;
-    const { index, server } = this.cursor;
-    const page = Math.max(1, Math.floor(this.#scroll().height / ROW) - 1);
-    const columns = this.view.servers.length + 1;
-    // The column of the command is the last one.
-    const column = server === 0 ? columns : server;
-    switch (event.key) {
-      case 'ArrowUp':
-        this.#move(index - 1, server);
-        break;
-      case 'ArrowDown':
-        this.#move(index + 1, server);
-        break;
-      case 'PageUp':
-        this.#move(index - page, server);
-        break;
-      case 'PageDown':
-        this.#move(index + page, server);
-        break;
-      case 'Home':
-        this.#move(this.#above + 1, server);
-        break;
-      case 'End':
-        this.following = true;
-        this.cursor = { index: this.#last, server };
-        break;
-      case 'ArrowLeft':
-        this.#move(index, Math.max(1, column - 1) % columns);
-        break;
-      case 'ArrowRight':
-        this.#move(index, Math.min(columns, column + 1) % columns);
-        break;
-      case 'Enter':
-      case ' ':
-        this.#select(this.cursor);
-        event.stopPropagation();
-        break;
-      case 'Escape':
-        // Only removes the cursor; the page still handles Escape, too.
-        this.cursor = undefined;
-        return;
-      default:
-        return;
-    }
+    if (event.target !== this.#grid || event.ctrlKey || event.metaKey || event.altKey) return;
+    // The page handles Escape, too.
+    if (event.key === 'Escape') return this.#unpoint();
+    const [plan, { first, last }] = [this.#plan, this.#logs];
+    const cursor = this.cursor ?? { server: 1, index: plan.from };
+    const { server, index } = cursor;
+    const piece = this.#pieceAt(cursor) ?? { from: index, to: index };
+    const moves: Readonly<Record<string, readonly [number, number]>> = {
+      ArrowUp: [Math.max(1, server - 1), index],
+      ArrowDown: [Math.min(this.#rows.length, server + 1), index],
+      ArrowLeft: [server, piece.from - 1],
+      ArrowRight: [server, piece.to + 1],
+      PageUp: [server, index - countOf(plan)],
+      PageDown: [server, index + countOf(plan)],
+      Home: [server, first],
+      End: [server, last],
+    };
+    const move = moves[event.key];
+    if (move === undefined && event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-  }
-
-  /** Moves the keyboard cursor, and scrolls it into view. */
-  #move(to: number, server: number): void {
-    const index = Math.max(this.#above + 1, Math.min(this.#last, to));
-    this.cursor = { index, server };
-    const box = this.#box;
-    if (box === null) return;
-    const scroll = { ...this.#scroll(), top: box.scrollTop };
-    const row = index - this.#above - 1;
-    const first = rowAt(scroll);
-    const fits = scroll.height / ROW;
-    if (first <= row && row + 1 <= first + fits) return;
-    this.following = false;
-    box.scrollTop = topOf(row < first ? row : row + 1 - fits, scroll);
+    event.stopPropagation();
+    if (move === undefined) return this.#choose(cursor);
+    const to = Math.max(Math.min(first, plan.from), Math.min(last, move[1]));
+    if (to < plan.from) this.place = { index: to, at: 0 };
+    if (plan.to < to) this.place = to === last ? NEWEST : { index: to, at: 1 };
+    this.cursor = { server: move[0], index: to };
+    this.pointed = this.cursor;
+    this.#grid.children[move[0]]?.scrollIntoView({ block: 'nearest' });
   }
 }
 
-const TAIL = 'M7 1h2v8.2l2.6-2.6L13 8l-5 5-5-5 1.4-1.4L7 9.2zM3 14h10v1.6H3z';
-
-/** The id of a cell, for aria-activedescendant. */
-function nameOf({ index, server }: Cell): string {
-  return `e${index}-${server}`;
-}
-
-/** An empty row in place of the rows that are not rendered. */
-function spacer(height: number, servers: number): TemplateResult | typeof nothing {
-  // A table row has a minimum height, so leave out a spacer that comes only from rounding.
-  if (height < 1) return nothing;
-  return html`<tr aria-hidden="true">
-    <td height=${Math.round(height)} colspan=${servers + 2}></td>
-  </tr>`;
+/** Estimates the width of a note; a Chinese character is twice as wide as a letter. */
+function widthOf(note: string): number {
+  return 12 + 7 * note.replace(/[\u2e80-\uffff]/g, '..').length;
 }
 
 customElements.define('kvraft-logs', KvraftLogs);

@@ -1,0 +1,147 @@
+/** One server's row of the logs: its name and mark, its pieces, and the signs around them. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { ServerView } from '../engine/engine.ts';
+import type { ClusterView, ServerNode } from '../engine/frame.ts';
+import type { EntryView, LogView } from '../simulation/entry-fate.ts';
+import { hueOf } from '../ui/tokens.ts';
+import type { Selection } from '../ui/view-events.ts';
+import { cellOf, wordsOf, type Drawing } from './log-cell.ts';
+import type { Piece } from './log-pieces.ts';
+import { countOf } from './log-plan.ts';
+import type { Range } from './log-reader.ts';
+import { MARKS, marksOf } from './server-marks.ts';
+
+export type Peer = Pick<ServerView['peers'][number], 'server' | 'next_index' | 'match_index'>;
+
+/** What a host says about the entries from `index` to `to`, or without them about a whole row. */
+export interface LogMark {
+  readonly kind: 'lit' | 'quiet' | 'conflict' | 'choice' | 'picked' | 'broken' | 'lost';
+  readonly server: number;
+  readonly index?: number | undefined;
+  readonly to?: number | undefined;
+  /** The lost entry, which is drawn in place of what the log has there now. */
+  readonly entry?: EntryView | undefined;
+}
+
+export interface LogRow {
+  readonly log: LogView;
+  readonly node: ServerNode;
+  readonly pieces: readonly Piece[];
+  readonly marks: readonly LogMark[];
+  readonly note: string;
+  /** The leader's record of this server, and whether it is drawn or only spoken. */
+  readonly peer: Peer | undefined;
+  readonly showsPeer: boolean;
+  /** Entries after this index are new. */
+  readonly seen: number;
+  /** The index with the keyboard cursor, if it is in this row. */
+  readonly cursor: number | undefined;
+}
+
+export interface RowDrawing extends Drawing {
+  readonly view: ClusterView;
+  readonly selection: Selection | undefined;
+  readonly isPlain: boolean;
+}
+
+const OUTLINED = new Set<LogMark['kind']>(['lit', 'conflict', 'broken']);
+
+export function logRow(row: LogRow, drawing: RowDrawing): TemplateResult {
+  const { log, node, marks, note, peer } = row;
+  const { plan, view, partial, offset, t } = drawing;
+  const name = `S${node.id + (view.first ?? 1) - 1}`;
+  const states = marksOf(node, view);
+  const isCopy = partial !== undefined && log.durable_index === 0 && 0 < node.lastIndex;
+  const words = [
+    name,
+    ...states.map((state) => t(`logs.server.${state}`)),
+    0 < log.commit_index ? `commitIndex ${log.commit_index + offset}` : '',
+    peer?.next_index ? `nextIndex ${peer.next_index + offset}` : '',
+    peer?.match_index ? `matchIndex ${peer.match_index + offset}` : '',
+    plan.isBars ? '' : note,
+  ];
+  const looks = marks.map(({ kind, index }) => (index === undefined ? kind : `has-${kind}`));
+  const sign = (look: string, from: number, to = from): TemplateResult | typeof nothing => {
+    const [left, right] = [Math.max(from, plan.from), Math.min(to, plan.to + +(look === 'next'))];
+    if (right < left) return nothing;
+    return html`<i class=${look} .style=${`--at:${left - plan.from};--n:${right - left + 1}`}></i>`;
+  };
+  const isBehind = 0 < node.lastIndex && log.last_index < plan.from;
+  return html`<div
+    role="row"
+    class="row ${looks.join(' ')} ${isCopy ? 'copy' : ''}"
+    data-log=${node.id}
+  >
+    <span
+      role="rowheader"
+      class="name ${states.join(' ')}"
+      data-hue=${hueOf(node.term)}
+      data-sign=${states.map((state) => MARKS[state]).join('')}
+      aria-label=${words.filter((word) => word !== '').join(t('list.comma'))}
+      >${name}</span
+    >
+    ${row.pieces.map((piece) => slot(piece, row, drawing))}
+    <span class="note" aria-hidden="true">${0 < plan.notes ? note : ''}</span>
+    <span class="signs" aria-hidden="true">
+      ${marks.map(({ kind, index, to }) =>
+        index !== undefined && OUTLINED.has(kind) ? sign(`outline ${kind}`, index, to) : nothing,
+      )}
+      ${sign('commit', log.commit_index)}
+      ${
+        row.showsPeer && peer !== undefined
+          ? [sign('next', peer.next_index), sign('match', peer.match_index)]
+          : nothing
+      }
+      ${isBehind ? html`<small>‹ ${t('logs.ends', { last: log.last_index + offset })}</small>` : ''}
+    </span>
+  </div>`;
+}
+
+function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
+  const { log, cursor } = row;
+  const { selection, plan, t } = drawing;
+  const markOf = (...kinds: LogMark['kind'][]): LogMark | undefined =>
+    row.marks.find(
+      ({ kind, index = 0, to = index }) =>
+        !plan.isBars && kinds.includes(kind) && includes({ from: index, to }, own.from),
+    );
+  const [lost, choice] = [markOf('lost'), markOf('choice', 'picked')];
+  const entry = lost?.entry;
+  const piece: Piece =
+    entry === undefined ? own : { ...own, kind: 'open', term: entry.term, entry, look: undefined };
+  const isSelected =
+    selection?.kind === 'entry' &&
+    selection.index === piece.from &&
+    piece.entry !== undefined &&
+    (selection.term ?? piece.term) === piece.term;
+  const isFresh = !plan.isBars && row.seen < piece.from;
+  const looks = `${lost ? 'lost' : ''} ${isSelected ? 'selected' : ''} ${isFresh ? 'fresh' : ''}`;
+  const cell = cellOf(piece, looks, drawing);
+  const words =
+    entry === undefined
+      ? wordsOf(piece, log, drawing)
+      : t('logs.lost', { text: entry.text, index: piece.from + drawing.offset });
+  return html`<span
+    role=${drawing.isPlain ? 'cell' : 'gridcell'}
+    class="slot ${piece.kind}"
+    id=${cursor !== undefined && includes(piece, cursor) ? 'cursor' : nothing}
+    data-index=${piece.from}
+    aria-label=${words}
+    .style=${`--n:${countOf(piece)}`}
+    >${
+      choice === undefined
+        ? cell
+        : html`<button
+            data-pick=${piece.from}
+            aria-label=${words}
+            aria-pressed=${choice.kind === 'picked'}
+          >
+            ${cell}
+          </button>`
+    }</span
+  >`;
+}
+
+export function includes({ from, to }: Range, index: number): boolean {
+  return from <= index && index <= to;
+}
