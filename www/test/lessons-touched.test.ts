@@ -48,10 +48,10 @@ test('an experiment keeps a crash that the cluster survives, and repairs one tha
   const session = start('elections');
   const down = (step: number): unknown => {
     const { servers } = experimentOf(walk(session, step)).view();
-    return [servers.filter(({ status }) => status === 'crashed').map(({ id }) => id), session.experiment().isRepaired];
+    return [servers.filter(({ status }) => status === 'crashed').map(({ id }) => id), session.experiment().kind];
   };
-  expect(down(3)).toEqual([[4], false]);
-  expect(down(5)).toEqual([[], true]);
+  expect(down(3)).toEqual([[4], 'sound']);
+  expect(down(5)).toEqual([[], 'repaired']);
 });
 
 test('an experiment has the values of its moment', () => {

@@ -10,8 +10,8 @@ import { scenarioOf, type Moment, type Script } from './lesson-run.ts';
 export interface Experiment {
   readonly link: string;
   readonly tick: number;
-  /** Whether all faults were removed, because with them nobody could follow a leader that crashes. */
-  readonly isRepaired: boolean;
+  /** `repaired`: all faults were removed, because with them nobody could follow a leader that crashes. */
+  readonly kind: 'sound' | 'repaired' | 'broken';
 }
 
 /** In ms, for the messages of lessons, which take 50. */
@@ -32,12 +32,14 @@ export function experimentAt(script: Script, { recording, tick }: Moment): Exper
     }
     engine.advance(tick - engine.now(), Infinity);
     const link = engine.link();
-    if (electsTwice(engine)) return { link, tick, isRepaired: false };
+    // The reader has asked to see what goes wrong.
+    if (script.without !== undefined) return { link, tick, kind: 'broken' };
+    if (electsTwice(engine)) return { link, tick, kind: 'sound' };
     engine.seek(tick);
     for (const { id, status } of engine.view().servers) if (status === 'crashed') engine.run(`restart ${id}`);
     engine.run('heal');
     engine.run('calm');
-    return { link: engine.link(), tick, isRepaired: true };
+    return { link: engine.link(), tick, kind: 'repaired' };
   } finally {
     engine.free();
   }

@@ -27,8 +27,8 @@ export interface GuideActions {
 
 export interface LessonActions extends GuideActions {
   readonly language: () => void;
-  /** Opens a run in the page, at a tick. */
-  readonly experiment: (link: string, tick: number) => void;
+  /** Opens the moment that is shown in the page. */
+  readonly experiment: (session: LessonSession) => void;
 }
 
 export class KvraftLesson extends readIn(own, LitElement) {
@@ -198,15 +198,10 @@ export class KvraftLesson extends readIn(own, LitElement) {
         @input=${(event: Event) => projector.seek(((event.target as HTMLInputElement).valueAsNumber * film.length) / 100)}
       />
       <ol class="marks">${marksOf(session.lesson.parts).map((mark, at) => html`<li class=${at < known ? 'known' : ''}>${at < known ? mark : at + 1}</li>`)}</ol>
-      <button class="plain" data-testid="lesson-experiment" title=${say('experiment.note')} @click=${() => this.#experiment()}>
+      <button class="plain" data-testid="lesson-experiment" title=${say('experiment.note')} @click=${() => this.act.experiment(session)}>
         ${say('experiment')}
       </button>
     </div>`;
-  }
-
-  #experiment(): void {
-    const { link, tick } = this.session.experiment();
-    this.act.experiment(link, tick);
   }
 
   #forward(): void {

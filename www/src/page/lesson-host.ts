@@ -4,11 +4,17 @@ import type { Engine } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { Translate } from '../i18n/translate.ts';
 import type { ChallengeActions } from '../lessons/challenge-panel.ts';
+import type { Experiment } from '../lessons/experiment.ts';
 import type { LessonActions } from '../lessons/lesson-panel.ts';
+import type { LessonSession } from '../lessons/lesson-session.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
 import type { Lab } from '../simulation/lab.ts';
+import { readOptions } from '../simulation/url-options.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
+
+/** An experiment has its own entry in the browser's history, right after that of its lesson. */
+const currentExperiment = (): Experiment | undefined => (history.state as { experiment?: Experiment } | null)?.experiment;
 
 export class LessonHost {
   readonly #page: PageState;
@@ -17,6 +23,8 @@ export class LessonHost {
   readonly #actions: ChallengeActions & LessonActions;
   /** The run of the guide at the last update. */
   #run: Engine | undefined;
+  /** The lesson that was left for an experiment. */
+  #left: LessonSession | undefined;
 
   constructor(page: PageState, lab: Lab, opener: Opener, showList: () => void, switchLanguage: () => void) {
     this.#page = page;
@@ -26,9 +34,11 @@ export class LessonHost {
       close: () => opener.leaveScenario(),
       open: (kind, id) => void this.open(kind, id, true),
       language: switchLanguage,
-      experiment: (link, tick) => {
-        opener.playLink(link);
-        void lab.reach(tick);
+      experiment: (session) => {
+        const experiment = session.experiment();
+        this.#left = session;
+        history.pushState({ experiment }, '');
+        this.#play(experiment);
       },
       list: showList,
       // A solution is checked with a link, which contains all actions and their times.
@@ -37,16 +47,43 @@ export class LessonHost {
     };
   }
 
-  open(kind: Guide['kind'], id: string, tell: boolean): Promise<LabError | undefined> {
+  open(kind: Guide['kind'], id: string, tell: boolean, left?: LessonSession): Promise<LabError | undefined> {
     const page = this.#page;
     const open = async (): Promise<void> => {
-      const guide = await openGuide(this.#lab, kind, id, page.language);
+      const guide = await openGuide(this.#lab, kind, id, page.language, left);
       if (page.guide?.kind === 'challenge') page.guide.close();
       this.#opener.closeHistory();
       page.guide = guide;
       this.#run = this.#lab.engine;
     };
     return this.#opener.try(id, open, tell);
+  }
+
+  #play({ link, tick }: Experiment): void {
+    this.#opener.playLink(link);
+    void this.#lab.reach(tick);
+  }
+
+  /** Follows the browser's Back and Forward between a lesson and its experiment. */
+  readonly followHistory = (): void => {
+    const { lesson } = readOptions(location.search).options;
+    const experiment = currentExperiment();
+    if (lesson === this.#page.guide?.id) return;
+    if (lesson !== undefined) void this.open('lesson', lesson, true, this.#left?.id === lesson ? this.#left : undefined);
+    else if (experiment !== undefined) this.#play(experiment);
+  };
+
+  /** The strip above an experiment; undefined once another run has taken its place. */
+  wayBack(t: Translate): TemplateResult | undefined {
+    const experiment = currentExperiment();
+    const { origin } = this.#lab;
+    if (experiment === undefined || origin.kind !== 'file' || origin.id !== undefined) return undefined;
+    // Mending the bug makes another run.
+    const kind = experiment.kind === 'broken' && origin.link !== experiment.link ? 'sound' : experiment.kind;
+    return html`<div class="notice" data-testid="experiment">
+      <p role="status">${t(`experiment.${kind}`)}</p>
+      <button data-testid="back-to-lesson" @click=${() => history.back()}>${t('experiment.back')}</button>
+    </div>`;
   }
 
   /** Keeps the guide in step with its run: restarting the run restarts a challenge, and another run closes any guide. */
