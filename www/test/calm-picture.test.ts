@@ -2,8 +2,6 @@ import { describe, expect, test } from 'vitest';
 
 import { distance, pointsOf } from '../src/cluster/geometry.ts';
 import { laneOf, layout } from '../src/cluster/ring-layout.ts';
-import { dialPlace } from '../src/page/calm/dial-place.ts';
-import { ValuePicture } from '../src/page/calm/picture.ts';
 import { aClient, aCluster, partition } from './views.ts';
 
 const IDS = [1, 2, 3, 4, 5];
@@ -16,12 +14,12 @@ describe.each([
 ])('a picture of $width × $height', (size) => {
   const sceneOf = (servers: number, facts: Parameters<typeof aCluster>[1] = {}) => {
     const view = aCluster(servers, { clients: [aClient(1), aClient(2)], ...facts });
-    return layout(view, size, new ValuePicture().seat(view, size));
+    return layout(view, size);
   };
 
   test.each(IDS.flatMap((id) => [[[id]], [[id, (id % 5) + 1]]]))('the dial stays, clear of the wall around %j', (side) => {
     const scene = sceneOf(5, { cuts: partition(side, IDS.filter((id) => !side.includes(id))) });
-    const dial = dialPlace(scene)!;
+    const dial = scene.dial!;
     expect(Math.min(...pointsOf(scene.walls[0]!, 300).map((at) => distance(at, dial)))).toBeGreaterThan(dial.r + 8);
   });
 
@@ -36,13 +34,13 @@ describe.each([
 
   test('a single client is below a single server', () => {
     const clients = [aClient(1)];
-    for (const scene of [sceneOf(1, { clients }), layout(aCluster(1, { clients }), size)]) expect(scene.clients[0]?.x).toBeCloseTo(size.width / 2);
+    expect(sceneOf(1, { clients }).clients[0]?.x).toBeCloseTo(size.width / 2);
   });
 });
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers and their clients stay apart on a small phone held sideways', (count) => {
   const view = aCluster(count, { clients: [aClient(1), aClient(2)] });
-  const { servers, clients } = new ValuePicture().seat(view, { width: 275, height: 283 })!;
+  const { servers, clients } = layout(view, { width: 275, height: 283 });
   const gapTo = (others: typeof servers): number =>
     Math.min(...servers.flatMap((a) => others.filter((b) => a !== b).map((b) => distance(a, b) - a.radius - b.radius)));
   const timer = 8; // it is drawn around each server

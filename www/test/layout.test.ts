@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
-import { clientBoxes, scaleOf, serverBoxes, touch, type Box } from '../src/cluster/geometry.ts';
-import { laneOf, layout, logShares, messageAt, timerLeft, type Scene } from '../src/cluster/ring-layout.ts';
+import { clientBox, distance, pointsOf, serverBoxes, touch, type Box } from '../src/cluster/geometry.ts';
+import { laneOf, layout, messageAt, timerLeft, type Scene } from '../src/cluster/ring-layout.ts';
 import { crossings, partitionSides, partedBy } from '../src/cluster/partition-walls.ts';
 import { aClient, aCluster, aMessage, aServer, partition } from './views.ts';
 
@@ -117,13 +117,9 @@ function runs(count: number): readonly (readonly [number[], number[]])[] {
   );
 }
 
-/** The boxes of everything drawn for a scene's servers and clients, if indexes have this many digits. */
-function boxesOf(scene: Scene, digits: number, letters?: number): readonly Box[] {
-  const label = scene.compact ? 'role' : { digits };
-  return [
-    ...scene.servers.flatMap((each) => serverBoxes(each, label)).filter(({ spare }) => spare !== true),
-    ...scene.clients.flatMap((each) => clientBoxes(each, scaleOf(scene.servers[0]?.radius ?? 0), letters)),
-  ];
+/** The boxes of everything drawn for a scene's servers and clients. */
+function boxesOf(scene: Scene): readonly Box[] {
+  return [...scene.servers.flatMap(serverBoxes).filter(({ spare }) => spare !== true), ...scene.clients.map(clientBox)];
 }
 
 /** A wall keeps a distance of its own width where there is room, and never crosses anything. */
@@ -131,63 +127,60 @@ const drawn = ({ left, right, top, bottom }: Box): Box => {
   return { left: left + 4, right: right - 4, top: top + 4, bottom: bottom - 4 };
 };
 
-/** The size of the ring on screens that are 1024, 1280, 1366, 1440 and 1920 pixels wide. */
+/** The ring's box on a laptop, with all panels, on a phone, beside Figure 7, and in the element. */
 const SCREENS = [
-  { width: 549, height: 345 },
-  { width: 694, height: 366 },
-  { width: 543, height: 345 },
-  { width: 572, height: 424 },
-  { width: 752, height: 560 },
+  { width: 760, height: 520 },
+  { width: 560, height: 320 },
+  { width: 370, height: 290 },
+  { width: 430, height: 560 },
+  { width: 694, height: 330 },
 ];
+const two = [aClient(1), aClient(2)];
 
 test.each([2, 3, 4, 5, 6])('with %i servers no wall is over a server, a client, or what is written below them', (count) => {
   for (const box of [...SCREENS, size]) {
-    for (const lastIndex of [1, 100]) {
-      for (const [side, rest] of runs(count)) {
-        const servers = aCluster(count).servers.map((each) => ({ ...each, lastIndex }));
-        const clients = [aClient(1), aClient(2)];
-        const scene = layout(aCluster(count, { servers, clients, cuts: partition(side, rest) }), box);
-        const boxes = boxesOf(scene, String(lastIndex).length).map(drawn);
-        for (const wall of scene.walls) expect([box, side, crossings(wall, boxes)]).toEqual([box, side, 0]);
-      }
+    for (const [side, rest] of runs(count)) {
+      const scene = layout(aCluster(count, { clients: two, cuts: partition(side, rest) }), box);
+      const boxes = boxesOf(scene).map(drawn);
+      for (const wall of scene.walls) expect.soft([box, side, crossings(wall, boxes)]).toEqual([box, side, 0]);
     }
   }
 });
 
-test.each(SCREENS)('of five servers both lines are written in $width × $height, clear of all others', (box) => {
-  const scene = layout(aCluster(5, { clients: [aClient(1), aClient(2)] }), box);
-  expect(scene.compact).toBe(false);
-  for (const one of scene.servers) {
-    const label = serverBoxes(one, { digits: 2 }).at(-1)!;
-    for (const other of scene.servers) {
-      if (one === other) continue;
-      const boxes = serverBoxes(other, { digits: 2 }).filter(({ spare }) => spare !== true);
-      expect(boxes.some((each) => touch(label, each, 10))).toBe(false);
+test.each(SCREENS)('in $width × $height both handles of a wall are in the picture, and links and messages end at it', (box) => {
+  for (const [side, rest] of runs(5)) {
+    const scene = layout(aCluster(5, { clients: two, cuts: partition(side, rest) }), box);
+    const wall = scene.walls[0]!;
+    for (const { x, y } of [wall.from, wall.to]) expect(Math.min(x, y, box.width - x, box.height - y)).toBeGreaterThan(8);
+    for (const { from, to, stop } of scene.links) {
+      expect(stop !== undefined, `${from.id} to ${to.id} with ${side.join()} apart`).toBe(side.includes(from.id) !== side.includes(to.id));
+      if (stop === undefined) continue;
+      expect(Math.min(...pointsOf(wall, 400).map((at) => distance(at, stop)))).toBeLessThan(2);
+      const end = messageAt(aMessage({ from: from.id, to: to.id, lost: true }), 20, scene)!;
+      expect(distance(from, end)).toBeLessThan(distance(from, stop));
     }
   }
 });
 
-test.each([...SCREENS, { width: 900, height: 340 }])('in $width × $height clients stand by the ring', (box) => {
-  for (const count of [2, 4, 5, 6]) {
-    const { servers, clients } = layout(aCluster(count, { clients: [aClient(1), aClient(2)] }), box);
-    const apart = Math.min(...servers.map(({ x, y }) => Math.hypot(x - clients[0]!.x, y - clients[0]!.y)));
-    expect([count, apart < 175]).toEqual([count, true]);
-    expect(clients[0]!.x + clients[1]!.x).toBeCloseTo(box.width);
+test.each([...SCREENS, { width: 250, height: 280 }])('in $width × $height no label is over another server or its votes', (box) => {
+  for (const count of [3, 5, 7]) {
+    const { servers } = layout(aCluster(count), box);
+    for (const one of servers) {
+      const others = servers.filter((other) => other !== one).flatMap(serverBoxes);
+      expect.soft(others.some((each) => touch(serverBoxes(one).at(-1)!, each)), `S${one.id} of ${count}`).toBe(false);
+    }
   }
 });
 
-test.each([
-  [565, 440],
-  [549, 400],
-  [480, 380],
-  [390, 300],
-])('in a picture of %i × %i clients in the corners keep clear of servers and their labels', (width, height) => {
-  for (const count of [1, 2, 3, 4, 5, 6]) {
-    const scene = layout(aCluster(count, { clients: [aClient(1), aClient(2)] }), { width, height });
-    const ofServers = boxesOf({ ...scene, clients: [] }, 2);
-    for (const client of boxesOf({ ...scene, servers: scene.servers.slice(0, 1) }, 2, 9).slice(-4)) {
-      expect(ofServers.some((box) => touch(client, box)), `${count} servers`).toBe(false);
-    }
+test.each(SCREENS)('in $width × $height two clients have the lower corners, clear of servers and their labels', (box) => {
+  for (const count of [2, 3, 4, 5, 6, 7]) {
+    const scene = layout(aCluster(count, { clients: two }), box);
+    const [left, right] = scene.clients;
+    expect(left!.x + right!.x).toBeCloseTo(box.width);
+    expect.soft(left!.x, `${count} servers`).toBeLessThan(box.width / 4);
+    expect(box.height - left!.y).toBeLessThan(40);
+    const ofServers = boxesOf({ ...scene, clients: [] });
+    for (const client of scene.clients) expect(ofServers.some((each) => touch(clientBox(client), each)), `${count} servers`).toBe(false);
   }
 });
 
@@ -214,15 +207,6 @@ test('a timer runs from one to zero', () => {
     1, 1, 0.5, 0, 0,
   ]);
   expect(timerLeft(aServer(1, { timerDue: -1 }), 50)).toBe(0);
-});
-
-test("the bar of a log is proportional to the log's length, counted from near its end", () => {
-  const at = (lastIndex: number, commitIndex = 0) => aServer(1, { lastIndex, commitIndex });
-  expect(logShares(at(0), [at(0)])).toEqual({ last: 0, commit: 0 });
-  // Short logs are shown completely.
-  expect(logShares(at(2, 1), [at(2), at(4)])).toEqual({ last: 0.5, commit: 0.25 });
-  expect(logShares(at(1000, 995), [at(1000), at(3)])).toEqual({ last: 1, commit: 0.5 });
-  expect(logShares(at(3, 3), [at(1000), at(3)])).toEqual({ last: 0, commit: 0 });
 });
 
 test("a lane is to the right of the link's middle, outside both servers, and messages travel on it", () => {

@@ -1,58 +1,95 @@
-/** One client of the ring: an SVG button with its name and, where there is room, its request. */
+/** One client of the ring: an SVG button with its name and, where there is room, what it asks or got. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
-import type { ClientNode } from '../engine/frame.ts';
-import { REQUEST_LETTERS, type Place } from './geometry.ts';
+import type { Engine, OperationView } from '../engine/engine.ts';
+import type { ClientNode, ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { isCrowded } from './ring-layout.ts';
+import { serverBoxes, type Place } from './geometry.ts';
+import { fitted } from './message-glyphs.ts';
+import { halo, markSigns, markedName } from './party-marks.ts';
+import type { Scene } from './ring-layout.ts';
+import { isCrowded } from './seating.ts';
+import { hasLabel, type PartyState } from './server-node.ts';
 
-export interface ClientState {
-  /** The text of the current request. */
-  readonly request: string | undefined;
-  readonly selected: boolean;
-  readonly focusable: boolean;
-  /** The number of clients: the more there are, the less room each has. */
-  readonly among: number;
+export type Call = Pick<OperationView, 'command' | 'result' | 'outcome'>;
+
+/** The size of the text below a client. */
+const FONT = 12;
+
+/** The latest call of each client. A crowd has no room for answers, so its histories are not read. */
+export function callsOf(engine: Engine, { clients }: ClusterView): readonly (Call | undefined)[] {
+  return clients.map(({ id, waiting, number }) => {
+    if (waiting) return { command: engine.request(id) ?? '', result: '', outcome: 'pending' };
+    return number === 0 || isCrowded(clients.length) ? undefined : engine.client(id).history.at(-1);
+  });
+}
+
+/** What a client asks, or what it got. */
+export function callText(call: Call | undefined, t: Translate): string {
+  if (call === undefined) return t('ring.client');
+  const { command, result, outcome } = call;
+  if (outcome === 'pending') return `${command} …`;
+  if (outcome === 'unknown') return t('ring.client.gave-up');
+  const answer = result.replace(/ \(version \d+\)$/, '');
+  const isValue = command.startsWith('get ') && answer !== 'ErrNoKey';
+  return t(isValue ? 'ring.client.read' : 'ring.client.got', { answer });
 }
 
 export function clientNode(
-  client: ClientNode,
-  place: Place,
-  state: ClientState,
+  { id, waiting }: ClientNode,
+  call: Call | undefined,
+  view: ClusterView,
+  scene: Scene,
+  { selected, tabindex, mark }: PartyState,
   t: Translate,
-): SVGTemplateResult {
-  const { id, waiting } = client;
+): SVGTemplateResult | typeof nothing {
+  const place = scene.clients[id - 1];
+  if (place === undefined) return nothing;
   const r = place.radius;
-  const crowded = isCrowded(state.among);
+  const crowded = isCrowded(scene.clients.length);
   const half = crowded ? 16 : r + 8;
-  const kind = t('ring.client');
-  const text = waiting ? (state.request ?? '…') : kind;
-  const looks = [
-    waiting ? 'waiting' : '',
-    state.selected ? 'selected' : '',
-    crowded ? 'small' : '',
-  ];
+  const text = callText(call, t);
+  const hasText = !crowded && place.y + r + 18 < scene.size.height;
   return svg`<g
-    class="client ${looks.join(' ')}"
-    role="button"
-    tabindex=${state.focusable ? 0 : -1}
+    class="client ${waiting ? 'waiting' : ''} ${selected ? 'selected' : ''}"
+    role=${tabindex === undefined ? 'img' : 'button'}
+    tabindex=${tabindex ?? nothing}
     transform="translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})"
     data-client=${id}
-    aria-label="C${id} ${text}, ${waiting ? kind : t('ring.client.idle')}"
+    aria-label=${markedName(`C${id} ${text}, ${t(waiting ? 'ring.client' : 'ring.client.idle')}`, mark)}
   >
-    ${crowded ? nothing : svg`<rect class="hit" x="-30" y="-22" width="60" height="56"></rect>`}
-    <rect class="focus-ring" x=${-half - 3} y=${-r - 3} rx="8"
+    ${halo(r, mark)}
+    ${crowded ? nothing : svg`<rect class="hit" x="-25" y="-22" width="50" height="48"></rect>`}
+    <rect class="focus-ring" x=${-half - 3} y=${-r - 3} rx="10"
       width=${2 * half + 6} height=${2 * r + 6}></rect>
-    <rect class="client-body" x=${-half} y=${-r} rx="6" width=${2 * half} height=${2 * r}></rect>
-    <text class="client-name" y=${crowded ? 4 : 4.5}>C${id} </text>
-    ${
-      crowded
-        ? nothing
-        : svg`<text class="client-text" y=${r + 15}>${shorten(text, state.among <= 3 ? REQUEST_LETTERS : 8)}</text>`
-    }
+    <rect class="client-body" x=${-half} y=${-r} rx="8" width=${2 * half} height=${2 * r}></rect>
+    <text class="client-name" y=${r / 3} font-size=${Math.max(11, 6 + r / 2)}>C${id} </text>
+    ${hasText ? caption(text, r, roomBelow(place, view, scene)) : nothing}
+    ${markSigns(r, mark)}
   </g>`;
 }
 
-function shorten(text: string, length: number): string {
-  const letters = [...text];
-  return letters.length <= length ? text : `${letters.slice(0, length - 1).join('')}…`;
+/** The free way to the left and to the right below a client: up to the edge, a server, or its neighbour's half. */
+function roomBelow(place: Place, view: ClusterView, scene: Scene): readonly [number, number] {
+  const top = place.y + place.radius + 4;
+  const taken = [
+    ...scene.servers
+      .flatMap((each, i) => serverBoxes(each).slice(0, hasLabel(view, i) ? undefined : -1))
+      .filter((box) => top < box.bottom && box.top < top + FONT)
+      .flatMap(({ left, right }) => [left, right]),
+    ...scene.clients
+      .filter(({ id, y }) => id !== place.id && y === place.y)
+      .map(({ x }) => (x + place.x) / 2),
+  ];
+  const ends = [0, scene.size.width, ...taken].map((x) => x - place.x);
+  return [Math.max(...ends.filter((x) => x < 0)) + 3, Math.min(...ends.filter((x) => 0 < x)) - 3];
+}
+
+/** Centred if there is room, else moved away from the nearer end, and cut only after that. */
+function caption(whole: string, r: number, [left, right]: readonly number[]): SVGTemplateResult {
+  const letter = 0.54 * FONT;
+  const [from, to] = [left ?? 0, right ?? 0];
+  const { text, width } = fitted(whole, Math.min(28, (to - from) / letter));
+  const half = (width * letter) / 2;
+  const [x, anchor] = -half < from ? [from, 'start'] : to < half ? [to, 'end'] : [0, ''];
+  return svg`<text class="client-text ${anchor}" x=${x} y=${r + 16} font-size=${FONT}>${text}</text>`;
 }

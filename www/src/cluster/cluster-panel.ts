@@ -5,7 +5,6 @@ import type { Suggestion } from './suggestions.ts';
 import type { LoadState } from '../simulation/lab.ts';
 import type { Allows } from './menu-items.ts';
 import type { PaintTarget } from './painter.ts';
-import type { RingDecor } from './ring-decor.ts';
 import type { Selection } from '../ui/view-events.ts';
 
 export interface ClusterState {
@@ -14,8 +13,6 @@ export interface ClusterState {
   /** Whether messages have names beside them. */
   readonly names: boolean;
   readonly allows: Allows | undefined;
-  /** The additions of the calm screen. */
-  readonly decor?: RingDecor | undefined;
 }
 
 export interface ClusterActions {
@@ -68,7 +65,6 @@ export function clusterPanel(
           .t=${t}
           .selection=${state.selection}
           .allows=${state.allows}
-          .decor=${state.decor}
           .names=${state.names}
           .paintInWorker=${act.paintInWorker}
         ></kvraft-ring>

@@ -42,10 +42,13 @@ export function scaleOf(radius: number): number {
   return Math.max(0.92, Math.min(1.3, radius / 36));
 }
 
-/** The first and second line of a server's label: their distances below its centre. */
-export function labelLines(radius: number): readonly [number, number] {
-  const k = scaleOf(radius);
-  return [radius + 9 + 16 * k, radius + 9 + 30 * k];
+/** The least radius of a server that has room for a value, and of one that has room for words. */
+export const ROOMY = 30;
+export const WORDY = 24;
+
+/** The distance of a server's label below its centre. */
+export function labelLine(radius: number): number {
+  return radius + 13 + 12 * scaleOf(radius);
 }
 
 export function onRing(ring: Ring, angle: number, beyond: number): Point {
@@ -55,51 +58,24 @@ export function onRing(ring: Ring, angle: number, beyond: number): Point {
   };
 }
 
-/**
- * The text below a server: only its role; or also the length of its log and the committed part, as numbers with this
- * many digits.
- */
-export type Label = 'role' | { readonly digits: number };
-
-/** Half the width of a label at the normal text size. */
-export function halfOf(label: Label): number {
-  return label === 'role' ? 32 : Math.max(56, 43 + 7 * label.digits);
+function around({ x, y }: Point, half: number, top: number, bottom: number): Box {
+  return { left: x - half, right: x + half, top: y + top, bottom: y + bottom };
 }
 
-/** The boxes that a wall must not cross: a server, the marks above it, and its label. */
-export function serverBoxes(place: Place, label: Label): readonly Box[] {
-  const { x, y, radius: r } = place;
-  const k = scaleOf(r);
-  const [first, second] = labelLines(r);
-  const around = (half: number, top: number, bottom: number): Box => ({
-    left: x - half,
-    right: x + half,
-    top: y + top,
-    bottom: y + bottom,
-  });
+/** The boxes that a wall must not cross: a server, the marks above it, and last its label. */
+export function serverBoxes(place: Place): readonly Box[] {
+  const r = place.radius;
   return [
-    around(r + 10, -r * 0.7, r * 0.7),
-    around(r * 0.7, -r - 10, r + 10),
-    { ...around(30, -r - 24, -r - 10), spare: true },
-    around(halfOf(label) * k, label === 'role' ? r : first - 13 * k, (label === 'role' ? first : second) + 4),
+    around(place, r + 10, -r * 0.7, r * 0.7),
+    around(place, r * 0.7, -r - 10, r + 10),
+    { ...around(place, 0.6 * r, -r - 20, -r - 10), spare: true },
+    r < WORDY ? around(place, 0, 0, 0) : around(place, 32 * scaleOf(r), r, labelLine(r) + 4),
   ];
 }
 
-/** The most characters of a client's request that are shown below it. */
-export const REQUEST_LETTERS = 12;
-
-/**
- * The boxes of a client: its name, and a request with this many characters; the text is `scale` times its normal size.
- */
-export function clientBoxes({ x, y, radius }: Place, scale: number, letters = REQUEST_LETTERS): readonly Box[] {
-  const around = (half: number, top: number, bottom: number): Box => ({
-    left: x - half,
-    right: x + half,
-    top: y + top,
-    bottom: y + bottom,
-  });
-  const half = (3.6 * letters + 1) * scale;
-  return [around(radius + 11, -radius - 4, radius + 4), around(half, radius + 4, radius + 19)];
+/** The box of a client, and of a short text below it. */
+export function clientBox(place: Place): Box {
+  return around(place, place.radius + 11, -place.radius - 3, place.radius + 19);
 }
 
 /** Whether the distance between two boxes is less than `air`. */

@@ -33,10 +33,10 @@ export function nearest(
   if (message !== undefined && message.distance <= REACH) return { kind: 'message', message: message.what };
   if (server !== undefined && server.distance <= REACH / 2) return { kind: 'server', id: server.what.id };
   if (client !== undefined && client.distance <= REACH / 2) return { kind: 'client', id: -client.what.id };
-  if (scene.links.length === 0) return undefined;
-  const link = closest(pairs(scene.servers), ([a, b]) => fromSegment(at, a, b));
+  const links = scene.links.filter(({ from, to }) => from.id < to.id);
+  const link = closest(links, ({ from, to }) => fromSegment(at, from, to));
   if (link === undefined || REACH < link.distance) return undefined;
-  return { kind: 'link', link: [link.what[0].id, link.what[1].id] };
+  return { kind: 'link', link: [link.what.from.id, link.what.to.id] };
 }
 
 /** The message under the pointer. Messages on the canvas have no elements that could receive events. */
@@ -72,8 +72,4 @@ function closest<T>(
 /** The distance of a point from the timer's circle around a place; negative inside it. */
 function outside(place: Place, at: Point): number {
   return Math.hypot(place.x - at.x, place.y - at.y) - Math.max(REACH, place.radius + 9);
-}
-
-function pairs(places: readonly Place[]): readonly (readonly [Place, Place])[] {
-  return places.flatMap((a, i) => places.slice(i + 1).map((b) => [a, b] as const));
 }

@@ -1,25 +1,27 @@
 /** The links between servers: a thin visible line each, and a wider one that reacts to the pointer and the keyboard. */
 import { svg, type SVGTemplateResult } from 'lit';
-import type { Cut } from '../engine/frame.ts';
-import type { Place } from './geometry.ts';
+import type { ClusterView, Cut } from '../engine/frame.ts';
+import { pathOf, type Place } from './geometry.ts';
 import type { Translate } from '../i18n/translate.ts';
-import type { Scene } from './ring-layout.ts';
+import { laneOf, type Scene } from './ring-layout.ts';
 
-/** The visible lines, below everything that moves. */
-export function linkLines(scene: Scene): readonly SVGTemplateResult[] {
-  return scene.links.map(
-    ([a, b]) => svg`<line class="link" x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>`,
-  );
+/** The visible lines, below everything that moves: from leaders and candidates, and from clients that wait. */
+export function linkLines({ servers, clients }: ClusterView, scene: Scene): readonly SVGTemplateResult[] {
+  const used = scene.links.filter(({ from, to }) => {
+    const [sender, receiver] = [servers[from.id - 1], servers[to.id - 1]];
+    return sender?.role !== 'follower' && sender?.status === 'up' && receiver?.status !== 'crashed';
+  });
+  const lanes = clients.flatMap(({ id, waiting, target }) => (waiting && laneOf(-id, target, scene)) || []);
+  return [
+    ...used.map(({ from, to, stop = to }) => svg`<line class="link" x1=${from.x} y1=${from.y} x2=${stop.x} y2=${stop.y}></line>`),
+    ...lanes.map((lane) => svg`<path class="asking" d=${pathOf(lane)}></path>`),
+  ];
 }
 
 /** The lines that react. Servers in rows have none: hundreds of links would only be in the way. */
 export function linkHits(scene: Scene, cuts: readonly Cut[], t: Translate): readonly SVGTemplateResult[] {
-  if (scene.links.length === 0) return [];
-  const pairs = scene.servers.flatMap((a, i) =>
-    scene.servers.slice(i + 1).map((b) => [a, b] as const),
-  );
-  return pairs.map(
-    ([a, b]) => svg`<line class="link-hit" role="button" tabindex="-1" aria-haspopup="menu"
+  return scene.links.filter(({ from, to }) => from.id < to.id).map(
+    ({ from: a, to: b }) => svg`<line class="link-hit" role="button" tabindex="-1" aria-haspopup="menu"
       data-link="${a.id} ${b.id}" aria-label=${nameOf(a, b, cuts, t)}
       x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>`,
   );

@@ -17,7 +17,7 @@ export function drawGlyph(glyph: Glyph, value?: string): readonly SVGElement[] {
     svgElement('circle', { class: 'hit', r: 16 }),
     svgElement('path', { class: 'pointer', d: `M${reachOf(glyph)} -4l5 4l-5 4` }),
     ...(value === undefined ? shapeOf(glyph) : parcel(value)),
-    svgElement('path', { class: 'cross', d: 'M-7 -7L7 7M7 -7L-7 7' }),
+    svgElement('path', { class: 'cross', d: 'M-5 -5L5 5M5 -5L-5 5' }),
   ];
 }
 
@@ -34,10 +34,19 @@ export function fitted(whole: string, most: number): { readonly text: string; re
   return { text, width };
 }
 
-function parcel(value: string): readonly SVGElement[] {
-  const { text, width } = fitted(value, 12);
-  const half = 4.7 * width + 6;
-  return [svgElement('rect', { class: 'open parcel', x: -half, y: -13, width: 2 * half, height: 24, rx: 6 }), letter(text, 'value')];
+/** Entries or a request: the value if it is known, else the number of entries. */
+function parcel(label: string): readonly SVGElement[] {
+  const { text, width } = fitted(label, 12);
+  const half = 3.9 * width + 6;
+  return [svgElement('rect', { class: 'open parcel', x: -half, y: -11, width: 2 * half, height: 21, rx: 5 }), letter(text, 'value')];
+}
+
+/** Turns the pointer of a drawn message, and moves it out of a wide parcel. */
+export function aim(message: SVGElement, heading: number): void {
+  const half = Number(message.querySelector('.parcel')?.getAttribute('width') ?? 0) / 2;
+  const edge = Math.min(half / Math.abs(Math.cos(heading)), 11 / Math.abs(Math.sin(heading)));
+  const turn = ((heading * 180) / Math.PI).toFixed(1);
+  message.querySelector('.pointer')?.setAttribute('transform', `rotate(${turn}) translate(${Math.max(0, edge - 9).toFixed(1)})`);
 }
 
 const HEXAGON = 'M-10 0L-5 -8.7H5L10 0L5 8.7H-5Z';
@@ -63,13 +72,10 @@ function shapeOf(glyph: Glyph): readonly SVGElement[] {
       return [svgElement('circle', { class: 'solid quiet', r: 3.5 })];
     case 'echo':
       return [svgElement('circle', { class: 'open quiet', r: 3.5 })];
-    case 'entries': {
-      const text = 99 < glyph.count ? '99+' : String(glyph.count);
-      const width = 18 + 6 * (text.length - 1);
-      return [box('solid', width), letter(text, 'on')];
-    }
+    case 'entries':
+      return parcel(99 < glyph.count ? '99+' : String(glyph.count));
     case 'ack':
-      return [box('open', 16), sign(glyph.yes)];
+      return [svgElement('rect', { class: 'open', x: -8, y: -8, width: 16, height: 16, rx: 4 }), sign(glyph.yes)];
     case 'client-request':
       return [svgElement('path', { class: 'solid client', d: 'M0 -10L10 0L0 10L-10 0Z' })];
     case 'client-reply':
@@ -102,10 +108,6 @@ function shapeOf(glyph: Glyph): readonly SVGElement[] {
     default:
       return glyph satisfies never;
   }
-}
-
-function box(className: string, width: number): SVGElement {
-  return svgElement('rect', { class: className, x: -width / 2, y: -8, width, height: 16, rx: 4 });
 }
 
 function sign(yes: boolean): SVGElement {

@@ -3,7 +3,7 @@ import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
 import { messageAt, type Scene } from './ring-layout.ts';
 import { glyphOf } from '../narration/message-text.ts';
 import { hueOf } from '../ui/tokens.ts';
-import { drawGlyph, svgElement } from './message-glyphs.ts';
+import { aim, drawGlyph, svgElement } from './message-glyphs.ts';
 
 /** A lost message shows its cross during the last part of its way, from this fraction on. */
 const DYING = 0.62;
@@ -15,7 +15,6 @@ const NAMED = 30;
 
 interface Drawn {
   readonly element: SVGElement;
-  readonly pointer: Element | undefined;
   /** The message's name, in the layer above the servers. */
   readonly name: SVGElement | undefined;
   /** Identifies the message's content, because other runs and branches reuse its number. */
@@ -63,6 +62,7 @@ export class MessagePool {
       );
       drawn.name?.setAttribute('transform', `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`);
       drawn.element.classList.toggle('held', message.held);
+      drawn.element.classList.toggle('safe', isSafe(message, view));
       const dying = isDying(message, place.progress);
       if (dying !== drawn.dying) {
         drawn.dying = dying;
@@ -99,16 +99,15 @@ export class MessagePool {
       name.textContent = this.nameOf(message);
       this.#names.append(name);
     }
-    const pointer = element.querySelector('.pointer') ?? undefined;
-    pointer?.setAttribute('transform', `rotate(${((heading * 180) / Math.PI).toFixed(1)})`);
+    aim(element, heading);
     this.#layer.append(element);
-    const drawn: Drawn = { element, pointer, name, what: whatIs(message), dying: false };
+    const drawn: Drawn = { element, name, what: whatIs(message), dying: false };
     this.#drawn.set(message.id, drawn);
     return drawn;
   }
 }
 
-/** Draws a message at the origin. The classes `dying`, `held` and `selected` are its states. */
+/** Draws a message at the origin. The classes `dying`, `held`, `safe` and `selected` are its states. */
 export function drawMessage(message: MessageInFlight, view: ClusterView): SVGElement {
   const element = svgElement('g', {
     class: message.duplicate ? 'message duplicate' : 'message',
@@ -123,6 +122,12 @@ export function drawMessage(message: MessageInFlight, view: ClusterView): SVGEle
 /** Messages between clients and servers have no term. */
 export function hueOfMessage({ from, to, term }: MessageInFlight): number {
   return from < 0 || to < 0 ? -1 : hueOf(term);
+}
+
+/** Whether a message carries only entries that are committed already, as to a follower that catches up. */
+export function isSafe({ kind, from, term, a, b }: MessageInFlight, { servers }: ClusterView): boolean {
+  const sender = servers[from - 1];
+  return kind === 'append-entries' && 0 < a && sender?.term === term && b + a <= sender.commitIndex;
 }
 
 /** Whether a lost message is on the last part of its way. */

@@ -9,7 +9,7 @@ import type { Size } from './geometry.ts';
 import { messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { glyphOf } from '../narration/message-text.ts';
 import { dashesAt, drawFlow, keyOfFlow, styleOfFlow } from './flow-lines.ts';
-import { LEGIBLE, drawMessage, glyphScale, hueOfMessage, isDying } from './message-pool.ts';
+import { LEGIBLE, drawMessage, glyphScale, hueOfMessage, isDying, isSafe } from './message-pool.ts';
 import type { PaintTarget, Picture, Sprite } from './painter.ts';
 import { TIMER } from './server-node.ts';
 import { Sprites } from './sprites.ts';
@@ -144,6 +144,7 @@ export class Motion {
     const states = [
       isDying(message, place.progress) ? 'dying' : '',
       message.held ? 'held' : '',
+      isSafe(message, view) ? 'safe' : '',
       marked.includes(message.id) ? 'selected' : '',
     ].filter((each) => each !== '');
     const glyph = Object.values(glyphOf(message, view)).join(' ');

@@ -1,6 +1,6 @@
 /** Shows where the network is broken: walls between the sides of a partition, and marks on single links. Pure. */
 import type { Cut, ServerNode } from '../engine/frame.ts';
-import { LANE, fromSegment, onRing, type Box, type Curve, type Place, type Point, type Ring } from './geometry.ts';
+import { LANE, distance, fromSegment, onRing, pointsOf, type Box, type Curve, type Place, type Point, type Ring, type Size } from './geometry.ts';
 
 /** A wall between a side of a partition and the rest: a curve through the middle of the ring. */
 export interface Wall extends Curve {
@@ -73,6 +73,8 @@ const SHORTEST_STROKE = 60;
 /** Half the width of a wall, and the space beside it if there is room. */
 const THICKNESS = 7;
 const AIR = 3;
+/** The room for the handle at a wall's end. */
+const HANDLE = 9;
 /**
  * The possible ends of a wall: the fraction of the way from one server to the next, outside the ring; or inside, where
  * the separation is less clear.
@@ -97,6 +99,7 @@ export function wallsAround(
   sides: readonly (readonly number[])[],
   ring: Ring,
   boxes: readonly Box[],
+  size: Size,
 ): readonly Wall[] {
   if (sides.length < 2) return [];
   const largest = sides.reduce((best, side) => (best.length < side.length ? side : best));
@@ -111,9 +114,15 @@ export function wallsAround(
     if (side === undefined || side === largest || sideOf.get(before.id) === side) continue;
     let length = 1;
     while (sideOf.get(places[(i + length) % count]?.id ?? 0) === side) length += 1;
-    walls.push({ ...clearest(places, ring, i + count - 1, i + length - 1, boxes), side });
+    walls.push({ ...clearest(places, ring, i + count - 1, i + length - 1, boxes, size), side });
   }
   return walls;
+}
+
+/** The point at which the straight way from one point to another first meets a wall. */
+export function wallBetween(from: Point, to: Point, walls: readonly Wall[]): Point | undefined {
+  const met = walls.flatMap((wall) => pointsOf(wall, 200)).filter((at) => fromSegment(at, from, to) < 3);
+  return met.sort((a, b) => distance(a, from) - distance(b, from))[0];
 }
 
 /**
@@ -129,6 +138,7 @@ function clearest(
   from: number,
   to: number,
   boxes: readonly Box[],
+  { width, height }: Size,
 ): Curve {
   const count = places.length;
   const beyond = (places[0]?.radius ?? 0) + 30;
@@ -139,10 +149,14 @@ function clearest(
       (places[(i + 1) % count]?.angle ?? 0) + (i % count === count - 1 ? 2 * Math.PI : 0);
     return here + share * (next - here);
   };
+  const inSight = ({ x, y }: Point): Point => ({
+    x: Math.max(HANDLE, Math.min(width - HANDLE, x)),
+    y: Math.max(HANDLE, Math.min(height - HANDLE, y)),
+  });
   const curveOf = ([first, out, second, away, x, y]: Shape): Curve => ({
-    from: onRing(ring, after(from, first), out * beyond),
+    from: inSight(onRing(ring, after(from, first), out * beyond)),
     bend: { x: ring.centre.x + x * ring.rx, y: ring.centre.y + y * ring.ry },
-    to: onRing(ring, after(to, second), away * beyond),
+    to: inSight(onRing(ring, after(to, second), away * beyond)),
   });
   const obstacles = obstaclesOf(boxes);
   /** The best wall for each bend, with its cost. */

@@ -40,6 +40,9 @@ export const ringStyles = css`
   .moving :is(.track, .arc) {
     visibility: hidden;
   }
+  .untimed :is(.track, .arc) {
+    display: none;
+  }
   .over {
     cursor: pointer;
   }
@@ -51,8 +54,15 @@ export const ringStyles = css`
     pointer-events: none;
   }
   .link {
-    stroke: var(--hair);
+    stroke: var(--hatch);
     stroke-width: 1.25;
+  }
+  .asking {
+    fill: none;
+    stroke: var(--faint);
+    stroke-width: 1.5;
+    stroke-dasharray: 1 6;
+    stroke-linecap: round;
   }
 
   .link-hit {
@@ -89,8 +99,8 @@ export const ringStyles = css`
   .stroke {
     fill: none;
     stroke: var(--ink);
-    stroke-width: 7;
-    stroke-dasharray: 15 3;
+    stroke-width: 5;
+    stroke-linecap: round;
     pointer-events: none;
   }
   .wall-tip {
@@ -101,14 +111,14 @@ export const ringStyles = css`
   /* Walls and broken links are facts about the network, not violations: so they are black, not red. */
   .wall-gap {
     fill: none;
-    stroke: var(--surface);
-    stroke-width: 15;
+    stroke: var(--paper);
   }
   .wall {
     fill: none;
     stroke: var(--ink);
-    stroke-width: 7;
-    stroke-dasharray: 15 3;
+  }
+  .handle {
+    fill: var(--ink);
   }
   .broken {
     fill: none;
@@ -123,8 +133,7 @@ export const ringStyles = css`
     fill: none;
   }
 
-  .server,
-  .client {
+  [role='button'] {
     cursor: pointer;
     outline: none;
   }
@@ -157,7 +166,7 @@ export const ringStyles = css`
     stroke-linecap: round;
   }
   @media (hover: hover) {
-    :is(.server, .client):hover .focus-ring {
+    [role='button']:hover .focus-ring {
       stroke: var(--faint);
       stroke-width: 1.5;
     }
@@ -168,53 +177,56 @@ export const ringStyles = css`
     stroke-dasharray: none;
   }
   .name {
-    font-size: calc(18px * var(--scale, 1));
+    font-size: calc(16px * var(--scale, 1));
     font-weight: 650;
   }
   .term {
-    font-size: calc(12px * var(--scale, 1));
+    font-size: max(11px, 11.5px * var(--scale, 1));
     font-weight: 500;
     fill: var(--hue);
   }
-  .little :is(.name, .term, .role) {
+  .roomy .name {
+    font-size: calc(15px * var(--scale));
+  }
+  .roomy .term {
+    font-size: max(10px, 10.5px * var(--scale));
+  }
+  .little :is(.name, .term) {
     font-size: 11px;
   }
-  .signs {
+  .signs,
+  .dial,
+  .hint {
     pointer-events: none;
   }
-  .signs.leads .term {
-    fill: var(--on-term);
-  }
-  .signs.crashed .term {
-    fill: var(--muted);
-  }
+  .word,
   :is(.server, .signs)[data-hue='-1'] .term {
     fill: var(--muted);
   }
+  .signs.leads :is(.term, .word) {
+    fill: var(--on-term);
+  }
   .role,
-  .log,
-  .pending-text,
   .client-text {
-    font-size: calc(12px * var(--scale, 1));
     paint-order: stroke;
-    stroke: var(--surface);
+    stroke: var(--paper);
     stroke-width: 4px;
     stroke-linejoin: round;
   }
   .role {
+    font-size: calc(12px * var(--scale, 1));
     font-weight: 600;
   }
-  .log,
   .client-text {
     fill: var(--muted);
   }
   .star {
     fill: var(--hue);
-    stroke: var(--surface);
+    stroke: var(--paper);
     stroke-width: 3;
     paint-order: stroke;
   }
-  [data-role='leader'][data-status='up'] .body {
+  [data-role='leader'][data-status='up'] :is(.body, .role) {
     fill: var(--hue);
   }
   [data-role='leader'][data-status='up'] .name,
@@ -223,7 +235,7 @@ export const ringStyles = css`
   }
   [data-role='leader'] .arc {
     stroke: var(--hue);
-    opacity: 0.55;
+    opacity: 0.25;
   }
   [data-role='candidate'] .body {
     stroke-dasharray: 5 4;
@@ -269,17 +281,23 @@ export const ringStyles = css`
     stroke: var(--faint);
     stroke-dasharray: none;
     stroke-width: 1.5;
-    fill: var(--sunken);
+    fill: light-dark(#2b3038, #050608);
   }
-  [data-status='crashed'] :is(.name, .term, .role, .log) {
+  .server[data-status='crashed'] :is(.name, .term),
+  .signs.crashed :is(.term, .word) {
+    fill: #c3c9d1;
+  }
+  [data-status='crashed'] .role {
     fill: var(--muted);
   }
-  [data-status='crashed'] .track {
-    stroke: none;
+  .accused {
+    fill: none;
+    stroke: var(--broken);
+    stroke-width: 5;
   }
   .down-mark circle {
     fill: var(--ink);
-    stroke: var(--surface);
+    stroke: var(--paper);
     stroke-width: 3;
   }
   .cross-out {
@@ -308,8 +326,7 @@ export const ringStyles = css`
     fill: var(--hue);
   }
   .vote.travelling {
-    fill: var(--surface);
-    stroke-width: 3.5;
+    fill: color-mix(in oklab, var(--hue) 35%, var(--surface));
   }
   .vote.none {
     stroke: var(--faint);
@@ -334,40 +351,160 @@ export const ringStyles = css`
     stroke-width: 2;
   }
   .client-name {
-    font-size: calc(13px * var(--scale, 1));
     font-weight: 600;
-  }
-  .client.small .client-name {
-    font-size: 11px;
   }
   .client.waiting .client-text {
     fill: var(--ink);
-    font-family: var(--mono);
   }
-  .side {
-    font-size: 12px;
-    fill: var(--muted);
+  .client-text.start {
+    text-anchor: start;
+  }
+  .client-text.end {
+    text-anchor: end;
   }
 
-  .log-bar .room {
-    fill: var(--line);
+  /* Dashed is not committed, and solid is committed: in a server and on a message. */
+  .chip[data-hue='-1'] {
+    --hue: var(--muted);
   }
-  .log-bar .last {
-    fill: color-mix(in oklab, var(--hue) 45%, var(--surface));
-  }
-  .log-bar .commit {
+  .chip text,
+  .message text.value {
+    font-weight: 700;
     fill: var(--hue);
   }
-  [data-role='leader'][data-status='up'] .log-bar {
-    --hue: var(--on-term);
+  .message text.value {
+    font-size: 12.5px;
   }
-  [data-role='leader'][data-status='up'] .log-bar .room,
-  [data-role='leader'][data-status='up'] .log-bar .last {
+  .logged rect,
+  .message .open.parcel {
+    fill: color-mix(in oklab, var(--hue) 8%, var(--surface));
+    stroke: var(--hue);
+    stroke-width: 1.75;
+    stroke-dasharray: 4 3;
+  }
+  .chip:is(.stored, .covered, .safe) rect,
+  .message.safe .open.parcel {
+    fill: var(--hue);
+    stroke: var(--surface);
+    stroke-width: 1.75;
+    stroke-dasharray: none;
+  }
+  .chip:is(.stored, .covered, .safe) text,
+  .message.safe text.value {
     fill: var(--on-term);
-    opacity: 0.35;
   }
-  [data-status='crashed'] .log-bar {
-    --hue: var(--faint);
+
+  .face {
+    fill: var(--paper);
+  }
+  .dial path {
+    fill: none;
+    stroke: var(--hatch);
+  }
+  .dial .coming {
+    stroke: color-mix(in oklab, var(--hue) 40%, var(--paper));
+  }
+  .dial .counted {
+    stroke: var(--hue);
+  }
+  .count {
+    font-weight: 700;
+  }
+  .committed .face {
+    fill: color-mix(in oklab, var(--hue) 14%, var(--paper));
+  }
+  .committed .word {
+    fill: var(--ink);
+  }
+  .wave {
+    fill: none;
+    stroke: var(--hue);
+    stroke-width: 2;
+    opacity: 0;
+  }
+
+  /* The marks of a lesson. */
+  .halo {
+    fill: transparent;
+  }
+  .halo.lit,
+  [role='button']:hover .halo {
+    fill: var(--tint);
+  }
+  .halo.offer {
+    stroke: var(--ink);
+    stroke-width: 1.25;
+  }
+  .wrong {
+    stroke: var(--ink);
+    stroke-width: 3;
+    stroke-linecap: round;
+  }
+  .tag {
+    fill: var(--ink);
+  }
+  .tag text {
+    font-size: 12px;
+    font-weight: 600;
+    fill: var(--on-ink);
+  }
+  .tag path {
+    stroke: var(--on-ink);
+    stroke-width: 2.25;
+    fill: none;
+  }
+
+  .hint {
+    fill: none;
+    stroke: var(--faint);
+    stroke-width: 5;
+    stroke-linecap: round;
+    stroke-dasharray: 1 2;
+    opacity: 0;
+  }
+  .finger {
+    stroke: var(--ink);
+    stroke-width: 20;
+    stroke-dasharray: 0 0.999 0.001 2;
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    /* Only at a pace at which single messages are shown. */
+    :host(:not([racing])) .arrived {
+      animation: apply 0.46s cubic-bezier(0.3, 1.4, 0.5, 1);
+    }
+    :host(:not([racing])) .wave {
+      animation: wave 1.1s ease-out;
+    }
+    :host(:not([racing])) .body {
+      transition: fill 0.4s;
+    }
+    .hint {
+      animation: draw 3.6s 0.8s ease-in-out;
+    }
+  }
+  @keyframes apply {
+    from {
+      translate: 0 3.3em;
+    }
+  }
+  @keyframes wave {
+    from {
+      opacity: 0.8;
+    }
+    to {
+      scale: 3;
+    }
+  }
+  @keyframes draw {
+    from {
+      stroke-dashoffset: 1;
+    }
+    8%, 85% {
+      opacity: 1;
+    }
+    60%, to {
+      stroke-dashoffset: 0;
+    }
   }
 
   /* Flows, which replace messages at high speed. */
@@ -447,7 +584,7 @@ export const ringStyles = css`
     font-weight: 500;
     fill: var(--ink);
     paint-order: stroke;
-    stroke: var(--surface);
+    stroke: var(--paper);
     stroke-width: 4px;
     stroke-linejoin: round;
   }
@@ -477,17 +614,17 @@ export const ringStyles = css`
   .message .cross {
     display: none;
     stroke: var(--ink);
-    stroke-width: 2.5;
+    stroke-width: 2;
     stroke-linecap: round;
   }
-  .message.dying :is(.solid, .open, text, .sign, .strap) {
-    opacity: 0.35;
+  .message.dying :is(.solid, .open, text, .sign, .strap, .pointer) {
+    display: none;
   }
   .message.dying .cross {
     display: block;
   }
   .message.duplicate :is(.solid, .open) {
-    stroke-dasharray: 3 2;
+    opacity: 0.6;
   }
   .message.held .hit {
     fill: none;
@@ -545,15 +682,6 @@ export const ringStyles = css`
     .client-body {
       stroke: CanvasText;
     }
-  }
-  /* A recorded run has no timers, and often several walls in a small picture. */
-  :host([recorded]) .track {
-    display: none;
-  }
-  :host([recorded]) .wall {
-    stroke: var(--muted);
-    stroke-width: 2;
-    stroke-dasharray: 7 4;
   }
   .server.unsure .body {
     stroke-width: 1;

@@ -3,22 +3,26 @@
  * painted on a canvas while time runs. When time is paused they are SVG elements, which can be hovered, printed and
  * saved.
  */
-import { LitElement, adoptStyles, html, nothing, svg, type PropertyValues } from 'lit';
+import { LitElement, html, nothing, type PropertyValues } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { EMPTY_VIEW, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
+import { EMPTY_VIEW, type ClusterView, type MessageInFlight, type Party } from '../engine/frame.ts';
 import { beside, roomFor, type Sight } from './menu-placement.ts';
 import { FLOWS_FROM, Flows, type Flow } from './message-flows.ts';
-import { halfOf, pathOf, scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
+import { scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
-import { digitsOf, layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
+import { layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
-import type { RingDecor } from './ring-decor.ts';
+import { tallyOf, type Tally } from '../simulation/majority.ts';
+import { carriedBy, storedOn, type Values } from '../simulation/values.ts';
+import { dial } from './dial.ts';
+import type { Detail, Mark } from './party-marks.ts';
+import { cutHint, wallLines } from './wall-lines.ts';
 import { ringStyles } from './ring.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import type { Drawing } from './export-picture.ts';
 import { messageUnder, nearest, type Target } from './hit-test.ts';
 import { lineOf } from './partition-gesture.ts';
-import { clientNode } from './client-node.ts';
+import { clientNode, type Call } from './client-node.ts';
 import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
 import { gestureDrawing, gestureText, wishOf } from './gesture-preview.ts';
 import { Hand, type Gesture } from './pointer-gestures.ts';
@@ -27,7 +31,7 @@ import { MessagePool } from './message-pool.ts';
 import { Motion } from './moving-layer.ts';
 import { Painter, type PaintTarget } from './painter.ts';
 import { actionMenu } from './action-menu.ts';
-import { serverNode } from './server-node.ts';
+import { serverNode, type PartyState } from './server-node.ts';
 import { signal, type Selection } from '../ui/view-events.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { allowedItems, clientItems, linkItems, menuItems, messageItems, type Allows, type MenuPage } from './menu-items.ts';
@@ -52,11 +56,18 @@ const ELSEWHERE = ['pointerdown', 'scroll'];
 /** Virtual ms during which a change stays highlighted. */
 const FRESH = 40;
 
+const differs = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
+
 export class KvraftRing extends LitElement {
   static override properties = {
     t: { attribute: false },
     selection: { attribute: false },
-    requests: { attribute: false },
+    calls: { attribute: false },
+    accused: { attribute: false, hasChanged: differs },
+    hints: { attribute: false },
+    marks: { attribute: false },
+    hides: { attribute: false, hasChanged: differs },
+    tally: { attribute: false, hasChanged: differs },
     acts: { attribute: false },
     allows: { attribute: false },
     menu: { state: true },
@@ -69,8 +80,17 @@ export class KvraftRing extends LitElement {
 
   declare t: Translate;
   declare selection: Selection | undefined;
-  /** The text of each client's current request, by client id. */
-  declare requests: ReadonlyMap<number, string>;
+  /** The latest call of each client. */
+  declare calls: readonly (Call | undefined)[];
+  /** The names of the servers in a violation. */
+  declare accused: readonly string[];
+  /** Whether a hand shows how to cut the network. */
+  declare hints: boolean;
+  /** A lesson's marks. Once this is set, only the parties that they offer are buttons. */
+  declare marks: ReadonlyMap<Party, Mark> | undefined;
+  declare hides: readonly Detail[];
+  /** What the dial counts, in place of what matters most at the moment. */
+  declare tally: Tally | undefined;
   /** Whether the reader can act on the cluster, or only look at it. */
   declare acts: boolean;
   /** Limits what menus offer. */
@@ -83,8 +103,8 @@ export class KvraftRing extends LitElement {
   declare tip: Tip | undefined;
   /** The wall being drawn, or the server being dragged. */
   declare gesture: Gesture | undefined;
-  /** Set it before the first update. */
-  declare decor: RingDecor | undefined;
+  /** The values in stores, logs and messages, for the next `paint`. A recorded run has none. */
+  values: Values | undefined;
 
   #view: ClusterView = EMPTY_VIEW;
   #time = 0;
@@ -135,7 +155,10 @@ export class KvraftRing extends LitElement {
   constructor() {
     super();
     this.t = translator('en');
-    this.requests = new Map();
+    this.calls = [];
+    this.accused = [];
+    this.hides = [];
+    this.hints = false;
     this.acts = true;
     this.names = false;
     this.paintInWorker = undefined;
@@ -198,7 +221,7 @@ export class KvraftRing extends LitElement {
    */
   paint(view: ClusterView, time: number, speed = 0, realTime = 0, due = true): void {
     const isRacing = FLOWS_FROM <= speed;
-    this.#view = (isRacing ? undefined : this.decor?.label(view)) ?? view;
+    this.#view = isRacing || this.values === undefined ? view : labelled(view, this.values);
     this.toggleAttribute('racing', isRacing);
     this.#time = time;
     this.#realTime = realTime;
@@ -208,7 +231,7 @@ export class KvraftRing extends LitElement {
     const sceneKey = sceneKeyOf(view, this.#size);
     if (sceneKey !== this.#sceneKey) {
       this.#sceneKey = sceneKey;
-      this.#scene = layout(view, this.#size, this.decor?.seat(view, this.#size));
+      this.#scene = layout(view, this.#size);
       this.style.setProperty('--scale', String(scaleOf(this.#scene.servers[0]?.radius ?? 36)));
       this.#pool?.clear();
       this.requestUpdate();
@@ -259,7 +282,8 @@ export class KvraftRing extends LitElement {
   }
 
   #factsKey(view: ClusterView): string {
-    const parts = [this.decor?.key(view)];
+    const { values } = this;
+    const parts = [values && JSON.stringify(tallyOf(view, values))];
     for (const s of view.servers) {
       const key = `${s.role} ${s.status} ${s.term} ${s.lastIndex} ${s.commitIndex} ${s.pendingWrites} ${s.votes} ${s.asksFirst} ${s.voters} ${s.learners} ${s.clock} ${Object.values(s.labels ?? s.disk).join()}`;
       const before = this.#changed.get(s.id);
@@ -267,6 +291,7 @@ export class KvraftRing extends LitElement {
         this.#changed.set(s.id, { key, tick: before === undefined ? -FRESH : view.now });
       }
       parts.push(key, this.#fresh(s.id) ? '!' : '');
+      if (values) parts.push(`${s.lastApplied} ${s.storeKeys} ${storedOn(values, s.id)?.text} ${values.logs[s.id - 1]?.at(-1)?.text}`);
     }
     for (const c of view.clients) parts.push(`${c.waiting} ${c.attempts} ${c.target}`);
     if (view.servers.some((s) => s.role === 'candidate')) {
@@ -367,10 +392,13 @@ export class KvraftRing extends LitElement {
     const { t } = this;
     const view = this.#view;
     const scene = this.#scene;
+    const tally = this.hides.includes('dial') ? undefined : (this.tally ?? (this.values && tallyOf(view, this.values)));
+    // Nobody writes to a cluster without clients.
+    const hasValues = !this.hides.includes('values') && (0 < view.clients.length || view.servers.some(({ storeKeys }) => 0 < storeKeys));
     const box = `0 0 ${Math.max(1, scene.size.width)} ${Math.max(1, scene.size.height)}`;
     return html`
       <svg viewBox=${box} aria-hidden="true">
-        ${this.decor?.below(view, scene) ?? linkLines(scene)}
+        ${linkLines(view, scene)}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
       </svg>
@@ -390,25 +418,11 @@ export class KvraftRing extends LitElement {
         @pointercancel=${() => this.#hand.cancel()}
         @contextmenu=${(event: MouseEvent) => this.acts && this.#hand.context(event)}
       >
-        ${view.first === undefined ? guard([scene, t], () => linkHits(scene, view.cuts, t)) : nothing}
-        ${scene.walls.map((wall) => {
-          const d = pathOf(wall);
-          const names = wall.side.map((id) => partyName(id, view.first)).join(' ');
-          return svg`<g data-wall=${wall.side.join(' ')} role="img" aria-label=${t('ring.side', { servers: names })}>
-            <path class="wall-gap" d=${d}></path><path class="wall" d=${d}></path>
-          </g>`;
-        })}
-        ${scene.broken.map(
-          (
-            link,
-          ) => svg`<g data-cut="${link.from} ${link.to}" role="img" aria-label="${partyName(link.from, view.first)} ${link.both ? '⇎' : '↛'} ${partyName(link.to, view.first)}">
-            <path class="broken" d=${pathOf({ from: link.start, bend: link.bend ?? link.middle, to: link.end })}></path>
-            <path class="broken-mark" transform=${brokenTransform(link)} d=${link.both ? 'M-6 -6L6 6M6 -6L-6 6' : 'M-6 -6L6 6M6 -6L-6 6M12 -5l6 5l-6 5'}></path>
-          </g>`,
-        )}
+        ${this.acts ? guard([scene, t], () => linkHits(scene, view.cuts, t)) : nothing}
+        ${wallLines(scene, view.first, t)}
         <g class="flows" aria-hidden="true"></g>
         <g class="messages" aria-hidden="true"></g>
-        ${view.clients.map((client, i) => this.#clientNode(client, i))}
+        ${view.clients.map((client, i) => clientNode(client, this.calls[i], view, scene, this.#stateOf(-client.id), t))}
         ${view.servers.map((server, i) => {
           const place = scene.servers[i];
           if (place === undefined) return nothing;
@@ -417,17 +431,18 @@ export class KvraftRing extends LitElement {
             place,
             view,
             {
-              selected: this.selection?.kind === 'server' && this.selection.id === server.id,
-              focusable: this.#focused === server.id,
+              ...this.#stateOf(server.id),
               fresh: this.#fresh(server.id),
-              menuOpen: this.#serverOfMenu === server.id,
-              compact: scene.compact,
-              stored: this.decor?.stored(server.id),
+              menuOpen: this.acts ? this.#serverOfMenu === server.id : undefined,
+              accused: this.accused.includes(partyName(server.id, view.first)),
+              values: hasValues ? this.values : undefined,
+              hides: this.hides,
             },
             t,
           );
         })}
-        ${this.decor?.above(view, scene, t)}
+        ${tally && scene.dial ? dial(tally, view, scene.dial, t) : nothing}
+        ${this.hints ? cutHint(scene) : nothing}
         <g class="names" aria-hidden="true"></g>
         ${this.gesture === undefined ? nothing : gestureDrawing(this.gesture, scene)}
       </svg>
@@ -466,16 +481,12 @@ export class KvraftRing extends LitElement {
     return this.menu !== undefined && 'server' in this.menu ? this.menu.server : undefined;
   }
 
-  #clientNode(client: ClientNode, index: number) {
-    const place = this.#scene.clients[index];
-    if (place === undefined) return nothing;
-    const state = {
-      request: this.requests.get(client.id),
-      selected: this.selection?.kind === 'client' && this.selection.id === client.id,
-      focusable: this.#focused === -client.id,
-      among: this.#scene.clients.length,
-    };
-    return clientNode(client, place, state, this.t);
+  #stateOf(party: Party): PartyState {
+    const { selection, marks } = this;
+    const mark = marks?.get(party);
+    const selected = selection?.kind === (party < 0 ? 'client' : 'server') && selection.id === Math.abs(party);
+    if (marks === undefined) return { selected, tabindex: this.#focused === party ? 0 : -1 };
+    return { selected, mark, tabindex: mark?.offer === undefined ? undefined : 0 };
   }
 
   protected override updated(changed: PropertyValues<this>): void {
@@ -503,7 +514,6 @@ export class KvraftRing extends LitElement {
   }
 
   #begin(): void {
-    if (this.decor !== undefined) adoptStyles(this.renderRoot as ShadowRoot, [...KvraftRing.styles, this.decor.styles]);
     const messages = this.#group('.messages:not(.probe)');
     const names = this.#group('.names');
     if (messages === null || names === null) return;
@@ -542,14 +552,12 @@ export class KvraftRing extends LitElement {
     // Presentation tools scale whole slides, but not the top layer.
     const zoom = picture.width / this.#size.width;
     const { left, top } = picture;
-    const { servers, clients, compact } = this.#scene;
-    const below = compact ? 30 : 46;
-    const label = compact ? 0 : halfOf({ digits: 1 }) * scaleOf(servers[0]?.radius ?? 0);
+    const { servers, clients } = this.#scene;
     const boxOf = ({ x, y, radius }: Omit<Place, 'id' | 'angle'>): Box => ({
-      left: left + (x - Math.max(radius + 12, label)) * zoom,
-      right: left + (x + Math.max(radius + 12, label)) * zoom,
+      left: left + (x - radius - 12) * zoom,
+      right: left + (x + radius + 12) * zoom,
       top: top + (y - radius - 12) * zoom,
-      bottom: top + (y + radius + below) * zoom,
+      bottom: top + (y + radius + 30) * zoom,
     });
     const owner =
       'x' in menu
@@ -691,6 +699,7 @@ export class KvraftRing extends LitElement {
   /** Roving focus: servers are numbered 1, 2, …, clients -1, -2, …. */
   #keydown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (this.marks !== undefined && event.key !== 'Enter' && event.key !== ' ') return;
     const link = (event.target as Element).closest<SVGElement>('[data-link]');
     if (link !== null || event.key.toLowerCase() === 'l') {
       if (this.#linkKey(event, link)) event.preventDefault();
@@ -787,14 +796,12 @@ function clientItemsOf(view: ClusterView, id: number): ReturnType<typeof clientI
 
 function sceneKeyOf(view: ClusterView, size: Size): string {
   const cuts = view.cuts.map((cut) => `${cut.from}-${cut.to}`).join();
-  // Walls avoid labels, so with a wall the layout depends on the width of the labels.
-  const digits = cuts === '' ? 0 : digitsOf(view);
-  return `${size.width}×${size.height} ${view.servers.length} ${view.clients.length} ${digits} ${cuts}`;
+  return `${size.width}×${size.height} ${view.servers.length} ${view.clients.length} ${cuts}`;
 }
 
-function brokenTransform(link: Scene['broken'][number]): string {
-  const angle = Math.atan2(link.end.y - link.start.y, link.end.x - link.start.x);
-  return `translate(${link.middle.x} ${link.middle.y}) rotate(${(angle * 180) / Math.PI})`;
+/** The same view, with values on its messages. */
+function labelled(view: ClusterView, values: Values): ClusterView {
+  return { ...view, messages: view.messages.map((each) => ({ ...each, value: carriedBy(each, view, values) })) };
 }
 
 customElements.define('kvraft-ring', KvraftRing);

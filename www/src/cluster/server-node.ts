@@ -11,30 +11,45 @@ import {
   type Standing,
 } from '../engine/frame.ts';
 import type { TextKey, Translate } from '../i18n/translate.ts';
-import { halfOf, labelLines, scaleOf, type Place } from './geometry.ts';
-import { isDense, logShares } from './ring-layout.ts';
+import { ROOMY, WORDY, labelLine, scaleOf, type Place } from './geometry.ts';
 import { partyName } from '../narration/message-text.ts';
+import { storedOn, type Values } from '../simulation/values.ts';
 import { hueOf } from '../ui/tokens.ts';
+import { fitted } from './message-glyphs.ts';
+import { halo, markSigns, markedName, type Detail, type Mark } from './party-marks.ts';
+import { valueChips } from './value-chips.ts';
 
-export interface NodeState {
-  readonly selected: boolean;
-  readonly focusable: boolean;
-  /** Whether it has just changed. */
-  readonly fresh: boolean;
-  readonly menuOpen: boolean;
-  /** Whether labels have only one line. */
-  readonly compact: boolean;
-  /** The value that is drawn over its middle; undefined if the picture shows no values. */
-  readonly stored?: string | undefined;
+export interface PartyState {
+  readonly selected?: boolean;
+  /** Undefined if it is no button. */
+  readonly tabindex?: number | undefined;
+  readonly mark?: Mark | undefined;
 }
 
-/** The least radius of a server that has room for a value. */
-export const ROOMY_SERVER = 30;
+export interface NodeState extends PartyState {
+  /** Whether it has just changed. */
+  readonly fresh?: boolean;
+  /** Undefined if it has no menu. */
+  readonly menuOpen?: boolean | undefined;
+  /** Whether a violation names it. */
+  readonly accused?: boolean;
+  /** Undefined if the picture shows no values. */
+  readonly values?: Values | undefined;
+  readonly hides?: readonly Detail[];
+}
 
 /** The distance between a server's body and its timer. */
 export const TIMER = 7;
 const STAR = 'M0 -9L2.6 -3.1 9 -2.6 4.1 1.6 5.7 7.9 0 4.5 -5.7 7.9 -4.1 1.6 -9 -2.6 -2.6 -3.1Z';
 
+/** Whether the server at this position has its role written below it. A plain follower needs no word. */
+export function hasLabel(view: ClusterView, at: number): boolean {
+  const server = view.servers[at];
+  if (server === undefined) return false;
+  return server.role !== 'follower' || server.status !== 'up' || standingOf(server, leaderOf(view)) !== 'voter';
+}
+
+/** A small server drops its value, then its words. Its signs are the same at every size. */
 export function serverNode(
   server: ServerNode,
   place: Place,
@@ -42,31 +57,33 @@ export function serverNode(
   state: NodeState,
   t: Translate,
 ): SVGTemplateResult {
+  const { mark, tabindex, menuOpen, hides = [] } = state;
   const r = place.radius;
   const k = scaleOf(r);
-  const [line, nextLine] = labelLines(r);
   const standing = standingOf(server, leaderOf(view));
-  const little = r < 22;
-  // On small servers, colour and number replace the word "term", which would cross the rim.
-  const terse = r < 26;
-  const roomy = state.stored !== undefined && ROOMY_SERVER <= r;
+  const terse = r < WORDY;
+  const values = state.values && (mark?.isCovered ? 'covered' : state.values);
+  const roomy = values !== undefined && ROOMY <= r;
+  const hasTerm = !hides.includes('terms');
   const name = partyName(server.id, view.first);
-  const words = wordsOf(server, name, standing, terse, t);
-  // Among many servers only those that differ have labels; the accessible name always has the text.
-  const plain =
-    (roomy || isDense(view.servers.length)) &&
-    server.role === 'follower' &&
-    server.status === 'up' &&
-    standing === 'voter';
-  // The layout has room for indexes of four digits; longer ones are squeezed into it.
-  const logWidth = server.lastIndex < 10_000 ? nothing : 2 * k * halfOf({ digits: 4 });
+  const words = wordsOf(server, name, standing, hasTerm, t);
+  const pair = values === 'covered' ? undefined : values && storedOn(values, server.id);
+  const stored = values === 'covered' ? '?' : pair && `${pair.key} = ${pair.value}`;
   const at = `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`;
   const leads = server.role === 'leader' && server.status === 'up';
-  const candidate = server.role === 'candidate' && server.status !== 'crashed';
+  const isDown = server.status === 'crashed';
+  const looks = Object.entries({
+    little: r < 20,
+    selected: state.selected,
+    fresh: state.fresh,
+    unsure: server.isUnsure,
+    untimed: isDown || hides.includes('timers') || (server.labels !== undefined && !leads),
+    roomy,
+  }).flatMap(([look, applies]) => (applies ? look : []));
   return svg`<g
-    class="server ${little ? 'little' : ''} ${state.selected ? 'selected' : ''} ${state.fresh ? 'fresh' : ''}${server.isUnsure ? ' unsure' : ''}${roomy ? ' roomy' : ''}"
-    role="button"
-    tabindex=${state.focusable ? 0 : -1}
+    class="server ${looks.join(' ')}"
+    role=${tabindex === undefined ? 'img' : 'button'}
+    tabindex=${tabindex ?? nothing}
     transform=${at}
     data-server=${server.id}
     data-role=${server.role}
@@ -74,51 +91,51 @@ export function serverNode(
     data-status=${server.status}
     data-term=${server.term}
     data-hue=${hueOf(server.term)}
-    aria-haspopup=${server.labels ? nothing : 'menu'}
-    aria-expanded=${server.labels ? nothing : state.menuOpen}
-    aria-label=${state.stored ? `${words.name}, ${state.stored}` : words.name}
+    aria-haspopup=${menuOpen === undefined ? nothing : 'menu'}
+    aria-expanded=${menuOpen ?? nothing}
+    aria-label=${markedName(stored ? `${words.name}, ${fitted(stored, 40).text}` : words.name, mark)}
   >
+    ${halo(r, mark)}
     <circle class="hit" r=${r + 9}></circle>
     <circle class="focus-ring" r=${r + 14}></circle>
     <circle class="track" r=${r + TIMER}></circle>
     <circle class="arc" r=${r + TIMER} pathLength="1" stroke-dasharray="0 2"
       transform="rotate(-90)" data-arc=${server.id}></circle>
     <circle class="body" r=${r}></circle>
+    ${state.accused ? svg`<circle class="accused" r=${r + TIMER}></circle>` : nothing}
     ${standing === 'learner' ? svg`<circle class="inner" r=${r - 5}></circle>` : nothing}
-    ${server.status === 'crashed' ? downMark(r) : nothing}
-    <text class="name" y=${roomy ? -0.4 * r : 1}>${name} </text>
+    ${isDown ? downMark(r) : nothing}
+    <text class="name" y=${roomy ? -0.4 * r : hasTerm ? 0 : 6 * k}>${name} </text>
+    ${terse || !hasTerm ? nothing : svg`<text class="term" y=${roomy ? 0.44 * r + 8 : 14.5 * k}>${words.term} </text>`}
     ${
-      terse ? nothing : svg`<text class="term" y=${roomy ? 0.44 * r + 8 : 16.5 * k}>${words.term} </text>`
-    }
-    ${r < 27 || roomy ? nothing : logBar(server, view, r, k)}
-    ${
-      server.role === 'leader' && server.status !== 'crashed'
-        ? svg`<path class="star" d=${STAR} transform="translate(0 ${-r - (roomy ? 5 : 9)}) scale(${roomy ? r / 32 : 1.25})"></path>`
+      server.role === 'leader' && !isDown
+        ? svg`<path class="star" d=${STAR} transform="translate(0 ${-r - 5}) scale(${Math.max(1, r / 32)})"></path>`
         : nothing
     }
-    ${candidate ? votes(server, view, r) : nothing}
+    ${server.role === 'candidate' && !isDown ? votes(server, view, r) : nothing}
     ${
       server.status === 'paused'
         ? svg`<path class="pause-mark" d="M-7 -7h5v14h-5zM2 -7h5v14h-5z" transform="translate(${-r * 0.78} ${-r * 0.78})"></path>`
         : nothing
     }
-    ${plain ? nothing : svg`<text class="role" y=${roomy ? line + 3 : line}>${words.role} </text>`}
-    ${state.compact || roomy ? nothing : svg`<text class="log" y=${nextLine} textLength=${logWidth} lengthAdjust="spacingAndGlyphs">${words.log}</text>`}
+    ${terse || !hasLabel(view, server.id - 1) ? nothing : svg`<text class="role" y=${labelLine(r)}>${words.role} </text>`}
   </g>
   <g
-    class="signs ${little ? 'little' : ''} ${leads ? 'leads' : ''} ${server.status}"
+    class="signs ${r < 20 ? 'little' : ''} ${leads ? 'leads' : ''} ${server.status}"
     aria-hidden="true"
     data-hue=${hueOf(server.term)}
     transform=${at}
   >
-    ${terse ? svg`<text class="term" y=${r * 0.62}>${server.labels?.term ?? server.term}</text>` : nothing}
+    ${terse && hasTerm ? svg`<text class="term" y=${Math.max(10, r * 0.6)}>${server.labels?.term ?? server.term}</text>` : nothing}
+    ${roomy ? valueChips(server, r, values, t) : nothing}
     ${server.pendingWrites > 0 ? disk(server.pendingWrites, r) : nothing}
     ${server.clock === 100 ? nothing : clockBadge(server.clock, r)}
     ${hasFault(server.disk) ? diskBadge(server.disk, r) : nothing}
+    ${markSigns(r, mark)}
   </g>`;
 }
 
-function wordsOf(server: ServerNode, name: string, standing: Standing, terse: boolean, t: Translate) {
+function wordsOf(server: ServerNode, name: string, standing: Standing, hasTerm: boolean, t: Translate) {
   const term = t('ring.term', server.labels ?? { term: server.term });
   const log = t('ring.log', server.labels ?? { last: server.lastIndex, commit: server.commitIndex });
   const part: TextKey =
@@ -145,23 +162,13 @@ function wordsOf(server: ServerNode, name: string, standing: Standing, terse: bo
     server.disk.full ? t('ring.disk.full') : '',
   ].filter((text) => text !== '');
   // The accessible name begins with the visible words, in their order (WCAG 2.5.3).
-  const facts = terse ? `${role} ${term}` : `${term} ${role}`;
-  return { term, log, role, name: [`${name} ${facts} ${log}`, ...more].join(', ') };
-}
-
-/** The length of the log relative to the longest one, and the part that the server knows to be committed. */
-function logBar(server: ServerNode, view: ClusterView, r: number, k: number): SVGTemplateResult {
-  const { last, commit } = logShares(server, view.servers);
-  const y = 16.5 * k + 5;
-  const width = Math.min(40, 2 * Math.sqrt(Math.max(0, (r - 3) ** 2 - (y + 4.5) ** 2)));
-  const bar = (share: number, name: string) =>
-    svg`<rect class=${name} x=${-width / 2} y=${y} width=${share * width} height="4.5" rx="1"></rect>`;
-  return svg`<g class="log-bar">${bar(1, 'room')}${bar(last, 'last')}${bar(commit, 'commit')}</g>`;
+  const facts = hasTerm ? `${term} ${role}` : role;
+  return { term, role, name: [`${name} ${facts} ${log}`, ...more].join(', ') };
 }
 
 /** The cross at the rim, where it covers no text. */
 function downMark(r: number): SVGTemplateResult {
-  return svg`<g class="down-mark" transform="translate(0 ${-r - 4}) scale(${Math.max(r / 56, Math.min(0.75, r / 28))})">
+  return svg`<g class="down-mark" transform="translate(0 ${-r - 3}) scale(${Math.max(r / 56, Math.min(0.7, r / 30))})">
     <circle r="13"></circle><path class="cross-out" d="M-4.5 -4.5l9 9m0 -9l-9 9"></path>
   </g>`;
 }
@@ -181,12 +188,15 @@ function votes(server: ServerNode, view: ClusterView, r: number): SVGTemplateRes
       )
       .map((m) => m.from),
   );
-  const step = 13;
   const voters = view.servers.filter((each) => hasBit(server.voters, each.id));
-  const start = (-step * (voters.length - 1)) / 2;
+  const dot = Math.min(4.25, r / 7);
+  // Along the rim, where they need no more room than a star.
+  const out = r + TIMER + 4 + dot;
+  const step = Math.min((2 * dot + 4) / out, (2 * Math.PI) / voters.length);
   return svg`${voters.map((each, i) => {
     const look = hasBit(server.votes, each.id) ? 'have' : travelling.has(each.id) ? 'travelling' : 'none';
-    return svg`<circle class="vote ${look}" cx=${start + i * step} cy=${-r - 19} r="4.25"></circle>`;
+    const angle = (i - (voters.length - 1) / 2) * step;
+    return svg`<circle class="vote ${look}" cx=${out * Math.sin(angle)} cy=${-out * Math.cos(angle)} r=${dot}></circle>`;
   })}`;
 }
 

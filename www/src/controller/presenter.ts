@@ -5,6 +5,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Engine } from '../engine/engine.ts';
+import { callsOf } from '../cluster/client-node.ts';
 import { FLOWS_FROM } from '../cluster/message-flows.ts';
 import { leaderOf } from '../engine/frame.ts';
 import { Inspection } from '../panels/inspector-data.ts';
@@ -12,6 +13,7 @@ import type { Lab } from '../simulation/lab.ts';
 import { narrate, type Level } from '../narration/event-text.ts';
 import { textIn } from '../simulation/scenario.ts';
 import { Pace } from './refresh-pace.ts';
+import { ValueReader } from './value-reader.ts';
 import { lookAt, lookOf } from './view-handlers.ts';
 import type { KvraftHistory } from '../diagrams/history.ts';
 import type { FileHistory } from '../diagrams/run-reader.ts';
@@ -78,6 +80,7 @@ export function partsOf(root: () => ParentNode): FindPart {
 }
 
 export class Presenter {
+  readonly reader: ValueReader;
   selection: Selection | undefined;
   /** The audience of the narrator. */
   level: Level = 'newcomer';
@@ -96,9 +99,8 @@ export class Presenter {
   readonly #inspection = new Inspection();
   readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
   #allEvents = false;
-  /** The text of each client's current request. */
-  #requests: ReadonlyMap<number, string> = new Map();
-  readonly #requestKeys = new Map<number, string>();
+  /** The latest call of each client, and the clients' numbers for which they were read. */
+  #calls: { readonly key: string; readonly all: KvraftRing['calls'] } = { key: '', all: [] };
   /** When the clock and the scrubber were last updated. */
   #refreshed = Number.NEGATIVE_INFINITY;
   /** The number of actions at the last frame. */
@@ -119,6 +121,7 @@ export class Presenter {
 
   constructor(lab: Lab, part: FindPart, announce: (text: string) => void) {
     this.#lab = lab;
+    this.reader = new ValueReader(lab);
     this.#part = part;
     this.#announce = announce;
   }
@@ -128,7 +131,7 @@ export class Presenter {
     const { playback, bookmarks, load } = this.#lab;
     const { playing, backwards, speed, late } = playback;
     const disabled = load.kind !== 'ready';
-    this.#give('kvraft-ring', { requests: this.#requests, still: !playing, calm: this.#calm.matches });
+    this.#give('kvraft-ring', { still: !playing, calm: this.#calm.matches });
     this.#give('kvraft-logs', { read: this.#readLogs });
     this.#give('kvraft-transport', { playing, backwards, speed, late, disabled });
     this.#give('kvraft-scrubber', { bookmarks: bookmarks.list, disabled });
@@ -185,6 +188,7 @@ export class Presenter {
     const time = view.now + moment.fraction;
     const facts = isDue || speed < FLOWS_FROM || (begins && lists <= realTime - this.#ringed);
     if (facts) this.#ringed = realTime;
+    if (facts && ring !== null) this.#showValues(ring, moment);
     ring?.paint(view, time, speed, realTime, facts);
     this.#showTranscript();
     this.#refresh(moment, { begins, isDue, hurried, spent });
@@ -281,10 +285,7 @@ export class Presenter {
     () => this.#showList(),
     () => this.showLogs(),
     (_: Engine, moment: Moment) => this.#showInspector(moment.playing),
-    () => {
-      this.#showRequests();
-      this.#showOutline();
-    },
+    () => this.#showOutline(),
   ];
 
   /** Not in every frame, because nobody can read digits that change sixty times a second. */
@@ -435,23 +436,14 @@ export class Presenter {
     inspector.flight = playing ? [] : view.messages;
   }
 
-  /** Updates the text of each client's request when the client's numbers in the frame change. */
-  #showRequests(): void {
+  #showValues(ring: KvraftRing, moment: Moment): void {
     const { view, engine, timeJumpCount } = this.#lab;
-    let changed = false;
-    const texts = new Map(this.#requests);
-    for (const client of view.clients) {
-      const key = client.waiting ? `${client.number} ${timeJumpCount}` : '';
-      if (this.#requestKeys.get(client.id) === key) continue;
-      this.#requestKeys.set(client.id, key);
-      changed = true;
-      const text = client.waiting ? engine?.request(client.id) : undefined;
-      if (text === undefined) texts.delete(client.id);
-      else texts.set(client.id, text);
-    }
-    if (!changed) return;
-    this.#requests = texts;
-    this.#give('kvraft-ring', { requests: texts });
+    if (engine === undefined) return;
+    this.reader.read(moment);
+    ring.values = this.reader.values;
+    const key = `${timeJumpCount} ${view.clients.map(({ number, waiting }) => (waiting ? -number : number)).join()}`;
+    if (key !== this.#calls.key) this.#calls = { key, all: callsOf(engine, view) };
+    ring.calls = this.#calls.all;
   }
 }
 

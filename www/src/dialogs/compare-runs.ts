@@ -5,7 +5,6 @@ import { keysToCompare, storeTable } from './store-table.ts';
 import { breachText } from '../narration/violation-text.ts';
 import { loadCore, type EventView } from '../engine/engine.ts';
 import { Feed } from '../simulation/event-feed.ts';
-import type { ClusterView } from '../engine/frame.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { isTextKey, timeText, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
 import { beside as english } from '../i18n/en/beside.ts';
@@ -191,7 +190,7 @@ export class KvraftBeside extends LitElement {
         ring.still = !playing;
         ring.calm = this.#calm.matches;
         ring.arrive(this.#timeJumpCount);
-        if (due) ring.requests = requestsOf(run, view);
+        if (due) ring.calls = view.clients.map(({ id }) => run.client(id).history.at(-1));
         ring.paint(view, view.now + (pair.now < pair.until ? fraction : 0), playing ? this.#playback.speed : 0, realTime, due);
       }
       if (!due) continue;
@@ -367,15 +366,6 @@ export class KvraftBeside extends LitElement {
       <span class="hidden-text" role="status" data-testid="beside-says">${this.#say(pair.differs ? 'differs' : 'same')}</span>
     </div>`;
   }
-}
-
-/** The current request of each client. */
-function requestsOf(run: Pair['broken'], view: ClusterView): ReadonlyMap<number, string> {
-  const waiting = view.clients.filter(({ waiting: waits }) => waits);
-  return new Map(waiting.flatMap(({ id }) => {
-    const { request } = run.client(id);
-    return request == null ? [] : [[id, request] as const];
-  }));
 }
 
 const START = 'M3 3h1.8v10H3zM13 3v10L5.5 8z';

@@ -21,6 +21,7 @@ export const embedStyles = css`
     --target-row: 24px;
     --overscroll: auto;
     --surface: var(--kvraft-bg, light-dark(#fffefb, #161a20));
+    --paper: var(--surface);
     --ink: var(--kvraft-fg, light-dark(#1b1f25, #eceef1));
     --muted: var(--kvraft-muted, light-dark(#585f69, #a7b0bb));
     --line: var(--kvraft-line, light-dark(#e1ddd2, #2b323b));

@@ -453,7 +453,6 @@ export class KvraftApp extends LitElement implements PageState {
       selection: this.selection,
       names: this.names,
       allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
-      decor: this.#screen.picture,
     };
   }
 

@@ -1,19 +1,20 @@
 /** Connects the calm screen with the page: passes each frame to its views, and executes its steps. */
 import type { ReactiveController } from 'lit';
 import { FLOWS_FROM } from '../../cluster/message-flows.ts';
+import type { KvraftRing } from '../../cluster/ring.ts';
 import type { Presenter } from '../../controller/presenter.ts';
 import { namedIn } from '../../narration/violation-text.ts';
 import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Moment } from '../../simulation/playback.ts';
 import { textIn } from '../../simulation/scenario.ts';
+import { NO_VALUES } from '../../simulation/values.ts';
 import type { PageState } from '../page-state.ts';
 import { DiagramChoices } from './diagram-choices.ts';
 import type { KvraftSoFar } from './digest.ts';
 import { Director } from './director.ts';
 import type { Headline, KvraftHeadline } from './headline.ts';
 import './headline.ts';
-import { ValuePicture } from './picture.ts';
 import { requestMarks } from './request-marks.ts';
 import { ShownPanels } from './shown-panels.ts';
 import { wordsOf, type Situation, type Step } from './situation.ts';
@@ -39,7 +40,6 @@ export class CalmScreen implements ReactiveController {
   readonly director: Director;
   readonly store: StoreHost;
   readonly diagrams: DiagramChoices;
-  readonly picture = new ValuePicture();
   /** The number of judges, and of those that report a violation. */
   promises = { all: 0, broken: 0 };
 
@@ -49,6 +49,8 @@ export class CalmScreen implements ReactiveController {
   readonly #open: Openers;
   /** The console's latest line at the last update. */
   #answer: unknown;
+  /** The values of the last frame. */
+  #values = NO_VALUES;
   #judged = '';
   #marked = '';
   #arrangement = '';
@@ -147,11 +149,11 @@ export class CalmScreen implements ReactiveController {
     this.director.read(moment);
     const { values } = this.director;
     // An entry appears in the logs in the same frame as in the picture, while the eye can follow it.
-    if (values !== this.picture.values && this.#lab.playback.speed < FLOWS_FROM) this.#presenter.showLogs();
-    if (values !== this.picture.values && this.director.isPaced) this.store.show();
-    const before = this.picture.values.servers;
+    if (values !== this.#values && this.#lab.playback.speed < FLOWS_FROM) this.#presenter.showLogs();
+    if (values !== this.#values && this.director.isPaced) this.store.show();
+    const before = this.#values.servers;
     const hasNews = values.servers.some(({ role, commit_index: commit }, i) => role === 'leader' && (role !== before[i]?.role || commit !== before[i].commit_index));
-    this.picture.values = values;
+    this.#values = values;
     // So does the headline of a commit or a won election, even if a busy machine updates other texts seldom.
     if (hasNews && this.director.isPaced) this.#presenter.refreshNow();
   }
@@ -159,7 +161,7 @@ export class CalmScreen implements ReactiveController {
   /** Updates the texts, and returns the sentence for screen readers. */
   readonly #tell = (moment: Moment): string => {
     const lab = this.#lab;
-    const { director, picture } = this;
+    const { director } = this;
     const situation = director.tell(moment);
     const { violation } = director;
     const words = wordsOf(situation, lab.t);
@@ -175,9 +177,8 @@ export class CalmScreen implements ReactiveController {
     this.#say({ title: words.title, more, story, isAlarm, why: situation.why, next, part: director.scenario.coming?.name });
     this.#mark(situation);
     this.diagrams.follow();
-    if (picture.hints !== (situation.name === 'turn')) lab.playback.invalidate();
-    picture.hints = situation.name === 'turn';
-    picture.accused = namedIn(violation?.facts ?? {});
+    const ring = this.#find<KvraftRing>('kvraft-ring');
+    if (ring !== null) Object.assign(ring, { hints: situation.name === 'turn', accused: namedIn(violation?.facts ?? {}) });
     this.#countPromises();
     return story !== '' && !isAlarm ? story : `${words.title} ${more}`;
   };

@@ -1,6 +1,5 @@
 /** The place of the dial: the middle of the ring, or the nearest place that is free of walls and labels. Pure. */
-import { distance, pointsOf, type Box, type Point, type Ring } from '../../cluster/geometry.ts';
-import type { Scene } from '../../cluster/ring-layout.ts';
+import { distance, pointsOf, type Box, type Curve, type Place, type Point, type Ring } from './geometry.ts';
 
 export interface DialPlace extends Point {
   readonly r: number;
@@ -23,10 +22,11 @@ export function dialBox(ring: Ring, server: number): Box {
 }
 
 /** Undefined if there is no room. */
-export function dialPlace({ ring, servers, walls }: Scene): DialPlace | undefined {
+export function dialPlace(ring: Ring, servers: readonly Place[], walls: readonly Curve[]): DialPlace | undefined {
   const { centre, rx, ry } = ring;
   const inMiddle = radiusIn(ring, servers[0]?.radius ?? 0);
   const most = Math.max(inMiddle, SMALLEST + 4);
+  if (servers.length < 2) return undefined;
   if (walls.length === 0 && most === inMiddle) return { ...centre, r: most };
   const taken = [
     ...walls.flatMap((wall) => pointsOf(wall, 60)).map((at) => ({ ...at, radius: 0 })),

@@ -1,0 +1,118 @@
+/** Seats the servers on a ring, the first on top and the others clockwise, and the clients below them. Pure. */
+import {
+  WORDY,
+  clientBox,
+  onRing,
+  serverBoxes,
+  touch,
+  type Place,
+  type Ring,
+  type Size,
+} from './geometry.ts';
+
+export interface Seating {
+  readonly ring: Ring;
+  readonly servers: readonly Place[];
+  readonly clients: readonly Place[];
+}
+
+/** The room above a server for its star or its votes, and below it for its latest entry and its role. */
+const ABOVE = 22;
+const BELOW = 32;
+const NARROW = 480;
+/** The shares of its width that a ring tries, to leave the corners to the clients. */
+const SQUEEZES = [1, 0.9, 0.8, 0.7];
+/** The room of a client among many. */
+const PILL = { width: 36, height: 24 };
+
+/** Whether the clients are so many that each is only a small label. */
+export function isCrowded(clients: number): boolean {
+  return 8 < clients;
+}
+
+/** page/first-picture.css repeats these measures for five servers. */
+export function seat(count: number, clients: number, size: Size): Seating {
+  for (const squeeze of clients <= 4 ? SQUEEZES : []) {
+    const { ring, servers } = ringIn(count, size, squeeze);
+    const corners = inCorners(clients, size, ring.rx + (servers[0]?.radius ?? 0) + 70);
+    const boxes = servers.flatMap(serverBoxes);
+    const isFree = corners.every((client) => !boxes.some((box) => touch(clientBox(client), box)));
+    if (isFree && 1 < count) return { ring, servers, clients: corners };
+  }
+  const row = inRows(clients, size);
+  return { ...ringIn(count, roomAbove(row, size), 1), clients: row };
+}
+
+/** The part of the picture that rows of clients leave to the servers. */
+export function roomAbove(clients: readonly Place[], { width, height }: Size): Size {
+  const top = Math.min(height, ...clients.map(({ y, radius }) => y - radius - 6));
+  return { width, height: Math.max(60, top) };
+}
+
+function ringIn(count: number, { width, height }: Size, squeeze: number): Omit<Seating, 'clients'> {
+  const largest = Math.min(60, width / 9, (height - 50) / (count < 5 ? 6.3 : 8));
+  const radius = Math.max(14, largest * Math.min(1, (5 / count) ** 0.75));
+  const room = height - 2 * radius - ABOVE - (radius < WORDY ? 10 : BELOW);
+  // A ring with an odd number of servers reaches less far down.
+  const depth = count % 2 === 0 ? 2 : 1 + Math.cos(Math.PI / count);
+  const widest = Math.max(40, width / 2 - radius - (width < NARROW ? 10 : 30));
+  const ry = count < 2 ? 0 : Math.max(30, Math.min(room / depth, 1.25 * widest));
+  const centre = { x: width / 2, y: ABOVE + radius + ry + (room - ry * depth) / 2 };
+  const ring = { centre, rx: squeeze * Math.min(widest, 1.7 * ry), ry };
+  const servers = anglesOn(ring, count).map((angle, i) => {
+    return { id: i + 1, radius, angle, ...onRing(ring, angle, 0) };
+  });
+  return { ring, servers };
+}
+
+/**
+ * A few servers form a regular figure. Many are spread evenly along the circumference, because equal angles would crowd
+ * them at the narrow ends of the ellipse.
+ */
+function anglesOn({ rx, ry }: Ring, count: number): readonly number[] {
+  const angleOf = (share: number): number => 2 * Math.PI * share - Math.PI / 2;
+  const shares = Array.from({ length: count }, (_, i) => i / count);
+  if (count <= 6) return shares.map(angleOf);
+  const steps = 720;
+  const lengths = [0];
+  let round = 0;
+  for (let i = 0.5; i < steps; i++) {
+    const angle = angleOf(i / steps);
+    round += Math.hypot(rx * Math.sin(angle), ry * Math.cos(angle));
+    lengths.push(round);
+  }
+  return shares.map((share) => angleOf(lengths.findIndex((each) => round * share <= each) / steps));
+}
+
+/** A client in the lowest row, with room for a line of text unless the picture is tiny. */
+function clientAt(i: number, x: number, { width, height }: Size): Place {
+  const radius = width < NARROW || height < 400 ? 13 : 18;
+  const y = height - radius - (height < 220 ? 4 : 21);
+  return { id: -(i + 1), x, y, radius, angle: Math.PI / 2 };
+}
+
+/** Odd clients at the left, even ones at the right; in a wide picture no farther than `far` from the middle. */
+function inCorners(count: number, size: Size, far: number): readonly Place[] {
+  const { x, y, radius } = clientAt(0, size.width / 2, size);
+  const aside = Math.min(x - radius - 12, far);
+  return Array.from({ length: count }, (_, i) => ({
+    ...clientAt(i, x + (i % 2 === 0 ? -aside : aside), size),
+    y: y - Math.floor(i / 2) * (2 * radius + 30),
+  }));
+}
+
+/** The clients along the bottom. All rows have the same length, so that none looks incomplete. */
+export function inRows(count: number, size: Size): readonly Place[] {
+  const width = size.width - 16;
+  const isSmall = isCrowded(count);
+  const rows = isSmall ? Math.ceil(count / Math.max(1, Math.floor(width / PILL.width))) : 1;
+  const inRow = Math.ceil(count / rows);
+  const pitch = Math.min(isSmall ? 56 : 300, width / inRow);
+  return Array.from({ length: count }, (_, i) => {
+    const row = Math.floor(i / inRow);
+    const here = Math.min(inRow, count - row * inRow);
+    const place = clientAt(i, size.width / 2 + ((i % inRow) - (here - 1) / 2) * pitch, size);
+    const y = size.height - 18 - (rows - 1 - row) * PILL.height;
+    return isSmall ? { ...place, y, radius: 9 } : place;
+  });
+}

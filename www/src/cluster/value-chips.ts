@@ -1,0 +1,60 @@
+/** The values of a server: the one in its store, and at its rim the latest write that it has not applied yet. */
+import { nothing, svg, type SVGTemplateResult } from 'lit';
+import type { ServerNode } from '../engine/frame.ts';
+import type { Translate } from '../i18n/translate.ts';
+import { isCommitted, latestWrite, storedOn, type Stored, type Values } from '../simulation/values.ts';
+import { hueOf } from '../ui/tokens.ts';
+import { fitted } from './message-glyphs.ts';
+
+/** The least size of a value's letters. */
+const SMALLEST = 11;
+
+export function valueChips(
+  { id, status, lastApplied, lastIndex, durableIndex }: ServerNode,
+  r: number,
+  values: Values | 'covered',
+  t: Translate,
+): SVGTemplateResult {
+  const size = Math.max(12, r * 0.3);
+  if (values === 'covered') return chip('covered', { text: ' ? ', term: 0 }, 0, size, 1.75 * r);
+  const isDown = status === 'crashed';
+  const stored = storedOn(values, id);
+  const logged = latestWrite(values, id, lastApplied, isDown ? durableIndex : lastIndex);
+  const word = t(isDown ? (logged === undefined ? 'ring.off' : 'ring.on-disk') : 'ring.empty');
+  const rim = Math.max(r + 1, 0.44 * r + 21);
+  return svg`<g data-values=${id} font-size=${size}>
+    ${
+      stored === undefined
+        ? svg`<text class="word" y="4" font-size=${Math.max(isDown ? 10 : SMALLEST, size * 0.8)}>${word}</text>`
+        : chip(logged === undefined ? 'stored arrived' : 'stored', briefly(stored, 1.75 * r), 0, size, 1.75 * r)
+    }
+    ${stored?.others ? svg`<text class="word" x=${r * 0.58} y=${-r * 0.36} font-size=${SMALLEST}>+${stored.others}</text>` : nothing}
+    ${logged ? chip(isCommitted(values, logged) ? 'logged safe' : 'logged', logged, rim, size, 2.1 * r) : nothing}
+  </g>`;
+}
+
+function cutTo(text: string, room: number): ReturnType<typeof fitted> {
+  return fitted(text, (room / SMALLEST - 0.4) / 0.55);
+}
+
+/** The value alone, if it does not fit together with its key. */
+function briefly(stored: Stored, room: number): Stored {
+  return cutTo(stored.text, room).text === stored.text ? stored : { ...stored, text: stored.value };
+}
+
+/** A value in a box at most `room` wide. A long one gets smaller letters before it is cut. */
+function chip(
+  look: string,
+  value: { readonly text: string; readonly term: number },
+  y: number,
+  largest: number,
+  room: number,
+): SVGTemplateResult {
+  const { text, width } = cutTo(value.text, room);
+  const size = Math.max(SMALLEST, Math.min(largest, room / (0.6 * width + 0.8)));
+  const half = (width * 0.3 + 0.4) * size;
+  return svg`<g class="chip ${look}" data-hue=${hueOf(value.term)} font-size=${size}>
+    <rect x=${-half} y=${y - size * 0.78} width=${2 * half} height=${size * 1.56} rx=${size / 3}></rect>
+    <text y=${y + size * 0.35}>${text}</text>
+  </g>`;
+}

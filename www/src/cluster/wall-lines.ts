@@ -1,0 +1,43 @@
+/** Draws where the network is broken: a wall with two handles for a partition, a cross on a single cut link. */
+import { svg, type SVGTemplateResult } from 'lit';
+import type { Translate } from '../i18n/translate.ts';
+import { partyName } from '../narration/message-text.ts';
+import { pathOf, type Curve } from './geometry.ts';
+import type { Scene } from './ring-layout.ts';
+
+export function wallLine(wall: Curve, width: number): SVGTemplateResult {
+  return svg`<path class="wall-gap" stroke-width=${3 * width} d=${pathOf(wall)}></path>
+    <path class="wall" stroke-width=${width} d=${pathOf(wall)}></path>
+    ${[wall.from, wall.to].map(({ x, y }) => svg`<circle class="handle" cx=${x} cy=${y} r=${1.55 * width}></circle>`)}`;
+}
+
+/** `first` is the number in the name of the first server. */
+export function wallLines(
+  { walls, broken, servers }: Scene,
+  first: number | undefined,
+  t: Translate,
+): readonly SVGTemplateResult[] {
+  const width = Math.max(3, Math.min(5, (servers[0]?.radius ?? 0) / 9));
+  const nameOf = (id: number): string => partyName(id, first);
+  return [
+    ...walls.map(
+      (wall) => svg`<g data-wall=${wall.side.join(' ')} role="img"
+        aria-label=${t('ring.side', { servers: wall.side.map(nameOf).join(' ') })}>${wallLine(wall, width)}</g>`,
+    ),
+    ...broken.map(({ from, to, start, end, middle, bend = middle, both }) => {
+      const turn = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
+      return svg`<g data-cut="${from} ${to}" role="img" aria-label="${nameOf(from)} ${both ? '⇎' : '↛'} ${nameOf(to)}">
+        <path class="broken" d=${pathOf({ from: start, bend, to: end })}></path>
+        <path class="broken-mark" transform="translate(${middle.x} ${middle.y}) rotate(${turn})"
+          d="M-6 -6L6 6M6 -6L-6 6${both ? '' : 'M12 -5l6 5l-6 5'}"></path>
+      </g>`;
+    }),
+  ];
+}
+
+/** A line that draws itself once, with two of five servers on its left. */
+export function cutHint({ ring: { centre, rx, ry }, size }: Scene): SVGTemplateResult {
+  const d = `M${centre.x - rx * 0.62} 14Q${centre.x - rx * 0.45} ${centre.y + ry * 0.1} ${centre.x} ${size.height - 14}`;
+  return svg`<path class="hint" data-testid="cut-hint" pathLength="1" d=${d}></path>
+    <path class="hint finger" pathLength="1" d=${d}></path>`;
+}
