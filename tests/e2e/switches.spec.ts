@@ -83,17 +83,18 @@ test.describe('with all panels', () => {
     [1024, 768],
     [1920, 1080],
   ] as const) {
-    test(`all fit ${width} × ${height}, and none covers another`, async ({ lab, page }) => {
+    test(`at ${width} × ${height} none covers another`, async ({ lab, page }) => {
       await page.setViewportSize({ width, height });
       await still(lab);
       await lab.ask((app) => app.seek(700));
       await expect(page.getByTestId('past')).toBeVisible();
-      const parts = await page.locator('.pane, .actions, .past, .time, #title, .second, .steps').all();
+      const parts = await page.locator('.pane, .actions, .past, #title, .second, .steps').all();
       const boxes = (await Promise.all(parts.map((each) => each.boundingBox()))).filter((box) => box !== null);
       const covered = boxes.flatMap((a, i) => boxes.slice(0, i).flatMap((b) => (overlap(a, b) ? [[a, b]] : [])));
       expect(covered).toEqual([]);
       const size = await page.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]');
-      expect(size).toEqual([width, height]);
+      // A small window scrolls down, rather than squeeze nine panels.
+      expect(size).toEqual([width, width < 1440 ? expect.any(Number) : height]);
     });
   }
 

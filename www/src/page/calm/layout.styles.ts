@@ -43,6 +43,15 @@ export const layoutStyles = css`
     border-top: 1px solid var(--line);
     background: var(--paper);
   }
+  .transport {
+    display: flex;
+    flex: 1;
+    min-width: 0;
+  }
+  /* With all its controls, the time line gets a row of its own where the switches leave too little room. */
+  .transport:not(:has([brief])) {
+    container-type: inline-size;
+  }
   /* Whatever is scrolled into view stays clear of the time line. */
   .work * {
     scroll-margin-bottom: 5rem;
@@ -63,10 +72,10 @@ export const layoutStyles = css`
   }
   .switched .upper {
     flex: 13 1 0;
-    min-height: 22rem;
   }
   .switched .scene {
     flex: 11 1 0;
+    min-height: 22rem;
   }
   /* The cluster decides the height. */
   .switched :is(.aside, .side, .guide) {
@@ -92,23 +101,40 @@ export const layoutStyles = css`
   .switched #so-far {
     flex: 1 1 0;
     min-height: var(--target-small);
+    container-type: size;
+  }
+  /* Without room for a line of its list, only the promises stay. */
+  @container (max-height: 3.5rem) {
+    #so-far h2 {
+      visibility: hidden;
+    }
+    #so-far .head {
+      border: 0;
+    }
   }
   .switched .dock {
     flex: 8 1 0;
-    gap: var(--gap-4);
-    min-height: 13rem;
+    flex-wrap: wrap;
+    gap: var(--gap-2) var(--gap-4);
   }
   .switched .dock > .pane {
-    flex: 3 1 0;
+    flex: 3 1 21rem;
+    min-height: 13rem;
+    contain: size;
+    container-type: inline-size;
   }
   .switched .dock > #events {
-    flex-grow: 2;
+    flex: 1 1 17.5rem;
   }
   .switched :is(.side, .guide) {
     flex: 0 0 clamp(15.5rem, 20vw, 26rem);
   }
   .switched .side > .pane {
     flex: 1 1 0;
+  }
+  /* These views have a margin of their own. */
+  .switched .side > .pane > :not(.head) {
+    margin-inline: calc(-1 * var(--gap-4));
   }
   .switched .side > #inspect {
     flex-grow: 1.5;
@@ -124,18 +150,21 @@ export const layoutStyles = css`
   .tabbed :is(.middle, .upper, .aside, .dock, .side) {
     display: contents;
   }
+  main.tabbed {
+    --time: 3.5rem;
+    padding-top: var(--gap-1);
+  }
   .tabbed .work {
     display: flex;
     flex: 1;
     flex-direction: column;
-    padding-bottom: var(--gap-2);
   }
   .tabbed .guide {
     margin-bottom: var(--gap-2);
   }
   .tabbed .picture {
     flex: none;
-    height: clamp(17.5rem, 100svh - 34rem, min(90vw, 32rem));
+    height: clamp(17.5rem, 100svh - 35.25rem, min(90vw, 32rem));
   }
   .tabbed .pane {
     flex: 1 0 22rem;
@@ -147,7 +176,10 @@ export const layoutStyles = css`
   .tabbed kvraft-store-form {
     margin-top: var(--gap-1);
   }
-  .tabbed :is(#stores, #logs, #so-far) {
+  .tabbed #stores {
+    flex-basis: calc((1 + var(--servers)) * 1.3rem);
+  }
+  .tabbed :is(#logs, #so-far) {
     flex-basis: calc(3.5rem + var(--servers) * 1.75rem);
   }
   .tabbed #console {

@@ -61,7 +61,7 @@ export function calmLayout(
     </div>
     ${contents.caption}
     <section class="time" aria-label=${t('transport.label')}>
-      <kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? calmTexts(t)('calm.auto') : undefined} .t=${t}>${contents.time}</kvraft-transport>
+      <div class="transport"><kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? calmTexts(t)('calm.auto') : undefined} .t=${t}>${contents.time}</kvraft-transport></div>
       ${shown.isTabbed ? nothing : switchBar(shown, t)}
     </section>
   </main>`;
