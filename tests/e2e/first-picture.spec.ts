@@ -19,8 +19,8 @@ async function openWithout(page: Page, files = '**/assets/*', query = ''): Promi
 }
 
 for (const [locale, width, height, title, action] of [
-  ['en', 1440, 900, 'Five servers keep one store.', 'Crash the leader'],
-  ['zh-CN', 390, 844, '五台服务器，共同保存一份数据。', '领导者'],
+  ['en', 1440, 900, 'This is Raft: five servers keep one store.', 'Crash the leader'],
+  ['zh-CN', 390, 844, '这就是 Raft：五台服务器，一份数据。', '领导者'],
 ] as const) {
   test.describe(locale, () => {
     test.use({ locale, viewport: { width, height } });

@@ -1,67 +1,21 @@
 import { readFileSync } from 'node:fs';
 
-import { beforeAll, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
-import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { fitted } from '../src/cluster/message-glyphs.ts';
 import { ChallengeSession } from '../src/lessons/challenge-session.ts';
 import { ruleText } from '../src/narration/raft-rules.ts';
-import { Director } from '../src/page/calm/director.ts';
 import { tallyOf } from '../src/simulation/majority.ts';
-import { OVERTURE_SEED } from '../src/page/calm/overture.ts';
-import { wordsOf } from '../src/page/calm/situation.ts';
 import { areWorking } from '../src/page/calm/steps.ts';
 import { carriedBy, commandOf, isCommitted, storedOn } from '../src/simulation/values.ts';
-import { runLines } from '../src/simulation/command-runner.ts';
-import { Lab } from '../src/simulation/lab.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
-
-let frame: ((time: number) => void) | undefined;
-
-beforeAll(() => {
-  initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
-  vi.stubGlobal('requestAnimationFrame', (callback: typeof frame) => ((frame = callback), 1));
-  // The core's budget for a frame never runs out, however busy the machine is.
-  vi.spyOn(performance, 'now').mockReturnValue(0);
-  vi.spyOn(Date, 'now').mockReturnValue(0);
-});
-
-/** The real core under a director, with frames at simulated times. */
-async function directed() {
-  const lab = new Lab();
-  await lab.open({ servers: 5, clients: 2 }, OVERTURE_SEED);
-  const director = new Director(lab);
-  const titles: string[] = [];
-  lab.playback.pacer = director.span;
-  lab.onframe = (moment) => {
-    director.follow();
-    director.read(moment);
-    if (lab.engine !== undefined) lab.feed.read(lab.engine, lab.view);
-    lab.feed.tell(moment.realTime, moment.playing);
-    const { title, more } = wordsOf(director.tell(moment), lab.t);
-    expect(title + more).not.toMatch(/[{}]|undefined/);
-    if (title !== titles.at(-1)) titles.push(title);
-  };
-  let time = 0;
-  const watch = (seconds: number, gap = 50): void => {
-    lab.playback.play();
-    for (const end = time + 1000 * seconds; time < end; time += gap) frame?.(time);
-  };
-  const at = (tick: number, ...lines: string[]): void => {
-    lab.moved((engine) => engine.seek(tick));
-    runLines(lab, lines);
-    frame?.(time);
-  };
-  return { lab, director, titles, watch, at };
-}
+import { directed } from './directed.ts';
 
 test.each([16, 100])('the introduction tells its story in 23 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
   const played = await directed();
   played.director.introduce(false);
   played.watch(23, gap);
   expect(played.titles).toEqual([
-    'Five servers keep one store.',
+    'This is Raft: five servers keep one store.',
     'S1 asks for votes.',
     'S1 is the leader.',
     'C1 writes x = 1.',
@@ -142,7 +96,7 @@ test('a value travels, is counted, and reaches a store only when it is applied',
   expect(tallyOf(lab.view, director.values)).toMatchObject({ kind: 'copies', have: 1, needed: 3, all: 5 });
   at(265);
   expect(tallyOf(lab.view, director.values)?.kind).toBe('committed');
-  expect([1, 2].map((id) => storedOn(director.values, id)?.text)).toEqual(['x = 1', undefined]);
+  expect([1, 2].map((id) => storedOn(director.values, id)?.text)).toEqual(['1', undefined]);
 });
 
 test('neither the headline nor the narrator reassures while a request hangs', async () => {

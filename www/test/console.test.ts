@@ -138,9 +138,9 @@ test('the menu offers only what the state of a server allows', () => {
       1,
       'main',
     ).flatMap((item) => (item.kind === 'action' ? item.lines : []));
-  expect(lines({})).toEqual(['crash 1', 'pause 1', 'timeout 1', 'isolate 1']);
+  expect(lines({})).toEqual(['crash 1', 'pause 1', 'timeout 1', 'wipe 1', 'isolate 1']);
   expect(lines({ role: 'leader' })).not.toContain('timeout 1');
-  expect(lines({ status: 'crashed' })).toEqual(['restart 1', 'isolate 1']);
+  expect(lines({ status: 'crashed' })).toEqual(['restart 1', 'wipe 1', 'isolate 1']);
   expect(lines({ status: 'paused' })).toContain('resume 1');
   expect(lines({ lastApplied: 1 })).toContain('compact 1');
   expect(lines({ lastApplied: 1, status: 'crashed' })).not.toContain('compact 1');

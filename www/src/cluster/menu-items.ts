@@ -50,14 +50,15 @@ export function linkItems(view: ClusterView, a: number, b: number): readonly Men
   ];
 }
 
-/** The actions on a client. */
-export function clientItems({ id, waiting }: ClientNode): readonly MenuItem[] {
+/** The actions on a client. It writes and reads the key that the servers show. */
+export function clientItems({ id, waiting }: ClientNode, key = 'x'): readonly MenuItem[] {
+  const word = /^\w+$/.test(key) ? key : `"${key.replace(/["\\]/g, '\\$&')}"`;
   const action = (label: TextKey, line: string): MenuItem => {
     return { kind: 'action', label, lines: [`c${id} ${line}`] };
   };
   return [
-    action('menu.put', 'put x 1'),
-    action('menu.get', 'get x'),
+    action('menu.put', `put ${word} 1`),
+    action('menu.get', `get ${word}`),
     ...(waiting ? [action('menu.again', 'again')] : []),
     action('menu.work', 'work 20 50'),
     action('menu.rest', 'rest'),
@@ -92,6 +93,7 @@ function mainItems(view: ClusterView, id: number): readonly MenuItem[] {
       items.push(action('menu.compact', `compact ${id}`));
     }
   }
+  items.push(action('menu.wipe', `wipe ${id}`));
   if (1 < view.servers.length) {
     items.push(action('menu.isolate', `isolate ${id}`));
     items.push({ kind: 'page', label: 'menu.cuts', page: 'cuts' });

@@ -256,6 +256,10 @@ export class Engine {
   client(id: number): ClientView {
     return guard(() => this.#session.client(id));
   }
+  /** The calls of all clients in the order in which they were made, except those that a long run has forgotten. */
+  operations(): readonly OperationView[] {
+    return this.#session.operations(0);
+  }
   /** A client's current request, without the cost of its history. */
   request(client: number): string | undefined {
     return this.#session.request(client);

@@ -3,11 +3,11 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { isCut, reachesMajority } from '../simulation/majority.ts';
 import { keysIn, valueIn } from '../simulation/values.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
+import { MARKS, marksOf } from './server-marks.ts';
 import { columnsOf, lagOf } from './store-columns.ts';
 import { keySelect } from './store-key.ts';
 import { storesStyles } from './stores.styles.ts';
@@ -96,8 +96,8 @@ export class KvraftStores extends LitElement {
     const isCovered = this.covered?.includes(id) ?? false;
     const lag = isCovered ? 0 : lagOf(server, this.servers ?? []);
     const note = isCovered ? '?' : t(disk.last_index === 0 ? 'stores.no-disk' : 'stores.lost');
-    return html`<tr data-server=${id} class=${0 < lag ? 'lags' : ''}>
-      <th scope="row">S${id}${this.#marks(server)}</th>
+    return html`<tr data-store=${id} class=${0 < lag ? 'lags' : ''}>
+      <th scope="row">S${id}${this.#marks(id)}</th>
       ${
         isCovered || status === 'crashed'
           ? html`<td class="note" colspan=${keys.length + Number(hasGap) + 1} title=${note}>${note}</td>`
@@ -109,18 +109,14 @@ export class KvraftStores extends LitElement {
     </tr>`;
   }
 
-  #marks({ id, status, role, current_term: term }: ServerView): unknown {
+  #marks(id: number): unknown {
     const { t, view = EMPTY_VIEW } = this;
-    const mark = (sign: string, name: string, hue?: number): TemplateResult =>
-      html`<span role="img" aria-label=${name} title=${name} data-hue=${hue ?? nothing}>${sign}</span>`;
-    if (status === 'crashed') return mark('✕', t('status.crashed'));
     const node = view.servers[id - 1];
-    const isIsolated =
-      node !== undefined && !reachesMajority(node, view) && view.servers.some((each) => isCut(view, id, each.id));
-    return [
-      role === 'leader' ? mark('★', t('role.leader'), hueOf(term)) : nothing,
-      isIsolated ? mark('/', t('stores.isolated')) : nothing,
-    ];
+    if (node === undefined) return nothing;
+    return marksOf(node, view).map((mark) => {
+      const name = t(`logs.server.${mark}`);
+      return html`<span role="img" aria-label=${name} title=${name} data-hue=${mark === 'leader' ? hueOf(node.term) : nothing}>${MARKS[mark]}</span>`;
+    });
   }
 
   #cell(key: string, server: ServerView, other: ServerView | undefined): TemplateResult {

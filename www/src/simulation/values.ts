@@ -50,6 +50,7 @@ export function wordsIn(line: string): readonly string[] {
 
 export function commandOf(line: string): Command {
   const [verb, key, value = '…'] = wordsIn(line);
+  if (verb === 'get' && key !== undefined && line.endsWith('"')) return { key: undefined, text: `get "${key}"` };
   if (verb === 'put') return { key, text: `${key} = ${quotedIfNeeded(value)}` };
   // Without quotes, readers expect 1 += 1 to be 2.
   if (verb === 'append') return { key, text: `${key} += "${value}"` };
@@ -59,6 +60,12 @@ export function commandOf(line: string): Command {
 /** Quotes show where a value with spaces ends in a sentence. */
 export function quotedIfNeeded(value: string): string {
   return /^\S+$/.test(value) ? value : `"${value}"`;
+}
+
+/** A value for a sentence. A long one loses its middle, because Append changes its end. */
+export function shortened(value: string): string {
+  const letters = Array.from(value);
+  return letters.length <= 20 ? value : [...letters.slice(0, 11), '…', ...letters.slice(-8)].join('');
 }
 
 export function readValues(engine: Engine, view: ClusterView): Values {
@@ -104,6 +111,11 @@ export function listedKey(key: string): string {
 /** The value of a key; undefined if the store has none, and null if it may be among the keys that are not listed. */
 export function valueIn({ store, store_keys: count }: Store, key: string): string | undefined | null {
   return store.find((pair) => pair.key === key)?.value ?? (store.length < count ? null : undefined);
+}
+
+/** Whether the result of a Get says that its key is missing. A stored value may have the same text. */
+export function isMissing(result: string, key: string, { servers }: Values): boolean {
+  return result === 'ErrNoKey' && servers.every((server) => valueIn(server, key) !== result);
 }
 
 /** The keys of any of these stores, sorted. */

@@ -1,4 +1,4 @@
-/** Texts of the form for requests, and of the table of stores. */
+/** Texts of the form for requests, of the table of stores, and of losing a store. */
 export const store = {
   'form.label': 'Send a request to the store',
   'form.client': 'Client',
@@ -16,6 +16,7 @@ export const store = {
   'form.no-leader': 'There is no leader now. {c} keeps trying.',
   'form.branch': 'You acted in the past, so a new branch starts here.',
 
+  'menu.wipe': 'Wipe its disk',
   'tab.stores': 'Stores',
   'stores.about': 'what each server has applied',
   'stores.server': 'Server',
@@ -24,7 +25,6 @@ export const store = {
   'stores.none': 'no keys yet',
   'stores.lost': 'lost in the crash; the log rebuilds it',
   'stores.no-disk': 'down, and its disk is empty',
-  'stores.isolated': 'isolated',
   'stores.missing': 'no value',
   'stores.unlisted': 'Only the first {count} keys are listed. Get reads any key.',
   'stores.more': '{count, plural, one {1 more key} other {{count} more keys}}',

@@ -17,6 +17,7 @@ export const store: Readonly<Record<keyof typeof english, string>> = {
   'form.no-leader': '现在没有领导者，{c} 会不断重试。',
   'form.branch': '你在过去进行了操作，所以从这里开始一个新分支。',
 
+  'menu.wipe': '清空磁盘',
   'tab.stores': '键值表',
   'stores.about': '各服务器已应用的内容',
   'stores.server': '服务器',
@@ -25,7 +26,6 @@ export const store: Readonly<Record<keyof typeof english, string>> = {
   'stores.none': '还没有键',
   'stores.lost': '崩溃时丢失，可由日志重建',
   'stores.no-disk': '已宕机，磁盘是空的',
-  'stores.isolated': '被隔离',
   'stores.missing': '没有值',
   'stores.unlisted': '这里只列出前 {count} 个键。任何键都可以用 Get 读取。',
   'stores.more': '还有 {count} 个键',

@@ -8,6 +8,7 @@ import { runLine, runLines, type LineResult } from '../../simulation/command-run
 import type { Lab } from '../../simulation/lab.ts';
 import { SPEED_DEFAULT, type Moment } from '../../simulation/playback.ts';
 import { reachesMajority } from '../../simulation/majority.ts';
+import { Dare } from './dare.ts';
 import { Overture } from './overture.ts';
 import { ScenarioPace } from './scenario-pace.ts';
 import { canAgree, situationOf, type Situation, type SituationName, type Step } from './situation.ts';
@@ -18,7 +19,7 @@ import { NO_VALUES, carriedBy, listedKey, readValues } from '../../simulation/va
 const DWELL = 1400;
 const DWELL_SURPRISE = 4000;
 /** Headlines that do not wait for that, because the picture already shows them. */
-const URGENT: readonly SituationName[] = ['two-leaders', 'stuck', 'stuck.leaderless', 'lost', 'candidates', 'elected', 'committed'];
+const URGENT: readonly SituationName[] = ['two-leaders', 'stuck', 'stuck.leaderless', 'lost', 'candidates', 'elected', 'committed', 'committed.lag', 'read', 'read.lag', 'read.none'];
 /** Real ms between readings of the values at high speed. */
 const REREAD = 480;
 /**
@@ -41,6 +42,7 @@ export class Director {
   readonly scenario: ScenarioPace;
 
   readonly #lab: Lab;
+  readonly #dare = new Dare();
   #overture: Overture | undefined;
   #read = { jumps: -1, events: -1, at: 0 };
   #told = { cause: '', at: 0 };
@@ -195,7 +197,8 @@ export class Director {
     this.#judged = judged;
     // At high speed the values may be older than the request that the headline names.
     if (view.clients.some(({ waiting }) => waiting)) this.read({ realTime, playing: false, fraction: 0 });
-    const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss }, t);
+    const wipes = this.#dare.judge(lab, this.values);
+    const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss, wipes }, t);
     const fresh = this.#overture?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing) };
     const shown = this.situation;
     const cause = `${judged} ${acted} ${language} ${this.#overture === undefined} ${playing} ${this.scenario.coming?.name} ${this.pending.length}`;
@@ -212,6 +215,7 @@ export class Director {
     const lab = this.#lab;
     const { bugs, story, view } = lab;
     if (this.scenario.coming !== undefined) return 'part';
+    if (usual === 'disks') return usual;
     if (this.violation !== undefined) return bugs.length === 1 ? 'beside' : usual;
     if (!playing && (view.now === 0 || view.now === lab.actedAt)) return 'play';
     const isScripted = view.now < (story?.until ?? 0);

@@ -3,6 +3,7 @@ import { leaderOf } from '../../engine/frame.ts';
 import { runLine } from '../../simulation/command-runner.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Situation, SituationName } from './situation.ts';
+import { calmTexts, type CalmKey } from './texts.ts';
 
 /** With this seed each election has one candidate. A test checks the ticks below against the core. */
 export const OVERTURE_SEED = '12';
@@ -14,13 +15,15 @@ interface Beat {
   readonly line?: string;
   /** A headline in place of the usual one. */
   readonly says?: SituationName;
+  /** A second line that explains a word in the picture. */
+  readonly explains?: CalmKey;
 }
 
 /** page/first-picture.css plays the first beat, too. */
 const BEATS: readonly Beat[] = [
   { tick: 0, lasts: 2000, says: 'intro' },
-  { tick: 169, lasts: 2100 },
-  { tick: 197, lasts: 2000 },
+  { tick: 169, lasts: 2100, explains: 'calm.intro.term' },
+  { tick: 197, lasts: 2000, explains: 'calm.intro.no-op' },
   { tick: 225, lasts: 3800, line: 'put x 1' },
   { tick: 265, lasts: 1500 },
   { tick: 305, lasts: 1600 },
@@ -81,9 +84,10 @@ export class Overture {
   }
 
   retell(usual: Situation): Situation {
-    const name = BEATS[this.#beat]?.says;
-    const told = name === undefined ? usual : { ...usual, name, params: { s: `S${leaderOf(this.#lab.view)?.id}` } };
-    return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: undefined };
+    const { says: name, explains } = BEATS[this.#beat] ?? {};
+    const more = explains && calmTexts(this.#lab.t)(explains);
+    const told = name === undefined ? { ...usual, more } : { ...usual, name, params: { s: `S${leaderOf(this.#lab.view)?.id}` } };
+    return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: 'learn' };
   }
 
   #counts(): string {

@@ -2,7 +2,7 @@
  * Chooses the headline and the next step. It reads the state of the cluster before the latest event, so it cannot
  * reassure while a promise is broken or a request hangs. Pure.
  */
-import type { ViolationView } from '../../engine/engine.ts';
+import type { ServerView, ViolationView } from '../../engine/engine.ts';
 import { traitsOf } from '../../engine/event-codes.ts';
 import { leaderOf, type ClientNode, type ClusterView, type ServerNode } from '../../engine/frame.ts';
 import { isTextKey, type Params, type Translate } from '../../i18n/translate.ts';
@@ -11,7 +11,8 @@ import { breachText } from '../../narration/violation-text.ts';
 import type { Happening } from '../../simulation/event-feed.ts';
 import { countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../../simulation/majority.ts';
 import { calmTexts, type CalmKey } from './texts.ts';
-import { commandOf, isCommitted, quotedIfNeeded, type Values } from '../../simulation/values.ts';
+import { commandOf, isCommitted, isMissing, listedKey, quotedIfNeeded, shortened, valueIn, wordsIn, type Values } from '../../simulation/values.ts';
+import type { Wipes } from './dare.ts';
 
 type Named<Key, Before extends string, After extends string = ''> = Key extends `${Before}${infer Name}${After}` ? Name : never;
 export type SituationName = Named<CalmKey, 'now.', '.more'>;
@@ -20,6 +21,8 @@ export type Step = Named<CalmKey, 'step.'>;
 export interface Situation {
   readonly name: SituationName;
   readonly params?: Params;
+  /** A second line in place of its own. */
+  readonly more?: string | undefined;
   /** The name of the rule behind it; see narration/raft-rules.ts. */
   readonly why: string | undefined;
   readonly next?: Step | undefined;
@@ -33,24 +36,29 @@ export interface Facts {
   readonly violation: ViolationView | undefined;
   /** The percentage of lost messages. */
   readonly loss: number;
+  readonly wipes: Wipes | undefined;
 }
+
+/** The virtual ms for which a reply is news. */
+const FRESH = 200;
 
 export function situationOf(facts: Facts, t: Translate): Situation {
   const waiting = facts.view.clients.filter((each) => each.waiting).sort((a, b) => a.since - b.since);
   const [client] = waiting;
-  return (
-    broken(facts, t) ??
-    waiting.map((each) => stuck(each, facts)).find((each) => each !== undefined) ??
-    leaderless(facts, t) ??
-    (client && request(client, facts)) ??
-    divided(facts) ??
-    latest(facts, t)
-  );
+  const alarm = forgotten(facts) ?? wiped(facts) ?? broken(facts, t);
+  const pressing = alarm ?? waiting.map((each) => stuck(each, facts)).find((each) => each !== undefined);
+  const news = newsOf(facts);
+  const answer = news && answered(news, facts, t);
+  if (pressing === undefined) return leaderless(facts, t) ?? (client && request(client, facts)) ?? answer ?? divided(facts) ?? latest(facts, t);
+  // The reader's answer is told while another client is stuck, or after a wipe, but it does not hide that.
+  const isFresh = facts.view.now < (news?.event.tick ?? 0) + FRESH && wordsIn(news?.context.command ?? '')[1] === facts.values.key;
+  if (answer === undefined || !isFresh || (alarm !== undefined && alarm.name !== 'broken.disk')) return pressing;
+  return { ...answer, more: wordsOf(pressing, t).title, next: pressing.next };
 }
 
-export function wordsOf({ name, params }: Situation, t: Translate): { readonly title: string; readonly more: string } {
+export function wordsOf({ name, params, more }: Situation, t: Translate): { readonly title: string; readonly more: string } {
   const say = calmTexts(t);
-  return { title: say(`now.${name}`, params), more: say(`now.${name}.more`, params) };
+  return { title: say(`now.${name}`, params), more: more ?? say(`now.${name}.more`, params) };
 }
 
 export function promiseName(judge: string, t: Translate): string {
@@ -65,9 +73,25 @@ const VIOLATIONS: Readonly<Record<string, SituationName>> = {
   'fresh-reads': 'broken.stale',
 };
 
-function broken({ violation, values }: Facts, t: Translate): Situation | undefined {
+/** The dare is won: x was committed, and a Get has found it gone, or no server has it. */
+function forgotten({ wipes }: Facts): Situation | undefined {
+  const told = { why: 'writes-lost', next: 'disks' } as const;
+  if (wipes?.reader !== undefined) return { ...told, name: 'forgot.get', params: { c: `C${wipes.reader}` } };
+  return wipes?.holders === 0 ? { ...told, name: 'forgot' } : undefined;
+}
+
+/** The state of the dare after a wipe, until the next action. */
+function wiped({ wipes, view }: Facts): Situation | undefined {
+  const { server, holders } = wipes ?? {};
+  if (server === undefined || holders === undefined) return undefined;
+  return { name: 'wiped', params: { s: `S${server}`, have: holders, all: view.servers.length }, why: 'writes-lost' };
+}
+
+function broken({ violation, values, wipes }: Facts, t: Translate): Situation | undefined {
   if (violation === undefined) return undefined;
   const params = { promise: promiseName(violation.judge, t), text: breachText(violation, t) };
+  // What a judge reports then, such as a second leader of a forgotten term, is not in the picture.
+  if (wipes !== undefined) return { name: 'broken.disk', params, why: 'writes-lost', next: 'disks' };
   const twice = violation.judge === 'exactly-once' ? doubled(values, t) : undefined;
   return { name: VIOLATIONS[violation.judge] ?? 'broken', params, why: 'violation', next: 'moment', ...twice };
 }
@@ -146,11 +170,43 @@ function divided({ view }: Facts): Situation | undefined {
   return { name: 'two-leaders', params, why: 'partitioned', next: old.commitIndex < old.lastIndex ? repair(view) : 'ask-old' };
 }
 
+function newsOf({ events }: Facts): Happening | undefined {
+  return events.find(({ event, weight }) => weight === 4 || event.kind === 'returned' || traitsOf(event.kind).byHand);
+}
+
+/** The reply that a client has got, and a server that still has another value. */
+function answered({ event, context: { command = '', result } }: Happening, { view, values }: Facts, t: Translate): Situation | undefined {
+  if (event.kind !== 'returned' || result === undefined) return undefined;
+  const [verb, whole = ''] = wordsIn(command);
+  const key = listedKey(whole);
+  const write = commandOf(command);
+  const params = { c: `C${event.client}`, key: shortened(key), value: write.text, result: shortened(result) };
+  const mend = repair(view);
+  const read = { params, why: 'returned', next: mend ?? 'diagram' };
+  if (verb === 'get' && isMissing(result, key, values)) return { ...read, name: 'read.none' };
+  const isWritten = write.key !== undefined && result === 'OK';
+  if (verb !== 'get' && !isWritten) return { ...read, name: 'reply', params: { ...params, result: quotedIfNeeded(params.result) } };
+  const told: Situation = isWritten ? { name: 'committed', params, why: 'committed', next: mend ?? 'read' } : { ...read, name: 'read' };
+  const leader = values.servers[(leaderOf(view)?.id ?? 0) - 1];
+  const latest = leader && valueIn(leader, key);
+  if (leader === undefined || typeof latest !== 'string' || (!isWritten && latest !== result)) return told;
+  // Other followers apply a write a moment later, when the next heartbeat tells them to.
+  const isAway = ({ id, status }: ServerView): boolean => status === 'paused' || (status === 'up' && isCut(view, leader.id, id));
+  const behind = values.servers.find((each) => isAway(each) && each.last_applied < leader.last_applied && valueIn(each, key) !== latest && valueIn(each, key) !== null);
+  if (behind === undefined) return told;
+  const old = valueIn(behind, key);
+  const p = `S${behind.id}`;
+  const lag = typeof old === 'string' ? calmTexts(t)('calm.lag.old', { p, old: shortened(old) }) : calmTexts(t)('calm.lag.none', { p });
+  const cause = calmTexts(t)(behind.status === 'paused' ? 'calm.lag.frozen' : 'calm.lag.cut', { p });
+  return { ...told, name: isWritten ? 'committed.lag' : 'read.lag', params: { ...params, lag, cause } };
+}
+
 /** The latest news of a cluster that has a leader with a majority, and no open request. */
-function latest({ view, events, loss }: Facts, t: Translate): Situation {
+function latest(all: Facts, t: Translate): Situation {
+  const { view, loss } = all;
   const leader = leaderOf(view);
   const facts = leader === undefined ? {} : reachFacts(leader, view);
-  const news = events.find(({ event, weight }) => weight === 4 || event.kind === 'returned' || traitsOf(event.kind).byHand);
+  const news = newsOf(all);
   const mend = repair(view);
   if (news === undefined) {
     const text = calmTexts(t)('calm.reach', { have: 0, all: 0, ...facts });
@@ -158,15 +214,10 @@ function latest({ view, events, loss }: Facts, t: Translate): Situation {
   }
   const { event, context } = news;
   const { text, why } = narrate(event, context, t);
-  const { key, text: value } = commandOf(context.command ?? '');
-  const params = { ...facts, text, value, loss, c: `C${event.client}`, p: `S${event.server}`, result: quotedIfNeeded(context.result ?? '') };
+  const params = { ...facts, text, loss, c: `C${event.client}`, p: `S${event.server}` };
   const say = (name: SituationName, next: Step): Situation => ({ name, params, why, next });
   if (event.kind === 'became-leader') return say('elected', 'write-now');
   if (event.kind === 'gave-up') return say('gave-up', 'read');
-  if (event.kind === 'returned' && context.result !== undefined) {
-    if (key === undefined || context.result !== 'OK') return say('reply', mend ?? 'diagram');
-    return { ...say('committed', mend ?? 'read'), why: 'committed' };
-  }
   if (event.kind === 'crashed') return say('down', 'write-now');
   if (event.kind === 'restarted') return say('back', mend ?? 'cut-now');
   if (event.kind === 'healed') return say('healed', mend ?? 'bug');

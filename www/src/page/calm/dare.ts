@@ -1,0 +1,64 @@
+/** Referees the dare of the introduction: "Can you make them forget x?" It reads only the run, so time travel is safe. */
+import type { Engine, OperationView, ServerView } from '../../engine/engine.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import { commandOf, isMissing, valueIn, wordsIn, type Values } from '../../simulation/values.ts';
+
+const KEY = 'x';
+/** The most entries of a log that are searched. A longer rest may contain the key. */
+const SEARCHED = 1000;
+
+/** The state of a run in which the reader has wiped a disk. */
+export interface Wipes {
+  /** The server whose disk the last action has wiped, if it was such an action. */
+  readonly server: number | undefined;
+  /** The number of servers that still have x; undefined unless a write of x was acknowledged, and x was not deleted. */
+  readonly holders?: number;
+  /** The client that has found x missing since that write. */
+  readonly reader?: number | undefined;
+}
+
+export class Dare {
+  /** The calls on x, newest first. */
+  #calls = { version: '', isComplete: false, list: [] as readonly OperationView[] };
+
+  /** Undefined without a wipe, and in a scenario or with a bug, where a loss has other causes. */
+  judge({ engine, view, story, guide, bugs, timeJumpCount, acted }: Lab, values: Values): Wipes | undefined {
+    if (engine === undefined || guide !== undefined || 0 < (story?.title.size ?? 0) + bugs.length) return undefined;
+    const recording = engine.recording();
+    if (!/^\d+ wipe /m.test(recording)) return undefined;
+    const last = /(?:^|\n)\d+ wipe (\d+)\n?$/.exec(recording)?.[1];
+    const server = last === undefined ? undefined : Number(last);
+    // Only the reader's actions use x, so the calls are not read again once all of those have returned.
+    const version = `${timeJumpCount} ${acted}`;
+    if (version !== this.#calls.version || !this.#calls.isComplete) {
+      const list = engine
+        .operations()
+        .filter(({ command }) => wordsIn(command)[1] === KEY)
+        .reverse();
+      const asked = recording.match(/^\d+ (?:c\d+ )?\w+ x(?: |$)/gm)?.length ?? 0;
+      const isIdle = view.clients.every(({ waiting }) => !waiting);
+      const isComplete = isIdle || asked <= list.filter(({ returned }) => returned != null).length;
+      this.#calls = { version, isComplete, list };
+    }
+    const calls = (...verbs: readonly string[]): readonly OperationView[] =>
+      this.#calls.list.filter(({ command }) => verbs.includes(wordsIn(command)[0] ?? ''));
+    const write = calls('put', 'append').find(({ result }) => result === 'OK');
+    // A delete that got no reply may take effect at any time.
+    const isDeleted = calls('delete').some(
+      ({ outcome, returned }) => outcome !== 'done' || (write?.call ?? 0) <= (returned ?? 0),
+    );
+    if (write === undefined || isDeleted) return { server };
+    const read = calls('get').find(
+      ({ call, result }) => (write.returned ?? 0) <= call && isMissing(result, KEY, values),
+    );
+    return { server, holders: values.servers.filter((each) => mayHaveKey(each, engine)).length, reader: read?.client };
+  }
+}
+
+/** A server that is down has the store of its snapshot, and the log of its disk. */
+function mayHaveKey(server: ServerView, engine: Engine): boolean {
+  const { id, last_applied: applied, last_index: last } = server;
+  if (valueIn(server, KEY) !== undefined || applied + SEARCHED < last) return true;
+  const entries = applied < last ? engine.logs(applied + 1, last).servers[id - 1]?.entries : [];
+  return entries?.some(({ text }) => commandOf(text).key === KEY) ?? true;
+}

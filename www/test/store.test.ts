@@ -1,0 +1,216 @@
+import { expect, test } from 'vitest';
+
+import { clientItems } from '../src/cluster/menu-items.ts';
+import { wordsOf } from '../src/page/calm/situation.ts';
+import { requestLine } from '../src/page/calm/steps.ts';
+import { columnsOf, lagOf } from '../src/panels/store-columns.ts';
+import { undoAction } from '../src/simulation/command-runner.ts';
+import { storedOn, valueIn } from '../src/simulation/values.ts';
+import { directed } from './directed.ts';
+
+/** The run after the introduction: S3 leads, and x is 1. */
+async function introduced() {
+  const run = await directed();
+  run.director.introduce(true);
+  /** Executes lines, and lets the cluster settle. */
+  const after = (...lines: string[]): void => {
+    run.at(run.lab.view.now, ...lines);
+    run.at(run.lab.view.now + 1000);
+  };
+  const words = () => wordsOf(run.director.situation!, run.lab.t);
+  const shown = () => [1, 2, 3, 4, 5].map((id) => storedOn(run.director.values, id)?.text);
+  return { ...run, after, words, shown };
+}
+
+const TEXTS = [
+  'a b',
+  'say "hi"',
+  'back\\slash\\',
+  'a;b',
+  '@3',
+  '#1',
+  'a|b',
+  '名字　张三',
+  '“quoted”',
+  '３',
+  '=',
+  'via',
+  'at',
+  'leader',
+  '(1,2)',
+  "it's",
+  '😀',
+  '<b>',
+  'ErrNoKey',
+];
+
+test('any text is stored as it was typed, is read back, and survives a link', async () => {
+  const { lab, director, after, words } = await introduced();
+  for (const text of TEXTS) {
+    after(requestLine(lab, 2, 'put', [text, text]), requestLine(lab, 2, 'append', [text, text]));
+    expect([director.key, valueIn(director.values.servers[0]!, text)]).toEqual([text, text + text]);
+    after(requestLine(lab, 2, 'put', [text, text]));
+    const [, get] = clientItems(lab.view.clients[0]!, text);
+    after(...(get?.kind === 'action' ? get.lines : []));
+    expect(words().title).toBe(`C1 reads “${text}”.`);
+  }
+  const { now } = lab.view;
+  const { store } = lab.engine!.inspect(1);
+  lab.playLink(lab.link());
+  lab.engine!.seek(now);
+  expect(lab.engine!.inspect(1).store).toEqual(store);
+});
+
+test('the servers show the key of the latest request, or the chosen one, and the actions use it', async () => {
+  const { lab, director, after, shown } = await introduced();
+  after();
+  expect(shown()[0]).toBe('x = 1');
+  after('put name Alice', 'put city Paris');
+  expect(shown()[0]).toBe('Paris');
+  after('get name');
+  expect(shown()).toEqual(Array(5).fill('Alice'));
+  director.choose('no such');
+  expect(shown()[0]).toBe('–');
+  director.act('write');
+  expect(lab.engine?.recording()).toMatch(/put "no such" 4\n?$/);
+  lab.restart({});
+  after();
+  expect(director.key).toBeUndefined();
+});
+
+test.each([
+  ['isolate 5', 'S5', 'cannot reach the leader'],
+  ['pause 2', 'S2', 'is frozen'],
+  ['partition 3 4 | 1 2 5', 'S3', 'cannot reach the leader'],
+])('after %s the headline has the answer, and names %s', async (fault, name, cause) => {
+  const { director, after, words } = await introduced();
+  after('put sky rain');
+  after(fault);
+  const leader = director.values.servers
+    .filter(({ role }) => role === 'leader')
+    .sort((a, b) => b.current_term - a.current_term)[0]!.id;
+  after(`append sky bow @${leader}`);
+  expect(words().title).toBe(`sky += "bow" is committed. ${name} still has “rain”.`);
+  after('get sky');
+  expect(words()).toEqual({
+    title: `C1 reads “rainbow”. ${name} still has “rain”.`,
+    more: expect.stringContaining(cause),
+  });
+  after('put pet cat');
+  expect(words().title).toBe(`pet = cat is committed. ${name} does not have it.`);
+  after('get x');
+  expect(words().title).toBe('C1 reads “1”.');
+  after('get moon');
+  expect(words().title).toBe('C1 finds no value for “moon”.');
+  const { servers } = director.values;
+  expect(0 < lagOf(servers[Number(name[1]) - 1]!, servers)).toBe(true);
+  expect(lagOf(servers[0]!, servers)).toBe(0);
+});
+
+test('an answer is told while another client is stuck, and does not hide it', async () => {
+  const { lab, director, at, after, words } = await introduced();
+  after('partition 3 4 | 1 2 5', 'c1 retry 5000', 'put y 1 @3');
+  const leader = director.values.servers.find(({ id, role }) => role === 'leader' && id !== 3)!.id;
+  at(lab.view.now, `c2 get x @${leader}`);
+  at(lab.view.now + 100);
+  expect(words()).toEqual({ title: 'C2 reads “1”.', more: 'C1 is stuck: S3 reaches only 2 of 5.' });
+  after();
+  expect(words().title).toBe('C1 is stuck: S3 reaches only 2 of 5.');
+});
+
+test('the table prefers the chosen key and those that differ, and knows which keys the core does not list', async () => {
+  const { director, lab, at, after, shown } = await introduced();
+  after('put a 1', 'put b 1', 'put c 1');
+  const before = director.values.servers;
+  after('put c 2');
+  const { servers } = director.values;
+  expect(columnsOf(servers, [], undefined, 2)).toEqual(['a', 'b']);
+  expect(columnsOf(servers, before, 'x', 2)).toEqual(['c', 'x']);
+  for (let i = 0; i < 200; i++) {
+    lab.engine!.run(`put k${i} 1`);
+    lab.engine!.advance(100, 1000);
+  }
+  at(lab.engine!.now());
+  after('get x');
+  expect([valueIn(director.values.servers[0]!, 'x'), shown()[0]]).toEqual([null, '?']);
+});
+
+const WIPE_ALL = [1, 2, 3, 4, 5].map((id) => `wipe ${id}`);
+const RESTART_ALL = [1, 2, 3, 4, 5].map((id) => `restart ${id}`);
+
+test('the dare is won with the last disk, stays won when the judges object, and is taken back by undo', async () => {
+  const { lab, director, titles, watch, at, after } = await introduced();
+  watch(0.1);
+  expect(director.situation).toMatchObject({ name: 'turn', next: 'learn' });
+  for (const line of WIPE_ALL) after(line);
+  expect(titles.slice(-5)).toEqual([
+    ...[1, 2, 3, 4].map((id) => `S${id} has lost its disk. x is still on ${5 - id} of 5.`),
+    'You did it: x is gone.',
+  ]);
+  const won = lab.view.now;
+  after(...RESTART_ALL);
+  expect([0 < lab.view.violations, titles.at(-1), director.situation?.next]).toEqual([
+    true,
+    'You did it: x is gone.',
+    'disks',
+  ]);
+  after('get x');
+  expect(titles.at(-1)).toBe('You did it: C1 finds x gone.');
+  at(lab.view.now, 'put x 2');
+  at(lab.view.now + 100);
+  expect(titles.at(-1)).toBe('x = 2 is committed.');
+  after();
+  expect(titles.at(-1)).toBe('After a wiped disk, a promise is broken.');
+  at(won - 1);
+  undoAction(lab);
+  at(lab.view.now - 1);
+  expect(titles.at(-1)).toBe('S4 has lost its disk. x is still on 1 of 5.');
+});
+
+test('the dare is won when a wiped majority answers a Get, also after many other calls and from a link', async () => {
+  const { lab, titles, at, after } = await introduced();
+  after('all work 1 2');
+  for (let i = 0; i < 4; i++) after();
+  after('all rest');
+  after('crash 4', 'crash 5', ...WIPE_ALL.slice(0, 3), ...RESTART_ALL.slice(0, 3));
+  expect(titles.at(-1)).not.toContain('You did it');
+  after('c2 get x');
+  expect(titles.at(-1)).toBe('You did it: C2 finds x gone.');
+  const { now } = lab.view;
+  lab.playLink(lab.link());
+  at(now);
+  expect(titles.at(-1)).toBe('You did it: C2 finds x gone.');
+});
+
+test.each([
+  ['all servers crash', [[1, 2, 3, 4, 5].map((id) => `crash ${id}`), ['wipe 1'], RESTART_ALL, ['get x']]],
+  ['x is deleted', [['delete x'], ['get x'], WIPE_ALL]],
+  ['x is deleted, and a new write is lost', [['delete x'], ['put x 2', ...WIPE_ALL]]],
+  ['only a snapshot has x', [['compact 5'], ['crash 5', ...WIPE_ALL.slice(0, 4)]]],
+  ['the value reads like the error', [['put x ErrNoKey'], ['wipe 1'], ['get x']]],
+])('the dare is not won if %s', async (_, actions) => {
+  const { lab, titles, after } = await introduced();
+  for (const lines of actions) after(...lines);
+  expect(lab.transcript.entries.filter(({ kind }) => kind === 'error')).toEqual([]);
+  expect(titles.filter((title) => title.includes('You did it'))).toEqual([]);
+});
+
+test('the dare is not won if x was never committed', async () => {
+  const { director, at } = await directed();
+  at(225, 'put x 1');
+  at(240, ...WIPE_ALL);
+  expect(director.situation?.name).toBe('stuck.leaderless');
+});
+
+test('the introduction names Raft, and explains its words', async () => {
+  const { lab, director, watch } = await directed();
+  director.introduce(false);
+  const said = new Set<string>();
+  for (let i = 0; i < 23; i++) {
+    watch(1);
+    said.add(Object.values(wordsOf(director.situation!, lab.t)).join(' '));
+  }
+  expect([...said].join('\n')).toMatch(
+    /^This is Raft.*\n.*Each election starts a new term.*\n.*no-op, an empty entry[^]*Judges check every promise[^]*Learn Raft/,
+  );
+});
