@@ -2,7 +2,10 @@
 
 import json
 import os
+import re
 from pathlib import Path
+
+from sphinx.search.en import SearchEnglish
 
 language = {"en": "en", "zh-CN": "zh_CN"}[os.environ["KVRAFT_GUIDE"]]
 project = "KVRaft Lab"
@@ -24,21 +27,32 @@ myst_url_schemes = {
 templates_path = ["_templates"]
 exclude_patterns = ["_templates", ".venv"]
 
-html_theme = "furo"
-html_title = {"en": "KVRaft Lab guides", "zh_CN": "KVRaft Lab 指南"}[language]
-html_favicon = "../public/icon.svg"
+# Only its search is used: _templates/layout.html replaces its layout.
+html_theme = "basic"
+html_use_index = False
+html_search_language = "en"
 site = os.environ["KVRAFT_SITE_URL"]
 html_baseurl = site and f"{site}docs/{os.environ['KVRAFT_GUIDE']}/"
 html_copy_source = False
-html_show_sphinx = False
-html_last_updated_fmt = None
+
+
+class Search(SearchEnglish):
+    """Also indexes each pair of Chinese characters. Sphinx's own Chinese search needs a dictionary, and its script fails."""
+
+    def split(self, input):
+        return super().split(input) + re.findall(r"(?=([\u4e00-\u9fff]{2}))", input)
 
 
 def setup(app):
-    """Takes the text of each guide from scripts/build/guide-sources.mjs, which has put in the addresses."""
-    sources = json.loads(Path(os.environ["KVRAFT_SOURCES"]).read_text(encoding="utf-8"))
+    """Takes the text of each guide, with its addresses, and the frame of each page from scripts/build/docs.mjs."""
+    given = json.loads(Path(os.environ["KVRAFT_SOURCES"]).read_text(encoding="utf-8"))
 
     def replace(_app, name, source):
-        source[0] = sources[name]
+        source[0] = given["texts"][name]
 
+    def enclose(_app, name, _template, context, _doctree):
+        context["frame"] = given["frames"][name]
+
+    app.add_search_language(Search)
     app.connect("source-read", replace)
+    app.connect("html-page-context", enclose)

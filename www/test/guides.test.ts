@@ -40,3 +40,16 @@ it('contains the parts of other files that the guides include', () => {
   expect(pages.get('docs/en/engineers.html')).toContain('fn run(mut self');
   expect(pages.get('docs/en/reference.html')).toContain('kvraft-violation');
 });
+
+it.each(['en', 'zh-CN'])('every guide lists all guides by reader, and leads back to the page: %s', (language) => {
+  const names = [...pages.keys()].flatMap((place) => /^docs\/en\/(?!index)(.*)/.exec(place)?.[1] ?? []);
+  for (const [place, page] of pages) {
+    if (!place.startsWith(`docs/${language}/`)) continue;
+    const list = /<nav class="guides".*?<\/nav>/s.exec(page)?.[0] ?? '';
+    const listed = [...list.matchAll(/href="(?:\.\.\/en\/)?(.*?)"/g)].map(([, name]) => name);
+    expect([place, listed.sort()]).toEqual([place, names.sort()]);
+    expect(list.match(/class="caption"/g)).toHaveLength(5);
+    expect(page).toMatch(/<header>\s*<a class="home" href="\.\.\/\.\.\/index\.html/);
+    expect(page).toMatch(/:root \{ color-scheme: light dark; --paper: /);
+  }
+});

@@ -6,6 +6,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, write
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { frame } from './guide-frame.mjs';
 import { guideSources, relinked } from './guide-sources.mjs';
 import { filesBelow, writeMaps, writeWorker } from '../plugins/offline.mjs';
 import { pythonOf } from '../python.mjs';
@@ -40,7 +41,10 @@ export async function buildGuides() {
 async function guides(sphinx, language) {
   const source = join(www, 'docs');
   const texts = join(source, '.venv', `sources-${language}.json`);
-  writeFileSync(texts, JSON.stringify(Object.fromEntries(guideSources(language))));
+  const sources = guideSources(language);
+  const build = { element: '../../embed/kvraft-lab.js', hasSearch: true };
+  const frames = [...sources.keys(), 'search'].map((name) => [name, frame(language, name, build)]);
+  writeFileSync(texts, JSON.stringify({ texts: Object.fromEntries(sources), frames: Object.fromEntries(frames) }));
   const env = { KVRAFT_GUIDE: language, KVRAFT_SOURCES: texts, KVRAFT_SITE_URL: SITE, PYTHONDONTWRITEBYTECODE: '1' };
   const doctrees = join(www, 'docs', '.venv', 'doctrees', language);
   // -E: Sphinx would keep a page whose file is unchanged, also if the addresses in it have changed.

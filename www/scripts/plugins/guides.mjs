@@ -7,11 +7,11 @@ import { fileURLToPath } from 'node:url';
 
 import { Marked } from 'marked';
 
+import { frame, groupList, groupOf } from '../build/guide-frame.mjs';
 import { guideSources } from '../build/guide-sources.mjs';
 import { ADDRESSES } from '../build/site-url.mjs';
 
 const docs = fileURLToPath(new URL('../../docs/', import.meta.url));
-const NAMES = { en: 'KVRaft Lab guides', 'zh-CN': 'KVRaft Lab 指南' };
 /** The element as built, and its source code during development. */
 const BUILT = '../../embed/kvraft-lab.js';
 const SOURCE = '/src/embed/index.ts';
@@ -23,7 +23,7 @@ const PLACE = /\/(docs\/(?:[\w-]+\/)?[\w-]+\.html)$/;
 /** All pages: their paths below the page's folder, and their HTML. */
 export function guidePages(element = BUILT, addresses = ADDRESSES) {
   const pages = new Map([['docs/index.html', '<!doctype html><meta http-equiv="refresh" content="0; url=en/index.html">\n']]);
-  for (const language of Object.keys(NAMES)) {
+  for (const language of ['en', 'zh-CN']) {
     for (const [name, text] of guideSources(language, addresses)) {
       const main = markdownFor(language, addresses.site).parse(plain(text, language));
       pages.set(`docs/${language}/${name}.html`, page(language, name, element, main));
@@ -33,39 +33,16 @@ export function guidePages(element = BUILT, addresses = ADDRESSES) {
 }
 
 function page(language, name, element, main) {
-  const list = [...read(language, 'index').matchAll(/^```\{toctree\}\n([\s\S]*?)^```$/gm)].flatMap(([, body]) => entries(body));
-  const nav = ['index', ...list].map((each) => `<a href="${each}.html"${each === name ? ' aria-current="page"' : ''}>${titleOf(language, each)}</a>`);
-  return `<!doctype html>
-<html lang="${language}">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${name === 'index' ? '' : `${titleOf(language, name)} · `}${NAMES[language]}</title>
-<link rel="icon" href="../../icon.svg" type="image/svg+xml">
-<style>${STYLE}</style>
-<script type="module" src="${element}"></script>
-</head>
-<body>
-<nav>${nav.join('\n')}</nav>
-<main>
-${main}</main>
-</body>
-</html>
-`;
+  const [head, top, middle, end] = frame(language, name, { element, hasSearch: false });
+  const chapters = [...main.matchAll(/^<h2 id="(.*?)">(.*)<\/h2>$/gm)].map(([, id, title]) => `<li><a href="#${id}">${title}</a></li>`);
+  return `${head}${top}${main}${middle}<ul>${chapters.join('')}</ul>${end}`;
 }
-
-const read = (language, name) => readFileSync(join(docs, language, `${name}.md`), 'utf8');
-const titleOf = (language, name) => /^# (.*)$/m.exec(read(language, name))[1];
-const entries = (toctree) => toctree.split('\n').filter((line) => /^[\w-]+$/.test(line));
 
 /** A guide without MyST directives: lists of pages, included parts of other files, and anchors. */
 function plain(text, language) {
   return text
     .replace(/^```\{(toctree|include|literalinclude)\} ?(.*)\n([\s\S]*?)^```$/gm, (_, kind, file, body) => {
-      if (kind === 'toctree') {
-        const caption = /^:caption: (.*)$/m.exec(body)?.[1] ?? '';
-        return `**${caption}**\n\n${entries(body).map((name) => `- [${titleOf(language, name)}](${name}.md)`).join('\n')}`;
-      }
+      if (kind === 'toctree') return groupList(language, groupOf(body));
       const piece = pieceOf(readFileSync(join(docs, language, file), 'utf8'), body);
       return kind === 'include' ? piece : `\`\`\`\n${piece}\`\`\``;
     })
@@ -110,22 +87,6 @@ function addressOf(href, speak, site) {
   if (scheme === 'site') return /^docs\/typescript/.test(path) ? published(path) : `../../${path}`;
   return /^https?:/.test(href) ? href : href.replace(/\.md(#|$)/, '.html$1');
 }
-
-const STYLE = `
-:root { color-scheme: light dark; font: 1rem/1.6 system-ui, sans-serif; }
-body { margin: 0 auto; max-width: 72rem; padding: 1rem; display: grid; gap: 0 2rem; }
-nav { display: flex; flex-wrap: wrap; gap: 0.25rem 1rem; align-content: start; }
-nav [aria-current] { font-weight: 600; color: inherit; text-decoration: none; }
-main { min-width: 0; }
-table { border-collapse: collapse; display: block; overflow-x: auto; }
-th, td { text-align: start; vertical-align: top; padding: 0.25rem 0.75rem 0.25rem 0; border-bottom: 1px solid color-mix(in srgb, currentcolor 20%, transparent); }
-pre { overflow-x: auto; padding: 0.75rem; background: color-mix(in srgb, currentcolor 8%, transparent); }
-code { font-size: 0.875em; }
-@media (min-width: 60rem) {
-  body { grid-template-columns: 14rem minmax(0, 1fr); }
-  nav { flex-direction: column; flex-wrap: nowrap; padding-top: 1.5rem; }
-}
-`;
 
 /** @returns {import('vite').Plugin} */
 export function guides() {
