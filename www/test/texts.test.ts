@@ -222,3 +222,26 @@ test('units are the same in both languages: ms, as in commands and on axes, neve
   expect(files.length).toBeGreaterThan(80);
   expect(files.filter((file) => readFileSync(file, 'utf8').includes('毫秒'))).toEqual([]);
 });
+
+/** Other words for a promise, for healing, for writing a value and for a frozen server. */
+const BANNED = /\bpropert(y|ies)\b|\bviolat|\bmend|\bput a value|\bpaused (server|leader|follower)|性质|承诺|违背|修复网络|暂停的服务器/i;
+
+test('one thing has one word in catalogs, lessons, scenarios and challenges', async () => {
+  const filesIn = (folder: string, ending: string): readonly string[] =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).flatMap((name) => (name.endsWith(ending) ? `${folder}/${name}` : []));
+  const catalogued = await Promise.all(['en', 'zh-cn'].flatMap((folder) => FILES.map((file) => written(`${folder}/${file}`))));
+  const texts = [
+    ...catalogued.flatMap((each) => Object.values(each).map(String)),
+    ...['breaches', 'errors', 'findings'].flatMap((name) => readFileSync(`src/i18n/zh-cn/${name}.ts`, 'utf8').match(/\p{Script=Han}+/gu) ?? []),
+    ...filesIn('public/lessons', '.md').flatMap((file) => readFileSync(file, 'utf8').split('\n').filter((line) => !/^\s*do |\{ ?"/.test(line))),
+    ...filesIn('../core/cli/gallery', '.json').flatMap((file) => readFileSync(file, 'utf8').match(/"(en|zh-CN)": "(?:[^"\\]|\\.)*"/g) ?? []),
+  ];
+  expect(texts.length).toBeGreaterThan(5000);
+  // Placeholders and code have the words of the action language and of files.
+  expect(texts.filter((text) => BANNED.test(text.replaceAll(/\{\w+\}|`.*?`/g, '')))).toEqual([]);
+});
+
+test('a frozen server and the paused clock have different words', () => {
+  expect([en['menu.pause'], en['status.paused'], en['transport.pause']]).toEqual(['Freeze', 'frozen', 'Pause']);
+  expect([zhCN['menu.pause'], zhCN['status.paused'], zhCN['transport.pause']]).toEqual(['冻结', '已冻结', '暂停']);
+});
