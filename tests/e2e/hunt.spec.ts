@@ -75,6 +75,9 @@ test('the story is told in Chinese', async ({ page }) => {
   await open(page, 'zh-CN', '1-left-behind.jsonl', BEHIND);
   await expect(page.getByTestId('own-headline')).toHaveText('有服务器始终追不上');
   await expect(page.getByTestId('own-story')).toContainText('S1 崩溃，宕机到 0.650 s。');
+  await page.getByTestId('own-another').click();
+  await page.getByTestId('own-hunt-sample').click();
+  await expect(page.getByTestId('own-headline')).toHaveText('S1 在索引 2 应用 4，而 S2 在那里应用了 2。');
 });
 
 test('a node is hunted, and its finding is shrunk', async ({ page, troubles }) => {

@@ -73,9 +73,12 @@ test('the answer is a sentence, a variable and a place, with its proof and cause
   await expect(room.getByTestId('own-headline')).toHaveText(TWICE);
   await expect(room.getByTestId('own-headline')).toBeFocused();
   await expect(room.getByTestId('own-clue')).toContainText(/votedFor was still -1\..*election\.go:34/s);
-  await expect(room.getByText('The test misses 2 broken promises.')).toBeVisible();
+  await expect(room.getByTestId('own-tests')).toContainText(/✗\s+broken\s+The test passes, but its run breaks 2 promises\./);
+  await expect(room.getByTestId('own-promises')).toContainText('A recorded run has 16 judges.');
+  await expect(room.getByRole('button', { name: /server’s state/ }).first()).toBeVisible();
+  await expect(room.getByTestId('own-facts').locator('td:last-child')).toHaveText(Array(5).fill(/^(now|crashed|[\d.]+ m?s ago)$/));
   await expect(room.getByTestId('own-causes').locator('s', { hasText: 'A crash loses the vote' })).toBeVisible();
-  await expect(room.getByRole('link', { name: 'Take the lesson' })).toHaveAttribute('href', /\?lesson=elections/);
+  await expect(room.getByRole('link', { name: 'Take the lesson' })).toHaveAttribute('href', /\?lesson=who-may-lead/);
   for (const answer of ['broken', 'holds', 'untold']) await expect(room.locator(`li[data-standing=${answer}]`).first()).toBeVisible();
 
   const granted = room.getByTestId('own-facts').locator('[data-server="0"] td').nth(1);
@@ -103,6 +106,7 @@ test('the answer is a sentence, a variable and a place, with its proof and cause
 test('a correct Raft runs beside it on one clock, and opens in the laboratory', async ({ lab, page }) => {
   const room = await sample(lab);
   await expect(room.getByTestId('own-same').locator('dd')).toContainText(['S2 and S1 won term 4', 'S2 won term 4']);
+  const found = Number((await room.getByTestId('own-time').innerText()).replaceAll(/\D/g, ''));
   await room.getByTestId('own-beside').click();
   await expect(room.getByTestId('own-correct')).toContainText('S2 leads term 4');
   await room.getByRole('slider').press('Home');
@@ -111,7 +115,7 @@ test('a correct Raft runs beside it on one clock, and opens in the laboratory', 
   await expect(room.getByTestId('own-correct')).toContainText('leads term');
   await room.getByTestId('own-scenario').click();
   await expect(page.getByTestId('story')).toContainText('ReElection3A on a correct Raft');
-  expect(await lab.ask((app) => app.view.servers.length)).toBe(5);
+  await expect.poll(() => lab.ask((app) => [app.view.servers.length, app.time, app.playing])).toEqual([5, found - 100, false]);
 });
 
 test('clean runs, a standstill and calls of clients, dropped anywhere', async ({ lab, page }) => {
@@ -124,6 +128,7 @@ test('clean runs, a standstill and calls of clients, dropped anywhere', async ({
   await drop(page, trace('stall'), 'raft.jsonl');
   await expect(room.getByTestId('own-headline')).toContainText('Time stands still');
   await expect(room.getByTestId('own-stall')).toContainText(/\.go:\d+/);
+  await expect(room.getByTestId('own-stalls')).toContainText(/Why the run stops\s+Time stands still/);
   expect(await problems(page)).toEqual([]);
   const call = { e: 'call', client: 1, key: 'x' };
   await drop(page, lines({ ...call, op: 'put', value: '1', answer: 'OK', call: 1, return: 2 }, { ...call, op: 'get', answer: { value: '2' }, call: 3, return: 4 }), 'raft.jsonl');
@@ -182,6 +187,8 @@ test('the headline of a log claims no more than its lines show', async ({ lab })
     [`${begun}--- FAIL: TestRejoin3B (1.00s)\n`, 'Rejoin3B fails. These lines say too little'],
     [`${begun}apply error: commit index=4 server=1 7 != server=0 8\n`, 'S1 applied 7 at index 4'],
     [`${begun}S1 T1 becomes leader\nsignal: killed\n`, 'has no result'],
+    [`${begun}S1 T1 becomes leader\n--- FAIL: TestRejoin3B (1.00s)\n`, 'Rejoin3B fails. Only 1 of 16 promises could be checked.'],
+    [`${begun}S1 T1 becomes leader\n  ... Passed --\n`, /^Only 1 of 16 promises could be checked\.$/],
     ['S0 T3 becomes leader\nS1 T3 becomes leader\n', 'Lines 1 and 2 show two leaders of term 3'],
   ] as const) {
     await read(gzipSync(log));
@@ -191,6 +198,35 @@ test('the headline of a log claims no more than its lines show', async ({ lab })
   await expect(room.locator('.found')).toContainText('S1 became leader of term 3');
   await read(Buffer.from('PK\x03\x04'));
   await expect(room.getByRole('alert')).toContainText('packed with zip');
+});
+
+test('a comparison without a difference has one row, and says so', async ({ lab }) => {
+  const room = await enter(lab);
+  await choose(room, trace('double-vote'));
+  await room.getByRole('button', { name: /second vote/ }).click();
+  // Up to the second vote: the second leader is not yet elected.
+  const last = Number(/\d+/.exec(await room.getByTestId('own-source').innerText())?.[0]);
+  await choose(room, trace('double-vote').split('\n').slice(0, last).join('\n'));
+  await expect(room.getByTestId('own-same').locator('dt')).toHaveText(['Both']);
+  await expect(room.getByTestId('own-same')).toContainText(/S2 won term 4\s+No difference shows here/);
+});
+
+test('on a phone, a run opens at its headline', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 500 });
+  const room = await enter(lab);
+  await choose(room, LOG, 'raft.log');
+  await room.getByTestId('own-show').click();
+  await expect(room.getByTestId('own-headline')).toBeInViewport({ ratio: 1 });
+});
+
+test('a Chinese finding has no English', async ({ page }) => {
+  // An address without a run loads only the texts of the first screen.
+  await page.goto('./?lang=zh-CN#own-raft');
+  const room = page.locator('kvraft-own-raft');
+  await room.getByTestId('own-sample').click();
+  await expect(room.getByTestId('own-rule')).toContainText('一台服务器投出两票');
+  await choose(room, trace('stall'));
+  await expect(room.getByTestId('own-tests')).toContainText('S0 拿着在 raft.go:126 得到的锁，停在 raft.go:136。');
 });
 
 test('a chosen file is read again after it has changed', async ({ lab, page }) => {

@@ -63,26 +63,35 @@ export function sameOnCorrect(both: Comparison | undefined, speech: Speech): Tem
   const { say } = speech;
   if (both === undefined) return html`<section><h3>${say('same')}</h3><p class="muted">${say('same.none')}</p></section>`;
   const hasEntries = both.yours.servers.some(({ lastIndex }) => 0 < lastIndex);
+  const { election } = both;
+  const wordsOf = (side: 'yours' | 'correct'): readonly [leaders: string, commits?: string] => {
+    const { servers, first = 1 } = both[side];
+    if (election !== undefined) {
+      const winners = election[side].map((id) => partyName(id, first)).join(say('and'));
+      return [say(winners === '' ? 'won.nobody' : 'won', { servers: winners, term: election.term })];
+    }
+    const indexes = servers.map(({ labels, commitIndex }) => labels?.commit ?? commitIndex).join(' · ');
+    return hasEntries ? [leadersText(both[side], speech), say('commits', { indexes })] : [leadersText(both[side], speech)];
+  };
+  const isAlike = wordsOf('yours').join() === wordsOf('correct').join();
   const row = (side: 'yours' | 'correct'): TemplateResult => {
     const { servers, first = 1 } = both[side];
-    const { election } = both;
+    const [leaders, commits] = wordsOf(side);
     const chip = ({ id, role, status, term }: ServerNode): TemplateResult => {
       const hasWon = election?.[side].includes(id) === true;
       const [look, hue] = election === undefined ? [status === 'up' ? role : status, term] : hasWon ? ['leader', election.term] : ['', 0];
       return html`<i class=${look} data-hue=${0 < hue ? hueOf(hue) : nothing}>${id + first - 1}</i>`;
     };
-    const indexes = servers.map(({ labels, commitIndex }) => labels?.commit ?? commitIndex).join(' · ');
-    const winners = election?.[side].map((id) => partyName(id, first)).join(say('and')) ?? '';
-    return html`<dt>${say(side)}</dt>
+    return html`<dt>${say(isAlike ? 'both' : side)}</dt>
       <dd>
         <span class="chips" aria-hidden="true">${servers.map(chip)}</span>
-        ${election === undefined ? leadersText(both[side], speech) : say(winners === '' ? 'won.nobody' : 'won', { servers: winners, term: election.term })}
-        ${election === undefined && hasEntries ? html`<small class="muted">${say('commits', { indexes })}</small>` : nothing}
+        ${leaders} ${commits && html`<small class="muted">${commits}</small>`}
       </dd>`;
   };
   return html`<section data-testid="own-same">
-    <h3>${say('same')} <span class="muted">${both.election === undefined ? timeText(both.time) : nothing}</span></h3>
-    <dl>${row('yours')} ${row('correct')}</dl>
+    <h3>${say('same')} <span class="muted">${election === undefined ? timeText(both.time) : nothing}</span></h3>
+    <dl>${row('yours')} ${isAlike ? nothing : row('correct')}</dl>
+    ${isAlike ? html`<p>${say('same.alike')}</p>` : nothing}
     <p class="buttons">
       <button data-testid="own-beside" @click=${both.beside}>${say('same.beside')}</button>
       <button data-testid="own-scenario" @click=${both.play}>${say('same.play')}</button>

@@ -28,8 +28,10 @@ function granted(server: KnownServerView): Fact {
   return latest && [server.granted.map(([to]) => `S${to}`).join(', '), latest[1]];
 }
 
+/** How long ago a record was: in time if the run has a clock, else in lines. */
 function age(since: number, { recording, record, speech }: Scene): string {
-  return since === record ? speech.say('now') : recording.between(since, record, speech);
+  const isSameTime = recording.run.clock === 'exact' && recording.timeOf(record) - recording.timeOf(since) < 1;
+  return since === record || isSameTime ? speech.say('now') : speech.say('ago', { age: recording.between(since, record, speech) });
 }
 
 export function factsTable(scene: Scene, finding: DiagnosisView | undefined, inspect: (server: number) => void): TemplateResult {
@@ -84,7 +86,7 @@ export function inspector(scene: Scene, known: KnownServerView, go: (record: num
   const cells = ([value, since]: NonNullable<Fact>): TemplateResult => {
     const line = recording.core.line(since);
     return html`<td><b>${value}</b> ${line?.is_guess ? `(${say('guess')})` : nothing}</td>
-      <td class="muted">${since === scene.record ? say('now') : say('ago', { age: age(since, scene) })}</td>
+      <td class="muted">${age(since, scene)}</td>
       <td><button class="link" @click=${() => go(since)}>${say('line', { line: grouped(line?.line ?? 0) })}</button></td>`;
   };
   return html`<table class="inspector" data-testid="own-inspector">

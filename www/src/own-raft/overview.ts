@@ -30,5 +30,6 @@ export function overview(runs: readonly JudgedRun[], open: (run: JudgedRun, note
   );
   return html`<div class="overview" data-testid="own-overview">
     ${panel(say('notes'), '', noted)} ${panel(say('overview.untold'), '', untold)} ${panel(say('overview.holds'), 'pairs', held)}
+    <p class="muted">${say('promises.fewer', { count: promises.length })}</p>
   </div>`;
 }

@@ -13,13 +13,14 @@ export const resultStyles = css`
     display: grid;
     align-content: start;
     gap: var(--gap-1);
-    padding-inline: var(--gap-1);
     overflow-wrap: anywhere;
   }
   h2 {
     font-size: clamp(1.375rem, 2vw, 1.875rem);
     line-height: 1.25;
     letter-spacing: -0.02em;
+    /* Room for the header above it. */
+    scroll-margin-top: 12rem;
   }
   h2.long {
     font-size: clamp(1.25rem, 1.6vw, 1.625rem);

@@ -23,6 +23,8 @@ import type { KvraftRecordedViews } from './views.ts';
 
 /** The two Rafts are compared this many ms after a finding, when the messages of that moment have arrived. */
 const SETTLED = 10;
+/** The laboratory opens this many ms before a finding. */
+const LEAD_IN = 100;
 
 export class KvraftOwnResult extends LitElement {
   static override properties = {
@@ -39,7 +41,7 @@ export class KvraftOwnResult extends LitElement {
 
   /** Set once, before the first update. */
   declare evidence: Evidence;
-  declare play: (scenario: string) => void;
+  declare play: (scenario: string, at: number) => void;
   declare speech: Speech;
   declare theme: string;
   /** How the next run arrives: by another drop, by itself, or from a program in the page. */
@@ -59,7 +61,11 @@ export class KvraftOwnResult extends LitElement {
   }
 
   override focus(): void {
-    void this.updateComplete.then(() => this.renderRoot.querySelector('h2')?.focus({ preventScroll: true }));
+    void this.updateComplete.then(() => {
+      const headline = this.renderRoot.querySelector('h2');
+      headline?.focus({ preventScroll: true });
+      headline?.scrollIntoView({ block: 'nearest' });
+    });
   }
 
   protected override willUpdate(): void {
@@ -190,7 +196,8 @@ export class KvraftOwnResult extends LitElement {
   #comparison(recording: Recording): Comparison | undefined {
     const { correct, finding, speech } = this;
     if (correct == null) return undefined;
-    const time = Math.min(correct.until, Math.floor(recording.timeOf(finding?.record ?? this.story?.record ?? recording.last)) + SETTLED);
+    const found = finding?.record ?? this.story?.record;
+    const time = Math.min(correct.until, Math.floor(recording.timeOf(found ?? recording.last)) + SETTLED);
     const term = OF_ELECTIONS.includes(finding?.property ?? '') && time < correct.until ? Number(finding?.headline.facts['term']) : 0;
     return {
       time,
@@ -198,7 +205,7 @@ export class KvraftOwnResult extends LitElement {
       yours: recording.view(recording.recordAt(time), speech),
       correct: correct.viewAt(time, speech),
       beside: () => this.renderRoot.querySelector<KvraftRecordedViews>('kvraft-recorded-views')?.showBeside(time),
-      play: () => this.play(correct.scenario),
+      play: () => this.play(correct.scenario, found === undefined ? 0 : Math.max(0, time - SETTLED - LEAD_IN)),
     };
   }
 }

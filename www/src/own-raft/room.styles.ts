@@ -6,24 +6,29 @@ export const roomStyles = css`
     flex-direction: column;
     box-sizing: border-box;
     min-height: 100dvh;
-    padding: var(--gap-2) var(--gap-4) var(--gap-4);
+    padding: 0 var(--margin) var(--gap-4);
   }
+  /* Like the header of the laboratory. */
   header {
     display: flex;
     align-items: center;
-    gap: var(--gap-2);
+    gap: 2px;
+    min-height: 3.5rem;
+  }
+  header button, h1, ::slotted(button) {
+    padding-inline: 0.625rem;
+    font-size: var(--size-3) !important;
   }
   header button.home {
-    padding-inline: var(--gap-1);
+    padding-inline: 0 var(--gap-4);
+    border: 0;
     color: var(--ink);
-    font-size: var(--size-3);
+    font-size: var(--size-4) !important;
     font-weight: 700;
+    letter-spacing: -0.01em;
   }
   h1 {
     margin: 0;
-    padding-inline-start: var(--gap-3);
-    border-inline-start: 1px solid var(--line);
-    font-size: inherit;
     white-space: nowrap;
   }
   header p {
@@ -243,16 +248,13 @@ export const roomStyles = css`
     color: var(--muted);
   }
   @media (max-width: 799px) {
-    :host {
-      padding-inline: var(--gap-2);
-    }
     header {
       flex-wrap: wrap;
       gap: 0 var(--gap-1);
     }
     h1 {
       flex: 1;
-      padding-inline-start: var(--gap-2);
+      padding-inline: 0;
     }
     header p, .another {
       order: 1;
@@ -263,7 +265,7 @@ export const roomStyles = css`
     .door {
       display: flex;
       flex-direction: column;
-      padding: var(--gap-2);
+      padding-block: var(--gap-2);
     }
     .lanes {
       display: none;

@@ -24,9 +24,9 @@ export class KvraftOwnRaft extends LitElement {
 
   declare language: Language;
   declare theme: string;
-  /** They lead back to the laboratory: as it was, or with a scenario. */
+  /** They lead back to the laboratory: as it was, or with a scenario at a time. */
   declare leave: () => void;
-  declare play: (scenario: string) => void;
+  declare play: (scenario: string, at: number) => void;
   /** Whether the reader has seen how a text was read, and asked for its run. */
   declare confirmed: boolean;
   readonly #intake = new Intake(this);
@@ -119,7 +119,7 @@ export class KvraftOwnRaft extends LitElement {
         <button class="plain home" data-testid="own-leave" title=${say('leave')} @click=${this.leave}><span aria-hidden="true">←</span> ${t('title')}</button>
         <h1>${t('header.own')}</h1>
         <p class="muted" role="status" data-testid="own-about">${about.filter((part) => part !== '').join(' · ')}</p>
-        ${isShown || controls !== undefined ? html`<button class="another" data-testid="own-another" @click=${this.#close}>${say('another')}</button>` : nothing}
+        ${isShown || controls !== undefined ? html`<button class="plain another" data-testid="own-another" @click=${this.#close}>${say('another')}</button>` : nothing}
         <slot></slot>
         ${progress === undefined ? nothing : html`<progress aria-label=${say('reading')} value=${progress}></progress>`}
       </header>

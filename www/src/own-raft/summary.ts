@@ -3,7 +3,7 @@ import type { DiagnosisView, JudgedRun, PromiseView } from '../engine/evidence.t
 import { HUNT } from './hunt/name.ts';
 
 export const isBroken = (run: JudgedRun): boolean => run.promises.some(({ standing }) => standing === 'broken');
-const isStall = (finding: DiagnosisView): boolean => finding.waiting !== undefined;
+export const isStall = (finding: DiagnosisView): boolean => finding.waiting !== undefined;
 /** Whether it is the note that a log contradicts itself, unless it has several clusters. */
 export const supposesOneCluster = ({ headline }: DiagnosisView): boolean => headline.code.endsWith('-if-one-cluster');
 export const hasFailed = (run: JudgedRun): boolean => run.passed === false || run.findings.some(isStall);

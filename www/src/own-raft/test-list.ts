@@ -2,7 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DiagnosisView, JudgedRun, PromiseView } from '../engine/evidence.ts';
 import { withCode, type Speech } from './speech.ts';
-import { groups, hasFailed, isBroken, mostUrgent, standing } from './summary.ts';
+import { groups, hasFailed, isBroken, isStall, mostUrgent, standing } from './summary.ts';
+import { tapSentence } from './tap-sentence.ts';
 import { testName } from './verdict.ts';
 
 const SIGNS = { broken: '✗', holds: '✓', untold: '?' } as const;
@@ -10,19 +11,23 @@ const SIGNS = { broken: '✗', holds: '✓', untold: '?' } as const;
 export const sign = (answer: PromiseView['standing'], { say }: Speech): TemplateResult =>
   html`<span class="sign ${answer === 'broken' ? 'alarm' : ''}" role="img" aria-label=${say(`standing.${answer}`)}>${SIGNS[answer]}</span>`;
 
-/** The result as `go test` writes it. Runs that do not say how they ended are not counted. */
-function result(runs: readonly JudgedRun[]): string {
-  const failed = runs.filter(hasFailed).length;
-  const count = failed || runs.filter(({ passed }) => passed).length;
-  return count === 0 ? '' : `${runs.length === 1 ? '' : `${count} `}${failed === 0 ? 'ok' : 'FAIL'}`;
+/** The result as `go test` writes it, but a run that breaks a promise is not "ok". Runs that do not say how they ended are not counted. */
+function result(runs: readonly JudgedRun[], { say }: Speech): string {
+  const outcomes = [
+    [runs.filter(hasFailed), 'FAIL'],
+    [runs.filter(isBroken), say('tests.broken')],
+    [runs.filter(({ passed }) => passed), 'ok'],
+  ] as const;
+  const [some, word] = outcomes.find(([each]) => each.length > 0) ?? [[], ''];
+  return some.length === 0 || runs.length === 1 ? word : `${some.length} ${word}`;
 }
 
 export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefined, open: (run?: JudgedRun) => void, speech: Speech): TemplateResult {
   const { say } = speech;
   const failed = runs.filter(hasFailed).length;
-  const sum = 0 < failed ? say('tests.failed', { failed, count: runs.length }) : runs.every(({ passed }) => passed) ? say('tests.passed') : '';
+  const sum = 0 < failed ? say('tests.failed', { failed, count: runs.length }) : runs.every((run) => run.passed && !isBroken(run)) ? say('tests.passed') : '';
   const option = (run: JudgedRun, i: number): TemplateResult => html`<option value=${run.at} .selected=${run === current}>
-    ${run.seed === undefined ? say('run', { number: i + 1 }) : say('seed', { seed: run.seed })} ${result([run])} ${isBroken(run) ? SIGNS.broken : ''}
+    ${run.seed === undefined ? say('run', { number: i + 1 }) : say('seed', { seed: run.seed })} ${isBroken(run) ? SIGNS.broken : ''} ${result([run], speech)}
   </option>`;
   const chosen = (event: Event): void => open(runs[Number((event.target as HTMLSelectElement).value)]);
   return html`<section data-testid="own-tests">
@@ -31,15 +36,16 @@ export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefi
       ${groups(runs, ({ name }) => name).map((same) => {
         const isOpen = current !== undefined && same.includes(current);
         const missed = isOpen && current.passed === true ? standing(current.promises, 'broken').length : 0;
+        const complaint = isOpen ? (tapSentence(current.complaint, speech.language) ?? current.complaint) : '';
         return html`<li class=${isOpen ? 'open' : ''}>
           <button aria-current=${isOpen} @click=${() => open(mostUrgent(same) ?? same[0])}>
             <span class="name">${testName(same[0], speech)}</span>
             ${same.some(isBroken) ? sign('broken', speech) : nothing}
-            <span class=${same.some(hasFailed) ? 'strong' : 'muted'}>${result(same)}</span>
+            <span class=${same.some(hasFailed) ? 'strong' : 'muted'}>${result(same, speech)}</span>
           </button>
           ${isOpen && 1 < same.length ? html`<select aria-label=${say('tests.run')} @change=${chosen}>${same.map(option)}</select>` : nothing}
           ${missed === 0 ? nothing : html`<p class="complaint muted">${say('tests.missed', { count: missed })}</p>`}
-          ${isOpen && current.complaint !== '' ? html`<p class="complaint muted" title=${current.complaint}>${current.complaint}</p>` : nothing}
+          ${complaint === '' ? nothing : html`<p class="complaint muted" title=${complaint}>${complaint}</p>`}
         </li>`;
       })}
     </ul>
@@ -60,7 +66,15 @@ export function promiseList(run: JudgedRun, current: DiagnosisView | undefined, 
   };
   const sentence = (finding: DiagnosisView): TemplateResult =>
     html`<button class="sentence" aria-current=${finding === current} @click=${() => open(finding)}><span>${withCode(tell(finding.headline))}</span></button>`;
-  return html`<section data-testid="own-promises">
+  const section = (name: 'stalls' | 'notes', findings: readonly DiagnosisView[]): TemplateResult | typeof nothing =>
+    findings.length === 0
+      ? nothing
+      : html`<section data-testid="own-${name}">
+          <h3>${say(name)}</h3>
+          <ul>${findings.map((each) => html`<li class=${each === current ? 'open' : ''}>${sentence(each)}</li>`)}</ul>
+        </section>`;
+  return html`${section('stalls', notes.filter(isStall))}
+    <section data-testid="own-promises">
       <h3>${say('promises')}</h3>
       <ul>
         ${violations.map((same) => {
@@ -82,15 +96,9 @@ export function promiseList(run: JudgedRun, current: DiagnosisView | undefined, 
           </li>`,
         )}
       </ul>
+      <p class="complaint muted">${say('promises.fewer', { count: run.promises.length })}</p>
     </section>
-    ${
-      notes.length === 0
-        ? nothing
-        : html`<section data-testid="own-notes">
-            <h3>${say('notes')}</h3>
-            <ul>${notes.map((note) => html`<li class=${note === current ? 'open' : ''}>${sentence(note)}</li>`)}</ul>
-          </section>`
-    }`;
+    ${section('notes', notes.filter((note) => !isStall(note)))}`;
 }
 
 export const whyUntold = ({ why }: PromiseView, { say, tell }: Speech): unknown => why && withCode(say('untold.because', { why: tell(why) }));

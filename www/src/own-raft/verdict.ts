@@ -20,10 +20,17 @@ export function headline(runs: readonly JudgedRun[], run: JudgedRun | undefined,
     const at = text.indexOf(stressed);
     return html`${withCode(text.slice(0, at))}<span class="alarm">${stressed}</span>${withCode(text.slice(at + stressed.length))}`;
   }
-  const isUntold = standing(run?.promises ?? totals(runs), 'holds').length === 0;
-  if (run?.passed === false) return say(isUntold ? 'verdict.failed.untold' : 'verdict.failed', { test: testName(run, speech) });
+  const promises = run?.promises ?? totals(runs);
+  const [held, all] = [standing(promises, 'holds').length, promises.length];
+  // That nothing was found means little if most promises could not be checked.
+  const isFew = 2 * held < all;
+  if (run?.passed === false) {
+    const test = testName(run, speech);
+    return held === 0 ? say('verdict.failed.untold', { test }) : isFew ? say('verdict.failed.few', { test, held, all }) : say('verdict.failed', { test });
+  }
   if (run?.lacks_result === true) return say('verdict.no-result', { test: testName(run, speech) });
-  if (isUntold) return say('verdict.untold');
+  if (held === 0) return say('verdict.untold');
+  if (isFew) return say('verdict.few', { held, all });
   return run === undefined && 1 < runs.length ? say('verdict.clean.all', { count: runs.length }) : say('verdict.clean');
 }
 

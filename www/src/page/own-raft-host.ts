@@ -1,7 +1,9 @@
 /** Shows the room for the reader's own Raft in place of the laboratory, and fetches it on first use. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { loadLanguage } from '../i18n/translate.ts';
 import type { KvraftOwnRaft } from '../own-raft/room.ts';
 import type { Lab } from '../simulation/lab.ts';
+import { openAt } from '../simulation/shared-run.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
@@ -39,7 +41,7 @@ export class OwnRaftHost {
       history.pushState(null, '', ADDRESS);
     }
     try {
-      await import('../own-raft/room.ts');
+      await Promise.all([import('../own-raft/room.ts'), loadLanguage(page.language)]);
     } catch {
       // The laboratory says that a part is missing.
       return this.#leave();
@@ -74,9 +76,9 @@ export class OwnRaftHost {
     void page.updateComplete.then(() => page.renderRoot.querySelector<HTMLElement>('button.own')?.focus());
   };
 
-  readonly #play = (scenario: string): void => {
+  readonly #play = (scenario: string, at: number): void => {
     this.#leave();
-    void this.#opener.open(scenario, '', true);
+    void this.#opener.open(scenario, '', true).then((error) => (error === undefined && at > 0 ? openAt(this.#lab, at) : undefined));
   };
 
   /** The room keeps its file while it is hidden. `buttons` go into its header. */

@@ -113,7 +113,7 @@ export const findings: Readonly<Record<string, string>> = {
   // What a line of a proof shows.
   'proof-first-vote': '第一次投票',
   'proof-second-vote': '第二次投票',
-  'proof-state': '它的变量',
+  'proof-state': '服务器的状态',
   'proof-vote': '一张选票',
   'proof-leads': '成为领导者',
   'proof-leads-too': '也是领导者',

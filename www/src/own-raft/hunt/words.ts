@@ -5,11 +5,13 @@ import { failureText } from '../../i18n/node-failures.ts';
 import { teller } from '../../i18n/teller.ts';
 import { errors } from '../../i18n/zh-cn/errors.ts';
 import type { Speech } from '../speech.ts';
+import { tapSentence } from '../tap-sentence.ts';
 
 const inChinese = teller({ ...errors, sentences: { ...HUNT_WORDS, ...GO_SITUATIONS } });
 
 /** A step, a class, a situation or a remark. */
 export function told(phrase: PhraseView, { language }: Speech): string {
+  if (phrase.code === 'step-text') return tapSentence(phrase.text, language) ?? phrase.text;
   return (language === 'en' ? undefined : inChinese(phrase)) ?? phrase.text;
 }
 
@@ -22,6 +24,6 @@ export function kindOf({ title, kind }: CatchView, speech: Speech): string {
 export function sentenceOf({ headline, is_judged, title }: CatchView, speech: Speech): string | undefined {
   const { code, text, facts } = headline;
   if (is_judged) return speech.tell(headline);
-  if (code === 'step-text') return speech.language === 'en' || title === undefined ? text : undefined;
+  if (code === 'step-text') return tapSentence(text, speech.language) ?? (title === undefined ? text : undefined);
   return failureText(speech.language, { code, message: text, facts });
 }
