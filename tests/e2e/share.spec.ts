@@ -105,7 +105,7 @@ for (const [lang, play] of [['en', 'Play'], ['zh-CN', '播放']] as const) {
     await expect(page).toHaveTitle(lang === 'en' ? /^Figure 8/ : MARKUP);
     await expect(page.getByTestId('title')).toContainText(lang === 'en' ? 'Figure 8' : MARKUP);
     await expect(page.getByText(/^KVRaft Lab \d+\.\d+\.\d+/)).toBeVisible();
-    await page.getByRole('button', { name: play }).first().click();
+    await page.getByRole('button', { name: play, exact: true }).click();
     await expect.poll(async () => (await stateOf(page)).time).toBeGreaterThan(moment.time);
     expect(asked.filter((url) => !url.startsWith('blob:'))).toEqual([pathToFileURL(path).href]);
   });

@@ -200,14 +200,13 @@ test('Figure 8 stops at each picture of the paper, and ends with a next step', a
   const { lab, director, watch } = await directed();
   lab.playFile(scenario('figure-8'), 'figure-8');
   const stops = [1, 2, 3, 4].map(() => {
-    director.scenario.goOn();
-    watch(45, 100);
+    watch(75, 100);
     return [lab.playback.playing, director.situation?.next, director.values.logs.map((log) => log.map(({ term }) => term).join('')).join(' ')];
   });
   expect(stops).toEqual([
-    [false, 'part', '12 12 1 1 1'],
-    [false, 'part', '12 12 1 1 13'],
-    [false, 'part', '124 12 12 1 13'],
+    [false, 'play', '12 12 1 1 1'],
+    [false, 'play', '12 12 1 1 13'],
+    [false, 'play', '124 12 12 1 13'],
     [false, 'scenarios', '135 135 135 135 135'],
   ]);
 });
@@ -215,7 +214,7 @@ test('Figure 8 stops at each picture of the paper, and ends with a next step', a
 test('a sentence of Figure 8 stays long enough to be read', async () => {
   const { lab, watch, at } = await directed();
   lab.playFile(scenario('figure-8'), 'figure-8');
-  at(lab.parts[1]!.tick);
+  at(lab.captions.list.find(({ part }) => part === '(b)')!.tick);
   watch(4);
   expect(lab.engine?.told().filter(({ say }) => 0 < say.size).at(-1)?.say.get('en')).toMatch(/^\(b\)/);
 });

@@ -350,13 +350,14 @@ export class Presenter {
   }
 
   #showTime(engine: Engine): void {
-    const { travel, story, parts } = this.#lab;
+    const { travel, story, captions } = this.#lab;
     const scrubber = this.#part('kvraft-scrubber');
     if (scrubber === null) return;
     travel.readMarks(engine);
     scrubber.marks = travel.marks;
     scrubber.until = story?.until;
-    if (JSON.stringify(parts) !== JSON.stringify(scrubber.parts)) scrubber.parts = parts;
+    scrubber.captions = captions.list;
+    scrubber.caption = captions.index;
   }
 
   /** Shows a scenario's narration, and the state of its expectations. */
@@ -378,7 +379,8 @@ export class Presenter {
     const { told } = feed;
     const own = this.narrator?.(moment);
     const isNews = told !== undefined && (this.level === 'expert' ? 2 : 3) <= told.weight;
-    if (moment.realTime - this.#announced.at < ANNOUNCE || 1 < playback.speed) return;
+    const isHasty = moment.realTime - this.#announced.at < ANNOUNCE || 1 < playback.speed;
+    if (isHasty && !this.#lab.captions.isChosen) return;
     const text = own ?? (isNews ? narrate(told.event, told.context, t, this.level).text : undefined);
     if (text === undefined || text === this.#announced.text) return;
     this.#announced = { at: moment.realTime, text };

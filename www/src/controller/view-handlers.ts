@@ -42,11 +42,9 @@ export function followViews(root: EventTarget, lab: Lab, place: ViewHandlers): v
     if (waits) playback.pause();
     else if (waiting === 0 && waited) playback.play();
   });
-  onSignal(root, 'lab-seek', ({ tick }) => {
-    // The mark of a part can be chosen before the run has reached it.
-    if (travel.end < tick && lab.parts.some((part) => part.tick === tick)) lab.moved((engine) => engine.seek(tick));
-    else travel.seek(tick);
-  });
+  onSignal(root, 'lab-seek', ({ tick }) => travel.seek(tick));
+  onSignal(root, 'lab-caption', ({ index }) => lab.captions.go(index));
+  onSignal(root, 'lab-next-caption', ({ way }) => lab.captions.step(way));
   onSignal(root, 'lab-event', ({ event }) => travel.toEvent(event + 1));
   onSignal(root, 'lab-message', ({ event, message: id }) => {
     travel.toEvent(event + 1);

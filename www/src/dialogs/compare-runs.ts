@@ -36,10 +36,16 @@ export interface BesideWish {
   readonly name: string;
   readonly t: Translate;
   readonly language: Language;
+  /** The tick at which it opens, paused. Without one it plays from the start. */
+  readonly at: number | undefined;
+  /** Called with the tick at which time has come to rest, and without one when it runs again. */
+  readonly onrest: (tick: number | undefined) => void;
+  readonly onclosed: () => void;
 }
 
 /** Shows a bug beside the correct cluster. Throws a `LabError` if the scenario cannot be fetched. */
-export async function showBeside(root: ParentNode & Node, { bug, name, t, language }: BesideWish): Promise<void> {
+export async function showBeside(root: ParentNode & Node, wish: BesideWish): Promise<KvraftBeside> {
+  const { bug, name, t, language } = wish;
   const [core, json] = await Promise.all([
     loadCore(),
     fetchScenario(storyId(bug)),
@@ -47,12 +53,13 @@ export async function showBeside(root: ParentNode & Node, { bug, name, t, langua
   ]);
   const broken = core.play(json);
   const story = storyOf(broken);
-  const view = new KvraftBeside(new Pair(broken, core.play(corrected(json)), story?.until ?? 0));
+  const view = new KvraftBeside(new Pair(broken, core.play(corrected(json)), story?.until ?? 0), wish);
   Object.assign(view, { name, t, language });
   view.speed = SPEEDS.filter((speed) => speed <= (story?.pace ?? 0)).at(-1) ?? SPEEDS[0];
   root.append(view);
   await view.updateComplete;
   view.show();
+  return view;
 }
 
 export class KvraftBeside extends LitElement {
@@ -74,6 +81,7 @@ export class KvraftBeside extends LitElement {
   declare version: number;
 
   readonly pair: Pair;
+  readonly #wish: BesideWish;
   readonly #playback = new Playback();
   readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
   #feeds: readonly [Feed, Feed] = [new Feed(), new Feed()];
@@ -83,8 +91,9 @@ export class KvraftBeside extends LitElement {
   #refreshed = Number.NEGATIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(pair: Pair) {
+  constructor(pair: Pair, wish: BesideWish) {
     super();
+    this.#wish = wish;
     this.pair = pair;
     this.t = translator('en');
     this.language = 'en';
@@ -134,9 +143,9 @@ export class KvraftBeside extends LitElement {
     const [broken = [], correct = []] = this.pair.servers();
     this.#storeRows = keysToCompare(broken, correct).length;
     this.ready = true;
-    this.#go(0);
+    this.#go(this.#wish.at ?? 0);
     void this.updateComplete.then(() => {
-      if (!this.#calm.matches) this.#playback.play();
+      if (!this.#calm.matches && this.#wish.at === undefined) this.#playback.play();
       this.renderRoot.querySelector<HTMLElement>('.play')?.focus();
     });
   }
@@ -144,6 +153,11 @@ export class KvraftBeside extends LitElement {
   #closed(): void {
     signal(this, 'lab-wait', { waits: false });
     this.remove();
+    this.#wish.onclosed();
+  }
+
+  close(): void {
+    this.renderRoot.querySelector('dialog')?.close();
   }
 
   get #say(): Say<typeof english> {

@@ -28,7 +28,7 @@ export interface MuseumActions {
   /** Plays a scenario. */
   readonly openId: (id: string) => Promise<LabError | undefined>;
   /** Shows a bug's scenario beside the same one without the bug. */
-  readonly beside: (bug: string, name: string) => Promise<LabError | undefined>;
+  readonly beside: (bug: string) => Promise<LabError | undefined>;
   /** Opens the search for bugs in random runs. */
   readonly hunt: () => void;
 }
@@ -359,7 +359,7 @@ export class KvraftMuseum extends readIn(own, Sheet) {
   }
 
   async #beside(bug: BugId, name: string): Promise<void> {
-    const error = await this.act.beside(bug, name);
+    const error = await this.act.beside(bug);
     this.trouble = error === undefined ? undefined : { name, error };
   }
 

@@ -38,22 +38,6 @@ export const appStyles = css`
     gap: var(--gap-2);
     min-width: 0;
   }
-  .story {
-    display: flex;
-    align-items: center;
-    gap: var(--gap-4);
-    min-width: 0;
-  }
-  .story strong {
-    font-size: var(--size-3);
-  }
-  .story .caption {
-    flex: 1;
-    min-width: 0;
-    overflow: hidden;
-    white-space: nowrap;
-    text-overflow: ellipsis;
-  }
   .broken,
   .notice {
     display: flex;

@@ -24,7 +24,7 @@ import { printStyles } from './print.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { tokens } from '../ui/tokens.ts';
 import { clusterPanel, type ClusterActions, type ClusterState } from '../cluster/cluster-panel.ts';
-import { brokenBar, noteBar, FIND, noticeBar, preferences, storyBar } from './header.ts';
+import { brokenBar, noteBar, FIND, noticeBar, preferences } from './header.ts';
 import '../cluster/ring.ts';
 import '../panels/scrubber.ts';
 import { onSignal, type Found, type Selection } from '../ui/view-events.ts';
@@ -35,6 +35,7 @@ import type { Trouble } from '../ui/scenario-error.ts';
 import { runLine, undoAction } from '../simulation/command-runner.ts';
 import type { PageState } from './page-state.ts';
 import { Opener } from './opener.ts';
+import { BesideHost } from './beside-host.ts';
 import { DialogHost } from './dialog-host.ts';
 import { LessonHost } from './lesson-host.ts';
 import { FileDrop } from './file-drop.ts';
@@ -119,6 +120,7 @@ export class KvraftApp extends LitElement implements PageState {
   });
   readonly #opener = new Opener(this, this.#lab);
   readonly #dialogs = new DialogHost(this);
+  readonly #beside = new BesideHost(this);
   readonly #ownRaft = new OwnRaftHost(this, this.#lab, this.#opener);
   readonly #drop = new FileDrop(this, (file, item) => void this.#ownRaft.drop(file, item));
   readonly #lessons = new LessonHost(
@@ -136,6 +138,7 @@ export class KvraftApp extends LitElement implements PageState {
     part: this.#part,
     opener: this.#opener,
     lessons: this.#lessons,
+    beside: this.#beside,
     keeper: new RunKeeper(this, this.#lab),
   });
   readonly #screen: CalmScreen;
@@ -166,7 +169,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.names = false;
     this.panelsLoaded = false;
     this.#screen = new CalmScreen(this, this.#lab, this.#presenter, {
-      beside: (bug) => void this.#showBeside(bug),
+      beside: (bug) => void this.#beside.openOrTell(bug),
       lesson: (id) => void this.#lessons.open('lesson', id, true),
     });
     this.#texts = loadFirstTexts(this.language).then(() => {
@@ -192,6 +195,8 @@ export class KvraftApp extends LitElement implements PageState {
     });
     onSignal(this, 'lab-found', (found) => (this.found = found));
     this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons, this.#screen);
+    const { beside, at } = options;
+    if (beside !== undefined) void this.ready.then(() => this.#beside.openOrTell(beside, at));
   }
 
   get time(): number {
@@ -288,7 +293,6 @@ export class KvraftApp extends LitElement implements PageState {
       ${isLesson ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
-        ${this.guide !== undefined ? nothing : storyBar(lab.story, () => this.#opener.restart({}), this.language, t)}
         ${noteBar(this.note, () => (this.note = undefined), t)}
         ${isLesson ? nothing : brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
       </div>
@@ -440,12 +444,6 @@ export class KvraftApp extends LitElement implements PageState {
     if (bugs !== '') void fetchExhibits().then((exhibits) => (this.exhibits = exhibits));
   }
 
-  async #showBeside(bug: string): Promise<void> {
-    const name = bugName(bug, await fetchExhibits(), this.language);
-    const error = await this.#dialogActions.museum.beside(bug, name);
-    if (error !== undefined) this.trouble = { name, error };
-  }
-
   #clusterState(): ClusterState {
     const { load } = this.#lab;
     return {
@@ -477,7 +475,8 @@ export class KvraftApp extends LitElement implements PageState {
       const { language: lang, theme } = this;
       const carried = origin.kind === 'file' ? origin.link : undefined;
       const link = carried && writeLink(carried, this.#lab.bookmarks.list);
-      const query = writeOptions(location.search, { ...choicesFor(origin, start, this.#lab.settings), lang, theme });
+      const place = { caption: this.#screen.caption, beside: this.#beside.shown };
+      const query = writeOptions(location.search, { ...choicesFor(origin, start, this.#lab.settings), ...place, lang, theme });
       reflect(query, this.own ? undefined : link);
       playback.invalidate();
     }
@@ -486,7 +485,7 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #onKey = (event: KeyboardEvent): void => {
     // A lesson and the reader's own Raft have their own keys.
     if (this.own || this.guided === 'lesson') return;
-    if (!this.#dialogs.isModalOpen) onPageKey(event, this, this.#actions.runs);
+    if (!this.#dialogs.isModalOpen) onPageKey(event, this, { ...this.#actions.runs, ...this.#screen.captionRuns });
   };
 }
 

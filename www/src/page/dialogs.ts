@@ -10,13 +10,13 @@ import type { ShareActions } from '../dialogs/share.ts';
 import type { StatisticsActions } from '../dialogs/statistics.ts';
 import { isLocal, publicPage } from '../embed/hosted-page.ts';
 import { loadTools } from '../engine/engine.ts';
-import { toLabError } from '../engine/errors.ts';
 import { withBugs } from '../engine/settings.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import type { FindPart, Presenter } from '../controller/presenter.ts';
 import type { LearnActions } from '../lessons/lessons-dialog.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { pageAddress, scenarioAddress } from '../simulation/run-address.ts';
+import type { BesideHost } from './beside-host.ts';
 import type { RunKeeper } from './keep-run.ts';
 import type { LessonHost } from './lesson-host.ts';
 import type { Opener } from './opener.ts';
@@ -40,10 +40,11 @@ export interface DialogNeeds {
   readonly part: FindPart;
   readonly opener: Opener;
   readonly lessons: LessonHost;
+  readonly beside: BesideHost;
   readonly keeper: RunKeeper;
 }
 
-export function dialogActions({ page, lab, presenter, part, opener, lessons, keeper }: DialogNeeds): DialogActions {
+export function dialogActions({ page, lab, presenter, part, opener, lessons, beside, keeper }: DialogNeeds): DialogActions {
   const openText = (text: string | Uint8Array, name: string) => opener.open(text, name, false);
   return {
     stories: {
@@ -89,15 +90,7 @@ export function dialogActions({ page, lab, presenter, part, opener, lessons, kee
       breakOn: (bugs) => opener.try('', () => lab.configure(withBugs(lab.settings, bugs)), false),
       openId: (id) => opener.openScenario(id, false),
       hunt: () => page.renderRoot.querySelector<HTMLElement>('#explorer')?.showPopover(),
-      beside: async (bug, name) => {
-        try {
-          const { showBeside } = await import('../dialogs/compare-runs.ts');
-          await showBeside(page.renderRoot, { bug, name, t: lab.t, language: page.language });
-          return undefined;
-        } catch (error) {
-          return toLabError(error);
-        }
-      },
+      beside: (bug) => beside.open(bug),
     },
     explorer: {
       openSeed: (seed, tick) => {

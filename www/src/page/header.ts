@@ -3,7 +3,6 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { TextKey, Translate } from '../i18n/translate.ts';
 import { OWN, SERVERS_MAX, type OptionProblem, type Theme } from '../simulation/url-options.ts';
 import type { Language } from '../i18n/language.ts';
-import { textIn, type Story } from '../simulation/scenario.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
 import type { ActionId } from '../ui/actions.ts';
 
@@ -108,24 +107,6 @@ export function noticeBar(
     </div>
     <button class="plain" @click=${close}>${t('notice.close')}</button>
   </div>`;
-}
-
-/** The current scenario: its title, caption and source, and a button to play it again. */
-export function storyBar(
-  story: Story | undefined,
-  restart: () => void,
-  language: Language,
-  t: Translate,
-): TemplateResult | typeof nothing {
-  if (story === undefined) return nothing;
-  const caption = textIn(story.caption, language);
-  return html`<section class="story" aria-label=${t('story.current')} data-testid="story">
-    <strong>${textIn(story.title, language) || t('story.unnamed')}</strong>
-    <p class="caption" title=${caption}>
-      ${caption} <span class="muted">${story.source}</span>
-    </p>
-    <button class="plain" @click=${restart}>${t('story.restart')}</button>
-  </section>`;
 }
 
 /** A short note. */

@@ -21,7 +21,6 @@ export const printStyles = css`
     kvraft-headline,
     .notice,
     .drop,
-    .story button,
     .scene > :not(.picture),
     .past,
     .corner,

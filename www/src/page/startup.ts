@@ -27,10 +27,10 @@ export async function startPage(
 ): Promise<void> {
   // The core compiles while the texts load. `lab.open` reports a failure.
   loadCore().catch(() => undefined);
-  const { servers, clients, seed, scenario, settings, lesson, challenge } = options;
+  const { servers, clients, seed, scenario, settings, lesson, challenge, caption } = options;
   const isSet = 0 < Object.keys(settings).length;
   const link = linkIn(location.hash);
-  const at = (link === undefined ? undefined : readLink(link).at) ?? options.at;
+  const at = (link === undefined ? undefined : readLink(link).at) ?? (options.beside === undefined ? options.at : undefined);
   // The scenario and the core load in parallel.
   const fetched =
     scenario === undefined || link !== undefined
@@ -62,10 +62,15 @@ export async function startPage(
   const back = ready && typeof kept === 'object' && lab.resume(kept);
   if (kept !== undefined && !back) page.note = 'note.not-restored';
   if (!back && at !== undefined) await openAt(lab, at);
+  // A reload keeps its moment, which may be later than the caption.
+  const isLater = back && lab.captions.list[(caption ?? 0) - 1]?.tick !== lab.view.now;
+  if (ready && caption !== undefined && !isLater && !lab.captions.go(caption - 1)) {
+    page.problems = [...page.problems, { name: 'caption', value: String(caption), expected: 'expected.caption' }];
+  }
   // Stay paused for readers who prefer reduced motion, for links to a moment, and for runs that were paused.
   const still =
     matchMedia('(prefers-reduced-motion: reduce)').matches ||
-    (back ? !kept.playing : at !== undefined) ||
+    (back ? !kept.playing : at !== undefined || lab.captions.isChosen) ||
     page.own ||
     page.guide?.kind === 'lesson';
   if (still) lab.playback.pause();

@@ -78,6 +78,14 @@ export function signsOf(marks: readonly MarkView[], length: number, room: number
   return [low, marks.filter(isHigh)].flatMap((lane) => crowdsOf(lane, length, room).map((crowd) => spread(crowd, room)));
 }
 
+/** The places of the numbers of captions, as fractions of the scrubber: at their ticks, but at least `gap` apart. */
+export function placesOf(ticks: readonly number[], length: number, gap: number): readonly number[] {
+  const least = Math.min(gap, 1 / ticks.length);
+  let place = -Infinity;
+  // Each moves right until it is clear of the one before, but leaves room for those after it.
+  return ticks.map((tick, i) => (place = Math.min(Math.max(tick / length, place + least), 1 - (ticks.length - 1 - i) * least)));
+}
+
 /** A word beside a sign; its ends are fractions of the scrubber. */
 export interface Caption {
   readonly text: string;

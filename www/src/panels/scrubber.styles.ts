@@ -49,9 +49,24 @@ export const scrubberStyles = css`
     font: 11px var(--font);
     fill: var(--muted);
   }
-  .part {
-    font-weight: 700;
+  .number circle {
+    fill: var(--surface);
+    stroke: var(--muted);
+  }
+  .number text {
+    font: 700 11px var(--font);
     fill: var(--ink);
+  }
+  .number:is(.gone-by, :hover) circle {
+    stroke: var(--ink);
+    stroke-width: 1.5;
+  }
+  .current circle {
+    fill: var(--ink);
+    stroke: var(--ink);
+  }
+  .current text:not(.part) {
+    fill: var(--surface);
   }
   .term {
     font: 600 11px var(--font);

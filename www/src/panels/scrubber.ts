@@ -1,11 +1,12 @@
 /** The time line: everything simulated in this branch, with its terms, crashes, partitions and violations. */
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import type { Bookmark } from '../simulation/bookmarks.ts';
+import type { Caption } from '../simulation/captions.ts';
 import type { MarkView } from '../engine/engine.ts';
 import { timeText, translator, type Translate } from '../i18n/translate.ts';
 import { scrubberStyles } from './scrubber.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { captionsOf, lengthFor, reignsOf, signsOf, widthOf, type Sign, type SignKind, type Spot } from './scrubber-marks.ts';
+import { captionsOf, lengthFor, placesOf, reignsOf, signsOf, widthOf, type Sign, type SignKind, type Spot } from './scrubber-marks.ts';
 import { signal } from '../ui/view-events.ts';
 import { Sized } from '../ui/resize-controller.ts';
 
@@ -25,6 +26,8 @@ const HIGH = 40;
 const UNITS = `0 0 ${HIGH} ${HIGH}`;
 /** The width of a sign, in these units. */
 const SIGN_WIDTH = 15;
+/** The width of a caption's number, in signs. */
+const NUMBER_WIDTH = 1.3;
 /** A click on a sign may move the pointer by this many pixels before it drags the thumb. */
 const SLACK = 5;
 
@@ -37,7 +40,8 @@ export class KvraftScrubber extends LitElement {
     t: { attribute: false },
     marks: { attribute: false },
     bookmarks: { attribute: false },
-    parts: { attribute: false },
+    captions: { attribute: false },
+    caption: { attribute: false },
     requests: { attribute: false },
     wordOf: { attribute: false },
     end: { attribute: false },
@@ -51,8 +55,9 @@ export class KvraftScrubber extends LitElement {
   declare t: Translate;
   declare marks: readonly MarkView[];
   declare bookmarks: readonly Bookmark[];
-  /** The lettered parts of a scenario. */
-  declare parts: readonly Bookmark[];
+  /** The captions of a scenario, and the place of the current one among them. */
+  declare captions: readonly Caption[];
+  declare caption: number;
   /** More marks, for requests that are committed or stuck. */
   declare requests: readonly MarkView[];
   /** The word beside a mark; without it, marks have none. */
@@ -82,7 +87,8 @@ export class KvraftScrubber extends LitElement {
     this.t = translator('en');
     this.marks = [];
     this.bookmarks = [];
-    this.parts = [];
+    this.captions = [];
+    this.caption = -1;
     this.requests = [];
     this.end = 0;
     this.until = undefined;
@@ -110,6 +116,8 @@ export class KvraftScrubber extends LitElement {
     if (now === this.#drawn.now && end === this.#drawn.end) return;
     this.#drawn = { now, end };
     this.#at('.thumb', now);
+    // At a caption its number is the thumb.
+    put(this.renderRoot.querySelector('.thumb'), 'visibility', this.captions[this.caption]?.tick === now ? 'hidden' : 'visible');
     this.#line('.lived', 0, end);
     this.#line('.gone', 0, now);
     this.#line('.reign:last-child', undefined, end);
@@ -147,16 +155,16 @@ export class KvraftScrubber extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { t, marks, room, wordOf } = this;
+    const { t, marks, room, wordOf, captions } = this;
     const signs = this.#spots.flat();
-    const top = wordOf === undefined ? 6 : 2; // words stay clear of the thumb
     const elected = (leader: number | undefined, width: number): string => {
-      const text = wordOf === undefined ? '' : ` · S${leader} ${wordOf('leader')}`;
+      const text = wordOf === undefined || 0 < captions.length ? '' : ` · S${leader} ${wordOf('leader')}`;
       return widthOf(text) < room * width ? text : '';
     };
     const length = this.#length;
     const reigns = reignsOf(marks, this.#seen, length);
-    const percent = (part: number): string => `${(100 * part).toFixed(3)}%`;
+    const places = placesOf(captions.map(({ tick }) => tick), length, NUMBER_WIDTH / room);
+    const isUnderPart = (at: number): boolean => captions.some(({ part }, i) => part !== undefined && room * Math.abs((places[i] ?? 0) - at) < 1);
     return html`
       <div
         class="line"
@@ -176,46 +184,43 @@ export class KvraftScrubber extends LitElement {
         @pointerleave=${() => (this.tip = undefined)}
       >
         <svg aria-hidden="true">
-          <line class="to-come" x1="0%" x2="100%" y1="60%" y2="60%"></line>
-          <line class="lived" x1="0%" x2="0%" y1="60%" y2="60%"></line>
+          <line class="to-come" x1="0%" x2="100%" y1="50%" y2="50%"></line>
+          <line class="lived" x1="0%" x2="0%" y1="50%" y2="50%"></line>
           <g>
             ${reigns.map(
               ({ from, to, hue }) => svg`<line class="reign" data-hue=${hue}
-                x1=${percent(from)} x2=${percent(to)} y1="60%" y2="60%"></line>`,
+                x1=${percent(from)} x2=${percent(to)} y1="50%" y2="50%"></line>`,
             )}
           </g>
           ${reigns.map(({ from, to, term, hue, leader }, i) =>
             to - from < ROOM_FOR_TERM && i < reigns.length - 1
               ? nothing
               : svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(from)} data-hue=${hue}
-                  ><text class="term" x="1" y=${top + 11}>${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
+                  ><text class="term" x=${isUnderPart(from) ? 16 : 1} y="9">${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
           )}
           ${signs.map(
             ({ at, kind, marks: those }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)}
               data-sign=${kind} data-ticks=${those.map(({ tick }) => tick).join(' ')}
-              ><rect class="hit" x=${-SIGN_WIDTH / 2} y=${kind === 'violation' ? 16 : 27} width=${SIGN_WIDTH} height=${kind === 'violation' ? 16 : 13}></rect
-              ><path class=${kind} transform="translate(0 ${kind === 'violation' ? 24 : 33})" d=${SIGNS[kind]}></path></svg>`,
+              ><rect class="hit" x=${-SIGN_WIDTH / 2} y=${kind === 'violation' ? 12 : 28} width=${SIGN_WIDTH} height=${kind === 'violation' ? 16 : 13}></rect
+              ><path class=${kind} transform="translate(0 ${kind === 'violation' ? 20 : 35})" d=${SIGNS[kind]}></path></svg>`,
           )}
           ${(wordOf === undefined ? [] : captionsOf(signs, room, wordOf)).map(
             ({ text, from, to }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent((from + to) / 2)}
-              ><text class="note" y="39" text-anchor="middle" data-testid="mark-word">${text}</text></svg>`,
+              ><text class="note" y="40" text-anchor="middle" data-testid="mark-word">${text}</text></svg>`,
           )}
           ${this.bookmarks.map(
             ({ tick, name }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(Math.min(1, tick / length))} data-bookmark=${tick}
-              ><title>${name}</title><path class="bookmark" d="M0 22V4h9l-2.5 3.5L9 11H0"></path></svg>`,
-          )}
-          ${this.parts.map(
-            ({ tick, name }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(tick / length)} data-ticks=${tick}
-              ><text class="note part" y=${top} text-anchor="middle" data-testid="story-part">${name}</text></svg>`,
+              ><title>${name}</title><path class="bookmark" d="M0 18V1h9l-2.5 3.5L9 8H0"></path></svg>`,
           )}
           ${
-            length === this.until && this.parts.every(({ tick }) => widthOf(this.timeText(length)) < room * (1 - tick / length))
+            length === this.until && [...reigns.map(({ from }) => from), ...places].every((at) => widthOf(this.timeText(length)) + 1 < room * (1 - at))
               ? svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="100%"
-                  ><text class="note" y=${top + 1} text-anchor="end" data-testid="story-length">${this.timeText(length)}</text></svg>`
+                  ><text class="note" y="9" text-anchor="end" data-testid="story-length">${this.timeText(length)}</text></svg>`
               : nothing
           }
-          <line class="gone" x1="0%" x2="0%" y1="60%" y2="60%"></line>
-          <svg class="at thumb" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="0%"><circle cy="24" r="7"></circle></svg>
+          <line class="gone" x1="0%" x2="0%" y1="50%" y2="50%"></line>
+          <svg class="at thumb" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="0%"><circle cy="20" r="7"></circle></svg>
+          ${places.map((at, i) => this.#number(at, i))}
         </svg>
         ${
           this.tip === undefined
@@ -224,6 +229,18 @@ export class KvraftScrubber extends LitElement {
         }
       </div>
     `;
+  }
+
+  /** The mark of a caption. Where the numbers have no room, only the current one is written. */
+  #number(at: number, i: number): TemplateResult {
+    const { captions, caption, room } = this;
+    const isWritten = i === caption || captions.length * NUMBER_WIDTH <= room;
+    const part = captions[i]?.part;
+    return svg`<svg class="at number ${i === caption ? 'current' : i < caption ? 'gone-by' : ''}" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)} data-caption=${i + 1}>
+      <circle cy="20" r=${isWritten ? 8.5 : 3}></circle>
+      ${isWritten ? svg`<text y="24" text-anchor="middle">${i + 1}</text>` : nothing}
+      ${part && svg`<text class="note part" y="8" text-anchor="middle" data-testid="story-part">${part}</text>`}
+    </svg>`;
   }
 
   protected override updated(): void {
@@ -275,10 +292,13 @@ export class KvraftScrubber extends LitElement {
 
   #down(event: PointerEvent): void {
     if (this.disabled || event.button !== 0) return;
+    const number = (event.target as Element).closest<SVGElement>('[data-caption]:not(.current)')?.dataset['caption'];
+    if (number !== undefined) return signal(this, 'lab-caption', { index: Number(number) - 1 });
     (event.currentTarget as Element).setPointerCapture(event.pointerId);
     this.#holds = true;
     signal(this, 'lab-hold', { holds: true });
-    const sign = this.#signAt(event);
+    const isOnNumber = (event.target as Element).closest('[data-caption]') !== null;
+    const sign = isOnNumber ? this.captions[this.caption]?.tick : this.#signAt(event);
     this.#pressed = sign === undefined ? undefined : event.clientX;
     signal(this, 'lab-seek', { tick: sign ?? this.#tickAt(event) });
   }
@@ -311,10 +331,12 @@ export class KvraftScrubber extends LitElement {
         signal(this, 'lab-step', null);
         break;
       case 'PageDown':
-        go(this.#now - SECOND);
+        if (0 < this.captions.length) signal(this, 'lab-next-caption', { way: 1 });
+        else go(this.#now - SECOND);
         break;
       case 'PageUp':
-        go(this.#now + SECOND);
+        if (0 < this.captions.length) signal(this, 'lab-next-caption', { way: -1 });
+        else go(this.#now + SECOND);
         break;
       case 'Home':
         go(0);
@@ -328,6 +350,10 @@ export class KvraftScrubber extends LitElement {
     event.preventDefault();
     event.stopPropagation();
   }
+}
+
+function percent(part: number): string {
+  return `${(100 * part).toFixed(3)}%`;
 }
 
 /** Sets an attribute only if it has changed, because even an equal value costs the browser time. */

@@ -3,6 +3,7 @@
  * executes commands on it. No DOM; the page displays this state and calls these methods.
  */
 import { Bookmarks, type Bookmark } from './bookmarks.ts';
+import { Captions } from './captions.ts';
 import { readLink, writeLink } from './run-link.ts';
 import { loadCore, type Core, type DocumentView, type Engine } from '../engine/engine.ts';
 import { mistake, toLabError } from '../engine/errors.ts';
@@ -14,7 +15,7 @@ import type { Language } from '../i18n/language.ts';
 import { Playback, SPEED_DEFAULT, type Moment } from './playback.ts';
 import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
 import type { KeptRun } from './browser-storage.ts';
-import { figureParts, rehearse, storyOf, withSeed, type FigurePart, type Story } from './scenario.ts';
+import { storyOf, withSeed, type Story } from './scenario.ts';
 import { lossAfter } from './recording.ts';
 import { Transcript } from './console-transcript.ts';
 import { Travel } from './time-travel.ts';
@@ -82,6 +83,7 @@ export class Lab {
   language: Language = 'en';
   readonly travel = new Travel(this);
   readonly bookmarks = new Bookmarks();
+  readonly captions: Captions = new Captions(this);
   origin: Origin = { kind: 'options' };
   /** The speed chosen by the page, which a scenario may replace; undefined once the reader has chosen one. */
   ownSpeed: number | undefined = SPEED_DEFAULT;
@@ -120,8 +122,6 @@ export class Lab {
   #core: Core | undefined;
   /** The previous run, if it contained actions. */
   #stashed: StashedRun | undefined;
-  /** The parts of one of the page's own scenarios, if the reader does not act. */
-  #planned: readonly FigurePart[] = [];
   #settings: Settings = {};
   #hasToldCompaction = false;
   #start: StartOptions = { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED };
@@ -218,12 +218,6 @@ export class Lab {
   /** The settings of the run besides its size and seed. */
   get settings(): Settings {
     return this.#settings;
-  }
-
-  /** The lettered parts of the scenario, with those to come as far as they are known. */
-  get parts(): readonly FigurePart[] {
-    if (this.story === undefined || this.engine === undefined) return [];
-    return this.touched || this.#planned.length === 0 ? figureParts(this.engine) : this.#planned;
   }
 
   /** The bugs of the run's servers. */
@@ -429,8 +423,9 @@ export class Lab {
     else engine.keepWhole(); // a challenge counts every action
     this.#hasToldCompaction = false;
     this.story = origin.kind === 'file' ? storyOf(engine) : undefined;
-    const isOwn = origin.kind === 'file' && origin.id !== undefined;
-    this.#planned = isOwn && this.#core !== undefined ? rehearse(this.#core, origin.json, this.story?.until ?? 0) : [];
+    const core = this.guide === undefined ? this.#core : undefined;
+    const until = this.story?.until ?? 0;
+    this.captions.open(core && origin.kind === 'file' ? { core, json: origin.json, until, isTrusted: origin.id !== undefined } : undefined);
     this.#settings = origin.kind === 'file' ? settingsOf(origin.json) : settings;
     this.#start = { servers: engine.servers(), clients: engine.clients(), seed: engine.seed() };
     this.#setPace(this.story?.pace ?? SPEED_DEFAULT);

@@ -1,5 +1,5 @@
 /** The narration of a scenario. Pure. */
-import type { Core, Engine } from '../engine/engine.ts';
+import type { Engine } from '../engine/engine.ts';
 import { parseLanguage, type Language } from '../i18n/language.ts';
 import { SPEED_DEFAULT, SPEED_MIN } from './playback.ts';
 import type { Expectation } from '../narration/condition-text.ts';
@@ -30,37 +30,6 @@ export function storyOf(engine: Engine): Story | undefined {
     readonly network?: { readonly delay?: readonly [number, number] };
   };
   return { ...told, until: told.until, expect, pace: paceFor(network?.delay) };
-}
-
-/** A part of a figure. Its first sentence begins with its name, a letter in brackets such as `(a)`. */
-export interface FigurePart {
-  readonly name: string;
-  /** The ticks of its first and of its last sentence. */
-  readonly tick: number;
-  readonly last: number;
-  /** The ticks of all its sentences. */
-  readonly sentences: readonly number[];
-}
-
-/** The parts that have been told so far. */
-export function figureParts(engine: Engine): readonly FigurePart[] {
-  const parts: FigurePart[] = [];
-  for (const { tick, say } of engine.told().filter((each) => 0 < each.say.size)) {
-    const name = /^\([a-z]\)/.exec(textIn(say, 'en'))?.[0];
-    const part = name === undefined ? parts.pop() : { name, tick, sentences: [] };
-    if (part !== undefined) parts.push({ ...part, last: tick, sentences: [...part.sentences, tick] });
-  }
-  return parts;
-}
-
-/** All parts of a scenario. Their ticks depend on the run, so it is played once in advance. */
-export function rehearse(core: Core, json: string, until: number): readonly FigurePart[] {
-  if (!json.includes('"(a)')) return [];
-  const engine = core.play(json);
-  engine.seek(until);
-  const parts = figureParts(engine);
-  engine.free();
-  return parts;
 }
 
 /** The duration of a message in a scenario, in real ms. */

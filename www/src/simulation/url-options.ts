@@ -31,6 +31,10 @@ export interface PageOptions {
   readonly challenge: string | undefined;
   /** The moment at which the run opens, paused, in virtual ms. */
   readonly at: number | undefined;
+  /** The number of the scenario's caption at which it opens, paused; from 1. */
+  readonly caption: number | undefined;
+  /** The bug that opens beside the correct run. Then `at` is the moment of those two runs. */
+  readonly beside: string | undefined;
   /** Unchecked, because the core validates them. */
   readonly settings: Settings;
 }
@@ -50,6 +54,8 @@ export interface OptionProblem {
     | 'expected.lesson'
     | 'expected.challenge'
     | 'expected.at'
+    | 'expected.caption'
+    | 'expected.beside'
     | 'expected.preset'
     | 'expected.known'
     | 'expected.once'
@@ -57,7 +63,7 @@ export interface OptionProblem {
 }
 
 /** The page's own parameters; the others are settings of the run. */
-export const OWN = ['seed', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge'];
+export const OWN = ['seed', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge', 'caption', 'beside'];
 const KNOWN = [...OWN, ...SETTING_NAMES];
 
 export function readOptions(search: string): {
@@ -97,6 +103,8 @@ export function readOptions(search: string): {
     lesson: read('lesson', undefined as string | undefined, parseId, 'expected.lesson'),
     challenge: read('challenge', undefined as string | undefined, parseId, 'expected.challenge'),
     at: read('at', undefined as number | undefined, parseTick, 'expected.at'),
+    caption: read('caption', undefined as number | undefined, integer(1, Infinity), 'expected.caption'),
+    beside: read('beside', undefined as string | undefined, parseId, 'expected.beside'),
     settings: {},
   };
   // Scenarios, lessons and challenges have sizes of their own, which the address cannot change.
@@ -166,6 +174,8 @@ export interface RunChoices {
   readonly servers: number;
   readonly clients: number;
   readonly settings?: Settings;
+  readonly caption?: number | undefined;
+  readonly beside?: { readonly bug: string; readonly at: number | undefined } | undefined;
   readonly lang?: Language;
   readonly theme?: Theme;
 }
@@ -186,6 +196,9 @@ export function writeOptions(search: string, run: RunChoices): string {
   if (run.servers !== 5) query.set('servers', String(run.servers));
   if (run.clients !== 2) query.set('clients', String(run.clients));
   for (const [name, value] of settingParameters(run.settings ?? {})) query.set(name, value);
+  if (run.caption !== undefined) query.set('caption', String(run.caption));
+  if (run.beside !== undefined) query.set('beside', run.beside.bug);
+  if (run.beside?.at !== undefined) query.set('at', String(run.beside.at));
   if (options.speed !== SPEED_DEFAULT) query.set('speed', String(options.speed));
   if (options.lang !== undefined) query.set('lang', run.lang ?? options.lang);
   if (options.theme !== undefined) query.set('theme', run.theme ?? options.theme);

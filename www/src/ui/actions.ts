@@ -24,6 +24,8 @@ export const ACTIONS = {
   back: { label: 'key.step', keys: [','] },
   earlier: { label: 'key.marks', keys: ['['] },
   later: { label: 'key.marks', keys: [']'] },
+  'previous-caption': { label: 'key.captions', keys: ['←', 'PageUp'] },
+  'next-caption': { label: 'key.captions', keys: ['→', 'PageDown'] },
   rewind: { label: 'key.rewind', keys: ['j'] },
   election: { label: 'key.turns', keys: ['e'], bothWays: true },
   commit: { label: 'key.turns', keys: ['c'], bothWays: true },

@@ -33,6 +33,9 @@ export interface Signals {
   /** Pauses while the reader chooses an action for a message, which would otherwise arrive. */
   'lab-wait': { readonly waits: boolean };
   'lab-seek': { readonly tick: number };
+  /** Goes to a caption of the scenario: by its place in the list, or to the next or the previous one. */
+  'lab-caption': { readonly index: number };
+  'lab-next-caption': { readonly way: 1 | -1 };
   /** Goes to just after an event, by its position in the run. */
   'lab-event': { readonly event: number };
   /** The search hits with the current one; null without a search. */

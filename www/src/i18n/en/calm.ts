@@ -99,7 +99,6 @@ export const calm = {
   'step.bug': 'See a real bug break it',
   'step.beside': 'See it beside the correct one',
   'step.moment': 'Go to that moment',
-  'step.part': 'Go on to {part}',
   'step.scenarios': 'Choose another scenario',
   'step.learn': 'Or start with lesson 1',
   'step.disks': 'Take the lesson on disks',
@@ -121,6 +120,11 @@ export const calm = {
   'word.cut': 'cut',
   'word.healed': 'healed',
   'word.violation': 'broken',
+
+  'scenario.place': '{number} of {all}',
+  'scenario.changed': 'changed by you',
+  'scenario.previous-caption': 'Back',
+  'scenario.next-caption': 'Next →',
 
   'so-far.leader': '{s} was elected in term {term}',
   'so-far.committed': '{c} learned: {value} is committed',

@@ -64,6 +64,7 @@ export const reference = {
   'key.play': 'play, pause',
   'key.step': 'one step, one step back',
   'key.marks': 'to the previous, next turning point',
+  'key.captions': 'to the previous, next caption of a scenario',
   'key.undo': 'undo the last action',
   'key.servers': 'from server to server',
   'key.menu': 'open its menu',

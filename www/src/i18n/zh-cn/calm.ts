@@ -100,7 +100,6 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'step.bug': '看真实缺陷如何破坏它',
   'step.beside': '与正确的实现对比',
   'step.moment': '回到那一刻',
-  'step.part': '继续看 {part}',
   'step.scenarios': '换一个场景',
   'step.learn': '或者从第 1 课学起',
   'step.disks': '学习磁盘这一课',
@@ -122,6 +121,11 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'word.cut': '切断',
   'word.healed': '恢复',
   'word.violation': '违反',
+
+  'scenario.place': '第 {number} 步，共 {all} 步',
+  'scenario.changed': '你已改动',
+  'scenario.previous-caption': '上一步',
+  'scenario.next-caption': '下一步 →',
 
   'so-far.leader': '{s} 在任期 {term} 当选',
   'so-far.committed': '{c} 得知 {value} 已提交',

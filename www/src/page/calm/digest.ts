@@ -2,11 +2,13 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { MarkView } from '../../engine/engine.ts';
 import { timeText, type Translate } from '../../i18n/translate.ts';
+import { firstSentence } from '../../simulation/captions.ts';
 import type { Lab } from '../../simulation/lab.ts';
+import { textIn } from '../../simulation/scenario.ts';
 import { commandOf, quotedIfNeeded } from '../../simulation/values.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { hueOf } from '../../ui/tokens.ts';
-import { stayAt } from '../../ui/view-events.ts';
+import { signal, stayAt } from '../../ui/view-events.ts';
 import { digestStyles } from './digest.styles.ts';
 import { promiseName } from './situation.ts';
 import { calmTexts } from './texts.ts';
@@ -20,6 +22,8 @@ interface Turn {
   readonly sign: string;
   readonly text: string;
   readonly term?: number;
+  /** The place of a caption in the scenario's list. */
+  readonly index?: number;
 }
 
 export class KvraftSoFar extends LitElement {
@@ -29,7 +33,7 @@ export class KvraftSoFar extends LitElement {
 
   show(lab: Lab): void {
     const { view, travel } = lab;
-    const key = `${lab.timeJumpCount} ${lab.language} ${travel.marks.filter(({ tick }) => tick <= view.now).length} ${view.clientVersion}`;
+    const key = `${lab.timeJumpCount} ${lab.language} ${lab.captions.index} ${travel.marks.filter(({ tick }) => tick <= view.now).length} ${view.clientVersion}`;
     if (key === this.#key) return;
     this.#key = key;
     this.#shown = this.#draw(lab);
@@ -52,7 +56,7 @@ export class KvraftSoFar extends LitElement {
     buttons[buttons.indexOf(event.target as HTMLButtonElement) + step]?.focus();
   }
 
-  #draw({ engine, view, travel, t }: Lab): TemplateResult {
+  #draw({ engine, view, travel, captions, language, t }: Lab): TemplateResult {
     const say = calmTexts(t);
     const calls = view.clients.flatMap(({ id, number }) => (number === 0 ? [] : (engine?.client(id).history.slice(-TURNS) ?? [])));
     const replies = calls.flatMap(({ client, command, returned: tick, result, outcome }): Turn[] => {
@@ -64,12 +68,17 @@ export class KvraftSoFar extends LitElement {
     const marks = travel.marks.filter(({ tick }) => tick <= view.now).slice(-TURNS);
     // Each cut link has a mark of its own.
     const changes = marks.filter(({ kind }, i) => kind !== 'cut' || marks[i - 1]?.kind !== kind || marks[i - 1]?.tick !== marks[i]?.tick);
-    const turns = [...changes.flatMap((mark) => turnOf(mark, t) ?? []), ...replies].sort((a, b) => a.tick - b.tick).slice(-TURNS).reverse();
+    const told = captions.list
+      .slice(0, captions.index + 1)
+      .map(({ tick, say: texts }, index): Turn => ({ tick, index, sign: String(index + 1), text: firstSentence(textIn(texts, language))[0] }));
+    // Captions tell what the marks would, so only a violation is listed beside them.
+    const others = [...changes.flatMap((mark) => turnOf(mark, t) ?? []), ...replies].filter(({ sign }) => told.length === 0 || sign === SIGNS.violation);
+    const turns = [...others, ...told].sort((a, b) => a.tick - b.tick).slice(-TURNS - told.length).reverse();
     if (turns.length === 0) return html`<p class="none muted">${t('events.empty')}</p>`;
     return html`<ol>
       ${turns.map(
-        ({ tick, sign, text, term }) => html`<li>
-          <button class="plain" data-sign=${sign} data-hue=${term === undefined ? nothing : hueOf(term)} @click=${() => stayAt(this, tick)}>
+        ({ tick, sign, text, term, index }) => html`<li>
+          <button class="plain" data-sign=${sign} data-hue=${term === undefined ? nothing : hueOf(term)} @click=${() => (index === undefined ? stayAt(this, tick) : signal(this, 'lab-caption', { index }))}>
             <span>${text}</span><small>${timeText(tick)}</small>
           </button>
         </li>`,

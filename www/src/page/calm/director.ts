@@ -201,7 +201,7 @@ export class Director {
     const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss, wipes }, t);
     const fresh = this.#overture?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing) };
     const shown = this.situation;
-    const cause = `${judged} ${acted} ${language} ${this.#overture === undefined} ${playing} ${this.scenario.coming?.name} ${this.pending.length}`;
+    const cause = `${judged} ${acted} ${language} ${this.#overture === undefined} ${playing} ${this.pending.length}`;
     const dwell = shown?.name === 'two-leaders' ? DWELL_SURPRISE : DWELL;
     const isSame = fresh.name === shown?.name;
     const isUrgent = isSame ? this.isPaced : dwell === DWELL && URGENT.includes(fresh.name) && lab.playback.speed < FLOWS_FROM;
@@ -214,7 +214,6 @@ export class Director {
   #next(usual: Step | undefined, playing: boolean): Step | undefined {
     const lab = this.#lab;
     const { bugs, story, view } = lab;
-    if (this.scenario.coming !== undefined) return 'part';
     if (usual === 'disks') return usual;
     if (this.violation !== undefined) return bugs.length === 1 ? 'beside' : usual;
     if (!playing && (view.now === 0 || view.now === lab.actedAt)) return 'play';

@@ -5,13 +5,43 @@ export const headlineStyles = css`
   :host {
     position: relative;
     display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr) auto;
+    grid-template: 'scenario scenario' auto 'words steps' minmax(0, 1fr) / minmax(0, 1fr) auto;
     column-gap: var(--gap-4);
     height: calc(1.25 * var(--large) + 3.25rem);
     --large: clamp(1.25rem, min(2.4vw, 4.2vh), 2.125rem);
     --small: clamp(0.875rem, min(1.3vw, 2.4vh), 1.125rem);
   }
+  :host([scripted]) {
+    height: calc(1.25 * var(--large) + 4.75rem);
+  }
+  button.scenario {
+    grid-area: scenario;
+    justify-self: start;
+    gap: 0;
+    max-width: 100%;
+    min-height: 1.5rem;
+    padding: 0;
+    border-radius: var(--round-1);
+    font-size: var(--small);
+    font-weight: 400;
+  }
+  .scenario span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: pre;
+  }
+  .scenario :first-child {
+    text-decoration: underline dotted 1px;
+    text-underline-offset: 0.2em;
+  }
+  .place {
+    flex: none;
+  }
+  .note {
+    flex-shrink: 1000;
+  }
   .words {
+    grid-area: words;
     overflow: auto;
     overflow-wrap: anywhere;
   }
@@ -27,21 +57,11 @@ export const headlineStyles = css`
     line-height: 1.4;
     color: var(--muted);
   }
-  .story {
-    font-size: max(var(--size-2), var(--fit, 1) * 1.15 * var(--small));
-    font-weight: 600;
-    line-height: 1.3;
-  }
-  .told :is(#title, .second) {
-    display: inline;
-    font-size: max(var(--size-1), var(--fit, 1) * 0.9 * var(--small));
-    letter-spacing: 0;
-    color: var(--muted);
-  }
   .words.alarm #title {
     color: var(--broken);
   }
   .steps {
+    grid-area: steps;
     display: flex;
     align-items: start;
     gap: var(--gap-2);
@@ -51,7 +71,13 @@ export const headlineStyles = css`
     border-radius: var(--round-3);
     font-size: var(--size-3);
   }
-  .primary {
+  [aria-disabled='true'] {
+    opacity: 0.45;
+    cursor: default;
+  }
+  .step,
+  .previous-caption,
+  .next-caption {
     padding-inline: var(--gap-4);
     font-weight: 650;
     line-height: 1.15;
@@ -76,13 +102,17 @@ export const headlineStyles = css`
   }
   @media (max-width: 759px), (max-height: 500px) {
     :host {
-      grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+      grid-template: 'scenario' auto 'words' minmax(0, 1fr) 'steps' auto / minmax(0, 1fr);
       height: 7.75rem;
     }
     :host([scripted]) {
-      height: 9.25rem;
+      height: 10.5rem;
     }
-    .steps > :last-child {
+    .step {
+      padding-inline: var(--gap-3);
+    }
+    .why,
+    .previous-caption {
       margin-inline-start: auto;
     }
     .answer {

@@ -1,8 +1,10 @@
-/** The headline of the calm screen, with one next step. Its height never depends on its text. */
+/** The headline of the calm screen, with one next step, or a scenario's Back and Next. Its height never depends on its text. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../../i18n/translate.ts';
+import { withKey } from '../../ui/actions.ts';
 import { FitText } from '../../ui/fit-text.ts';
 import { shared } from '../../ui/shared.styles.ts';
+import { signal } from '../../ui/view-events.ts';
 import { headlineStyles } from './headline.styles.ts';
 import type { Step } from './situation.ts';
 import { calmTexts } from './texts.ts';
@@ -10,13 +12,19 @@ import { calmTexts } from './texts.ts';
 export interface Headline {
   readonly title: string;
   readonly more: string;
-  /** The narration of a scenario, which takes the first place. */
-  readonly story?: string;
+  /** Whether the words are those of a scenario. */
+  readonly isTold?: boolean;
   readonly isAlarm?: boolean;
   readonly why?: string | undefined;
   readonly next?: Step | undefined;
-  /** The name of the scenario's next part. */
-  readonly part?: string | undefined;
+  readonly scenario?: {
+    /** Its title and its description, and what follows the title in the small line. */
+    readonly name: string;
+    readonly about: string;
+    readonly note: string;
+    /** Whether there is a caption in each direction; undefined in a run without captions. */
+    readonly ways?: { readonly back: boolean; readonly next: boolean };
+  };
 }
 
 export class KvraftHeadline extends LitElement {
@@ -57,8 +65,9 @@ export class KvraftHeadline extends LitElement {
 
   override render(): TemplateResult {
     const { t, rule } = this;
-    const { title = '', more = '', story = '', isAlarm = false, why, next, part = '…' } = this.said ?? {};
+    const { title = '', more = '', isTold = false, isAlarm = false, why, next, scenario } = this.said ?? {};
     const step = this.held ?? next;
+    const ways = scenario?.ways;
     const choose = (event: MouseEvent): void => {
       if (step === undefined || 1 < event.detail) return;
       this.held = undefined;
@@ -68,8 +77,13 @@ export class KvraftHeadline extends LitElement {
       this.act(step);
     };
     return html`
-      <div class="words ${story === '' ? '' : 'told'} ${isAlarm ? 'alarm' : ''}" tabindex="0" role="group" aria-labelledby="title">
-        ${story === '' ? nothing : html`<p class="story" data-testid="told">${story}</p>`}
+      ${
+        scenario &&
+        html`<button class="plain scenario" data-testid="story" aria-haspopup="dialog" title=${scenario.about} @click=${() => this.act('scenarios')}>
+          <span>${scenario.name}</span>${scenario.note && html`<span class=${ways ? 'place' : 'note'}> · ${scenario.note}</span>`}
+        </button>`
+      }
+      <div class="words ${isAlarm ? 'alarm' : ''}" tabindex="0" role="group" aria-labelledby="title" data-testid=${isTold ? 'told' : nothing}>
         <p id="title" data-testid="headline">${title}</p>
         <p class="second" data-testid="subline">${more}</p>
       </div>
@@ -78,21 +92,33 @@ export class KvraftHeadline extends LitElement {
           step === undefined
             ? nothing
             : html`<button
-                class=${step === 'skip' ? 'plain' : 'primary'}
+                class=${step === 'skip' ? 'plain' : ways?.next === true ? 'step' : 'step primary'}
                 data-testid="next-step"
                 @pointermove=${({ pointerType }: PointerEvent) => pointerType === 'mouse' && (this.held = step)}
                 @pointerleave=${() => (this.held = undefined)}
                 @click=${choose}
               >
-                ${calmTexts(t)(`step.${step}`, { part })}
+                ${calmTexts(t)(`step.${step}`)}
               </button>`
         }
-        <button class="plain" aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>
-          ${t('narrator.why')}
-        </button>
+        ${
+          ways === undefined
+            ? html`<button class="plain why" aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>
+                ${t('narrator.why')}
+              </button>`
+            : [this.#way('previous-caption', ways.back), this.#way('next-caption', ways.next)]
+        }
       </div>
       <div class="answer" role="status">${rule && html`<p data-testid="why"><strong>${rule.title}</strong> ${rule.text}</p>`}</div>
     `;
+  }
+
+  /** Back or Next. At the end of its way it keeps its place and the focus. */
+  #way(name: 'previous-caption' | 'next-caption', isOpen: boolean): TemplateResult {
+    const text = calmTexts(this.t)(`scenario.${name}`);
+    const way = name === 'next-caption' ? 1 : -1;
+    return html`<button class="${name} ${isOpen && way === 1 ? 'primary' : ''}" data-testid=${name} aria-disabled=${!isOpen} title=${withKey(text, name)}
+      @click=${() => isOpen && signal(this, 'lab-next-caption', { way })}>${text}</button>`;
   }
 
   readonly #ask = async (): Promise<void> => {

@@ -7,8 +7,8 @@ import { namedIn } from '../../narration/violation-text.ts';
 import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Moment } from '../../simulation/playback.ts';
-import { textIn } from '../../simulation/scenario.ts';
 import { NO_VALUES } from '../../simulation/values.ts';
+import type { ActionRuns } from '../../ui/actions.ts';
 import type { PageState } from '../page-state.ts';
 import { DiagramChoices } from './diagram-choices.ts';
 import type { KvraftSoFar } from './digest.ts';
@@ -16,6 +16,7 @@ import { Director } from './director.ts';
 import type { Headline, KvraftHeadline } from './headline.ts';
 import './headline.ts';
 import { requestMarks } from './request-marks.ts';
+import { inScenario } from './scenario-words.ts';
 import { ShownPanels } from './shown-panels.ts';
 import { wordsOf, type Situation, type Step } from './situation.ts';
 import { samplesOf } from './steps.ts';
@@ -53,6 +54,7 @@ export class CalmScreen implements ReactiveController {
   #values = NO_VALUES;
   #judged = '';
   #marked = '';
+  #caption: number | undefined;
   #arrangement = '';
   #selection: PageState['selection'];
 
@@ -86,6 +88,21 @@ export class CalmScreen implements ReactiveController {
     return this.isShown && this.choices.toString() === '';
   }
 
+  /** The number of the caption that the address names: the current one while the scenario is paused before its end. */
+  get caption(): number | undefined {
+    const { captions, playback, view, story, origin } = this.#lab;
+    const hasAddress = origin.kind === 'file' && (origin.id ?? origin.link) !== undefined;
+    const isInside = captions.isChosen || (0 < view.now && view.now < (story?.until ?? 0));
+    return hasAddress && isInside && !playback.playing && 0 <= captions.index ? captions.index + 1 : undefined;
+  }
+
+  /** The actions on captions. Without captions, and in a dialog, their keys scroll as usual. */
+  get captionRuns(): ActionRuns {
+    const { captions } = this.#lab;
+    if (captions.list.length === 0 || this.#find(':popover-open') !== null) return {};
+    return { 'next-caption': () => captions.step(1), 'previous-caption': () => captions.step(-1) };
+  }
+
   /** Fills panels whose code has just arrived. */
   readonly refill = (): void => {
     this.#presenter.refill();
@@ -95,7 +112,6 @@ export class CalmScreen implements ReactiveController {
   readonly act = (step: Step): void => {
     const { violation } = this.director;
     if (step === 'skip') this.director.skip();
-    else if (step === 'part') this.director.scenario.goOn();
     else if (step === 'scenarios') this.#find<HTMLElement>('#stories')?.showPopover();
     else if (step === 'diagram') this.#page.choose('space-time');
     else if (step === 'bug' || step === 'beside') this.#open.beside(this.#lab.bugs[0] ?? FIRST_BUG);
@@ -166,21 +182,19 @@ export class CalmScreen implements ReactiveController {
     const { violation } = director;
     const words = wordsOf(situation, lab.t);
     const isAlarm = violation !== undefined;
-    // The sentences of a challenge are its goals, which its panel shows.
-    const said = lab.story === undefined || lab.guide !== undefined ? undefined : lab.engine?.told().filter(({ say }) => 0 < say.size).at(-1);
-    const story = said === undefined ? '' : textIn(said.say, lab.language);
-    // A scenario gives its own reasons.
-    const reason = story === '' || isAlarm ? words.more : '';
-    const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : reason;
+    const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : words.more;
     const more = this.#aboutAction() ?? usual;
     const next = situation.next === 'diagram' && this.shown.has('space-time') ? 'bug' : situation.next;
-    this.#say({ title: words.title, more, story, isAlarm, why: situation.why, next, part: director.scenario.coming?.name });
+    const said = inScenario({ title: words.title, more, isAlarm, why: situation.why, next }, lab, violation?.tick);
+    this.#say(said);
+    if (this.caption !== this.#caption) this.#page.requestUpdate();
+    this.#caption = this.caption;
     this.#mark(situation);
     this.diagrams.follow();
     const ring = this.#find<KvraftRing>('kvraft-ring');
     if (ring !== null) Object.assign(ring, { hints: situation.name === 'turn', accused: namedIn(violation?.facts ?? {}) });
     this.#countPromises();
-    return story !== '' && !isAlarm ? story : `${words.title} ${more}`;
+    return `${said.title} ${said.more}`;
   };
 
   /** The reason why the latest action has had no effect, if it has not. */

@@ -1,0 +1,33 @@
+/** What a scenario makes of the headline: a small line above it, and its caption as the large sentence. No DOM. */
+import { firstSentence } from '../../simulation/captions.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import { textIn } from '../../simulation/scenario.ts';
+import type { Headline } from './headline.ts';
+import { calmTexts } from './texts.ts';
+
+/** `usual` is the headline without a scenario; `brokenAt` is the tick of the violation that it reports, if it does. */
+export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefined): Headline {
+  const { story, captions, language, t } = lab;
+  // The sentences of a challenge are its goals, which its panel shows.
+  if (story === undefined || lab.guide !== undefined) return usual;
+  const say = calmTexts(t);
+  const name = textIn(story.title, language) || t('story.unnamed');
+  const about = `${textIn(story.caption, language)} ${story.source}`.trim();
+  const { list, index } = captions;
+  if (list.length === 0) return { ...usual, scenario: { name, about, note: lab.touched ? say('scenario.changed') : about } };
+
+  const caption = list[index];
+  const hasNext = index + 1 < list.length;
+  const note = caption === undefined ? story.source : say('scenario.place', { number: index + 1, all: list.length });
+  const scenario = { name, about, note, ways: { back: 0 < index || (index === 0 && 0 < lab.view.now), next: hasNext } };
+  const text = textIn(caption?.say ?? story.caption, language);
+  if (brokenAt !== undefined) {
+    // A caption from before the violation knows nothing of it.
+    const isTold = caption !== undefined && brokenAt <= caption.tick;
+    return { ...usual, scenario, more: isTold ? text : usual.more, isTold, next: usual.next === 'play' ? undefined : usual.next };
+  }
+  const next = hasNext ? undefined : usual.next;
+  if (text === '') return { ...usual, scenario, next };
+  const [title, more] = firstSentence(text);
+  return { title, more, scenario, isTold: true, next };
+}

@@ -1,0 +1,85 @@
+import { readFileSync } from 'node:fs';
+
+import { beforeAll, expect, test, vi } from 'vitest';
+
+import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { inScenario } from '../src/page/calm/scenario-words.ts';
+import { placesOf } from '../src/panels/scrubber-marks.ts';
+import { firstSentence } from '../src/simulation/captions.ts';
+import { runLine } from '../src/simulation/command-runner.ts';
+import { Lab } from '../src/simulation/lab.ts';
+
+beforeAll(() => {
+  initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+});
+
+const fileOf = (id: string): string => readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
+const USUAL = { title: 'Usual.', more: 'Usual reason.' };
+
+async function playing(id: string): Promise<Lab> {
+  const lab = new Lab();
+  await lab.open({ servers: 5, clients: 2 }, '1');
+  lab.playFile(fileOf(id), id);
+  return lab;
+}
+
+test('all captions are known from the start, and each is reached in both directions, also two of one tick', async () => {
+  const lab = await playing('figure-7');
+  const { captions } = lab;
+  expect([captions.list.length, lab.engine?.end()]).toEqual([8, 0]);
+  expect(captions.list[6]?.tick).toBe(captions.list[7]?.tick);
+  const walk = (way: 1 | -1): number[] =>
+    captions.list.map(() => {
+      captions.step(way);
+      // The run itself has said it by now.
+      expect(lab.engine?.told().map(({ say }) => say)).toContainEqual(captions.list[captions.index]?.say);
+      return captions.index;
+    });
+  expect(walk(1)).toEqual([1, 2, 3, 4, 5, 6, 7, 7]);
+  expect(walk(-1)).toEqual([6, 5, 4, 3, 2, 1, 0, 0]);
+  expect(captions.go(8)).toBe(false);
+});
+
+test('a caption replaces both lines of the headline, until the reader acts', async () => {
+  const lab = await playing('figure-7');
+  lab.captions.go(1);
+  const told = inScenario(USUAL, lab, undefined);
+  expect(told).toMatchObject({ title: 'S1 starts an election in term 8.', scenario: { note: '2 of 8' } });
+  expect(told.more).toMatch(/^S4 and S5 refuse/);
+  runLine(lab, 'crash 1');
+  expect(inScenario(USUAL, lab, undefined)).toMatchObject({ ...USUAL, scenario: { name: 'Figure 7: repairing the logs' } });
+  expect(lab.captions.list).toEqual([]);
+});
+
+test('a violation takes the large sentence, and only a later caption stands below it', async () => {
+  const lab = await playing('stale-read');
+  lab.moved((engine) => engine.seek(18_000));
+  const brokenAt = lab.engine!.violations()[0]!.tick;
+  lab.moved((engine) => engine.seek(brokenAt));
+  expect(inScenario(USUAL, lab, brokenAt)).toMatchObject(USUAL);
+  lab.captions.step(1);
+  const caption = lab.captions.list[lab.captions.index]?.say.get('en');
+  expect(inScenario(USUAL, lab, brokenAt)).toMatchObject({ title: USUAL.title, more: caption });
+});
+
+test("a reader's file without an end gets its captions as they are said", async () => {
+  const lab = await playing('figure-7');
+  lab.playFile(JSON.stringify({ format: 1, id: 'own', steps: [{ at: 900_000, say: { en: 'Late.' } }] }));
+  lab.moved((engine) => engine.seek(900_000));
+  expect(inScenario(USUAL, lab, undefined).title).toBe('Late.');
+});
+
+test.each([
+  ['Leader of term 8. It assumes. More.', 'Leader of term 8.'],
+  ['As in Fig. 8 (diss. §6.4), 1.5 s pass. (b) follows.', 'As in Fig. 8 (diss. §6.4), 1.5 s pass.'],
+  ['任期 8 的领导者。它先假定。', '任期 8 的领导者。'],
+  ['no full stop', 'no full stop'],
+])('the first sentence of "%s"', (text, first) => {
+  expect(firstSentence(text)).toEqual([first, text.slice(first.length).trim()]);
+});
+
+test('numbers on the time line keep their distance and stay on it', () => {
+  expect(placesOf([0, 400, 400, 410, 990, 1000], 1000, 0.125)).toEqual([0, 0.4, 0.525, 0.65, 0.875, 1]);
+  expect(placesOf([1000, 1000, 1000, 1000], 1000, 0.5)).toEqual([0.25, 0.5, 0.75, 1]);
+});
