@@ -142,7 +142,7 @@ test.each([2, 3, 4, 5, 6])('with %i servers no wall is over a server, a client, 
     for (const [side, rest] of runs(count)) {
       const scene = layout(aCluster(count, { clients: two, cuts: partition(side, rest) }), box);
       const boxes = boxesOf(scene).map(drawn);
-      for (const wall of scene.walls) expect.soft([box, side, crossings(wall, boxes)]).toEqual([box, side, 0]);
+      for (const wall of scene.walls) expect([box, side, crossings(wall, boxes)]).toEqual([box, side, 0]);
     }
   }
 });
@@ -167,7 +167,7 @@ test.each([...SCREENS, { width: 250, height: 280 }])('in $width × $height no la
     const { servers } = layout(aCluster(count), box);
     for (const one of servers) {
       const others = servers.filter((other) => other !== one).flatMap(serverBoxes);
-      expect.soft(others.some((each) => touch(serverBoxes(one).at(-1)!, each)), `S${one.id} of ${count}`).toBe(false);
+      expect(others.some((each) => touch(serverBoxes(one).at(-1)!, each)), `S${one.id} of ${count}`).toBe(false);
     }
   }
 });
@@ -177,7 +177,7 @@ test.each(SCREENS)('in $width × $height two clients have the lower corners, cle
     const scene = layout(aCluster(count, { clients: two }), box);
     const [left, right] = scene.clients;
     expect(left!.x + right!.x).toBeCloseTo(box.width);
-    expect.soft(left!.x, `${count} servers`).toBeLessThan(box.width / 4);
+    expect(left!.x, `${count} servers`).toBeLessThan(box.width / 4);
     expect(box.height - left!.y).toBeLessThan(40);
     const ofServers = boxesOf({ ...scene, clients: [] });
     for (const client of scene.clients) expect(ofServers.some((each) => touch(clientBox(client), each)), `${count} servers`).toBe(false);

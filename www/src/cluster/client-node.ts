@@ -23,15 +23,15 @@ export function callsOf(engine: Engine, { clients }: ClusterView): readonly (Cal
   });
 }
 
-/** What a client asks, or what it got. */
-export function callText(call: Call | undefined, t: Translate): string {
-  if (call === undefined) return t('ring.client');
+/** What a client asks, or what it got; and the same for less room. */
+function textsOf(call: Call | undefined, t: Translate): readonly [string, string?] {
+  if (call === undefined) return [t('ring.client')];
   const { command, result, outcome } = call;
-  if (outcome === 'pending') return `${command} …`;
-  if (outcome === 'unknown') return t('ring.client.gave-up');
+  if (outcome === 'pending') return [`${command} …`];
+  if (outcome === 'unknown') return [t('ring.client.gave-up')];
   const answer = result.replace(/ \(version \d+\)$/, '');
   const isValue = command.startsWith('get ') && answer !== 'ErrNoKey';
-  return t(isValue ? 'ring.client.read' : 'ring.client.got', { answer });
+  return isValue ? [t('ring.client.read', { answer }), `“${answer}”`] : [t('ring.client.got', { answer }), answer];
 }
 
 export function clientNode(
@@ -47,7 +47,7 @@ export function clientNode(
   const r = place.radius;
   const crowded = isCrowded(scene.clients.length);
   const half = crowded ? 16 : r + 8;
-  const text = callText(call, t);
+  const [text, short = text] = textsOf(call, t);
   const hasText = !crowded && place.y + r + 18 < scene.size.height;
   return svg`<g
     class="client ${waiting ? 'waiting' : ''} ${selected ? 'selected' : ''}"
@@ -63,7 +63,7 @@ export function clientNode(
       width=${2 * half + 6} height=${2 * r + 6}></rect>
     <rect class="client-body" x=${-half} y=${-r} rx="8" width=${2 * half} height=${2 * r}></rect>
     <text class="client-name" y=${r / 3} font-size=${Math.max(11, 6 + r / 2)}>C${id} </text>
-    ${hasText ? caption(text, r, roomBelow(place, view, scene)) : nothing}
+    ${hasText ? caption([text, short], r, roomBelow(place, view, scene)) : nothing}
     ${markSigns(r, mark)}
   </g>`;
 }
@@ -85,10 +85,14 @@ function roomBelow(place: Place, view: ClusterView, scene: Scene): readonly [num
 }
 
 /** Centred if there is room, else moved away from the nearer end, and cut only after that. */
-function caption(whole: string, r: number, [left, right]: readonly number[]): SVGTemplateResult {
-  const letter = 0.54 * FONT;
-  const [from, to] = [left ?? 0, right ?? 0];
-  const { text, width } = fitted(whole, Math.min(28, (to - from) / letter));
+function caption(
+  [long, short]: readonly [string, string],
+  r: number,
+  [from, to]: readonly [number, number],
+): SVGTemplateResult {
+  const letter = 0.52 * FONT;
+  const most = Math.min(28, (to - from) / letter);
+  const { text, width } = fitted(fitted(long, most).text === long ? long : short, most);
   const half = (width * letter) / 2;
   const [x, anchor] = -half < from ? [from, 'start'] : to < half ? [to, 'end'] : [0, ''];
   return svg`<text class="client-text ${anchor}" x=${x} y=${r + 16} font-size=${FONT}>${text}</text>`;

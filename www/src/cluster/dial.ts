@@ -6,6 +6,7 @@ import type { Tally } from '../simulation/majority.ts';
 import { hueOf } from '../ui/tokens.ts';
 import type { DialPlace } from './dial-place.ts';
 
+/** A tally that needs 0 does not tell what it needs. */
 export function dial(
   { kind, have, all, needed, counted, coming, term }: Tally,
   { servers }: ClusterView,
@@ -22,7 +23,7 @@ export function dial(
   };
   const isLarge = 36 <= r;
   return svg`<g class="dial ${kind}" data-testid="dial" data-hue=${hueOf(term)} role="img"
-    aria-label="${count} ${word}, ${needs}" transform="translate(${x} ${y})">
+    aria-label="${count} ${word}${needed === 0 ? '' : `, ${needs}`}" transform="translate(${x} ${y})">
     <circle class="face" r=${r}></circle>
     ${kind === 'committed' ? svg`<circle class="wave" r=${r}></circle>` : nothing}
     ${voters.map(({ id }, i) => {

@@ -69,7 +69,7 @@ export function serverBoxes(place: Place): readonly Box[] {
     around(place, r + 10, -r * 0.7, r * 0.7),
     around(place, r * 0.7, -r - 10, r + 10),
     { ...around(place, 0.6 * r, -r - 20, -r - 10), spare: true },
-    r < WORDY ? around(place, 0, 0, 0) : around(place, 32 * scaleOf(r), r, labelLine(r) + 4),
+    r < WORDY ? around(place, 0, 0, 0) : around(place, 31 * scaleOf(r), r, labelLine(r) + 1),
   ];
 }
 

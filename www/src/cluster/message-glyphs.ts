@@ -36,7 +36,7 @@ export function fitted(whole: string, most: number): { readonly text: string; re
 
 /** Entries or a request: the value if it is known, else the number of entries. */
 function parcel(label: string): readonly SVGElement[] {
-  const { text, width } = fitted(label, 12);
+  const { text, width } = fitted(label, 14);
   const half = 3.9 * width + 6;
   return [svgElement('rect', { class: 'open parcel', x: -half, y: -11, width: 2 * half, height: 21, rx: 5 }), letter(text, 'value')];
 }

@@ -100,7 +100,8 @@ export class MessagePool {
       this.#names.append(name);
     }
     aim(element, heading);
-    this.#layer.append(element);
+    if (isOnTop(message)) this.#layer.append(element);
+    else this.#layer.prepend(element);
     const drawn: Drawn = { element, name, what: whatIs(message), dying: false };
     this.#drawn.set(message.id, drawn);
     return drawn;
@@ -128,6 +129,11 @@ export function hueOfMessage({ from, to, term }: MessageInFlight): number {
 export function isSafe({ kind, from, term, a, b }: MessageInFlight, { servers }: ClusterView): boolean {
   const sender = servers[from - 1];
   return kind === 'append-entries' && 0 < a && sender?.term === term && b + a <= sender.commitIndex;
+}
+
+/** Entries and requests have a text, which no heartbeat on the same way may cover. */
+export function isOnTop({ kind, a }: MessageInFlight): boolean {
+  return kind === 'client-request' || (kind === 'append-entries' && 0 < a);
 }
 
 /** Whether a lost message is on the last part of its way. */

@@ -9,7 +9,7 @@ import type { Size } from './geometry.ts';
 import { messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { glyphOf } from '../narration/message-text.ts';
 import { dashesAt, drawFlow, keyOfFlow, styleOfFlow } from './flow-lines.ts';
-import { LEGIBLE, drawMessage, glyphScale, hueOfMessage, isDying, isSafe } from './message-pool.ts';
+import { LEGIBLE, drawMessage, glyphScale, hueOfMessage, isDying, isOnTop, isSafe } from './message-pool.ts';
 import type { PaintTarget, Picture, Sprite } from './painter.ts';
 import { TIMER } from './server-node.ts';
 import { Sprites } from './sprites.ts';
@@ -133,8 +133,10 @@ export class Motion {
   #stampMessages(moving: Moving): void {
     const scale = glyphScale(moving.scene);
     this.#probes.messages.classList.toggle('little', scale < LEGIBLE);
-    for (const message of moving.view.messages) {
-      if (moving.flows === undefined || message.held) this.#stampMessage(message, moving, scale);
+    for (const onTop of [false, true]) {
+      for (const message of moving.view.messages) {
+        if (isOnTop(message) === onTop && (moving.flows === undefined || message.held)) this.#stampMessage(message, moving, scale);
+      }
     }
   }
 

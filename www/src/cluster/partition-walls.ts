@@ -119,10 +119,10 @@ export function wallsAround(
   return walls;
 }
 
-/** The point at which the straight way from one point to another first meets a wall. */
-export function wallBetween(from: Point, to: Point, walls: readonly Wall[]): Point | undefined {
+/** The point at which the straight way from one point to another first meets a wall; half way if the wall is too short. */
+export function wallBetween(from: Point, to: Point, walls: readonly Wall[]): Point {
   const met = walls.flatMap((wall) => pointsOf(wall, 200)).filter((at) => fromSegment(at, from, to) < 3);
-  return met.sort((a, b) => distance(a, from) - distance(b, from))[0];
+  return met.sort((a, b) => distance(a, from) - distance(b, from))[0] ?? { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
 }
 
 /**
@@ -151,7 +151,8 @@ function clearest(
   };
   const inSight = ({ x, y }: Point): Point => ({
     x: Math.max(HANDLE, Math.min(width - HANDLE, x)),
-    y: Math.max(HANDLE, Math.min(height - HANDLE, y)),
+    // The page has buttons in the upper corners.
+    y: Math.max(Math.min(44, height / 7), Math.min(height - HANDLE, y)),
   });
   const curveOf = ([first, out, second, away, x, y]: Shape): Curve => ({
     from: inSight(onRing(ring, after(from, first), out * beyond)),

@@ -1,21 +1,26 @@
 /** The legend of the ring in one line, if there is room for it. The help sheet has the full legend. */
-import { html, svg, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import type { Translate } from '../i18n/translate.ts';
+import { sampleMessage } from './sample.ts';
 
-const SIGNS = {
-  heartbeat: svg`<circle cx="8" cy="8" r="3"></circle>`,
-  vote: svg`<circle cx="8" cy="8" r="6.5"></circle><text x="8" y="11.2">?</text>`,
-  entries: svg`<rect x="1.5" y="1.5" width="13" height="13" rx="3"></rect><text x="8" y="11.4">1</text>`,
-  client: svg`<path d="M8 1L15 8L8 15L1 8Z"></path>`,
-  reply: svg`<circle class="open" cx="8" cy="8" r="5.5"></circle>`,
-} as const;
+const SIGNS = [
+  ['heartbeat', { kind: 'heartbeat' }],
+  ['vote', { kind: 'vote-request', pre: false }],
+  ['entries', { kind: 'entries', count: 1 }],
+  ['client', { kind: 'client-reply', yes: true }],
+  ['reply', { kind: 'ack', yes: true }],
+] as const;
 
 export function ringKey(t: Translate): TemplateResult {
   // Hidden from screen readers, which get messages as text.
   return html`<span class="key" aria-hidden="true" data-testid="ring-key">
-    ${(Object.keys(SIGNS) as (keyof typeof SIGNS)[]).map(
-      (sign) =>
-        html`<span><svg viewBox="0 0 16 16">${SIGNS[sign]}</svg>${t(`ring.key.${sign}`)}</span>`,
-    )}
+    ${SIGNS.map(([name, glyph]) => {
+      const drawing = guard([], () => sampleMessage(glyph));
+      return html`<span>
+        <kvraft-sample box="-12 -12 24 24" .drawing=${drawing}></kvraft-sample
+        >${t(`ring.key.${name}`)}
+      </span>`;
+    })}
   </span>`;
 }

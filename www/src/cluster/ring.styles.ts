@@ -195,7 +195,6 @@ export const ringStyles = css`
     font-size: 11px;
   }
   .signs,
-  .dial,
   .hint {
     pointer-events: none;
   }

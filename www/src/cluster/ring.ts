@@ -8,7 +8,7 @@ import { guard } from 'lit/directives/guard.js';
 import { EMPTY_VIEW, type ClusterView, type MessageInFlight, type Party } from '../engine/frame.ts';
 import { beside, roomFor, type Sight } from './menu-placement.ts';
 import { FLOWS_FROM, Flows, type Flow } from './message-flows.ts';
-import { scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
+import { WORDY, scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
@@ -221,7 +221,6 @@ export class KvraftRing extends LitElement {
    */
   paint(view: ClusterView, time: number, speed = 0, realTime = 0, due = true): void {
     const isRacing = FLOWS_FROM <= speed;
-    this.#view = isRacing || this.values === undefined ? view : labelled(view, this.values);
     this.toggleAttribute('racing', isRacing);
     this.#time = time;
     this.#realTime = realTime;
@@ -236,6 +235,8 @@ export class KvraftRing extends LitElement {
       this.#pool?.clear();
       this.requestUpdate();
     }
+    const hasRoom = WORDY <= (this.#scene.servers[0]?.radius ?? 0);
+    this.#view = this.values && hasRoom && !isRacing ? labelled(view, this.values) : view;
     if (due) this.#look(view);
     this.#move();
   }
@@ -397,8 +398,9 @@ export class KvraftRing extends LitElement {
     const hasValues = !this.hides.includes('values') && (0 < view.clients.length || view.servers.some(({ storeKeys }) => 0 < storeKeys));
     const box = `0 0 ${Math.max(1, scene.size.width)} ${Math.max(1, scene.size.height)}`;
     return html`
-      <svg viewBox=${box} aria-hidden="true">
+      <svg viewBox=${box} role="none">
         ${linkLines(view, scene)}
+        ${tally && scene.dial ? dial(tally, view, scene.dial, t) : nothing}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
       </svg>
@@ -441,7 +443,6 @@ export class KvraftRing extends LitElement {
             t,
           );
         })}
-        ${tally && scene.dial ? dial(tally, view, scene.dial, t) : nothing}
         ${this.hints ? cutHint(scene) : nothing}
         <g class="names" aria-hidden="true"></g>
         ${this.gesture === undefined ? nothing : gestureDrawing(this.gesture, scene)}
@@ -461,7 +462,7 @@ export class KvraftRing extends LitElement {
       'server' in menu
         ? [`S${menu.server}`, menuItems(this.#view, menu.server, menu.page)]
         : 'client' in menu
-          ? [`C${menu.client}`, clientItemsOf(this.#view, menu.client)]
+          ? [`C${menu.client}`, clientItemsOf(this.#view, menu.client, this.values?.key)]
           : 'link' in menu
             ? [`S${menu.link[0]}–S${menu.link[1]}`, linkItems(this.#view, ...menu.link)]
             : [`m${menu.message.id}`, messageItems(menu.message)];
@@ -789,9 +790,9 @@ function linkOf(element: SVGElement): readonly [number, number] {
   return [a, b];
 }
 
-function clientItemsOf(view: ClusterView, id: number): ReturnType<typeof clientItems> {
+function clientItemsOf(view: ClusterView, id: number, key: string | undefined): ReturnType<typeof clientItems> {
   const client = view.clients[id - 1];
-  return client === undefined ? [] : clientItems(client);
+  return client === undefined ? [] : clientItems(client, key);
 }
 
 function sceneKeyOf(view: ClusterView, size: Size): string {

@@ -50,8 +50,9 @@ export function roomAbove(clients: readonly Place[], { width, height }: Size): S
 }
 
 function ringIn(count: number, { width, height }: Size, squeeze: number): Omit<Seating, 'clients'> {
-  const largest = Math.min(60, width / 9, (height - 50) / (count < 5 ? 6.3 : 8));
-  const radius = Math.max(14, largest * Math.min(1, (5 / count) ** 0.75));
+  const share = Math.min(1, 5 / count);
+  const largest = Math.min(60, width / 9) * share ** 0.75;
+  const radius = Math.max(14, Math.min(largest, (share * (height - 50)) / (count < 5 ? 6.3 : 8)));
   const room = height - 2 * radius - ABOVE - (radius < WORDY ? 10 : BELOW);
   // A ring with an odd number of servers reaches less far down.
   const depth = count % 2 === 0 ? 2 : 1 + Math.cos(Math.PI / count);
@@ -72,7 +73,7 @@ function ringIn(count: number, { width, height }: Size, squeeze: number): Omit<S
 function anglesOn({ rx, ry }: Ring, count: number): readonly number[] {
   const angleOf = (share: number): number => 2 * Math.PI * share - Math.PI / 2;
   const shares = Array.from({ length: count }, (_, i) => i / count);
-  if (count <= 6) return shares.map(angleOf);
+  if (count <= 5) return shares.map(angleOf);
   const steps = 720;
   const lengths = [0];
   let round = 0;

@@ -36,6 +36,8 @@ export interface NodeState extends PartyState {
   /** Undefined if the picture shows no values. */
   readonly values?: Values | undefined;
   readonly hides?: readonly Detail[];
+  /** The share of its timer that is left, in a picture that does not move. */
+  readonly timer?: number;
 }
 
 /** The distance between a server's body and its timer. */
@@ -99,7 +101,7 @@ export function serverNode(
     <circle class="hit" r=${r + 9}></circle>
     <circle class="focus-ring" r=${r + 14}></circle>
     <circle class="track" r=${r + TIMER}></circle>
-    <circle class="arc" r=${r + TIMER} pathLength="1" stroke-dasharray="0 2"
+    <circle class="arc" r=${r + TIMER} pathLength="1" stroke-dasharray="${state.timer ?? 0} 2"
       transform="rotate(-90)" data-arc=${server.id}></circle>
     <circle class="body" r=${r}></circle>
     ${state.accused ? svg`<circle class="accused" r=${r + TIMER}></circle>` : nothing}

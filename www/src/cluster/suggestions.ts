@@ -28,7 +28,7 @@ export function triedAfter({ puts, unread }: Tried, line: string): Tried {
 }
 
 /**
- * The current suggestions. Their number is constant, because more would take room from the cluster. `loss` is the
+ * The current suggestions. Their number is constant within a run, because more would take room from the cluster. `loss` is the
  * current percentage of lost messages.
  */
 export function suggestions(
@@ -37,13 +37,12 @@ export function suggestions(
   loss: number,
 ): readonly Suggestion[] {
   const crashed = view.servers.find((server) => server.status === 'crashed');
+  const request: Suggestion = unread ? { text: 'try.get', line: 'get x' } : { text: 'try.put', line: `put x ${puts + 1}` };
   return [
     crashed === undefined
       ? { text: 'try.crash-leader', line: 'crash leader' }
       : { text: 'try.restart', line: `restart ${crashed.id}`, params: { s: `S${crashed.id}` } },
-    unread
-      ? { text: 'try.get', line: 'get x' }
-      : { text: 'try.put', line: `put x ${puts + 1}` },
+    ...(view.clients.length === 0 ? [] : [request]),
     view.cuts.length === 0
       ? { text: 'try.cut', line: teachingPartition(view, leaderOf(view)?.id) }
       : { text: 'try.heal', line: 'heal' },

@@ -3,12 +3,21 @@ import { svg, type SVGTemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { pathOf, type Curve } from './geometry.ts';
+import type { BrokenLink } from './partition-walls.ts';
 import type { Scene } from './ring-layout.ts';
 
 export function wallLine(wall: Curve, width: number): SVGTemplateResult {
   return svg`<path class="wall-gap" stroke-width=${3 * width} d=${pathOf(wall)}></path>
     <path class="wall" stroke-width=${width} d=${pathOf(wall)}></path>
     ${[wall.from, wall.to].map(({ x, y }) => svg`<circle class="handle" cx=${x} cy=${y} r=${1.55 * width}></circle>`)}`;
+}
+
+export function cutLine(link: Omit<BrokenLink, 'from' | 'to'>): SVGTemplateResult {
+  const { start, end, middle, bend = middle, both } = link;
+  const turn = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
+  return svg`<path class="broken" d=${pathOf({ from: start, bend, to: end })}></path>
+    <path class="broken-mark" transform="translate(${middle.x} ${middle.y}) rotate(${turn})"
+      d="M-6 -6L6 6M6 -6L-6 6${both ? '' : 'M12 -5l6 5l-6 5'}"></path>`;
 }
 
 /** `first` is the number in the name of the first server. */
@@ -24,14 +33,10 @@ export function wallLines(
       (wall) => svg`<g data-wall=${wall.side.join(' ')} role="img"
         aria-label=${t('ring.side', { servers: wall.side.map(nameOf).join(' ') })}>${wallLine(wall, width)}</g>`,
     ),
-    ...broken.map(({ from, to, start, end, middle, bend = middle, both }) => {
-      const turn = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
-      return svg`<g data-cut="${from} ${to}" role="img" aria-label="${nameOf(from)} ${both ? '⇎' : '↛'} ${nameOf(to)}">
-        <path class="broken" d=${pathOf({ from: start, bend, to: end })}></path>
-        <path class="broken-mark" transform="translate(${middle.x} ${middle.y}) rotate(${turn})"
-          d="M-6 -6L6 6M6 -6L-6 6${both ? '' : 'M12 -5l6 5l-6 5'}"></path>
-      </g>`;
-    }),
+    ...broken.map(
+      (link) => svg`<g data-cut="${link.from} ${link.to}" role="img"
+        aria-label="${nameOf(link.from)} ${link.both ? '⇎' : '↛'} ${nameOf(link.to)}">${cutLine(link)}</g>`,
+    ),
   ];
 }
 

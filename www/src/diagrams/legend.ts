@@ -1,7 +1,7 @@
 /** The legend: the signs of both diagrams with their meaning. */
 import type { Sign } from './slide.ts';
 import { DOT } from './paint-calls.ts';
-import { paintSign } from './paint-faults.ts';
+import { paintSign, paintWall } from './paint-faults.ts';
 import { paintHit } from './paint-found.ts';
 import type { Palette } from './canvas-colors.ts';
 import type { Pen } from './canvas-and-svg-pen.ts';
@@ -138,7 +138,7 @@ export function spacetimeSigns(say: Say, searching = false, folding = false): re
     {
       means: say('st.sign.wall'),
       draw: (pen, x, y, palette) => {
-        pen.line(x - 8, y - 9, x - 8, y + 9, { color: palette.colors.ink, width: 2, dash: [9, 3] });
+        paintWall(pen, palette, x - 8, y - 7, y + 7);
         pen.line(x + 8, y - 9, x + 8, y + 9, { color: palette.colors.faint, width: 1.25, dash: [2, 4] });
       },
     },

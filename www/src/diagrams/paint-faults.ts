@@ -17,7 +17,8 @@ export function paintFaults(pen: Pen, plot: Plot, palette: Palette, marks: reado
     const x = xOf(plot, mark.tick);
     // Draw only one line for several faults at the same position.
     if (drawn + 1 <= x) {
-      pen.line(x, plot.top - 4, x, plot.bottom - 4, strokeOf(mark, palette));
+      if (mark.kind === 'cut') paintWall(pen, palette, x, plot.top - 4, plot.bottom - 4);
+      else pen.line(x, plot.top - 4, x, plot.bottom - 4, strokeOf(mark, palette));
       drawn = x;
     }
     if (x < signed + APART || !hasSign(mark)) continue;
@@ -31,13 +32,17 @@ export function paintFaults(pen: Pen, plot: Plot, palette: Palette, marks: reado
   }
 }
 
+/** A partition, as in the ring: one solid wall with two handles. */
+export function paintWall(pen: Pen, { colors }: Palette, x: number, top: number, bottom: number): void {
+  pen.line(x, top, x, bottom, { color: colors.ink, width: 2.5 });
+  for (const y of [top, bottom]) pen.shape(CIRCLE, x, y, colors.ink);
+}
+
 const hasSign = ({ kind }: MarkView): boolean => kind !== 'cut' && kind !== 'healed';
 
 function strokeOf({ kind, term }: MarkView, palette: Palette): Stroke {
   const { colors } = palette;
   switch (kind) {
-    case 'cut':
-      return { color: colors.ink, width: 2, dash: [9, 3] };
     case 'healed':
       return { color: colors.faint, width: 1.25, dash: [2, 4] };
     case 'violation':

@@ -3,6 +3,7 @@ import { paintAxis, paintGrid } from './axis.ts';
 import { COLUMN, eachMessage, endOf, inSight, sumsOf, type Detail, type Range } from './level-of-detail.ts';
 import { CROWD, heights, tickAt, xOf, type Plot } from './lanes.ts';
 import { termColor, type Palette } from './canvas-colors.ts';
+import { paintWall } from './paint-faults.ts';
 import { paintFolds } from './paint-folds.ts';
 import { paintFound } from './paint-found.ts';
 import type { Pen, Stroke } from './canvas-and-svg-pen.ts';
@@ -307,7 +308,7 @@ export function paintMarks(pen: Pen, picture: Picture, ranges: readonly Range[],
       if (MARKS[kind] === 'line') {
         const label = flag + FLAG_ROOM < x;
         if (label) flag = x;
-        paintWall(pen, picture, kind, x, label);
+        paintCut(pen, picture, kind, x, label);
         continue;
       }
       const y = high(lane);
@@ -415,21 +416,20 @@ function label(pen: Pen, words: string, x: number, y: number, color: string, hal
   pen.text(words, x, y, { color, size: 11, weight: 700, anchor: 'middle', halo });
 }
 
-function paintWall(
+function paintCut(
   pen: Pen,
-  { plot, palette: { colors }, words }: Picture,
+  { plot, palette, words }: Picture,
   kind: number,
   x: number,
   named: boolean,
 ): void {
   const heals = kind === KIND.healed || kind === KIND.mended || kind === KIND.calmed;
-  const stroke: Stroke = heals
-    ? { color: colors.faint, width: 1.25, dash: [2, 4] }
-    : { color: colors.ink, width: 2, dash: [9, 3] };
-  pen.line(x, plot.top - 8, x, plot.bottom - 4, stroke);
+  const { colors } = palette;
+  if (heals) pen.line(x, plot.top - 8, x, plot.bottom - 4, { color: colors.faint, width: 1.25, dash: [2, 4] });
+  else paintWall(pen, palette, x, plot.top - 8, plot.bottom - 6);
   if (!named) return;
   const text = heals ? words.healed : words.cut;
-  pen.text(text, x + 4, plot.top - 11, {
+  pen.text(text, x + 7, plot.top - 11, {
     color: heals ? colors.muted : colors.ink,
     size: 11,
     weight: heals ? 400 : 600,

@@ -1,157 +1,80 @@
-/** Small drawings of the ring's signs for the help sheet. */
-import { css, svg, type TemplateResult } from 'lit';
+/** The signs of the ring for the help sheet. */
+import { css, html, type TemplateResult } from 'lit';
+import { sampleMessage as message } from '../cluster/sample.ts';
+import { serverNode } from '../cluster/server-node.ts';
+import { cutLine, wallLine } from '../cluster/wall-lines.ts';
+import { EMPTY_VIEW, PLAIN_SERVER, type ServerNode } from '../engine/frame.ts';
+import type { Translate } from '../i18n/translate.ts';
 import type { ReferenceKey } from '../simulation/command-reference.ts';
 
 const styles = css`
-  .sign-solid {
-    fill: var(--hue);
+  kvraft-sample {
+    --paper: var(--raised);
+    width: 5.25rem;
+    aspect-ratio: 3;
   }
-  .sign-open {
-    fill: var(--surface);
-    stroke: var(--hue);
-    stroke-width: 2;
-  }
-  .sign-line {
-    fill: none;
-    stroke: var(--hue);
-    stroke-width: 2;
-    stroke-linecap: round;
-  }
-  .sign-ink {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 2.25;
-    stroke-linecap: round;
-  }
-  .sign-arc {
-    fill: none;
-    stroke: var(--muted);
-    stroke-width: 3;
-  }
-  .sign-wall {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 6;
-    stroke-dasharray: 9 2;
-  }
-  .sign-strap {
-    fill: none;
-    stroke: var(--on-term);
-    stroke-width: 2;
-  }
-  .sign-hatch {
-    fill: none;
-    stroke: var(--faint);
-    stroke-width: 1.25;
-  }
-  .sign-text {
-    font: 700 10px var(--font);
-    text-anchor: middle;
-    fill: var(--on-term);
+  kvraft-sample.server {
+    aspect-ratio: 3 / 2;
   }
 `;
 
-const sign = (body: TemplateResult<2>) => svg`<svg viewBox="0 0 84 30">${body}</svg>`;
-const diamond = (x: number) => `M${x} 6l9 9l-9 9l-9 -9z`;
-const hexagon = (x: number) => `M${x - 10} 15l5 -8.7h10l5 8.7l-5 8.7h-10z`;
+/** Servers of this size show no words. */
+const wordless: Translate = () => '';
 
-const list: readonly (readonly [TemplateResult, ReferenceKey])[] = [
-  [
-    sign(
-      svg`<circle class="sign-solid" cx="20" cy="17" r="10"></circle><text class="sign-text" x="20" y="21">★</text>`,
-    ),
-    'sign.leader',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-open" cx="20" cy="15" r="10" stroke-dasharray="4 3"></circle><circle class="sign-solid" cx="42" cy="15" r="4"></circle><circle class="sign-open" cx="55" cy="15" r="3.5"></circle>`,
-    ),
-    'sign.candidate',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-open" cx="20" cy="15" r="9"></circle><path class="sign-arc" d="M20 2a13 13 0 1 1 -13 13"></path>`,
-    ),
-    'sign.follower',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-open" cx="20" cy="17" r="10" opacity="0.5"></circle><path class="sign-ink" d="M16 3l8 8M24 3l-8 8"></path>`,
-    ),
-    'sign.crashed',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-open" cx="20" cy="15" r="10" opacity="0.5"></circle><path class="sign-ink" d="M17 10v10M23 10v10"></path>`,
-    ),
-    'sign.paused',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-solid" cx="20" cy="15" r="9"></circle><text class="sign-text" x="20" y="19">?</text><rect class="sign-solid" x="40" y="7" width="17" height="16" rx="4"></rect><text class="sign-text" x="48.5" y="19">2</text>`,
-    ),
-    'sign.request',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-open" cx="20" cy="15" r="8"></circle><path class="sign-line" d="M16 15h8M20 11v8"></path><rect class="sign-open" x="40" y="7" width="16" height="16" rx="4"></rect><path class="sign-line" d="M44 15h8"></path>`,
-    ),
-    'sign.reply',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-solid" cx="20" cy="15" r="3.5"></circle><circle class="sign-open" cx="48" cy="15" r="3.5"></circle>`,
-    ),
-    'sign.heartbeat',
-  ],
-  [
-    sign(
-      svg`<rect class="sign-solid" x="7" y="4" width="30" height="22" rx="3"></rect><path class="sign-strap" d="M7 11.5h30M7 18.5h30"></path><rect class="sign-open" x="48" y="6" width="24" height="18" rx="3"></rect><path class="sign-line" d="M48 15h24"></path>`,
-    ),
-    'sign.snapshot',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-solid" cx="20" cy="15" r="9"></circle><text class="sign-text" x="20" y="19">!</text>`,
-    ),
-    'sign.timeout-now',
-  ],
-  [
-    sign(
-      svg`<path class="sign-solid" d=${hexagon(20)}></path><text class="sign-text" x="20" y="18.5">r</text><path class="sign-open" d=${hexagon(48)}></path><path class="sign-line" d="M44.5 15l2.5 3l5 -6"></path>`,
-    ),
-    'sign.read',
-  ],
-  [
-    sign(
-      svg`<path d=${diamond(20)} fill="var(--ink)"></path><path d=${diamond(48)} fill="none" stroke="var(--ink)" stroke-width="2"></path>`,
-    ),
-    'sign.client',
-  ],
-  [
-    sign(
-      svg`<circle class="sign-solid" cx="20" cy="15" r="4" opacity="0.4"></circle><path class="sign-ink" d="M14 9l12 12M26 9l-12 12"></path>`,
-    ),
-    'sign.lost',
-  ],
-  [
-    sign(
-      svg`<path class="sign-wall" d="M12 2v26"></path><path class="sign-ink" d="M30 15h36" stroke-dasharray="1 5"></path><path class="sign-ink" d="M43 10l10 10M53 10l-10 10"></path>`,
-    ),
-    'sign.wall',
-  ],
-  [
-    sign(
-      svg`<rect class="sign-hatch" x="8" y="5" width="26" height="20" rx="4" stroke-dasharray="3 2"></rect><path class="sign-hatch" d="M8 15l10 -10M8 24l19 -19M16 25l18 -18M25 25l9 -9"></path>`,
-    ),
-    'sign.stub',
-  ],
-  [
-    sign(
-      svg`<rect class="sign-solid" x="7" y="7" width="28" height="16" rx="8"></rect><text class="sign-text" x="21" y="19">2</text>`,
-    ),
-    'sign.members',
-  ],
-];
+function server(facts: Partial<ServerNode>): TemplateResult {
+  const servers = [1, 2, 3].map((id) => ({ ...PLAIN_SERVER, id, term: 1 }));
+  const node = { ...PLAIN_SERVER, id: 1, term: 1, ...facts };
+  const place = { id: 1, x: 0, y: 0, radius: 19, angle: 0 };
+  const drawing = serverNode(node, place, { ...EMPTY_VIEW, servers }, { timer: 0.7 }, wordless);
+  return html`<kvraft-sample
+    class="server"
+    box="-52 -39 105 70"
+    .drawing=${drawing}
+  ></kvraft-sample>`;
+}
 
-export const SIGNS = { styles, list } as const;
+function row(...drawing: readonly unknown[]): TemplateResult {
+  return html`<kvraft-sample box="-48 -16 96 32" .drawing=${drawing}></kvraft-sample>`;
+}
+
+function signs(): readonly (readonly [TemplateResult, ReferenceKey])[] {
+  const entries = { kind: 'entries', count: 2 } as const;
+  const at = (x: number, y = 0) => ({ x, y });
+  const wall = wallLine({ from: at(-38, -10), bend: at(-28), to: at(-38, 10) }, 3);
+  const cut = cutLine({ start: at(-14), middle: at(10), end: at(44), both: false });
+  return [
+    [server({ role: 'leader' }), 'sign.leader'],
+    [server({ role: 'candidate', votes: 1 }), 'sign.candidate'],
+    [server({}), 'sign.follower'],
+    [server({ status: 'crashed' }), 'sign.crashed'],
+    [server({ status: 'paused' }), 'sign.paused'],
+    [row(message(entries, -16, '', 'x = 1'), message(entries, 28)), 'sign.entries'],
+    [row(message(entries, -16, 'safe', 'x = 1'), message(entries, 28, 'safe')), 'sign.committed'],
+    [row(message({ kind: 'vote-request', pre: false })), 'sign.request'],
+    [
+      row(
+        message({ kind: 'vote-reply', yes: true, pre: false }, -16),
+        message({ kind: 'ack', yes: false }, 16),
+      ),
+      'sign.reply',
+    ],
+    [row(message({ kind: 'heartbeat' }, -16), message({ kind: 'echo' }, 16)), 'sign.heartbeat'],
+    [
+      row(message({ kind: 'snapshot' }, -20), message({ kind: 'snapshot-ack' }, 20)),
+      'sign.snapshot',
+    ],
+    [row(message({ kind: 'stand-now' })), 'sign.timeout-now'],
+    [row(message({ kind: 'read' }, -16), message({ kind: 'read-reply' }, 16)), 'sign.read'],
+    [
+      row(
+        message({ kind: 'client-request' }, -16, '', 'x = 1'),
+        message({ kind: 'client-reply', yes: true }, 28),
+      ),
+      'sign.client',
+    ],
+    [row(message({ kind: 'heartbeat' }, 0, 'dying')), 'sign.lost'],
+    [row(wall, cut), 'sign.wall'],
+  ];
+}
+
+export const SIGNS = { styles, list: signs() } as const;

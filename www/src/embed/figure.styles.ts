@@ -202,9 +202,6 @@ export const embedStyles = css`
     pointer-events: none;
   }
   @container (max-width: 463px) {
-    kvraft-logs {
-      --legend: none;
-    }
     .open span {
       position: absolute;
       width: 1px;

@@ -153,6 +153,32 @@ export const EMPTY_VIEW: ClusterView = {
   violations: 0,
 };
 
+/** A voter for which the ring draws nothing but its name. */
+export const PLAIN_SERVER: ServerNode = {
+  id: 1,
+  role: 'follower',
+  status: 'up',
+  term: 0,
+  votedFor: 0,
+  leader: 0,
+  commitIndex: 0,
+  lastApplied: 0,
+  lastIndex: 0,
+  timerFrom: 0,
+  timerDue: -1,
+  votes: 0,
+  durableIndex: 0,
+  pendingWrites: 0,
+  storeKeys: 0,
+  waiting: 0,
+  asksFirst: false,
+  voters: -1,
+  learners: 0,
+  majorities: [],
+  clock: 100,
+  disk: { lies: false, disorder: false, full: false },
+};
+
 /** Reads a frame. Throws a RangeError when its length contradicts its header. */
 export function decodeFrame(words: Float64Array, majorities: Uint32Array = new Uint32Array()): ClusterView {
   // All words are whole numbers. After `trunc`, engines store them inside the objects instead of allocating each one.

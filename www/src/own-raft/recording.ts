@@ -3,13 +3,15 @@ import type { LaneState, Stretch } from '../diagrams/event-store.ts';
 import type { LogsView } from '../engine/engine.ts';
 import { GRANTED } from '../engine/event-codes.ts';
 import type { Evidence, JudgedRun, KnownServerView, MomentView, RecordedRun } from '../engine/evidence.ts';
-import { EMPTY_VIEW, MESSAGE_KINDS, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
+import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { lineWords, type LineWords } from './line-text.ts';
 import type { Speech } from './speech.ts';
 
 const UNKNOWN = '–';
+/** The field of a line that tells where its entries belong, and so whether they are committed. */
+const PREV = 'PrevLogIndex ';
 /** The table of logs has no rows beyond this index. */
 const INDEX_MAX = 2 ** 30;
 /** The columns of a phase are defined in wasm/src/evidence/run.rs. */
@@ -97,6 +99,8 @@ export class Recording {
     const message = ({ kind, from, to, term, count, sent, due }: MomentView['messages'][number]): MessageInFlight => {
       const named = MESSAGE_KINDS[kind % GRANTED] ?? 'other';
       const carries = named === 'append-entries';
+      const words = this.words(sent, speech);
+      const prev = words?.line.fields.find((field) => field.startsWith(PREV))?.slice(PREV.length);
       return {
         id: sent + 1,
         kind: carries && count === undefined ? 'other' : named,
@@ -106,11 +110,11 @@ export class Recording {
         sent: sent - 1,
         due: due + 1,
         a: carries ? (count ?? 0) : Number(GRANTED <= kind),
-        b: count ? Number.POSITIVE_INFINITY : 0,
+        b: count ? Number((carries ? prev : undefined) ?? Number.POSITIVE_INFINITY) : 0,
         lost: false,
         duplicate: false,
         held: false,
-        text: this.words(sent, speech)?.whole ?? '',
+        text: words?.whole ?? '',
       };
     };
     return {
@@ -128,7 +132,7 @@ export class Recording {
     const hasVoted = (other: KnownServerView): boolean =>
       other.term?.[0] === term?.[0] && [other.vote, ...other.granted].some((vote) => vote?.[0] === server);
     return {
-      ...UNTRACED,
+      ...PLAIN_SERVER,
       id: this.idOf(server),
       role: role?.[0] ?? 'follower',
       status: known.is_down ? 'crashed' : 'up',
@@ -193,22 +197,3 @@ export class Recording {
 export function roleText({ role, is_guess }: KnownServerView, { t }: Speech): string | undefined {
   return role && t(`role.${role[0]}`) + (is_guess ? '?' : '');
 }
-
-/** Values for which the ring draws nothing. All servers are voters. */
-const UNTRACED = {
-  votedFor: 0,
-  leader: 0,
-  lastApplied: 0,
-  timerFrom: 0,
-  timerDue: -1,
-  durableIndex: 0,
-  pendingWrites: 0,
-  storeKeys: 0,
-  waiting: 0,
-  asksFirst: false,
-  voters: -1,
-  learners: 0,
-  majorities: [],
-  clock: 100,
-  disk: { lies: false, disorder: false, full: false },
-} as const;

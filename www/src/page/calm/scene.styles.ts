@@ -54,20 +54,9 @@ export const sceneStyles = css`
     align-items: center;
     gap: 0.25rem;
   }
-  .key svg {
-    width: 0.8125rem;
-    height: 0.8125rem;
-    fill: var(--muted);
-  }
-  .key text {
-    font: 700 9px var(--font);
-    text-anchor: middle;
-    fill: var(--surface);
-  }
-  .key .open {
-    fill: none;
-    stroke: var(--muted);
-    stroke-width: 2;
+  .key kvraft-sample {
+    width: 1rem;
+    height: 1rem;
   }
   .actions {
     display: grid;
