@@ -1,8 +1,6 @@
-// A challenge on the calm screen. learn.spec.ts has the rules of challenges, among all panels.
+// The place of a challenge on the screen. learn.spec.ts has the rules of challenges.
 import { problems } from './axe.ts';
 import { expect, overlap, test } from './lab.ts';
-
-test.use({ allPanels: false });
 
 for (const [width, height, lang] of [
   [1440, 900, 'en'],
@@ -40,10 +38,8 @@ test('a challenge keeps its progress when the reader changes the view', async ({
   await lab.open('?challenge=two-leaders&lang=en&speed=1');
   const reached = page.getByTestId('goals').locator('[data-reached=true]');
   await expect(reached).toHaveCount(1);
-  await page.getByTestId('view').click();
-  await page.getByRole('button', { name: 'All panels' }).click();
+  await lab.option('All panels');
   await expect(reached).toHaveCount(1);
-  await page.getByTestId('challenge-network').click();
-  await page.getByRole('button', { name: 'Calm view' }).click();
+  await page.getByTestId('act-cut').click();
   await expect(page.getByTestId('solved')).toBeVisible({ timeout: 30_000 });
 });

@@ -15,7 +15,7 @@ test('a challenge refuses forbidden actions, and can be solved', async ({ lab, p
   const menu = page.getByTestId('server-menu');
   await expect(menu.locator('[data-line]')).toHaveText([/isolate 1/]);
   await page.keyboard.press('Escape');
-  await page.getByTestId('challenge-network').click();
+  await page.getByTestId('act-cut').click();
   await lab.ask((app) => app.seek(app.time + 25_000));
   await expect(page.getByTestId('solved')).toBeVisible({ timeout: 20_000 });
   await expect(page.getByTestId('goals').locator('[data-reached=true]')).toHaveCount(2);
@@ -40,7 +40,7 @@ test('a challenge refuses forbidden actions, and can be solved', async ({ lab, p
 
 test('the number of actions is limited, and a forbidden condition is reported', async ({ lab, page }) => {
   await lab.open('?challenge=split-vote&lang=en');
-  await expect(page.getByTestId('challenge-network')).toBeHidden();
+  await expect(page.getByTestId('act-cut')).toBeHidden();
   await lab.type('timeout 1');
   await lab.ask((app) => app.seek(1000));
   await expect(page.locator('[data-spoiled=true]')).toHaveText(/Nobody may win term 1/);
@@ -113,10 +113,7 @@ for (const [name, query, size] of [
     // A long time on the clock does not push the speed into a row of its own.
     expect((await page.locator('kvraft-transport').boundingBox())?.height).toBeLessThan(110);
     for (const sheet of ['learn', 'stories'] as const) {
-      if (size.width < 1000 && !(await page.getByTestId(sheet).isVisible())) {
-        await page.locator('.toggle-settings').click();
-      }
-      await page.getByTestId(sheet).click();
+      await lab.dialog(sheet);
       const list = sheet === 'learn' ? page.getByTestId('lessons') : page.locator('svg.strip').first();
       await expect(list).toBeVisible();
       expect(await problems(page)).toEqual([]);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 import { problems } from './axe.ts';
-import { expect, test, type Page } from './lab.ts';
+import { LEADER, expect, test, type Page } from './lab.ts';
 
 const LESSONS = JSON.parse(readFileSync('public/lessons/index.json', 'utf8')) as readonly { readonly id: string }[];
 
@@ -19,7 +19,7 @@ function walk(page: Page, step = Infinity): Promise<string[]> {
       const at = root.querySelectorAll('.steps .past').length + 1;
       if (root.querySelector('[data-testid=strayed]') !== null) faults.push(`${at}: strayed`);
       if (innerWidth < document.documentElement.scrollWidth) faults.push(`${at}: too wide`);
-      if (/\*|undefined|NaN/.test(root.textContent ?? '')) faults.push(`${at}: raw text`);
+      if (/\*|undefined|NaN/.test([root, ...[...root.querySelectorAll('*')].map((each) => each.shadowRoot)].map((each) => each?.textContent).join())) faults.push(`${at}: raw text`);
       const button = root.querySelector<HTMLElement>('[data-testid=lesson-show], [data-testid=lesson-go]');
       if (button === null || at === last) return faults;
       button.click();
@@ -45,7 +45,7 @@ test('a lesson with the keyboard: answer, read why, break the rule, come back la
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('2');
   await page.getByTestId('lesson-rule').press('Enter');
-  await expect(page.locator('[data-party=C1]')).toContainText('ErrNoKey');
+  await expect(page.locator('[data-client="1"]')).toContainText('ErrNoKey');
   await page.reload();
   await expect(words).toContainText('The log has rebuilt the store');
   await page.getByTestId('lesson-language').click();
@@ -55,33 +55,73 @@ test('a lesson with the keyboard: answer, read why, break the rule, come back la
   await expect(page.locator('[data-entry="lesson/one-server"]')).toContainText('已完成');
   await page.keyboard.press('Escape');
   await page.getByTestId('guide-close').click();
-  await expect(lab.server(1)).toBeVisible();
+  await expect(page.locator('kvraft-transport')).toBeVisible();
   await expect(page).not.toHaveURL(/lesson=/);
 });
 
-test('what the reader does counts, and goes with the run into the lab', async ({ lab, page }) => {
+test('a click says what it does, and a stray one is undone when the goal is reached', async ({ lab, page }) => {
   const words = page.getByTestId('lesson-words');
   await lab.open('?lesson=elections&lang=en');
-  await page.locator('[data-party=S1]').press('Enter');
+  await lab.server(1).press('Enter');
   await expect(words).toContainText('lowest number');
   await walk(page, 3);
   await page.getByTestId('lesson-line').fill('crsh 2');
   await page.keyboard.press('Enter');
   await expect(words).toContainText('crsh');
-  await page.getByTestId('lesson-line').fill('crash 2');
-  await page.keyboard.press('Enter');
+  await expect(lab.server(1)).toHaveAccessibleName(/^Crash S1/);
+  await lab.server(1).click();
   await expect(words).toContainText('not reached yet');
-  await page.locator('[data-party=S4]').click();
-  await expect(words).toContainText('Is there a new leader');
+  await expect(lab.server(1)).toHaveAccessibleName(/^Restart S1/);
+  await page.getByTestId('lesson-line').fill('crash leader');
+  await page.getByTestId('lesson-line').press('Enter');
+  await expect(words).toContainText(/An election takes.*Is there a new leader.*other actions are undone/s);
+  await expect(page.locator('[data-status=crashed]')).toHaveAttribute('data-server', '4');
+  await walk(page, 5);
+  await expect(page.locator('[data-role=candidate]')).toHaveCount(2);
+});
+
+test('an experiment is sound and elects, and both ways back lead to the same step', async ({ lab, page }) => {
+  const words = page.getByTestId('lesson-words');
+  await lab.open('?lesson=replication&lang=en&speed=1');
+  await walk(page, 3);
   await page.getByTestId('lesson-experiment').click();
-  for (const id of [2, 4]) await expect(lab.server(id)).toHaveAttribute('data-status', 'crashed');
+  await expect(page.getByTestId('experiment')).toContainText('correct Raft');
+  await expect(page.getByTestId('broken')).toBeHidden();
+  await page.getByTestId('act-crash').click();
+  await expect(page.locator(`${LEADER}[data-term="2"]`)).toBeVisible({ timeout: 15_000 });
+  await page.getByTestId('back-to-lesson').click();
+  await expect(words).toContainText('How many copies');
+  await expect(page.getByTestId('experiment')).toBeHidden();
+  await walk(page);
+  await page.getByTestId('lesson-experiment').click();
+  await expect(page.getByTestId('experiment')).toContainText('repaired');
+  await page.goBack();
+  await expect(words).toContainText('In the log is not committed');
+  await page.goForward();
+  await expect(page.getByTestId('back-to-lesson')).toBeVisible();
+});
+
+test('a lab lesson ends at Your own Raft, and Learn shows the way to challenges at once', async ({ lab, page }) => {
+  await lab.open('?lesson=lab-versions&lang=en');
+  await walk(page);
+  await page.getByRole('link', { name: 'Your own Raft' }).click();
+  await expect(page.locator('kvraft-own-raft')).toBeVisible();
+  await expect(page.getByTestId('lesson-words')).toBeHidden();
+  await page.goBack();
+  await page.getByTestId('lesson-list').click();
+  const first = page.getByTestId('challenges').locator('[data-entry]').first();
+  await expect(first).toBeInViewport();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByTestId('to-challenges').click();
+  await expect(first).toBeInViewport();
+  await expect(first).toBeFocused();
 });
 
 test('the entries of a crashed server stay committed', async ({ lab, page }) => {
   await lab.open('?lesson=one-server&lang=en');
   await walk(page);
-  await expect(page.locator('[data-party=S1]')).toContainText('crashed');
-  await expect(page.getByTestId('lesson-logs').locator('td .entry')).toHaveClass([/committed/, /committed/, /committed/]);
+  await expect(lab.server(1)).toHaveAttribute('data-status', 'crashed');
+  await expect(page.getByTestId('lesson-logs').locator('.cell')).toHaveClass([/committed/, /committed/, /committed/]);
 });
 
 test('entries are picked, and moments are put in order', async ({ lab, page }) => {
@@ -150,7 +190,7 @@ test('a question and its whole picture are in sight in low and narrow windows', 
   await lab.open('?lesson=elections&lang=en');
   for (const [width, height] of [[1366, 650], [960, 600], [844, 390], [390, 844]] as const) {
     await page.setViewportSize({ width, height });
-    for (const id of [1, 2, 3, 4, 5]) await expect(page.locator(`[data-party=S${id}]`)).toBeInViewport({ ratio: 0.99 });
+    for (const id of [1, 2, 3, 4, 5]) await expect(lab.server(id)).toBeInViewport({ ratio: 0.99 });
     await expect.poll(() => page.evaluate('document.documentElement.scrollHeight')).toBe(height);
   }
 });

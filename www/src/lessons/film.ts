@@ -1,13 +1,14 @@
 /** A recorded part of a run, timed for watching: slow while something happens, fast through silence. Pure. */
-import type { ClientView, LogsView, ServerView, ViolationView } from '../engine/engine.ts';
+import type { ClientView, ServerView, ViolationView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
 import { glyphOf } from '../narration/message-text.ts';
+import type { Values } from '../simulation/values.ts';
 import type { ProgramState } from './goroutines.ts';
 
 /** Everything that a lesson can show of one moment. */
 export interface Shot {
   readonly view: ClusterView;
-  readonly logs: LogsView;
+  readonly values: Values;
   readonly servers: readonly ServerView[];
   readonly clients: readonly ClientView[];
   readonly violation: ViolationView | undefined;
@@ -29,7 +30,7 @@ const FILM_MAX = 7000;
 const BEAT = 550;
 
 /** Whether a message is more than a heartbeat or its response. */
-export function isNews(message: MessageInFlight, view: ClusterView): boolean {
+function isNews(message: MessageInFlight, view: ClusterView): boolean {
   const { kind } = glyphOf(message, view);
   return kind !== 'heartbeat' && kind !== 'echo';
 }

@@ -1,5 +1,7 @@
 /** A lesson on the whole page: the headline asks, the picture shows, the row below answers. Fetched on demand. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import type { KvraftRing } from '../cluster/ring.ts';
 import { timeText, type Language, type Translate } from '../i18n/translate.ts';
 import { readIn } from '../ui/lazy-texts.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -13,11 +15,11 @@ import { cards, wordsOf } from './lesson-words.ts';
 import { inline } from './markdown.ts';
 import { Projector } from './projector.ts';
 import { ballot } from './scene-ballot.ts';
-import { clusterPicture } from './scene-cluster.ts';
 import { goroutines } from './scene-goroutines.ts';
 import { sidePanels } from './scene-panels.ts';
+import { ring, viewOf } from './scene-ring.ts';
 import { sceneStyles } from './scene.styles.ts';
-import { showsTerms, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 
 export interface GuideActions {
   readonly close: () => void;
@@ -39,20 +41,14 @@ export class KvraftLesson extends readIn(own, LitElement) {
     session: { attribute: false },
     act: { attribute: false },
     others: { state: true },
-    room: { state: true },
   };
 
   declare t: Translate;
   declare session: LessonSession;
   declare act: LessonActions;
   declare others: readonly LessonEntry[];
-  /** The size of the picture, in px. */
-  declare room: { readonly width: number; readonly height: number };
 
   readonly #projector = new Projector(this);
-  readonly #sizes = new ResizeObserver(([entry]) => {
-    if (entry !== undefined && 0 < entry.contentRect.width) this.room = entry.contentRect;
-  });
   #spoken: Language = 'en';
   /** The step at the last update, and whether the reader has answered it since it was entered. */
   #step = -1;
@@ -64,7 +60,6 @@ export class KvraftLesson extends readIn(own, LitElement) {
     super();
     this.language = 'en';
     this.others = [];
-    this.room = { width: 360, height: 280 };
     void fetchLessons().then((others) => (this.others = others));
   }
 
@@ -76,11 +71,15 @@ export class KvraftLesson extends readIn(own, LitElement) {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.ownerDocument.removeEventListener('keydown', this.#onKey);
-    this.#sizes.disconnect();
   }
 
   get #phase(): Scene['phase'] {
     return this.session.chosen === undefined ? 'open' : this.#projector.seen ? 'told' : 'playing';
+  }
+
+  get #scene(): Scene {
+    const { session, t } = this;
+    return { session, t, phase: this.#phase, ...session.film.at(this.#projector.position) };
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -111,11 +110,10 @@ export class KvraftLesson extends readIn(own, LitElement) {
   }
 
   override render(): TemplateResult {
-    const { session, t, room } = this;
-    const scene: Scene = { session, t, phase: this.#phase, ...session.film.at(this.#projector.position) };
+    const { session } = this;
+    const scene = this.#scene;
     const recalled = this.others.find(({ id }) => id === session.block?.from);
     const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language]);
-    const instead = cards(scene) ?? ballot(scene) ?? goroutines(scene);
     return html`
       ${this.#top()}
       <div class="words" data-testid="lesson-words" data-phase=${scene.phase}>
@@ -123,9 +121,8 @@ export class KvraftLesson extends readIn(own, LitElement) {
         <h2 tabindex="-1" aria-describedby="premise text">${inline(headline)}</h2>
         <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
-      <div class="stage ${recalled === undefined ? '' : 'aside'} ${showsTerms(session) ? '' : 'one-hue'}">
-        <div class="picture" ?hidden=${instead !== undefined}>${clusterPicture(scene, room.width, room.height)}</div>
-        ${instead ?? sidePanels(scene)}
+      <div class="stage ${recalled === undefined ? '' : 'aside'}">
+        ${guard([scene.shot, scene.phase, scene.t, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
       </div>
       <div class="reply">
         <div class="answers">${answerRow(scene)}</div>
@@ -213,7 +210,7 @@ export class KvraftLesson extends readIn(own, LitElement) {
   /** Digits answer, and arrows turn the steps; not in a field or a dialog. */
   readonly #onKey = (event: KeyboardEvent): void => {
     const isElsewhere = event.composedPath().some((each) => each instanceof Element && each.matches('input, [popover]'));
-    if (isElsewhere || !this.checkVisibility() || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (isElsewhere || event.defaultPrevented || !this.checkVisibility() || event.altKey || event.ctrlKey || event.metaKey) return;
     const { session } = this;
     const answer = Number(event.key) - 1;
     if (event.key === 'ArrowRight') this.#forward();
@@ -221,13 +218,16 @@ export class KvraftLesson extends readIn(own, LitElement) {
     else if (session.block?.answers[answer] !== undefined && session.block.pick === undefined) session.choose(answer);
   };
 
-  protected override firstUpdated(): void {
-    const picture = this.renderRoot.querySelector('.picture');
-    if (picture !== null) this.#sizes.observe(picture);
+  protected override updated(): void {
+    const scene = this.#scene;
+    const picture = this.renderRoot.querySelector<KvraftRing>('kvraft-ring');
+    if (picture !== null) picture.still = scene.time === this.session.film.last.view.now;
+    picture?.paint(viewOf(scene), scene.time);
+    this.#placeFocus();
   }
 
   /** The pressed button is gone or has another meaning, so keyboards and screen readers continue at the new headline. */
-  protected override updated(): void {
+  #placeFocus(): void {
     const { id, step, placed } = this.session;
     const place = `${id} ${step} ${placed} ${this.#phase}`;
     if (place === this.#focused) return;

@@ -4,6 +4,7 @@
  */
 import type { Engine } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
+import { readValues } from '../simulation/values.ts';
 import { Film, type Shot, type Shots } from './film.ts';
 import { worstSchedule } from './goroutines.ts';
 import type { Block, Course } from './lesson-block.ts';
@@ -14,8 +15,6 @@ import type { Lesson } from './lesson-file.ts';
 export const WAIT = 'wait';
 /** After this many shots, a recording takes no more than as many again for each stretch. */
 const SHOTS = 400;
-/** The number of indexes shown of the logs. */
-const COLUMNS = 12;
 
 /** Everything that decides a lesson's run. */
 export interface Script {
@@ -189,11 +188,11 @@ class Recorder {
   #shot(): Shot {
     const engine = this.#engine;
     const view = engine.view();
-    const longest = Math.max(...view.servers.map(({ lastIndex }) => lastIndex));
+    const values = readValues(engine, view);
     return {
       view,
-      logs: engine.logs(Math.max(1, longest + 1 - COLUMNS), 0),
-      servers: view.servers.map(({ id }) => engine.inspect(id)),
+      values,
+      servers: values.servers,
       clients: view.clients.map(({ id }) => engine.client(id)),
       violation: view.violations === 0 ? undefined : engine.violations()[0],
       marks: this.#marks,

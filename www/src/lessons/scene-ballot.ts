@@ -1,8 +1,9 @@
 /** A request for a vote as its receiver sees it: its own state, and the three numbers in the request. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { entryAt, isCommitted } from '../simulation/values.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { own } from './learn-texts.ts';
-import { entryAt, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 
 type Row = 'term' | 'vote' | 'log';
 
@@ -20,10 +21,13 @@ export function ballot({ session, phase }: Scene): TemplateResult | undefined {
   const vote = phase === 'told' ? votes.find(({ server }) => server === id) : undefined;
   const voteText = (server: number): string => (server === 0 ? say('ballot.free') : `S${server}`);
   const change = (old: unknown, now: unknown): TemplateResult => html`${old === now ? nothing : html`<del>${old}</del>`} <b>${now}</b>`;
-  const log = (last: number, termAt: (index: number) => number | undefined, note: string): TemplateResult => {
-    const indexes = Array.from({ length: last }, (_, at) => at + 1).slice(before.logs.from - 1);
-    const entry = (index: number): TemplateResult =>
-      html`<li><small>${index}</small><span class="entry ${index === last ? 'lit' : ''}" data-hue=${termAt(index) === undefined ? nothing : hueOf(termAt(index) ?? 0)}>${termAt(index) ?? '?'}</span></li>`;
+  const log = (server: number, last: number, isKnown: (index: number) => boolean, note: string): TemplateResult => {
+    const indexes = Array.from({ length: last }, (_, at) => at + 1).slice(before.values.window.from - 1);
+    const entry = (index: number): TemplateResult => {
+      const found = isKnown(index) ? entryAt(before.values, server, index) : undefined;
+      const look = found === undefined ? 'unknown' : isCommitted(before.values, found) ? 'committed' : '';
+      return html`<li class=${index === last ? 'lit' : ''}><small>${index}</small><span class="entry ${look}" data-hue=${found === undefined ? nothing : hueOf(found.term)}>${found?.term ?? '?'}</span></li>`;
+    };
     return html`<ol>${indexes.map(entry)}</ol><p>${note}</p>`;
   };
   const row = (name: Row, mine: TemplateResult, theirs: TemplateResult): TemplateResult =>
@@ -35,7 +39,7 @@ export function ballot({ session, phase }: Scene): TemplateResult | undefined {
     <tr>
       <td></td>
       <th scope="col">
-        <span class="face you">S${id}</span> ${say('ballot.you')}
+        <span class="face you" data-hue=${hueOf(is.term)}>S${id}</span> ${say('ballot.you')}
         ${vote === undefined ? nothing : html`<span class="said">${say(vote.kind === 'vote-granted' ? 'ballot.granted' : 'ballot.refused')} →</span>`}
       </th>
       <th scope="col"><span class="face" data-hue=${hueOf(term)}>S${from}</span> ${say('ballot.asks')}</th>
@@ -44,8 +48,8 @@ export function ballot({ session, phase }: Scene): TemplateResult | undefined {
     ${row('vote', change(voteText(was.votedFor), voteText(is.votedFor)), html`<b>S${from}</b>`)}
     ${row(
       'log',
-      log(was.lastIndex, (index) => entryAt(before, id, index)?.term, say('ballot.own')),
-      log(lastIndex, (index) => (index === lastIndex ? lastTerm : undefined), say('ballot.last', { index: lastIndex, term: lastTerm })),
+      log(id, was.lastIndex, () => true, say('ballot.own')),
+      log(from, lastIndex, (index) => index === lastIndex, say('ballot.last', { index: lastIndex, term: lastTerm })),
     )}
   </table>`;
 }

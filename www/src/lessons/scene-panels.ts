@@ -1,19 +1,20 @@
-/** The panels beside the cluster in a lesson: logs, members, calls, sessions, and what a judge reports. */
+/** The panels beside the cluster in a lesson: logs, stores, members, calls, sessions, and what a judge reports. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { leaderOf, serversOf } from '../engine/frame.ts';
 import { breachText } from '../narration/violation-text.ts';
-import { isCommittedIn } from '../simulation/entry-fate.ts';
-import { hueOf } from '../ui/tokens.ts';
+import '../panels/logs.ts';
+import type { LogMark } from '../panels/logs.ts';
+import '../panels/stores.ts';
 import { own } from './learn-texts.ts';
-import { brief, entryAt, isDim, type Scene } from './scene.ts';
+import { coveredIn, type Scene } from './scene.ts';
 
-/** Logs have at least this many columns. */
-const COLUMNS = 4;
+/** The least and the greatest number of indexes in the logs. */
+const COLUMNS = { least: 4, most: 12 };
 /** With more columns than this, entries show only their terms. */
 const COMMAND_COLUMNS = 7;
 const CALLS = 3;
-const BESIDE = ['logs', 'calls', 'sessions', 'members'] as const;
+const BESIDE = ['logs', 'stores', 'calls', 'sessions', 'members'] as const;
 
 export function sidePanels(scene: Scene): TemplateResult | typeof nothing {
   const { session, shot, t } = scene;
@@ -21,7 +22,8 @@ export function sidePanels(scene: Scene): TemplateResult | typeof nothing {
   const { violation } = shot;
   if (!BESIDE.some((panel) => panels.has(panel)) && violation === undefined) return nothing;
   const leader = shot.servers[(leaderOf(shot.view)?.id ?? 0) - 1];
-  return html`<div class="side">
+  return html`<div class="side" .style=${`--rows:${shot.servers.length}`}>
+    ${panels.has('stores') ? stores(scene) : nothing}
     ${panels.has('logs') ? logs(scene, leader) : nothing}
     ${panels.has('members') ? members(scene) : nothing}
     ${panels.has('calls') ? calls(scene) : nothing}
@@ -34,59 +36,53 @@ export function sidePanels(scene: Scene): TemplateResult | typeof nothing {
   </div>`;
 }
 
-function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
-  const { session, shot, t } = scene;
-  const { from, to } = shot.logs;
-  const { panels } = session;
-  const indexes = Array.from({ length: Math.max(COLUMNS, to + 1 - from) }, (_, at) => from + at);
-  // Logs that a lesson starts with are there for their terms.
-  const isPrepared = 'logs' in (JSON.parse(session.lesson.setup) as object);
-  const hasCommands = 0 < shot.clients.length && !isPrepared && indexes.length <= COMMAND_COLUMNS;
-  const row = (server: ServerView): TemplateResult => {
-    const { id, first_index: first } = server;
-    const next = panels.has('next') ? leader?.peers.find((peer) => peer.server === id)?.next_index : undefined;
-    return html`<tr class=${isDim(scene, `S${id}`) ? 'quiet' : ''}>
-      <th scope="row">S${id}${server.role === 'leader' ? '★' : ''}</th>
-      ${first <= from ? nothing : html`<td colspan=${first - from}><span class="entry snapshot">${own.say('logs.snapshot', { index: first - 1 })}</span></td>`}
-      ${indexes.filter((index) => first <= index).map((index) => html`<td class=${index === next ? 'next' : ''}>${cell(scene, server, index, hasCommands)}</td>`)}
-      ${panels.has('next') ? html`<td class="number">${next}</td>` : nothing}
-    </tr>`;
-  };
-  return html`<div class="logs" data-testid="lesson-logs">
-    <table>
-      <caption>${t('logs.label')}</caption>
-      <tr>
-        <th scope="col">${own.say('logs.index')}</th>
-        ${indexes.map((index) => html`<th scope="col">${index}</th>`)}
-        ${panels.has('next') ? html`<th scope="col" class="number">next<wbr />Index</th>` : nothing}
-      </tr>
-      ${shot.servers.map(row)}
-    </table>
-    <p class="key">
-      <span><i class="entry"></i>${own.say('logs.open')}</span>
-      <span><i class="entry committed"></i>${own.say('logs.committed')}</span>
-      ${!hasCommands || panels.has('terms') ? html`<span>${own.say('logs.terms')}</span>` : nothing}
-    </p>
+function stores(scene: Scene): TemplateResult {
+  const { shot, t } = scene;
+  return html`<div class="stores">
+    <h3>${t('tab.stores')}</h3>
+    <kvraft-stores .t=${t} .view=${shot.view} .servers=${shot.servers} .covered=${coveredIn(scene)}></kvraft-stores>
   </div>`;
 }
 
-function cell({ session, shot, phase }: Scene, server: ServerView, index: number, hasCommands: boolean): TemplateResult | typeof nothing {
-  const entry = entryAt(shot, server.id, index);
-  if (entry === undefined) return nothing;
-  const { block, picked, panels } = session;
-  const [s, { term }] = [`S${server.id}`, entry];
-  // A crashed server knows nothing, but its entries stay committed.
-  const isCommitted = server.status === 'crashed' ? isCommittedIn(shot.logs, { index, term }) : index <= server.commit_index;
-  const command = hasCommands ? brief(entry.text) : '';
-  const label = `${own.say('logs.entry', { s, index, term })} ${command}, ${own.say(isCommitted ? 'logs.committed' : 'logs.open')}`;
-  const text = hasCommands ? html`${panels.has('terms') ? html`<small>${term}</small>` : nothing}${command}` : term;
-  const look = `entry ${isCommitted ? 'committed' : ''} ${block?.look.includes(`${s}:${index}`) === true ? 'lit' : ''}`;
-  if (phase !== 'open' || block?.pick !== server.id || isCommitted) {
-    return html`<span class=${look} data-hue=${hueOf(term)} role="img" aria-label=${label}>${text}</span>`;
+function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
+  const { session, shot, t } = scene;
+  const { panels } = session;
+  const to = Math.max(COLUMNS.least, ...shot.view.servers.map(({ lastIndex }) => lastIndex));
+  // Logs that a lesson starts with are there for their terms.
+  const isPrepared = 'logs' in (JSON.parse(session.lesson.setup) as object);
+  const hasCommands = 0 < shot.clients.length && !isPrepared && to <= COMMAND_COLUMNS;
+  const hasMatch = panels.has('match');
+  const peers = (hasMatch || panels.has('next') ? leader?.peers : undefined) ?? [];
+  const notes = peers.map((peer) => [peer.server, hasMatch ? `matchIndex ${peer.match_index}` : `nextIndex ${peer.next_index}`] as const);
+  return html`<div class="logs" data-testid="lesson-logs">
+    <h3>${t('logs.label')}</h3>
+    <kvraft-logs
+      plain
+      .t=${t}
+      .view=${shot.view}
+      .read=${() => shot.values.window}
+      .range=${{ from: Math.max(1, to + 1 - COLUMNS.most), to }}
+      .label=${!hasCommands ? 'term' : panels.has('terms') ? 'command' : 'command-only'}
+      .leader=${leader && { id: leader.id, peers: peers.map((peer) => (hasMatch ? peer : { ...peer, match_index: 0 })) }}
+      .notes=${new Map(notes)}
+      .marks=${marksOf(scene)}
+      .pick=${(_: number, index: number) => session.toggle(index)}
+    ></kvraft-logs>
+  </div>`;
+}
+
+/** The rows and entries that the step is about, and the entries to pick from. */
+function marksOf({ session: { block, picked }, shot, phase }: Scene): readonly LogMark[] {
+  const marks = (block?.look ?? []).flatMap((name): LogMark[] => {
+    const [server = 0, index] = name.slice(1).split(':').map(Number);
+    return name.startsWith('S') ? [{ kind: 'lit', server, index }] : [];
+  });
+  const picker = phase === 'open' ? shot.servers[(block?.pick ?? 0) - 1] : undefined;
+  if (picker === undefined) return marks;
+  for (let index = picker.commit_index + 1; index <= picker.last_index; index++) {
+    marks.push({ kind: picked.includes(index) ? 'picked' : 'choice', server: picker.id, index });
   }
-  return html`<button class=${look} data-hue=${hueOf(term)} data-pick=${index} aria-label=${label} aria-pressed=${picked.includes(index)} @click=${() => session.toggle(index)}>
-    ${text}
-  </button>`;
+  return marks;
 }
 
 /** The voters of the leader; without one, those of the running server with the longest log. */
@@ -96,7 +92,7 @@ function members({ shot: { view } }: Scene): TemplateResult | typeof nothing {
   const sets = [...server.majorities].sort((a, b) => a - b);
   return html`<div class="members">
     <h3>${own.say('members', { s: `S${server.id}` })}</h3>
-    ${sets.map((set) => html`<p class="entry">${serversOf(set).map((id) => `S${id}`).join(' · ')}</p>`)}
+    ${sets.map((set) => html`<p>${serversOf(set).map((id) => `S${id}`).join(' · ')}</p>`)}
   </div>`;
 }
 
