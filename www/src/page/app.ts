@@ -266,6 +266,7 @@ export class KvraftApp extends LitElement implements PageState {
     page.addEventListener('keydown', this.#onKey, { signal });
     this.addEventListener('keydown', redirectStrayKey, { signal, capture: true });
     window.addEventListener('hashchange', this.#ownRaft.followAddress, { signal });
+    window.addEventListener('popstate', this.#lessons.followHistory, { signal });
     window.addEventListener('beforeprint', this.#onPrint, { signal });
   }
 
@@ -293,6 +294,7 @@ export class KvraftApp extends LitElement implements PageState {
       ${isLesson ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
+        ${this.#lessons.wayBack(t)}
         ${noteBar(this.note, () => (this.note = undefined), t)}
         ${isLesson ? nothing : brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
       </div>

@@ -73,11 +73,11 @@ export class LessonHost {
     else if (experiment !== undefined) this.#play(experiment);
   };
 
-  /** The strip above an experiment; undefined once another run has taken its place. */
-  wayBack(t: Translate): TemplateResult | undefined {
+  /** The strip above an experiment; nothing once another run has taken its place. */
+  wayBack(t: Translate): TemplateResult | typeof nothing {
     const experiment = currentExperiment();
     const { origin } = this.#lab;
-    if (experiment === undefined || origin.kind !== 'file' || origin.id !== undefined) return undefined;
+    if (experiment === undefined || origin.kind !== 'file' || origin.id !== undefined) return nothing;
     // Mending the bug makes another run.
     const kind = experiment.kind === 'broken' && origin.link !== experiment.link ? 'sound' : experiment.kind;
     return html`<div class="notice" data-testid="experiment">
