@@ -191,8 +191,11 @@ for (const [lang, text] of [['en', /There are entries 1 to \d+\./], ['zh-CN', /ç
     await elected(lab, `?seed=42&lang=${lang}`);
     const field = page.getByTestId('log-jump');
     const message = (): Promise<string> => field.evaluate((it) => (it as HTMLInputElement).validationMessage);
-    // There are rows for future entries, too.
-    await expect(page.locator('kvraft-logs [data-index="1"] td.command')).toContainText('no-op');
+    // Only long logs have the field.
+    await lab.ask((app) => {
+      app.run('all work 5 10');
+      app.seek(app.time + 3000);
+    });
     for (const bad of ['abc', '-1', '1.5']) {
       await field.fill(bad);
       await field.press('Enter');
@@ -202,10 +205,12 @@ for (const [lang, text] of [['en', /There are entries 1 to \d+\./], ['zh-CN', /ç
     }
     // An index beyond the last entry means the last entry.
     await field.fill('99999');
-    expect(await message()).toBe('');
+    await lab.ask((app) => app.pause());
     await field.press('Enter');
-    await expect(field).toHaveValue(/^\d{1,2}$/);
-    await expect(page.getByTestId('entry-card')).toBeVisible();
+    expect(await message()).toBe('');
+    const last = await lab.ask((app) => Math.max(...app.view.servers.map(({ lastIndex }) => lastIndex)));
+    await expect(page.getByTestId('entry-card').locator('b')).toHaveText(String(last));
+    await lab.ask((app) => app.play());
   });
 }
 

@@ -15,7 +15,7 @@ async function committed(lab: LabPage, query = '?seed=42&lang=en'): Promise<void
 test('the inspector shows the life of an entry and leads to each of its moments', async ({ lab, page }) => {
   await committed(lab);
   const inspector = page.locator('kvraft-inspector');
-  await page.locator('kvraft-logs [data-index="2"] td.command').click();
+  await page.locator('kvraft-logs [data-log="4"] [data-index="2"]').click();
   await expect(page.getByTestId('entry-text')).toHaveText('put x 1');
   const life = page.getByTestId('life');
   await expect(life.locator('tbody tr')).toHaveCount(5);
@@ -119,7 +119,7 @@ test('the inspector still explains a selected entry after it was overwritten', a
     app.run('put lost 1 @4');
     app.seek(520);
   });
-  await page.locator('kvraft-logs [data-index="2"] td.command').click();
+  await page.locator('kvraft-logs [data-log="4"] [data-index="2"]').click();
   await expect(page.getByTestId('entry-text')).toHaveText('put lost 1');
   await expect(page.getByTestId('entry-fate')).toContainText('held by S4');
   await lab.ask((app) => app.seek(3000));

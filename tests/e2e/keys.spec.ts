@@ -158,12 +158,13 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await lab.page.getByRole('grid', { name: 'Logs' }).focus();
     await lab.page.keyboard.press('Home');
     await expect(card).toContainText('no-op');
-    await lab.page.keyboard.press('ArrowDown');
+    await lab.page.keyboard.press('ArrowRight');
     await expect(card).toContainText('put x 1');
     await lab.page.keyboard.press('End');
-    await lab.page.keyboard.press('ArrowLeft');
-    await expect(lab.page.getByRole('grid', { name: 'Logs' })).toHaveAttribute('aria-activedescendant', /^e\d+-5$/);
     await lab.page.keyboard.press('ArrowUp');
+    // S3 leads, and its no-op is the newest entry.
+    await expect(lab.page.locator('kvraft-logs [data-log="2"] #cursor')).toHaveAttribute('data-index', '3');
+    await lab.page.keyboard.press('ArrowLeft');
     await expect(card).toContainText('put x 1');
   },
   'in the events: from line to line; Enter or a click goes to its moment': async (lab) => {

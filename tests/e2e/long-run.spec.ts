@@ -1,3 +1,4 @@
+import type { KvraftLogs } from '../../www/src/panels/logs.ts';
 import { expect, test } from './lab.ts';
 
 test('a long run takes snapshots and says so; its history keeps the chosen key and follows into the past', async ({ lab, page }) => {
@@ -27,15 +28,16 @@ test('a long run takes snapshots and says so; its history keeps the chosen key a
   await expect(page.locator('kvraft-logs [data-index="5"] .cell')).toHaveCount(5);
 });
 
-test('at top speed the logs rest behind their tab, and catch up when it is opened', async ({ lab, page }) => {
+test('at top speed the logs rest behind a wide diagram, and catch up when they are shown', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=100');
   await lab.ask((app) => app.run('all work 20 50'));
-  const rows = async (): Promise<number> => Number(await page.locator('kvraft-logs table').getAttribute('aria-rowcount'));
+  const rows = (): Promise<number> => page.locator('kvraft-logs').evaluate((logs: KvraftLogs) => logs.view.servers[0]?.lastIndex ?? 0);
   await lab.show('history');
+  await page.getByTestId('widen').click();
   await expect(page.locator('kvraft-logs')).toBeHidden();
   const before = await rows();
   await expect.poll(() => lab.ask((app) => app.view.servers[0]?.lastIndex), { timeout: 45_000 }).toBeGreaterThan(before + 3000);
   expect(await rows()).toBe(before);
-  await page.locator('[data-stage=logs]').click();
+  await page.getByTestId('widen').click();
   await expect.poll(rows).toBeGreaterThan(before + 3000);
 });

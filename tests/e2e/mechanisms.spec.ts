@@ -17,12 +17,12 @@ test('the menu of a server transfers leadership and takes a snapshot', async ({
 
   await lab.server(next).click();
   await page.getByRole('menuitem', { name: /Take snapshot/ }).click();
-  await expect(page.getByTestId('compacted')).toContainText('…');
+  await expect(page.locator(`[data-log="${next}"] .cell.snapshot`)).toBeVisible();
   await expect(page.locator('kvraft-inspector')).toContainText(/1–\d, \d+ bytes/);
   await expect(page.getByTestId('events')).toContainText(`S${next} takes a snapshot`);
 });
 
-test('entries contained in every snapshot share one row of the logs', async ({ lab, page }) => {
+test('the entries of a snapshot share one cell of the logs', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
   await lab.leader();
   for (const key of ['a', 'b', 'c']) await lab.type(`put ${key} 1`);
@@ -32,7 +32,8 @@ test('entries contained in every snapshot share one row of the logs', async ({ l
     .toBe(true);
   await lab.type('stop');
   for (const id of [1, 2, 3, 4, 5]) await lab.type(`compact ${id}`);
-  await expect(page.getByTestId('compacted')).toHaveText(['… 1–4 in snapshot']);
+  await expect(page.locator('kvraft-logs .cell')).toHaveText(Array<RegExp>(5).fill(/snapshot/));
+  await expect(page.locator('[data-log="1"] .slot.snapshot')).toHaveAccessibleName(/\b4\b.*snapshot/);
 });
 
 test('members join and leave; the logs show it', async ({ lab, page }) => {
@@ -43,7 +44,7 @@ test('members join and leave; the logs show it', async ({ lab, page }) => {
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
   const voters = [1, 2, 3, 4, 5].filter((id) => id !== (leader % 5) + 1);
   await lab.type(`members ${voters.join(' ')}`);
-  await expect(page.locator('kvraft-logs')).toContainText('members S', { timeout: 15_000 });
+  await expect(page.getByRole('gridcell', { name: /^members S/ }).first()).toBeVisible();
   await expect(page.getByTestId('events')).toContainText('uses the new membership', {
     timeout: 15_000,
   });

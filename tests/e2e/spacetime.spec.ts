@@ -280,7 +280,7 @@ test('the history: a click on a bar goes to its moment and says when the call to
   const top = 30 + (box.height - 56 - 2 * pitch) / 2 + pitch / 2;
   await page.mouse.click(box.x + 40 + x * (box.width - 50), box.y + top);
   await expect(page.getByTestId('clock')).toHaveText('400 ms');
-  await expect(page.locator('kvraft-inspector')).toBeHidden();
+  await expect(page.locator('kvraft-inspector .title')).toContainText('C1');
 });
 
 test('heartbeats can be hidden, so that messages with content stand out', async ({ lab, page }) => {

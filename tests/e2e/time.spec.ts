@@ -331,7 +331,7 @@ test('time runs backwards, and to the next turn of a kind; moments can be named'
   expect(await lab.ask((app) => app.playing)).toBe(false);
   await page.keyboard.press('Shift+E');
   await page.keyboard.press('e');
-  await expect(page.getByTestId('headline')).toContainText(/votes|leads|election/);
+  await expect(page.getByTestId('headline')).toHaveText('S4 is the leader.');
   const there = await time();
   await lab.type('bookmark The vote');
   await expect(page.locator(`[data-bookmark="${there}"]`)).toBeAttached();

@@ -93,7 +93,7 @@ for (const [name, size] of SIZES) {
       });
       await lab.show('logs');
       await frames(page, DRAWN);
-      await page.locator('kvraft-logs tr.splits .doomed').first().hover();
+      await page.locator('kvraft-logs [data-log="4"] .slot.open').first().hover();
       await screenshot(page, `${name}-differ-${theme}`);
     });
   }
@@ -123,7 +123,7 @@ for (const [name, size] of SIZES) {
       else {
         await lab.ask((app) => app.seek(487));
         await lab.show('logs');
-        await page.locator('kvraft-logs [data-index="2"] td.command').click();
+        await page.locator('kvraft-logs [data-log="4"] [data-index="2"]').click();
       }
       await lab.show('inspect');
       await screenshot(page, `${name}-inspected-${what}`);
