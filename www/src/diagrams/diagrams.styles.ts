@@ -22,6 +22,9 @@ export const plotStyles = css`
   .tools .gap {
     flex: 1;
   }
+  .tools .widen {
+    display: var(--widen, inline-flex);
+  }
   .tools .pair {
     display: flex;
     gap: var(--tool-gap, 4px);
@@ -247,10 +250,6 @@ export const plotStyles = css`
       padding-inline: 4px;
     }
     .tools .gap {
-      display: none;
-    }
-    /* In a narrow page there is nothing beside the diagram. */
-    .widen {
       display: none;
     }
     .verdict {

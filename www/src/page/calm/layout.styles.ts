@@ -152,6 +152,7 @@ export const layoutStyles = css`
   }
   main.tabbed {
     --time: 3.5rem;
+    --widen: none;
     padding-top: var(--gap-1);
   }
   .tabbed .work {
@@ -196,12 +197,17 @@ export const layoutStyles = css`
   @media screen and (min-width: 600px) and (orientation: landscape) {
     main.tabbed {
       position: relative;
+      display: grid;
+      grid-template: auto minmax(0, 1fr) auto / 56% minmax(0, 1fr);
+      column-gap: var(--gap-4);
       contain: size;
       min-height: 17rem;
     }
+    .tabbed > :is(kvraft-headline, .time) {
+      grid-column: 1 / -1;
+    }
     .tabbed .work {
-      min-height: 0;
-      margin-inline-start: calc(56% + var(--gap-4));
+      grid-area: 2 / 2;
       overflow: auto;
     }
     .tabbed .work * {
@@ -209,7 +215,8 @@ export const layoutStyles = css`
     }
     .tabbed .scene {
       position: absolute;
-      inset: var(--headline, 7.5rem) 44% calc(var(--time) + var(--gap-1)) 0;
+      inset: 0 0 var(--gap-1);
+      grid-area: 2 / 1 / 3 / 2;
     }
     .tabbed .picture {
       flex: 1;
@@ -218,13 +225,11 @@ export const layoutStyles = css`
     }
     /* A phone in landscape has no room for the headline above the cluster. */
     @media (max-height: 500px) {
-      main.tabbed {
-        --headline: 0;
-        padding: 0;
+      .tabbed .scene {
+        grid-row-start: 1;
       }
-      .tabbed kvraft-headline {
-        flex: none;
-        margin-inline-start: calc(56% + var(--gap-4));
+      .tabbed > kvraft-headline {
+        grid-column: 2;
       }
     }
   }
