@@ -1,3 +1,4 @@
+import { DRAWN, frames } from './frames.ts';
 import { elected, expect, test } from './lab.ts';
 
 for (const [name, width, height] of [
@@ -11,20 +12,21 @@ for (const [name, width, height] of [
       app.pause();
       app.seek(400);
     });
-    await page.setViewportSize({ width, height });
     await page.emulateMedia({ media: 'print' });
+    await page.setViewportSize({ width, height });
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
-    for (const shown of ['#cluster', '#logs']) {
+    await frames(page, DRAWN);
+    for (const [shown, least] of [['#cluster', 300], ['#logs', 200]] as const) {
       const box = (await page.locator(shown).boundingBox())!;
       expect(box.width).toBeGreaterThan(300);
-      expect(box.height).toBeGreaterThan(300);
+      expect(box.height).toBeGreaterThan(least);
       expect(box.x + box.width).toBeLessThanOrEqual(width);
     }
     await expect(page.getByTestId('figure-caption')).toContainText(/Seed 42 · 400 ms/);
     for (const hidden of ['play', 'console-input', 'palette-button', 'act-crash', 'headline']) {
       await expect(page.getByTestId(hidden)).toBeHidden();
     }
-    await expect(page.locator('kvraft-logs')).toBeVisible();
+    await expect(page.locator('[data-log="5"]')).toBeInViewport({ ratio: 0.99 });
     const pressed = page.locator('button:visible, input:visible, select:visible, [role=tab]:visible');
     await expect(pressed).toHaveCount(0);
     // Printing uses dark ink on white, whatever the theme on the screen.
@@ -43,13 +45,14 @@ for (const [name, width, height] of [
       await lab.open('?seed=42&lang=en');
       await lab.show(stage);
       await expect(page.locator(`#${stage}`).getByTestId('plot')).toBeVisible();
-      await page.setViewportSize({ width, height });
       await page.emulateMedia({ media: 'print' });
+      await page.setViewportSize({ width, height });
+      await frames(page, DRAWN);
       await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
       await expect(page.locator(`#${stage}`).getByTestId('plot')).toBeVisible();
       await expect(page.locator('button:visible, input:visible, select:visible')).toHaveCount(0);
-      await page.emulateMedia({ media: 'screen' });
       await page.setViewportSize({ width: 1440, height: 900 });
+      await page.emulateMedia({ media: 'screen' });
     }
   });
 }

@@ -27,12 +27,20 @@ export const printStyles = css`
     .tabs,
     .head button,
     .guide,
+    .side,
+    .dock:not(:has(#space-time, #history)),
     .time,
     .pane:not(#stores, #logs, #space-time, #history) {
       display: none !important;
     }
     main .upper {
       min-height: 100mm !important;
+    }
+    main.switched .scene {
+      flex-grow: 9;
+    }
+    main.switched #logs {
+      flex-grow: 1;
     }
     .scene,
     .pane {

@@ -14,6 +14,7 @@ export class ShownPanels {
   readonly #choices: ViewChoices;
   readonly #onload: () => void;
   readonly #tabbed = matchMedia('(max-width: 999px), (max-height: 500px)');
+  #isTabbed = this.#tabbed.matches;
   /** The panels that the run has opened, because they have something to say. They are not remembered either. */
   readonly #called = new Set<Switch>();
   /** The chosen tab. Unlike a switch, it is not remembered. */
@@ -25,11 +26,15 @@ export class ShownPanels {
     this.#page = page;
     this.#choices = choices;
     this.#onload = onload;
-    this.#tabbed.addEventListener('change', () => page.requestUpdate());
+    this.#tabbed.addEventListener('change', () => {
+      // Paper is narrow, but it must show the panels that the window shows.
+      if (!matchMedia('print').matches) this.#isTabbed = this.#tabbed.matches;
+      page.requestUpdate();
+    });
   }
 
   get isTabbed(): boolean {
-    return this.#tabbed.matches;
+    return this.#isTabbed;
   }
 
   get tab(): Panel {
