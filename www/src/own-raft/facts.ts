@@ -28,10 +28,10 @@ function granted(server: KnownServerView): Fact {
   return latest && [server.granted.map(([to]) => `S${to}`).join(', '), latest[1]];
 }
 
-/** How long ago a record was: in time if the run has a clock, else in lines. */
-function age(since: number, { recording, record, speech }: Scene): string {
+/** How long ago a record was: in time if the run has a clock, else in lines. Undefined if it is now. */
+function age(since: number, { recording, record, speech }: Scene): string | undefined {
   const isSameTime = recording.run.clock === 'exact' && recording.timeOf(record) - recording.timeOf(since) < 1;
-  return since === record || isSameTime ? speech.say('now') : speech.say('ago', { age: recording.between(since, record, speech) });
+  return since === record || isSameTime ? undefined : recording.between(since, record, speech);
 }
 
 export function factsTable(scene: Scene, finding: DiagnosisView | undefined, inspect: (server: number) => void): TemplateResult {
@@ -52,7 +52,7 @@ export function factsTable(scene: Scene, finding: DiagnosisView | undefined, ins
       <td class="term" data-hue=${0 < (term?.[0] ?? 0) ? hueOf(term?.[0] ?? 0) : nothing}>${shown(term) ?? unknown(speech)}</td>
       ${isOfVotes ? html`<td class=${isTwice ? 'alarm' : ''}>${shown(granted(known)) ?? (known.vote?.[0] === server ? say('fact.itself') : '')}</td>` : nothing}
       ${facts.map((fact) => html`<td>${shown(fact) ?? unknown(speech)}</td>`)}
-      <td class="muted">${known.is_down ? speech.t('status.crashed') : records.length === 0 ? '' : age(Math.min(...records), scene)}</td>
+      <td class="muted">${known.is_down ? speech.t('status.crashed') : records.length === 0 ? '' : (age(Math.min(...records), scene) ?? say('now'))}</td>
     </tr>`;
   };
   return html`<table class="facts" aria-label=${say('facts')} data-testid="own-facts">
@@ -85,8 +85,9 @@ export function inspector(scene: Scene, known: KnownServerView, go: (record: num
   ];
   const cells = ([value, since]: NonNullable<Fact>): TemplateResult => {
     const line = recording.core.line(since);
+    const passed = age(since, scene);
     return html`<td><b>${value}</b> ${line?.is_guess ? `(${say('guess')})` : nothing}</td>
-      <td class="muted">${age(since, scene)}</td>
+      <td class="muted">${passed === undefined ? say('now') : say('ago', { age: passed })}</td>
       <td><button class="link" @click=${() => go(since)}>${say('line', { line: grouped(line?.line ?? 0) })}</button></td>`;
   };
   return html`<table class="inspector" data-testid="own-inspector">

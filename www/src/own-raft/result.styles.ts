@@ -47,6 +47,9 @@ export const resultStyles = css`
   .command, .shape, small, .complaint, .list .sentence {
     font-size: var(--size-1);
   }
+  .fewer {
+    margin-top: var(--gap-2);
+  }
   kvraft-recorded-views, .overview {
     grid-area: views;
   }

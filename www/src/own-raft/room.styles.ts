@@ -250,11 +250,18 @@ export const roomStyles = css`
   @media (max-width: 799px) {
     header {
       flex-wrap: wrap;
-      gap: 0 var(--gap-1);
+      gap: 0;
+      min-height: 3rem;
+    }
+    header button, h1, ::slotted(button) {
+      padding-inline: 0.25rem !important;
+      font-size: var(--size-2) !important;
+    }
+    header button.home {
+      font-size: var(--size-3) !important;
     }
     h1 {
       flex: 1;
-      padding-inline: 0;
     }
     header p, .another {
       order: 1;

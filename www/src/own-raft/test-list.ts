@@ -96,7 +96,7 @@ export function promiseList(run: JudgedRun, current: DiagnosisView | undefined, 
           </li>`,
         )}
       </ul>
-      <p class="complaint muted">${say('promises.fewer', { count: run.promises.length })}</p>
+      <p class="complaint muted fewer">${say('promises.fewer', { count: run.promises.length })}</p>
     </section>
     ${section('notes', notes.filter((note) => !isStall(note)))}`;
 }

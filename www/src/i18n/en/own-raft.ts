@@ -234,7 +234,7 @@ export const ownRaft = {
   'fact.log': 'log',
   'fact.commit': 'commit',
   'fact.applied': 'applied',
-  'fact.age': 'as of',
+  'fact.age': 'last seen',
   'fact.last': 'last index',
   'fact.base': 'snapshot up to',
   'fact.disk': 'disk',

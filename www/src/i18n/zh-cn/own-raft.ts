@@ -218,7 +218,7 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'fact.log': '日志',
   'fact.commit': '提交',
   'fact.applied': '应用',
-  'fact.age': '记录于',
+  'fact.age': '距今',
   'fact.last': '最后的索引',
   'fact.base': '快照到',
   'fact.disk': '磁盘',
