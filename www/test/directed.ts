@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { ValueReader } from '../src/controller/value-reader.ts';
 import { Director } from '../src/page/calm/director.ts';
 import { OVERTURE_SEED } from '../src/page/calm/overture.ts';
 import { wordsOf } from '../src/page/calm/situation.ts';
@@ -29,12 +30,13 @@ beforeAll(() => {
 export async function directed() {
   const lab = new Lab();
   await lab.open({ servers: 5, clients: 2 }, OVERTURE_SEED);
-  const director = new Director(lab);
+  const reader = new ValueReader(lab);
+  const director = new Director(lab, reader);
   const titles: string[] = [];
   lab.playback.pacer = director.span;
   lab.onframe = (moment) => {
     director.follow();
-    director.read(moment);
+    reader.read(moment);
     if (lab.engine !== undefined) lab.feed.read(lab.engine, lab.view);
     lab.feed.tell(moment.realTime, moment.playing);
     const { title, more } = wordsOf(director.tell(moment), lab.t);

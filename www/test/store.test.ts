@@ -118,6 +118,14 @@ test('an answer is told while another client is stuck, and does not hide it', as
   expect(words().title).toBe('C1 is stuck: S3 reaches only 2 of 5.');
 });
 
+test('the answer to the reader is told among busy clients', async () => {
+  const { lab, at, after, words } = await introduced();
+  after('c2 work 0 1');
+  at(lab.view.now, 'get x @3');
+  at(lab.view.now + 150);
+  expect(words().title).toBe('C1 reads “1”.');
+});
+
 test('the table prefers the chosen key and those that differ, and knows which keys the core does not list', async () => {
   const { director, lab, at, after, shown } = await introduced();
   after('put a 1', 'put b 1', 'put c 1');

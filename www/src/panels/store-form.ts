@@ -76,7 +76,7 @@ export class KvraftStoreForm extends LitElement {
             data-testid="store-${verb}"
             title=${t(`form.${verb}.hint`)}
             aria-disabled=${this.allows?.(verb) === false}
-            @click=${(event: MouseEvent) => event.detail !== 2 && this.#send(verb)}
+            @click=${(event: MouseEvent) => event.detail < 2 && this.#send(verb)}
           >
             ${t(`form.${verb}`)}
           </button>`,

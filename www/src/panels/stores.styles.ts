@@ -6,6 +6,7 @@ export const storesStyles = css`
   ${choiceStyles}
   :host {
     display: block;
+    container-type: inline-size;
     min-width: 0;
     min-height: 0;
   }
@@ -33,6 +34,11 @@ export const storesStyles = css`
     font-size: var(--size-3);
     cursor: pointer;
   }
+  @container (width < 400px) {
+    td:has(.value) {
+      font-size: var(--size-2);
+    }
+  }
   .name {
     width: 3.25rem;
   }
@@ -43,7 +49,7 @@ export const storesStyles = css`
     width: 6.5rem;
     padding: 0;
   }
-  th.chosen {
+  .crowded th.chosen {
     width: 26%;
   }
   th[scope='row'] {
@@ -68,6 +74,7 @@ export const storesStyles = css`
     margin-bottom: calc(1.125rem - var(--target-row));
     padding: 0;
     border: 0;
+    background: none;
     box-shadow: none;
     font-size: var(--size-2);
     outline-offset: -2px;

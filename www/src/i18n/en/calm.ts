@@ -87,7 +87,7 @@ export const calm = {
   'step.write': 'Write a value',
   'step.cut': 'Cut the network',
   'step.lose': 'Lose messages',
-  'step.work': 'Keep sending requests',
+  'step.work': 'Random requests',
   'step.repair': 'Repair all',
   'step.write-now': 'Now write something',
   'step.cut-now': 'Now cut the network',

@@ -88,7 +88,7 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'step.write': '写入一个值',
   'step.cut': '切断网络',
   'step.lose': '丢失消息',
-  'step.work': '持续发送请求',
+  'step.work': '随机请求',
   'step.repair': '全部修复',
   'step.write-now': '现在写点什么',
   'step.cut-now': '现在切断网络',

@@ -1,5 +1,6 @@
 /** Directs the run on the calm screen: its introduction, its pace, its headline, and actions that wait. No DOM. */
 import { FLOWS_FROM } from '../../cluster/message-flows.ts';
+import type { ValueReader } from '../../controller/value-reader.ts';
 import type { Engine, ViolationView } from '../../engine/engine.ts';
 import { LabError } from '../../engine/errors.ts';
 import { leaderOf } from '../../engine/frame.ts';
@@ -13,15 +14,13 @@ import { Overture } from './overture.ts';
 import { ScenarioPace } from './scenario-pace.ts';
 import { canAgree, situationOf, type Situation, type SituationName, type Step } from './situation.ts';
 import { isPossible, lastKey, linesOf } from './steps.ts';
-import { NO_VALUES, carriedBy, listedKey, readValues } from '../../simulation/values.ts';
+import { carriedBy, listedKey, type Values } from '../../simulation/values.ts';
 
 /** The least real ms for which a headline stays while time runs, and the same for two leaders. */
 const DWELL = 1400;
 const DWELL_SURPRISE = 4000;
 /** Headlines that do not wait for that, because the picture already shows them. */
 const URGENT: readonly SituationName[] = ['two-leaders', 'stuck', 'stuck.leaderless', 'lost', 'candidates', 'elected', 'committed', 'committed.lag', 'read', 'read.lag', 'read.none'];
-/** Real ms between readings of the values at high speed. */
-const REREAD = 480;
 /**
  * Factors of the speed: while a value travels, while other news does, and while everybody waits for a timer. The timers
  * of challenges are longer.
@@ -31,7 +30,6 @@ const PACE = { value: 0.3, news: 0.6, waiting: 2, challenge: 4 };
 const SOON = 5000;
 
 export class Director {
-  values = NO_VALUES;
   /** The reader's key: the one of the latest request by hand, or the one chosen since. */
   key: string | undefined;
   situation: Situation | undefined;
@@ -42,9 +40,9 @@ export class Director {
   readonly scenario: ScenarioPace;
 
   readonly #lab: Lab;
+  readonly #reader: ValueReader;
   readonly #dare = new Dare();
   #overture: Overture | undefined;
-  #read = { jumps: -1, events: -1, at: 0 };
   #told = { cause: '', at: 0 };
   #judged = '';
   /** The run and the number of actions when the key was last looked for. */
@@ -53,9 +51,14 @@ export class Director {
   /** The number of actions when the waiting ones were dropped for lack of a majority. */
   #refusedAt: number | undefined;
 
-  constructor(lab: Lab) {
+  constructor(lab: Lab, reader: ValueReader) {
+    this.#reader = reader;
     this.#lab = lab;
     this.scenario = new ScenarioPace(lab);
+  }
+
+  get values(): Values {
+    return this.#reader.values;
   }
 
   /** Whether the pace follows the events: unless the reader has chosen a speed. */
@@ -111,7 +114,7 @@ export class Director {
   /** Chooses the key that the servers show. */
   choose(key: string | undefined): void {
     this.key = key;
-    this.values = { ...this.values, key: key === undefined ? undefined : listedKey(key) };
+    this.#reader.values = { ...this.values, key: key === undefined ? undefined : listedKey(key) };
     this.#lab.playback.invalidate();
   }
 
@@ -176,15 +179,6 @@ export class Director {
     lab.onchange();
   }
 
-  /** Reads the values again if they may have changed. */
-  read({ realTime, playing }: Moment): void {
-    const { engine, view, timeJumpCount: jumps, playback } = this.#lab;
-    const isEarly = playing && FLOWS_FROM <= playback.speed && realTime - this.#read.at < REREAD;
-    if (engine === undefined || (jumps === this.#read.jumps && (isEarly || view.eventCount === this.#read.events))) return;
-    this.#read = { jumps, events: view.eventCount, at: realTime };
-    this.values = { ...readValues(engine, view), key: this.values.key };
-  }
-
   /** Chooses the headline; call it after the events have been read. */
   tell({ realTime, playing }: Moment): Situation {
     const lab = this.#lab;
@@ -196,9 +190,9 @@ export class Director {
     }
     this.#judged = judged;
     // At high speed the values may be older than the request that the headline names.
-    if (view.clients.some(({ waiting }) => waiting)) this.read({ realTime, playing: false, fraction: 0 });
+    if (view.clients.some(({ waiting }) => waiting)) this.#reader.read({ realTime, playing: false, fraction: 0 });
     const wipes = this.#dare.judge(lab, this.values);
-    const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss, wipes }, t);
+    const usual = situationOf({ view, values: this.values, events: feed.notable, violation: this.violation, loss, wipes, actedAt: lab.actedAt }, t);
     const fresh = this.#overture?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing) };
     const shown = this.situation;
     const cause = `${judged} ${acted} ${language} ${this.#overture === undefined} ${playing} ${this.pending.length}`;

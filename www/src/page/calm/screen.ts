@@ -66,7 +66,7 @@ export class CalmScreen implements ReactiveController {
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new ShownPanels(page, this.choices, this.refill);
     this.diagrams = new DiagramChoices(page, this.choices);
-    this.director = new Director(lab);
+    this.director = new Director(lab, presenter.reader);
     this.store = new StoreHost(page, lab, this.director);
     page.addController(this);
     page.names = this.choices.has('names');
@@ -162,7 +162,7 @@ export class CalmScreen implements ReactiveController {
   prepare(moment: Moment): void {
     this.director.follow();
     if (!this.isShown) return;
-    this.director.read(moment);
+    this.#presenter.reader.read(moment);
     const { values } = this.director;
     // An entry appears in the logs in the same frame as in the picture, while the eye can follow it.
     if (values !== this.#values && this.#lab.playback.speed < FLOWS_FROM) this.#presenter.showLogs();

@@ -37,6 +37,8 @@ export interface Facts {
   /** The percentage of lost messages. */
   readonly loss: number;
   readonly wipes: Wipes | undefined;
+  /** The tick of the reader's latest action. */
+  readonly actedAt: number | undefined;
 }
 
 /** The virtual ms for which a reply is news. */
@@ -47,13 +49,13 @@ export function situationOf(facts: Facts, t: Translate): Situation {
   const [client] = waiting;
   const alarm = forgotten(facts) ?? wiped(facts) ?? broken(facts, t);
   const pressing = alarm ?? waiting.map((each) => stuck(each, facts)).find((each) => each !== undefined);
-  const news = newsOf(facts);
-  const answer = news && answered(news, facts, t);
-  if (pressing === undefined) return leaderless(facts, t) ?? (client && request(client, facts)) ?? answer ?? divided(facts) ?? latest(facts, t);
+  const own = answered(ownReply(facts), facts, t);
+  if (pressing === undefined) {
+    return own ?? leaderless(facts, t) ?? (client && request(client, facts)) ?? answered(newsOf(facts), facts, t) ?? divided(facts) ?? latest(facts, t);
+  }
   // The reader's answer is told while another client is stuck, or after a wipe, but it does not hide that.
-  const isFresh = facts.view.now < (news?.event.tick ?? 0) + FRESH && wordsIn(news?.context.command ?? '')[1] === facts.values.key;
-  if (answer === undefined || !isFresh || (alarm !== undefined && alarm.name !== 'broken.disk')) return pressing;
-  return { ...answer, more: wordsOf(pressing, t).title, next: pressing.next };
+  if (own === undefined || (alarm !== undefined && alarm.name !== 'broken.disk')) return pressing;
+  return { ...own, more: wordsOf(pressing, t).title, next: pressing.next };
 }
 
 export function wordsOf({ name, params, more }: Situation, t: Translate): { readonly title: string; readonly more: string } {
@@ -174,13 +176,20 @@ function newsOf({ events }: Facts): Happening | undefined {
   return events.find(({ event, weight }) => weight === 4 || event.kind === 'returned' || traitsOf(event.kind).byHand);
 }
 
+/** A fresh reply about the reader's key, unless the reader has acted since. */
+function ownReply({ events, view, values, actedAt = Infinity }: Facts): Happening | undefined {
+  const since = Math.max(actedAt, view.now - FRESH);
+  return events.find(({ event, context }) => event.kind === 'returned' && since < event.tick && wordsIn(context.command ?? '')[1] === values.key);
+}
+
 /** The reply that a client has got, and a server that still has another value. */
-function answered({ event, context: { command = '', result } }: Happening, { view, values }: Facts, t: Translate): Situation | undefined {
-  if (event.kind !== 'returned' || result === undefined) return undefined;
+function answered(news: Happening | undefined, { view, values }: Facts, t: Translate): Situation | undefined {
+  const { command = '', result } = news?.context ?? {};
+  if (news?.event.kind !== 'returned' || result === undefined) return undefined;
   const [verb, whole = ''] = wordsIn(command);
   const key = listedKey(whole);
   const write = commandOf(command);
-  const params = { c: `C${event.client}`, key: shortened(key), value: write.text, result: shortened(result) };
+  const params = { c: `C${news.event.client}`, key: shortened(key), value: write.text, result: shortened(result) };
   const mend = repair(view);
   const read = { params, why: 'returned', next: mend ?? 'diagram' };
   if (verb === 'get' && isMissing(result, key, values)) return { ...read, name: 'read.none' };
@@ -188,11 +197,11 @@ function answered({ event, context: { command = '', result } }: Happening, { vie
   if (verb !== 'get' && !isWritten) return { ...read, name: 'reply', params: { ...params, result: quotedIfNeeded(params.result) } };
   const told: Situation = isWritten ? { name: 'committed', params, why: 'committed', next: mend ?? 'read' } : { ...read, name: 'read' };
   const leader = values.servers[(leaderOf(view)?.id ?? 0) - 1];
-  const latest = leader && valueIn(leader, key);
-  if (leader === undefined || typeof latest !== 'string' || (!isWritten && latest !== result)) return told;
+  const value = leader && valueIn(leader, key);
+  if (leader === undefined || typeof value !== 'string' || (!isWritten && value !== result)) return told;
   // Other followers apply a write a moment later, when the next heartbeat tells them to.
   const isAway = ({ id, status }: ServerView): boolean => status === 'paused' || (status === 'up' && isCut(view, leader.id, id));
-  const behind = values.servers.find((each) => isAway(each) && each.last_applied < leader.last_applied && valueIn(each, key) !== latest && valueIn(each, key) !== null);
+  const behind = values.servers.find((each) => isAway(each) && each.last_applied < leader.last_applied && valueIn(each, key) !== value && valueIn(each, key) !== null);
   if (behind === undefined) return told;
   const old = valueIn(behind, key);
   const p = `S${behind.id}`;
