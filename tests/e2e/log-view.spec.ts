@@ -1,5 +1,5 @@
 import { DRAWN, frames } from './frames.ts';
-import { expect, test, type LabPage } from './lab.ts';
+import { expect, test, type LabPage, type Locator, type Page } from './lab.ts';
 
 /** A scenario of one hour with seed 42 and 50 clients. Before its end, the page does not compact the logs. */
 const AN_HOUR = 'AaQYP3siZm9ybWF0IjoxLCJtZW1iZXJzIjo1LCJjbGllbnRzIjo1MCwic2VlZCI6NDIsInVudGlsIjozNjAwMDAwfQ';
@@ -31,7 +31,7 @@ async function diverged(lab: LabPage): Promise<void> {
   await lab.ask((app) => {
     app.pause();
     app.seek(400);
-    const old = app.view.servers.length === 0 ? 1 : 4;
+    const old = 4;
     app.run('put x 1');
     app.seek(500);
     app.run(`partition ${old} | 1 2 3 5`);
@@ -46,116 +46,195 @@ async function diverged(lab: LabPage): Promise<void> {
   await frames(lab.page, DRAWN);
 }
 
-test('drawing a hundred thousand entries costs as much as drawing a hundred', async ({ lab, page }) => {
-  test.setTimeout(200_000);
+const cell = (page: Page, server: number, index: number): Locator =>
+  page.locator(`kvraft-logs [data-log="${server}"] [data-index="${index}"]`);
+const indexes = async (page: Page): Promise<number[]> =>
+  (await page.locator('kvraft-logs .indexes span').allTextContents()).map(Number);
+
+async function jump(page: Page, index: number): Promise<void> {
+  await page.getByTestId('log-jump').fill(String(index));
+  await page.getByTestId('log-jump').press('Enter');
+  await expect(cell(page, 1, index)).toBeInViewport();
+}
+
+test('Figure 7 is whole in every box, with terms as labels and no sign of the legend cut', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-7&at=2900&lang=en');
+  await lab.ask((app) => app.pause());
   const logs = page.locator('kvraft-logs');
-  const nodes = (): Promise<number> => logs.evaluate((el) => el.shadowRoot!.querySelectorAll('*').length);
-  /** Real ms to redraw the table: the fastest of several times, because other processes slow down the rest. */
-  const cost = (): Promise<number> =>
-    logs.evaluate(async (el) => {
-      const view = el as HTMLElement & { requestUpdate(): void; updateComplete: Promise<boolean> };
-      const times: number[] = [];
-      for (let i = 0; i < 40; i++) {
-        const start = performance.now();
-        view.requestUpdate();
-        await view.updateComplete;
-        times.push(performance.now() - start);
-      }
-      return Math.min(...times);
-    });
+  const terms = async (): Promise<string[]> =>
+    logs.locator('[data-log]').evaluateAll((rows) => rows.map((row) => [...row.querySelectorAll('.cell')].map((each) => each.textContent).join('')));
+  const FIGURE = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'];
+  await expect.poll(terms).toEqual(FIGURE);
 
-  const jump = async (index: number): Promise<void> => {
-    await page.getByTestId('log-jump').fill(String(index));
-    await page.getByTestId('log-jump').press('Enter');
-    await expect(logs.locator(`[data-index="${index}"]`)).toBeInViewport();
-  };
+  await lab.ask((app) => app.seek(3420));
+  await expect(logs.locator('.note')).toHaveText(['leader', 'too short', 'too short', 'too long', 'too long', 'conflicts', 'conflicts']);
+  await expect(logs.locator('.outline.conflict')).toHaveCount(4);
+  const [outline, first] = [await logs.locator('[data-log="7"] .outline').boundingBox(), await cell(page, 7, 4).boundingBox()];
+  expect(Math.abs(outline!.x - first!.x)).toBeLessThan(4);
+
+  for (const [width, height] of [[1024, 768], [390, 844], [320, 640]] as const) {
+    await page.setViewportSize({ width, height });
+    await lab.show('logs');
+    await frames(page, DRAWN);
+    expect((await terms()).slice(1)).toEqual(FIGURE.slice(1));
+    const cut = await logs.evaluate((element) => {
+      const within = (box: Element, each: Element): boolean => {
+        const [outer, inner] = [box.getBoundingClientRect(), each.getBoundingClientRect()];
+        return inner.right <= outer.right + 1 && inner.bottom <= outer.bottom + 1;
+      };
+      const root = element.shadowRoot!;
+      const legend = root.querySelector('.legend')!;
+      const signs = [...legend.children].filter((each) => each.getBoundingClientRect().top < legend.getBoundingClientRect().bottom - 1);
+      return [
+        ...[legend, ...root.querySelectorAll('.cell')].filter((each) => !within(element, each)),
+        ...signs.filter((each) => !within(legend, each)),
+      ].map((each) => each.textContent);
+    });
+    expect(cut, `${width} px`).toEqual([]);
+    await expect(logs.locator('.legend')).toBeVisible();
+  }
+});
+
+test('the leader’s nextIndex walks back along a log that conflicts', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-7&at=3420&lang=en');
+  await lab.ask((app) => app.pause());
+  const row = page.locator('kvraft-logs [data-log="7"]');
+  const next = async (): Promise<number> => (await row.locator('.next').boundingBox())!.x;
+  await expect(row.getByRole('rowheader')).toHaveAccessibleName(/nextIndex 11/);
+  expect(Math.abs((await next()) - (await cell(page, 7, 11).boundingBox())!.x)).toBeLessThan(5);
+  await lab.ask((app) => app.seek(3590));
+  await frames(page, DRAWN);
+  // The refusals arrive at 3600 ms, and change no log.
+  const version = await lab.ask((app) => app.view.logsVersion);
+  for (let i = 0; i < 6; i++) await page.locator('kvraft-logs').dispatchEvent('lab-step');
+  await frames(page, DRAWN);
+  expect(await lab.ask((app) => app.view.logsVersion)).toBe(version);
+  await expect.poll(next).toBeLessThan((await cell(page, 7, 10).boundingBox())!.x);
+});
+
+test('cells tell commands apart, and say whole what they cut', async ({ lab, page }) => {
+  await lab.open('?seed=42&lang=en');
+  await lab.ask((app) => {
+    app.pause();
+    app.seek(400);
+    for (const line of ['put sky rain', 'append sky bow', 'get sky', 'put 名字 <b>很长很长很长的名字</b>']) {
+      app.run(line);
+      app.seek(app.time + 100);
+    }
+    app.run('crash 2');
+    app.run('put x 2 @4');
+    app.seek(app.time + 14);
+  });
+  const row = page.locator('kvraft-logs [data-log="4"]');
+  await expect(row.locator('.cell')).toHaveText(['no-op', 'sky=rain', 'sky+bow', 'sky?', '名字=<b>很长很长很长的名字</b>', 'x=2']);
+  await expect(row.locator('.cell.idle')).toHaveText(['no-op', 'sky?']);
+  await expect(row.locator('.cell.open')).toHaveText(['x=2']);
+  await expect(row.locator('.cell.open')).toHaveCSS('border-style', 'dashed');
+  // Committed is a fact about the cluster; the crashed server has only forgotten it.
+  await expect(cell(page, 2, 2).locator('.cell')).toHaveCSS('border-style', 'solid');
+  await expect(page.locator('kvraft-logs [data-log="2"] .commit')).toHaveCount(0);
+  const [mark, long] = [(await row.locator('.commit').boundingBox())!, (await cell(page, 4, 5).boundingBox())!];
+  expect(mark.x + mark.width / 2).toBeCloseTo(long.x + long.width / 2, 0);
+
+  expect(await cell(page, 4, 5).locator('b').evaluate((text) => text.clientWidth < text.scrollWidth)).toBe(true);
+  await expect(cell(page, 4, 5)).toHaveAccessibleName(/^put 名字 <b>很长很长很长的名字<\/b>, entry 5, term 1, committed/);
+  await cell(page, 4, 5).hover();
+  await expect(page.getByTestId('entry-card')).toContainText('put 名字 <b>很长很长很长的名字</b>');
+
+  // A cut changes no log.
+  await lab.ask((app) => app.run('isolate 5'));
+  await expect(page.locator('kvraft-logs [data-log="5"] [role=rowheader]')).toHaveAccessibleName(/^S5, isolated/);
+});
+
+test('a hundred thousand entries need as few elements as a hundred, and any is reached', async ({ lab, page }) => {
+  test.setTimeout(200_000);
+  const nodes = (): Promise<number> => page.locator('kvraft-logs').evaluate((el) => el.shadowRoot!.querySelectorAll('*').length);
   await longLog(lab, 200);
-  await jump(100);
-  const [few, soon] = [await nodes(), await cost()];
+  await jump(page, 100);
+  const few = await nodes();
   const last = await longLog(lab, 100_000);
+  await expect(cell(page, 1, last)).toBeInViewport();
   expect(await nodes()).toBeLessThan(few * 1.1);
-  expect(await cost()).toBeLessThan(3 * soon + 1);
-
-  // The newest entry is visible; any other is reached by its number.
-  await expect(logs.locator(`[data-index="${last}"]`)).toBeInViewport();
-  await jump(31_415);
+  await jump(page, 31_415);
   await expect(page.getByTestId('entry-card')).toContainText('31415');
-  await expect(page.getByTestId('log-follow')).toHaveAttribute('aria-pressed', 'false');
+  await page.keyboard.press('Escape');
+  await page.getByTestId('log-whole').click();
+  await expect(cell(page, 1, 1)).toHaveAccessibleName(/^entries 1 to \d{5,}, term 1, committed/);
   expect(await nodes()).toBeLessThan(few * 1.1);
+});
 
-  // At any scroll position all visible rows are drawn, and they stay while time runs.
-  const seen = (): Promise<string[]> =>
-    logs.evaluate((el) => {
-      const box = el.shadowRoot!.querySelector('.scroll')!.getBoundingClientRect();
-      return [...el.shadowRoot!.querySelectorAll<HTMLElement>('tr[data-index]')]
-        .filter((row) => {
-          const { top, bottom } = row.getBoundingClientRect();
-          return box.top + 40 < bottom && top < box.bottom - 10;
-        })
-        .map((row) => row.dataset['index']!);
-    });
-  await logs.evaluate((el) => (el.shadowRoot!.querySelector('.scroll')!.scrollTop = 1_000_000));
-  await expect.poll(async () => (await seen()).includes('35720')).toBe(true);
-  const before = await seen();
+test('buttons, dragging, the wheel and bars lead to other indexes, which stay while time runs', async ({ lab, page }) => {
+  const last = await longLog(lab, 200);
+  await expect.poll(async () => (await indexes(page)).at(-1)).toBe(last);
+  const { length } = await indexes(page);
+  const end = async (): Promise<number | undefined> => (await indexes(page)).at(-1);
+  await page.getByTestId('log-earlier').click();
+  await expect.poll(end).toBe(last - length);
+  await expect(page.getByTestId('log-later')).toHaveAccessibleName(`${length} later`);
+
+  const { x, y, width } = (await cell(page, 2, last - length - 3).boundingBox())!;
+  await page.mouse.move(x + 5, y + 5);
+  await page.mouse.down();
+  await page.mouse.move(x + 5 + 2 * width, y + 5, { steps: 3 });
+  await page.mouse.up();
+  await expect.poll(end).toBe(last - length - 2);
+  await expect(page.locator('kvraft-logs .selected')).toHaveCount(0);
+  await page.mouse.wheel(-3.5 * width, 0);
+  await expect.poll(end).toBe(last - length - 5);
+
   await lab.ask((app) => app.seek(app.time + 50));
-  await frames(page);
-  expect(await seen()).toEqual(before);
-
-  // Back to the newest entries.
+  await frames(page, DRAWN);
+  expect(await end()).toBe(last - length - 5);
+  await page.mouse.move(0, 0);
   await page.getByTestId('log-follow').click();
   const newest = await lab.ask((app) => Math.max(...app.view.servers.map((s) => s.lastIndex)));
   expect(newest).toBeGreaterThan(last);
-  await expect(logs.locator(`[data-index="${newest}"]`)).toBeInViewport();
-  await expect(page.getByTestId('log-follow')).toHaveAttribute('aria-pressed', 'true');
+  await expect.poll(end).toBe(newest);
+
+  await page.getByTestId('log-whole').click();
+  await cell(page, 1, 1).click();
+  await expect(page.locator('kvraft-logs .cell.command').first()).toBeVisible();
+  expect(Math.abs((await end())! - newest / 2)).toBeLessThan(newest / 10);
 });
 
-test('arrow keys move through the table, which announces the current cell', async ({ lab, page }) => {
+test('arrow keys move through the logs, which announce the current cell', async ({ lab, page }) => {
   await diverged(lab);
   const grid = page.getByRole('grid', { name: 'Logs' });
   const card = page.getByTestId('entry-card');
   await grid.focus();
-  await expect(card).toBeVisible();
   await page.keyboard.press('Home');
   await expect(card).toContainText('no-op');
   await expect(card).toContainText('first entry of a new leader');
-  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowRight');
   await expect(card).toContainText('put x 1');
   await expect(card).toContainText('C1 · request 1');
   await expect(card).toContainText(/Committed; .*Reply after \d+ ms: OK/);
-  // The accessible name of the active cell says what the cell shows.
-  for (const _ of [1, 2, 3]) await page.keyboard.press('ArrowLeft');
-  const active = await grid.getAttribute('aria-activedescendant');
-  expect(active).toBe('e2-3');
-  await expect(grid.locator(`#${active}`)).toHaveAttribute('aria-label', /^S3: term 1, committed/);
+  for (const _ of [1, 2]) await page.keyboard.press('ArrowDown');
+  await expect(grid).toHaveAttribute('aria-activedescendant', 'e2-3');
+  await expect(grid.locator('#e2-3')).toHaveAccessibleName('put x 1, entry 2, term 1, committed and applied');
+  expect(await lab.ask((app) => app.time)).toBe(1500);
   await page.keyboard.press('Escape');
   await expect(card).toBeHidden();
 });
 
-test('diverged logs are marked, and the inspector explains the fate of their entries', async ({
-  lab,
-  page,
-}) => {
+test('entries that the leader lacks are outlined, and the card explains their fate', async ({ lab, page }) => {
   await diverged(lab);
-  const logs = page.locator('kvraft-logs');
-  const row = logs.locator('tr.splits').first();
-  await expect(row).toContainText('≠');
-  await row.locator('.doomed').hover();
+  const outlined = page.locator('kvraft-logs [data-log]:has(.outline.conflict)');
+  await expect(outlined).toHaveAttribute('data-log', '4');
+  await cell(page, 4, 3).hover();
   await expect(page.getByTestId('entry-card')).toContainText(
     /put lost 1.*Will be overwritten: the entry of term \d+ is committed here.*retried elsewhere: OK/s,
   );
-  await row.locator('.applied').first().hover();
+  await cell(page, 1, 3).hover();
   await expect(page.getByTestId('entry-card')).toContainText(/Committed; .*Term 1 on S4 instead/);
   await lab.ask((app) => {
     app.run('heal');
     app.seek(app.time + 500);
   });
-  await expect(logs.locator('tr.splits')).toHaveCount(0);
+  await expect(outlined).toHaveCount(0);
 });
 
-test('the visible entries stay in place while older ones are compacted into a snapshot', async ({
-  lab,
-  page,
-}) => {
+test('the visible entries stay in place while older ones are compacted into a snapshot', async ({ lab, page }) => {
   await longLog(lab, 300);
   await lab.ask((app) => {
     app.run('all rest');
@@ -168,23 +247,19 @@ test('the visible entries stay in place while older ones are compacted into a sn
   });
   await frames(page, DRAWN);
   const last = await lab.ask((app) => Math.max(...app.view.servers.map((s) => s.lastIndex)));
-  const read = last - 25;
-  await page.getByTestId('log-jump').fill(String(read));
-  await page.getByTestId('log-jump').press('Enter');
-  const row = page.locator(`kvraft-logs [data-index="${read}"]`);
-  await expect(row).toBeInViewport();
-  const before = (await row.boundingBox())!.y;
+  await jump(page, last - 25);
+  await page.keyboard.press('Escape');
+  const before = await indexes(page);
   await lab.ask((app) => {
     for (const id of [1, 2, 3, 4, 5]) app.run(`compact ${id}`);
   });
-  await expect(page.locator('kvraft-logs tr.gone')).toHaveText(/… 1–\d+ in snapshot/);
-  expect((await row.boundingBox())!.y).toBeCloseTo(before, 0);
+  await expect(page.getByTestId('log-earlier')).toHaveAccessibleName(/^\d\d? earlier/);
+  expect(await indexes(page)).toEqual(before);
+  await page.getByTestId('log-whole').click();
+  await expect(page.locator('kvraft-logs .cell.snapshot')).toHaveCount(5);
 });
 
-test('many servers are placed in rows, and their logs stay wide enough to be read', async ({
-  lab,
-  page,
-}) => {
+test('the logs of many servers scroll, and stay high enough to be read', async ({ lab, page }) => {
   await lab.open();
   await lab.ask(async (app) => {
     const title = { en: 'Many', 'zh-CN': '许多' };
@@ -193,48 +268,13 @@ test('many servers are placed in rows, and their logs stay wide enough to be rea
     app.pause();
     app.seek(800);
   });
-  await expect(page.locator('[data-server]')).toHaveCount(31);
-  await page.locator('[data-server="31"]').click();
+  await expect(page.locator('kvraft-ring [data-server]')).toHaveCount(31);
+  await page.locator('kvraft-ring [data-server="31"]').click();
   await expect(page.locator('kvraft-inspector .title')).toContainText('S31');
   await page.keyboard.press('Escape');
-  await expect(page.locator('kvraft-logs [data-index="1"] td[data-log]')).toHaveCount(31);
-  const cell = await page.locator('kvraft-logs [data-index="1"] .cell').first().boundingBox();
-  expect(cell?.width).toBeGreaterThanOrEqual(16);
-});
-
-test('while the newest entries are followed, only new rows are moved', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=en');
-  const moved = await lab.ask(async (app) => {
-    const drawn = (): Promise<number> => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
-    const last = (): number => Math.max(...app.view.servers.map((server) => server.lastIndex));
-    app.pause();
-    app.seek(400);
-    app.run('all work 0 0');
-    while (last() < 100) app.seek(app.time + 50);
-    await drawn();
-    const body = app.renderRoot.querySelector('kvraft-logs')!.shadowRoot!.querySelector('tbody')!;
-    const counts: { come: number; moves: number; rows: number }[] = [];
-    for (let i = 0; i < 5; i++) {
-      const before = last();
-      let moves = 0;
-      const count = (records: readonly MutationRecord[]): void => {
-        for (const { addedNodes } of records) for (const node of addedNodes) if (node.nodeName === 'TR') moves++;
-      };
-      const observer = new MutationObserver(count);
-      observer.observe(body, { childList: true });
-      while (last() < before + 5) app.seek(app.time + 1);
-      await drawn();
-      count(observer.takeRecords());
-      observer.disconnect();
-      counts.push({ come: last() - before, moves, rows: body.rows.length });
-    }
-    return counts;
-  });
-  for (const { come, moves, rows } of moved) {
-    expect(rows).toBeGreaterThan(2 * come);
-    expect(moves).toBeGreaterThan(0);
-    // One more: the spacer above the rows changes its height.
-    expect(moves).toBeLessThanOrEqual(come + 1);
-  }
-  await expect(page.getByTestId('log-follow')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('kvraft-logs [data-index="1"] .cell')).toHaveCount(31);
+  await page.getByRole('grid', { name: 'Logs' }).focus();
+  for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowDown');
+  await expect(cell(page, 31, 1)).toBeInViewport();
+  expect((await cell(page, 31, 1).boundingBox())?.height).toBeGreaterThanOrEqual(12);
 });

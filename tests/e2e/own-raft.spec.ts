@@ -141,7 +141,12 @@ test('the failed test is in sight among many, and the logs open at the entry of 
   await choose(room, passed.join('') + trace('lost-entry'));
   await expect(room.getByTestId('own-tests').locator('[aria-current=true]')).toBeInViewport();
   await room.getByRole('tab', { name: 'Logs' }).press('Enter');
-  const index = await room.locator('tr.shown').getAttribute('data-index');
+  const logs = room.locator('kvraft-logs');
+  const { x, width } = (await logs.locator('.outline.lit').first().boundingBox())!;
+  const index = await logs.locator('.indexes span').evaluateAll(
+    (all, middle) => all.find((each) => Math.abs(each.getBoundingClientRect().x - middle) < 15)?.textContent,
+    x + width / 2,
+  );
   await expect(room.getByTestId('own-headline')).toContainText(new RegExp(`(index|entry) ${index}\\b`));
 });
 
@@ -151,9 +156,9 @@ test('what a trace does not say is shown as unknown', async ({ lab }) => {
   await choose(room, lines({ e: 'run', servers: 3, first: 0 }, { e: 'send', m: 1, s: 0, to: 1, rpc: 'append', args }));
   await expect(room.getByRole('button', { name: 'S2 term – role unknown log – · commit –' })).toBeVisible();
   await room.getByRole('tab', { name: 'Logs' }).click();
-  await expect(room.locator('#e1-1')).toHaveAccessibleName('S0: not in this trace');
-  await expect(room.locator('#e3-1')).toHaveAccessibleName(/^S0: term 2.*seen only in messages/);
-  await expect(room.locator('#e3-0')).toHaveText('<b>x</b>');
+  await expect(room.locator('[data-log="1"] [data-index="1"]')).toHaveAccessibleName('entry 1, not in this trace');
+  await expect(room.locator('[data-log="1"] [data-index="3"]')).toHaveAccessibleName(/entry 3, term 2.*seen only in messages/);
+  await expect(room.locator('[data-log="1"] [data-index="3"] .cell')).toHaveText('<b>x</b>');
 });
 
 test('a log says how it was read, and keeps its lines', async ({ lab, page }) => {

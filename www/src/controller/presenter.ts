@@ -412,10 +412,12 @@ export class Presenter {
   }
 
   showLogs(): void {
-    const { view, engine, timeJumpCount } = this.#lab;
+    const { view, engine, timeJumpCount, playback } = this.#lab;
     const logs = this.#part('kvraft-logs');
     const leader = leaderOf(view);
-    const version = `${view.logsVersion} ${leader?.id} ${timeJumpCount}`;
+    // Any event may move the leader's nextIndex or matchIndex.
+    const events = !playback.playing || logs?.showsPeers === true ? view.eventCount : 0;
+    const version = `${view.logsVersion} ${leader?.id} ${timeJumpCount} ${events} ${JSON.stringify(view.cuts)}`;
     if (logs === null || engine === undefined || version === this.#logsVersion || this.#canWait(logs)) return;
     this.#logsVersion = version;
     logs.leader = leader === undefined ? undefined : engine.inspect(leader.id);

@@ -50,6 +50,10 @@ export const viewsStyles = css`
     flex: 1;
     min-width: 0;
   }
+  kvraft-logs {
+    --paper: var(--surface);
+    margin: var(--gap-1) var(--gap-2) 0;
+  }
   .lower {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 5fr);

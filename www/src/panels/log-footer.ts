@@ -34,11 +34,7 @@ export interface Ways {
   jump(index: number): void;
 }
 
-export function logTools(
-  logs: LogReader,
-  { plan, offset, t }: Drawing,
-  ways: Ways,
-): TemplateResult | typeof nothing {
+export function logTools(logs: LogReader, { plan, offset, t }: Drawing, ways: Ways): TemplateResult | typeof nothing {
   const [earlier, later] = [plan.from - logs.first, logs.last - plan.to];
   const isWhole = earlier <= 0 && later <= 0;
   if (isWhole && ways.place === undefined && !plan.isBars) return nothing;
@@ -61,13 +57,14 @@ export function logTools(
     const typed = input.value.trim();
     input.setCustomValidity(/^\d*$/.test(typed) ? '' : range);
     if (!input.reportValidity() || typed === '') return;
-    input.value = '';
-    ways.jump(Number(typed) - offset);
+    const index = Math.max(logs.first, Math.min(logs.last, Number(typed) - offset));
+    input.value = String(index + offset);
+    ways.jump(index);
   };
   return html`<div class="tools">
     ${0 < earlier ? button('earlier', before, html`‹ <span>${before}</span>`, back) : nothing}
     ${0 < later ? button('later', after, html`<span>${after}</span> ›`, on) : nothing}
-    ${isWhole ? nothing : button('whole', t('logs.whole'), t('logs.whole'), 'whole')}
+    ${isWhole ? nothing : button('whole', t('logs.whole.label'), t('logs.whole'), 'whole')}
     ${
       0 < later || isWhole || (ways.place !== undefined && ways.place !== NEWEST)
         ? button('follow', t('logs.newest'), t('logs.newest'), NEWEST)
@@ -81,6 +78,7 @@ export function logTools(
         data-testid="log-jump"
         aria-label=${t('logs.jump.label')}
         title=${range}
+        @input=${(event: Event) => (event.target as HTMLInputElement).setCustomValidity('')}
       />
     </form>
   </div>`;

@@ -1,10 +1,5 @@
 /** Cuts one log into the pieces of its row, cells or bars, and compares it with the leader's. Pure. */
-import {
-  entryLookOf,
-  type EntryLook,
-  type EntryView,
-  type LogView,
-} from '../simulation/entry-fate.ts';
+import { entryLookOf, type EntryLook, type EntryView, type LogView } from '../simulation/entry-fate.ts';
 import { countOf, indexesOf } from './log-plan.ts';
 import type { LogReader, Range } from './log-reader.ts';
 
@@ -20,8 +15,8 @@ export interface Piece extends Range {
 /** Up to this many indexes of a recorded run are looked at one by one, to find every unknown entry. */
 const SEARCHED = 2000;
 
-/** The pieces of every log, in the order of the servers. */
-export function piecesOf(logs: LogReader, range: Range, isBars: boolean): Piece[][] {
+/** The pieces of every log, in the order of the servers. `breaks` has for each an index at which a new bar begins. */
+export function piecesOf(logs: LogReader, range: Range, isBars: boolean, breaks: readonly number[] = []): Piece[][] {
   const { from, to } = range;
   const { servers } = logs.newest;
   const isEach = !isBars || (logs.isPartial && countOf(range) <= SEARCHED);
@@ -29,14 +24,14 @@ export function piecesOf(logs: LogReader, range: Range, isBars: boolean): Piece[
   const edges = isEach
     ? indexesOf(range)
     : servers.flatMap((log) => [log.first_index, log.commit_index + 1, logs.lastOf(log) + 1]);
-  const starts = [...new Set([from, ...edges])]
+  const starts = [...new Set([from, ...edges, ...breaks])]
     .filter((index) => from <= index && index <= to)
     .sort((a, b) => a - b);
   return servers.map((log) => {
     const pieces: Piece[] = [];
     const add = (piece: Piece): void => {
       const before = pieces.at(-1);
-      const joins = before !== undefined && isAlike(before, piece);
+      const joins = before !== undefined && isAlike(before, piece) && piece.from !== breaks[log.server - 1];
       if (!joins || !(isBars || piece.kind === 'snapshot')) pieces.push(piece);
       else pieces[pieces.length - 1] = joined(before, piece);
     };
@@ -83,8 +78,7 @@ export interface Difference {
 export function differenceOf(logs: LogReader, log: LogView, led: LogView): Difference | undefined {
   const [last, leaderLast] = [logs.lastOf(log), logs.lastOf(led)];
   const term = logs.view.servers[led.server - 1]?.term ?? 0;
-  const termAt = ({ server }: LogView, index: number): number =>
-    logs.row(index).entries[server - 1]?.term ?? term;
+  const termAt = ({ server }: LogView, index: number): number => logs.row(index).entries[server - 1]?.term ?? term;
   const from = logs.partOf(log, led) ?? (leaderLast < last ? leaderLast + 1 : undefined);
   if (from === undefined) return last < leaderLast ? { kind: 'short' } : undefined;
   // Entries of the leader's term or a later one prove only that what is known of the leader is old.

@@ -105,17 +105,17 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label:
   if (place !== undefined) return window(place.index, place.at);
   if (marked !== undefined) return window(marked, 0.5);
   if (part === undefined || last - fits < part - 1) return window(last, 1);
-  // From the last entry that all share, or from the start if that adds little.
   const shared = Math.max(first, part - 1);
-  const isLong = room / (last - shared + 1) < COMMAND.least;
-  return fitted({ from: isLong && shared - first < last - shared ? first : shared, to: last });
+  if (last - shared < room / TERM.least - 1) return fitted({ from: shared, to: last });
+  // Bars have room for all that is not committed, and for the rest if that adds little.
+  const committed = Math.max(first, ...logs.newest.servers.map((log) => log.commit_index));
+  const from = Math.min(shared, committed);
+  return fitted({ from: from - first < last - from ? first : from, to: last });
 }
 
 /** Terms are the subject if no entry has a command, and either no client could add one or the logs part. */
 function isAboutTerms({ newest, view }: LogReader, part: number | undefined): boolean {
-  const hasCommands = newest.servers.some(({ entries }) =>
-    entries.some(({ text }) => text !== '' && text !== 'no-op'),
-  );
+  const hasCommands = newest.servers.some(({ entries }) => entries.some(({ text }) => text !== '' && text !== 'no-op'));
   return !hasCommands && (view.clients.length === 0 || part !== undefined);
 }
 

@@ -88,9 +88,7 @@ export function logRow(row: LogRow, drawing: RowDrawing): TemplateResult {
       )}
       ${sign('commit', log.commit_index)}
       ${
-        row.showsPeer && peer !== undefined
-          ? [sign('next', peer.next_index), sign('match', peer.match_index)]
-          : nothing
+        row.showsPeer && peer !== undefined ? [sign('next', peer.next_index), sign('match', peer.match_index)] : nothing
       }
       ${isBehind ? html`<small>‹ ${t('logs.ends', { last: log.last_index + offset })}</small>` : ''}
     </span>
@@ -107,8 +105,7 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
     );
   const [lost, choice] = [markOf('lost'), markOf('choice', 'picked')];
   const entry = lost?.entry;
-  const piece: Piece =
-    entry === undefined ? own : { ...own, kind: 'open', term: entry.term, entry, look: undefined };
+  const piece: Piece = entry === undefined ? own : { ...own, kind: 'open', term: entry.term, entry, look: undefined };
   const isSelected =
     selection?.kind === 'entry' &&
     selection.index === piece.from &&
@@ -124,7 +121,8 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
   return html`<span
     role=${drawing.isPlain ? 'cell' : 'gridcell'}
     class="slot ${piece.kind}"
-    id=${cursor !== undefined && includes(piece, cursor) ? 'cursor' : nothing}
+    id=${cursor !== undefined && includes(piece, cursor) ? idOf(log.server, cursor) : nothing}
+    aria-colindex=${piece.from + 1}
     data-index=${piece.from}
     aria-label=${words}
     .style=${`--n:${countOf(piece)}`}
@@ -140,6 +138,11 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
           </button>`
     }</span
   >`;
+}
+
+/** The id of the cell with the keyboard cursor. Screen readers speak when it changes. */
+export function idOf(server: number, index: number): string {
+  return `e${index}-${server}`;
 }
 
 export function includes({ from, to }: Range, index: number): boolean {

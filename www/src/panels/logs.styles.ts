@@ -12,7 +12,7 @@ export const logsStyles = css`
   }
   .grid {
     --gap: 4px;
-    --under: 8px;
+    --under: 7px;
     --text: var(--size-1);
     flex: 1 1 0;
     overflow-x: hidden;
@@ -29,6 +29,12 @@ export const logsStyles = css`
     --under: 18px;
     --text: var(--size-3);
   }
+  .large .cell {
+    border-width: 2px;
+  }
+  .large + footer {
+    font-size: var(--size-2);
+  }
   .tight {
     --gap: 3px;
   }
@@ -40,14 +46,15 @@ export const logsStyles = css`
     top: 0;
     z-index: 2;
     height: 1.375rem;
-    background: var(--paper);
+    /* The outlines of the first row reach into it. */
+    background: linear-gradient(var(--paper) calc(100% - 5px), transparent 0);
     color: var(--muted);
   }
   .indexes span {
     position: absolute;
     left: calc(var(--names) + (var(--at) + 0.5) * var(--column));
     translate: -50%;
-    line-height: 1.125rem;
+    line-height: 1.1875rem;
   }
   .indexes .splits {
     color: var(--ink);
@@ -150,7 +157,7 @@ export const logsStyles = css`
   .command {
     grid-template: 'verb term' auto 'text text' auto / minmax(0, 1fr) auto;
     place-content: center stretch;
-    padding: 0 0.3em;
+    padding: 0 0.3em 0 0.4em;
     font-size: var(--text);
     text-align: start;
   }
@@ -225,10 +232,19 @@ export const logsStyles = css`
       0 0 0 1px var(--surface),
       0 0 0 3px var(--ink);
   }
+  [aria-pressed] b::before {
+    content: '☐ ' / '';
+  }
+  [aria-pressed='true'] b::before {
+    content: '☑ ' / '';
+  }
+  .tight [aria-pressed] b::before {
+    content: none;
+  }
   [aria-pressed='false'] .cell {
     box-shadow: 0 0 0 3px var(--tint);
   }
-  .grid:focus-visible #cursor {
+  .grid:focus-visible .slot[id] {
     outline: 2px solid var(--ink);
     outline-offset: 1px;
     border-radius: var(--round-1);
@@ -274,8 +290,8 @@ export const logsStyles = css`
     border: 2px solid var(--ink);
   }
   .outline.lit {
-    border: 1px solid var(--faint);
-    box-shadow: 0 0 0 2px var(--tint);
+    border-color: var(--muted);
+    box-shadow: 0 0 0 3px var(--tint);
   }
   .outline.broken {
     border-color: var(--broken);

@@ -16,7 +16,7 @@ import { differenceOf, piecesOf, type Piece } from './log-pieces.ts';
 import { NEWEST, countOf, indexesOf, planOf, ticksOf } from './log-plan.ts';
 import type { LogLabel, Place, Plan } from './log-plan.ts';
 import { LogReader, type Range, type ReadLogs } from './log-reader.ts';
-import { includes, logRow } from './log-row.ts';
+import { idOf, includes, logRow } from './log-row.ts';
 import type { LogMark, LogRow, Peer, RowDrawing } from './log-row.ts';
 import { logsStyles } from './logs.styles.ts';
 
@@ -154,8 +154,10 @@ export class KvraftLogs extends LitElement {
     const marked = marks.find(({ index }) => index !== undefined)?.index;
     this.#logs = logs;
     this.#plan = planOf(logs, { ...wishes, marked, notes: notes || this.plain ? longest : undefined });
+    const { from, to } = this.#plan;
+    if (this.place !== 'whole' && from <= logs.first && logs.last <= to) this.place = undefined;
+    if (this.view.servers.length === 0) this.cursor = undefined;
     if (this.cursor !== undefined) {
-      const { from, to } = this.#plan;
       const index = Math.max(from, Math.min(to, logs.last, this.cursor.index));
       this.cursor = { index, server: Math.min(this.cursor.server, this.view.servers.length) };
     }
@@ -167,13 +169,15 @@ export class KvraftLogs extends LitElement {
     const { leader, plain, cursor, t } = this;
     const { servers } = logs.newest;
     const led = plain ? undefined : servers.find(({ server }) => server === leader?.id);
-    const pieces = piecesOf(logs, plan, plan.isBars);
+    const differences = servers.map((log) => led && differenceOf(logs, log, led));
+    const breaks = differences.map((difference) => difference?.from ?? 0);
+    const pieces = piecesOf(logs, plan, plan.isBars, breaks);
     // Logs that were seen at different times prove no violation.
     const broken = plan.isBars || logs.isPartial || plain ? [] : indexesOf(plan);
     return this.view.servers.flatMap((node, i) => {
       const [log, server] = [servers[i], node.id];
       if (log === undefined) return [];
-      const difference = led && differenceOf(logs, log, led);
+      const difference = differences[i];
       const marks = this.marks.filter((mark) => mark.server === server);
       if (difference?.from !== undefined) {
         marks.unshift({ kind: 'conflict', server, index: difference.from, to: node.lastIndex });
@@ -201,7 +205,7 @@ export class KvraftLogs extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { t, view, partial, selection, plain, box } = this;
+    const { t, view, partial, selection, plain, box, cursor } = this;
     const [logs, plan, offset] = [this.#logs, this.#plan, this.#offset];
     const drawing: RowDrawing = { plan, view, partial, selection, offset, t, isPlain: plain };
     const sizes = (['names', 'column', 'notes', 'row'] as const).map(
@@ -215,7 +219,8 @@ export class KvraftLogs extends LitElement {
         role=${plain ? 'table' : 'grid'}
         tabindex=${plain ? nothing : 0}
         aria-label=${t('logs.label')}
-        aria-activedescendant=${this.cursor === undefined ? nothing : 'cursor'}
+        aria-colcount=${Math.max(logs.last, plan.to) + 1}
+ aria-activedescendant=${cursor === undefined ? nothing : idOf(cursor.server, cursor.index)}
         .style=${sizes.join(';')}
         @keydown=${this.#keydown}
         @focus=${this.#focused}
@@ -306,7 +311,7 @@ export class KvraftLogs extends LitElement {
   };
 
   readonly #jump = (index: number): void => {
-    this.goTo(Math.max(this.#logs.first, Math.min(this.#logs.last, index)));
+    this.goTo(index);
     this.#grid.focus();
     this.pointed = this.cursor;
   };

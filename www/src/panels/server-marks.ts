@@ -7,10 +7,6 @@ export const MARKS = { crashed: '✕', leader: '★', isolated: '/' } as const;
 /** A server is isolated if cuts keep it from a majority. */
 export function marksOf(node: ServerNode, view: ClusterView): (keyof typeof MARKS)[] {
   if (node.status === 'crashed') return ['crashed'];
-  const isIsolated =
-    view.servers.some(({ id }) => isCut(view, node.id, id)) && !reachesMajority(node, view);
-  return [
-    ...(node.role === 'leader' ? (['leader'] as const) : []),
-    ...(isIsolated ? (['isolated'] as const) : []),
-  ];
+  const isIsolated = view.servers.some(({ id }) => isCut(view, node.id, id)) && !reachesMajority(node, view);
+  return [...(node.role === 'leader' ? (['leader'] as const) : []), ...(isIsolated ? (['isolated'] as const) : [])];
 }
