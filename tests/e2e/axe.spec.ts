@@ -88,7 +88,7 @@ const VIEWS: readonly View[] = [
   } },
   { name: 'the page of an entry', show: async (lab, page) => {
     await busy(lab);
-    await page.locator('kvraft-logs [data-index="2"] td.command').click();
+    await page.locator('kvraft-logs [data-log="1"] [data-index="2"]').click();
   } },
   { name: 'expert, and why', show: async (lab, page) => {
     await busy(lab);

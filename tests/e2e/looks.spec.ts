@@ -36,7 +36,7 @@ const PARTS: readonly Part[] = [
   { selector: '.wall', at: [0.5, 0.5] },
   { selector: '.down-mark circle', at: [0.5, 0.5, 0, -6] },
   { selector: '.message :is(.solid, .open)', at: [0.3, 0.5], most: 8 },
-  { selector: 'kvraft-logs tbody td [data-hue]', at: [0, 0.5, 4, 0], most: 12 },
+  { selector: 'kvraft-logs .cell', at: [0, 0.5, 4, 0], most: 12 },
   { selector: 'kvraft-scrubber svg', at: [0.1, 0.5] },
   { selector: '[data-testid=play]', at: [0, 0.5, 4, 0] },
   { selector: 'kvraft-store-form', at: [0.5, 0, 0, 3] },

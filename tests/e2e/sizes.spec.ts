@@ -36,9 +36,9 @@ for (const [name, size] of SIZES) {
     await screenshot(page, `${name}-snapshot`);
     if (name === 'phone') {
       await lab.show('logs');
-      await expect(page.getByTestId('compacted').first()).toBeVisible();
+      await expect(page.locator('kvraft-logs .cell.snapshot').first()).toBeVisible();
       await screenshot(page, 'phone-logs');
-    } else await expect(page.getByTestId('compacted').first()).toBeVisible();
+    } else await expect(page.locator('kvraft-logs .cell.snapshot').first()).toBeVisible();
   });
 }
 

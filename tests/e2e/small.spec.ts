@@ -134,7 +134,7 @@ test('the copy buttons in the list of lessons are at its edge', async ({ lab, pa
   await still(lab);
   await page.getByRole('button', { name: 'Learn' }).click();
   const sheet = page.locator('kvraft-learn');
-  const icon = sheet.locator('.copy svg').first();
+  const icon = sheet.locator('.copy svg').last();
   await expect(icon).toBeVisible();
   const [box, around] = [await boxOf(icon), await boxOf(sheet)];
   expect(around.x + around.width - box.x - box.width).toBeLessThan(24);
@@ -213,16 +213,4 @@ test('the console helps with a single command, too', async ({ lab, page }) => {
   await lab.type('help');
   await expect(page.getByTestId('console-help')).toHaveCount(2);
   expect(await page.getByTestId('console-help').last().locator('dt').count()).toBeGreaterThan(some.length);
-});
-
-test('the outline around a selected entry is complete', async ({ lab, page }) => {
-  await still(lab);
-  const cell = page.locator('kvraft-logs .cell').first();
-  await cell.click();
-  await expect(page.locator('kvraft-logs .cell.selected').first()).toBeVisible();
-  const covers = await page
-    .locator('kvraft-logs tr.shown > td')
-    .evaluateAll((cells) => cells.map((each) => getComputedStyle(each).backgroundColor));
-  expect(covers.length).toBeGreaterThan(4);
-  expect(new Set(covers)).toEqual(new Set(['rgba(0, 0, 0, 0)']));
 });

@@ -93,7 +93,7 @@ test.describe('in forced colours', () => {
     await eventful(lab);
     const ground = (what: string): Promise<string> =>
       page.locator(what).first().evaluate((each) => getComputedStyle(each).backgroundColor);
-    expect(await ground('kvraft-logs .cell:not(.pending, .unaware, .known, .doomed)')).not.toBe(await ground('kvraft-logs .scroll'));
+    expect(await ground('kvraft-logs .cell.committed:not(.idle)')).not.toBe(await ground('kvraft-app'));
     await lab.show('space-time');
     expect(await ground('[data-panel=space-time]')).not.toBe(await ground('[data-panel=history]'));
     const plot = page.locator('kvraft-spacetime');

@@ -281,7 +281,7 @@ export const plotStyles = css`
   /* Nine buttons must fit side by side. */
   @container (max-width: 420px) {
     .tools :is(.fold, .all, .pair button) {
-      min-width: 2.25rem;
+      min-width: min(2.25rem, var(--target-small));
     }
   }
   /* Controls are useless on paper. */

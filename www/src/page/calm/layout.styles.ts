@@ -39,7 +39,7 @@ export const layoutStyles = css`
     gap: var(--gap-4);
     min-height: var(--time);
     margin-inline: calc(-1 * var(--margin));
-    padding-inline: var(--margin);
+    padding: 2px var(--margin);
     border-top: 1px solid var(--line);
     background: var(--paper);
   }
@@ -91,6 +91,7 @@ export const layoutStyles = css`
   }
   .switched #stores {
     flex: 0 1 calc(3.5rem + var(--servers) * clamp(1.25rem, 3.3vh, 1.875rem));
+    min-height: calc(3rem + min(5, var(--servers)) * 1.25rem);
   }
   .switched #logs {
     flex: 0 1 calc(5.25rem + var(--servers) * clamp(1.75rem, 4.4vh, 3.5rem));
@@ -163,9 +164,12 @@ export const layoutStyles = css`
   .tabbed .guide {
     margin-bottom: var(--gap-2);
   }
+  .tabbed .scene {
+    gap: var(--gap-1);
+  }
   .tabbed .picture {
     flex: none;
-    height: clamp(17.5rem, 100svh - 35.25rem, min(90vw, 32rem));
+    height: clamp(18.125rem, 100svh - 35.25rem, min(90vw, 32rem));
   }
   .tabbed .pane {
     flex: 1 0 22rem;
@@ -178,7 +182,7 @@ export const layoutStyles = css`
     margin-top: var(--gap-1);
   }
   .tabbed #stores {
-    flex-basis: calc((1 + var(--servers)) * 1.3rem);
+    flex-basis: calc((1 + var(--servers)) * 1.25rem);
   }
   .tabbed :is(#logs, #so-far) {
     flex-basis: calc(3.5rem + var(--servers) * 1.75rem);

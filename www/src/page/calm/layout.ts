@@ -98,6 +98,6 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
     </div>
     ${screen.choices.has('signs') ? ringKey(t) : nothing}
     ${screen.shown.isTabbed ? nothing : screen.store.form(t)}
-    <div class="actions">${ACTIONS.filter(([step]) => screen.allows(step)).map(action)}</div>
+    <div class="actions">${ACTIONS.filter(([step]) => screen.allows(step) && (step !== 'write' || screen.shown.hasStore)).map(action)}</div>
   </section>`;
 }

@@ -44,7 +44,7 @@ export const paneStyles = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .tab .about {
+  :is(.tab, .storeless) .about {
     display: none;
   }
   .head button {
@@ -102,7 +102,7 @@ export const paneStyles = css`
     gap: 2px var(--gap-1);
   }
   @media (min-width: 1280px) {
-    [brief] + .switches {
+    .transport:has([brief]) + .switches {
       --switches: 6;
     }
   }

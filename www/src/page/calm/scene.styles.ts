@@ -102,6 +102,12 @@ export const sceneStyles = css`
       width: 0.875rem;
     }
   }
+  /* A corner has room for one button, and repairing is the more urgent. */
+  @container scene (max-width: 44rem) {
+    .corner > :has(+ :not([hidden])) {
+      display: none;
+    }
+  }
   @container scene (max-width: 36rem) {
     .actions button,
     .corner > button {
@@ -109,10 +115,6 @@ export const sceneStyles = css`
     }
     .corner > button {
       padding-inline: 0.625rem;
-    }
-    /* A corner has room for one button, and repairing is the more urgent. */
-    .corner > :has(+ :not([hidden])) {
-      display: none;
     }
   }
   @container scene (max-width: 22rem) {
