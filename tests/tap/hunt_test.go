@@ -137,6 +137,20 @@ func TestAnAccidentEndsOnlyItsRun(t *testing.T) {
 	}
 }
 
+// The probe does not see this exit, so only the end of the process tells of it.
+func TestAnExitIsNoPanicInTheTrace(t *testing.T) {
+	folder := variant(t)
+	edit(t, folder, "accidents.go", `"os"`, `"syscall"`, "os.Exit(1)", "syscall.Exit(3)")
+	buildOnce(t)
+	traceOf := func(bug, kind string) outcome {
+		f := huntIn(t, folder, bug, "-seeds 12 -shrink=false -json").exits(1).finding(kind)
+		return outcome{t: t, file: f.Trace}.trace()
+	}
+	traceOf("exits", "exit").says(`"finding":"exit".*"A server ends the process with the code 3\.`, `"ok":false.*\n$`).lacks("panic").
+		judged().exits(1).says("ends the process with the code 3").lacks("panic")
+	traceOf("index-out-of-range", "panic").says(`"e":"stall","text":"runtime error: index out of range.*"why":"panic"`)
+}
+
 func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
 	o := huntIn(t, "lab/raft", "index-out-of-range,log-not-persisted", "-seeds 60 -shrink=false -json").exits(1)
 	findings, _ := o.objects()

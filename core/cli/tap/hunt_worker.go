@@ -178,11 +178,8 @@ func (p *played) add(text []byte, number int) {
 	}
 }
 
-var (
-	panicLine = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
-	// The innermost frame that is not Go's own is one of the tap's.
-	failsInTap = regexp.MustCompile(`\A[^\[]*(?:\[signal.*)?\s*goroutine .*\n(?:(?:panic|runtime|reflect|sync|testing|internal)\W.*\n\t.*\n)*.*kvrafttap/labrpc/probe`)
-)
+// The innermost frame that is not Go's own is one of the tap's.
+var failsInTap = regexp.MustCompile(`\A[^\[]*(?:\[signal.*)?\s*goroutine .*\n(?:(?:panic|runtime|reflect|sync|testing|internal)\W.*\n\t.*\n)*.*kvrafttap/labrpc/probe`)
 
 // explainEnd tells from the output why the process has ended in a run.
 func (w *worker) explainEnd(p *played, isLate bool) {
@@ -190,6 +187,7 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	last := strings.TrimSpace(output)
 	last = last[strings.LastIndexByte(last, '\n')+1:]
 	f := huntLine{Finding: "exit", Damage: true, Text: fmt.Sprintf("A server ends the process with the code %d.", w.cmd.ProcessState.ExitCode())}
+	var panicked string
 	switch all := panicLine.FindAllStringIndex(output, -1); {
 	case p.result.GivenUp != "":
 	case w.ctx.Err() != nil:
@@ -201,16 +199,16 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	case w.cmd.ProcessState.ExitCode() < 0:
 		p.result.GivenUp = "its process has ended: " + w.cmd.ProcessState.String()
 	case all != nil:
-		at := all[len(all)-1]
-		text, _, _ := strings.Cut(output[at[0]:at[1]], " [recovered")
-		in, place := w.lab.firstFrame(output[at[1]:])
-		isOurs := failsInTap.MatchString(output[at[1]:]) && !strings.Contains(text, "unlock of unlocked") && !strings.Contains(text, "stack overflow")
+		text, stack := panicAt(output, all[len(all)-1])
+		in, place := w.lab.firstFrame(stack)
+		isOurs := failsInTap.MatchString(stack) && !strings.Contains(text, "unlock of unlocked") && !strings.Contains(text, "stack overflow")
 		if in == nil || isOurs || strings.Contains(text, "bubble") || strings.Contains(text, "synctest") || strings.Contains(text, "out of memory") {
 			p.result.GivenUp = "the lab cannot run under the hunt: " + text
 			break
 		}
 		f.Finding, f.At, f.Layer = "panic", w.lab.folderOf(in)+place, w.lab.layerOf(in, p.lines)
-		f.Text = fmt.Sprintf("A server panics at %s: %s", f.At, strings.TrimPrefix(text, "panic: "))
+		panicked = strings.TrimPrefix(text, "panic: ")
+		f.Text = fmt.Sprintf("A server panics at %s: %s", f.At, panicked)
 	case last != "" && p.Detail != findingsOnly:
 		f.Text += " Its last output: " + last
 	}
@@ -222,8 +220,10 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 		json.Unmarshal(p.trace[bytes.LastIndex(p.trace, []byte(`{"t":`)):], &struct{ T *int }{&f.T})
 		done := result{test: "Hunt", trace: p.trace}
 		done.add(object{"e": "say", "finding": f.Finding, "damage": true, "at": f.At, "layer": f.Layer, "text": f.Text})
-		done.add(object{"e": "stall", "why": "panic", "at": f.At, "text": f.Text[strings.Index(f.Text, ": ")+2:]})
-		done.add(object{"e": "test", "name": "Hunt", "ok": false, "text": f.Text})
+		if f.Finding == "panic" {
+			done.addPanic(panicked, f.At)
+		}
+		done.addFailure(f.Text)
 		p.trace = done.trace
 	}
 	p.lines = append(p.lines, f)

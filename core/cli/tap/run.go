@@ -119,20 +119,36 @@ func (done *result) explain(failure error, l *lab) {
 	}
 	text := failure.Error()
 	if at := panicLine.FindStringIndex(done.output); at != nil {
-		text, _, _ = strings.Cut(done.output[at[0]:at[1]], " [recovered")
-		if !strings.HasPrefix(text, "panic: test timed out") {
-			stall := object{"e": "stall", "why": "panic", "text": text}
-			if place := l.firstPlace(done.output[at[1]:]); place != "" {
-				stall["at"] = place
-			}
-			done.add(stall)
+		var stack string
+		if text, stack = panicAt(done.output, at); !strings.HasPrefix(text, "panic: test timed out") {
+			done.addPanic(text, l.firstPlace(stack))
 		}
 	} else if _, report, found := strings.Cut(done.output, "WARNING: DATA RACE"); found {
 		text = strings.TrimSuffix("data race at "+l.firstPlace(report), " at ")
 	} else if logged := regexp.MustCompile(`(?m)^ +(\w+\.go:\d+: .*(\n {8}.*)*)`).FindStringSubmatch(done.output); logged != nil {
 		text = strings.ReplaceAll(logged[1], "\n        ", "\n")
 	}
+	done.addFailure(text)
+}
+
+func (done *result) addPanic(text, place string) {
+	stall := object{"e": "stall", "why": "panic", "text": text}
+	if place != "" {
+		stall["at"] = place
+	}
+	done.add(stall)
+}
+
+func (done *result) addFailure(text string) {
 	done.add(object{"e": "test", "name": done.test, "ok": false, "text": text})
+}
+
+var panicLine = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
+
+// panicAt returns the text of a match of panicLine, and the stack trace after it.
+func panicAt(output string, match []int) (text, stack string) {
+	text, _, _ = strings.Cut(output[match[0]:match[1]], " [recovered")
+	return text, output[match[1]:]
 }
 
 // firstPlace returns the innermost line of the lab in a stack trace.
