@@ -28,8 +28,7 @@ const (
 type hunt struct {
 	*runner
 	survey
-	isSteady bool // whether the runtime was patched, so that a run repeats
-	began    time.Time
+	began time.Time
 
 	mu               sync.Mutex
 	groups           []*group
@@ -54,7 +53,7 @@ func (l huntLine) isLike(other huntLine) bool {
 }
 
 func (r *runner) hunt() (int, error) {
-	h := &hunt{runner: r, isSteady: r.lab.isSteady, givenUp: map[string]int{}, reached: map[string]int{}}
+	h := &hunt{runner: r, givenUp: map[string]int{}, reached: map[string]int{}}
 	kept, err := readKept(r.out)
 	if err == nil {
 		err = h.takeSurvey()

@@ -42,7 +42,7 @@ func (h *hunt) announce() {
 	if !h.Written.Commands {
 		fmt.Println(unwrittenTexts["commands"])
 	}
-	if !h.isSteady {
+	if !h.lab.isSteady {
 		fmt.Printf("A run may not repeat, because the tap cannot steady the scheduler of this %s. With -wasm, every run repeats.\n", h.lab.settings.GOVERSION)
 	}
 }
@@ -211,7 +211,7 @@ type toldSummary struct {
 
 func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) {
 	s := toldSummary{"summary", "clean", 0, h.runs, total(h.counted.judged), h.requests, float64(h.searched.Milliseconds()) / 1000,
-		h.isSteady, h.unwritten(), map[string]int{}, h.givenUp, []string{}}
+		h.lab.isSteady, h.unwritten(), map[string]int{}, h.givenUp, []string{}}
 	for _, situation := range h.Situations {
 		s.Reached[situation] = h.reached[situation]
 	}

@@ -31,8 +31,6 @@ type shrunk struct {
 
 func (s *shrunk) isBetterThan(other *shrunk) bool {
 	switch {
-	case s == nil || other == nil:
-		return s != nil
 	case s.finding.Layer != other.finding.Layer:
 		return other.finding.Layer == "raft" // It happens without a mistake of Raft.
 	case s.class != other.class:
