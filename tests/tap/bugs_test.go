@@ -37,6 +37,7 @@ var bugs = [][3]string{
 
 // The rarest bug shows in about one run of thirty, so two thousand runs do not miss it.
 func TestEachBugIsFound(t *testing.T) {
+	buildOnce(t)
 	for _, each := range bugs {
 		t.Run(each[0], func(t *testing.T) {
 			t.Setenv("KVRAFT_BUG", each[0])
@@ -62,6 +63,7 @@ func TestSeedsStopAtAViolationThatTheTestMisses(t *testing.T) {
 }
 
 func TestSeedsWithoutTheCommand(t *testing.T) {
+	buildOnce(t)
 	tapAlone(t, "lab/raft", "-virtual -run 3C -seeds 10").exits(0).says("only three rules", "20 of 20 runs clean")
 	for _, each := range [][3]string{
 		{"forgotten-vote", "ReElection", `S\d voted twice in term`},
@@ -74,6 +76,7 @@ func TestSeedsWithoutTheCommand(t *testing.T) {
 }
 
 func TestStallsNameTheirLines(t *testing.T) {
+	buildOnce(t)
 	for bug, parts := range map[string][]string{
 		"apply-under-lock":   {`"why":"lock","at":"` + placeOf("raft.go", "applyCh <- message"), `"waiting":.*` + placeOf("snapshot.go", "the service waits here")},
 		"no-sleep":           {`"why":"spin","at":"` + placeOf("raft.go", "the loop of the ticker")},

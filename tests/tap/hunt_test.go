@@ -119,6 +119,7 @@ func many() map[int]bool {
 }
 
 func TestAnAccidentEndsOnlyItsRun(t *testing.T) {
+	buildOnce(t)
 	for _, each := range [][3]string{
 		{"exits", "exit", placeOf("accidents.go", "os.Exit(")},
 		{"fatal", "exit", placeOf("accidents.go", "log.Fatalf(")},
@@ -164,6 +165,7 @@ func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
 }
 
 func TestAnUnfinishedLabIsHuntedWithinWhatIsWritten(t *testing.T) {
+	buildOnce(t)
 	huntIn(t, "lab/raft", "no-snapshots,no-persistence", "-seeds 40").exits(0).says("so no server has crashed", "without snapshots", `restarted: +never`, `became leader: +\d`)
 	huntIn(t, "lab/raft", "elections-only", "-seeds 40").exits(0).says("only elections are hunted")
 	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says(`leader of term \d+, too`, "both said that they lead term")
