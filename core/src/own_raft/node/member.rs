@@ -1,8 +1,9 @@
 //! A member of a line, with its path for error messages. A missing member and null are the same.
 
 use super::failure::{self, Failure, Result};
-use super::json::{Json, Shape, Tokens};
+use super::json::Json;
 use crate::sentence::Word;
+use serde_json::Number;
 use std::borrow::Cow;
 use std::fmt;
 
@@ -13,7 +14,7 @@ pub const NUMBER_MAX: u64 = (1 << 53) - 1;
 #[derive(Clone, Copy)]
 pub struct Member<'a, 'p> {
     /// None if it is missing.
-    pub value: Option<Json<'a>>,
+    pub value: Option<&'a Json<'a>>,
     place: Place<'p>,
 }
 
@@ -35,16 +36,17 @@ impl fmt::Display for Place<'_> {
     }
 }
 
-pub fn parse(line: &str) -> Result<Tokens<'_>> {
+pub fn parse(line: &str) -> Result<Json<'_>> {
     // Programs on Windows may begin their output with a byte order mark.
-    let tokens = Tokens::parse(line.trim_start_matches('\u{feff}'));
-    let object = tokens.filter(|tokens| tokens.root().shape() == Shape::Object);
-    object.ok_or_else(|| Failure::new(failure::NO_JSON))
+    match Json::parse(line.trim_start_matches('\u{feff}')) {
+        Some(object @ Json::Object(_)) => Ok(object),
+        _ => Err(Failure::new(failure::NO_JSON)),
+    }
 }
 
 impl<'a> Member<'a, '_> {
-    pub fn line(tokens: &'a Tokens<'a>) -> Self {
-        Self { value: Some(tokens.root()), place: Place::Line }
+    pub fn line(line: &'a Json<'a>) -> Self {
+        Self { value: Some(line), place: Place::Line }
     }
 
     pub fn get<'p>(&'p self, name: &'p str) -> Member<'a, 'p> {
@@ -58,7 +60,7 @@ impl<'a> Member<'a, '_> {
     }
 
     pub fn is_null(self) -> bool {
-        self.value.is_none_or(|value| value.shape() == Shape::Keyword && value.source() == "null")
+        matches!(self.value, None | Some(Json::Null))
     }
 
     pub fn optional<T>(self, read: impl FnOnce(Self) -> Result<T>) -> Result<Option<T>> {
@@ -71,20 +73,17 @@ impl<'a> Member<'a, '_> {
         Failure::new(if is_missing { failure::MISSING } else { text }).with("member", &self.place)
     }
 
-    fn shaped(self, shape: Shape, text: &'static Word) -> Result<Json<'a>> {
-        self.value.filter(|value| value.shape() == shape).ok_or_else(|| self.wrong(text))
-    }
-
-    pub fn object(self) -> Result<Json<'a>> {
-        self.shaped(Shape::Object, failure::OBJECT)
+    pub fn object(self) -> Result<&'a Json<'a>> {
+        let object = self.value.filter(|value| matches!(value, Json::Object(_)));
+        object.ok_or_else(|| self.wrong(failure::OBJECT))
     }
 
     /// Demands an object with no other members than these, so that a wrong spelling is noticed.
     pub fn only(self, known: &[&str]) -> Result {
-        let mut names = self.object()?.items().step_by(2).filter_map(Json::text);
-        match names.find(|name| !known.contains(&&**name)) {
+        let mut names = self.object()?.members().iter().filter_map(|(name, _)| name.text());
+        match names.find(|name| !known.contains(name)) {
             Some(name) => {
-                Err(self.get(&name).wrong(failure::UNKNOWN).with("known", &known.join(", ")))
+                Err(self.get(name).wrong(failure::UNKNOWN).with("known", &known.join(", ")))
             }
             None => Ok(()),
         }
@@ -92,7 +91,7 @@ impl<'a> Member<'a, '_> {
 
     /// Its value, if that is a whole number without a sign.
     pub fn as_number(self) -> Option<u64> {
-        self.value?.number()
+        self.value?.number()?.as_u64()
     }
 
     pub fn between(self, least: u64, most: u64) -> Result<u64> {
@@ -111,22 +110,27 @@ impl<'a> Member<'a, '_> {
 
     /// A server; none for null and -1.
     pub fn server_or_nobody(self, servers: u32) -> Result<Option<u32>> {
-        let is_nobody = self.value.map(Json::source) == Some("-1");
+        let is_nobody = self.value.and_then(Json::number).and_then(Number::as_i64) == Some(-1);
         if is_nobody { Ok(None) } else { self.optional(|server| server.below(servers)) }
     }
 
     pub fn text(self) -> Result<Cow<'a, str>> {
-        self.value.and_then(Json::text).ok_or_else(|| self.wrong(failure::STRING))
+        self.value
+            .and_then(Json::text)
+            .map(Cow::Borrowed)
+            .ok_or_else(|| self.wrong(failure::STRING))
     }
 
     pub fn flag(self) -> Result<bool> {
-        let flag = self.value.and_then(|value| value.source().parse().ok());
-        flag.ok_or_else(|| self.wrong(failure::CHOICE).with("known", &"true, false"))
+        match self.value {
+            Some(Json::Flag(flag)) => Ok(*flag),
+            _ => Err(self.wrong(failure::CHOICE).with("known", &"true, false")),
+        }
     }
 
     pub fn choice(self, known: &[&'static str]) -> Result<&'static str> {
         let text = self.value.and_then(Json::text);
-        let found = known.iter().copied().find(|name| text.as_deref() == Some(name));
+        let found = known.iter().copied().find(|name| text == Some(name));
         found.ok_or_else(|| self.wrong(failure::CHOICE).with("known", &known.join(", ")))
     }
 
@@ -135,9 +139,9 @@ impl<'a> Member<'a, '_> {
         if self.is_null() {
             return Ok(Vec::new());
         }
-        let items = self.shaped(Shape::List, failure::LIST)?;
-        let mut list = Vec::with_capacity(items.items().count());
-        for (at, item) in items.items().enumerate() {
+        let items = self.value.and_then(Json::items).ok_or_else(|| self.wrong(failure::LIST))?;
+        let mut list = Vec::with_capacity(items.len());
+        for (at, item) in items.iter().enumerate() {
             list.push(read(Member { value: Some(item), place: Place::Item(&self.place, at) })?);
         }
         Ok(list)
