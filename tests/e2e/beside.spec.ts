@@ -6,10 +6,7 @@ import { expect, test, type LabPage } from './lab.ts';
 import { screenshot } from './screenshot.ts';
 
 async function open(lab: LabPage, page: Page, bug: string, query = '?seed=42&lang=en'): Promise<void> {
-  await lab.open(query);
-  await page.locator('.toggle-settings').filter({ visible: true }).click({ timeout: 1000 }).catch(() => undefined);
-  await page.getByTestId('museum').click();
-  await page.getByTestId(`beside-${bug}`).click();
+  await lab.open(`${query}&beside=${bug}`);
   await expect(page.getByTestId('beside-play')).toBeVisible();
 }
 
@@ -28,8 +25,8 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   page.on('request', (request) => fetched.push(request.url()));
   await lab.open('?seed=42&lang=en&speed=1/4');
   await lab.leader();
-  expect(fetched.filter((url) => /beside/.test(url))).toEqual([]);
-  await page.getByTestId('museum').click();
+  expect(fetched.filter((url) => /beside|compare-runs/.test(url))).toEqual([]);
+  await lab.dialog('museum');
   await page.getByTestId('beside-vote-twice').click();
   await expect(page.getByTestId('beside')).toContainText('A second vote, beside the correct one');
   await stop(page);
@@ -37,13 +34,10 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   expect(await lab.ask((app) => app.playing)).toBe(false);
   await page.getByTestId('beside-start').click();
   await expect(page.getByTestId('verdict-broken')).toHaveText('No promise is broken');
-  await expect(page.getByTestId('beside-says')).toHaveText('Both runs are still the same.');
-  await expect(page.getByTestId('beside-facts')).toContainText('With the bug: S2 votes for S3');
-  await expect(page.getByTestId('beside-facts')).toContainText('Without the bug: S2 refuses to vote for S3');
+  await expect(page.getByTestId('beside-says')).toHaveText('So far both runs are the same.');
   await page.getByTestId('go-parting').click();
-  await expect(page.getByTestId('beside-says')).toHaveText('The runs now differ.');
-  const [violation, correct] = [(await page.getByTestId('go-violation').boundingBox())!, (await page.locator('[data-side=correct]').boundingBox())!];
-  expect(violation.x, 'the violation is below the run that has it').toBeLessThan(correct.x);
+  await expect(page.getByTestId('beside-says')).toContainText('With the bug: S2 votes for S3');
+  await expect(page.getByTestId('beside-more')).toContainText('Without the bug: S2 refuses to vote for S3');
   await page.getByTestId('go-violation').click();
   await expect(page.getByTestId('verdict-broken')).toHaveText('One Vote is broken');
   await expect(page.getByTestId('verdict-correct')).toHaveText('No promise is broken');
@@ -54,6 +48,35 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('beside')).toHaveCount(0);
   await expect.poll(() => lab.ask((app) => app.playing)).toBe(true);
+  await expect(page).not.toHaveURL(/beside/);
+});
+
+test('Figure 8 has both logs with the lost entry marked, and an address that Back leaves', async ({ lab, page }) => {
+  await lab.open('?seed=42&lang=en&beside=commit-old-terms&at=360');
+  const [broken, correct] = [page.locator('[data-side=broken]'), page.locator('[data-side=correct]')];
+  await expect(page.getByTestId('beside-says')).toHaveText('The new leader lacks a committed entry.');
+  expect(await times(page)).toEqual([360, 360]);
+  await expect(broken.locator('[data-log="5"] [data-index="2"] .lost')).toContainText('x=old');
+  await expect(correct.locator('[data-log]')).toHaveCount(5);
+  await expect(correct.locator('kvraft-logs :is(.lost, .broken)')).toHaveCount(0);
+  await expect(broken.locator('[data-store="2"] mark')).toHaveText('old');
+  await expect(correct.locator('[data-store="2"] mark')).toHaveText('–');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('beside-says')).toContainText('Now it is lost.');
+  await expect(broken.locator('[data-log="2"] [data-index="2"] .lost')).toBeVisible();
+  await expect(page).toHaveURL(/\?seed=42&beside=commit-old-terms&at=390&lang=en$/);
+  await page.goBack();
+  await expect(page.getByTestId('beside')).toHaveCount(0);
+  await expect(page).toHaveURL(/\?seed=42&lang=en$/);
+  await page.goForward();
+  await expect(page.getByTestId('beside-time')).toHaveText('390 ms');
+});
+
+test('an address with an unknown bug is explained, and the page runs', async ({ lab, page }) => {
+  await page.route('**/bugs/vote-twise.json', (route) => route.fulfill({ contentType: 'text/html', body: '<p>Home' }));
+  await lab.open('?seed=42&lang=en&beside=vote-twise');
+  await expect(page.getByTestId('trouble')).toContainText('vote-twise');
+  await expect(page).not.toHaveURL(/beside/);
 });
 
 test('its clock runs, pauses, steps and goes to any moment', async ({ lab, page }) => {

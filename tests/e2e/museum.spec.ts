@@ -7,7 +7,7 @@ test('switching on a bug starts a new run with it, and the page says so until th
   page,
 }) => {
   await lab.open('?seed=42&lang=en&speed=1/4');
-  await page.getByTestId('museum').click();
+  await lab.dialog('museum');
   await page.getByTestId('museum-search').fill('second vote');
   await expect(page.getByTestId('museum-found')).toHaveText('1 of 61');
   const toggle = page.getByRole('switch', { name: 'Broken: A second vote' });
@@ -30,7 +30,7 @@ test('switching on a bug starts a new run with it, and the page says so until th
 
 test('a bug shows its effect, and its judge reports a violation', async ({ lab, page }) => {
   await lab.open();
-  await page.getByTestId('museum').click();
+  await lab.dialog('museum');
   await page.getByRole('button', { name: 'See it bite: Half of four' }).click();
   await expect(page.locator('#museum')).toBeHidden();
   await expect(page.getByTestId('story')).toContainText('Half of four');
@@ -62,7 +62,7 @@ test('a bug shows its effect, and its judge reports a violation', async ({ lab, 
 test('a violation is explained in Chinese', async ({ lab, page }) => {
   await lab.open('?scenario=bugs/half-is-enough&lang=zh-CN&speed=10');
   await expect(page.getByTestId('violation')).toContainText('不是多数', { timeout: 15_000 });
-  await expect(page.getByTestId('narrator')).toContainText(/一项保证被违反：.*不是多数/);
+  await expect(page.locator('kvraft-headline')).toContainText(/保证被违反：[^]*不是多数/);
   await screenshot(page, 'desktop-finding');
 });
 
@@ -91,7 +91,7 @@ test('an address with an unknown bug is explained, with the nearest name', async
 
 test('the museum is in Chinese, and can be searched in either language', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=zh-CN');
-  await page.getByTestId('museum').click();
+  await lab.dialog('museum');
   await page.getByTestId('museum-search').fill('第二张 vote');
   await expect(page.locator('[data-bug]')).toHaveCount(1);
   await expect(page.locator('[data-bug="vote-twice"]')).toContainText('服务器在已投过票的任期里再次投票。');
@@ -121,12 +121,9 @@ test('if the names of the bugs cannot be fetched, the run goes on without repeat
 test('on a phone the menu closes when the chosen run begins', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('?seed=42&lang=en');
-  const menu = page.locator('.toggle-settings');
-  await expect(menu).toHaveText('Menu');
-  await menu.click();
-  await page.getByTestId('museum').click();
+  await lab.dialog('museum');
   await page.locator('[data-bug="vote-twice"] .bite').click();
   await expect(page.getByTestId('broken')).toBeVisible();
-  await expect(page.getByTestId('museum')).toBeHidden();
-  await expect(menu).toHaveAttribute('aria-expanded', 'false');
+  await expect(page.locator('#museum')).toBeHidden();
+  await expect(page.locator('#more-menu')).toBeHidden();
 });

@@ -5,6 +5,10 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { Pair, corrected } from '../src/dialogs/paired-runs.ts';
+import { marksOf } from '../src/dialogs/lost-entry.ts';
+import { momentsOf } from '../src/dialogs/pair-moments.ts';
+import { beside } from '../src/i18n/en/beside.ts';
+import { catalog, translator } from '../src/i18n/translate.ts';
 import { Engine } from '../src/engine/engine.ts';
 import { GROUPS } from '../src/dialogs/bug-catalog.ts';
 
@@ -24,6 +28,8 @@ const INSIDE: readonly string[] = [
 const files = exhibitFiles();
 const play = (json: string): Engine => new Engine(Session.play(json));
 
+const toldOf = (pair: Pair) => momentsOf(pair, catalog<typeof beside>('en', beside).say, translator('en'));
+
 function pairOf(bug: string): Pair {
   const json = files.get(`${bug}.json`) ?? '';
   const broken = play(json);
@@ -42,8 +48,34 @@ describe.each(Object.values(GROUPS).flat())('%s', (bug) => {
     // The violation is a consequence of the first different event, unless no event shows the bug.
     const isTold = parting !== undefined && parting.tick <= (violation?.tick ?? -1);
     expect(isTold).toBe(!INSIDE.includes(bug));
+    // Its moments are told in words, not in the notation of traces.
+    const moments = toldOf(pair);
+    expect(moments.find(({ name }) => name === 'violation')?.title).not.toMatch(/^A promise/);
+    for (const { title, more } of moments) expect(`${title} ${more}`).not.toMatch(/\d@\d|\bm\d|\w=\w|[{}?]|undefined/);
     pair.free();
   });
+});
+
+test('in Figure 8 the committed entry is marked where it is, and struck out where it is gone', () => {
+  const pair = pairOf('commit-old-terms');
+  const marksAt = (tick: number): string[] => {
+    pair.seek(tick);
+    return marksOf(pair.broken, pair.violation, pair.lost).map(({ kind, server, index }) => `S${server} ${index} ${kind}`);
+  };
+  const [, violation, loss] = toldOf(pair);
+  expect(marksAt(violation!.tick - 1)).toEqual([]);
+  expect(marksAt(violation!.tick)).toEqual(['S1 2 broken', 'S2 2 broken', 'S3 2 broken', 'S5 2 lost']);
+  expect(marksAt(pair.until)).toEqual(['S1 2 broken', 'S2 2 lost', 'S3 2 lost', 'S5 2 lost']);
+  expect(loss?.title).toBe('Entry 2, “x = old”, counted as committed. Now it is lost.');
+  expect(loss?.more).toContain('Without the bug, this entry is not committed.');
+  pair.free();
+});
+
+test('of several removed entries, the one that does not come back is the lost one', () => {
+  const pair = pairOf('truncate-always');
+  pair.seek(pair.violation!.tick);
+  expect(marksOf(pair.broken, pair.violation, pair.lost)).toContainEqual(expect.objectContaining({ kind: 'lost', server: 2, index: 3 }));
+  pair.free();
 });
 
 test('the two runs are equal up to the tick where they part, and differ there', () => {
@@ -51,10 +83,8 @@ test('the two runs are equal up to the tick where they part, and differ there', 
   const tick = pair.parting?.tick ?? 0;
   const told = (): readonly (readonly string[])[] => pair.runs.map((run) => run.events(0, run.view().eventCount).map(({ text }) => text));
   pair.seek(tick - 1);
-  expect(pair.differs).toBe(false);
   expect(told()[0]).toEqual(told()[1]);
   pair.seek(tick);
-  expect(pair.differs).toBe(true);
   expect(told()[0]).not.toEqual(told()[1]);
   pair.free();
 });

@@ -1,34 +1,41 @@
 /** Shows a scenario with a bug beside the same scenario without it: two clusters, one clock. Fetched on demand. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
-import { Pair, corrected } from './paired-runs.ts';
-import { keysToCompare, storeTable } from './store-table.ts';
-import { breachText } from '../narration/violation-text.ts';
-import { loadCore, type EventView } from '../engine/engine.ts';
-import { Feed } from '../simulation/event-feed.ts';
-import { fetchScenario } from '../simulation/scenario-files.ts';
-import { isTextKey, timeText, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
+import { LitElement, html, type TemplateResult } from 'lit';
+import { callsOf } from '../cluster/client-node.ts';
+import '../cluster/ring.ts';
+import type { KvraftRing } from '../cluster/ring.ts';
+import { loadCore, type Engine } from '../engine/engine.ts';
 import { beside as english } from '../i18n/en/beside.ts';
-import { storyId } from './bug-catalog.ts';
-import { narrate } from '../narration/event-text.ts';
+import { isTextKey, timeText, type Language, type Say, type Translate } from '../i18n/translate.ts';
+import { namedIn } from '../narration/violation-text.ts';
+import '../panels/logs.ts';
+import type { LogMark } from '../panels/logs.ts';
+import '../panels/stores.ts';
 import { Playback, speedText, type Moment } from '../simulation/playback.ts';
-import { storyOf } from '../simulation/scenario.ts';
+import { fetchScenario } from '../simulation/scenario-files.ts';
+import { storyOf, textIn } from '../simulation/scenario.ts';
+import { NO_VALUES, readValues, type Values } from '../simulation/values.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
-import { besideStyles } from './compare-runs.styles.ts';
-import { shared } from '../ui/shared.styles.ts';
+import { FitText } from '../ui/fit-text.ts';
 import { OwnTexts } from '../ui/lazy-texts.ts';
-import { KvraftRing } from '../cluster/ring.ts';
+import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
+import { storyId } from './bug-catalog.ts';
+import { besideStyles } from './compare-runs.styles.ts';
+import { marksOf } from './lost-entry.ts';
+import { momentsOf, type PairMoment } from './pair-moments.ts';
+import { Pair, corrected } from './paired-runs.ts';
 
 type Key = keyof typeof english;
 
 const texts = new OwnTexts(english, async () => (await import('../i18n/zh-cn/beside.ts')).beside);
 
 const SIDES = ['broken', 'correct'] as const;
-type Side = (typeof SIDES)[number];
 
 /** Real ms per frame for simulating ahead; and between updates of the texts. */
 const SPENT = 8;
 const REFRESH = 125;
+/** The least number of indexes in view. */
+const COLUMNS = 4;
 const SPEEDS = [1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 4, 1, 4] as const;
 
 export interface BesideWish {
@@ -45,7 +52,7 @@ export interface BesideWish {
 
 /** Shows a bug beside the correct cluster. Throws a `LabError` if the scenario cannot be fetched. */
 export async function showBeside(root: ParentNode & Node, wish: BesideWish): Promise<KvraftBeside> {
-  const { bug, name, t, language } = wish;
+  const { bug, language } = wish;
   const [core, json] = await Promise.all([
     loadCore(),
     fetchScenario(storyId(bug)),
@@ -54,7 +61,7 @@ export async function showBeside(root: ParentNode & Node, wish: BesideWish): Pro
   const broken = core.play(json);
   const story = storyOf(broken);
   const view = new KvraftBeside(new Pair(broken, core.play(corrected(json)), story?.until ?? 0), wish);
-  Object.assign(view, { name, t, language });
+  view.about = story === undefined ? '' : textIn(story.caption, language);
   view.speed = SPEEDS.filter((speed) => speed <= (story?.pace ?? 0)).at(-1) ?? SPEEDS[0];
   root.append(view);
   await view.updateComplete;
@@ -64,29 +71,25 @@ export async function showBeside(root: ParentNode & Node, wish: BesideWish): Pro
 
 export class KvraftBeside extends LitElement {
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
-    name: { attribute: false },
     ready: { state: true },
     version: { state: true },
   };
   static override styles = [shared, dialogStyles, besideStyles];
 
-  declare t: Translate;
-  declare language: Language;
-  /** The name of the bug. */
-  declare name: string;
   /** Whether both runs have been simulated to their end and compared. */
   declare ready: boolean;
   declare version: number;
 
+  /** What the bug does, in one sentence. */
+  about = '';
   readonly pair: Pair;
   readonly #wish: BesideWish;
   readonly #playback = new Playback();
   readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
-  #feeds: readonly [Feed, Feed] = [new Feed(), new Feed()];
-  /** The rows reserved for the stores, so that the rings keep their size; 0 if nothing is stored at the end. */
-  #storeRows = 0;
+  #moments: readonly PairMoment[] = [];
+  #values: readonly Values[] = [];
+  /** The tick that the address names. */
+  #rest: number | undefined;
   #timeJumpCount = 0;
   #refreshed = Number.NEGATIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -95,9 +98,7 @@ export class KvraftBeside extends LitElement {
     super();
     this.#wish = wish;
     this.pair = pair;
-    this.t = translator('en');
-    this.language = 'en';
-    this.name = '';
+    new FitText(this, '.words');
     this.ready = false;
     this.version = 0;
     const playback = this.#playback;
@@ -140,8 +141,7 @@ export class KvraftBeside extends LitElement {
       this.#timer = setTimeout(() => this.#prepare());
       return;
     }
-    const [broken = [], correct = []] = this.pair.servers();
-    this.#storeRows = keysToCompare(broken, correct).length;
+    this.#moments = momentsOf(this.pair, this.#say, this.#wish.t);
     this.ready = true;
     this.#go(this.#wish.at ?? 0);
     void this.updateComplete.then(() => {
@@ -170,9 +170,20 @@ export class KvraftBeside extends LitElement {
     this.#arrived();
   }
 
+  #stayAt(tick: number): void {
+    this.#playback.pause();
+    this.#go(tick);
+  }
+
+  /** Goes to the next moment that explains the bug, or to the previous one. */
+  #turn(way: 1 | -1): void {
+    const { now } = this.pair;
+    const ticks = [0, ...this.#moments.map(({ tick }) => tick)];
+    this.#stayAt((0 < way ? ticks.find((tick) => now < tick) : ticks.filter((tick) => tick < now).at(-1)) ?? now);
+  }
+
   #arrived(): void {
     this.#timeJumpCount += 1;
-    this.#feeds = [new Feed(true), new Feed(true)];
     this.#refreshed = Number.NEGATIVE_INFINITY;
     this.#playback.moved();
   }
@@ -196,23 +207,25 @@ export class KvraftBeside extends LitElement {
     if (!this.ready) return;
     const { pair } = this;
     const due = !playing || REFRESH <= realTime - this.#refreshed;
-    if (due) this.#refreshed = realTime;
-    for (const [i, run] of pair.runs.entries()) {
-      const ring = this.renderRoot.querySelector(`kvraft-ring.${SIDES[i]}`);
-      const view = run.view();
-      if (ring instanceof KvraftRing) {
-        ring.still = !playing;
-        ring.calm = this.#calm.matches;
-        ring.arrive(this.#timeJumpCount);
-        if (due) ring.calls = view.clients.map(({ id }) => run.client(id).history.at(-1));
-        ring.paint(view, view.now + (pair.now < pair.until ? fraction : 0), playing ? this.#playback.speed : 0, realTime, due);
-      }
-      if (!due) continue;
-      const feed = this.#feeds[i];
-      feed?.read(run, view);
-      feed?.tell(realTime, playing);
+    if (due) {
+      this.#refreshed = realTime;
+      this.#values = pair.runs.map((run) => readValues(run, run.view()));
+      this.version += 1;
     }
-    if (due) this.version += 1;
+    for (const [i, run] of pair.runs.entries()) {
+      const ring = this.renderRoot.querySelector<KvraftRing>(`[data-side=${SIDES[i]}] kvraft-ring`);
+      const view = run.view();
+      if (ring === null) continue;
+      ring.still = !playing;
+      ring.calm = this.#calm.matches;
+      ring.arrive(this.#timeJumpCount);
+      ring.values = this.#values[i] ?? NO_VALUES;
+      if (due) Object.assign(ring, { calls: callsOf(run, view), accused: namedIn(run.violations()[0]?.facts ?? {}) });
+      ring.paint(view, view.now + (pair.now < pair.until ? fraction : 0), playing ? this.#playback.speed : 0, realTime, due);
+    }
+    const rest = playing ? undefined : pair.now;
+    if (rest !== this.#rest) this.#wish.onrest(rest);
+    this.#rest = rest;
   }
 
   #keydown(event: KeyboardEvent): void {
@@ -229,6 +242,14 @@ export class KvraftBeside extends LitElement {
       case 'k':
         this.#toggle();
         break;
+      case 'ArrowRight':
+      case 'PageDown':
+        this.#turn(1);
+        break;
+      case 'ArrowLeft':
+      case 'PageUp':
+        this.#turn(-1);
+        break;
       case '.':
         this.#step(1);
         break;
@@ -243,103 +264,49 @@ export class KvraftBeside extends LitElement {
 
   override render(): TemplateResult {
     const { pair, ready } = this;
-    return html`<dialog
-      aria-labelledby="title"
-      data-testid="beside"
-      @keydown=${this.#keydown}
-      @close=${this.#closed}
-    >
+    const say = this.#say;
+    const moment = this.#moments.filter(({ tick }) => tick <= pair.now).at(-1);
+    const marks = ready ? marksOf(pair.broken, pair.violation, pair.lost) : [];
+    return html`<dialog aria-labelledby="title" data-testid="beside" @keydown=${this.#keydown} @close=${this.#closed}>
       <div class="top">
-        <div>
-          <h2 id="title">${this.#say('label', { name: this.name })}</h2>
-          <p class="muted">${this.#say('note')}</p>
-        </div>
-        <button data-testid="beside-close" @click=${() => this.renderRoot.querySelector('dialog')?.close()}>${this.#say('close')}</button>
+        <h2 id="title">${say('label', { name: this.#wish.name })}${moment && ` · ${timeText(moment.tick)}`}</h2>
+        <button data-testid="beside-close" @click=${() => this.close()}>${say('close')}</button>
+      </div>
+      <div class="words" role="status" tabindex="0">
+        <p class="large ${moment === undefined || moment.name === 'parting' ? '' : 'broken'}" data-testid="beside-says">${moment?.title ?? say('same')}</p>
+        <p data-testid="beside-more">${moment?.more ?? say('about', { text: this.about })}</p>
       </div>
       ${
         ready
-          ? html`<div class="pair">${SIDES.map((side, i) => this.#side(side, i))}</div>
-              ${this.#facts()} ${this.#bar()}`
-          : html`<p class="preparing muted" role="status">${this.#say('preparing', { percent: Math.floor(100 * pair.progress) })}</p>`
+          ? html`<div class="pair">${this.#side(0, pair.broken, marks)} ${this.#side(1, pair.correct, litAt(marks, pair.correct))}</div>
+              ${this.#bar(moment)}`
+          : html`<p class="preparing muted" role="status">${say('preparing', { percent: Math.floor(100 * pair.progress) })}</p>`
       }
     </dialog>`;
   }
 
-  #side(side: Side, i: number): TemplateResult {
-    const { t } = this;
-    const told = this.#feeds[i]?.told;
-    const run = this.pair.runs[i];
-    const violation = run !== undefined && 0 < run.view().violations ? run.violations()[0] : undefined;
-    const verdict = violation === undefined ? this.#say('verdict.well') : this.#say('verdict.broken', { judge: this.#judge(violation.judge) });
-    return html`<section aria-label=${this.#say(side)} data-side=${side}>
+  #side(i: 0 | 1, run: Engine, marks: readonly LogMark[]): TemplateResult {
+    const { t } = this.#wish;
+    const side = SIDES[i];
+    const view = run.view();
+    const judge = run.violations()[0]?.judge;
+    const key = `judge.${judge}`;
+    const verdict = judge === undefined ? this.#say('verdict.well') : this.#say('verdict.broken', { judge: isTextKey(key) ? t(key) : judge });
+    // Both sides show the same indexes.
+    const last = Math.max(COLUMNS, ...this.#values.flatMap(({ servers }) => servers.map((each) => each.last_index)));
+    return html`<section aria-label=${this.#say(side)} data-side=${side} .style=${`--servers: ${view.servers.length}`}>
       <div class="head">
         <h3>${this.#say(side)}</h3>
-        <span class="verdict ${violation === undefined ? '' : 'broken'}" data-testid=${`verdict-${side}`}>${verdict}</span>
+        <span class="verdict ${judge === undefined ? '' : 'broken'}" data-testid=${`verdict-${side}`}>${verdict}</span>
       </div>
-      <kvraft-ring class=${side} .t=${t} .acts=${false}></kvraft-ring>
-      ${this.#stores(i)}
-      <p class="told" data-testid=${`told-${side}`}>${told === undefined ? this.#say('begun') : narrate(told.event, told.context, t).text}</p>
+      <kvraft-ring .t=${t} .acts=${false}></kvraft-ring>
+      <kvraft-stores .t=${t} .view=${view} .servers=${this.#values[i]?.servers} .other=${this.#values[1 - i]?.servers}></kvraft-stores>
+      <kvraft-logs plain .t=${t} .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .timeJumpCount=${this.#timeJumpCount}
+        .read=${(from: number, to: number) => (this.isConnected ? run.logs(from, to) : undefined)}></kvraft-logs>
     </section>`;
   }
 
-  #stores(side: number): TemplateResult | typeof nothing {
-    if (this.#storeRows === 0) return nothing;
-    const servers = this.pair.servers();
-    return html`<div class="stores" data-rows=${this.#storeRows} data-testid=${`stores-${SIDES[side]}`}>
-      ${storeTable(servers[side] ?? [], servers[1 - side] ?? [], this.#say)}
-    </div>`;
-  }
-
-  #judge(id: string): string {
-    const key = `judge.${id}`;
-    return isTextKey(key) ? this.t(key) : id;
-  }
-
-  /** The violation, below the side with the bug, and the first difference; each with a button that goes to its moment. */
-  #facts(): TemplateResult {
-    const { parting, violation } = this.pair;
-    const go = (tick: number, key: Key, name: string): TemplateResult => html`<button
-      data-testid=${name}
-      aria-label=${this.#say(key)}
-      title=${this.#say(key)}
-      @click=${() => {
-        this.#playback.pause();
-        this.#go(tick);
-      }}
-    >
-      ${this.#say('go')}
-    </button>`;
-    return html`<div class="facts" tabindex="0" role="group" aria-label=${this.#say(this.pair.differs ? 'differs' : 'same')} data-testid="beside-facts">
-      ${
-        violation === undefined
-          ? nothing
-          : html`<div>
-              <strong class="broken">${this.#say('violation', { time: timeText(violation.tick), judge: this.#judge(violation.judge) })}</strong>
-              <p>${breachText(violation, this.t)}</p>
-              ${go(violation.tick, 'go.violation', 'go-violation')}
-            </div>`
-      }
-      <div>
-        ${
-          parting === undefined
-            ? html`<strong>${this.#say(violation === undefined ? 'parting.never' : 'parting.inside')}</strong>`
-            : html`<strong>${this.#say('parting', { time: timeText(parting.tick) })}</strong>
-                <p><b>${this.#say('parting.broken')}</b> ${this.#told(parting.broken)}</p>
-                <p><b>${this.#say('parting.correct')}</b> ${this.#told(parting.correct)}</p>
-                ${go(parting.tick, 'go.parting', 'go-parting')}`
-        }
-      </div>
-    </div>`;
-  }
-
-  #told(event: EventView | undefined): string {
-    if (event === undefined) return this.#say('parting.nothing');
-    // The two messages may differ only in a field, which a sentence would omit.
-    if (event.kind === 'sent') return event.text;
-    return narrate(event, { leads: false, command: undefined, result: undefined }, this.t).text;
-  }
-
-  #bar(): TemplateResult {
+  #bar(current: PairMoment | undefined): TemplateResult {
     const { pair } = this;
     const { playing, speed } = this.#playback;
     const button = (name: string, key: Key, path: string, act: () => void, kind = ''): TemplateResult => html`<button
@@ -365,10 +332,7 @@ export class KvraftBeside extends LitElement {
         aria-label=${this.#say('time')}
         aria-valuetext=${timeText(pair.now)}
         data-testid="beside-range"
-        @input=${(event: Event) => {
-          this.#playback.pause();
-          this.#go(Number((event.target as HTMLInputElement).value));
-        }}
+        @input=${(event: Event) => this.#stayAt(Number((event.target as HTMLInputElement).value))}
       />
       <select
         aria-label=${this.#say('speed')}
@@ -377,9 +341,21 @@ export class KvraftBeside extends LitElement {
       >
         ${SPEEDS.map((each) => html`<option value=${each} ?selected=${each === speed}>${speedText(each)}</option>`)}
       </select>
-      <span class="hidden-text" role="status" data-testid="beside-says">${this.#say(pair.differs ? 'differs' : 'same')}</span>
+      <div class="moments">
+        ${this.#moments.map(
+          ({ name, tick }, i) => html`<button data-testid=${`go-${name}`} aria-current=${name === current?.name} title=${timeText(tick)} @click=${() => this.#stayAt(tick)}>
+            ${i + 1}. ${this.#say(`moment.${name}`)}
+          </button>`,
+        )}
+      </div>
     </div>`;
   }
+}
+
+/** Tints in the correct run the places that are marked in the other, where it has an entry. */
+function litAt(marks: readonly LogMark[], correct: Engine): readonly LogMark[] {
+  const { servers } = correct.view();
+  return marks.flatMap(({ server, index = 0 }) => (index <= (servers[server - 1]?.lastIndex ?? 0) ? [{ kind: 'lit', server, index }] : []));
 }
 
 const START = 'M3 3h1.8v10H3zM13 3v10L5.5 8z';

@@ -1,5 +1,6 @@
 /** A scenario with a bug beside the same scenario without it: one seed, the same faults, one clock. No DOM. */
-import type { Engine, EventView, ServerView, ViolationView } from '../engine/engine.ts';
+import type { Engine, EventView, ViolationView } from '../engine/engine.ts';
+import { lostEntryOf, type LostEntry } from './lost-entry.ts';
 
 /** The same scenario without its bugs. */
 export function corrected(json: string): string {
@@ -7,7 +8,7 @@ export function corrected(json: string): string {
   return JSON.stringify(file);
 }
 
-/** The first difference between two runs, with the event of each; undefined if a run has no more events. */
+/** The first difference between two runs, with each run's first event of that tick that the other lacks, if it has one. */
 export interface Parting {
   readonly tick: number;
   readonly broken: EventView | undefined;
@@ -17,31 +18,27 @@ export interface Parting {
 /** Events compared at a time. */
 const PORTION = 256;
 
-type Run = Pick<
-  Engine,
-  'now' | 'end' | 'advance' | 'seek' | 'step' | 'stepBack' | 'events' | 'latestExcept' | 'view' | 'violations' | 'client' | 'inspect' | 'free'
->;
-
 /** Two runs that stay in step. */
 export class Pair {
-  readonly broken: Run;
-  readonly correct: Run;
+  readonly broken: Engine;
+  readonly correct: Engine;
   /** The tick at which the scenario ends. */
   readonly until: number;
-  /** The first difference and the first violation, known once both runs have been simulated. */
+  /** The first difference, the first violation and the first lost entry, known once both runs have been simulated. */
   parting: Parting | undefined;
   violation: ViolationView | undefined;
+  lost: LostEntry | undefined;
 
   #compared = 0;
   #same = true;
 
-  constructor(broken: Run, correct: Run, until: number) {
+  constructor(broken: Engine, correct: Engine, until: number) {
     this.broken = broken;
     this.correct = correct;
     this.until = until;
   }
 
-  get runs(): readonly [Run, Run] {
+  get runs(): readonly [Engine, Engine] {
     return [this.broken, this.correct];
   }
 
@@ -73,6 +70,8 @@ export class Pair {
       if (deadline <= now()) return true;
     }
     [this.violation] = this.broken.violations();
+    this.lost = lostEntryOf(this.broken, this.correct);
+    this.seek(this.until);
     return false;
   }
 
@@ -83,7 +82,9 @@ export class Pair {
       const [one, other] = [broken[i], correct[i]];
       if (one !== undefined && other !== undefined && one.tick === other.tick && one.text === other.text) continue;
       const ticks = [one, other].flatMap((event) => (event === undefined ? [] : [event.tick]));
-      this.parting = { tick: Math.min(...ticks), broken: one, correct: other };
+      const tick = Math.min(...ticks);
+      const [ours = [], theirs = []] = [broken, correct].map((events) => events.slice(i).filter((event) => event.tick === tick));
+      this.parting = { tick, broken: firstOwn(ours, theirs), correct: firstOwn(theirs, ours) };
       return;
     }
     this.#compared += most;
@@ -109,18 +110,11 @@ export class Pair {
     return true;
   }
 
-  /** Whether the runs already differ at the current time. */
-  get differs(): boolean {
-    const ticks = [this.parting, this.violation].flatMap((each) => (each === undefined ? [] : [each.tick]));
-    return ticks.some((tick) => tick <= this.now);
-  }
-
-  /** The servers of both runs at the current time. */
-  servers(): readonly (readonly ServerView[])[] {
-    return this.runs.map((run) => run.view().servers.map(({ id }) => run.inspect(id)));
-  }
-
   free(): void {
     for (const run of this.runs) run.free();
   }
+}
+
+function firstOwn(events: readonly EventView[], others: readonly EventView[]): EventView | undefined {
+  return events.find(({ text }) => others.every((other) => other.text !== text));
 }

@@ -1,0 +1,60 @@
+/** The moments that explain a bug beside the correct run, each in plain words. Pure. */
+import type { EventView, ViolationView } from '../engine/engine.ts';
+import { traitsOf } from '../engine/event-codes.ts';
+import { beside as english } from '../i18n/en/beside.ts';
+import type { Say, Translate } from '../i18n/translate.ts';
+import { narrate } from '../narration/event-text.ts';
+import { breachText } from '../narration/violation-text.ts';
+import { commandOf } from '../simulation/values.ts';
+import type { Pair, Parting } from './paired-runs.ts';
+
+export interface PairMoment {
+  readonly name: 'parting' | 'violation' | 'loss';
+  readonly tick: number;
+  readonly title: string;
+  readonly more: string;
+}
+
+/** In order of time. The runs part before the violation, unless no event shows the bug. */
+export function momentsOf({ parting, violation, lost }: Pair, say: Say<typeof english>, t: Translate): PairMoment[] {
+  if (violation === undefined) return [];
+  const moments: PairMoment[] = [];
+  if (parting !== undefined && parting.tick < violation.tick) {
+    moments.push({ name: 'parting', tick: parting.tick, ...partingWords(parting, say, t) });
+  }
+  const plain = (found: ViolationView): string =>
+    breachText(found, t)
+      .replace(/^./, (letter) => letter.toUpperCase())
+      .replace(/(\d+)@(\d+)/g, (_, index: string, term: string) => say('entry', { index, term }));
+  const otherwise = lost?.isSafe === undefined ? '' : say(lost.isSafe ? 'loss.safe' : 'loss.open');
+  const key = `harm.${violation.judge}`;
+  moments.push({
+    name: 'violation',
+    tick: violation.tick,
+    title: say(Object.hasOwn(english, key) ? (key as 'harm.one-vote') : 'moment.violation'),
+    more: `${plain(violation)} ${lost?.missed.tick === violation.tick ? otherwise : ''}`,
+  });
+  if (lost?.removed !== undefined && violation.tick < lost.removed.tick) {
+    const title = say('loss', { index: lost.index, command: commandOf(lost.entry.text).text });
+    moments.push({ name: 'loss', tick: lost.removed.tick, title, more: `${plain(lost.removed)} ${otherwise}` });
+  }
+  return moments;
+}
+
+function partingWords(parting: Parting, say: Say<typeof english>, t: Translate): Pick<PairMoment, 'title' | 'more'> {
+  const events = [parting.broken, parting.correct];
+  const isDecision = (event: EventView | undefined): boolean => event !== undefined && 0 < traitsOf(event.kind).weight;
+  // If one run decides something, the messages of the other explain nothing. Nor do the numbers of messages.
+  const [broken, correct] = events.map((event) => {
+    if (event === undefined || (!isDecision(event) && events.some(isDecision))) return undefined;
+    const { text } = narrate(event, { leads: false, command: undefined, result: undefined }, t);
+    return text.replace(/\s*[(（]m\d+[)）]/, '').replace(/\bm\d+/, say('message'));
+  });
+  const more = say('parting.first');
+  if (broken === undefined) return { title: correct === undefined ? say('parting.order') : say('only.correct', { text: correct }), more };
+  if (correct === undefined) return { title: say('only.broken', { text: broken }), more };
+  return {
+    title: say('parting.broken', { text: broken }),
+    more: broken === correct ? say('parting.fields') : say('parting.correct', { text: correct }),
+  };
+}
