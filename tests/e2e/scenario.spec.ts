@@ -19,6 +19,7 @@ test('a scenario goes from caption to caption by buttons, keys and marks, and th
   await isAt(5);
   await page.keyboard.press('ArrowLeft');
   await isAt(4);
+  await expect(page.getByTestId('past')).toHaveCount(0);
   // The run has not reached this one, which shares its tick with the next.
   await page.locator('[data-caption="7"]').click();
   await isAt(7);

@@ -164,7 +164,8 @@ export class Presenter {
   /** The notice that the reader is viewing the past, with the way back. */
   pastNotice(): TemplateResult | typeof nothing {
     const { travel, playback, t } = this.#lab;
-    if (!travel.inPast || travel.dragging) return nothing;
+    // Going back to a caption is the usual way to read a scenario.
+    if (!travel.inPast || travel.dragging || this.#lab.captions.isChosen) return nothing;
     return html`<p class="past" role="status" data-testid="past">
       <span>${t(playback.playing ? 'past.playing' : 'past.note')}</span>
       <button data-testid="to-now" @click=${() => travel.toEnd()}>${t('past.back')}</button>

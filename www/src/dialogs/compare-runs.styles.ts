@@ -26,6 +26,9 @@ export const besideStyles = css`
     font-weight: 400;
     color: var(--muted);
   }
+  h2 span {
+    white-space: nowrap;
+  }
   .words {
     flex: none;
     height: calc(1.25 * var(--large) + 3.25rem);
@@ -54,17 +57,13 @@ export const besideStyles = css`
   section {
     --rows: calc(var(--servers) * 1.75rem + 3.25rem);
     display: grid;
-    grid-template:
-      'head head' auto
-      'ring stores' minmax(12rem, 4fr)
-      'logs logs' minmax(var(--rows), 3fr) / minmax(0, 4fr) minmax(13.5rem, 3fr);
-    gap: var(--gap-1) var(--gap-2);
+    grid-template: auto minmax(12rem, 4fr) minmax(var(--rows), 3fr) / minmax(0, 1fr);
+    gap: var(--gap-1);
     padding: var(--gap-2) var(--gap-3);
     border: 1px solid var(--line);
     border-radius: var(--round-3);
   }
   .head {
-    grid-area: head;
     display: flex;
     align-items: baseline;
     justify-content: space-between;
@@ -84,19 +83,19 @@ export const besideStyles = css`
     font-weight: 700;
   }
   /* The boxes give the drawings their size, never the other way round. */
-  section > :not(.head) {
+  kvraft-ring,
+  kvraft-logs,
+  kvraft-stores {
     width: 100%;
     height: 100%;
     contain: size;
   }
-  kvraft-ring {
-    grid-area: ring;
+  .state {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 4fr) minmax(13.5rem, 3fr);
+    gap: var(--gap-2);
   }
-  kvraft-logs {
-    grid-area: logs;
-  }
-  section > kvraft-stores {
-    grid-area: stores;
+  kvraft-stores {
     align-self: center;
     max-height: var(--rows);
   }
@@ -159,16 +158,38 @@ export const besideStyles = css`
       display: none;
     }
     section {
-      grid-template: 'head' auto 'logs' var(--rows) 'ring' minmax(14rem, 1fr) 'stores' calc(var(--rows) - 1.5rem) / minmax(0, 1fr);
+      grid-template-rows: auto var(--rows) 1fr;
+    }
+    .state {
+      order: 1;
+      grid-template: minmax(14rem, 1fr) calc(var(--rows) - 1.5rem) / minmax(0, 1fr);
     }
   }
-  /* One run below the other, and the dialog scrolls. */
+  /* One column, which scrolls. The two logs come first, so that they are seen together. */
   @media (max-width: 599px) {
     .words {
       height: 6.5rem;
     }
     .pair {
       grid-template-columns: minmax(0, 1fr);
+    }
+    section {
+      display: contents;
+    }
+    kvraft-logs {
+      height: var(--rows);
+    }
+    .verdict {
+      font-size: var(--size-1);
+    }
+    .state {
+      grid-template-rows: auto 15rem calc(var(--rows) - 1.5rem);
+    }
+    .state::before {
+      content: attr(data-label) / '';
+      padding-top: var(--gap-2);
+      border-top: 1px solid var(--line);
+      font-weight: 650;
     }
   }
   @media print {

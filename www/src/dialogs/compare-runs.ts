@@ -269,7 +269,7 @@ export class KvraftBeside extends LitElement {
     const marks = ready ? marksOf(pair.broken, pair.violation, pair.lost) : [];
     return html`<dialog aria-labelledby="title" data-testid="beside" @keydown=${this.#keydown} @close=${this.#closed}>
       <div class="top">
-        <h2 id="title">${say('label', { name: this.#wish.name })}${moment && ` · ${timeText(moment.tick)}`}</h2>
+        <h2 id="title">${say('label', { name: this.#wish.name })}${moment && html` <span>· ${timeText(moment.tick)}</span>`}</h2>
         <button data-testid="beside-close" @click=${() => this.close()}>${say('close')}</button>
       </div>
       <div class="words" role="status" tabindex="0">
@@ -299,8 +299,10 @@ export class KvraftBeside extends LitElement {
         <h3>${this.#say(side)}</h3>
         <span class="verdict ${judge === undefined ? '' : 'broken'}" data-testid=${`verdict-${side}`}>${verdict}</span>
       </div>
-      <kvraft-ring .t=${t} .acts=${false}></kvraft-ring>
-      <kvraft-stores .t=${t} .view=${view} .servers=${this.#values[i]?.servers} .other=${this.#values[1 - i]?.servers}></kvraft-stores>
+      <div class="state" data-label=${this.#say(side)}>
+        <kvraft-ring .t=${t} .acts=${false}></kvraft-ring>
+        <kvraft-stores .t=${t} .view=${view} .servers=${this.#values[i]?.servers} .other=${this.#values[1 - i]?.servers}></kvraft-stores>
+      </div>
       <kvraft-logs plain .t=${t} .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .timeJumpCount=${this.#timeJumpCount}
         .read=${(from: number, to: number) => (this.isConnected ? run.logs(from, to) : undefined)}></kvraft-logs>
     </section>`;

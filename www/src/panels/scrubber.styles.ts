@@ -65,6 +65,10 @@ export const scrubberStyles = css`
     fill: var(--ink);
     stroke: var(--ink);
   }
+  .number.broken circle {
+    stroke: var(--broken);
+    stroke-width: 3;
+  }
   .current text:not(.part) {
     fill: var(--surface);
   }

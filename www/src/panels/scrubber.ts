@@ -164,7 +164,7 @@ export class KvraftScrubber extends LitElement {
     const length = this.#length;
     const reigns = reignsOf(marks, this.#seen, length);
     const places = placesOf(captions.map(({ tick }) => tick), length, NUMBER_WIDTH / room);
-    const isUnderPart = (at: number): boolean => captions.some(({ part }, i) => part !== undefined && room * Math.abs((places[i] ?? 0) - at) < 1);
+    const isUnderPart = (at: number): boolean => this.#hasRoomForNumbers && captions.some(({ part }, i) => part !== undefined && room * Math.abs((places[i] ?? 0) - at) < 1);
     return html`
       <div
         class="line"
@@ -220,7 +220,7 @@ export class KvraftScrubber extends LitElement {
           }
           <line class="gone" x1="0%" x2="0%" y1="50%" y2="50%"></line>
           <svg class="at thumb" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="0%"><circle cy="20" r="7"></circle></svg>
-          ${places.map((at, i) => this.#number(at, i))}
+          ${places.map((at, i) => this.#number(at, i, signs))}
         </svg>
         ${
           this.tip === undefined
@@ -231,12 +231,18 @@ export class KvraftScrubber extends LitElement {
     `;
   }
 
+  get #hasRoomForNumbers(): boolean {
+    return this.captions.length * NUMBER_WIDTH <= this.room;
+  }
+
   /** The mark of a caption. Where the numbers have no room, only the current one is written. */
-  #number(at: number, i: number): TemplateResult {
+  #number(at: number, i: number, signs: readonly Sign[]): TemplateResult {
     const { captions, caption, room } = this;
-    const isWritten = i === caption || captions.length * NUMBER_WIDTH <= room;
-    const part = captions[i]?.part;
-    return svg`<svg class="at number ${i === caption ? 'current' : i < caption ? 'gone-by' : ''}" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)} data-caption=${i + 1}>
+    const isWritten = i === caption || this.#hasRoomForNumbers;
+    const part = this.#hasRoomForNumbers ? captions[i]?.part : undefined;
+    // It may cover the sign of a violation, and then takes its colour.
+    const isBroken = signs.some((sign) => sign.kind === 'violation' && room * Math.abs(sign.at - at) < NUMBER_WIDTH / 2);
+    return svg`<svg class="at number ${i === caption ? 'current' : i < caption ? 'gone-by' : ''} ${isBroken ? 'broken' : ''}" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)} data-caption=${i + 1}>
       <circle cy="20" r=${isWritten ? 8.5 : 3}></circle>
       ${isWritten ? svg`<text y="24" text-anchor="middle">${i + 1}</text>` : nothing}
       ${part && svg`<text class="note part" y="8" text-anchor="middle" data-testid="story-part">${part}</text>`}

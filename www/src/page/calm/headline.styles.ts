@@ -12,7 +12,7 @@ export const headlineStyles = css`
     --small: clamp(0.875rem, min(1.3vw, 2.4vh), 1.125rem);
   }
   :host([scripted]) {
-    height: calc(1.25 * var(--large) + 4.75rem);
+    height: calc(1.25 * var(--large) + 5rem);
   }
   button.scenario {
     grid-area: scenario;
