@@ -12,6 +12,8 @@ test('a scenario goes from caption to caption by buttons, keys and marks, and th
   await isAt(3);
   await expect(page.getByTestId('headline')).toHaveText('S1 leads term 8.');
   await expect(page.locator('[data-caption]')).toHaveCount(8);
+  const [time, last] = [await page.getByTestId('scrubber').boundingBox(), await page.locator('[data-caption="8"] circle').boundingBox()];
+  expect(last!.x - time!.x, 'the marks use the whole line').toBeGreaterThan(0.9 * time!.width);
   await expect(page.locator('kvraft-so-far')).toContainText('S1 starts an election in term 8.');
   await page.getByTestId('next-caption').click();
   await isAt(4);

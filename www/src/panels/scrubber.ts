@@ -28,6 +28,8 @@ const UNITS = `0 0 ${HIGH} ${HIGH}`;
 const SIGN_WIDTH = 15;
 /** The width of a caption's number, in signs. */
 const NUMBER_WIDTH = 1.3;
+/** The length of a scenario's line, as a multiple of the time of its last caption. */
+const AFTER_CAPTIONS = 1.06;
 /** A click on a sign may move the pointer by this many pixels before it drags the thumb. */
 const SLACK = 5;
 
@@ -112,7 +114,7 @@ export class KvraftScrubber extends LitElement {
     this.#now = now;
     this.#seen = end;
     const length = this.#length;
-    if (lengthFor(end, this.until) !== length) this.end = end;
+    if (this.#lengthAt(end) !== length) this.end = end;
     if (now === this.#drawn.now && end === this.#drawn.end) return;
     this.#drawn = { now, end };
     this.#at('.thumb', now);
@@ -126,7 +128,13 @@ export class KvraftScrubber extends LitElement {
   }
 
   get #length(): number {
-    return lengthFor(this.end, this.until);
+    return this.#lengthAt(this.end);
+  }
+
+  /** The silence after a scenario's last caption takes no room until the run gets there. */
+  #lengthAt(end: number): number {
+    const told = Math.ceil(AFTER_CAPTIONS * (this.captions.at(-1)?.tick ?? 0));
+    return end < told && told < (this.until ?? 0) ? told : lengthFor(end, this.until);
   }
 
   #at(name: string, tick: number): void {

@@ -46,7 +46,8 @@ export const headlineStyles = css`
     overflow-wrap: anywhere;
   }
   #title {
-    font-size: calc(var(--fit, 1) * var(--large));
+    /* The second line gets smaller first. */
+    font-size: calc(min(1, 2 * var(--fit, 1) - 0.6) * var(--large));
     font-weight: 700;
     line-height: 1.25;
     letter-spacing: -0.02em;
@@ -114,6 +115,12 @@ export const headlineStyles = css`
     .why,
     .previous-caption {
       margin-inline-start: auto;
+    }
+    .why:has(+ .previous-caption) {
+      margin-inline-start: 0;
+    }
+    .step + .why:has(+ .previous-caption) {
+      display: none;
     }
     .answer {
       top: 100%;

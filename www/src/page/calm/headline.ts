@@ -16,6 +16,8 @@ export interface Headline {
   readonly isTold?: boolean;
   readonly isAlarm?: boolean;
   readonly why?: string | undefined;
+  /** The sentence that "Why?" explains, if it is not the title. */
+  readonly explained?: string;
   readonly next?: Step | undefined;
   readonly scenario?: {
     /** Its title and its description, and what follows the title in the small line. */
@@ -101,13 +103,10 @@ export class KvraftHeadline extends LitElement {
                 ${calmTexts(t)(`step.${step}`)}
               </button>`
         }
-        ${
-          ways === undefined
-            ? html`<button class="plain why" aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>
-                ${t('narrator.why')}
-              </button>`
-            : [this.#way('previous-caption', ways.back), this.#way('next-caption', ways.next)]
-        }
+        <button class="plain why" aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>
+          ${t('narrator.why')}
+        </button>
+        ${ways && [this.#way('previous-caption', ways.back), this.#way('next-caption', ways.next)]}
       </div>
       <div class="answer" role="status">${rule && html`<p data-testid="why"><strong>${rule.title}</strong> ${rule.text}</p>`}</div>
     `;
@@ -124,7 +123,7 @@ export class KvraftHeadline extends LitElement {
   readonly #ask = async (): Promise<void> => {
     const { said } = this;
     const rules = this.rule === undefined ? await import('../../narration/raft-rules.ts').catch(() => undefined) : undefined;
-    this.rule = rules && said && { title: said.title, text: rules.ruleText(said.why ?? '', this.t) };
+    this.rule = rules && said && { title: said.explained ?? said.title, text: rules.ruleText(said.why ?? '', this.t) };
   };
 }
 

@@ -29,5 +29,5 @@ export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefin
   const next = hasNext ? undefined : usual.next;
   if (text === '') return { ...usual, scenario, next };
   const [title, more] = firstSentence(text);
-  return { title, more, scenario, isTold: true, next };
+  return { title, more, scenario, isTold: true, why: usual.why, explained: usual.title, next };
 }
