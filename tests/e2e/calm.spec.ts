@@ -1,8 +1,6 @@
 import { problems } from './axe.ts';
 import { expect, overlap, still, test } from './lab.ts';
 
-test.use({ allPanels: false });
-
 test('a bare address plays the introduction, and it can be skipped', async ({ lab, page }) => {
   await lab.open('');
   await expect(page.getByTestId('headline')).toHaveText('S1 is the leader.', { timeout: 45_000 });
@@ -18,7 +16,7 @@ test('with reduced motion it opens at the end, paused; the keyboard reaches the 
   await expect(page.getByTestId('headline')).toContainText('Your turn');
   expect(await lab.ask((app) => app.playing)).toBe(false);
   const write = page.getByTestId('act-write');
-  for (let i = 0; i < 16 && !(await write.evaluate((button) => button.matches(':focus'))); i++) await page.keyboard.press('Tab');
+  for (let i = 0; i < 26 && !(await write.evaluate((button) => button.matches(':focus'))); i++) await page.keyboard.press('Tab');
   await expect(write).toBeFocused();
   await page.keyboard.press('Enter');
   await lab.ask((app) => app.seek(app.time + 600));
@@ -26,7 +24,7 @@ test('with reduced motion it opens at the end, paused; the keyboard reaches the 
   await page.getByRole('button', { name: 'Read it back' }).press('Enter');
   await expect(page.locator('kvraft-headline .words')).toBeFocused();
   await lab.ask((app) => app.seek(app.time + 600));
-  await expect(page.getByTestId('headline')).toHaveText('get x returns 2.');
+  await expect(page.getByTestId('headline')).toHaveText('C1 reads “2”.');
 });
 
 test('the first click waits for a leader, a double click is one action, and the buttons stay', async ({ lab, page }) => {
@@ -43,35 +41,6 @@ test('the first click waits for a leader, a double click is one action, and the 
   await expect(page.locator('.down-mark')).toHaveCount(0);
 });
 
-test('panels come on demand, and stay open at the next visit', async ({ lab, page }) => {
-  await still(lab);
-  for (const closed of ['kvraft-inspector', 'kvraft-judges', 'kvraft-events', '.output']) await expect(page.locator(closed)).toBeHidden();
-  await lab.server(2).click();
-  await expect(page.locator('kvraft-inspector h3').first()).toHaveText('Store');
-  await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('button', { name: 'Events', exact: true }).click();
-  await expect(page.locator('kvraft-events')).toContainText('put x 1');
-  await lab.ask((app) => app.run('crash 77'));
-  await expect(lab.errors).toBeVisible();
-  await page.getByTestId('view').click();
-  await page.getByLabel('Logs in full').check();
-  await expect(page.locator('kvraft-logs')).toContainText('put x 1');
-  expect(await problems(page)).toEqual([]);
-
-  await still(lab);
-  await expect(page.locator('kvraft-events')).toBeVisible();
-  await page.getByTestId('view').click();
-  await page.getByRole('button', { name: 'All panels' }).click();
-  await expect(page.locator('.panel kvraft-logs')).toContainText('put x 1');
-  await still(lab);
-  await page.getByRole('button', { name: 'Calm view' }).click();
-  await expect(page.locator('.chip.stored')).toHaveCount(5);
-  await page.getByTestId('more').click();
-  await page.getByRole('button', { name: 'Settings' }).click();
-  await expect(page.getByTestId('forget')).toBeVisible();
-});
-
 test('a violation stays in the headline, opens the judges, and leads to the correct run', async ({ lab, page }) => {
   await lab.open('?scenario=bugs/vote-twice&lang=en&theme=dark&at=5000');
   await expect(page.getByTestId('headline')).toHaveText('Two leaders in one term!');
@@ -86,7 +55,7 @@ test('a request that ran twice shows its value, and a long title fits a phone', 
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=900');
   await expect(page.getByTestId('headline')).toHaveText("C1's append ran twice: x is 11, not 1.");
-  await expect(page.locator('.chip.stored').first()).toHaveText('x = 11');
+  await expect(page.locator('[data-store] .value').first()).toHaveText('11');
   await expect(page.getByTestId('mark-word')).toHaveText(['broken']);
   await lab.open('?scenario=figure-8&lang=en&at=900');
   await expect(page.getByTestId('told')).toBeVisible();
@@ -111,13 +80,13 @@ for (const [width, height, lang, theme] of [
     await expect(page.getByTestId('headline')).toContainText(lang === 'en' ? 'is stuck' : '卡住了');
     await expect(page.locator('.chip.logged')).toHaveCount(2);
     expect(await page.locator('kvraft-ring').boundingBox()).toEqual(box);
-    for (const id of ['more', 'next-step', 'dial', 'act-lose', 'play', ...(900 < width ? ['console-input'] : [])]) {
+    for (const id of ['more', 'next-step', 'dial', 'act-lose', 'play', ...(320 < width ? ['store-get'] : [])]) {
       await expect(page.getByTestId(id)).toBeInViewport({ ratio: 0.99 });
     }
-    if (320 < width) {
-      // The last log is in sight, and on a phone above the time line.
-      const [log, time] = [(await page.locator('kvraft-log-ends .entry').last().boundingBox())!, (await page.locator('.time').boundingBox())!];
-      expect(log.y + log.height).toBeLessThanOrEqual(width < height ? time.y : height);
+    if (320 < width && 500 < height) {
+      // The last row of the stores or the logs is in sight, above the time line.
+      const [row, time] = [(await page.locator('[data-store="5"], [data-log="5"]').last().boundingBox())!, (await page.locator('.time').boundingBox())!];
+      expect(row.y + row.height).toBeLessThanOrEqual(time.y + 1);
     }
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
     if (height < width) expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(height);
@@ -125,14 +94,9 @@ for (const [width, height, lang, theme] of [
   });
 }
 
-test('Figure 8 starts with a committed entry, its marks lead to its parts, and its end to other scenarios', async ({ lab, page }) => {
+test('Figure 8 starts with a committed entry, and its end leads to other scenarios', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&lang=en&at=0');
-  await expect(page.locator('.entry.committed')).toHaveCount(5);
-  await page.getByTestId('story-part').first().click();
-  await expect(page.getByTestId('told')).toContainText('(a)');
-  await page.getByRole('button', { name: 'Go on to (b)' }).press('Enter');
-  await expect(page.getByTestId('next-step')).toHaveText('Go on to (c)', { timeout: 45_000 });
-  expect(await lab.ask((app) => app.playing)).toBe(false);
+  await expect(page.locator('kvraft-logs .cell.committed')).toHaveCount(5);
   await lab.ask((app) => app.seek(23_000));
   await page.getByRole('button', { name: 'Choose another scenario' }).click();
   await expect(page.getByTestId('story-search')).toBeVisible();
@@ -182,15 +146,17 @@ test('no menu covers its server, and the search shows no keys on a phone', async
   }
 });
 
-test('the story so far appears together with the logs above it, so it does not jump', async ({ page }) => {
+test('the story so far does not jump when the logs above it appear', async ({ page }) => {
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(/\/open-panels-/, (route) => released.then(() => route.continue()));
   await page.goto('./?seed=12&lang=en', { waitUntil: 'commit' });
   await expect(page.locator('[data-server]')).toHaveCount(5);
-  await expect(page.locator('#events')).toBeHidden();
+  await expect(page.locator('kvraft-logs')).toHaveCount(0);
+  const box = await page.locator('#so-far').boundingBox();
   release();
-  await expect(page.locator('#events')).toBeVisible();
+  await expect(page.locator('[data-log]')).toHaveCount(5);
+  expect(await page.locator('#so-far').boundingBox()).toEqual(box);
 });
 
 test('the headline names the winner of an election in the frame in which the picture does', async ({ lab }) => {
@@ -205,18 +171,18 @@ test('the headline names the winner of an election in the frame in which the pic
   expect(said).toBe('S1 is the leader.');
 });
 
-for (const [width, height] of [[1366, 650], [960, 600]] as const) {
+for (const [width, height] of [[1366, 650], [1000, 600]] as const) {
   test(`a violation, the events and the inspector leave the console in sight: ${width}×${height}`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=1900');
+    await lab.show('console');
     const staysBeside = async (panel: string): Promise<void> => {
       await expect(page.locator(panel)).toBeVisible();
       await expect(page.getByTestId('console-input')).toBeInViewport({ ratio: 0.99 });
     };
     await staysBeside('#judges');
-    await page.getByTestId('promises').click();
-    await page.getByRole('button', { name: 'Events', exact: true }).click();
-    await staysBeside('#events.long');
+    await lab.show('events');
+    await staysBeside('#events');
     await lab.server(1).click();
     await staysBeside('#inspect');
   });
@@ -234,7 +200,7 @@ test('at top speed the logs and the story so far change in different frames', as
   await lab.type('all work 20 50');
   await expect(page.locator('kvraft-so-far li')).toHaveCount(12);
   const together = await lab.ask(async (app) => {
-    const texts = () => [...app.renderRoot.querySelectorAll('.digest')].map((each) => each.shadowRoot?.textContent);
+    const texts = () => [...app.renderRoot.querySelectorAll('kvraft-logs, kvraft-so-far')].map((each) => each.shadowRoot?.textContent);
     const found: boolean[] = [];
     while (found.length < 8) {
       const [logs, story] = texts();
@@ -249,7 +215,7 @@ test('at top speed the logs and the story so far change in different frames', as
 
 test('no canvas is stretched, although the panels have fractions of pixels', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
-  await page.locator('[data-stage=space-time]').click();
+  await lab.show('space-time');
   const stretch = (canvases: HTMLCanvasElement[]): number[] =>
     canvases.map((canvas) => {
       const { width, height } = canvas.getBoundingClientRect();

@@ -17,13 +17,15 @@ test('a stored value survives the crash of the leader', async ({ lab, page }) =>
 
   await lab.type('get x');
   await expect(lab.replies.last()).toHaveText(/^✓ 1 · /, { timeout: 15_000 });
+  await lab.show('judges');
   await expect(page.getByTestId('judges').locator('[data-broken="false"]')).toHaveCount(24);
 });
 
-test('the suggestions crash, put, read, partition, lose messages and heal', async ({ lab, page }) => {
+test('the actions crash, put, read, partition, lose messages and heal', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
   const first = await lab.leader();
-  const invitation = (name: RegExp) => page.locator('#cluster').getByRole('button', { name });
+  await lab.show('console');
+  const invitation = (name: RegExp) => page.locator('main').getByRole('button', { name });
   await invitation(/Write a value/).click();
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
   await invitation(/Read it back/).click();
@@ -32,7 +34,7 @@ test('the suggestions crash, put, read, partition, lose messages and heal', asyn
   await expect(page.locator('[data-wall]')).toHaveCount(1);
   await invitation(/Repair all/).click();
   await expect(page.locator('[data-wall]')).toHaveCount(0);
-  await invitation(/Lose messages: 20 %/).click();
+  await invitation(/Lose messages/).click();
   // So slow that a lost message stays visible for longer than the interval between two polls.
   await lab.type('speed 1/20');
   const dying = () => lab.ask((app) => app.view.messages.filter((each) => each.lost).length);
@@ -50,6 +52,7 @@ test('the suggestions crash, put, read, partition, lose messages and heal', asyn
 test('without a leader, the console says that the client waits', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&servers=3&speed=1/2');
   await lab.leader();
+  await lab.show('console');
   // Do it all at one moment: a slow typist would find another leader.
   await lab.ask((app) => {
     const other = app.view.servers.find(({ role }) => role !== 'leader');
@@ -67,6 +70,7 @@ test('without a leader, the console says that the client waits', async ({ lab, p
 
 test('the console says when a client gives up, according to its timeout', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&servers=3');
+  await lab.show('console');
   const now = await lab.ask((app) => {
     app.pause();
     for (const line of ['c1 patience 500', 'c2 patience forever', 'put x 1', 'c2 put y 1']) app.run(line);
@@ -95,8 +99,10 @@ test('the address reproduces the run', async ({ lab, page }) => {
 test('reset goes back to the start, a new seed starts another run', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
+  await lab.option('All time controls');
   await page.getByTestId('reset').click();
   await expect(page.locator(LEADER)).toHaveCount(0);
+  await lab.menu('more');
   await page.getByTestId('new-seed').click();
   await expect(page).not.toHaveURL(/seed=42(&|$)/);
   await page.getByTestId('seed').fill('7');

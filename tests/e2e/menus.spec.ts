@@ -8,9 +8,10 @@ const lines = (items: readonly MenuItem[]): readonly string[] =>
 
 const view = (lab: LabPage): Promise<ClusterView> => lab.ask((app) => app.view);
 
-/** A run in which the menus have something to offer. */
-async function ready(lab: LabPage): Promise<void> {
+/** A run in which the menus have something to offer, with the console that echoes their commands. */
+async function ready(lab: LabPage, hasConsole = true): Promise<void> {
   await still(lab);
+  if (hasConsole) await lab.show('console');
   await expect(lab.server(4)).toHaveAttribute('data-role', 'leader');
 }
 
@@ -47,6 +48,7 @@ test('every item in the menu of a server does what it says', async ({ lab, page 
     [1, 'heal', (v) => v.cuts.length === 0],
     [5, 'timeout 5', (v) => at(5)(v).role === 'candidate'],
     [3, 'transfer 3', () => true],
+    [2, 'wipe 2', (v) => at(2)(v).status === 'crashed' && at(2)(v).lastIndex === 0],
   ] as readonly (readonly [number, string, (view: ClusterView) => boolean])[]) {
     // The menu offers this command in the current state.
     const offered = lines(menuItems(await view(lab), id, 'main'));
@@ -205,7 +207,7 @@ for (const [name, size] of [
   const covers = near ? 'is beside it without covering it' : 'covers no server';
   test(`on a ${name} the menu of a server ${covers}, leaves the header free, and stays in the window`, async ({ lab, page }) => {
     await page.setViewportSize(size);
-    await ready(lab);
+    await ready(lab, false);
     const header = (await page.locator('header').boundingBox())!;
     const bodies = page.locator('.server .body');
     await expect(bodies).toHaveCount(5);
