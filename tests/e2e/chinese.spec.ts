@@ -46,11 +46,10 @@ async function begin(lab: LabPage): Promise<void> {
 test('no view contains English', async ({ lab, page }) => {
   test.setTimeout(120_000);
   await begin(lab);
-  const tabs = page.getByRole('tab');
   expect(await english(lab)).toEqual([]);
-  for (let at = 0; at < (await tabs.count()); at += 1) {
-    await tabs.nth(at).click();
-    await expect(tabs.nth(at)).toHaveAttribute('aria-selected', 'true');
+  for (const panel of ['inspect', 'space-time', 'history', 'events', 'judges'] as const) {
+    await lab.show(panel);
+    await frames(page, 10);
     expect(await english(lab)).toEqual([]);
   }
 });
@@ -58,6 +57,7 @@ test('no view contains English', async ({ lab, page }) => {
 test('messages in the event list are in Chinese, too', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=zh-CN');
   await lab.type('put x 1');
+  await lab.show('events');
   await page.getByRole('checkbox', { name: '含消息' }).check();
   const lines = page.getByTestId('events').locator('li');
   await expect(page.getByTestId('events').locator('li[data-kind=delivered]').first()).toBeVisible();
@@ -67,7 +67,7 @@ test('messages in the event list are in Chinese, too', async ({ lab, page }) => 
   expect(told.filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
 });
 
-for (const sheet of ['help-button', 'palette-button', 'stories', 'settings', 'museum', 'learn', 'explore', 'share']) {
+for (const sheet of ['help', 'palette', 'stories', 'settings', 'museum', 'learn', 'explorer', 'share'] as const) {
   test(`no sheet contains English: ${sheet}`, async ({ lab, page }) => {
     await begin(lab);
     // Texts that load late must arrive in Chinese.
@@ -78,7 +78,12 @@ for (const sheet of ['help-button', 'palette-button', 'stories', 'settings', 'mu
     const loading = new Set<unknown>();
     page.on('request', (request) => loading.add(request));
     page.on('requestfinished', (request) => loading.delete(request));
-    await page.getByTestId(sheet).first().click();
+    if (sheet === 'palette') await page.getByTestId('palette-button').click();
+    else if (sheet !== 'help') await lab.dialog(sheet);
+    else {
+      await page.getByRole('button', { name: '帮助' }).click();
+      for (const part of ['signs', 'keys', 'commands']) await page.getByTestId(`help-${part}`).locator('summary').click();
+    }
     // Once there is more text than the page alone has, the sheet's own texts have loaded.
     await expect.poll(() => page.locator(':popover-open, dialog[open]').count()).toBeGreaterThan(0);
     await expect.poll(async () => (await readable(lab)).length).toBeGreaterThan(10);

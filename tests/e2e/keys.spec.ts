@@ -45,6 +45,15 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await lab.page.keyboard.press('[');
     await expect.poll(() => time(lab)).toBeLessThan(400);
   },
+  'to the previous, next caption of a scenario': async (lab) => {
+    await lab.open('?scenario=figure-7&lang=en&caption=3');
+    const current = lab.page.locator('[data-caption].current');
+    await expect(current).toHaveText('3');
+    for (const [key, caption] of [['ArrowRight', '4'], ['PageDown', '5'], ['ArrowLeft', '4'], ['PageUp', '3']] as const) {
+      await lab.page.keyboard.press(key);
+      await expect(current).toHaveText(caption);
+    }
+  },
   'play backwards': async (lab) => {
     const before = await time(lab);
     await lab.page.keyboard.press('j');

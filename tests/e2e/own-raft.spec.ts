@@ -45,7 +45,7 @@ test('the door is on the first screen, has an address, and leaves the laboratory
   page.on('request', (request) => fetched.push(request.url()));
   await lab.open();
   expect(fetched.filter((url) => /kvraft_tools|\/room/.test(url))).toEqual([]);
-  await page.getByTestId('own-raft').click();
+  await page.getByRole('button', { name: 'Your own Raft' }).click();
   await expect(page).toHaveURL(/#own-raft$/);
   const time = await lab.ask((app) => app.time);
   const tap = await page.getByRole('link', { name: 'Download the tap' }).getAttribute('href');
@@ -54,7 +54,7 @@ test('the door is on the first screen, has an address, and leaves the laboratory
   await page.getByRole('slider').press('End');
   await page.keyboard.press('k');
   await page.goBack();
-  await expect(page.getByTestId('console-input')).toBeVisible();
+  await expect(page.getByTestId('more')).toBeVisible();
   expect(await lab.ask((app) => [app.time, app.playing])).toEqual([time, false]);
   await page.goForward();
   await expect(page.getByTestId('own-headline')).toBeVisible();
@@ -62,9 +62,10 @@ test('the door is on the first screen, has an address, and leaves the laboratory
 
 test('the header has room for the door in the narrowest window of each desktop layout', async ({ lab, page }) => {
   await lab.open();
-  for (const width of [1000, 1180, 1320, 1400]) {
+  for (const width of [800, 1000, 1100, 1400]) {
     await page.setViewportSize({ width, height: 800 });
-    await expect(page.getByTestId('help-button')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: 'Your own Raft' })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByTestId('more')).toBeInViewport({ ratio: 1 });
   }
 });
 
@@ -76,7 +77,7 @@ test('the answer is a sentence, a variable and a place, with its proof and cause
   await expect(room.getByTestId('own-tests')).toContainText(/✗\s+broken\s+The test passes, but its run breaks 2 promises\./);
   await expect(room.getByTestId('own-promises')).toContainText('A recorded run has 16 judges.');
   await expect(room.getByRole('button', { name: /server’s state/ }).first()).toBeVisible();
-  await expect(room.getByTestId('own-facts').locator('td:last-child')).toHaveText(Array(5).fill(/^(now|crashed|[\d.]+ m?s ago)$/));
+  await expect(room.getByTestId('own-facts').locator('td:last-child')).toHaveText(Array(5).fill(/^(now|crashed|[\d.]+ m?s)$/));
   await expect(room.getByTestId('own-causes').locator('s', { hasText: 'A crash loses the vote' })).toBeVisible();
   await expect(room.getByRole('link', { name: 'Take the lesson' })).toHaveAttribute('href', /\?lesson=who-may-lead/);
   for (const answer of ['broken', 'holds', 'untold']) await expect(room.locator(`li[data-standing=${answer}]`).first()).toBeVisible();

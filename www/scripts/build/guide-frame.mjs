@@ -33,6 +33,8 @@ const UNTRANSLATED = '贡献者（英文）';
 
 /** The reader's choice of light or dark in the page also holds here. */
 const THEME = `try { document.documentElement.setAttribute('theme', localStorage['kvraft-lab.theme'] ?? 'auto'); } catch {}`;
+/** The keyboard can reach whatever scrolls sideways. */
+const SCROLLERS = `for (const each of document.querySelectorAll('pre, table')) if (each.clientWidth < each.scrollWidth) each.tabIndex = 0;`;
 
 /** @param {string[]} path below www */
 const read = (...path) => readFileSync(join(www, ...path), 'utf8').replaceAll('\r\n', '\n');
@@ -124,6 +126,7 @@ ${hasSearch ? `<a href="search.html">${words.search}</a>` : ''}
 <nav class="guides" aria-label="${words.all}">${lists.join('\n')}</nav>
 <nav class="chapters" aria-label="${words.chapters}"><p class="caption">${words.chapters}</p>`,
     `</nav>
+<script>${SCROLLERS}</script>
 </body>
 </html>
 `,

@@ -15,6 +15,7 @@ const KEYS: readonly (readonly [meaning: ReferenceKey, keys?: readonly string[]]
   ['key.play'],
   ['key.step'],
   ['key.marks'],
+  ['key.captions'],
   ['key.rewind'],
   ['key.turns'],
   ['key.bookmark'],

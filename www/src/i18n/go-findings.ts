@@ -35,7 +35,8 @@ export const GO_FINDINGS: Readonly<Record<string, string>> = {
   // The key/value lab.
   'The %v of %v has not returned after 30 s without faults, though another Clerk is served.':
     '在没有故障的 30 s 里，{2} 的 {1} 没有返回，而另一个 Clerk 得到了服务。',
-  'The %v of a new Clerk has not returned after 30 s without faults.': '在没有故障的 30 s 里，新 Clerk 的 {1} 没有返回。',
+  'The %v of a new Clerk has not returned after 30 s without faults.':
+    '在没有故障的 30 s 里，新 Clerk 的 {1} 没有返回。',
   'After 80 more Puts and 30 s, the Raft state of %v has %d bytes. maxraftstate is %d, and the course allows %d.':
     '又经过 80 次 Put 和 30 s，{1} 的 Raft 状态有 {2} 字节。maxraftstate 是 {3}，课程允许 {4}。',
   '%s, though it began after %s.': '{1}，但在它开始之前，{2}。',
