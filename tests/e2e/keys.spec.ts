@@ -61,7 +61,7 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await lab.page.keyboard.press('j');
     await expect.poll(() => playing(lab)).toBe(false);
   },
-  'to the next election, commit, crash, violation, message; with Shift to the previous one': async (lab) => {
+  'to the next election, commit, crash, broken promise, message; with Shift to the previous one': async (lab) => {
     const { keyboard } = lab.page;
     const told = lab.page.getByTestId('console-output');
     for (const [key, from, there] of [
