@@ -74,8 +74,8 @@ const PAGE_ARROWS: [(&str, &str); 15] = [
     ("ui", "i18n engine narration"),
     ("cluster", "i18n engine narration simulation ui"),
     ("diagrams", "i18n engine narration simulation ui"),
-    ("lessons", "i18n engine narration simulation ui cluster panels"),
     ("panels", "i18n engine narration simulation ui cluster"),
+    ("lessons", "i18n engine narration simulation ui cluster panels"),
     ("controller", "i18n engine narration simulation ui cluster diagrams panels"),
     ("embed", "i18n engine narration simulation ui cluster diagrams panels controller"),
     (
