@@ -30,7 +30,7 @@ function walk(page: Page, step = Infinity): Promise<string[]> {
 test('a lesson with the keyboard: answer, read why, break the rule, come back later', async ({ lab, page }) => {
   const words = page.getByTestId('lesson-words');
   await lab.open('?lang=en');
-  await page.getByTestId('learn').click();
+  await lab.dialog('learn');
   await expect(page.getByTestId('lab-lessons').locator('li')).toHaveCount(6);
   await page.locator('[data-entry="lesson/one-server"]').click();
   await expect(page).toHaveURL(/lesson=one-server/);
@@ -111,7 +111,9 @@ test('a lab lesson ends at Your own Raft, and Learn shows the way to challenges 
   await page.getByTestId('lesson-list').click();
   const first = page.getByTestId('challenges').locator('[data-entry]').first();
   await expect(first).toBeInViewport();
+  await page.keyboard.press('Escape');
   await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByTestId('lesson-list').click();
   await page.getByTestId('to-challenges').click();
   await expect(first).toBeInViewport();
   await expect(first).toBeFocused();

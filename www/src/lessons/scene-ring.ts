@@ -43,13 +43,23 @@ export function ring(scene: Scene): TemplateResult {
   ></kvraft-ring>`;
 }
 
-/** The view to paint. All timers are on one scale, so that the shortest arc is the first to run out. */
+/**
+ * The view to paint. All timers are on one scale, so that the shortest arc is the first to run out. Entries without a
+ * value name their indexes, because their number would read as a term.
+ */
 export function viewOf({ session, shot: { view } }: Scene): ClusterView {
   const { config } = JSON.parse(session.lesson.setup) as {
     readonly config?: { readonly election_timeout?: number | number[] };
   };
   const longest = Math.max(...[config?.election_timeout ?? 300].flat());
-  return { ...view, servers: view.servers.map((each) => ({ ...each, timerFrom: each.timerDue - longest })) };
+  const servers = view.servers.map((each) => ({ ...each, timerFrom: each.timerDue - longest }));
+  const messages = view.messages.map((each) => {
+    const { kind, a: count, b: previous } = each;
+    if (kind !== 'append-entries' || count === 0) return each;
+    const index = count === 1 ? previous + 1 : `${previous + 1}–${previous + count}`;
+    return { ...each, value: own.say('carries', { index }) };
+  });
+  return { ...view, servers, messages };
 }
 
 /** What a click on a party does, and the tag that says so. An answer needs no tag. */

@@ -4,7 +4,7 @@ import { css } from 'lit';
 export const sceneStyles = css`
   .stage {
     --hue: var(--muted);
-    --row: 3.25rem;
+    --row: 3.875rem;
     display: flex;
     align-items: center;
     justify-content: center;

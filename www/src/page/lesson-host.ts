@@ -9,12 +9,14 @@ import type { LessonActions } from '../lessons/lesson-panel.ts';
 import type { LessonSession } from '../lessons/lesson-session.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
 import type { Lab } from '../simulation/lab.ts';
-import { readOptions } from '../simulation/url-options.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
-/** An experiment has its own entry in the browser's history, right after that of its lesson. */
-const currentExperiment = (): Experiment | undefined => (history.state as { experiment?: Experiment } | null)?.experiment;
+/**
+ * An experiment has its own entry in the browser's history, right after that of its lesson. The address does not tell
+ * them apart, because the page rewrites it to fit the run at any time.
+ */
+const entry = (): { readonly lesson?: string; readonly experiment?: Experiment } => (history.state as object | null) ?? {};
 
 export class LessonHost {
   readonly #page: PageState;
@@ -25,6 +27,7 @@ export class LessonHost {
   #run: Engine | undefined;
   /** The lesson that was left for an experiment. */
   #left: LessonSession | undefined;
+  #isAway = entry().experiment !== undefined;
 
   constructor(page: PageState, lab: Lab, opener: Opener, showList: () => void, switchLanguage: () => void) {
     this.#page = page;
@@ -37,6 +40,7 @@ export class LessonHost {
       experiment: (session) => {
         const experiment = session.experiment();
         this.#left = session;
+        history.replaceState({ lesson: session.id }, '');
         history.pushState({ experiment }, '');
         this.#play(experiment);
       },
@@ -60,22 +64,23 @@ export class LessonHost {
   }
 
   #play({ link, tick }: Experiment): void {
+    this.#isAway = true;
     this.#opener.playLink(link);
     void this.#lab.reach(tick);
   }
 
   /** Follows the browser's Back and Forward between a lesson and its experiment. */
   readonly followHistory = (): void => {
-    const { lesson } = readOptions(location.search).options;
-    const experiment = currentExperiment();
-    if (lesson === this.#page.guide?.id) return;
-    if (lesson !== undefined) void this.open('lesson', lesson, true, this.#left?.id === lesson ? this.#left : undefined);
-    else if (experiment !== undefined) this.#play(experiment);
+    const { lesson, experiment } = entry();
+    if (experiment !== undefined && !this.#isAway) this.#play(experiment);
+    if (lesson === undefined || !this.#isAway) return;
+    this.#isAway = false;
+    void this.open('lesson', lesson, true, this.#left?.id === lesson ? this.#left : undefined);
   };
 
   /** The strip above an experiment; nothing once another run has taken its place. */
   wayBack(t: Translate): TemplateResult | typeof nothing {
-    const experiment = currentExperiment();
+    const { experiment } = entry();
     const { origin } = this.#lab;
     if (experiment === undefined || origin.kind !== 'file' || origin.id !== undefined) return nothing;
     // Mending the bug makes another run.

@@ -52,6 +52,7 @@ export const learn = {
   again: 'Start again',
   next: 'Next: {title}',
   others: 'All lessons and challenges',
+  carries: 'index {index}',
   members: 'Voters, according to the log of {s}',
   calls: 'Calls',
   sessions: 'Session table of {s}',

@@ -52,6 +52,7 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   again: '重新开始',
   next: '下一课：{title}',
   others: '全部课程与挑战',
+  carries: '索引 {index}',
   members: '{s} 的日志里记录的投票成员',
   calls: '调用',
   sessions: '{s} 的会话表',
