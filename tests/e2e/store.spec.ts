@@ -121,6 +121,9 @@ test('the form says why a request waits or is refused', async ({ lab, page }) =>
   await page.getByTestId('store-append').click({ force: true });
   await expect(note).toHaveText('The challenge does not allow this request.');
   expect(await lab.ask((app) => app.view.clients[0]?.number)).toBe(0);
+  await lab.open('?challenge=split-vote&lang=en');
+  await expect(page.locator('kvraft-challenge')).toBeVisible();
+  await expect(page.locator('kvraft-store-form')).toHaveCount(0);
 });
 
 test('every key can be chosen, for the ring, the form and the menu of a client; long values keep their end', async ({

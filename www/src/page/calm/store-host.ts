@@ -3,8 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { LabError } from '../../engine/errors.ts';
 import { leaderOf } from '../../engine/frame.ts';
 import { errorText, type Translate } from '../../i18n/translate.ts';
-import type { KvraftStoreForm, StoreRequest, Verb } from '../../panels/store-form.ts';
-import '../../panels/store-form.ts';
+import { VERBS, type KvraftStoreForm, type StoreRequest, type Verb } from '../../panels/store-form.ts';
 import type { KvraftKeyChoice } from '../../panels/store-key.ts';
 import type { KvraftStores } from '../../panels/stores.ts';
 import '../../panels/stores.ts';
@@ -28,10 +27,10 @@ export class StoreHost {
 
   form(t: Translate): TemplateResult | typeof nothing {
     const { clients } = this.#lab.start;
-    if (clients === 0) return nothing;
     const { guide } = this.#page;
     const allows =
       guide?.kind === 'challenge' ? (verb: Verb) => guide.allows(verb === 'get' ? 'get x' : `${verb} x 1`) : undefined;
+    if (clients === 0 || (allows !== undefined && !VERBS.some(allows))) return nothing;
     return html`<kvraft-store-form .t=${t} .clients=${clients} .allows=${allows} .send=${this.#send} .choose=${this.#choose}></kvraft-store-form>`;
   }
 
