@@ -18,6 +18,9 @@ export const appStyles = css`
     display: block;
     padding: 0;
   }
+  :host([guided='lesson']) main {
+    padding: 0;
+  }
   :host([own]) > :not(kvraft-own-raft, .drop) {
     display: none !important;
   }

@@ -171,6 +171,10 @@ export const layoutStyles = css`
     flex: none;
     height: clamp(18.125rem, 100svh - 35.25rem, min(90vw, 32rem));
   }
+  /* Without a store, the logs are the subject. */
+  .tabbed.storeless .picture {
+    height: clamp(15rem, 100svh - 38rem, min(90vw, 32rem));
+  }
   .tabbed .pane {
     flex: 1 0 22rem;
     order: 2;
@@ -185,7 +189,7 @@ export const layoutStyles = css`
     flex-basis: calc((1 + var(--servers)) * 1.25rem);
   }
   .tabbed :is(#logs, #so-far) {
-    flex-basis: calc(3.5rem + var(--servers) * 1.75rem);
+    flex-basis: calc(3.5rem + var(--servers) * 1.5rem);
   }
   .tabbed #console {
     flex-basis: 12rem;
@@ -222,7 +226,7 @@ export const layoutStyles = css`
       inset: 0 0 var(--gap-1);
       grid-area: 2 / 1 / 3 / 2;
     }
-    .tabbed .picture {
+    main.tabbed .scene .picture {
       flex: 1;
       height: auto;
       min-height: 0;

@@ -16,7 +16,7 @@ export const paneStyles = css`
   /* These panels paint their background; here it is the page's. */
   :is(.dock, .side) > .pane {
     --surface: var(--paper);
-    --tool-gap: 0px;
+    --tool-gap: 2px;
     --tool-pad: 0.375rem;
     --tool-size: var(--size-1);
     --tool-start: 0px;
