@@ -46,7 +46,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'expected.challenge': 'challenge 应为挑战的名称：小写字母、数字和连字符',
   'expected.preset': 'preset 应为 paper、production 或 lab',
   'expected.at': 'at 应为 0 到 86400000 之间的时刻（虚拟 ms）',
-  'expected.caption': 'caption 应为场景中某条解说的编号，从 1 开始',
+  'expected.caption': 'caption 应为场景中某条旁白的编号，从 1 开始',
   'expected.beside': 'beside 应为缺陷的名称，例如 vote-twice',
   'expected.scenario': 'scenario 应为场景的名称：小写字母、数字和连字符',
   'expected.known': '可用的只有 {names}、preset、bugs，以及 network.loss 这样的设置',

@@ -65,7 +65,7 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'key.play': '播放、暂停',
   'key.step': '前进一步，后退一步',
   'key.marks': '上一个转折，下一个转折',
-  'key.captions': '场景的上一条、下一条解说',
+  'key.captions': '场景的上一条、下一条旁白',
   'key.undo': '撤销上一次操作',
   'key.servers': '在服务器之间移动',
   'key.menu': '打开它的菜单',

@@ -107,7 +107,10 @@ export const headlineStyles = css`
       height: 7.75rem;
     }
     :host([scripted]) {
-      height: 10.5rem;
+      height: 10.875rem;
+    }
+    :host([scripted]) .second {
+      line-height: 1.25;
     }
     .step {
       padding-inline: var(--gap-3);
