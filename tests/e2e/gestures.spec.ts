@@ -1,8 +1,10 @@
-import { expect, test } from './lab.ts';
+import { elected, expect, test } from './lab.ts';
+
+const RUN = '?seed=42&lang=en&speed=1/4';
 
 test('a wall drawn across the cluster partitions it, and going back removes it', async ({ lab, page }) => {
-  await lab.open();
-  await lab.leader();
+  await elected(lab, RUN);
+  await lab.show('console');
   const ring = (await page.locator('kvraft-ring').boundingBox())!;
   const top = (await lab.server(1).boundingBox())!;
   // Between the server at the top and all others.
@@ -21,8 +23,7 @@ test('a wall drawn across the cluster partitions it, and going back removes it',
 });
 
 test('the menu of a link: cut one way, heal, slow down, lose messages', async ({ lab, page }) => {
-  await lab.open();
-  await lab.leader();
+  await elected(lab, RUN);
   await lab.type('stop');
   const place = async (id: number): Promise<{ x: number; y: number }> => {
     const box = (await lab.server(id).locator('.body').boundingBox())!;
@@ -44,8 +45,8 @@ test('the menu of a link: cut one way, heal, slow down, lose messages', async ({
 });
 
 test('the menu of a client, with the keyboard and by touch', async ({ lab, page }) => {
-  await lab.open();
-  await lab.leader();
+  await elected(lab, RUN);
+  await lab.show('console');
   await page.locator('[data-server][tabindex="0"]').focus();
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
@@ -74,8 +75,8 @@ test('the other mouse button opens menus, too', async ({ lab, page }) => {
 });
 
 test('Escape cancels a stroke', async ({ lab, page }) => {
-  await lab.open();
-  await lab.leader();
+  await elected(lab, RUN);
+  await lab.show('console');
   const ring = (await page.locator('kvraft-ring').boundingBox())!;
   const y = (await lab.server(1).boundingBox())!.y + 130;
   await page.mouse.move(ring.x + 6, y);
@@ -89,8 +90,7 @@ test('Escape cancels a stroke', async ({ lab, page }) => {
 });
 
 test('links can be reached, named and cut with the keyboard', async ({ lab, page }) => {
-  await lab.open();
-  await lab.leader();
+  await elected(lab, RUN);
   await lab.type('stop');
   await page.locator('[data-server][tabindex="0"]').focus();
   await page.keyboard.press('Home');
@@ -118,7 +118,7 @@ test('links can be reached, named and cut with the keyboard', async ({ lab, page
   await expect(lab.errors).toHaveCount(0);
 });
 
-test('a button and a key show the names of messages', async ({ lab, page }) => {
+test('a choice and a key show the names of messages', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();
@@ -129,15 +129,16 @@ test('a button and a key show the names of messages', async ({ lab, page }) => {
   const names = page.locator('.what:visible');
   await expect(page.locator('.message').first()).toBeAttached();
   await expect(names).toHaveCount(0);
-  await page.getByTestId('names').click();
+  await lab.option('Names');
   await expect(names.filter({ hasText: 'Heartbeat' })).not.toHaveCount(0);
   await page.locator('h1').click();
   await page.keyboard.press('t');
-  await expect(page.getByTestId('names')).toHaveAttribute('aria-pressed', 'false');
   await expect(names).toHaveCount(0);
+  await expect((await lab.menu('view')).getByLabel('Names')).not.toBeChecked();
 });
 
 test('where servers are small, so are messages', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('?seed=42&lang=en');
   await lab.ask(async (app) => {
     const options = { format: 1, id: 'many', title: { en: 'Thirty-one' }, servers: 31, clients: 2, until: 5000 };
@@ -147,7 +148,7 @@ test('where servers are small, so are messages', async ({ lab, page }) => {
     app.run('put x 1');
     app.seek(532);
   });
-  const box = page.locator('.message[data-kind="append-entries"] .solid').first();
+  const box = page.locator('.message[data-kind="append-entries"] .parcel').first();
   await expect(box).toBeVisible();
   expect((await box.boundingBox())!.width).toBeLessThan(16);
   await expect(page.locator('.message text:visible')).toHaveCount(0);

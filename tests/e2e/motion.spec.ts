@@ -40,7 +40,7 @@ for (const theme of ['light', 'dark'] as const) {
           const [, x = '0', y = '0'] = /translate\((\S+) (\S+)\)/.exec(each.getAttribute('transform') ?? '') ?? [];
           return {
             id: Number(each.dataset['message']),
-            solid: shape.classList.contains('solid') && style.opacity === '1' ? style.fill : '',
+            solid: shape.matches('.solid, .parcel') && style.opacity === '1' && style.display !== 'none' ? style.fill : '',
             at: [Number(x), Number(y)] as const,
           };
         }),
@@ -131,6 +131,7 @@ test('timers run on the canvas, in the theme of the page', async ({ lab, page })
     );
   await expect.poll(colour).toBe(await wanted('arc'));
   const light = await colour();
+  await lab.menu('more');
   await page.getByTestId('theme').click();
   await expect.poll(() => wanted('arc')).not.toBe(light);
   await expect.poll(colour).toBe(await wanted('arc'));

@@ -1,6 +1,6 @@
 import type { CDPSession, Page } from '@playwright/test';
 
-import { LEADER, expect, test, type LabPage } from './lab.ts';
+import { LEADER, elected, expect, test, type LabPage } from './lab.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -46,9 +46,9 @@ async function nothingMarked(page: Page): Promise<void> {
 }
 
 test.beforeEach(async ({ lab }) => {
-  await lab.open('?seed=42&lang=en&speed=1/4');
-  await lab.leader();
+  await elected(lab, '?seed=42&lang=en&speed=1/4');
   await lab.ask((app) => app.pause());
+  await lab.show('console');
 });
 
 test('a long press opens the menu of a server, and lifting the finger chooses nothing', async ({ lab, page }) => {
@@ -203,12 +203,10 @@ test('a tap opens and closes a menu, and a tap elsewhere clears the selection', 
 });
 
 test('a tap beside the menu closes it, a tap inside does not', async ({ page }) => {
-  const menu = page.locator('.toggle-settings');
-  await menu.tap();
-  await expect(page.getByTestId('settings')).toBeVisible();
-  await page.locator('.settings').getByText('Seed').tap();
-  await expect(menu).toHaveAttribute('aria-expanded', 'true');
-  await page.getByTestId('clock').tap();
-  await expect(menu).toHaveAttribute('aria-expanded', 'false');
-  await expect(page.getByTestId('settings')).toBeHidden();
+  const menu = page.locator('#more-menu');
+  await page.getByTestId('more').tap();
+  await menu.getByText('Seed', { exact: true }).tap();
+  await expect(menu).toBeVisible();
+  await page.locator('h1').tap();
+  await expect(menu).toBeHidden();
 });

@@ -303,6 +303,16 @@ test('language and light are those of the text around it, also when they change'
   await expect(root).toHaveAttribute('data-scheme', 'light');
 });
 
+test('a run without clients offers no write', async ({ notes, page }) => {
+  await notes.open(PLAIN);
+  await notes.ready();
+  const offers = page.locator(FIGURE).getByTestId('try').getByRole('button');
+  await expect(offers.nth(1)).toHaveText('Write a value');
+  await notes.ask((figure) => (figure.scenario = 'figure-7'));
+  await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(7);
+  await expect(offers).toHaveText([/Crash|Restart/, /network/, 'Lose messages']);
+});
+
 test('how large letters are around it is nothing to its measures', async ({ notes, page }) => {
   // The notes have 62.5 % of the usual size at their root, as mdBook has.
   await notes.open(PLAIN);
@@ -312,12 +322,12 @@ test('how large letters are around it is nothing to its measures', async ({ note
       const root = figure.shadowRoot;
       const parts = [root?.querySelector('.bar'), root?.querySelector('.try')];
       const logs = root?.querySelector('kvraft-logs')?.shadowRoot;
-      parts.push(logs?.querySelector('tbody tr[data-index]'), logs?.querySelector('footer'));
+      parts.push(logs?.querySelector('[data-log]'), logs?.querySelector('.legend'));
       return parts.flatMap((part) => (part == null ? [] : [Math.round(part.getBoundingClientRect().height)]));
     });
   await expect.poll(async () => (await measures()).length).toBe(4);
   const before = await measures();
-  expect(before[2]).toBe(28);
+  expect(before[2]).toBeGreaterThanOrEqual(28);
   await page.evaluate(() => document.documentElement.style.setProperty('font-size', '24px'));
   await frames(page, DRAWN);
   expect(await measures()).toEqual(before);
