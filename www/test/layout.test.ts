@@ -23,13 +23,13 @@ test('a single server is in the middle', () => {
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers are inside the picture and apart', (count) => {
   const clients = [aClient(1), aClient(2)];
-  for (const box of [size, { width: 372, height: 420 }]) {
-    const { servers } = layout(aCluster(count, { clients }), box);
+  for (const box of [size, { width: 372, height: 420 }, { width: 366, height: 280 }]) {
+    const { servers } = layout(aCluster(count, { clients: box.height < 300 ? [] : clients }), box);
     for (const [i, a] of servers.entries()) {
       expect(a.x - a.radius).toBeGreaterThan(0);
       expect(a.x + a.radius).toBeLessThan(box.width);
       expect(a.y - a.radius).toBeGreaterThan(0);
-      expect(a.y + a.radius).toBeLessThan(box.height);
+      expect(a.y + a.radius + 9).toBeLessThan(box.height);
       for (const b of servers.slice(i + 1)) {
         expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.radius + b.radius);
       }

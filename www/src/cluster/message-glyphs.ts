@@ -73,7 +73,8 @@ function shapeOf(glyph: Glyph): readonly SVGElement[] {
     case 'echo':
       return [svgElement('circle', { class: 'open quiet', r: 3.5 })];
     case 'entries':
-      return parcel(99 < glyph.count ? '99+' : String(glyph.count));
+      // A bare number would look like the term in a cell of a log.
+      return parcel(`+${glyph.count}`);
     case 'ack':
       return [svgElement('rect', { class: 'open', x: -8, y: -8, width: 16, height: 16, rx: 4 }), sign(glyph.yes)];
     case 'client-request':

@@ -18,7 +18,7 @@ export function ringKey(t: Translate): TemplateResult {
     ${SIGNS.map(([name, glyph]) => {
       const drawing = guard([], () => sampleMessage(glyph));
       return html`<span>
-        <kvraft-sample box="-12 -12 24 24" .drawing=${drawing}></kvraft-sample
+        <kvraft-sample box="-16 -12 32 24" .drawing=${drawing}></kvraft-sample
         >${t(`ring.key.${name}`)}
       </span>`;
     })}

@@ -431,8 +431,10 @@ export const ringStyles = css`
     fill: var(--tint);
   }
   .halo.offer {
-    stroke: var(--ink);
-    stroke-width: 1.25;
+    stroke: var(--faint);
+    stroke-width: 2;
+    stroke-dasharray: 1 5;
+    stroke-linecap: round;
   }
   .wrong {
     stroke: var(--ink);

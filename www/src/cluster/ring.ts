@@ -802,7 +802,7 @@ function sceneKeyOf(view: ClusterView, size: Size): string {
 
 /** The same view, with values on its messages. */
 function labelled(view: ClusterView, values: Values): ClusterView {
-  return { ...view, messages: view.messages.map((each) => ({ ...each, value: carriedBy(each, view, values) })) };
+  return { ...view, messages: view.messages.map((each) => ({ ...each, value: carriedBy(each, view, values) ?? each.value })) };
 }
 
 customElements.define('kvraft-ring', KvraftRing);

@@ -54,8 +54,8 @@ function ringIn(count: number, { width, height }: Size, squeeze: number): Omit<S
   const largest = Math.min(60, width / 9) * share ** 0.75;
   const radius = Math.max(14, Math.min(largest, (share * (height - 50)) / (count < 5 ? 6.3 : 8)));
   const room = height - 2 * radius - ABOVE - (radius < WORDY ? 10 : BELOW);
-  // A ring with an odd number of servers reaches less far down.
-  const depth = count % 2 === 0 ? 2 : 1 + Math.cos(Math.PI / count);
+  // A regular figure with an odd number of servers reaches less far down.
+  const depth = count % 2 === 0 || 5 < count ? 2 : 1 + Math.cos(Math.PI / count);
   const widest = Math.max(40, width / 2 - radius - (width < NARROW ? 10 : 30));
   const ry = count < 2 ? 0 : Math.max(30, Math.min(room / depth, 1.25 * widest));
   const centre = { x: width / 2, y: ABOVE + radius + ry + (room - ry * depth) / 2 };

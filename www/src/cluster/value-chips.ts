@@ -2,7 +2,7 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ServerNode } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { isCommitted, latestWrite, storedOn, type Stored, type Values } from '../simulation/values.ts';
+import { isCommitted, latestWrite, storedOn, valueIn, type Stored, type Values } from '../simulation/values.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { fitted } from './message-glyphs.ts';
 
@@ -21,14 +21,17 @@ export function valueChips(
   const stored = storedOn(values, id);
   const logged = latestWrite(values, id, lastApplied, isDown ? durableIndex : lastIndex);
   const word = t(isDown ? (logged === undefined ? 'ring.off' : 'ring.on-disk') : 'ring.empty');
+  // A solid box would say that something is committed.
+  const store = values.servers[id - 1];
+  const lacksKey = stored && store && valueIn(store, stored.key) === undefined;
   const rim = Math.max(r + 1, 0.44 * r + 21);
   return svg`<g data-values=${id} font-size=${size}>
     ${
-      stored === undefined
-        ? svg`<text class="word" y="4" font-size=${Math.max(isDown ? 10 : SMALLEST, size * 0.8)}>${word}</text>`
+      stored === undefined || lacksKey
+        ? svg`<text class="word" y="4" font-size=${Math.max(isDown ? 10 : SMALLEST, size * 0.8)}>${lacksKey ? stored.value : word}</text>`
         : chip(logged === undefined ? 'stored arrived' : 'stored', briefly(stored, 1.75 * r), 0, size, 1.75 * r)
     }
-    ${stored?.others ? svg`<text class="word" x=${r * 0.58} y=${-r * 0.36} font-size=${SMALLEST}>+${stored.others}</text>` : nothing}
+    ${stored?.others && 44 <= r ? svg`<text class="word" x=${r * 0.58} y=${-r * 0.36} font-size=${SMALLEST}>+${stored.others}</text>` : nothing}
     ${logged ? chip(isCommitted(values, logged) ? 'logged safe' : 'logged', logged, rim, size, 2.1 * r) : nothing}
   </g>`;
 }

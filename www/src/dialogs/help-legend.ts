@@ -48,8 +48,8 @@ function signs(): readonly (readonly [TemplateResult, ReferenceKey])[] {
     [server({}), 'sign.follower'],
     [server({ status: 'crashed' }), 'sign.crashed'],
     [server({ status: 'paused' }), 'sign.paused'],
-    [row(message(entries, -16, '', 'x = 1'), message(entries, 28)), 'sign.entries'],
-    [row(message(entries, -16, 'safe', 'x = 1'), message(entries, 28, 'safe')), 'sign.committed'],
+    [row(message(entries, -20, '', 'x = 1'), message(entries, 28)), 'sign.entries'],
+    [row(message(entries, -20, 'safe', 'x = 1'), message(entries, 28, 'safe')), 'sign.committed'],
     [row(message({ kind: 'vote-request', pre: false })), 'sign.request'],
     [
       row(
@@ -67,8 +67,9 @@ function signs(): readonly (readonly [TemplateResult, ReferenceKey])[] {
     [row(message({ kind: 'read' }, -16), message({ kind: 'read-reply' }, 16)), 'sign.read'],
     [
       row(
-        message({ kind: 'client-request' }, -16, '', 'x = 1'),
-        message({ kind: 'client-reply', yes: true }, 28),
+        message({ kind: 'client-request' }, -23, '', 'x = 1'),
+        message({ kind: 'client-request' }, 13),
+        message({ kind: 'client-reply', yes: true }, 36),
       ),
       'sign.client',
     ],

@@ -156,6 +156,9 @@ export const embedStyles = css`
   kvraft-ring {
     touch-action: pan-y pinch-zoom;
   }
+  kvraft-logs {
+    margin: 4px 10px;
+  }
   kvraft-inspector {
     overflow: auto;
   }
