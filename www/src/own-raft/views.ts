@@ -196,11 +196,11 @@ export class KvraftRecordedViews extends LitElement {
         const ended = correct !== undefined && correct.until < this.time ? say('correct.ended', { time: timeText(correct.until) }) : undefined;
         return html`<div class="side" data-testid="own-yours">
             <p><b>${say('yours')}</b> ${leadersText(this.#view, speech)}</p>
-            <kvraft-ring recorded class="yours" .t=${t} .acts=${false}></kvraft-ring>
+            <kvraft-ring class="yours" .t=${t} .acts=${false}></kvraft-ring>
           </div>
           <div class="side" data-testid="own-correct">
             <p><b>${say('correct')}</b> ${ended ?? leadersText(this.#correctView, speech)}</p>
-            <kvraft-ring recorded class="correct" .t=${t} .acts=${false}></kvraft-ring>
+            <kvraft-ring class="correct" .t=${t} .acts=${false}></kvraft-ring>
           </div>`;
       }
       default:
@@ -258,7 +258,7 @@ export class KvraftRecordedViews extends LitElement {
     const selection = lower === 'inspect' ? { kind: 'server', id: recording.idOf(this.server) } : undefined;
     return html`<div class="lower">
       <section class="panel">
-        <kvraft-ring recorded class="yours" .t=${t} .acts=${false} .selection=${selection} @lab-select=${selected}></kvraft-ring>
+        <kvraft-ring class="yours" .t=${t} .acts=${false} .selection=${selection} @lab-select=${selected}></kvraft-ring>
       </section>
       <section class="panel">
         ${this.#tabs<Lower>(finding?.proof.length ? ['proof', 'lines', 'inspect'] : ['lines', 'inspect'], lower, (tab) => (this.lower = tab))}

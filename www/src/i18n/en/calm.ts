@@ -105,12 +105,6 @@ export const calm = {
   'step.play': 'Let time run',
   'step.skip': 'Skip intro',
 
-  'dial.count': '{have} of {all}',
-  'dial.needs': 'needs {needed}',
-  'dial.votes': 'votes',
-  'dial.copies': 'confirmed',
-  'dial.committed': 'committed',
-  'dial.reach': 'in touch',
 
   'word.leader': 'elected',
   'word.committed': 'written',
@@ -150,9 +144,6 @@ export const calm = {
   'calm.close': 'Close {panel}',
   'calm.logs.about': 'the commands that build the stores',
   'calm.auto': 'auto',
-  'calm.empty': 'empty',
-  'calm.off': 'off',
-  'calm.on-disk': 'log on disk',
   'calm.reach': 'Its heartbeats, the dots, reach {have} of {all} servers.',
   'calm.intro.term': 'Its timer ran out, so it starts term 1. Each election starts a new term.',
   'calm.intro.no-op': 'A majority voted for it. Its log starts with a no-op, an empty entry.',

@@ -106,12 +106,6 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'step.play': '让时间继续',
   'step.skip': '跳过开场',
 
-  'dial.count': '{have} / {all}',
-  'dial.needs': '需要 {needed} 台',
-  'dial.votes': '选票',
-  'dial.copies': '已确认',
-  'dial.committed': '已提交',
-  'dial.reach': '连通',
 
   'word.leader': '当选',
   'word.committed': '写入完成',
@@ -151,9 +145,6 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'calm.close': '关闭{panel}',
   'calm.logs.about': '存储由这些命令构建而成',
   'calm.auto': '自动',
-  'calm.empty': '空',
-  'calm.off': '已关机',
-  'calm.on-disk': '日志在磁盘',
   'calm.reach': '它的心跳（小圆点）能到达 {all} 台中的 {have} 台。',
   'calm.intro.term': '它的定时器超时了，于是开始任期（term）1。每次选举都开始一个新任期。',
   'calm.intro.no-op': '多数派投了它的票。它的日志以 no-op（空操作）开头。',

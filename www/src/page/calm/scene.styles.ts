@@ -55,7 +55,7 @@ export const sceneStyles = css`
     gap: 0.25rem;
   }
   .key kvraft-sample {
-    width: 1rem;
+    width: 1.375rem;
     height: 1rem;
   }
   .actions {
