@@ -1,14 +1,5 @@
 /** Seats the servers on a ring, the first on top and the others clockwise, and the clients below them. Pure. */
-import {
-  WORDY,
-  clientBox,
-  onRing,
-  serverBoxes,
-  touch,
-  type Place,
-  type Ring,
-  type Size,
-} from './geometry.ts';
+import { WORDY, clientBox, onRing, serverBoxes, touch, type Place, type Ring, type Size } from './geometry.ts';
 
 export interface Seating {
   readonly ring: Ring;

@@ -37,7 +37,7 @@ export class Dare {
         .reverse();
       const asked = recording.match(/^\d+ (?:c\d+ )?\w+ x(?: |$)/gm)?.length ?? 0;
       const isIdle = view.clients.every(({ waiting }) => !waiting);
-      const isComplete = isIdle || asked <= list.filter(({ returned }) => returned != null).length;
+      const isComplete = isIdle || asked <= list.filter(({ outcome }) => outcome !== 'pending').length;
       this.#calls = { version, isComplete, list };
     }
     const calls = (...verbs: readonly string[]): readonly OperationView[] =>
