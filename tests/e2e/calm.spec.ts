@@ -1,4 +1,5 @@
 import { problems } from './axe.ts';
+import { frames } from './frames.ts';
 import { expect, overlap, still, test } from './lab.ts';
 
 test('a bare address plays the introduction, and it can be skipped', async ({ lab, page }) => {
@@ -78,7 +79,9 @@ for (const [width, height, lang, theme] of [
       app.seek(400);
     });
     await expect(page.getByTestId('headline')).toContainText(lang === 'en' ? 'is stuck' : '卡住了');
-    await expect(page.locator('.chip.logged')).toHaveCount(2);
+    // The servers of a low picture are too small for a value.
+    await expect(page.locator('.chip.logged')).toHaveCount(500 < height ? 2 : 0);
+    expect(overlap((await page.locator('kvraft-headline').boundingBox())!, box!)).toBe(false);
     expect(await page.locator('kvraft-ring').boundingBox()).toEqual(box);
     for (const id of ['more', 'next-step', 'dial', 'act-lose', 'play', ...(320 < width ? ['store-get'] : [])]) {
       await expect(page.getByTestId(id)).toBeInViewport({ ratio: 0.99 });
@@ -139,6 +142,8 @@ test('no menu covers its server, and the search shows no keys on a phone', async
     await page.keyboard.press('Escape');
     for (const id of [1, 2, 3, 4, 5]) {
       await lab.server(id).press('Enter');
+      // The inspector opens with the menu, and the picture makes room for it.
+      await frames(page, 3);
       const [menu, body] = [(await page.getByTestId('server-menu').boundingBox())!, (await lab.server(id).locator('.body').boundingBox())!];
       expect(overlap(menu, body), `S${id} at ${width}`).toBe(false);
       await page.keyboard.press('Escape');

@@ -1,5 +1,6 @@
 import { clientItems, linkItems, menuItems, messageItems, type MenuItem } from '../../www/src/cluster/menu-items.ts';
 import type { ClusterView } from '../../www/src/engine/frame.ts';
+import { frames } from './frames.ts';
 import { expect, still, test, type LabPage, type Locator } from './lab.ts';
 
 /** The commands of all items of a menu. Each item offered must have an effect. */
@@ -211,12 +212,14 @@ for (const [name, size] of [
     const header = (await page.locator('header').boundingBox())!;
     const bodies = page.locator('.server .body');
     await expect(bodies).toHaveCount(5);
-    const servers = await Promise.all((await bodies.all()).map(async (body) => (await body.boundingBox())!));
     const menu = page.getByTestId('server-menu');
     for (const id of [1, 2, 3, 4, 5]) {
       await lab.server(id).focus();
       await page.keyboard.press('Enter');
       await expect(menu.getByRole('menuitem').first()).toBeFocused();
+      // The inspector opens with the menu, and the picture makes room for it.
+      await frames(page, 3);
+      const servers = await Promise.all((await bodies.all()).map(async (body) => (await body.boundingBox())!));
       const box = (await menu.boundingBox())!;
       for (const [i, server] of servers.entries()) {
         if (!near || i + 1 === id) expect(area(box, server), `the menu of S${id}`).toBe(0);
