@@ -1,5 +1,5 @@
 import { problems } from './axe.ts';
-import { frames } from './frames.ts';
+import { DRAWN, frames } from './frames.ts';
 import { expect, overlap, still, test } from './lab.ts';
 
 test('a bare address plays the introduction, and it can be skipped', async ({ lab, page }) => {
@@ -143,7 +143,7 @@ test('no menu covers its server, and the search shows no keys on a phone', async
     for (const id of [1, 2, 3, 4, 5]) {
       await lab.server(id).press('Enter');
       // The inspector opens with the menu, and the picture makes room for it.
-      await frames(page, 3);
+      await frames(page, DRAWN);
       const [menu, body] = [(await page.getByTestId('server-menu').boundingBox())!, (await lab.server(id).locator('.body').boundingBox())!];
       expect(overlap(menu, body), `S${id} at ${width}`).toBe(false);
       await page.keyboard.press('Escape');

@@ -1,6 +1,6 @@
 import { clientItems, linkItems, menuItems, messageItems, type MenuItem } from '../../www/src/cluster/menu-items.ts';
 import type { ClusterView } from '../../www/src/engine/frame.ts';
-import { frames } from './frames.ts';
+import { DRAWN, frames } from './frames.ts';
 import { expect, still, test, type LabPage, type Locator } from './lab.ts';
 
 /** The commands of all items of a menu. Each item offered must have an effect. */
@@ -218,7 +218,7 @@ for (const [name, size] of [
       await page.keyboard.press('Enter');
       await expect(menu.getByRole('menuitem').first()).toBeFocused();
       // The inspector opens with the menu, and the picture makes room for it.
-      await frames(page, 3);
+      await frames(page, DRAWN);
       const servers = await Promise.all((await bodies.all()).map(async (body) => (await body.boundingBox())!));
       const box = (await menu.boundingBox())!;
       for (const [i, server] of servers.entries()) {

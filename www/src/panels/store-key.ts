@@ -73,14 +73,9 @@ export class KvraftKeyChoice extends LitElement {
         text-overflow: ellipsis;
         color: var(--ink);
       }
-      /* The corner of a narrow picture has room only for the key. On a phone the table's columns are the choice. */
+      /* The corner of a narrow picture has room only for the key. */
       @container (width < 480px) {
         span {
-          display: none;
-        }
-      }
-      @media (max-width: 479px) {
-        .choice {
           display: none;
         }
       }

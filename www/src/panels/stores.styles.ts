@@ -19,7 +19,7 @@ export const storesStyles = css`
   table {
     height: min(100%, var(--rows) * 1.875rem);
     table-layout: fixed;
-    line-height: 1.3;
+    line-height: 1.2;
   }
   th,
   td {

@@ -22,7 +22,7 @@ export const store = {
   'stores.server': 'Server',
   'stores.applied': 'applied up to',
   'stores.behind': '({count} behind)',
-  'stores.none': 'no keys yet',
+  'stores.none': 'no keys',
   'stores.lost': 'lost in the crash; the log rebuilds it',
   'stores.no-disk': 'down, and its disk is empty',
   'stores.missing': 'no value',

@@ -23,7 +23,7 @@ export const store: Readonly<Record<keyof typeof english, string>> = {
   'stores.server': '服务器',
   'stores.applied': '已应用到',
   'stores.behind': '（落后 {count}）',
-  'stores.none': '还没有键',
+  'stores.none': '没有键',
   'stores.lost': '崩溃时丢失，可由日志重建',
   'stores.no-disk': '已宕机，磁盘是空的',
   'stores.missing': '没有值',
