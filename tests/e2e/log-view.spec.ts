@@ -102,9 +102,9 @@ test('the leader’s nextIndex walks back along a log that conflicts', async ({ 
   const next = async (): Promise<number> => (await row.locator('.next').boundingBox())!.x;
   await expect(row.getByRole('rowheader')).toHaveAccessibleName(/nextIndex 11/);
   expect(Math.abs((await next()) - (await cell(page, 7, 11).boundingBox())!.x)).toBeLessThan(5);
-  await lab.ask((app) => app.seek(3590));
+  await lab.ask((app) => app.seek(3700));
   await frames(page, DRAWN);
-  // The refusals arrive at 3600 ms, and change no log.
+  // The next six events include the refusals, and change no log.
   const version = await lab.ask((app) => app.view.logsVersion);
   for (let i = 0; i < 6; i++) await page.locator('kvraft-logs').dispatchEvent('lab-step');
   await frames(page, DRAWN);
