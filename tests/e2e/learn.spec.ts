@@ -75,7 +75,7 @@ test('an address with an unknown lesson is explained', async ({ lab, page }) => 
 test('scenarios are found by their narration, and have addresses', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.open('?lang=en');
-  await page.getByTestId('stories').click();
+  await lab.dialog('stories');
   await expect(page.getByTestId('story-found')).toHaveText('42 of 42');
   await expect(page.locator('kvraft-stories svg.strip')).toHaveCount(42);
   await page.getByTestId('story-search').fill('lease');

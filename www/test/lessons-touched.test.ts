@@ -56,7 +56,10 @@ test('an experiment keeps a crash that the cluster survives, and repairs one tha
 
 test('an experiment has the values of its moment', () => {
   const engine = experimentOf(walk(start('snapshots'), 2));
-  expect([engine.inspect(1).store, engine.inspect(1).snapshot === undefined]).toEqual([[{ key: 'x', value: '4' }], false]);
+  expect([engine.inspect(1).store, engine.inspect(1).snapshot === undefined]).toEqual([
+    [{ key: 'x', value: '4' }],
+    false,
+  ]);
 });
 
 test('an experiment has the bug that the reader has switched on, and no other', () => {

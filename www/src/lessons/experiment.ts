@@ -24,7 +24,9 @@ const UNSOUND = /^(lie|clock|disorder) /;
 
 /** The only bug that stays is the one that the reader has switched on with `script.without`. */
 export function experimentAt(script: Script, { recording, tick }: Moment): Experiment {
-  const engine = script.play(scenarioOf({ ...script, lesson: { ...script.lesson, setup: sound(script.lesson.setup) } }));
+  const engine = script.play(
+    scenarioOf({ ...script, lesson: { ...script.lesson, setup: sound(script.lesson.setup) } }),
+  );
   try {
     for (const [, at, line = ''] of recording.matchAll(/^(\d+) (.*)$/gm)) {
       engine.advance(Number(at) - engine.now(), Infinity);
@@ -47,7 +49,10 @@ export function experimentAt(script: Script, { recording, tick }: Moment): Exper
 
 /** A lesson with a range of timeouts has running timers already. */
 function sound(setup: string): string {
-  const file = JSON.parse(setup) as { readonly config?: { readonly election_timeout?: unknown }; readonly clerk?: object };
+  const file = JSON.parse(setup) as {
+    readonly config?: { readonly election_timeout?: unknown };
+    readonly clerk?: object;
+  };
   const isStopped = typeof file.config?.election_timeout === 'number';
   const timers = { config: { ...file.config, ...TIMERS }, clerk: { ...file.clerk, retry_after: RETRY_AFTER } };
   return JSON.stringify({ ...file, bugs: [], ...(isStopped ? timers : {}) });

@@ -55,7 +55,9 @@ function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
   const hasCommands = 0 < shot.clients.length && !isPrepared && to <= COMMAND_COLUMNS;
   const hasMatch = panels.has('match');
   const peers = (hasMatch || panels.has('next') ? leader?.peers : undefined) ?? [];
-  const notes = peers.map((peer) => [peer.server, hasMatch ? `matchIndex ${peer.match_index}` : `nextIndex ${peer.next_index}`] as const);
+  const notes = peers.map(
+    (peer) => [peer.server, hasMatch ? `matchIndex ${peer.match_index}` : `nextIndex ${peer.next_index}`] as const,
+  );
   return html`<div class="logs" data-testid="lesson-logs">
     <h3>${t('logs.label')}</h3>
     <kvraft-logs
@@ -89,23 +91,36 @@ function marksOf({ session: { block, picked }, shot, phase }: Scene): readonly L
 
 /** The voters of the leader; without one, those of the running server with the longest log. */
 function members({ shot: { view } }: Scene): TemplateResult | typeof nothing {
-  const server = leaderOf(view) ?? view.servers.filter(({ status }) => status === 'up').sort((a, b) => b.lastIndex - a.lastIndex)[0];
+  const server =
+    leaderOf(view) ?? view.servers.filter(({ status }) => status === 'up').sort((a, b) => b.lastIndex - a.lastIndex)[0];
   if (server === undefined) return nothing;
   const sets = [...server.majorities].sort((a, b) => a - b);
   return html`<div class="members">
     <h3>${own.say('members', { s: `S${server.id}` })}</h3>
-    ${sets.map((set) => html`<p>${serversOf(set).map((id) => `S${id}`).join(' · ')}</p>`)}
+    ${sets.map(
+      (set) =>
+        html`<p>${serversOf(set)
+          .map((id) => `S${id}`)
+          .join(' · ')}</p>`,
+    )}
   </div>`;
 }
 
 function calls({ shot }: Scene): TemplateResult {
-  const latest = shot.clients.flatMap(({ history }) => history).sort((a, b) => a.call - b.call).slice(-CALLS);
-  const rows = latest.map(({ client, command, outcome, result }) => [client, command, outcome === 'pending' ? '…' : result] as const);
+  const latest = shot.clients
+    .flatMap(({ history }) => history)
+    .sort((a, b) => a.call - b.call)
+    .slice(-CALLS);
+  const rows = latest.map(
+    ({ client, command, outcome, result }) => [client, command, outcome === 'pending' ? '…' : result] as const,
+  );
   return list(own.say('calls'), rows);
 }
 
 function sessions({ id, sessions: table }: ServerView): TemplateResult {
-  const rows = table.map(({ client, number, result }) => [client, own.say('sessions.row', { number }), result] as const);
+  const rows = table.map(
+    ({ client, number, result }) => [client, own.say('sessions.row', { number }), result] as const,
+  );
   return list(own.say('sessions', { s: `S${id}` }), rows);
 }
 
