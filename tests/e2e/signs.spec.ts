@@ -60,8 +60,7 @@ async function signsOf(ring: Locator): Promise<Readonly<Record<string, unknown>>
       return { fill, stroke, dashes };
     };
     const body = (id: number): string => `[data-server="${id}"] .body`;
-    const isOnTop = (sign: string, id: number): boolean =>
-      box(`[data-server="${id}"] ${sign}`).top < box(body(id)).top;
+    const isOnTop = (sign: string, id: number): boolean => box(`[data-server="${id}"] ${sign}`).top < box(body(id)).top;
     return {
       first: [2, 3, 4, 5].every((id) => box(body(1)).top < box(body(id)).top),
       clockwise: box(body(5)).x < box(body(1)).x && box(body(1)).x < box(body(2)).x,

@@ -76,9 +76,7 @@ function roomBelow(place: Place, view: ClusterView, scene: Scene): readonly [num
       .flatMap((each, i) => serverBoxes(each).slice(0, hasLabel(view, i) ? undefined : -1))
       .filter((box) => top < box.bottom && box.top < top + FONT)
       .flatMap(({ left, right }) => [left, right]),
-    ...scene.clients
-      .filter(({ id, y }) => id !== place.id && y === place.y)
-      .map(({ x }) => (x + place.x) / 2),
+    ...scene.clients.filter(({ id, y }) => id !== place.id && y === place.y).map(({ x }) => (x + place.x) / 2),
   ];
   const ends = [0, scene.size.width, ...taken].map((x) => x - place.x);
   return [Math.max(...ends.filter((x) => x < 0)) + 3, Math.min(...ends.filter((x) => 0 < x)) - 3];

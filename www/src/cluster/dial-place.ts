@@ -31,7 +31,10 @@ export function dialPlace(ring: Ring, servers: readonly Place[], walls: readonly
   const taken = [
     ...walls.flatMap((wall) => pointsOf(wall, 60)).map((at) => ({ ...at, radius: 0 })),
     // Each server, and the role below it.
-    ...servers.flatMap(({ x, y, radius }) => [{ x, y, radius: radius + 4 }, ...[-20, 0, 20].map((dx) => ({ x: x + dx, y: y + radius + 24, radius: 3 }))]),
+    ...servers.flatMap(({ x, y, radius }) => [
+      { x, y, radius: radius + 4 },
+      ...[-20, 0, 20].map((dx) => ({ x: x + dx, y: y + radius + 24, radius: 3 })),
+    ]),
   ];
   const places = STEPS.flatMap((across) =>
     STEPS.map((down) => {

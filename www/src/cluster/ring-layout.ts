@@ -2,9 +2,27 @@
 import type { ClusterView, MessageInFlight, Party, ServerNode } from '../engine/frame.ts';
 import { detour } from './detours.ts';
 import { dialBox, dialPlace, type DialPlace } from './dial-place.ts';
-import { LANE, clientBox, distance, onCurve, serverBoxes, type Curve, type Place, type Point, type Size } from './geometry.ts';
+import {
+  LANE,
+  clientBox,
+  distance,
+  onCurve,
+  serverBoxes,
+  type Curve,
+  type Place,
+  type Point,
+  type Size,
+} from './geometry.ts';
 import { RING_MOST, gridIn } from './grid-layout.ts';
-import { brokenLinks, brokenWays, partitionSides, wallBetween, wallsAround, type BrokenLink, type Wall } from './partition-walls.ts';
+import {
+  brokenLinks,
+  brokenWays,
+  partitionSides,
+  wallBetween,
+  wallsAround,
+  type BrokenLink,
+  type Wall,
+} from './partition-walls.ts';
 import { inRows, isCrowded, roomAbove, seat, type Seating } from './seating.ts';
 
 export interface Scene extends Seating {
@@ -40,7 +58,11 @@ export function layout(view: ClusterView, size: Size): Scene {
   const sides = partitionSides(view.servers, view.cuts);
   const scene = (RING_MOST < view.servers.length ? grid : circle)(view, sides, size);
   const { servers, clients } = scene;
-  return { ...scene, size, broken: [...brokenLinks(view.cuts, sides, servers), ...brokenWays(view.cuts, servers, clients)] };
+  return {
+    ...scene,
+    size,
+    broken: [...brokenLinks(view.cuts, sides, servers), ...brokenWays(view.cuts, servers, clients)],
+  };
 }
 
 type Sides = ReturnType<typeof partitionSides>;
@@ -68,7 +90,11 @@ function grid(view: ClusterView, sides: Sides, size: Size): Arrangement {
 }
 
 /** The lane from one server or client to another: to the right of their link, outside both timers. */
-export function laneOf(sender: Party, receiver: Party, scene: Scene): (Curve & { readonly heading: number }) | undefined {
+export function laneOf(
+  sender: Party,
+  receiver: Party,
+  scene: Scene,
+): (Curve & { readonly heading: number }) | undefined {
   const from = placeOf(sender, scene);
   const to = placeOf(receiver, scene);
   if (from === undefined || to === undefined) return undefined;
@@ -77,8 +103,17 @@ export function laneOf(sender: Party, receiver: Party, scene: Scene): (Curve & {
   const bend = mayBend ? detour(client, server, scene.servers, scene.size) : undefined;
   const start = from.radius + CLEARANCE;
   const first = onLane(from, bend ?? to, start);
-  const last = onLane(bend ?? from, to, Math.max(bend ? 0 : start + 0.01, distance(bend ?? from, to) - to.radius - CLEARANCE));
-  return { from: first, bend: bend ?? { x: (first.x + last.x) / 2, y: (first.y + last.y) / 2 }, to: last, heading: last.heading };
+  const last = onLane(
+    bend ?? from,
+    to,
+    Math.max(bend ? 0 : start + 0.01, distance(bend ?? from, to) - to.radius - CLEARANCE),
+  );
+  return {
+    from: first,
+    bend: bend ?? { x: (first.x + last.x) / 2, y: (first.y + last.y) / 2 },
+    to: last,
+    heading: last.heading,
+  };
 }
 
 /** The point at this distance on the way from one point to another, in the right-hand lane. */

@@ -52,17 +52,11 @@ function signs(): readonly (readonly [TemplateResult, ReferenceKey])[] {
     [row(message(entries, -20, 'safe', 'x = 1'), message(entries, 28, 'safe')), 'sign.committed'],
     [row(message({ kind: 'vote-request', pre: false })), 'sign.request'],
     [
-      row(
-        message({ kind: 'vote-reply', yes: true, pre: false }, -16),
-        message({ kind: 'ack', yes: false }, 16),
-      ),
+      row(message({ kind: 'vote-reply', yes: true, pre: false }, -16), message({ kind: 'ack', yes: false }, 16)),
       'sign.reply',
     ],
     [row(message({ kind: 'heartbeat' }, -16), message({ kind: 'echo' }, 16)), 'sign.heartbeat'],
-    [
-      row(message({ kind: 'snapshot' }, -20), message({ kind: 'snapshot-ack' }, 20)),
-      'sign.snapshot',
-    ],
+    [row(message({ kind: 'snapshot' }, -20), message({ kind: 'snapshot-ack' }, 20)), 'sign.snapshot'],
     [row(message({ kind: 'stand-now' })), 'sign.timeout-now'],
     [row(message({ kind: 'read' }, -16), message({ kind: 'read-reply' }, 16)), 'sign.read'],
     [

@@ -50,8 +50,10 @@ export const viewsStyles = css`
     flex: 1;
     min-width: 0;
   }
-  kvraft-logs {
+  kvraft-ring, kvraft-logs {
     --paper: var(--surface);
+  }
+  kvraft-logs {
     margin: var(--gap-1) var(--gap-2) 0;
   }
   .lower {
