@@ -64,7 +64,7 @@ for (const language of ['en', 'zh-CN'] as const) {
     await lab.open(`?seed=42&lang=${language}`);
     for (const name of ['teachers', 'students', 'engineers', 'reference']) {
       await lab.open(`?seed=42&lang=${language}`);
-      await page.getByTestId('help-button').click();
+      await page.keyboard.press('?');
       await page.getByTestId(`guide-${name}`).click();
       await expect(page).toHaveURL(new RegExp(`/docs/${language}/${name}\\.html$`));
       await expect(page.locator('html')).toHaveAttribute('lang', language);
