@@ -62,17 +62,36 @@ test('Figure 7 is whole in every box, with terms as labels and no sign of the le
   await lab.ask((app) => app.pause());
   const logs = page.locator('kvraft-logs');
   const terms = async (): Promise<string[]> =>
-    logs.locator('[data-log]').evaluateAll((rows) => rows.map((row) => [...row.querySelectorAll('.cell')].map((each) => each.textContent).join('')));
+    logs
+      .locator('[data-log]')
+      .evaluateAll((rows) =>
+        rows.map((row) => [...row.querySelectorAll('.cell')].map((each) => each.textContent).join('')),
+      );
   const FIGURE = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'];
   await expect.poll(terms).toEqual(FIGURE);
 
   await lab.ask((app) => app.seek(3420));
-  await expect(logs.locator('.note')).toHaveText(['leader', 'too short', 'too short', 'too long', 'too long', 'conflicts', 'conflicts']);
+  await expect(logs.locator('.note')).toHaveText([
+    'leader',
+    'too short',
+    'too short',
+    'too long',
+    'too long',
+    'conflicts',
+    'conflicts',
+  ]);
   await expect(logs.locator('.outline.conflict')).toHaveCount(4);
-  const [outline, first] = [await logs.locator('[data-log="7"] .outline').boundingBox(), await cell(page, 7, 4).boundingBox()];
+  const [outline, first] = [
+    await logs.locator('[data-log="7"] .outline').boundingBox(),
+    await cell(page, 7, 4).boundingBox(),
+  ];
   expect(Math.abs(outline!.x - first!.x)).toBeLessThan(4);
 
-  for (const [width, height] of [[1024, 768], [390, 844], [320, 640]] as const) {
+  for (const [width, height] of [
+    [1024, 768],
+    [390, 844],
+    [320, 640],
+  ] as const) {
     await page.setViewportSize({ width, height });
     await lab.show('logs');
     await frames(page, DRAWN);
@@ -84,7 +103,9 @@ test('Figure 7 is whole in every box, with terms as labels and no sign of the le
       };
       const root = element.shadowRoot!;
       const legend = root.querySelector('.legend')!;
-      const signs = [...legend.children].filter((each) => each.getBoundingClientRect().top < legend.getBoundingClientRect().bottom - 1);
+      const signs = [...legend.children].filter(
+        (each) => each.getBoundingClientRect().top < legend.getBoundingClientRect().bottom - 1,
+      );
       return [
         ...[legend, ...root.querySelectorAll('.cell')].filter((each) => !within(element, each)),
         ...signs.filter((each) => !within(legend, each)),
@@ -126,7 +147,14 @@ test('cells tell commands apart, and say whole what they cut', async ({ lab, pag
     app.seek(app.time + 14);
   });
   const row = page.locator('kvraft-logs [data-log="4"]');
-  await expect(row.locator('.cell')).toHaveText(['no-op', 'sky=rain', 'sky+bow', 'sky?', '名字=<b>很长很长很长的名字</b>', 'x=2']);
+  await expect(row.locator('.cell')).toHaveText([
+    'no-op',
+    'sky=rain',
+    'sky+bow',
+    'sky?',
+    '名字=<b>很长很长很长的名字</b>',
+    'x=2',
+  ]);
   await expect(row.locator('.cell.idle')).toHaveText(['no-op', 'sky?']);
   await expect(row.locator('.cell.open')).toHaveText(['x=2']);
   await expect(row.locator('.cell.open')).toHaveCSS('border-style', 'dashed');
@@ -136,8 +164,14 @@ test('cells tell commands apart, and say whole what they cut', async ({ lab, pag
   const [mark, long] = [(await row.locator('.commit').boundingBox())!, (await cell(page, 4, 5).boundingBox())!];
   expect(mark.x + mark.width / 2).toBeCloseTo(long.x + long.width / 2, 0);
 
-  expect(await cell(page, 4, 5).locator('b').evaluate((text) => text.clientWidth < text.scrollWidth)).toBe(true);
-  await expect(cell(page, 4, 5)).toHaveAccessibleName(/^put 名字 <b>很长很长很长的名字<\/b>, entry 5, term 1, committed/);
+  expect(
+    await cell(page, 4, 5)
+      .locator('b')
+      .evaluate((text) => text.clientWidth < text.scrollWidth),
+  ).toBe(true);
+  await expect(cell(page, 4, 5)).toHaveAccessibleName(
+    /^put 名字 <b>很长很长很长的名字<\/b>, entry 5, term 1, committed/,
+  );
   await cell(page, 4, 5).hover();
   await expect(page.getByTestId('entry-card')).toContainText('put 名字 <b>很长很长很长的名字</b>');
 
@@ -148,7 +182,8 @@ test('cells tell commands apart, and say whole what they cut', async ({ lab, pag
 
 test('a hundred thousand entries need as few elements as a hundred, and any is reached', async ({ lab, page }) => {
   test.setTimeout(200_000);
-  const nodes = (): Promise<number> => page.locator('kvraft-logs').evaluate((el) => el.shadowRoot!.querySelectorAll('*').length);
+  const nodes = (): Promise<number> =>
+    page.locator('kvraft-logs').evaluate((el) => el.shadowRoot!.querySelectorAll('*').length);
   await longLog(lab, 200);
   await jump(page, 100);
   const few = await nodes();
@@ -163,7 +198,10 @@ test('a hundred thousand entries need as few elements as a hundred, and any is r
   expect(await nodes()).toBeLessThan(few * 1.1);
 });
 
-test('buttons, dragging, the wheel and bars lead to other indexes, which stay while time runs', async ({ lab, page }) => {
+test('buttons, dragging, the wheel and bars lead to other indexes, which stay while time runs', async ({
+  lab,
+  page,
+}) => {
   const last = await longLog(lab, 200);
   await expect.poll(async () => (await indexes(page)).at(-1)).toBe(last);
   const { length } = await indexes(page);
@@ -185,6 +223,10 @@ test('buttons, dragging, the wheel and bars lead to other indexes, which stay wh
   await lab.ask((app) => app.seek(app.time + 50));
   await frames(page, DRAWN);
   expect(await end()).toBe(last - length - 5);
+  // A snapshot names its own end, not that of the view.
+  await lab.ask((app) => app.run('compact 5'));
+  const applied = await lab.ask((app) => app.view.servers[4]?.lastApplied);
+  await expect(page.locator('kvraft-logs .cell.snapshot')).toHaveText(`snapshot up to ${applied}`);
   await page.mouse.move(0, 0);
   await page.getByTestId('log-follow').click();
   const newest = await lab.ask((app) => Math.max(...app.view.servers.map((s) => s.lastIndex)));

@@ -27,6 +27,7 @@ export interface Drawing {
 
 export function cellOf(
   piece: Piece,
+  log: LogView,
   looks: string,
   { plan, offset, t }: Drawing,
 ): TemplateResult | typeof nothing {
@@ -36,7 +37,7 @@ export function cellOf(
   let [verb, text, corner, look] = ['', '', '', `cell ${kind} ${looks}`];
   if (kind === 'snapshot') {
     text = width < 72 ? '…' : t('logs.snapshot');
-    if (190 <= width) text = t('logs.snapshot.to', { last: piece.to + offset });
+    if (190 <= width) text = t('logs.snapshot.to', { last: log.first_index - 1 + offset });
   } else if (plan.label === 'term' || entry === undefined) {
     if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
   } else {

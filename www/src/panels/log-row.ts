@@ -113,7 +113,7 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
     (selection.term ?? piece.term) === piece.term;
   const isFresh = !plan.isBars && row.seen < piece.from;
   const looks = `${lost ? 'lost' : ''} ${isSelected ? 'selected' : ''} ${isFresh ? 'fresh' : ''}`;
-  const cell = cellOf(piece, looks, drawing);
+  const cell = cellOf(piece, log, looks, drawing);
   const words =
     entry === undefined
       ? wordsOf(piece, log, drawing)

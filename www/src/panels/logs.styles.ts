@@ -343,7 +343,7 @@ export const logsStyles = css`
   .legend {
     --hue: var(--muted);
     flex: 1;
-    display: var(--legend, flex);
+    display: flex;
     flex-wrap: wrap;
     column-gap: var(--gap-3);
     min-width: 0;

@@ -208,9 +208,7 @@ export class KvraftLogs extends LitElement {
     const { t, view, partial, selection, plain, box, cursor } = this;
     const [logs, plan, offset] = [this.#logs, this.#plan, this.#offset];
     const drawing: RowDrawing = { plan, view, partial, selection, offset, t, isPlain: plain };
-    const sizes = (['names', 'column', 'notes', 'row'] as const).map(
-      (name) => `--${name}:${plan[name] * box.unit}px`,
-    );
+    const sizes = (['names', 'column', 'notes', 'row'] as const).map((name) => `--${name}:${plan[name] * box.unit}px`);
     const ticks = ticksOf({ ...plan, from: plan.from + offset, to: plan.to + offset });
     const splits = (index: number): boolean => !plan.isBars && !plain && logs.row(index).splits;
     const ways = { place: this.place, go: this.#go, jump: this.#jump };
@@ -323,20 +321,20 @@ export class KvraftLogs extends LitElement {
     this.pointed = undefined;
   }
 
-  #wheel(event: WheelEvent): void {
+  readonly #wheel = (event: WheelEvent): void => {
     const [along, across] = [event.deltaX, event.deltaY];
     if (!event.shiftKey && Math.abs(along) <= Math.abs(across)) return;
     event.preventDefault();
     this.#turned += (along || across) / this.#column;
     this.#slide(this.#plan.from + Math.trunc(this.#turned));
     this.#turned %= 1;
-  }
+  };
 
-  #pressed(event: PointerEvent): void {
+  readonly #pressed = (event: PointerEvent): void => {
     this.#drag = { x: event.clientX, from: this.#plan.from, hasMoved: false };
-  }
+  };
 
-  #moved(event: PointerEvent): void {
+  readonly #moved = (event: PointerEvent): void => {
     const drag = event.buttons === 1 ? this.#drag : undefined;
     if (this.plain) return;
     if (drag !== undefined) {
@@ -348,15 +346,15 @@ export class KvraftLogs extends LitElement {
     const cell = this.#cellOf(event);
     const isSame = this.#pieceAt(cell) === this.#pieceAt(this.pointed);
     if (!isSame) this.pointed = cell;
-  }
+  };
 
-  #clicked(event: MouseEvent): void {
+  readonly #clicked = (event: MouseEvent): void => {
     const [cell, hasMoved] = [this.#cellOf(event), this.#drag?.hasMoved];
     this.#drag = undefined;
     if (cell === undefined || hasMoved === true) return;
     if ((event.target as Element).closest('[data-pick]')) this.pick(cell.server, cell.index);
     else if (!this.plain) this.#choose(cell);
-  }
+  };
 
   /** Opens a bar into its cells, or selects an entry: that of the cell, or else the best one at its index. */
   #choose(cell: Cell): void {
@@ -370,14 +368,14 @@ export class KvraftLogs extends LitElement {
   }
 
   /** The keyboard cursor starts at the leader's newest entry in view. */
-  #focused(): void {
+  readonly #focused = (): void => {
     if (!this.#grid.matches(':focus-visible')) return;
     const server = this.leader?.id ?? 1;
     this.cursor ??= { server, index: Math.min(this.#plan.to, this.#logs.last) };
     this.pointed = this.cursor;
-  }
+  };
 
-  #keydown(event: KeyboardEvent): void {
+  readonly #keydown = (event: KeyboardEvent): void => {
     if (event.target !== this.#grid || event.ctrlKey || event.metaKey || event.altKey) return;
     // The page handles Escape, too.
     if (event.key === 'Escape') return this.#unpoint();
@@ -406,7 +404,7 @@ export class KvraftLogs extends LitElement {
     this.cursor = { server: move[0], index: to };
     this.pointed = this.cursor;
     this.#grid.children[move[0]]?.scrollIntoView({ block: 'nearest' });
-  }
+  };
 }
 
 /** Estimates the width of a note; a Chinese character is twice as wide as a letter. */
