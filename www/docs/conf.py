@@ -37,10 +37,14 @@ html_copy_source = False
 
 
 class Search(SearchEnglish):
-    """Also indexes each pair of Chinese characters. Sphinx's own Chinese search needs a dictionary, and its script fails."""
+    """Also indexes each two and three Chinese characters in a row.
+
+    Sphinx's own Chinese search needs a dictionary, and its script fails.
+    """
 
     def split(self, input):
-        return super().split(input) + re.findall(r"(?=([\u4e00-\u9fff]{2}))", input)
+        runs = re.findall(r"(?=([\u4e00-\u9fff]{2,3}))", input)
+        return super().split(input) + runs + [run[:2] for run in runs]
 
 
 def setup(app):
