@@ -108,9 +108,10 @@ for (const [name, size] of [
         const seen = { sum: 0, said: [] as string[] };
         Object.assign(globalThis, { seen });
         new PerformanceObserver((list) => {
-          for (const entry of list.getEntries() as (PerformanceEntry & { value: number })[]) {
+          for (const entry of list.getEntries() as (PerformanceEntry & { value: number; sources: { node: Element | null }[] })[]) {
             seen.sum += entry.value;
-            seen.said.push(`${Math.round(entry.startTime)} ms: ${entry.value.toFixed(4)}`);
+            const moved = entry.sources.map(({ node }) => `${node?.nodeName}.${node?.className}`);
+            seen.said.push(`${Math.round(entry.startTime)} ms: ${entry.value.toFixed(4)} ${moved.join(' ')}`);
           }
         }).observe({ type: 'layout-shift', buffered: true });
       });

@@ -26,6 +26,8 @@ test('the palette understands rough typing, with the keyboard only', async ({ la
   await lab.leader();
   await page.keyboard.press('Control+k');
   await expect(page.getByTestId('palette').getByRole('option').first()).toHaveAttribute('data-deed', 'crash leader');
+  // The list grows when the scenarios and lessons have arrived.
+  for (const deed of ['story', 'lesson']) await expect(page.locator(`[data-deed^="${deed} "]`).first()).toBeAttached();
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowDown');
   await expect(page.getByTestId('palette').getByRole('option').first()).toHaveAttribute('aria-selected', 'true');
@@ -123,7 +125,7 @@ test('each kind of entry does what it says', async ({ lab, page }) => {
   await choose('print', 'page print');
   await expect(page).toHaveTitle('printed');
   await choose('servers 3', 'servers 3');
-  await expect(page.locator('[data-server]')).toHaveCount(3);
+  await expect(page.locator('#cluster [data-server]')).toHaveCount(3);
   await choose('another seed', 'page new-seed');
   await expect.poll(() => lab.ask((app) => app.seed)).not.toBe('42');
   await choose('begin again', 'reset');
