@@ -1,7 +1,10 @@
 import { problems } from './axe.ts';
 import { expect, overlap, still, test } from './lab.ts';
 
-test('a scenario goes from caption to caption by buttons, keys and marks, and the address follows', async ({ lab, page }) => {
+test('a scenario goes from caption to caption by buttons, keys and marks, and the address follows', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=figure-7&lang=en&caption=3');
   const line = page.getByTestId('story');
   const isAt = async (number: number): Promise<void> => {
@@ -12,7 +15,10 @@ test('a scenario goes from caption to caption by buttons, keys and marks, and th
   await isAt(3);
   await expect(page.getByTestId('headline')).toHaveText('S1 leads term 8.');
   await expect(page.locator('[data-caption]')).toHaveCount(8);
-  const [time, last] = [await page.getByTestId('scrubber').boundingBox(), await page.locator('[data-caption="8"] circle').boundingBox()];
+  const [time, last] = [
+    await page.getByTestId('scrubber').boundingBox(),
+    await page.locator('[data-caption="8"] circle').boundingBox(),
+  ];
   expect(last!.x - time!.x, 'the marks use the whole line').toBeGreaterThan(0.9 * time!.width);
   await expect(page.locator('kvraft-so-far')).toContainText('S1 starts an election in term 8.');
   await page.getByTestId('next-caption').click();
@@ -52,7 +58,9 @@ for (const lang of ['en', 'zh-CN']) {
     await lab.open(`?scenario=unlucky-forever&lang=${lang}&caption=1`);
     for (let number = 1; number <= 6; number++) {
       await expect(page.locator('[data-caption].current')).toHaveText(String(number));
-      await expect.poll(() => page.getByTestId('told').evaluate((words) => words.scrollHeight - words.clientHeight)).toBe(0);
+      await expect
+        .poll(() => page.getByTestId('told').evaluate((words) => words.scrollHeight - words.clientHeight))
+        .toBe(0);
       await page.keyboard.press('ArrowRight');
     }
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);

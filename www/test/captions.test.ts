@@ -14,7 +14,8 @@ beforeAll(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);
 });
 
-const fileOf = (id: string): string => readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
+const fileOf = (id: string): string =>
+  readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
 const USUAL = { title: 'Usual.', more: 'Usual reason.' };
 
 async function playing(id: string): Promise<Lab> {
@@ -48,7 +49,10 @@ test('a caption replaces both lines of the headline, until the reader acts', asy
   expect(told).toMatchObject({ title: 'S1 starts an election in term 8.', scenario: { note: '2 of 8' } });
   expect(told.more).toMatch(/^S4 and S5 refuse/);
   runLine(lab, 'crash 1');
-  expect(inScenario(USUAL, lab, undefined)).toMatchObject({ ...USUAL, scenario: { name: 'Figure 7: repairing the logs' } });
+  expect(inScenario(USUAL, lab, undefined)).toMatchObject({
+    ...USUAL,
+    scenario: { name: 'Figure 7: repairing the logs' },
+  });
   expect(lab.captions.list).toEqual([]);
 });
 

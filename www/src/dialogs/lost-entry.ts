@@ -28,11 +28,19 @@ export function lostEntryOf(broken: Engine, correct: Engine): LostEntry | undefi
   const [culprit = 1] = serversIn(missed);
   const termsAt = (tick: number): readonly number[] => {
     broken.seek(tick);
-    return broken.logs(from, Number(missed.facts['last'] ?? from)).servers[culprit - 1]?.entries.map((each) => each.term) ?? [];
+    return (
+      broken.logs(from, Number(missed.facts['last'] ?? from)).servers[culprit - 1]?.entries.map((each) => each.term) ??
+      []
+    );
   };
   // A server may get the first of the removed entries again in the same step.
   const [after, before] = [termsAt(missed.tick), termsAt(missed.tick - 1)];
-  const index = from + Math.max(0, before.findIndex((each, i) => each !== after[i]));
+  const index =
+    from +
+    Math.max(
+      0,
+      before.findIndex((each, i) => each !== after[i]),
+    );
   const held = entriesAt(broken, index);
   const entry = term === undefined ? held[culprit - 1] : held.find((each) => each?.term === term);
   if (entry === undefined) return undefined;

@@ -51,7 +51,8 @@ function partingWords(parting: Parting, say: Say<typeof english>, t: Translate):
     return text.replace(/\s*[(（]m\d+[)）]/, '').replace(/\bm\d+/, say('message'));
   });
   const more = say('parting.first');
-  if (broken === undefined) return { title: correct === undefined ? say('parting.order') : say('only.correct', { text: correct }), more };
+  if (broken === undefined)
+    return { title: correct === undefined ? say('parting.order') : say('only.correct', { text: correct }), more };
   if (correct === undefined) return { title: say('only.broken', { text: broken }), more };
   return {
     title: say('parting.broken', { text: broken }),

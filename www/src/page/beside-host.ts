@@ -36,10 +36,22 @@ export class BesideHost implements ReactiveController {
     const { renderRoot, language } = this.#page;
     this.#isOpening = true;
     try {
-      const [{ showBeside }, exhibits] = await Promise.all([import('../dialogs/compare-runs.ts'), fetchExhibits(), loadLanguage(language)]);
+      const [{ showBeside }, exhibits] = await Promise.all([
+        import('../dialogs/compare-runs.ts'),
+        fetchExhibits(),
+        loadLanguage(language),
+      ]);
       const name = bugName(bug, exhibits, language);
       const onrest = (tick: number | undefined): void => this.#show({ bug, at: tick });
-      this.#dialog = await showBeside(renderRoot, { bug, name, at, t: translator(language), language, onrest, onclosed: this.#onClosed });
+      this.#dialog = await showBeside(renderRoot, {
+        bug,
+        name,
+        at,
+        t: translator(language),
+        language,
+        onrest,
+        onclosed: this.#onClosed,
+      });
     } catch (error) {
       return toLabError(error);
     } finally {

@@ -14,7 +14,8 @@ export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefin
   const name = textIn(story.title, language) || t('story.unnamed');
   const about = `${textIn(story.caption, language)} ${story.source}`.trim();
   const { list, index } = captions;
-  if (list.length === 0) return { ...usual, scenario: { name, about, note: lab.touched ? say('scenario.changed') : about } };
+  if (list.length === 0)
+    return { ...usual, scenario: { name, about, note: lab.touched ? say('scenario.changed') : about } };
 
   const caption = list[index];
   const hasNext = index + 1 < list.length;
@@ -24,7 +25,13 @@ export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefin
   if (brokenAt !== undefined) {
     // A caption from before the violation knows nothing of it.
     const isTold = caption !== undefined && brokenAt <= caption.tick;
-    return { ...usual, scenario, more: isTold ? text : usual.more, isTold, next: usual.next === 'play' ? undefined : usual.next };
+    return {
+      ...usual,
+      scenario,
+      more: isTold ? text : usual.more,
+      isTold,
+      next: usual.next === 'play' ? undefined : usual.next,
+    };
   }
   const next = hasNext ? undefined : usual.next;
   if (text === '') return { ...usual, scenario, next };
