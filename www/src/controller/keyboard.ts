@@ -33,12 +33,10 @@ export function redirectStrayKey(event: KeyboardEvent): void {
 function nameOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
   if (key === ' ') return 'Space';
   if (key === 'Escape') return 'Esc';
-  if (key === 'ArrowLeft') return '←';
-  if (key === 'ArrowRight') return '→';
   const isLetter = /^[a-z]$/i.test(key);
   const shift = shiftKey && isLetter ? 'Shift ' : '';
   if (ctrlKey || metaKey) return `${shift}Ctrl ${key.toUpperCase()}`;
-  if (!isLetter) return key;
+  if (!isLetter) return { ArrowLeft: '←', ArrowRight: '→' }[key] ?? key;
   return shift === '' ? key.toLowerCase() : `${shift}${key.toUpperCase()}`;
 }
 
