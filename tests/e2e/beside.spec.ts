@@ -130,6 +130,7 @@ for (const [name, theme, lang, width, height, bug] of [
       const box = (await page.locator(`[data-side=${side}] kvraft-ring`).boundingBox())!;
       expect(Math.min(box.width, box.height)).toBeGreaterThan(120);
     }
+    await expect(page.locator('[data-side=correct] kvraft-logs'), 'both logs are seen together').toBeInViewport({ ratio: 0.99 });
     await screenshot(page, `beside-${name}-${theme}-${lang}`);
   });
 }

@@ -55,9 +55,9 @@ export const besideStyles = css`
     padding: 0 var(--margin) var(--gap-2);
   }
   section {
-    --rows: calc(var(--servers) * 1.75rem + 3.25rem);
+    --table: calc(var(--servers) * 1.75rem + 3.25rem);
     display: grid;
-    grid-template: auto minmax(12rem, 4fr) minmax(var(--rows), 3fr) / minmax(0, 1fr);
+    grid-template: auto minmax(12rem, 4fr) minmax(var(--table), 3fr) / minmax(0, 1fr);
     gap: var(--gap-1);
     padding: var(--gap-2) var(--gap-3);
     border: 1px solid var(--line);
@@ -97,7 +97,7 @@ export const besideStyles = css`
   }
   kvraft-stores {
     align-self: center;
-    max-height: var(--rows);
+    max-height: var(--table);
   }
   .bar,
   .moments {
@@ -158,11 +158,11 @@ export const besideStyles = css`
       display: none;
     }
     section {
-      grid-template-rows: auto var(--rows) 1fr;
+      grid-template-rows: auto var(--table) 1fr;
     }
     .state {
       order: 1;
-      grid-template: minmax(14rem, 1fr) calc(var(--rows) - 1.5rem) / minmax(0, 1fr);
+      grid-template: minmax(14rem, 1fr) calc(var(--table) - 1.5rem) / minmax(0, 1fr);
     }
   }
   /* One column, which scrolls. The two logs come first, so that they are seen together. */
@@ -177,13 +177,13 @@ export const besideStyles = css`
       display: contents;
     }
     kvraft-logs {
-      height: var(--rows);
+      height: var(--table);
     }
     .verdict {
       font-size: var(--size-1);
     }
     .state {
-      grid-template-rows: auto 15rem calc(var(--rows) - 1.5rem);
+      grid-template-rows: auto 15rem calc(var(--table) - 1.5rem);
     }
     .state::before {
       content: attr(data-label) / '';

@@ -84,6 +84,10 @@ export const headlineStyles = css`
     line-height: 1.15;
     white-space: normal;
   }
+  .previous-caption,
+  .next-caption {
+    flex: none;
+  }
   .answer {
     position: absolute;
     z-index: 5;
