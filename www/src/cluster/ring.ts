@@ -166,6 +166,8 @@ export class KvraftRing extends LitElement {
       this.#zoom = magnification({ width, height });
       this.#size = { width: width / this.#zoom, height: height / this.#zoom };
       this.paint(this.#view, this.#time, this.#speed, this.#realTime);
+      // The click that opens a menu may also open the inspector, which moves the menu's owner.
+      this.#placeMenu();
     });
     this.addEventListener('pointerdown', () => (this.#hand.spent = false), { capture: true });
     // The browser treats lifting a finger soon after a long press as a tap. That would move the focus from the menu to
@@ -506,6 +508,7 @@ export class KvraftRing extends LitElement {
     }
     if (changed.has('menu')) {
       this.#placeMenu();
+      this.renderRoot.querySelector<HTMLElement>('.menu button')?.focus();
       const waits = this.menu !== undefined && 'message' in this.menu;
       if (waits !== this.#waits) signal(this, 'lab-wait', { waits });
       this.#waits = waits;
@@ -581,7 +584,6 @@ export class KvraftRing extends LitElement {
       ],
     );
     popup.style.transform = `translate(${x.toFixed(0)}px, ${y.toFixed(0)}px)`;
-    popup.querySelector<HTMLElement>('button')?.focus();
   }
 
   /**
