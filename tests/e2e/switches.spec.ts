@@ -2,27 +2,26 @@
 import { SWITCHES } from '../../www/src/ui/tabs.ts';
 import { expect, overlap, still, test, type Page } from './lab.ts';
 
-const shownPanels = (page: Page) => page.locator('.pane').evaluateAll((all) => all.map(({ id }) => id).toSorted());
-const ALWAYS = ['logs', 'so-far', 'stores'];
-const ALL = [...ALWAYS, ...SWITCHES].toSorted();
+const shownPanels = async (page: Page) =>
+  new Set(await page.locator('.pane').evaluateAll((all) => all.map(({ id }) => id)));
+const ALWAYS = ['stores', 'logs', 'so-far'];
+const withPanels = (panels: readonly string[]) => new Set([...ALWAYS, ...panels]);
 
 test('each switch adds its panel, replaces none, and is remembered', async ({ lab, page }) => {
   await still(lab);
-  const expected = [...ALWAYS];
-  for (const panel of SWITCHES) {
+  for (const [i, panel] of SWITCHES.entries()) {
     await page.locator(`[data-panel=${panel}]`).click();
-    expected.push(panel);
-    await expect.poll(() => shownPanels(page)).toEqual(expected.toSorted());
+    await expect.poll(() => shownPanels(page)).toEqual(withPanels(SWITCHES.slice(0, i + 1)));
   }
   await page.getByRole('button', { name: 'Close History' }).click();
   await expect(page.getByRole('button', { name: 'History', exact: true, pressed: false })).toBeFocused();
   await page.reload();
-  await expect.poll(() => shownPanels(page)).toEqual(ALL.filter((each) => each !== 'history'));
+  await expect.poll(() => shownPanels(page)).toEqual(withPanels(SWITCHES.filter((each) => each !== 'history')));
   await page.getByTestId('view').click();
   await page.getByRole('checkbox', { name: 'All panels' }).check();
-  await expect.poll(() => shownPanels(page)).toEqual(ALL);
+  await expect.poll(() => shownPanels(page)).toEqual(withPanels(SWITCHES));
   await page.getByRole('checkbox', { name: 'All panels' }).uncheck();
-  await expect.poll(() => shownPanels(page)).toEqual(ALWAYS);
+  await expect.poll(() => shownPanels(page)).toEqual(withPanels([]));
 });
 
 for (const [stored, panels] of [
@@ -33,7 +32,7 @@ for (const [stored, panels] of [
   test(`the stored choice "${stored}" opens its panels`, async ({ lab, page }) => {
     await page.addInitScript((words) => localStorage.setItem('kvraft-lab.view', words), stored);
     await still(lab);
-    expect(await shownPanels(page)).toEqual([...ALWAYS, ...panels].toSorted());
+    expect(await shownPanels(page)).toEqual(withPanels(panels));
   });
 }
 
@@ -48,7 +47,7 @@ test('a selection, a violation and an error show their panels, which are not rem
   await page.getByRole('button', { name: 'Close Console' }).click();
   await expect(page.locator('#console')).toBeHidden();
   await still(lab);
-  expect(await shownPanels(page)).toEqual(ALWAYS);
+  expect(await shownPanels(page)).toEqual(withPanels([]));
 });
 
 for (const [width, height] of [

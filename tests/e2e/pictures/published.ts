@@ -79,14 +79,16 @@ test('the picture of the README', async ({ lab, page }) => {
     for (const [tick, line] of [
       [225, 'put x 1'],
       [320, 'crash leader'],
-      [620, 'c2 put x 2 @3'],
+      [540, 'restart 1'],
+      [620, 'put sky rain @3'],
+      [700, 'isolate 5'],
+      [700, 'append sky bow'],
+      [780, 'get sky'],
     ] as const) {
       app.seek(tick);
       app.run(line);
     }
-    await new Promise(requestAnimationFrame);
-    while (app.view.servers[2]?.lastIndex !== 4) app.seek(app.time + 1);
-    app.seek(app.time + 10);
+    app.seek(850);
   });
   await frames(page, 50);
   writeFileSync(new URL('screenshot.png', PUBLIC), withPalette(await page.screenshot()));

@@ -140,6 +140,12 @@ export const layoutStyles = css`
   .switched .side > #inspect {
     flex-grow: 1.5;
   }
+  /* In a window that scrolls, the console stays in sight. */
+  .switched #console {
+    position: sticky;
+    bottom: var(--time);
+    background: var(--paper);
+  }
   /* Four columns do not fit, so the panels beside the cluster give way to those at the side. */
   @media (max-width: 1299px) {
     .switched .work:has(> .guide):has(> .side > .pane) .aside {
