@@ -117,6 +117,10 @@ test('a lab lesson ends at Your own Raft, and Learn shows the way to challenges 
   await page.getByTestId('to-challenges').click();
   await expect(first).toBeInViewport();
   await expect(first).toBeFocused();
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await lab.open('?lang=en');
+  await lab.dialog('learn');
+  await expect(first).toBeInViewport({ ratio: 0.99 });
 });
 
 test('the entries of a crashed server stay committed', async ({ lab, page }) => {

@@ -121,7 +121,7 @@ export class KvraftLesson extends readIn(own, LitElement) {
         <h2 tabindex="-1" aria-describedby="premise text">${inline(headline)}</h2>
         <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
-      <div class="stage ${recalled === undefined ? '' : 'aside'}">
+      <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}">
         ${guard([scene.shot, scene.phase, scene.t, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
       </div>
       <div class="reply">

@@ -24,6 +24,7 @@ export class KvraftLearn extends readIn(own, Sheet) {
     css`
       :host {
         width: min(38.75rem, calc(100vw - 1rem));
+        max-height: calc(100dvh - 1rem);
       }
       nav {
         display: flex;
@@ -68,6 +69,9 @@ export class KvraftLearn extends readIn(own, Sheet) {
       @media (min-width: 1000px) {
         :host {
           width: min(76rem, calc(100vw - 1rem));
+          /* It is too wide to begin at its button. */
+          inset-inline: 0 !important;
+          margin-inline: auto !important;
         }
         nav {
           display: none;

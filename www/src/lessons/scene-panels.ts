@@ -49,12 +49,13 @@ function stores(scene: Scene): TemplateResult {
 function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
   const { session, shot, t } = scene;
   const { panels } = session;
-  const to = Math.max(COLUMNS.least, ...shot.view.servers.map(({ lastIndex }) => lastIndex));
+  const hasMatch = panels.has('match');
+  const peers = (hasMatch || panels.has('next') ? leader?.peers : undefined) ?? [];
+  const ends = [...shot.servers.map((each) => each.last_index), ...peers.map((peer) => peer.next_index)];
+  const to = Math.max(COLUMNS.least, ...ends);
   // Logs that a lesson starts with are there for their terms.
   const isPrepared = 'logs' in (JSON.parse(session.lesson.setup) as object);
   const hasCommands = 0 < shot.clients.length && !isPrepared && to <= COMMAND_COLUMNS;
-  const hasMatch = panels.has('match');
-  const peers = (hasMatch || panels.has('next') ? leader?.peers : undefined) ?? [];
   const notes = peers.map(
     (peer) => [peer.server, hasMatch ? `matchIndex ${peer.match_index}` : `nextIndex ${peer.next_index}`] as const,
   );

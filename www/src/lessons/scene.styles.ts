@@ -215,6 +215,13 @@ export const sceneStyles = css`
       flex: none;
       gap: var(--gap-1) var(--gap-3);
     }
+    /* Entries to pick need room for a finger. */
+    .picks {
+      --row: 2.75rem;
+    }
+    .picks kvraft-ring {
+      min-height: 12rem;
+    }
     /* The servers in the ring show their values. */
     .stores, .logs h3 {
       display: none;
