@@ -307,10 +307,11 @@ test('a run without clients offers no write', async ({ notes, page }) => {
   await notes.open(PLAIN);
   await notes.ready();
   const offers = page.locator(FIGURE).getByTestId('try').getByRole('button');
-  await expect(offers.nth(1)).toHaveText('Write a value');
   await notes.ask((figure) => (figure.scenario = 'figure-7'));
   await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(7);
   await expect(offers).toHaveText([/Crash|Restart/, /network/, 'Lose messages']);
+  await notes.ask((figure) => (figure.scenario = 'put-through-the-log'));
+  await expect(offers.nth(1)).toHaveText('Write a value');
 });
 
 test('how large letters are around it is nothing to its measures', async ({ notes, page }) => {
