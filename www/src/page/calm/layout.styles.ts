@@ -217,7 +217,7 @@ export const layoutStyles = css`
       contain: size;
       min-height: 17rem;
     }
-    .tabbed > :is(kvraft-headline, .time) {
+    .tabbed > :where(kvraft-headline, .time) {
       grid-column: 1 / -1;
     }
     .tabbed .work {
