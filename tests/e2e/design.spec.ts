@@ -22,7 +22,8 @@ test('every corner radius is one of the three tokens, a pill, or a circle', () =
       return [...text.matchAll(/border-radius: ([^;]+);/g)].map(([, value = '']) => ({ name, value }));
     });
   expect(corners.length).toBeGreaterThan(40);
-  const known = /^(?:var\(--round-(?:[123]|pill)\)|calc\(var\(--round-1\) \/ 2\)|50%|0| )+$/;
+  // A low row of the logs may make a token smaller.
+  const known = /^(?:min\(var\(--round-[23]\), var\(--row\) \/ \d\)|var\(--round-(?:[123]|pill)\)|calc\(var\(--round-1\) \/ 2\)|50%|0| )+$/;
   expect(corners.filter(({ value }) => !known.test(value))).toEqual([]);
 });
 

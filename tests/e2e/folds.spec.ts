@@ -238,7 +238,8 @@ for (const [name, theme, lang, width, height] of [
       await page.mouse.move(1, 1);
       expect(await problems(page)).toEqual([]);
       await screenshot(page, `folds-${stage}-${name}-${theme}-${lang}`);
-      // Zoomed in, with one stretch unfolded.
+      // Zoomed in, with one stretch unfolded. On a phone the diagram begins near the bottom of the window.
+      await page.getByTestId('plot').evaluate((plot) => plot.scrollIntoView({ block: 'center' }));
       const box = (await page.getByTestId('plot').boundingBox())!;
       const [, second] = await breaks(page);
       await page.mouse.click(box.x + second!.x, box.y + box.height / 2);

@@ -136,7 +136,7 @@ export const logsStyles = css`
     width: max(2px, 100% - var(--gap));
     overflow: hidden;
     border: 1.5px solid var(--hue);
-    border-radius: min(0.5rem, var(--row) / 5);
+    border-radius: min(var(--round-2), var(--row) / 5);
     background: var(--hue);
     color: var(--on-term);
     font-size: clamp(var(--size-1), min(var(--row) * 0.36, var(--column) * 0.45), 1.625rem);
@@ -202,7 +202,7 @@ export const logsStyles = css`
     color: var(--hue);
   }
   .cell.members {
-    border-radius: min(1rem, var(--row) / 2);
+    border-radius: var(--round-pill);
     padding-inline: 0.55em;
   }
   .cell.unknown,
@@ -282,7 +282,7 @@ export const logsStyles = css`
     inset-block: max(-5px, var(--under) / -2);
     width: calc(var(--n) * var(--column) + 4px);
     margin-left: -2px;
-    border-radius: min(0.75rem, var(--row) / 4);
+    border-radius: min(var(--round-3), var(--row) / 4);
     background: var(--tint);
   }
   .outline,
@@ -363,7 +363,7 @@ export const logsStyles = css`
     width: 1rem;
     height: 0.6875rem;
     border: 1.5px solid var(--hue);
-    border-radius: 3px;
+    border-radius: var(--round-1);
     background: var(--hue);
   }
   .legend .conflict {
