@@ -108,9 +108,9 @@ for (const [name, size] of [
         const seen = { sum: 0, said: [] as string[] };
         Object.assign(globalThis, { seen });
         new PerformanceObserver((list) => {
-          for (const entry of list.getEntries() as (PerformanceEntry & { value: number; sources: { node: Element | null }[] })[]) {
+          for (const entry of list.getEntries() as (PerformanceEntry & { value: number; sources: Record<'previousRect' | 'currentRect', DOMRect>[] })[]) {
             seen.sum += entry.value;
-            const moved = entry.sources.map(({ node }) => `${node?.nodeName}.${node?.className}`);
+            const moved = entry.sources.map(({ previousRect: from, currentRect: to }) => [from.x, from.y, to.x, to.y].map(Math.round).join());
             seen.said.push(`${Math.round(entry.startTime)} ms: ${entry.value.toFixed(4)} ${moved.join(' ')}`);
           }
         }).observe({ type: 'layout-shift', buffered: true });
