@@ -86,6 +86,8 @@ export class BesideHost implements ReactiveController {
   readonly #onHistory = (): void => {
     const { beside, at } = readOptions(location.search).options;
     if (beside !== undefined && history.state === ENTRY) return void this.openOrTell(beside, at);
+    // An update would rewrite the address, before the page has read a link that was typed there.
+    if (this.shown === undefined) return;
     this.#dialog?.close();
     this.#show(undefined);
   };
