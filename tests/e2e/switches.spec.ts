@@ -63,6 +63,14 @@ for (const [width, height] of [
   });
 }
 
+test('on a phone, a diagram that is chosen comes into view', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await still(lab);
+  await lab.show('space-time');
+  await expect(page.getByTestId('plot')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('tab', { name: 'Space-time' })).toBeInViewport();
+});
+
 test('a message that is clicked in Space-time has its fields in the inspector beside it', async ({ lab, page }) => {
   await still(lab);
   await lab.show('space-time');

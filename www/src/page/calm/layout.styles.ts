@@ -54,7 +54,7 @@ export const layoutStyles = css`
   }
   /* Whatever is scrolled into view stays clear of the time line. */
   .work * {
-    scroll-margin-bottom: 5rem;
+    scroll-margin-bottom: var(--time);
   }
 
   /* With switches: the cluster and the panels beside it, a row of panels below them, and a column at the side. */

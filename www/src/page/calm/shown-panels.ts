@@ -59,6 +59,7 @@ export class ShownPanels {
       this.#tab = panel;
     } else if (isSwitch(panel)) this.#choices.set(panel, true);
     this.#page.requestUpdate();
+    void this.#reveal(panel);
   }
 
   close(panel: Switch): void {
@@ -91,6 +92,12 @@ export class ShownPanels {
 
   toString(): string {
     return `${this.isTabbed && this.tab} ${SWITCHES.filter((each) => this.has(each)).join(' ')}`;
+  }
+
+  /** In a small window, a panel may open below its lower edge. */
+  async #reveal(panel: Panel): Promise<void> {
+    await this.#page.updateComplete;
+    this.#page.renderRoot.querySelector(`#${panel}`)?.scrollIntoView({ block: 'nearest' });
   }
 
   #isCalled(panel: Switch): boolean {
