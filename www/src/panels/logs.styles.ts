@@ -35,6 +35,10 @@ export const logsStyles = css`
   .large + footer {
     font-size: var(--size-2);
   }
+  /* Until the box and the servers are known, whatever is drawn would move. */
+  .unsettled > * {
+    visibility: hidden;
+  }
   .tight {
     --gap: 3px;
   }
@@ -417,6 +421,9 @@ export const logsStyles = css`
     inset: 0 0 auto;
   }
   @media (hover: hover) {
+    [role='grid'] .cell:hover {
+      box-shadow: inset 0 0 0 9rem var(--wash);
+    }
     .over {
       pointer-events: none;
     }

@@ -36,6 +36,7 @@ const TEXT = 13;
 const DRAG = 8;
 /** The height that the entry's card may need. */
 const CARD = 72;
+const UNMEASURED = { width: 520, height: 220, unit: 1 };
 
 export class KvraftLogs extends LitElement {
   static override properties = {
@@ -109,7 +110,7 @@ export class KvraftLogs extends LitElement {
     this.marks = [];
     this.plain = false;
     this.timeJumpCount = 0;
-    this.box = { width: 520, height: 220, unit: 1 };
+    this.box = UNMEASURED;
     this.#logs = new LogReader(this.read, this.view);
     this.#plan = planOf(this.#logs, this.box);
   }
@@ -211,9 +212,10 @@ export class KvraftLogs extends LitElement {
     const sizes = (['names', 'column', 'notes', 'row'] as const).map((name) => `--${name}:${plan[name] * box.unit}px`);
     const ticks = ticksOf({ ...plan, from: plan.from + offset, to: plan.to + offset });
     const splits = (index: number): boolean => !plan.isBars && !plain && logs.row(index).splits;
+    const isSettled = box !== UNMEASURED && 0 < view.servers.length;
     const ways = { place: this.place, go: this.#go, jump: this.#jump };
     return html`<div
-        class="grid scroll ${plan.size} ${plan.isBars ? 'bars' : ''} ${plan.column < 40 ? 'tight' : ''}"
+        class="grid scroll ${plan.size} ${plan.isBars ? 'bars' : ''} ${plan.column < 40 ? 'tight' : ''} ${isSettled ? '' : 'unsettled'}"
         role=${plain ? 'table' : 'grid'}
         tabindex=${plain ? nothing : 0}
         aria-label=${t('logs.label')}

@@ -67,6 +67,13 @@ export const headlineStyles = css`
     align-items: start;
     gap: var(--gap-2);
   }
+  /* The words keep their width when a step appears, and the notice about the past has room below it. */
+  @media (min-width: 1000px) and (min-height: 501px) {
+    .steps {
+      justify-content: end;
+      min-width: 21rem;
+    }
+  }
   button {
     min-height: 2.75rem;
     border-radius: var(--round-3);

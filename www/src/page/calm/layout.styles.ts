@@ -62,7 +62,13 @@ export const layoutStyles = css`
     display: flex;
     gap: var(--between);
   }
+  .switched .past {
+    inset: auto 0 calc(100% + 2px) auto;
+    width: 21rem;
+    line-height: 1.2;
+  }
   .switched .work {
+    position: relative;
     flex: 1;
     padding-bottom: var(--gap-3);
   }
@@ -202,9 +208,6 @@ export const layoutStyles = css`
   }
   .tabbed .past {
     inset: auto 0 0;
-  }
-  .tabbed .past ~ .corner {
-    top: 0;
   }
 
   /* With tabs in a window that is wider than high: the cluster stays at the left, and the panel scrolls beside it. */

@@ -49,7 +49,7 @@ export function calmLayout(
   return html`<main class=${look} style="--servers: ${lab.start.servers}">
     <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .t=${t} .act=${screen.act}></kvraft-headline>
     <div class="work">
-      ${contents.guide}
+      ${shown.isTabbed ? nothing : contents.past} ${contents.guide}
       <div class="middle">
         <div class="upper">
           ${scene(lab, screen, contents, t)}
@@ -87,7 +87,7 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
   return html`<section class="scene" id="cluster" aria-label=${t('ring.label')}>
     <h2 class="hidden-text">${t('ring.label')}</h2>
     <div class="picture">
-      ${contents.cluster} ${contents.past}
+      ${contents.cluster} ${screen.shown.isTabbed ? contents.past : nothing}
       ${screen.store.keyChoice(t)}
       <div class="corner end">
         <button class="plain" data-testid="act-work" aria-pressed=${areWorking(lab.engine?.recording() ?? '')} ?hidden=${isOff('work')} @click=${press('work')}>

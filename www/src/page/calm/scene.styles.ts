@@ -34,13 +34,6 @@ export const sceneStyles = css`
     border-color: var(--line);
     border-radius: var(--round-pill);
   }
-  .scene .past {
-    inset: -1.75rem 0 auto auto;
-    max-width: 100%;
-  }
-  .past ~ .corner {
-    top: 0.5rem;
-  }
   .key {
     display: flex;
     flex-wrap: wrap;
