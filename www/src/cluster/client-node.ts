@@ -49,13 +49,16 @@ export function clientNode(
   const half = crowded ? 16 : r + 8;
   const [text, short = text] = textsOf(call, t);
   const hasText = !crowded && place.y + r + 18 < scene.size.height;
+  const shown = hasText ? caption([text, short], roomBelow(place, view, scene)) : undefined;
+  // A name begins with the words that are seen, for those who speak to their computer.
+  const words = [...new Set([shown?.text ?? text, text])].join(', ');
   return svg`<g
     class="client ${waiting ? 'waiting' : ''} ${selected ? 'selected' : ''}"
     role=${tabindex === undefined ? 'img' : 'button'}
     tabindex=${tabindex ?? nothing}
     transform="translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})"
     data-client=${id}
-    aria-label=${markedName(`C${id} ${text}, ${t(waiting ? 'ring.client' : 'ring.client.idle')}`, mark)}
+    aria-label=${markedName(`C${id} ${words}, ${t(waiting ? 'ring.client' : 'ring.client.idle')}`, mark)}
   >
     ${halo(r, mark)}
     ${crowded ? nothing : svg`<rect class="hit" x="-25" y="-22" width="50" height="48"></rect>`}
@@ -63,7 +66,7 @@ export function clientNode(
       width=${2 * half + 6} height=${2 * r + 6}></rect>
     <rect class="client-body" x=${-half} y=${-r} rx="8" width=${2 * half} height=${2 * r}></rect>
     <text class="client-name" y=${r / 3} font-size=${Math.max(11, 6 + r / 2)}>C${id} </text>
-    ${hasText ? caption([text, short], r, roomBelow(place, view, scene)) : nothing}
+    ${shown && svg`<text class="client-text ${shown.anchor}" x=${shown.x} y=${r + 16} font-size=${FONT}>${shown.text}</text>`}
     ${markSigns(r, mark)}
   </g>`;
 }
@@ -85,13 +88,12 @@ function roomBelow(place: Place, view: ClusterView, scene: Scene): readonly [num
 /** Centred if there is room, else moved away from the nearer end, and cut only after that. */
 function caption(
   [long, short]: readonly [string, string],
-  r: number,
   [from, to]: readonly [number, number],
-): SVGTemplateResult {
+): { readonly text: string; readonly x: number; readonly anchor: string } {
   const letter = 0.52 * FONT;
   const most = Math.min(28, (to - from) / letter);
   const { text, width } = fitted(fitted(long, most).text === long ? long : short, most);
   const half = (width * letter) / 2;
   const [x, anchor] = -half < from ? [from, 'start'] : to < half ? [to, 'end'] : [0, ''];
-  return svg`<text class="client-text ${anchor}" x=${x} y=${r + 16} font-size=${FONT}>${text}</text>`;
+  return { text, x, anchor };
 }
