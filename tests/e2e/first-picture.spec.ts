@@ -121,7 +121,7 @@ test('the timers of the first picture run as those of the run do', async ({ lab,
     }, ms);
   await goTo(1000);
   const used = await arcs.evaluateAll((all) => all.map((each) => Number.parseFloat(getComputedStyle(each).strokeDashoffset)));
-  await expect(line).toHaveText('First they need a leader. Their timers are running.');
+  await expect(line).toHaveText('It must survive crashes. First they need a leader.');
   await goTo(2001);
   await expect(line).toHaveText('Loading the core…');
   release();

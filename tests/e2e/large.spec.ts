@@ -30,7 +30,7 @@ test('on 4K the cluster fills its panel, and a wall is drawn exactly where the p
   const thumb = (await page.locator('.thumb circle').boundingBox())!;
   expect(thumb.height).toBeGreaterThan(24);
   const line = (await page.getByTestId('scrubber').boundingBox())!;
-  expect(Math.abs(thumb.y + thumb.height / 2 - line.y - 0.6 * line.height)).toBeLessThan(3);
+  expect(Math.abs(thumb.y + thumb.height / 2 - line.y - line.height / 2)).toBeLessThan(3);
 });
 
 test('on 4K the diagram is larger, too, and a click goes to the moment under the pointer', async ({ lab, page }) => {

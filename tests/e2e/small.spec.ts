@@ -132,7 +132,7 @@ for (const [width, height] of [
 
 test('the copy buttons in the list of lessons are at its edge', async ({ lab, page }) => {
   await still(lab);
-  await page.getByRole('button', { name: 'Learn' }).click();
+  await lab.dialog('learn');
   const sheet = page.locator('kvraft-learn');
   const icon = sheet.locator('.copy svg').last();
   await expect(icon).toBeVisible();

@@ -16,7 +16,7 @@ async function outlines(page: Page, most: number): Promise<readonly string[]> {
       const name = `${(at.getRootNode() as ShadowRoot).host?.localName} ${at.localName}.${at.getAttribute('class') ?? ''} ${at.getAttribute('aria-label') ?? at.textContent?.trim().slice(0, 30)}`;
       // For some elements a neighbour draws the outline: the line below a field, the ring of a server, a table's frame.
       if (at.matches('.link-hit, [role=combobox]')) return undefined;
-      const by = at.matches('table') ? at.parentElement! : (at.querySelector('.focus-ring') ?? at);
+      const by = at.matches('table, .field > input') ? at.parentElement! : (at.querySelector('.focus-ring') ?? at);
       const style = getComputedStyle(by);
       if (by.matches('.focus-ring')) return parseFloat(style.strokeWidth) < 2 || style.stroke === 'none' ? name : undefined;
       const width = style.outlineStyle === 'none' ? 0 : parseFloat(style.outlineWidth);

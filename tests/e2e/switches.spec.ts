@@ -95,7 +95,8 @@ test.describe('with all panels', () => {
       await still(lab);
       await lab.ask((app) => app.seek(700));
       await expect(page.getByTestId('past')).toBeVisible();
-      const parts = await page.locator('.pane, .actions, .past, #title, .second, .steps').all();
+      await page.evaluate(() => scrollTo(0, innerHeight));
+      const parts = await page.locator('.pane, .actions, .past, .words, .steps button').all();
       const boxes = (await Promise.all(parts.map((each) => each.boundingBox()))).filter((box) => box !== null);
       const covered = boxes.flatMap((a, i) => boxes.slice(0, i).flatMap((b) => (overlap(a, b) ? [[a, b]] : [])));
       expect(covered).toEqual([]);
