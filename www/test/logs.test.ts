@@ -6,7 +6,7 @@ import { briefOf, differenceOf, piecesOf } from '../src/panels/log-pieces.ts';
 import { NEWEST, planOf, ticksOf, type Wishes } from '../src/panels/log-plan.ts';
 import { LogReader } from '../src/panels/log-reader.ts';
 import { marksOf } from '../src/panels/server-marks.ts';
-import { aClient, aServer } from './views.ts';
+import { aClient, aCluster, aServer, partition } from './views.ts';
 
 interface Log extends Partial<ServerNode> {
   /** The last index of each term; term 0 stands for unknown entries. */
@@ -211,6 +211,9 @@ test.each([
   ['put 名字 "张 三"', 'put', '名字=张 三', false],
   ['put x ""', 'put', 'x=""', false],
   ['put x "cut by the co…', 'put', 'x=cut by the co…', false],
+  ['put x "C:\\\\tmp \\"a\\""', 'put', 'x=C:\\tmp "a"', false],
+  ['put x "张\\u{3000}三"', 'put', 'x=张\u3000三', false],
+  ['other "\\u{zz} \\u{ffffff}"', '', 'other "\\u{zz} \\u{ffffff}"', false],
   ['members S1 S2', 'members', 'S1 S2', false],
   ['no-op', 'no-op', '', true],
   ['constructor 9595', '', 'constructor 9595', false],
@@ -230,4 +233,13 @@ test('a server is marked as leader, as down, or as cut off from a majority', () 
   ]);
   const marks = servers.map((server) => marksOf(server, { ...EMPTY_VIEW, servers, cuts }));
   expect(marks).toEqual([['leader', 'isolated'], ['crashed'], [], [], []]);
+});
+
+test.each<[string, (id: number) => Partial<ServerNode>]>([
+  ['a frozen server', (id) => (id === 3 ? { status: 'paused' } : {})],
+  ['a recorded run, which has no membership', () => ({ majorities: [] })],
+])('only the server behind the wall is isolated, with %s', (_, factsOf) => {
+  const servers = [1, 2, 3, 4, 5].map((id) => aServer(id, factsOf(id)));
+  const view = aCluster(5, { servers, cuts: partition([1], [2, 3, 4, 5]) });
+  expect(servers.filter((each) => marksOf(each, view).includes('isolated')).map(({ id }) => id)).toEqual([1]);
 });

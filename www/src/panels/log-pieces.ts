@@ -1,5 +1,6 @@
 /** Cuts one log into the pieces of its row, cells or bars, and compares it with the leader's. Pure. */
 import { entryLookOf, type EntryLook, type EntryView, type LogView } from '../simulation/entry-fate.ts';
+import { wordsIn } from '../simulation/values.ts';
 import { countOf, indexesOf } from './log-plan.ts';
 import type { LogReader, Range } from './log-reader.ts';
 
@@ -97,9 +98,7 @@ export interface Brief {
 }
 
 export function briefOf(line: string): Brief {
-  // A long line may end anywhere, because the core cuts it.
-  const words = [...line.matchAll(/"((?:\\.|[^"\\])+)"?|\S+/g)];
-  const [verb = '', ...rest] = words.map(([word, inner]) => inner ?? word);
+  const [verb = '', ...rest] = wordsIn(line).map((word) => word || '""');
   const [key = '', value = '…', next = '…'] = rest;
   const texts: Readonly<Record<string, string>> = {
     put: `${key}=${value}`,

@@ -45,7 +45,7 @@ export const NO_VALUES: Values = { servers: [], logs: [], window: { from: 1, to:
 export function wordsIn(line: string): readonly string[] {
   const unescaped = (_: string, code: string | undefined, sign = ''): string =>
     code === undefined ? ({ n: '\n', t: '\t' }[sign] ?? sign) : String.fromCodePoint(Number.parseInt(code, 16));
-  return [...line.matchAll(/"((?:\\.|[^"\\])*)"?|\S+/g)].map(([word, inner]) => inner?.replace(/\\(?:u\{(\w+)\}|(.))/g, unescaped) ?? word);
+  return [...line.matchAll(/"((?:\\.|[^"\\])*)"?|\S+/g)].map(([word, inner]) => inner?.replace(/\\(?:u\{([\da-f]{1,5})\}|(.))/g, unescaped) ?? word);
 }
 
 export function commandOf(line: string): Command {
