@@ -4,7 +4,6 @@ export const diagram = {
   'st.hint':
     'Time runs to the right, with a lane for each server and client. Left and right arrows go from event to event, with Shift to the next important one; up and down to another lane. Enter goes to that moment. Plus and minus zoom, Page Up and Page Down scroll, Home and End go to the ends, F follows the current moment, H hides the current lane, Shift H shows all lanes. Q folds quiet stretches: arrows stop at a fold, Enter unfolds it, Shift Q folds it again.',
   'st.empty': 'Nothing has happened yet.',
-  'st.reading': 'Reading the past: {percent} %',
   'st.older': 'Earlier',
   'st.older.label': 'Earlier events are not loaded here: read them again',
   'st.lanes': 'Lanes',
@@ -47,7 +46,6 @@ export const diagram = {
   'st.cut': 'cut',
   'st.healed': 'healed',
   'st.violation': 'broken promise',
-  'st.now': '{time}',
   'st.title': 'KVRaft Lab',
   'st.title.part': '{from} to {to}, seen at {now}',
   'st.about':
@@ -57,7 +55,6 @@ export const diagram = {
   'st.event.sent': '{from} sends {what} to {to}',
   'st.event.delivered': '{what} from {from} reaches {to}',
   'st.event.dropped': '{what} from {from} to {to} is lost',
-  'st.cone': 'Past {past} · future {future} · concurrent {other}',
   'st.go': 'Click or Enter: go there',
 
   'st.sign.leader': 'leads; number and colour: term',

@@ -58,7 +58,6 @@ export const page = {
   'role.asks-first': 'pre-candidate',
   'role.learner': 'learner',
   'role.outside': 'not a member',
-  'status.up': 'up',
   'status.crashed': 'crashed',
   'status.paused': 'frozen',
 
@@ -267,7 +266,6 @@ export const page = {
   'expect.trouble': '{time}, {place} could not be executed:',
   'file.refused': '{name} cannot be opened.',
 
-  'events.label': 'Events',
   'events.lines': 'Events, newest first: arrows go from line to line, Enter goes to its moment',
   'events.all': 'messages too',
   'events.all.label': 'all events, messages too',
@@ -275,7 +273,6 @@ export const page = {
   'events.statistics': 'Statistics of the run',
   'events.empty': 'Nothing yet.',
 
-  'judges.label': 'Judges',
   'judges.checks': 'Checks: {count}',
   'judges.hash': 'Trace',
   'judges.hash.note': 'same seed and actions, same trace',

@@ -6,7 +6,6 @@ export const diagram: Readonly<Record<keyof typeof en, string>> = {
   'st.hint':
     '时间向右，每台服务器和每个客户端一条泳道。左右方向键逐个事件移动，按住 Shift 跳到下一个重要事件；上下方向键换泳道。回车前往该时刻。加减号缩放，Page Up、Page Down 移动，Home、End 到两端，F 跟随当前时刻，H 隐藏所在的泳道，Shift H 全部显示。Q 折叠平静时段：方向键会停在折叠处，回车展开，Shift Q 重新折叠。',
   'st.empty': '还没有发生任何事。',
-  'st.reading': '正在读取过去：{percent} %',
   'st.older': '更早',
   'st.older.label': '更早的事件没有加载：重新读取',
   'st.lanes': '泳道',
@@ -49,7 +48,6 @@ export const diagram: Readonly<Record<keyof typeof en, string>> = {
   'st.cut': '切断',
   'st.healed': '恢复',
   'st.violation': '违反保证',
-  'st.now': '{time}',
   'st.title': 'KVRaft Lab',
   'st.title.part': '{from} 至 {to}，当前时刻 {now}',
   'st.about': '时空图：{servers} 台服务器、{clients} 个客户端，种子 {seed}，{from} 至 {to}。',
@@ -58,7 +56,6 @@ export const diagram: Readonly<Record<keyof typeof en, string>> = {
   'st.event.sent': '{from} 向 {to} 发送 {what}',
   'st.event.delivered': '{from} 的 {what} 到达 {to}',
   'st.event.dropped': '{from} 发往 {to} 的 {what} 丢失',
-  'st.cone': '过去 {past} · 未来 {future} · 并发 {other}',
   'st.go': '单击或回车：前往该时刻',
 
   'st.sign.leader': '领导者；数字与颜色为任期',

@@ -59,7 +59,6 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'role.asks-first': '预候选人',
   'role.learner': '学习者',
   'role.outside': '非成员',
-  'status.up': '正常',
   'status.crashed': '已崩溃',
   'status.paused': '已冻结',
 
@@ -268,7 +267,6 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'expect.trouble': '{time}，{place} 无法执行：',
   'file.refused': '无法打开 {name}。',
 
-  'events.label': '事件',
   'events.lines': '事件，最新的在前：方向键逐行移动，回车键前往该时刻',
   'events.all': '含消息',
   'events.all.label': '全部事件，包括消息',
@@ -276,7 +274,6 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'events.statistics': '这次模拟的统计',
   'events.empty': '还没有事件。',
 
-  'judges.label': '裁判',
   'judges.checks': '检查次数：{count}',
   'judges.hash': '轨迹',
   'judges.hash.note': '种子和操作相同，轨迹就相同',
