@@ -286,7 +286,7 @@ export class KvraftRing extends LitElement {
 
   #factsKey(view: ClusterView): string {
     const { values } = this;
-    const parts = [values && JSON.stringify(tallyOf(view, values))];
+    const parts = [values?.key, values && JSON.stringify(tallyOf(view, values))];
     for (const s of view.servers) {
       const key = `${s.role} ${s.status} ${s.term} ${s.lastIndex} ${s.commitIndex} ${s.pendingWrites} ${s.votes} ${s.asksFirst} ${s.voters} ${s.learners} ${s.clock} ${Object.values(s.labels ?? s.disk).join()}`;
       const before = this.#changed.get(s.id);

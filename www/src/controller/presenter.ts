@@ -366,7 +366,7 @@ export class Presenter {
     const { story, language } = this.#lab;
     const narrator = this.#part('kvraft-narrator');
     const judges = this.#part('kvraft-judges');
-    const said = story === undefined ? [] : engine.told().filter(({ say }) => 0 < say.size);
+    const said = story === undefined || narrator === null ? [] : engine.told().filter(({ say }) => 0 < say.size);
     if (narrator !== null) narrator.story = textIn(said.at(-1)?.say ?? new Map(), language);
     if (judges === null) return;
     judges.expect = story?.expect ?? [];

@@ -56,7 +56,7 @@ export class KvraftStores extends LitElement {
     const keys = columnsOf(servers, other, chosen, count <= room ? room : room - 1);
     const more = count - keys.length;
     return html`<div class="scroll" tabindex=${keys.length === 0 ? 0 : nothing}>
-      <table class=${2 < keys.length ? 'crowded' : ''} aria-label=${t('tab.stores')} style="--rows: ${servers.length + 1}">
+      <table class=${2 < keys.length ? 'crowded' : ''} aria-label=${t('tab.stores')} .style=${`--rows: ${servers.length + 1}`}>
         <tr>
           <th scope="col" class="name"><span class="hidden-text">${t('stores.server')}</span></th>
           ${keys.map(
