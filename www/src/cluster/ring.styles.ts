@@ -648,7 +648,7 @@ export const ringStyles = css`
     padding: 4px 10px;
     border-radius: var(--round-2);
     background: var(--ink);
-    color: var(--paper);
+    color: var(--on-ink);
     font-size: var(--size-1);
     pointer-events: none;
   }

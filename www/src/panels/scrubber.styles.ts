@@ -124,7 +124,7 @@ export const scrubberStyles = css`
     padding: 2px 8px;
     border-radius: var(--round-2);
     background: var(--ink);
-    color: var(--paper);
+    color: var(--on-ink);
     font-size: var(--size-1);
     white-space: nowrap;
     pointer-events: none;

@@ -46,7 +46,7 @@ export function calmLayout(
   const { hasStore } = shown;
   const tabs = PANELS.filter((panel) => hasStore || panel !== 'stores');
   const look = `${shown.isTabbed ? 'tabbed' : 'switched'} ${hasStore ? '' : 'storeless'} ${isWide ? 'wide' : ''}`;
-  return html`<main class=${look} style="--servers: ${lab.start.servers}">
+  return html`<main class=${look} .style=${`--servers: ${lab.start.servers}`}>
     <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .t=${t} .act=${screen.act}></kvraft-headline>
     <div class="work">
       ${shown.isTabbed ? nothing : contents.past} ${contents.guide}
