@@ -78,13 +78,13 @@ export class LessonHost {
     void this.open('lesson', lesson, true, this.#left?.id === lesson ? this.#left : undefined);
   };
 
-  /** The strip above an experiment; nothing once another run has taken its place. */
+  /** The strip above an experiment; nothing once a scenario or a plain run has taken its place. */
   wayBack(t: Translate): TemplateResult | typeof nothing {
     const { experiment } = entry();
     const { origin } = this.#lab;
     if (experiment === undefined || origin.kind !== 'file' || origin.id !== undefined) return nothing;
-    // Mending the bug makes another run.
-    const kind = experiment.kind === 'broken' && origin.link !== experiment.link ? 'sound' : experiment.kind;
+    // Other bugs, settings or files make another run, of which the lesson knows nothing.
+    const kind = origin.link === experiment.link ? experiment.kind : 'changed';
     return html`<div class="notice" data-testid="experiment">
       <p role="status">${t(`experiment.${kind}`)}</p>
       <button data-testid="back-to-lesson" @click=${() => history.back()}>${t('experiment.back')}</button>

@@ -12,6 +12,7 @@ export const hand = {
   'experiment.sound': 'The lesson’s actions, on correct Raft with running timers.',
   'experiment.repaired': 'The lesson’s actions, on correct Raft with running timers. All is repaired, so that it can elect.',
   'experiment.broken': 'The lesson’s actions, without the rule that you switched off.',
+  'experiment.changed': 'This run differs from the lesson’s.',
   'experiment.back': 'Back to the lesson',
   'menu.delay': 'Slow {a} → {b}: 100 to 300 ms',
   'menu.lossy': 'Lose half of {a} → {b}',

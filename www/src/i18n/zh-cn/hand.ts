@@ -13,6 +13,7 @@ export const hand: Readonly<Record<keyof typeof english, string>> = {
   'experiment.sound': '在正确的 Raft 上重演课程的操作，定时器照常走。',
   'experiment.repaired': '在正确的 Raft 上重演课程的操作，定时器照常走。已全部修复，以便选举。',
   'experiment.broken': '重演课程的操作，但没有你去掉的那条规则。',
+  'experiment.changed': '这次模拟已经和课程里的不同。',
   'experiment.back': '回到课程',
   'menu.delay': '放慢 {a} → {b}：100 到 300 ms',
   'menu.lossy': '丢失 {a} → {b} 的一半消息',

@@ -1,0 +1,32 @@
+/** The strip above an experiment describes only the run that the lesson has opened. */
+import type { TemplateResult } from 'lit';
+import { afterEach, expect, test, vi } from 'vitest';
+
+import { withBugs } from '../src/engine/settings.ts';
+import { loadLanguage, translator } from '../src/i18n/translate.ts';
+import { LessonSession } from '../src/lessons/lesson-session.ts';
+import { LessonHost } from '../src/page/lesson-host.ts';
+import type { Opener } from '../src/page/opener.ts';
+import type { PageState } from '../src/page/page-state.ts';
+import { directed } from './directed.ts';
+import { lessonOf, play } from './lessons.ts';
+
+afterEach(() => vi.stubGlobal('history', undefined));
+
+test('an experiment is not called correct Raft once it has a bug, or another file has taken its place', async () => {
+  await loadLanguage('en');
+  const { lab } = await directed();
+  const other = lab.file();
+  const around = { play, randomSeed: () => '1', keep: () => {} };
+  const experiment = new LessonSession('replication', lessonOf('replication'), around).experiment();
+  vi.stubGlobal('history', { state: { experiment } });
+  const host = new LessonHost({} as PageState, lab, {} as Opener, vi.fn(), vi.fn());
+  const said = (): unknown => (host.wayBack(translator('en')) as TemplateResult).values[0];
+
+  lab.playLink(experiment.link);
+  expect(said()).toContain('correct Raft');
+  lab.configure(withBugs(lab.settings, ['vote-twice']));
+  expect(said()).toBe('This run differs from the lesson’s.');
+  lab.playFile(other);
+  expect(said()).toBe('This run differs from the lesson’s.');
+});
