@@ -23,8 +23,8 @@ test('Scenarios and Bugs give the same answer, and the bug shows 11 beside 1', a
   await expect(page.locator('#museum').getByTestId('answer')).toContainText('the client retried');
   await page.locator('[data-bug]').first().getByRole('button').first().click();
   await page.getByTestId('beside-range').fill('2000');
-  await expect(page.getByTestId('stores-broken').locator('mark')).toHaveText(['11', '11', '11']);
-  await expect(page.getByTestId('stores-correct').locator('mark')).toHaveText(['1', '1', '1']);
+  await expect(page.locator('[data-side=broken] mark')).toHaveText(['11', '11', '11']);
+  await expect(page.locator('[data-side=correct] mark')).toHaveText(['1', '1', '1']);
   expect(await problems(page)).toEqual([]);
 });
 

@@ -172,7 +172,7 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await lab.page.keyboard.press('End');
     await lab.page.keyboard.press('ArrowUp');
     // S3 leads, and its no-op is the newest entry.
-    await expect(lab.page.locator('kvraft-logs [data-log="2"] #cursor')).toHaveAttribute('data-index', '3');
+    await expect(lab.page.locator('kvraft-logs [data-log="2"] [id]')).toHaveAttribute('data-index', '3');
     await lab.page.keyboard.press('ArrowLeft');
     await expect(card).toContainText('put x 1');
   },

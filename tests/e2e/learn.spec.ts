@@ -108,6 +108,8 @@ for (const [name, query, size] of [
     await shot('challenge');
     await lab.ask((app) => app.seek(15_000));
     await expect(page.getByTestId('solved')).toBeVisible();
+    // Until the page is scrolled, the time line covers a part of what follows the cluster.
+    await page.evaluate(() => scrollTo(0, innerHeight));
     expect(await problems(page)).toEqual([]);
     await shot('solved');
     // A long time on the clock does not push the speed into a row of its own.
