@@ -5,7 +5,7 @@ import type { KvraftView } from '../embed/api.ts';
 import { heightOf } from '../embed/reserved-height.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { textIn } from '../simulation/scenario.ts';
-import type { Stage } from '../diagrams/diagram-tabs.ts';
+import type { Stage } from '../diagrams/stages.ts';
 
 /** The published site and its newest release, inserted by the build. Each is empty if it is not known. */
 declare const KVRAFT_SITE: string;

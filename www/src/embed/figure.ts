@@ -27,7 +27,7 @@ import { tokens } from '../ui/tokens.ts';
 import { tryBar } from '../cluster/cluster-panel.ts';
 import { KvraftRing } from '../cluster/ring.ts';
 import type { KvraftSpacetime } from '../diagrams/spacetime.ts';
-import { loadStage } from '../diagrams/diagram-tabs.ts';
+import { loadStage } from '../diagrams/stages.ts';
 import type { Selection } from '../ui/view-events.ts';
 import '../panels/console.ts';
 import '../panels/inspector.ts';

@@ -28,7 +28,7 @@ import { brokenBar, noteBar, FIND, noticeBar, preferences } from './header.ts';
 import '../cluster/ring.ts';
 import '../panels/scrubber.ts';
 import { onSignal, type Found, type Selection } from '../ui/view-events.ts';
-import type { Stage } from '../diagrams/diagram-tabs.ts';
+import type { Stage } from '../diagrams/stages.ts';
 import type { Panel } from '../ui/tabs.ts';
 import '../panels/transport.ts';
 import type { Trouble } from '../ui/scenario-error.ts';

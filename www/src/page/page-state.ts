@@ -4,7 +4,7 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 import type { FileHistory } from '../diagrams/run-reader.ts';
-import type { Stage } from '../diagrams/diagram-tabs.ts';
+import type { Stage } from '../diagrams/stages.ts';
 import type { Language } from '../i18n/language.ts';
 import type { TextKey } from '../i18n/translate.ts';
 import type { Guide } from '../lessons/open-lesson.ts';

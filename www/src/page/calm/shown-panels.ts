@@ -1,5 +1,5 @@
 /** Decides which panels the screen shows: by switches in a wide window, and by tabs in a narrow or low one. */
-import { loadStage, type Stage } from '../../diagrams/diagram-tabs.ts';
+import { loadStage, type Stage } from '../../diagrams/stages.ts';
 import { isSwitch, SWITCHES, type Panel, type Switch } from '../../ui/tabs.ts';
 import type { PageState } from '../page-state.ts';
 import type { ViewChoices } from './view-choices.ts';
