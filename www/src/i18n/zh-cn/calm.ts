@@ -143,7 +143,7 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'calm.more': '更多',
   'calm.hunt': '搜寻缺陷',
   'calm.close': '关闭{panel}',
-  'calm.logs.about': '存储由这些命令构建而成',
+  'calm.logs.about': '键值表由这些命令构建而成',
   'calm.auto': '自动',
   'calm.reach': '它的心跳（小圆点）能到达 {all} 台中的 {have} 台。',
   'calm.intro.term': '它的定时器超时了，于是开始任期（term）1。每次选举都开始一个新任期。',
