@@ -47,7 +47,7 @@ test('the preview', async ({ lab, page }) => {
     while (app.time < 330) await step();
     for (const line of ['put x 1', 'c2 put name raft']) app.run(line);
     while (app.time < 560) await step();
-    app.run('c2 put pi 3.14');
+    app.run('put x 2');
     const carried = (): number =>
       app.view.messages.filter((each) => each.kind === 'append-entries' && 0 < each.a).length;
     for (let i = 0; i < 200 && carried() < 4; i++) await step();
@@ -55,14 +55,14 @@ test('the preview', async ({ lab, page }) => {
     await new Promise(requestAnimationFrame);
   });
   await frames(page);
-  const ring = (await page.locator('kvraft-ring').screenshot()).toString('base64');
+  const ring = (await page.locator('kvraft-ring').screenshot({ style: '.corner { display: none !important }' })).toString('base64');
   await draw(
     page,
     'og.png',
     1200,
     630,
     `
-    <div style="display:flex;align-items:center;width:1200px;height:630px;background:#fffefb;color:#1b1f25">
+    <div style="display:flex;align-items:center;width:1200px;height:630px;background:#f4f2ec;color:#1b1f25">
       <div style="flex:none;width:500px;padding-left:64px;box-sizing:border-box">
         <div style="font-size:68px;font-weight:700;letter-spacing:-.02em;line-height:1.1">KVRaft Lab</div>
         <div style="margin-top:26px;font-size:33px;line-height:1.35">Five servers, one log.<br>Crash the leader,<br>cut the network:<br>it&nbsp;holds.</div>
@@ -81,14 +81,14 @@ test('the picture of the README', async ({ lab, page }) => {
       [320, 'crash leader'],
       [540, 'restart 1'],
       [620, 'put sky rain @3'],
-      [700, 'isolate 5'],
-      [700, 'append sky bow'],
-      [780, 'get sky'],
+      [760, 'isolate 5'],
+      [760, 'append sky bow'],
+      [840, 'get sky'],
     ] as const) {
       app.seek(tick);
       app.run(line);
     }
-    app.seek(850);
+    app.seek(910);
   });
   await frames(page, 50);
   writeFileSync(new URL('screenshot.png', PUBLIC), withPalette(await page.screenshot()));
