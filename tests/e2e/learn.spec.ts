@@ -101,6 +101,8 @@ for (const [name, query, size] of [
     test.setTimeout(60_000);
     await page.setViewportSize(size);
     const shot = (what: string): Promise<void> => screenshot(page, `${what}-${name}`);
+    // Until the page is scrolled, the time line covers a part of what follows the cluster.
+    const found = () => page.evaluate(() => scrollTo(0, innerHeight)).then(() => problems(page));
     await lab.open(`?challenge=one-cut-link${query}`);
     await page.getByTestId('hint').click();
     await lab.ask((app) => app.seek(3000));
@@ -108,9 +110,7 @@ for (const [name, query, size] of [
     await shot('challenge');
     await lab.ask((app) => app.seek(15_000));
     await expect(page.getByTestId('solved')).toBeVisible();
-    // Until the page is scrolled, the time line covers a part of what follows the cluster.
-    await page.evaluate(() => scrollTo(0, innerHeight));
-    expect(await problems(page)).toEqual([]);
+    expect(await found()).toEqual([]);
     await shot('solved');
     // A long time on the clock does not push the speed into a row of its own.
     expect((await page.locator('kvraft-transport').boundingBox())?.height).toBeLessThan(110);
@@ -118,7 +118,7 @@ for (const [name, query, size] of [
       await lab.dialog(sheet);
       const list = sheet === 'learn' ? page.getByTestId('lessons') : page.locator('svg.strip').first();
       await expect(list).toBeVisible();
-      expect(await problems(page)).toEqual([]);
+      expect(await found()).toEqual([]);
       await shot(sheet);
       await page.keyboard.press('Escape');
     }

@@ -28,7 +28,7 @@ const PARTS: readonly Part[] = [
   { selector: '.pane', at: [0, 1, -2, -2] },
   { selector: '.time', at: [0, 1, 2, -2] },
   { selector: 'kvraft-ring', at: [0, 0, 3, 3] },
-  { selector: '.server .body', at: [0.5, 1, 0, -5] },
+  { selector: '.server .body', at: [0.2, 0.25] },
   { selector: '.server .track', at: [0.5, 1] },
   { selector: '.server .star', at: [0.5, 0.5] },
   { selector: '.client-body', at: [0, 0.5, 6, 0] },
