@@ -103,7 +103,7 @@ test.each([
   ['message names', 'page names'],
   ['expert', 'page level'],
   ['halfway', 'crash leader after 1'],
-  ['judge reports', 'until violation'],
+  ['promise is broken', 'until violation'],
 ])('%s finds %s', (typed, id) => {
   const [first] = findEntries(typed, all(), []);
   expect(first?.id).toBe(id);
