@@ -55,7 +55,9 @@ test('the preview', async ({ lab, page }) => {
     await new Promise(requestAnimationFrame);
   });
   await frames(page);
-  const ring = (await page.locator('kvraft-ring').screenshot({ style: '.corner { display: none !important }' })).toString('base64');
+  const ring = (
+    await page.locator('kvraft-ring').screenshot({ style: '.corner { display: none !important }' })
+  ).toString('base64');
   await draw(
     page,
     'og.png',

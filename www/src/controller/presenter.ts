@@ -114,6 +114,7 @@ export class Presenter {
   #fresh = false;
   #announced = { at: Number.NEGATIVE_INFINITY, text: '' };
   #logsVersion = '';
+  #logsValues: unknown;
   #outline = '';
   #violations = '';
   /** When the judges' counts were last read. */
@@ -143,6 +144,7 @@ export class Presenter {
   /** Makes the next frame fill every view, because some of them are new. */
   refill(): void {
     this.#logsVersion = '';
+    this.#logsValues = undefined;
     this.#violations = '';
     this.#fresh = true;
   }
@@ -420,6 +422,10 @@ export class Presenter {
     const events = !playback.playing || logs?.showsPeers === true ? view.eventCount : 0;
     const version = `${view.logsVersion} ${leader?.id} ${timeJumpCount} ${events} ${JSON.stringify(view.cuts)}`;
     if (logs === null || engine === undefined || version === this.#logsVersion || this.#canWait(logs)) return;
+    // At high speed the logs change together with the stores, and no more often.
+    const { values } = this.reader;
+    if (playback.playing && FLOWS_FROM <= playback.speed && values === this.#logsValues) return;
+    this.#logsValues = values;
     this.#logsVersion = version;
     logs.leader = leader === undefined ? undefined : engine.inspect(leader.id);
     logs.view = view;

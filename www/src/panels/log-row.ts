@@ -32,8 +32,6 @@ export interface LogRow {
   /** The leader's record of this server, and whether it is drawn or only spoken. */
   readonly peer: Peer | undefined;
   readonly showsPeer: boolean;
-  /** Entries after this index are new. */
-  readonly seen: number;
   /** The index with the keyboard cursor, if it is in this row. */
   readonly cursor: number | undefined;
 }
@@ -111,8 +109,7 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
     selection.index === piece.from &&
     piece.entry !== undefined &&
     (selection.term ?? piece.term) === piece.term;
-  const isFresh = !plan.isBars && row.seen < piece.from;
-  const looks = `${lost ? 'lost' : ''} ${isSelected ? 'selected' : ''} ${isFresh ? 'fresh' : ''}`;
+  const looks = `${lost ? 'lost' : ''} ${isSelected ? 'selected' : ''}`;
   const cell = cellOf(piece, log, looks, drawing);
   const words =
     entry === undefined

@@ -253,16 +253,6 @@ export const logsStyles = css`
     outline-offset: 1px;
     border-radius: var(--round-1);
   }
-  @media (prefers-reduced-motion: no-preference) {
-    .fresh {
-      animation: fresh 0.25s;
-    }
-  }
-  @keyframes fresh {
-    from {
-      scale: 0.85;
-    }
-  }
   .signs {
     position: absolute;
     inset: 0 0 var(--under) var(--names);

@@ -74,7 +74,7 @@ export class KvraftLogs extends LitElement {
   declare notes: ReadonlyMap<number, string> | undefined;
   /** Whether it is a picture only, which compares nothing by itself, and selects nothing. */
   declare plain: boolean;
-  /** Changes with every jump in time and every new run; after these, no entry is shown as new. */
+  /** Changes with every jump in time and every new run; these close the entry's card. */
   declare timeJumpCount: number;
   declare selection: Selection | undefined;
   declare place: Place | undefined;
@@ -88,7 +88,6 @@ export class KvraftLogs extends LitElement {
   /** Hears a click on an entry that is marked as a choice. */
   pick: (server: number, index: number) => void = () => {};
 
-  #before: ClusterView = EMPTY_VIEW;
   /** What was drawn last. */
   #logs: LogReader;
   #plan: Plan;
@@ -141,9 +140,7 @@ export class KvraftLogs extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const { selection, marks, notes, range, label, box } = this;
-    const isJump = changed.has('timeJumpCount');
-    this.#before = isJump ? EMPTY_VIEW : (changed.get('view') ?? this.#before);
-    if (isJump) this.pointed = undefined;
+    if (changed.has('timeJumpCount')) this.pointed = undefined;
     if (changed.has('selection') && selection?.kind === 'entry') this.goTo(selection.index);
 
     const logs = new LogReader(this.read, this.view, this.partial !== undefined);
@@ -199,7 +196,6 @@ export class KvraftLogs extends LitElement {
         note: this.notes === undefined ? note : (this.notes.get(server) ?? ''),
         peer: leader?.peers.find((peer) => peer.server === server),
         showsPeer: this.showsPeers,
-        seen: this.#before.servers[i]?.lastIndex ?? Number.POSITIVE_INFINITY,
         cursor: cursor?.server === server ? cursor.index : undefined,
       };
     });
