@@ -289,7 +289,7 @@ export class KvraftApp extends LitElement implements PageState {
     const t = translator(this.language);
     lab.t = t;
     lab.language = this.language;
-    const isLesson = this.guide?.kind === 'lesson';
+    const isLesson = !this.#screen.isShown;
     return html`
       ${isLesson ? nothing : this.#header(t)}
       <div class="strips">

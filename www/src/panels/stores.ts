@@ -3,7 +3,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { keysIn, valueIn } from '../simulation/values.ts';
+import { keysIn, valueIn, valueText } from '../simulation/values.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
@@ -121,7 +121,7 @@ export class KvraftStores extends LitElement {
 
   #cell(key: string, server: ServerView, other: ServerView | undefined): TemplateResult {
     const value = valueIn(server, key);
-    const letters = Array.from(value === null ? '?' : value === '' ? '""' : (value ?? '–'));
+    const letters = Array.from(valueText(value));
     const title =
       value === null ? this.t('stores.unlisted', { count: server.store.length }) : (value ?? this.t('stores.missing'));
     const cut = letters.length < 2 * TAIL ? letters.length : -TAIL;

@@ -113,6 +113,11 @@ export function valueIn({ store, store_keys: count }: Store, key: string): strin
   return store.find((pair) => pair.key === key)?.value ?? (store.length < count ? null : undefined);
 }
 
+/** A result of `valueIn` as it is shown. */
+export function valueText(value: string | undefined | null): string {
+  return value === null ? '?' : value === '' ? '""' : (value ?? '–');
+}
+
 /** Whether the result of a Get says that its key is missing. A stored value may have the same text. */
 export function isMissing(result: string, key: string, { servers }: Values): boolean {
   return result === 'ErrNoKey' && servers.every((server) => valueIn(server, key) !== result);
@@ -141,8 +146,7 @@ export function storedOn(values: Values, id: number): Stored | undefined {
   if (server === undefined || first === undefined) return undefined;
   const writes = values.logs[id - 1]?.filter(({ key, index }) => key !== undefined && index <= server.last_applied) ?? [];
   const key = values.key ?? server.store.find((pair) => pair.key === writes.at(-1)?.key)?.key ?? first.key;
-  const found = valueIn(server, key);
-  const value = found === null ? '?' : found === '' ? '""' : (found ?? '–');
+  const value = valueText(valueIn(server, key));
   const term = writes.filter((write) => write.key === key).at(-1)?.term ?? 0;
   if (values.key !== undefined) return { key, value, term, text: value, others: 0 };
   return { key, value, term, text: `${key} = ${value}`, others: server.store_keys - 1 };
