@@ -9,7 +9,7 @@ import { marksOf } from '../src/panels/server-marks.ts';
 import { aClient, aCluster, aServer, partition } from './views.ts';
 
 interface Log extends Partial<ServerNode> {
-  /** The last index of each term; term 0 stands for unknown entries. */
+  /** The last index of each term; term 0 marks unknown entries. */
   readonly terms: readonly (readonly [term: number, last: number])[];
   readonly first?: number;
 }

@@ -1,6 +1,6 @@
 /**
  * The findings of the tap in Chinese. A trace has them only as English sentences, so they are recognised by their
- * formats in `core/cli/tap/probe`. `{1}` stands for the first value of a format.
+ * formats in `core/cli/tap/probe`. `{1}` is the first value of a format.
  */
 export const GO_FINDINGS: Readonly<Record<string, string>> = {
   'After the faults, %d requests were sent in %.1f s, and they have not brought the progress that is owed.':

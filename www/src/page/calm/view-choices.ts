@@ -4,7 +4,7 @@ import { SWITCHES, type Switch } from '../../ui/tabs.ts';
 
 export type ViewChoice = Switch | 'names' | 'signs' | 'controls' | 'fold';
 
-/** What the stored word `panels` stands for. */
+/** The choices that the stored word `panels` switches on. */
 const ALL_PANELS: readonly ViewChoice[] = [...SWITCHES, 'controls'];
 
 export class ViewChoices {
