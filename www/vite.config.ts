@@ -48,5 +48,8 @@ export default defineConfig({
     include: ['test/**/*.test.ts'],
     setupFiles: ['src/i18n/english.ts'],
     environment: 'node', // a test that needs a DOM says `// @vitest-environment jsdom`
+    // These only end a test that hangs. Vitest's own five seconds would judge the speed of the machine.
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
   },
 });

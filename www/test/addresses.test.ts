@@ -38,7 +38,7 @@ function filesOf(...patterns: string[]): string[] {
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 describe('the repository', () => {
-  it('names no address and no package of a registry from which to get the project', { timeout: 60_000 }, () => {
+  it('names no address and no package of a registry from which to get the project', () => {
     const files = filesOf(':!www/test/addresses.test.ts');
     expect(files.flatMap((path) => forbiddenIn(read(path)).map((line) => `${path}: ${line}`))).toEqual([]);
   });

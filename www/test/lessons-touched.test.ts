@@ -71,7 +71,7 @@ test('an experiment has the bug that the reader has switched on, and no other', 
   expect(bugsIn(experimentOf(session))).toEqual([]);
 });
 
-describe.each(index.map(({ id }) => id))('%s', { timeout: 120_000 }, (id) => {
+describe.each(index.map(({ id }) => id))('%s', (id) => {
   test('after a blunder in any step, the following steps agree with their texts', () => {
     const session = start(id);
     const pictures = session.lesson.parts.map(() => {

@@ -34,7 +34,7 @@ test('the addresses of the first ten lessons stay', () => {
   expect(IDS).toEqual(expect.arrayContaining(first.split(' ')));
 });
 
-describe.each(IDS)('%s', { timeout: 60_000 }, (id) => {
+describe.each(IDS)('%s', (id) => {
   const [lesson, chinese] = [lessonOf(id), lessonOf(id, 'zh-cn')];
   const script = { play, lesson, seed: '1' };
   const blocks = lesson.parts.flatMap(({ block }) => block ?? []);

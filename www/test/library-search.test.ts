@@ -67,7 +67,7 @@ test('every topic is found by its title in both languages, and a lesson by its p
     for (const typed of Object.values(title)) expect(found(typed, kind), typed).toContain(id);
   }
   expect(found('goroutine', 'lesson')).toContain('lab-applier');
-}, 60_000);
+});
 
 test.each(['', '([*\\', '😀', '\ud800', 'z'.repeat(100_000)])('odd query %# finds nothing', (typed) => {
   expect(library.find(typed)).toMatchObject({ answers: [], mentioned: [] });

@@ -53,7 +53,7 @@ function repository() {
 const PASSED = { ok: true, output: '' };
 const failed = (text: string) => ({ ok: false, output: expect.stringContaining(text) });
 
-describe('scripts', { timeout: 120_000 }, () => {
+describe('scripts', () => {
   test('an exempt file passes, also where a new one imports it, and fails each check without its line', async () => {
     const clone = repository();
     clone.write('www/new.mjs', "import { twice } from './old.mjs';\n\nexport const four = twice(2);\n");
@@ -101,7 +101,7 @@ describe('scripts', { timeout: 120_000 }, () => {
   });
 });
 
-describe('the list of exempt files', { timeout: 60_000 }, () => {
+describe('the list of exempt files', () => {
   test('refuses a new file, also a copy of an old one or one in the place of an old one', () => {
     const clone = repository();
     clone.git('rm', 'www/long.mjs');

@@ -18,7 +18,7 @@ beforeAll(async () => {
   core = await loadCore();
 });
 
-test('hours of calls with the history open need no more memory, and the past stays', { timeout: 300_000 }, () => {
+test('hours of calls with the history open need no more memory, and the past stays', () => {
   const engine = core.start({ servers: 3, clients: 2, seed: '42' });
   const [source, calls] = [historyOf(engine), new CallStore()];
   engine.run('all work 20 50');
@@ -43,7 +43,7 @@ test('hours of calls with the history open need no more memory, and the past sta
   expect(engine.undo()).toBe('all work 20 50');
 });
 
-test('requests that wait at a leader without a majority count as memory of the past', { timeout: 300_000 }, () => {
+test('requests that wait at a leader without a majority count as memory of the past', () => {
   const engine = core.start({ servers: 2, clients: 9, seed: '42' });
   engine.seek(2000);
   const follower = engine.view().servers.find(({ role }) => role !== 'leader');

@@ -32,11 +32,11 @@ const ofThree = (...lines: readonly object[]): Promise<Recording> =>
 beforeAll(async () => {
   initSync({ module: readFileSync(path('wasm/pkg/page/kvraft_wasm_bg.wasm')) });
   await loadTools(new WebAssembly.Module(readFileSync(path('wasm/pkg/tools/kvraft_tools_bg.wasm'))));
-}, 120_000);
+});
 
 afterEach(() => void vi.useRealTimers());
 
-describe('texts', { timeout: 60_000 }, () => {
+describe('texts', () => {
   test('every finding and error of the core has a Chinese text with the same facts, and none is unused', () => {
     const files = readdirSync(path('core/src/own_raft/evidence'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.rs'));
     const source = files.map((name) => readFileSync(path(`core/src/own_raft/evidence/${name}`), 'utf8')).join('\n');
@@ -78,7 +78,7 @@ describe('texts', { timeout: 60_000 }, () => {
   });
 });
 
-describe('a recorded run', { timeout: 60_000 }, () => {
+describe('a recorded run', () => {
   test('the broken run opens first, and counts for the whole file', async () => {
     expect(mostUrgent((await read(trace('clean'))).runs)).toBeUndefined();
     const { runs } = await read(trace('clean') + trace('double-vote') + trace('clean'));

@@ -55,4 +55,4 @@ test('an entry stays committed when every server that knew it has crashed', () =
   expect(fateText(fate(2), t)).toContain('forgotten in a crash');
   engine.seekEvent(engine.events(0, 2000).find(({ kind, index }) => kind === 'appended' && index === 2)!.sequence + 1);
   expect(fate(2).state).toBe('pending');
-}, 60_000);
+});

@@ -34,7 +34,7 @@ function pushed(content: string): { clone: string; dist: string } {
 
 const served = (...paths: string[]): string[] => paths.map((path) => git(origin, 'show', `gh-pages:${path}index.html`));
 
-describe('the branch of the site', { timeout: 60_000 }, () => {
+describe('the branch of the site', () => {
   beforeEach(() => {
     origin = join(folder, 'origin');
     git(folder, 'init', '--initial-branch=main', origin);

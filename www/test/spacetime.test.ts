@@ -155,7 +155,7 @@ describe('the store', () => {
       expect(store.firstTick).toBeLessThanOrEqual(tick);
       expect(store.lastTick).toBeGreaterThan(tick + 1000);
     }
-  }, 120_000);
+  });
 
   test('forgets the oldest events, but none that are visible', () => {
     const store = new Store(4096);

@@ -18,7 +18,7 @@ function joined(files: Readonly<Record<string, string>>): string {
   }
 }
 
-it('joins files with any form of imports, and only those that Go compiles', { timeout: 60_000 }, () => {
+it('joins files with any form of imports, and only those that Go compiles', () => {
   const text = joined({
     'a.go': 'package main\r\n\r\n// Remark.\r\n\r\nimport "os"\r\nimport str "strings"\r\n\r\nvar a = 1\r\n',
     'b.go': 'package main\n\n// No imports.\nconst b = `\nimport "text"\n`\n',
@@ -37,6 +37,6 @@ it('joins files with any form of imports, and only those that Go compiles', { ti
   expect(text).not.toContain('unread');
 });
 
-it('refuses a file that is for some systems only', { timeout: 60_000 }, () => {
+it('refuses a file that is for some systems only', () => {
   expect(() => joined({ 'a.go': '//go:build unix\n\npackage main\n' })).toThrow('a.go: a build constraint');
 });
