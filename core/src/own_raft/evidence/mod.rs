@@ -25,6 +25,8 @@ mod lines;
 
 mod log;
 
+mod overview;
+
 mod reader;
 
 pub mod picture;
@@ -45,9 +47,11 @@ pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
 pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
+pub use judges::{ACCOUNT_WORDS, Account, Advice, Curve, Share, Span, Window};
 pub use judges::{CAUSES, FINDING_WORDS, Harm, review};
 pub use lines::{LINE_KEPT, Lines};
 pub use log::{Log, LogChange};
+pub use overview::{Lead, Overview, Point};
 pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
 pub use run::{Clock, Names, TestResult, TestRun};

@@ -4,6 +4,7 @@
 //! life that has ended, and it concludes from a missing record only where the trace says that it is
 //! complete.
 
+mod account;
 mod applies;
 mod calls;
 mod case;
@@ -29,6 +30,7 @@ mod votes;
 mod words;
 mod writers;
 
+pub use account::{ACCOUNT_WORDS, Account, Advice, Curve, Share, Span, Window};
 pub use causes::CAUSES;
 pub use harm::Harm;
 pub use words::FINDING_WORDS;

@@ -37,7 +37,7 @@ pub struct Phase {
 }
 
 impl Picture {
-    pub(super) fn new(run: &TestRun) -> Self {
+    pub(in crate::own_raft::evidence) fn new(run: &TestRun) -> Self {
         let servers = run.ids().map(|_| ServerPicture::default()).collect();
         Self { records: 0, servers, cuts: BTreeSet::new() }
     }
@@ -58,7 +58,7 @@ impl Picture {
 
     /// Includes the next record, which belongs to `exchange`. Returns the server that it may have
     /// changed.
-    pub(super) fn advance(
+    pub(in crate::own_raft::evidence) fn advance(
         &mut self,
         run: &TestRun,
         entries: &Entries,
