@@ -33,6 +33,22 @@ export const commonStyles = css`
     border: 0;
     background: none;
   }
+  button.place {
+    min-width: 0;
+    min-height: var(--target-row);
+    padding: 0;
+    border: 0;
+    border-radius: var(--round-1);
+    background: none;
+    font-family: var(--mono);
+    font-size: 0.95em;
+    text-align: start;
+    text-decoration: underline;
+    text-decoration-color: var(--faint);
+    text-underline-offset: 0.2em;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
   .alarm {
     color: var(--broken);
     font-weight: 700;
