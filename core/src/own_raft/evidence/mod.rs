@@ -33,6 +33,8 @@ pub mod picture;
 
 mod record;
 
+mod report;
+
 mod run;
 
 mod text;
@@ -47,6 +49,7 @@ pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
 pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
+pub use judges::REPORT_WORDS;
 pub use judges::{ACCOUNT_WORDS, Account, Advice, Curve, Share, Span, Window};
 pub use judges::{CAUSES, FINDING_WORDS, Harm, review};
 pub use lines::{LINE_KEPT, Lines};
@@ -54,6 +57,7 @@ pub use log::{Log, LogChange};
 pub use overview::{Lead, Overview, Point};
 pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
+pub use report::{Class, Explanation, Place, REPORT_LABELS, Report, Step};
 pub use run::{Clock, Names, TestResult, TestRun};
 pub use text::is_log;
 pub(crate) use text::is_test_output;

@@ -31,7 +31,10 @@ mod story;
 
 mod verdict;
 
+mod report;
+
 pub use faults::{Class, Fault, Faults};
+pub use report::report;
 pub use shrinker::Shrinker;
 pub use story::Step;
 pub(crate) use story::text_of_mark;

@@ -1,11 +1,13 @@
 import { teller } from '../teller.ts';
 import { breaches } from './breaches.ts';
 import { errors } from './errors.ts';
+import { reportFindings } from './findings-causes.ts';
 import { accountFindings } from './findings-account.ts';
 
 /** What is said of a trace, by code. The English texts are in core/src/own_raft/evidence. */
 export const findings: Readonly<Record<string, string>> = {
   ...accountFindings,
+  ...reportFindings,
   // Errors of the reader.
   'trace-line': '第 {line} 行：{problem}',
   'trace-empty': '文件是空的。',

@@ -15,6 +15,7 @@ mod copies;
 mod disks;
 mod docket;
 mod elections;
+mod explain;
 mod first_apply;
 mod habits;
 mod harm;
@@ -32,6 +33,7 @@ mod writers;
 
 pub use account::{ACCOUNT_WORDS, Account, Advice, Curve, Share, Span, Window};
 pub use causes::CAUSES;
+pub use explain::REPORT_WORDS;
 pub use harm::Harm;
 pub use words::FINDING_WORDS;
 
