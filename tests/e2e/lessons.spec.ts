@@ -89,6 +89,8 @@ test('an experiment is sound and elects, and both ways back lead to the same ste
   await expect(page.getByTestId('broken')).toBeHidden();
   await page.getByTestId('act-crash').click();
   await expect(page.locator(`${LEADER}[data-term="2"]`)).toBeVisible({ timeout: 15_000 });
+  await page.getByRole('button', { name: 'Your own Raft' }).click();
+  await page.getByTestId('own-leave').click();
   await page.getByTestId('back-to-lesson').click();
   await expect(words).toContainText('How many copies');
   await expect(page.getByTestId('experiment')).toBeHidden();

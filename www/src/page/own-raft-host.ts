@@ -8,6 +8,8 @@ import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
 const ADDRESS = '#own-raft';
+/** The state of the room's entry in the browser's history, if the entry before it is the laboratory's. */
+const ENTRY = 'own-raft';
 /** A link to the run of a program has more after the room's address. */
 const isRoom = (): boolean => location.hash.split('&')[0] === ADDRESS;
 /** Files that are for the room whatever they contain: the tap's trace, and programs. */
@@ -38,7 +40,7 @@ export class OwnRaftHost {
     this.#lab.playback.pause();
     if (!isRoom()) {
       this.#before = location.hash;
-      history.pushState(null, '', ADDRESS);
+      history.pushState(ENTRY, '', ADDRESS);
     }
     try {
       await Promise.all([import('../own-raft/room.ts'), loadLanguage(page.language)]);
@@ -64,17 +66,25 @@ export class OwnRaftHost {
   readonly followAddress = (): void => {
     if (isRoom()) return void this.open();
     const isBack = this.#page.own && location.hash === this.#before;
-    this.#page.own = false;
+    this.#hide();
     if (!isBack) this.#opener.followAddress();
   };
 
-  readonly #leave = (): void => {
+  /** Returns to the laboratory's own entry of the history, which may know the way back to a lesson. */
+  readonly #back = (): void => (history.state === ENTRY ? history.back() : this.#leave());
+
+  #leave(): void {
+    if (!this.#page.own) return;
+    this.#hide();
+    history.pushState(null, '', location.pathname + location.search + this.#before);
+  }
+
+  #hide(): void {
     const page = this.#page;
     if (!page.own) return;
     page.own = false;
-    history.pushState(null, '', location.pathname + location.search + this.#before);
     void page.updateComplete.then(() => page.renderRoot.querySelector<HTMLElement>('button.own')?.focus());
-  };
+  }
 
   readonly #play = (scenario: string, at: number): void => {
     this.#leave();
@@ -85,7 +95,7 @@ export class OwnRaftHost {
   render(buttons: TemplateResult): TemplateResult | typeof nothing {
     if (!this.#isFetched) return nothing;
     const { own, language, theme } = this.#page;
-    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .leave=${this.#leave} .play=${this.#play}>
+    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .leave=${this.#back} .play=${this.#play}>
       ${own ? buttons : nothing}
     </kvraft-own-raft>`;
   }

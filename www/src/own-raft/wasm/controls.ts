@@ -127,7 +127,7 @@ class WasmControls extends LitElement {
   async #copy(ticket: Ticket): Promise<void> {
     const link = `${location.origin}${location.pathname}#own-raft&wasm=${ticketText(ticket)}`;
     this.#isCopied = await copyText(link);
-    if (!this.#isCopied) history.replaceState(null, '', link);
+    if (!this.#isCopied) history.replaceState(history.state, '', link);
     this.requestUpdate();
   }
 
