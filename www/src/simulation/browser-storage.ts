@@ -1,12 +1,14 @@
 /**
  * Everything that outlives the page: preferences, the address, and the last run. Without permission nothing is stored.
- * No personal data are stored, and nothing leaves the browser.
+ * Nothing leaves the browser.
  */
 import type { Level } from '../narration/event-text.ts';
 import { linkIn, type Theme } from './url-options.ts';
 import type { Language } from '../i18n/language.ts';
 
 const PREFIX = 'kvraft-lab.';
+/** The database in which the room for the reader's own Raft keeps its runs. */
+export const DATABASE = `${PREFIX}own-raft`;
 
 export function remember(key: string, value: string): void {
   try {
@@ -94,6 +96,11 @@ function isKeptRun(value: unknown): value is KeptRun {
 /** Deletes everything stored. */
 export function forgetAll(): void {
   for (const key of ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', RUN]) forget(key);
+  try {
+    indexedDB.deleteDatabase(DATABASE);
+  } catch {
+    // Without storage there is nothing to delete.
+  }
 }
 
 function forget(key: string): void {

@@ -1,0 +1,134 @@
+/**
+ * The runs that stay in this browser: their files in IndexedDB, and for each tab the run and the moment that it shows.
+ * Storage may be full or forbidden, so nothing here throws.
+ */
+import { DATABASE, isReload } from '../simulation/browser-storage.ts';
+
+/** What the reader looks at. */
+export interface Spot {
+  /** The position of the run in its file. */
+  readonly run?: number | undefined;
+  /** The position of the explanation in the run's report; -1 for the account. */
+  readonly finding?: number | undefined;
+  readonly record?: number | undefined;
+}
+
+export interface SourceText {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** A trace or a log as it was dropped, with the source that has joined it. Never a program. */
+export interface KeptFile {
+  readonly id: string;
+  readonly name: string;
+  readonly blob: Blob;
+  readonly isOneCluster: boolean;
+  readonly sources: readonly SourceText[];
+  /** When it was opened, in ms since 1970. */
+  readonly time: number;
+}
+
+/** The version of both stored forms. Another version is left alone. */
+const VERSION = 1;
+const STORE = 'runs';
+const TAB = 'kvraft-lab.own-raft';
+
+/** The number of files that are kept, and the size of each in MiB. */
+export const KEPT_MAX = 3;
+export const KEPT_MIB_MAX = 64;
+
+/** Undefined if the browser refuses. The connection is closed at once, because an open one delays a deletion. */
+async function inStore<T>(work: (store: IDBObjectStore) => IDBRequest<T>): Promise<{ result: T } | undefined> {
+  let database: IDBDatabase | undefined;
+  try {
+    database = await new Promise<IDBDatabase>((resolve, reject) => {
+      const opening = indexedDB.open(DATABASE, 1);
+      opening.onupgradeneeded = () => opening.result.createObjectStore(STORE, { keyPath: 'id' });
+      opening.onsuccess = () => resolve(opening.result);
+      opening.onerror = reject;
+    });
+    const transaction = database.transaction(STORE, 'readwrite');
+    const request = work(transaction.objectStore(STORE));
+    await new Promise((resolve, reject) => {
+      transaction.oncomplete = resolve;
+      transaction.onabort = reject;
+    });
+    return { result: request.result };
+  } catch {
+    return undefined;
+  } finally {
+    database?.close();
+  }
+}
+
+const membersOf = (value: unknown): Readonly<Record<string, unknown>> => Object(value) as Record<string, unknown>;
+const isText = (value: unknown): value is string => typeof value === 'string';
+
+/** The files among stored values, the newest first. */
+export function filesIn(stored: readonly unknown[]): readonly KeptFile[] {
+  const isSource = (value: unknown): boolean => isText(membersOf(value)['name']) && isText(membersOf(value)['text']);
+  const isFile = (value: unknown): value is KeptFile => {
+    const { version, id, name, blob, sources, time } = membersOf(value);
+    const hasSources = Array.isArray(sources) && sources.every(isSource);
+    return version === VERSION && [id, name].every(isText) && blob instanceof Blob && hasSources && Number.isFinite(time);
+  };
+  return stored.filter(isFile).sort((a, b) => b.time - a.time);
+}
+
+export async function keptFiles(): Promise<readonly KeptFile[]> {
+  return filesIn((await inStore((store) => store.getAll()))?.result ?? []);
+}
+
+/** Why a file is not kept. */
+export type Refusal = 'too-large' | 'refused';
+
+/** Keeps a file in place of its earlier form, of a copy, or of the oldest. */
+export async function keepFile(file: KeptFile): Promise<Refusal | undefined> {
+  const { id, name, blob, isOneCluster, sources, time } = file;
+  const size = sources.reduce((sum, { text }) => sum + text.length, blob.size);
+  const put = (store: IDBObjectStore): IDBRequest => {
+    const all = store.getAll();
+    all.onsuccess = () => {
+      const others = filesIn(all.result).filter((other) => other.id !== id);
+      const staying = others.filter((other) => other.name !== name || other.blob.size !== blob.size);
+      for (const other of others) if (!staying.slice(0, KEPT_MAX - 1).includes(other)) store.delete(other.id);
+    };
+    return store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time });
+  };
+  const refusal = KEPT_MIB_MAX << 20 < size ? 'too-large' : (await inStore(put)) === undefined ? 'refused' : undefined;
+  // A reload must not show an earlier form of the file.
+  if (refusal !== undefined) await deleteFile(id);
+  return refusal;
+}
+
+export async function deleteFile(id: string): Promise<void> {
+  await inStore((store) => store.delete(id));
+}
+
+/** What a tab shows. */
+export interface Shown {
+  readonly id: string;
+  readonly spot: Spot;
+}
+
+export function keepShown(shown: Shown | undefined): void {
+  try {
+    if (shown === undefined) sessionStorage.removeItem(TAB);
+    else sessionStorage.setItem(TAB, JSON.stringify({ version: VERSION, id: shown.id, ...shown.spot }));
+  } catch {
+    // Then a reload shows the door.
+  }
+}
+
+/** What this tab showed before it was reloaded. */
+export function recalledShown(): Shown | undefined {
+  try {
+    const { version, id, run, finding, record } = membersOf(JSON.parse(sessionStorage.getItem(TAB) ?? '{}'));
+    if (version !== VERSION || !isText(id) || !isReload()) return undefined;
+    const whole = (value: unknown): number | undefined => (Number.isSafeInteger(value) ? Number(value) : undefined);
+    return { id, spot: { run: whole(run), finding: whole(finding), record: whole(record) } };
+  } catch {
+    return undefined;
+  }
+}
