@@ -1,5 +1,7 @@
 //! What some lines of a trace tell beyond their records.
 
+use super::source::{Places, Shelf};
+
 /// A fact of one line that only the judges use.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Aside {
@@ -32,6 +34,8 @@ pub(super) struct Asides {
     of_lines: Vec<(u32, Aside)>,
     /// Each by the line of its run's first record, ascending.
     of_runs: Vec<(u32, Origin)>,
+    pub(super) places: Places,
+    pub(super) shelf: Shelf,
 }
 
 impl Asides {

@@ -37,6 +37,8 @@ mod report;
 
 mod run;
 
+mod source;
+
 mod text;
 
 mod trace;
@@ -59,6 +61,10 @@ pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
 pub use report::{Class, Explanation, Place, REPORT_LABELS, Report, Step};
 pub use run::{Clock, Names, TestResult, TestRun};
+pub use source::{
+    Change, Excerpt, Function, Persisted, Section, SourceFile, Sources, Value, Variable, Wait,
+    Write, split_place,
+};
 pub use text::is_log;
 pub(crate) use text::is_test_output;
 pub use trace::is_trace;

@@ -118,11 +118,14 @@ impl Reader {
     }
 
     fn keep(&mut self, line: &str) -> Result<(), ReadError> {
-        if let Err(error) = self.trace.line(self.lines.count() + 1, line) {
+        let number = self.lines.count() + 1;
+        if let Err(error) = self.trace.line(number, line) {
             self.suspended.get_or_insert(error);
         }
-        // The story of a hunt is read from its lines again.
-        if self.trace.is_in_hunt() {
+        if self.trace.is_source(number) {
+            self.lines.push("");
+        } else if self.trace.is_in_hunt() {
+            // The story of a hunt is read from its lines again.
             self.lines.push_whole(line);
         } else {
             self.lines.push(line);

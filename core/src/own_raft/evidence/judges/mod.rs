@@ -23,6 +23,7 @@ mod leaders;
 mod logs;
 mod nodes;
 mod order;
+mod places;
 mod progress;
 mod restarts;
 mod servers;

@@ -4,6 +4,7 @@ use super::header::Header;
 use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
+use super::paths::{self, Paths};
 use super::{fields, indexes, roles, tails};
 use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::entries::Entries;
@@ -26,6 +27,7 @@ pub(super) struct OpenRun {
     header: Header,
     run_line: Origin,
     lives: Lives,
+    paths: Paths,
     logs: SortedMap<NodeId, ShownLog>,
     /// For each request without a response: its receiver, and the life that handles it.
     handlers: BTreeMap<u64, (NodeId, Option<u32>)>,
@@ -81,6 +83,9 @@ impl OpenRun {
         entries: &mut Entries,
     ) -> Result<bool, ReadError> {
         self.line = number;
+        if kind == "path" && self.paths.define(line, &mut entries.asides.places) {
+            return Ok(true);
+        }
         // After the result, the tester no longer says what it does to the servers.
         if self.has_result() && !matches!(kind, "call" | "stall" | "unseen") {
             self.text(number);
@@ -94,10 +99,17 @@ impl OpenRun {
             "state" | "entries" | "leader" | "candidate" | "follower" | "vote" | "commit"
             | "apply" | "snapshot" | "persist" | "told" | "propose" => {
                 self.of_server(kind, line, entries)?;
+                self.paths.read((number, kind), line, &mut entries.asides.places);
             }
-            "send" => self.send(line, entries)?,
+            "send" => {
+                self.send(line, entries)?;
+                self.paths.read((number, kind), line, &mut entries.asides.places);
+            }
             "receive" | "recv" => self.handle(line, false)?,
-            "answer" | "done" => self.handle(line, true)?,
+            "answer" | "done" => {
+                self.handle(line, true)?;
+                self.paths.read((number, kind), line, &mut entries.asides.places);
+            }
             "back" | "lost" => self.back(line, kind == "lost")?,
             "crash" | "start" => self.life(line, kind == "start")?,
             "cut" | "mend" => self.link(line, kind == "mend")?,
@@ -110,7 +122,12 @@ impl OpenRun {
                 entries.asides.add(number, Aside::Unseen(key));
                 self.text(number);
             }
-            "stall" => self.stall(line)?,
+            "stall" => {
+                self.stall(line)?;
+                if let Some(cycle) = paths::cycle(line) {
+                    entries.asides.places.add_cycle(number, cycle);
+                }
+            }
             "test" => self.test(line)?,
             _ => {
                 let server = self.server(line, &["s"]).ok().flatten();

@@ -5,6 +5,7 @@ use crate::evidence::asides::{Aside, means_delete};
 use crate::evidence::entries::{Entries, EntryNumber};
 use crate::evidence::error::{self, ReadError};
 use crate::evidence::record::{Content, Role, RoleMark, Rpc, State};
+use crate::evidence::source::Variable;
 use crate::hash::fingerprint;
 
 pub(super) const TERM: &[&str] = &["term", "currentterm", "curterm", "currterm"];
@@ -18,33 +19,54 @@ const GRANTED: &[&str] = &["votegranted", "success", "granted", "succeed", "issu
 const PREV_INDEX: &[&str] = &["prevlogindex", "prelogindex", "prevlogidx", "previndex"];
 const PREV_TERM: &[&str] = &["prevlogterm", "prelogterm", "prevterm"];
 const LAST_INDEX: &[&str] = &["lastlogindex", "lastlogidx", "lastindex"];
-const LAST_TERM: &[&str] = &["lastlogterm", "lastterm"];
+pub(super) const LAST_TERM: &[&str] = &["lastlogterm", "lastterm"];
 const BASE_INDEX: &[&str] = &["base", "lastincludedindex", "lastincludeindex", "snapshotindex"];
 const BASE_TERM: &[&str] = &["lastincludedterm", "lastincludeterm", "snapshotterm"];
 const LEADER_COMMIT: &[&str] = &["leadercommit", "leadercommitindex", "commitindex", "commit"];
 
+/// The names of a variable in a line.
+pub(super) fn spellings(variable: Variable) -> &'static [&'static str] {
+    match variable {
+        Variable::Term => TERM,
+        Variable::Vote => VOTE,
+        Variable::Role => &["role", "state", "status"],
+        Variable::Commit => COMMIT,
+        Variable::Applied => APPLIED,
+        Variable::Log => LOG,
+        Variable::Base => BASE_INDEX,
+        Variable::Next => &["next", "nextindex"],
+        Variable::Match => &["match", "matchindex"],
+        Variable::Reply => &["reply"],
+    }
+}
+
+/// Some programs write the largest signed number for "nobody" and for "no limit".
+fn is_largest(member: Member<'_>) -> bool {
+    member.json.parse() == Ok(i64::MAX)
+}
+
+pub(super) fn vote(member: Member<'_>) -> Result<i64, ReadError> {
+    if member.is_null() || is_largest(member) { Ok(-1) } else { member.number() }
+}
+
 /// The variables of a `state` line, except the log.
 pub(super) fn state(line: &Object<'_>) -> Result<State, ReadError> {
-    // Some programs write the largest signed number for "nobody" and for "no limit".
-    let is_largest = |member: Member<'_>| member.json.parse() == Ok(i64::MAX);
     let numbers = |names| -> Result<_, ReadError> {
         let item = |item| (!is_largest(item)).then(|| item.number()).transpose();
         let list = line.read(names, |list| list.list(item))?;
         Ok(list.and_then(|list| list.into_iter().collect()))
     };
-    let vote = line.nullable(VOTE);
-    let vote = vote.map(|one| if one.is_null() || is_largest(one) { Ok(-1) } else { one.number() });
     Ok(State {
         term: line.number(TERM)?,
-        vote: vote.transpose()?,
-        role: line.read(&["role", "state", "status"], role)?,
+        vote: line.nullable(VOTE).map(vote).transpose()?,
+        role: line.read(spellings(Variable::Role), role)?,
         commit: line.number(COMMIT)?,
         applied: line.number(APPLIED)?,
         last: line.number(&["last"])?,
         base: line.number(BASE_INDEX)?,
         log: None,
-        next: numbers(&["next", "nextindex"])?,
-        matched: numbers(&["match", "matchindex"])?,
+        next: numbers(spellings(Variable::Next))?,
+        matched: numbers(spellings(Variable::Match))?,
         at: line.read(&["at"], Member::text)?.map(Into::into),
     })
 }

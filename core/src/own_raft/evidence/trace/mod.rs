@@ -14,6 +14,8 @@ mod logs;
 
 mod object;
 
+mod paths;
+
 mod roles;
 
 mod tails;
@@ -34,6 +36,10 @@ pub(super) struct Trace {
     /// The error of a line that ends too early. It is none if no line of its run follows.
     cut_off: Option<ReadError>,
     has_run_line: bool,
+    /// The last `run` or `test` line.
+    border: u32,
+    /// The last `source` line.
+    source: u32,
 }
 
 impl Trace {
@@ -76,6 +82,18 @@ impl Trace {
     }
 
     fn event(&mut self, number: u32, kind: &str, line: &Object<'_>) -> Result<bool, ReadError> {
+        let shelf = &mut self.evidence.entries.asides.shelf;
+        if kind == "source"
+            && let Some(file) = paths::source(line)
+        {
+            shelf.add(number, file, self.border);
+            self.source = number;
+            return Ok(true);
+        }
+        shelf.end = number;
+        if kind == "run" || kind == "test" {
+            self.border = number;
+        }
         if kind == "run" {
             self.has_run_line = true;
             let mut run = OpenRun::new(number, line)?;
@@ -98,6 +116,11 @@ impl Trace {
         self.has_run_line || self.evidence.reading.understood > 2
     }
 
+    /// Whether the line that was read last has this number, and is a source file.
+    pub(super) fn is_source(&self, number: u32) -> bool {
+        self.source == number
+    }
+
     pub(super) fn is_in_hunt(&self) -> bool {
         self.open.as_ref().is_some_and(OpenRun::is_hunt)
     }
@@ -109,9 +132,10 @@ impl Trace {
 
     /// The runs, without the text of their lines; none if no line was one of a trace.
     pub(super) fn end(mut self) -> Result<Option<Evidence>, ReadError> {
-        if self.open.is_none() {
+        if self.open.is_none() && self.source == 0 {
             return self.cut_off.map_or(Ok(None), Err);
         }
+        self.open.get_or_insert_default();
         self.close();
         self.evidence.reading.style = "trace";
         Ok(Some(self.evidence))

@@ -114,6 +114,11 @@ impl<'a> Member<'a> {
         ReadError::new(what).with("member", &self.name).with("found", &found)
     }
 
+    /// Its name without escapes.
+    pub(super) fn key(self) -> String {
+        Member { json: &format!("\"{}\"", self.name), ..self }.printed().into_owned()
+    }
+
     pub(super) fn is_null(self) -> bool {
         self.json == "null"
     }

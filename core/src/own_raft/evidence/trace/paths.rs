@@ -1,0 +1,148 @@
+//! Reads what a trace tells of the source: files, paths and places. Other programs may have lines
+//! and members of these names, so one of another shape is ignored.
+
+use super::fields;
+use super::object::{Member, Object};
+use crate::evidence::source::{
+    Function, Handled, Path, Places, SourceFile, Variable, Wait, Written, split_place,
+};
+use std::collections::BTreeMap;
+
+/// The maximum number of functions in a file, of items in each list of a path, and of threads in a
+/// cycle. The rest is left out.
+const ITEMS_MAX: usize = 10_000;
+
+/// The members that describe a path.
+const OF_PATH: [&str; 4] = ["in", "lock", "ran", "wrote"];
+
+/// The paths of a run, as positions in [`Places`].
+#[derive(Debug, Default)]
+pub(super) struct Paths {
+    numbered: BTreeMap<u64, usize>,
+    /// Those that lines describe themselves, by the text of the description.
+    described: BTreeMap<String, Option<usize>>,
+}
+
+impl Paths {
+    /// Reads a `path` line. Returns whether it is one.
+    pub(super) fn define(&mut self, line: &Object<'_>, places: &mut Places) -> bool {
+        let number = line.get(&["n"]).and_then(|number| number.id().ok());
+        let Some((number, path)) = number.zip(path(line)) else { return false };
+        self.numbered.insert(number, places.add_path(path));
+        true
+    }
+
+    /// Reads the places in a line of a server.
+    pub(super) fn read(
+        &mut self,
+        (number, kind): (u32, &str),
+        line: &Object<'_>,
+        places: &mut Places,
+    ) {
+        let (mut taken, mut handled, mut description) = (None, None, String::new());
+        let mut at = None;
+        for member in line.members() {
+            match member.name {
+                "path" => taken = member.id().ok().and_then(|n| self.numbered.get(&n)).copied(),
+                "m" if !matches!(kind, "send" | "answer" | "done") => handled = member.id().ok(),
+                "at" if kind != "state" => at = member.text().ok(),
+                name if OF_PATH.contains(&name) => description.extend([name, member.json]),
+                _ => {}
+            }
+        }
+        if taken.is_none() && !description.is_empty() {
+            let new = || path(line).map(|path| places.add_path(path));
+            taken = *self.described.entry(description).or_insert_with(new);
+        }
+        let handled = handled.map(|message| match line.get(&["response"]).map(Member::truth) {
+            Some(Ok(true)) => Handled::Response(message),
+            Some(_) | None => Handled::Request(message),
+        });
+        places.add_section(number, taken, handled);
+        if let Some(at) = at {
+            places.add_place(number, &at);
+        }
+        if kind == "persist"
+            && let Some(written) = written(line)
+        {
+            places.add_written(number, written);
+        }
+    }
+}
+
+fn text(member: Option<Member<'_>>) -> Option<String> {
+    Some(member?.text().ok()?.into_owned()).filter(|text| !text.is_empty())
+}
+
+/// The items of a list that have the right shape. Any other value is a list of one.
+fn items<'a, T>(list: Member<'a>, parse: impl FnMut(Member<'a>) -> Option<T>) -> Vec<T> {
+    let items = list.list(Ok).unwrap_or_else(|_| vec![list]);
+    items.into_iter().filter_map(parse).take(ITEMS_MAX).collect()
+}
+
+fn path(line: &Object<'_>) -> Option<Path> {
+    let [function, lock, lines, wrote] = OF_PATH.map(|name| line.get(&[name]));
+    let wrote = wrote.and_then(|wrote| wrote.object().ok()).unwrap_or_default();
+    let of_variable = |&variable: &Variable| {
+        let places = wrote.get(fields::spellings(variable))?;
+        Some((variable, items(places, |place| text(Some(place)))))
+    };
+    let path = Path {
+        function: text(function),
+        lock: text(lock),
+        ran: lines.map(ran).unwrap_or_default(),
+        wrote: Variable::ALL.iter().filter_map(of_variable).collect(),
+    };
+    let has_lists = !path.ran.is_empty() || !path.wrote.is_empty();
+    (has_lists || path.function.is_some() || path.lock.is_some()).then_some(path)
+}
+
+/// The lines of each file, from an object of lists of numbers or from a list of places.
+fn ran(member: Member<'_>) -> Vec<(String, Vec<u32>)> {
+    if let Ok(files) = member.object() {
+        let of_file = |lines: Member<'_>| (lines.key(), items(lines, |line| line.count().ok()));
+        return files.members().take(ITEMS_MAX).map(of_file).collect();
+    }
+    let mut files = BTreeMap::<String, Vec<u32>>::new();
+    let places = items(member, |place| text(Some(place)));
+    for (file, line) in places.iter().filter_map(|place| split_place(place)) {
+        files.entry(file.to_owned()).or_default().push(line);
+    }
+    files.into_iter().collect()
+}
+
+fn written(line: &Object<'_>) -> Option<Written> {
+    let number = |names| line.get(names)?.number().ok();
+    let vote = line.nullable(fields::VOTE).and_then(|vote| fields::vote(vote).ok());
+    let written = [number(fields::TERM), vote, number(&["last"]), number(fields::LAST_TERM)];
+    written.iter().any(Option::is_some).then_some(written)
+}
+
+/// The threads in a `stall` line.
+pub(super) fn cycle(line: &Object<'_>) -> Option<Vec<Wait>> {
+    let wait = |item: Member<'_>| {
+        let item = item.object().ok()?;
+        let [function, at, holds, waits] =
+            ["in", "at", "holds", "waits"].map(|name| text(item.get(&[name])));
+        (function.is_some() || at.is_some()).then_some(Wait { function, at, holds, waits })
+    };
+    Some(items(line.get(&["cycle"])?, wait))
+}
+
+/// The file in a `source` line.
+pub(super) fn source(line: &Object<'_>) -> Option<SourceFile> {
+    let (name, text) = (text(line.get(&["file"]))?, line.get(&["text"])?.text().ok()?);
+    let from = line.read(&["from"], Member::count).ok().filter(|from| *from != Some(0))?;
+    let function = |item: Member<'_>| {
+        let [title, first, last, ..] = item.list(Ok).ok()?[..] else { return None };
+        let (first, last) = (first.count().ok()?, last.count().ok()?);
+        let function =
+            Function { name: title.text().ok()?.into(), file: name.clone(), first, last };
+        (first <= last).then_some(function)
+    };
+    // Each function has a copy of the name.
+    let functions = line.get(&["functions"]).filter(|_| name.len() <= SourceFile::NAME_MAX);
+    let mut file = SourceFile::new(&name, &text, from);
+    file.functions = functions.map(|list| items(list, function)).unwrap_or_default();
+    Some(file)
+}
