@@ -279,7 +279,7 @@ fn logs_of_real_servers_have_their_servers_and_leaders() {
 fn two_leaders_outside_the_course_are_told_and_judged_on_request() {
     let log = "S1 T6 starts election\nS1 T6 becomes leader\nS2 T6 becomes leader\n";
     let note =
-        "Lines 2 and 3 show two leaders of term 6. If this is one cluster, that is a violation.";
+        "Lines 2 and 3 show two leaders of term 6. If this is one cluster, a promise is broken.";
     expect(log, 2, &[note, "may come from several clusters", "--one-cluster"]);
     expect(
         format!("{BEGUN}{PASSED}=== RUN   TestOwn\n{log}--- PASS: TestOwn (1.0s)"),

@@ -20,9 +20,6 @@ export interface Speech {
   judge(property: string): string;
 }
 
-/** Plainer words for labels that the core has written for a terminal, by their codes. */
-const LABELS = new Map([['proof-state', 'server’s state']]);
-
 export function speechIn(language: Language): Speech {
   const t = translator(language);
   const { say } = catalog<typeof en>(language, language === 'en' ? en : zhCN);
@@ -32,7 +29,7 @@ export function speechIn(language: Language): Speech {
     t,
     say,
     lookUp: (key) => (Object.hasOwn(en, key) ? say(key as keyof typeof en) : ''),
-    tell: (phrase) => translate?.(phrase) ?? LABELS.get(phrase.code) ?? phrase.text,
+    tell: (phrase) => translate?.(phrase) ?? phrase.text,
     error: (error) => translate?.(error) ?? errorText(error, language),
     judge: (property) => {
       const key = `judge.${property}`;

@@ -139,7 +139,7 @@ export const findings: Readonly<Record<string, string>> = {
   'proof-operation': '与其他操作矛盾',
 
   // Why a cause is ruled out.
-  'not-restart': '这台服务器没有重启',
+  'not-restart': '没有哪次重启丢失选票',
   'not-heartbeat': '那时它还没有收到 AppendEntries',
   'not-unkept': '选票起初记下了',
   'not-cleared': '选票当时还在',

@@ -5,7 +5,7 @@ use super::docket::{Docket, say};
 use super::{causes, first_apply, words};
 use crate::check::Property;
 use crate::evidence::finding::Finding;
-use crate::evidence::record::What;
+use crate::evidence::record::{Rpc, What};
 use crate::sentence::Word;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
@@ -43,14 +43,64 @@ fn same_commands(case: &Case<'_>, docket: &mut Docket) {
                         ("other", other),
                     ],
                 );
-                Finding::new(at, server, headline, words::LOOK_COMMIT)
+                let found = Finding::new(at, server, headline, words::LOOK_COMMIT)
                     .shown_by(first_at, words::ONE_ENTRY)
-                    .shown_by(at, words::OTHER_ENTRY)
-                    .caused_by(&[causes::TRUSTS_COMMIT, causes::COUNTS_OLD, causes::LOG_COMPARED])
-                    .or_by(causes::OFFSET, case.unless_snapshots())
+                    .shown_by(at, words::OTHER_ENTRY);
+                conflict_causes(case, found, [first_at, at])
             });
         }
     }
+}
+
+/// The causes of two commands that are applied at one index, in these records.
+fn conflict_causes(case: &Case<'_>, found: Finding, applies: [usize; 2]) -> Finding {
+    let mut are_own = true;
+    for at in applies {
+        let What::Applied { server, index, entry: Some(entry) } = case.run.records[at].what else {
+            continue;
+        };
+        let (servers, _) = case.replay(at);
+        let (own, command) = (servers.get(server), &case.entries.get(entry).text);
+        let has =
+            |index| own.log.get(index).is_some_and(|it| case.entries.get(it).text == *command);
+        let is_shifted = !has(index) && (has(index - 1) || has(index + 1));
+        if is_shifted && case.has_snapshots {
+            return Finding { look: words::LOOK_APPLY, ..found }.caused_by(&[causes::OFFSET]);
+        }
+        let held = own.log.get(index).and_then(|entry| case.term_of(entry));
+        are_own &= held.is_some() && held == own.now.term;
+    }
+    found
+        .caused_by(&[causes::TRUSTS_COMMIT, causes::LOG_COMPARED])
+        .or_by(causes::COUNTS_OLD, are_own.then_some(words::OWN_TERM))
+        .or_by(causes::OFFSET, case.unless_snapshots())
+}
+
+/// The causes of `index` after the index and the record `last`.
+fn order_causes(
+    case: &Case<'_>,
+    found: Finding,
+    server: NodeId,
+    (last, before): (i64, usize),
+    index: i64,
+) -> Finding {
+    let has_snapshot = (before..=found.record).any(|at| {
+        matches!(case.run.records[at].what, What::Restored { server: own, .. } if own == server)
+            || case.exchange(at).is_some_and(|one| one.is(Rpc::Snapshot) && one.to == server)
+    });
+    let is_sent = case.exchanges.iter().any(|one| one.is(Rpc::Snapshot) && one.to == server);
+    let no_snapshot = (case.run.has_all_messages && !is_sent).then_some(words::NONE_SENT);
+    let later = case.facts().skip_while(|(at, _)| *at <= found.record).map(|(_, what)| what);
+    let is_overtaken = later.take_while(|what| **what != What::Started { server }).any(|what| {
+        matches!(*what, What::Applied { server: own, index: late, .. }
+            if own == server && last < late && late < index)
+    });
+    found
+        .caused_by(&[causes::TWO_APPLIERS, causes::APPLIED_STALE])
+        .or_by(causes::SNAPSHOT_CUTS, no_snapshot.filter(|_| !has_snapshot))
+        .mostly_by_if(has_snapshot && index <= last, causes::SNAPSHOT_CUTS)
+        .mostly_by_if(has_snapshot && index > last, causes::APPLIED_STALE)
+        .mostly_by_if(is_overtaken, causes::TWO_APPLIERS)
 }
 
 /// What a server has given its service in this life.
@@ -93,12 +143,11 @@ fn in_order(case: &Case<'_>, docket: &mut Docket) {
         let progress = servers.get_or_default(server);
         let explain = |word: &'static Word, (last, before): (i64, usize)| {
             let headline = say(word, &[("server", &server), ("index", &index), ("last", &last)]);
-            Finding::new(at, server, headline, words::LOOK_APPLY)
+            let found = Finding::new(at, server, headline, words::LOOK_APPLY)
                 .in_source(case.place_of_apply(at, server))
                 .shown_by(before, words::BEFORE)
-                .shown_by(at, words::AFTER)
-                .caused_by(&[causes::TWO_APPLIERS, causes::APPLIED_STALE])
-                .or_by(causes::SNAPSHOT_CUTS, case.unless_snapshots())
+                .shown_by(at, words::AFTER);
+            order_causes(case, found, server, (last, before), index)
         };
         if matches!(what, What::Restored { .. }) {
             progress.snapshots.insert(index);

@@ -8,8 +8,9 @@ use crate::check::linearizability::{
 };
 use crate::check::{Breach, Property};
 use crate::evidence::finding::{Finding, Statement};
+use crate::evidence::record::What;
 use crate::sentence::Word;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of operations that the search looks at.
 const BUDGET: u64 = 10_000_000;
@@ -63,7 +64,19 @@ fn explain(
         case.run.records.partition_point(|record| u64::from(record.line) <= line).saturating_sub(1)
     };
     let found = Finding::new(record_of(example.stuck), None, headline, words::LOOK_SERVICE)
-        .caused_by(&[causes::NO_DEDUPLICATION, causes::LOCAL_READ, causes::WRONG_WAITER]);
+        .caused_by(&[causes::LOCAL_READ, causes::WRONG_WAITER, causes::NO_DEDUPLICATION])
+        .mostly_by_if(may_repeat(case, &example.key), causes::NO_DEDUPLICATION);
     let culprits = example.culprits.iter().take(20).map(|one| record_of(one.operation));
     culprits.fold(found, |found, at| found.shown_by(at, words::OPERATION))
+}
+
+/// Whether a command on a key may be in the log twice. It is not if all that were applied differ.
+fn may_repeat(case: &Case<'_>, key: &str) -> bool {
+    let mut indexes = BTreeMap::new();
+    let repeats = case.facts().any(|(_, what)| {
+        let What::Applied { index, entry: Some(entry), .. } = *what else { return false };
+        let text = &case.entries.get(entry).text;
+        text.contains(key) && *indexes.entry(text).or_insert(index) != index
+    });
+    repeats || indexes.is_empty()
 }

@@ -4,26 +4,17 @@
 use super::case::{Case, Exchange, name_or};
 use super::copies::Copies;
 use super::docket::{self, Docket, entry_id, say};
-use super::logs::{log_end, removal};
+use super::fate::{self, Commit};
+use super::logs::removal;
 use super::servers::{Servers, Step};
 use super::{causes, words};
 use crate::check::{Breach, Property};
-use crate::evidence::entries::EntryNumber;
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::record::{Role, Rpc, What};
+use crate::evidence::source::Variable;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::collections::BTreeMap;
-
-/// The first sign that an entry is committed.
-#[derive(Clone, Copy)]
-struct Commit {
-    entry: EntryNumber,
-    server: NodeId,
-    /// The server's term. Never below the term in which the entry was committed.
-    term: Option<i64>,
-    at: usize,
-}
 
 struct Judge<'a> {
     case: &'a Case<'a>,
@@ -76,7 +67,7 @@ impl<'a> Judge<'a> {
             .with_clue(
                 value.map(|value| say(words::VALUE_WAS, &[("name", &name), ("value", &value)])),
             )
-            .in_source(self.case.place(step.now.at))
+            .in_source(self.case.assigned(step.now.at, Variable::Commit))
             .shown_by(step.now.at, words::COMMITS)
     }
 
@@ -123,10 +114,19 @@ impl<'a> Judge<'a> {
                         ("other", other),
                     ],
                 );
+                let request = case.handling(now.at, server).filter(|one| one.is(Rpc::Append));
+                let leads = now.leads().map(|_| words::IT_LED);
+                let is_beyond = request.and_then(Exchange::end).map(|end| end < index);
+                let checked = (is_beyond == Some(false)).then_some(words::IT_WAS_CHECKED);
+                let unchecked = (is_beyond == Some(true)).then_some(words::BEYOND_REQUEST);
+                let is_own = case.term_of(first.entry) == first.term;
                 let found = self
                     .wrong_commit(step, headline)
                     .shown_by(first.at, words::COMMITS)
-                    .caused_by(&[causes::TRUSTS_COMMIT, causes::NO_PREV_CHECK, causes::COUNTS_OLD])
+                    .or_by(causes::TRUSTS_COMMIT, leads.or(checked))
+                    .or_by(causes::NO_PREV_CHECK, leads.or(unchecked))
+                    .or_by(causes::COUNTS_OLD, is_own.then_some(words::OWN_TERM))
+                    .or_by(causes::LOG_COMPARED, unchecked)
                     .or_by(causes::OFFSET, case.unless_snapshots());
                 self.docket.violation(Property::CommittedImmutable, || found);
                 break;
@@ -153,11 +153,18 @@ impl<'a> Judge<'a> {
                 &[("server", &server), ("index", &index), ("holders", &holders)],
             );
             let follows = (step.now.role == Some(Role::Follower)).then_some(words::IT_FOLLOWED);
+            let is_believed = self.matched.get(&server).map(|matched| {
+                let others = case.run.ids().zip(*matched).filter(|(other, _)| *other != server);
+                others.filter(|(_, matched)| **matched >= index).count() + 1 >= case.majority()
+            });
+            let believed = (is_believed == Some(true)).then_some(words::MATCH_SAID_SO);
+            let disbelieved = (is_believed == Some(false)).then_some(words::MATCH_SAID_NO);
             let found = self
                 .wrong_commit(step, headline)
-                .or_by(causes::HALF, follows)
-                .or_by(causes::MATCH_FROM_LOG, follows)
-                .or_by(causes::OLD_RESPONSE, follows)
+                .or_by(causes::HALF, follows.or(believed))
+                .or_by(causes::MATCH_FROM_LOG, follows.or(disbelieved))
+                .or_by(causes::OLD_RESPONSE, follows.or(disbelieved))
+                .or_by(causes::MATCH_KEPT, follows.or(disbelieved))
                 .or_by(causes::TRUSTS_COMMIT, step.keeps_leading().map(|_| words::IT_LED));
             self.docket.violation(Property::CommittedOnQuorum, || found);
             return None;
@@ -210,24 +217,11 @@ impl<'a> Judge<'a> {
             committed: entry_id(index, case.term_of(commit.entry)?),
             committed_in: docket::term(commit.term?),
         };
-        let other = log.get(index).and_then(|entry| case.term_of(entry)).map(|value| {
-            let name = format!("{}[{index}].Term", name_or(&case.run.names.log, "log"));
-            say(words::VALUE_WAS, &[("name", &name), ("value", &value)])
-        });
-        let is_own = case.term_of(commit.entry) == commit.term;
-        let (look, place) = if is_own {
-            (words::LOOK_GRANT, &*case.run.names.request_vote)
-        } else {
-            (words::LOOK_COMMIT, case.place(commit.at))
-        };
         self.docket.violation(Property::LeaderCompleteness, || {
-            Finding::new(step.now.at, step.server, breach, look)
-                .with_clue(other.or_else(|| log_end(case, step)))
-                .in_source(place)
+            let found = Finding::new(step.now.at, step.server, breach, words::LOOK_GRANT)
                 .shown_by(commit.at, words::COMMITS)
-                .shown_by(step.now.at, words::LEADS)
-                .or_by(causes::COUNTS_OLD, is_own.then_some(words::OWN_TERM))
-                .caused_by(&[causes::LOG_COMPARED, causes::ALWAYS_CUT, causes::NO_PERSIST])
+                .shown_by(step.now.at, words::LEADS);
+            fate::explain(case, found, step, (index, *commit))
         });
         Some(())
     }
@@ -251,12 +245,17 @@ impl<'a> Judge<'a> {
                     &[("leader", &leader), ("server", &server), ("index", &index)],
                 );
                 let name = format!("matchIndex[{}]", server.0);
+                let not_last = step.now.last > Some(index);
+                let response = case.response_in(step.now.at);
+                let is_old = response.is_some_and(|one| one.request.term < Some(term));
                 Finding::new(step.now.at, leader, headline, words::LOOK_RESPONSE)
                     .with_clue(say(words::VALUE_WAS, &[("name", &name), ("value", &index)]))
-                    .in_source(case.place(step.now.at))
+                    .in_source(case.assigned(step.now.at, Variable::Match))
                     .shown_by(self.servers.get(server).now.at, words::ITS_STATE)
                     .shown_by(step.now.at, words::HERE)
-                    .caused_by(&[causes::MATCH_FROM_LOG, causes::OLD_RESPONSE])
+                    .or_by(causes::MATCH_FROM_LOG, not_last.then_some(words::NOT_THE_END))
+                    .caused_by(&[causes::OLD_RESPONSE])
+                    .mostly_by_if(is_old, causes::OLD_RESPONSE)
             });
         }
         Some(())

@@ -11,6 +11,7 @@ use super::{causes, words};
 use crate::check::{Breach, Property};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Rpc, What};
+use crate::evidence::source::Variable;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 
@@ -106,21 +107,29 @@ impl Disk {
     fn check_saved(&mut self, case: &Case<'_>, exchange: &Exchange<'_>, docket: &mut Docket) {
         let (server, at) = (exchange.to, exchange.shown());
         docket.checked(Property::DurablePromises);
-        let (headline, changed) = if let Some((term, candidate, _)) =
+        let (headline, changed, variable) = if let Some((term, candidate, _)) =
             self.promises.vote.filter(|vote| vote.2 == at)
             && let Some(changed) = self.unsaved_vote.take()
         {
-            (Breach::VoteNotDurable { server, term: docket::term(term), candidate }.into(), changed)
+            (
+                Breach::VoteNotDurable { server, term: docket::term(term), candidate }.into(),
+                changed,
+                Variable::Vote,
+            )
         } else if let Some((end, ..)) = self.promises.entry.filter(|entry| entry.1 == at)
             && let Some((index, changed)) = self.unsaved_entry.take_if(|(first, _)| *first <= end)
         {
-            (say(words::ENTRIES_UNSAVED, &[("server", &server), ("index", &index)]), changed)
+            (
+                say(words::ENTRIES_UNSAVED, &[("server", &server), ("index", &index)]),
+                changed,
+                Variable::Log,
+            )
         } else {
             return;
         };
         docket.violation(Property::DurablePromises, || {
             Finding::new(at, server, headline, words::LOOK_PERSIST)
-                .in_source(case.place(changed))
+                .in_source(case.assigned(changed, variable))
                 .shown_by(changed, words::ITS_STATE)
                 .shown_by(at, words::PROMISE)
                 .caused_by(&[causes::NO_PERSIST])

@@ -120,8 +120,22 @@ impl Finding {
         causes.iter().fold(self, |finding, cause| finding.or_by(cause, None))
     }
 
+    /// Adds a cause. Those that are ruled out stay last.
     pub(super) fn or_by(mut self, cause: &'static Cause, ruled_out: Option<&'static Word>) -> Self {
-        self.causes.push(Suspect { cause, ruled_out });
+        let is_before = |known: &Suspect| ruled_out.is_some() || known.ruled_out.is_none();
+        self.causes.insert(self.causes.partition_point(is_before), Suspect { cause, ruled_out });
         self
+    }
+
+    /// Makes a cause the first, because the run supports it.
+    pub(super) fn mostly_by(mut self, cause: &'static Cause) -> Self {
+        self.causes.retain(|known| known.cause != cause);
+        self.causes.insert(0, Suspect { cause, ruled_out: None });
+        self
+    }
+
+    /// The same, if the run does.
+    pub(super) fn mostly_by_if(self, is_supported: bool, cause: &'static Cause) -> Self {
+        if is_supported { self.mostly_by(cause) } else { self }
     }
 }

@@ -91,7 +91,8 @@ pub(super) fn judge(
             .shown_by(start, words::START)
             .shown_by(at, words::HERE)
             .caused_by(&[causes::TWO_APPLIERS, causes::APPLIED_STALE])
-            .or_by(causes::OFFSET, case.unless_snapshots());
+            .or_by(causes::OFFSET, case.unless_snapshots())
+            .mostly_by_if(service.snapshot.is_some(), causes::APPLIED_STALE);
         docket.violation_if(is_certain, Property::StateOrder, found);
     }
 }

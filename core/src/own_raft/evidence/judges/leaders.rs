@@ -1,12 +1,13 @@
 //! A term has at most one leader, and a majority has elected it (§5.2).
 
-use super::case::Case;
+use super::case::{Case, Exchange};
 use super::docket::{self, Docket, say};
-use super::servers::Servers;
+use super::servers::{Servers, Step};
 use super::{causes, words};
 use crate::check::{Breach, Property};
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::record::{Role, Rpc, What};
+use crate::evidence::source::Variable;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -94,16 +95,46 @@ fn claim(case: &Case<'_>, at: usize, what: &What, servers: &mut Servers) -> Opti
 }
 
 fn finding(case: &Case<'_>, claim: Claim, headline: Statement) -> Finding {
-    let (look, usual): (_, &[_]) = match claim.by {
-        Sign::Role => (words::LOOK_COUNT, &[causes::OLD_VOTES, causes::HALF, causes::TWO_STEPS]),
-        Sign::Request => {
-            (words::LOOK_SEND, &[causes::LATE_ARGUMENTS, causes::TWO_STEPS, causes::OLD_VOTES])
-        }
-        Sign::GetState => (words::LOOK_GET_STATE, &[causes::UNLOCKED_READ, causes::TWO_STEPS]),
+    let Claim { server, term, at, by } = claim;
+    let (servers, step) = case.replay(at);
+    let now = servers.get(server).now;
+    let new = |look| {
+        Finding::new(at, server, headline, look).in_source(case.assigned(at, Variable::Role))
     };
-    Finding::new(claim.at, claim.server, headline, look)
-        .in_source(case.place(claim.at))
-        .caused_by(usual)
+    let leads = (now.leads() == Some(term)).then_some(words::IT_LED);
+    let follows = now.role.filter(|role| *role != Role::Leader).map(|_| words::IT_FOLLOWED);
+    match by {
+        Sign::Role => {
+            let has_asked = step.is_some_and(|Step { before, .. }| {
+                (before.role, before.term) == (Some(Role::Candidate), Some(term))
+            });
+            let has_old = has_old_vote(case, claim);
+            let no_old = (case.has_all(Rpc::Vote) && !has_old).then_some(words::NO_OLD_VOTE);
+            new(words::LOOK_COUNT)
+                .or_by(causes::OLD_VOTES, no_old)
+                .caused_by(&[causes::HALF, causes::MISCOUNTED])
+                .or_by(causes::TWO_STEPS, has_asked.then_some(words::IT_ASKED))
+        }
+        Sign::Request => new(words::LOOK_SEND)
+            .or_by(causes::LATE_ARGUMENTS, leads)
+            .or_by(causes::TWO_STEPS, follows),
+        Sign::GetState => new(words::LOOK_GET_STATE)
+            .or_by(causes::UNLOCKED_READ, leads)
+            .or_by(causes::TWO_STEPS, follows),
+    }
+}
+
+/// Whether a vote of an earlier term has reached a server since it first asked for that of a claim.
+fn has_old_vote(case: &Case<'_>, Claim { server, term, at, .. }: Claim) -> bool {
+    let own = || case.exchanges.iter().filter(|one| one.is(Rpc::Vote) && one.from == server);
+    let since = own().find(|one| one.request.term == Some(term)).map_or(0, |one| one.sent);
+    // A counter that is not reset also holds the votes that came in time.
+    own().any(|one| {
+        one.request.term < Some(term)
+            && !one.is_refused()
+            && one.returned.is_some_and(|back| back < at)
+            && (one.returned > Some(since) || one.request.term == Some(term - 1))
+    })
 }
 
 fn unelected(case: &Case<'_>, claim: Claim, voters: &Voters, shown: Option<usize>) -> Finding {
@@ -131,8 +162,25 @@ fn two_leaders(case: &Case<'_>, one: Claim, other: Claim) -> Finding {
     } else {
         say(words::SENT_AS_SECOND, &[("first", &first), ("second", &second), ("term", &term)])
     };
-    finding(case, other, headline)
-        .caused_by(&[causes::VOTE_CLEARED])
-        .shown_by(one.at, words::LEADS)
-        .shown_by(other.at, words::LEADS_TOO)
+    let has_majority = |claim: &Claim| {
+        let is_for = |one: &&Exchange<'_>| {
+            (one.from, one.request.term) == (claim.server, Some(term))
+                && one.is(Rpc::Vote)
+                && one.is_granted()
+                && one.shown() < claim.at
+        };
+        let voters: BTreeSet<_> = case.exchanges.iter().filter(is_for).map(|one| one.to).collect();
+        voters.len() + 1 >= case.majority()
+    };
+    let found = match [one, other].iter().find(|claim| !has_majority(claim)) {
+        None => Finding::new(other.at, second, headline, words::LOOK_VOTE_WRITE)
+            .with_clue(say(words::BOTH_WON, &[]))
+            .in_source(case.assigned(other.at, Variable::Role))
+            .caused_by(&[causes::VOTE_CLEARED, causes::VOTE_NOT_STORED, causes::VOTE_NOT_CHECKED]),
+        Some(unelected) if case.has_all(Rpc::Vote) => {
+            Finding { record: other.at, ..finding(case, *unelected, headline) }
+        }
+        Some(_) => finding(case, other, headline).caused_by(&[causes::VOTE_CLEARED]),
+    };
+    found.shown_by(one.at, words::LEADS).shown_by(other.at, words::LEADS_TOO)
 }

@@ -8,6 +8,7 @@ use crate::check::{Breach, Property};
 use crate::evidence::entries::EntryNumber;
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::record::Rpc;
+use crate::evidence::source::Variable;
 use crate::types::NodeId;
 use std::collections::BTreeMap;
 
@@ -74,22 +75,41 @@ impl Matching {
             };
             if !std::mem::replace(&mut seen.is_reported, true) {
                 docket.violation(Property::LogMatching, || {
-                    Finding::new(at, server, breach, words::LOOK_APPEND)
-                        .in_source(case.place(at))
+                    let found = Finding::new(at, server, breach, words::LOOK_APPEND)
+                        .in_source(case.assigned(at, Variable::Log))
                         .in_source(&case.run.names.append_entries)
                         .shown_by(seen.at, words::ONE_ENTRY)
-                        .shown_by(at, words::OTHER_ENTRY)
-                        .caused_by(&[
-                            causes::NO_PREV_CHECK,
-                            causes::SHARED_SLICE,
-                            causes::LATE_ARGUMENTS,
-                        ])
-                        .or_by(causes::OFFSET, case.unless_snapshots())
+                        .shown_by(at, words::OTHER_ENTRY);
+                    mismatch_causes(case, found, server, index)
                 });
             }
             return;
         }
     }
+}
+
+/// The causes of an entry at `index` that does not fit the log in which the finding's record shows it.
+fn mismatch_causes(case: &Case<'_>, found: Finding, server: NodeId, index: i64) -> Finding {
+    let (servers, step) = case.replay(found.record);
+    let log = &servers.get(server).log;
+    if step.is_some_and(|step| step.keeps_leading().is_some()) {
+        let found = found.caused_by(&[causes::TWO_STEPS, causes::OLD_VOTES, causes::NO_PERSIST]);
+        return Finding { look: words::LOOK_START, ..found }
+            .or_by(causes::NO_PREV_CHECK, Some(words::IT_LED));
+    }
+    let request = case.handling(found.record, server).filter(|one| one.is(Rpc::Append));
+    let request = request.map(|one| one.request);
+    let prev = request.and_then(|request| request.index);
+    let own = prev.and_then(|prev| case.term_of(log.get(prev)?));
+    let matches = own.zip(request.and_then(|one| one.index_term)).map(|(own, its)| own == its);
+    let matched = (matches == Some(true)).then_some(words::PREV_MATCHED);
+    let unmatched = (matches == Some(false)).then_some(words::PREV_DIFFERED);
+    found
+        .or_by(causes::NO_PREV_CHECK, matched)
+        .or_by(causes::SHARED_SLICE, unmatched)
+        .or_by(causes::LATE_ARGUMENTS, unmatched)
+        .or_by(causes::OFFSET, case.unless_snapshots())
+        .mostly_by_if(matched.is_some() && prev < Some(index - 1), causes::CONFLICT_KEPT)
 }
 
 fn check_removal(case: &Case<'_>, step: &Step, docket: &mut Docket) {
@@ -109,28 +129,49 @@ fn check_removal(case: &Case<'_>, step: &Step, docket: &mut Docket) {
     } else if case.has_lives && step.now.term.is_some() && case.term_of(entry) == step.now.term {
         let headline =
             say(words::CUT_WITHOUT_CONFLICT, &[("server", &step.server), ("index", &index)]);
-        docket.note(removal(case, step, headline));
+        docket.note_once(words::CUT_WITHOUT_CONFLICT, || removal(case, step, headline));
     }
 }
 
 /// Explains a step that removes entries which had to stay.
 pub(super) fn removal(case: &Case<'_>, step: &Step, headline: Statement) -> Finding {
-    // The request that the server is handling.
-    let recent = (0..step.now.at).rev().take(200).filter_map(|at| {
-        case.exchange(at).filter(|one| one.received == Some(at) && one.to == step.server)
-    });
-    let request = recent.into_iter().find(|exchange| exchange.is_from_leader());
-    let is_snapshot = request.is_some_and(|request| request.is(Rpc::Snapshot));
-    let look = if is_snapshot { words::LOOK_SNAPSHOT } else { words::LOOK_APPEND };
-    Finding::new(step.now.at, step.server, headline, look)
+    let found = Finding::new(step.now.at, step.server, headline, words::LOOK_APPEND)
         .with_clue(log_end(case, step))
-        .in_source(case.place(step.now.at))
         .shown_by(step.before.at, words::BEFORE)
-        .shown_by(step.now.at, words::AFTER)
-        .shown_by(request.map_or(step.now.at, |request| request.sent), words::REQUEST)
-        .caused_by(&[causes::ALWAYS_CUT])
-        .or_by(causes::SNAPSHOT_CUTS, case.unless_snapshots())
-        .or_by(causes::OFFSET, case.unless_snapshots())
+        .shown_by(step.now.at, words::AFTER);
+    removal_causes(case, step, found)
+}
+
+/// Adds the place, the request and the causes of a step that removes entries.
+pub(super) fn removal_causes(case: &Case<'_>, step: &Step, found: Finding) -> Finding {
+    let request = case.handling(step.now.at, step.server).filter(|one| one.is_from_leader());
+    let found = Finding { look: words::LOOK_APPEND, ..found }
+        .in_source(case.assigned(step.now.at, Variable::Log));
+    let found = request.iter().fold(found, |found, one| found.shown_by(one.sent, words::REQUEST));
+    let is_compacted = step.before.first.is_some() && step.before.first < step.now.first;
+    let is_late = step.now.first.is_some() && step.now.first < step.before.first;
+    if request.map_or(is_compacted || is_late, |one| one.is(Rpc::Snapshot)) {
+        let look =
+            if request.is_some() || is_late { words::LOOK_SNAPSHOT } else { words::LOOK_COMPACT };
+        let is_old = is_late || request.is_some_and(|one| one.end() <= step.before.commit);
+        return Finding { look, ..found }
+            .caused_by(&[causes::SUFFIX_DROPPED, causes::OFFSET])
+            .or_by(causes::ALWAYS_CUT, Some(words::IT_COMPACTED))
+            .mostly_by_if(is_old, causes::SNAPSHOT_CUTS);
+    }
+    let conflicts = || {
+        let ((index, old), request) = (step.removed?, request?.request);
+        let position = usize::try_from(index - request.index? - 1).ok()?;
+        case.differ(old, *request.entries.as_ref()?.get(position)?).then_some(words::IT_CONFLICTED)
+    };
+    let no_snapshot = request.map(|_| words::IT_APPENDED).or(case.unless_snapshots());
+    let of_leader: &[_] =
+        if conflicts().is_some() { &[causes::LOG_COMPARED, causes::COUNTS_OLD] } else { &[] };
+    found
+        .or_by(causes::ALWAYS_CUT, conflicts())
+        .caused_by(of_leader)
+        .or_by(causes::SNAPSHOT_CUTS, no_snapshot)
+        .or_by(causes::OFFSET, conflicts().or(case.unless_snapshots()))
 }
 
 /// The clue that tells where the log ends after a step.

@@ -6,17 +6,18 @@ use super::servers::{Servers, Step};
 use super::{causes, words};
 use crate::check::Property;
 use crate::evidence::finding::Finding;
+use crate::evidence::record::Rpc;
+use crate::evidence::source::Variable;
 
 pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
     let mut servers = Servers::default();
     for (at, what) in case.facts().filter(|_| case.has_lives) {
         let Some(Step { server, before, now, .. }) = servers.step(case, at, what) else { continue };
-        let explain = |headline, look, cause| {
+        let explain = |headline, look, variable| {
             Finding::new(at, server, headline, look)
-                .in_source(case.place(at))
+                .in_source(case.assigned(at, variable))
                 .shown_by(before.at, words::BEFORE)
                 .shown_by(at, words::AFTER)
-                .caused_by(&[cause])
         };
         if let Some((before, term)) = before.term.zip(now.term) {
             docket.checked(Property::StateOrder);
@@ -26,7 +27,8 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
                     &[("server", &server), ("before", &before), ("term", &term)],
                 );
                 docket.violation(Property::StateOrder, || {
-                    explain(headline, words::LOOK_TERM, causes::ANY_TERM)
+                    explain(headline, words::LOOK_TERM, Variable::Term)
+                        .caused_by(&[causes::ANY_TERM])
                 });
             }
         }
@@ -42,8 +44,14 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
                 words::COMMIT_BACK,
                 &[("server", &server), ("before", &before), ("index", &index)],
             );
-            let found = explain(headline, words::LOOK_COMMIT, causes::TRUSTS_COMMIT);
-            docket.note(found.or_by(causes::SNAPSHOT_CUTS, case.unless_snapshots()));
+            docket.note_once(words::COMMIT_BACK, || {
+                let is_snapshot = case.handling(at, server).map(|one| one.is(Rpc::Snapshot));
+                let compacts = (is_snapshot == Some(true)).then_some(words::IT_COMPACTED);
+                let appends = (is_snapshot == Some(false)).then_some(words::IT_APPENDED);
+                explain(headline, words::LOOK_COMMIT, Variable::Commit)
+                    .or_by(causes::TRUSTS_COMMIT, compacts.or(now.leads().map(|_| words::IT_LED)))
+                    .or_by(causes::SNAPSHOT_CUTS, appends.or(case.unless_snapshots()))
+            });
         }
     }
 }

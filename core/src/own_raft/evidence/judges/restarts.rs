@@ -85,11 +85,13 @@ pub(super) struct Restarts<'a> {
     case: &'a Case<'a>,
     pub(super) copies: Copies,
     servers: SortedMap<NodeId, Lives>,
+    has_writes: bool,
 }
 
 impl<'a> Restarts<'a> {
     pub(super) fn new(case: &'a Case<'a>) -> Self {
-        Self { case, copies: Copies::new(case), servers: SortedMap::new() }
+        let has_writes = case.tells(|what| matches!(what, What::Persisted { .. }));
+        Self { case, copies: Copies::new(case), servers: SortedMap::new(), has_writes }
     }
 
     /// Takes in a start. A life that has shown nothing of its disk passes its duties on.
@@ -182,8 +184,11 @@ impl<'a> Restarts<'a> {
                 continue;
             }
             is_reported = is_certain && has_read;
+            let arrival = case.exchange(had).and_then(|exchange| exchange.received);
             let wrote = |at: usize| case.run.records[at].what == What::Persisted { server };
             let persisted = (had..restart.at).any(wrote).then_some(words::IT_PERSISTED);
+            let is_unsaved =
+                self.has_writes && arrival.is_some_and(|since| !(since..restart.at).any(wrote));
             let label = if case.exchange(had).is_some() { words::PROMISE } else { words::BEFORE };
             let found = Finding::new(step.now.at, server, headline, words::LOOK_PERSIST)
                 .with_clue(clue)
@@ -191,7 +196,8 @@ impl<'a> Restarts<'a> {
                 .shown_by(restart.at, words::RESTART)
                 .shown_by(step.now.at, words::ITS_STATE)
                 .caused_by(&[causes::NOT_RESTORED])
-                .or_by(causes::NO_PERSIST, persisted);
+                .or_by(causes::NO_PERSIST, persisted)
+                .mostly_by_if(is_unsaved, causes::NO_PERSIST);
             docket.violation_if(is_reported, Property::DurablePromises, found);
         }
         is_reported

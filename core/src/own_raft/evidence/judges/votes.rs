@@ -1,9 +1,10 @@
 //! A server votes at most once in a term (§5.2), and only for a log as up to date as its own
 //! (§5.4.1).
 
-use super::case::{Case, Exchange, name_or};
+use super::case::{Case, Exchange};
 use super::docket::{Docket, say};
-use super::servers::{Server, Servers, Step, Variables};
+use super::second_vote::explain;
+use super::servers::{Server, Servers, Step};
 use super::{causes, leaders, words};
 use crate::check::Property;
 use crate::evidence::finding::Finding;
@@ -13,14 +14,14 @@ use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Copy)]
-struct Vote {
-    server: NodeId,
-    term: i64,
-    candidate: NodeId,
+pub(super) struct Vote {
+    pub(super) server: NodeId,
+    pub(super) term: i64,
+    pub(super) candidate: NodeId,
     /// The records between which the server has decided. The second shows the vote.
-    span: (usize, usize),
+    pub(super) span: (usize, usize),
     /// Whether it was sent in a response. Any other vote may be lost in a crash without harm.
-    is_promised: bool,
+    pub(super) is_promised: bool,
 }
 
 pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
@@ -113,96 +114,6 @@ fn shown_vote(case: &Case<'_>, step: &Step, servers: &Servers) -> Option<Vote> {
     let is_asking = other.role == Some(Role::Candidate) && other.term == now.term;
     let vote = Vote { server, term, candidate, span: (now.at, now.at), is_promised: false };
     (is_new && is_asking && before.vote.is_some()).then_some(vote)
-}
-
-/// What has happened to `votedFor` between two votes.
-#[derive(Default)]
-struct Between {
-    /// The first state with the first vote.
-    stored: Option<Variables>,
-    /// The first state without it, after `stored` if there is one.
-    gone: Option<Variables>,
-    restart: Option<usize>,
-    /// Whether a leader's request has arrived before `gone`.
-    has_heartbeat: bool,
-}
-
-fn between(case: &Case<'_>, first: Vote, second: Vote) -> Between {
-    let (mut servers, mut found) = (Servers::default(), Between::default());
-    for (at, what) in case.facts().take_while(|(at, _)| *at < second.span.0.max(first.span.1)) {
-        servers.step(case, at, what);
-        let now = servers.get(first.server).now;
-        let is_shown = now.term == Some(first.term) && now.vote.is_some();
-        if is_shown && now.vote == Some(first.candidate.0.into()) {
-            found.stored.get_or_insert(now);
-            found.gone = None;
-        } else if is_shown && (at >= first.span.1 || found.stored.is_some()) {
-            found.gone.get_or_insert(now);
-        }
-        if at > first.span.0 && *what == (What::Started { server: first.server }) {
-            found.restart = Some(at);
-        }
-        let arrives = |exchange: &Exchange<'_>| {
-            exchange.is_from_leader()
-                && exchange.to == first.server
-                && exchange.received == Some(at)
-        };
-        found.has_heartbeat |=
-            at > first.span.0 && found.gone.is_none() && case.exchange(at).is_some_and(arrives);
-    }
-    found
-}
-
-fn explain(case: &Case<'_>, first: Vote, second: Vote) -> Finding {
-    let (Vote { server, term, candidate: one, .. }, other) = (first, second.candidate);
-    let is_candidate = [one, other].contains(&server);
-    let headline = if is_candidate {
-        let other = if one == server { other } else { one };
-        say(words::ASKED_AND_VOTED, &[("server", &server), ("term", &term), ("other", &other)])
-    } else {
-        say(
-            words::VOTED_TWICE,
-            &[("server", &server), ("term", &term), ("first", &one), ("second", &other)],
-        )
-    };
-    let Between { stored, gone, restart, has_heartbeat } = between(case, first, second);
-    let (name, handler) =
-        (name_or(&case.run.names.vote, "votedFor"), &*case.run.names.request_vote);
-    let value = gone.or(stored).and_then(|shown| shown.vote).unwrap_or_default();
-    let (clue, look, place) = match (stored, gone) {
-        _ if restart.is_some() => (Some(words::RESTARTED_BETWEEN), words::LOOK_PERSIST, ""),
-        (Some(_), Some(gone)) => {
-            (Some(words::VOTE_CHANGED), words::LOOK_VOTE_WRITE, case.place(gone.at))
-        }
-        (Some(_), None) if other == server => (Some(words::VOTE_IGNORED), words::LOOK_SEND, ""),
-        (Some(_), None) => (Some(words::VOTE_IGNORED), words::LOOK_GRANT, handler),
-        (None, Some(_)) if one == server => (Some(words::VALUE_WAS), words::LOOK_SEND, ""),
-        (None, Some(_)) => (Some(words::VOTE_STILL), words::LOOK_GRANT, handler),
-        (None, None) => (None, words::LOOK_GRANT, handler),
-    };
-    let clue = clue.map(|clue| {
-        say(clue, &[("name", &name), ("first", &one), ("before", &one.0), ("value", &value)])
-    });
-    let was_there = (stored.is_some() && gone.is_none()).then_some(words::VOTE_WAS_THERE);
-    let no_heartbeat = (first.is_promised && !has_heartbeat).then_some(words::NO_HEARTBEAT);
-    let mut finding = Finding::new(second.span.1, server, headline, look)
-        .with_clue(clue)
-        .in_source(place)
-        .shown_by(first.span.1, words::FIRST_VOTE)
-        .shown_by(second.span.1, words::SECOND_VOTE)
-        .caused_by(if is_candidate { &[causes::LATE_ARGUMENTS] } else { &[] })
-        .or_by(causes::VOTE_CLEARED, was_there)
-        .or_by(causes::VOTE_NOT_STORED, stored.map(|_| words::VOTE_WAS_KEPT))
-        .or_by(causes::VOTE_NOT_CHECKED, gone.map(|_| words::VOTE_WAS_GONE))
-        .or_by(causes::HEARTBEAT_CLEARS, was_there.or(no_heartbeat))
-        .or_by(
-            causes::CRASH_FORGETS,
-            (case.has_lives && restart.is_none()).then_some(words::NO_RESTART),
-        );
-    for shown in stored.iter().chain(&gone) {
-        finding = finding.shown_by(shown.at, words::ITS_STATE);
-    }
-    restart.into_iter().fold(finding, |finding, at| finding.shown_by(at, words::RESTART))
 }
 
 /// A vote for a candidate whose log is behind the voter's, by its request and by its own state.

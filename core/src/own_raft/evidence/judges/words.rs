@@ -6,7 +6,7 @@ words! {
     /// The sentences and labels of all findings, for translations.
     FINDING_WORDS:
 
-    // Violations.
+    // Broken promises.
     VOTED_TWICE "voted-twice" "{server} voted twice in term {term}: for {first}, then for {second}."
     ASKED_AND_VOTED "asked-and-voted" "{server} asked for votes in term {term}, and also voted for {other}."
     SENT_AS_SECOND "sent-as-second" "{first} and {second} both acted as leader of term {term}."
@@ -48,18 +48,26 @@ words! {
     LOCK_HELD "stall-lock" "Time stands still: {server} waits with its lock held."
     SPINS "stall-spin" "Time stands still: a loop never sleeps."
     PANICKED "stall-panic" "The program panicked: {text}"
-    LEADERS_IF_ONE "leaders-if-one-cluster" "Lines {first} and {second} show two leaders of term {term}. If this is one cluster, that is a violation."
-    BROKEN_IF_ONE "broken-if-one-cluster" "Lines {first} and {second} contradict each other. If this is one cluster, that is a violation."
+    LEADERS_IF_ONE "leaders-if-one-cluster" "Lines {first} and {second} show two leaders of term {term}. If this is one cluster, a promise is broken."
+    BROKEN_IF_ONE "broken-if-one-cluster" "Lines {first} and {second} contradict each other. If this is one cluster, a promise is broken."
     A_SERVER "a-server" "a server"
 
     // Clues.
     VOTE_STILL "clue-vote-still" "After its yes to {first}, `{name}` was still {value}."
     VOTE_CHANGED "clue-vote-changed" "In between, `{name}` changed from {before} to {value} in the same term."
+    VOTE_CHANGED_WINNING "clue-vote-changed-winning" "In between, `{name}` changed from {before} to {value} in the same term, when it became leader."
+    VOTE_CHANGED_STEPPING_DOWN "clue-vote-changed-stepping-down" "In between, `{name}` changed from {before} to {value} in the same term, when it became a follower."
+    VOTE_CHANGED_FOLLOWING "clue-vote-changed-following" "In between, `{name}` changed from {before} to {value} in the same term, when it handled a leader's request."
+    VOTE_CHANGED_ASKED "clue-vote-changed-asked" "In between, `{name}` changed from {before} to {value} in the same term, when it handled a RequestVote."
     VOTE_IGNORED "clue-vote-ignored" "Before the second vote, `{name}` was already {value}."
     RESTARTED_BETWEEN "clue-restarted" "It restarted in between, so `{name}` had to come from its disk."
     VALUE_WAS "clue-value" "`{name}` was {value}."
     LOG_ENDED "clue-log-ended" "`{name}` then ended at index {last}."
     VOTES_WERE "clue-votes" "It had {count} of the {needed} votes that it needed."
+    BOTH_WON "clue-both-won" "Both had the votes of a majority, so a server voted twice."
+    COUNTED_UNSAVED "clue-counted-unsaved" "{server} counted its own copy of entry {index} before it had persisted it, and then restarted without it."
+    COPY_LOST "clue-copy-lost" "{server} had entry {index}, and restarted without it."
+    COPY_REMOVED "clue-copy-removed" "{server} had entry {index}, and removed it."
     ALL_REFUSED "clue-all-refused" "Every vote request was refused."
     HAD_MAJORITY "clue-had-majority" "{server} had the votes of a majority in term {term}."
     LED_SILENTLY "clue-led-silently" "{server} became leader of term {term}, but sent no heartbeat."
@@ -82,6 +90,7 @@ words! {
     LOOK_LOOPS "look-loops" "Look at the loops of your goroutines."
     LOOK_LOCK "look-lock" "Look for a send, a call or a sleep between `Lock` and `Unlock`."
     LOOK_SNAPSHOT "look-snapshot" "Look where your `InstallSnapshot` accepts a snapshot."
+    LOOK_COMPACT "look-compact" "Look where a snapshot shortens the log."
     LOOK_START "look-start" "Look at what `Start` does after it appends the entry."
     LOOK_PANIC "look-panic" "Look at the last requests before the panic."
     LOOK_SERVICE "look-service" "Look where your service executes a request and replies to it."
@@ -92,7 +101,7 @@ words! {
     // What a line of a proof shows.
     FIRST_VOTE "proof-first-vote" "first vote"
     SECOND_VOTE "proof-second-vote" "second vote"
-    ITS_STATE "proof-state" "its variables"
+    ITS_STATE "proof-state" "server’s state"
     A_VOTE "proof-vote" "a vote"
     LEADS "proof-leads" "leads"
     LEADS_TOO "proof-leads-too" "leads, too"
@@ -114,7 +123,7 @@ words! {
     OPERATION "proof-operation" "contradicts the others"
 
     // Why a cause is ruled out.
-    NO_RESTART "not-restart" "the server did not restart"
+    NO_CRASH_LOSS "not-restart" "no restart lost the vote"
     NO_HEARTBEAT "not-heartbeat" "no AppendEntries had reached it by then"
     VOTE_WAS_KEPT "not-unkept" "the vote was stored at first"
     VOTE_WAS_THERE "not-cleared" "the vote was still there"
@@ -123,6 +132,24 @@ words! {
     IT_LED "not-follower" "the server was leader"
     IT_FOLLOWED "not-leader" "the server was not leader"
     OWN_TERM "not-old-term" "the entry was committed in its own term"
+    VOTE_NEVER_SHOWN "not-stored" "the vote was never there"
+    LOST_IN_CRASH "not-before-crash" "the vote was there until the crash"
+    OTHER_STEP "not-that-step" "the vote changed in another step"
+    IT_ASKED "not-late" "the server was a candidate of that term"
+    NO_OLD_VOTE "not-old-vote" "no vote of an earlier election had arrived"
+    NO_VOTER "not-voter" "it needed no vote of a server with the entry"
+    NO_LOSS "not-lost" "no server lost its copy"
+    PREV_MATCHED "not-unmatched" "the entry at `prevLogIndex` matched"
+    PREV_DIFFERED "not-matched" "the entry at `prevLogIndex` did not match"
+    IT_COMPACTED "not-append" "it happened with a snapshot"
+    IT_APPENDED "not-install" "it happened in an AppendEntries"
+    IT_CONFLICTED "not-needless" "the request had another entry at that index"
+    IT_WAS_CHECKED "not-unchecked" "the request covered that index"
+    BEYOND_REQUEST "not-checked" "the request ended before that index"
+    MATCH_SAID_SO "not-miscounted" "`matchIndex` showed a majority"
+    MATCH_SAID_NO "not-misled" "`matchIndex` showed no majority"
+    NOT_THE_END "not-log-end" "the leader's log was longer than that"
+    NONE_SENT "not-sent-snapshot" "no snapshot was sent to this server"
     IT_PERSISTED "not-unsaved" "it persisted after the change"
 
     // Why a promise cannot be told.
