@@ -47,7 +47,7 @@ func (l *lab) addProbe(o *options) (probe string) {
 	}
 	for _, p := range l.packages {
 		for _, f := range p.files {
-			if f.edits != nil || f.hunts {
+			if f.edits != nil || f.tail != "" || f.hunts {
 				l.added[f.path] = f.probed(imported)
 			}
 		}

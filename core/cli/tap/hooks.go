@@ -18,6 +18,7 @@ func (l *lab) instrument(o *options) error {
 	if err := l.hookDaemons(); err != nil {
 		return err
 	}
+	l.nameFiles()
 	for _, p := range l.packages {
 		if l.raft == nil && l.hookRaft(p) {
 			l.raft = p
@@ -44,6 +45,7 @@ func (l *lab) instrument(o *options) error {
 		}
 	}
 	hookService(l.target)
+	l.describeFiles(o.withSource)
 	if err := l.canHunt(); err != nil && o.hunt {
 		return err
 	} else if l.hunts = err == nil && (o.hunt || o.wasm); l.hunts {
@@ -125,10 +127,11 @@ func hookDice(fn *function) {
 
 // hookRaft returns whether this is the package of Raft.
 func (l *lab) hookRaft(p *pkg) bool {
-	maker := p.function("Make")
-	if maker == nil || !strings.HasPrefix(maker.signature(), "[]*labrpc.ClientEnd,int,") || len(maker.returned) != 1 || p.function("Raft.Start") == nil {
+	maker, start := p.function("Make"), p.function("Raft.Start")
+	if maker == nil || !strings.HasPrefix(maker.signature(), "[]*labrpc.ClientEnd,int,") || len(maker.returned) != 1 || start == nil {
 		return false
 	}
+	markPoints(p) // Its edits come first, so that they are outside any block that others add.
 	handlers, locks := "", 0
 	for _, fn := range p.functions() {
 		switch fn.name + " " + fn.signature() {
@@ -146,9 +149,9 @@ func (l *lab) hookRaft(p *pkg) bool {
 			locks += len(callsIn(fn.Body, "Lock")) + len(callsIn(fn.Body, "lock"))
 		}
 	}
-	maker.tail += fmt.Sprintf("var kvrafttapSource = kvrafttap.Source{Raft: (*Raft)(nil), Roles: []interface{}{%s}, Handlers: []string{%s}, Locks: %v, Conditional: %v,"+
+	maker.tail += fmt.Sprintf("var kvrafttapSource = kvrafttap.Source{Raft: (*Raft)(nil), Roles: []interface{}{%s}, Handlers: []string{%s}, Start: %q, Locks: %v, Conditional: %v,"+
 		" Writes: %#v, Measured: %#v}\n",
-		roleConstants(p), handlers, locks > 0, l.isConditional(), lockedWrites(p), measuredSlices(p))
+		roleConstants(p), handlers, start.place(start.FuncDecl), locks > 0, l.isConditional(), lockedWrites(p), measuredSlices(p))
 	maker.wrap("life := kvrafttap.Begin(kvrafttapSource, ARGS); CALL; life.Made(r0)")
 	return true
 }

@@ -32,6 +32,7 @@ type hunt struct {
 
 	mu               sync.Mutex
 	groups           []*group
+	noted            []*noteKind // the wrong steps and notes of the judged runs
 	runs, requests   int
 	counted          tally          // the runs that have a result
 	givenUp, reached map[string]int // the runs, by the reason and by the situation
@@ -174,6 +175,7 @@ func (h *hunt) count(p played) {
 	mix := h.mixOf(p.order)
 	if h.runs, h.requests = h.runs+1, h.requests+p.result.Requests; p.isJudged {
 		h.counted.judged[mix]++
+		h.noted = countNotes(h.noted, judged{result: result{test: "Hunt", trace: p.trace}, verdict: p.verdict})
 	}
 	if p.result.GivenUp != "" {
 		h.givenUp[p.result.GivenUp]++

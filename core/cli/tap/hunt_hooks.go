@@ -79,15 +79,16 @@ func (l *lab) folderOf(p *pkg) string {
 // hookSchedule adds the places at which a goroutine may pause, or finds that its server has crashed.
 func (fn *function) hookSchedule(folder string) {
 	sites := 0
+	place := func(n ast.Node) string { return folder + filepath.Base(fn.place(n)) }
 	site := func(n ast.Node) string {
 		hash := fnv.New32a()
 		sites++
 		fmt.Fprint(hash, fn.name, sites)
-		return fmt.Sprintf("%d, %q", hash.Sum32()>>2, folder+fn.place(n))
+		return fmt.Sprintf("%d, %q", hash.Sum32()>>2, place(n))
 	}
 	hook := func(statements []ast.Stmt) {
 		for _, statement := range statements {
-			before, after, sent := "", "", fmt.Sprintf("kvrafthunt.Sent(%q)", folder+fn.place(statement))
+			before, after, sent := "", "", fmt.Sprintf("kvrafthunt.Sent(%q)", place(statement))
 			switch s := statement.(type) {
 			case *ast.ExprStmt:
 				if call, ok := s.X.(*ast.CallExpr); ok && len(call.Args) == 0 && among(" Lock RLock ", lastName(call.Fun)) {

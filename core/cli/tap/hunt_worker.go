@@ -75,6 +75,7 @@ type played struct {
 	result   huntLine
 	trace    []byte
 	isJudged bool
+	verdict  verdict
 }
 
 type worker struct {
@@ -215,6 +216,9 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	if p.result.GivenUp != "" {
 		return
 	}
+	if p.trace != nil {
+		p.trace = append(p.trace, w.lab.sourceAt(f.At, p.trace)...)
+	}
 	f.number = bytes.Count(p.trace, []byte("\n")) + 1
 	if p.trace != nil {
 		json.Unmarshal(p.trace[bytes.LastIndex(p.trace, []byte(`{"t":`)):], &struct{ T *int }{&f.T})
@@ -260,7 +264,7 @@ func (w *worker) judged(o order) played {
 		return p
 	}
 	v, err := w.judge.check(w.scratch)
-	p.isJudged = err == nil && !v.untold
+	p.verdict, p.isJudged = v, err == nil && !v.untold
 	lines := bytes.Split(p.trace, []byte("\n"))
 	sort.SliceStable(v.violations, func(i, j int) bool { return v.violations[i].Line < v.violations[j].Line })
 	for _, f := range v.violations {

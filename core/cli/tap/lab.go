@@ -17,6 +17,7 @@ type lab struct {
 	target   *pkg
 	labrpc   *pkg
 	raft     *pkg
+	own      []*file // the student's
 	tests    []string
 	daemons  bool // whether the tester starts servers as processes
 	hunts    bool // whether the program has the hunt

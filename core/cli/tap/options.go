@@ -24,7 +24,8 @@ the runs that break it (Go 1.25 or newer). It keeps them in kvraft-hunt, and pla
   -shrink=false       tells the runs as they were found
   -json       prints an object for each finding, and a summary
   -o FOLDER   another name for kvraft-hunt
-  The variable KVRAFT_SECRET chooses seeds that nobody can guess. -seed, -jobs, -skip-judge and -vars are as below.
+  The variable KVRAFT_SECRET chooses seeds that nobody can guess. -seed, -jobs, -source, -color, -skip-judge and -vars
+  are as below.
 
 Without -hunt, it runs the tests, and writes what the servers did to raft.jsonl.
 
@@ -35,6 +36,8 @@ Without -hunt, it runs the tests, and writes what the servers did to raft.jsonl.
   -jobs N     the runs at once, with -seeds (default: one for each processor)
   -wasm       builds raft.test.wasm, in which a seed repeats exactly (Go 1.25 or newer)
   -o FILE     another name for raft.jsonl or raft.test.wasm
+  -source=false       leaves your source out of the trace, which otherwise contains it
+  -color WHEN auto, always or never
   -skip-judge ID,…    goes past the violations of these judges, such as one-vote
   -vars NAME=FIELD,…  your fields for lock, term, vote, role, log, last, base, commit, applied, next, match
 
@@ -44,6 +47,8 @@ Other flags are those of go test, such as -race, -v, -count and -timeout.
 
 type options struct {
 	help, virtual, wasm, failfast bool
+	withSource                    bool
+	color                         string // auto, always or never; "" is auto
 	seeds, seed, jobs, count      int
 	run, skip, list               *regexp.Regexp
 	folder, out, scratch          string
@@ -63,7 +68,7 @@ const (
 	testValues   = " timeout parallel shuffle outputdir cpuprofile memprofile memprofilerate blockprofile" +
 		" blockprofilerate mutexprofile mutexprofilefraction trace "
 	buildValues = " tags gcflags ldflags asmflags mod modfile p vet pgo toolexec buildmode compiler pkgdir "
-	ownValues   = " for faults vars skip-judge run skip list cpu seeds seed jobs count o "
+	ownValues   = " color for faults vars skip-judge run skip list cpu seeds seed jobs count o "
 	// These run something other than each test once, or need the files as they are on disk.
 	refused = " c bench fuzz exec overlay cover covermode coverpkg coverprofile "
 )
@@ -74,7 +79,7 @@ const variables = " lock term vote role log last base commit applied next match 
 func among(list, name string) bool { return strings.Contains(list, " "+name+" ") }
 
 func parseOptions(args []string) (*options, error) {
-	o := &options{folder: ".", count: 1, jobs: runtime.NumCPU(), run: regexp.MustCompile(""), shrinks: true, duration: 30 * time.Second}
+	o := &options{folder: ".", count: 1, jobs: runtime.NumCPU(), run: regexp.MustCompile(""), shrinks: true, withSource: true, duration: 30 * time.Second}
 	for i := 0; i < len(args); i++ {
 		if !strings.HasPrefix(args[i], "-") {
 			o.folder = args[i]
@@ -138,7 +143,7 @@ func (o *options) checkHunt() error {
 
 func (o *options) set(name, value string) (err error) {
 	switches := map[string]*bool{"h": &o.help, "help": &o.help, "virtual": &o.virtual, "wasm": &o.wasm, "failfast": &o.failfast,
-		"hunt": &o.hunt, "shrink": &o.shrinks, "json": &o.wantsJSON}
+		"hunt": &o.hunt, "shrink": &o.shrinks, "json": &o.wantsJSON, "source": &o.withSource}
 	counts := map[string]*int{"seeds": &o.seeds, "seed": &o.seed, "jobs": &o.jobs, "count": &o.count}
 	switch {
 	case switches[name] != nil:
@@ -161,6 +166,10 @@ func (o *options) set(name, value string) (err error) {
 			return fmt.Errorf("found %q; expected a time such as 30s, 5m or 1h", value)
 		}
 		o.hasDuration = true
+	case name == "color":
+		if o.color = value; value != "auto" && value != "always" && value != "never" {
+			return fmt.Errorf("found %q; expected auto, always or never", value)
+		}
 	case name == "faults":
 		o.faults = value
 	case name == "run":

@@ -21,6 +21,11 @@ type file struct {
 	edits      []edit
 	tail       string // declarations to add at the end
 	hunts      bool   // whether an edit calls the hunt
+
+	// Only the student's files have these.
+	name       string // in the trace
+	points     string // a list of probe.Point
+	sourceLine string // "" if its source is left out
 }
 
 type edit struct {
@@ -47,8 +52,13 @@ func (f *file) offset(at token.Pos) int { return f.positions.Position(at).Offset
 
 func (f *file) source(n ast.Node) string { return f.text[f.offset(n.Pos()):f.offset(n.End())] }
 
+func (f *file) line(at token.Pos) int { return f.positions.Position(at).Line }
+
 func (f *file) place(n ast.Node) string {
-	return fmt.Sprintf("%s:%d", filepath.Base(f.path), f.positions.Position(n.Pos()).Line)
+	if f.name != "" {
+		return fmt.Sprintf("%s:%d", f.name, f.line(n.Pos()))
+	}
+	return fmt.Sprintf("%s:%d", filepath.Base(f.path), f.line(n.Pos()))
 }
 
 func (f *file) isTest() bool { return strings.HasSuffix(f.path, "_test.go") }
@@ -151,16 +161,22 @@ type function struct {
 
 func (p *pkg) functions() (all []*function) {
 	for _, f := range p.files {
-		for _, declaration := range f.tree.Decls {
-			if d, ok := declaration.(*ast.FuncDecl); ok && d.Body != nil {
-				fn := &function{file: f, FuncDecl: d, name: d.Name.Name}
-				if names, _ := f.fields(d.Recv); len(names) == 1 {
-					fn.name, fn.self = lastName(d.Recv.List[0].Type)+"."+fn.name, names[0]
-				}
-				fn.params, fn.types = f.fields(d.Type.Params)
-				_, fn.returned = f.fields(d.Type.Results)
-				all = append(all, fn)
+		all = append(all, f.functions()...)
+	}
+	return all
+}
+
+func (f *file) functions() (all []*function) {
+	for _, declaration := range f.tree.Decls {
+		if d, ok := declaration.(*ast.FuncDecl); ok && d.Body != nil {
+			fn := &function{file: f, FuncDecl: d, name: d.Name.Name}
+			if names, types := f.fields(d.Recv); len(names) == 1 {
+				receiver, _, _ := strings.Cut(types[0], "[")
+				fn.name, fn.self = strings.Trim(receiver, "*() ")+"."+fn.name, names[0]
 			}
+			fn.params, fn.types = f.fields(d.Type.Params)
+			_, fn.returned = f.fields(d.Type.Results)
+			all = append(all, fn)
 		}
 	}
 	return all

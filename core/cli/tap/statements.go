@@ -28,6 +28,8 @@ func (f *file) hookStatements(virtual bool) {
 			}
 		case *ast.CallExpr:
 			f.hookCall(n)
+		case *ast.GoStmt:
+			f.hookFork(n)
 		case *ast.RangeStmt:
 			if n.Value == nil {
 				f.hookReceived(n.Body.Lbrace+1, n.X, n.Key)
@@ -80,8 +82,17 @@ func (f *file) hookCall(call *ast.CallExpr) {
 	}
 }
 
+func (f *file) hookFork(statement ast.Stmt) {
+	f.surround(statement, "kvrafttap.Fork(); ", "; kvrafttap.Forked()")
+}
+
 func (f *file) hookChannels(statements []ast.Stmt) {
 	for _, statement := range statements {
+		if s, ok := statement.(*ast.ExprStmt); ok {
+			if call, ok := s.X.(*ast.CallExpr); ok && lastName(call.Fun) == "Go" {
+				f.hookFork(s) // of a WaitGroup, or the like
+			}
+		}
 		f.hookReceive(statement.End(), statement)
 		// The channel is evaluated twice, so it must be a plain name.
 		if send, ok := statement.(*ast.SendStmt); ok && !f.isTest() && plainName.MatchString(f.source(send.Chan)) &&

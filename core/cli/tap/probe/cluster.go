@@ -9,17 +9,19 @@ import (
 
 // A cluster is the servers on one network. It is one run of the trace.
 type cluster struct {
-	servers   []*Life     // the latest life of each server; nil before its first
-	numbers   map[any]int // by a server's name on the network
-	ends      map[any]*end
-	cut       map[[2]int]bool // the links as the trace shows them
-	connected bool            // whether the tester has enabled any end
-	hasGroups bool            // whether it has Raft groups that are not traced
-	over      bool            // whether tracing has ended
-	calls     []*call
-	clerks    map[any]*call // the latest call of each
-	clients   int
-	unseen    line // why the calls may not be all; nil if nothing says so
+	servers     []*Life     // the latest life of each server; nil before its first
+	numbers     map[any]int // by a server's name on the network
+	ends        map[any]*end
+	cut         map[[2]int]bool // the links as the trace shows them
+	connected   bool            // whether the tester has enabled any end
+	hasGroups   bool            // whether it has Raft groups that are not traced
+	over        bool            // whether tracing has ended
+	calls       []*call
+	clerks      map[any]*call // the latest call of each
+	clients     int
+	paths       map[pathKey]int // their numbers; 0 for one that cannot be told
+	pathNumbers map[string]int  // by the members of their lines
+	unseen      line            // why the calls may not be all; nil if nothing says so
 }
 
 // An end is a labrpc.ClientEnd.
@@ -39,7 +41,8 @@ type Life struct {
 	told           int64 // atomic: the last result of GetState
 	view           *view
 	guard          *guard
-	sends          sends // guarded by mu
+	sends          sends    // guarded by mu
+	reader         *routine // of its apply channel; guarded by mu
 }
 
 const (
@@ -116,7 +119,8 @@ func Connect(network, name, target any) {
 	defer mu.Unlock()
 	if clusters[network] == nil {
 		current.writeCalls()
-		current = &cluster{numbers: map[any]int{}, ends: map[any]*end{}, cut: map[[2]int]bool{}, clerks: map[any]*call{}}
+		current = &cluster{numbers: map[any]int{}, ends: map[any]*end{}, cut: map[[2]int]bool{}, clerks: map[any]*call{},
+			paths: map[pathKey]int{}, pathNumbers: map[string]int{}}
 		clusters[network] = current
 	}
 	clusters[network].ends[name] = &end{target: target}
@@ -183,6 +187,7 @@ type Source struct {
 	Raft        any        // a nil *Raft
 	Roles       []any      // the constants for follower, candidate and leader, if they were found
 	Handlers    []string   // names of handlers, each followed by its place
+	Start       string     // the place of that method
 	Locks       bool       // whether the code uses locks
 	Writes      [][]string // fields that are assigned under a lock, each followed by the locks that are held there
 	Measured    []string   // slices whose length the code calculates with

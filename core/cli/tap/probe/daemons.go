@@ -48,7 +48,9 @@ func (cmd *Cmd) Start() error {
 			stopAt(known.Value.Set(value))
 		}
 	}
+	Fork()
 	go program(cmd.args)
+	Forked()
 	return nil
 }
 

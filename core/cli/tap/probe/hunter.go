@@ -34,6 +34,7 @@ type Claim struct {
 	By    any
 	At    string
 	Since time.Duration // when it began to wait, or to hold the lock
+	lock  *Mutex
 }
 
 // The present run of the hunt; nil in a test. It changes only between runs, as do the next two.
@@ -60,6 +61,9 @@ func BeginHunt(h Hunter, runSeed uint64, detail Detail) {
 	trace = traceState{test: "Hunt", began: time.Now(), opened: untraced, closed: detail == Silent}
 	current, clusters, messages, sent = &cluster{}, map[any]*cluster{}, map[int]*Message{}, 0
 	owners, noted, complaint, unfinished, latest = sync.Map{}, map[string]bool{}, "", "", 0
+	waiters.Lock()
+	defer waiters.Unlock()
+	waiters.locks = map[*routine]*Mutex{}
 }
 
 // WriteObject writes a line with the members of a JSON object.
@@ -118,14 +122,31 @@ func ParseOff(list string) (func(int) bool, error) { return parseOff(list) }
 
 func (m *Mutex) takeInHunt(kind int) {
 	claim := hunter.Claims()
+	claim.lock = m
 	if m.virtual.lock(kind, false) {
 		m.holder = claim
 		return
 	}
 	done := hunter.Waits(&m.holder, claim)
-	m.virtual.lock(kind, true)
+	m.wait(kind)
 	m.holder = claim
 	done()
+}
+
+// Deadlock writes who waits for whom at the lock of this claim. The server is nil for a client.
+func (c *Claim) Deadlock(server *int, text string) {
+	mu.Lock()
+	defer mu.Unlock()
+	if untraced || c.lock == nil {
+		return
+	}
+	if j := jamAt(c.lock); j != nil {
+		l := event("stall")
+		if server != nil {
+			l = l.number("s", *server)
+		}
+		write(j.describe(l.text("why", "lock").place("at", c.At).text("text", text), c.lock))
+	}
 }
 
 // The turns at one moment after which a loop with a counter spins. Such a loop may have much work to do.

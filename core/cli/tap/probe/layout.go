@@ -54,6 +54,41 @@ func layoutOf(source Source) *layout {
 	return found
 }
 
+// assignedBy returns the traced variables among the targets of a statement. The caller holds mu.
+func (l *layout) assignedBy(targets []string) (names []string) {
+	add := func(name string, v *variable) {
+		for _, target := range targets {
+			if v != nil && v.overlaps(target) {
+				names = append(names, name)
+			}
+		}
+	}
+	for i, each := range l.numbers {
+		add(numbers[i].member, each)
+	}
+	add("role", l.role)
+	add("log", l.log)
+	for _, end := range l.ends {
+		if end.isLazy {
+			add("log", end.variable)
+		}
+	}
+	add("next", l.lists[0])
+	add("match", l.lists[1])
+	add("reply", &variable{routes: []string{"reply"}})
+	return names
+}
+
+// overlaps returns whether a target is the variable, a part of it, or a struct around it.
+func (v *variable) overlaps(target string) bool {
+	for _, route := range v.routes {
+		if strings.HasPrefix(target+".", route+".") || strings.HasPrefix(route, target+".") {
+			return true
+		}
+	}
+	return false
+}
+
 // given returns the field that -vars names; nil for "none". A wrong name ends the process.
 func (f *finder) given(what string, fits func(reflect.Type) bool) (field *variable, isGiven bool) {
 	name := ""

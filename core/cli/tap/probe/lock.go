@@ -12,6 +12,7 @@ type Mutex struct {
 	virtual queueLock
 	guard   atomic.Value // a *guard, if it is the lock of a server
 	holder  Claim        // the latest, in a hunt
+	owner   *routine     // that holds it; of several readers, the latest
 }
 
 // RWMutex replaces sync.RWMutex in the lab.
@@ -26,13 +27,15 @@ func (life *Life) bindLock() {
 	if m == nil {
 		return
 	}
-	g := newGuard(life)
+	g := &guard{life: life, lock: m}
 	mu.Lock()
 	life.guard = g
 	mu.Unlock()
 	m.guard.Store(g)
 	if m.TryLock() {
-		g.show(false)
+		if members := g.change(); members != nil {
+			g.show(members, site{}, nil)
+		}
 		m.Unlock()
 	}
 }
@@ -43,30 +46,14 @@ func (m *Mutex) guarded() *guard {
 }
 
 func (m *Mutex) Lock() {
-	m.guarded().waits()
-	if hunter != nil {
-		m.takeInHunt(writer)
-	} else if Virtual {
-		m.virtual.lock(writer, true)
-	} else {
-		m.real.Lock()
-	}
-	m.guarded().holds()
+	m.take(writer)
+	m.taken(writer)
 }
 
-func (m *Mutex) TryLock() bool {
-	taken := Virtual && m.virtual.lock(writer, false) || !Virtual && m.real.TryLock()
-	if taken {
-		m.guarded().holds()
-	}
-	return taken
-}
+func (m *Mutex) TryLock() bool { return m.try(writer) && m.taken(writer) }
 
 func (m *Mutex) Unlock() {
-	if g := m.guarded(); g != nil {
-		g.show(true)
-		g.releases()
-	}
+	m.releases(writer)
 	if Virtual {
 		m.virtual.unlock(writer)
 	} else {
@@ -75,27 +62,82 @@ func (m *Mutex) Unlock() {
 }
 
 func (m *RWMutex) RLock() {
-	m.guarded().waits()
-	if hunter != nil {
-		m.takeInHunt(reader)
-	} else if Virtual {
-		m.virtual.lock(reader, true)
-	} else {
-		m.real.RLock()
-	}
-	m.guarded().holds()
+	m.take(reader)
+	m.taken(reader)
 }
 
-func (m *RWMutex) TryRLock() bool {
-	return Virtual && m.virtual.lock(reader, false) || !Virtual && m.real.TryRLock()
-}
+func (m *RWMutex) TryRLock() bool { return m.try(reader) }
 
 func (m *RWMutex) RUnlock() {
-	m.guarded().releases()
+	m.releases(reader)
 	if Virtual {
 		m.virtual.unlock(reader)
 	} else {
 		m.real.RUnlock()
+	}
+}
+
+func (m *Mutex) try(kind int) bool {
+	if Virtual {
+		return m.virtual.lock(kind, false)
+	} else if kind == reader {
+		return m.real.TryRLock()
+	}
+	return m.real.TryLock()
+}
+
+func (m *Mutex) take(kind int) {
+	if hunter != nil {
+		m.takeInHunt(kind)
+		return
+	}
+	if g := m.guarded(); g != nil {
+		g.life.stopIfFrozen()
+	}
+	if !m.try(kind) {
+		m.wait(kind)
+	}
+}
+
+func (m *Mutex) wait(kind int) {
+	defer m.queue()()
+	if Virtual {
+		m.virtual.lock(kind, true)
+	} else if kind == reader {
+		m.real.RLock()
+	} else {
+		m.real.Lock()
+	}
+}
+
+// taken returns true. Like releases, it is called by the method that the lab has called.
+//
+//go:norace
+func (m *Mutex) taken(kind int) bool {
+	if untraced {
+		return true
+	}
+	m.owner = ownRoutine()
+	if g := m.guarded(); g != nil {
+		next := hold{number: g.hold.number + 1, held: true}
+		next.site.take(2, 3)
+		if g.hold = next; kind == writer {
+			ownTrail().lock(next.site)
+		}
+	}
+	return true
+}
+
+//go:norace
+func (m *Mutex) releases(kind int) {
+	if g := m.guarded(); g != nil {
+		if kind == writer {
+			g.endSection()
+		}
+		g.hold.held = false
+	}
+	if kind == writer || m.owner == present() {
+		m.owner = nil
 	}
 }
 

@@ -18,8 +18,9 @@ type variable struct {
 	typ    reflect.Type
 	hops   []uintptr // the offsets of the pointers on the way
 	offset uintptr
-	short  string // its name without the embedded structs
-	truth  bool   // whether it is true or false, whatever its type
+	short  string   // its name without the embedded structs
+	routes []string // the ways to it from a type: Raft.log.entries, Log.entries
+	truth  bool     // whether it is true or false, whatever its type
 }
 
 // The types of fields that hold something other than the server's present state.
@@ -27,7 +28,7 @@ var foreign = regexp.MustCompile(`(?i)persister|msg|args|reply|request|response|
 
 // variablesOf lists the fields of a struct and of the package's structs inside it, the outer ones first.
 func variablesOf(t reflect.Type) []*variable {
-	all := []*variable{{typ: t}}
+	all := []*variable{{typ: t, routes: []string{t.Name()}}}
 	for i := 0; i < len(all); i++ {
 		outer := all[i]
 		inside := outer.typ.PkgPath() == t.PkgPath() || outer.typ.Name() == ""
@@ -46,6 +47,14 @@ func variablesOf(t reflect.Type) []*variable {
 			}
 			if v.typ.Kind() == reflect.Ptr {
 				v.typ, v.hops, v.offset = v.typ.Elem(), append(append([]uintptr{}, v.hops...), v.offset), 0
+			}
+			for _, route := range outer.routes {
+				if v.routes = append(v.routes, route+"."+field.Name); field.Anonymous {
+					v.routes = append(v.routes, route)
+				}
+			}
+			if kind := v.typ.Kind(); v.typ.PkgPath() == t.PkgPath() && (kind == reflect.Struct || kind == reflect.Slice) {
+				v.routes = append(v.routes, v.typ.Name())
 			}
 			v.truth = v.typ.Kind() == reflect.Bool || v.typ.String() == "atomic.Bool"
 			if v.typ.PkgPath() == "sync/atomic" {

@@ -13,8 +13,10 @@ type Message struct {
 	number   int
 	sender   *Life // nil for a client
 	to       int
-	position int  // its link, and its number on that link
-	answered line // the response as the handler left it
+	method   string
+	handler  *routine // guarded by mu
+	position int      // its link, and its number on that link
+	answered line     // the response as the handler left it
 }
 
 // The messages under way, and the number of all. Guarded by mu.
@@ -29,7 +31,9 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	if untraced {
 		return hunter.Call(nameOf(clientEnd), method, args, reply, nil)
 	}
-	m, byClient := send(clientEnd, method, args)
+	var from site
+	from.take(2, 3)
+	m, byClient := send(clientEnd, method, args, from)
 	if byClient && !strings.HasSuffix(method, ".Get") {
 		MayWrite(method)
 	}
@@ -39,7 +43,10 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	if m == nil {
 		return call(method, args, reply)
 	}
+	r := ownRoutine()
+	r.beginCall(m)
 	ok := call(method+"#"+strconv.Itoa(m.number), args, reply)
+	r.endCall(ok)
 	m.sender.stopIfFrozen()
 	kind, fields := "lost", line(nil)
 	if ok {
@@ -59,6 +66,19 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	return ok
 }
 
+//go:norace
+func (r *routine) beginCall(m *Message) { r.calls = m }
+
+//go:norace
+func (r *routine) endCall(isAnswered bool) {
+	m := r.calls
+	if r.calls = nil; isAnswered && m != nil && m.sender != nil {
+		ownTrail().receive(m)
+	} else if r.trail != nil {
+		r.trail.receive(nil)
+	}
+}
+
 func (m *Message) event(kind string, life *Life) line {
 	if life == nil {
 		return event(kind).number("m", m.number)
@@ -66,7 +86,7 @@ func (m *Message) event(kind string, life *Life) line {
 	return life.event(kind).number("m", m.number)
 }
 
-func send(clientEnd any, method string, args any) (m *Message, byClient bool) {
+func send(clientEnd any, method string, args any, caller site) (m *Message, byClient bool) {
 	fields, count := fieldsOf(reflect.ValueOf(args))
 	mu.Lock()
 	defer mu.Unlock()
@@ -82,7 +102,7 @@ func send(clientEnd any, method string, args any) (m *Message, byClient bool) {
 		return nil, e.owner == nil
 	}
 	sent++
-	m = &Message{cluster: c, number: sent, sender: e.owner, to: to}
+	m = &Message{cluster: c, number: sent, sender: e.owner, to: to, method: method}
 	from := nobody
 	if e.owner != nil {
 		from = e.owner.server
@@ -94,7 +114,7 @@ func send(clientEnd any, method string, args any) (m *Message, byClient bool) {
 	if count > entriesShown {
 		l = l.number("count", count)
 	}
-	c.write(l)
+	c.write(l.place("at", above(caller.frames(), "send").at))
 	return m, e.owner == nil
 }
 
@@ -113,12 +133,25 @@ func (m *Message) Handle(handler func([]reflect.Value) []reflect.Value, in []ref
 		return handler(in)
 	}
 	life := ownerOf(in[0].Interface())
-	m.cluster.lockAndWrite(m.event("receive", life))
+	// Some networks call the handler in the sender's goroutine.
+	defer setLabels(presentLabels())
+	r := (&routine{team: PresentTeam()}).enter()
+	if life != nil {
+		r.trail = &Trail{request: m}
+	}
+	mu.Lock()
+	m.handler = r
+	m.cluster.write(m.event("receive", life))
+	mu.Unlock()
 	results := handler(in)
 	fields, _ := fieldsOf(in[len(in)-1])
 	mu.Lock()
 	defer mu.Unlock()
-	m.answered = fields
-	m.cluster.write(m.event("answer", life).object("reply", fields))
+	m.answered, m.handler = fields, nil
+	l := m.event("answer", life).object("reply", fields)
+	if life != nil {
+		l = r.trail.path(l, life, 0, r.trail.firstLock, true)
+	}
+	m.cluster.write(l)
 	return results
 }

@@ -21,7 +21,7 @@ func GetState(raft any, term int, leader bool) {
 // Start is called with the argument and the results of Raft.Start.
 func Start(raft, command any, index, term int, accepted bool) {
 	if life := ownerOf(raft); life != nil && accepted {
-		life.cluster.lockAndWrite(life.event("propose").number("index", index).number("term", term).command(command))
+		life.cluster.lockAndWrite(life.event("propose").number("index", index).number("term", term).command(command).place("at", life.view.source.Start))
 		MayWrite("Start")
 	}
 	if hunter != nil && accepted {
@@ -42,7 +42,16 @@ func CondInstallSnapshot(raft any, term, index int, snapshot []byte, accepted bo
 // Persist is called by the methods that write to a Persister.
 func Persist(persister any) {
 	if life := ownerOf(persister); life != nil {
-		life.cluster.lockAndWrite(life.event("persist"))
+		var caller site
+		caller.take(2, len(caller))
+		mu.Lock()
+		l := life.event("persist").place("at", above(caller.frames(), "persist").at)
+		// Without the lock, the variables may have changed since they were encoded.
+		if life.guard.section() != nil {
+			l = append(l, life.view.durable()...)
+		}
+		life.cluster.write(l)
+		mu.Unlock()
 	}
 	if hunter != nil {
 		hunter.Wrote()
@@ -60,7 +69,8 @@ func Sending(channel any, place string) {
 	if life := ownerOf(channel); life != nil {
 		mu.Lock()
 		defer mu.Unlock()
-		if life.sends.count > 0 && life.sends.place != place {
+		r := ownRoutine()
+		if r.applies, r.appliesAt = life, place; life.sends.count > 0 && life.sends.place != place {
 			place = ""
 		}
 		life.sends = sends{life.sends.count + 1, place}
@@ -71,7 +81,7 @@ func Sending(channel any, place string) {
 func (life *Life) received() string {
 	mu.Lock()
 	defer mu.Unlock()
-	if life.sends.count == 0 {
+	if life.reader = ownRoutine(); life.sends.count == 0 {
 		return ""
 	}
 	life.sends.count--
@@ -89,12 +99,7 @@ func Took(channel, message any) {
 		return
 	}
 	place := life.received()
-	write := func(l line) {
-		if place != "" {
-			l = l.text("at", place)
-		}
-		life.cluster.lockAndWrite(l)
-	}
+	write := func(l line) { life.cluster.lockAndWrite(l.place("at", place)) }
 	indexOf := func(kind string) (int, bool) {
 		valid, index := v.FieldByName(kind+"Valid"), v.FieldByName(kind+"Index")
 		if valid.Kind() == reflect.Bool && valid.Bool() && index.CanInt() {

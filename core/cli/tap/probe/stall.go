@@ -1,14 +1,8 @@
 package probe
 
 import (
-	"context"
 	"fmt"
-	"path"
-	"regexp"
 	"runtime"
-	"runtime/pprof"
-	"sort"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -22,95 +16,63 @@ const (
 	spinLimit                     = 100000 // turns of one loop at one moment
 )
 
-// A guard watches the lock of a server. Goroutines carry a profiler label while they hold it or wait for it, so that a
-// profile shows where they are.
+// A guard watches the lock of a server.
 type guard struct {
-	life             *Life
-	name             string
-	holding, waiting context.Context
-	hold             hold // the latest; read without the lock, which matters only once it no longer changes
-	seen             hold // at the watcher's last look
-	intervals        int  // since seen changed
+	life      *Life
+	lock      *Mutex
+	hold      hold // the latest; read without the lock, which matters only once it no longer changes
+	seen      hold // at the watcher's last look
+	intervals int  // since seen changed
 }
 
 type hold struct {
 	number int
 	held   bool
-	stack  [3]uintptr
+	site   site
 }
 
-func newGuard(life *Life) *guard {
-	name := fmt.Sprintf("%d.%d", life.server, life.number)
-	label := func(key string) context.Context {
-		return pprof.WithLabels(context.Background(), pprof.Labels(key, name))
-	}
-	return &guard{life: life, name: name, holding: label("holds"), waiting: label("waits")}
-}
-
-// The hunt has labels of its own, and watches the locks itself.
-func (g *guard) isWatched() bool { return g != nil && hunter == nil }
-
-func (g *guard) waits() {
-	if g.isWatched() {
-		g.life.stopIfFrozen()
-		pprof.SetGoroutineLabels(g.waiting)
-	}
-}
-
+// section returns the trail of this goroutine if it has taken the lock for writing, and otherwise nil.
+//
 //go:norace
-func (g *guard) holds() {
-	if g.isWatched() {
-		pprof.SetGoroutineLabels(g.holding)
-		next := hold{number: g.hold.number + 1, held: true}
-		runtime.Callers(3, next.stack[:])
-		g.hold = next
+func (g *guard) section() *Trail {
+	if r := present(); g != nil && r != nil && r == g.lock.owner && r.trail != nil && r.trail.isLocked {
+		return r.trail
 	}
+	return nil
 }
 
+// endSection is called in Unlock, by way of releases.
+//
 //go:norace
-func (g *guard) releases() {
-	if g.isWatched() {
-		pprof.SetGoroutineLabels(context.Background())
-		g.hold.held = false
+func (g *guard) endSection() {
+	trail := g.section()
+	if members := g.change(); members != nil {
+		var unlock site
+		unlock.take(3, 3)
+		g.show(members, unlock, trail)
+	}
+	if trail != nil {
+		trail.unlock()
 	}
 }
 
-// show writes a state line if something has changed. The caller holds the server's lock.
-func (g *guard) show(withPlace bool) {
+// change returns the members of a state line if something has changed. The caller holds the server's lock.
+func (g *guard) change() line {
 	if !g.life.alive() {
-		return
+		return nil
 	}
-	if members := g.life.view.change(); members != nil {
-		if withPlace {
-			var stack [4]uintptr
-			runtime.Callers(3, stack[:])
-			if _, at := callerIn(stack[:]); at != "" {
-				members = members.text("at", at)
-			}
-		}
-		g.life.cluster.lockAndWrite(append(g.life.event("state"), members...))
-	}
+	return g.life.view.change()
 }
 
-// isOwn is whether a function is the student's or the tester's, and more than a wrapper of the lock.
-func isOwn(function string) bool {
-	name := strings.ToLower(function)
-	for _, prefix := range [...]string{"runtime", "sync.", "time.", "reflect.", "testing", "internal/"} {
-		if strings.HasPrefix(name, prefix) {
-			return false
-		}
+//go:norace
+func (g *guard) show(members line, unlock site, trail *Trail) {
+	mu.Lock()
+	defer mu.Unlock()
+	l := append(g.life.event("state"), members...).place("at", above(unlock.frames(), "lock").at)
+	if trail != nil {
+		l = trail.section(l, g.life, g.hold.site)
 	}
-	return name != "" && !strings.Contains(name, "labrpc") && !strings.HasSuffix(name, ".lock") && !strings.HasSuffix(name, ".unlock")
-}
-
-func callerIn(stack []uintptr) (function, at string) {
-	for frames, more := runtime.CallersFrames(stack), true; more; {
-		var frame runtime.Frame
-		if frame, more = frames.Next(); isOwn(frame.Function) {
-			return frame.Function, path.Base(frame.File) + ":" + strconv.Itoa(frame.Line)
-		}
-	}
-	return "", ""
+	g.life.cluster.write(l)
 }
 
 func watch() {
@@ -137,55 +99,37 @@ func (g *guard) look() {
 	}
 	g.intervals++
 	stalled := g.intervals%realPatience == 0 || Virtual && g.intervals%virtualPatience == 0
-	function, taken := callerIn(g.seen.stack[:])
+	taker := above(g.seen.site.frames(), "lock")
+	taken := taker.at
 	if !stalled && (!Virtual || slowHolds[taken]) {
 		return
 	}
-	at, waiting := g.places(function)
-	if len(waiting) == 0 {
+	j, at := jamAt(g.lock), ""
+	if j == nil || j.placesBefore(g.lock) == nil {
 		return
+	}
+	// A holder that has left the function has forgotten to unlock.
+	for _, f := range j.stacks[g.lock.owner] {
+		if f.function == taker.function {
+			at = j.frameOf(g.lock.owner).at
+		}
 	}
 	what := "waits at " + at + " with the lock that it took at " + taken
 	if at == "" {
 		at, what = taken, "has not released the lock that it took at "+taken
 	}
-	text := fmt.Sprintf("S%d %s. Waiting for the lock: %s.", g.life.server, what, strings.Join(waiting, ", "))
+	text := fmt.Sprintf("S%d %s. Waiting for the lock: %s.", g.life.server, what, strings.Join(j.placesBefore(g.lock), ", "))
 	if !stalled {
 		slowHolds[taken] = true
 		note(text)
 		return
 	}
-	l := g.life.event("stall").text("why", "lock").text("at", at).text("text", text)
-	write(l.list("waiting", len(waiting), func(l line, i int) line { return quote(l, waiting[i]) }))
+	write(j.describe(g.life.event("stall").text("why", "lock").text("at", at).text("text", text), g.lock))
 	abort(text)
 }
 
 // The places of Lock that have been noted for a wait under the lock. Guarded by mu.
 var slowHolds = map[string]bool{}
-
-// places finds the holder, which took the lock in this function, and the goroutines that wait for the lock.
-func (g *guard) places(function string) (holder string, waiting []string) {
-	var profile strings.Builder
-	pprof.Lookup("goroutine").WriteTo(&profile, 1)
-	frames, listed := regexp.MustCompile(`(?m)^#\t0x\w+\t+(\S+)\+0x\w+\t+(.*)$`), map[string]bool{}
-	for _, stack := range strings.Split(profile.String(), "\n\n") {
-		at := ""
-		for _, frame := range frames.FindAllStringSubmatch(stack, -1) {
-			if at == "" && isOwn(frame[1]) {
-				at = path.Base(frame[2])
-			}
-		}
-		// A goroutine inherits the label of the one that started it, so the label alone is not enough.
-		if strings.Contains(stack, `"holds":"`+g.name+`"`) && strings.Contains(stack, function+"+") {
-			holder = at
-		}
-		if strings.Contains(stack, `"waits":"`+g.name+`"`) && at != "" && !listed[at] {
-			listed[at], waiting = true, append(waiting, at)
-		}
-	}
-	sort.Strings(waiting)
-	return holder, waiting
-}
 
 // A Loop counts the turns that a loop has made since virtual time last moved.
 type Loop struct {

@@ -78,10 +78,7 @@ func (v *view) names() (l line) {
 func (v *view) change() (l line) {
 	values, role := v.values, v.readRole()
 	for i, each := range v.numbers {
-		values[i] = each.number(v.raft)
-	}
-	if vote := values[voteNumber]; v.numbers[voteNumber] != nil && (vote < 0 || vote >= v.servers) {
-		values[voteNumber] = -1
+		values[i] = v.normal(i, each.number(v.raft))
 	}
 	lists := v.logChange(values[baseNumber])
 	if role != `"follower"` && role != `"candidate"` {
@@ -100,6 +97,50 @@ func (v *view) change() (l line) {
 		l = append(l.key("role"), role...)
 	}
 	return append(l, lists...)
+}
+
+// durable returns the members of a persist line. The caller holds the server's lock.
+func (v *view) durable() (l line) {
+	for i, each := range v.numbers[:voteNumber+1] {
+		if value := v.normal(i, each.number(v.raft)); value != unknown {
+			l = l.number(numbers[i].member, value)
+		}
+	}
+	if v.log == nil || v.ending.cuts || v.ending.givenUp || v.isHidden {
+		return l
+	}
+	log, base := v.items(), v.numbers[baseNumber].number(v.raft)
+	if l = l.number("length", log.length); log.length == 0 {
+		return l
+	}
+	first, last := v.shape.read(log.data, 0), v.shape.read(log.data, log.length-1)
+	isWhole := first.isBlank() && base == 0 && v.snapshot.slice(v.disk).length == 0
+	if last.index > 0 && last.index >= base {
+		l = l.number("last", last.index)
+	} else if isWhole && (last.index == unknown || log.length == 1) {
+		l = l.number("last", log.length-1)
+	}
+	if !last.isBlank() {
+		l = l.number("lastTerm", last.term)
+	}
+	return l
+}
+
+// normal turns every vote for nobody into -1.
+func (v *view) normal(number, value int) int {
+	if number == voteNumber && v.numbers[number] != nil && (value < 0 || value >= v.servers) {
+		return -1
+	}
+	return value
+}
+
+// items returns the list of the log without the room for later entries.
+func (v *view) items() slice {
+	log := v.log.slice(v.raft)
+	for v.ends != nil && log.length > 1 && v.shape.read(log.data, log.length-1).isBlank() {
+		log.length--
+	}
+	return log
 }
 
 func (v *view) readRole() string {
@@ -155,10 +196,7 @@ func (v *view) logChange(base int) (l line) {
 	if v.log == nil || v.ending.givenUp {
 		return nil
 	}
-	log, shown, keep := v.log.slice(v.raft), len(v.entries), 0
-	for v.ends != nil && log.length > 1 && v.shape.read(log.data, log.length-1).isBlank() {
-		log.length-- // room for later entries
-	}
+	log, shown, keep := v.items(), len(v.entries), 0
 	if !v.shape.pointers {
 		// Most Unlocks leave the log alone or append to it, and bytes are compared much faster than entries.
 		if shown <= log.length && log.beginsWith(v.bytes) {

@@ -28,6 +28,7 @@ func Test(t *testing.T, test func(*testing.T)) (ran bool) {
 	if !ran {
 		return false
 	}
+	setLabels(nil) // The goroutines that the package testing starts must not share a routine.
 	if !Virtual {
 		observe(t, test)
 		return true

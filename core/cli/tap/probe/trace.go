@@ -29,11 +29,12 @@ type traceState struct {
 	test    string
 	began   time.Time
 	written int
-	opened  bool     // whether a run line has been written
-	skipped bool     // whether the test has called t.Skip
-	closed  bool     // whether the test line has been written
-	early   []string // the program's output before the run line
-	held    []line   // the hunt's lines before it
+	opened  bool           // whether a run line has been written
+	skipped bool           // whether the test has called t.Skip
+	closed  bool           // whether the test line has been written
+	early   []string       // the program's output before the run line
+	held    []line         // the hunt's lines before it
+	shown   map[*File]bool // the files whose source it has
 }
 
 var out = openTrace()
@@ -118,8 +119,14 @@ func now() int {
 
 var latest int
 
-// write has no buffer, because a panic can end the process at any moment. The caller holds mu.
+// write writes a line after the source that it names. The caller holds mu.
 func write(l line) {
+	showSources(l)
+	writeAlone(l)
+}
+
+// writeAlone has no buffer, because a panic can end the process at any moment.
+func writeAlone(l line) {
 	if trace.closed {
 		return
 	}
@@ -143,7 +150,8 @@ func beginRun(members line) {
 	if Virtual {
 		l = l.number("seed", int(seed))
 	}
-	write(append(l, members...))
+	writeAlone(append(l, members...))
+	showSources(members)
 	trace.opened = true
 	for _, text := range trace.early {
 		say(text)

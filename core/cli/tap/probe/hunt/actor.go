@@ -3,19 +3,15 @@
 package hunt
 
 import (
-	"context"
-	"runtime/pprof"
 	"time"
-	"unsafe"
 
 	"kvraft-tap/probe"
 )
 
-// An actor is one life of a server, or a client. Its goroutines carry its profiler label, which those that they start
-// inherit, so each hook knows whose code has called it.
+// An actor is one life of a server, or a client. Its goroutines are a team, so each hook knows whose code has called it.
 type actor struct {
 	number, life int // clients have the numbers from firstClient on
-	labels       context.Context
+	team         *probe.Team
 	isDead       bool
 	ends         []*link
 	lag          time.Duration // by which its sleeps are longer than asked
@@ -29,29 +25,22 @@ type actor struct {
 
 const firstClient = 5
 
-type label unsafe.Pointer
-
-// The runtime promises to keep this function for packages that link to it.
-//
-//go:linkname presentLabel runtime/pprof.runtime_getProfLabel
-func presentLabel() unsafe.Pointer
-
-// newActor returns an actor, and runs its first goroutine. The caller is a goroutine of the hunt, which needs no label.
+// newActor returns an actor, and runs its first goroutine. The caller is a goroutine of the hunt, which needs no team.
 func (w *world) newActor(number, life int, first func(*actor)) *actor {
 	a := &actor{number: number, life: life, diceSlot: -1, sending: map[string]int{}}
 	d := w.diceFor(number, life, 0)
-	a.labels, a.lag = pprof.WithLabels(context.Background(), pprof.Labels("of", a.String())), time.Duration(1+d.below(50000))
-	pprof.SetGoroutineLabels(a.labels)
-	w.actors[label(presentLabel())] = a
+	a.team, a.lag = probe.NewTeam(), time.Duration(1+d.below(50000))
+	w.actors[a.team] = a
+	a.team.Join()
 	go first(a)
-	pprof.SetGoroutineLabels(context.Background())
+	(*probe.Team)(nil).Join()
 	return a
 }
 
 // spawn starts a goroutine of the actor.
 func (a *actor) spawn(do func()) {
 	go func() {
-		pprof.SetGoroutineLabels(a.labels)
+		a.team.Join()
 		do()
 	}()
 }
@@ -59,7 +48,7 @@ func (a *actor) spawn(do func()) {
 // enter takes mu, and returns the actor of this goroutine; nil for a goroutine from before the run.
 func (w *world) enter() *actor {
 	mu.Lock()
-	a := w.actors[label(presentLabel())]
+	a := w.actors[probe.PresentTeam()]
 	w.stopIfDead(a)
 	return a
 }

@@ -6,7 +6,6 @@ package hunt
 
 import (
 	"fmt"
-	"runtime/pprof"
 	"time"
 )
 
@@ -88,7 +87,7 @@ func AfterFunc(d time.Duration, do func()) *time.Timer {
 	mu.Unlock()
 	return time.AfterFunc(d, func() {
 		if a != nil {
-			pprof.SetGoroutineLabels(a.labels)
+			a.team.Join()
 		}
 		Woke()
 		do()

@@ -7,7 +7,6 @@ package hunt
 
 import (
 	"reflect"
-	"runtime/pprof"
 	"slices"
 	"strings"
 	"time"
@@ -246,7 +245,7 @@ func (w *world) deliver(x *exchange, by *actor) bool {
 
 func (w *world) handle(work chan *exchange) {
 	for x := range work {
-		pprof.SetGoroutineLabels(x.by.labels)
+		x.by.team.Join()
 		w.resume(x.by)
 		handler, in := w.handlerFor(x)
 		writes := x.by.writes

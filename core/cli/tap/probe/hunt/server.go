@@ -106,7 +106,9 @@ func (w *world) Making(things []any) {
 	for _, thing := range things {
 		if v := reflect.ValueOf(thing); a != nil && v.Kind() == reflect.Chan {
 			if a.applyCh = v; w.store == nil {
+				probe.Fork()
 				go w.serve(a)
+				probe.Forked()
 			}
 		}
 	}

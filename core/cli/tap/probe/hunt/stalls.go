@@ -108,6 +108,9 @@ func (w *world) blameLock() bool {
 	if w.store != nil && w.store.suspicion != nil {
 		problem.Layer = "raft"
 	}
+	if !w.isOver {
+		first.holder.Deadlock(a.id(), problem.Text)
+	}
 	w.harm(problem)
 	return true
 }

@@ -29,7 +29,7 @@ type world struct {
 	turns    map[int]int
 	began    time.Time
 	servers  []*actor // the latest life of each
-	actors   map[label]*actor
+	actors   map[*probe.Team]*actor
 	waits    map[*wait]bool
 	spinning map[string]bool
 	output   output
@@ -41,7 +41,7 @@ type world struct {
 
 func newWorld(o order) *world {
 	w := &world{
-		order: o, turns: map[int]int{}, began: time.Now(), actors: map[label]*actor{}, waits: map[*wait]bool{},
+		order: o, turns: map[int]int{}, began: time.Now(), actors: map[*probe.Team]*actor{}, waits: map[*wait]bool{},
 		spinning: map[string]bool{}, calmed: make(chan struct{}), over: make(chan struct{}), ledger: newLedger(),
 	}
 	hunted = w
