@@ -46,7 +46,7 @@ import { RunKeeper } from './keep-run.ts';
 import { startPage } from './startup.ts';
 import { calmLayout, type Contents } from './calm/layout.ts';
 import { layoutStyles } from './calm/layout.styles.ts';
-import { paneStyles } from './calm/panes.styles.ts';
+import { paneStyles } from '../ui/panes.styles.ts';
 import { sceneStyles } from './calm/scene.styles.ts';
 import { CalmScreen } from './calm/screen.ts';
 import { calmTexts } from './calm/texts.ts';

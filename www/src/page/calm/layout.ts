@@ -3,9 +3,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { ringKey } from '../../cluster/ring-key.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { Lab } from '../../simulation/lab.ts';
+import { pane, switchBar, tabBar, type PaneParts, type PaneTexts } from '../../ui/panes.ts';
 import { PANELS, type Panel } from '../../ui/tabs.ts';
 import type { PageState } from '../page-state.ts';
-import { pane, switchBar, tabBar, type PaneParts } from './panes.ts';
 import type { CalmScreen } from './screen.ts';
 import { repair, type Step } from './situation.ts';
 import { areWorking, isPossible } from './steps.ts';
@@ -39,8 +39,13 @@ export function calmLayout(
   t: Translate,
 ): TemplateResult {
   const { choices, director, shown } = screen;
+  const texts: PaneTexts<Panel> = {
+    all: t('tab.label'),
+    name: (panel) => t(`tab.${panel}`),
+    close: (panel) => calmTexts(t)('calm.close', { panel }),
+  };
   const panes = (...panels: readonly Panel[]): unknown =>
-    panels.map((panel) => pane(panel, contents.panels[panel], shown, t));
+    panels.map((panel) => pane(panel, contents.panels[panel], shown, texts));
   const isScripted = lab.story !== undefined && page.guide === undefined;
   const isWide = page.wide && shown.stage !== 'logs';
   const { hasStore } = shown;
@@ -53,7 +58,7 @@ export function calmLayout(
       <div class="middle">
         <div class="upper">
           ${scene(lab, screen, contents, t)}
-          <div class="aside">${shown.isTabbed ? [screen.store.form(t), tabBar(tabs, shown, t)] : nothing} ${panes('stores', 'logs', 'so-far')}</div>
+          <div class="aside">${shown.isTabbed ? [screen.store.form(t), tabBar(tabs, shown, texts)] : nothing} ${panes('stores', 'logs', 'so-far')}</div>
         </div>
         <div class="dock">${panes('space-time', 'history', 'events')}</div>
       </div>
@@ -62,7 +67,7 @@ export function calmLayout(
     ${contents.caption}
     <section class="time" aria-label=${t('transport.label')}>
       <div class="transport"><kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? calmTexts(t)('calm.auto') : undefined} .t=${t}>${contents.time}</kvraft-transport></div>
-      ${shown.isTabbed ? nothing : switchBar(shown, t)}
+      ${shown.isTabbed ? nothing : switchBar<Panel>(shown, texts)}
     </section>
   </main>`;
 }

@@ -9,6 +9,7 @@ const DIAGRAMS = ['space-time', 'history'] as const;
 export class ShownPanels {
   /** Whether the run has clients. Without them nothing is stored. */
   hasStore = true;
+  readonly switches = SWITCHES;
 
   readonly #page: PageState;
   readonly #choices: ViewChoices;

@@ -1,0 +1,87 @@
+/** What holds the panels of a screen: the heading of each, and the switches or tabs that show them. */
+import { html, nothing, type TemplateResult } from 'lit';
+
+import { chooseByArrow } from './tabs.ts';
+
+/** Which panels a screen shows. */
+export interface Shown<Panel> {
+  readonly isTabbed: boolean;
+  readonly tab: Panel;
+  /** The panels that a wide window shows only on request. */
+  readonly switches: readonly Panel[];
+  has(panel: Panel): boolean;
+  open(panel: Panel): void;
+  close(panel: Panel): void;
+  toggle(panel: Panel): void;
+}
+
+export interface PaneTexts<Panel> {
+  /** The name of all panels together. */
+  readonly all: string;
+  name(panel: Panel): string;
+  close(name: string): string;
+}
+
+export interface PaneParts {
+  readonly view: unknown;
+  /** What stands beside the heading: a few words about the panel, or its buttons. */
+  readonly beside?: unknown;
+}
+
+/** A panel with its heading; nothing if it is not shown. */
+export function pane<Panel extends string>(
+  panel: Panel,
+  { view, beside }: PaneParts,
+  shown: Shown<Panel>,
+  texts: PaneTexts<Panel>,
+): TemplateResult | typeof nothing {
+  if (!shown.has(panel)) return nothing;
+  const name = texts.name(panel);
+  const isTab = shown.isTabbed && shown.tab === panel;
+  return html`<section class="pane ${isTab ? 'tab' : ''}" id=${panel} aria-label=${name}>
+    <div class="head">
+      <h2 class=${isTab ? 'hidden-text' : ''}>${name}</h2>
+      ${beside} ${shown.switches.includes(panel) && !isTab ? closeButton(panel, shown, texts.close(name)) : nothing}
+    </div>
+    ${view}
+  </section>`;
+}
+
+function closeButton<Panel extends string>(panel: Panel, shown: Shown<Panel>, label: string): TemplateResult {
+  const close = (event: Event): void => {
+    // The button disappears, and the focus must not.
+    const opener = shown.isTabbed ? shown.tab : panel;
+    const screen = (event.currentTarget as Element).getRootNode() as ShadowRoot;
+    screen.querySelector<HTMLElement>(`button[data-panel=${opener}]`)?.focus({ preventScroll: true });
+    shown.close(panel);
+  };
+  return html`<button class="plain close" aria-label=${label} title=${label} @click=${close}>
+    <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d="M4 4l8 8M12 4l-8 8"></path></svg>
+  </button>`;
+}
+
+export function switchBar<Panel extends string>(shown: Shown<Panel>, texts: PaneTexts<Panel>): TemplateResult {
+  return html`<div class="switches" role="group" aria-label=${texts.all}>
+    ${shown.switches.map(
+      (panel) =>
+        html`<button data-panel=${panel} aria-pressed=${shown.has(panel)} @click=${() => shown.toggle(panel)}>${texts.name(panel)}</button>`,
+    )}
+  </div>`;
+}
+
+export function tabBar<Panel extends string>(
+  panels: readonly Panel[],
+  shown: Shown<Panel>,
+  texts: PaneTexts<Panel>,
+): TemplateResult {
+  const open = (panel: Panel): void => shown.open(panel);
+  const onKey = (event: KeyboardEvent): void => chooseByArrow(event, panels, shown.tab, open);
+  return html`<div class="tabs" role="tablist" aria-label=${texts.all} @keydown=${onKey}>
+    ${panels.map((panel) => {
+      const isChosen = panel === shown.tab;
+      return html`<button role="tab" data-panel=${panel} aria-controls=${isChosen ? panel : nothing} aria-selected=${isChosen} tabindex=${isChosen ? 0 : -1} @click=${() => open(panel)}>
+        ${texts.name(panel)}
+      </button>`;
+    })}
+  </div>`;
+}
