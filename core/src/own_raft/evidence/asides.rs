@@ -1,6 +1,7 @@
 //! What some lines of a trace tell beyond their records.
 
 use super::source::{Places, Shelf};
+use std::ops::Range;
 
 /// A fact of one line that only the judges use.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,11 +19,19 @@ pub(super) enum Aside {
     },
 }
 
-/// What the `run` line of a run tells.
-#[derive(Clone, Copy, Debug, Default)]
+/// Where a run of a trace is in its file, and what its `run` line tells. A missing line is 0.
+#[derive(Clone, Debug, Default)]
 pub(super) struct Origin {
-    /// Its line in the file, or that of a prelude; 0 if the run has none.
-    pub(super) line: u32,
+    /// Its first line.
+    pub(super) first: u32,
+    /// Its `run` line. That of a hunt may follow a prelude.
+    pub(super) header: u32,
+    /// The `test` line with its result.
+    pub(super) result: u32,
+    /// The positions of its paths among those of the file.
+    pub(super) paths: Range<usize>,
+    /// The kind of what it shows first, and the number of lines from its `run` line to there.
+    pub(super) opens: Option<(String, Option<u32>)>,
     /// Whether the servers speak the protocol of nodes.
     pub(super) is_of_nodes: bool,
 }
@@ -34,6 +43,8 @@ pub(super) struct Asides {
     of_lines: Vec<(u32, Aside)>,
     /// Each by the line of its run's first record, ascending.
     of_runs: Vec<(u32, Origin)>,
+    /// That of a run of a log.
+    no_origin: Origin,
     pub(super) places: Places,
     pub(super) shelf: Shelf,
 }
@@ -47,9 +58,9 @@ impl Asides {
         self.of_runs.extend(first_line.map(|line| (line, origin)));
     }
 
-    pub(super) fn origin(&self, first_line: Option<u32>) -> Origin {
+    pub(super) fn origin(&self, first_line: Option<u32>) -> &Origin {
         let at = self.of_runs.binary_search_by_key(&first_line, |(line, _)| Some(*line));
-        at.map_or_else(|_| Origin::default(), |at| self.of_runs[at].1)
+        at.map_or(&self.no_origin, |at| &self.of_runs[at].1)
     }
 
     /// Those from the first line to the last, both included.

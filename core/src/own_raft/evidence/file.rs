@@ -27,10 +27,11 @@ impl Evidence {
     }
 
     /// If one of its runs is a hunt's: the trace of that run alone, for [`hunt`](crate::hunt), and the
-    /// number of the file's lines before it.
+    /// number of the file's lines before it. Its lines of source are empty.
     pub fn trace_of_hunt(&self, run: &TestRun) -> Option<(String, u32)> {
         let last = run.records.last().filter(|_| run.is_hunt())?.line;
-        let before = self.entries.asides.origin(run.first_line()).line.checked_sub(1)?;
+        let origin = self.entries.asides.origin(run.first_line());
+        let before = origin.first.checked_sub(1).filter(|_| origin.header > 0)?;
         let lines = (before + 1..=last).flat_map(|number| [self.lines.get(number), "\n"]);
         Some((lines.collect(), before))
     }

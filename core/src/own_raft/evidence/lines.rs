@@ -6,6 +6,9 @@ use super::usage::Use;
 /// except in a run of the hunt.
 pub const LINE_KEPT: usize = 2000;
 
+/// The maximum number of bytes in the longer lines of a trace that are also kept whole.
+const LONG_MAX: usize = 64 << 20;
+
 /// The lines of a file, without their line breaks.
 #[derive(Clone, Debug, Default)]
 pub struct Lines {
@@ -14,6 +17,9 @@ pub struct Lines {
     ends: Vec<usize>,
     /// For each line of a text log, what it is used for. Empty for a trace.
     uses: Vec<Use>,
+    /// The events that are cut in `text`, by their numbers; none for those beyond [`LONG_MAX`].
+    long: Vec<(u32, Option<Box<str>>)>,
+    long_bytes: usize,
 }
 
 impl Lines {
@@ -30,6 +36,19 @@ impl Lines {
     pub(super) fn push_whole(&mut self, line: &str) {
         self.text.push_str(line);
         self.ends.push(self.text.len());
+    }
+
+    /// Adds the next line, which is an event that is too long to show.
+    pub(super) fn push_event(&mut self, line: &str) {
+        self.push(line);
+        self.long_bytes = self.long_bytes.saturating_add(line.len());
+        self.long.push((self.count(), (self.long_bytes <= LONG_MAX).then(|| line.into())));
+    }
+
+    /// The line with this number, uncut if it is an event; none if there was no room for that.
+    pub(super) fn whole(&self, number: u32) -> Option<&str> {
+        let found = self.long.binary_search_by_key(&number, |(line, _)| *line);
+        found.map_or(Some(self.get(number)), |at| self.long[at].1.as_deref())
     }
 
     /// The number of lines.

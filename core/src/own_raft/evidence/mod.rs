@@ -62,12 +62,12 @@ pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State
 pub use report::{Class, Explanation, Place, REPORT_LABELS, Report, Step};
 pub use run::{Clock, Names, TestResult, TestRun};
 pub use source::{
-    Change, Excerpt, Function, Persisted, Section, SourceFile, Sources, Value, Variable, Wait,
-    Write, split_place,
+    Change, Excerpt, Function, Persisted, SOURCE_MAX, SOURCE_WORDS, Section, SourceFile, Sources,
+    Value, Variable, Wait, Write, split_place,
 };
 pub use text::is_log;
 pub(crate) use text::is_test_output;
-pub use trace::is_trace;
+pub use trace::{Opening, SENDING_WORDS, is_trace};
 pub use usage::{Doubt, Use};
 
 pub use scenario::same_on_correct_raft;

@@ -2,9 +2,9 @@
 
 use super::error::{self, ReadError};
 use super::file::Evidence;
-use super::lines::Lines;
+use super::lines::{LINE_KEPT, Lines};
 use super::text::{self, Cluster, Unwrapper};
-use super::trace::Trace;
+use super::trace::{Trace, is_trace};
 use crate::encoding::{Binary, Decoder, NotUnicode};
 
 /// The maximum length of a line in bytes.
@@ -127,6 +127,8 @@ impl Reader {
         } else if self.trace.is_in_hunt() {
             // The story of a hunt is read from its lines again.
             self.lines.push_whole(line);
+        } else if line.len() > LINE_KEPT && self.trace.has_begun() && is_trace(line) {
+            self.lines.push_event(line);
         } else {
             self.lines.push(line);
         }
@@ -174,7 +176,7 @@ impl Reader {
 
 /// Whether the lines that are not those of a trace look like a log.
 fn is_log(lines: &Lines) -> bool {
-    let others = || lines.iter().map(|(_, line)| line).filter(|line| !super::is_trace(line));
+    let others = || lines.iter().map(|(_, line)| line).filter(|line| !is_trace(line));
     let first: Vec<&str> = others().take(1000).collect();
     text::is_log(&first.join("\n")) || others().any(text::is_test_output)
 }

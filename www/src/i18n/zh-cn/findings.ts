@@ -3,10 +3,12 @@ import { breaches } from './breaches.ts';
 import { errors } from './errors.ts';
 import { reportFindings } from './findings-causes.ts';
 import { accountFindings } from './findings-account.ts';
+import { sourceFindings } from './findings-source.ts';
 
 /** What is said of a trace, by code. The English texts are in core/src/own_raft/evidence. */
 export const findings: Readonly<Record<string, string>> = {
   ...accountFindings,
+  ...sourceFindings,
   ...reportFindings,
   // Errors of the reader.
   'trace-line': '第 {line} 行：{problem}',

@@ -109,6 +109,13 @@ impl Exchanges {
         self.list.get((*self.of_record.get(record)?)?)
     }
 
+    /// The latest exchange up to a record whose request has this number.
+    pub fn numbered(&self, run: &TestRun, number: u64, record: usize) -> Option<&Exchange> {
+        self.until(record).iter().rev().find(|exchange| {
+            matches!(run.records[exchange.sent].what, What::Sent { message, .. } if message == number)
+        })
+    }
+
     /// The exchanges whose requests have left up to a record, including it.
     pub fn until(&self, record: usize) -> &[Exchange] {
         &self.list[..self.list.partition_point(|exchange| exchange.sent <= record)]

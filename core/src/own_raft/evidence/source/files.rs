@@ -4,13 +4,17 @@
 use super::split_place;
 use crate::evidence::file::Evidence;
 use crate::evidence::run::TestRun;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// The maximum number of lines of source that are kept, in all files and versions.
 const LINES_MAX: usize = 1_000_000;
 
 /// The maximum number of files that are kept. Their versions are not counted.
 const FILES_MAX: usize = 1000;
+
+/// The maximum number of functions that are kept of a file.
+pub(in crate::own_raft::evidence) const FUNCTIONS_MAX: usize = 10_000;
 
 /// A source file, or excerpts of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -87,6 +91,8 @@ pub(in crate::own_raft::evidence) struct Shelf {
     files: BTreeMap<String, Vec<Version>>,
     /// The number of lines in all of them.
     lines: usize,
+    /// The files that have joined each run later, by the run's last line.
+    joined: BTreeMap<u32, BTreeMap<String, Arc<SourceFile>>>,
     /// The last line of the trace that is an event.
     pub end: u32,
 }
@@ -110,9 +116,23 @@ impl Shelf {
             Some(last) if !last.file.is_whole && !file.is_whole && joins <= last.line => {
                 last.file.lines.extend(file.lines);
                 last.file.functions.extend(file.functions);
+                last.file.functions.truncate(FUNCTIONS_MAX);
             }
             Some(_) | None => versions.push(Version { line, file }),
         }
+    }
+
+    /// Gives a run a file. If the trace has the whole of it, that one stays.
+    pub fn join(&mut self, run: &TestRun, file: Arc<SourceFile>) {
+        if !self.of(run).own(&file.name).is_some_and(|own| own.is_whole) {
+            let until = self.of(run).until;
+            self.joined.entry(until).or_default().insert(file.name.clone(), file);
+        }
+    }
+
+    /// The names of the trace's own files.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.files.keys().map(String::as_str)
     }
 
     pub fn of(&self, run: &TestRun) -> Sources<'_> {
@@ -129,8 +149,10 @@ pub struct Sources<'a> {
 }
 
 impl<'a> Sources<'a> {
-    /// The last version before the end of the run, or else one after all runs.
-    fn version(&self, versions: &'a [Version]) -> Option<&'a SourceFile> {
+    /// A file of the trace itself: its last version before the end of the run, or else one after all
+    /// runs.
+    pub(super) fn own(&self, name: &str) -> Option<&'a SourceFile> {
+        let versions = self.shelf.files.get(name)?;
         let before = &versions[..versions.partition_point(|version| version.line <= self.until)];
         let after_all = versions.last().filter(|last| self.shelf.end < last.line);
         before.last().or(after_all).map(|version| &version.file)
@@ -138,12 +160,15 @@ impl<'a> Sources<'a> {
 
     /// Its files, by name.
     pub fn files(&self) -> Vec<&'a SourceFile> {
-        self.shelf.files.values().filter_map(|versions| self.version(versions)).collect()
+        let joined = self.shelf.joined.get(&self.until).into_iter().flat_map(BTreeMap::keys);
+        let names: BTreeSet<_> = self.shelf.files.keys().chain(joined).collect();
+        names.into_iter().filter_map(|name| self.file(name)).collect()
     }
 
     /// The file with this name.
     pub fn file(&self, name: &str) -> Option<&'a SourceFile> {
-        self.version(self.shelf.files.get(name)?)
+        let joined = self.shelf.joined.get(&self.until).and_then(|files| files.get(name));
+        joined.map(|file| &**file).or_else(|| self.own(name))
     }
 
     /// The text of a line, counted from 1.

@@ -43,6 +43,11 @@ impl Places {
         self.paths.len() - 1
     }
 
+    /// The number of paths so far.
+    pub fn path_count(&self) -> usize {
+        self.paths.len()
+    }
+
     pub fn add_place(&mut self, line: u32, place: &str) {
         let number = self.numbers.get(place).copied().unwrap_or_else(|| {
             self.numbers.insert(place.into(), self.names.len());
@@ -106,6 +111,13 @@ impl Evidence {
     /// What the program did for a record of one of its runs; none if the trace does not tell.
     pub fn section(&self, run: &TestRun, record: usize) -> Option<Section<'_>> {
         self.entries.asides.places.section(run.records.get(record)?)
+    }
+
+    /// The ways through the program that a run describes, each once, and without a message.
+    pub fn paths(&self, run: &TestRun) -> impl Iterator<Item = Section<'_>> + use<'_> {
+        let asides = &self.entries.asides;
+        let paths = &asides.places.paths[asides.origin(run.first_line()).paths.clone()];
+        paths.iter().map(|path| Section::new(Some(path), None))
     }
 
     /// The place that the line of a record names in `at`.

@@ -57,6 +57,11 @@ impl<'a> Section<'a> {
         self.wrote(variable).last().map(String::as_str)
     }
 
+    /// All statements that assigned a variable, in order for each variable.
+    pub fn writes(&self) -> impl Iterator<Item = (Variable, &'a str)> + use<'a> {
+        self.wrote.iter().flat_map(|(one, places)| places.iter().map(|place| (*one, &**place)))
+    }
+
     /// Whether the line of a place is known to have run.
     pub fn has_run(&self, place: &str) -> bool {
         split_place(place).is_some_and(|(file, line)| {

@@ -5,7 +5,7 @@ use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
 use super::paths::{self, Paths};
-use super::{fields, indexes, roles, tails};
+use super::{fields, indexes, roles, sending, tails};
 use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::entries::Entries;
 use crate::evidence::error::{self, ReadError};
@@ -25,7 +25,7 @@ const HOUR: u64 = 3_600_000_000;
 pub(super) struct OpenRun {
     run: TestRun,
     header: Header,
-    run_line: Origin,
+    place: Origin,
     lives: Lives,
     paths: Paths,
     logs: SortedMap<NodeId, ShownLog>,
@@ -45,18 +45,21 @@ impl OpenRun {
         let (header, run) = Header::read(line)?;
         // Another type is no error: other programs may have a member of this name.
         let is_of_nodes = line.get(&["nodes"]).is_some_and(|nodes| nodes.json == "true");
-        Ok(Self { run, header, run_line: Origin { line: number, is_of_nodes }, ..Self::default() })
+        let opens = sending::opens(line);
+        let place =
+            Origin { first: number, header: number, opens, is_of_nodes, ..Origin::default() };
+        Ok(Self { run, header, place, ..Self::default() })
     }
 
     /// Whether it has only text, and no `run` line. A hunt may decide the size of its cluster before that.
     pub(super) fn is_prelude(&self) -> bool {
         let is_text = |record: &Record| matches!(record.what, What::Said { .. });
-        self.run_line.line == 0 && !self.has_result() && self.run.records.iter().all(is_text)
+        self.place.header == 0 && !self.has_result() && self.run.records.iter().all(is_text)
     }
 
     /// Takes over the lines of a prelude. Their times had no unit yet.
     pub(super) fn begin_with(&mut self, prelude: Self) {
-        self.run_line.line = prelude.run.first_line().unwrap_or(self.run_line.line);
+        self.place.first = prelude.place.first;
         let untimed = |record| Record { time: 0, ..record };
         self.run.records.extend(prelude.run.records.into_iter().map(untimed));
     }
@@ -83,6 +86,9 @@ impl OpenRun {
         entries: &mut Entries,
     ) -> Result<bool, ReadError> {
         self.line = number;
+        if self.place.first == 0 {
+            self.place.first = number;
+        }
         if kind == "path" && self.paths.define(line, &mut entries.asides.places) {
             return Ok(true);
         }
@@ -348,6 +354,7 @@ impl OpenRun {
         }
         if let Some(is_passed) = line.read(&["ok"], Member::truth)? {
             self.run.result = Some(TestResult { is_passed, text: line.text(&["text"])? });
+            self.place.result = self.line;
         }
         self.text(self.line);
         Ok(())
@@ -371,7 +378,9 @@ impl OpenRun {
         roles::name(&mut run.records);
         indexes::place(&mut run.records, entries);
         tails::cut(&mut run.records, entries);
-        entries.asides.add_origin(run.first_line(), self.run_line);
+        let end = entries.asides.places.path_count();
+        let paths = end - self.paths.count()..end;
+        entries.asides.add_origin(run.first_line(), Origin { paths, ..self.place });
         run
     }
 }

@@ -15,7 +15,9 @@ pub(super) const APPLIED: &[&str] = &["applied", "lastapplied"];
 pub(super) const LOG: &[&str] = &["log", "logs"];
 
 const SENDERS_TERM: &[&str] = &["term", "leaderterm", "candidateterm", "currentterm", "curterm"];
-const GRANTED: &[&str] = &["votegranted", "success", "granted", "succeed", "issuccess", "ok"];
+pub(super) const GRANTED: &[&str] =
+    &["votegranted", "success", "granted", "succeed", "issuccess", "ok"];
+const SENDER: &[&str] = &["candidateid", "leaderid"];
 const PREV_INDEX: &[&str] = &["prevlogindex", "prelogindex", "prevlogidx", "previndex"];
 const PREV_TERM: &[&str] = &["prevlogterm", "prelogterm", "prevterm"];
 const LAST_INDEX: &[&str] = &["lastlogindex", "lastlogidx", "lastindex"];
@@ -136,6 +138,16 @@ fn field(fields: &Object<'_>, names: &[&str]) -> Result<Option<i64>, ReadError> 
     fields.get(names).filter(|field| field.is_whole()).map(Member::number).transpose()
 }
 
+/// The names of each number of Figure 2 in a request. Those of an entry's index and term come last.
+pub(super) fn of_request(rpc: Rpc) -> [&'static [&'static str]; 5] {
+    let (index, index_term) = match rpc {
+        Rpc::Vote | Rpc::PreVote => (LAST_INDEX, LAST_TERM),
+        Rpc::Append | Rpc::Other => (PREV_INDEX, PREV_TERM),
+        Rpc::Snapshot => (BASE_INDEX, BASE_TERM),
+    };
+    [SENDERS_TERM, SENDER, LEADER_COMMIT, index, index_term]
+}
+
 /// The fields of a request.
 pub(super) fn request(
     rpc: Rpc,
@@ -145,11 +157,7 @@ pub(super) fn request(
     let asks_first =
         |field: Member<'_>| field.json == "true" && field.name.to_ascii_lowercase().contains("pre");
     let rpc = if rpc == Rpc::Vote && fields.members().any(asks_first) { Rpc::PreVote } else { rpc };
-    let (index, index_term) = match rpc {
-        Rpc::Vote | Rpc::PreVote => (LAST_INDEX, LAST_TERM),
-        Rpc::Append | Rpc::Other => (PREV_INDEX, PREV_TERM),
-        Rpc::Snapshot => (BASE_INDEX, BASE_TERM),
-    };
+    let [_, _, _, index, index_term] = of_request(rpc);
     let list = fields.nullable(&["entries", "logentries", "logs", "log"]).map(|list| {
         if list.is_null() { Ok(Vec::new()) } else { list.list(|item| entry(item, entries)) }
     });
@@ -161,7 +169,7 @@ pub(super) fn request(
         rpc: Some(rpc),
         term: field(fields, SENDERS_TERM)?,
         is_granted: None,
-        sender: field(fields, &["candidateid", "leaderid"]).unwrap_or_default(),
+        sender: field(fields, SENDER).unwrap_or_default(),
         index: field(fields, index)?,
         index_term: field(fields, index_term)?,
         commit: field(fields, LEADER_COMMIT)?,

@@ -2,6 +2,8 @@
 
 mod events;
 
+mod extras;
+
 mod fields;
 
 mod header;
@@ -18,9 +20,13 @@ mod paths;
 
 mod roles;
 
+mod sending;
+
 mod tails;
 
 mod tally;
+
+pub use sending::{Opening, SENDING_WORDS};
 
 use super::error::{self, ReadError};
 use super::file::Evidence;
@@ -119,6 +125,11 @@ impl Trace {
     /// Whether the line that was read last has this number, and is a source file.
     pub(super) fn is_source(&self, number: u32) -> bool {
         self.source == number
+    }
+
+    /// Whether any line so far was one of a run.
+    pub(super) fn has_begun(&self) -> bool {
+        self.open.is_some()
     }
 
     pub(super) fn is_in_hunt(&self) -> bool {

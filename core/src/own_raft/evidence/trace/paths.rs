@@ -4,13 +4,13 @@
 use super::fields;
 use super::object::{Member, Object};
 use crate::evidence::source::{
-    Function, Handled, Path, Places, SourceFile, Variable, Wait, Written, split_place,
+    FUNCTIONS_MAX, Function, Handled, Path, Places, SourceFile, Variable, Wait, Written,
+    split_place,
 };
 use std::collections::BTreeMap;
 
-/// The maximum number of functions in a file, of items in each list of a path, and of threads in a
-/// cycle. The rest is left out.
-const ITEMS_MAX: usize = 10_000;
+/// The maximum number of items in a list. The rest is left out.
+const ITEMS_MAX: usize = FUNCTIONS_MAX;
 
 /// The members that describe a path.
 const OF_PATH: [&str; 4] = ["in", "lock", "ran", "wrote"];
@@ -21,6 +21,8 @@ pub(super) struct Paths {
     numbered: BTreeMap<u64, usize>,
     /// Those that lines describe themselves, by the text of the description.
     described: BTreeMap<String, Option<usize>>,
+    /// The number of `path` lines.
+    defined: usize,
 }
 
 impl Paths {
@@ -29,7 +31,13 @@ impl Paths {
         let number = line.get(&["n"]).and_then(|number| number.id().ok());
         let Some((number, path)) = number.zip(path(line)) else { return false };
         self.numbered.insert(number, places.add_path(path));
+        self.defined += 1;
         true
+    }
+
+    /// The number of paths that it has added to [`Places`].
+    pub(super) fn count(&self) -> usize {
+        self.defined + self.described.values().flatten().count()
     }
 
     /// Reads the places in a line of a server.

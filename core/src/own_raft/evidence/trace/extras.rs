@@ -1,0 +1,43 @@
+//! The members that a program adds to its messages, such as `ConflictIndex`. Records do not keep
+//! them, so they are read from the line again.
+
+use super::object::{Member, Object};
+use super::{bare, fields};
+use crate::evidence::file::Evidence;
+use crate::evidence::record::What;
+use crate::evidence::run::TestRun;
+
+/// The maximum number of such members of a message.
+const FIELDS_MAX: usize = 12;
+
+/// The maximum number of bytes of a name or a value.
+const TEXT_MAX: usize = 40;
+
+impl Evidence {
+    /// The numbers, truths and texts in the `args` or the `reply` of a record that are no fields of
+    /// Figure 2, each with its name.
+    pub fn other_fields(&self, run: &TestRun, record: usize) -> Vec<(String, String)> {
+        let read = || {
+            let record = run.records.get(record)?;
+            let (member, known) = if let What::Sent { content, .. } = &record.what {
+                ("args", fields::of_request(content.rpc?).to_vec())
+            } else {
+                ("reply", vec![fields::TERM, fields::GRANTED])
+            };
+            let line = Object::parse(bare(self.lines.whole(record.line)?).trim_end_matches(','));
+            let all = line.ok()?.get(&[member])?.object().ok()?;
+            let known: Vec<_> = known.iter().filter_map(|names| all.get(names)).collect();
+            let is_other = |one: &Member<'_>| {
+                !one.json.starts_with(['[', '{', 'n']) && known.iter().all(|it| it.name != one.name)
+            };
+            let others = all.members().filter(is_other).take(FIELDS_MAX);
+            Some(others.map(|one| (cut(&one.key()), cut(one.json))).collect())
+        };
+        read().unwrap_or_default()
+    }
+}
+
+fn cut(text: &str) -> String {
+    let kept = &text[..text.floor_char_boundary(TEXT_MAX)];
+    if kept.len() < text.len() { format!("{kept}…") } else { kept.to_owned() }
+}

@@ -1,0 +1,197 @@
+//! Cuts one run out of a trace, for somebody else to open. Of the source, it keeps only the lines
+//! around the places of one explanation, or of the account.
+
+use super::bare;
+use super::object::Object;
+use crate::evidence::file::Evidence;
+use crate::evidence::finding::Statement;
+use crate::evidence::report::Report;
+use crate::evidence::run::TestRun;
+use crate::evidence::source::{Excerpt, Function, refusal};
+use crate::sentence::Word;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+words! {
+    /// Why a run cannot be sent alone, for translations.
+    SENDING_WORDS:
+    SEND_LOG "source-send-log" "This run was read from a log, not from a trace; send the log itself."
+    SEND_WHOLE "source-send-whole" "The lines of this trace are too long to be kept whole; send the trace itself."
+}
+
+/// The number of lines that are sent before a place and after it, within its function.
+const AROUND: u32 = 8;
+
+/// The `kind` in `opens` that means the account.
+const ACCOUNT: &str = "account";
+
+/// What a run that was sent shows first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Opening {
+    /// The account of its failure.
+    Account,
+    /// The explanation at this position in its report.
+    Explanation(usize),
+}
+
+/// The `opens` of a `run` line: a kind, and the line of the finding, counted from that `run` line.
+pub(super) fn opens(line: &Object<'_>) -> Option<(String, Option<u32>)> {
+    let opens = line.get(&["opens"])?.object().ok()?;
+    let kind = opens.get(&["kind"])?.text().ok()?.into_owned();
+    Some((kind, opens.get(&["after"]).and_then(|after| after.count().ok())))
+}
+
+impl Evidence {
+    /// What a run asks to show first, if its report has that.
+    pub fn opening(&self, run: &TestRun, report: &Report) -> Option<Opening> {
+        let origin = self.entries.asides.origin(run.first_line());
+        let (kind, after) = origin.opens.as_ref()?;
+        if kind == ACCOUNT {
+            return run.has_failed().then_some(Opening::Account);
+        }
+        let line = origin.header.saturating_add(after.unwrap_or(0));
+        let all = report.explanations.iter().enumerate().filter(|(_, one)| one.kind == *kind);
+        let distance = |record: usize| run.records.get(record).map(|it| it.line.abs_diff(line));
+        let nearest = all.min_by_key(|(_, one)| distance(one.finding.record));
+        nearest.map(|(at, _)| Opening::Explanation(at))
+    }
+
+    /// The source that [`Evidence::to_send`] includes, in order. No line is in two excerpts.
+    pub fn excerpts_to_send(
+        &self,
+        run: &TestRun,
+        report: &Report,
+        opening: Opening,
+    ) -> Vec<Excerpt<'_>> {
+        let sources = self.sources(run);
+        let mut found = BTreeMap::new();
+        for place in &self.places_to_send(run, report, opening) {
+            let Some(mut excerpt) = sources.excerpt(place, AROUND) else { continue };
+            if let Some(Function { first, last, .. }) = sources.function_at(place) {
+                excerpt.lines.retain(|(number, _)| (first..=last).contains(&number));
+            }
+            found.extend(
+                excerpt
+                    .lines
+                    .iter()
+                    .map(|&(number, text)| ((excerpt.file, number), (text, excerpt.marked))),
+            );
+        }
+        let lines: Vec<_> = found.into_iter().collect();
+        let rows = lines.chunk_by(|((file, one), _), ((other, next), _)| {
+            file == other && next.checked_sub(1) == Some(*one)
+        });
+        rows.map(|row| Excerpt {
+            file: row[0].0.0,
+            marked: row[0].1.1,
+            lines: row.iter().map(|((_, number), (text, _))| (*number, *text)).collect(),
+        })
+        .collect()
+    }
+
+    fn places_to_send<'a>(
+        &'a self,
+        run: &TestRun,
+        report: &'a Report,
+        opening: Opening,
+    ) -> Vec<String> {
+        let account = self.account(run, &self.review(run)).filter(|_| opening == Opening::Account);
+        let reason = account.as_ref().and_then(|account| account.explained_by);
+        let advice = account.iter().flat_map(|account| &account.advice);
+        let mut places: Vec<_> = advice.filter_map(|advice| advice.at.clone()).collect();
+        for (at, one) in report.explanations.iter().enumerate() {
+            if opening == Opening::Explanation(at) || reason == Some(one.finding.record) {
+                places.extend(one.places.iter().map(|place| place.at.clone()));
+                let cycle = self.cycle(run, one.finding.record);
+                places.extend(cycle.iter().filter_map(|wait| wait.at.clone()));
+            }
+        }
+        places
+    }
+
+    /// A trace of this run alone, which is judged the same and opens at an explanation or at the
+    /// account. Of the source it has only [`Evidence::excerpts_to_send`].
+    pub fn to_send(
+        &self,
+        run: &TestRun,
+        report: &Report,
+        opening: Opening,
+    ) -> Result<String, Statement> {
+        let origin = self.entries.asides.origin(run.first_line());
+        let last = run.records.last().filter(|_| origin.first > 0);
+        let last = last.ok_or_else(|| refusal(SEND_LOG, &[]))?.line;
+        let mut lines = BTreeMap::new();
+        for number in origin.first..=last {
+            let text = self.lines.whole(number).ok_or_else(|| refusal(SEND_WHOLE, &[]))?;
+            lines.extend(Some((number, bare(text))).filter(|(_, text)| !text.is_empty()));
+        }
+        let excerpts = self.excerpts_to_send(run, report, opening);
+        let source = self.source_lines(run, &excerpts);
+        let opens = match opening {
+            Opening::Explanation(at) if let Some(one) = report.explanations.get(at) => {
+                let line = run.records.get(one.finding.record).map_or(0, |record| record.line);
+                let between = lines.keys().filter(|at| (origin.header + 1..=line).contains(at));
+                json!({ "kind": one.kind, "after": source.len() + between.count() })
+            }
+            Opening::Explanation(_) | Opening::Account => json!({ "kind": ACCOUNT }),
+        };
+        let files: BTreeSet<_> = excerpts.iter().map(|excerpt| excerpt.file).collect();
+        let header = lines.remove(&origin.header).unwrap_or(r#"{"e":"run"}"#);
+        let header = with(header, &json!({ "test": run.name, "opens": opens, "excerpts": files }));
+
+        // The result may have come from the output of `go test` beside the trace.
+        let result = run.result.as_ref().map(|it| json!({ "ok": it.is_passed, "text": it.text }));
+        let mut trace: Vec<String> = Vec::new();
+        let (before, after) = (lines.range(..origin.header), lines.range(origin.header..));
+        trace.extend(before.map(|(_, text)| as_event(text)));
+        trace.extend([header].into_iter().chain(source));
+        trace.extend(after.map(|(number, text)| match &result {
+            Some(result) if *number == origin.result => with(text, result),
+            Some(_) | None => as_event(text),
+        }));
+        let untold = result.filter(|_| origin.result == 0);
+        trace.extend(untold.map(|result| with(r#"{"e":"test"}"#, &result)));
+        Ok(trace.join("\n") + "\n")
+    }
+
+    /// The `source` lines of some excerpts, with the bounds of the functions that the run names.
+    fn source_lines(&self, run: &TestRun, excerpts: &[Excerpt<'_>]) -> Vec<String> {
+        let mut named = self.named_lines(run);
+        let mut lines = Vec::new();
+        for Excerpt { file, lines: part, .. } in excerpts {
+            named.entry(file).or_default().extend(part.iter().map(|(number, _)| number));
+            let text: String = part.iter().flat_map(|(_, line)| [line, "\n"]).collect();
+            lines.push(json!({ "e": "source", "file": file, "from": part[0].0, "text": text }));
+        }
+        for (name, numbers) in named {
+            let all = self.sources(run).file(name).into_iter().flat_map(|file| &file.functions);
+            let used = all.filter(|one| numbers.range(one.first..=one.last).next().is_some());
+            let functions: Vec<_> =
+                used.map(|one| json!([one.name, one.first, one.last])).collect();
+            if !functions.is_empty() {
+                lines.push(json!({
+                    "e": "source", "file": name, "from": 1, "text": "", "functions": functions,
+                }));
+            }
+        }
+        lines.iter().map(Value::to_string).collect()
+    }
+}
+
+/// A line of the program's own output would be searched for the results of other tests.
+fn as_event(line: &str) -> String {
+    if line.starts_with('{') {
+        line.to_owned()
+    } else {
+        json!({ "e": "say", "text": line }).to_string()
+    }
+}
+
+/// A line of a trace with these members in place of its own of the same names.
+fn with(line: &str, members: &Value) -> String {
+    let line = Object::parse(line.trim_end_matches(',')).unwrap_or_default();
+    let own = line.members().filter(|one| members.get(one.name.to_ascii_lowercase()).is_none());
+    let own: String = own.flat_map(|one| ["\"", one.name, "\":", one.json, ","]).collect();
+    format!("{{{own}{}", &members.to_string()[1..])
+}
