@@ -1,12 +1,16 @@
 //! Reads a file piece by piece.
 
-use super::review::ReviewView;
+use super::judged::Judged;
+use super::report::ReportView;
+use super::review::{PhraseView, ReviewView};
 use super::run::RecordedRun;
+use super::source::{self, SourceView};
 use crate::error::LabError;
-use crate::session::to_js;
+use crate::session::{list, to_js};
 use kvraft_core::evidence::{Clock, Evidence, ReadError, Reader, TestRun};
 use kvraft_core::sentence::{Fact, Sentence};
 use serde::Serialize;
+use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -38,7 +42,7 @@ impl EvidenceReader {
     /// Ends the file. The reader can then read another one.
     pub fn end(&mut self) -> Result<EvidenceFile, JsValue> {
         let evidence = std::mem::take(&mut self.0).end().map_err(|error| thrown(&error))?;
-        Ok(EvidenceFile(Rc::new(evidence)))
+        Ok(EvidenceFile(Rc::new(RefCell::new(Judged::new(evidence)))))
     }
 }
 
@@ -107,18 +111,18 @@ impl From<&TestRun> for TestView {
 /// A file that was read.
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct EvidenceFile(Rc<Evidence>);
+pub struct EvidenceFile(Rc<RefCell<Judged>>);
 
 #[wasm_bindgen]
 impl EvidenceFile {
     /// What it was taken for, and its runs.
     pub fn reading(&self) -> Result<Ts<ReadingView>, JsValue> {
-        let Evidence { reading, runs, .. } = &*self.0;
+        let Evidence { reading, runs, lines, .. } = &self.0.borrow().file;
         to_js(&ReadingView {
             style: reading.style,
             lines: reading.lines,
             understood: reading.understood,
-            guessed: self.0.lines.guessed(),
+            guessed: lines.guessed(),
             with_term: reading.with_term,
             first_unread: reading.first_unread,
             runs: runs.iter().map(TestView::from).collect(),
@@ -127,21 +131,41 @@ impl EvidenceFile {
 
     /// The text of a line, counted from 1; empty if there is none.
     pub fn line(&self, number: u32) -> String {
-        self.0.lines.get(number).to_owned()
+        self.0.borrow().file.lines.get(number).to_owned()
     }
 
     /// Judges a run, counted from 0.
     pub fn review(&self, run: usize) -> Result<Ts<ReviewView>, JsValue> {
-        to_js(&ReviewView::new(&self.0, self.test(run)?))
+        let judged = self.with_run(run)?;
+        to_js(&ReviewView::new(&judged.file, &judged.file.runs[run], judged.review(run)))
+    }
+
+    /// Explains what is wrong in a run.
+    pub fn report(&self, run: usize) -> Result<Ts<ReportView>, JsValue> {
+        to_js(&ReportView::new(&*self.with_run(run)?, run))
+    }
+
+    /// The source files that a run names or carries.
+    pub fn sources(&self, run: usize) -> Result<Vec<Ts<SourceView>>, JsValue> {
+        let file = &self.with_run(run)?.file;
+        list(source::sources(file, &file.runs[run]).into_iter())
+    }
+
+    /// Joins a source file to the runs that name it, also to open ones. Returns why none takes it.
+    #[wasm_bindgen(js_name = addSource)]
+    pub fn add_source(&self, name: &str, bytes: &[u8]) -> Result<Option<Ts<PhraseView>>, JsValue> {
+        let refusal = self.0.borrow_mut().add_source(name, bytes).err();
+        refusal.map(|why| to_js(&PhraseView::from(&why))).transpose()
     }
 
     /// Prepares a run for the views.
     pub fn open(&self, run: usize) -> Result<RecordedRun, JsValue> {
-        self.test(run)?;
+        self.with_run(run)?;
         Ok(RecordedRun::new(Rc::clone(&self.0), run))
     }
 
-    fn test(&self, run: usize) -> Result<&TestRun, LabError> {
-        self.0.runs.get(run).ok_or_else(|| LabError::invalid("run", &"the file has fewer runs"))
+    fn with_run(&self, run: usize) -> Result<Ref<'_, Judged>, LabError> {
+        let judged = Some(self.0.borrow()).filter(|judged| run < judged.file.runs.len());
+        judged.ok_or_else(|| LabError::invalid("run", &"the file has fewer runs"))
     }
 }

@@ -3,7 +3,7 @@
 use super::diagram::count;
 use kvraft_core::evidence::picture::{Exchange, Picture, Replay};
 use kvraft_core::evidence::{
-    Content, Entries, Evidence, Names, Role, RoleMark, Rpc, TestRun, What,
+    Content, Entries, Evidence, Names, Role, RoleMark, Rpc, TestRun, Variable, What,
 };
 use serde::Serialize;
 use std::fmt::Display;
@@ -20,12 +20,12 @@ pub struct NamesView {
 
 impl NamesView {
     pub(super) fn new(names: &Names) -> Self {
-        let or = |own: &str, usual: &str| if own.is_empty() { usual } else { own }.to_owned();
+        let name = |variable: Variable| variable.name(names).to_owned();
         Self {
-            term: or(&names.term, "currentTerm"),
-            vote: or(&names.vote, "votedFor"),
-            commit: or(&names.commit, "commitIndex"),
-            applied: or(&names.applied, "lastApplied"),
+            term: name(Variable::Term),
+            vote: name(Variable::Vote),
+            commit: name(Variable::Commit),
+            applied: name(Variable::Applied),
         }
     }
 }
@@ -52,6 +52,8 @@ pub struct LineView {
     peer: Option<u32>,
     /// Its facts, such as `Term 2`.
     fields: Vec<String>,
+    /// The place in the source that it names.
+    at: Option<String>,
     /// The number of its message in `RecordedRun.events`.
     message: Option<usize>,
     is_guess: bool,
@@ -69,12 +71,13 @@ impl LineView {
             server: Picture::place_of(&record.what, exchange).map(|id| id.0),
             peer: None,
             fields: Vec::new(),
+            at: file.place(run, at).map(str::to_owned),
             message: None,
             is_guess: record.is_guess,
             is_after_death: record.is_after_death,
         };
         match exchange {
-            Some(exchange) => view.add_message(run, exchange),
+            Some(exchange) => view.add_message(file, run, exchange),
             None => view.add_facts(&record.what, &NamesView::new(&run.names), &file.entries),
         }
         Some(view)
@@ -84,7 +87,14 @@ impl LineView {
         self.fields.extend(value.map(|value| format!("{name} {value}").trim().to_owned()));
     }
 
-    fn add_message(&mut self, run: &TestRun, exchange: &Exchange) {
+    fn add_others(&mut self, file: &Evidence, run: &TestRun, steps: &[Option<usize>]) {
+        let mut others = steps.iter().flatten().map(|at| file.other_fields(run, *at));
+        for (name, value) in others.find(|others| !others.is_empty()).unwrap_or_default() {
+            self.add(&name, Some(value));
+        }
+    }
+
+    fn add_message(&mut self, file: &Evidence, run: &TestRun, exchange: &Exchange) {
         let is_at_receiver = matches!(self.kind, "receive" | "answer");
         self.peer = if is_at_receiver { exchange.from } else { exchange.to }.map(|id| id.0);
         let is_reply = matches!(self.kind, "answer" | "back");
@@ -104,6 +114,7 @@ impl LineView {
             self.add("", reply.is_granted.is_none().then_some(rpc));
             self.add(result, reply.is_granted);
             self.add("Term", reply.term);
+            self.add_others(file, run, &[exchange.answered, exchange.returned]);
             return;
         }
         self.add("", Some(rpc));
@@ -112,6 +123,7 @@ impl LineView {
         self.add(&format!("{entry}Term"), request.index_term);
         self.add("len(Entries)", count(request));
         self.add("LeaderCommit", request.commit);
+        self.add_others(file, run, &[Some(exchange.sent)]);
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others have no facts but their kind")]

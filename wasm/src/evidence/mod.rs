@@ -1,12 +1,16 @@
 //! Traces and logs of other people's Raft: reading, reviews, and runs for the views. Servers have
 //! the numbers of the source unless a comment says otherwise, and times are in ms.
 
+mod account;
 mod diagram;
 mod file;
+mod judged;
 mod line;
 mod moment;
+mod report;
 mod review;
 mod run;
+mod source;
 mod story;
 
 pub use self::file::{EvidenceFile, EvidenceReader};

@@ -3,7 +3,7 @@
 use super::story::{StoryView, stories};
 use crate::error::by_name;
 use kvraft_core::check::Property;
-use kvraft_core::evidence::{Evidence, Finding, Standing, Statement, TestRun, What};
+use kvraft_core::evidence::{Evidence, Finding, Review, Standing, Statement, TestRun, What};
 use kvraft_core::sentence::{Sentence, Word};
 use serde::Serialize;
 use tsify::Tsify;
@@ -72,6 +72,19 @@ pub struct DiagnosisView {
     causes: Vec<CauseView>,
     /// Present if the run cannot go on: the places in the source that wait for a lock.
     waiting: Option<Vec<String>>,
+    /// The threads that wait for each other, if the trace tells.
+    cycle: Vec<WaitView>,
+}
+
+/// A thread in a deadlock.
+#[derive(Debug, Serialize, Tsify)]
+pub struct WaitView {
+    function: Option<String>,
+    at: Option<String>,
+    /// The lock that it holds.
+    holds: Option<String>,
+    /// The lock or the channel that it waits for.
+    waits: Option<String>,
 }
 
 /// A usual cause of a finding.
@@ -84,8 +97,7 @@ pub struct CauseView {
 }
 
 impl ReviewView {
-    pub(super) fn new(file: &Evidence, run: &TestRun) -> Self {
-        let review = file.review(run);
+    pub(super) fn new(file: &Evidence, run: &TestRun, review: &Review) -> Self {
         let promise = |&(property, standing): &(Property, Standing)| {
             let (standing, count, why) = match standing {
                 Standing::Holds(checks) => ("holds", checks, None),
@@ -97,38 +109,47 @@ impl ReviewView {
         let findings = review.violations.iter().chain(&review.notes);
         Self {
             promises: review.promises.iter().map(promise).collect(),
-            findings: findings.map(|finding| diagnosis(finding, run)).collect(),
-            stories: stories(file, run, &review),
+            findings: findings.map(|finding| DiagnosisView::new(file, run, finding)).collect(),
+            stories: stories(file, run, review),
             is_of_nodes: file.is_of_nodes(run),
         }
     }
 }
 
-fn diagnosis(finding: &Finding, run: &TestRun) -> DiagnosisView {
-    let causes = finding.causes.iter().map(|suspect| CauseView {
-        title: (&suspect.cause.title).into(),
-        shape: suspect.cause.shape,
-        ruled_out: suspect.ruled_out.map(PhraseView::from),
-    });
-    let waiting = match run.records.get(finding.record).map(|record| &record.what) {
-        Some(What::Stalled(stall)) if finding.property.is_none() => Some(stall.waiting.clone()),
-        _ => None,
-    };
-    DiagnosisView {
-        property: finding.property.map(Property::id),
-        record: finding.record,
-        server: finding.server.map(|server| server.0),
-        headline: (&finding.headline).into(),
-        clue: finding.clue.as_ref().map(PhraseView::from),
-        look: finding.look.into(),
-        at: finding.at.clone(),
-        proof: finding.proof.iter().map(|&(record, word)| (record, word.into())).collect(),
-        lines: finding
-            .proof
-            .iter()
-            .filter_map(|(at, _)| Some(run.records.get(*at)?.line))
-            .collect(),
-        causes: causes.collect(),
-        waiting,
+impl DiagnosisView {
+    pub(super) fn new(file: &Evidence, run: &TestRun, finding: &Finding) -> Self {
+        let causes = finding.causes.iter().map(|suspect| CauseView {
+            title: (&suspect.cause.title).into(),
+            shape: suspect.cause.shape,
+            ruled_out: suspect.ruled_out.map(PhraseView::from),
+        });
+        let waiting = match run.records.get(finding.record).map(|record| &record.what) {
+            Some(What::Stalled(stall)) if finding.property.is_none() => Some(stall.waiting.clone()),
+            _ => None,
+        };
+        let cycle = file.cycle(run, finding.record).iter().cloned().map(|wait| WaitView {
+            function: wait.function,
+            at: wait.at,
+            holds: wait.holds,
+            waits: wait.waits,
+        });
+        Self {
+            property: finding.property.map(Property::id),
+            record: finding.record,
+            server: finding.server.map(|server| server.0),
+            headline: (&finding.headline).into(),
+            clue: finding.clue.as_ref().map(PhraseView::from),
+            look: finding.look.into(),
+            at: finding.at.clone(),
+            proof: finding.proof.iter().map(|&(record, word)| (record, word.into())).collect(),
+            lines: finding
+                .proof
+                .iter()
+                .filter_map(|(at, _)| Some(run.records.get(*at)?.line))
+                .collect(),
+            causes: causes.collect(),
+            waiting,
+            cycle: cycle.collect(),
+        }
     }
 }

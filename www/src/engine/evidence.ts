@@ -1,16 +1,35 @@
 /** Reads and judges a trace or a log with the core's tools, in slices, so that the page stays responsive. */
-import type { EvidenceFile, ReadingView, ReviewView, TestView } from '../../../wasm/pkg/tools/kvraft_tools.js';
+import type { EvidenceFile, PhraseView, ReadingView, ReviewView, TestView } from '../../../wasm/pkg/tools/kvraft_tools.js';
 import { loadTools } from './engine.ts';
 
 export type {
+  AccountView,
+  AdviceView,
+  ChangeView,
+  CurveView,
   DiagnosisView,
+  ExcerptView,
+  ExplainedStepView,
+  ExplanationView,
   KnownServerView,
+  LeadView,
   LineView,
   MomentView,
+  OverviewView,
   PhraseView,
+  PointView,
   PromiseView,
   RecordedRun,
+  ReportView,
+  SectionView,
+  ShareView,
+  SourceView,
   StoryView,
+  SuspectPlaceView,
+  Variable,
+  WaitView,
+  WindowView,
+  WriteView,
 } from '../../../wasm/pkg/tools/kvraft_tools.js';
 
 /** A run with its review. `at` is its position in the file. */
@@ -18,7 +37,7 @@ export type JudgedRun = TestView & ReviewView & { readonly at: number };
 
 export interface Evidence extends Omit<ReadingView, 'runs'> {
   readonly runs: readonly JudgedRun[];
-  readonly file: Pick<EvidenceFile, 'line' | 'open' | 'free'>;
+  readonly file: Pick<EvidenceFile, 'line' | 'open' | 'report' | 'sources' | 'addSource' | 'free'>;
 }
 
 /** The bytes that are fetched at a time, and those that are read without a pause. */
@@ -71,6 +90,28 @@ export async function readEvidence(
   } finally {
     reader.free();
   }
+}
+
+/** Joins a source file to the runs that name it. Resolves to the reason if none takes it. */
+export async function joinSource(evidence: Evidence, source: File): Promise<PhraseView | undefined> {
+  // The core refuses a file that is longer than this, so its rest need not be read.
+  const bytes = new Uint8Array(await source.slice(0, BLOCK).arrayBuffer());
+  return evidence.file.addSource(source.name, fromGbk(bytes) ?? bytes);
+}
+
+/** A text in GBK as UTF-8. The core has no table for that, and would lose the Chinese comments. */
+function fromGbk(bytes: Uint8Array): Uint8Array | undefined {
+  const decode = (encoding: string): string | undefined => {
+    try {
+      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    } catch {
+      return undefined;
+    }
+  };
+  // In Western code pages, a byte above ASCII mostly stands alone.
+  const hasPair = bytes.some((byte, at) => byte > 0x7f && (bytes[at + 1] ?? 0) > 0x7f);
+  const text = hasPair && decode('utf-8') === undefined ? decode('gbk') : undefined;
+  return text === undefined ? undefined : new TextEncoder().encode(text);
 }
 
 /** Not a timer, because a tab behind the reader's terminal gets only one timer a second. */

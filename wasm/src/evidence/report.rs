@@ -1,0 +1,148 @@
+//! The findings of a run, explained.
+
+use super::account::AccountView;
+use super::judged::Judged;
+use super::review::{DiagnosisView, PhraseView};
+use super::story::CatchView;
+use kvraft_core::evidence::{Evidence, Explanation, Opening, TestRun};
+use kvraft_core::hunt::{Finding, Verdict};
+use serde::Serialize;
+use tsify::Tsify;
+
+/// All that is wrong in one run.
+#[derive(Debug, Serialize, Tsify)]
+pub struct ReportView {
+    /// The gravest first.
+    explanations: Vec<ExplanationView>,
+    /// Why its test has failed.
+    account: Option<AccountView>,
+    /// What a run that was sent shows first: a position in `explanations`, or -1 for the account.
+    opens: Option<i32>,
+}
+
+/// A finding, from its cause to its consequence.
+#[derive(Debug, Serialize, Tsify)]
+pub struct ExplanationView {
+    kind: String,
+    finding: DiagnosisView,
+    #[tsify(type = "'broken-promise' | 'stall' | 'wrong-step' | 'note'")]
+    class: &'static str,
+    /// The name of its class.
+    label: PhraseView,
+    count: u64,
+    headline: PhraseView,
+    steps: Vec<ExplainedStepView>,
+    cause: Option<PhraseView>,
+    /// The sentence of Figure 2 or 13 that the cause breaks.
+    rule: Option<PhraseView>,
+    /// The most likely first.
+    places: Vec<SuspectPlaceView>,
+    suspects: Vec<SuspectView>,
+    /// Whether the test has failed for another reason.
+    is_separate: bool,
+    /// The sentence that says so.
+    separate: Option<PhraseView>,
+    /// The record to show first.
+    moment: usize,
+    /// What the hunt says of it, in a run of the hunt.
+    caught: Option<CatchView>,
+}
+
+/// One step on the way to a finding.
+#[derive(Debug, Serialize, Tsify)]
+pub struct ExplainedStepView {
+    record: usize,
+    server: Option<u32>,
+    text: PhraseView,
+    is_cause: bool,
+}
+
+/// A line of the source to look at.
+#[derive(Debug, Serialize, Tsify)]
+pub struct SuspectPlaceView {
+    at: String,
+    function: Option<String>,
+    /// The record in which it ran.
+    record: usize,
+    why: PhraseView,
+    /// Whether the line is right, and something is missing next to it.
+    is_missing: bool,
+}
+
+/// A usual mistake that the run does not contradict.
+#[derive(Debug, Serialize, Tsify)]
+pub struct SuspectView {
+    title: PhraseView,
+    /// A few lines of Go; empty for nodes, and where the program's own source is there.
+    shape: &'static str,
+}
+
+/// The opening that JavaScript means by a number.
+pub(super) fn opening(number: i32) -> Opening {
+    usize::try_from(number).map_or(Opening::Account, Opening::Explanation)
+}
+
+impl ReportView {
+    pub(super) fn new(judged: &Judged, at: usize) -> Self {
+        let (file, run, report) = (&judged.file, &judged.file.runs[at], judged.report(at));
+        let hunted = file.trace_of_hunt(run).filter(|_| !report.explanations.is_empty());
+        let (trace, skipped) = hunted.unwrap_or_default();
+        let caught = Verdict::read(&trace).unwrap_or_default().findings;
+        let view = |one: &Explanation| {
+            let line = run.records.get(one.finding.record).map_or(0, |record| record.line);
+            let like = caught.iter().filter(|found| {
+                found.kind == one.kind || found.judged.as_ref() == Some(&one.finding)
+            });
+            explanation(file, run, one, like.min_by_key(|it| line.abs_diff(it.line + skipped)))
+        };
+        Self {
+            explanations: report.explanations.iter().map(view).collect(),
+            account: file.account(run, judged.review(at)).as_ref().map(AccountView::from),
+            opens: file.opening(run, report).and_then(|opening| {
+                let Opening::Explanation(at) = opening else { return Some(-1) };
+                at.try_into().ok()
+            }),
+        }
+    }
+}
+
+fn explanation(
+    file: &Evidence,
+    run: &TestRun,
+    one: &Explanation,
+    caught: Option<&Finding>,
+) -> ExplanationView {
+    let steps = one.steps.iter().map(|step| ExplainedStepView {
+        record: step.record,
+        server: step.server.map(|server| server.0),
+        text: (&step.statement).into(),
+        is_cause: step.is_cause,
+    });
+    let places = one.places.iter().map(|place| SuspectPlaceView {
+        at: place.at.clone(),
+        function: place.function.clone(),
+        record: place.record,
+        why: (&place.why).into(),
+        is_missing: place.is_missing,
+    });
+    let suspects = one.suspects.iter();
+    ExplanationView {
+        kind: one.kind.clone(),
+        finding: DiagnosisView::new(file, run, &one.finding),
+        class: one.class.code(),
+        label: one.class.word().into(),
+        count: one.count,
+        headline: (&one.headline).into(),
+        steps: steps.collect(),
+        cause: one.cause.as_ref().map(PhraseView::from),
+        rule: one.rule.map(PhraseView::from),
+        places: places.collect(),
+        suspects: suspects
+            .map(|it| SuspectView { title: (&it.title).into(), shape: it.shape })
+            .collect(),
+        is_separate: one.is_separate,
+        separate: one.is_separate.then(|| Explanation::SEPARATE.into()),
+        moment: one.moment(),
+        caught: caught.map(CatchView::from),
+    }
+}
