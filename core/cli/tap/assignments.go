@@ -15,10 +15,12 @@ type assignments struct {
 	rafts   map[string]bool // the fields by which other structs point to their Raft
 }
 
+var handlerTypes = regexp.MustCompile(`^(\*|[A-Z]|\w+\.)[\w.]*,\*[\w.]+>$`)
+
 func assignmentsOf(p *pkg) *assignments {
 	a := &assignments{map[string]bool{}, map[string]bool{}}
 	for _, fn := range p.functions() {
-		if fn.Recv != nil && fn.Name.IsExported() && len(fn.types) == 2 && fn.returned == nil && strings.HasPrefix(fn.types[1], "*") {
+		if strings.HasPrefix(fn.name, "Raft.") && fn.Name.IsExported() && handlerTypes.MatchString(fn.signature()) {
 			params := fn.Type.Params.List
 			a.replies[lastName(params[len(params)-1].Type)] = true
 		}
@@ -61,6 +63,8 @@ func (a *assignments) ofCallsIn(f *file, statement ast.Stmt) (targets []string) 
 		switch n := n.(type) {
 		case *ast.BlockStmt, *ast.GoStmt, *ast.DeferStmt:
 			return false
+		case *ast.IfStmt:
+			return n == statement // That of an else may not be reached.
 		case *ast.CallExpr:
 			targets = append(targets, a.ofCall(f, n)...)
 		}
@@ -139,7 +143,7 @@ func isAddress(e ast.Expr) bool {
 	return ok && unary.Op == token.AND
 }
 
-// origin returns the type of a parameter, or the first value of a local variable. The Raft that Make makes has both.
+// origin returns the type of a parameter, or the first value of a local variable. For a new Raft it returns both.
 func origin(name *ast.Ident) (declared, value ast.Expr) {
 	if name.Obj == nil {
 		return nil, nil

@@ -139,6 +139,10 @@ func (l *lab) hookRaft(p *pkg) bool {
 			fn.wrap("CALL; kvrafttap.GetState(self, RESULTS)")
 		case "Raft.Start any>int,int,bool", "Raft.CondInstallSnapshot int,int,[]byte>bool":
 			fn.wrap("CALL; kvrafttap." + fn.Name.Name + "(self, ARGS, RESULTS)")
+		case "Raft.Snapshot int,[]byte>":
+			if fn.params[0] != "nil" {
+				fn.prepend("defer kvrafttap.Snapshot(" + fn.params[0] + ")()")
+			}
 		case "Raft.Kill >":
 			fn.prepend("kvrafttap.Kill(" + fn.self + ")")
 		}

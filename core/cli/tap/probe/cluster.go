@@ -21,7 +21,8 @@ type cluster struct {
 	clients     int
 	paths       map[pathKey]int // their numbers; 0 for one that cannot be told
 	pathNumbers map[string]int  // by the members of their lines
-	unseen      line            // why the calls may not be all; nil if nothing says so
+	learned     learned
+	unseen      line // why the calls may not be all; nil if nothing says so
 }
 
 // An end is a labrpc.ClientEnd.

@@ -134,7 +134,7 @@ func (m *Mutex) takeInHunt(kind int) {
 }
 
 // Deadlock writes who waits for whom at the lock of this claim. The server is nil for a client.
-func (c *Claim) Deadlock(server *int, text string) {
+func (c *Claim) Deadlock(server *int, at, text string) {
 	mu.Lock()
 	defer mu.Unlock()
 	if untraced || c.lock == nil {
@@ -145,7 +145,7 @@ func (c *Claim) Deadlock(server *int, text string) {
 		if server != nil {
 			l = l.number("s", *server)
 		}
-		write(j.describe(l.text("why", "lock").place("at", c.At).text("text", text), c.lock))
+		write(j.describe(l.text("why", "lock").place("at", at).text("text", text), c.lock))
 	}
 }
 

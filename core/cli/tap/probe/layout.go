@@ -14,6 +14,7 @@ type layout struct {
 	lists           [2]*variable // nextIndex and matchIndex
 	shape           *shape
 	ends            []*endField
+	bases           []*variable // if no field has a sure name for that
 }
 
 // The layout of the one Raft type of this program. Guarded by mu.
@@ -49,6 +50,9 @@ func layoutOf(source Source) *layout {
 	found.lists[1] = f.choose("match", isList, find(f.all, isList, "match(ed)?(index(e?s)?)?"))
 	if found.log != nil {
 		found.shape, found.ends = shapeOf(found.log.typ), f.endFields(found.log)
+		if found.numbers[baseNumber] == nil {
+			found.bases = f.baseCandidates()
+		}
 	}
 	f.tell()
 	return found

@@ -33,7 +33,7 @@ func (life *Life) bindLock() {
 	mu.Unlock()
 	m.guard.Store(g)
 	if m.TryLock() {
-		if members := g.change(); members != nil {
+		if members := g.change(nil); members != nil {
 			g.show(members, site{}, nil)
 		}
 		m.Unlock()

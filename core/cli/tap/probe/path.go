@@ -33,6 +33,7 @@ type Trail struct {
 	count             int // more than fit into ran if the path is too long to be known
 	from              int // where the locked section begins
 	isLocked          bool
+	snapshot          int      // the index with which it is in Raft.Snapshot, or 0
 	firstLock         site     // of the handler
 	request, response *Message // that it handles, and that it has just received
 	handled           *Message // the response that the locked section is for

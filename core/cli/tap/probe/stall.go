@@ -46,7 +46,7 @@ func (g *guard) section() *Trail {
 //go:norace
 func (g *guard) endSection() {
 	trail := g.section()
-	if members := g.change(); members != nil {
+	if members := g.change(trail); members != nil {
 		var unlock site
 		unlock.take(3, 3)
 		g.show(members, unlock, trail)
@@ -57,10 +57,17 @@ func (g *guard) endSection() {
 }
 
 // change returns the members of a state line if something has changed. The caller holds the server's lock.
-func (g *guard) change() line {
+//
+//go:norace
+func (g *guard) change(trail *Trail) line {
 	if !g.life.alive() {
 		return nil
 	}
+	snapshot := 0
+	if trail != nil {
+		snapshot = trail.snapshot
+	}
+	g.life.view.learnBase(&g.life.cluster.learned, snapshot)
 	return g.life.view.change()
 }
 

@@ -109,7 +109,7 @@ func (w *world) blameLock() bool {
 		problem.Layer = "raft"
 	}
 	if !w.isOver {
-		first.holder.Deadlock(a.id(), problem.Text)
+		first.holder.Deadlock(a.id(), problem.At, problem.Text)
 	}
 	w.harm(problem)
 	return true
