@@ -52,7 +52,7 @@ pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
 pub use judges::REPORT_WORDS;
-pub use judges::{ACCOUNT_WORDS, Account, Advice, Curve, Share, Span, Window};
+pub use judges::{ACCOUNT_WORDS, ADVICE_WORDS, Account, Advice, Curve, Share, Span, Window};
 pub use judges::{CAUSES, FINDING_WORDS, Harm, review};
 pub use lines::{LINE_KEPT, Lines};
 pub use log::{Log, LogChange};

@@ -17,6 +17,7 @@ mod docket;
 mod elections;
 mod explain;
 mod fate;
+mod faults;
 mod first_apply;
 mod habits;
 mod harm;
@@ -35,7 +36,7 @@ mod votes;
 mod words;
 mod writers;
 
-pub use account::{ACCOUNT_WORDS, Account, Advice, Curve, Share, Span, Window};
+pub use account::{ACCOUNT_WORDS, ADVICE_WORDS, Account, Advice, Curve, Share, Span, Window};
 pub use causes::CAUSES;
 pub use explain::REPORT_WORDS;
 pub use harm::Harm;

@@ -5,12 +5,13 @@
 
 use super::case::Case;
 use super::docket::{Docket, say};
+use super::faults::{Faults, is_fault};
 use super::{causes, elections, words};
 use crate::check::{Breach, Property};
 use crate::evidence::finding::Finding;
-use crate::evidence::record::{Rpc, What};
+use crate::evidence::record::Rpc;
 use crate::evidence::run::Clock;
-use crate::types::{NodeId, Tick};
+use crate::types::Tick;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The shortest time without a fault that is judged, in ms.
@@ -31,35 +32,8 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
     refusals(case, docket);
 }
 
-/// The tester's faults that are in force.
-#[derive(Default)]
-struct Faults {
-    down: BTreeSet<NodeId>,
-    cut: BTreeSet<(NodeId, NodeId)>,
-}
-
-impl Faults {
-    fn reaches(&self, from: NodeId, to: NodeId) -> bool {
-        !self.down.contains(&from)
-            && !self.down.contains(&to)
-            && (from == to || !self.cut.contains(&(from, to)))
-    }
-
-    /// A majority whose servers reach each other, and have no link with any other.
-    fn majority(&self, case: &Case<'_>) -> Option<Vec<NodeId>> {
-        let side_of = |one| case.run.ids().filter(|other| self.reaches(one, *other)).collect();
-        let side: Vec<_> =
-            case.run.ids().map(side_of).find(|side: &Vec<_>| side.len() >= case.majority())?;
-        let is_clean = |one: &NodeId| {
-            let both_ways = |other| [self.reaches(*one, other), self.reaches(other, *one)];
-            case.run.ids().all(|other| both_ways(other) == [side.contains(&other); 2])
-        };
-        side.iter().all(is_clean).then_some(side)
-    }
-}
-
 fn calm_stretches(case: &Case<'_>, docket: &mut Docket) {
-    let (mut faults, mut since) = (Faults::default(), 0);
+    let (mut faults, mut since) = (Faults::new(case.run), 0);
     let end = case.run.records.len().saturating_sub(1);
     for (at, what) in case.facts() {
         let is_hindered = case.sent(at).is_some_and(|exchange| {
@@ -70,22 +44,10 @@ fn calm_stretches(case: &Case<'_>, docket: &mut Docket) {
         let is_haunted = case.exchange(at).is_some_and(|exchange| {
             exchange.received == Some(at) && case.run.records[exchange.sent].is_after_death
         });
-        let is_fault =
-            matches!(what, What::Crashed { .. } | What::Started { .. } | What::Linked { .. });
-        if is_fault || is_hindered || is_haunted || at == end {
+        if is_fault(what) || is_hindered || is_haunted || at == end {
             check_stretch(case, (std::mem::replace(&mut since, at), at), &faults, docket);
         }
-        if let What::Crashed { server } = what {
-            faults.down.insert(*server);
-        } else if let What::Started { server } = what {
-            faults.down.remove(server);
-        } else if let What::Linked { from, to, is_up } = *what {
-            if is_up {
-                faults.cut.remove(&(from, to))
-            } else {
-                faults.cut.insert((from, to))
-            };
-        }
+        faults.take(what);
     }
 }
 
@@ -96,7 +58,7 @@ fn check_stretch(
     docket: &mut Docket,
 ) {
     let (since, length) = (Tick(case.ms(start)), case.ms(end) - case.ms(start));
-    let Some(side) = (length >= CALM).then(|| faults.majority(case)).flatten() else { return };
+    let Some(side) = (length >= CALM).then(|| faults.clean_majority()).flatten() else { return };
     let alive = (start..end).filter(|at| !case.run.records[*at].is_after_death);
     let requests = alive.filter_map(|at| case.sent(at)).filter(|one| side.contains(&one.from));
     // A request with an unknown name may be a heartbeat.

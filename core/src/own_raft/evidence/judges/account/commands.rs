@@ -1,0 +1,133 @@
+//! Why the tester or a client is not content, although Raft has applied all that it has.
+
+use super::commits::{applier, start};
+use super::hint::{Hint, SECOND, seconds};
+use super::mistakes as mistake;
+use super::scene::Scene;
+use super::story::Ask;
+use crate::evidence::record::{Role, What};
+use std::collections::BTreeMap;
+
+/// The number of requests that show a clerk's habit.
+const OFTEN: usize = 5;
+
+/// The last command of the run is applied at another index than `Start` has named, or as another value.
+pub(super) fn misplaced(scene: &Scene<'_>) -> Option<Hint> {
+    let text = |entry| &*scene.case.entries.get(entry).text;
+    // For each command: the indexes that it was given.
+    let mut given = BTreeMap::<&str, BTreeMap<i64, usize>>::new();
+    let mut last = None;
+    for (at, what) in scene.case.facts() {
+        if let What::Proposed { index: Some(index), entry, .. } = *what {
+            given.entry(text(entry)).or_default().insert(index, at);
+        } else if let What::Applied { server, index, entry: Some(entry) } = *what
+            && scene.case.entries.get(entry).has_command()
+        {
+            last = Some((at, server, index, text(entry)));
+        }
+    }
+    let (at, server, index, command) = last.filter(|(at, ..)| *at >= scene.start)?;
+    let hint = |mistake| {
+        Hint::new(mistake, at, &[("server", &server), ("index", &index), ("command", &command)])
+    };
+    if let Some(indexes) = given.get(command) {
+        let (named, _) = indexes
+            .iter()
+            .min_by_key(|(named, _)| named.abs_diff(index))
+            .filter(|_| !indexes.contains_key(&index))?;
+        return Some(hint(mistake::WRONG_INDEX).with(&[("named", named)]).at(start(scene)));
+    }
+    let (accepted, _) = given.iter().find(|(_, indexes)| indexes.contains_key(&index))?;
+    Some(hint(mistake::WRONG_COMMAND).with(&[("accepted", accepted)]).at(applier(scene)))
+}
+
+/// The first command of the run does not get index 1.
+pub(super) fn first_index(scene: &Scene<'_>) -> Option<Hint> {
+    let (at, index) = scene.case.facts().find_map(|(at, what)| {
+        if let What::Proposed { index, .. } = what { Some((at, (*index)?)) } else { None }
+    })?;
+    let needed = scene.story.reigns.iter().find_map(|reign| reign.needed);
+    let no_op = needed.filter(|first| first.value < index && first.record < at);
+    let hint = |mistake| Hint::new(mistake, at, &[("index", &index)]);
+    match no_op {
+        Some(first) => Some(
+            hint(mistake::NO_OP).at(scene.written(first.record, crate::evidence::Variable::Log)),
+        ),
+        None => (index != 1).then(|| hint(mistake::FIRST_INDEX).at(start(scene))),
+    }
+}
+
+/// A leader's log has not grown in all the time, although the tester offers a command every 50 ms.
+pub(super) fn unaccepted(scene: &Scene<'_>) -> Option<Hint> {
+    let reign = scene.story.reigns.last()?;
+    let since = scene.time(reign.record).max(scene.from);
+    let has_grown = scene
+        .story
+        .writes
+        .get(&(crate::evidence::Variable::Log, true))
+        .is_some_and(|at| scene.time(*at) >= since);
+    let shows_log = scene.story.servers.iter().all(|server| server.last.is_some());
+    let wait = Some(reign.until.saturating_sub(since))
+        .filter(|wait| *wait >= 3 * SECOND && shows_log && !has_grown)?;
+    Some(
+        Hint::new(
+            mistake::NOT_ACCEPTED,
+            reign.record.max(scene.start),
+            &[("leader", &reign.leader), ("wait", &seconds(wait))],
+        )
+        .at(start(scene)),
+    )
+}
+
+/// The oldest request of a client whose handler has not returned.
+pub(super) fn unanswered(scene: &Scene<'_>) -> Option<Hint> {
+    let (ask, (at, led)) = scene
+        .story
+        .asks
+        .iter()
+        .find_map(|ask| Some((ask, ask.received.filter(|_| ask.ended.is_none())?)))?;
+    let wait = Some(scene.to - scene.time(at)).filter(|wait| *wait >= 2 * SECOND)?;
+    let server = &scene.story.servers[(ask.server.0 - scene.case.run.first) as usize];
+    let leads = server.term.filter(|_| server.role.is_some_and(|role| role.value == Role::Leader));
+    let hint =
+        |mistake| Hint::new(mistake, at, &[("server", &ask.server), ("wait", &seconds(wait))]);
+    Some(match led.filter(|term| leads.is_none_or(|now| now.value != *term)) {
+        Some(term) => hint(mistake::WAITS_AS_FOLLOWER).with(&[("term", &term)]),
+        None => hint(mistake::NO_REPLY),
+    })
+}
+
+/// The clerks do not get their requests to the leader, or are not content with its replies.
+pub(super) fn clerks(scene: &Scene<'_>, is_slow: bool) -> Option<Hint> {
+    let asks = &scene.story.asks[scene.story.asks.partition_point(|ask| ask.sent < scene.start)..];
+    let arrived = asks.iter().filter(|ask| ask.received.is_some());
+    let is_right = |ask: &&Ask| ask.received.is_some_and(|(_, led)| led.is_some());
+    let (all, right) = (arrived.clone().count(), arrived.clone().filter(is_right).count());
+    let last = asks.last().filter(|_| asks.len() >= OFTEN)?;
+    let hint = |mistake| {
+        Hint::new(
+            mistake,
+            last.sent,
+            &[("count", &(all - right)), ("all", &all), ("server", &last.server)],
+        )
+    };
+    if right == 0 {
+        return Some(Hint::new(
+            mistake::WRONG_SERVER,
+            last.sent,
+            &[("all", &asks.len()), ("server", &last.server)],
+        ));
+    }
+    if is_slow {
+        return ((all - right) * 4 >= all).then(|| hint(mistake::FORGETS_LEADER));
+    }
+    let latest = arrived.clone().rfind(is_right)?;
+    let again = arrived.filter(is_right).filter(|ask| ask.print == latest.print).count();
+    (again >= OFTEN && again * 10 >= right).then(|| {
+        Hint::new(
+            mistake::ASKS_AGAIN,
+            latest.sent,
+            &[("count", &again), ("server", &latest.server)],
+        )
+    })
+}

@@ -1,0 +1,154 @@
+//! Why an entry that a majority has is not committed, not made known, or not applied.
+
+use super::hint::{Hint, MS, Mistake, mean, ms, seconds};
+use super::mistakes as mistake;
+use super::replication::Pair;
+use super::scene::Scene;
+use super::shares::Division;
+use super::stages::{Gap, Stage, Stretch};
+use super::story::Trip;
+use crate::evidence::Variable;
+use crate::evidence::record::What;
+
+/// A stage that always ends within this time is slow, not stuck.
+const STUCK: u64 = 700 * MS;
+/// A wait that is longer than waking a goroutine takes.
+const POLLED: u64 = 5 * MS;
+
+/// A stage that ends each time, but only after a timer: the number of its stretches, and their mean.
+pub(super) fn delay(division: &Division, stage: Stage, mistake: &'static Mistake) -> Option<Hint> {
+    let lengths = || division.of(stage).map(|one| one.to - one.from);
+    let (count, wait) =
+        mean(lengths()).filter(|(count, wait)| *count >= 5 && (POLLED..STUCK).contains(wait))?;
+    Some(Hint::new(
+        mistake,
+        division.focus(stage)?.record,
+        &[("count", &count), ("wait", &ms(wait))],
+    ))
+}
+
+fn stuck<'a>(pair: &Pair<'a>) -> Option<(&'a Gap, impl Fn(&'static Mistake) -> Hint)> {
+    let Stretch { from, to, record, gap, .. } = pair.focus;
+    let hint = move |mistake| {
+        pair.hint(mistake, *record).with(&[("index", &gap.index), ("wait", &seconds(to - from))])
+    };
+    (to - from >= STUCK).then_some((gap, hint))
+}
+
+pub(super) fn uncommitted(pair: &Pair<'_>) -> Option<Hint> {
+    let (scene, (gap, hint)) = (pair.scene, stuck(pair)?);
+    let servers = scene.case.run.servers;
+    let hint = |mistake| {
+        hint(mistake).with(&[
+            ("copies", &gap.holders),
+            ("servers", &servers),
+            ("name", &scene.name(Variable::Commit)),
+        ])
+    };
+    let is_response = |trip: &&Trip<'_>| {
+        trip.one.from == pair.leader && trip.one.is_granted() && !trip.is_heartbeat()
+    };
+    let response =
+        scene.story.trips.iter().rev().filter(is_response).find(|trip| trip.reaction.is_some());
+    let handled = response.and_then(|trip| scene.reaction(trip, Variable::Match));
+    if let Some(matched) =
+        gap.matched.filter(|matched| *matched < gap.index && scene.case.run.has_all_messages)
+    {
+        return Some(
+            hint(mistake::MATCH_LAGS)
+                .with(&[("matched", &matched)])
+                .at(scene.leaders_write(Variable::Match))
+                .at(handled),
+        );
+    }
+    let mistake = if scene.story.fewest.is_some_and(|fewest| gap.holders < fewest) {
+        mistake::MAJORITY_TOO_LARGE
+    } else if gap.is_behind_old {
+        mistake::STOPS_AT_OLD_TERM
+    } else {
+        mistake::NOT_COMMITTED
+    };
+    Some(
+        hint(mistake)
+            .with(&[("commit", &gap.commit?)])
+            .at(scene.leaders_write(Variable::Commit))
+            .at(handled),
+    )
+}
+
+pub(super) fn untold(pair: &Pair<'_>) -> Option<Hint> {
+    let (scene, (gap, hint)) = (pair.scene, stuck(pair)?);
+    let since = pair.trips.partition_point(|trip| trip.one.sent < pair.focus.record);
+    let pair = Pair { trips: &pair.trips[since..], ..*pair };
+    let is_told =
+        |trip: &Trip<'_>| trip.one.request.commit >= Some(gap.index) && trip.one.is_granted();
+    let with = |mistake, (trip, count): (&Trip<'_>, usize)| {
+        let mut hint =
+            hint(mistake).with(&[("count", &count), ("name", &scene.name(Variable::Commit))]);
+        hint.record = trip.one.shown();
+        hint
+    };
+    if let Some(found) = pair.habit(|trip| {
+        trip.one.request.commit.is_some() && trip.one.request.commit < trip.sender.commit
+    }) {
+        Some(
+            with(mistake::COMMIT_UNSENT, found)
+                .with(&[("commit", &found.0.one.request.commit?)])
+                .at(scene.call(found.0)),
+        )
+    } else if let Some(found) =
+        pair.habit(|trip| is_told(trip) && trip.one.end() >= trip.one.request.commit)
+    {
+        let hint = with(mistake::COMMIT_IGNORED, found).with(&[("commit", &gap.commit?)]);
+        Some(hint.at(scene.decision(found.0)).at(scene.followers_write(Variable::Commit)))
+    } else if let Some(found) = pair.habit(is_told) {
+        Some(
+            with(mistake::SHORT_HEARTBEATS, found)
+                .with(&[("last", &found.0.one.end()?)])
+                .at(scene.call(found.0)),
+        )
+    } else {
+        pair.blockade()
+    }
+}
+
+pub(super) fn unapplied(pair: &Pair<'_>) -> Option<Hint> {
+    let (scene, (gap, hint)) = (pair.scene, stuck(pair)?);
+    let applied = gap.delivered.map(|(index, _)| index).or(gap.applied)?;
+    let hint = |mistake| {
+        hint(mistake).with(&[("applied", &applied), ("name", &scene.name(Variable::Applied))])
+    };
+    let raised = gap.committed.and_then(|at| scene.written(at, Variable::Commit));
+    let applier = applier(scene);
+    gap.commit?;
+    Some(if let Some(base) = gap.base.filter(|base| applied < *base) {
+        hint(mistake::SNAPSHOT_UNAPPLIED)
+            .with(&[("base", &base)])
+            .at(scene.followers_write(Variable::Base))
+    } else if let Some(counted) = gap.applied.filter(|counted| *counted >= gap.index) {
+        hint(mistake::APPLY_SKIPPED).with(&[("counted", &counted)]).at(applier)
+    } else if gap.committed.is_some()
+        && gap.delivered.is_some_and(|(_, at)| Some(at) > gap.committed)
+    {
+        hint(mistake::APPLY_STOPS).at(applier)
+    } else {
+        hint(mistake::NOT_APPLIED).at(raised).at(applier)
+    })
+}
+
+/// The place where commands are applied.
+pub(super) fn applier<'a>(scene: &Scene<'a>) -> Option<&'a str> {
+    let last = scene.story.applied.and_then(|point| scene.case.sent_at(point.record));
+    scene.followers_write(Variable::Applied).or(scene.leaders_write(Variable::Applied)).or(last)
+}
+
+/// The place where `Start` accepts a command.
+pub(super) fn start<'a>(scene: &Scene<'a>) -> Option<&'a str> {
+    let last = scene
+        .case
+        .run
+        .records
+        .iter()
+        .rposition(|record| matches!(record.what, What::Proposed { .. }));
+    scene.leaders_write(Variable::Log).or(last.and_then(|at| scene.case.sent_at(at)))
+}

@@ -1,0 +1,150 @@
+//! The account of a test that waited in vain, or too long: the largest share of the time, and its reasons.
+
+use super::commits::{self, delay};
+use super::complaint::Kind;
+use super::hint::{Hint, seconds};
+use super::replication::{self, Pair};
+use super::scene::Scene;
+use super::shares::{self, Division};
+use super::stages::{Stage, Stretch};
+use super::types::Account;
+use super::{commands, mistakes as mistake, unrest, voting, words};
+use crate::evidence::Variable;
+use crate::evidence::finding::Statement;
+use crate::evidence::judges::docket::say;
+
+/// The number of things to try.
+const ADVICE: usize = 3;
+/// A share gets advice of its own if the window is at most this many times as long.
+const NOTABLE: u64 = 6;
+
+/// Fills in an account. Returns none if no time has passed in the scene.
+pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Option<()> {
+    let unrest = unrest::find(scene);
+    let division = Division::new(scene, unrest.as_ref().map_or(&[], |unrest| &unrest.replaced));
+    let unrest = unrest.map(|unrest| unrest.hint);
+    let whole = scene.to - scene.from;
+    // The tester's own faults and sleeps are the reason only if there is no other.
+    let is_ours =
+        |stage: Stage| stage != Stage::NoMajority && !(kind == Kind::Slow && stage.is_idle());
+    let mut stages =
+        division.ranked(|stage| is_ours(stage) || division.total(stage) >= whole - whole / 20);
+    let largest = *stages.first()?;
+    stages.retain(|stage| *stage == largest || division.total(*stage) >= whole / NOTABLE);
+
+    let of = |stage: &Stage| reasons(scene, kind, &division, *stage, unrest.as_ref());
+    let mut hints = of(&largest);
+    let (part, whole) = (seconds(division.total(largest)), seconds(whole));
+    let times: &[(_, &dyn std::fmt::Display)] = &[("part", &part), ("whole", &whole)];
+    account.headline = match hints.first() {
+        Some(first) => first.clone().with(times).say(&first.mistake.headline),
+        None => say(largest.words().2, times),
+    };
+    hints.extend(stages[1..].iter().flat_map(of).chain(unrest.clone()));
+    account.shares = division.shares(scene, largest);
+    for hint in &hints {
+        if account.advice.len() < ADVICE
+            && account.advice.iter().all(|one| one.title.code != hint.mistake.title.code)
+        {
+            account.advice.push(hint.advice());
+        }
+    }
+    let few = hints.iter().find(|hint| hint.mistake == mistake::FEW_ENTRIES);
+    if let Some((few, share)) =
+        few.zip(account.shares.iter_mut().find(|share| share.code == Stage::Copying.words().0))
+    {
+        share.label = few.say(words::COPYING_FEW);
+    }
+    let focus = division.focus(largest)?;
+    account.window = Some(shares::window(scene));
+    account.curve = shares::curve(scene, focus);
+    account
+        .ruled_out
+        .extend(replication::ruled_out(scene, largest).into_iter().chain(steady(scene, largest)));
+    (account.moment, account.moment_note) = moment(scene, &division, focus);
+    Some(())
+}
+
+/// The mistakes that a stage's time shows, the most certain first.
+fn reasons(
+    scene: &Scene<'_>,
+    kind: Kind,
+    division: &Division,
+    stage: Stage,
+    unrest: Option<&Hint>,
+) -> Vec<Hint> {
+    let Some(focus) = division.focus(stage) else { return Vec::new() };
+    let (pair, unrest) = (Pair::of(scene, focus), unrest.cloned());
+    let of_pair = |find: fn(&Pair<'_>) -> Option<Hint>| pair.as_ref().and_then(find);
+    let slow = |mistake, place| {
+        delay(division, stage, mistake).filter(|_| kind == Kind::Slow).map(|hint| hint.at(place))
+    };
+    let unaccepted = || commands::unaccepted(scene).filter(|_| kind == Kind::NoAgreement);
+    let hints = match stage {
+        Stage::NoMajority => Vec::new(),
+        Stage::NoLeader => return voting::hints(scene, division),
+        Stage::Replaced => vec![unrest, replication::single_steps(scene)],
+        Stage::NoEntry => vec![commands::unanswered(scene), unaccepted(), unrest],
+        Stage::Unanswered | Stage::Probing | Stage::Snapshot | Stage::Copying => {
+            return replication::hints(scene, focus);
+        }
+        Stage::Waiting => vec![
+            slow(mistake::WAITS_TO_SEND, commits::start(scene))
+                .or_else(|| of_pair(|pair| pair.blockade())),
+        ],
+        Stage::Uncommitted => vec![
+            of_pair(commits::uncommitted)
+                .or(slow(mistake::COMMITS_LATE, scene.leaders_write(Variable::Commit))),
+        ],
+        Stage::Untold => vec![
+            of_pair(commits::untold)
+                .or(slow(mistake::TELLS_LATE, scene.leaders_write(Variable::Commit))),
+        ],
+        Stage::Unapplied => vec![
+            of_pair(commits::unapplied).or(slow(mistake::APPLIES_LATE, commits::applier(scene))),
+        ],
+        Stage::Serving => vec![
+            commands::unanswered(scene),
+            slow(mistake::REPLIES_LATE, None)
+                .or_else(|| commands::clerks(scene, kind == Kind::Slow)),
+        ],
+        Stage::Asking => {
+            vec![commands::clerks(scene, kind == Kind::Slow), slow(mistake::CLERK_SLEEPS, None)]
+        }
+        Stage::Led => vec![voting::denial(scene), voting::ignored_term(scene), unrest],
+        Stage::Done => {
+            vec![commands::misplaced(scene), unaccepted(), voting::ignored_term(scene), unrest]
+        }
+    };
+    hints.into_iter().flatten().collect()
+}
+
+/// Rules out elections, if one server has led all the time.
+fn steady(scene: &Scene<'_>, largest: Stage) -> Option<Statement> {
+    let reign = scene
+        .story
+        .reigns
+        .last()
+        .filter(|reign| reign.record <= scene.start && reign.until == scene.to)?;
+    let is_about_entries = (Stage::Unanswered..=Stage::Unapplied).contains(&largest);
+    is_about_entries
+        .then(|| say(words::NOT_ELECTIONS, &[("leader", &reign.leader), ("term", &reign.term)]))
+}
+
+/// The last moment of the largest share under its leader.
+fn moment(scene: &Scene<'_>, division: &Division, focus: &Stretch) -> (usize, Option<Statement>) {
+    let last =
+        division.of(focus.stage).filter(|one| one.reign == focus.reign).last().unwrap_or(focus);
+    let records = &scene.case.run.records;
+    let at = records.partition_point(|record| record.time < last.to).saturating_sub(1);
+    let reign = last.reign.map(|reign| &scene.story.reigns[reign]);
+    let challenge =
+        reign.and_then(|reign| Some((reign.term, &scene.story.campaigns[reign.challenge?])));
+    let note = match challenge.filter(|(_, campaign)| scene.time(campaign.record) == last.to) {
+        Some((term, campaign)) => {
+            Some(say(words::BEFORE_ELECTION, &[("server", &campaign.server), ("term", &term)]))
+        }
+        None => (last.to == scene.to).then(|| say(words::AT_THE_END, &[])),
+    };
+    (at, note)
+}
