@@ -8,14 +8,14 @@ import { linkNotice } from './wasm/texts.ts';
 export interface DoorActions {
   readonly choose: () => void;
   readonly read: (text: string) => void;
-  readonly sample: (of: 'hunt' | 'trace') => void;
+  readonly sample: (file: string) => void;
 }
 
 const LOG = '003415 VOTE S3 votes for S0 in T1\n003417 VOTE S0 received vote from S3 in T1';
 const STATE = '{"e":"state","s":1,"term":2,"vote":4}';
 
-/** `card` takes the place of the drop zone. */
-export function door(card: TemplateResult | undefined, act: DoorActions, speech: Speech): TemplateResult {
+/** `card` takes the place of the drop zone; `kept` lists the runs in this browser. */
+export function door(card: TemplateResult | undefined, kept: TemplateResult | undefined, act: DoorActions, speech: Speech): TemplateResult {
   const { say, language } = speech;
   const tap = new URL('kvraft-tap.go', location.href).href;
   const guide = `./docs/${language}/own-raft.html`;
@@ -28,6 +28,7 @@ export function door(card: TemplateResult | undefined, act: DoorActions, speech:
     <div class="welcome">
       <h2 tabindex="-1">${say('door.title')}</h2>
       ${linked === undefined ? html`<p class="muted">${say('door.lead')}</p>` : html`<p><b>${linked}</b></p>`}
+      ${kept}
     </div>
     <div class="steps">
       <h3>${say('door.save')}</h3>
@@ -46,7 +47,7 @@ export function door(card: TemplateResult | undefined, act: DoorActions, speech:
           <p class="muted">${withCode(say('door.drop.note'))}</p>
           <p class="buttons">
             <button class="primary" data-testid="own-choose" @click=${act.choose}>${say('door.choose')}</button>
-            <button data-testid="own-hunt-sample" @click=${() => act.sample('hunt')}>${say('door.sample')}</button>
+            <button data-testid="own-hunt-sample" @click=${() => act.sample('sample-hunt.jsonl')}>${say('door.sample')}</button>
           </p>
           <p class="muted">${say('door.private')}</p>
         </div>
@@ -63,7 +64,8 @@ export function door(card: TemplateResult | undefined, act: DoorActions, speech:
         <h3>${say('door.rare')}</h3>
         <p class="muted">${withCode(say('door.rare.note'))} <a href=${guide}>${say('door.guide')}</a></p>
         ${commandLine(`${TAP} -run 3A`, speech)}
-        <button class="link" data-testid="own-sample" @click=${() => act.sample('trace')}>${say('door.rare.sample')}</button>
+        <button class="link" data-testid="own-slow-sample" @click=${() => act.sample('sample-slow.jsonl.gz')}>${say('door.slow.sample')}</button>
+        <button class="link" data-testid="own-sample" @click=${() => act.sample('sample-trace.jsonl')}>${say('door.rare.sample')}</button>
       </div>
       <div>
         <h3>${say('door.languages')}</h3>

@@ -13,18 +13,13 @@ export interface Spot {
   readonly record?: number | undefined;
 }
 
-export interface SourceText {
-  readonly name: string;
-  readonly text: string;
-}
-
 /** A trace or a log as it was dropped, with the source that has joined it. Never a program. */
 export interface KeptFile {
   readonly id: string;
   readonly name: string;
   readonly blob: Blob;
   readonly isOneCluster: boolean;
-  readonly sources: readonly SourceText[];
+  readonly sources: readonly File[];
   /** When it was opened, in ms since 1970. */
   readonly time: number;
 }
@@ -67,11 +62,12 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 
 /** The files among stored values, the newest first. */
 export function filesIn(stored: readonly unknown[]): readonly KeptFile[] {
-  const isSource = (value: unknown): boolean => isText(membersOf(value)['name']) && isText(membersOf(value)['text']);
   const isFile = (value: unknown): value is KeptFile => {
     const { version, id, name, blob, sources, time } = membersOf(value);
-    const hasSources = Array.isArray(sources) && sources.every(isSource);
-    return version === VERSION && [id, name].every(isText) && blob instanceof Blob && hasSources && Number.isFinite(time);
+    const hasSources = Array.isArray(sources) && sources.every((source) => source instanceof File);
+    return (
+      version === VERSION && [id, name].every(isText) && blob instanceof Blob && hasSources && Number.isFinite(time)
+    );
   };
   return stored.filter(isFile).sort((a, b) => b.time - a.time);
 }
@@ -86,7 +82,7 @@ export type Refusal = 'too-large' | 'refused';
 /** Keeps a file in place of its earlier form, of a copy, or of the oldest. */
 export async function keepFile(file: KeptFile): Promise<Refusal | undefined> {
   const { id, name, blob, isOneCluster, sources, time } = file;
-  const size = sources.reduce((sum, { text }) => sum + text.length, blob.size);
+  const size = sources.reduce((sum, source) => sum + source.size, blob.size);
   const put = (store: IDBObjectStore): IDBRequest => {
     const all = store.getAll();
     all.onsuccess = () => {

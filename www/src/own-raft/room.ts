@@ -5,32 +5,39 @@ import type { Language } from '../i18n/language.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './door.ts';
-import { Intake } from './intake.ts';
-import { hasRun, readingCard, readingText, type CardActions } from './reading-card.ts';
+import { Intake, type Handles, type Pass } from './intake.ts';
+import { recalledShown } from './kept.ts';
+import { keptList, keptStanding, notices, noticeStyles, type KeptActions } from './notices.ts';
+import { readingCard, readingText, type CardActions } from './reading-card.ts';
 import './result.ts';
 import { roomStyles } from './room.styles.ts';
-import { speechIn, withCode } from './speech.ts';
+import { speechIn } from './speech.ts';
+import { ticketIn } from './wasm/ticket.ts';
 
-/** Chromium's dialog, whose file can be read again after it has changed. */
-type WithPicker = Window & { showOpenFilePicker?(): Promise<readonly [FileSystemFileHandle]> };
+/** Chromium's dialog, whose files can be read again after they have changed. */
+type WithPicker = Window & {
+  showOpenFilePicker?(options: { multiple: true }): Promise<readonly FileSystemFileHandle[]>;
+};
 
 export class KvraftOwnRaft extends LitElement {
   static override properties = {
     language: { attribute: false },
     theme: { attribute: false },
-    confirmed: { state: true },
   };
-  static override styles = [shared, commonStyles, roomStyles];
+  static override styles = [shared, commonStyles, roomStyles, noticeStyles];
 
   declare language: Language;
   declare theme: string;
-  /** They lead back to the laboratory: as it was, or with a scenario at a time. */
+  /** They lead back to the laboratory: as it was, with a scenario at a time, or with a file that is for it. */
   declare leave: () => void;
   declare play: (scenario: string, at: number) => void;
-  /** Whether the reader has seen how a text was read, and asked for its run. */
-  declare confirmed: boolean;
-  readonly #intake = new Intake(this);
+  declare pass: Pass;
+  readonly #intake = new Intake(this, (content, name) => this.pass(content, name));
   #speech = speechIn('en');
+  /** What this tab showed before a reload, until the room is entered. */
+  #recalled = recalledShown();
+  /** Whether that is being fetched. The door would flash up. */
+  #isRestoring = this.#recalled !== undefined;
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -40,39 +47,53 @@ export class KvraftOwnRaft extends LitElement {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.ownerDocument.removeEventListener('paste', this.#paste);
-    this.#intake.close();
+    this.#intake.release();
   }
 
-  /** Opens a file if one is given, and moves the focus to the answer. */
-  async enter(file?: File | Promise<File>, handle?: Promise<FileSystemHandle | null>): Promise<void> {
-    if (file !== undefined) {
-      this.confirmed = false;
-      await this.#intake.open(file, handle);
+  /** Opens files if any are given, and moves the focus to the answer. */
+  async enter(files?: readonly File[] | Promise<readonly File[]>, handles?: Handles): Promise<void> {
+    const [intake, recalled] = [this.#intake, this.#recalled];
+    this.#recalled = undefined;
+    const looked = intake.keeper.look();
+    // A link to the run of a program asks for that program.
+    if (recalled !== undefined && ticketIn(location.hash) === undefined) {
+      await looked;
+      const kept = intake.keeper.files.find(({ id }) => id === recalled.id);
+      if (kept !== undefined && files === undefined) await intake.restore(kept, recalled.spot);
     }
+    this.#isRestoring = false;
+    if (files !== undefined) await intake.open(files, handles);
+    this.requestUpdate();
     await this.updateComplete;
     const find = (what: string) => this.renderRoot.querySelector<HTMLElement>(what);
-    (find('kvraft-own-result, .found') ?? find('h2'))?.focus();
+    if (intake.problem === undefined) (find('kvraft-own-result, .found') ?? find('h2'))?.focus();
+    find('.notices')?.scrollIntoView({ block: 'nearest' });
   }
 
   /** A log is read at once, because a text field with 20,000 lines is slow. */
   readonly #paste = (event: ClipboardEvent): void => {
     if (this.hidden || this.renderRoot.querySelector('.door') === null) return;
-    const [file, text = ''] = [event.clipboardData?.files[0], event.clipboardData?.getData('text')];
-    if (file === undefined && !text.trim().includes('\n')) return;
+    const [files, text = ''] = [[...(event.clipboardData?.files ?? [])], event.clipboardData?.getData('text')];
+    if (files.length === 0 && !text.trim().includes('\n')) return;
     event.preventDefault();
-    void this.enter(file ?? new File([text], ''));
+    void this.enter(files.length === 0 ? [new File([text], '')] : files);
   };
 
   readonly #door: DoorActions = {
     choose: () => void this.#choose(),
-    read: (text) => void this.enter(new File([text], '')),
-    sample: (of) => void this.enter(fetchSample(`sample-${of}.jsonl`)),
+    read: (text) => void this.enter([new File([text], '')]),
+    sample: (file) => void this.enter(Promise.all([fetchSample(file)])),
   };
 
   async #choose(): Promise<void> {
     try {
-      const [handle] = (await (window as WithPicker).showOpenFilePicker?.()) ?? [];
-      if (handle !== undefined) return await this.enter(handle.getFile(), Promise.resolve(handle));
+      const handles = await (window as WithPicker).showOpenFilePicker?.({ multiple: true });
+      if (handles !== undefined) {
+        return await this.enter(
+          Promise.all(handles.map((each) => each.getFile())),
+          handles.map((each) => Promise.resolve(each)),
+        );
+      }
     } catch (error) {
       // Unless the reader has cancelled, the dialog is forbidden here, as in a frame.
       if (error instanceof DOMException && error.name === 'AbortError') return;
@@ -82,53 +103,85 @@ export class KvraftOwnRaft extends LitElement {
 
   #chosen(event: Event): void {
     const input = event.target as HTMLInputElement;
-    void this.enter(input.files?.[0]);
+    void this.enter([...(input.files ?? [])]);
     input.value = '';
   }
 
-  readonly #close = (): void => {
-    this.#intake.close();
-    void this.enter();
-  };
+  /** Does something that takes the pressed button away, so the focus needs a new place. */
+  async #thenEnter(work: () => void | Promise<void>): Promise<void> {
+    await work();
+    await this.enter();
+  }
+
+  readonly #close = (): void => void this.#thenEnter(() => this.#intake.close());
 
   readonly #card: CardActions = {
-    show: () => {
-      this.confirmed = true;
-      void this.enter();
-    },
+    show: () => void this.#thenEnter(() => this.#intake.confirm()),
     close: this.#close,
-    asOneCluster: () => void this.#intake.expectOneCluster().then(() => this.enter()),
+    asOneCluster: () => void this.#thenEnter(() => this.#intake.expectOneCluster()),
+  };
+
+  readonly #kept: KeptActions = {
+    open: (file) => void this.#thenEnter(() => this.#intake.restore(file)),
+    delete: (file) => void this.#thenEnter(() => this.#intake.keeper.delete(file.id)),
+    back: () => void this.#thenEnter(() => this.#intake.back()),
+    dismiss: () => void this.#thenEnter(() => this.#intake.dismiss()),
   };
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('language')) this.#speech = speechIn(this.language);
-    if (this.#intake.controls !== undefined) this.#intake.controls.language = this.language;
+    if (this.#intake.program !== undefined) this.#intake.program.controls.language = this.language;
   }
 
   override render(): TemplateResult {
-    const speech = this.#speech;
+    const [speech, intake] = [this.#speech, this.#intake];
     const { say, t } = speech;
-    const { name, evidence, controls, progress, problem, isWatched, reread } = this.#intake;
-    const isShown = evidence !== undefined && hasRun(evidence) && (evidence.style === 'trace' || this.confirmed || controls !== undefined);
-    const card = evidence === undefined || isShown ? undefined : readingCard(evidence, this.#card, speech);
-    const again = reread === undefined ? say('private') : say('reread', { time: reread.toLocaleTimeString(this.language) });
-    const about = [name, ...(progress !== undefined ? [say('reading')] : isShown ? [readingText(evidence, speech), again] : [])];
-    const origin = controls !== undefined ? 'program' : isWatched ? 'watched' : 'file';
-    const result = html`<kvraft-own-result .evidence=${evidence} .speech=${speech} .theme=${this.theme} .origin=${origin} .play=${this.play}></kvraft-own-result>`;
+    const { shown, program, reading, keeper } = intake;
+    const controls = program?.controls;
     return html`<header>
         <button class="plain home" data-testid="own-leave" title=${say('leave')} @click=${this.leave}><span aria-hidden="true">←</span> ${t('title')}</button>
         <h1>${t('header.own')}</h1>
-        <p class="muted" role="status" data-testid="own-about">${about.filter((part) => part !== '').join(' · ')}</p>
-        ${isShown || controls !== undefined ? html`<button class="plain another" data-testid="own-another" @click=${this.#close}>${say('another')}</button>` : nothing}
+        <p class="muted">
+          <span role="status" data-testid="own-about">${this.#about()
+            .filter((part) => part !== '')
+            .join(' · ')}</span>
+          ${shown === undefined || reading !== undefined ? nothing : keptStanding(shown, keeper.standing, this.#kept, speech)}
+        </p>
+        ${shown !== undefined || controls !== undefined ? html`<button class="plain another" data-testid="own-another" @click=${this.#close}>${say('another')}</button>` : nothing}
         <slot></slot>
-        ${progress === undefined ? nothing : html`<progress aria-label=${say('reading')} value=${progress}></progress>`}
+        ${reading && html`<progress aria-label=${say('reading')} value=${reading.share}></progress>`}
       </header>
       <main>
-        <input type="file" hidden data-testid="own-file" @change=${this.#chosen} />
+        <input type="file" multiple hidden data-testid="own-file" @change=${this.#chosen} />
         ${controls && keyed(controls, html`<kvraft-hunt .controls=${controls} .speech=${speech}></kvraft-hunt>`)} ${controls}
-        ${problem && html`<p class="problem" role="alert" data-testid="own-problem"><b>${name}</b> ${withCode(problem(speech))}</p>`}
-        ${isShown ? keyed(evidence, result) : controls === undefined ? door(card, this.#door, speech) : card}
+        ${notices(intake, this.#kept, speech)} ${this.#body()}
       </main>`;
+  }
+
+  #about(): readonly string[] {
+    const speech = this.#speech;
+    const { shown, offered, program, reading } = this.#intake;
+    if (reading !== undefined) return [reading.name, speech.say('reading')];
+    if (shown === undefined) return [(offered ?? program)?.name ?? ''];
+    const time = shown.reread?.toLocaleTimeString(this.language);
+    return [shown.name, readingText(shown.evidence, speech), time === undefined ? '' : speech.say('reread', { time })];
+  }
+
+  #body(): unknown {
+    const speech = this.#speech;
+    const { shown, offered, program, isWatched, keeper } = this.#intake;
+    if (shown === undefined) {
+      const card = offered && readingCard(offered.evidence, this.#card, speech);
+      return program !== undefined || this.#isRestoring
+        ? card
+        : door(card, keptList(keeper.files, this.#kept, speech), this.#door, speech);
+    }
+    const origin = program !== undefined ? 'program' : isWatched ? 'watched' : 'file';
+    return keyed(
+      shown.evidence,
+      html`<kvraft-own-result .evidence=${shown.evidence} .speech=${speech} .theme=${this.theme} .origin=${origin} .play=${this.play}
+        .spot=${keeper.spot} .spotted=${keeper.spotted} .browse=${this.#door.choose}></kvraft-own-result>`,
+    );
   }
 }
 

@@ -2,10 +2,15 @@
 import { html, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
 import type { PhraseView } from '../engine/evidence.ts';
-import { ownRaft as en } from '../i18n/en/own-raft.ts';
+import { ownAccount as accountEn } from '../i18n/en/own-account.ts';
+import { ownRaft as roomEn } from '../i18n/en/own-raft.ts';
 import { catalog, errorText, isTextKey, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
 import { tellFinding } from '../i18n/zh-cn/findings.ts';
-import { ownRaft as zhCN } from '../i18n/zh-cn/own-raft.ts';
+import { ownAccount as accountZh } from '../i18n/zh-cn/own-account.ts';
+import { ownRaft as roomZh } from '../i18n/zh-cn/own-raft.ts';
+
+const en = { ...roomEn, ...accountEn };
+const zhCN = { ...roomZh, ...accountZh };
 
 export interface Speech {
   readonly language: Language;

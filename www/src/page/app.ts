@@ -122,7 +122,7 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #dialogs = new DialogHost(this);
   readonly #beside = new BesideHost(this);
   readonly #ownRaft = new OwnRaftHost(this, this.#lab, this.#opener);
-  readonly #drop = new FileDrop(this, (file, item) => void this.#ownRaft.drop(file, item));
+  readonly #drop = new FileDrop(this, (files, items) => void this.#ownRaft.drop(files, items));
   readonly #lessons = new LessonHost(
     this,
     this.#lab,
@@ -255,7 +255,7 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   openOwnRaft(file?: File): Promise<void> {
-    return this.#ownRaft.open(file);
+    return this.#ownRaft.open(file && [file]);
   }
 
   override connectedCallback(): void {
@@ -266,6 +266,7 @@ export class KvraftApp extends LitElement implements PageState {
     page.addEventListener('keydown', this.#onKey, { signal });
     this.addEventListener('keydown', redirectStrayKey, { signal, capture: true });
     window.addEventListener('hashchange', this.#ownRaft.followAddress, { signal });
+    window.addEventListener('popstate', this.#ownRaft.followHistory, { signal });
     window.addEventListener('popstate', this.#lessons.followHistory, { signal });
     window.addEventListener('beforeprint', this.#onPrint, { signal });
   }

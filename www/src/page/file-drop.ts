@@ -6,10 +6,10 @@ export class FileDrop implements ReactiveController {
   /** Whether a file is being dragged over the page. */
   hovers = false;
   readonly #page: PageState;
-  readonly #open: (file: File, item: DataTransferItem | undefined) => void;
+  readonly #open: (files: readonly File[], items: readonly DataTransferItem[]) => void;
   #connected = new AbortController();
 
-  constructor(page: PageState, open: (file: File, item: DataTransferItem | undefined) => void) {
+  constructor(page: PageState, open: (files: readonly File[], items: readonly DataTransferItem[]) => void) {
     this.#page = page;
     this.#open = open;
     page.addController(this);
@@ -38,10 +38,10 @@ export class FileDrop implements ReactiveController {
 
   #onDrop(event: DragEvent): void {
     this.#show(false);
-    const file = event.dataTransfer?.files[0];
-    if (file === undefined) return;
+    const { files = [], items = [] } = event.dataTransfer ?? {};
+    if (files.length === 0) return;
     event.preventDefault();
-    this.#open(file, event.dataTransfer?.items[0]);
+    this.#open([...files], [...items].filter(({ kind }) => kind === 'file'));
   }
 
   #show(hovers: boolean): void {

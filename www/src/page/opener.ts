@@ -43,9 +43,15 @@ export class Opener {
     }
     page.trouble = undefined;
     page.selection = undefined;
+    this.start();
+    return undefined;
+  }
+
+  /** Plays the run that was opened, unless the reader should start it. */
+  start(): void {
+    const page = this.#page;
     const waits = this.#calm.matches || page.own || page.historyFile !== undefined || this.#lab.guide?.place === 'lesson';
     if (!waits) this.#lab.playback.play();
-    return undefined;
   }
 
   /** Opens dropped, pasted or typed content after recognising its kind. */

@@ -1,6 +1,7 @@
 /** Shows the room for the reader's own Raft in place of the laboratory, and fetches it on first use. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { loadLanguage } from '../i18n/translate.ts';
+import type { Handles, Pass } from '../own-raft/intake.ts';
 import type { KvraftOwnRaft } from '../own-raft/room.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { openAt } from '../simulation/shared-run.ts';
@@ -12,8 +13,10 @@ const ADDRESS = '#own-raft';
 const ENTRY = 'own-raft';
 /** A link to the run of a program has more after the room's address. */
 const isRoom = (): boolean => location.hash.split('&')[0] === ADDRESS;
-/** Files that are for the room whatever they contain: the tap's trace, and programs. */
-const ITS_FILES = /^raft\.jsonl$|\.(wasm|m?js)$/i;
+/** Files that are for the room whatever they contain: the tap's trace, programs and Go. */
+const ITS_FILES = /^raft\.jsonl$|\.(wasm|m?js|go)$/i;
+/** The bytes that show most logs to be logs. */
+const HEAD = 1 << 16;
 
 /** Chromium can read a dropped file again after it has changed. */
 type Item = DataTransferItem & { getAsFileSystemHandle?(): Promise<FileSystemHandle | null> };
@@ -25,6 +28,8 @@ export class OwnRaftHost {
   #isFetched = false;
   /** The end of the laboratory's address when the room was entered. */
   #before = '';
+  /** Whether the last step through the history has been followed already. */
+  #isFollowed = false;
 
   constructor(page: PageState, lab: Lab, opener: Opener) {
     this.#page = page;
@@ -34,7 +39,7 @@ export class OwnRaftHost {
     if (isRoom()) void this.open();
   }
 
-  async open(file?: File, handle?: Promise<FileSystemHandle | null>): Promise<void> {
+  async open(files?: readonly File[], handles?: Handles): Promise<void> {
     const page = this.#page;
     page.own = true;
     this.#lab.playback.pause();
@@ -51,19 +56,47 @@ export class OwnRaftHost {
     this.#isFetched = true;
     page.requestUpdate();
     await page.updateComplete;
-    await page.renderRoot.querySelector<KvraftOwnRaft>('kvraft-own-raft')?.enter(file, handle);
+    await page.renderRoot.querySelector<KvraftOwnRaft>('kvraft-own-raft')?.enter(files, handles);
   }
 
-  /** Opens a dropped file. In the room, only a scenario file leads back to the laboratory. */
-  async drop(file: File, item: Item | undefined): Promise<void> {
-    if (ITS_FILES.test(file.name) || (this.#page.own && !file.name.endsWith('.json'))) {
-      return this.open(file, isSecureContext ? item?.getAsFileSystemHandle?.().catch(() => null) : undefined);
+  /** Opens dropped files. The room takes several at once, and passes on what is for the laboratory. */
+  async drop(files: readonly File[], items: readonly Item[]): Promise<void> {
+    const [file] = files;
+    if (file === undefined || this.#page.own || 1 < files.length || ITS_FILES.test(file.name)) {
+      return this.open(files, isSecureContext ? items.map((item) => item.getAsFileSystemHandle?.().catch(() => null)) : []);
     }
-    this.#leave();
     await this.#opener.open(new Uint8Array(await file.arrayBuffer()), file.name, true);
   }
 
+  /** The room is left only for a file that opens. */
+  readonly #pass: Pass = async (content, name) => {
+    await this.#page.ready;
+    const kindOf = async (part: Blob): Promise<string> => {
+      try {
+        return this.#lab.recognize(new Uint8Array(await part.arrayBuffer())).kind;
+      } catch {
+        return '';
+      }
+    };
+    const kind = (await kindOf(content.slice(0, HEAD))) === 'evidence' ? '' : await kindOf(content);
+    if (kind === '' || kind === 'evidence') return 'evidence';
+    const error = await this.#opener.open(new Uint8Array(await content.arrayBuffer()), name, false);
+    if (error !== undefined) return error;
+    this.#leave();
+    if (kind === 'scenario') this.#opener.start();
+    return 'opened';
+  };
+
+  /** Chromium reports no change of the hash if the query changes with it, as after "Open in the laboratory". */
+  readonly followHistory = (): void => {
+    this.#isFollowed = false;
+    if (isRoom() === this.#page.own) return;
+    this.followAddress();
+    this.#isFollowed = true;
+  };
+
   readonly followAddress = (): void => {
+    if (this.#isFollowed) return;
     if (isRoom()) return void this.open();
     const isBack = this.#page.own && location.hash === this.#before;
     this.#hide();
@@ -88,14 +121,19 @@ export class OwnRaftHost {
 
   readonly #play = (scenario: string, at: number): void => {
     this.#leave();
-    void this.#opener.open(scenario, '', true).then((error) => (error === undefined && at > 0 ? openAt(this.#lab, at) : undefined));
+    void this.#opener.open(scenario, '', true).then(async (error) => {
+      if (error === undefined && at > 0) await openAt(this.#lab, at);
+      await this.#page.updateComplete;
+      // After Back and Forward, this run goes on where it was.
+      if (!isRoom()) this.#before = location.hash;
+    });
   };
 
   /** The room keeps its file while it is hidden. `buttons` go into its header. */
   render(buttons: TemplateResult): TemplateResult | typeof nothing {
     if (!this.#isFetched) return nothing;
     const { own, language, theme } = this.#page;
-    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .leave=${this.#back} .play=${this.#play}>
+    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .leave=${this.#back} .play=${this.#play} .pass=${this.#pass}>
       ${own ? buttons : nothing}
     </kvraft-own-raft>`;
   }
