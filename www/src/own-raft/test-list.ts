@@ -1,6 +1,7 @@
 /** The tests of a file, and the promises and notes of the open run. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DiagnosisView, JudgedRun, PromiseView } from '../engine/evidence.ts';
+import { withPlaces, type OpenPlace } from './place-link.ts';
 import { withCode, type Speech } from './speech.ts';
 import { groups, hasFailed, isBroken, isStall, mostUrgent, standing } from './summary.ts';
 import { tapSentence } from './tap-sentence.ts';
@@ -22,7 +23,7 @@ function result(runs: readonly JudgedRun[], { say }: Speech): string {
   return some.length === 0 || runs.length === 1 ? word : `${some.length} ${word}`;
 }
 
-export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefined, open: (run?: JudgedRun) => void, speech: Speech): TemplateResult {
+export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefined, open: (run?: JudgedRun) => void, speech: Speech, openPlace: OpenPlace = () => undefined): TemplateResult {
   const { say } = speech;
   const failed = runs.filter(hasFailed).length;
   const sum = 0 < failed ? say('tests.failed', { failed, count: runs.length }) : runs.every((run) => run.passed && !isBroken(run)) ? say('tests.passed') : '';
@@ -45,7 +46,7 @@ export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefi
           </button>
           ${isOpen && 1 < same.length ? html`<select aria-label=${say('tests.run')} @change=${chosen}>${same.map(option)}</select>` : nothing}
           ${missed === 0 ? nothing : html`<p class="complaint muted">${say('tests.missed', { count: missed })}</p>`}
-          ${complaint === '' ? nothing : html`<p class="complaint muted" title=${complaint}>${complaint}</p>`}
+          ${complaint === '' ? nothing : html`<p class="complaint muted" title=${complaint}>${withPlaces(complaint, openPlace)}</p>`}
         </li>`;
       })}
     </ul>
