@@ -54,6 +54,7 @@ pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
 pub use judges::REPORT_WORDS;
 pub use judges::{ACCOUNT_WORDS, ADVICE_WORDS, Account, Advice, Curve, Share, Span, Window};
 pub use judges::{CAUSES, FINDING_WORDS, Harm, review};
+pub use judges::{DUTIES, Duty, STEP_WORDS};
 pub use lines::{LINE_KEPT, Lines};
 pub use log::{Log, LogChange};
 pub use overview::{Lead, Overview, Point};

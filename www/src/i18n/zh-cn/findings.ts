@@ -2,12 +2,14 @@ import { teller } from '../teller.ts';
 import { breaches } from './breaches.ts';
 import { errors } from './errors.ts';
 import { reportFindings } from './findings-causes.ts';
+import { stepFindings } from './findings-steps.ts';
 import { accountFindings } from './findings-account.ts';
 import { sourceFindings } from './findings-source.ts';
 
 /** What is said of a trace, by code. The English texts are in core/src/own_raft/evidence. */
 export const findings: Readonly<Record<string, string>> = {
   ...accountFindings,
+  ...stepFindings,
   ...sourceFindings,
   ...reportFindings,
   // Errors of the reader.
@@ -64,10 +66,6 @@ export const findings: Readonly<Record<string, string>> = {
   'calls-unexplained': '轨迹里对 `{key}` 的调用解释不了它们的回复，但测试可能用别的方式写过这个键。',
   'killed-sends': '{server} 被测试终止一秒多之后，还发出了 {count} 个请求。',
   'round-differs': '同一轮的请求不一致：{server} 发给 {first} 和 {second} 的内容不同。',
-  'old-term-counted': '任期 {term} 的领导者 {server} 靠统计副本数提交了索引 {index}，而该条目属于任期 {old}。',
-  'stale-candidate': '{server} 投票给了 {candidate}，而对方的日志比自己的旧。',
-  'cut-without-conflict': '{server} 删除了索引 {index} 的条目，而它正来自当前任期的领导者。',
-  'commit-went-back': '{server} 把提交索引从 {before} 降到了 {index}。',
   'old-snapshot': '{server} 已经应用到索引 {last}，却又应用了只到索引 {index} 的快照。',
   'slow-start': '一半的新命令等了至少 {wait} ms，领导者才发出消息。',
   'never-replies': '{server} 过了 {wait} ms 仍未回复客户端。',

@@ -164,8 +164,7 @@ impl<'a> Case<'a> {
     /// The place in the source where a record applies a command: the one that it names, or else
     /// that of the server's last change of `lastApplied`.
     pub(super) fn place_of_apply(&self, at: usize, server: NodeId) -> &'a str {
-        let line = self.run.records[at].line;
-        if let Some(Aside::Place(place)) = self.entries.asides.between(line, line).next() {
+        if let Some(place) = self.sent_at(at) {
             return place;
         }
         let (mut applied, mut place) = (None, "");

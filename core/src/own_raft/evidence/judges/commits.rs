@@ -167,19 +167,6 @@ impl<'a> Judge<'a> {
                 .or_by(causes::MATCH_KEPT, follows.or(disbelieved))
                 .or_by(causes::TRUSTS_COMMIT, step.keeps_leading().map(|_| words::IT_LED));
             self.docket.violation(Property::CommittedOnQuorum, || found);
-            return None;
-        }
-        // Figure 8. An old entry is safe if all have it, or if a majority has a later one of this term.
-        let old = case.term_of(entry).filter(|old| Some(*old) < step.keeps_leading())?;
-        let own = log.since(index).find(|(_, entry)| case.term_of(*entry) == Some(term));
-        let is_safe = holders.len() == case.run.servers as usize
-            || own.is_some_and(|own| holders_of(own).len() >= case.majority());
-        if !is_safe {
-            let headline = say(
-                words::OLD_TERM_COUNTED,
-                &[("server", &server), ("term", &term), ("index", &index), ("old", &old)],
-            );
-            self.docket.note(self.wrong_commit(step, headline).caused_by(&[causes::COUNTS_OLD]));
         }
         Some(())
     }

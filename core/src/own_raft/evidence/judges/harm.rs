@@ -13,6 +13,8 @@ pub enum Harm {
     Damage,
     /// A rule that prevents damage is broken.
     Danger,
+    /// A step does not meet a duty of Figure 2 or 13, whether or not a promise is broken later.
+    WrongStep,
     /// No promise is known to be broken, but the finding often explains a failure.
     Hint,
     /// A rule is broken in a way that can do no harm.
@@ -39,6 +41,7 @@ impl Finding {
             Some(_) => Harm::Danger,
             None if is(words::LOCK_HELD) || is(words::SPINS) || is(words::PANICKED) => Harm::Damage,
             None if is(words::VOTED_FOR_LEADER) => Harm::Harmless,
+            None if self.duty().is_some_and(|duty| !duty.is_hint) => Harm::WrongStep,
             None => Harm::Hint,
         }
     }

@@ -117,7 +117,7 @@ fn check_removal(case: &Case<'_>, step: &Step, docket: &mut Docket) {
     if leads.is_some() && step.before.last != step.now.last {
         docket.checked(Property::LeaderAppendOnly);
     }
-    let Some((index, entry)) = step.removed else { return };
+    let Some((index, _)) = step.removed else { return };
     if let Some(term) = leads {
         let breach = Breach::LeaderRemoved {
             leader: step.server,
@@ -126,10 +126,6 @@ fn check_removal(case: &Case<'_>, step: &Step, docket: &mut Docket) {
             last: docket::index(step.before.last.unwrap_or(index)),
         };
         docket.violation(Property::LeaderAppendOnly, || removal(case, step, breach.into()));
-    } else if case.has_lives && step.now.term.is_some() && case.term_of(entry) == step.now.term {
-        let headline =
-            say(words::CUT_WITHOUT_CONFLICT, &[("server", &step.server), ("index", &index)]);
-        docket.note_once(words::CUT_WITHOUT_CONFLICT, || removal(case, step, headline));
     }
 }
 

@@ -31,6 +31,7 @@ mod progress;
 mod restarts;
 mod second_vote;
 mod servers;
+mod steps;
 mod tester;
 mod votes;
 mod words;
@@ -40,6 +41,7 @@ pub use account::{ACCOUNT_WORDS, ADVICE_WORDS, Account, Advice, Curve, Share, Sp
 pub use causes::CAUSES;
 pub use explain::REPORT_WORDS;
 pub use harm::Harm;
+pub use steps::{DUTIES, Duty, STEP_WORDS};
 pub use words::FINDING_WORDS;
 
 use super::entries::Entries;
@@ -67,6 +69,7 @@ pub fn review(run: &TestRun, entries: &Entries) -> Review {
         progress::judge(&case, &mut docket);
     }
     let no_order = calls::judge(&case, &mut docket);
+    steps::judge(&case, &mut docket);
     habits::judge(&case, &mut docket);
     tester::judge(&case, &mut docket);
     if entries.asides.origin(run.first_line()).is_of_nodes {

@@ -1,11 +1,10 @@
-//! A server votes at most once in a term (§5.2), and only for a log as up to date as its own
-//! (§5.4.1).
+//! A server votes at most once in a term (§5.2).
 
-use super::case::{Case, Exchange};
+use super::case::Case;
 use super::docket::{Docket, say};
 use super::second_vote::explain;
-use super::servers::{Server, Servers, Step};
-use super::{causes, leaders, words};
+use super::servers::{Servers, Step};
+use super::{leaders, words};
 use crate::check::Property;
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Role, Rpc, What};
@@ -51,11 +50,6 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
             docket.note_once(words::VOTED_FOR_LEADER, || for_leader(case, *first, vote, leads));
         } else if reported.insert((vote.server, vote.term)) {
             docket.violation(Property::OneVote, || explain(case, *first, vote));
-        }
-        if let Some(exchange) = case.handled(at)
-            && let Some(note) = stale_candidate(case, exchange, &servers)
-        {
-            docket.note(note);
         }
     }
 }
@@ -114,29 +108,4 @@ fn shown_vote(case: &Case<'_>, step: &Step, servers: &Servers) -> Option<Vote> {
     let is_asking = other.role == Some(Role::Candidate) && other.term == now.term;
     let vote = Vote { server, term, candidate, span: (now.at, now.at), is_promised: false };
     (is_new && is_asking && before.vote.is_some()).then_some(vote)
-}
-
-/// A vote for a candidate whose log is behind the voter's, by its request and by its own state.
-fn stale_candidate(case: &Case<'_>, exchange: &Exchange<'_>, servers: &Servers) -> Option<Finding> {
-    let end =
-        |server: &Server| Some((case.term_of(*server.log.entries().last()?)?, server.now.last?));
-    let (voter, request) = (servers.get(exchange.to), exchange.request);
-    let own = end(voter).filter(|(term, _)| Some(*term) < request.term)?;
-    let is_behind = (request.index_term?, request.index?) < own
-        && end(servers.get(exchange.from)).is_none_or(|shown| shown < own);
-    let is_current =
-        voter.now.term == request.term && voter.now.vote == Some(exchange.from.0.into());
-    // Once the term has a leader, the voter's log may have grown since its vote.
-    let is_open = case.run.ids().all(|id| servers.get(id).now.leads() != request.term);
-    (is_behind && is_current && is_open && exchange.answered.is_some()).then(|| {
-        let headline =
-            say(words::STALE_CANDIDATE, &[("server", &exchange.to), ("candidate", &exchange.from)]);
-        Finding::new(exchange.shown(), exchange.to, headline, words::LOOK_GRANT)
-            .in_source(&case.run.names.request_vote)
-            .shown_by(exchange.sent, words::REQUEST)
-            .shown_by(voter.now.at, words::ITS_STATE)
-            .shown_by(exchange.shown(), words::PROMISE)
-            .caused_by(&[causes::LOG_COMPARED])
-            .or_by(causes::OFFSET, case.unless_snapshots())
-    })
 }
