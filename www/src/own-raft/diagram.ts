@@ -1,4 +1,4 @@
-/** The space-time diagram with a recorded run. It opens with the lines of a proof marked, and all between them folded. */
+/** The space-time diagram with a recorded run. It opens with the steps of the story marked, and all between them folded. */
 import { css } from 'lit';
 import type { Pen } from '../diagrams/canvas-and-svg-pen.ts';
 import { Store, type Stretch } from '../diagrams/event-store.ts';
@@ -11,12 +11,13 @@ import { BIG_CIRCLE, CIRCLE } from '../diagrams/symbols.ts';
 import type { Sign } from '../diagrams/slide.ts';
 import { NOTHING } from '../diagrams/time-plot.ts';
 import { lengthOf, type Span } from '../diagrams/viewport.ts';
-import type { DiagnosisView } from '../engine/evidence.ts';
+import type { ExplanationView } from '../engine/evidence.ts';
 import type { ClusterView } from '../engine/frame.ts';
 import { signal } from '../ui/view-events.ts';
 import type { EventOrder } from './event-order.ts';
 import type { Recording } from './recording.ts';
 import { plain, type Speech } from './speech.ts';
+import { headlineOf } from './verdict.ts';
 
 /** A store whose lanes come from what the servers have shown, not from their messages. */
 class RecordedStore extends Store {
@@ -49,23 +50,26 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
   ];
 
   declare recording: Recording;
-  declare order: EventOrder;
   declare speech: Speech;
   override readonly store = new RecordedStore();
-  #finding: DiagnosisView | undefined;
-  /** The parts around the proof, until the reader switches folding. */
+  #explanation: ExplanationView | undefined;
+  /** The parts around the steps, until the reader switches folding. */
   #scenes: readonly Span[] = [];
   readonly #clock: AxisClock = {
     timeAt: (tick) => this.recording.when(tick === this.look.now ? this.look.view.now : this.order.recordAt(tick), this.speech),
     lengthOf: ({ from, to }) => this.recording.between(this.order.recordAt(from), this.order.recordAt(to), this.speech),
   };
 
-  /** Shows the moment of a view. The picture is framed again when `finding` changes. */
-  showMoment(view: ClusterView, finding: DiagnosisView | undefined): void {
+  get order(): EventOrder {
+    return this.recording.order;
+  }
+
+  /** Shows the moment of a view. The picture is framed again when `explanation` changes. */
+  showMoment(view: ClusterView, explanation: ExplanationView | undefined): void {
     const { order, recording, speech } = this;
-    if (finding !== this.#finding) {
-      this.#finding = finding;
-      this.#scenes = finding === undefined ? [] : order.scenes(finding);
+    if (explanation !== this.#explanation) {
+      this.#explanation = explanation;
+      this.#scenes = order.scenes(explanation?.steps ?? []);
       this.folded = 1 < this.#scenes.length;
       this.folding.turn(this.folded);
       this.span = { from: 0, to: 0 };
@@ -80,7 +84,7 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
       now,
       end: order.end,
       timeJumpCount: view.now,
-      story: finding === undefined ? recording.run.name || speech.t('header.own') : plain(speech.tell(finding.headline)),
+      story: explanation === undefined ? recording.run.name || speech.t('header.own') : plain(headlineOf(explanation, speech)),
     });
   }
 
@@ -119,22 +123,23 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
     return { from: from - spare, to: from + whole + spare };
   }
 
-  /** Marks each line of the proof with its number, and draws its message in bold. */
+  /** Marks each step with its number, and draws its message in bold. */
   protected override annotate(pen: Pen, { plot, palette: { colors } }: Picture): void {
     const { recording, store, speech } = this;
-    const finding = this.#finding;
-    if (finding === undefined) return;
+    if (this.#explanation === undefined) return;
+    const { finding, steps } = this.#explanation;
     const high = heights(plot);
-    const color = finding.property === undefined ? colors.ink : colors.broken;
+    const color = this.#explanation.class === 'broken-promise' ? colors.broken : colors.ink;
     const band = finding.server === undefined ? undefined : high(recording.idOf(finding.server));
     const tall = Math.min(36, plot.pitch);
     if (band !== undefined) pen.rect(plot.left - 6, band - tall / 2, plot.right - plot.left + 12, tall, colors.ink, 0.05);
     const spots: { x: number; y: number; number: number; words: string }[] = [];
-    // From the last line on: of two marks at one place, the earlier one moves to the left.
-    for (const [i, [record, shows]] of [...finding.proof.entries()].reverse()) {
+    // From the last step on: of two marks at one place, the earlier one moves to the left.
+    for (const [i, { record, server }] of [...steps.entries()].reverse()) {
+      const shows = finding.proof.find(([at]) => at === record)?.[1];
       const line = recording.core.line(record);
       const sent = store.sending(line?.message ?? 0);
-      const y = high(0 <= sent ? (store.lane[sent] ?? 0) : recording.idOf(line?.server ?? -2));
+      const y = high(0 <= sent ? (store.lane[sent] ?? 0) : recording.idOf(server ?? line?.server ?? -2));
       let x = xOf(plot, 0 <= sent ? (store.tick[sent] ?? 0) : this.order.tickOf(record));
       if (y === undefined || x < plot.left - 6 || plot.right < x) continue;
       const ended = store.ending(line?.message ?? 0);
@@ -144,7 +149,7 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
         pen.shape(CIRCLE, end.x, end.y, color);
       }
       while (spots.some((spot) => spot.y === y && Math.abs(spot.x - x) < 17)) x -= 2;
-      spots.push({ x, y, number: i + 1, words: plain(speech.tell(shows)) });
+      spots.push({ x, y, number: i + 1, words: shows === undefined ? '' : plain(speech.tell(shows)) });
     }
     const taken: { from: number; to: number; y: number }[] = [];
     for (const { x, y, number, words } of spots) {

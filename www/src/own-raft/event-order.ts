@@ -7,15 +7,14 @@ import { ECHO } from '../diagrams/quiet-stretches.ts';
 import type { Span } from '../diagrams/viewport.ts';
 import type { MarkView } from '../engine/engine.ts';
 import { KIND } from '../engine/event-codes.ts';
-import type { DiagnosisView } from '../engine/evidence.ts';
-import { lastUpTo, type Recording } from './recording.ts';
+import type { Recording } from './recording.ts';
 
 /** Ticks before an event, before one of a heartbeat, and for a pause of at least `PAUSE_MS`. */
 const STEP = 9;
 const ROUTINE_STEP = 2;
 const PAUSE = 10;
 const PAUSE_MS = 5;
-/** Ticks that stay visible before and after a line of a proof. */
+/** Ticks that stay visible before and after a step of a story. */
 const BEFORE = 80;
 const AFTER = 70;
 /** The most marks of one kind on the time line. */
@@ -30,6 +29,17 @@ const MARKED = new Map([
   [KIND.cut, 'cut'],
   [KIND.mended, 'healed'],
 ]);
+
+/** The position of the last of some ascending numbers that is not above a value; 0 if there is none. */
+export function lastUpTo(numbers: ArrayLike<number>, value: number): number {
+  let [low, high] = [0, numbers.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((numbers[middle] ?? 0) <= value) low = middle + 1;
+    else high = middle;
+  }
+  return Math.max(0, low - 1);
+}
 
 export class EventOrder {
   /** The events, as the diagram's store reads them. */
@@ -88,10 +98,10 @@ export class EventOrder {
     return this.records[lastUpTo(this.#ticks, tick)] ?? 0;
   }
 
-  /** The parts of the axis around the lines of a proof, in order, without overlaps. */
-  scenes({ proof, record }: DiagnosisView): readonly Span[] {
+  /** The parts of the axis around the steps of a story, in order, without overlaps. */
+  scenes(steps: readonly { readonly record: number }[]): readonly Span[] {
     const scenes: Span[] = [];
-    for (const tick of [record, ...proof.map(([at]) => at)].map((at) => this.tickOf(at)).sort((a, b) => a - b)) {
+    for (const tick of steps.map(({ record }) => this.tickOf(record)).sort((a, b) => a - b)) {
       const isNear = tick - BEFORE < (scenes.at(-1)?.to ?? Number.NEGATIVE_INFINITY) + AFTER;
       scenes.push({ from: (isNear ? scenes.pop()?.from : undefined) ?? Math.max(0, tick - BEFORE), to: tick + AFTER });
     }

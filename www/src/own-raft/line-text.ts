@@ -1,7 +1,8 @@
 /** A line of a trace in a few words. The reader's own lines stay as they are. Pure. */
-import type { LineView } from '../engine/evidence.ts';
+import type { LineView, PhraseView } from '../engine/evidence.ts';
 import { HUNT } from './hunt/name.ts';
-import type { Speech } from './speech.ts';
+import { plain, type Speech } from './speech.ts';
+import { tapSentence } from './tap-sentence.ts';
 
 export interface LineWords {
   readonly line: LineView;
@@ -11,24 +12,70 @@ export interface LineWords {
   readonly whole: string;
 }
 
-export function lineWords(line: LineView, isText: boolean, { say, lookUp }: Speech): LineWords {
+const ROLES = ['follower', 'candidate', 'leader'] as const;
+
+/** `step` is the sentence that a story has for the line. */
+export function lineWords(line: LineView, isText: boolean, speech: Speech, step?: PhraseView): LineWords {
   const { kind, server, peer, fields, text } = line;
   const ends = [server, peer].flatMap((end) => (end === undefined ? [] : [`S${end}`]));
   const who = (kind === 'receive' || kind === 'back' ? ends.reverse() : ends).join(' → ');
-  const parts = [line.is_after_death ? say('line.dead') : '', lookUp(`e.${kind}`), ...fields];
-  const what = isText ? text : kind === 'say' ? printed(text) : parts.filter((part) => part !== '').join(' · ');
-  return { line, who, what, whole: isText ? text : `${who} ${what}`.trim() };
+  if (isText) return { line, who, what: text, whole: text };
+  const parts = [
+    line.is_after_death ? speech.say('line.dead') : '',
+    speech.lookUp(`e.${kind}`),
+    ...fields.map((field) => fieldText(field, kind, speech)),
+  ];
+  const what = kind === 'say' ? printed(text, speech, step) : parts.filter((part) => part !== '').join(' · ');
+  return { line, who, what, whole: `${who} ${what}`.trim() };
 }
 
-/** The program's output, a client's call or the result of a test; any other line as it is. */
-function printed(line: string): string {
+/** The names of the program and of Figure 2 stay; the core's own words are translated. */
+function fieldText(field: string, kind: string, { say, t, language }: Speech): string {
+  const role = ROLES.find((each) => each === field);
+  if (role !== undefined) return t(`role.${role}`);
+  const [name = '', ...rest] = field.split(' ');
+  const value = rest.join(' ');
+  if (kind === 'stall') return `${name} ${tapSentence(value, language) ?? value}`;
+  const isOurs = name === 'index' ? kind !== 'state' : name === 'term' && kind === 'told';
+  return isOurs && /^-?\d+$/.test(value) ? say(name === 'index' ? 'line.index' : 'line.term', { value }) : field;
+}
+
+/** The program's output, a sentence of the hunt, a client's call or the result of a test; any other line as it is. */
+function printed(line: string, speech: Speech, step: PhraseView | undefined): string {
+  let members: Readonly<Record<string, unknown>>;
   try {
-    const { e, text, ok, name, op, key, value, answer } = JSON.parse(line) as Readonly<Record<string, unknown>>;
-    const joined = (...parts: unknown[]): string => parts.filter((part) => typeof part === 'string').join(' ');
-    if (e === 'test' && typeof ok === 'boolean') return joined(name === HUNT ? undefined : ok ? 'ok' : 'FAIL', name, text);
-    if (e === 'call' && op !== undefined) return joined(op, key, value, '→', JSON.stringify(answer) ?? '?');
-    return (e === 'say' || e === 'decision') && typeof text === 'string' ? text : line;
+    members = { ...(JSON.parse(line) as object) };
   } catch {
     return line;
   }
+  const { e, text, ok, name, op, key, value, answer } = members;
+  const joined = (...parts: unknown[]): string => parts.filter((part) => typeof part === 'string').join(' ');
+  const told = typeof text === 'string' ? (ofTap(members, text, speech, step) ?? text) : undefined;
+  if (e === 'test' && typeof ok === 'boolean')
+    return joined(name === HUNT ? undefined : ok ? 'ok' : 'FAIL', name, told);
+  if (e === 'call' && op !== undefined)
+    return joined(op, key, value, '→', answer === undefined ? '?' : JSON.stringify(answer));
+  return (e === 'say' || e === 'decision' ? told : undefined) ?? line;
+}
+
+/** A sentence that the tap has written, in the reader's language. Undefined for what the program has printed. */
+function ofTap(
+  members: Readonly<Record<string, unknown>>,
+  text: string,
+  speech: Speech,
+  step: PhraseView | undefined,
+): string | undefined {
+  const { say, language } = speech;
+  const has = (name: string): boolean => members[name] !== undefined;
+  if (language === 'en') return undefined;
+  if (has('finding') || members['e'] === 'test') return tapSentence(text, language);
+  if (has('ends')) return say('line.ends', { number: String(members['ends']) });
+  if (has('reached') || has('requests')) return say('line.end');
+  if (!has('step') && !has('what')) return undefined;
+  if (step !== undefined) return plain(speech.tell(step));
+  const facts = Object.entries(members).filter(([name]) => !['t', 'e', 'text', 'life'].includes(name));
+  return [
+    say('line.hunt'),
+    ...facts.map(([name, fact]) => `${name} ${typeof fact === 'string' ? fact : JSON.stringify(fact)}`),
+  ].join(' · ');
 }

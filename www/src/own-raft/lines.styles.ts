@@ -7,14 +7,10 @@ export const linesStyles = css`
     min-height: 0;
     font-size: var(--size-1);
   }
-  .proof, .all {
+  .all {
     flex: 1;
     min-height: 0;
     overflow-anchor: none;
-  }
-  .proof {
-    padding: var(--gap-1);
-    list-style: none;
   }
   .row {
     display: flex;
@@ -27,12 +23,6 @@ export const linesStyles = css`
     text-align: start;
     cursor: pointer;
   }
-  .proof .row {
-    width: 100%;
-    min-height: var(--target-row);
-    padding: var(--gap-1);
-    white-space: normal;
-  }
   .rows {
     width: max-content;
     min-width: 100%;
@@ -42,25 +32,12 @@ export const linesStyles = css`
     line-height: 1.5rem;
     white-space: nowrap;
   }
-  .row:is([aria-current='true'], [aria-selected='true']) {
+  .row[aria-selected='true'] {
     background: var(--tint);
   }
   .proves {
     box-shadow: inset 3px 0 var(--ink);
     font-weight: 700;
-  }
-  .number {
-    flex: none;
-    width: 1.125rem;
-    border-radius: 50%;
-    background: var(--ink);
-    color: var(--surface);
-    font-weight: 700;
-    line-height: 1.125rem;
-    text-align: center;
-  }
-  .broken .number {
-    background: var(--broken);
   }
   .line {
     flex: none;
@@ -80,23 +57,15 @@ export const linesStyles = css`
   .who:empty {
     display: none;
   }
-  .field {
-    display: inline-block;
-  }
-  .clue {
-    font-weight: 700;
-    text-decoration: underline;
+  u {
+    text-decoration-color: var(--faint);
     text-underline-offset: 0.2em;
+  }
+  .source button.place {
+    min-height: 0;
   }
   .printed {
     font-style: italic;
-  }
-  .shows {
-    flex: 0 0 20%;
-    font-weight: 600;
-  }
-  .skipped {
-    padding-inline-start: 1.875rem;
   }
   .search {
     display: flex;

@@ -1,18 +1,23 @@
-/** The lines of a run: those of a proof, or all of them with a search. Only visible lines are rendered. */
+/** The lines of a run, with a search. Only visible lines are rendered. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import type { DiagnosisView } from '../engine/evidence.ts';
+import type { ExplanationView } from '../engine/evidence.ts';
 import { grouped } from '../i18n/translate.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
 import { extentOf, rowAt, topOf, type Scroll } from '../ui/virtual-rows.ts';
+import { commonStyles } from './common.styles.ts';
+import { lastUpTo } from './event-order.ts';
 import { linesStyles } from './lines.styles.ts';
-import { lastUpTo, type Recording } from './recording.ts';
-import { withCode, type Speech } from './speech.ts';
+import { aroundPlaces, placeLink, placesIn, type OpenPlace } from './place-link.ts';
+import type { Recording } from './recording.ts';
+import type { Speech } from './speech.ts';
 
 /** The height of a row in rem, as in the styles, and the rows rendered beyond the edges. */
 const ROW = 1.5;
 const SPARE = 8;
+/** The most places of one line that get a button. */
+const PLACES_MAX = 8;
 const KEYS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1, PageUp: -10, PageDown: 10, Home: -Infinity, End: Infinity };
 
 /** Its signal `lab-event` has the position of a record. */
@@ -20,18 +25,17 @@ export class KvraftRecordedLines extends LitElement {
   static override properties = {
     speech: { attribute: false },
     record: { attribute: false },
-    finding: { attribute: false },
-    onlyProof: { attribute: false },
+    explanation: { attribute: false },
     query: { state: true },
     server: { state: true },
   };
-  static override styles = [shared, linesStyles];
+  static override styles = [shared, commonStyles, linesStyles];
 
   declare recording: Recording;
   declare speech: Speech;
   declare record: number;
-  declare finding: DiagnosisView | undefined;
-  declare onlyProof: boolean;
+  declare explanation: ExplanationView | undefined;
+  declare open: OpenPlace;
   declare query: string;
   declare server: number | undefined;
   /** The records that match the search. */
@@ -49,28 +53,15 @@ export class KvraftRecordedLines extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { recording, finding, speech } = this;
-    const source = recording.core.line(this.record);
-    return html`${this.onlyProof && finding !== undefined ? this.#proof(finding) : this.#all()}
+    const { recording, record, speech } = this;
+    const line = recording.core.line(record);
+    const written = recording.changes(record).flatMap(({ at }) => at ?? []);
+    const places = [...new Set([...written, ...placesIn(line?.text ?? '')])].slice(0, PLACES_MAX);
+    return html`${this.#all()}
       <p class="source mono scroll" tabindex="0" data-testid="own-source">
-        <b>${speech.say('line', { line: grouped(source?.line ?? 0) })}</b> ${source?.text}
+        <b>${speech.say('line', { line: grouped(line?.line ?? 0) })}</b>
+        ${places.map((place) => html`${placeLink(place, (at) => this.open(at, record))} `)} ${line?.text}
       </p>`;
-  }
-
-  #proof({ proof, property }: DiagnosisView): TemplateResult {
-    const { recording, speech } = this;
-    const lineOf = (record: number): number => recording.core.line(record)?.line ?? 0;
-    return html`<ol class="proof scroll ${property === undefined ? '' : 'broken'}" data-testid="own-proof">
-      ${proof.map(([record, shows], i) => {
-        const skipped = lineOf(record) - lineOf(proof[i - 1]?.[0] ?? record) - 1;
-        return html`<li>
-          ${skipped < 5 ? nothing : html`<p class="skipped muted">… ${speech.say('lines', { count: skipped })}</p>`}
-          <button class="row" aria-current=${record === this.record} @click=${() => this.#go(record)}>
-            <span class="number">${i + 1}</span> ${this.#cells(record)} <span class="shows">${withCode(speech.tell(shows))}</span>
-          </button>
-        </li>`;
-      })}
-    </ol>`;
   }
 
   #all(): TemplateResult {
@@ -95,7 +86,7 @@ export class KvraftRecordedLines extends LitElement {
         <div class="rows">
           ${[...this.#found.subarray(extent.start, extent.end)].map((record, i) => {
             const at = extent.start + i;
-            const proves = this.finding?.proof.some(([other]) => other === record);
+            const proves = this.explanation?.steps.some((step) => step.record === record);
             return html`<div class="row ${proves ? 'proves' : ''}" role="option" id="row${at}" aria-selected=${at === current}
               aria-posinset=${at + 1} aria-setsize=${this.#found.length} @click=${() => this.#go(record)}>${this.#cells(record)}</div>`;
           })}
@@ -108,14 +99,19 @@ export class KvraftRecordedLines extends LitElement {
     const words = recording.words(record, speech);
     if (words === undefined) return nothing;
     const { line, who, what } = words;
-    const time = this.onlyProof || recording.run.clock === 'lines' ? nothing : html`<span class="muted">${recording.when(record, speech)}</span>`;
-    const isOwn = recording.isText || line.kind === 'say';
-    const variable = `${String(this.finding?.clue?.facts['name'])} `;
-    const field = (text: string, i: number): TemplateResult =>
-      html`${i === 0 ? '' : ' · '}<span class="field ${this.onlyProof && text.startsWith(variable) ? 'clue' : ''}">${text}</span>`;
+    const time = recording.run.clock === 'lines' ? nothing : html`<span class="muted">${recording.when(record, speech)}</span>`;
     return html`<span class="line muted">${line.line}</span>
       ${recording.isText ? nothing : html`${time}<span class="who">${who}</span>`}
-      <span class="what ${line.kind === 'say' && !recording.isText ? 'printed' : ''}">${isOwn ? what : what.split(' · ').map(field)}</span>`;
+      <span class="what ${line.kind === 'say' && !recording.isText ? 'printed' : ''}">${this.#withPlaces(what, record)}</span>`;
+  }
+
+  /** An option cannot hold buttons, so the keyboard has those of the current line, below the list. */
+  #withPlaces(text: string, record: number): unknown {
+    const open = (event: Event, at: string): void => {
+      event.stopPropagation();
+      this.open(at, record);
+    };
+    return aroundPlaces(text).map((part, i) => (i % 2 === 0 ? part : html`<u @click=${(event: Event) => open(event, part)}>${part}</u>`));
   }
 
   /** The row of the current line, or the last one before it. A line may have several records. */

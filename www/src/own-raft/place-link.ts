@@ -18,12 +18,15 @@ export function placeLink(at: string, open: (at: string) => void): TemplateResul
   return html`<button class="place" @click=${click}>${at}</button>`;
 }
 
+/** The parts of a text; every second one is a place. */
+export const aroundPlaces = (text: string): readonly string[] => text.split(PLACE);
+
 /** A sentence with its code, and its places as buttons. */
 export function withPlaces(text: string, open: (at: string) => void): readonly unknown[] {
-  return text.split(PLACE).map((part, i) => (i % 2 === 0 ? withCode(part) : placeLink(part, open)));
+  return aroundPlaces(text).map((part, i) => (i % 2 === 0 ? withCode(part) : placeLink(part, open)));
 }
 
 /** The places that a text names, in its order. */
 export function placesIn(text: string): readonly string[] {
-  return text.split(PLACE).filter((_, i) => i % 2 === 1);
+  return aroundPlaces(text).filter((_, i) => i % 2 === 1);
 }

@@ -1,12 +1,15 @@
 /** One recorded run, in the shapes that the views of a simulated run read. A moment is the position of a record. */
 import type { LaneState, Stretch } from '../diagrams/event-store.ts';
+import { fileHistory, type FileHistory } from '../diagrams/run-reader.ts';
 import type { LogsView } from '../engine/engine.ts';
 import { GRANTED } from '../engine/event-codes.ts';
-import type { Evidence, JudgedRun, KnownServerView, MomentView, RecordedRun } from '../engine/evidence.ts';
+import type { ChangeView, Evidence, JudgedRun, KnownServerView, MomentView, PhraseView, RecordedRun, ReportView, SourceView, Variable } from '../engine/evidence.ts';
 import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
+import { EventOrder, lastUpTo } from './event-order.ts';
 import { lineWords, type LineWords } from './line-text.ts';
+import { variablesOf } from './source-text.ts';
 import type { Speech } from './speech.ts';
 
 const UNKNOWN = '–';
@@ -18,29 +21,62 @@ const INDEX_MAX = 2 ** 30;
 const PHASE = 6;
 const DOING: readonly LaneState[] = ['follower', 'candidate', 'leader', 'crashed', 'unknown'];
 
-/** The position of the last of some ascending numbers that is not above a value; 0 if there is none. */
-export function lastUpTo(numbers: ArrayLike<number>, value: number): number {
-  let [low, high] = [0, numbers.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((numbers[middle] ?? 0) <= value) low = middle + 1;
-    else high = middle;
-  }
-  return Math.max(0, low - 1);
-}
-
 export class Recording {
   readonly run: JudgedRun;
   readonly core: RecordedRun;
   /** Whether its lines are the reader's own text, not a trace. */
   readonly isText: boolean;
+  readonly report: ReportView;
+  /** The files that it names, with their lines if they are there. */
+  readonly sources: readonly SourceView[];
+  /** The traced variables, by their names in the source. */
+  readonly variables: ReadonlyMap<string, Variable>;
+  readonly #names: Readonly<Partial<Record<Variable, string>>>;
   readonly #times: Float64Array;
+  /** The sentences of the stories, by record. */
+  readonly #told: ReadonlyMap<number, PhraseView>;
+  /** They take long in a long run, and are made when they are first needed. */
+  #order: EventOrder | undefined;
+  #history: FileHistory | undefined;
+  #changes: { readonly record: number; readonly all: readonly ChangeView[] } | undefined;
 
   constructor(evidence: Evidence, run: JudgedRun) {
     this.run = run;
     this.core = evidence.file.open(run.at);
     this.isText = evidence.style !== 'trace';
+    this.report = this.core.report();
+    this.sources = this.core.sources();
+    this.#names = this.core.moment(0).names;
+    this.variables = variablesOf(this.#names);
     this.#times = this.core.times();
+    this.#told = new Map(this.report.explanations.flatMap(({ steps }) => steps.map(({ record, text }) => [record, text] as const)));
+  }
+
+  get order(): EventOrder {
+    return (this.#order ??= new EventOrder(this));
+  }
+
+  get history(): FileHistory {
+    return (this.#history ??= fileHistory(this.core.history(), this.run.name));
+  }
+
+  get hasSource(): boolean {
+    return this.sources.some(({ has }) => has !== 'none');
+  }
+
+  sourceOf(file: string): SourceView | undefined {
+    return this.sources.find((source) => source.file === file);
+  }
+
+  /** The program's name for a variable. */
+  nameOf(variable: Variable): string {
+    return this.#names[variable] ?? variable;
+  }
+
+  /** The variables that a record changes or assigns. */
+  changes(record: number): readonly ChangeView[] {
+    if (this.#changes?.record !== record) this.#changes = { record, all: this.core.changes(record) };
+    return this.#changes.all;
   }
 
   get last(): number {
@@ -71,7 +107,7 @@ export class Recording {
 
   words(record: number, speech: Speech): LineWords | undefined {
     const line = this.core.line(record);
-    return line && lineWords(line, this.isText, speech);
+    return line && lineWords(line, this.isText, speech, this.#told.get(record));
   }
 
   /** The id that the views have for a server of the source. */
@@ -150,12 +186,16 @@ export class Recording {
     };
   }
 
+  /** 1 if the program has an entry at index 0, because the columns of the logs count from 1. */
+  shiftAt(record: number): number {
+    return Number(this.core.logs(record, 0, 1).some((log) => log.entries[0] !== undefined));
+  }
+
   /** The properties of the table of logs at a moment. */
   logs(record: number, speech: Speech): Pick<KvraftLogs, 'read' | 'view' | 'leader' | 'partial'> {
     const { say } = speech;
     const moment = this.core.moment(record);
-    // Some programs have an entry at index 0, but the rows of the table count from 1.
-    const shift = Number(this.core.logs(record, 0, 1).some((log) => log.entries[0] !== undefined));
+    const shift = this.shiftAt(record);
     const row = (index: number | undefined): number => (index === undefined ? 0 : Math.min(INDEX_MAX, index + shift));
     const read = (from: number, to: number): LogsView => {
       const servers = this.core.logs(record, from - shift, to - from + 1).map(({ first, entries }, i) => {

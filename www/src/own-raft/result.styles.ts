@@ -1,252 +1,251 @@
 import { css } from 'lit';
 
+/** The places of the screen's parts. A panel that is switched on makes the others smaller. */
 export const resultStyles = css`
   :host {
-    display: grid;
-    grid-template: 'verdict verdict again' auto 'list views advice' minmax(0, 1fr) / 13.5rem minmax(0, 1fr) clamp(19rem, 25vw, 28rem);
-    gap: var(--gap-3) var(--gap-2);
-    flex: 1 0 0px;
-    min-height: 46rem;
+    --between: clamp(1rem, 2.2vw, 2.5rem);
+    --time: clamp(3.875rem, 8.5vh, 5rem);
+    --large: clamp(1.375rem, min(2.4vw, 4.2vh), 2.125rem);
+    display: flex;
+    flex: 1 0 auto;
+    flex-direction: column;
+    gap: var(--gap-2);
+    min-width: 0;
   }
   .verdict {
-    grid-area: verdict;
-    display: grid;
-    align-content: start;
-    gap: var(--gap-1);
     overflow-wrap: anywhere;
   }
-  h2 {
-    font-size: clamp(1.375rem, 2vw, 1.875rem);
+  .verdict h2 {
+    font-size: var(--large);
     line-height: 1.25;
     letter-spacing: -0.02em;
     /* Room for the header above it. */
     scroll-margin-top: 12rem;
   }
-  h2.long {
-    font-size: clamp(1.25rem, 1.6vw, 1.625rem);
-    text-wrap: balance;
+  .verdict h2.long {
+    font-size: max(1.1875rem, 0.78 * var(--large));
   }
-  h2::first-letter {
+  .verdict h2::first-letter,
+  .kind::first-letter {
     text-transform: uppercase;
   }
-  .clue {
-    font-size: 1rem;
+  .kind b:not(.alarm),
+  .second .place {
+    color: var(--ink);
   }
-  .place {
-    padding: 0.125rem 0.375rem;
-    border-radius: var(--round-1);
-    background: var(--tint);
-    font-size: var(--size-3);
-  }
-  .again {
-    grid-area: again;
-    display: grid;
-    align-content: end;
-    gap: var(--gap-1);
-  }
-  .command, .shape, small, .complaint, .list .sentence {
-    font-size: var(--size-1);
-  }
-  .fewer {
-    margin-top: var(--gap-2);
-  }
-  kvraft-recorded-views, .overview {
-    grid-area: views;
-  }
-  ul {
-    list-style: none;
-  }
-  .name {
-    flex: 1;
-    min-width: 0;
-    overflow-wrap: anywhere;
-  }
-  .strong, .sentence[aria-current='true'] {
-    font-weight: 700;
-  }
-  .sign {
-    flex: none;
-    width: 0.875rem;
-  }
-  .list, .advice {
-    --overscroll: auto;
-    align-self: start;
-    max-height: 100%;
-  }
-  :is(.list, .advice) section + section {
-    border-top: 1px solid var(--line);
-  }
-  .list {
-    grid-area: list;
-  }
-  .list section {
-    padding: var(--gap-2) 0.375rem;
-  }
-  .list h3 {
-    display: flex;
-    justify-content: space-between;
-    padding: var(--gap-1) 0.375rem;
-  }
-  .tests:has(.open) {
-    position: relative;
-    max-height: 18.25rem;
-    overflow: auto;
-  }
-  .list li > button, .list .line {
-    display: flex;
-    justify-content: start;
-    gap: 0.375rem;
-    width: 100%;
-    padding: 0.1875rem 0.375rem;
-    border: 0;
-    background: none;
-    text-align: start;
-    white-space: normal;
-  }
-  .list li > button {
-    min-height: var(--target-small);
-  }
-  .open {
-    border-radius: var(--round-2);
-    background: var(--tint);
-  }
-  .list select {
-    width: calc(100% - 0.75rem);
-    margin: 0 0.375rem 0.375rem;
-  }
-  .complaint {
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 5;
-    white-space: pre-line;
-    overflow: hidden;
-    padding-inline: 0.375rem;
-    border-bottom: 0.375rem solid transparent;
-    overflow-wrap: anywhere;
-  }
-  small {
-    display: block;
-  }
-  summary {
-    min-height: 1.5rem;
-    cursor: pointer;
-  }
-  .excluded {
-    font-size: var(--size-1);
-  }
-  .advice {
-    grid-area: advice;
-  }
-  .advice section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--gap-2);
-    padding: var(--gap-3) 0.875rem;
-  }
-  :is(.advice, .overview) h3 {
-    font-size: var(--size-3);
-  }
-  .advice a {
-    align-content: center;
-    min-height: var(--target-row);
-    margin-inline-end: var(--gap-2);
-  }
-  .advice button {
-    white-space: normal;
-  }
-  .shape {
-    padding-block: var(--gap-1);
-    border: 1px solid var(--line);
-    border-radius: var(--round-2);
-    background: var(--sunken);
-  }
-  .shape p {
-    padding-inline: 2rem var(--gap-2);
-    text-indent: -1.5rem;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-    tab-size: 2;
-  }
-  .marked {
-    background: var(--tint);
-  }
-  .marked i {
+  .second {
+    margin-top: 0.125rem;
     color: var(--muted);
+    font-size: clamp(0.875rem, min(1.2vw, 2.4vh), 1.0625rem);
+    line-height: 1.4;
   }
-  dl {
+  p button.place,
+  h2 button.place {
+    min-height: 0;
+  }
+  .work,
+  .middle,
+  .upper,
+  .dock,
+  .side {
+    display: flex;
+    min-width: 0;
+  }
+  .work,
+  .middle {
+    flex: 1;
+    gap: var(--gap-3) var(--between);
+  }
+  .middle,
+  .side {
+    flex-direction: column;
+  }
+  :is(.upper, .dock, .side):not(:has(.pane)) {
+    display: none;
+  }
+  /* Whatever is scrolled into view stays clear of the time line. */
+  .work *,
+  .foot * {
+    scroll-margin-bottom: var(--time);
+  }
+  #account > .head {
+    display: none;
+  }
+  #account > kvraft-account {
+    flex: 1 0 auto;
+    min-height: min-content;
+  }
+  [slot='cluster'],
+  [slot='logs'],
+  [slot='source'] {
     display: grid;
-    grid-template-columns: auto 1fr;
-    gap: var(--gap-2) var(--gap-3);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100%;
   }
-  .chips {
+  [slot='actions'] {
+    display: grid;
+    gap: var(--gap-2);
+  }
+  .foot {
     display: flex;
     flex-wrap: wrap;
-    gap: 3px;
+    align-items: start;
+    gap: var(--gap-2) var(--gap-4);
   }
-  .chips i {
+  .remarks {
     display: grid;
-    place-items: center;
-    width: 1.375rem;
-    height: 1.375rem;
-    border: 1.5px solid;
-    border-radius: 50%;
-    color: var(--hue, var(--muted));
+    flex: 1 1 14rem;
+  }
+  .remarks b {
+    font-size: var(--size-3);
+    line-height: 1.3;
+  }
+  .again {
+    display: grid;
+    gap: 0.125rem;
     font-size: var(--size-1);
-    font-style: normal;
-    font-weight: 700;
   }
-  .chips .candidate {
-    border-style: dashed;
+  .foot .again {
+    flex: 0 1 auto;
+    margin-inline-start: auto;
   }
-  .chips .leader {
-    border: 0;
-    background: var(--hue, var(--muted));
-    color: var(--on-term);
+  /* Like the note below the buttons beside it. */
+  .foot .again > p {
+    order: 1;
   }
-  .chips .crashed {
-    border-color: transparent;
-    color: var(--muted);
-    text-decoration: line-through;
+  .again .command {
+    min-height: 2.25rem;
   }
-  .overview {
-    display: grid;
-    grid-auto-rows: max-content;
-    gap: var(--gap-2);
+  /* The time line ends the page, which has a margin below. */
+  .time {
+    margin-bottom: calc(-1 * var(--gap-4));
   }
-  .overview section {
-    padding: var(--gap-3) var(--gap-4);
-  }
-  .overview h3 {
-    margin-bottom: var(--gap-2);
-  }
-  .overview li {
+  .transport {
     display: flex;
-    align-items: baseline;
-    gap: var(--gap-2);
-    padding-block: var(--gap-2);
-    border-top: 1px solid var(--line);
+    flex: 1;
+    align-items: center;
+    gap: 2px;
+    min-width: 0;
   }
-  .overview b {
-    width: 38%;
+  .transport button {
+    padding: 0;
   }
-  .pairs {
+  .transport .play {
+    min-width: 2.75rem;
+    min-height: 2.75rem;
+    border-radius: 50%;
+  }
+  .clock {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(18rem, 100%), 1fr));
-    gap: 0 2rem;
+    min-width: 7.25rem;
+    padding-inline: var(--gap-1) var(--gap-2);
+    color: var(--muted);
+    line-height: 1.25;
+    white-space: nowrap;
   }
-  @media (max-width: 1249px) {
+  .clock b {
+    color: var(--ink);
+    font-size: var(--size-4);
+  }
+  kvraft-scrubber {
+    margin-inline: var(--gap-3);
+  }
+
+  /* With switches: the story, the cluster and the source, a row of panels below them, and a column at the side. */
+  .switched .upper {
+    flex: 2 0 auto;
+    gap: var(--between);
+  }
+  .switched .upper > .pane:not(#account) {
+    flex: 8 1 0;
+    min-height: 25rem;
+    contain: size;
+  }
+  .switched .upper > #cluster.pane {
+    flex-grow: 9;
+  }
+  .switched .upper > #source.pane {
+    flex-grow: 15;
+  }
+  .switched #account {
+    flex: 1;
+  }
+  .switched #source > .head {
+    border: 0;
+  }
+  .switched .dock {
+    flex: 1 0 auto;
+    flex-wrap: wrap;
+    gap: var(--gap-2) var(--between);
+  }
+  .switched .dock > .pane {
+    flex: 1 1 19rem;
+    min-height: 14rem;
+    contain: size;
+  }
+  .switched .dock > :is(#whole, #history, #lines) {
+    flex: 2 1 28rem;
+  }
+  .switched .dock > :is(#space-time, #beside) {
+    flex: 3 1 42rem;
+    min-height: clamp(14rem, 7rem + 1.75rem * var(--servers), 28rem);
+  }
+  .switched .side {
+    flex: 0 0 clamp(16rem, 19vw, 26rem);
+    gap: var(--gap-2);
+  }
+  .switched .side > .pane {
+    flex: 1 1 0;
+    min-height: 10rem;
+    contain: size;
+  }
+
+  /* With tabs: one panel at a time. Drawings have a height, and lists have their own. */
+  .tabbed .pane {
+    flex: 1;
+  }
+  .tabbed .pane.tab > :not(.head) {
+    flex: 1 0 auto;
+  }
+  .tabbed .tab > .head {
+    white-space: normal;
+  }
+  .tabbed .tab > .head .about {
+    display: block;
+  }
+  .tabbed .tab > :is(kvraft-history, kvraft-recorded-lines) {
+    height: 22rem;
+  }
+  .current-step {
+    min-height: 2.9em;
+    overflow-wrap: anywhere;
+  }
+  @media (max-width: 999px), (max-height: 500px) {
     :host {
-      flex: none;
-      grid-template: 'verdict verdict' auto 'views views' auto 'advice list' auto 'advice again' 1fr / minmax(0, 3fr) minmax(0, 2fr);
+      --time: 3.5rem;
     }
-    .again {
-      align-content: start;
+    .foot > *,
+    .foot .again {
+      flex: 1 1 20rem;
     }
   }
-  @media (max-width: 799px) {
+  @media (max-width: 599px) {
+    .transport {
+      flex-wrap: wrap;
+    }
+    .clock {
+      display: flex;
+      flex: 1;
+      align-items: baseline;
+      justify-content: end;
+      gap: var(--gap-2);
+    }
+    kvraft-scrubber {
+      order: -1;
+      flex-basis: 90%;
+    }
     :host {
-      grid-template: 'verdict' 'advice' 'views' 'list' 'again' / minmax(0, 1fr);
-      min-height: 0;
+      --time: 5.75rem;
     }
   }
 `;

@@ -1,63 +1,106 @@
-/** A file that was read: the answer, the tests, the views of one run, and the advice. */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+/** A file that was read: the answer for one of its runs on the screen of the laboratory, or the sum of all runs. */
+import { html, LitElement, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
-import type { DiagnosisView, Evidence, JudgedRun, StoryView } from '../engine/evidence.ts';
+
+import type { DiagnosisView, Evidence, JudgedRun } from '../engine/evidence.ts';
+import { paneStyles } from '../ui/panes.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { causes, rule, sameOnCorrect, type Comparison } from './advice.ts';
-import { commandLine } from './command-line.ts';
+import { onSignal, type Signals } from '../ui/view-events.ts';
+import { allRuns } from './all-runs.ts';
 import { commonStyles } from './common.styles.ts';
 import { CorrectRun } from './correct-run.ts';
-import { HUNT } from './hunt/name.ts';
-import { storyStyles } from './hunt/story.styles.ts';
-import { causeOf, findingList, stepList, stepsOf, storyVerdict } from './hunt/story.ts';
-import { overview } from './overview.ts';
+import { findingsOf, type Found } from './finding-list.ts';
+import type { Spot } from './kept.ts';
+import { listStyles } from './lists.styles.ts';
+import { again, nextCommand, type Origin } from './next-command.ts';
+import type { OpenPlace } from './place-link.ts';
 import { Recording } from './recording.ts';
 import { resultStyles } from './result.styles.ts';
-import { OF_ELECTIONS } from './rules.ts';
+import { screenLayout, type Screen } from './screen.ts';
+import './send.ts';
+import { ShownPanels } from './shown-panels.ts';
+import { sourcePaneStyles } from './source-pane.styles.ts';
 import type { Speech } from './speech.ts';
-import { TAP, commandFor, firstFinding, longest, mostUrgent } from './summary.ts';
-import { promiseList, testList } from './test-list.ts';
-import { testName, verdict } from './verdict.ts';
-import './views.ts';
-import type { KvraftRecordedViews } from './views.ts';
+import { stallStyles } from './stall.ts';
+import { longest, mostUrgent } from './summary.ts';
+import { testList } from './test-list.ts';
+import { Player, wayOf } from './time-line.ts';
+import { accountVerdict, balance, findingVerdict, remarks, testName } from './verdict.ts';
+import { viewsStyles } from './views.styles.ts';
+import { paintViews } from './views.ts';
+import { Visit } from './visit.ts';
 
-/** The two Rafts are compared this many ms after a finding, when the messages of that moment have arrived. */
-const SETTLED = 10;
-/** The laboratory opens this many ms before a finding. */
-const LEAD_IN = 100;
+/** The signals of these views. The laboratory behind the room must not get them. */
+const SIGNALS: readonly (keyof Signals)[] = [
+  'lab-event',
+  'lab-seek',
+  'lab-step',
+  'lab-step-back',
+  'lab-caption',
+  'lab-next-caption',
+  'lab-select',
+  'lab-hold',
+  'lab-play',
+  'lab-wait',
+];
 
 export class KvraftOwnResult extends LitElement {
   static override properties = {
     speech: { attribute: false },
     theme: { attribute: false },
     origin: { attribute: false },
-    recording: { state: true },
-    finding: { state: true },
-    story: { state: true },
-    step: { state: true },
-    correct: { state: true },
   };
-  static override styles = [shared, commonStyles, resultStyles, storyStyles];
+  static override styles = [
+    shared,
+    commonStyles,
+    paneStyles,
+    resultStyles,
+    listStyles,
+    viewsStyles,
+    sourcePaneStyles,
+    stallStyles,
+  ];
 
   /** Set once, before the first update. */
   declare evidence: Evidence;
-  declare play: (scenario: string, at: number) => void;
+  declare spot: Spot | undefined;
+  declare spotted: (spot: Spot) => void;
+  declare play: Screen['play'];
+  declare browse: () => void;
   declare speech: Speech;
   declare theme: string;
-  /** How the next run arrives: by another drop, by itself, or from a program in the page. */
-  declare origin: 'file' | 'watched' | 'program';
-  /** The open run; undefined for the overview. */
-  declare recording: Recording | undefined;
-  declare finding: DiagnosisView | undefined;
-  /** The open finding of a hunt, which `finding` explains; and the position of its step that the views show. */
-  declare story: StoryView | undefined;
-  declare step: number;
-  /** Null if the run has none; undefined while it is being made. */
-  declare correct: CorrectRun | null | undefined;
+  declare origin: Origin;
+  /** The open run; undefined for the sum of all runs. */
+  #visit: Visit | undefined;
+  #found: readonly Found[] = [];
+  /** Null if the run has none. It is made when it is first shown. */
+  #correct: CorrectRun | null | undefined;
+  #isSimulated = false;
+  #screen: Screen | undefined;
+  readonly #shown = new ShownPanels(this);
+  readonly #player = new Player();
+
+  constructor() {
+    super();
+    for (const name of SIGNALS) this.addEventListener(name, (event) => event.stopPropagation());
+    onSignal(this, 'lab-event', ({ event }) => this.#visit?.go(event));
+    onSignal(this, 'lab-seek', ({ tick }) => this.#seek(tick));
+    onSignal(this, 'lab-step', () => this.#visit?.go(this.#visit.record + 1));
+    onSignal(this, 'lab-step-back', () => this.#visit?.go(this.#visit.record - 1));
+    onSignal(this, 'lab-caption', ({ index }) => this.#visit?.goToStep(index));
+    onSignal(this, 'lab-next-caption', ({ way }) => this.#visit?.move(way));
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.ownerDocument.addEventListener('keydown', this.#keydown);
+  }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    this.#open();
+    this.ownerDocument.removeEventListener('keydown', this.#keydown);
+    this.#load(undefined);
   }
 
   override focus(): void {
@@ -68,145 +111,168 @@ export class KvraftOwnResult extends LitElement {
     });
   }
 
-  protected override willUpdate(): void {
-    const { runs, style } = this.evidence;
-    if (!this.hasUpdated) this.#open(mostUrgent(runs) ?? (runs.length === 1 || style !== 'trace' ? longest(runs) : undefined));
-    this.toggleAttribute('story', this.story !== undefined);
-  }
-
-  /** Scrolls the list of tests to the open one, without moving the page. */
-  protected override updated(changed: PropertyValues<this>): void {
-    const open = this.renderRoot.querySelector<HTMLElement>('.tests .open');
-    const list = open?.parentElement;
-    if (!changed.has('recording') || open == null || list == null) return;
-    list.scrollTop = Math.min(open.offsetTop, Math.max(list.scrollTop, open.offsetTop + open.offsetHeight - list.clientHeight));
-  }
-
-  readonly #open = (run?: JudgedRun, finding = run && firstFinding(run)): void => {
-    this.#load(run);
-    this.finding = finding;
-    this.story = undefined;
-    if (run?.stories[0] !== undefined) this.#tell(run, run.stories[0]);
+  readonly #keydown = (event: KeyboardEvent): void => {
+    const way = wayOf(event);
+    if (way === undefined || this.#visit === undefined || !this.checkVisibility()) return;
+    event.preventDefault();
+    this.#visit.move(way);
   };
 
-  readonly #tell = (run: JudgedRun, story: StoryView): void => {
-    this.#load(run);
-    this.story = story;
-    this.finding = this.recording && causeOf(run, story, this.recording);
-    this.#moved(story.record);
+  protected override willUpdate(): void {
+    if (this.hasUpdated) return;
+    const { runs, style } = this.evidence;
+    const { run = -1, finding, record } = this.spot ?? {};
+    const usual = mostUrgent(runs) ?? (runs.length === 1 || style !== 'trace' ? longest(runs) : undefined);
+    this.#open(runs[run] ?? usual, runs[run] && finding);
+    if (runs[run] !== undefined && record !== undefined) this.#visit?.returnTo(record);
+  }
+
+  /** Without a subject, a run opens with the one that needs attention first. */
+  readonly #open = (run?: JudgedRun, subject?: number): void => {
+    if (run !== this.#visit?.recording.run) this.#load(run);
+    if (subject !== undefined) this.#visit?.choose(subject);
+    if (this.#visit !== undefined) this.#shown.begin(this.#visit);
+    this.requestUpdate();
   };
 
   #load(run: JudgedRun | undefined): void {
-    const { recording, correct } = this;
-    if (run === recording?.run) return;
-    const next = run && new Recording(this.evidence, run);
-    this.recording = next;
-    this.correct = undefined;
+    const [before, correct] = [this.#visit?.recording, this.#correct];
     // After the next update, in which the views let go of the run before.
     setTimeout(() => {
-      recording?.core.free();
+      before?.core.free();
       correct?.free();
-      if (next !== undefined && next === this.recording) void this.#simulate(next);
     });
+    this.#moved();
+    this.#visit = run && new Visit(new Recording(this.evidence, run), this.#moved);
+    this.#found = this.#visit === undefined ? [] : findingsOf(this.evidence, this.#visit.recording);
+    this.#correct = undefined;
+    this.#isSimulated = false;
   }
 
-  readonly #goTo = (record: number): void => {
-    const views = this.renderRoot.querySelector<KvraftRecordedViews>('kvraft-recorded-views');
-    if (views === null) return;
-    views.showRecord(record);
-    // On a small screen, the views are below the steps.
-    if (innerHeight / 2 < views.getBoundingClientRect().top) views.scrollIntoView({ block: 'nearest' });
-  };
-
-  readonly #moved = (record: number): void => {
-    const { story } = this;
-    if (story !== undefined) this.step = stepsOf(story, this.finding).filter((step) => step.record <= record).length - 1;
+  readonly #moved = (): void => {
+    this.#player.pause();
+    this.requestUpdate();
   };
 
   async #simulate(recording: Recording): Promise<void> {
-    const { speech } = this;
-    const correct = await CorrectRun.of(recording, speech.say('same.title', { test: testName(recording.run, speech) }));
-    if (recording === this.recording) this.correct = correct ?? null;
+    this.#isSimulated = true;
+    const correct = await CorrectRun.of(
+      recording,
+      this.speech.say('same.title', { test: testName(recording.run, this.speech) }),
+    );
+    if (recording === this.#visit?.recording) this.#correct = correct ?? null;
     else correct?.free();
+    this.requestUpdate();
   }
 
-  /** For buttons that disappear with the overview. */
-  readonly #visit = (run?: JudgedRun, finding?: DiagnosisView): void => {
-    this.#open(run, finding);
+  get #end(): number {
+    const recording = this.#visit?.recording;
+    const other = this.#shown.has('beside') ? this.#correct?.until : undefined;
+    return Math.max(1, Math.ceil(recording?.timeOf(recording.last) ?? 0), other ?? 0);
+  }
+
+  readonly #seek = (time: number): void => this.#visit?.seek(Math.max(0, Math.min(this.#end, time)));
+
+  #togglePlay(visit: Visit): void {
+    if (this.#player.isPlaying) return this.#moved();
+    if (visit.record === visit.recording.last) visit.go(0);
+    this.#player.play((ms) => {
+      this.#seek(visit.time + ms);
+      return visit.time < this.#end && this.checkVisibility();
+    });
+    this.requestUpdate();
+  }
+
+  readonly #openPlace: OpenPlace = (at, record) => {
+    this.#visit?.open(at, record);
+    this.#shown.showSource();
+  };
+
+  /** For a button that disappears with what is shown. */
+  readonly #choose = (run: JudgedRun, subject?: number): void => {
+    this.#open(run, subject);
     this.focus();
   };
 
-  override render(): TemplateResult {
-    const { recording, finding, story, speech, evidence: { runs } } = this;
-    const isOneHunt = runs.length === 1 && runs[0]?.name === HUNT;
-    const hasOnlyStories = runs.every(({ stories }) => stories.length > 0);
-    return html`${story && recording ? storyVerdict(story, finding, recording, speech) : verdict(runs, recording, finding, speech)} ${this.#again()}
-      <div class="panel list scroll" role="group" tabindex="0" aria-label=${speech.say(story === undefined ? 'tests' : 'story')}>
-        ${story && recording && stepList(stepsOf(story, finding), { recording, current: this.step, go: this.#goTo }, speech)}
-        ${story && findingList(runs, story, this.#tell, speech)}
-        ${isOneHunt || hasOnlyStories ? nothing : testList(runs, recording?.run, this.#open, speech)}
-        ${story === undefined ? recording && promiseList(recording.run, finding, (next) => (this.finding = next), speech) : nothing}
-      </div>
-      ${recording === undefined ? overview(runs, this.#visit, speech) : keyed(recording, this.#views(recording))}
-      <div class="panel advice scroll" role="group" tabindex="0" aria-label=${speech.say('advice')}>
-        ${finding && [causes(finding, speech), rule(finding, recording?.run.is_of_nodes === true ? 'nodes' : 'go', speech)]}
-        ${recording === undefined ? this.#invitation() : this.correct === undefined ? nothing : sameOnCorrect(this.#comparison(recording), speech)}
-        ${
-          finding === undefined && story === undefined && this.origin !== 'program' && this.evidence.style === 'trace'
-            ? html`<section><h3>${speech.say('ci')}</h3><p>${speech.say('ci.note')}</p>${commandLine('kvraft-lab check raft.jsonl', speech)}</section>`
-            : nothing
-        }
-      </div>`;
-  }
+  readonly #visitNote = (run: JudgedRun, note?: DiagnosisView): void => {
+    const { explanations } = this.evidence.file.report(run.at);
+    const isIt = ({ finding, steps }: (typeof explanations)[number]): boolean =>
+      finding.headline.code === note?.headline.code || steps.some(({ record }) => record === note?.record);
+    this.#choose(run, explanations.some(isIt) ? explanations.findIndex(isIt) : undefined);
+  };
 
-  #views(recording: Recording): TemplateResult {
-    if (recording.run.records + recording.run.calls === 0) {
-      return html`<div class="overview"><section class="panel"><p>${this.speech.say('run.empty')}</p></section></div>`;
-    }
-    return html`<kvraft-recorded-views .recording=${recording} .finding=${this.finding} .correct=${this.correct ?? undefined}
-      .moment=${this.story?.record} .moved=${this.#moved} .speech=${this.speech} .theme=${this.theme}></kvraft-recorded-views>`;
-  }
-
-  /** The next command to run, for tests of Go. */
-  #again(): TemplateResult | typeof nothing {
-    const { speech, origin, evidence: { runs, style } } = this;
-    const run = this.recording?.run ?? longest(runs);
-    const command = run && commandFor(run);
-    if (origin === 'program' || command === undefined) return nothing;
-    if (run?.name === HUNT) {
-      return this.story === undefined ? nothing : html`<div class="again" data-testid="own-again"><p class="muted">${speech.say('again.hunt')}</p>${commandLine(command, speech)}</div>`;
-    }
-    const why = style !== 'trace' ? 'text' : mostUrgent(runs) === undefined ? 'rare' : origin;
-    // A run with a seed came from virtual time, where a seed does not repeat a run exactly.
-    const whole = why === 'rare' || run?.seed !== undefined ? `${this.recording === undefined ? TAP : command} -virtual -seeds 100` : command;
-    const link = why === 'text' ? html`<a href="./kvraft-tap.go" download>${speech.say('door.save.link')}</a>` : nothing;
-    return html`<div class="again" data-testid="own-again"><p class="muted">${speech.say(`again.${why}`)} ${link}</p>${commandLine(whole, speech)}</div>`;
-  }
-
-  #invitation(): TemplateResult | undefined {
-    const { say } = this.speech;
-    const run = longest(this.evidence.runs);
-    return run && html`<section>
-      <h3>${say('overview.look')}</h3>
-      <p>${say('overview.look.note')}</p>
-      <p class="buttons"><button data-testid="own-look" @click=${() => this.#visit(run)}>${say('overview.open', { test: testName(run, this.speech) })}</button></p>
-    </section>`;
-  }
-
-  #comparison(recording: Recording): Comparison | undefined {
-    const { correct, finding, speech } = this;
-    if (correct == null) return undefined;
-    const found = finding?.record ?? this.story?.record;
-    const time = Math.min(correct.until, Math.floor(recording.timeOf(found ?? recording.last)) + SETTLED);
-    const term = OF_ELECTIONS.includes(finding?.property ?? '') && time < correct.until ? Number(finding?.headline.facts['term']) : 0;
-    return {
-      time,
-      election: 0 < term ? { term, yours: recording.winners(term), correct: correct.winners(term) } : undefined,
-      yours: recording.view(recording.recordAt(time), speech),
-      correct: correct.viewAt(time, speech),
-      beside: () => this.renderRoot.querySelector<KvraftRecordedViews>('kvraft-recorded-views')?.showBeside(time),
-      play: () => this.play(correct.scenario, found === undefined ? 0 : Math.max(0, time - SETTLED - LEAD_IN)),
+  #tests(): unknown {
+    const { speech, evidence } = this;
+    const run = this.#visit?.recording.run;
+    const open = (next?: JudgedRun): void => {
+      // The list moves between the sum of all runs and one run, and on a phone its tab closes.
+      if (run === undefined || next === undefined || this.#shown.isTabbed) this.focus();
+      else this.#shown.open('tests');
+      this.#open(next);
     };
+    return guard([run, speech], () => testList(evidence.runs, run, open, speech, this.#openPlace));
+  }
+
+  override render(): TemplateResult {
+    const { speech, evidence, origin } = this;
+    const visit = this.#visit;
+    this.#screen = undefined;
+    if (visit === undefined) return allRuns({ evidence, origin, tests: this.#tests(), visit: this.#visitNote }, speech);
+    const { recording, explanation, account } = visit;
+    this.#shown.follow(visit, evidence.runs, this.#found.length);
+    this.#screen = this.#screenOf(visit);
+    const next = nextCommand(evidence, recording.run, origin);
+    const send = html`<kvraft-send .recording=${recording} .explanation=${explanation} .speech=${speech} .command=${next?.command}></kvraft-send>`;
+    const verdict =
+      (explanation && findingVerdict(explanation, recording, this.#openPlace, speech)) ??
+      (account && accountVerdict(account, this.#openPlace, speech)) ??
+      balance(evidence.runs, recording.run, speech);
+    return html`${verdict}
+    ${screenLayout(this.#screen, {
+      tests: () => this.#tests(),
+      remarks: explanation && remarks(explanation, recording, speech),
+      actions: html`${next && again(next, speech)} ${visit.subject === undefined ? nothing : keyed(recording, send)}`,
+    })}`;
+  }
+
+  #screenOf(visit: Visit): Screen {
+    const { speech, theme, play, browse } = this;
+    const shown = this.#shown;
+    const moment = visit.recording.core.moment(visit.record);
+    return {
+      visit,
+      shown,
+      speech,
+      theme,
+      moment,
+      view: visit.recording.view(visit.record, speech, moment),
+      correct: this.#correct,
+      found: this.#found,
+      end: this.#end,
+      isPlaying: this.#player.isPlaying,
+      togglePlay: () => this.#togglePlay(visit),
+      seek: this.#seek,
+      choose: this.#choose,
+      open: this.#openPlace,
+      inspect: (server) => {
+        visit.server = server;
+        shown.open('inspect');
+      },
+      goToWrite: (server, variable, upTo) => {
+        visit.goToWrite(server, variable, upTo);
+        shown.showSource();
+      },
+      browse,
+      play,
+    };
+  }
+
+  protected override updated(): void {
+    const screen = this.#screen;
+    this.spotted({ run: screen?.visit.recording.run.at, finding: screen?.visit.subject, record: screen?.visit.record });
+    if (screen === undefined) return;
+    if (this.#shown.has('beside') && !this.#isSimulated) void this.#simulate(screen.visit.recording);
+    paintViews(this.renderRoot, screen);
   }
 }
 

@@ -3,14 +3,22 @@ import { html, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
 import type { PhraseView } from '../engine/evidence.ts';
 import { ownAccount as accountEn } from '../i18n/en/own-account.ts';
+import { ownFinding as findingEn } from '../i18n/en/own-finding.ts';
 import { ownRaft as roomEn } from '../i18n/en/own-raft.ts';
+import { GO_SITUATIONS, HUNT_WORDS } from '../i18n/hunt-words.ts';
+import { failureText } from '../i18n/node-failures.ts';
+import { teller } from '../i18n/teller.ts';
 import { catalog, errorText, isTextKey, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
+import { errors } from '../i18n/zh-cn/errors.ts';
 import { tellFinding } from '../i18n/zh-cn/findings.ts';
 import { ownAccount as accountZh } from '../i18n/zh-cn/own-account.ts';
+import { ownFinding as findingZh } from '../i18n/zh-cn/own-finding.ts';
 import { ownRaft as roomZh } from '../i18n/zh-cn/own-raft.ts';
+import { tapSentence } from './tap-sentence.ts';
 
-const en = { ...roomEn, ...accountEn };
-const zhCN = { ...roomZh, ...accountZh };
+const en = { ...roomEn, ...accountEn, ...findingEn };
+const zhCN = { ...roomZh, ...accountZh, ...findingZh };
+const tellHunt = teller({ ...errors, sentences: { ...HUNT_WORDS, ...GO_SITUATIONS } });
 
 export interface Speech {
   readonly language: Language;
@@ -34,13 +42,20 @@ export function speechIn(language: Language): Speech {
     t,
     say,
     lookUp: (key) => (Object.hasOwn(en, key) ? say(key as keyof typeof en) : ''),
-    tell: (phrase) => translate?.(phrase) ?? phrase.text,
+    tell: (phrase) => (language === 'en' ? phrase.text : inChinese(phrase)),
     error: (error) => translate?.(error) ?? errorText(error, language),
     judge: (property) => {
       const key = `judge.${property}`;
       return isTextKey(key) ? t(key) : property;
     },
   };
+}
+
+/** A sentence of the judges, of the hunt, of the tap, or of the tests for nodes. */
+function inChinese(phrase: PhraseView): string {
+  const { code, text, facts } = phrase;
+  if (code === 'step-text') return tapSentence(text, 'zh-CN') ?? text;
+  return tellFinding(phrase) ?? tellHunt(phrase) ?? failureText('zh-CN', { code, message: text, facts });
 }
 
 /** A text whose parts between backticks are code. */

@@ -1,9 +1,9 @@
-/** The tests of a file, and the promises and notes of the open run. */
+/** The tests of a file, and the signs of promises. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { DiagnosisView, JudgedRun, PromiseView } from '../engine/evidence.ts';
+import type { JudgedRun, PromiseView } from '../engine/evidence.ts';
 import { withPlaces, type OpenPlace } from './place-link.ts';
 import { withCode, type Speech } from './speech.ts';
-import { groups, hasFailed, isBroken, isStall, mostUrgent, standing } from './summary.ts';
+import { groups, hasFailed, isBroken, mostUrgent, standing } from './summary.ts';
 import { tapSentence } from './tap-sentence.ts';
 import { testName } from './verdict.ts';
 
@@ -23,7 +23,7 @@ function result(runs: readonly JudgedRun[], { say }: Speech): string {
   return some.length === 0 || runs.length === 1 ? word : `${some.length} ${word}`;
 }
 
-export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefined, open: (run?: JudgedRun) => void, speech: Speech, openPlace: OpenPlace = () => undefined): TemplateResult {
+export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefined, open: (run?: JudgedRun) => void, speech: Speech, openPlace: OpenPlace): TemplateResult {
   const { say } = speech;
   const failed = runs.filter(hasFailed).length;
   const sum = 0 < failed ? say('tests.failed', { failed, count: runs.length }) : runs.every((run) => run.passed && !isBroken(run)) ? say('tests.passed') : '';
@@ -52,54 +52,6 @@ export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefi
     </ul>
     ${current === undefined || mostUrgent(runs) !== undefined ? nothing : html`<button class="link" @click=${() => open()}>${say('tests.all')}</button>`}
   </section>`;
-}
-
-export function promiseList(run: JudgedRun, current: DiagnosisView | undefined, open: (finding: DiagnosisView) => void, speech: Speech): TemplateResult {
-  const { say, judge, tell, t } = speech;
-  const notes = run.findings.filter(({ property }) => property === undefined);
-  const violations = groups(run.findings.filter((finding) => !notes.includes(finding)), ({ property }) => property);
-  // Beside a finding, the promises that hold share one line.
-  const held = groups(standing(run.promises, 'holds'), ({ property }) => (run.findings.length === 0 ? property : ''));
-  const untold = standing(run.promises, 'untold');
-  const names = (same: readonly PromiseView[]): TemplateResult | string => {
-    const all = same.map(({ property }) => judge(property)).join(t('list.comma'));
-    return same.length === 1 ? all : html`<details><summary>${say(same[0]?.standing === 'holds' ? 'promises.held' : 'promises.some', { count: same.length })}</summary>${all}</details>`;
-  };
-  const sentence = (finding: DiagnosisView): TemplateResult =>
-    html`<button class="sentence" aria-current=${finding === current} @click=${() => open(finding)}><span>${withCode(tell(finding.headline))}</span></button>`;
-  const section = (name: 'stalls' | 'notes', findings: readonly DiagnosisView[]): TemplateResult | typeof nothing =>
-    findings.length === 0
-      ? nothing
-      : html`<section data-testid="own-${name}">
-          <h3>${say(name)}</h3>
-          <ul>${findings.map((each) => html`<li class=${each === current ? 'open' : ''}>${sentence(each)}</li>`)}</ul>
-        </section>`;
-  return html`${section('stalls', notes.filter(isStall))}
-    <section data-testid="own-promises">
-      <h3>${say('promises')}</h3>
-      <ul>
-        ${violations.map((same) => {
-          const { property = '' } = same[0];
-          const isOpen = current?.property === property;
-          return html`<li class=${isOpen ? 'open' : ''} data-standing="broken">
-            <button class="strong" aria-current=${isOpen} @click=${() => open(same[0])}>
-              ${sign('broken', speech)} <span class="name">${judge(property)}</span>
-              ${run.promises.find((promise) => promise.property === property)?.count}
-            </button>
-            ${isOpen && 1 < same.length ? same.map(sentence) : nothing}
-          </li>`;
-        })}
-        ${held.map((same) => html`<li class="line" data-standing="holds">${sign('holds', speech)}<div class="name">${names(same)}</div></li>`)}
-        ${groups(untold, ({ why }) => why?.code).map(
-          (same) => html`<li class="line muted" data-standing="untold">
-            ${sign('untold', speech)}
-            <div class="name">${names(same)}<small>${whyUntold(same[0], speech)}</small></div>
-          </li>`,
-        )}
-      </ul>
-      <p class="complaint muted fewer">${say('promises.fewer', { count: run.promises.length })}</p>
-    </section>
-    ${section('notes', notes.filter((note) => !isStall(note)))}`;
 }
 
 export const whyUntold = ({ why }: PromiseView, { say, tell }: Speech): unknown => why && withCode(say('untold.because', { why: tell(why) }));

@@ -1,76 +1,154 @@
-/** The first answer: one sentence, one variable, one place in the code. */
+/** The first answer: one sentence, its cause, and one place in the code. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { DiagnosisView, JudgedRun } from '../engine/evidence.ts';
+
+import type { AccountView, DiagnosisView, ExplanationView, JudgedRun } from '../engine/evidence.ts';
+import { grouped } from '../i18n/translate.ts';
+import { accountHeadline, accountSummary } from './account.ts';
+import { placeLink, placesIn, withPlaces, type OpenPlace } from './place-link.ts';
 import type { Recording } from './recording.ts';
 import { withCode, type Speech } from './speech.ts';
 import { entryOf, standing, supposesOneCluster, totals } from './summary.ts';
+import { tapSentence } from './tap-sentence.ts';
 
-/** A headline with more characters is set smaller. */
-export const LONG = 60;
+/** A headline with more letters is set smaller. A Chinese character counts as two. */
+const LONG = 64;
 
-export const testName = ({ name, at }: JudgedRun, { say }: Speech): string => name.replace(/^Test(?=\w)/, '') || say('run', { number: at + 1 });
+export const testName = ({ name, at }: JudgedRun, { say }: Speech): string =>
+  name.replace(/^Test(?=\w)/, '') || say('run', { number: at + 1 });
+
+/** Whether the trace says it only in English, and the reader is better served by the name of its kind. */
+function isForeign({ headline, caught }: ExplanationView, { language }: Speech): boolean {
+  return (
+    headline.code === 'step-text' && caught?.title !== undefined && tapSentence(headline.text, language) === undefined
+  );
+}
+
+export function headlineOf(explanation: ExplanationView, speech: Speech): string {
+  return speech.tell((isForeign(explanation, speech) ? explanation.caught?.title : undefined) ?? explanation.headline);
+}
+
+/** The sentence of a broken promise, with the words that name the damage in its colour. */
+function stressed(text: string, { say }: Speech, shown: (part: string) => unknown): unknown {
+  const words = say('stressed')
+    .split('|')
+    .find((each) => text.includes(each));
+  if (words === undefined) return shown(text);
+  const at = text.indexOf(words);
+  return html`${shown(text.slice(0, at))}<span class="alarm">${words}</span>${shown(text.slice(at + words.length))}`;
+}
 
 /** The sentence for a finding, or else for a run, or else for all runs. */
-export function headline(runs: readonly JudgedRun[], run: JudgedRun | undefined, finding: DiagnosisView | undefined, speech: Speech): unknown {
+export function headline(
+  runs: readonly JudgedRun[],
+  run: JudgedRun | undefined,
+  finding: DiagnosisView | undefined,
+  speech: Speech,
+): unknown {
+  if (finding === undefined) return balanceHeadline(runs, run, speech);
+  const text = speech.tell(finding.headline);
+  return finding.property === undefined ? withCode(text) : stressed(text, speech, withCode);
+}
+
+function balanceHeadline(runs: readonly JudgedRun[], run: JudgedRun | undefined, speech: Speech): string {
   const { say } = speech;
-  if (finding !== undefined) {
-    const text = speech.tell(finding.headline);
-    const stressed = finding.property === undefined ? undefined : say('stressed').split('|').find((words) => text.includes(words));
-    if (stressed === undefined) return withCode(text);
-    const at = text.indexOf(stressed);
-    return html`${withCode(text.slice(0, at))}<span class="alarm">${stressed}</span>${withCode(text.slice(at + stressed.length))}`;
-  }
   const promises = run?.promises ?? totals(runs);
   const [held, all] = [standing(promises, 'holds').length, promises.length];
   // That nothing was found means little if most promises could not be checked.
   const isFew = 2 * held < all;
   if (run?.passed === false) {
     const test = testName(run, speech);
-    return held === 0 ? say('verdict.failed.untold', { test }) : isFew ? say('verdict.failed.few', { test, held, all }) : say('verdict.failed', { test });
+    if (held === 0) return say('verdict.failed.untold', { test });
+    return isFew ? say('verdict.failed.few', { test, held, all }) : say('verdict.failed', { test });
   }
   if (run?.lacks_result === true) return say('verdict.no-result', { test: testName(run, speech) });
   if (held === 0) return say('verdict.untold');
   if (isFew) return say('verdict.few', { held, all });
-  return run === undefined && 1 < runs.length ? say('verdict.clean.all', { count: runs.length }) : say('verdict.clean');
+  return run === undefined && runs.length > 1 ? say('verdict.clean.all', { count: runs.length }) : say('verdict.clean');
 }
 
-export function verdict(runs: readonly JudgedRun[], recording: Recording | undefined, finding: DiagnosisView | undefined, speech: Speech): TemplateResult {
-  const run = recording?.run;
+/** The frame of every verdict. `text` is the headline without its markup. */
+function verdictOf(parts: { text: string; title: unknown; second: unknown; above?: unknown }): TemplateResult {
+  const isLong = parts.text.replaceAll(/[^ -~]/g, '..').length > LONG;
   return html`<div class="verdict">
-    <h2 class=${LONG < (finding?.headline.text.length ?? 0) ? 'long' : ''} tabindex="-1" data-testid="own-headline">${headline(runs, run, finding, speech)}</h2>
-    ${recording === undefined || finding === undefined ? balance(runs, run, speech) : clue(recording, finding, speech)}
+    ${parts.above}
+    <h2 class=${isLong ? 'long' : ''} tabindex="-1" data-testid="own-headline">${parts.title}</h2>
+    <p class="second" data-testid="own-clue">${parts.second}</p>
   </div>`;
 }
 
-function clue(recording: Recording, finding: DiagnosisView, speech: Speech): TemplateResult {
+/** For a run without a subject, or for all runs: how many promises hold, and what that is worth. */
+export function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, speech: Speech): TemplateResult {
   const { say } = speech;
-  const { run } = recording;
-  const remarks = [say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) })];
-  if (finding.waiting !== undefined) remarks.push(say('verdict.stalled'));
-  else if (supposesOneCluster(finding)) remarks.push(say('verdict.clusters'));
-  else if (finding.property === undefined) remarks.push(say('verdict.note'));
-  else if (finding !== run.findings[0]) remarks.push(say('verdict.later'));
-  else if (run.passed === true) remarks.push(say('verdict.passes'));
-  else if (run.passed === false) remarks.push(say('verdict.began'));
-  const { index, term } = entryOf(finding) ?? {};
-  if (index !== undefined && term !== undefined) remarks.push(say('verdict.entry', { index, term }));
-  return html`<p class="clue" data-testid="own-clue">${advice(finding, speech)}</p>
-    <p class="muted">${remarks.join(' ')}</p>`;
-}
-
-/** The variable that shows a finding, and where to look. */
-export function advice(finding: DiagnosisView, { tell }: Speech): TemplateResult {
-  // The places that wait for a lock have a picture instead.
-  return html`${finding.clue === undefined || finding.waiting?.length ? nothing : withCode(tell(finding.clue))} ${withCode(tell(finding.look))}
-    ${finding.at === undefined ? nothing : html`<code class="place">${finding.at}</code>`}`;
-}
-
-function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, { say }: Speech): TemplateResult {
   const promises = run?.promises ?? totals(runs);
   const [held, untold] = [standing(promises, 'holds').length, standing(promises, 'untold').length];
   const limit = untold === 0 ? say('verdict.only') : say('verdict.no-proof', { count: untold });
-  return html`<p class="clue" data-testid="own-clue">
-    ${held === 0 ? say('verdict.little') : `${say('verdict.held', { count: held })} ${limit}`}
-  </p>
-  ${run?.passed === false && run.complaint !== '' ? html`<p class="complaint mono">${run.complaint}</p>` : nothing}`;
+  const text = balanceHeadline(runs, run, speech);
+  return verdictOf({
+    text,
+    title: text,
+    second: held === 0 ? say('verdict.little') : `${say('verdict.held', { count: held })} ${limit}`,
+  });
+}
+
+export function accountVerdict(account: AccountView, open: OpenPlace, speech: Speech): TemplateResult {
+  const text = accountHeadline(account, speech);
+  return verdictOf({ text, title: withPlaces(text, open), second: withPlaces(accountSummary(account, speech), open) });
+}
+
+export function findingVerdict(
+  explanation: ExplanationView,
+  recording: Recording,
+  open: OpenPlace,
+  speech: Speech,
+): TemplateResult {
+  const { say, tell } = speech;
+  const { finding, caught, cause, count, label, places } = explanation;
+  const { run } = recording;
+  const [text, isBroken, [place]] = [headlineOf(explanation, speech), explanation.class === 'broken-promise', places];
+  const shown = (part: string): unknown => withPlaces(part, open);
+  const kind = caught?.title === undefined ? finding.property && speech.judge(finding.property) : tell(caught.title);
+  const facts = [
+    isForeign(explanation, speech) ? html`<span lang="en">${shown(explanation.headline.text)}</span>` : kind,
+    say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) }),
+    run.seed === undefined ? undefined : say('seed', { seed: run.seed }),
+    count > 1 ? say('times', { count: grouped(count) }) : undefined,
+  ];
+  const why = cause === undefined || cause.text === explanation.headline.text ? '' : tell(cause);
+  const isNamed = place === undefined || placesIn(text + why).includes(place.at);
+  return verdictOf({
+    text,
+    title: isBroken ? stressed(text, speech, shown) : shown(text),
+    above: html`<p class="kind muted" data-testid="own-kind">
+      <b class=${isBroken ? 'alarm' : ''}>${tell(label)}</b>${facts.map((fact) => fact && html` · ${fact}`)}
+    </p>`,
+    second: html`${shown(why)} ${place === undefined ? shown(tell(finding.look)) : nothing}
+      ${isNamed ? nothing : placeLink(place.at, open)} ${place?.function === undefined ? nothing : say('verdict.function', { name: place.function })}`,
+  });
+}
+
+/** What a finding means for its test, or how rare its run is. */
+export function remarks(explanation: ExplanationView, recording: Recording, speech: Speech): TemplateResult {
+  const { say, tell } = speech;
+  const { caught, finding } = explanation;
+  const { index, term } = entryOf(finding) ?? {};
+  const line = recording.core.line(finding.record)?.text ?? '';
+  // A finding of the key/value lab blames the service or the Raft beneath it.
+  const layer = caught && (['service', 'raft'] as const).find((each) => line.includes(`"layer":"${each}"`));
+  return html`<p class="remarks" data-testid="own-class">
+    <b>${caught?.rarity === 0 ? html`<span aria-hidden="true">✓</span> ` : nothing}${caught === undefined ? meaning(explanation, recording, speech) : tell(caught.class)}</b>
+    <span class="muted">
+      ${layer && say(`story.layer.${layer}`)} ${index === undefined || term === undefined ? nothing : say('verdict.entry', { index, term })}
+    </span>
+  </p>`;
+}
+
+function meaning(explanation: ExplanationView, { run, report }: Recording, { say, tell }: Speech): string {
+  const { finding, separate } = explanation;
+  if (separate !== undefined) return tell(separate);
+  if (supposesOneCluster(finding)) return say('verdict.clusters');
+  if (explanation.class !== 'broken-promise') return say(`verdict.${explanation.class}`);
+  const isEarlier = (other: ExplanationView): boolean =>
+    other.class === 'broken-promise' && other.finding.record < finding.record;
+  if (report.explanations.some(isEarlier)) return say('verdict.later');
+  return run.passed === undefined ? '' : say(run.passed ? 'verdict.passes' : 'verdict.began');
 }

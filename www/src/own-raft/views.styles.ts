@@ -1,114 +1,78 @@
 import { css } from 'lit';
 
 export const viewsStyles = css`
-  :host {
-    display: grid;
-    grid-template: minmax(0, 1.2fr) auto minmax(0, 1fr) / minmax(0, 1fr);
-    gap: var(--gap-2);
-    min-height: 0;
-    --overscroll: auto;
-    --tool-gap: 0px;
-    --tool-pad: 0.375rem;
-    --tool-size: var(--size-1);
-    --tool-start: var(--gap-2);
+  #cluster,
+  #space-time,
+  #beside {
+    container-type: inline-size;
   }
-  section, .side, .beside-lanes {
+  .picture,
+  .lanes,
+  .beside {
+    display: flex;
+    gap: var(--gap-2) var(--between);
+  }
+  .picture,
+  .correct-cluster,
+  .beside-lanes {
     display: flex;
     flex-direction: column;
   }
-  h3 {
-    padding: 0.5rem var(--gap-3);
+  .picture > :is(kvraft-ring, .stall),
+  .correct-cluster kvraft-ring {
+    flex: 1 1 0;
+    min-width: 0;
+    min-height: 11rem;
   }
-  .tabs {
-    display: flex;
+  .picture > .logs {
+    flex: 0 1 calc(5.25rem + var(--servers) * clamp(1.5rem, 4.8vh, 3rem));
+    max-height: 50%;
+  }
+  .tabbed .picture > kvraft-ring {
     flex: none;
-    padding-inline: var(--gap-2);
-    border-bottom: 1px solid var(--line);
-    overflow-x: auto;
+    height: 16rem;
   }
-  .tabs button {
+  .tabbed .picture > .stall {
     flex: none;
-    min-height: max(2.125rem, var(--target));
-    padding-inline: var(--gap-2);
-    border: 0;
-    border-bottom: 2px solid transparent;
-    border-radius: 0;
-    background: none;
-    color: var(--muted);
   }
-  .tabs [aria-selected='true'] {
-    border-color: var(--ink);
-    color: var(--ink);
-    font-weight: 700;
+  .tabbed .picture > .logs {
+    flex: none;
+    height: calc(7.5rem + min(9, var(--servers)) * 1.75rem);
+    max-height: none;
   }
-  .content {
-    display: flex;
-    flex: 1;
-    min-height: 0;
+  @container (min-width: 42rem) {
+    .picture {
+      flex-direction: row;
+    }
+    .work .picture > :is(kvraft-ring, .stall, .logs) {
+      flex: 1 1 0;
+      max-height: none;
+    }
+    .picture > .logs {
+      padding-top: var(--gap-2);
+    }
   }
-  .content > *, kvraft-ring, kvraft-logs, kvraft-scrubber {
+
+  .lanes {
+    gap: 0;
+  }
+  .lanes > kvraft-recorded-diagram,
+  .beside > * {
     flex: 1;
     min-width: 0;
   }
-  kvraft-ring, kvraft-logs {
-    --paper: var(--surface);
-  }
-  kvraft-logs {
-    margin: var(--gap-1) var(--gap-2) 0;
-  }
-  .lower {
-    display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 5fr);
-    gap: var(--gap-2);
-  }
-  .lower.halves {
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-  }
-  .side b {
-    margin-inline-end: var(--gap-2);
-  }
-  .side p {
-    padding: var(--gap-2) var(--gap-3) 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .side + .side, .beside-lanes {
-    border-inline-start: 1px solid var(--line);
-  }
-  .transport {
-    display: flex;
-    align-items: center;
-    gap: var(--gap-1);
-    padding: 2px var(--gap-2);
-  }
-  .transport button:not(.plain) {
-    padding: 0;
-  }
-  .clock {
-    min-width: 6rem;
-    padding-inline: var(--gap-2);
-    font-size: var(--size-3);
-    white-space: nowrap;
-  }
-  kvraft-scrubber {
-    margin-inline: var(--gap-2);
-  }
   /* The rows are level with the lanes: the diagram has its tools and 30 px above them, and 26 px below. */
-  .content > .beside-lanes {
+  .beside-lanes {
     flex: 0 0 17.5rem;
+    padding-top: var(--target);
     overflow: auto;
     font-size: var(--size-1);
   }
   .beside-lanes > p {
     flex: none;
-    height: var(--target);
-    padding-inline: var(--gap-2);
+    height: 1.625rem;
     align-content: center;
     text-align: end;
-  }
-  .beside-lanes > p:last-child {
-    height: 1.625rem;
   }
   .facts {
     flex: 1;
@@ -135,94 +99,90 @@ export const viewsStyles = css`
   .accused {
     background: var(--tint);
   }
-  .inspector {
-    width: calc(100% - 1.5rem);
-    margin: var(--gap-1) var(--gap-3);
+
+  .inspected {
+    padding: var(--gap-1);
   }
-  .inspector caption {
-    font-size: var(--size-3);
-    text-align: start;
+  .inspected select {
+    font-weight: 700;
   }
   .inspector tr {
-    height: 1.5rem;
+    height: 1.625rem;
     border-top: 1px solid var(--hair);
   }
-  .stall > .stall {
-    display: grid;
-    grid-template-columns: 1fr auto 1fr;
-    align-items: center;
-    gap: var(--gap-2);
-    padding: var(--gap-5);
-  }
-  .box {
-    display: grid;
-    gap: var(--gap-2);
-    padding: var(--gap-4);
-    border: 2px solid var(--ink);
-    border-radius: var(--round-3);
-    font-size: var(--size-3);
+  .inspector :is(th, td) {
+    padding-inline: var(--gap-1);
     overflow-wrap: anywhere;
   }
-  .box code {
-    font-weight: 400;
+  .inspector td + td {
+    text-align: end;
   }
-  .holder {
-    background: var(--tint);
+  .inspector button.link {
+    min-width: 1.5rem;
+    padding: 0;
+    font-size: var(--size-1);
   }
-  .arrow {
-    position: relative;
-    padding: 0 var(--gap-4) var(--gap-1);
-    border-bottom: 2px solid;
-    translate: 0 -50%;
+
+  .beside {
+    padding-top: var(--gap-2);
   }
-  .arrow::before {
-    content: '';
-    position: absolute;
-    bottom: -7px;
-    left: -8px;
-    border: 6px solid transparent;
-    border-right: 12px solid;
+  .same {
+    display: grid;
+    align-content: start;
+    gap: var(--gap-2);
   }
-  @media (max-width: 1249px) {
-    :host {
-      grid-template-rows: 24rem auto 20rem;
-    }
+  .same dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: var(--gap-2) var(--gap-3);
   }
-  @media (max-width: 799px) {
-    :host {
-      grid-template-rows: none;
-    }
-    .content, .lower {
-      display: flex;
+  .same > .muted {
+    font-size: var(--size-1);
+  }
+  .chips {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px;
+  }
+  .chips i {
+    display: grid;
+    place-items: center;
+    width: 1.375rem;
+    height: 1.375rem;
+    border: 1.5px solid;
+    border-radius: 50%;
+    color: var(--hue, var(--muted));
+    font-size: var(--size-1);
+    font-style: normal;
+    font-weight: 700;
+  }
+  .chips .candidate {
+    border-style: dashed;
+  }
+  .chips .leader {
+    border: 0;
+    background: var(--hue, var(--muted));
+    color: var(--on-term);
+  }
+  .chips .crashed {
+    border-color: transparent;
+    color: var(--muted);
+    text-decoration: line-through;
+  }
+  .tabbed :is(kvraft-recorded-diagram, .correct-cluster, .beside > kvraft-logs) {
+    height: clamp(18rem, 10rem + 2rem * var(--servers), 32rem);
+  }
+  @container (max-width: 40rem) {
+    .tabbed :is(.lanes, .beside) {
       flex-direction: column;
     }
-    kvraft-ring, kvraft-logs, kvraft-history, .content > :not(div) {
+    .tabbed :is(.lanes, .beside) > * {
       flex: none;
-      height: 21rem;
-    }
-    .content > kvraft-recorded-diagram {
-      height: clamp(18rem, 10rem + 2rem * var(--servers), 32rem);
-    }
-    .content > :is(.beside-lanes, .side) {
-      flex: none;
-      border: 0;
+      padding-top: 0;
     }
     .facts button {
       min-width: var(--target);
       min-height: 2rem;
-    }
-    .transport {
-      flex-wrap: wrap;
-    }
-    kvraft-scrubber {
-      order: 1;
-      flex-basis: 90%;
-    }
-    .stall > .stall {
-      grid-template-columns: 1fr;
-    }
-    .arrow {
-      display: none;
     }
   }
 `;

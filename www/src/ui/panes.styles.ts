@@ -1,6 +1,6 @@
 import { css } from 'lit';
 
-/** A panel with its heading, and the switches and tabs. */
+/** A panel with its heading, the bar of the time line, and the switches and tabs. */
 export const paneStyles = css`
   .pane {
     position: relative;
@@ -95,6 +95,19 @@ export const paneStyles = css`
     gap: var(--gap-2);
     align-items: center;
     padding-block: 0.25rem;
+  }
+  .time {
+    position: sticky;
+    z-index: 4;
+    bottom: 0;
+    display: flex;
+    align-items: center;
+    gap: var(--gap-4);
+    min-height: var(--time);
+    margin-inline: calc(-1 * var(--margin));
+    padding: 2px var(--margin);
+    border-top: 1px solid var(--line);
+    background: var(--paper);
   }
   .switches {
     display: grid;

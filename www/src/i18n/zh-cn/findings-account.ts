@@ -66,25 +66,32 @@ export const accountFindings: Readonly<Record<string, string>> = {
   // Elections that fail.
   'why-split-votes': '{part} 秒没有领导者：候选人同时超时，瓜分了选票。',
   'try-split-votes': '每次选举都重新抽取随机的超时时间。',
-  'seen-split-votes': '{elections} 次失败的选举中有 {count} 次遇到同时参选的对手；任期 {term} 的两次选举只相隔 {apart} 毫秒。服务器大约 {wait} 毫秒后重试。',
+  'seen-split-votes':
+    '{elections} 次失败的选举中有 {count} 次遇到同时参选的对手；任期 {term} 的两次选举只相隔 {apart} 毫秒。服务器大约 {wait} 毫秒后重试。',
   'why-stale-candidates': '{part} 秒没有领导者：日志落后的服务器让其他服务器无法发起选举。',
   'try-stale-candidates': '只在投出选票时重置选举定时器；拒绝投票或看到更大的任期时不要重置。',
-  'seen-stale-candidates': '{elections} 次失败的选举中有 {count} 次因候选人的日志而被拒绝，例如 {server} 被 {voter} 拒绝。必须让日志更新的服务器有机会超时。',
+  'seen-stale-candidates':
+    '{elections} 次失败的选举中有 {count} 次因候选人的日志而被拒绝，例如 {server} 被 {voter} 拒绝。必须让日志更新的服务器有机会超时。',
   'why-vote-kept': '{part} 秒没有领导者：服务器保留着以前任期的投票。',
   'try-vote-kept': '任期每次增大都要清除投票；启动时也不应有投票。',
-  'seen-vote-kept': '{voter} 在任期 {term} 拒绝了 {server}，当时 `{name}` 仍是 {other}，可它在这个任期并没有投过票。{elections} 次失败的选举中有 {count} 次如此。',
+  'seen-vote-kept':
+    '{voter} 在任期 {term} 拒绝了 {server}，当时 `{name}` 仍是 {other}，可它在这个任期并没有投过票。{elections} 次失败的选举中有 {count} 次如此。',
   'why-vote-refused': '{part} 秒没有领导者：服务器拒绝了日志足够新的候选人。',
   'try-vote-refused': '只要还没投票，且候选人的日志至少一样新，就投给它：日志相同也算。',
-  'seen-vote-refused': '{voter} 在任期 {term} 拒绝了 {server}，可它在这个任期没有投过票，日志也不更新。{elections} 次失败的选举中有 {count} 次如此。',
+  'seen-vote-refused':
+    '{voter} 在任期 {term} 拒绝了 {server}，可它在这个任期没有投过票，日志也不更新。{elections} 次失败的选举中有 {count} 次如此。',
   'why-wrong-claim': '{part} 秒没有领导者：候选人报错了自己的日志。',
   'try-wrong-claim': '用最后一个条目填写 `lastLogIndex` 和 `lastLogTerm`。',
-  'seen-wrong-claim': '{server} 的请求写的是任期 {claimed} 的索引 {index}，但它的日志止于任期 {actual} 的索引 {last}。于是 {voter} 拒绝了。',
+  'seen-wrong-claim':
+    '{server} 的请求写的是任期 {claimed} 的索引 {index}，但它的日志止于任期 {actual} 的索引 {last}。于是 {voter} 拒绝了。',
   'why-votes-uncounted': '{part} 秒没有领导者：得到多数票的候选人没有成为领导者。',
   'try-votes-uncounted': '把候选人自己的一票算上，票数一过半就成为领导者。',
-  'seen-votes-uncounted': '算上自己的一票，{server} 在任期 {term} 得到了 {servers} 票中的 {votes} 票。{elections} 次失败的选举中有 {count} 次如此。',
+  'seen-votes-uncounted':
+    '算上自己的一票，{server} 在任期 {term} 得到了 {servers} 票中的 {votes} 票。{elections} 次失败的选举中有 {count} 次如此。',
   'why-waits-for-votes': '{part} 秒没有领导者：得到多数票的候选人还在等其余的响应。',
   'try-waits-for-votes': '每到一票就计数（包括自己的一票），票数一过半就成为领导者。',
-  'seen-waits-for-votes': '{server} 在任期 {term} 得到了 {servers} 票中的 {votes} 票，当时还有请求没有结束。{elections} 次失败的选举中有 {count} 次如此。',
+  'seen-waits-for-votes':
+    '{server} 在任期 {term} 得到了 {servers} 票中的 {votes} 票，当时还有请求没有结束。{elections} 次失败的选举中有 {count} 次如此。',
   'why-serial-votes': '{part} 秒没有领导者：候选人逐个向服务器请求投票。',
   'try-serial-votes': '每个 RequestVote 都在自己的 goroutine 里发送。',
   'seen-serial-votes': '在任期 {term}，{server} 等了 {voter} {wait} 毫秒，其间没有询问别的服务器。',
@@ -109,38 +116,47 @@ export const accountFindings: Readonly<Record<string, string>> = {
   // Elections although there is a leader.
   'why-timer-runs-on': '没有故障，领导者却被替换：心跳没有重置选举定时器。',
   'try-timer-runs-on': '每收到当前领导者的 AppendEntries 都重置选举定时器。',
-  'seen-timer-runs-on': '{leader} 的请求到达后才 {wait} 毫秒，{server} 就发起了选举。针对可连通的领导者的选举：{count} 次。',
+  'seen-timer-runs-on':
+    '{leader} 的请求到达后才 {wait} 毫秒，{server} 就发起了选举。针对可连通的领导者的选举：{count} 次。',
   'why-timer-on-success': '没有故障，领导者却被替换：被拒绝的 AppendEntries 没有重置选举定时器。',
   'try-timer-on-success': '先重置选举定时器再检查日志，即使随后要拒绝。',
-  'seen-timer-on-success': '{server} 因日志不符拒绝 {leader} 的请求后才 {wait} 毫秒，就发起了选举。针对可连通的领导者的选举：{count} 次。',
+  'seen-timer-on-success':
+    '{server} 因日志不符拒绝 {leader} 的请求后才 {wait} 毫秒，就发起了选举。针对可连通的领导者的选举：{count} 次。',
   'why-short-timeout': '没有故障，领导者却被替换：选举超时太短。',
   'try-short-timeout': '让选举超时是心跳间隔的好几倍。',
-  'seen-short-timeout': '{server} 只有 {wait} 毫秒没收到 {leader} 的请求，就发起了选举。针对可连通的领导者的选举：{count} 次。',
+  'seen-short-timeout':
+    '{server} 只有 {wait} 毫秒没收到 {leader} 的请求，就发起了选举。针对可连通的领导者的选举：{count} 次。',
   'why-rare-heartbeats': '没有故障，领导者却被替换：相对于选举超时，心跳太稀疏。',
   'try-rare-heartbeats': '大约每 100 毫秒发一次心跳，没有新条目也要发；选举超时应是它的好几倍。',
-  'seen-rare-heartbeats': '{server} 有 {wait} 毫秒没收到 {leader} 的请求，于是发起了选举。针对可连通的领导者的选举：{count} 次。',
+  'seen-rare-heartbeats':
+    '{server} 有 {wait} 毫秒没收到 {leader} 的请求，于是发起了选举。针对可连通的领导者的选举：{count} 次。',
   'why-no-heartbeats': '没有故障，领导者却被替换：新领导者没有及时发送心跳。',
   'try-no-heartbeats': '一成为领导者就发送心跳，之后大约每 100 毫秒一次。',
-  'seen-no-heartbeats': '{leader} 当了 {wait} 毫秒领导者，没有向 {server} 发过请求，于是后者发起了选举。针对可连通的领导者的选举：{count} 次。',
+  'seen-no-heartbeats':
+    '{leader} 当了 {wait} 毫秒领导者，没有向 {server} 发过请求，于是后者发起了选举。针对可连通的领导者的选举：{count} 次。',
   'why-serial-heartbeats': '领导者被替换：心跳在等待之前某个请求的响应。',
   'try-serial-heartbeats': '每个 AppendEntries 都在自己的 goroutine 里发送，不持锁，也不等待。',
-  'seen-serial-heartbeats': '{leader} 发给 {other} 的请求还没结束时，{server} 有 {wait} 毫秒什么也没收到，于是发起了选举。',
+  'seen-serial-heartbeats':
+    '{leader} 发给 {other} 的请求还没结束时，{server} 有 {wait} 毫秒什么也没收到，于是发起了选举。',
   'why-leader-times-out': '没有故障，领导者却被替换：领导者自己发起了选举。',
   'try-leader-times-out': '服务器是领导者时，选举定时器不应发起选举。',
   'seen-leader-times-out': '{leader} 当了 {wait} 毫秒领导者后又成为候选人。针对可连通的领导者的选举：{count} 次。',
   // Entries that do not reach a follower.
   'why-single-steps': '寻找日志的分叉点用掉了最后 {whole} 秒中的 {part} 秒，每次只回退一个条目。',
   'try-single-steps': '每次被拒绝就跳过整个任期。',
-  'seen-single-steps': '{server} 拒绝了 {count} 个请求；{leader} 用 {wait} 秒从 {first} 逐条回退到 {last}。让拒绝响应带上冲突任期的第一个索引，或日志的末尾。',
+  'seen-single-steps':
+    '{server} 拒绝了 {count} 个请求；{leader} 用 {wait} 秒从 {first} 逐条回退到 {last}。让拒绝响应带上冲突任期的第一个索引，或日志的末尾。',
   'why-no-step-back': '有 {part} 秒，拒绝没能让领导者回退到日志的分叉点。',
   'try-no-step-back': '每次被拒绝后都减小 `nextIndex`，要低于被拒绝的索引。',
   'seen-no-step-back': '{server} 拒绝了 {leader} 的 {count} 个请求，而 `prevLogIndex` 从未低于 {index}。',
   'why-wrong-previous': '有 {part} 秒，领导者发送的 `prevLogTerm` 与它自己的日志不符。',
   'try-wrong-previous': '`prevLogTerm` 要取自 `prevLogIndex` 处的条目。',
-  'seen-wrong-previous': '{leader} 为索引 {index} 发送了任期 {claimed}，而它的日志在那里是任期 {actual}。{server} 拒绝了 {count} 个这样的请求。',
+  'seen-wrong-previous':
+    '{leader} 为索引 {index} 发送了任期 {claimed}，而它的日志在那里是任期 {actual}。{server} 拒绝了 {count} 个这样的请求。',
   'why-refuses-match': '有 {part} 秒，跟随者拒绝了与它的日志相符的请求。',
   'try-refuses-match': '只要 `prevLogIndex` 处的条目相符就响应成功，在日志开头和对心跳也一样。',
-  'seen-refuses-match': '{server} 拒绝了 {leader} 的 {count} 个请求，可它的日志在 `prevLogIndex` 处是相符的，最后一次是 {index}。',
+  'seen-refuses-match':
+    '{server} 拒绝了 {leader} 的 {count} 个请求，可它的日志在 `prevLogIndex` 处是相符的，最后一次是 {index}。',
   'why-snapshot-edge': '有 {part} 秒，跟随者拒绝了紧接在它的快照之后的条目。',
   'try-snapshot-edge': '保存快照最后一个条目的任期，双方都用它作为 `prevLogTerm`。',
   'seen-snapshot-edge': '{server} 的快照止于索引 {index}。它拒绝了 {leader} 以此为 `prevLogIndex` 的 {count} 个请求。',
@@ -161,13 +177,16 @@ export const accountFindings: Readonly<Record<string, string>> = {
   'seen-handler-hangs': '这段时间里 {server} 收到 {leader} 的 {count} 个请求，一个也没有响应。',
   'why-not-stored': '有 {part} 秒，跟随者对它并没有的条目响应了成功。',
   'try-not-stored': '每个请求都要检查 `prevLogIndex`，替换冲突的条目，并追加所有新条目。',
-  'seen-not-stored': '{server} 接受了 {leader} 的 {count} 个请求，最后一个到索引 {index} 为止；但它的日志在那里并没有领导者的条目。',
+  'seen-not-stored':
+    '{server} 接受了 {leader} 的 {count} 个请求，最后一个到索引 {index} 为止；但它的日志在那里并没有领导者的条目。',
   'why-entries-unsent': '有 {part} 秒，领导者没有发送跟随者缺少的条目。',
   'try-entries-unsent': '每个请求（包括心跳）都带上从 `nextIndex` 到日志末尾的条目。',
-  'seen-entries-unsent': '{leader} 向 {server} 发了 {count} 个不带条目的请求，最后一个接在索引 {index} 之后；而它自己的日志止于 {last}。',
+  'seen-entries-unsent':
+    '{leader} 向 {server} 发了 {count} 个不带条目的请求，最后一个接在索引 {index} 之后；而它自己的日志止于 {last}。',
   'why-next-stays': '有 {part} 秒，领导者反复发送同样的条目，从不发送后面的。',
   'try-next-stays': '成功之后把 `nextIndex` 移到已发送的条目之后，并一直发到日志末尾。',
-  'seen-next-stays': '{server} 接受了 {count} 个没有新内容的请求，最后一个到索引 {index} 为止；而 {leader} 的日志止于 {last}。',
+  'seen-next-stays':
+    '{server} 接受了 {count} 个没有新内容的请求，最后一个到索引 {index} 为止；而 {leader} 的日志止于 {last}。',
   'why-few-entries': '复制日志用掉了测试最后 {whole} 秒中的 {part} 秒。',
   'try-few-entries': '一次发送所有缺少的条目。',
   'seen-few-entries': '每个 AppendEntries 最多只带 {most} 个条目。{server} 缺少 {count} 个：至少要 {rounds} 次往返。',
@@ -176,7 +195,8 @@ export const accountFindings: Readonly<Record<string, string>> = {
   'seen-single-entries': '每个 AppendEntries 最多只带一个条目，而 {server} 缺少 {count} 个。',
   'why-waits-to-resend': '追赶日志用掉了最后 {whole} 秒中的 {part} 秒：每一步都在等心跳。',
   'try-waits-to-resend': '响应一到就再次发送。',
-  'seen-waits-to-resend': '{leader} 大约每 {interval} 毫秒发送一次。有 {count} 个响应表明跟随者仍然落后，之后的请求平均等了 {wait} 毫秒。',
+  'seen-waits-to-resend':
+    '{leader} 大约每 {interval} 毫秒发送一次。有 {count} 个响应表明跟随者仍然落后，之后的请求平均等了 {wait} 毫秒。',
   'why-late-refusals': '追赶日志用掉了最后 {whole} 秒中的 {part} 秒：迟到的拒绝让进度倒退。',
   'try-late-refusals': '忽略对较早请求的拒绝。',
   'seen-late-refusals': '{count} 个迟到的拒绝又把 `nextIndex` 往后推了，有一次从 {before} 推到 {after}。',
@@ -186,25 +206,31 @@ export const accountFindings: Readonly<Record<string, string>> = {
   // Entries that are not committed or not applied.
   'why-match-lags': '多数派拥有某个条目已 {wait} 秒，领导者的 `matchIndex` 却没有反映出来。',
   'try-match-lags': '成功之后，把 `matchIndex` 设为 `prevLogIndex` 加上所发条目的个数。',
-  'seen-match-lags': '{servers} 台服务器中有 {copies} 台拥有索引 {index}。按 {leader} 的 `matchIndex`，多数派只到 {matched}。',
+  'seen-match-lags':
+    '{servers} 台服务器中有 {copies} 台拥有索引 {index}。按 {leader} 的 `matchIndex`，多数派只到 {matched}。',
   'why-majority-too-large': '多数派拥有某个条目已 {wait} 秒，领导者却还在等更多服务器。',
   'try-majority-too-large': '把领导者自己算上，一过半数拥有该条目就提交。',
-  'seen-majority-too-large': '{servers} 台服务器中有 {copies} 台拥有索引 {index}，{leader} 的 `{name}` 却停在 {commit}。这次运行中，领导者只在服务器更多时才提交过。',
+  'seen-majority-too-large':
+    '{servers} 台服务器中有 {copies} 台拥有索引 {index}，{leader} 的 `{name}` 却停在 {commit}。这次运行中，领导者只在服务器更多时才提交过。',
   'why-stops-at-old-term': '多数派拥有某个条目已 {wait} 秒，提交却停在以前任期的条目上。',
   'try-stops-at-old-term': '越过以前任期的条目继续找：提交本任期的条目，也就提交了它之前的所有条目。',
-  'seen-stops-at-old-term': '{servers} 台服务器中有 {copies} 台拥有领导者本任期的索引 {index}。{leader} 的 `{name}` 停在 {commit}，紧接着就是以前任期的条目。',
+  'seen-stops-at-old-term':
+    '{servers} 台服务器中有 {copies} 台拥有领导者本任期的索引 {index}。{leader} 的 `{name}` 停在 {commit}，紧接着就是以前任期的条目。',
   'why-not-committed': '多数派拥有某个条目已 {wait} 秒，领导者却没有提交它。',
   'try-not-committed': '每次成功之后，提交多数派拥有的、属于本任期的最大索引，日志的最后一个也要算上。',
-  'seen-not-committed': '{servers} 台服务器中有 {copies} 台拥有领导者本任期的索引 {index}。{leader} 的 `{name}` 却停在 {commit}。',
+  'seen-not-committed':
+    '{servers} 台服务器中有 {copies} 台拥有领导者本任期的索引 {index}。{leader} 的 `{name}` 却停在 {commit}。',
   'why-commit-unsent': '有 {wait} 秒，领导者没有把提交告诉跟随者。',
   'try-commit-unsent': '每个 AppendEntries（包括心跳）的 `leaderCommit` 都要填上提交索引。',
-  'seen-commit-unsent': '{leader} 已提交索引 {index}，但发给 {server} 的 {count} 个请求的 `leaderCommit` 更小，最后一个是 {commit}。',
+  'seen-commit-unsent':
+    '{leader} 已提交索引 {index}，但发给 {server} 的 {count} 个请求的 `leaderCommit` 更小，最后一个是 {commit}。',
   'why-commit-ignored': '有 {wait} 秒，跟随者得知了提交却没有跟上。',
   'try-commit-ignored': '每接受一个 AppendEntries（包括心跳）都要跟随 `leaderCommit`。',
   'seen-commit-ignored': '{server} 接受了 {count} 个提交索引 {index} 的请求；它的 `{name}` 却停在 {commit}。',
   'why-short-heartbeats': '有 {wait} 秒，心跳没有覆盖到已提交的条目，跟随者因此无法提交。',
   'try-short-heartbeats': '心跳的 `prevLogIndex` 和条目要与其他 AppendEntries 一样。',
-  'seen-short-heartbeats': '{leader} 已提交索引 {index}，但发给 {server} 的 {count} 个请求没有覆盖到它，最后一个止于索引 {last}。',
+  'seen-short-heartbeats':
+    '{leader} 已提交索引 {index}，但发给 {server} 的 {count} 个请求没有覆盖到它，最后一个止于索引 {last}。',
   'why-not-applied': '条目已提交，却有 {wait} 秒没有被应用。',
   'try-not-applied': '凡是提交索引增大的地方都要触发应用，领导者和跟随者都一样。',
   'seen-not-applied': '{server} 已提交索引 {index}，却只应用到 {applied}。',
@@ -272,10 +298,12 @@ export const accountFindings: Readonly<Record<string, string>> = {
   'seen-many-votes': '最后 {wait} 秒里服务器发了 {count} 个投票请求；最后一个来自 {server}。',
   'why-sent-confirmed': '领导者重发了跟随者已经确认的条目。',
   'try-sent-confirmed': '每次成功后都推进 `nextIndex`，只发送从那里开始的条目。',
-  'seen-sent-confirmed': '{all} 个请求中有 {count} 个以接收者已确认的条目开头。它们共带了 {entries} 个条目；最后一个来自 {server}。',
+  'seen-sent-confirmed':
+    '{all} 个请求中有 {count} 个以接收者已确认的条目开头。它们共带了 {entries} 个条目；最后一个来自 {server}。',
   'why-sent-under-way': '条目还在路上，领导者就又发了一遍。',
   'try-sent-under-way': '用一个请求把所有新条目发给跟随者，等响应到达或下一次心跳再发下一个。',
-  'seen-sent-under-way': '{all} 个请求中有 {count} 个重复了尚未得到响应的条目。它们共带了 {entries} 个条目；最后一个来自 {server}。',
+  'seen-sent-under-way':
+    '{all} 个请求中有 {count} 个重复了尚未得到响应的条目。它们共带了 {entries} 个条目；最后一个来自 {server}。',
   'why-never-trims': '日志太大：{server} 从未因快照而丢弃条目。',
   'try-never-trims': '每台服务器都要做快照，并让 `Snapshot` 丢弃其索引及之前的条目。',
   'seen-never-trims': '{server} 已应用到索引 {applied}，却仍保留全部 {count} 个条目。',

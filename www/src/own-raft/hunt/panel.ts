@@ -16,7 +16,6 @@ import { WatchedWorker } from '../watched-worker.ts';
 import type { Played, Quarry, RunName, Setup } from './orders.ts';
 import { panelStyles } from './panel.styles.ts';
 import { Search, type Example, type Group } from './search.ts';
-import { kindOf, told } from './words.ts';
 
 /** The length of a search, in seconds. */
 const SECONDS = 30;
@@ -163,7 +162,7 @@ class HuntPanel extends LitElement {
     ];
     return html`<li>
       <button aria-pressed=${group === this.#shown?.group} @click=${() => this.#show(group, { isChosen: true })}>
-        <b class=${found.is_damage ? 'alarm' : ''}>${kindOf(found, this.speech)}</b>
+        <b class=${found.is_damage ? 'alarm' : ''}>${found.title === undefined ? this.speech.judge(found.kind) : this.speech.tell(found.title)}</b>
         <span class="muted">${details.filter((detail) => detail !== undefined).join(' · ')}</span>
       </button>
     </li>`;
@@ -177,11 +176,11 @@ class HuntPanel extends LitElement {
       names.length === 0 ? nothing : html`<p><b>${title}</b> ${names.join(' · ')}</p>`;
     const reached = all
       .filter(({ runs }) => runs > 0)
-      .map(({ phrase, runs }) => `${told(phrase, speech)} (${grouped(runs)})`);
-    const missed = all.filter(({ runs }) => runs === 0).map(({ phrase }) => told(phrase, speech));
+      .map(({ phrase, runs }) => `${speech.tell(phrase)} (${grouped(runs)})`);
+    const missed = all.filter(({ runs }) => runs === 0).map(({ phrase }) => speech.tell(phrase));
     return html`<div class="reach" data-testid="hunt-reach">
       ${list(say('hunt.reached'), reached)} ${list(say('hunt.missed'), missed)}
-      ${remarks.map((remark) => html`<p class="muted">${withCode(told(remark, speech))}</p>`)}
+      ${remarks.map((remark) => html`<p class="muted">${withCode(speech.tell(remark))}</p>`)}
     </div>`;
   }
 

@@ -30,19 +30,6 @@ export const layoutStyles = css`
     background: var(--surface);
     overflow: hidden;
   }
-  .time {
-    position: sticky;
-    z-index: 4;
-    bottom: 0;
-    display: flex;
-    align-items: center;
-    gap: var(--gap-4);
-    min-height: var(--time);
-    margin-inline: calc(-1 * var(--margin));
-    padding: 2px var(--margin);
-    border-top: 1px solid var(--line);
-    background: var(--paper);
-  }
   .transport {
     display: flex;
     flex: 1;

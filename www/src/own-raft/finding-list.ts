@@ -1,0 +1,92 @@
+/** All that was found in a run, the gravest first, and the answer of each judge. */
+import { html, nothing, type TemplateResult } from 'lit';
+
+import type { Evidence, ExplanationView, JudgedRun, PromiseView } from '../engine/evidence.ts';
+import { grouped } from '../i18n/translate.ts';
+import type { Recording } from './recording.ts';
+import type { Screen } from './screen.ts';
+import { withCode } from './speech.ts';
+import { groups, standing } from './summary.ts';
+import { sign, whyUntold } from './test-list.ts';
+import { headlineOf } from './verdict.ts';
+import { ACCOUNT } from './visit.ts';
+
+/** A finding, with its run and its position in that run's report. */
+export interface Found {
+  readonly run: JudgedRun;
+  readonly subject: number;
+  readonly explanation: ExplanationView;
+}
+
+const CLASSES = ['broken-promise', 'stall', 'wrong-step', 'note'] as const;
+
+/** The most runs of a hunt whose findings are listed beside those of the open run. */
+const RUNS_MAX = 50;
+
+/** The findings of a run. The trace of a hunt has a run for each of its findings, so those are all listed. */
+export function findingsOf({ runs, file }: Evidence, { run: open, report }: Recording): readonly Found[] {
+  const hunted = runs.filter(({ stories }) => stories.length > 0).slice(0, RUNS_MAX);
+  return (hunted.includes(open) ? hunted : [open]).flatMap((run) =>
+    (run === open ? report : file.report(run.at)).explanations.map((explanation, subject) => ({
+      run,
+      subject,
+      explanation,
+    })),
+  );
+}
+
+export function findingList({ visit, speech, found, choose }: Screen): TemplateResult {
+  const { say, tell } = speech;
+  const { run, report } = visit.recording;
+  const row = (of: JudgedRun, subject: number, text: string, details: readonly unknown[] = []): TemplateResult => {
+    const isOpen = of === run && subject === visit.subject;
+    return html`<li class=${isOpen ? 'open' : ''}>
+      <button aria-current=${isOpen} @click=${() => choose(of, subject)}>
+        <span class="name">${withCode(text)} <small class="muted">${details.filter(Boolean).join(' · ')}</small></span>
+      </button>
+    </li>`;
+  };
+  const finding = ({ run: of, subject, explanation }: Found): TemplateResult => {
+    const { places, count, is_separate } = explanation;
+    const details = [
+      places[0]?.at,
+      count > 1 && say('times', { count: grouped(count) }),
+      is_separate && say('findings.separate'),
+    ];
+    return row(of, subject, headlineOf(explanation, speech), details);
+  };
+  const section = (name: (typeof CLASSES)[number] | 'account', rows: readonly TemplateResult[]): unknown =>
+    rows.length === 0
+      ? nothing
+      : html`<section class=${name}><h3>${say(`findings.${name}`)}</h3><ul>${rows}</ul></section>`;
+  return html`<div class="list scroll" data-testid="own-findings">
+    ${report.account && section('account', [row(run, ACCOUNT, tell(report.account.headline))])}
+    ${CLASSES.map((name) => section(name, found.filter(({ explanation }) => explanation.class === name).map(finding)))}
+  </div>`;
+}
+
+export function judgeList({ visit, speech, choose }: Screen): TemplateResult {
+  const { say, judge, t } = speech;
+  const { run, report } = visit.recording;
+  const line = (promise: PromiseView): TemplateResult =>
+    html`${sign(promise.standing, speech)} <span class="name">${judge(promise.property)}</span>
+      <span class="muted">${promise.standing === 'holds' ? say('checks', { count: grouped(promise.count) }) : `${grouped(promise.count)} ×`}</span>`;
+  const broken = standing(run.promises, 'broken').map((promise) => {
+    const subject = report.explanations.findIndex(({ finding }) => finding.property === promise.property);
+    return subject < 0
+      ? html`<li class="line strong" data-standing="broken">${line(promise)}</li>`
+      : html`<li data-standing="broken"><button class="strong" @click=${() => choose(run, subject)}>${line(promise)}</button></li>`;
+  });
+  const untold = groups(standing(run.promises, 'untold'), ({ why }) => why?.code).map(
+    (same) => html`<li class="line muted" data-standing="untold">
+      ${sign('untold', speech)}
+      <div class="name">${same.map(({ property }) => judge(property)).join(t('list.comma'))}<small>${whyUntold(same[0], speech)}</small></div>
+    </li>`,
+  );
+  return html`<div class="list scroll" tabindex="0" role="group" aria-label=${say('promises')} data-testid="own-promises">
+    <ul>
+      ${broken} ${standing(run.promises, 'holds').map((promise) => html`<li class="line" data-standing="holds">${line(promise)}</li>`)} ${untold}
+    </ul>
+    <p class="line muted"><small>${say('promises.fewer', { count: run.promises.length })}</small></p>
+  </div>`;
+}
