@@ -150,9 +150,10 @@ pub struct Sources<'a> {
 
 impl<'a> Sources<'a> {
     /// A file of the trace itself: its last version before the end of the run, or else one after all
-    /// runs.
+    /// runs. A place may name the package of a file that the trace has without it.
     pub(super) fn own(&self, name: &str) -> Option<&'a SourceFile> {
-        let versions = self.shelf.files.get(name)?;
+        let files = &self.shelf.files;
+        let versions = files.get(name).or_else(|| files.get(name.rsplit_once('/')?.1))?;
         let before = &versions[..versions.partition_point(|version| version.line <= self.until)];
         let after_all = versions.last().filter(|last| self.shelf.end < last.line);
         before.last().or(after_all).map(|version| &version.file)

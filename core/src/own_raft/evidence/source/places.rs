@@ -14,8 +14,8 @@ pub(in crate::own_raft::evidence) enum Handled {
     Response(u64),
 }
 
-/// The term, the vote, the last index and its term in a `persist` line.
-pub(in crate::own_raft::evidence) type Written = [Option<i64>; 4];
+/// The term, the vote, the last index, its term and the length of the list in a `persist` line.
+pub(in crate::own_raft::evidence) type Written = [Option<i64>; 5];
 
 /// The places of a file. Each list of pairs is in the order of the lines of the file.
 #[derive(Clone, Debug, Default)]
@@ -98,8 +98,9 @@ impl Places {
 
     pub fn persisted<'a>(&'a self, record: &'a Record) -> Option<Persisted<'a>> {
         let What::Persisted { .. } = record.what else { return None };
-        let [term, vote, last, last_term] = of(&self.written, record).copied().unwrap_or_default();
-        Some(Persisted { at: self.place(record), term, vote, last, last_term })
+        let [term, vote, last, last_term, length] =
+            of(&self.written, record).copied().unwrap_or_default();
+        Some(Persisted { at: self.place(record), term, vote, last, last_term, length })
     }
 
     pub fn cycle(&self, record: &Record) -> &[Wait] {

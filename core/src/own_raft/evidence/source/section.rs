@@ -84,6 +84,8 @@ pub struct Persisted<'a> {
     pub last: Option<i64>,
     /// The term of the entry at that index.
     pub last_term: Option<i64>,
+    /// The number of items in the list of the log, with its placeholder.
+    pub length: Option<i64>,
 }
 
 /// One of the threads that wait for each other in a deadlock.

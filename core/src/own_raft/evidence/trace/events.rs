@@ -130,6 +130,7 @@ impl OpenRun {
             }
             "stall" => {
                 self.stall(line)?;
+                self.paths.read((number, kind), line, &mut entries.asides.places);
                 if let Some(cycle) = paths::cycle(line) {
                     entries.asides.places.add_cycle(number, cycle);
                 }
@@ -138,6 +139,7 @@ impl OpenRun {
             _ => {
                 let server = self.server(line, &["s"]).ok().flatten();
                 self.push(What::Said { server }, false);
+                self.paths.read((number, kind), line, &mut entries.asides.places);
                 return Ok(kind == "say" || kind == "decision");
             }
         }

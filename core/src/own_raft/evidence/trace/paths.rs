@@ -40,7 +40,7 @@ impl Paths {
         self.defined + self.described.values().flatten().count()
     }
 
-    /// Reads the places in a line of a server.
+    /// Reads the places in a line.
     pub(super) fn read(
         &mut self,
         (number, kind): (u32, &str),
@@ -52,7 +52,9 @@ impl Paths {
         for member in line.members() {
             match member.name {
                 "path" => taken = member.id().ok().and_then(|n| self.numbered.get(&n)).copied(),
-                "m" if !matches!(kind, "send" | "answer" | "done") => handled = member.id().ok(),
+                "m" if !matches!(kind, "send" | "answer" | "done" | "say" | "decision") => {
+                    handled = member.id().ok()
+                }
                 "at" if kind != "state" => at = member.text().ok(),
                 name if OF_PATH.contains(&name) => description.extend([name, member.json]),
                 _ => {}
@@ -122,7 +124,8 @@ fn ran(member: Member<'_>) -> Vec<(String, Vec<u32>)> {
 fn written(line: &Object<'_>) -> Option<Written> {
     let number = |names| line.get(names)?.number().ok();
     let vote = line.nullable(fields::VOTE).and_then(|vote| fields::vote(vote).ok());
-    let written = [number(fields::TERM), vote, number(&["last"]), number(fields::LAST_TERM)];
+    let (last, last_term) = (number(&["last"]), number(fields::LAST_TERM));
+    let written = [number(fields::TERM), vote, last, last_term, number(&["length"])];
     written.iter().any(Option::is_some).then_some(written)
 }
 

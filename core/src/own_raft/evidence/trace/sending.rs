@@ -157,7 +157,12 @@ impl Evidence {
 
     /// The `source` lines of some excerpts, with the bounds of the functions that the run names.
     fn source_lines(&self, run: &TestRun, excerpts: &[Excerpt<'_>]) -> Vec<String> {
-        let mut named = self.named_lines(run);
+        let sources = self.sources(run);
+        let mut named = BTreeMap::<&str, BTreeSet<u32>>::new();
+        for (name, numbers) in self.named_lines(run) {
+            let Some(file) = sources.file(name) else { continue };
+            named.entry(&file.name).or_default().extend(numbers);
+        }
         let mut lines = Vec::new();
         for Excerpt { file, lines: part, .. } in excerpts {
             named.entry(file).or_default().extend(part.iter().map(|(number, _)| number));
@@ -165,7 +170,7 @@ impl Evidence {
             lines.push(json!({ "e": "source", "file": file, "from": part[0].0, "text": text }));
         }
         for (name, numbers) in named {
-            let all = self.sources(run).file(name).into_iter().flat_map(|file| &file.functions);
+            let all = sources.file(name).into_iter().flat_map(|file| &file.functions);
             let used = all.filter(|one| numbers.range(one.first..=one.last).next().is_some());
             let functions: Vec<_> =
                 used.map(|one| json!([one.name, one.first, one.last])).collect();
