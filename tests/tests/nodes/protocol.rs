@@ -1,6 +1,7 @@
 //! Nodes that break the protocol, lie, or flood.
 
 use crate::{complaints, run};
+use kvraft_core::evidence::{self, Variable, What};
 use kvraft_core::node::{AmongOurs, Nodes, Run, Witnesses, failure};
 use kvraft_core::rng::Rng;
 use serde_json::{Value, json};
@@ -38,6 +39,9 @@ fn a_wrong_member_is_named_with_its_server() {
         ("send", json!(vec![json!({ "to": 0, "kind": "x" }); 20_001]), "floods the network"),
         ("say", json!("x".repeat(5 << 20)), "a line of more than 4194304 bytes"),
         ("state", json!({ "role": "king" }), "`state.role` must be one of follower"),
+        ("at", json!(12), "`at` must be a string"),
+        ("wrote", json!({ "votedFor": "a.py:1" }), "unknown member `wrote.votedFor`"),
+        ("wrote", json!({ "vote": [7] }), "`wrote.vote[0]` must be a string"),
         ("response", json!({}), "its input had no `message`"),
         ("index", json!(1), "its input had no `start`"),
         ("save", json!({ "from": 2, "log": [] }), "`save.from` must be a whole number from 1 to 1"),
@@ -58,6 +62,32 @@ fn a_wrong_member_is_named_with_its_server() {
         let told = sentence(&run("Hello", 0, &mut nodes));
         assert!(told.starts_with("S1") && told.contains(expected), "{expected}: {told}");
     }
+}
+
+#[test]
+fn the_places_that_a_node_names_reach_the_trace_and_change_nothing_else() {
+    let mut nodes = changed(|_, output| {
+        (output["at"], output["in"]) = (json!("a.py:9"), json!("step\"\n"));
+        output["wrote"] = json!({ "vote": ["a.py:3", "a.py:4"], "reply": "a.py:5" });
+    });
+    let trace = run("InitialElection", 0, &mut nodes).trace;
+    let file = evidence::read(&trace).expect("it is a trace");
+    let (placed, mut handled) = (&file.runs[0], Vec::new());
+    for (at, record) in placed.records.iter().enumerate() {
+        if matches!(record.what, What::Shown { .. } | What::Answered { .. }) {
+            let section = file.section(placed, at).expect("the node has named places");
+            assert_eq!(
+                (section.function, file.place(placed, at)),
+                (Some("step\"\n"), Some("a.py:9"))
+            );
+            let last = [Variable::Vote, Variable::Reply].map(|one| section.written_at(one));
+            assert_eq!(last, [Some("a.py:4"), Some("a.py:5")]);
+            handled.extend(section.message.map(|_| section.is_response));
+        }
+    }
+    assert!(handled.contains(&true) && handled.contains(&false));
+    let plain = run("InitialElection", 0, &mut Witnesses::default()).trace;
+    assert!(plain.lines().count() == trace.lines().count() && !plain.contains("wrote"));
 }
 
 #[test]

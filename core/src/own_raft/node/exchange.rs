@@ -28,8 +28,21 @@ const SHOWN: usize = 1000;
 enum Occasion<'a> {
     Init { offers_service: bool },
     Message(u64, &'a RpcCall),
+    Response(u64),
     Start(&'a str, Option<&'a Op>),
     Other,
+}
+
+impl Occasion<'_> {
+    /// The members that name places, and with them the message that was handled there.
+    fn with(self, places: &str) -> String {
+        match self {
+            _ if places.is_empty() => String::new(),
+            Self::Message(id, _) => format!(r#"{places},"m":{id}"#),
+            Self::Response(id) => format!(r#"{places},"m":{id},"response":true"#),
+            Self::Init { .. } | Self::Start(..) | Self::Other => places.to_owned(),
+        }
+    }
 }
 
 impl NodeWorld<'_> {
@@ -63,13 +76,12 @@ impl NodeWorld<'_> {
         self.converse(call.to, input, Occasion::Message(id, call)).map(drop)
     }
 
-    pub fn deliver_response(&mut self, call: &RpcCall, response: &str) -> Result {
+    pub fn deliver_response(&mut self, id: u64, call: &RpcCall, response: &str) -> Result {
         self.traffic.responses += 1;
         self.see_response(call);
-        self.tell(
-            call.from,
-            format_args!(r#""from":{},"response":{response},"sent":{}"#, call.to, call.json),
-        )
+        let input =
+            format_args!(r#""from":{},"response":{response},"sent":{}"#, call.to, call.json);
+        self.converse(call.from, input, Occasion::Response(id)).map(drop)
     }
 
     /// The lab's `Start`. Returns the index of the command, if the server accepts it.
@@ -138,7 +150,7 @@ impl NodeWorld<'_> {
         let number = match occasion {
             Occasion::Init { .. } => decisions.next(Topic::Random, server, 0),
             Occasion::Message(..) => decisions.next(Topic::Random, 8 + server, self.now),
-            Occasion::Start(..) | Occasion::Other => {
+            Occasion::Response(_) | Occasion::Start(..) | Occasion::Other => {
                 decisions.next(Topic::Random, 16 + server, self.now)
             }
         };
@@ -173,7 +185,8 @@ impl NodeWorld<'_> {
             self.memory_mut(server).timer = Some(now + timer);
         }
         let is_init = matches!(occasion, Occasion::Init { .. });
-        let has_written = self.save_and_show(server, line.get("save"), output.state, occasion)?;
+        let has_written =
+            self.save_and_show(server, line.get("save"), output.state, &output.places, occasion)?;
         // The write is durable before the messages leave, so a crash can come between them.
         let crash = (has_written && !is_init).then(|| self.roll_next(Fault::CrashAtWrite, server));
         let crash = crash.flatten();
@@ -186,11 +199,13 @@ impl NodeWorld<'_> {
                 }
             }
             (Occasion::Message(id, _), _) if crash.is_some() => self.trace.message(now, "lost", id),
-            (Occasion::Message(id, call), _) => self.respond(id, call, line.get("response"))?,
+            (Occasion::Message(id, call), _) => {
+                self.respond(id, call, line.get("response"), &output.places)?
+            }
             (Occasion::Start(command, request), Some(index)) => {
                 self.accept(server, index, command, request);
             }
-            (Occasion::Start(..) | Occasion::Other, _) => {}
+            (Occasion::Response(_) | Occasion::Start(..) | Occasion::Other, _) => {}
         }
         output.apply.into_iter().try_for_each(|application| self.apply(server, application))?;
         if let Some(snapshot) = self.machine(server).saved.snapshot.as_ref().filter(|_| has_written)
@@ -217,6 +232,7 @@ impl NodeWorld<'_> {
         server: u32,
         save: Member<'_, '_>,
         shown: Option<Shown>,
+        places: &str,
         occasion: Occasion<'_>,
     ) -> Result<bool> {
         let Machine { saved, memory, .. } = &mut self.machines[server as usize];
@@ -229,7 +245,7 @@ impl NodeWorld<'_> {
         let changed = shown.filter(|shown| Some(shown) != memory.state.as_ref());
         let changed = changed.map(|shown| &*memory.state.insert(shown));
         let is_elected = changed.and_then(led).is_some_and(|term| Some(term) != before);
-        self.trace.state(self.now, server, changed, saved, kept);
+        self.trace.state(self.now, server, changed, saved, kept, &occasion.with(places));
         let has_voted = saved.vote.is_some() && vote != (saved.term, saved.vote);
         let kept = written.flatten().filter(|_| base == saved.base());
         if has_voted || kept.is_some_and(|kept| kept < saved.entries().len()) {
@@ -246,7 +262,13 @@ impl NodeWorld<'_> {
         Ok(written.is_some())
     }
 
-    fn respond(&mut self, id: u64, call: &RpcCall, response: Member<'_, '_>) -> Result {
+    fn respond(
+        &mut self,
+        id: u64,
+        call: &RpcCall,
+        response: Member<'_, '_>,
+        places: &str,
+    ) -> Result {
         let Some(whole) = response.optional(Member::object)? else {
             self.trace.message(self.now, "answer", id);
             self.trace.message(self.now, "lost", id);
@@ -254,7 +276,11 @@ impl NodeWorld<'_> {
         };
         if let Some(kind) = call.kind {
             let reply = RpcResponse::read(kind, response)?.to_json(kind);
-            self.trace.line(self.now, "answer", format_args!(r#""m":{id},"reply":{reply}"#));
+            self.trace.line(
+                self.now,
+                "answer",
+                format_args!(r#""m":{id},"reply":{reply}{places}"#),
+            );
         } else {
             self.trace.message(self.now, "answer", id);
         }

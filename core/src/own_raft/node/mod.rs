@@ -27,6 +27,8 @@ mod disk;
 
 mod output;
 
+mod places;
+
 mod nodes;
 
 mod witness;

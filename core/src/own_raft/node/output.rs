@@ -4,14 +4,15 @@ use super::failure::{self, Failure, Result, ensure};
 use super::json::{List, OrNull};
 use super::member::{Member, NUMBER_MAX};
 use super::message::{RpcKind, RpcRequest};
+use super::places;
 use crate::kv::{Answer, Reply};
 use crate::types::NodeId;
 use std::borrow::Cow;
 use std::fmt;
 
-const MEMBERS: [&str; 11] = [
+const MEMBERS: [&str; 14] = [
     "line", "timer", "save", "send", "response", "index", "apply", "state", "say", "service",
-    "reply",
+    "reply", "at", "in", "wrote",
 ];
 
 /// What an output must fit.
@@ -30,6 +31,8 @@ pub struct Output<'a> {
     pub apply: Vec<Application<'a>>,
     pub state: Option<Shown>,
     pub say: Option<Cow<'a, str>>,
+    /// The members that name places in the source, for the trace.
+    pub places: String,
     pub has_service: bool,
     pub replies: Vec<ClientReply>,
 }
@@ -94,6 +97,7 @@ impl<'a> Output<'a> {
             apply: line.get("apply").list(application)?,
             state: line.get("state").optional(|shown| state(shown, servers))?,
             say: line.get("say").optional(Member::text)?,
+            places: places::read(line)?,
             has_service: line.get("service").optional(Member::flag)?.unwrap_or_default(),
             replies: line.get("reply").list(|one| reply(one, servers))?,
         })

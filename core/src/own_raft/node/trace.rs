@@ -111,6 +111,7 @@ impl Trace {
         shown: Option<&Shown>,
         saved: &Saved,
         kept: Option<usize>,
+        places: &str,
     ) {
         let log = saved.log.as_ref().zip(kept);
         let members = fmt::from_fn(|f| {
@@ -121,7 +122,7 @@ impl Trace {
             })
         });
         if shown.is_some() || log.is_some() {
-            self.line(now, "state", format_args!(r#""s":{server}{members}"#));
+            self.line(now, "state", format_args!(r#""s":{server}{members}{places}"#));
         }
     }
 }

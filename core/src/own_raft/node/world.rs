@@ -271,7 +271,7 @@ impl<'a> NodeWorld<'a> {
         self.trace.message(self.now, if cargo.is_back() { "back" } else { "receive" }, id);
         match cargo {
             Cargo::Message(call) => self.deliver_message(id, &call),
-            Cargo::Response(call, response) => self.deliver_response(&call, &response),
+            Cargo::Response(call, response) => self.deliver_response(id, &call, &response),
             Cargo::Request { to, request } => self.deliver_request(id, to, &request),
             Cargo::Reply { from, reply } => {
                 self.deliver_reply(from, reply);
