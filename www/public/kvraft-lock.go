@@ -17,6 +17,7 @@ import (
 	"regexp"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"sync"
 	"time"
 )
@@ -108,7 +109,9 @@ func (m *labMutex) show() {
 	if m.raft.FieldByName(labFields["log"]).Kind() == reflect.Slice {
 		line["keep"], line["log"] = keep, terms[keep:]
 	}
-	_, file, number, _ := runtime.Caller(2)
+	caller, file, number, _ := runtime.Caller(2)
+	_, function, _ := strings.Cut(path.Base(runtime.FuncForPC(caller).Name()), ".")
+	line["in"] = strings.NewReplacer("(*", "", ")", "").Replace(function)
 	line["at"] = fmt.Sprint(path.Base(file), ":", number)
 	m.shown, m.terms = shown, terms
 	m.write(line)

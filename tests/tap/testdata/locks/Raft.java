@@ -13,9 +13,13 @@ class Raft {
 
     @Override public void unlock() {
       String line = String.format(Locale.ROOT,
-          "{'e':'state','s':%d,'term':%d,'vote':%d,'role':'%s','commit':%d,'from':1,'log':%s}",
+          "{'e':'state','s':%d,'term':%d,'vote':%d,'role':'%s','commit':%d,'from':1,'log':%s",
           me, currentTerm, votedFor, role, commitIndex, logTerms).replace('\'', '"');
-      if (getHoldCount() == 1 && !line.equals(shown)) System.out.println(shown = line);
+      if (getHoldCount() == 1 && !line.equals(shown)) {
+        StackTraceElement caller = new Throwable().getStackTrace()[1];
+        System.out.println((shown = line) + ",\"in\":\"" + caller.getMethodName()
+            + "\",\"at\":\"" + caller.getFileName() + ":" + caller.getLineNumber() + "\"}");
+      }
       super.unlock();
     }
   };

@@ -14,19 +14,22 @@ struct Raft {
 class Traced {
   Raft &r;
   std::lock_guard<std::mutex> guard;
+  std::string in, at;
 
  public:
-  explicit Traced(Raft &raft) : r(raft), guard(raft.mu) {}
+  explicit Traced(Raft &raft, const char *function = __builtin_FUNCTION(), std::string file = __builtin_FILE(),
+                  int line = __builtin_LINE())
+      : r(raft), guard(raft.mu), in(function), at(file.substr(file.find_last_of("/\\") + 1) + ":" + std::to_string(line)) {}
   ~Traced() {
     using std::to_string;
     std::string log;
     for (int term : r.logTerms) log += (log.empty() ? "" : ",") + to_string(term);
     std::string line = R"({"e":"state","s":)" + to_string(r.me) + R"(,"term":)" + to_string(r.currentTerm) +
                        R"(,"vote":)" + to_string(r.votedFor) + R"(,"role":")" + r.role + R"(","commit":)" +
-                       to_string(r.commitIndex) + R"(,"from":1,"log":[)" + log + "]}\n";
+                       to_string(r.commitIndex) + R"(,"from":1,"log":[)" + log + "]";
     if (line == r.shown) return;
     r.shown = line;
-    std::fputs(line.c_str(), stdout);
+    std::printf("%s,\"in\":\"%s\",\"at\":\"%s\"}\n", line.c_str(), in.c_str(), at.c_str());
     std::fflush(stdout);
   }
 };
