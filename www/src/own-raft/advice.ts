@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { ExplanationView } from '../engine/evidence.ts';
 import { stakesText } from '../narration/why-it-matters.ts';
 import { addressOfNamed } from '../ui/copy.ts';
+import type { Recording } from './recording.ts';
 import { ENDANGERED, RULES, WITHOUT_GO } from './rules.ts';
 import { withCode, type Speech } from './speech.ts';
 
@@ -30,7 +31,7 @@ function codeLine(line: string): TemplateResult {
   return at < 0 ? html`<p>${line}</p>` : html`<p><b>${line.slice(0, at)}</b><i>${line.slice(at)}</i></p>`;
 }
 
-export function rule(explanation: ExplanationView, isOfNodes: boolean, speech: Speech): unknown {
+export function rule(explanation: ExplanationView, { run, hasSource }: Recording, speech: Speech): unknown {
   const { say, tell, lookUp, t, language } = speech;
   const { kind, finding, rule: broken } = explanation;
   const name = finding.property ?? ENDANGERED[kind] ?? kind;
@@ -43,8 +44,10 @@ export function rule(explanation: ExplanationView, isOfNodes: boolean, speech: S
       ? nothing
       : html`<a href="${addressOfNamed(of, id)}&lang=${language}" target="_blank">${say(`explain.${of}`)}</a>`;
   const title = broken !== undefined || section === '' ? say('explain') : say('explain.paper', { section });
+  // The source needs the room.
+  const stakes = hasSource ? '' : stakesText(finding.property ?? '', t);
   return html`<p class="rule" data-testid="own-rule">
-    <b>${title}</b> ${withCode(text)} ${broken === undefined ? stakesText(finding.property ?? '', t) : nothing}
-    ${link('lesson', isOfNodes ? (WITHOUT_GO[lesson] ?? lesson) : lesson)} ${link('scenario', scenario)}
+    <b>${title}</b> ${withCode(text)} ${stakes}
+    ${link('lesson', run.is_of_nodes ? (WITHOUT_GO[lesson] ?? lesson) : lesson)} ${link('scenario', scenario)}
   </p>`;
 }

@@ -11,6 +11,8 @@ export interface Spot {
   /** The position of the explanation in the run's report; -1 for the account. */
   readonly finding?: number | undefined;
   readonly record?: number | undefined;
+  /** The place that the reader has opened in the source. A reload forgets it. */
+  readonly at?: string | undefined;
 }
 
 /** A trace or a log as it was dropped, with the source that has joined it. Never a program. */

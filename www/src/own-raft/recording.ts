@@ -64,8 +64,10 @@ export class Recording {
     return this.sources.some(({ has }) => has !== 'none');
   }
 
+  /** A sentence may name a file with its folder, where the trace has only its name. */
   sourceOf(file: string): SourceView | undefined {
-    return this.sources.find((source) => source.file === file);
+    const named = (name: string): SourceView | undefined => this.sources.find((source) => source.file === name);
+    return named(file) ?? named(file.slice(file.lastIndexOf('/') + 1));
   }
 
   /** The program's name for a variable. */

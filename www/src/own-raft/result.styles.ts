@@ -91,6 +91,7 @@ export const resultStyles = css`
     flex-wrap: wrap;
     align-items: start;
     gap: var(--gap-2) var(--gap-4);
+    padding-top: var(--gap-1);
   }
   .remarks {
     display: grid;
@@ -106,7 +107,8 @@ export const resultStyles = css`
     font-size: var(--size-1);
   }
   .foot .again {
-    flex: 0 1 auto;
+    flex: 3 1 14rem;
+    max-width: max-content;
     margin-inline-start: auto;
   }
   /* Like the note below the buttons beside it. */
@@ -158,7 +160,7 @@ export const resultStyles = css`
   }
   .switched .upper > .pane:not(#account) {
     flex: 8 1 0;
-    min-height: 25rem;
+    min-height: 23rem;
     contain: size;
   }
   .switched .upper > #cluster.pane {
@@ -227,6 +229,7 @@ export const resultStyles = css`
     .foot > *,
     .foot .again {
       flex: 1 1 20rem;
+      max-width: none;
     }
   }
   @media (max-width: 599px) {

@@ -121,10 +121,11 @@ export class KvraftOwnResult extends LitElement {
   protected override willUpdate(): void {
     if (this.hasUpdated) return;
     const { runs, style } = this.evidence;
-    const { run = -1, finding, record } = this.spot ?? {};
+    const { run = -1, finding, record, at } = this.spot ?? {};
     const usual = mostUrgent(runs) ?? (runs.length === 1 || style !== 'trace' ? longest(runs) : undefined);
     this.#open(runs[run] ?? usual, runs[run] && finding);
     if (runs[run] !== undefined && record !== undefined) this.#visit?.returnTo(record);
+    if (runs[run] !== undefined && at !== undefined) this.#openPlace(at, record);
   }
 
   /** Without a subject, a run opens with the one that needs attention first. */
@@ -269,7 +270,8 @@ export class KvraftOwnResult extends LitElement {
 
   protected override updated(): void {
     const screen = this.#screen;
-    this.spotted({ run: screen?.visit.recording.run.at, finding: screen?.visit.subject, record: screen?.visit.record });
+    const visit = screen?.visit;
+    this.spotted({ run: visit?.recording.run.at, finding: visit?.subject, record: visit?.record, at: visit?.asked?.at });
     if (screen === undefined) return;
     if (this.#shown.has('beside') && !this.#isSimulated) void this.#simulate(screen.visit.recording);
     paintViews(this.renderRoot, screen);

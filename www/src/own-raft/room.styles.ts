@@ -268,6 +268,18 @@ export const roomStyles = css`
     }
     header p {
       flex-basis: 45%;
+      font-size: var(--size-1);
+    }
+    /* The headline is to be in the first screenful. */
+    header p > :first-child {
+      display: block;
+      overflow: hidden;
+      text-overflow: ellipsis;
+      white-space: nowrap;
+    }
+    header p button.link {
+      min-height: 1.5rem;
+      font-size: inherit !important;
     }
     .door {
       display: flex;

@@ -91,10 +91,14 @@ export const sourcePaneStyles = css`
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 0 var(--gap-3);
+    gap: 0 var(--gap-2);
   }
   .run-in :is(ul, ol) {
     flex: 1 1 16rem;
+  }
+  .run-in li + li::before {
+    content: '·' / '';
+    margin-inline-end: var(--gap-2);
   }
   .run-in [aria-current='true'] {
     font-weight: 700;

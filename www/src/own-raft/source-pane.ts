@@ -7,7 +7,7 @@ import { placeLink, withPlaces } from './place-link.ts';
 import type { Screen } from './screen.ts';
 import './source-listing.ts';
 import type { Marks } from './source-listing.ts';
-import { sightOf, splitPlace, type Sight } from './source-sight.ts';
+import { recentPlace, sightOf, splitPlace, type Sight } from './source-sight.ts';
 import { functionAt, hasLine } from './source-text.ts';
 import { withCode, type Speech } from './speech.ts';
 
@@ -17,7 +17,7 @@ export function sourcePane(screen: Screen, button?: TemplateResult): TemplateRes
   const { recording, explanation } = visit;
   const sight = sightOf(visit);
   // At a moment without a line, the file stays where the finding is.
-  const at = sight.at ?? explanation?.places[0]?.at;
+  const at = sight.at ?? explanation?.places[0]?.at ?? recentPlace(recording, sight.record);
   const { file, line } = splitPlace(at ?? '');
   const source = at === undefined ? recording.sources.find(({ has }) => has !== 'none') : recording.sourceOf(file);
   const isShown = source !== undefined && (at === undefined || hasLine(source, line));
@@ -25,17 +25,12 @@ export function sourcePane(screen: Screen, button?: TemplateResult): TemplateRes
   const around = source && functionAt(source, line);
   const isInSight = ({ at: written = '' }: ChangeView): boolean => {
     const place = splitPlace(written);
-    return (
-      isShown && place.file === file && (around?.first ?? line) <= place.line && place.line <= (around?.last ?? line)
-    );
+    const isNear = (around?.first ?? line) <= place.line && place.line <= (around?.last ?? line);
+    return isShown && place.file === source.file && isNear;
   };
-  const notes = html`${explained(sight, screen)} ${changeList(
-    sight.changes.filter((change) => !isInSight(change)),
-    pick,
-    screen,
-  )}
-    ${placeList(sight, screen)}
-    ${explanation && [suspects(explanation, recording.hasSource, speech), rule(explanation, recording.run.is_of_nodes, speech)]}`;
+  const elsewhere = sight.changes.filter((change) => !isInSight(change));
+  const notes = html`${explained(sight, screen)} ${changeList(elsewhere, pick, screen)} ${placeList(sight, screen)}
+    ${explanation && [rule(explanation, recording, speech), suspects(explanation, recording.hasSource, speech)]}`;
   if (!isShown) {
     return html`<div class="panel source-box bare scroll" tabindex="0" role="group" aria-label=${speech.say('tab.source')} data-testid="own-code">
       <div class="invitation" data-testid="own-drop">${invitation(at, source, screen)} ${button}</div>
@@ -64,8 +59,13 @@ function invitation(at: string | undefined, source: SourceView | undefined, scre
   // A file that the run does not name cannot join it.
   const why = source === undefined ? 'foreign' : source.has === 'whole' ? 'beyond' : source.has;
   const canJoin = why === 'none' || why === 'excerpts';
+  const browse = (): void => {
+    // The place is then shown again when the file has joined the run.
+    screen.open(at, screen.visit.record);
+    screen.browse();
+  };
   return html`<p>${withCode(say(`source.lacks.${why}`, { file, line }))}</p>
-    ${canJoin ? html`<button @click=${screen.browse}>${say('source.choose')}</button>` : nothing}`;
+    ${canJoin ? html`<button @click=${browse}>${say('source.choose')}</button>` : nothing}`;
 }
 
 function fileChoice(shown: SourceView, { visit, speech, open }: Screen): TemplateResult {

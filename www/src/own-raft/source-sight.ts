@@ -1,7 +1,11 @@
 /** What the source shows at the current moment: a line, the lines that ran with it, and what they wrote. No DOM. */
 import type { ChangeView, SectionView, SuspectPlaceView } from '../engine/evidence.ts';
 import { placesIn } from './place-link.ts';
+import type { Recording } from './recording.ts';
 import type { Visit } from './visit.ts';
+
+/** The records before a moment among which a place is looked for. */
+const RECENT = 30;
 
 export interface Sight {
   /** The marked line; undefined if the trace names none for this moment. */
@@ -23,7 +27,7 @@ export function splitPlace(at: string): { readonly file: string; readonly line: 
 
 export function sightOf(visit: Visit): Sight {
   const { recording, asked } = visit;
-  const step = visit.isAtStep ? visit.steps[visit.step] : undefined;
+  const step = asked === undefined && visit.isAtStep ? visit.steps[visit.step] : undefined;
   const moment = step?.record ?? visit.record;
   const place = placeOf(visit, moment);
   const record = place?.record ?? moment;
@@ -37,6 +41,15 @@ export function sightOf(visit: Visit): Sight {
   const usual = place?.at ?? named ?? changed?.at ?? own ?? written[0]?.at ?? section?.lock ?? line?.at;
   const server = asked?.kind === 'write' ? asked.server : (section?.server ?? line?.server);
   return { at: asked === undefined ? usual : asked.at, place, record, server, section, changes };
+}
+
+/** The last place that the trace names shortly before a record. */
+export function recentPlace({ core }: Recording, record: number): string | undefined {
+  for (let at = record; at >= Math.max(0, record - RECENT); at--) {
+    const place = core.line(at)?.at;
+    if (place !== undefined) return place;
+  }
+  return undefined;
 }
 
 function placeOf(visit: Visit, record: number): SuspectPlaceView | undefined {

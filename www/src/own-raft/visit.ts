@@ -100,7 +100,7 @@ export class Visit {
     this.#changed();
   };
 
-  /** Goes to a record at which the reader was before, and stays at the step if that is its moment. */
+  /** Goes to a record, but stays at the current step if that is its moment. */
   returnTo(record: number): void {
     if (record !== this.record) this.go(record);
   }
@@ -134,7 +134,7 @@ export class Visit {
 
   /** A place of the finding is shown at the moment at which it ran, unless another record is given. */
   open(at: string, record = this.explanation?.places.find((place) => place.at === at)?.record): void {
-    if (record !== undefined) this.go(record);
+    if (record !== undefined) this.returnTo(record);
     this.asked = { kind: 'place', at };
     this.#changed();
   }

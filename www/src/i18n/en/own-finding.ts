@@ -3,6 +3,7 @@ export const ownFinding = {
   times: '{count} times',
   close: 'Close {name}',
   'verdict.where': '{test} at {when}',
+  'verdict.hunt': 'A run from the hunt',
   'verdict.function': 'in {name}',
   'verdict.wrong-step': 'Figure 2 or 13 asks for another step here. No broken promise is known to follow from it.',
   'verdict.stall': 'No promise was judged after this moment.',

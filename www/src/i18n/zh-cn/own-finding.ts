@@ -4,6 +4,7 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   times: '{count} 次',
   close: '关闭{name}',
   'verdict.where': '{test}，{when}',
+  'verdict.hunt': '猎错找到的运行',
   'verdict.function': '位于 {name}',
   'verdict.wrong-step': '论文图 2 或图 13 对这一步另有要求。没有发现它导致任何保证被违反。',
   'verdict.stall': '此后的保证都没有检查。',
