@@ -4,50 +4,29 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 
-import { toLabError, type LabError } from '../engine/errors.ts';
-import { readEvidence, type Evidence } from '../engine/evidence.ts';
-import { MIB_MAX, unpacked } from '../engine/unpack.ts';
 import { isProgram, sorted } from './dropped.ts';
 import { watchFile } from './file-watch.ts';
 import { copyOf, excerpted, join, lacks, listed, withNewer, type Saying } from './joining.ts';
 import { Keeper } from './keeper.ts';
-import { KEPT_MIB_MAX, type KeptFile, type Spot } from './kept.ts';
+import type { KeptFile, Spot } from './kept.ts';
+import {
+  Unfit,
+  checkSize,
+  isTrace,
+  newFile,
+  read,
+  readOrPass,
+  sayingOf,
+  type Opened,
+  type Pass,
+  type Unread,
+} from './opened.ts';
 import { hasRun } from './reading-card.ts';
 import type { SourceControls } from './source.ts';
 import { SOURCES } from './sources.ts';
 
 /** Chromium's way to read a file again, for each of some files. */
 export type Handles = readonly (Promise<FileSystemHandle | null> | undefined)[];
-
-/** Offers a file to the laboratory, which opens it, or says why it cannot; `evidence` if it is for the room. */
-export type Pass = (content: Blob, name: string) => Promise<'opened' | 'evidence' | LabError>;
-
-interface Unread extends KeptFile {
-  /** When it was last read again. */
-  readonly reread?: Date;
-}
-
-/** A file that was read. */
-export interface Opened extends Unread {
-  readonly evidence: Evidence;
-  /** The source files of which it has only excerpts. */
-  readonly excerpts: readonly string[];
-}
-
-const newFile = (name: string, blob: Blob): KeptFile => {
-  const id = crypto.getRandomValues(new Uint32Array(2)).join('-');
-  return { id, name, blob, isOneCluster: false, sources: [], time: Date.now() };
-};
-
-/** A reason of the page's own why a file is not opened. */
-class Unfit extends Error {
-  readonly saying: Saying;
-
-  constructor(saying: Saying) {
-    super();
-    this.saying = saying;
-  }
-}
 
 export class Intake {
   readonly keeper: Keeper;
@@ -91,6 +70,7 @@ export class Intake {
   /** Drops everything, and leaves what the browser keeps. */
   release(): void {
     this.#begin();
+    this.#renewing.abort();
     this.program = undefined;
     this.#hold(undefined, undefined);
   }
@@ -102,10 +82,11 @@ export class Intake {
   }
 
   /** Shows the open run again, in place of what hides it. */
-  back(): void {
+  async back(): Promise<void> {
     this.#begin();
     this.program = undefined;
     this.#hold(this.opened, undefined);
+    await this.#joinWaiting();
   }
 
   /** Shows the run of the offered text. */
@@ -120,6 +101,13 @@ export class Intake {
   }
 
   async open(coming: readonly File[] | Promise<readonly File[]>, handles: Handles = []): Promise<void> {
+    const early = this.reading === undefined || coming instanceof Promise ? undefined : sorted(coming, () => false);
+    if (early !== undefined && early.main === undefined) {
+      // Source that is dropped while a file is being read is meant for that file.
+      const copies = await Promise.all(early.sources.map(copyOf)).catch(() => []);
+      this.waiting = withNewer(this.waiting, copies);
+      return this.reading === undefined ? this.#joinWaiting() : undefined;
+    }
     const signal = this.#begin();
     let name = '';
     this.reading = { name, share: 0 };
@@ -137,7 +125,7 @@ export class Intake {
       if (0 < names.length)
         this.remarks = [...this.remarks, (speech) => speech.say('drop.others', { names: listed(names, speech) })];
     } catch (error) {
-      if (!signal.aborted) this.#fail(name, error);
+      if (!signal.aborted) this.problem = { name, saying: sayingOf(error) };
     }
     this.#end(signal);
   }
@@ -146,12 +134,13 @@ export class Intake {
   async restore(file: KeptFile, spot?: Spot): Promise<void> {
     const signal = this.#begin();
     try {
-      const read = await this.#read(file, signal);
+      const found = await read(file, this.#reporter(file.name, signal), signal);
       this.program = undefined;
-      this.#show(read, spot);
+      this.#show(found, spot);
+      if (isProgram(file.name)) this.remarks = [({ say }) => say('kept.program', { name: file.name })];
       await this.#joinWaiting();
     } catch (error) {
-      if (!signal.aborted) this.#fail(file.name, error);
+      if (!signal.aborted) this.problem = { name: file.name, saying: sayingOf(error) };
     }
     this.#end(signal);
   }
@@ -169,30 +158,16 @@ export class Intake {
   }
 
   async #openFile(file: File, handle: Handles[number], signal: AbortSignal): Promise<void> {
-    const read = await this.#read(newFile(file.name, file), signal).catch((error: unknown) => ({ error }));
-    const found = 'error' in read ? undefined : read;
-    try {
-      signal.throwIfAborted();
-      const isTrace = found?.evidence.style === 'trace' && hasRun(found.evidence);
-      const passed =
-        isTrace || MIB_MAX << 20 < file.size ? 'evidence' : await this.#pass(await unpacked(file), file.name);
-      signal.throwIfAborted();
-      if (passed === 'opened') return;
-      // Any text that begins with a brace may be meant as a scenario.
-      if (
-        passed !== 'evidence' &&
-        (found === undefined || !hasRun(found.evidence) || /\.(jsonl?|edn)$/i.test(file.name))
-      )
-        throw passed;
-      if ('error' in read) throw read.error;
-      if (!hasRun(read.evidence) && this.opened !== undefined) throw new Unfit(({ say }) => say('read.nothing'));
-      this.program = undefined;
-      if (isTrace) this.#show(read);
-      else this.#hold(this.opened, read);
-    } finally {
-      if (found !== this.opened && found !== this.offered) found?.evidence.file.free();
+    const found = await readOrPass(file, this.#pass, this.#reporter(file.name, signal), signal);
+    if (found === undefined) return;
+    if (!hasRun(found.evidence) && this.opened !== undefined) {
+      found.evidence.file.free();
+      throw new Unfit(({ say }) => say('read.nothing'));
     }
-    void handle?.then((given) => this.#watch(read, file, given));
+    this.program = undefined;
+    if (isTrace(found)) this.#show(found);
+    else this.#hold(this.opened, found);
+    void handle?.then((given) => this.#watch(found, file, given));
   }
 
   #watch(opened: Opened, first: File, handle: FileSystemHandle | null): void {
@@ -231,35 +206,26 @@ export class Intake {
     this.#renewing = new AbortController();
     const { signal } = this.#renewing;
     try {
-      const read = await this.#read(file, signal);
+      const found = await read(file, this.#reporter(file.name, signal), signal);
       const isOwn = this.program?.id === file.id;
-      this.problem = undefined;
-      if (isOwn ? !hasRun(read.evidence) : this.offered?.id === file.id) this.#hold(this.opened, read);
-      else if (isOwn || (this.opened?.id === file.id && hasRun(read.evidence)))
-        this.#show(read, undefined, isOwn ? undefined : this.offered);
-      else read.evidence.file.free();
+      const isRun = hasRun(found.evidence);
+      [this.problem, this.remarks] = [undefined, []];
+      if (isOwn && isRun) this.#show(found);
+      else if (isOwn || this.offered?.id === file.id) this.#hold(this.opened, found);
+      else if (this.opened?.id === file.id && isRun) this.#show(found, undefined, this.offered);
+      else found.evidence.file.free();
       await this.#joinWaiting();
     } catch (error) {
-      if (!signal.aborted) this.#fail(file.name, error);
+      if (!signal.aborted) this.problem = { name: file.name, saying: sayingOf(error) };
     }
     this.#end(signal);
   }
 
-  async #read(file: Unread, signal: AbortSignal): Promise<Opened> {
-    const { name, isOneCluster } = file;
-    checkSize(file.blob);
-    const report = (share: number): void => {
+  #reporter(name: string, signal: AbortSignal): (share: number) => void {
+    return (share) => {
       if (!signal.aborted) this.reading = { name, share };
       this.#host.requestUpdate();
     };
-    report(0);
-    // The next test may write the file on disk again before it is kept.
-    const blob = file.blob.size <= KEPT_MIB_MAX << 20 ? new Blob([await file.blob.arrayBuffer()]) : file.blob;
-    const evidence = await readEvidence(await unpacked(blob), report, signal, { isOneCluster });
-    const { joined } = await join(evidence, file.sources);
-    if (signal.aborted) evidence.file.free();
-    signal.throwIfAborted();
-    return { ...file, blob, evidence, sources: joined, excerpts: excerpted(evidence) };
   }
 
   #show(file: Opened, spot?: Spot, offered?: Opened): void {
@@ -290,10 +256,8 @@ export class Intake {
   /** Takes two files in place of those before, which it frees and no longer watches. */
   #hold(opened: Opened | undefined, offered: Opened | undefined): void {
     const held = [opened, offered];
-    for (const {
-      id,
-      evidence: { file },
-    } of [this.opened, this.offered].filter((old) => old !== undefined)) {
+    for (const { id, evidence } of [this.opened, this.offered].filter((old) => old !== undefined)) {
+      const { file } = evidence;
       // The views let go of it in their next update.
       if (!held.some((each) => each?.evidence.file === file)) setTimeout(() => file.free());
       if (held.some((each) => each?.id === id)) continue;
@@ -317,16 +281,4 @@ export class Intake {
     if (!signal.aborted) this.reading = undefined;
     this.#host.requestUpdate();
   }
-
-  #fail(name: string, error: unknown): void {
-    // The browser's own errors: a folder, a file that changed while it was read, no network.
-    const isUnreadable = error instanceof DOMException || error instanceof TypeError;
-    const saying: Saying = (speech) =>
-      isUnreadable ? speech.say('problem.unreadable') : speech.error(toLabError(error));
-    this.problem = { name, saying: error instanceof Unfit ? error.saying : saying };
-  }
-}
-
-function checkSize({ size }: Blob): void {
-  if (MIB_MAX << 20 < size) throw new Unfit(({ say }) => say('problem.size', { most: MIB_MAX }));
 }

@@ -1,7 +1,8 @@
 /** Shows the room for the reader's own Raft in place of the laboratory, and fetches it on first use. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { loadLanguage } from '../i18n/translate.ts';
-import type { Handles, Pass } from '../own-raft/intake.ts';
+import type { Handles } from '../own-raft/intake.ts';
+import type { Pass } from '../own-raft/opened.ts';
 import type { KvraftOwnRaft } from '../own-raft/room.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { openAt } from '../simulation/shared-run.ts';
