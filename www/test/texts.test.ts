@@ -45,7 +45,7 @@ function namesIn(text: Compiled): { readonly shown: readonly string[]; readonly 
 
 test('every catalog exists in both languages', () => {
   expect(FILES.length).toBeGreaterThan(20);
-  expect(readdirSync(new URL('zh-cn/', FOLDER)).filter((name) => !['errors.ts', 'breaches.ts', 'findings.ts'].includes(name))).toEqual(FILES);
+  expect(readdirSync(new URL('zh-cn/', FOLDER)).filter((name) => !/^(errors|breaches|findings[\w-]*)\.ts$/.test(name))).toEqual(FILES);
 });
 
 test.each(FILES)('%s: both languages have the same keys, and fill in the same facts', async (file) => {
@@ -119,6 +119,7 @@ test('texts with placeholders are compiled in place', () => {
     'export const page = { \'a.b\': \'x\', c: ["term ",["term"]], d: \'y\' } as const;',
   );
   expect(built("export const errors = { a: '{' };", '/www/src/i18n/zh-cn/errors.ts')).toBeNull();
+  expect(built("export const more = { a: '{s}' };", '/www/src/i18n/zh-cn/findings-steps.ts')).toBeNull();
   expect(built("export const other = { a: '{' };", '/www/src/cluster/menu-items.ts')).toBeNull();
 });
 

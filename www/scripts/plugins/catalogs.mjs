@@ -4,7 +4,7 @@
 import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
 
 /** Except the sentences of errors and violations, which src/i18n/teller.ts selects and fills. */
-const CATALOG = /[\\/]src[\\/]i18n[\\/](?:en|zh-cn)[\\/](?!(?:errors|breaches|findings)\.ts$)[\w-]+\.ts$/;
+const CATALOG = /[\\/]src[\\/]i18n[\\/](?:en|zh-cn)[\\/](?!(?:errors|breaches|findings[\w-]*)\.ts$)[\w-]+\.ts$/;
 
 /** @returns {import('vite').Plugin} */
 export function catalogs() {
