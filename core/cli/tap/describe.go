@@ -3,7 +3,6 @@ package main
 // Each of the student's files tells the probe about itself: see probe/files.go.
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"go/ast"
@@ -48,8 +47,13 @@ func (l *lab) describeFiles(withSource bool) {
 		}
 		f.tail += fmt.Sprintf("var _ = kvrafttap.Describe(&kvrafttap.File{Name: %q, Path: %q, Source: %q,\nFunctions: []kvrafttap.Function{%s},\n"+
 			"Waits: []kvrafttap.Wait{%s},\nPoints: []kvrafttap.Point{%s}})\n",
-			f.name, filepath.Base(filepath.Dir(f.path))+"/"+filepath.Base(f.path), f.sourceLine, f.describeFunctions(), f.describeWaits(), f.points)
+			f.name, f.shortPath(), f.sourceLine, f.describeFunctions(), f.describeWaits(), f.points)
 	}
+}
+
+// shortPath tells the file in a stack trace, also under -trimpath.
+func (f *file) shortPath() string {
+	return filepath.Base(filepath.Dir(f.path)) + "/" + filepath.Base(f.path)
 }
 
 // asTraceLine returns the line `source`.
@@ -150,40 +154,4 @@ func (f *file) describeWaits() (list string) {
 		walk(fn.FuncDecl, fn.Body, token.NoPos)
 	}
 	return list
-}
-
-// sourceAt returns the line `source` for a place, unless the trace has it, or there is none.
-func (l *lab) sourceAt(place string, trace []byte) []byte {
-	name, _, _ := strings.Cut(place, ":")
-	for _, each := range []string{name, filepath.Base(name)} {
-		for _, f := range l.own {
-			if f.name != each {
-				continue
-			} else if f.sourceLine == "" || bytes.Contains(trace, []byte(f.sourceLine[1:])) {
-				return nil
-			}
-			return []byte(f.sourceLine + "\n")
-		}
-	}
-	return nil
-}
-
-var sourceInTrace = regexp.MustCompile(`^\{("t":\d+,)?"e":"source","file":"([^"]*)"`)
-
-// withoutKnownSource drops the files that an earlier test has shown, and adds the others to those.
-func withoutKnownSource(trace []byte, shown map[string]bool) []byte {
-	kept := make([]byte, 0, len(trace))
-	for {
-		at := bytes.Index(trace, []byte(`"e":"source"`))
-		if at < 0 {
-			return append(kept, trace...)
-		}
-		from, to := bytes.LastIndexByte(trace[:at], '\n')+1, at+bytes.IndexByte(trace[at:], '\n')+1
-		if file := sourceInTrace.FindSubmatch(trace[from:to]); file == nil || !shown[string(file[2])] {
-			if from = to; file != nil {
-				shown[string(file[2])] = true
-			}
-		}
-		kept, trace = append(kept, trace[:from]...), trace[to:]
-	}
 }

@@ -188,7 +188,7 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	last := strings.TrimSpace(output)
 	last = last[strings.LastIndexByte(last, '\n')+1:]
 	f := huntLine{Finding: "exit", Damage: true, Text: fmt.Sprintf("A server ends the process with the code %d.", w.cmd.ProcessState.ExitCode())}
-	var panicked string
+	var panicked, panicStack string
 	switch all := panicLine.FindAllStringIndex(output, -1); {
 	case p.result.GivenUp != "":
 	case w.ctx.Err() != nil:
@@ -208,7 +208,7 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 			break
 		}
 		f.Finding, f.At, f.Layer = "panic", w.lab.folderOf(in)+place, w.lab.layerOf(in, p.lines)
-		panicked = strings.TrimPrefix(text, "panic: ")
+		panicked, panicStack = strings.TrimPrefix(text, "panic: "), stack
 		f.Text = fmt.Sprintf("A server panics at %s: %s", f.At, panicked)
 	case last != "" && p.Detail != findingsOnly:
 		f.Text += " Its last output: " + last
@@ -216,16 +216,13 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	if p.result.GivenUp != "" {
 		return
 	}
-	if p.trace != nil {
-		p.trace = append(p.trace, w.lab.sourceAt(f.At, p.trace)...)
-	}
 	f.number = bytes.Count(p.trace, []byte("\n")) + 1
 	if p.trace != nil {
 		json.Unmarshal(p.trace[bytes.LastIndex(p.trace, []byte(`{"t":`)):], &struct{ T *int }{&f.T})
 		done := result{test: "Hunt", trace: p.trace}
 		done.add(object{"e": "say", "finding": f.Finding, "damage": true, "at": f.At, "layer": f.Layer, "text": f.Text})
 		if f.Finding == "panic" {
-			done.addPanic(panicked, f.At)
+			done.addPanicIn(w.lab, panicked, f.At, panicStack)
 		}
 		done.addFailure(f.Text)
 		p.trace = done.trace

@@ -170,13 +170,18 @@ func (j *jam) cycleFrom(r *routine, way []need, visited map[*routine]bool) []nee
 	return nil
 }
 
-// describe adds the members `waiting` and `cycle` to the line of a stall at this lock.
+// describe adds the members `waiting` and `cycle`, and the holder's path so far, to the line of a stall at this lock.
 //
 //go:norace
 func (j *jam) describe(l line, m *Mutex) line {
 	places := j.placesBefore(m)
 	l = l.list("waiting", len(places), func(l line, i int) line { return quote(l, places[i]) })
-	cycle := j.cycleFrom(m.owner, []need{{of: m.owner}}, map[*routine]bool{})
+	holder := m.owner
+	if g := m.guarded(); g != nil && holder != nil && holder.trail != nil && holder.trail.isLocked {
+		trail := *holder.trail // The race detector does not see this copy.
+		l = trail.path(l, g.life, trail.from, g.hold.site, false)
+	}
+	cycle := j.cycleFrom(holder, []need{{of: holder}}, map[*routine]bool{})
 	if cycle == nil {
 		return l
 	}

@@ -1,0 +1,71 @@
+package main
+
+// What the tap does with the source in a trace after the process that wrote it has ended.
+
+import (
+	"bytes"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+var stackFrame = regexp.MustCompile(`(?m)^\s+(\S.*/[^/]+\.go):(\d+)`)
+
+// addPanicIn adds the line of a panic, with the student's lines that are on its stack, the outermost first.
+func (done *result) addPanicIn(l *lab, text, place, stack string) {
+	stall, ran := object{"e": "stall", "why": "panic", "text": text}, map[string][]int{}
+	if _, rest, found := strings.Cut(stack, "\ngoroutine "); found {
+		stack, _, _ = strings.Cut(rest, "\n\n")
+	}
+	stack, _, _ = strings.Cut(stack, "\ncreated by ")
+	seen := map[string]bool{}
+	for _, frame := range stackFrame.FindAllStringSubmatch(stack, 100) {
+		for _, f := range l.own {
+			if line, _ := strconv.Atoi(frame[2]); strings.HasSuffix(frame[1], "/"+f.shortPath()) && !seen[frame[0]] {
+				seen[frame[0]], ran[f.name], stall["ran"] = true, append([]int{line}, ran[f.name]...), ran
+				done.trace = append(done.trace, l.sourceAt(f.name, done.trace)...)
+			}
+		}
+	}
+	if place != "" {
+		stall["at"] = place
+	}
+	done.add(stall)
+}
+
+// sourceAt returns the line `source` for a place, unless the trace has it, or there is none.
+func (l *lab) sourceAt(place string, trace []byte) []byte {
+	name, _, _ := strings.Cut(place, ":")
+	for _, each := range []string{name, filepath.Base(name)} {
+		for _, f := range l.own {
+			if f.name != each {
+				continue
+			} else if f.sourceLine == "" || bytes.Contains(trace, []byte(f.sourceLine[1:])) {
+				return nil
+			}
+			return []byte(f.sourceLine + "\n")
+		}
+	}
+	return nil
+}
+
+var sourceInTrace = regexp.MustCompile(`^\{("t":\d+,)?"e":"source","file":"([^"]*)"`)
+
+// withoutKnownSource drops the files that an earlier test has shown, and adds the others to those.
+func withoutKnownSource(trace []byte, shown map[string]bool) []byte {
+	kept := make([]byte, 0, len(trace))
+	for {
+		at := bytes.Index(trace, []byte(`"e":"source"`))
+		if at < 0 {
+			return append(kept, trace...)
+		}
+		from, to := bytes.LastIndexByte(trace[:at], '\n')+1, at+bytes.IndexByte(trace[at:], '\n')+1
+		if file := sourceInTrace.FindSubmatch(trace[from:to]); file == nil || !shown[string(file[2])] {
+			if from = to; file != nil {
+				shown[string(file[2])] = true
+			}
+		}
+		kept, trace = append(kept, trace[:from]...), trace[to:]
+	}
+}
