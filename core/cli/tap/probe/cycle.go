@@ -122,7 +122,7 @@ func (j *jam) needs(r *routine) (needs []need) {
 	}
 	for _, wait := range waitsIn(stack[0]) {
 		for _, other := range j.waiting {
-			if wait.Kind != ToLock && (j.serves(other, wait) || wait.Kind == ToSend && readsFrom(other, r, stack[0].at)) {
+			if wait.Kind != ToLock && (j.serves(other, wait) && j.isBehind(other, r) || wait.Kind == ToSend && readsFrom(other, r, stack[0].at)) {
 				needs = append(needs, need{other, wait.Name, false})
 			}
 		}
@@ -139,6 +139,20 @@ func (j *jam) serves(r *routine, wait Wait) bool {
 			if other.Kind+wait.Kind == ToSend+ToReceive && field(other.Name) == field(wait.Name) && other.First <= f.line && f.line <= other.Last {
 				return true
 			}
+		}
+	}
+	return false
+}
+
+// isBehind returns whether locks alone make a goroutine wait for another. All servers have the same names for channels.
+//
+//go:norace
+func (j *jam) isBehind(r, holder *routine) bool {
+	for range j.locks {
+		if j.locks[r] == nil {
+			break
+		} else if r = j.locks[r].owner; r == holder {
+			return true
 		}
 	}
 	return false

@@ -156,6 +156,7 @@ func (s *Trail) section(l line, life *Life, lock site) line {
 }
 
 type pathKey struct {
+	layout    *layout
 	lock      site
 	isHandler bool
 	points    string
@@ -171,12 +172,12 @@ func (s *Trail) path(l line, life *Life, from int, lock site, isHandler bool) li
 	}
 	ran := s.ran[from:count]
 	bytes := (*[2 * len(s.ran)]byte)(unsafe.Pointer(&s.ran))[2*from : 2*count]
-	number, isKnown := c.paths[pathKey{lock, isHandler, string(bytes)}]
+	number, isKnown := c.paths[pathKey{life.view.layout, lock, isHandler, string(bytes)}]
 	if !isKnown {
 		if members := life.view.describePath(ran, above(lock.frames(), "lock"), isHandler); members != nil {
 			number = c.numberPath(members)
 		}
-		c.paths[pathKey{lock, isHandler, string(bytes)}] = number
+		c.paths[pathKey{life.view.layout, lock, isHandler, string(bytes)}] = number
 	}
 	if number == 0 {
 		return l
