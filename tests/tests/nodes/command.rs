@@ -138,10 +138,7 @@ fn the_notes_of_runs_that_pass_are_told_and_a_trace_shows_them() {
     let (folder, program) = (folder("notes"), ["sh", "-c", &script]);
     let options = "--test BasicAgree,InitialElection --seeds 3..5 --wait 600";
     let (code, printed) = node(&folder, options, &program);
-    assert!(
-        code == 0 && printed.contains("note in 2 runs, first in BasicAgree3B, seed 3"),
-        "{printed}"
-    );
+    assert!(code == 0 && printed.contains("in 2 runs, first in BasicAgree3B, seed 3"), "{printed}");
     assert_eq!(printed.matches("lowered its commit index").count(), 1);
     let kept = fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept");
     assert!(kept.lines().next().is_some_and(|run| run.contains("BasicAgree3B")));

@@ -19,7 +19,11 @@ fn a_finding_is_told_kept_and_repeated() {
     let program = [LAB, "node", "--serve", "--bug", "vote-twice"];
     for (name, options, title) in [
         ("hunt", "--hunt --faults network --seeds 0..12", "The course's network can produce"),
-        ("shrink", "--test ManyElections --seeds 0..100 --shrink", "a judge reports a violation"),
+        (
+            "shrink",
+            "--test ManyElections --seeds 0..100 --shrink",
+            "a judge reports a broken promise",
+        ),
     ] {
         let folder = folder(name);
         let (code, printed) = node(&folder, &format!("{options} --wait 600"), &program);

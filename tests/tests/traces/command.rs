@@ -42,7 +42,8 @@ fn a_trace_saved_as_one_list_is_told_to_use_lines() {
 fn a_violation_has_its_line_and_its_time() {
     let trace = jsonl(r#"run test="A\u001b[2J"; leader s=0 term=1 t=5; leader s=1 term=1 t=8"#);
     let (_, words) = check(&trace, &[]);
-    assert!(words.contains("election-safety, line 3, 8 ms: S1 became leader of term 1"), "{words}");
+    assert!(words.contains("[election-safety]: S1 became leader of term 1"), "{words}");
+    assert!(words.contains("at 0.008 s, line 3 of the trace"), "{words}");
     assert!(!words.contains('\u{1b}'));
     let object: serde_json::Value =
         serde_json::from_str(&check(&trace, &["--json"]).1).expect("it is JSON");

@@ -17,11 +17,11 @@ fn damage_comes_first_with_its_class_and_its_steps() {
     let (code, words) = check(jsonl(DAMAGED), &[]);
     let lines: Vec<&str> = words.lines().map(str::trim).collect();
     assert!(lines[1].starts_with("FOUND Hunt, seed 7"), "{words}");
-    assert_eq!(lines[2], "damage, left-behind: Behind.");
-    assert!(lines[3].starts_with("This run needs a late request."), "{words}");
-    assert_eq!(lines[4], "1.   0.400 s  S1 crashes, and is down until 0.650 s.");
-    assert_eq!(lines[6], "3.   0.900 s  Behind.");
-    assert!(lines[7].starts_with("election-safety, line 5"), "{words}");
+    assert_eq!(lines[3], "broken promise [left-behind]: Behind.");
+    assert_eq!(lines[5], "1.  0.400 s  S1 crashes, and is down until 0.650 s.");
+    let position = |part: &str| words.find(part).unwrap_or_else(|| panic!("no {part}: {words}"));
+    let later = [".  0.900 s  Behind.", "This run needs a late request.", "[election-safety]"];
+    assert!(later.map(position).is_sorted(), "{words}");
     assert!(code == Some(1) && !words.to_lowercase().contains("fail"), "{words}");
 }
 
@@ -47,7 +47,7 @@ fn each_run_of_a_file_has_its_own_story_even_after_a_long_line() {
 fn a_skipped_judge_has_no_story() {
     let trace =
         jsonl("run servers=3 test=Hunt; leader s=0 term=1; leader s=1 term=1; test ok=true");
-    assert!(check(&trace, &[]).1.contains("broken rule, election-safety"));
+    assert!(check(&trace, &[]).1.contains("broken promise [election-safety]"));
     let (code, words) = check(&trace, &["--skip-judge", "election-safety"]);
     assert!(code != Some(1) && !words.contains("FOUND"), "{words}");
 }
@@ -58,6 +58,6 @@ fn a_decision_before_the_run_line_belongs_to_the_hunt() {
     let verdict = Verdict::read(&trace).expect("it is a trace");
     assert_eq!(verdict.findings[0].decisions, [15, 1, 2]);
     let (_, words) = check(&trace, &[]);
-    assert!(words.contains("1.   0.000 s  The cluster has five servers."), "{words}");
+    assert!(words.contains("1.  0.000 s  The cluster has five servers."), "{words}");
     assert!(words.contains("runs: 1,"), "{words}");
 }

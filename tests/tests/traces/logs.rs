@@ -223,7 +223,7 @@ fn a_failure_has_its_place_and_its_whole_complaint() {
         &["FAIL  TestSlow", "4 goroutines at vote.go:20", "1 goroutine at apply.go:9"],
     );
     let panic = format!("panic: boom\n\n{}", stack("goroutine 1 [running]", "panic", "log.go:33"));
-    expect(panic, 1, &["The program panicked: boom", "(log.go:33)"]);
+    expect(panic, 1, &["The program panicked: boom", "--> log.go:33"]);
     let go = "--- FAIL: TestKv (1.00s)\n    kv_test.go:5: wanted:\n        xy\n        got:\n        x\nFAIL\n";
     assert_eq!(object(go)["runs"][0]["complaint"], "kv_test.go:5: wanted:\nxy\ngot:\nx");
     expect(go, 1, &["got:\n      x\n"]);
@@ -287,7 +287,8 @@ fn two_leaders_outside_the_course_are_told_and_judged_on_request() {
         &["two leaders"],
     );
     let (code, words) = check(log, &["--one-cluster"]);
-    assert!(code == Some(1) && words.contains("election-safety, line 3"), "{words}");
+    let told = ["[election-safety]", "line 3 of the log", "> S1 T6 becomes leader"];
+    assert!(code == Some(1) && told.iter().all(|part| words.contains(part)), "{words}");
     let (code, words) = check(log, &["--one-cluster", "--skip-judge", "election-safety"]);
     assert!(code != Some(1) && words.contains("skipped judges: election-safety"), "{words}");
 }

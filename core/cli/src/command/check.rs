@@ -3,18 +3,19 @@
 
 use super::content::{self, Content, Failure};
 use super::explain::{self, Explained};
+use super::findings::{Findings, Folders, Reported, Setting};
 use super::skip::Skip;
-use super::{complain, history, review, say_lines};
+use super::{Line, USAGE, complain, history, review, say, say_lines, show, source};
 use kvraft_core::check::linearizability::{Judgement, MissingKey};
-use kvraft_core::evidence;
+use kvraft_core::evidence::{self, Evidence};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 /// Check client histories, or a trace or log of your own Raft.
 ///
-/// A trace (`raft.jsonl`), the output of `go test` or a log of servers: prints each test, and the
-/// first promise of Raft that it breaks. Exits with 1 if a promise is broken or a test has failed;
+/// A trace (`raft.jsonl`), the output of `go test` or a log of servers: prints each finding with its
+/// steps and its line of your source, and why each failed test has failed. Exits with 1 if a promise is broken or a test has failed;
 /// else with 2 if a test has no result or no promise could be checked; else with 0.
 ///
 /// A history: is there an order of the operations, each at one moment between its call and its
@@ -55,6 +56,16 @@ pub struct Arguments {
     /// this, only the titles of the course's Raft tests say so.
     #[arg(long, conflicts_with = "challenge")]
     one_cluster: bool,
+    /// Print only the findings of this kind, which is in their brackets, with all their steps.
+    #[arg(long, value_name = "KIND", conflicts_with_all = ["challenge", "json", "explain"])]
+    only: Option<String>,
+    /// Your source files, for a trace that has places but no source. Name them after the trace.
+    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with = "challenge")]
+    source: Vec<PathBuf>,
+    /// Write the run of the first finding to this file, with only the lines of source around its
+    /// places. The page and this command open it at that finding.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["challenge", "json"])]
+    for_ta: Option<PathBuf>,
     #[command(flatten)]
     skip: Skip,
 }
@@ -88,98 +99,122 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     if let Some(challenge) = &arguments.challenge {
         return super::attempt::run(challenge, &arguments.files, arguments.json);
     }
-    let mut codes = Vec::new();
-    for file in &arguments.files {
-        let (code, lines) = judge(file, arguments);
-        codes.push(code);
-        if code == UNREADABLE && !arguments.json {
-            complain(&lines.concat());
-        } else {
-            say_lines(lines);
-        }
+    if arguments.for_ta.is_some() && arguments.files.len() > 1 {
+        complain("`--for-ta` writes one run; give it one trace.");
+        return ExitCode::from(USAGE);
     }
+    let codes: Vec<u8> = arguments.files.iter().map(|file| judge(file, arguments)).collect();
     // The exit code is that of the worst result: first a file that cannot be read, then a history
     // that is not linearizable.
-    let order = [UNREADABLE, NO, RAN_OUT];
+    let order = [UNREADABLE, USAGE, NO, RAN_OUT];
     ExitCode::from(order.into_iter().find(|code| codes.contains(code)).unwrap_or(YES))
 }
 
-/// The exit code and the output for one file.
-fn judge(file: &Path, arguments: &Arguments) -> (u8, Vec<String>) {
+/// Prints the verdict on one file, and returns its exit code.
+fn judge(file: &Path, arguments: &Arguments) -> u8 {
     let name = file.display().to_string();
     let mut reader = evidence::Reader::default();
     if arguments.one_cluster {
         reader.expect_one_cluster();
     }
     match content::read(file, reader) {
-        Ok(Content::Evidence(evidence)) => {
-            let mut reviews = review::reviews(&evidence);
-            arguments.skip.apply(&mut reviews);
-            let explained = arguments.explain.then(|| explain::lines(&evidence));
-            let lines = if arguments.json {
-                let mut object = review::in_json(&name, &evidence, &reviews);
-                object["skipped"] = arguments.skip.ids().into();
-                as_json(object, explained)
-            } else {
-                let mut lines = review::in_words(&evidence, &reviews);
-                lines.extend(arguments.skip.in_words());
-                as_words(&name, lines, explained)
-            };
-            (review::exit_code(&evidence, &reviews), lines)
+        Ok(Content::Evidence(evidence)) => judge_runs(file, evidence, arguments),
+        Ok(Content::History(_)) if arguments.for_ta.is_some() || arguments.only.is_some() => {
+            complain(&format!(
+                "{name}: `--only` and `--for-ta` are for traces; this is a history."
+            ));
+            USAGE
         }
         Ok(Content::History(parsed)) => {
             let judged = history::judge(&parsed, arguments.budget, arguments.missing_key.into());
-            let code = match &judged.judgement {
+            let explained = arguments.explain.then(|| explain::calls(&parsed.history));
+            if arguments.json {
+                say_json(history::in_json(&name, &parsed, &judged), explained);
+            } else {
+                let mut verdict = history::in_words(&parsed, &judged);
+                verdict[0].insert_str(0, &format!("{name}: "));
+                say_explained(explained);
+                say_lines(verdict);
+            }
+            match &judged.judgement {
                 Judgement::Linearizable(_) => YES,
                 Judgement::Illegal(_) => NO,
                 Judgement::Unknown { .. } => RAN_OUT,
-            };
-            let explained = arguments.explain.then(|| explain::calls(&parsed.history));
-            let lines = if arguments.json {
-                as_json(history::in_json(&name, &parsed, &judged), explained)
-            } else {
-                as_words(&name, history::in_words(&parsed, &judged), explained)
-            };
-            (code, lines)
+            }
         }
         Err(Failure::Line { line, words, is_too_long: true }) => {
             let words = format!("gave up at line {line}: {words}");
             let value =
                 json!({ "file": name, "verdict": "unknown", "line": line, "reason": words });
             let text = format!("{name}: unknown: {words}");
-            (RAN_OUT, vec![if arguments.json { value.to_string() } else { text }])
+            say(&if arguments.json { value.to_string() } else { text });
+            RAN_OUT
         }
-        Err(failure) => {
-            let (line, words) = match failure {
-                Failure::File(words) => (None, words),
-                Failure::Line { line, words, .. } => (Some(line), words),
-            };
-            if arguments.json {
-                let value = json!({ "file": name, "error": words, "line": line });
-                return (UNREADABLE, vec![value.to_string()]);
-            }
-            let line = line.map_or(String::new(), |line| format!("{line}:"));
-            (UNREADABLE, vec![format!("{name}:{line} {words}")])
-        }
+        Err(Failure::Line { line, words, .. }) => refuse(&name, Some(line), &words, arguments),
+        Err(Failure::File(words)) => refuse(&name, None, &words, arguments),
     }
 }
 
-/// The verdict comes last, where it stays in sight after the lines of a long file.
-fn as_words<'a>(
-    name: &str,
-    mut verdict: Vec<String>,
-    explained: Option<impl Iterator<Item = Explained<'a>>>,
-) -> Vec<String> {
-    verdict[0].insert_str(0, &format!("{name}: "));
-    explained.into_iter().flatten().map(|line| line.in_words()).chain(verdict).collect()
+/// Says why a file cannot be checked, and returns the exit code for that.
+fn refuse(name: &str, line: Option<u64>, words: &str, arguments: &Arguments) -> u8 {
+    if arguments.json {
+        say(&json!({ "file": name, "error": words, "line": line }).to_string());
+    } else {
+        let line = line.map_or(String::new(), |line| format!("{line}:"));
+        complain(&format!("{name}:{line} {words}"));
+    }
+    UNREADABLE
 }
 
-fn as_json<'a>(
-    mut verdict: Value,
-    explained: Option<impl Iterator<Item = Explained<'a>>>,
-) -> Vec<String> {
+/// Prints the verdict on a trace or a log, and returns its exit code.
+fn judge_runs(file: &Path, mut evidence: Evidence, arguments: &Arguments) -> u8 {
+    let name = file.display().to_string();
+    if let Err(words) = source::join(&mut evidence, &arguments.source) {
+        return refuse(&name, None, &words, arguments);
+    }
+    let mut reviews = review::reviews(&evidence);
+    arguments.skip.apply(&mut reviews);
+    let runs = Reported::all(&evidence, &reviews);
+    let explained = arguments.explain.then(|| explain::lines(&evidence));
+    let files = arguments.source.iter().map(PathBuf::as_path).chain([file]);
+    let setting = Setting { folders: Folders::around(files), tells_command: true };
+    let mut findings = Findings::of(&runs);
+    if arguments.json {
+        let mut object = review::in_json(&name, &evidence, &runs);
+        object["skipped"] = arguments.skip.ids().into();
+        say_json(object, explained);
+    } else if let Some(kind) = &arguments.only {
+        if let Err(words) = findings.keep_only(kind) {
+            complain(&format!("{name}: {words}"));
+            return USAGE;
+        }
+        show(findings.in_whole(&setting).into_iter().skip(1));
+    } else {
+        say_explained(explained);
+        say(&format!("{name}: {}", review::headline(&evidence, &runs)));
+        show(review::in_words(&runs, findings.in_words(&setting, Some(&name))));
+        show(arguments.skip.in_words().map(Line::from));
+    }
+    if let Some(to) = &arguments.for_ta {
+        match findings.first().map(|first| source::write_for_ta(first, file, to)) {
+            Some(Ok(words)) => say(&words),
+            Some(Err(words)) => return refuse(&name, None, &words, arguments),
+            None => {
+                say("Nothing was found and no test has failed, so no file for a TA is written.")
+            }
+        }
+    }
+    review::exit_code(&runs)
+}
+
+/// These lines come before the verdict, so that it stays in sight after those of a long file.
+fn say_explained<'a>(explained: Option<impl Iterator<Item = Explained<'a>>>) {
+    say_lines(explained.into_iter().flatten().map(|line| line.in_words()));
+}
+
+fn say_json<'a>(mut verdict: Value, explained: Option<impl Iterator<Item = Explained<'a>>>) {
     if let Some(lines) = explained {
         verdict["explained"] = lines.map(|line| line.in_json()).collect();
     }
-    vec![verdict.to_string()]
+    say(&verdict.to_string());
 }

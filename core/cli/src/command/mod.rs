@@ -10,6 +10,7 @@ mod digest;
 mod exhaust;
 mod explain;
 mod explore;
+mod findings;
 mod gallery;
 mod history;
 mod input;
@@ -21,18 +22,20 @@ mod output;
 mod replay;
 mod results;
 mod review;
+mod rows;
 mod run;
 mod schema;
 mod shrink;
 mod skip;
+mod source;
 mod story;
 mod tap;
 mod trace;
 mod wasi;
 mod wasm;
 
-use clap::{Parser, Subcommand};
-use output::{complain, printable, say, say_lines, say_verbatim};
+use clap::{ColorChoice, Parser, Subcommand};
+use output::{Line, complain, printable, say, say_lines, say_verbatim, show};
 use std::env;
 use std::process::ExitCode;
 
@@ -42,6 +45,9 @@ use std::process::ExitCode;
 struct Arguments {
     #[command(subcommand)]
     command: Subcommands,
+    /// When to print findings in colour; `auto` is on a terminal, unless NO_COLOR is set.
+    #[arg(long, global = true, value_name = "WHEN", default_value = "auto")]
+    color: ColorChoice,
 }
 
 #[derive(Subcommand)]
@@ -63,6 +69,17 @@ enum Subcommands {
     Gallery(gallery::Arguments),
 }
 
+impl Arguments {
+    fn choose_colours(&self) {
+        let choice = match self.color {
+            ColorChoice::Auto => anstream::ColorChoice::Auto,
+            ColorChoice::Always => anstream::ColorChoice::Always,
+            ColorChoice::Never => anstream::ColorChoice::Never,
+        };
+        choice.write_global();
+    }
+}
+
 /// Where the page and the manual are. Only a build that was given `KVRAFT_SITE` knows an address.
 fn page_and_manual() -> String {
     match option_env!("KVRAFT_SITE").filter(|site| !site.is_empty()) {
@@ -78,7 +95,7 @@ fn page_and_manual() -> String {
 
 /// Runs the command with the arguments of the process.
 pub fn run() -> ExitCode {
-    match Arguments::try_parse() {
+    match Arguments::try_parse().inspect(Arguments::choose_colours) {
         Ok(arguments) => match arguments.command {
             Subcommands::Run(arguments) => run::run(&arguments),
             Subcommands::Lab(arguments) => lab::run(&arguments),

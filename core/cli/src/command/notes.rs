@@ -1,6 +1,8 @@
-//! The judges' notes over all runs of a search. A note stops no search, so they are told at its end.
+//! The wrong steps and notes in all runs of a search. They stop no search, so they are told at its end.
 
-use kvraft_core::evidence::{Evidence, Finding, Harm, Review};
+use super::findings::{Block, Detail, Reported, Setting};
+use super::output::Line;
+use kvraft_core::evidence::{self, Evidence, Finding, Harm, Review};
 use serde_json::{Value, json};
 
 /// The first note of a kind, and the number of runs with that kind.
@@ -10,6 +12,7 @@ struct Kind {
     first: Finding,
     line: u32,
     runs: u64,
+    block: Option<Block>,
 }
 
 /// Each kind of note so far.
@@ -37,7 +40,8 @@ impl Notes {
             kind.runs += 1;
             return;
         }
-        self.kinds.push(Kind { test: test.to_owned(), seed, first: note.clone(), line, runs: 1 });
+        let (first, block) = (note.clone(), block_of(note, trace));
+        self.kinds.push(Kind { test: test.to_owned(), seed, first, line, runs: 1, block });
         if self.kept.as_ref().is_none_or(|(harm, ..)| note.harm() < *harm) {
             self.kept = Some((note.harm(), format!("{test}, seed {seed}"), trace.into()));
         }
@@ -49,23 +53,20 @@ impl Notes {
         self.kept.as_ref().map(|(_, name, trace)| (&**name, &**trace))
     }
 
-    /// Two lines for each kind.
-    pub fn in_words(&self) -> Vec<String> {
-        let lines = |Kind { test, seed, first, line, runs }: &Kind| {
-            let place = first.at.as_ref().map_or(String::new(), |at| format!(" ({at})"));
+    /// A block for each kind, between empty lines.
+    pub fn in_words(&self) -> Vec<Line> {
+        let lines = |Kind { test, seed, line, runs, block, .. }: &Kind| {
             let runs = if *runs == 1 { "1 run".to_owned() } else { format!("{runs} runs") };
-            let sentence = &first.headline.sentence;
-            [
-                format!("note in {runs}, first in {test}, seed {seed}, line {line}: {sentence}"),
-                format!("  {}{place}", first.look.english),
-            ]
+            let seen = format!("in {runs}, first in {test}, seed {seed}, line {line} of its trace");
+            block.as_ref().map(|block| block.lines([seen]))
         };
-        self.kinds.iter().flat_map(lines).collect()
+        let gap = self.kinds.first().map(|_| Line::default());
+        self.kinds.iter().filter_map(lines).flatten().chain(gap).collect()
     }
 
     /// An object for each kind.
     pub fn in_json(&self) -> Value {
-        let object = |Kind { test, seed, first, line, runs }: &Kind| {
+        let object = |Kind { test, seed, first, line, runs, .. }: &Kind| {
             json!({
                 "code": first.headline.code, "text": first.headline.sentence.to_string(),
                 "test": test, "seed": seed, "line": line, "at": first.at, "runs": runs,
@@ -73,4 +74,15 @@ impl Notes {
         };
         self.kinds.iter().map(object).collect()
     }
+}
+
+/// The block of a note in the first run of a trace. A search keeps no run, so this reads it again.
+fn block_of(note: &Finding, trace: &str) -> Option<Block> {
+    let evidence = evidence::read(trace).ok()?;
+    let review = Review { notes: vec![note.clone()], ..Review::default() };
+    let reported = Reported::new(&evidence, evidence.runs.first()?, &review);
+    let mut explanations = reported.report.explanations.iter();
+    let position = explanations.position(|one| one.finding.headline.code == note.headline.code)?;
+    let detail = if note.harm() < Harm::Hint { Detail::Whole } else { Detail::Short };
+    Some(reported.block(position, detail, &Setting::of_own_run()))
 }

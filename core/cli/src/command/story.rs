@@ -1,4 +1,4 @@
-//! Prints the findings in a run of the hunt, and the steps that lead to the worst.
+//! The findings in a run of the hunt, and the steps that lead to the worst.
 
 use kvraft_core::evidence::{Evidence, Review, TestRun};
 use kvraft_core::hunt::{Finding, Step, Verdict};
@@ -38,28 +38,7 @@ impl Story {
         all.map(|(micros, statement)| (micros / 1000, statement.sentence.to_string()))
     }
 
-    /// The steps, numbered.
-    pub fn steps_in_words(&self) -> impl Iterator<Item = String> {
-        (1..).zip(self.steps()).map(|(number, (ms, text))| {
-            format!("{number:>3}. {:>3}.{:03} s  {text}", ms / 1000, ms % 1000)
-        })
-    }
-
-    /// The worst finding with its class and its steps, and the others that no judge tells.
-    pub fn in_words(&self) -> Vec<String> {
-        let line = |finding: &Finding| {
-            let weight = if finding.is_damage { "damage" } else { "broken rule" };
-            let place = finding.at.as_ref().map_or(String::new(), |at| format!(" ({at})"));
-            format!("{weight}, {}: {}{place}", finding.kind, finding.headline.sentence)
-        };
-        let (worst, others) = (&self.findings[0], &self.findings[1..]);
-        let mut lines = vec![line(worst), format!("  {}", worst.class.word().english)];
-        lines.extend(self.steps_in_words());
-        lines.extend(others.iter().filter(|other| other.judged.is_none()).map(line));
-        lines
-    }
-
-    /// The same for programs.
+    /// The findings and the steps, for programs.
     pub fn in_json(&self) -> Value {
         let finding = |finding: &Finding| {
             json!({

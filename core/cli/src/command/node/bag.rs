@@ -3,6 +3,8 @@
 use super::Arguments;
 use super::report::{Aftermath, failure_in_json, keep};
 use super::shrink::Case;
+use crate::command::Line;
+use crate::command::findings::{Detail, Setting};
 use crate::command::notes::Notes;
 use kvraft_core::evidence::{Finding, Harm};
 use kvraft_core::hunt::{Class, Fault, NAME, Verdict};
@@ -113,32 +115,32 @@ impl Bag {
         cases.try_for_each(|(at, case)| keep(&file(arguments, at, case), &case.run.trace))
     }
 
-    pub fn in_words(&self, arguments: &Arguments, hunt: &Hunt, told: &[Told]) -> Vec<String> {
-        let mut lines = Vec::new();
+    pub fn in_words(&self, arguments: &Arguments, hunt: &Hunt, told: &[Told]) -> Vec<Line> {
+        let (mut lines, setting) = (Vec::new(), Setting::of_own_run());
         for (at, (group, Told { case, aftermath })) in self.groups.iter().zip(told).enumerate() {
-            let finding = &case.finding;
-            let weight = if finding.is_damage { "Damage" } else { "Broken rule" };
-            let title = finding.title.map_or(String::new(), |title| format!(": {}", title.english));
             let (count, first) = (runs(group.runs), group.first.as_secs_f64());
-            lines.push(String::new());
-            lines.push(format!(
-                "{weight} `{}`{title}. In {count}, first after {first:.1} s.",
-                finding.kind
-            ));
-            lines.push(finding.class.word().english.to_owned());
-            lines.extend(case.in_words());
-            lines.extend(finding.judged.iter().map(|found| found.look.english.to_owned()));
-            lines.extend(
-                aftermath.in_words(case.run.failure.as_ref().filter(|_| finding.judged.is_none())),
-            );
+            let seen = [format!("in {count}, first after {first:.1} s")];
+            let block = case.reported(&arguments.skip, |it| it.block(0, Detail::Whole, &setting));
+            lines.extend(block.map(|block| block.lines(seen)).unwrap_or_default());
+            let failure = case.run.failure.as_ref().filter(|_| case.finding.judged.is_none());
             let file = file(arguments, at, case);
-            lines.push(format!("Its trace is in {}: drop it on the page.", file.display()));
-            lines.push(format!("To run it again: {}", flags(arguments, case)));
+            let rest = aftermath.in_words(failure).into_iter().chain([
+                case.decisions_in_words(),
+                format!("Its trace is in {}: drop it on the page.", file.display()),
+                format!("To run it again: {}", flags(arguments, case)),
+            ]);
+            lines.extend(rest.map(Line::from));
         }
-        lines.push(String::new());
-        lines.extend(self.notes.in_words());
+        let notes = self.notes.in_words();
+        lines.extend(if notes.is_empty() { vec![Line::default()] } else { notes });
+        lines.extend(self.summary(arguments, hunt).iter().map(Line::from));
+        lines
+    }
+
+    fn summary(&self, arguments: &Arguments, hunt: &Hunt) -> Vec<String> {
+        let mut lines = Vec::new();
         let (all, seconds) = (runs(self.runs), self.time.as_secs_f64());
-        if !told.is_empty() {
+        if !self.groups.is_empty() {
             let count: u64 = self.groups.iter().map(|group| group.runs).sum();
             lines.push(format!("{all} in {seconds:.1} s, {count} with a finding."));
             return lines;
@@ -167,6 +169,7 @@ impl Bag {
     pub fn in_json(&self, arguments: &Arguments, hunt: &Hunt, told: &[Told]) -> Vec<Value> {
         let finding = |(at, (group, Told { case, aftermath })): (usize, (&Group, &Told))| {
             let mut object = case.in_json();
+            case.reported(&arguments.skip, |reported| reported.add_to(&mut object));
             object["runs"] = group.runs.into();
             object["firstSeconds"] = group.first.as_secs_f64().into();
             object["failure"] = case.run.failure.as_ref().map(failure_in_json).into();

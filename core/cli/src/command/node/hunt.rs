@@ -5,7 +5,7 @@ use super::bag::{Bag, Group, Told};
 use super::cluster::{Cluster, Launcher};
 use super::report::Aftermath;
 use super::shrink::{Case, verdict};
-use crate::command::{FOUND, say, say_lines};
+use crate::command::{FOUND, say, say_lines, show};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use kvraft_core::node::{Hunt, Nodes};
 use std::process::ExitCode;
@@ -52,7 +52,7 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
     if arguments.json {
         bag.in_json(arguments, &hunt, &told).iter().for_each(|object| say(&object.to_string()));
     } else {
-        say_lines(bag.in_words(arguments, &hunt, &told));
+        show(bag.in_words(arguments, &hunt, &told));
     }
     Ok(if told.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FOUND) })
 }

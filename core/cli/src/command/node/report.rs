@@ -1,8 +1,10 @@
 //! Judges the trace of a run, and tells the result.
 
+use super::shrink::Case;
+use crate::command::findings::{Findings, Reported, Setting};
 use crate::command::notes::Notes;
-use crate::command::review;
 use crate::command::skip::Skip;
+use crate::command::{Line, review};
 use kvraft_core::evidence::{self, Evidence, Review};
 use kvraft_core::node::{Failure, Run};
 use serde_json::{Value, json};
@@ -90,7 +92,8 @@ impl Judged {
         notes.add((self.test, self.seed), &self.run.trace, (&self.evidence, &self.reviews));
     }
 
-    pub fn in_words(&self, aftermath: &Aftermath) -> Vec<String> {
+    /// The failure and the findings. `case` is what the run was shrunk to, and `out` has its trace.
+    pub fn in_words(&self, aftermath: &Aftermath, case: Option<&Case>, out: &str) -> Vec<Line> {
         let Self { test, seed, run, .. } = self;
         let mut lines = vec![String::new()];
         if let Some(failure) = &run.failure {
@@ -99,16 +102,16 @@ impl Judged {
             // A replay without some of the test's faults has no result.
             let result =
                 if self.evidence.runs[0].result.is_some() { "the test passed, but " } else { "" };
-            lines.push(format!("{test}, seed {seed}: {result}a judge reports a violation."));
+            lines.push(format!("{test}, seed {seed}: {result}a judge reports a broken promise."));
         }
         lines.extend(aftermath.in_words(run.failure.as_ref()));
-        let findings =
-            review::findings_in_words(&self.evidence, &self.evidence.runs[0], &self.reviews[0]);
-        if !findings.is_empty() {
-            lines.push("The judges:".to_owned());
-            lines.extend(findings.iter().map(|line| format!("  {line}")));
+        lines.extend(case.map(Case::decisions_in_words));
+        let mut runs = Reported::all(&self.evidence, &self.reviews);
+        if let Some(case) = case {
+            runs[0].lead_with(&case.finding, &run.trace);
         }
-        lines
+        let blocks = Findings::of(&runs).in_words(&Setting::of_own_run(), Some(out));
+        lines.iter().map(Line::from).chain(blocks).collect()
     }
 
     pub fn in_json(&self, aftermath: Option<&Aftermath>) -> Value {
@@ -125,6 +128,7 @@ impl Judged {
         }
         if let Some(Aftermath { stderr, repeats }) = aftermath {
             object["violations"] = review::findings_in_json(traced, &review.violations);
+            Reported::new(&self.evidence, traced, review).add_to(&mut object);
             object["stderr"] = json!(stderr);
             object["repeats"] = json!(repeats);
         }

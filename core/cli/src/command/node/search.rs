@@ -6,7 +6,7 @@ use super::cluster::{Cluster, Launcher};
 use super::report::{Aftermath, Judged, keep};
 use super::shrink::{self, Case};
 use crate::command::notes::Notes;
-use crate::command::{FOUND, say, say_lines};
+use crate::command::{FOUND, Line, say, show};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use kvraft_core::hunt::Finding;
 use kvraft_core::node::{Nodes, Run, Test, failure};
@@ -42,9 +42,9 @@ impl Row {
     }
 }
 
-fn tell(arguments: &Arguments, lines: impl IntoIterator<Item = String>) {
+fn tell(arguments: &Arguments, lines: impl IntoIterator<Item = impl Into<Line>>) {
     if !arguments.json {
-        say_lines(lines);
+        show(lines.into_iter().map(Into::into));
     }
 }
 
@@ -71,7 +71,8 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
                 drop(bar);
                 let untold =
                     rows[if is_last { at } else { 0 }..].iter().filter(|row| row.passed > 0);
-                tell(arguments, untold.map(|row| row.in_words(width)).chain(notes.in_words()));
+                tell(arguments, untold.map(|row| row.in_words(width)));
+                tell(arguments, notes.in_words());
                 return report(arguments, launch, (&test, judged), cluster.end(), clean);
             }
             if arguments.json {
@@ -137,9 +138,9 @@ fn report(
             object["shrunk"] = case.in_json();
         }
         say(&object.to_string());
+    } else {
+        show(judged.in_words(&aftermath, case.as_ref(), &arguments.out.display().to_string()));
     }
-    tell(arguments, judged.in_words(&aftermath));
-    tell(arguments, case.iter().flat_map(Case::in_words));
     keep(&arguments.out, &judged.run.trace)?;
     let only = case.as_ref().map_or(arguments.only(), |case| case.only.as_deref());
     let (out, flags) = (arguments.out.display(), shrink::flags(arguments, seed, only));

@@ -2,7 +2,11 @@
 
 use super::Arguments;
 use super::cluster::Cluster;
+use crate::command::findings::Reported;
+use crate::command::review;
+use crate::command::skip::Skip;
 use crate::command::story::Story;
+use kvraft_core::evidence;
 use kvraft_core::hunt::{Finding, Shrinker, Verdict};
 use kvraft_core::node::{Nodes, Run};
 use serde_json::{Value, json};
@@ -75,12 +79,21 @@ impl Case {
         flags(arguments, self.seed, self.only.as_deref())
     }
 
-    /// The numbered steps, the last of which is the finding.
-    pub fn in_words(&self) -> Vec<String> {
+    /// What shrinking has achieved.
+    pub fn decisions_in_words(&self) -> String {
         let more = if self.may_shrink { " More `--tries` or time may find fewer." } else { "" };
         let (before, after) = (self.at_first, self.finding.decisions.len());
-        let count = format!("Decisions: {before} at first, {after} in this run.{more}");
-        [count].into_iter().chain(self.story().steps_in_words()).collect()
+        format!("Decisions: {before} at first, {after} in this run.{more}")
+    }
+
+    /// Gives `tell` its run, in which its finding is the first.
+    pub fn reported<T>(&self, skip: &Skip, tell: impl FnOnce(&Reported<'_>) -> T) -> Option<T> {
+        let evidence = evidence::read(&self.run.trace).ok()?;
+        let mut reviews = review::reviews(&evidence);
+        skip.apply(&mut reviews);
+        let mut reported = Reported::all(&evidence, &reviews).into_iter().next()?;
+        reported.lead_with(&self.finding, &self.run.trace);
+        (!reported.report.explanations.is_empty()).then(|| tell(&reported))
     }
 
     pub fn in_json(&self) -> Value {

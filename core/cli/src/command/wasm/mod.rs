@@ -6,10 +6,11 @@ mod suite;
 mod ticket;
 
 use super::explore::{duration, seeds};
+use super::findings::{Findings, Reported, Setting};
 use super::notes::Notes;
 use super::skip::Skip;
 use super::wasi::{Limits, Stop};
-use super::{FOUND, USAGE, complain, printable, review, say, say_lines, unreadable};
+use super::{FOUND, USAGE, complain, printable, review, say, say_lines, show, unreadable};
 use clap::{ArgGroup, value_parser};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_core::hunt::{Faults, NAME as HUNT};
@@ -205,7 +206,7 @@ fn execute(
         arguments.skip.in_words().iter().for_each(|line| say(line));
         say(&format!("clean runs: {clean} of {tried}, in {:.1} s", start.elapsed().as_secs_f64()));
         if tried > 1 {
-            say_lines(notes.in_words());
+            show(notes.in_words());
         }
         if let Some(((name, _), out)) = kept.zip(arguments.out.as_ref()) {
             say(&format!("The trace of {name}, with its note, is in {}.", out.display()));
@@ -235,8 +236,9 @@ fn report(
 ) {
     let (name, ticket) = (arguments.module.display().to_string(), trial.ticket.to_string());
     let stopped = trial.stop.as_ref().map(|stop| format!("{stop} {}", advice(stop)));
+    let runs = Reported::all(&trial.evidence, &trial.reviews);
     if arguments.json {
-        let mut value = review::in_json(&name, &trial.evidence, &trial.reviews);
+        let mut value = review::in_json(&name, &trial.evidence, &runs);
         if stopped.is_some() && !trial.has_failed() {
             value["verdict"] = json!("unknown");
         }
@@ -251,14 +253,15 @@ fn report(
         }
         return say(&value.to_string());
     }
-    let findings = trial.run().map(|run| match &trial.story {
-        Some(found) => {
-            let judged = review::findings_in_words(&trial.evidence, run, &trial.reviews[0]);
-            [found.in_words(), judged].concat()
-        }
-        None => review::in_words(&trial.evidence, &trial.reviews),
-    });
-    say_lines(findings.iter().flatten().chain(&stopped).chain(story));
+    let out = arguments.out.as_ref().map(|out| out.display().to_string());
+    let blocks = Findings::of(&runs).in_words(&Setting::of_own_run(), out.as_deref());
+    if trial.story.is_some() {
+        show(blocks);
+    } else if !runs.is_empty() {
+        say(&review::headline(&trial.evidence, &runs));
+        show(review::in_words(&runs, blocks));
+    }
+    say_lines(stopped.iter().chain(story));
     let faults = arguments.faults.map_or(String::new(), |faults| format!(" --faults {faults}"));
     let skip = arguments.skip.flag();
     say(&format!("To repeat it: kvraft-lab wasm {name} --replay {ticket}{faults}{skip}"));

@@ -1,0 +1,157 @@
+//! The block of one finding: its headline, its steps, its places, and its rule.
+
+use super::excerpt::{AROUND, Mark, remark};
+use super::{Reported, Setting, seconds};
+use crate::command::output::{Line, paint};
+use crate::command::review::cut;
+use anstyle::Style;
+use kvraft_core::evidence::{Class, Explanation, Place, Step, split_place};
+
+/// The number of usual mistakes that are named; `--json` has all.
+const SUSPECTS: usize = 3;
+
+/// How much a block tells.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Detail {
+    Whole,
+    /// No steps, and one line of source.
+    Short,
+    /// Only its place, because an earlier block has shown that line.
+    Mention,
+}
+
+/// A finding or a failed test, in words.
+pub struct Block {
+    heading: Line,
+    pub(super) body: Vec<Line>,
+}
+
+impl Block {
+    pub(super) fn new(style: Style, class: &str, kind: &str, headline: &str) -> Self {
+        let heading = Line::default().with(style, &format!("{class} [{kind}]"));
+        Self { heading: heading.with(paint::STRONG, &format!(": {headline}")), body: Vec::new() }
+    }
+
+    /// Its lines after an empty one. Those of `seen` say where and how often it happened.
+    pub fn lines(&self, seen: impl IntoIterator<Item = String>) -> Vec<Line> {
+        let seen = seen.into_iter().map(|text| Line::from("  ").with(paint::FAINT, &text));
+        let top = [Line::default(), self.heading.clone()].into_iter().chain(seen);
+        top.chain(self.body.iter().cloned()).collect()
+    }
+}
+
+fn style_of(class: Class) -> Style {
+    match class {
+        Class::BrokenPromise | Class::Stall => paint::GRAVE,
+        Class::WrongStep => paint::WARNING,
+        Class::Note | _ => paint::NOTE,
+    }
+}
+
+impl Reported<'_> {
+    /// The block of the explanation at a position.
+    pub fn block(&self, position: usize, detail: Detail, setting: &Setting) -> Block {
+        let explanation = &self.report.explanations[position];
+        let Explanation { class, kind, headline, steps, places, .. } = explanation;
+        let (style, is_whole) = (style_of(*class), detail == Detail::Whole);
+        let mut block =
+            Block::new(style, class.word().english, kind, &headline.sentence.to_string());
+        if detail == Detail::Mention {
+            let origin = |it: &Place| self.origin(&it.at, it.function.as_deref(), &setting.folders);
+            block.body.extend(places.first().map(|place| origin(place).and(", as above")));
+            return block;
+        }
+        let has_steps = is_whole && steps.iter().any(|step| step.statement != *headline);
+        if has_steps {
+            block.body.extend((1..).zip(steps).flat_map(|(at, step)| self.step(at, step, style)));
+        }
+        for (rank, place) in places.iter().enumerate().take(if is_whole { usize::MAX } else { 1 }) {
+            let around = if is_whole && rank == 0 { AROUND } else { 0 };
+            let mut changes = self.evidence.changes(self.run, place.record);
+            changes.retain(|change| rank == 0 || change.at == Some(&place.at));
+            let (at, function) = (&place.at, place.function.as_deref());
+            let why = Some(place.why.sentence.to_string());
+            let style = if rank == 0 { style } else { paint::FRAME };
+            let mark = Mark { at, function, why, changes, around, style };
+            block.body.extend(self.draw(&mark, &setting.folders));
+            block.body.extend((around > 0).then(|| self.lines_that_ran(place)).flatten());
+        }
+        let is_told = |cause: &&_| {
+            *cause == headline || has_steps && steps.iter().any(|step| step.statement == **cause)
+        };
+        let cause = explanation.cause.iter().filter(|cause| !is_told(cause));
+        block.body.extend(cause.map(|cause| remark("cause", &cause.sentence.to_string())));
+        block.body.extend(explanation.rule.map(|rule| remark("rule", rule.english)));
+        if places.is_empty() && (is_whole || explanation.rule.is_none()) {
+            block.body.push(remark("help", explanation.finding.look.english));
+        }
+        if is_whole {
+            let suspects = explanation.suspects.iter().take(SUSPECTS);
+            block.body.extend(suspects.map(|it| remark("possible cause", it.title.english)));
+        }
+        if explanation.is_separate && self.story.is_none() {
+            block.body.push(remark("note", Explanation::SEPARATE.english));
+        }
+        if is_whole {
+            block.body.extend(self.context(position, setting));
+        }
+        block
+    }
+
+    /// What a finding means for its test or its hunt, and how to get it again.
+    fn context(&self, position: usize, setting: &Setting) -> Vec<Line> {
+        let mut lines = Vec::new();
+        let explanation = &self.report.explanations[position];
+        let mut hunted = self.story.iter().flat_map(|story| &story.findings);
+        if let Some(found) = hunted.find(|found| found.kind == explanation.kind) {
+            lines.push(remark("note", found.class.word().english));
+        } else if self.reason() == Some(position) && self.story.is_none() {
+            lines.push(remark("note", "This is why the test failed."));
+        }
+        let is_reason = self.reason() == Some(position)
+            || self.reason().is_none() && self.story.is_some() && position == 0;
+        if let Some(account) = self.account.as_ref().filter(|_| is_reason) {
+            lines.extend(self.shares_and_advice(account, &explanation.places, setting));
+        }
+        lines.extend(self.command(setting));
+        lines
+    }
+
+    pub(super) fn command(&self, setting: &Setting) -> Option<Line> {
+        Some(remark("repeat", &self.again().filter(|_| setting.tells_command)?))
+    }
+
+    /// A step of a trace has its time. One of a log has its line, and quotes it.
+    fn step(&self, number: u32, step: &Step, style: Style) -> Vec<Line> {
+        let (line, micros) = self.line_and_time(step.record);
+        let is_of_log = self.evidence.reading.style != "trace";
+        let when = micros.filter(|_| !is_of_log).map_or(format!("line {line}"), seconds);
+        let start =
+            Line::from(format!("{number:>4}. ")).with(paint::FAINT, &format!("{when:>8}  "));
+        let text = step.statement.sentence.to_string();
+        let mut lines = vec![if step.is_cause {
+            start.with(paint::STRONG, &text).with(style, "  <- the cause")
+        } else {
+            start.and(&text)
+        }];
+        if is_of_log {
+            let quoted = format!("{:16}> {}", "", cut(self.evidence.lines.get(line)));
+            lines.push(Line::default().with(paint::FAINT, &quoted));
+        }
+        lines
+    }
+
+    /// The lines of a place's function that ran in its step, such as `212-215, 219`.
+    fn lines_that_ran(&self, place: &Place) -> Option<Line> {
+        let (file, _) = split_place(&place.at)?;
+        let function = self.evidence.sources(self.run).function_at(&place.at)?;
+        let mut ran = self.ran(place.record, file);
+        ran.retain(|line| (function.first..=function.last).contains(line));
+        let row = |row: &[u32]| match row {
+            [first, .., last] => format!("{first}-{last}"),
+            _ => row[0].to_string(),
+        };
+        let rows: Vec<String> = ran.chunk_by(|one, next| next - one == 1).map(row).collect();
+        (!rows.is_empty()).then(|| remark("lines that ran", &cut(&rows.join(", "))))
+    }
+}
