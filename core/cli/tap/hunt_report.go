@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"sort"
 	"strings"
 	"time"
@@ -50,7 +51,7 @@ func (h *hunt) announce() {
 // showProgress prints a line until its result is called: in place on a terminal, and otherwise every five seconds.
 func (h *hunt) showProgress() (stop func()) {
 	interval, end := 5*time.Second, "\n"
-	if info, err := os.Stdout.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
+	if isOnTerminal() {
 		interval, end = 200*time.Millisecond, "   \r"
 	}
 	show := func(end string) {
@@ -98,6 +99,18 @@ type toldFinding struct {
 	Seconds float64     `json:"seconds"`
 	Seed    uint64      `json:"seed"`
 	Trace   string      `json:"trace"`
+	// From kvraft-lab, if it is on the PATH.
+	Cause  string      `json:"cause,omitempty"`
+	Rule   string      `json:"rule,omitempty"`
+	Places []toldPlace `json:"places,omitempty"`
+}
+
+// kindInCheck returns the name that kvraft-lab check has for it.
+func (f toldFinding) kindInCheck() string {
+	if f.Judge != "" {
+		return f.Judge
+	}
+	return f.Kind
 }
 
 func (h *hunt) faultsOf(run *shrunk) []string {
@@ -113,12 +126,19 @@ func (h *hunt) faultsOf(run *shrunk) []string {
 	return faults
 }
 
-func (h *hunt) describeGroup(g *group) toldFinding {
+func (h *hunt) describeGroup(g *group, v verdict) toldFinding {
 	l, faults := g.best.finding, h.faultsOf(g.best)
-	return toldFinding{
+	f := toldFinding{
 		"finding", g.kept.Number, l.Finding, l.Damage, l.At, l.Layer, l.Judge, classes[g.best.class], faults, l.Text, g.best.story,
 		!g.kept.isNew, total(g.hits), total(h.counted.seenBy(l.Judge)), float64(g.firstTime.Milliseconds()) / 1000, g.best.Seed, h.traceOf(g.kept),
+		"", "", nil,
 	}
+	for _, e := range v.explained {
+		if e.Kind == f.kindInCheck() && f.Places == nil {
+			f.Cause, f.Rule, f.Places = e.Cause, e.Rule, e.Places
+		}
+	}
+	return f
 }
 
 var headlines = map[string]string{
@@ -146,7 +166,7 @@ var layerTexts = map[string]string{
 	"":        "The run does not tell whether the service or the Raft beneath it is at fault. Hunt in the folder of Raft, too.",
 }
 
-func (h *hunt) printFinding(f toldFinding) {
+func (h *hunt) printFinding(f toldFinding, v verdict) {
 	rank, headline, again := "A broken rule", headlines[f.Kind], ""
 	if f.Damage {
 		rank = "Damage"
@@ -161,15 +181,13 @@ func (h *hunt) printFinding(f toldFinding) {
 		again = " It is still there."
 	}
 	fmt.Printf("\nFinding %d. %s: %s.%s\n", f.Number, rank, printable(headline), again)
-	for i, step := range f.Steps {
-		fmt.Printf("%4d. %8s  %s\n", i+1, seconds(step.Ms*1000), printable(step.Text))
+	block := h.judge.block(f.Trace, f.kindInCheck())
+	if fmt.Print(block); block == "" {
+		printStory(f)
 	}
-	if len(f.Faults) == 0 {
-		fmt.Println("  This run has no faults.")
-	} else {
-		fmt.Println(" ", classTexts[f.Class])
-	}
-	if h.lab.target != h.lab.raft && f.Kind != "spin" && f.Kind != "endless-output" {
+	// The trace names the layer only of the hunt's own findings.
+	isLayerTold := block != "" && f.Layer != "" && f.Judge == ""
+	if h.lab.target != h.lab.raft && f.Kind != "spin" && f.Kind != "endless-output" && !isLayerTold {
 		fmt.Println(" ", layerTexts[f.Layer])
 	}
 	if f.Hits > 0 {
@@ -178,14 +196,25 @@ func (h *hunt) printFinding(f toldFinding) {
 		fmt.Print("  Seen in a kept run.")
 	}
 	fmt.Printf(" Trace: %s\n", f.Trace)
-	if f.Damage {
-		h.printJudges(f.Trace)
+	if f.Damage && f.Cause == "" {
+		printBrokenRule(v)
 	}
 }
 
-// printJudges adds the first rule that the judges see broken on the way to damage, which is nearer to the cause.
-func (h *hunt) printJudges(trace string) {
-	v, _ := h.judge.check(trace)
+// printStory tells a finding without kvraft-lab.
+func printStory(f toldFinding) {
+	for i, step := range f.Steps {
+		fmt.Printf("%4d. %8s  %s\n", i+1, seconds(step.Ms*1000), printable(step.Text))
+	}
+	if len(f.Faults) == 0 {
+		fmt.Println("  This run has no faults.")
+	} else {
+		fmt.Println(" ", classTexts[f.Class])
+	}
+}
+
+// printBrokenRule adds the first rule that the judges see broken on the way to damage, which is nearer to the cause.
+func printBrokenRule(v verdict) {
 	for _, f := range v.violations {
 		if countsInHunt(f) {
 			fmt.Printf("  On the way, a rule is broken: %s\n", printable(strings.TrimSuffix(f.Text+" ("+f.At+")", " ()")))
@@ -207,11 +236,43 @@ type toldSummary struct {
 	Reached    map[string]int `json:"reached"`
 	GivenUp    map[string]int `json:"givenUp"`
 	Unrepeated []string       `json:"unrepeated"`
+	WrongSteps []toldStep     `json:"wrongSteps"`
+}
+
+// A toldStep is a kind of wrong step in the judged runs. It changes no verdict.
+type toldStep struct {
+	Code  string `json:"code"`
+	Text  string `json:"text"`
+	At    string `json:"at,omitempty"`
+	Hits  int    `json:"hits"`
+	Trace string `json:"trace"`
+}
+
+// tellWrongSteps keeps a trace for each kind of wrong step, and prints them unless -json is given.
+func (h *hunt) tellWrongSteps() (told []toldStep, err error) {
+	told = []toldStep{}
+	for _, kind := range h.noted {
+		if kind.first.class != wrongStep {
+			continue
+		}
+		trace := filepath.Join(h.out, "wrong-step-"+filepath.Base(kind.first.Code)+".jsonl")
+		if err = os.MkdirAll(h.out, 0755); err == nil {
+			err = replaceFile(trace, kind.run.trace)
+		}
+		if err != nil {
+			return told, err
+		}
+		told = append(told, toldStep{kind.first.Code, kind.first.Text, kind.first.At, kind.runs, trace})
+		if h.json == nil {
+			h.judge.tellNote(kind, trace, fmt.Sprintf("%d of %s. Trace: %s", kind.runs, counted(total(h.counted.judged), "judged run"), trace))
+		}
+	}
+	return told, nil
 }
 
 func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) {
 	s := toldSummary{"summary", "clean", 0, h.runs, total(h.counted.judged), h.requests, float64(h.searched.Milliseconds()) / 1000,
-		h.lab.isSteady, h.unwritten(), map[string]int{}, h.givenUp, []string{}}
+		h.lab.isSteady, h.unwritten(), map[string]int{}, h.givenUp, []string{}, nil}
 	for _, situation := range h.Situations {
 		s.Reached[situation] = h.reached[situation]
 	}
@@ -227,8 +288,9 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 			s.Unrepeated = append(s.Unrepeated, g.Text)
 			continue
 		}
-		f := h.describeGroup(g)
-		tell(f, func() { h.printFinding(f) })
+		v, _ := h.judge.check(h.traceOf(g.kept))
+		f := h.describeGroup(g, v)
+		tell(f, func() { h.printFinding(f, v) })
 		if s.Findings++; f.Damage {
 			s.Verdict = "damage"
 			if h.Written.Commands {
@@ -243,6 +305,9 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 			e := h.evidenceFor(f)
 			tell(e, func() { fmt.Printf("\nFinding %d is gone: %s\n  %s\n", f.Number, printable(f.Text), e.Text) })
 		}
+	}
+	if err == nil {
+		s.WrongSteps, err = h.tellWrongSteps()
 	}
 	switch counts := total(h.counted.all); {
 	case s.Findings > 0:
@@ -288,11 +353,17 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 		if h.counted.all[harsh] == 0 && h.faults == "" {
 			fmt.Printf("The first %d runs have only the faults of the course's network, and this hunt had no others.\n", h.NetworkFirst)
 		}
+		if len(s.WrongSteps) > 0 {
+			fmt.Println("The wrong steps above have done no damage in these runs, but each breaks a rule of the paper.")
+		}
 		if s.Judged > 0 {
 			fmt.Printf("%d of the runs were traced. %s\n", s.Judged, h.judge.describe())
 		}
 	default:
 		fmt.Printf("%s in %s. Drop a trace on the page of KVRaft Lab to see its run.\n", counted(s.Findings, "finding"), counted(s.Runs, "run"))
 		fmt.Println("After a fix, hunt again: the findings are played first.")
+		if h.judge.command == "" {
+			fmt.Println(withCommand)
+		}
 	}
 }

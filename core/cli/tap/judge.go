@@ -14,16 +14,38 @@ import (
 type judge struct {
 	command string   // the path of kvraft-lab, or "" for the rules of rules.go
 	skipped []string // the ids of the judges whose violations do not count
+	env     []string // what kvraft-lab cannot know: the colours, the folder of the source, and how the tap is started
 }
 
 // A verdict is what a judge says of a trace.
 type verdict struct {
-	violations, notes []finding
+	violations, notes []finding // The notes include the wrong steps.
+	explained         []explanation
 	untold            bool // whether a trace with messages could not be judged
 }
 
+// An explanation is the part of one in kvraft-lab check --json that the tap uses.
+type explanation struct {
+	Class, Kind, Headline, Cause, Rule string
+	Line                               int
+	Places                             []toldPlace
+}
+
+type toldPlace struct {
+	At       string `json:"at"`
+	Function string `json:"function,omitempty"`
+	Why      string `json:"why"`
+}
+
+const wrongStep = "wrong-step"
+
 func findJudge(o *options) (judge, error) {
-	j := judge{skipped: o.skipped}
+	j := judge{skipped: o.skipped, env: []string{"KVRAFT_TAP_FOLDER=" + o.folder, "KVRAFT_TAP_COMMAND=" + o.lastingCommand()}}
+	if o.hasColours() {
+		j.env = append(j.env, "NO_COLOR=", "CLICOLOR_FORCE=1")
+	} else {
+		j.env = append(j.env, "NO_COLOR=1")
+	}
 	if command, err := exec.LookPath("kvraft-lab"); err == nil {
 		j.command = command
 	}
@@ -44,10 +66,12 @@ func findJudge(o *options) (judge, error) {
 	return j, err
 }
 
+const withCommand = "With kvraft-lab on the PATH you also get all other judges, the wrong steps, the line in your source, and why a test has failed."
+
 func (j judge) describe() string {
 	text := "Judged by kvraft-lab check."
 	if j.command == "" {
-		text = "kvraft-lab is not on the PATH, so only three rules are checked:\none leader in a term, one vote in a term, one command at an index."
+		text = "kvraft-lab is not on the PATH, so only three rules are checked:\none leader in a term, one vote in a term, one command at an index.\n" + withCommand
 	}
 	if j.skipped != nil {
 		text += " Skipped: " + strings.Join(j.skipped, ", ") + "."
@@ -61,6 +85,7 @@ func (j judge) ask(args ...string) ([]byte, error) {
 		args = append(args, "--skip-judge", id)
 	}
 	cmd := exec.Command(j.command, append([]string{"check"}, args...)...)
+	cmd.Env = append(os.Environ(), j.env...)
 	output, err := cmd.CombinedOutput()
 	if code := cmd.ProcessState.ExitCode(); code < 0 || code > 2 {
 		return nil, fmt.Errorf("kvraft-lab check has given no verdict (%v): %s", err, output)
@@ -74,14 +99,28 @@ func (j judge) check(trace string) (v verdict, err error) {
 	}
 	var told struct {
 		Verdict string
-		Runs    []struct{ Violations, Notes []finding }
+		Runs    []struct {
+			Violations, Notes []finding
+			Explanations      []explanation
+		}
 	}
 	output, err := j.ask("--json", trace)
 	if err == nil {
 		err = json.Unmarshal(output, &told)
 	}
 	for _, run := range told.Runs {
-		v.violations, v.notes = append(v.violations, run.Violations...), append(v.notes, run.Notes...)
+		v.violations, v.explained = append(v.violations, run.Violations...), append(v.explained, run.Explanations...)
+		if run.Explanations == nil {
+			v.notes = append(v.notes, run.Notes...) // An older kvraft-lab explains nothing.
+		}
+	}
+	for _, e := range v.explained {
+		if note := (finding{Code: e.Kind, Text: e.Headline, Line: e.Line, class: e.Class}); e.Class == wrongStep || e.Class == "note" {
+			if len(e.Places) > 0 {
+				note.At = e.Places[0].At
+			}
+			v.notes = append(v.notes, note)
+		}
 	}
 	if told.Verdict != "clean" && v.violations == nil {
 		text, _ := os.ReadFile(trace)
@@ -115,17 +154,38 @@ func (j judge) report(trace string, v verdict) (text string, err error) {
 			return "", err
 		}
 	} else {
-		for _, f := range v.violations {
-			text += fmt.Sprintf("%s, line %d, %s: %s\n", f.test, f.Line, f.Property, printable(f.Text))
-		}
-		for _, f := range v.notes {
-			text += fmt.Sprintf("%s, line %d, note: %s\n", f.test, f.Line, printable(f.Text))
+		for _, f := range append(append([]finding{}, v.violations...), v.notes...) {
+			text += "\n" + f.inWords()
 		}
 	}
 	if v.violations != nil {
 		text += "To go past this judge, add: -skip-judge " + v.violations[0].Property + "\n"
 	}
 	return text, nil
+}
+
+// block returns the findings of one kind in a trace as kvraft-lab tells them, or "" if it cannot.
+func (j judge) block(trace, kind string) string {
+	if j.command == "" {
+		return ""
+	}
+	output, _ := j.ask(trace, "--only="+kind)
+	return string(output)
+}
+
+// inWords is the little that the tap can say alone, in the manner of kvraft-lab.
+func (f finding) inWords() string {
+	heading, seen := "note ["+f.Code+"]", fmt.Sprintf("at line %d of the trace", f.Line)
+	if f.Property != "" {
+		heading = "broken promise [" + f.Property + "]"
+	}
+	if f.times > 1 {
+		seen = fmt.Sprintf("%d times, first %s", f.times, seen)
+	}
+	if f.tests != nil {
+		seen += ", in " + strings.Join(f.tests, ", ")
+	}
+	return printable(fmt.Sprintf("%s: %s\n  %s\n", heading, f.Text, seen))
 }
 
 // hasMessages is false for a test without a cluster, of which nothing can be told.

@@ -18,7 +18,9 @@ const oneVote, electionSafety, stateMachineSafety = "one-vote", "election-safety
 type finding struct {
 	Property, Code, Text, At string
 	Line                     int
-	test                     string
+	class                    string   // of a note that kvraft-lab has explained
+	times                    int      // how often the tap's own rules have seen it
+	tests                    []string // and in which tests
 }
 
 type fact struct {
@@ -90,13 +92,17 @@ type rules struct {
 
 var unjudgedLine = regexp.MustCompile(`^\{"t":\d+,"e":"(receive|back|lost|say|persist)"`)
 
-// checkRules returns the first finding of each kind in a trace.
+// checkRules returns the first finding of each kind in a trace, with its count.
 func checkRules(trace io.Reader) (findings []finding, err error) {
 	var r *rules
-	test, number, told := "", 0, map[string]bool{}
+	test, number, positions := "", 0, map[string]int{}
 	found := func(property, code, text string) {
-		if !told[code] {
-			told[code], findings = true, append(findings, finding{Property: property, Code: code, Text: text, Line: number, test: test})
+		if _, known := positions[code]; !known {
+			positions[code], findings = len(findings), append(findings, finding{Property: property, Code: code, Text: text, Line: number})
+		}
+		f := &findings[positions[code]]
+		if f.times++; test != "" && !among(" "+strings.Join(f.tests, " ")+" ", test) {
+			f.tests = append(f.tests, test)
 		}
 	}
 	lines := bufio.NewScanner(trace)

@@ -121,7 +121,9 @@ func (done *result) explain(failure error, l *lab) {
 	if at := panicLine.FindStringIndex(done.output); at != nil {
 		var stack string
 		if text, stack = panicAt(done.output, at); !strings.HasPrefix(text, "panic: test timed out") {
-			done.addPanic(text, l.firstPlace(stack))
+			place := l.firstPlace(stack)
+			done.trace = append(done.trace, l.sourceAt(place, done.trace)...)
+			done.addPanic(text, place)
 		}
 	} else if _, report, found := strings.Cut(done.output, "WARNING: DATA RACE"); found {
 		text = strings.TrimSuffix("data race at "+l.firstPlace(report), " at ")
@@ -180,7 +182,7 @@ func (r *runner) record(tests []string) (code int, err error) {
 		return noVerdict, err
 	}
 	defer out.Close()
-	s, total := &r.summary, r.count*len(tests)
+	s, total, shown := &r.summary, r.count*len(tests), map[string]bool{}
 	for runs := 0; runs < total; runs++ {
 		if r.ctx.Err() != nil || s.failed > 0 && r.failfast {
 			s.open = append(s.open, fmt.Sprintf("%s from %s on (not run)", counted(total-runs, "test"), tests[runs%len(tests)]))
@@ -188,7 +190,7 @@ func (r *runner) record(tests []string) (code int, err error) {
 		}
 		done, err := r.runTest(tests[runs%len(tests)], r.seed+runs/len(tests), filepath.Join(r.scratch, "raft.jsonl"), os.Stdout)
 		if err == nil {
-			_, err = out.Write(done.trace)
+			_, err = out.Write(withoutKnownSource(done.trace, shown))
 		}
 		if err != nil {
 			return noVerdict, err

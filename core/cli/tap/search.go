@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"sort"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -25,10 +26,10 @@ func (done judged) isClean() bool {
 	return done.passed && done.violations == nil && !done.untold && done.err == nil
 }
 
-// A noteKind is the notes of one code in a search.
+// A noteKind is the wrong steps or the notes of one code in a search.
 type noteKind struct {
 	first finding
-	run   result // the first that has it
+	run   result // the shortest that has it
 	runs  int
 }
 
@@ -45,7 +46,7 @@ func (r *runner) search(tests []string) (int, error) {
 	progress := func() {
 		took, but := time.Since(began).Seconds(), ""
 		if noted > 0 {
-			but = fmt.Sprintf("; %d of them with notes", noted)
+			but = fmt.Sprintf("; %d of them with wrong steps or notes", noted)
 		}
 		fmt.Printf("%d of %s clean in %.1f s, %.1f a second%s\n", clean, counted(total, "run"), took, float64(clean)/took, but)
 		told = time.Now()
@@ -89,38 +90,55 @@ func countNotes(kinds []*noteKind, done judged) []*noteKind {
 			at++
 		}
 		if at == len(kinds) {
-			kinds = append(kinds, &noteKind{first: note, run: done.result})
+			kinds = append(kinds, &noteKind{})
 		}
-		if !seen[note.Code] {
-			seen[note.Code] = true
-			kinds[at].runs++
+		if kind := kinds[at]; !seen[note.Code] {
+			if seen[note.Code] = true; kind.runs == 0 || len(done.trace) < len(kind.run.trace) {
+				kind.first, kind.run = note, done.result
+			}
+			kind.runs++
 		}
 	}
+	sort.SliceStable(kinds, func(i, j int) bool { return kinds[i].first.class == wrongStep && kinds[j].first.class != wrongStep })
 	return kinds
+}
+
+// tellNote prints a kind of note, whose trace is in the named file.
+func (j judge) tellNote(kind *noteKind, trace, seen string) {
+	block := j.block(trace, kind.first.Code)
+	if block == "" {
+		block = kind.first.inWords()
+	}
+	fmt.Printf("\n%s  Seen in %s\n", block, seen)
 }
 
 // endSearch keeps the trace of the run that has stopped the search; else of the first note; else of the last run.
 func (r *runner) endSearch(last judged, kinds []*noteKind) (int, error) {
+	trace := filepath.Join(r.scratch, "last.jsonl")
 	for _, kind := range kinds {
-		fmt.Printf("note in %s, such as %s with seed %d, %s: %s\n", counted(kind.runs, "run"), kind.run.test, kind.run.seed,
-			printable(strings.TrimSuffix(fmt.Sprintf("line %d, %s", kind.first.Line, kind.first.At), ", ")), printable(kind.first.Text))
+		if err := os.WriteFile(trace, kind.run.trace, 0600); err != nil {
+			return noVerdict, err
+		}
+		r.judge.tellNote(kind, trace, fmt.Sprintf("%s, such as %s with seed %d.", counted(kind.runs, "run"), kind.run.test, kind.run.seed))
 	}
 	kept, which, stopped := last.result, "the last run", last.test != "" && !last.isClean()
 	if !stopped && kinds != nil {
-		kept, which = kinds[0].run, "the run of the first note"
+		kept, which = kinds[0].run, "the run of the first finding above"
 	}
 	if err := r.publish(kept.trace); err != nil {
 		return noVerdict, err
 	}
 	if !stopped {
+		if kinds != nil {
+			fmt.Println()
+		}
 		code := r.summary.end(last.verdict)
 		if code == allClean {
-			fmt.Printf("No test failed, and no violation was found. %s has %s.\n", r.out, which)
+			fmt.Printf("No test failed, and no broken promise was found. %s has %s.\n", r.out, which)
 		}
 		return code, nil
 	}
 	last.tell()
-	trace := filepath.Join(r.scratch, "last.jsonl")
 	err := os.WriteFile(trace, last.trace, 0600)
 	if err == nil {
 		err = r.printReport(trace, last.verdict)
@@ -162,7 +180,7 @@ func (done judged) tell() {
 	case done.open != "":
 		fmt.Printf("\n%s has no result with seed %d.\n", done.test, done.seed)
 	case done.passed && done.violations != nil:
-		fmt.Printf("\n%s passed with seed %d, but the run has a violation.\n", done.test, done.seed)
+		fmt.Printf("\n%s passed with seed %d, but the run breaks a promise.\n", done.test, done.seed)
 	case done.passed:
 		fmt.Printf("\n%s passed with seed %d, but the run could not be judged.\n", done.test, done.seed)
 	default:

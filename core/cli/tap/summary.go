@@ -80,15 +80,50 @@ func (s *summary) end(v verdict) int {
 }
 
 // commandLine returns the command by which the tap was started.
-func commandLine() string {
+func commandLine() string { return startedWith(os.Args[1:]) }
+
+// lastingCommand returns the command with only those arguments that any other run of this lab needs, too.
+func (o *options) lastingCommand() string {
+	args := append([]string{}, o.buildFlags...)
+	if o.folder != "." {
+		args = append(args, o.folder)
+	}
+	if o.vars != nil {
+		args = append(args, "-vars", strings.Join(o.vars, ","))
+	}
+	if o.skipped != nil {
+		args = append(args, "-skip-judge", strings.Join(o.skipped, ","))
+	}
+	if o.hunt && among(" "+strings.Join(o.given, " ")+" ", "o") {
+		args = append(args, "-o", o.out)
+	}
+	return startedWith(args)
+}
+
+func startedWith(args []string) string {
 	words, plain := invocation(), regexp.MustCompile(`^[\w=,./:+-]+$`)
-	for _, arg := range os.Args[1:] {
+	for _, arg := range args {
 		if !plain.MatchString(arg) {
 			arg = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
 		}
 		words += " " + arg
 	}
 	return words
+}
+
+func isOnTerminal() bool {
+	info, err := os.Stdout.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}
+
+// hasColours decides as kvraft-lab would, which writes into a pipe here. Of the consoles of Windows, only its Terminal
+// is sure to know the escapes.
+func (o *options) hasColours() bool {
+	if o.color == "always" || o.color == "never" {
+		return o.color == "always"
+	}
+	knowsEscapes := os.Getenv("TERM") != "dumb" && (os.Getenv("TERM") != "" || os.Getenv("WT_SESSION") != "")
+	return os.Getenv("NO_COLOR") == "" && (os.Getenv("CLICOLOR_FORCE") != "" || isOnTerminal() && knowsEscapes)
 }
 
 // printable writes control characters as escapes, so that the text of a test cannot steer the terminal.
