@@ -67,6 +67,14 @@ fn only_the_lines_around_its_places_are_sent() {
 }
 
 #[test]
+fn source_that_was_not_understood_is_not_sent() {
+    let cut_off = r#"{"e":"source","file":"b.go","text":"a secret"#;
+    let run = jsonl("run; source file=a.go from=0 text=secret; stall why=spin");
+    let text = format!("{run}{cut_off}\n{}", jsonl("test ok=false"));
+    assert!(!sent(&text, 0, Opening::Account).contains("secret"));
+}
+
+#[test]
 fn long_lines_and_results_from_beside_the_trace_are_kept() {
     let log = json!(vec![1; 3000]);
     let leaders = format!("state s=0 term=1 role=leader log={log}; state s=1 term=1 role=leader");

@@ -135,6 +135,8 @@ fn excerpts_join_only_those_of_their_run() {
         (source.is_whole, source.lines().collect::<Vec<_>>())
     };
     assert_eq!(lines(0), (false, vec![(1, "one"), (7, "seven")]));
+    let excerpt = file.sources(&file.runs[0]).excerpt("a.go:7", 9);
+    assert_eq!(excerpt.map(|excerpt| excerpt.lines), Some(vec![(7, "seven")]));
     assert_eq!(lines(1), (false, vec![(9, "nine")]));
 }
 

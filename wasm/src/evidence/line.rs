@@ -16,6 +16,12 @@ pub struct NamesView {
     vote: String,
     commit: String,
     applied: String,
+    role: String,
+    log: String,
+    base: String,
+    next: String,
+    #[serde(rename = "match")]
+    matched: String,
 }
 
 impl NamesView {
@@ -26,6 +32,11 @@ impl NamesView {
             vote: name(Variable::Vote),
             commit: name(Variable::Commit),
             applied: name(Variable::Applied),
+            role: name(Variable::Role),
+            log: name(Variable::Log),
+            base: name(Variable::Base),
+            next: name(Variable::Next),
+            matched: name(Variable::Match),
         }
     }
 }

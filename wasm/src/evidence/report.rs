@@ -4,7 +4,8 @@ use super::account::AccountView;
 use super::judged::Judged;
 use super::review::{DiagnosisView, PhraseView};
 use super::story::CatchView;
-use kvraft_core::evidence::{Evidence, Explanation, Opening, TestRun};
+use kvraft_core::check::Property;
+use kvraft_core::evidence::{DUTIES, Evidence, Explanation, Opening, TestRun};
 use kvraft_core::hunt::{Finding, Verdict};
 use serde::Serialize;
 use tsify::Tsify;
@@ -25,6 +26,8 @@ pub struct ReportView {
 pub struct ExplanationView {
     kind: String,
     finding: DiagnosisView,
+    /// The id of the promise that is broken, or else of the nearest one that its rule protects.
+    promise: Option<&'static str>,
     #[tsify(type = "'broken-promise' | 'stall' | 'wrong-step' | 'note'")]
     class: &'static str,
     /// The name of its class.
@@ -125,10 +128,18 @@ fn explanation(
         why: (&place.why).into(),
         is_missing: place.is_missing,
     });
+    let endangered = || {
+        let duty = one
+            .finding
+            .duty()
+            .or_else(|| DUTIES.iter().copied().find(|duty| Some(duty.rule) == one.rule));
+        duty?.endangers.first().copied()
+    };
     let suspects = one.suspects.iter();
     ExplanationView {
         kind: one.kind.clone(),
         finding: DiagnosisView::new(file, run, &one.finding),
+        promise: one.finding.property.or_else(endangered).map(Property::id),
         class: one.class.code(),
         label: one.class.word().into(),
         count: one.count,

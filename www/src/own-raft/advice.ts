@@ -34,7 +34,7 @@ function codeLine(line: string): TemplateResult {
 export function rule(explanation: ExplanationView, { run, hasSource }: Recording, speech: Speech): unknown {
   const { say, tell, lookUp, t, language } = speech;
   const { kind, finding, rule: broken } = explanation;
-  const name = finding.property ?? ENDANGERED[kind] ?? kind;
+  const name = explanation.promise ?? ENDANGERED[kind] ?? kind;
   const [section = '', lesson = '', scenario = ''] = (Object.hasOwn(RULES, name) ? RULES[name] : undefined) ?? [];
   const text = broken === undefined ? lookUp(`rule.${name}`) : tell(broken);
   if (text === '') return nothing;

@@ -6,8 +6,6 @@ use std::ops::Range;
 /// A fact of one line that only the judges use.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Aside {
-    /// The place in the source where a command is applied.
-    Place(Box<str>),
     /// Clients may write this key, or any key, without a `call` line.
     Unseen(Option<Box<str>>),
     /// A client sends a request that is no Get and differs from all before it.

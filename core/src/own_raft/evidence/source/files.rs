@@ -51,12 +51,12 @@ pub struct Excerpt<'a> {
     pub file: &'a str,
     /// The line of the place. It is among `lines`.
     pub marked: u32,
-    /// The lines, with their numbers.
+    /// The lines, with their numbers. They follow each other.
     pub lines: Vec<(u32, &'a str)>,
 }
 
 impl SourceFile {
-    /// The maximum number of bytes in the name of a file whose functions are kept.
+    /// The maximum number of bytes in the name of a file that has functions, or joins a run.
     pub(in crate::own_raft::evidence) const NAME_MAX: usize = 300;
 
     /// A whole file, or with `from` an excerpt that begins at that line.
@@ -181,8 +181,10 @@ impl<'a> Sources<'a> {
     pub fn excerpt(&self, place: &str, around: u32) -> Option<Excerpt<'a>> {
         let (name, marked) = split_place(place)?;
         let file = self.file(name).filter(|file| file.line(marked).is_some())?;
-        let lines = file.lines.range(marked.saturating_sub(around)..=marked.saturating_add(around));
-        let lines = lines.map(|(number, line)| (*number, &**line)).collect();
+        let numbered = |number| Some((number, file.line(number)?));
+        let before = (marked.saturating_sub(around)..marked).rev().map_while(numbered);
+        let first = before.last().map_or(marked, |(number, _)| number);
+        let lines = (first..=marked.saturating_add(around)).map_while(numbered).collect();
         Some(Excerpt { file: &file.name, marked, lines })
     }
 

@@ -47,9 +47,13 @@ impl Evidence {
 
     /// The files in which a run names places, or whose source it has, in the order of their names.
     pub fn named_files(&self, run: &TestRun) -> Vec<String> {
-        let carried = self.sources(run).files().into_iter().map(|file| &*file.name);
-        let names: BTreeSet<&str> = self.named_lines(run).into_keys().chain(carried).collect();
-        names.into_iter().map(str::to_owned).collect()
+        let sources = self.sources(run);
+        let is_alias = |name: &&str| sources.file(name).is_some_and(|file| file.name != *name);
+        let (aliases, named): (Vec<_>, Vec<_>) =
+            self.named_lines(run).into_keys().partition(is_alias);
+        let carried = sources.files().into_iter().map(|file| &*file.name);
+        let names = aliases.into_iter().take(NAMES_MAX).chain(named).chain(carried);
+        BTreeSet::from_iter(names).into_iter().map(str::to_owned).collect()
     }
 
     /// Joins a source file to each run that names it, and that it does not contradict. Either name may
@@ -98,6 +102,7 @@ impl Evidence {
     fn names_for(&self, name: &str) -> Result<Vec<String>, Statement> {
         let mut all: BTreeSet<&str> = self.entries.asides.shelf.names().collect();
         all.extend(self.runs.iter().flat_map(|run| self.named_lines(run).into_keys()));
+        all.retain(|one| one.len() <= SourceFile::NAME_MAX);
         let fitting: Vec<&str> =
             all.iter().copied().filter(|one| are_one_file(one, name)).collect();
         let refuse = |word, files: &mut dyn Iterator<Item = &&str>| {

@@ -199,11 +199,6 @@ impl OpenRun {
         let is_dead = self.is_dead(server, line)?;
         let term = line.number(fields::TERM)?;
         let index = || line.required(&["index"])?.number();
-        if kind == "apply"
-            && let Some(Ok(place)) = line.get(&["at"]).map(Member::text)
-        {
-            entries.asides.add(self.line, Aside::Place(place.into()));
-        }
         let what = match kind {
             "state" | "entries" => {
                 let mut state =

@@ -1,8 +1,8 @@
 //! Cuts one run out of a trace, for somebody else to open. Of the source, it keeps only the lines
 //! around the places of one explanation, or of the account.
 
-use super::bare;
 use super::object::Object;
+use super::{bare, is_event};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::Statement;
 use crate::evidence::report::Report;
@@ -184,12 +184,21 @@ impl Evidence {
     }
 }
 
-/// A line of the program's own output would be searched for the results of other tests.
+/// A line as it is sent.
 fn as_event(line: &str) -> String {
-    if line.starts_with('{') {
-        line.to_owned()
-    } else {
-        json!({ "e": "say", "text": line }).to_string()
+    // The program's own output would be searched for the results of other tests.
+    if !line.starts_with('{') {
+        return json!({ "e": "say", "text": line }).to_string();
+    }
+    // A `source` line that was not understood still has its file. One that is cut off has no record.
+    match (line.contains("\"source\"") && is_event(line))
+        .then(|| Object::parse(line.trim_end_matches(',')))
+    {
+        Some(Ok(line)) if line.get(&["e"]).is_some_and(|kind| kind.printed() == "source") => {
+            r#"{"e":"say"}"#.to_owned()
+        }
+        Some(Err(_)) => String::new(),
+        Some(Ok(_)) | None => line.to_owned(),
     }
 }
 
