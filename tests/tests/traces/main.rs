@@ -9,6 +9,7 @@ mod logs;
 mod reading;
 mod sending;
 mod source;
+mod steps;
 mod tracer;
 mod verdicts;
 mod witness;

@@ -63,7 +63,8 @@ fn a_correct_run_is_never_accused_whichever_facts_are_missing() {
         let whole = text(&traced.lines);
         for missing in MISSING {
             let review = judged(&without(&whole, missing));
-            if let Some(found) = review.violations.first() {
+            let steps = review.notes.iter().filter(|note| note.duty().is_some());
+            if let Some(found) = review.violations.iter().chain(steps).next() {
                 let proof: Vec<_> =
                     found.proof.iter().map(|(at, _)| traced.lines[at + 1].clone()).collect();
                 wrong.push(format!(

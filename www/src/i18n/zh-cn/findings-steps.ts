@@ -32,6 +32,7 @@ export const stepFindings: Readonly<Record<string, string>> = {
   'cut-matching': '{server} 删除了从索引 {index} 起的条目，而它的领导者 {sender} 在那里有同一个任期 {term} 的条目。',
   'cut-unasked': '{server} 删除了从索引 {index} 起的条目，而当时它没有在处理领导者的请求。',
   'conflict-kept': '{server} 替换了索引 {index} 的条目，却保留了它后面直到索引 {last} 的旧条目。',
+  'appended-unelected': '{server} 在日志的索引 {index} 处添加了条目，但它不是领导者，也没有领导者发来这个条目。',
   'prev-misstated': '{server} 发送的 `prevLogTerm` 是 {term}，但它在 `prevLogIndex` {index} 处的条目属于任期 {own}。',
   'snapshot-misstated': '{server} 发送的快照中 `lastIncludedTerm` 是 {term}，但索引 {index} 的条目属于任期 {own}。',
 
@@ -89,6 +90,7 @@ export const stepFindings: Readonly<Record<string, string>> = {
   'duty-conflict':
     '只有条目与新条目冲突时，服务器才删除它，并同时删除它之后的所有条目（图 2，AppendEntries 第 3 步）。',
   'duty-store': '服务器要替换冲突的条目，并追加自己还没有的条目（图 2，AppendEntries 第 3、4 步）。',
+  'duty-leader-appends': '只有领导者才把客户端的命令追加到日志（图 2，领导者）。',
   'duty-follow-commit':
     '跟随者最多提交到 `leaderCommit`，且不超过它所接受的请求的最后一个条目（图 2，AppendEntries 第 5 步）。',
   'duty-commit-rises': '`commitIndex` 只增不减（图 2，状态）。',

@@ -7,10 +7,11 @@ use super::words;
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::words as label;
-use crate::evidence::record::Rpc;
+use crate::evidence::record::{Role, Rpc};
 
 pub(super) fn see(scene: &Scene<'_>, event: &Event<'_>, found: &mut Found) {
     if let Event::Changed(Change { step, is_restored: false, .. }) = event {
+        found.add(unelected(scene, step));
         found.add(removal(scene, step).map(|found| {
             let request = scene.open(step.server).rfind(|one| one.is(Rpc::Append));
             let found = found.in_term(step.now.term).shown_by(step.before.at, label::BEFORE);
@@ -119,6 +120,22 @@ fn removal(scene: &Scene<'_>, step: &Step) -> Option<WrongStep> {
         WrongStep::new(here, words::CUT_UNASKED, &[("index", &index)])
     };
     Some(found.at_index(index))
+}
+
+fn unelected(scene: &Scene<'_>, step: &Step) -> Option<WrongStep> {
+    let Step { server, before, now, .. } = *step;
+    let index = before.last.filter(|_| before.first == now.first && before.last < now.last)? + 1;
+    let follows =
+        [before.role, now.role].iter().all(|role| role.is_some_and(|one| one != Role::Leader));
+    let is_unasked = scene.trust.logs && !scene.open(server).any(Exchange::is_from_leader);
+    let is_own = scene.held(server, Some(index)) == Held::Term(now.term?);
+    let was_sent = scene.accepted.get(&(server, now.term?)) >= Some(&index);
+    (follows && is_unasked && is_own && !was_sent).then(|| {
+        WrongStep::new((now.at, server), words::APPENDED_UNELECTED, &[("index", &index)])
+            .in_term(now.term)
+            .at_index(index)
+            .shown_by(before.at, label::BEFORE)
+    })
 }
 
 fn misstated(scene: &Scene<'_>, exchange: &Exchange<'_>) -> Option<WrongStep> {

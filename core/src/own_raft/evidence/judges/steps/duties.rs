@@ -118,6 +118,8 @@ duties! {
         .within(Rpc::Append).writes(Variable::Log);
     CONFLICT_KEPT [CONFLICT_KEPT] RULE_CONFLICT LOOK_APPEND
         [LogMatching StateMachineSafety].within(Rpc::Append).writes(Variable::Log);
+    APPENDED_UNELECTED [APPENDED_UNELECTED] RULE_LEADER_APPENDS LOOK_START
+        [LogMatching StateMachineSafety CommittedImmutable].writes(Variable::Log);
     PREV_MISSTATED [PREV_MISSTATED BASE_MISSTATED] RULE_ARGUMENTS LOOK_SEND
         [FollowersCatchUp LogMatching];
 

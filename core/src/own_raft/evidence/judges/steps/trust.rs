@@ -69,6 +69,11 @@ impl Trust {
                 habits.see_message(case, what, exchange);
             } else if let What::Started { server } = what {
                 habits.open.remove(server);
+            } else if let What::Proposed { server, .. } = what
+                && habits.servers.get(*server).now.leads().is_none()
+            {
+                // Its log has grown by a command, not by a request that is shown late.
+                habits.logs.no = habits.logs.no.saturating_sub(1);
             }
         }
         let Habits { terms, logs, votes, commits, .. } = habits;

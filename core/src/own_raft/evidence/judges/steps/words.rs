@@ -34,6 +34,7 @@ words! {
     CUT_MATCHING "cut-matching" "{server} removed its entries from index {index} on, although its leader {sender} has the same entry of term {term} there."
     CUT_UNASKED "cut-unasked" "{server} removed its entries from index {index} on, while it handled no request of a leader."
     CONFLICT_KEPT "conflict-kept" "{server} replaced its entry at index {index}, but kept the old entries after it, up to index {last}."
+    APPENDED_UNELECTED "appended-unelected" "{server} added an entry at index {index} to its log, although it was not leader and no leader had sent it."
     PREV_MISSTATED "prev-misstated" "{server} sent `prevLogTerm` {term}, but its entry at `prevLogIndex` {index} has term {own}."
     BASE_MISSTATED "snapshot-misstated" "{server} sent a snapshot with `lastIncludedTerm` {term}, but the entry at index {index} has term {own}."
 
@@ -81,6 +82,7 @@ words! {
     RULE_PREV "duty-prev" "A server refuses an AppendEntries of its leader exactly if it has no entry of term `prevLogTerm` at `prevLogIndex` (Figure 2, AppendEntries, step 2)."
     RULE_CONFLICT "duty-conflict" "A server deletes an entry only if it conflicts with a new one, and then also all entries after it (Figure 2, AppendEntries, step 3)."
     RULE_STORE "duty-store" "A server replaces conflicting entries, and appends those that it does not have yet (Figure 2, AppendEntries, steps 3 and 4)."
+    RULE_LEADER_APPENDS "duty-leader-appends" "Only a leader appends the command of a client to its log (Figure 2, leaders)."
     RULE_FOLLOW_COMMIT "duty-follow-commit" "A follower commits up to `leaderCommit`, but not beyond the last entry of a request that it accepts (Figure 2, AppendEntries, step 5)."
     RULE_COMMIT_RISES "duty-commit-rises" "`commitIndex` never decreases (Figure 2, state)."
     RULE_COMMIT "duty-commit" "A leader commits index N when a majority has it and the entry at N is of its current term (Figure 2, leaders; §5.4.2)."
