@@ -6,9 +6,9 @@ use kvraft_core::evidence::{Finding, Harm, Review, STEP_WORDS};
 /// S0 leads term 2 with the log `[1, 2]`. S1 has voted for it and has both entries; S2 is in term 1
 /// and has the first.
 const LED: &str = "run servers=3 first=0 messages=all; start s=0 t=0; start s=1; start s=2
-    state s=0 term=1 vote=-1 role=follower commit=0 log=[0,1]
-    state s=1 term=1 vote=-1 role=follower commit=0 log=[0,1]
-    state s=2 term=1 vote=-1 role=follower commit=0 log=[0,1]
+    state s=0 term=1 vote=-1 role=follower commit=0 base=0 log=[0,1]
+    state s=1 term=1 vote=-1 role=follower commit=0 base=0 log=[0,1]
+    state s=2 term=1 vote=-1 role=follower commit=0 base=0 log=[0,1]
     saved s=0 term=2 vote=0 role=candidate
     vote 0-1 2 1@1; saved s=1 term=2 vote=0; yes 2; back
     state s=0 role=leader next=[2,2,2] match=[0,0,0]
@@ -58,8 +58,8 @@ const WRONG: &[(&str, &str)] = &[
     ("cut-without-conflict", "append 0-1 2 1@1; <saved s=1 log=[0,1]|>; yes 2"),
     ("cut-matching", "AGAIN append 0-1 4 1@1; <saved s=1 log=[0,1]|>; yes 4"),
     ("cut-unasked", "saved s=1 term=3 vote=1 role=candidate <log=[0,1]|>"),
-    ("conflict-kept", "start s=2; state s=2 term=1 vote=-1 log=[0,1,1,1]
-        append 0-2 2 1@1 entries=[2]; saved s=2 term=2 log=[0,1,2<,1|>]; yes 2"),
+    ("conflict-kept", "start s=2; state s=2 term=1 vote=-1 log=[0,1,1,null,1]
+        append 0-2 2 1@1 entries=[2]; saved s=2 term=2 log=[0,1,2<,null,1|>]; yes 2"),
     ("appended-unelected", "saved s=<1|0> log=[0,1,2,2]; propose s=1 index=3"),
     ("prev-misstated", "append 0-2 2 1@<2|1>"),
     ("snapshot-misstated", "COMPACT snapshot 0-2 2 2@<1|2>"),
@@ -83,7 +83,7 @@ const WRONG: &[(&str, &str)] = &[
     ("commit-before-persist", "<state|saved> s=0 log=[0,1,2,2]; append 0-1 2 2@2 entries=[2]; saved s=1 log=[0,1,2,2]; yes 2; back; state s=0 commit=3"),
     ("snapshot-drops-suffix", "state s=0 commit=1; append 0-1 2 2@2 commit=1; state s=1 commit=1; yes 2; saved s=1 base=1 from=1 log=[1<|,2>]"),
     ("snapshot-drops-suffix", "state s=0 commit=1; snapshot 0-1 2 1@1; saved s=1 base=1 from=1 log=[1<|,2>]; yes 2"),
-    ("snapshot-keeps-conflict", "start s=2; state s=2 term=1 vote=-1 commit=0 log=[0,1,1,1]
+    ("snapshot-keeps-conflict", "start s=2; state s=2 term=1 vote=-1 commit=0 base=0 log=[0,1,1,1]
         COMPACT snapshot 0-2 2 2@2; saved s=2 term=2 commit=2 base=2 from=2 log=[2<,1|>]; yes 2"),
     ("old-snapshot-installed", "state s=0 commit=2; append 0-1 2 2@2 commit=2; state s=1 commit=2; yes 2
         snapshot 0-1 2 1@1; saved s=1 base=1 from=1 log=[1,2] <commit=1|>; yes 2"),
@@ -109,11 +109,12 @@ const FREE: &[(&str, &str)] = &[
     ("an earlier state justifies a response", "RUNS send m=1 s=1 to=2 rpc=vote term=3 lastLogIndex=2 lastLogTerm=2; receive m=1
         saved s=2 term=3 vote=1; saved s=2 term=4 vote=2 role=candidate; answer m=1 term=3 ok=true"),
     ("a write without facts counts for all", "RUNS vote 1-2 3 2@2; persist s=2; state s=2 term=3 vote=1; yes 3"),
-    ("a lone placeholder has no index", "state s=0 commit=2; snapshot 0-2 2 2@2; saved s=2 term=2 commit=2 log=[2]; yes 2; append 0-2 2 2@2; yes 2"),
+    ("a lone placeholder has no index", "start s=2; state s=2 term=1 log=[0,1]
+        state s=0 commit=2; snapshot 0-2 2 2@2; saved s=2 term=2 commit=2 log=[2]; yes 2; append 0-2 2 2@2; yes 2"),
     ("a response is ignored", "SHORT append 0-2 2 2@2; no 3; back; state s=0 t=900"),
     ("a request is ignored", "append 0-2 2 0@0; no 0"),
     ("a snapshot's response does not move nextIndex", "COMPACT snapshot 0-1 2 2@2; yes 2; back; say t=2000; snapshot 0-1 2 2@2"),
-    ("a leader resumes", "crash s=0; start s=0; state s=0 term=2 vote=0 role=follower commit=0 log=[0,1,2]; state s=0 role=leader"),
+    ("a leader resumes", "crash s=0; start s=0; state s=0 term=2 vote=0 role=follower commit=0 base=0 log=[0,1,2]; state s=0 role=leader"),
     ("matchIndex starts at the commit index", "state s=0 commit=2; AGAIN state s=0 match=[2,2,2]; append 0-1 4 2@2; yes 4; back"),
     ("all hold the old entry", "AGAIN append 0-1 4 2@2; yes 4; back; append 0-2 4 1@1 entries=[2]; saved s=2 term=4 log=[0,1,2]; yes 4; back; state s=0 commit=2"),
     ("prevLogIndex is in the snapshot", "state s=0 commit=2; append 0-1 2 2@2 commit=2; saved s=1 commit=2 base=2 from=2 log=[2]; yes 2

@@ -89,6 +89,7 @@ impl Trust {
             states: is_whole || case.has_lives && case.shows(|state| state.log.is_some()),
             handlers,
             logs: handlers
+                && case.has_all(Rpc::Append)
                 && logs.yes > 8 * logs.no
                 && !(is_of_nodes && habits.sends_unshown_entries),
             votes: votes.yes > votes.no || case.exchanges.is_empty(),
