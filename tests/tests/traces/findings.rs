@@ -10,9 +10,9 @@ const STARTED: &str = "run servers=3 first=0 messages=all; start s=0 t=0; start 
     state s=2 term=0 vote=-1 role=follower commit=0 log=[0];";
 
 /// S0 leads term 2 with the vote of S1, which has acknowledged its entry.
-const LED: &str = r#"state s=0 term=2 vote=0 role=candidate
+const LED: &str = r#"persist s=0; state s=0 term=2 vote=0 role=candidate
     send m=1 s=0 to=1 rpc=vote term=2; receive m=1; persist s=1; state s=1 term=2 vote=0
-    answer m=1 term=2 ok=true; back m=1; state s=0 role=leader log=[0,"2:a"] match=[0,0,0]
+    answer m=1 term=2 ok=true; back m=1; persist s=0; state s=0 role=leader log=[0,"2:a"] match=[0,0,0]
     send m=2 s=0 to=1 rpc=append term=2 prevLogIndex=0 entries=["2:a"]; receive m=2
     persist s=1; state s=1 log=[0,"2:a"]; answer m=2 term=2 ok=true; back m=2;"#;
 
@@ -34,19 +34,25 @@ const CASES: &[(&str, &str)] = &[
     ("told-unelected", "told s=0 term=<3|2> leader=true"),
     ("entries-differ", r#"state s=2 term=2 log=[0,<"2:b"|2>]"#),
     ("logs-differ", r#"state s=0 keep=2 log=["2:b"]; state s=2 log=[0,<1|2>,"2:b"]"#),
-    ("leader-removed", "state s=0 <|term=3 role=follower> log=[0]"),
-    ("cut-without-conflict", "state s=1 term=<2|3> log=[0]"),
+    (
+        "leader-removed",
+        "send m=3 s=2 to=0 rpc=append; receive m=3; state s=0 <|term=3 role=follower> log=[0]",
+    ),
+    (
+        "cut-without-conflict",
+        "send m=3 s=2 to=1 rpc=append; receive m=3; state s=1 term=<2|3> log=[0]",
+    ),
     ("committed-cut", "state s=0 commit=1; state s=1 <from=0 log=[0]|base=1 from=1 log=[2]>"),
     ("committed-early", r#"state s=0 keep=2 log=["2:b"] commit=<2|1>"#),
     ("committed-other", r#"state s=0 commit=1; state s=2 log=[0,"1:z"] commit=<1|0>"#),
     ("commit-beyond-log", "state s=1 commit=<2|1>"),
     (
         "committed-missing",
-        "state s=0 commit=<1|0>; send m=3 s=2 to=1 rpc=vote term=3; answer m=3 ok=true; state s=2 term=3 role=leader",
+        "state s=0 commit=<1|0>; send m=3 s=2 to=1 rpc=vote term=3; answer m=3 ok=true; back m=3; state s=2 term=3 role=leader",
     ),
     (
         "old-term-counted",
-        "state s=0 term=4 role=candidate; send m=3 s=0 to=1 rpc=vote term=4; answer m=3 ok=true; state s=0 role=leader; <|state s=2 log=[0,2]>; state s=0 commit=1",
+        "state s=0 term=4 role=candidate; send m=3 s=0 to=1 rpc=vote term=4; answer m=3 ok=true; back m=3; state s=0 role=leader; <|state s=2 log=[0,2]>; state s=0 commit=1",
     ),
     (
         "stale-candidate",
