@@ -134,6 +134,9 @@ func TestAnAccidentEndsOnlyItsRun(t *testing.T) {
 			if _, summary := o.objects(); summary.Runs != 12 || f.At == "" || each[2] != "" && f.At != each[2] {
 				t.Error(o.output)
 			}
+			if each[1] == "deadlock" {
+				outcome{t: t, file: f.Trace}.trace().says(`"e":"source","file":"raft.go"`, `"cycle":\[{"in":"Raft.applier".*{"in":"Raft.Snapshot"`)
+			}
 		})
 	}
 }

@@ -61,14 +61,14 @@ func (rf *Raft) put(e Entry) {
 		rf.log = append(rf.log, e)
 	}
 }`)
-	tap(t, folder, "-virtual -run Rejoin|Snapshot3D|Persist -count 3").exits(0).lacks("kvraft-tap:").trace().says(`"last":\d`)
+	tap(t, folder, "-virtual -run Rejoin|Snapshot3D|Persist -count 3").exits(0).lacks("kvraft-tap:").trace().says(`"state".*"last":\d`)
 }
 
 func TestAStaleLastIndexCutsNothing(t *testing.T) {
-	tap(t, withLastIndex(t), "-virtual -run Rejoin|Snapshot3D|Persist").exits(0).lacks("kvraft-tap:").trace().lacks(`"last"`)
+	tap(t, withLastIndex(t), "-virtual -run Rejoin|Snapshot3D|Persist").exits(0).lacks("kvraft-tap:").trace().lacks(`"state".*"last"`)
 	// This one follows every append, but also late requests, which remove nothing.
 	const end = "if end := args.PrevLogIndex + len(args.Entries); end <"
 	folder := withLastIndex(t, end, "rf.lastLogIndex = args.PrevLogIndex + len(args.Entries); "+end)
-	tap(t, folder, "-virtual -run UnreliableAgree -count 5").exits(0).says("-vars last=none").trace().lacks(`"last"`)
+	tap(t, folder, "-virtual -run UnreliableAgree -count 5").exits(0).says("-vars last=none").trace().lacks(`"state".*"last"`)
 	tap(t, folder, "-virtual -run UnreliableAgree -vars last=none").exits(0).lacks("kvraft-tap:")
 }

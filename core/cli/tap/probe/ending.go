@@ -114,3 +114,13 @@ func (v *view) liveLength(before, keep int) int {
 	}
 	return result
 }
+
+// mayHaveDeadItems is for a look in the middle of a locked section. The caller holds mu.
+func (v *view) mayHaveDeadItems() bool {
+	for i, end := range v.ends {
+		if end.isLazy || v.ending.givenUp || v.ending.values == nil || end.number(v.raft) < v.ending.values[i] {
+			return true
+		}
+	}
+	return false
+}

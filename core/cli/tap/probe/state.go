@@ -99,14 +99,14 @@ func (v *view) change() (l line) {
 	return append(l, lists...)
 }
 
-// durable returns the members of a persist line. The caller holds the server's lock.
+// durable returns the members of a persist line. The caller holds the server's lock, and mu.
 func (v *view) durable() (l line) {
 	for i, each := range v.numbers[:voteNumber+1] {
 		if value := v.normal(i, each.number(v.raft)); value != unknown {
 			l = l.number(numbers[i].member, value)
 		}
 	}
-	if v.log == nil || v.ending.cuts || v.ending.givenUp || v.isHidden {
+	if v.log == nil || v.isHidden || v.mayHaveDeadItems() {
 		return l
 	}
 	log, base := v.items(), v.numbers[baseNumber].number(v.raft)

@@ -28,3 +28,23 @@ func TestALogIsUnknownAfterASnapshotAtIndexZero(t *testing.T) {
 		rf.log, rf.lastIncludedIndex = rf.log[1:], base
 	}
 }
+
+type raftWithAnEnd struct {
+	mu                              Mutex
+	log                             []item
+	currentTerm, votedFor           int
+	lastLogIndex, lastIncludedIndex int
+}
+
+func TestAPersistTellsNoDeadItem(t *testing.T) {
+	rf := &raftWithAnEnd{log: []item{{}, {1, "a"}, {2, "b"}}, currentTerm: 3, votedFor: 7, lastLogIndex: 2}
+	v := &view{layout: layoutOf(Source{Raft: rf, Locks: true}), raft: unsafe.Pointer(rf), servers: 3}
+	v.change()
+	if l := string(v.durable()); l != `,"term":3,"vote":-1,"length":3,"last":2,"lastTerm":2` {
+		t.Error(l)
+	}
+	rf.lastLogIndex = 1
+	if l := string(v.durable()); l != `,"term":3,"vote":-1` {
+		t.Error(l)
+	}
+}
