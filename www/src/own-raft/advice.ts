@@ -17,7 +17,7 @@ export function suspects({ suspects: all }: ExplanationView, hasSource: boolean,
     <ul>
       ${all.map(
         ({ title, shape }) => html`<li>
-          ${withCode(tell(title))}
+          <span>${withCode(tell(title))}</span>
           ${hasShapes && shape !== '' ? html`<div class="shape mono" lang="en">${shape.split('\n').map(codeLine)}</div>` : nothing}
         </li>`,
       )}

@@ -29,7 +29,8 @@ export function nextCommand(
   const why = style === 'trace' ? (isClean ? 'rare' : origin) : 'text';
   // A run with a seed came from virtual time, where a seed does not repeat a run exactly.
   const isMany = why === 'rare' || run?.seed !== undefined;
-  return { why, command: isMany ? `${open === undefined ? TAP : command} -virtual -seeds 100` : command };
+  const many = `${TAP} -virtual -seeds 100${open === undefined ? '' : command.slice(TAP.length)}`;
+  return { why, command: isMany ? many : command };
 }
 
 export function again({ why, command }: NextCommand, speech: Speech): TemplateResult {

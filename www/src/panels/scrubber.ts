@@ -33,7 +33,7 @@ const AFTER_CAPTIONS = 1.06;
 /** A click on a sign may move the pointer by this many pixels before it drags the thumb. */
 const SLACK = 5;
 
-/** Periods narrower than this have no number. */
+/** Periods narrower than this, for each digit of their term, have no number. */
 const ROOM_FOR_TERM = 0.022;
 const SECOND = 1000;
 
@@ -201,7 +201,7 @@ export class KvraftScrubber extends LitElement {
             )}
           </g>
           ${reigns.map(({ from, to, term, hue, leader }, i) =>
-            to - from < ROOM_FOR_TERM && i < reigns.length - 1
+            to - from < ROOM_FOR_TERM * String(term).length && i < reigns.length - 1
               ? nothing
               : svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(from)} data-hue=${hue}
                   ><text class="term" x=${isUnderPart(from) ? 16 : 1} y="9">${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
