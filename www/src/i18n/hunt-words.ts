@@ -5,6 +5,9 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'class-late': '这次运行需要迟到的请求。论文允许这种情况，但课程的网络最多把请求延迟 26 ms。',
   'class-duplicate': '这次运行需要一个请求到达两次。论文允许这种情况，但课程的网络不会这样做。',
 
+  'layer-service': '请看你的服务：到这里为止，Raft 在每台服务器上交给它的命令都相同。',
+  'layer-raft': '请先看你的 Raft：它在服务之下已经出了错。',
+
   'step-text': '{text}',
   'step-five-servers': '集群有五台服务器。',
   'step-leader': '{server} 成为任期 {term} 的领导者。',

@@ -60,7 +60,7 @@ pub use log::{Log, LogChange};
 pub use overview::{Lead, Overview, Point};
 pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
-pub use report::{Class, Explanation, Place, REPORT_LABELS, Report, Step};
+pub use report::{Class, CommonLine, Coverage, Explanation, Place, REPORT_LABELS, Report, Step};
 pub use run::{Clock, Names, TestResult, TestRun};
 pub use source::{
     Change, Excerpt, Function, Persisted, SOURCE_MAX, SOURCE_WORDS, Section, SourceFile, Sources,

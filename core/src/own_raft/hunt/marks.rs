@@ -1,7 +1,7 @@
 //! The lines that a hunt adds to a trace: its decisions, their ends, its steps and its findings.
 
 use super::faults::{Class, Fault};
-use crate::evidence::{TestRun, What};
+use crate::evidence::{Evidence, TestRun, What};
 use serde_json::Value;
 
 /// A `decision` or `say` line.
@@ -19,10 +19,24 @@ impl Mark {
             return Vec::new();
         }
         let lines: Vec<&str> = trace.lines().collect();
+        let line = |number: u32| lines.get((number as usize).checked_sub(1)?).copied();
+        Self::among(run, &line, texts)
+    }
+
+    /// The same in a file that was read, whose lines they keep.
+    pub fn in_file(file: &Evidence, run: &TestRun, texts: &[&str]) -> Vec<Self> {
+        Self::among(run, &|number| Some(file.lines.get(number)), texts)
+    }
+
+    fn among<'a>(
+        run: &TestRun,
+        line: &dyn Fn(u32) -> Option<&'a str>,
+        texts: &[&str],
+    ) -> Vec<Self> {
         let said = run.records.iter().filter(|record| matches!(record.what, What::Said { .. }));
         said.filter_map(|record| {
-            let line = lines.get((record.line as usize).checked_sub(1)?)?;
-            texts.iter().any(|text| line.contains(text)).then_some(())?;
+            let line =
+                line(record.line).filter(|line| texts.iter().any(|text| line.contains(text)))?;
             let members: Value = serde_json::from_str(line).ok()?;
             let is_mark = members["e"] == "decision" || members["e"] == "say";
             is_mark.then_some(Self { line: record.line, micros: record.time, members })

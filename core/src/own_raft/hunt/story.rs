@@ -5,6 +5,10 @@ use super::words::{self, statement};
 use crate::evidence::{self, Statement};
 use crate::sentence::{Fact, Facts, Word};
 use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// The texts of the marks that a story tells.
+pub const MARKS: &[&str] = &["\"decision\"", "\"step\"", "\"ends\""];
 
 /// One step of the story of a finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,17 +27,20 @@ pub fn before(trace: &str, line: u32) -> Vec<Step> {
     let Some(run) = evidence::read(trace).ok().and_then(|read| read.runs.into_iter().next()) else {
         return Vec::new();
     };
-    let mut marks = Mark::all(trace, &run, &["\"decision\"", "\"step\"", "\"ends\""]);
-    marks.retain(|mark| mark.line < line);
-    let (ends, marks): (Vec<Mark>, Vec<Mark>) =
-        marks.into_iter().partition(|mark| mark.members["ends"].is_u64());
-    let marks: Vec<&Mark> =
-        marks.iter().filter(|mark| !name_of(&mark.members).is_empty()).collect();
+    of_marks(&Mark::all(trace, &run, MARKS), line)
+}
+
+/// The same, from the [`MARKS`] of a run.
+pub fn of_marks(marks: &[Mark], line: u32) -> Vec<Step> {
+    let before = marks.iter().filter(|mark| mark.line < line);
+    let (ends, mut marks): (Vec<&Mark>, Vec<&Mark>) =
+        before.partition(|mark| mark.members["ends"].is_u64());
+    marks.retain(|mark| !name_of(&mark.members).is_empty());
+    // Of two ends of one decision, the first counts.
+    let ends: BTreeMap<_, _> =
+        ends.iter().rev().map(|end| (end.members["ends"].as_u64(), end.micros)).collect();
     let step = |mark: &Mark, statement| Step { line: mark.line, micros: mark.micros, statement };
-    let alone = |mark: &&Mark| {
-        let end = ends.iter().find(|end| end.members["ends"].as_u64() == mark.decision());
-        step(mark, tell(&mark.members, end.map(|end| end.micros)))
-    };
+    let alone = |mark: &&Mark| step(mark, tell(&mark.members, ends.get(&mark.decision()).copied()));
     let mut steps = Vec::new();
     for row in marks.chunk_by(|one, next| are_one_row(&one.members, &next.members)) {
         let (first, last) = (row[0], row[row.len() - 1]);

@@ -40,6 +40,8 @@ pub struct Finding {
     pub headline: Statement,
     /// Its proof and its usual causes, if a judge has found it.
     pub judged: Option<evidence::Finding>,
+    /// In a run of a service: the sentence that blames the service, or the Raft beneath it.
+    pub layer: Option<&'static Word>,
     /// The highest class among the faults before it.
     pub class: Class,
     /// The numbers of the decisions before it, in order.
@@ -102,15 +104,14 @@ impl Finding {
     }
 
     fn new(kind: &str, headline: Statement, line: u32, micros: u64) -> Self {
-        let title =
-            WORDS.iter().copied().find(|word| word.code.strip_prefix("kind-") == Some(kind));
         Self {
             kind: kind.to_owned(),
             at: None,
             is_damage: false,
-            title,
+            title: word_for("kind-", kind),
             headline,
             judged: None,
+            layer: None,
             class: Class::Network,
             decisions: Vec::new(),
             by_topic: Vec::new(),
@@ -120,7 +121,7 @@ impl Finding {
     }
 
     /// The finding of a `say` line. One of nodes has the code and the facts of its failure.
-    fn said(Mark { line, micros, members }: &Mark) -> Option<Self> {
+    pub(super) fn said(Mark { line, micros, members }: &Mark) -> Option<Self> {
         let kind = members["finding"].as_str()?;
         let text = failure::TEXTS.iter().find(|text| members["code"] == text.code);
         let fact = |name| Some((name, Fact::name(&members["facts"][name].as_str()?)));
@@ -131,6 +132,7 @@ impl Finding {
         Some(Self {
             at: members["at"].as_str().filter(|at| !at.is_empty()).map(str::to_owned),
             is_damage: members["damage"] == true,
+            layer: members["layer"].as_str().and_then(|layer| word_for("layer-", layer)),
             ..Self::new(kind, headline, *line, *micros)
         })
     }
@@ -173,4 +175,9 @@ impl Finding {
         }
         self.by_topic = topics.into_values().collect();
     }
+}
+
+/// The word whose code is a name after a prefix.
+fn word_for(prefix: &str, name: &str) -> Option<&'static Word> {
+    WORDS.iter().copied().find(|word| word.code.strip_prefix(prefix) == Some(name))
 }

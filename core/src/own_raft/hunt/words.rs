@@ -18,6 +18,9 @@ words! {
     LATE "class-late" "This run needs a late request. The paper allows those, but the course's network delays a request by 26 ms at most."
     DUPLICATE "class-duplicate" "This run needs a request that arrives twice. The paper allows those, but the course's network makes none."
 
+    IN_SERVICE "layer-service" "Look at your service: up to here, Raft has given it the same commands on every server."
+    IN_RAFT "layer-raft" "Look at your Raft first: it has gone wrong beneath the service."
+
     TEXT "step-text" "{text}"
     FIVE_SERVERS "step-five-servers" "The cluster has five servers."
     LEADER "step-leader" "{server} becomes leader of term {term}."

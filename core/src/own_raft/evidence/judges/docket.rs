@@ -95,11 +95,6 @@ impl Finding {
         }
     }
 
-    /// Damage that a tester has seen. Nothing but its record proves it.
-    pub(crate) fn seen(record: usize, headline: Statement, at: Option<String>) -> Self {
-        Self { at, ..Self::new(record, None, headline, super::words::LOOK_APPLY) }
-    }
-
     pub(super) fn with_clue(self, clue: impl Into<Option<Statement>>) -> Self {
         Self { clue: clue.into(), ..self }
     }

@@ -90,6 +90,7 @@ words! {
     LOOK_START "look-start" "Look at what `Start` does after it appends the entry."
     LOOK_PANIC "look-panic" "Look at the last requests before the panic."
     LOOK_SERVICE "look-service" "Look where your service executes a request and replies to it."
+    LOOK_PROTOCOL "look-protocol" "Look at what your node prints for that line."
     LOOK_NODE_APPLY "look-node-apply" "Look where entries are put into `apply`."
     LOOK_NODE_SAVE "look-node-save" "Look at what goes into `save`, and what is read from `init.saved`."
     LOOK_NODE_START "look-node-start" "Look at what a leader sends when it gets `start`."

@@ -1,7 +1,12 @@
 //! What a reader is told of a run: each finding with the steps that lead to it, its cause, and the
 //! places in the source to look at. The terminal, `--json` and the page all show a [`Report`].
 
+mod coverage;
+
+pub use coverage::{CommonLine, Coverage};
+
 use super::finding::{Cause, Finding, Statement};
+use super::judges::Account;
 use crate::sentence::Word;
 use crate::types::NodeId;
 
@@ -13,6 +18,7 @@ words! {
     STALL "report-stall" "the run cannot go on"
     WRONG_STEP "report-wrong-step" "wrong step"
     NOTE "report-note" "note"
+    COMMON "report-common" "{at} ran in all {failing} failing runs, and in {passing} of the {others} others."
     SEPARATE "report-separate" "This is a separate finding: the test failed for another reason."
 }
 
@@ -23,6 +29,8 @@ pub struct Report {
     /// The gravest first, and one for each kind and place. A wrong step that is the cause of
     /// another finding is told only there.
     pub explanations: Vec<Explanation>,
+    /// Why the run has failed; none if it has not.
+    pub account: Option<Account>,
 }
 
 /// A finding, from its cause to its consequence.
@@ -106,6 +114,12 @@ impl Explanation {
     pub fn is_like(&self, other: &Self) -> bool {
         let place = |one: &Self| one.places.first().map(|place| place.at.clone());
         self.kind == other.kind && place(self) == place(other)
+    }
+
+    /// Whether it has the first place of another, if that has any.
+    pub(super) fn has_place_of(&self, other: &Self) -> bool {
+        let is_among = |first: &Place| self.places.iter().any(|own| own.at == first.at);
+        other.places.first().is_none_or(is_among)
     }
 
     /// The position of the record to show first: that of the cause, or else that of the finding.

@@ -105,7 +105,8 @@ impl Evidence {
             && commands::unanswered(all).is_none();
         let (kind, from) = match kind {
             Kind::IdleRequests => {
-                return account.take(excess::requests(&since(all.to.saturating_sub(SECOND)), |_| 1));
+                return account
+                    .take(excess::requests(&since(all.to.saturating_sub(SECOND)), |_| 1));
             }
             Kind::Requests => {
                 return account.take(excess::requests(&since(first_command.max(beginning)), |_| 1));

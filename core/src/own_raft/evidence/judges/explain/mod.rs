@@ -1,64 +1,195 @@
 //! Explains findings: from the damage back to the wrong step, and from there to a line.
+//!
+//! A finding has a `subject`. The `leads` that touch it give its origin. The `mistakes` tell which
+//! `places` in the `code` of that step to show, and its `story` is told in words.
 
+mod code;
+mod leads;
+mod mistakes;
+mod picker;
+mod places;
+mod seen;
+mod story;
+mod subject;
+mod tell;
+mod timeline;
 mod words;
 
 pub use words::REPORT_WORDS;
 
-use super::docket::say;
+use super::case::Case;
 use super::harm::Harm;
+use super::servers::Step;
+use super::{causes, steps, words as judged};
 use crate::evidence::file::Evidence;
-use crate::evidence::finding::{Finding, Review, Standing};
-use crate::evidence::report::{Class, Explanation, Place, Report, Step};
+use crate::evidence::finding::{Cause, Finding, Review, Standing};
+use crate::evidence::report::{Class, Explanation, Report};
 use crate::evidence::run::TestRun;
+use crate::evidence::source::Section;
+use crate::sorted::sort_few;
+use leads::{Leads, Origin};
+use subject::Subject;
+use timeline::Timeline;
+
+/// The clues that say more than the sentence of their wrong step.
+const FULL_CLUES: [&str; 2] = ["clue-vote-changed", judged::COUNTED_UNSAVED.code];
+
+/// A run whose findings are being explained.
+struct Inquiry<'a> {
+    file: &'a Evidence,
+    case: &'a Case<'a>,
+    timeline: &'a Timeline,
+    paths: &'a [Section<'a>],
+}
 
 impl Evidence {
-    /// Explains the findings of one of its runs.
+    /// Explains the findings of one of its runs. `review` must be that of the run.
     pub fn report(&self, run: &TestRun, review: &Review) -> Report {
+        self.report_of(run, review, self.explain(run, review, &review.by_harm()))
+    }
+
+    /// Explains each of these findings, which include those of the review.
+    pub(crate) fn explain(
+        &self,
+        run: &TestRun,
+        review: &Review,
+        all: &[&Finding],
+    ) -> Vec<Explanation> {
+        if all.is_empty() {
+            return Vec::new();
+        }
+        let case = Case::new(run, &self.entries);
+        let (timeline, wrong) = (Timeline::new(&case), steps::wrong(&case));
+        let paths: Vec<_> = self.paths(run).collect();
+        let inquiry = Inquiry { file: self, case: &case, timeline: &timeline, paths: &paths };
+        let mut leads = Leads::new(&case, &timeline, &wrong);
+        let mut order: Vec<usize> = (0..all.len()).collect();
+        // Of two findings in one record, the lesser can only be the cause of the graver.
+        sort_few(&mut order, |one, other| (all[*one].record, other) < (all[*other].record, one));
+        let (mut earlier, mut explained) = (Vec::new(), vec![None; all.len()]);
+        for position in order {
+            let found = all[position];
+            let subject = Subject::of(&case, &timeline, found, &earlier);
+            let mut new = inquiry.explain(found, &subject, leads.trace(found, &subject));
+            let same = wrong.iter().find(|step| Some(step.duty) == found.duty());
+            new.count = same.map_or_else(|| count(review, found), |step| step.count);
+            explained[position] = Some(new);
+            earlier.push(found);
+        }
+        explained.into_iter().flatten().collect()
+    }
+
+    /// Makes a report of explanations, the gravest first: one for each kind and place, and no wrong
+    /// step that another one tells.
+    pub(crate) fn report_of(
+        &self,
+        run: &TestRun,
+        review: &Review,
+        all: Vec<Explanation>,
+    ) -> Report {
+        let account = self.account(run, review);
         let mut explanations = Vec::<Explanation>::new();
-        for found in review.by_harm() {
-            let mut new = self.explain(run, found);
-            let standing = review.promises.iter().find(|one| Some(one.0) == found.property);
-            if let Some((_, Standing::Broken(count))) = standing {
-                new.count = *count;
-            }
-            if explanations.iter().all(|known| !known.is_like(&new)) {
+        for mut new in all {
+            let has_same_cause = |known: &Explanation| {
+                new.class == Class::WrongStep && known.rule == new.rule && known.has_place_of(&new)
+            };
+            if let Some(known) = explanations.iter_mut().find(|known| known.is_like(&new)) {
+                known.count += new.count;
+            } else if !explanations.iter().any(has_same_cause) {
+                new.is_separate = account.as_ref().is_some_and(|it| it.is_separate(&new.finding));
+                let is_stuck =
+                    new.finding.property.is_some_and(|it| subject::OF_PROGRESS.contains(&it));
+                if let Some(account) =
+                    account.as_ref().filter(|_| is_stuck && new.places.is_empty())
+                {
+                    new.places = places::of_advice(self.sources(run), &account.advice);
+                }
                 explanations.push(new);
             }
         }
-        Report { explanations }
+        Report { explanations, account }
+    }
+}
+
+/// The breaches that a finding stands in for. The first of a promise has those that were only counted.
+fn count(review: &Review, found: &Finding) -> u64 {
+    let standing = review.promises.iter().find(|(property, _)| Some(*property) == found.property);
+    let mut kept = review.violations.iter().filter(|other| other.property == found.property);
+    match standing {
+        Some((_, Standing::Broken(all))) if kept.next() == Some(found) => {
+            all.saturating_sub(kept.count() as u64).max(1)
+        }
+        _ => 1,
+    }
+}
+
+impl<'a> Inquiry<'a> {
+    /// The step that a record is, if it shows a state.
+    fn step_in(&self, record: usize) -> Option<&'a Step> {
+        let server = subject::actor(self.case, record)?;
+        self.timeline.of(server, record).last().filter(|step| step.now.at == record)
     }
 
-    pub(crate) fn explain(&self, run: &TestRun, found: &Finding) -> Explanation {
-        let step = |record, statement| Step { record, server: None, statement, is_cause: false };
-        let proof = found.proof.iter().filter(|(at, _)| *at < found.record).map(|(at, what)| {
-            let mut statement = say(words::PROOF, &[("line", &run.records[*at].line)]);
-            statement.sentence.facts.push(("what", (*what).into()));
-            step(*at, statement)
-        });
-        let place = |at: &String| Place {
-            at: at.clone(),
-            function: None,
-            record: found.record,
-            why: say(words::NAMED, &[]),
-            is_missing: false,
+    fn explain(&self, found: &'a Finding, subject: &Subject, origin: Origin<'a>) -> Explanation {
+        let (places, blamed) = self.places(origin);
+        let is_full = |code: &str| FULL_CLUES.iter().any(|full| code.starts_with(full));
+        let (cause, rule, suspects) = match origin {
+            Origin::Step(wrong) => {
+                let is_proven = found.proof.iter().any(|(at, _)| *at == wrong.record);
+                let clue = found.clue.as_ref().filter(|clue| is_proven && is_full(clue.code));
+                let own = Some(&wrong.statement).filter(|own| **own != found.headline);
+                (clue.or(own), Some(wrong.duty.rule), Vec::new())
+            }
+            Origin::Finding(first) => {
+                let headline = Some(&first.headline).filter(|_| first != found);
+                let clue =
+                    first.clue.as_ref().filter(|clue| headline.is_none() || is_full(clue.code));
+                (clue.or(headline), None, self.suspects(first))
+            }
         };
-        let suspects = found.causes.iter().filter(|one| one.ruled_out.is_none());
+        let duty = found.duty().map(|duty| duty.code);
         Explanation {
-            kind: found.property.map_or(found.headline.code, |one| one.id()).to_owned(),
+            kind: found
+                .property
+                .map(|one| one.id())
+                .or(duty)
+                .unwrap_or(found.headline.code)
+                .to_owned(),
             finding: found.clone(),
             class: match (found.property, found.harm()) {
                 (Some(_), _) => Class::BrokenPromise,
                 (None, Harm::Damage) => Class::Stall,
+                (None, _) if duty.is_some() => Class::WrongStep,
                 (None, _) => Class::Note,
             },
             count: 1,
             headline: found.headline.clone(),
-            steps: proof.chain([step(found.record, found.headline.clone())]).collect(),
-            cause: found.clue.clone(),
-            rule: None,
-            places: found.at.iter().map(place).collect(),
-            suspects: suspects.map(|one| one.cause).collect(),
+            steps: self.steps(found, subject, origin, blamed),
+            cause: cause.cloned(),
+            rule,
+            places,
+            suspects,
             is_separate: false,
         }
+    }
+
+    fn suspects(&self, found: &Finding) -> Vec<&'static Cause> {
+        let cycle = self.case.cycle(found.record);
+        let waits_for = |words| {
+            cycle.iter().any(|it| {
+                it.holds.is_some()
+                    && it.waits.as_deref().is_some_and(|it| code::mentions(it, words))
+            })
+        };
+        let fits = |cause: &&Cause| match *cause {
+            _ if cycle.is_empty() => true,
+            cause if cause == causes::APPLY_LOCKED => waits_for("ch"),
+            cause => cause != causes::CALL_LOCKED || waits_for("append|vote|snapshot"),
+        };
+        let has_source = !self.case.sources().files().is_empty();
+        let open = found.causes.iter().filter(|one| one.ruled_out.is_none()).map(|one| one.cause);
+        open.filter(fits)
+            .map(|cause| if has_source { cause.without_shape() } else { cause })
+            .collect()
     }
 }
