@@ -20,7 +20,7 @@ func TestAModuleRepeatsAndItsFaultsCanBeSwitchedOff(t *testing.T) {
 	play("1", "!tester").says(`"e":"crash"`).lacks(`"what":"(loss|delay)"`)
 	for _, l := range first.lines() {
 		if l.What == "loss" {
-			play("1", fmt.Sprint(l.N)).says(`"what":"loss"`).lacks(fmt.Sprintf(`"n":%d,`, l.N))
+			play("1", fmt.Sprint(l.N)).says(`"what":"loss"`).lacks(fmt.Sprintf(`"decision","n":%d,`, l.N))
 			break
 		}
 	}

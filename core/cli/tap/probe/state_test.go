@@ -37,6 +37,7 @@ type raftWithAnEnd struct {
 }
 
 func TestAPersistTellsNoDeadItem(t *testing.T) {
+	baseBeginsBelowZero = 0
 	rf := &raftWithAnEnd{log: []item{{}, {1, "a"}, {2, "b"}}, currentTerm: 3, votedFor: 7, lastLogIndex: 2}
 	v := &view{layout: layoutOf(Source{Raft: rf, Locks: true}), raft: unsafe.Pointer(rf), servers: 3}
 	v.change()
