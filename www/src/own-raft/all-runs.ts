@@ -18,7 +18,7 @@ export interface AllRuns {
 
 export function allRuns({ evidence, origin, tests, visit }: AllRuns, speech: Speech): TemplateResult {
   const { say } = speech;
-  const { runs, style } = evidence;
+  const { runs } = evidence;
   const [run, next] = [longest(runs), nextCommand(evidence, undefined, origin)];
   return html`${balance(runs, undefined, speech)}
     <div class="all-runs">
@@ -34,11 +34,16 @@ export function allRuns({ evidence, origin, tests, visit }: AllRuns, speech: Spe
           </section>`
         }
         ${next && html`<section>${again(next, speech)}</section>`}
-        ${
-          origin !== 'program' && style === 'trace'
-            ? html`<section><h3>${say('ci')}</h3><p>${say('ci.note')}</p>${commandLine('kvraft-lab check raft.jsonl', speech)}</section>`
-            : nothing
-        }
+        ${forTeachers(evidence, origin, speech)}
       </div>
     </div>`;
+}
+
+/** The command that gives the same result. */
+export function forTeachers({ style }: Evidence, origin: Origin, speech: Speech): TemplateResult | typeof nothing {
+  if (origin === 'program' || style !== 'trace') return nothing;
+  return html`<section class="again">
+    <p class="muted"><b>${speech.say('ci')}</b> ${speech.say('ci.note')}</p>
+    ${commandLine('kvraft-lab check raft.jsonl', speech)}
+  </section>`;
 }

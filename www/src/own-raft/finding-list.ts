@@ -37,7 +37,7 @@ export function findingsOf({ runs, file }: Evidence, { run: open, report }: Reco
 
 export function findingList({ visit, speech, found, choose }: Screen): TemplateResult {
   const { say, tell } = speech;
-  const { run, report } = visit.recording;
+  const { run, report, hasAccount } = visit.recording;
   const row = (of: JudgedRun, subject: number, text: string, details: readonly unknown[] = []): TemplateResult => {
     const isOpen = of === run && subject === visit.subject;
     return html`<li class=${isOpen ? 'open' : ''}>
@@ -60,7 +60,7 @@ export function findingList({ visit, speech, found, choose }: Screen): TemplateR
       ? nothing
       : html`<section class=${name}><h3>${say(`findings.${name}`)}</h3><ul>${rows}</ul></section>`;
   return html`<div class="list scroll" data-testid="own-findings">
-    ${report.account && section('account', [row(run, ACCOUNT, tell(report.account.headline))])}
+    ${hasAccount && report.account ? section('account', [row(run, ACCOUNT, tell(report.account.headline))]) : nothing}
     ${CLASSES.map((name) => section(name, found.filter(({ explanation }) => explanation.class === name).map(finding)))}
   </div>`;
 }

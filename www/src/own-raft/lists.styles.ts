@@ -51,6 +51,10 @@ export const listStyles = css`
     justify-content: space-between;
     padding: var(--gap-2) 0.375rem var(--gap-1);
   }
+  /* The panel has a heading of its own. */
+  #tests h3 {
+    display: none;
+  }
   .list .broken-promise h3 {
     color: var(--broken);
   }
@@ -139,7 +143,7 @@ export const listStyles = css`
   .all-runs :is(.advice, .overview) h3 {
     font-size: var(--size-3);
   }
-  .advice section,
+  .advice section:not(.again),
   .overview {
     display: grid;
     grid-template-columns: minmax(0, 1fr);

@@ -60,6 +60,12 @@ export class Recording {
     return (this.#history ??= fileHistory(this.core.history(), this.run.name));
   }
 
+  /** Whether the account of its failed test says more than its findings do. */
+  get hasAccount(): boolean {
+    const { account } = this.report;
+    return account !== undefined && (account.explained_by === undefined || 0 < account.advice.length);
+  }
+
   get hasSource(): boolean {
     return this.sources.some(({ has }) => has !== 'none');
   }

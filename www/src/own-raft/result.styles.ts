@@ -90,6 +90,7 @@ export const resultStyles = css`
     display: flex;
     flex-wrap: wrap;
     align-items: start;
+    justify-content: end;
     gap: var(--gap-2) var(--gap-4);
     padding-top: var(--gap-1);
   }
@@ -109,7 +110,6 @@ export const resultStyles = css`
   .foot .again {
     flex: 3 1 14rem;
     max-width: max-content;
-    margin-inline-start: auto;
   }
   /* Like the note below the buttons beside it. */
   .foot .again > p {

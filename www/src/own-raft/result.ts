@@ -7,7 +7,7 @@ import type { DiagnosisView, Evidence, JudgedRun } from '../engine/evidence.ts';
 import { paneStyles } from '../ui/panes.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { onSignal, type Signals } from '../ui/view-events.ts';
-import { allRuns } from './all-runs.ts';
+import { allRuns, forTeachers } from './all-runs.ts';
 import { commonStyles } from './common.styles.ts';
 import { CorrectRun } from './correct-run.ts';
 import { findingsOf, type Found } from './finding-list.ts';
@@ -23,7 +23,7 @@ import { ShownPanels } from './shown-panels.ts';
 import { sourcePaneStyles } from './source-pane.styles.ts';
 import type { Speech } from './speech.ts';
 import { stallStyles } from './stall.ts';
-import { longest, mostUrgent } from './summary.ts';
+import { hasFailed, isBroken, longest, mostUrgent } from './summary.ts';
 import { testList } from './test-list.ts';
 import { Player, wayOf } from './time-line.ts';
 import { accountVerdict, balance, findingVerdict, remarks, testName } from './verdict.ts';
@@ -77,6 +77,7 @@ export class KvraftOwnResult extends LitElement {
   /** Null if the run has none. It is made when it is first shown. */
   #correct: CorrectRun | null | undefined;
   #isSimulated = false;
+  #failed = 0;
   #screen: Screen | undefined;
   readonly #shown = new ShownPanels(this);
   readonly #player = new Player();
@@ -123,6 +124,7 @@ export class KvraftOwnResult extends LitElement {
     const { runs, style } = this.evidence;
     const { run = -1, finding, record, at } = this.spot ?? {};
     const usual = mostUrgent(runs) ?? (runs.length === 1 || style !== 'trace' ? longest(runs) : undefined);
+    this.#failed = runs.filter((each) => hasFailed(each) || isBroken(each)).length;
     this.#open(runs[run] ?? usual, runs[run] && finding);
     if (runs[run] !== undefined && record !== undefined) this.#visit?.returnTo(record);
     if (runs[run] !== undefined && at !== undefined) this.#openPlace(at, record);
@@ -231,7 +233,8 @@ export class KvraftOwnResult extends LitElement {
     return html`${verdict}
     ${screenLayout(this.#screen, {
       tests: () => this.#tests(),
-      remarks: explanation && remarks(explanation, recording, speech),
+      failed: this.#failed,
+      remarks: explanation === undefined ? forTeachers(evidence, origin, speech) : remarks(explanation, recording, speech),
       actions: html`${next && again(next, speech)} ${visit.subject === undefined ? nothing : keyed(recording, send)}`,
     })}`;
   }

@@ -47,7 +47,9 @@ export interface Screen {
 
 /** The parts that the result gives to the screen. */
 export interface Contents {
+  /** The list of tests, and the number of runs in it that fail or break a promise. */
   readonly tests: () => unknown;
+  readonly failed: number;
   /** What the finding means for the test; the next command, and the ways to send the run. */
   readonly remarks: unknown;
   readonly actions: unknown;
@@ -57,10 +59,13 @@ export function screenLayout(screen: Screen, contents: Contents): TemplateResult
   const { visit, shown, speech, found } = screen;
   const { say, t } = speech;
   const { explanation, account, recording } = visit;
-  const count = found.length + Number(recording.report.account !== undefined);
+  const counted: Partial<Record<Panel, string | false>> = {
+    findings: say('tab.findings', { count: found.length + Number(recording.hasAccount) }),
+    tests: contents.failed > 1 && say('tab.tests.failed', { count: contents.failed }),
+  };
   const texts: PaneTexts<Panel> = {
     all: t('tab.label'),
-    name: (panel) => (panel === 'findings' ? say('tab.findings', { count }) : say(`tab.${panel}`)),
+    name: (panel) => counted[panel] || say(`tab.${panel}`),
     close: (name) => say('close', { name }),
   };
   const one = (panel: Panel): unknown => {

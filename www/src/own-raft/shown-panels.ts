@@ -95,12 +95,12 @@ export class ShownPanels implements Shown<Panel>, ReactiveController {
 
   /** Learns which panels there are. Call it before each update. */
   follow({ explanation, account, asked, recording }: Visit, runs: readonly JudgedRun[], findings: number): void {
-    const { run, report } = recording;
+    const { run } = recording;
     if (account !== undefined) this.#fixed = ['account'];
     else if (explanation !== undefined) this.#fixed = ['story', 'source', 'cluster'];
     else this.#fixed = recording.hasSource || asked !== undefined ? ['cluster', 'source'] : ['cluster'];
     const lacks: Partial<Record<Panel, boolean>> = {
-      findings: findings === 0 && report.account === undefined,
+      findings: findings === 0 && !recording.hasAccount,
       tests: runs.length === 1 && run.name === HUNT,
       whole: account !== undefined,
       history: run.calls === 0,

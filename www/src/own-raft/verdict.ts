@@ -147,8 +147,7 @@ function meaning(explanation: ExplanationView, { run, report }: Recording, { say
   if (separate !== undefined) return tell(separate);
   if (supposesOneCluster(finding)) return say('verdict.clusters');
   if (explanation.class !== 'broken-promise') return say(`verdict.${explanation.class}`);
-  const isEarlier = (other: ExplanationView): boolean =>
-    other.class === 'broken-promise' && other.finding.record < finding.record;
-  if (report.explanations.some(isEarlier)) return say('verdict.later');
+  const graver = report.explanations.slice(0, report.explanations.indexOf(explanation));
+  if (graver.some(({ moment }) => moment < explanation.moment)) return say('verdict.later');
   return run.passed === undefined ? '' : say(run.passed ? 'verdict.passes' : 'verdict.began');
 }

@@ -14,6 +14,7 @@ export const ownFinding = {
   'tab.cluster': 'Cluster',
   'tab.findings': 'Findings: {count}',
   'tab.tests': 'Tests',
+  'tab.tests.failed': 'Tests: {count} ✗',
   'tab.judges': 'Judges',
   'tab.inspect': 'Inspector',
   'tab.whole': 'Whole run',

@@ -15,6 +15,7 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   'tab.cluster': '集群',
   'tab.findings': '发现：{count}',
   'tab.tests': '测试',
+  'tab.tests.failed': '测试：{count} ✗',
   'tab.judges': '裁判',
   'tab.inspect': '详情',
   'tab.whole': '整次运行',

@@ -88,7 +88,7 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'verdict.little': '没有一项保证能够检查。你仍然可以查看这次运行；探针会记录裁判需要的信息。',
   'verdict.only': '别的运行仍可能违反它们。',
   'verdict.entry': '{index}@{term} 指索引为 {index}、任期为 {term} 的条目。',
-  'verdict.began': '测试失败了。这是第一项被违反的保证，请从这里查起。',
+  'verdict.began': '测试失败了。请先修复被违反的保证。',
   'verdict.later': '原因可能是更早的那次违反。',
   'verdict.passes': '测试仍然通过。',
   'verdict.note': '这本身没有违反保证，但可能让测试失败。',
@@ -117,7 +117,7 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'overview.look': '查看一次运行',
   'overview.look.note': '逐行查看你自己的选举和日志。',
   'overview.open': '打开 {test}',
-  ci: '给教师或 CI',
+  ci: '给教师或 CI：',
   'ci.note': '在终端里得到同样的结论，并带退出码。',
 
   'explain.lesson': '学习相关课程',
