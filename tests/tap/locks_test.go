@@ -16,7 +16,8 @@ func TestTheLockInGo(t *testing.T) {
 	check(os.WriteFile(filepath.Join(folder, "kvraft-lock.go"), must(os.ReadFile("../../www/public/kvraft-lock.go")), 0o644))
 	o := run(t, folder, "go", "test", "-run", "Virtual", "-count", "2").exits(0).lacks("there is no field")
 	o.file = filepath.Join(folder, "raft.jsonl")
-	o.trace().says(`(?s)"test":"TestSnapshot3D".*"e":"crash".*"test":"TestSnapshot3D"`, `"at":"election.go:\d+"`, `"keep":[1-9]`)
+	o.trace().says(`(?s)"test":"TestSnapshot3D".*"e":"crash".*"test":"TestSnapshot3D"`, `"at":"election.go:\d+"`, `"keep":[1-9]`,
+		`"in":"Raft\.RequestVote"`)
 	// The lock cannot see how a test ends. The results of go test after its trace say so.
 	o.judged().exits(2).says("with a broken promise: 0, without a result: 2")
 	results := strings.Repeat("--- PASS: TestSnapshot3D (1.00s)\n", 2)
@@ -37,6 +38,7 @@ func TestTheLocksInOtherLanguages(t *testing.T) {
 				o = run(t, "testdata/locks", command[0], command[1:]...).exits(0)
 			}
 			o.says(`(\{"e":"state".*\n){4}`).lacks(`(\{"e":"state".*\n){5}`)
+			o.says(`"at":"(lock\.cpp|Raft\.java|lock\.rs):\d+"\}`)
 			o.file = filepath.Join(t.TempDir(), "raft.jsonl")
 			check(os.WriteFile(o.file, []byte(o.output), 0o644))
 			o.judged().exits(1).says("election-safety")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
+	"regexp"
 	"strings"
 )
 
@@ -118,6 +119,9 @@ func (m *marker) statement(statement ast.Stmt) {
 	for labeled, ok := inner.(*ast.LabeledStmt); ok; labeled, ok = inner.(*ast.LabeledStmt) {
 		inner = labeled.Stmt
 	}
+	if reply := replyReadBy(statement); reply != "" {
+		m.insert(statement.Pos(), "kvrafttapTrail.Reads(&"+reply+");")
+	}
 	if targets := m.ofStatement(m.file, inner); targets != nil {
 		m.insert(inner.End(), ";"+m.wrote(inner, targets))
 	} else if targets := m.ofCallsIn(m.file, inner); targets != nil {
@@ -153,6 +157,23 @@ func (m *marker) statement(statement ast.Stmt) {
 			m.list(clause.Colon+1, clause.Body, []int{m.line(clause.Pos())}, false)
 		}
 	}
+}
+
+var replyField = regexp.MustCompile(`(?i)^\w*(rep|res)\w*\.(term|success|votegranted)$`)
+
+// replyReadBy returns a variable from before the statement that it uses like a reply, outside its blocks; or "".
+func replyReadBy(statement ast.Stmt) (reply string) {
+	ast.Inspect(statement, func(n ast.Node) bool {
+		if field, ok := n.(*ast.SelectorExpr); ok {
+			x, ok := field.X.(*ast.Ident)
+			if ok && x.Obj != nil && x.Obj.Kind == ast.Var && x.Obj.Pos() < statement.Pos() && replyField.MatchString(x.Name+"."+field.Sel.Name) {
+				reply = x.Name
+			}
+		}
+		_, isBlock := n.(*ast.BlockStmt)
+		return !isBlock
+	})
+	return reply
 }
 
 func (m *marker) wrote(n ast.Node, targets []string) string {

@@ -22,6 +22,7 @@ type cluster struct {
 	paths       map[pathKey]int // their numbers; 0 for one that cannot be told
 	pathNumbers map[string]int  // by the members of their lines
 	learned     learned
+	replies     replies
 	unseen      line // why the calls may not be all; nil if nothing says so
 }
 

@@ -33,7 +33,7 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	}
 	var from site
 	from.take(2, 3)
-	m, byClient := send(clientEnd, method, args, from)
+	m, byClient := send(clientEnd, method, args, reply, from)
 	if byClient && !strings.HasSuffix(method, ".Get") {
 		MayWrite(method)
 	}
@@ -56,6 +56,9 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	mu.Lock()
 	defer mu.Unlock()
 	l := m.event(kind, m.sender)
+	if ok {
+		m.cluster.replies.set(reply, m)
+	}
 	if ok && !bytes.Equal(fields, m.answered) {
 		l = l.object("reply", fields) // gob leaves old values in a reply that is used twice
 	}
@@ -86,7 +89,7 @@ func (m *Message) event(kind string, life *Life) line {
 	return life.event(kind).number("m", m.number)
 }
 
-func send(clientEnd any, method string, args any, caller site) (m *Message, byClient bool) {
+func send(clientEnd any, method string, args, reply any, caller site) (m *Message, byClient bool) {
 	fields, count := fieldsOf(reflect.ValueOf(args))
 	mu.Lock()
 	defer mu.Unlock()
@@ -109,6 +112,7 @@ func send(clientEnd any, method string, args any, caller site) (m *Message, byCl
 	}
 	m.position = nextPosition(lostRequest, from, to)
 	messages[sent] = m
+	c.replies.set(reply, nil)
 	c.showLink(e)
 	l := m.event("send", m.sender).number("to", to).text("rpc", method).object("args", fields)
 	if count > entriesShown {

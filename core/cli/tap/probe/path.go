@@ -37,6 +37,7 @@ type Trail struct {
 	firstLock         site     // of the handler
 	request, response *Message // that it handles, and that it has just received
 	handled           *Message // the response that the locked section is for
+	hasRead           bool     // whether only its reply has told that
 }
 
 // The trail of all goroutines while nothing is traced. It has seen every point, so it never changes.
@@ -126,7 +127,7 @@ func (s *Trail) lock(at site) {
 	} else if s.firstLock == (site{}) {
 		s.firstLock = at
 	}
-	s.from, s.isLocked, s.handled = s.count, true, s.response
+	s.from, s.isLocked, s.handled, s.hasRead = s.count, true, s.response, false
 }
 
 //go:norace
