@@ -4,15 +4,15 @@ import { nothing, svg } from 'lit';
 import type { AccountView, CurveView, ShareView } from '../engine/evidence.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { depthOf, percent, placeOf, secondsText, type Period } from './chart-scale.ts';
-import { curve, endLabel, type Row } from './chart.ts';
+import { TEXT_HEIGHT, curve, endLabel, type Row } from './chart.ts';
 import { listed } from './joining.ts';
 import { withCode, type Speech } from './speech.ts';
 
 /** The number of a share's stretches that a screen reader hears. */
 const TOLD_MAX = 3;
-/** The px that the words under the needed index take, and the figure at the end of the curve. */
+/** The px that the words under the needed index take, and one word or figure. */
 const NEEDED_WIDTH = 250;
-const FIGURE_WIDTH = 44;
+const WORD_WIDTH = 48;
 
 export const lengthText = ({ ms }: ShareView, { from, to }: Period): string =>
   secondsText(ms, ms < 100 ? 0 : to - from);
@@ -56,17 +56,22 @@ function curveRow({ leader, term, points, to, needed }: CurveView, period: Perio
   const goal = (width: number): unknown => {
     if (needed === undefined) return nothing;
     const from = placeOf(needed.time, period);
-    // The words go below the line where the curve leaves room there, and else above it.
-    const isBelow =
-      0.4 <
-      depth(
-        points.filter(({ time }) => width * placeOf(time, period) < width * from + NEEDED_WIDTH).at(-1)?.value ?? 0,
-      ) -
-        depth(needed.value);
-    const left = Math.max(0, Math.min(width * from, width - NEEDED_WIDTH));
+    const leftOf = (room: number): number => Math.max(0, Math.min(width * from, width - room));
+    const isFree = (room: number): boolean =>
+      points.every(
+        ({ time, value }) =>
+          leftOf(room) + room < width * placeOf(time, period) || TEXT_HEIGHT < depth(value) - depth(needed.value),
+      );
+    // Where the curve leaves no room for the words, one word or none is below the line.
+    const [room, text] = (
+      [
+        [NEEDED_WIDTH, words],
+        [WORD_WIDTH, say('share.needed.short')],
+      ] as const
+    ).find(([each]) => isFree(each)) ?? [0, ''];
     return svg`<g data-hue=${hueOf(term)}>
       ${curve('dashed', [needed], period.to, period, depth)} ${endLabel(needed.value, depth, 'strong')}
-      <text x=${left} y=${percent(depth(needed.value))} dy=${isBelow ? '1.25em' : '-0.4em'}>${words}</text>
+      <text x=${leftOf(room)} y=${percent(depth(needed.value))} dy="1.25em">${text}</text>
     </g>`;
   };
   return {
@@ -80,8 +85,8 @@ function curveRow({ leader, term, points, to, needed }: CurveView, period: Perio
       curve('solid', points, to, period, depth),
       svg`<circle class="end" cx=${x} cy=${y} r="3.5"></circle>`,
       needed !== undefined &&
-      depth(last) - depth(needed.value) < 0.28 &&
-      width * (1 - placeOf(to, period)) < FIGURE_WIDTH
+      depth(last) - depth(needed.value) < TEXT_HEIGHT &&
+      width * (1 - placeOf(to, period)) < WORD_WIDTH
         ? nothing
         : svg`<text class="strong" x=${x} y=${y} dx="7" dy="0.45em">${last}</text>`,
     ],

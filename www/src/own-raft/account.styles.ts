@@ -55,8 +55,10 @@ export const accountStyles = css`
   .source {
     flex: 1;
     min-height: 24rem;
-    /* Room for the time line below it. */
-    scroll-margin-bottom: 6rem;
+  }
+  /* Room for the time line below them. */
+  .moment, .source {
+    scroll-margin-bottom: 4.5rem;
   }
   /* What is put here takes the room that is left, and asks for none. */
   .cluster, .logs > :last-child, .source {
@@ -123,6 +125,9 @@ export const accountStyles = css`
     }
     .run {
       display: contents;
+    }
+    .moment, .source {
+      scroll-margin-bottom: 6.5rem;
     }
     /* The shares prove the headline, and the advice follows from them. */
     .shares {

@@ -59,6 +59,13 @@ export class KvraftAccount extends LitElement {
     this.hasSource = 0 < (event.target as HTMLSlotElement).assignedElements().length;
   };
 
+  /** On a phone, the cluster and the logs are far below the advice. */
+  async #see(time: number): Promise<void> {
+    this.seek(time);
+    await new Promise(requestAnimationFrame);
+    this.renderRoot.querySelector('.moment')?.scrollIntoView({ block: 'nearest' });
+  }
+
   override render(): TemplateResult {
     const { recording, account, speech, time, hasSource } = this;
     const { say, tell } = speech;
@@ -120,7 +127,7 @@ export class KvraftAccount extends LitElement {
           <p class="muted">${withPlaces(text, open)}</p>
           <p class="buttons">
             ${at === undefined || text.includes(at) ? nothing : placeLink(at, open)}
-            <button class="link muted" @click=${() => this.seek(time)}>${say('account.see', { time: momentText(time, recording, speech) })}</button>
+            <button class="link muted" @click=${() => void this.#see(time)}>${say('account.see', { time: momentText(time, recording, speech) })}</button>
           </p>
         </div>
       </li>`;

@@ -24,6 +24,8 @@ export interface Row {
   readonly draw: (width: number) => unknown;
 }
 
+/** The height of a line of text, as a fraction of a row of curves. */
+export const TEXT_HEIGHT = 0.33;
 /** The px that a time on the axis needs. */
 const TICK_WIDTH = 64;
 /** A finger drags the cursor after this many px. Before that, it may be scrolling the page. */

@@ -4,7 +4,7 @@ import { copyText } from '../ui/copy.ts';
 import type { Speech } from './speech.ts';
 
 /** Real ms during which the button confirms. */
-const CONFIRMED = 2000;
+export const CONFIRMED = 2000;
 
 export function commandLine(command: string, { say }: Speech): TemplateResult {
   const copy = async (event: Event): Promise<void> => {

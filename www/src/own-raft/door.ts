@@ -28,7 +28,6 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
     <div class="welcome">
       <h2 tabindex="-1">${say('door.title')}</h2>
       ${linked === undefined ? html`<p class="muted">${say('door.lead')}</p>` : html`<p><b>${linked}</b></p>`}
-      ${kept}
     </div>
     <div class="steps">
       <h3>${say('door.save')}</h3>
@@ -49,7 +48,9 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
             <button class="primary" data-testid="own-choose" @click=${act.choose}>${say('door.choose')}</button>
             <button data-testid="own-hunt-sample" @click=${() => act.sample('sample-hunt.jsonl')}>${say('door.sample')}</button>
           </p>
+          <button class="link" data-testid="own-slow-sample" @click=${() => act.sample('sample-slow.jsonl.gz')}>${say('door.slow.sample')}</button>
           <p class="muted">${say('door.private')}</p>
+          ${kept}
         </div>
       </div>`
     }
@@ -64,7 +65,6 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
         <h3>${say('door.rare')}</h3>
         <p class="muted">${withCode(say('door.rare.note'))} <a href=${guide}>${say('door.guide')}</a></p>
         ${commandLine(`${TAP} -run 3A`, speech)}
-        <button class="link" data-testid="own-slow-sample" @click=${() => act.sample('sample-slow.jsonl.gz')}>${say('door.slow.sample')}</button>
         <button class="link" data-testid="own-sample" @click=${() => act.sample('sample-trace.jsonl')}>${say('door.rare.sample')}</button>
       </div>
       <div>

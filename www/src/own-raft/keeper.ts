@@ -35,10 +35,10 @@ export class Keeper {
     });
   }
 
-  readonly spotted = (spot: Spot): void => {
+  spotted(spot: Spot): void {
     this.spot = spot;
     if (this.#id !== undefined && this.standing !== 'deleted') keepShown({ id: this.#id, spot });
-  };
+  }
 
   /** No file is open. It stays among the kept ones. */
   close(): void {

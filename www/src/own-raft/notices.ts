@@ -76,7 +76,8 @@ export function keptList(files: readonly KeptFile[], act: KeptActions, speech: S
   const when = (time: number): string =>
     new Date(time).toLocaleString(speech.language, { dateStyle: 'medium', timeStyle: 'short' });
   return html`<section class="kept" data-testid="own-kept-files">
-    <h3>${speech.say('kept.title')} <span class="muted">${speech.say('kept.note', { count: KEPT_MAX, most: KEPT_MIB_MAX })}</span></h3>
+    <h3>${speech.say('kept.title')}</h3>
+    <p class="muted">${speech.say('kept.note', { count: KEPT_MAX, most: KEPT_MIB_MAX })}</p>
     <ul>
       ${files.map(
         (file) => html`<li>
@@ -122,28 +123,31 @@ export const noticeStyles = css`
     right: 0;
     padding: 0;
   }
-  .notices .link {
+  .notices .link, .invite .link {
     white-space: normal;
   }
   .kept {
-    margin-top: var(--gap-4);
+    justify-self: stretch;
+    padding-top: var(--gap-2);
+    border-top: 1px solid var(--line);
   }
-  .kept h3 .muted {
-    white-space: normal;
+  .invite .kept h3, header p button.link {
+    font-size: inherit !important;
   }
   .kept ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--gap-1) var(--gap-4);
+    display: grid;
+    gap: var(--gap-1);
     margin-top: var(--gap-1);
     list-style: none;
   }
   .kept li {
     display: flex;
     gap: var(--gap-1);
-    max-width: 100%;
   }
   .kept li > :first-child {
+    flex: 1;
+    justify-content: space-between;
+    text-align: start;
     flex-wrap: wrap;
     gap: 0 var(--gap-2);
     white-space: normal;

@@ -6,7 +6,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './door.ts';
 import { Intake, type Handles } from './intake.ts';
-import { recalledShown } from './kept.ts';
+import { recalledShown, type Spot } from './kept.ts';
 import { keptList, keptStanding, notices, noticeStyles, type KeptActions } from './notices.ts';
 import type { Pass } from './opened.ts';
 import { readingCard, readingText, type CardActions } from './reading-card.ts';
@@ -178,10 +178,13 @@ export class KvraftOwnRaft extends LitElement {
         : door(card, keptList(keeper.files, this.#kept, speech), this.#door, speech);
     }
     const origin = program !== undefined ? 'program' : isWatched ? 'watched' : 'file';
+    // A result that has left the page may update once more.
+    const spotted = (spot: Spot): void =>
+      this.#intake.shown?.evidence === shown.evidence ? keeper.spotted(spot) : undefined;
     return keyed(
       shown.evidence,
       html`<kvraft-own-result .evidence=${shown.evidence} .speech=${speech} .theme=${this.theme} .origin=${origin} .play=${this.play}
-        .spot=${keeper.spot} .spotted=${keeper.spotted} .browse=${this.#door.choose}></kvraft-own-result>`,
+        .spot=${keeper.spot} .spotted=${spotted} .browse=${this.#door.choose}></kvraft-own-result>`,
     );
   }
 }

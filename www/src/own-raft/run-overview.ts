@@ -5,15 +5,13 @@ import type { OverviewView } from '../engine/evidence.ts';
 import { grouped } from '../i18n/translate.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { depthOf, labelled, percent, placeOf, secondsText, tickText, valueAt, type Period } from './chart-scale.ts';
-import { curve, endLabel, type Row } from './chart.ts';
+import { TEXT_HEIGHT, curve, endLabel, type Row } from './chart.ts';
 import type { Recording } from './recording.ts';
 import type { Speech } from './speech.ts';
 
 const UNKNOWN = '–';
 /** The px of a digit of a term, and of the gap after it. */
 const DIGIT = 9;
-/** Two figures at the end of the curves overlap if they are closer than this fraction of the height. */
-const CLOSE = 0.28;
 
 const figure = (value: number | undefined): string =>
   value === undefined ? UNKNOWN : value < 0 ? String(value) : grouped(value);
@@ -83,8 +81,8 @@ export function rowsOf(overview: OverviewView, recording: Recording, speech: Spe
   const [longest, committed] = [logs.at(-1), commit.at(-1)];
   const isApart =
     longest !== undefined &&
-    (committed === undefined || CLOSE < Math.abs(depth(longest.value) - depth(committed.value)));
-  const since = committed && momentText(committed.time, recording, speech);
+    (committed === undefined || TEXT_HEIGHT < Math.abs(depth(longest.value) - depth(committed.value)));
+  const since = committed && momentText(committed.time, recording, speech).replace(' ', '\u00a0');
   return [
     {
       kind: 'terms',

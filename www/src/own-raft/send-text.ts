@@ -3,6 +3,7 @@ import type { AccountView, ExcerptView, ExplanationView, PhraseView } from '../e
 import { lengthText } from './account-shares.ts';
 import type { Recording } from './recording.ts';
 import { plain, type Speech } from './speech.ts';
+import { headlineOf } from './verdict.ts';
 
 /** The lines of source before and after a place. */
 const AROUND = 3;
@@ -41,7 +42,7 @@ export function findingText(
   speech: Speech,
 ): string {
   const { say } = speech;
-  const { label, headline, separate, steps, cause, rule, places, finding } = explanation;
+  const { label, separate, steps, cause, rule, places, finding } = explanation;
   const tell = (phrase: PhraseView | undefined): string | undefined => phrase && plain(speech.tell(phrase));
   const excerpt = (at: string): readonly string[] => excerptLines(recording.core.excerpt(at, AROUND));
   const waits = finding.cycle.map((wait) =>
@@ -49,7 +50,7 @@ export function findingText(
   );
   return textOf([
     [
-      say('send.headline', { label: tell(label) ?? '', headline: tell(headline) ?? '' }),
+      say('send.headline', { label: tell(label) ?? '', headline: plain(headlineOf(explanation, speech)) }),
       origin(recording, speech),
       tell(separate),
     ],
@@ -73,7 +74,6 @@ export function findingText(
 
 export function accountText(
   account: AccountView,
-  others: readonly ExplanationView[],
   recording: Recording,
   command: string | undefined,
   speech: Speech,
@@ -103,7 +103,7 @@ export function accountText(
         : [`   ${at}`, ...excerptLines(recording.core.excerpt(at, AROUND)).map((line) => `   ${line}`)]),
     ]),
     ruled_out.map((phrase) => `${say('account.not')} ${tell(phrase)}`),
-    others
+    recording.report.explanations
       .filter((each) => each.is_separate && each.class === 'broken-promise')
       .map(
         (each) =>

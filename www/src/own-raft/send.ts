@@ -5,6 +5,7 @@ import type { ExcerptView, ExplanationView } from '../engine/evidence.ts';
 import { copyText } from '../ui/copy.ts';
 import { download } from '../ui/download.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { CONFIRMED } from './command-line.ts';
 import { commonStyles } from './common.styles.ts';
 import { listed, type Saying } from './joining.ts';
 import type { Recording } from './recording.ts';
@@ -12,6 +13,7 @@ import { accountText, fileNameOf, findingText } from './send-text.ts';
 import { withCode, type Speech } from './speech.ts';
 
 const ICONS = { copy: 'M6 6h8v8H6zM3.5 10H2V2h8v1.5', save: 'M8 2v8M4.5 7L8 10.5L11.5 7M2.5 14h11' };
+type Way = keyof typeof ICONS;
 
 export class KvraftSend extends LitElement {
   static override properties = {
@@ -19,18 +21,32 @@ export class KvraftSend extends LitElement {
     explanation: { attribute: false },
     speech: { attribute: false },
     command: { attribute: false },
-    said: { state: true },
-    uncopied: { state: true },
+    done: { state: true },
+    trouble: { state: true },
   };
   static override styles = [
     shared,
     commonStyles,
     css`
       :host {
+        position: relative;
         display: grid;
         gap: 0.125rem;
       }
+      /* Both labels share one place, so that nothing moves when a press is confirmed. */
+      button span {
+        display: flex;
+        grid-area: 1 / 1;
+        align-items: center;
+        justify-content: center;
+        gap: 0.375rem;
+      }
+      button:not(.done) span + span,
+      .done span:first-child {
+        opacity: 0;
+      }
       button {
+        display: grid;
         flex: auto;
         min-height: max(var(--target), 2.25rem);
         font-weight: 700;
@@ -53,37 +69,39 @@ export class KvraftSend extends LitElement {
   declare explanation: ExplanationView | undefined;
   declare speech: Speech;
   declare command: string | undefined;
-  /** What the last press has done. */
-  declare said: Saying | undefined;
-  /** The text, if the browser has refused to copy it. */
-  declare uncopied: string | undefined;
-  /** The position of the explanation in the report; -1 for the account. */
-  #position = -1;
+  /** The button that confirms its press. */
+  declare done: Way | undefined;
+  /** Why the last press has failed, and the text if the browser has refused to copy it. */
+  declare trouble: { readonly saying: Saying; readonly text?: string } | undefined;
   #excerpts: readonly ExcerptView[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** The position of the explanation in the report; -1 for the account. */
+  get #position(): number {
+    return this.explanation === undefined ? -1 : this.recording.report.explanations.indexOf(this.explanation);
+  }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (!changed.has('recording') && !changed.has('explanation')) return;
-    const {
-      recording: { core },
-      explanation,
-    } = this;
-    const isSame = (other: ExplanationView): boolean =>
-      other.kind === explanation?.kind && other.finding.record === explanation.finding.record;
-    this.#position = explanation === undefined ? -1 : core.report().explanations.findIndex(isSame);
-    this.#excerpts = core.excerptsToSend(this.#position);
-    this.said = this.uncopied = undefined;
+    this.#excerpts = this.recording.core.excerptsToSend(this.#position);
+    this.done = this.trouble = undefined;
+  }
+
+  #confirm(way: Way): void {
+    [this.done, this.trouble] = [way, undefined];
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => (this.done = undefined), CONFIRMED);
   }
 
   async #copy(): Promise<void> {
     const { recording, explanation, command, speech } = this;
-    const { account, explanations } = recording.core.report();
+    const { account } = recording.report;
     const text = explanation
       ? findingText(explanation, recording, command, speech)
-      : account && accountText(account, explanations, recording, command, speech);
+      : account && accountText(account, recording, command, speech);
     if (text === undefined) return;
-    const isCopied = await copyText(text);
-    this.uncopied = isCopied ? undefined : text;
-    this.said = ({ say }) => say(isCopied ? 'send.copied' : 'send.uncopied');
+    if (await copyText(text)) return this.#confirm('copy');
+    this.trouble = { saying: ({ say }) => say('send.uncopied'), text };
     await this.updateComplete;
     const field = this.renderRoot.querySelector('textarea');
     field?.focus();
@@ -93,32 +111,29 @@ export class KvraftSend extends LitElement {
   async #save(): Promise<void> {
     const { core, run } = this.recording;
     const { trace, why } = core.forSending(this.#position);
-    this.uncopied = undefined;
-    if (trace === undefined) {
-      this.said = why && (({ tell }) => tell(why));
-      return;
-    }
+    this.trouble = why && { saying: ({ tell }) => tell(why) };
+    if (trace === undefined) return;
     const packed = await new Response(new Blob([trace]).stream().pipeThrough(new CompressionStream('gzip'))).blob();
-    const name = fileNameOf(run);
-    download(new Blob([packed], { type: 'application/gzip' }), name);
-    this.said = ({ say }) => say('send.saved', { name, size: Math.ceil(packed.size / 1000) });
+    download(new Blob([packed], { type: 'application/gzip' }), fileNameOf(run));
+    this.#confirm('save');
   }
 
   override render(): TemplateResult {
-    const { speech, said, uncopied } = this;
+    const { speech, done, trouble } = this;
     const { say } = speech;
     const count = this.#excerpts.reduce((sum, { lines }) => sum + lines.length, 0);
     const names = listed([...new Set(this.#excerpts.map(({ file }) => file))], speech);
-    const button = (name: keyof typeof ICONS, act: () => Promise<void>): TemplateResult =>
-      html`<button data-testid="own-${name}" aria-describedby="contents" @click=${act}>
-        <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d=${ICONS[name]}></path></svg>${say(`send.${name}`)}
+    const button = (way: Way, act: () => Promise<void>): TemplateResult =>
+      html`<button class=${done === way ? 'done' : ''} data-testid="own-${way}" aria-describedby="contents" @click=${act}>
+        <span><svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d=${ICONS[way]}></path></svg>${say(`send.${way}`)}</span>
+        <span aria-hidden="true">✓ ${say(`send.${way}.done`)}</span>
       </button>`;
     return html`<p class="buttons">${button('copy', () => this.#copy())} ${button('save', () => this.#save())}</p>
-      <p class="note muted" data-testid="own-sent">
-        <b role="status">${said && withCode(said(speech))}</b>
-        <span id="contents">${count === 0 ? nothing : say('send.excerpts', { count, names })}</span>
+      <p class="note muted" id="contents" data-testid="own-contents" title=${names}>${count === 0 ? nothing : say('send.excerpts', { count })}</p>
+      <p class=${trouble ? 'note' : 'hidden-text'} role="status" data-testid="own-sent">
+        ${trouble ? withCode(trouble.saying(speech)) : done && say(`send.${done}.done`)}
       </p>
-      ${uncopied === undefined ? nothing : html`<textarea class="mono" readonly wrap="off" aria-label=${say('send.copy')} .value=${uncopied}></textarea>`}`;
+      ${trouble?.text && html`<textarea class="mono" readonly wrap="off" aria-label=${say('send.copy')} .value=${trouble.text}></textarea>`}`;
   }
 }
 

@@ -9,11 +9,7 @@ import { groups } from './summary.ts';
 /** The most places that are drawn, in the cycle and beside it. */
 const PLACES_MAX = 12;
 
-export function stallPicture(
-  finding: DiagnosisView,
-  speech: Speech,
-  open: OpenPlace = () => undefined,
-): TemplateResult {
+export function stallPicture(finding: DiagnosisView, speech: Speech, open: OpenPlace): TemplateResult {
   const { server, at, cycle, waiting = [] } = finding;
   const { say } = speech;
   const others = groups(

@@ -122,12 +122,7 @@ export class OwnRaftHost {
 
   readonly #play = (scenario: string, at: number): void => {
     this.#leave();
-    void this.#opener.open(scenario, '', true).then(async (error) => {
-      if (error === undefined && at > 0) await openAt(this.#lab, at);
-      await this.#page.updateComplete;
-      // After Back and Forward, this run goes on where it was.
-      if (!isRoom()) this.#before = location.hash;
-    });
+    void this.#opener.open(scenario, '', true).then((error) => (error === undefined && at > 0 ? openAt(this.#lab, at) : undefined));
   };
 
   /** The room keeps its file while it is hidden. `buttons` go into its header. */

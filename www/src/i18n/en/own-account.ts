@@ -10,14 +10,14 @@ export const ownAccount = {
   'drop.back': '← Back to {name}',
   'drop.close': 'Close this message',
 
-  'kept.kept': 'not uploaded, kept in this browser',
-  'kept.deleted': 'not uploaded, and deleted from this browser',
+  'kept.kept': 'kept only in this browser',
+  'kept.deleted': 'not uploaded, and no longer kept',
   'kept.too-large': 'not uploaded; over {most} MiB, so a reload loses it',
   'kept.refused': 'not uploaded; this browser cannot keep it for a reload',
   'kept.delete': 'Delete',
   'kept.delete.label': 'Delete {name} from this browser',
   'kept.title': 'Kept in this browser',
-  'kept.note': 'your last {count} files of up to {most} MiB, with their source',
+  'kept.note': 'Your last {count} files of up to {most} MiB, with their source.',
   'kept.program': 'This is the last run of {name}. The program is not kept: drop it again to run it.',
   'kept.pasted': 'Pasted text',
 
@@ -31,8 +31,9 @@ export const ownAccount = {
   'whole.refusals': 'Refusals',
   'whole.reading': '{time}: {leader}, longest log {last}, commit index {commit}',
 
-  'share.curve': 'Entries that a majority shares with leader {server}',
+  'share.curve': 'Entries that a majority has confirmed to leader {server}',
   'share.needed': 'needed: entry {index}, the first of term {term}',
+  'share.needed.short': 'needed',
   'share.span': 'from {from} to {to}',
 
   'account.logs': 'Logs at {time}',
@@ -58,11 +59,11 @@ export const ownAccount = {
   'send.copy': 'Copy as text',
   'send.save': 'Save one file for a TA',
   'send.excerpts':
-    'The file contains excerpts of your source: {count, plural, one {{count} line} other {{count} lines}} of {names}.',
+    'Both have excerpts of your source: up to {count, plural, one {{count} line} other {{count} lines}}.',
   'send.opened': 'This file contains excerpts of source: {names}. Drop the whole source here to see more.',
-  'send.copied': 'Copied.',
+  'send.copy.done': 'Copied',
   'send.uncopied': 'The browser refuses to copy. Copy the text below.',
-  'send.saved': 'Saved {name} ({size} kB). It opens here when it is dropped on this page.',
+  'send.save.done': 'Saved',
   'send.headline': '{label}: {headline}',
   'send.rule': 'The rule: {rule}',
   'send.waits': '{who} waits for {what}',

@@ -11,14 +11,14 @@ export const ownAccount: Readonly<Record<keyof typeof english, string>> = {
   'drop.back': '← 返回 {name}',
   'drop.close': '关闭这条消息',
 
-  'kept.kept': '未上传，保存在此浏览器中',
-  'kept.deleted': '未上传，已从此浏览器删除',
+  'kept.kept': '只保存在此浏览器中',
+  'kept.deleted': '未上传，也不再保存',
   'kept.too-large': '未上传；超过 {most} MiB，重新加载后不会保留',
   'kept.refused': '未上传；此浏览器无法保存，重新加载后不会保留',
   'kept.delete': '删除',
   'kept.delete.label': '从此浏览器删除 {name}',
   'kept.title': '保存在此浏览器中',
-  'kept.note': '最近 {count} 个文件及其源码，每个最多 {most} MiB',
+  'kept.note': '最近 {count} 个文件及其源码，每个最多 {most} MiB。',
   'kept.program': '这是 {name} 的上一次运行。程序本身没有保存：要运行它，请再拖入一次。',
   'kept.pasted': '粘贴的文本',
 
@@ -32,8 +32,9 @@ export const ownAccount: Readonly<Record<keyof typeof english, string>> = {
   'whole.refusals': '拒绝次数',
   'whole.reading': '{time}：{leader}，最长的日志 {last}，提交索引 {commit}',
 
-  'share.curve': '多数派与领导者 {server} 一致的条目',
+  'share.curve': '多数派已向领导者 {server} 确认的条目',
   'share.needed': '需要到条目 {index}，即任期 {term} 的第一个',
+  'share.needed.short': '需要',
   'share.span': '从 {from} 到 {to}',
 
   'account.logs': '{time} 时的日志',
@@ -58,11 +59,11 @@ export const ownAccount: Readonly<Record<keyof typeof english, string>> = {
 
   'send.copy': '复制为文本',
   'send.save': '存成一个文件发给助教',
-  'send.excerpts': '文件含有你的源码片段：{names} 中的 {count} 行。',
+  'send.excerpts': '两者都含有你的源码片段：最多 {count} 行。',
   'send.opened': '这个文件含有源码片段：{names}。把完整的源码拖到这里可以看到更多。',
-  'send.copied': '已复制。',
+  'send.copy.done': '已复制',
   'send.uncopied': '浏览器不允许复制。请手动复制下面的文本。',
-  'send.saved': '已保存 {name}（{size} kB）。把它拖到本页，就会在此处打开。',
+  'send.save.done': '已保存',
   'send.headline': '{label}：{headline}',
   'send.rule': '规则：{rule}',
   'send.waits': '{who} 等待 {what}',
