@@ -1,6 +1,6 @@
 package tests
 
-// The speed of the hunt. www/docs/en/performance.md has the commands.
+// The speed of the hunt, and what the tap costs a test. www/docs/en/performance.md has the commands.
 
 import (
 	"cmp"
@@ -53,5 +53,30 @@ func BenchmarkColdHunt(b *testing.B) {
 	for b.Loop() {
 		b.Setenv("GOCACHE", b.TempDir())
 		cost(b, "lab/raft", "go", "run", given("KVRAFT_TAP_SOURCE"), "-hunt", "-failfast", "-o", filepath.Join(b.TempDir(), "found"))
+	}
+}
+
+// A test in real time, with the tap and without. KVRAFT_HUNTED is the folder of another lab, and KVRAFT_TEST its test.
+// The time of one run, which has the build in it, is subtracted.
+func BenchmarkTappedTest(b *testing.B) {
+	const runs = 3
+	folder, test := cmp.Or(os.Getenv("KVRAFT_HUNTED"), "lab/raft"), cmp.Or(os.Getenv("KVRAFT_TEST"), "Snapshot3D")
+	trace := filepath.Join(b.TempDir(), "raft.jsonl")
+	measure := func(words ...string) (processor, wall float64) {
+		with := func(count int) (processor, wall float64) {
+			return cost(b, folder, append(words, "-run="+test, fmt.Sprint("-count=", count))...)
+		}
+		with(1)
+		buildProcessor, buildWall := with(1)
+		processor, wall = with(runs + 1)
+		return (processor - buildProcessor) / runs, (wall - buildWall) / runs
+	}
+	for b.Loop() {
+		plainProcessor, plainWall := measure("go", "test")
+		processor, wall := measure(given("KVRAFT_TAP"), "-o", trace)
+		b.ReportMetric(wall/plainWall, "×time")
+		b.ReportMetric(plainProcessor, "processor-s-without")
+		b.ReportMetric(processor, "processor-s-with")
+		b.ReportMetric(float64(must(os.Stat(trace)).Size())/(runs+1)/1000, "kB/trace")
 	}
 }

@@ -1,6 +1,6 @@
 package main
 
-// The calls by which Raft tells the probe which of its lines run: see probe/path.go.
+// The calls by which Raft tells the probe which of its lines run: see probe/trail.go.
 
 import (
 	"fmt"
@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// As in probe/path.go. Lines beyond that many points are not recorded.
+// As in probe/trail.go. Lines beyond that many points are not recorded.
 const pointLimit = 4096
 
 // A marker adds the points to the files of one package.

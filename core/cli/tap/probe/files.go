@@ -121,7 +121,7 @@ func above(frames []frame, wrapped string) (found frame) {
 }
 
 // A site is the innermost calls of a goroutine.
-type site [6]uintptr
+type site [4]uintptr
 
 // take looks at that many calls, above that many functions that have called it. Each one costs time.
 func (s *site) take(skipped, depth int) { runtime.Callers(2+skipped, s[:depth]) }
