@@ -2,6 +2,7 @@ package tests
 
 import (
 	"path/filepath"
+	"regexp"
 	"testing"
 )
 
@@ -24,13 +25,35 @@ func TestComplains(t *testing.T) { t.Fatal("first\x1b[2K" + strings.Repeat("\nmo
 func TestAWrongApplyHasThePlaceOfItsSend(t *testing.T) {
 	t.Setenv("KVRAFT_BUG", "apply-out-of-order")
 	o := tap(t, "lab/raft", "-virtual -run Snapshot3D -seeds 50").exits(1)
-	o.says("applyCh`. \\(" + placeOf("raft.go", "go func() { applyCh <- message }()"))
+	o.says("--> " + placeOf("raft.go", "go func() { applyCh <- message }()"))
+}
+
+func TestABlockHasAPathFromHereTheColoursAndTheFlagsOfTheTap(t *testing.T) {
+	t.Setenv("KVRAFT_BUG", "apply-under-lock")
+	t.Setenv("NO_COLOR", "1")
+	o := tap(t, ".", "lab/raft -virtual -run Snapshot3D -seeds 500 -skip-judge one-vote -color always").exits(1).says("\x1b\\[")
+	o.output = regexp.MustCompile("\x1b\\[\\d+m").ReplaceAllString(o.output, "")
+	o.says(`--> lab.raft.`+placeOf("raft.go", "applyCh <- message"), `\| +applyCh <- message\n +\| +\^+`,
+		`repeat: .*tap\S* lab/raft -skip-judge one-vote -run '\^TestSnapshot3D\$' -virtual -seed \d`)
+}
+
+func TestAHuntTellsTheLineOfAFindingAndItsWrongSteps(t *testing.T) {
+	buildOnce(t)
+	t.Setenv("KVRAFT_BUG", "log-not-persisted")
+	tap(t, "lab/raft", "-hunt -seeds 60 -faults crash -shrink=false -failfast").exits(1).lacks("\x1b").
+		says(`Finding 1\. Damage: .*\nbroken promise \[conflict\]`, `--> \w+\.go:\d+ in Raft\.`, `repeat: .* -o .* -hunt -seeds 1`)
+	// This mistake does no damage, so the verdict stays.
+	t.Setenv("KVRAFT_BUG", "term-not-persisted")
+	o := tap(t, "lab/raft", "-hunt -seeds 33 -faults partition").exits(0).says(`wrong step \[`, `Seen in \d of 3 judged runs`, "No finding in 33 runs")
+	o.file = regexp.MustCompile(`Trace: (.*)`).FindStringSubmatch(o.output)[1]
+	o.judged().exits(0).says(`wrong step \[`)
+	tap(t, "lab/raft", "-hunt -seeds 33 -faults partition -json").exits(0).says(`"verdict":"clean".*"wrongSteps":\[\{"code":`)
 }
 
 func TestASearchTellsItsNotes(t *testing.T) {
 	t.Setenv("KVRAFT_BUG", "ignores-kill")
 	o := tap(t, "lab/raft", "-virtual -run Persist3C|Rejoin -seeds 10").exits(0)
-	o.says(`note in \d+ runs?, such as Test\w+ with seed \d, line \d+`, "the run of the first note").judged().says("note")
+	o.says(`note \[killed-sends\]: .*\n.*line \d+ of the trace`, `Seen in \d+ runs?, such as Test\w+ with seed \d`, "the run of the first finding").judged().says("note")
 }
 
 func TestASearchGoesPastASkippedJudge(t *testing.T) {
@@ -42,7 +65,8 @@ func TestASearchGoesPastASkippedJudge(t *testing.T) {
 
 func TestTheOwnRulesCanBeSkipped(t *testing.T) {
 	t.Setenv("KVRAFT_BUG", "forgotten-vote")
-	tapAlone(t, "lab/raft", "-virtual -run ReElection -count 30 -skip-judge one-vote,election-safety").lacks(", one-vote:").says("Skipped: one-vote")
+	tapAlone(t, "lab/raft", "-virtual -run ReElection -count 30 -skip-judge one-vote,election-safety").lacks(`\[one-vote\]`).
+		says("Skipped: one-vote", "With kvraft-lab on the PATH you also get")
 	tapAlone(t, "lab/raft", "-skip-judge nobody").exits(2).says("state-machine-safety")
 }
 

@@ -121,9 +121,7 @@ func (done *result) explain(failure error, l *lab) {
 	if at := panicLine.FindStringIndex(done.output); at != nil {
 		var stack string
 		if text, stack = panicAt(done.output, at); !strings.HasPrefix(text, "panic: test timed out") {
-			place := l.firstPlace(stack)
-			done.trace = append(done.trace, l.sourceAt(place, done.trace)...)
-			done.addPanic(text, place)
+			done.addPanicIn(l, text, l.firstPlace(stack), stack)
 		}
 	} else if _, report, found := strings.Cut(done.output, "WARNING: DATA RACE"); found {
 		text = strings.TrimSuffix("data race at "+l.firstPlace(report), " at ")
@@ -131,14 +129,6 @@ func (done *result) explain(failure error, l *lab) {
 		text = strings.ReplaceAll(logged[1], "\n        ", "\n")
 	}
 	done.addFailure(text)
-}
-
-func (done *result) addPanic(text, place string) {
-	stall := object{"e": "stall", "why": "panic", "text": text}
-	if place != "" {
-		stall["at"] = place
-	}
-	done.add(stall)
 }
 
 func (done *result) addFailure(text string) {

@@ -2,6 +2,7 @@
 
 mod check;
 mod exports;
+mod findings;
 mod installed;
 mod limits;
 mod others;

@@ -61,3 +61,25 @@ fn a_decision_before_the_run_line_belongs_to_the_hunt() {
     assert!(words.contains("1.  0.000 s  The cluster has five servers."), "{words}");
     assert!(words.contains("runs: 1,"), "{words}");
 }
+
+#[test]
+fn the_layer_that_a_finding_blames_is_told() {
+    for (layer, advice) in [("raft", "Look at your Raft"), ("service", "Look at your service")] {
+        let trace = jsonl(&format!(
+            "run servers=3 test=Hunt; say finding=stale damage=true layer={layer} text=Old.; test ok=false"
+        ));
+        let (_, words) = check(&trace, &[]);
+        assert!(words.contains(advice), "{words}");
+        assert!(check(&trace, &["--json"]).1.contains(&format!(r#""layer":"{layer}""#)));
+    }
+}
+
+#[test]
+fn a_long_story_is_cut_in_its_middle_unless_it_is_asked_for() {
+    let crashes = (1..=40).map(|n| format!("decision t={n} n={n} what=crash s=1;"));
+    let end = "say t=50 finding=gap damage=true text=Gap.; test ok=false";
+    let trace = jsonl(&format!("run servers=3 test=Hunt; {} {end}", crashes.collect::<String>()));
+    let (_, words) = check(&trace, &[]);
+    assert!(words.contains("    …\n  34.") && words.contains("--only gap"), "{words}");
+    assert_eq!(check(&trace, &["--only", "gap"]).1.matches("S1 crashes").count(), 40);
+}

@@ -1,7 +1,7 @@
 //! Prints what the judges say of a trace or a log of somebody's own Raft.
 
 use super::FOUND;
-use super::findings::Reported;
+use super::findings::{Reported, common};
 use super::output::Line;
 use super::rows::Rows;
 use kvraft_core::evidence::{Class, Clock, Evidence, Finding, Review, Standing, TestRun};
@@ -36,7 +36,7 @@ fn is_broken(one: &Reported<'_>) -> bool {
 /// result, nothing could be checked, or lines contradict each other; else 0.
 pub fn exit_code(runs: &[Reported<'_>]) -> u8 {
     let lacks_result = runs.iter().any(|one| one.run.lacks_result());
-    if runs.iter().any(|one| one.run.has_failed() || is_broken(one) || one.story.is_some()) {
+    if runs.iter().any(Reported::has_gone_wrong) {
         FOUND
     } else if lacks_result || is_untold(runs) || has_contradiction(runs) {
         UNTOLD
@@ -128,6 +128,7 @@ pub fn in_json(name: &str, evidence: &Evidence, runs: &[Reported<'_>]) -> Value 
         _ if runs.iter().any(is_broken) => "broken",
         _ => "failed",
     };
+    let common = common::in_json(runs);
     let runs = runs.iter().map(|one| {
         let mut object = run_in_json(one.run, one.review);
         one.add_to(&mut object);
@@ -143,6 +144,7 @@ pub fn in_json(name: &str, evidence: &Evidence, runs: &[Reported<'_>]) -> Value 
         "lines": evidence.reading.lines,
         "understood": evidence.reading.understood,
         "guessed": evidence.lines.guessed(),
+        "commonLine": common,
         "runs": runs.collect::<Value>(),
     })
 }

@@ -45,6 +45,7 @@ impl Story {
                 "kind": finding.kind, "damage": finding.is_damage, "at": finding.at,
                 "class": finding.class.name(), "ms": finding.micros / 1000,
                 "text": finding.headline.sentence.to_string(),
+                "layer": finding.layer.map(|layer| layer.code.trim_start_matches("layer-")),
             })
         };
         let steps = self.steps().map(|(ms, text)| json!({ "ms": ms, "text": text }));

@@ -10,10 +10,15 @@ use kvraft_core::evidence::{Class, Explanation, Place, Step, split_place};
 /// The number of usual mistakes that are named; `--json` has all.
 const SUSPECTS: usize = 3;
 
+/// The number of steps above which a story is long.
+pub const STEPS_MAX: usize = 24;
+
 /// How much a block tells.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Detail {
     Whole,
+    /// Of a long story only the beginning, the cause and the end.
+    Usual,
     /// No steps, and one line of source.
     Short,
     /// Only its place, because an earlier block has shown that line.
@@ -53,17 +58,18 @@ impl Reported<'_> {
     pub fn block(&self, position: usize, detail: Detail, setting: &Setting) -> Block {
         let explanation = &self.report.explanations[position];
         let Explanation { class, kind, headline, steps, places, .. } = explanation;
-        let (style, is_whole) = (style_of(*class), detail == Detail::Whole);
+        let (style, is_whole) = (style_of(*class), matches!(detail, Detail::Whole | Detail::Usual));
         let mut block =
             Block::new(style, class.word().english, kind, &headline.sentence.to_string());
         if detail == Detail::Mention {
             let origin = |it: &Place| self.origin(&it.at, it.function.as_deref(), &setting.folders);
             block.body.extend(places.first().map(|place| origin(place).and(", as above")));
+            block.body.extend(self.why_it_failed(position));
             return block;
         }
         let has_steps = is_whole && steps.iter().any(|step| step.statement != *headline);
         if has_steps {
-            block.body.extend((1..).zip(steps).flat_map(|(at, step)| self.step(at, step, style)));
+            block.body.extend(self.steps(steps, detail, style));
         }
         for (rank, place) in places.iter().enumerate().take(if is_whole { usize::MAX } else { 1 }) {
             let around = if is_whole && rank == 0 { AROUND } else { 0 };
@@ -105,24 +111,50 @@ impl Reported<'_> {
         let mut hunted = self.story.iter().flat_map(|story| &story.findings);
         if let Some(found) = hunted.find(|found| found.kind == explanation.kind) {
             lines.push(remark("note", found.class.word().english));
-        } else if self.reason() == Some(position) && self.story.is_none() {
-            lines.push(remark("note", "This is why the test failed."));
+            lines.extend(found.layer.map(|layer| remark("help", layer.english)));
+            if self.story.iter().flat_map(|story| &story.findings).all(|any| !any.is_damage) {
+                lines
+                    .push(remark("note", "No service or client has suffered from it in this run."));
+            }
         }
+        lines.extend(self.why_it_failed(position));
         let is_reason = self.reason() == Some(position)
             || self.reason().is_none() && self.story.is_some() && position == 0;
-        if let Some(account) = self.account.as_ref().filter(|_| is_reason) {
+        if let Some(account) = self.report.account.as_ref().filter(|_| is_reason) {
             lines.extend(self.shares_and_advice(account, &explanation.places, setting));
         }
         lines.extend(self.command(setting));
         lines
     }
 
+    fn why_it_failed(&self, position: usize) -> Option<Line> {
+        let is_reason = self.reason() == Some(position) && self.story.is_none();
+        is_reason.then(|| remark("note", "This is why the test failed."))
+    }
+
     pub(super) fn command(&self, setting: &Setting) -> Option<Line> {
         Some(remark("repeat", &self.again().filter(|_| setting.tells_command)?))
     }
 
+    fn steps(&self, steps: &[Step], detail: Detail, style: Style) -> Vec<Line> {
+        let cause = steps.iter().position(|step| step.is_cause).unwrap_or(0);
+        let is_told = |at: usize| {
+            let is_near = at < 3 || (at..at + 5).contains(&cause) || steps.len() <= at + 8;
+            is_near || detail == Detail::Whole || steps.len() <= STEPS_MAX
+        };
+        let mut lines = Vec::new();
+        for (at, step) in steps.iter().enumerate() {
+            if is_told(at) {
+                lines.extend(self.step(at + 1, step, style));
+            } else if is_told(at - 1) {
+                lines.push(Line::default().with(paint::FAINT, "    …"));
+            }
+        }
+        lines
+    }
+
     /// A step of a trace has its time. One of a log has its line, and quotes it.
-    fn step(&self, number: u32, step: &Step, style: Style) -> Vec<Line> {
+    fn step(&self, number: usize, step: &Step, style: Style) -> Vec<Line> {
         let (line, micros) = self.line_and_time(step.record);
         let is_of_log = self.evidence.reading.style != "trace";
         let when = micros.filter(|_| !is_of_log).map_or(format!("line {line}"), seconds);
@@ -141,7 +173,7 @@ impl Reported<'_> {
         lines
     }
 
-    /// The lines of a place's function that ran in its step, such as `212-215, 219`.
+    /// The lines of a place's function that ran in its step, such as `212-215, 219`, if it has left some out.
     fn lines_that_ran(&self, place: &Place) -> Option<Line> {
         let (file, _) = split_place(&place.at)?;
         let function = self.evidence.sources(self.run).function_at(&place.at)?;
@@ -152,6 +184,6 @@ impl Reported<'_> {
             _ => row[0].to_string(),
         };
         let rows: Vec<String> = ran.chunk_by(|one, next| next - one == 1).map(row).collect();
-        (!rows.is_empty()).then(|| remark("lines that ran", &cut(&rows.join(", "))))
+        (rows.len() > 1).then(|| remark("lines that ran", &cut(&rows.join(", "))))
     }
 }

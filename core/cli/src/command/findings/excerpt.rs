@@ -126,7 +126,9 @@ impl<'a> Reported<'a> {
                 annotations.push(AnnotationKind::Primary.span(span).label(harmless(label)));
             } else {
                 let is_here = |at: &str| split_place(at) == Some((excerpt.file, number));
-                let own = mark.changes.iter().filter(|change| change.at.is_some_and(is_here));
+                let own = mark.changes.iter().filter(|change| {
+                    change.at.is_some_and(is_here) && change.before.as_ref() != Some(&change.after)
+                });
                 let label = harmless(self.values(own));
                 annotations.extend(label.map(|it| AnnotationKind::Context.span(span).label(it)));
             }

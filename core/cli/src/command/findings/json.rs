@@ -17,10 +17,10 @@ impl Reported<'_> {
         let explanations = self.report.explanations.iter();
         object["explanations"] = explanations.map(|one| self.explanation_in_json(one)).collect();
         object["account"] =
-            self.account.as_ref().map(|account| self.account_in_json(account)).into();
+            self.report.account.as_ref().map(|account| self.account_in_json(account)).into();
     }
 
-    pub fn explanation_in_json(&self, explanation: &Explanation) -> Value {
+    fn explanation_in_json(&self, explanation: &Explanation) -> Value {
         let step = |step: &Step| {
             let (line, micros) = self.line_and_time(step.record);
             json!({

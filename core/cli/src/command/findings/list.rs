@@ -1,7 +1,7 @@
 //! One block for each finding, however many runs have it; the gravest first.
 
-use super::block::Detail;
-use super::{Reported, Setting, seconds};
+use super::block::{Detail, STEPS_MAX};
+use super::{Reported, Setting, common, seconds};
 use crate::command::output::Line;
 use kvraft_core::evidence::{Class, Explanation, Harm};
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,7 +15,7 @@ const TESTS_NAMED: usize = 6;
 /// The findings and the failures of some runs.
 pub struct Findings<'a> {
     groups: Vec<Group<'a>>,
-    runs: usize,
+    runs: &'a [Reported<'a>],
 }
 
 /// One finding, or one reason for failures, with the runs that have it.
@@ -80,16 +80,16 @@ impl<'a> Example<'a> {
         self.0.own_account().is_some_and(|account| !account.advice.is_empty())
     }
 
-    /// The first finding of a run is told whole, unless it is a mere note or follows an account.
+    /// The first finding of a run is told with its steps, unless it is a mere note or follows an account.
     /// The others mostly follow from it.
     fn detail(self) -> Detail {
-        let Some(explanation) = self.explanation() else { return Detail::Whole };
+        let Some(explanation) = self.explanation() else { return Detail::Usual };
         let is_first = self.1 == Some(0)
             && !self.follows_account()
             && (explanation.class != Class::Note
                 || self.0.run.has_failed()
                 || explanation.finding.supposes_one_cluster());
-        if is_first || self.1 == self.0.reason() { Detail::Whole } else { Detail::Short }
+        if is_first || self.1 == self.0.reason() { Detail::Usual } else { Detail::Short }
     }
 
     /// Smaller for what is graver. A failure comes before the findings that are separate from it.
@@ -100,9 +100,11 @@ impl<'a> Example<'a> {
         let is_separate =
             explanation.is_separate && self.0.story.is_none() || self.follows_account();
         let tier = if is_reason || is_grave && !is_separate { 0 } else { 2 };
-        // The hunt's own findings have no judge, and come first in their run.
+        // Whatever the core puts before damage is as grave.
+        let later = self.0.report.explanations.iter().skip(self.1.unwrap_or(0));
+        let harm = later.map(|one| one.finding.harm()).min().unwrap_or(Harm::Harmless);
         let is_hunted = is_grave && explanation.finding.property.is_none();
-        let harm = if is_hunted { Harm::Damage } else { explanation.finding.harm() };
+        let harm = if is_hunted { Harm::Damage } else { harm };
         (tier, Some((explanation.class.max(Class::Stall), harm)))
     }
 
@@ -149,7 +151,7 @@ impl<'a> Findings<'a> {
             }
         }
         groups.sort_by_key(|group| group.example.rank());
-        Self { groups, runs: runs.len() }
+        Self { groups, runs }
     }
 
     /// Keeps those of one kind or class. It fails if there are none.
@@ -170,23 +172,22 @@ impl<'a> Findings<'a> {
 
     /// The blocks, and how to see all of a short one. `trace` is the file that has the runs.
     pub fn in_words(&self, setting: &Setting, trace: Option<&str>) -> Vec<Line> {
-        let (mut lines, mut shown) = (Vec::new(), BTreeSet::new());
+        let (mut lines, mut shown, mut short) = (Vec::new(), BTreeSet::new(), None);
         for group in &self.groups {
-            let place = group.example.explanation().and_then(|it| it.places.first());
-            let is_new = place.is_none_or(|place| shown.insert(&place.at));
-            let detail = group.example.detail();
-            let detail = if detail == Detail::Short && !is_new { Detail::Mention } else { detail };
+            let example = group.example;
+            let is_new = example.key().2.is_none_or(|place| shown.insert(place));
+            let detail = if is_new { example.detail() } else { Detail::Mention };
             lines.extend(self.block(group, detail, setting));
+            let steps = example.explanation().map_or(0, |explanation| explanation.steps.len());
+            if steps > if detail == Detail::Usual { STEPS_MAX } else { 1 } {
+                short.get_or_insert(example);
+            }
         }
-        let has_more = |example: &Example<'_>| {
-            example.detail() == Detail::Short
-                && example.explanation().is_some_and(|explanation| explanation.steps.len() > 1)
-        };
-        let short = self.groups.iter().map(|group| group.example).find(has_more);
+        lines.extend(common::in_words(self.runs, setting));
         if let Some((short, trace)) = short.zip(trace) {
             let kind = short.kind();
             let help =
-                format!("For the steps of a finding: kvraft-lab check {trace} --only {kind}");
+                format!("For all steps of a finding: kvraft-lab check {trace} --only {kind}");
             lines.extend([Line::default(), help.into()]);
         }
         lines
@@ -225,7 +226,7 @@ impl<'a> Findings<'a> {
         let names = names.take(TESTS_NAMED).collect::<Vec<_>>().join(", ");
         let times = group.example.1.map_or(String::new(), |_| format!("{} times, ", group.times));
         vec![
-            format!("{times}in {runs} of {} runs: {names}{more}", self.runs),
+            format!("{times}in {runs} of {} runs: {names}{more}", self.runs.len()),
             format!("this one is from {told}"),
         ]
     }

@@ -4,6 +4,7 @@
 mod account;
 mod again;
 mod block;
+pub mod common;
 mod excerpt;
 mod folders;
 mod json;
@@ -25,7 +26,6 @@ pub struct Reported<'a> {
     pub run: &'a TestRun,
     pub review: &'a Review,
     pub report: Report,
-    account: Option<Account>,
     /// The findings of a hunt's run.
     pub story: Option<Story>,
 }
@@ -49,16 +49,12 @@ impl Setting {
 impl<'a> Reported<'a> {
     pub fn new(evidence: &'a Evidence, run: &'a TestRun, review: &'a Review) -> Self {
         let story = Story::of(evidence, run, review);
-        // The hunt's report reads the run again, which only a finding is worth.
-        let mut report = match story {
-            Some(_) => hunt::report(evidence, run, review),
-            None => evidence.report(run, review),
-        };
+        let mut report = hunt::report(evidence, run, review);
         // A file for a TA has the source of only one finding.
         if let Some(Opening::Explanation(position)) = evidence.opening(run, &report) {
             report.explanations[..=position].rotate_right(1);
         }
-        Self { evidence, run, review, report, account: evidence.account(run, review), story }
+        Self { evidence, run, review, report, story }
     }
 
     /// Each run of a file.
@@ -75,6 +71,11 @@ impl<'a> Reported<'a> {
         }
     }
 
+    /// Whether its test has failed, it breaks a promise, or a hunt has a finding in it.
+    pub fn has_gone_wrong(&self) -> bool {
+        self.run.has_failed() || !self.review.violations.is_empty() || self.story.is_some()
+    }
+
     /// Its test and its seed.
     pub fn name(&self) -> String {
         let seed = self.run.seed.map_or(String::new(), |seed| format!(", seed {seed}"));
@@ -87,14 +88,14 @@ impl<'a> Reported<'a> {
 
     /// The position among the explanations of the one that is the reason for the failure.
     fn reason(&self) -> Option<usize> {
-        let record = self.account.as_ref()?.explained_by?;
+        let record = self.report.account.as_ref()?.explained_by?;
         let is_reason = |one: &Explanation| one.finding.record == record && !one.is_separate;
         self.report.explanations.iter().position(is_reason)
     }
 
     /// The account, if it needs a block of its own. A hunt has no test that could fail.
     fn own_account(&self) -> Option<&Account> {
-        self.account.as_ref().filter(|_| self.reason().is_none() && self.story.is_none())
+        self.report.account.as_ref().filter(|_| self.reason().is_none() && self.story.is_none())
     }
 
     /// The line in the file and the time of a record.
