@@ -7,6 +7,7 @@ mod hunts;
 mod joining;
 mod logs;
 mod reading;
+mod reports;
 mod sending;
 mod source;
 mod steps;

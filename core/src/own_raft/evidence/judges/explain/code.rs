@@ -94,12 +94,19 @@ impl<'a> Code<'a> {
         code
     }
 
-    /// For a step of which only one place is known: the lines of its function.
-    pub(super) fn around(sources: Sources<'a>, place: &'a str) -> Self {
-        let mut code = Self { sources, ran: Vec::new() };
-        let function = code.at(place).and_then(|line| line.function);
-        code.ran = function.map_or_else(Vec::new, |function| code.body(function));
-        code
+    /// Takes all lines of the functions of a place and of the known lines for lines that ran.
+    pub(super) fn widen(&mut self, place: &'a str) {
+        let mut functions = Vec::new();
+        for function in
+            self.ran.iter().copied().chain(self.at(place)).filter_map(|line| line.function)
+        {
+            if functions.len() <= DEPTH && !functions.contains(&function) {
+                functions.push(function);
+            }
+        }
+        let bodies: Vec<_> =
+            functions.into_iter().flat_map(|function| self.body(function)).collect();
+        self.ran.splice(..0, bodies);
     }
 
     pub(super) fn body(&self, function: &'a Function) -> Vec<Line<'a>> {
@@ -150,7 +157,7 @@ impl<'a> Code<'a> {
 
     /// Whether the function of a line is called in several places.
     pub(super) fn is_shared(&self, line: &Line<'a>) -> bool {
-        let all = self.functions().flat_map(|function| self.body(function));
+        let all = self.functions().flat_map(|function| self.body(function)).take(20 * LINES_MAX);
         line.function.is_some_and(|function| all.filter(|one| one.calls(function)).nth(1).is_some())
     }
 

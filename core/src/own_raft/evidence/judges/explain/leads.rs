@@ -1,15 +1,19 @@
 //! Links a finding to the step that has led to it. A wrong step or an earlier finding is a *lead*;
 //! it is the cause only if it touches the same entry, term or message as the finding.
 
-use super::subject::{OF_PROGRESS, Subject, index_of, number_in};
+use super::subject::{OF_PROGRESS, Subject, index_of, is_of_order, number_in};
 use super::timeline::{Timeline, commits, removes};
+use crate::check::Property;
 use crate::evidence::finding::Finding;
+use crate::evidence::judges::Harm;
 use crate::evidence::judges::case::{Case, Exchange};
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::steps::WrongStep;
 use crate::evidence::judges::words as judged;
 use crate::evidence::source::Variable;
+use crate::sentence::Word;
 use crate::types::NodeId;
+use std::collections::BTreeSet;
 
 /// How a mistake reaches a later finding. Within one handler, an earlier one explains a later one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,6 +74,26 @@ const REACHES: [(Reach, &str); 12] = [
 ];
 
 impl Reach {
+    /// Whether a finding of this kind can follow from it at all.
+    fn can_cause(self, found: &Finding) -> bool {
+        let is_of_votes = matches!(self, Self::Lowered | Self::Term | Self::Vote | Self::Unsaved);
+        let is_of_commits = matches!(self, Self::Match | Self::LeaderCommit | Self::FollowerCommit);
+        match found.property {
+            _ if found.look == judged::LOOK_TERM => false,
+            Some(Property::OneVote) => is_of_votes,
+            Some(Property::ElectionSafety) => is_of_votes || self == Self::Election,
+            Some(Property::MajorityElects) => self == Self::Term,
+            Some(Property::DurablePromises) => self == Self::Unsaved,
+            Some(Property::LeaderKnowledge | Property::CommittedOnQuorum) => {
+                is_of_commits || self == Self::Confirmation
+            }
+            Some(Property::LogMatching) => !is_of_commits,
+            None if found.look == judged::LOOK_PERSIST => self == Self::Unsaved,
+            None if found.harm() == Harm::Harmless => is_of_votes,
+            _ => true,
+        }
+    }
+
     fn of(code: &str) -> Self {
         let has = |(_, codes): &&(Self, &str)| codes.split(' ').any(|one| one == code);
         REACHES.iter().find(has).map_or(Self::Delay, |(reach, _)| *reach)
@@ -85,7 +109,7 @@ pub(super) enum Origin<'a> {
 }
 
 impl<'a> Origin<'a> {
-    pub(super) fn proof(self) -> &'a [(usize, &'static crate::sentence::Word)] {
+    pub(super) fn proof(self) -> &'a [(usize, &'static Word)] {
         match self {
             Self::Step(step) => &step.proof,
             Self::Finding(found) => &found.proof,
@@ -97,6 +121,8 @@ impl<'a> Origin<'a> {
 struct Lead<'a> {
     /// Itself, or its own cause.
     origin: Origin<'a>,
+    /// The code of its duty or of its headline.
+    code: &'static str,
     reach: Reach,
     record: usize,
     server: NodeId,
@@ -120,6 +146,7 @@ impl<'a> Leads<'a> {
             let request = wrong.proof.iter().find(|(_, label)| *label == judged::REQUEST);
             Lead {
                 origin: Origin::Step(wrong),
+                code: wrong.duty.code,
                 reach: Reach::of(wrong.duty.code),
                 record: wrong.record,
                 server: wrong.server,
@@ -156,6 +183,7 @@ impl<'a> Leads<'a> {
         {
             self.all.push(Lead {
                 origin,
+                code: found.headline.code,
                 reach,
                 record: found.record,
                 server,
@@ -192,19 +220,25 @@ impl<'a> Leads<'a> {
     }
 
     fn leads_to(&self, lead: &Lead<'_>, found: &Finding, subject: &Subject) -> bool {
-        if lead.record > found.record {
+        // A response shows its wrong step only after the change that the finding is about.
+        let arrival =
+            lead.request.filter(|one| Some(one.to) == found.server && one.to == lead.server);
+        let begins =
+            arrival.and_then(|one| one.received).map_or(lead.record, |at| at.min(lead.record));
+        if begins > found.record || lead.code == found.headline.code || !lead.reach.can_cause(found)
+        {
             return false;
         }
         let is_own = subject.servers.contains(&lead.server);
-        let among = |terms: &std::collections::BTreeSet<i64>| {
+        let among = |terms: &BTreeSet<i64>| {
             lead.term.into_iter().chain(lead.own_term()).any(|term| terms.contains(&term))
         };
         let does = |what: fn(&Step, i64) -> bool| {
             lead.step.zip(subject.index).is_some_and(|(step, index)| what(step, index))
         };
         let covers = |end: Option<i64>| subject.index.is_some() && subject.index <= end;
-        let is_second_vote = among(&subject.contested)
-            && (is_own || found.property != Some(crate::check::Property::OneVote));
+        let is_second_vote =
+            among(&subject.contested) && (is_own || found.property != Some(Property::OneVote));
         let is_linked = match lead.reach {
             Reach::Lowered => {
                 let skipped = lead.step.and_then(|step| step.now.term.zip(step.before.term));
@@ -223,8 +257,7 @@ impl<'a> Leads<'a> {
                     && (is_own || among(&subject.committed_in))
             }
             Reach::Snapshot => {
-                does(removes)
-                    || is_own && found.look == judged::LOOK_APPLY && lead.record > subject.since
+                does(removes) || is_own && is_of_order(found) && lead.record > subject.since
             }
             Reach::Removal => does(removes),
             Reach::Unsaved => {

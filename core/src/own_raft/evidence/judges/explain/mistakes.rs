@@ -70,7 +70,10 @@ pub(super) const OLD_RESPONSE: &[Pick] = &[Seek(SAME_TERM), Entry, Exit, Write];
 pub(super) const REFUSAL_COUNTED: &[Pick] = &[Check("grant|success"), Guard, Write, Guard];
 /// The vote goes to a second candidate.
 pub(super) const SECOND_VOTE: &[Pick] = &[Check(VOTED), Write, Guard];
-const USUAL: &[Pick] = &[Write, Guard, Call, Guard];
+/// A change is not persisted.
+pub(super) const UNSAVED: &[Pick] = &[Unsaved, Persist, Call, Lacks(Reply, why::RELIES), Guard];
+/// Nothing is known but that a write is wrong.
+pub(super) const USUAL: &[Pick] = &[Write, Guard, Call, Guard];
 
 const MISTAKES: &[Mistake] = &[
     ("term-went-back cause-any-term", Term, &[Check(TERM), Write, Call]),
@@ -158,14 +161,7 @@ const MISTAKES: &[Mistake] = &[
     (
         "answered-before-persist led-before-persist commit-before-persist cause-no-persist",
         Log,
-        &[
-            Unsaved,
-            Persist,
-            Call,
-            Lacks(Reply, why::RELIES),
-            Lacks(Term, why::NEEDS_PERSIST),
-            Guard,
-        ],
+        UNSAVED,
     ),
     ("snapshot-drops-suffix cause-suffix-dropped", Log, &[Write, Inner, Guard, Value]),
     ("snapshot-keeps-conflict", Log, &[Check(TERM), Write, Guard]),

@@ -4,6 +4,7 @@
 //! `places` in the `code` of that step to show, and its `story` is told in words.
 
 mod code;
+mod elsewhere;
 mod leads;
 mod mistakes;
 mod picker;
@@ -33,6 +34,12 @@ use timeline::Timeline;
 
 /// The clues that say more than the sentence of their wrong step.
 const FULL_CLUES: [&str; 2] = ["clue-vote-changed", judged::COUNTED_UNSAVED.code];
+
+/// The clues that are only a value, which the headline or the steps have.
+const BARE_CLUES: [&str; 2] = [judged::VALUE_WAS.code, judged::LOG_ENDED.code];
+
+/// The maximum number of usual mistakes that are offered.
+const SUSPECTS_MAX: usize = 3;
 
 /// A run whose findings are being explained.
 struct Inquiry<'a> {
@@ -91,7 +98,7 @@ impl Evidence {
         let mut explanations = Vec::<Explanation>::new();
         for mut new in all {
             let has_same_cause = |known: &Explanation| {
-                new.class == Class::WrongStep && known.rule == new.rule && known.has_place_of(&new)
+                new.finding.duty().is_some() && known.rule == new.rule && known.has_place_of(&new)
             };
             if let Some(known) = explanations.iter_mut().find(|known| known.is_like(&new)) {
                 known.count += new.count;
@@ -144,6 +151,7 @@ impl<'a> Inquiry<'a> {
                 let headline = Some(&first.headline).filter(|_| first != found);
                 let clue =
                     first.clue.as_ref().filter(|clue| headline.is_none() || is_full(clue.code));
+                let clue = clue.filter(|clue| !BARE_CLUES.contains(&clue.code));
                 (clue.or(headline), None, self.suspects(first))
             }
         };
@@ -159,7 +167,7 @@ impl<'a> Inquiry<'a> {
             class: match (found.property, found.harm()) {
                 (Some(_), _) => Class::BrokenPromise,
                 (None, Harm::Damage) => Class::Stall,
-                (None, _) if duty.is_some() => Class::WrongStep,
+                (None, Harm::WrongStep) => Class::WrongStep,
                 (None, _) => Class::Note,
             },
             count: 1,
@@ -189,6 +197,7 @@ impl<'a> Inquiry<'a> {
         let has_source = !self.case.sources().files().is_empty();
         let open = found.causes.iter().filter(|one| one.ruled_out.is_none()).map(|one| one.cause);
         open.filter(fits)
+            .take(SUSPECTS_MAX)
             .map(|cause| if has_source { cause.without_shape() } else { cause })
             .collect()
     }

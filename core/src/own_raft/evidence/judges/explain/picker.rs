@@ -3,11 +3,13 @@
 use super::code::{Code, Line, mentions};
 use super::mistakes::Pick;
 use super::words as why;
+use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
 use crate::evidence::report::Place;
 use crate::evidence::run::Names;
 use crate::evidence::source::{Section, Variable};
-use crate::sentence::Word;
+use crate::sentence::{Fact, Word};
+use std::cell::OnceCell;
 
 /// The maximum number of places of a finding.
 pub(super) const PLACES_MAX: usize = 3;
@@ -44,16 +46,29 @@ pub(super) struct Picker<'a> {
     pub(super) paths: &'a [Section<'a>],
     /// Whether the step removes entries, which it does before it adds any.
     pub(super) removes: bool,
+    /// The line that stands in for the step, once it is known.
+    pub(super) anchor: OnceCell<Option<Line<'a>>>,
     pub(super) places: Vec<Place>,
 }
 
 impl<'a> Picker<'a> {
     pub(super) fn add(&mut self, line: Line<'a>, word: &'static Word, variable: Variable) {
+        self.add_in(self.record, line, word, variable);
+    }
+
+    /// Adds a line that ran in another record.
+    pub(super) fn add_in(
+        &mut self,
+        record: usize,
+        line: Line<'a>,
+        word: &'static Word,
+        variable: Variable,
+    ) {
         if self.places.len() < PLACES_MAX && !self.has(&line) {
             self.places.push(Place {
                 at: line.place(),
                 function: line.function.map(|function| function.name.clone()),
-                record: self.record,
+                record,
                 why: say_of(word, variable, self.names),
                 is_missing: OMISSIONS.contains(&word),
             });
@@ -118,7 +133,7 @@ impl<'a> Picker<'a> {
     }
 
     fn anchor(&self) -> Option<Line<'a>> {
-        Some(self.outer(self.inner()?.0, self.variable))
+        *self.anchor.get_or_init(|| Some(self.outer(self.inner()?.0, self.variable)))
     }
 
     /// The conditions that have let the step through, the nearest first. A response may be filled
@@ -297,11 +312,7 @@ impl<'a> Picker<'a> {
 }
 
 /// A reason, with the name of a variable if it has a place for one.
-pub(super) fn say_of(
-    word: &'static Word,
-    variable: Variable,
-    names: &Names,
-) -> crate::evidence::Statement {
+fn say_of(word: &'static Word, variable: Variable, names: &Names) -> Statement {
     let named = [
         ("name", variable),
         ("term", Variable::Term),
@@ -311,10 +322,7 @@ pub(super) fn say_of(
     let mut statement = say(word, &[]);
     for (fact, variable) in named {
         if word.english.contains(&format!("{{{fact}}}")) {
-            statement
-                .sentence
-                .facts
-                .push((fact, crate::sentence::Fact::name(&variable.name(names))));
+            statement.sentence.facts.push((fact, Fact::name(&variable.name(names))));
         }
     }
     statement

@@ -1,21 +1,19 @@
 //! Ranks the places in the source for the origin of a finding.
 
-use super::code::{Code, Line, mentions};
+use super::code::Code;
 use super::leads::Origin;
 use super::mistakes::{self, Pick};
 use super::picker::{PLACES_MAX, Picker};
-use super::timeline::changes;
 use super::{Inquiry, words as why};
 use crate::evidence::finding::Finding;
 use crate::evidence::judges::Advice;
 use crate::evidence::judges::docket::say;
-use crate::evidence::judges::steps::WrongStep;
+use crate::evidence::judges::steps::{WrongStep, duties};
 use crate::evidence::judges::{causes, words as judged};
-use crate::evidence::record::{Rpc, Stall, StallReason, What};
+use crate::evidence::record::{Rpc, StallReason, What};
 use crate::evidence::report::Place;
-use crate::evidence::source::{Sources, Variable, Wait};
-use crate::sentence::Word;
-use crate::types::NodeId;
+use crate::evidence::source::{Sources, Variable};
+use std::cell::OnceCell;
 
 impl<'a> Inquiry<'a> {
     /// The places, and the record whose code they are in.
@@ -41,10 +39,11 @@ impl<'a> Inquiry<'a> {
             _ => None,
         };
         let named = word.and(case.sent_at(record));
-        let code = match named.filter(|_| section.ran.is_empty()) {
-            Some(place) => Code::around(case.sources(), place),
-            None => Code::of(case.sources(), &section),
-        };
+        let mut code = Code::of(case.sources(), &section);
+        // Of a send, an apply or a panic, only a line is known, and perhaps the calls that led there.
+        if let Some(place) = named.filter(|_| section.function.is_none()) {
+            code.widen(place);
+        }
         let step = self.step_in(record);
         Picker {
             named: named.and_then(|place| code.at(place)).zip(word),
@@ -55,6 +54,7 @@ impl<'a> Inquiry<'a> {
             names: &case.run.names,
             paths: self.paths,
             removes: step.is_some_and(|step| step.removed.is_some()),
+            anchor: OnceCell::new(),
             places: Vec::new(),
         }
     }
@@ -91,9 +91,9 @@ impl<'a> Inquiry<'a> {
 
     fn of_step(&self, wrong: &WrongStep) -> Picker<'a> {
         let (usual, picks) = mistakes::picks_for(&[wrong.statement.code, wrong.duty.code]);
-        let is_own = matches!(picks.first(), Some(Pick::Unsaved | Pick::Seek(_)));
-        let variable = wrong.variable.filter(|_| is_own).or(usual).or(wrong.variable);
-        // The section that a response is named in begins after it has arrived.
+        let varies =
+            matches!(picks, [Pick::Unsaved, ..]) || wrong.duty == duties::OLD_RESPONSE_USED;
+        let variable = usual.filter(|_| !varies).or(wrong.variable);
         self.picked(wrong.record, variable.unwrap_or(Variable::Reply), picks)
     }
 
@@ -108,32 +108,34 @@ impl<'a> Inquiry<'a> {
         {
             return self.of_apply(found, *server);
         }
-        let durable = durable_in(found);
-        if cause.is_some_and(|cause| [causes::NOT_RESTORED, causes::CRASH_FORGETS].contains(&cause))
-        {
-            return self.of_restart(found.record, durable);
+        let mut code = cause.map_or("", |cause| cause.title.code);
+        if cause == Some(causes::HALF) && found.look == judged::LOOK_COMMIT {
+            code = duties::COMMIT_WITHOUT_MAJORITY.code;
         }
-        let code = cause.map_or("", |cause| cause.title.code);
-        let is_commit = found.look == judged::LOOK_COMMIT;
-        let code = if code == causes::HALF.title.code && is_commit {
-            "commit-without-majority"
-        } else {
-            code
-        };
-        let (usual, picks) = mistakes::picks_for(&[code]);
-        let variable = if cause == Some(causes::NO_PERSIST) { Some(durable) } else { usual };
-        let Some((record, variable)) = self.blamed(found, variable) else {
-            return self.picker(found.record, Variable::Reply);
-        };
-        self.picked(
-            record,
-            variable,
-            if Some(variable) == usual || cause == Some(causes::NO_PERSIST) {
-                picks
-            } else {
-                mistakes::picks_for(&[]).1
-            },
-        )
+        let (mut usual, picks) = mistakes::picks_for(&[code]);
+        if found.look == judged::LOOK_PERSIST {
+            let durable = durable_in(found);
+            if let Some(change) = self.unsaved_change(found, durable) {
+                return self.picked(change, durable, mistakes::UNSAVED);
+            } else if cause != Some(causes::NO_PERSIST) {
+                return self.of_restart(found.record, durable);
+            }
+            usual = Some(durable);
+        }
+        match self.blamed(found, usual) {
+            Some((at, variable)) if Some(variable) == usual => self.picked(at, variable, picks),
+            Some((at, variable)) => self.picked(at, variable, mistakes::USUAL),
+            None => self.picker(found.record, Variable::Reply),
+        }
+    }
+
+    /// The last change of a variable before the restart in a proof, if no write has followed it.
+    fn unsaved_change(&self, found: &Finding, variable: Variable) -> Option<usize> {
+        let (restart, _) = found.proof.iter().find(|(_, shows)| *shows == judged::RESTART)?;
+        let server = super::subject::actor(self.case, *restart)?;
+        let change = self.timeline.last_change(server, *restart, variable)?.now.at;
+        self.case.written_at(change, variable)?;
+        (self.case.has_saved(server, change, *restart) == Some(false)).then_some(change)
     }
 
     /// The record of a finding's proof that has written a variable, or else the one of its place.
@@ -170,150 +172,13 @@ impl<'a> Inquiry<'a> {
         let lock = unlocks.and_then(|record| case.section(record)?.lock);
         let why = match (unlocks, lock) {
             (Some(_), Some(lock)) => say(why::SECTION, &[("lock", &lock)]),
-            (Some(_), None) => say(why::UNLOCKS, &[]),
+            (Some(_), None) if !self.file.is_of_nodes(case.run) => say(why::UNLOCKS, &[]),
             _ if at == names.request_vote || at == names.append_entries => say(why::HANDLER, &[]),
             _ => say(why::NAMED, &[]),
         };
         let code = Code { sources: case.sources(), ran: Vec::new() };
         let function = code.at(&at).and_then(|line| Some(line.function?.name.clone()));
         Place { at, function, record: unlocks.unwrap_or(record), why, is_missing: false }
-    }
-
-    fn of_stall(&self, record: usize, stall: &Stall) -> Picker<'a> {
-        let (mut picker, cycle) = (self.picker(record, Variable::Reply), self.case.cycle(record));
-        // A lock may be held while waiting for another lock, but not for a channel or a call.
-        let waits_for_lock = |wait: &&Wait| cycle.iter().any(|other| other.holds == wait.waits);
-        let links = cycle.iter().filter(|wait| !waits_for_lock(wait)).chain(cycle);
-        for Wait { at, holds, waits, .. } in links {
-            let (Some(line), Some(waits)) =
-                (at.as_deref().and_then(|at| picker.code.at(at)), waits)
-            else {
-                continue;
-            };
-            let count = picker.places.len();
-            picker.add(line, why::STANDS, Variable::Reply);
-            if let Some(new) = picker.places.get_mut(count) {
-                new.why = match holds {
-                    Some(holds) => say(why::WAITS_HOLDING, &[("waits", waits), ("holds", holds)]),
-                    None => say(why::WAITS, &[("waits", waits)]),
-                };
-            }
-        }
-        let last = picker.code.ran.iter().rfind(|line| line.text.starts_with("return")).copied();
-        let is_outer =
-            |line: &Line<'_>| line.function.map(|it| &*it.name) == picker.section.function;
-        if let Some(last) = last.filter(|last| stall.why == StallReason::Lock && is_outer(last)) {
-            picker.add(last, why::NEEDS_UNLOCK, Variable::Reply);
-        }
-        picker.pick(Pick::Write);
-        picker.pick(Pick::Inner);
-        if stall.why == StallReason::Panic {
-            picker.pick(Pick::Guard);
-            picker.pick(Pick::Value);
-        }
-        picker
-    }
-
-    /// The places for entries that are applied out of order.
-    fn of_apply(&self, found: &Finding, server: NodeId) -> Picker<'a> {
-        let (case, mut picker) = (self.case, self.picker(found.record, Variable::Applied));
-        let Some((send, _)) = picker.named else { return picker };
-        let applied = Variable::Applied.name(&case.run.names).replace('_', "").to_ascii_lowercase();
-        let moves =
-            |line: &Line<'a>| line.assignment().is_some_and(|(name, _)| mentions(name, &applied));
-        let mut own: Vec<_> = picker.code.ran.iter().copied().filter(moves).collect();
-        crate::sorted::sort_few(&mut own, |one, other| {
-            one.number.abs_diff(send.number) < other.number.abs_diff(send.number)
-        });
-        let since = found.proof.first().map_or(0, |(at, _)| *at);
-        let mut steps =
-            self.timeline.of(server, found.record).iter().rev().take_while(|it| it.now.at > since);
-        let knows_snapshots = own.iter().any(|line| mentions(line.text, "include|snapshot|base"));
-        let elsewhere = steps.find_map(|step| {
-            let other = self.picker(step.now.at, Variable::Applied);
-            let line = |variable| other.code.at(case.written_at(step.now.at, variable)?);
-            let installs = changes(step, Variable::Base)
-                && step.now.first > step.before.commit.map(|it| it + 1);
-            let (line, word) = match line(Variable::Applied) {
-                Some(line) => (line, why::WRITES),
-                None => {
-                    let line = [Variable::Commit, Variable::Base, Variable::Log]
-                        .into_iter()
-                        .find_map(line);
-                    (line.filter(|_| installs && !knows_snapshots)?, why::NEEDS_APPLIED)
-                }
-            };
-            (!line.is_beside(&send)).then_some((step.now.at, line, word))
-        });
-        if let Some((record, line, word)) = elsewhere {
-            picker.record = record;
-            picker.add(line, word, Variable::Applied);
-            picker.record = found.record;
-        }
-        let is_overtaken =
-            found.causes.first().is_some_and(|first| first.cause == causes::TWO_APPLIERS);
-        if is_overtaken || own.is_empty() {
-            picker.pick(Pick::Write);
-        }
-        let room = PLACES_MAX.saturating_sub(picker.places.len() + usize::from(!is_overtaken));
-        own.into_iter().take(room).for_each(|line| picker.add(line, why::MOVES, Variable::Applied));
-        picker.pick(Pick::Write);
-        picker
-    }
-
-    /// The places for a variable that was persisted, and is lost in a restart all the same.
-    fn of_restart(&self, record: usize, variable: Variable) -> Picker<'a> {
-        let mut picker = self.picker(record, variable);
-        let name = |variable: Variable| {
-            format!(
-                ".{}",
-                variable.name(&self.case.run.names).replace('_', "").to_ascii_lowercase()
-            )
-        };
-        let own = name(variable);
-        let any = [Variable::Term, Variable::Vote, Variable::Log].map(name).join("|");
-        let code = &picker.code;
-        let body_with = |call: &str| {
-            let has =
-                |body: &Vec<Line<'a>>, words| body.iter().any(|line| mentions(line.text, words));
-            code.functions().map(|it| code.body(it)).find(|body| has(body, call) && has(body, &any))
-        };
-        let (writer, reader) =
-            (body_with("encode(").unwrap_or_default(), body_with("decode(").unwrap_or_default());
-        let encodes = |words: &str| {
-            let is_print =
-                |line: &Line<'_>| line.text.contains('%') || !mentions(line.text, "encode|{|:");
-            writer.iter().rfind(|line| mentions(line.text, words) && !is_print(line)).copied()
-        };
-        let sets = |line: &&Line<'a>, words: &str| {
-            line.assignment().is_some_and(|(name, _)| mentions(name, words))
-                || mentions(line.text, words) && mentions(line.text, "decode(")
-        };
-        let restores = |words: &str| reader.iter().rfind(|line| sets(line, words)).copied();
-        let reads = |line: &Line<'a>| {
-            reader.first().and_then(|it| it.function).is_some_and(|it| line.calls(it))
-        };
-        let reset = code.functions().find_map(|function| {
-            let body = code.body(function);
-            body.iter()
-                .skip_while(|line| !reads(line))
-                .skip(1)
-                .find(|line| sets(line, &own))
-                .copied()
-        });
-        let missing =
-            |find: &dyn Fn(&str) -> Option<Line<'a>>| find(&any).filter(|_| find(&own).is_none());
-        let lines: [(_, &'static Word); 5] = [
-            (missing(&encodes), why::NEEDS_ENCODING),
-            (missing(&restores), why::NEEDS_RESTORING),
-            (reset, why::RESETS),
-            (restores(&own), why::RESTORES),
-            (encodes(&own), why::ENCODES),
-        ];
-        for (line, word) in lines {
-            line.into_iter().for_each(|line| picker.add(line, word, variable));
-        }
-        picker
     }
 }
 

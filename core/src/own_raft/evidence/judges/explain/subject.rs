@@ -54,6 +54,11 @@ pub(super) fn index_of(found: &Finding) -> Option<i64> {
     number_in(&found.headline, &["index", "entry", "from"])
 }
 
+/// Whether a finding is about the order of applies, and not about what an entry is.
+pub(super) fn is_of_order(found: &Finding) -> bool {
+    [judged::LOOK_APPLY, judged::LOOK_NODE_APPLY].contains(&found.look)
+}
+
 /// The server that acts in a record.
 pub(super) fn actor(case: &Case<'_>, at: usize) -> Option<NodeId> {
     match case.run.records[at].what {
@@ -89,7 +94,10 @@ impl Subject {
         let actors = found.proof.iter().filter_map(|(at, _)| actor(case, *at));
         let mut subject = Self {
             servers: actors.chain(found.server).collect(),
-            terms: number_in(&found.headline, &["term"]).into_iter().collect(),
+            terms: ["term", "before"]
+                .iter()
+                .filter_map(|name| number_in(&found.headline, &[name]))
+                .collect(),
             since: found.proof.first().map_or(found.record, |(at, _)| *at),
             ..Self::default()
         };
@@ -110,7 +118,7 @@ impl Subject {
             let missed = missed_entry(case, timeline, found.record, earlier);
             subject.index = missed.map(|(index, _)| index);
             subject.servers.extend(missed.and_then(|(_, server)| server));
-        } else if found.look != judged::LOOK_APPLY {
+        } else if !is_of_order(found) {
             let applied = match case.run.records[found.record].what {
                 What::Applied { index, .. } => Some(index),
                 _ => None,
@@ -162,8 +170,7 @@ fn missed_entry(
         let believed = matched.and_then(|all| all.get((step.server.0 - case.run.first) as usize));
         step.now.last.is_some() && step.now.commit.max(believed.copied()) > step.now.last
     };
-    let is_loss =
-        |found: &&&Finding| found.harm() == Harm::Damage && found.look != judged::LOOK_APPLY;
+    let is_loss = |found: &&&Finding| found.harm() == Harm::Damage && !is_of_order(found);
     let lost = earlier.iter().filter(is_loss).find_map(|one| Some((index_of(one)?, one.server)));
     lost.or_else(|| after_end(timeline.latest(record).find(is_overrated)?))
 }

@@ -11,6 +11,7 @@ use crate::evidence::judges::words as label;
 use crate::evidence::record::{Role, Rpc, What};
 use crate::evidence::source::Variable;
 use crate::sentence::{Fact, Word};
+use crate::types::NodeId;
 use std::fmt::Display;
 
 /// The fields that are known, as in "`prevLogIndex` 3, `leaderCommit` 2".
@@ -50,7 +51,7 @@ impl Inquiry<'_> {
         } else if shows == label::OPERATION {
             return self.tell_call(record);
         }
-        let of = |word, server: &crate::types::NodeId, name, number: i64| {
+        let of = |word, server: &NodeId, name, number: i64| {
             say(word, &[("server", server), (name, &number)])
         };
         Some(match &case.run.records[record].what {

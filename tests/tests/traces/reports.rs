@@ -1,0 +1,322 @@
+//! From a finding to its cause, its steps and its lines.
+
+use crate::written::jsonl;
+use kvraft_core::evidence::{self, Class, Coverage, Explanation, Report};
+use kvraft_core::hunt;
+use serde_json::json;
+
+const SOURCE: &str = "func (rf *Raft) RequestVote(args *Args, reply *Reply) {
+	if args.Term < rf.currentTerm {
+		return
+	}
+	if rf.votedFor == -1 && rf.isUpToDate(args) {
+		rf.votedFor = args.From
+		reply.Granted = true
+	}
+}
+func (rf *Raft) isUpToDate(args *Args) bool {
+	return args.Index >= len(rf.log)-1 // line 11
+}
+func (rf *Raft) AppendEntries(args *Args, reply *Reply) {
+	if len(args.Entries) > 0 {
+		rf.log = append(rf.log[:args.Prev+1], args.Entries...) // line 15
+	}
+	reply.Success = true
+}
+func (rf *Raft) acknowledged(peer int) {
+	end := len(rf.log) - 1 // line 20
+	rf.matchIndex[peer] = end
+	needed := len(rf.peers) / 2
+	if rf.copies(end) >= needed {
+		rf.commitIndex = end
+	}
+}
+func (rf *Raft) persist() {
+	e.Encode(rf.currentTerm)
+	e.Encode(rf.log) // line 29
+}
+func (rf *Raft) readPersist() {
+	d.Decode(&rf.currentTerm)
+	d.Decode(&rf.log)
+}
+func (rf *Raft) termAt(index int) int {
+	return rf.log[index].Term // line 36
+}
+func (rf *Raft) send(peer int) {
+	term := rf.termAt(rf.nextIndex[peer] - 1)
+	last := rf.termAt(len(rf.log) - 1) // line 40
+}";
+
+/// S0 leads term 2 with the vote of S1, which has acknowledged its entry.
+const LED: &str = r#"run servers=3 first=0 messages=all; start s=0 t=0; start s=1; start s=2
+    state s=0 term=0 vote=-1 role=follower commit=0 log=[0]
+    state s=1 term=0 vote=-1 role=follower commit=0 log=[0]
+    state s=2 term=0 vote=-1 role=follower commit=0 log=[0]
+    persist s=0; state s=0 term=2 vote=0 role=candidate
+    send m=1 s=0 to=1 rpc=vote term=2 lastLogIndex=0 lastLogTerm=0; receive m=1; persist s=1
+    state s=1 term=2 vote=0; answer m=1 term=2 ok=true; back m=1
+    state s=0 role=leader match=[0,0,0] next=[1,1,1]; persist s=0; state s=0 log=[0,"2:a"]
+    send m=2 s=0 to=1 rpc=append term=2 prevLogIndex=0 prevLogTerm=0 entries=["2:a"]; receive m=2
+    persist s=1; state s=1 log=[0,"2:a"]; answer m=2 term=2 ok=true; back m=2
+    state s=0 commit=1 match=[0,1,0];"#;
+
+/// The members of a line for which these lines of [`SOURCE`] ran, and wrote these variables.
+fn path(ran: &[u32], wrote: &[(&str, u32)]) -> String {
+    let wrote = wrote.iter().map(|(name, line)| (*name, format!("raft.go:{line}")));
+    format!("ran={} wrote={}", json!({ "raft.go": ran }), wrote.collect::<serde_json::Value>())
+}
+
+fn source() -> String {
+    let lines = || (1..).zip(SOURCE.lines());
+    let functions = lines().filter_map(|(first, line)| {
+        let name = line.strip_prefix("func (rf *Raft) ")?.split('(').next()?;
+        let (last, _) = lines().find(|(number, line)| *number > first && *line == "}")?;
+        Some(json!([format!("Raft.{name}"), first, last]))
+    });
+    let functions: Vec<_> = functions.collect();
+    json!({"e": "source", "file": "raft.go", "text": SOURCE, "functions": functions}).to_string()
+}
+
+fn report_of(trace: &str) -> Report {
+    let file = evidence::read(trace).unwrap_or_else(|error| panic!("{error}"));
+    hunt::report(&file, &file.runs[0], &file.review(&file.runs[0]))
+}
+
+/// The explanations of some lines after [`LED`], with the source.
+fn explained(lines: &str) -> Vec<Explanation> {
+    report_of(&(jsonl(&format!("{LED}{lines}")) + &source())).explanations
+}
+
+fn places(found: &Explanation) -> Vec<(&str, &str)> {
+    found
+        .places
+        .iter()
+        .map(|place| (place.at.trim_start_matches("raft.go:"), place.why.code))
+        .collect()
+}
+
+fn steps(found: &Explanation) -> Vec<String> {
+    found.steps.iter().map(|step| step.statement.sentence.to_string()).collect()
+}
+
+fn cause(found: &Explanation) -> &'static str {
+    found.cause.as_ref().map_or("", |cause| cause.code)
+}
+
+fn suspects(found: &Explanation) -> Vec<&'static str> {
+    found.suspects.iter().map(|cause| cause.title.code).collect()
+}
+
+/// S1 votes for S2, which lacks the committed entry.
+fn stale_election() -> String {
+    let path = path(&[1, 2, 5, 11, 6, 7], &[("vote", 6), ("reply", 7)]);
+    format!(
+        "persist s=2; state s=2 term=3 vote=2 role=candidate
+         send m=8 s=2 to=1 rpc=vote term=3 lastLogIndex=0 lastLogTerm=0; receive m=8; persist s=1
+         state s=1 term=3 vote=2 {path}; answer m=8 term=3 ok=true {path}; back m=8
+         state s=2 role=leader"
+    )
+}
+
+#[test]
+fn the_wrong_step_is_the_cause_and_is_not_told_again() {
+    let [found] = &explained(&stale_election())[..] else { panic!("not one explanation") };
+    assert_eq!((&*found.kind, cause(found)), ("leader-completeness", "stale-candidate"));
+    assert_eq!(places(found)[..2], [("11", "why-decides"), ("5", "why-decides")]);
+    assert_eq!(found.places[0].function.as_deref(), Some("Raft.isUpToDate"));
+    let steps = steps(found);
+    for told in [
+        "S0 adds entry 1 in term 2.",
+        "S0 commits up to index 1.",
+        "S2 asks S1 for its vote in term 3 (`lastLogIndex` 0, `lastLogTerm` 0).",
+    ] {
+        assert!(steps.iter().any(|step| step == told), "{told} in {steps:#?}");
+    }
+    let marked: Vec<_> = found.steps.iter().filter(|step| step.is_cause).collect();
+    assert_eq!(
+        marked.iter().map(|step| step.statement.code).collect::<Vec<_>>(),
+        ["stale-candidate"]
+    );
+    assert!(found.suspects.is_empty() && found.rule.is_some());
+}
+
+/// A late request makes S1 drop entry 2.
+fn late_cut() -> String {
+    let path = path(&[13, 14, 15, 17], &[("log", 15), ("reply", 17)]);
+    format!(
+        r#"send m=3 s=0 to=1 rpc=append term=2 prevLogIndex=0 prevLogTerm=0 entries=["2:a"]
+        persist s=0; state s=0 keep=2 log=["2:b"]
+        send m=4 s=0 to=1 rpc=append term=2 prevLogIndex=1 prevLogTerm=2 entries=["2:b"]
+        receive m=4; persist s=1; state s=1 keep=2 log=["2:b"]; answer m=4 term=2 ok=true; back m=4
+        COMMIT; receive m=3 t=19; persist s=1; state s=1 log=[0,"2:a"] at=raft.go:18 {path}
+        answer m=3 term=2 ok=true;"#
+    )
+}
+
+#[test]
+fn an_earlier_wrong_step_about_another_entry_is_no_cause() {
+    let all = explained(&(late_cut().replace("COMMIT", "") + &stale_election()));
+    let told: Vec<_> = all.iter().map(|one| (one.class, cause(one), one.headline.code)).collect();
+    let lost = (Class::BrokenPromise, "stale-candidate", "committed-missing");
+    assert_eq!(told, [lost, (Class::WrongStep, "", "cut-without-conflict")]);
+}
+
+#[test]
+fn the_place_is_the_assignment_and_not_the_unlock() {
+    let found = &explained(&late_cut().replace("COMMIT", "state s=0 commit=2 match=[0,2,0]"))[0];
+    assert_eq!((found.headline.code, cause(found)), ("committed-cut", "cut-without-conflict"));
+    assert_eq!(found.finding.at.as_deref(), Some("raft.go:15"));
+    assert_eq!(places(found), [("15", "why-writes"), ("14", "why-lets-through")]);
+    let late = "The request of S0 reaches S1 after 19 ms, later than a newer one.";
+    assert!(steps(found).iter().any(|step| step == late), "{:#?}", steps(found));
+}
+
+#[test]
+fn a_missing_persist_is_placed_after_its_write() {
+    let path = path(&[13, 14, 15, 17], &[("log", 15), ("reply", 17)]);
+    let found = &explained(&format!(
+        r#"send m=3 s=0 to=2 rpc=append term=2 prevLogIndex=0 prevLogTerm=0 entries=["2:a"]
+        receive m=3; state s=2 term=2 log=[0,"2:a"] {path}; answer m=3 term=2 ok=true"#
+    ))[0];
+    assert_eq!(places(found)[..2], [("15", "why-needs-persist"), ("17", "why-relies")]);
+    assert!(found.places[0].is_missing);
+}
+
+#[test]
+fn a_commit_without_a_majority_is_blamed_on_the_count_or_on_what_misled_it() {
+    let path = path(&[20, 21, 22, 23, 24], &[("match", 21), ("commit", 24)]);
+    for (matched, expected, lines) in [
+        ("[0,1,0]", "commit-without-majority", ["22", "24"]),
+        ("[0,2,0]", "match-unproven", ["21", "20"]),
+    ] {
+        let all = explained(&format!(
+            r#"persist s=0; state s=0 keep=2 log=["2:b"]; state s=0 commit=2 match={matched} {path}"#
+        ));
+        let found = all.iter().find(|one| one.kind == "committed-on-quorum").expect("it is broken");
+        let places: Vec<_> = places(found).into_iter().map(|(line, _)| line).collect();
+        assert_eq!(cause(found), expected);
+        assert!(places[0] == lines[0] && places.contains(&lines[1]), "{places:?}");
+    }
+}
+
+#[test]
+fn a_vote_that_is_not_encoded_is_placed_in_persist() {
+    let found = &explained(r#"crash s=1; start s=1; state s=1 term=2 vote=-1 log=[0,"2:a"]"#)[0];
+    assert_eq!(places(found), [("29", "why-needs-encoding"), ("33", "why-needs-restoring")]);
+    assert!(
+        found.suspects.iter().all(|cause| cause.shape.is_empty()) && !found.suspects.is_empty()
+    );
+}
+
+#[test]
+fn a_panic_in_a_helper_is_placed_at_its_call() {
+    let stall = r#"stall why=panic text=oops at=raft.go:36 ran={"raft.go":[39,36]}"#;
+    let found = &explained(stall)[0];
+    assert_eq!(found.class, Class::Stall);
+    assert_eq!(places(found), [("39", "why-calls"), ("36", "why-panics")]);
+}
+
+/// The first explanation of a run without source.
+fn first(lines: &str) -> Explanation {
+    report_of(&jsonl(lines)).explanations.remove(0)
+}
+
+fn open_causes(found: &Explanation) -> Vec<&'static str> {
+    let open = found.finding.causes.iter().filter(|suspect| suspect.ruled_out.is_none());
+    open.map(|suspect| suspect.cause.title.code).collect()
+}
+
+#[test]
+fn a_vote_that_the_winner_clears_is_told_as_that() {
+    let found = first(
+        "state s=0 term=1 vote=0 role=candidate; send m=1 s=0 to=2 rpc=vote term=1
+         send m=2 s=1 to=0 rpc=vote term=1; receive m=1; answer m=1 term=1 ok=true; back m=1
+         state s=0 vote=-1 role=leader at=x.go:40; receive m=2; answer m=2 term=1 ok=true",
+    );
+    assert_eq!(cause(&found), "clue-vote-changed-winning");
+    assert_eq!(open_causes(&found), ["cause-winner-clears"]);
+    assert_eq!(places(&found), [("x.go:40", "why-unlocks")]);
+}
+
+#[test]
+fn an_entry_that_a_crash_loses_is_not_blamed_on_the_vote() {
+    let all = report_of(&jsonl(
+        r#"run servers=3 first=0; persist s=0; state s=0 term=1 role=leader commit=0 from=1 log=[]
+        state s=2 term=1 role=follower commit=0 from=1 log=[]
+        state s=0 from=1 log=["1:a"] at=start.go:9; state s=1 term=1 commit=0 from=1 log=["1:a"]
+        state s=0 commit=1; crash s=0; start s=0; state s=0 term=1 role=follower from=1 log=[]
+        state s=2 term=2 role=leader"#,
+    ));
+    let found = &all.explanations[0];
+    assert_eq!((&*found.kind, cause(found)), ("leader-completeness", "clue-counted-unsaved"));
+    assert_eq!(suspects(found), ["cause-no-persist"]);
+    assert_eq!(found.places[0].at, "start.go:9");
+    assert!(steps(found).iter().any(|step| step == "S0 restarts after a crash."));
+}
+
+#[test]
+fn a_cause_that_the_run_contradicts_is_not_offered() {
+    for (lines, first_cause, contradicted) in [
+        (
+            r#"persist s=0; state s=0 keep=2 log=["2:b"]; state s=0 base=1 from=1 log=[2]"#,
+            "cause-suffix-dropped",
+            "cause-always-cut",
+        ),
+        (r#"state s=0 keep=2 log=["2:b"] commit=2"#, "cause-half", "cause-match-from-log"),
+        ("send m=3 s=1 to=2 rpc=append term=3", "cause-late-arguments", "cause-two-steps"),
+        (
+            "state s=2 term=7 role=candidate; state s=2 role=leader log=[0,2]",
+            "cause-half",
+            "cause-old-votes",
+        ),
+    ] {
+        let open = open_causes(&first(&format!("{LED}{lines}")));
+        assert!(open[0] == first_cause && !open.contains(&contradicted), "{open:?} in {lines}");
+    }
+}
+
+#[test]
+fn a_refusal_is_told_with_the_fields_of_its_response() {
+    let refusal = r#"send m=# s=0 to=2 rpc=append term=2 prevLogIndex=6 prevLogTerm=2 entries=[2]
+        answer m=# reply={"Term":2,"Success":false,"ConflictIndex":7}; back m=#;"#;
+    let refusals: String =
+        (10..70).map(|number| refusal.replace('#', &number.to_string())).collect();
+    let steps = steps(&first(&format!("{LED}{refusals}")));
+    let request = "S0 sends entry 7 to S2 in term 2 (`prevLogIndex` 6, `prevLogTerm` 2).";
+    assert_eq!(steps[..2], [request, "S2 refuses the request of S0 (`ConflictIndex` 7)."]);
+}
+
+#[test]
+fn the_decisions_of_a_hunt_are_among_the_steps_and_its_damage_is_told_once() {
+    let trace = jsonl(
+        "run servers=3 first=0 test=Hunt; apply t=1 s=0 index=1 text=a
+         decision t=5 n=1 what=crash s=2; apply t=9 s=1 index=1 text=b
+         say finding=conflict damage=true layer=raft text=Differs.",
+    );
+    let [found] = &report_of(&trace).explanations[..] else { panic!("not one explanation") };
+    let codes: Vec<_> = found.steps.iter().map(|step| step.statement.code).collect();
+    assert_eq!(codes, ["told-applies-command", "step-crash", "applied-other"]);
+    let said = &hunt::Verdict::read(&trace).expect("it is a trace").findings[0];
+    assert_eq!((&*found.kind, said.layer.map(|word| word.code)), ("conflict", Some("layer-raft")));
+    assert_eq!(said.explain(&trace).as_ref(), Some(found));
+}
+
+#[test]
+fn a_line_that_failing_runs_have_in_common_is_told_only_if_it_stands_out() {
+    let common = |failing: &[u32], passing: &[u32]| {
+        let run = |lines| {
+            format!(
+                r#"run servers=3; path n=1 ran={}; state s=0 path=1;"#,
+                json!({ "a.go": lines })
+            )
+        };
+        let file = evidence::read(&jsonl(&(run(failing).repeat(3) + &run(passing).repeat(4))));
+        let (file, mut coverage) = (file.expect("it is a trace"), Coverage::default());
+        file.runs.iter().enumerate().for_each(|(at, run)| coverage.add(&file, run, at < 3));
+        coverage.standing_out().map(|line| line.statement.sentence.to_string())
+    };
+    let told = "a.go:50 ran in all 3 failing runs, and in 0 of the 4 others.";
+    assert_eq!(common(&[1, 50, 51], &[1]).as_deref(), Some(told));
+    assert_eq!(common(&[1, 50, 90], &[1]), None);
+    assert_eq!(common(&[1, 50], &[1, 50]), None);
+}
