@@ -16,7 +16,7 @@ func TestSkips(t *testing.T) { t.Skip() }
 func TestUnnamed(*testing.T) { panic("it has run") }
 func TestComplains(t *testing.T) { t.Fatal("first\x1b[2K" + strings.Repeat("\nmore", 30) + "\nlast") }`)
 	tapAlone(t, folder, "-virtual -run Vanishes|Rejoin").exits(2).says("1 of 2 tests passed", "Without a result: TestVanishes")
-	tap(t, folder, "-virtual -run Vanishes -seeds 3").exits(2).says("TestVanishes has no result").lacks("no violation")
+	tap(t, folder, "-virtual -run Vanishes -seeds 3").exits(2).says("TestVanishes has no result").lacks("no broken promise")
 	tapAlone(t, folder, "-virtual -run Skips").exits(2).says(`TestSkips \(skipped\)`)
 	tapAlone(t, folder, "-virtual -run Unnamed").exits(1)
 	tapAlone(t, folder, "-virtual -run Complains -seeds 2").exits(1).says(`first\\u001b`, "last").lacks("\x1b")
@@ -42,12 +42,12 @@ func TestAHuntTellsTheLineOfAFindingAndItsWrongSteps(t *testing.T) {
 	t.Setenv("KVRAFT_BUG", "log-not-persisted")
 	tap(t, "lab/raft", "-hunt -seeds 60 -faults crash -shrink=false -failfast").exits(1).lacks("\x1b").
 		says(`Finding 1\. Damage: .*\nbroken promise \[conflict\]`, `--> \w+\.go:\d+ in Raft\.`, `repeat: .* -o .* -hunt -seeds 1`)
-	// This mistake does no damage, so the verdict stays.
-	t.Setenv("KVRAFT_BUG", "term-not-persisted")
-	o := tap(t, "lab/raft", "-hunt -seeds 33 -faults partition").exits(0).says(`wrong step \[`, `Seen in \d of 3 judged runs`, "No finding in 33 runs")
+	// Without a crash this mistake does no damage, so the verdict stays.
+	t.Setenv("KVRAFT_BUG", "vote-not-persisted")
+	o := tap(t, "lab/raft", "-hunt -seeds 11 -faults loss").exits(0).says(`wrong step \[`, "Seen in 1 of 1 judged run", "No finding in 11 runs")
 	o.file = regexp.MustCompile(`Trace: (.*)`).FindStringSubmatch(o.output)[1]
 	o.judged().exits(0).says(`wrong step \[`)
-	tap(t, "lab/raft", "-hunt -seeds 33 -faults partition -json").exits(0).says(`"verdict":"clean".*"wrongSteps":\[\{"code":`)
+	tap(t, "lab/raft", "-hunt -seeds 11 -faults loss -json").exits(0).says(`"verdict":"clean".*"wrongSteps":\[\{"code":`)
 }
 
 func TestASearchTellsItsNotes(t *testing.T) {

@@ -30,8 +30,9 @@ impl Reported<'_> {
         }
         let tap = env::var(TAP_COMMAND).unwrap_or_else(|_| "go run kvraft-tap.go".to_owned());
         if self.run.is_hunt() {
-            // A hunt first plays the runs that it has kept.
-            return Some(format!("{tap} -hunt -seeds 1 -shrink=false"));
+            // A hunt first plays the runs that it has kept, which are those with a finding.
+            let only_kept = if self.story.is_some() { " -seeds 1 -shrink=false" } else { "" };
+            return Some(format!("{tap} -hunt{only_kept}"));
         }
         (name.starts_with("Test") && is_plain(name)).then(|| match seed {
             // Go's scheduler is not seeded, so one run may not be enough.
