@@ -4,7 +4,7 @@ use super::header::Header;
 use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
-use super::paths::{self, Paths};
+use super::paths::Paths;
 use super::{fields, indexes, roles, sending, tails};
 use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::entries::Entries;
@@ -101,21 +101,15 @@ impl OpenRun {
             let origin = *self.origin.get_or_insert(if time > HOUR { time } else { 0 });
             self.time = self.time.max(time.saturating_sub(origin));
         }
+        self.paths.read((number, kind), line, &mut entries.asides.places);
         match kind {
             "state" | "entries" | "leader" | "candidate" | "follower" | "vote" | "commit"
             | "apply" | "snapshot" | "persist" | "told" | "propose" => {
                 self.of_server(kind, line, entries)?;
-                self.paths.read((number, kind), line, &mut entries.asides.places);
             }
-            "send" => {
-                self.send(line, entries)?;
-                self.paths.read((number, kind), line, &mut entries.asides.places);
-            }
+            "send" => self.send(line, entries)?,
             "receive" | "recv" => self.handle(line, false)?,
-            "answer" | "done" => {
-                self.handle(line, true)?;
-                self.paths.read((number, kind), line, &mut entries.asides.places);
-            }
+            "answer" | "done" => self.handle(line, true)?,
             "back" | "lost" => self.back(line, kind == "lost")?,
             "crash" | "start" => self.life(line, kind == "start")?,
             "cut" | "mend" => self.link(line, kind == "mend")?,
@@ -128,18 +122,11 @@ impl OpenRun {
                 entries.asides.add(number, Aside::Unseen(key));
                 self.text(number);
             }
-            "stall" => {
-                self.stall(line)?;
-                self.paths.read((number, kind), line, &mut entries.asides.places);
-                if let Some(cycle) = paths::cycle(line) {
-                    entries.asides.places.add_cycle(number, cycle);
-                }
-            }
+            "stall" => self.stall(line)?,
             "test" => self.test(line)?,
             _ => {
                 let server = self.server(line, &["s"]).ok().flatten();
                 self.push(What::Said { server }, false);
-                self.paths.read((number, kind), line, &mut entries.asides.places);
                 return Ok(kind == "say" || kind == "decision");
             }
         }

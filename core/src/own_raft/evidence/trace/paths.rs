@@ -47,14 +47,15 @@ impl Paths {
         line: &Object<'_>,
         places: &mut Places,
     ) {
-        let (mut taken, mut handled, mut description) = (None, None, String::new());
-        let mut at = None;
+        // Many lines are of these kinds, and the program has no part in them.
+        if matches!(kind, "receive" | "back" | "lost") {
+            return;
+        }
+        let (mut taken, mut handled, mut at, mut description) = (None, None, None, String::new());
         for member in line.members() {
             match member.name {
                 "path" => taken = member.id().ok().and_then(|n| self.numbered.get(&n)).copied(),
-                "m" if !matches!(kind, "send" | "answer" | "done" | "say" | "decision") => {
-                    handled = member.id().ok()
-                }
+                "m" if kind == "state" => handled = member.id().ok(),
                 "at" if kind != "state" => at = member.text().ok(),
                 name if OF_PATH.contains(&name) => description.extend([name, member.json]),
                 _ => {}
@@ -76,6 +77,10 @@ impl Paths {
             && let Some(written) = written(line)
         {
             places.add_written(number, written);
+        } else if kind == "stall"
+            && let Some(cycle) = cycle(line)
+        {
+            places.add_cycle(number, cycle);
         }
     }
 }
@@ -130,7 +135,7 @@ fn written(line: &Object<'_>) -> Option<Written> {
 }
 
 /// The threads in a `stall` line.
-pub(super) fn cycle(line: &Object<'_>) -> Option<Vec<Wait>> {
+fn cycle(line: &Object<'_>) -> Option<Vec<Wait>> {
     let wait = |item: Member<'_>| {
         let item = item.object().ok()?;
         let [function, at, holds, waits] =
