@@ -100,7 +100,7 @@ impl ReportView {
         };
         Self {
             explanations: report.explanations.iter().map(view).collect(),
-            account: file.account(run, judged.review(at)).as_ref().map(AccountView::from),
+            account: report.account.as_ref().map(AccountView::from),
             opens: file.opening(run, report).and_then(|opening| {
                 let Opening::Explanation(at) = opening else { return Some(-1) };
                 at.try_into().ok()

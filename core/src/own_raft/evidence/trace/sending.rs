@@ -48,7 +48,7 @@ impl Evidence {
         let origin = self.entries.asides.origin(run.first_line());
         let (kind, after) = origin.opens.as_ref()?;
         if kind == ACCOUNT {
-            return run.has_failed().then_some(Opening::Account);
+            return report.account.as_ref().map(|_| Opening::Account);
         }
         let line = origin.header.saturating_add(after.unwrap_or(0));
         let all = report.explanations.iter().enumerate().filter(|(_, one)| one.kind == *kind);
@@ -66,7 +66,7 @@ impl Evidence {
     ) -> Vec<Excerpt<'_>> {
         let sources = self.sources(run);
         let mut found = BTreeMap::new();
-        for place in &self.places_to_send(run, report, opening) {
+        for place in self.places_to_send(run, report, opening) {
             let Some(mut excerpt) = sources.excerpt(place, AROUND) else { continue };
             if let Some(Function { first, last, .. }) = sources.function_at(place) {
                 excerpt.lines.retain(|(number, _)| (first..=last).contains(&number));
@@ -95,16 +95,16 @@ impl Evidence {
         run: &TestRun,
         report: &'a Report,
         opening: Opening,
-    ) -> Vec<String> {
-        let account = self.account(run, &self.review(run)).filter(|_| opening == Opening::Account);
-        let reason = account.as_ref().and_then(|account| account.explained_by);
+    ) -> Vec<&'a str> {
+        let account = report.account.as_ref().filter(|_| opening == Opening::Account);
+        let reason = account.and_then(|account| account.explained_by);
         let advice = account.iter().flat_map(|account| &account.advice);
-        let mut places: Vec<_> = advice.filter_map(|advice| advice.at.clone()).collect();
+        let mut places: Vec<_> = advice.filter_map(|advice| advice.at.as_deref()).collect();
         for (at, one) in report.explanations.iter().enumerate() {
             if opening == Opening::Explanation(at) || reason == Some(one.finding.record) {
-                places.extend(one.places.iter().map(|place| place.at.clone()));
+                places.extend(one.places.iter().map(|place| &*place.at));
                 let cycle = self.cycle(run, one.finding.record);
-                places.extend(cycle.iter().filter_map(|wait| wait.at.clone()));
+                places.extend(cycle.iter().filter_map(|wait| wait.at.as_deref()));
             }
         }
         places
