@@ -67,6 +67,23 @@ fn only_the_lines_around_its_places_are_sent() {
 }
 
 #[test]
+fn the_places_of_the_sender_hold_unless_they_are_damaged() {
+    let trace = sent(SAMPLE, 0, Opening::Explanation(0));
+    let (header, rest) = trace.split_once('\n').expect("it has lines");
+    let first_place = |member: &str, value: Value| {
+        let mut header: Value = serde_json::from_str(header).expect("it is JSON");
+        header["explained"][0]["places"][0]["at"] = "far.go:1".into();
+        header["explained"][0]["places"][0][member] = value;
+        let file = read(&format!("{header}\n{rest}"));
+        report(&file, &file.runs[0]).explanations[0].places[0].at.clone()
+    };
+    assert_eq!(first_place("after", u32::MAX.into()), "far.go:1");
+    for (member, value) in [("code", json!("unknown")), ("after", json!(-1)), ("facts", json!(1))] {
+        assert_ne!(first_place(member, value), "far.go:1");
+    }
+}
+
+#[test]
 fn source_that_was_not_understood_is_not_sent() {
     let cut_off = r#"{"e":"source","file":"b.go","text":"a secret"#;
     let run = jsonl("run; source file=a.go from=0 text=secret; stall why=spin");

@@ -28,8 +28,6 @@ pub(super) struct Origin {
     pub(super) result: u32,
     /// The positions of its paths among those of the file.
     pub(super) paths: Range<usize>,
-    /// The kind of what it shows first, and the number of lines from its `run` line to there.
-    pub(super) opens: Option<(String, Option<u32>)>,
     /// Whether the servers speak the protocol of nodes.
     pub(super) is_of_nodes: bool,
 }

@@ -5,7 +5,7 @@ use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
 use super::paths::Paths;
-use super::{fields, indexes, roles, sending, tails};
+use super::{fields, indexes, roles, tails};
 use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::entries::Entries;
 use crate::evidence::error::{self, ReadError};
@@ -45,9 +45,7 @@ impl OpenRun {
         let (header, run) = Header::read(line)?;
         // Another type is no error: other programs may have a member of this name.
         let is_of_nodes = line.get(&["nodes"]).is_some_and(|nodes| nodes.json == "true");
-        let opens = sending::opens(line);
-        let place =
-            Origin { first: number, header: number, opens, is_of_nodes, ..Origin::default() };
+        let place = Origin { first: number, header: number, is_of_nodes, ..Origin::default() };
         Ok(Self { run, header, place, ..Self::default() })
     }
 

@@ -16,6 +16,8 @@ mod logs;
 
 mod object;
 
+mod opening;
+
 mod paths;
 
 mod roles;
@@ -26,7 +28,8 @@ mod tails;
 
 mod tally;
 
-pub use sending::{Opening, SENDING_WORDS};
+pub use opening::Opening;
+pub use sending::SENDING_WORDS;
 
 use super::error::{self, ReadError};
 use super::file::Evidence;

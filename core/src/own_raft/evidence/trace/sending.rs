@@ -2,6 +2,7 @@
 //! around the places of one explanation, or of the account.
 
 use super::object::Object;
+use super::opening::{Opening, explained, opens};
 use super::{bare, is_event};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::Statement;
@@ -22,41 +23,7 @@ words! {
 /// The number of lines that are sent before a place and after it, within its function.
 const AROUND: u32 = 8;
 
-/// The `kind` in `opens` that means the account.
-const ACCOUNT: &str = "account";
-
-/// What a run that was sent shows first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Opening {
-    /// The account of its failure.
-    Account,
-    /// The explanation at this position in its report.
-    Explanation(usize),
-}
-
-/// The `opens` of a `run` line: a kind, and the line of the finding, counted from that `run` line.
-pub(super) fn opens(line: &Object<'_>) -> Option<(String, Option<u32>)> {
-    let opens = line.get(&["opens"])?.object().ok()?;
-    let kind = opens.get(&["kind"])?.text().ok()?.into_owned();
-    Some((kind, opens.get(&["after"]).and_then(|after| after.count().ok())))
-}
-
 impl Evidence {
-    /// What a run asks to show first, if its report has that.
-    pub fn opening(&self, run: &TestRun, report: &Report) -> Option<Opening> {
-        let origin = self.entries.asides.origin(run.first_line());
-        let (kind, after) = origin.opens.as_ref()?;
-        if kind == ACCOUNT {
-            return report.account.as_ref().map(|_| Opening::Account);
-        }
-        let line = origin.header.saturating_add(after.unwrap_or(0));
-        let all = report.explanations.iter().enumerate().filter(|(_, one)| one.kind == *kind);
-        let distance = |record: usize| run.records.get(record).map(|it| it.line.abs_diff(line));
-        let nearest = all.min_by_key(|(_, one)| distance(one.finding.record));
-        nearest.map(|(at, _)| Opening::Explanation(at))
-    }
-
     /// The source that [`Evidence::to_send`] includes, in order. No line is in two excerpts.
     pub fn excerpts_to_send(
         &self,
@@ -128,17 +95,18 @@ impl Evidence {
         }
         let excerpts = self.excerpts_to_send(run, report, opening);
         let source = self.source_lines(run, &excerpts);
-        let opens = match opening {
-            Opening::Explanation(at) if let Some(one) = report.explanations.get(at) => {
-                let line = run.records.get(one.finding.record).map_or(0, |record| record.line);
-                let between = lines.keys().filter(|at| (origin.header + 1..=line).contains(at));
-                json!({ "kind": one.kind, "after": source.len() + between.count() })
-            }
-            Opening::Explanation(_) | Opening::Account => json!({ "kind": ACCOUNT }),
+        let later: Vec<u32> = lines.range(origin.header + 1..).map(|(at, _)| *at).collect();
+        let after = |record: usize| {
+            let line = run.records.get(record).map_or(0, |record| record.line);
+            source.len() + later.partition_point(|at| *at <= line)
         };
         let files: BTreeSet<_> = excerpts.iter().map(|excerpt| excerpt.file).collect();
         let header = lines.remove(&origin.header).unwrap_or(r#"{"e":"run"}"#);
-        let header = with(header, &json!({ "test": run.name, "opens": opens, "excerpts": files }));
+        let members = json!({
+            "test": run.name, "excerpts": files,
+            "opens": opens(report, opening, &after), "explained": explained(report, &after),
+        });
+        let header = with(header, &members);
 
         // The result may have come from the output of `go test` beside the trace.
         let result = run.result.as_ref().map(|it| json!({ "ok": it.is_passed, "text": it.text }));
