@@ -37,6 +37,7 @@ export const accountStyles = css`
     grid-template-columns: var(--chart-labels) minmax(0, 1fr);
     flex: 1;
     min-height: 13.5rem;
+    max-height: 16rem;
   }
   .cluster {
     margin-inline-end: var(--gap-4);
@@ -145,6 +146,7 @@ export const accountStyles = css`
     .moment {
       grid-template: 15rem 17rem / minmax(0, 1fr);
       flex: none;
+      max-height: none;
     }
     .cluster {
       margin: 0;

@@ -120,6 +120,7 @@ export class KvraftAccount extends LitElement {
       const open = (place: string): void => this.open(place, record);
       const time = recording.timeOf(record);
       const text = tell(evidence);
+      const see = html`<button class="link" @click=${() => void this.#see(time)}>${say('account.see', { time: momentText(time, recording, speech) })}</button>`;
       return html`<li>
         <i aria-hidden="true">${i + 1}</i>
         <div>
@@ -127,7 +128,7 @@ export class KvraftAccount extends LitElement {
           <p class="muted">${withPlaces(text, open)}</p>
           <p class="buttons">
             ${at === undefined || text.includes(at) ? nothing : placeLink(at, open)}
-            <button class="link muted" @click=${() => void this.#see(time)}>${say('account.see', { time: momentText(time, recording, speech) })}</button>
+            ${at === undefined && record === account.moment ? nothing : see}
           </p>
         </div>
       </li>`;

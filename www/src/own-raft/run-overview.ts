@@ -82,6 +82,10 @@ export function rowsOf(overview: OverviewView, recording: Recording, speech: Spe
   const isApart =
     longest !== undefined &&
     (committed === undefined || TEXT_HEIGHT < Math.abs(depth(longest.value) - depth(committed.value)));
+  // That judge needs the responses to AppendEntries, too.
+  const hasResponses = recording.run.promises.some(
+    ({ property, standing }) => property === 'followers-catch-up' && standing !== 'untold',
+  );
   const since = committed && momentText(committed.time, recording, speech).replace(' ', '\u00a0');
   return [
     {
@@ -127,7 +131,7 @@ export function rowsOf(overview: OverviewView, recording: Recording, speech: Spe
     {
       kind: 'ticks',
       labels: [
-        { name: say('whole.refusals'), figure: figure(refusals.at(-1)?.value ?? (recording.isText ? undefined : 0)) },
+        { name: say('whole.refusals'), figure: figure(refusals.at(-1)?.value ?? (hasResponses ? 0 : undefined)) },
       ],
       draw: () =>
         refusals.map(({ time }) => svg`<line class="tick" x1=${x(time)} x2=${x(time)} y1="28%" y2="72%"></line>`),
