@@ -83,7 +83,7 @@ export class KvraftOwnRaft extends LitElement {
   readonly #door: DoorActions = {
     choose: () => void this.#choose(),
     read: (text) => void this.enter([new File([text], '')]),
-    sample: (file) => void this.enter(Promise.all([fetchSample(file)])),
+    sample: (file) => void this.enter(fetchSample(file).then((sample) => [sample])),
   };
 
   async #choose(): Promise<void> {
@@ -102,11 +102,11 @@ export class KvraftOwnRaft extends LitElement {
     this.renderRoot.querySelector('input')?.click();
   }
 
-  #chosen(event: Event): void {
+  readonly #chosen = (event: Event): void => {
     const input = event.target as HTMLInputElement;
     void this.enter([...(input.files ?? [])]);
     input.value = '';
-  }
+  };
 
   /** Does something that takes the pressed button away, so the focus needs a new place. */
   async #thenEnter(work: () => void | Promise<void>): Promise<void> {

@@ -27,7 +27,7 @@ export interface Speech {
   readonly say: Say<typeof en>;
   /** A text of the room whose key ends in a word of the core; empty if there is none. */
   lookUp(key: string): string;
-  tell(phrase: PhraseView): string;
+  readonly tell: (phrase: PhraseView) => string;
   error(error: LabError): string;
   /** The name of a promise. */
   judge(property: string): string;
