@@ -164,5 +164,5 @@ func checkMessages(t *testing.T, lines []pathLine) {
 func TestAFlagLeavesTheSourceOut(t *testing.T) {
 	t.Setenv("KVRAFT_BUG", "index-out-of-range")
 	tapAlone(t, "lab/raft", "-virtual -run Snapshot3D -seeds 500 -source=false").exits(1).trace().
-		says(`"e":"path"`, `"why":"panic"`).lacks(`"e":"source"|package raft`)
+		says(`"e":"path"`, `"ran":.*"why":"panic"`).lacks(`"e":"source"|package raft`)
 }
