@@ -189,6 +189,14 @@ fn a_failed_test_has_its_account_before_an_earlier_finding() {
 }
 
 #[test]
+fn an_account_that_knows_nothing_does_not_hide_a_broken_promise() {
+    let failed = |leaders| led_by("TestOdd", leaders).replace(r#""ok":true"#, r#""ok":false"#);
+    let folder = Folder::with("odd", &[("one", &failed(&[0])), ("two", &failed(&[0, 1]))]);
+    assert_in_order(&folder.check("one"), &["FAIL  TestOdd", "failed test [TestOdd]"]);
+    assert_in_order(&folder.check("two"), &["be told)\n\nbroken promise [", "   1. "]);
+}
+
+#[test]
 fn only_tells_one_kind_and_names_the_kinds_that_there_are() {
     let trace = double_vote("TestVote", None) + &led_by("TestTwo", &[0, 1]);
     let folder = Folder::with("only", &[("t", &trace)]);

@@ -8,7 +8,7 @@ use std::env;
 const TAP_COMMAND: &str = "KVRAFT_TAP_COMMAND";
 
 /// Whether a text from a file may be part of a command that somebody pastes into a shell.
-fn is_plain(word: &str) -> bool {
+pub fn is_plain(word: &str) -> bool {
     word.starts_with(char::is_alphabetic)
         && word.chars().all(|c| c.is_alphanumeric() || "_.,-".contains(c))
 }

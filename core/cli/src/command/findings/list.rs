@@ -1,5 +1,6 @@
 //! One block for each finding, however many runs have it; the gravest first.
 
+use super::again::is_plain;
 use super::block::{Detail, STEPS_MAX};
 use super::{Reported, Setting, common, seconds};
 use crate::command::output::Line;
@@ -77,7 +78,9 @@ impl<'a> Example<'a> {
 
     /// Whether its run has an account that says more of the failure.
     fn follows_account(self) -> bool {
-        self.0.own_account().is_some_and(|account| !account.advice.is_empty())
+        self.0
+            .own_account()
+            .is_some_and(|account| !account.shares.is_empty() || account.at().is_some())
     }
 
     /// The first finding of a run is told with its steps, unless it is a mere note or follows an account.
@@ -184,7 +187,7 @@ impl<'a> Findings<'a> {
             }
         }
         lines.extend(common::in_words(self.runs, setting));
-        if let Some((short, trace)) = short.zip(trace) {
+        if let Some((short, trace)) = short.filter(|short| is_plain(short.kind())).zip(trace) {
             let kind = short.kind();
             let help =
                 format!("For all steps of a finding: kvraft-lab check {trace} --only {kind}");

@@ -16,7 +16,7 @@ pub use list::{Findings, Names};
 
 use super::story::Story;
 use kvraft_core::evidence::{
-    Account, Clock, Evidence, Explanation, Opening, Report, Review, TestRun,
+    Account, Class, Clock, Evidence, Explanation, Opening, Report, Review, TestRun,
 };
 use kvraft_core::hunt;
 
@@ -93,9 +93,15 @@ impl<'a> Reported<'a> {
         self.report.explanations.iter().position(is_reason)
     }
 
-    /// The account, if it needs a block of its own. A hunt has no test that could fail.
+    /// The account, if it needs a block of its own. A hunt has no test that could fail, and an
+    /// account that knows nothing adds nothing to a broken promise which may be the reason.
     fn own_account(&self) -> Option<&Account> {
-        self.report.account.as_ref().filter(|_| self.reason().is_none() && self.story.is_none())
+        let account = self.report.account.as_ref()?;
+        let is_suspect = |one: &Explanation| one.class == Class::BrokenPromise && !one.is_separate;
+        let says_more = !account.advice.is_empty()
+            || !account.shares.is_empty()
+            || !self.report.explanations.iter().any(is_suspect);
+        (says_more && self.reason().is_none() && self.story.is_none()).then_some(account)
     }
 
     /// The line in the file and the time of a record.
