@@ -118,7 +118,7 @@ fn judge(file: &Path, arguments: &Arguments) -> u8 {
         reader.expect_one_cluster();
     }
     match content::read(file, reader) {
-        Ok(Content::Evidence(evidence)) => judge_runs(file, evidence, arguments),
+        Ok(Content::Evidence(evidence)) => judge_runs(file, *evidence, arguments),
         Ok(Content::History(_)) if arguments.for_ta.is_some() || arguments.only.is_some() => {
             complain(&format!(
                 "{name}: `--only` and `--for-ta` are for traces; this is a history."
@@ -200,7 +200,7 @@ fn judge_runs(file: &Path, mut evidence: Evidence, arguments: &Arguments) -> u8 
             Some(Ok(words)) => say(&words),
             Some(Err(words)) => return refuse(&name, None, &words, arguments),
             None => {
-                say("Nothing was found and no test has failed, so no file for a TA is written.")
+                say("Nothing was found and no test has failed, so no file for a TA is written.");
             }
         }
     }

@@ -20,7 +20,7 @@ const KINDS: &str = "`check` reads a trace (raft.jsonl), the output of `go test`
 /// What a file contains.
 pub enum Content {
     History(Parsed),
-    Evidence(Evidence),
+    Evidence(Box<Evidence>),
 }
 
 /// Why a file cannot be checked.
@@ -71,7 +71,7 @@ pub fn read(file: &Path, mut of_runs: evidence::Reader) -> Result<Content, Failu
                 of_runs.bytes(&piece)?;
                 piece = next()?;
             }
-            return Ok(Content::Evidence(of_runs.end()?));
+            return Ok(Content::Evidence(of_runs.end()?.into()));
         }
         Ok(Document::History) | Err(Unknown::Empty) => None,
         found => Some(seeming(&found, &beginning)),
