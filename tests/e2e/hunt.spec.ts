@@ -40,34 +40,30 @@ test('a trace shows its damage, its class and its steps, each of which goes to i
 }) => {
   await open(page, 'en', '1-left-behind.jsonl', BEHIND);
   await expect(page.getByTestId('own-headline')).toHaveText('S2 has applied nothing.');
-  await expect(page.getByTestId('own-kind')).toHaveText('Damage A server never catches up');
+  await expect(page.getByTestId('own-kind')).toContainText('broken promise · A server never catches up');
   await expect(page.getByTestId('own-class')).toContainText(/This run needs a late request.*Look at your Raft first/s);
-  await expect(page.getByTestId('own-clue')).toContainText('S1 became leader of term 1');
   await expect(page.locator('kvraft-own-result').getByText(/\bfail/i)).toHaveCount(0);
   await expect(page.getByTestId('own-time')).toHaveText('900 ms');
   const steps = page.getByTestId('own-story').getByRole('button');
-  await expect(steps).toHaveText([
-    /1\s+S1 crashes, and is down until 0.650\ss/,
-    /✗\s+S1 became leader/,
-    /2\s+The AppendEntries/,
-    /3\s+S2 has/,
-  ]);
+  await expect(steps).toHaveText([/1\s+S1 crashes, and is down until 0.650\ss/, /2\s+The AppendEntries/, /3\s+S2 has/]);
   await steps.first().press('Enter');
   await expect(page.getByTestId('own-time')).toHaveText('400 ms');
   await expect(steps.first()).toHaveAttribute('aria-current', 'step');
+  await page.getByRole('button', { name: 'Findings: 2' }).click();
   expect(await problems(page)).toEqual([]);
 
-  await page.getByTestId('own-findings').getByRole('button', { name: 'Broken rule' }).click();
+  await page.getByTestId('own-findings').getByRole('button', { name: 'S1 became leader of term 1' }).click();
   await expect(page.getByTestId('own-class')).toContainText("The course's network can produce this run.");
-  await expect(steps).toHaveCount(2);
+  await expect(steps).toHaveText([/S1 crashes/, /S0 becomes leader/, /S1 became leader/]);
   expect(troubles).toEqual([]);
 });
 
 test('the door’s sample leads from the damage to the line of its cause', async ({ page }) => {
   await page.goto('./?lang=en#own-raft');
   await page.getByTestId('own-hunt-sample').click();
-  await expect(page.getByTestId('own-kind')).toContainText('Two commands at one index');
-  await expect(page.getByTestId('own-clue')).toContainText(/S1 removed the entry at index 2.*follower\.go:\d+/s);
+  await expect(page.getByTestId('own-headline')).toHaveText('S1 applied 3 at index 2, where S0 applied 2.');
+  await expect(page.getByTestId('own-clue')).toContainText(/S2 removed the entry at index 2.*follower\.go:\d+/s);
+  await expect(page.locator('kvraft-source .marked')).toContainText(/rf\.log = append.*\[1@1 2@1\] → \[1@1\]/s);
   await expect(page.getByTestId('own-again')).toContainText('kvraft-tap.go -hunt');
 });
 
@@ -77,7 +73,8 @@ test('the story is told in Chinese', async ({ page }) => {
   await expect(page.getByTestId('own-story')).toContainText('S1 崩溃，宕机到 0.650 s。');
   await page.getByTestId('own-another').click();
   await page.getByTestId('own-hunt-sample').click();
-  await expect(page.getByTestId('own-headline')).toHaveText('S1 在索引 2 应用 4，而 S2 在那里应用了 2。');
+  await expect(page.getByTestId('own-headline')).toHaveText('S1 在索引 2 应用了 3，而 S0 应用的是 2。');
+  await expect(page.getByTestId('own-story')).not.toContainText(/\b(the|is|to)\b/);
 });
 
 test('a node is hunted, and its finding is shrunk', async ({ page, troubles }) => {

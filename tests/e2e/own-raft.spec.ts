@@ -25,8 +25,13 @@ async function enter(lab: LabPage, query = 'lang=en'): Promise<Locator> {
 async function sample(lab: LabPage, query?: string): Promise<Locator> {
   const room = await enter(lab, query);
   await room.getByTestId('own-sample').click();
-  await expect(room.getByTestId('own-same')).toBeVisible();
+  await expect(room.getByTestId('own-story')).toBeVisible();
   return room;
+}
+
+/** Presses switches, or tabs in a narrow window. */
+async function show(room: Locator, ...panels: readonly string[]): Promise<void> {
+  for (const panel of panels) await room.locator(`button[data-panel=${panel}]`).click();
 }
 
 const choose = (room: Locator, text: string, name = 'raft.jsonl'): Promise<void> =>
@@ -69,31 +74,33 @@ test('the header has room for the door in the narrowest window of each desktop l
   }
 });
 
-test('the answer is a sentence, a variable and a place, with its proof and causes', async ({ lab }) => {
+test('the answer is a sentence, a variable and a place, with its story and its rule', async ({ lab }) => {
   const room = await sample(lab);
   await expect(room.getByTestId('own-headline')).toHaveText(TWICE);
   await expect(room.getByTestId('own-headline')).toBeFocused();
-  await expect(room.getByTestId('own-clue')).toContainText(/votedFor was still -1\..*election\.go:34/s);
+  await expect(room.getByTestId('own-clue')).toContainText(/votedFor.*election\.go:\d+/s);
+  await show(room, 'tests', 'judges', 'space-time');
   await expect(room.getByTestId('own-tests')).toContainText(/✗\s+broken\s+The test passes, but its run breaks 2 promises\./);
   await expect(room.getByTestId('own-promises')).toContainText('A recorded run has 16 judges.');
-  await expect(room.getByRole('button', { name: /server’s state/ }).first()).toBeVisible();
   await expect(room.getByTestId('own-facts').locator('td:last-child')).toHaveText(Array(5).fill(/^(now|crashed|[\d.]+ m?s)$/));
-  await expect(room.getByTestId('own-causes').locator('s', { hasText: 'A crash loses the vote' })).toBeVisible();
+  await expect(room.getByTestId('own-why')).not.toContainText('A crash loses the vote');
   await expect(room.getByRole('link', { name: 'Take the lesson' })).toHaveAttribute('href', /\?lesson=who-may-lead/);
   for (const answer of ['broken', 'holds', 'untold']) await expect(room.locator(`li[data-standing=${answer}]`).first()).toBeVisible();
 
   const granted = room.getByTestId('own-facts').locator('[data-server="0"] td').nth(1);
+  const steps = room.getByTestId('own-story').getByRole('button');
+  await steps.last().click();
   await expect(granted).toHaveText('S2, S1');
-  await room.getByRole('button', { name: /first vote/ }).click();
+  await steps.filter({ hasText: 'S0 → S2 VoteGranted true' }).click();
   await expect(granted).toHaveText('S2');
+  await show(room, 'lines');
   await expect(room.getByTestId('own-source')).toContainText('"VoteGranted":true');
 
   await room.getByRole('button', { name: /^S4 term 3 leader/ }).press('Enter');
-  await expect(room.getByTestId('own-inspector').getByRole('row', { name: /votedFor/ })).toContainText(/ago\s+line \d+/);
+  await expect(room.getByTestId('own-inspector').getByRole('row', { name: /votedFor/ })).toContainText(/m?s ago/);
   await room.getByTestId('plot').press('ArrowLeft');
   await expect(room.getByTestId('plot-says')).toContainText('S0 → S2 VoteGranted true');
 
-  await room.getByRole('tab', { name: 'Your lines' }).click();
   await room.getByTestId('own-search').fill('is the LEADER');
   await room.getByTestId('own-lines').press('Home');
   await expect(room.getByTestId('own-source')).toContainText('is the leader of term 1');
@@ -106,6 +113,8 @@ test('the answer is a sentence, a variable and a place, with its proof and cause
 
 test('a correct Raft runs beside it on one clock, and opens in the laboratory', async ({ lab, page }) => {
   const room = await sample(lab);
+  await room.getByTestId('own-story').getByRole('button').last().click();
+  await show(room, 'beside');
   await expect(room.getByTestId('own-same').locator('dd')).toContainText(['S2 and S1 won term 4', 'S2 won term 4']);
   const found = Number((await room.getByTestId('own-time').innerText()).replaceAll(/\D/g, ''));
   await room.getByTestId('own-beside').click();
@@ -129,7 +138,8 @@ test('clean runs, a standstill and calls of clients, dropped anywhere', async ({
   await drop(page, trace('stall'), 'raft.jsonl');
   await expect(room.getByTestId('own-headline')).toContainText('Time stands still');
   await expect(room.getByTestId('own-stall')).toContainText(/\.go:\d+/);
-  await expect(room.getByTestId('own-stalls')).toContainText(/Why the run stops\s+Time stands still/);
+  await show(room, 'findings');
+  await expect(room.getByTestId('own-findings')).toContainText(/Why the run stops\s+Time stands still/);
   expect(await problems(page)).toEqual([]);
   const call = { e: 'call', client: 1, key: 'x' };
   await drop(page, lines({ ...call, op: 'put', value: '1', answer: 'OK', call: 1, return: 2 }, { ...call, op: 'get', answer: { value: '2' }, call: 3, return: 4 }), 'raft.jsonl');
@@ -140,8 +150,9 @@ test('the failed test is in sight among many, and the logs open at the entry of 
   const room = await enter(lab);
   const passed = Array.from({ length: 30 }, (_, i) => lines({ e: 'run', test: `Test${i}` }, { e: 'test', ok: true }));
   await choose(room, passed.join('') + trace('lost-entry'));
+  await show(room, 'tests');
   await expect(room.getByTestId('own-tests').locator('[aria-current=true]')).toBeInViewport();
-  await room.getByRole('tab', { name: 'Logs' }).press('Enter');
+  await room.getByTestId('own-story').getByRole('button').first().click();
   const logs = room.locator('kvraft-logs');
   const { x, width } = (await logs.locator('.outline.lit').first().boundingBox())!;
   const index = await logs.locator('.indexes span').evaluateAll(
@@ -156,7 +167,6 @@ test('what a trace does not say is shown as unknown', async ({ lab }) => {
   const args = { Term: 2, PrevLogIndex: 2, PrevLogTerm: 1, Entries: ['2:<b>x</b>'] };
   await choose(room, lines({ e: 'run', servers: 3, first: 0 }, { e: 'send', m: 1, s: 0, to: 1, rpc: 'append', args }));
   await expect(room.getByRole('button', { name: 'S2 term – role unknown log – · commit –' })).toBeVisible();
-  await room.getByRole('tab', { name: 'Logs' }).click();
   await expect(room.locator('[data-log="1"] [data-index="1"]')).toHaveAccessibleName('entry 1, not in this trace');
   await expect(room.locator('[data-log="1"] [data-index="3"]')).toHaveAccessibleName(/entry 3, term 2.*seen only in messages/);
   await expect(room.locator('[data-log="1"] [data-index="3"] .cell')).toHaveText('<b>x</b>');
@@ -173,7 +183,7 @@ test('a log says how it was read, and keeps its lines', async ({ lab, page }) =>
   await expect(room.getByTestId('own-reading')).toContainText('003424 LEAD S2');
   expect(await problems(page)).toEqual([]);
   await room.getByTestId('own-show').click();
-  await room.getByRole('tab', { name: 'Your lines' }).click();
+  await show(room, 'lines');
   await expect(room.getByTestId('own-lines')).toContainText('<img src=x> says hello');
 
   await room.getByTestId('own-another').click();
@@ -209,10 +219,13 @@ test('the headline of a log claims no more than its lines show', async ({ lab })
 test('a comparison without a difference has one row, and says so', async ({ lab }) => {
   const room = await enter(lab);
   await choose(room, trace('double-vote'));
-  await room.getByRole('button', { name: /second vote/ }).click();
+  await room.getByTestId('own-story').getByRole('button').last().click();
+  await show(room, 'lines');
   // Up to the second vote: the second leader is not yet elected.
   const last = Number(/\d+/.exec(await room.getByTestId('own-source').innerText())?.[0]);
   await choose(room, trace('double-vote').split('\n').slice(0, last).join('\n'));
+  await expect(room.getByTestId('own-source')).toBeHidden();
+  await show(room, 'beside');
   await expect(room.getByTestId('own-same').locator('dt')).toHaveText(['Both']);
   await expect(room.getByTestId('own-same')).toContainText(/S2 won term 4\s+No difference shows here/);
 });
@@ -232,6 +245,8 @@ test('a Chinese finding has no English', async ({ page }) => {
   await room.getByTestId('own-sample').click();
   await expect(room.getByTestId('own-rule')).toContainText('一台服务器投出两票');
   await choose(room, trace('stall'));
+  await expect(room.getByTestId('own-stall')).toBeVisible();
+  await show(room, 'tests');
   await expect(room.getByTestId('own-tests')).toContainText('S0 拿着在 raft.go:126 得到的锁，停在 raft.go:136。');
 });
 
@@ -264,9 +279,11 @@ for (const [width, height, query] of [[1440, 900, 'lang=en&theme=light'], [390, 
     const room = await enter(lab, query);
     await check();
     await choose(room, trace('lost-entry'));
-    await expect(room.getByTestId('own-same')).toBeVisible();
-    for (const tabs of [[], ['logs', 'inspect'], ['beside']]) {
-      for (const tab of tabs) await room.locator(`[data-tab=${tab}]`).click();
+    await expect(room.getByTestId('own-story')).toBeVisible();
+    const switches = ['findings', 'tests', 'judges', 'inspect', 'space-time', 'lines', 'beside'];
+    for (const panels of width < 1000 ? [[], ['cluster'], ['inspect'], ['space-time'], ['beside']] : [[], switches]) {
+      await show(room, ...panels);
+      if (panels.includes('beside')) await expect(room.getByTestId('own-same')).toBeVisible();
       await check();
     }
   });

@@ -62,8 +62,10 @@ export class Recording {
 
   /** Whether the account of its failed test says more than its findings do. */
   get hasAccount(): boolean {
-    const { account } = this.report;
-    return account !== undefined && (account.explained_by === undefined || 0 < account.advice.length);
+    const { account, explanations } = this.report;
+    if (account === undefined) return false;
+    const hasReason = account.explained_by !== undefined || explanations.some((one) => one.class === 'broken-promise' && !one.is_separate);
+    return !hasReason || 0 < account.advice.length + account.shares.length;
   }
 
   get hasSource(): boolean {

@@ -234,7 +234,8 @@ export class KvraftOwnResult extends LitElement {
     ${screenLayout(this.#screen, {
       tests: () => this.#tests(),
       failed: this.#failed,
-      remarks: explanation === undefined ? forTeachers(evidence, origin, speech) : remarks(explanation, recording, speech),
+      remarks:
+        explanation === undefined ? forTeachers(evidence, origin, speech) : remarks(explanation, recording, speech),
       actions: html`${next && again(next, speech)} ${visit.subject === undefined ? nothing : keyed(recording, send)}`,
     })}`;
   }
@@ -274,7 +275,12 @@ export class KvraftOwnResult extends LitElement {
   protected override updated(): void {
     const screen = this.#screen;
     const visit = screen?.visit;
-    this.spotted({ run: visit?.recording.run.at, finding: visit?.subject, record: visit?.record, at: visit?.asked?.at });
+    this.spotted({
+      run: visit?.recording.run.at,
+      finding: visit?.subject,
+      record: visit?.record,
+      at: visit?.asked?.at,
+    });
     if (screen === undefined) return;
     if (this.#shown.has('beside') && !this.#isSimulated) void this.#simulate(screen.visit.recording);
     paintViews(this.renderRoot, screen);

@@ -47,14 +47,15 @@ export class ShownPanels implements Shown<Panel>, ReactiveController {
     this.#connected.abort();
   }
 
-  /** Scrolls each list to a new current row, without moving the page. */
+  /** Scrolls a new current row to the middle of its list if it is near an edge, without moving the page. */
   hostUpdated(): void {
     const rows = [...this.#host.renderRoot.querySelectorAll(CURRENT)];
     for (const row of rows.filter((each) => !this.#current.includes(each))) {
       const list = row.closest('.scroll');
       if (list === null) continue;
       const [{ top, bottom }, box] = [row.getBoundingClientRect(), list.getBoundingClientRect()];
-      list.scrollTop += Math.min(top - box.top, Math.max(0, bottom - box.bottom));
+      if (box.top <= top && bottom + (bottom - top) / 2 <= box.bottom) continue;
+      list.scrollTop += Math.min(top - box.top, (top + bottom - box.top - box.bottom) / 2);
     }
     this.#current = rows;
   }

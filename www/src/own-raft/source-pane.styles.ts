@@ -91,14 +91,14 @@ export const sourcePaneStyles = css`
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 0 var(--gap-2);
+    gap: 0 var(--gap-3);
   }
   .run-in :is(ul, ol) {
     flex: 1 1 16rem;
   }
-  .run-in li + li::before {
+  .run-in ul li:not(:last-child)::after {
     content: '·' / '';
-    margin-inline-end: var(--gap-2);
+    margin-inline-start: var(--gap-1);
   }
   .run-in [aria-current='true'] {
     font-weight: 700;

@@ -100,7 +100,7 @@ function marksOf({ at, place, section, changes }: Sight, { file }: SourceView, {
   const margin = new Map<number, string[]>();
   for (const change of changes) {
     const written = splitPlace(change.at ?? '');
-    if (written.file !== file) continue;
+    if (written.file !== file || (change.before === change.after && change.at !== at)) continue;
     const name = changes.filter((other) => other.at === change.at).length > 1 ? `${change.name} ` : '';
     margin.set(written.line, [...(margin.get(written.line) ?? []), name + changeText(change, speech)]);
   }

@@ -6,7 +6,7 @@ import type { Screen } from './screen.ts';
 import { withCode, type Speech } from './speech.ts';
 import { headlineOf } from './verdict.ts';
 
-/** The kinds of lines whose fields are shown below their step. */
+/** The kinds of lines whose fields are shown below their step. The story of a hunt is too long for that. */
 const OF_MESSAGES = new Set(['send', 'receive', 'answer', 'back']);
 
 function stepText(explanation: ExplanationView, { text }: ExplainedStepView, speech: Speech): string {
@@ -18,7 +18,8 @@ export function storyList(explanation: ExplanationView, { visit, speech }: Scree
   const { recording, step: current, firstStep } = visit;
   const row = (step: ExplainedStepView, at: number): TemplateResult => {
     const words = recording.words(step.record, speech);
-    const evidence = recording.isText || OF_MESSAGES.has(words?.line.kind ?? '') ? words?.whole : undefined;
+    const hasFields = explanation.caught === undefined && OF_MESSAGES.has(words?.line.kind ?? '');
+    const evidence = recording.isText || hasFields ? words?.whole : undefined;
     const looks = `${at === current ? 'open' : at > current ? 'later' : ''} ${at === firstStep && explanation.class !== 'stall' ? explanation.class : ''}`;
     return html`<li class=${looks}>
       <button aria-current=${at === current ? 'step' : 'false'} @click=${() => visit.goToStep(at)}>

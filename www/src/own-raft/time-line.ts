@@ -62,6 +62,8 @@ export function timeLine({ visit, speech, end, isPlaying, togglePlay }: Screen):
   const by = explanation === undefined ? 'line' : 'step';
   const captions = () =>
     steps.map(({ record }) => ({ tick: Math.floor(recording.timeOf(record)), say: {}, part: undefined }));
+  // Crowded numbers move aside, and would take the colour of another step's violation.
+  const marks = () => recording.order.marks.filter(({ kind }) => kind !== 'violation' || explanation === undefined);
   const clock = html`<span data-testid="own-time">${text(visit.time)}</span>`;
   return html`<div class="transport">
     ${button('back', say(`go.back.${by}`), () => visit.move(-1))}
@@ -70,7 +72,8 @@ export function timeLine({ visit, speech, end, isPlaying, togglePlay }: Screen):
     <p class="clock">
       ${step < 0 ? html`<b>${clock}</b>` : html`<b data-testid="own-count">${say('story.count', { step: step + 1, steps: steps.length })}</b> ${clock}`}
     </p>
-    <kvraft-scrubber .t=${t} .timeText=${text} .marks=${recording.order.marks} .captions=${guard([explanation], captions)} .caption=${step}
+    <kvraft-scrubber .t=${t} .timeText=${text} .marks=${guard([recording, explanation], marks)} .cause=${explanation?.class === 'broken-promise' ? visit.firstStep : undefined}
+      .captions=${guard([explanation], captions)} .caption=${step}
       .end=${end} .until=${end} .disabled=${false}></kvraft-scrubber>
   </div>`;
 }

@@ -109,7 +109,9 @@ export function findingVerdict(
   const kind = caught?.title === undefined ? finding.property && speech.judge(finding.property) : tell(caught.title);
   const facts = [
     isForeign(explanation, speech) ? html`<span lang="en">${shown(explanation.headline.text)}</span>` : kind,
-    caught === undefined ? say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) }) : say('verdict.hunt'),
+    caught === undefined
+      ? say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) })
+      : say('verdict.hunt'),
     run.seed === undefined ? undefined : say('seed', { seed: run.seed }),
     count > 1 ? say('times', { count: grouped(count) }) : undefined,
   ];

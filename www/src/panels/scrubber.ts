@@ -44,6 +44,7 @@ export class KvraftScrubber extends LitElement {
     bookmarks: { attribute: false },
     captions: { attribute: false },
     caption: { attribute: false },
+    cause: { attribute: false },
     requests: { attribute: false },
     wordOf: { attribute: false },
     end: { attribute: false },
@@ -60,6 +61,8 @@ export class KvraftScrubber extends LitElement {
   /** The captions of a scenario, and the place of the current one among them. */
   declare captions: readonly Caption[];
   declare caption: number;
+  /** The place of the caption that breaks a promise, where no mark says so. */
+  declare cause: number | undefined;
   /** More marks, for requests that are committed or stuck. */
   declare requests: readonly MarkView[];
   /** The word beside a mark; without it, marks have none. */
@@ -249,7 +252,7 @@ export class KvraftScrubber extends LitElement {
     const isWritten = i === caption || this.#hasRoomForNumbers;
     const part = this.#hasRoomForNumbers ? captions[i]?.part : undefined;
     // It may cover the sign of a violation, and then takes its colour.
-    const isBroken = signs.some((sign) => sign.kind === 'violation' && room * Math.abs(sign.at - at) < NUMBER_WIDTH / 2);
+    const isBroken = i === this.cause || signs.some((sign) => sign.kind === 'violation' && room * Math.abs(sign.at - at) < NUMBER_WIDTH / 2);
     return svg`<svg class="at number ${i === caption ? 'current' : i < caption ? 'gone-by' : ''} ${isBroken ? 'broken' : ''}" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)} data-caption=${i + 1}>
       <circle cy="20" r=${isWritten ? 8.5 : 3}></circle>
       ${isWritten ? svg`<text y="24" text-anchor="middle">${i + 1}</text>` : nothing}
