@@ -25,8 +25,16 @@ async function enter(lab: LabPage, query = 'lang=en'): Promise<Locator> {
 async function sample(lab: LabPage, query?: string): Promise<Locator> {
   const room = await enter(lab, query);
   await room.getByTestId('own-sample').click();
-  await expect(room.getByTestId('own-story')).toBeVisible();
+  await expect(room.getByTestId('own-headline')).toHaveText('S1 became leader of term 4, which S2 already led.');
   return room;
+}
+
+/** Goes from the two leaders of the sample to the second vote. */
+async function secondVote(room: Locator): Promise<void> {
+  await show(room, 'findings');
+  await room.getByTestId('own-findings').getByRole('button', { name: TWICE }).click();
+  await expect(room.getByTestId('own-headline')).toBeFocused();
+  await room.getByTestId('own-story').getByRole('button').last().click();
 }
 
 /** Presses switches, or tabs in a narrow window. */
@@ -76,9 +84,10 @@ test('the header has room for the door in the narrowest window of each desktop l
 
 test('the answer is a sentence, a variable and a place, with its story and its rule', async ({ lab }) => {
   const room = await sample(lab);
-  await expect(room.getByTestId('own-headline')).toHaveText(TWICE);
   await expect(room.getByTestId('own-headline')).toBeFocused();
-  await expect(room.getByTestId('own-clue')).toContainText(/votedFor.*election\.go:\d+/s);
+  await secondVote(room);
+  await expect(room.getByTestId('own-headline')).toHaveText(TWICE);
+  await expect(room.getByTestId('own-clue')).toContainText(/votedFor was -1.*election\.go:34/s);
   await show(room, 'tests', 'judges', 'space-time');
   await expect(room.getByTestId('own-tests')).toContainText(/✗\s+broken\s+The test passes, but its run breaks 2 promises\./);
   await expect(room.getByTestId('own-promises')).toContainText('A recorded run has 16 judges.');
@@ -88,10 +97,8 @@ test('the answer is a sentence, a variable and a place, with its story and its r
   for (const answer of ['broken', 'holds', 'untold']) await expect(room.locator(`li[data-standing=${answer}]`).first()).toBeVisible();
 
   const granted = room.getByTestId('own-facts').locator('[data-server="0"] td').nth(1);
-  const steps = room.getByTestId('own-story').getByRole('button');
-  await steps.last().click();
   await expect(granted).toHaveText('S2, S1');
-  await steps.filter({ hasText: 'S0 → S2 VoteGranted true' }).click();
+  await room.getByTestId('own-story').getByRole('button').filter({ hasText: 'S0 → S2 VoteGranted true' }).click();
   await expect(granted).toHaveText('S2');
   await show(room, 'lines');
   await expect(room.getByTestId('own-source')).toContainText('"VoteGranted":true');
@@ -107,8 +114,9 @@ test('the answer is a sentence, a variable and a place, with its story and its r
 
   await room.getByTestId('language').click();
   await expect(room.getByTestId('own-headline')).toHaveText('S0 在任期 4 投了两次票：先给 S2，又给 S1。');
-  await room.locator('li[data-standing=broken] > button').last().click();
   await expect(room.getByText('原因可能是更早的那次违反。')).toBeVisible();
+  await room.locator('li[data-standing=broken] > button').last().click();
+  await expect(room.getByTestId('own-headline')).toContainText('S1 成为任期 4 的领导者');
 });
 
 test('a correct Raft runs beside it on one clock, and opens in the laboratory', async ({ lab, page }) => {
@@ -219,7 +227,7 @@ test('the headline of a log claims no more than its lines show', async ({ lab })
 test('a comparison without a difference has one row, and says so', async ({ lab }) => {
   const room = await enter(lab);
   await choose(room, trace('double-vote'));
-  await room.getByTestId('own-story').getByRole('button').last().click();
+  await secondVote(room);
   await show(room, 'lines');
   // Up to the second vote: the second leader is not yet elected.
   const last = Number(/\d+/.exec(await room.getByTestId('own-source').innerText())?.[0]);
@@ -243,7 +251,7 @@ test('a Chinese finding has no English', async ({ page }) => {
   await page.goto('./?lang=zh-CN#own-raft');
   const room = page.locator('kvraft-own-raft');
   await room.getByTestId('own-sample').click();
-  await expect(room.getByTestId('own-rule')).toContainText('一台服务器投出两票');
+  await expect(room.getByTestId('own-rule')).toContainText('同一任期的两个领导者');
   await choose(room, trace('stall'));
   await expect(room.getByTestId('own-stall')).toBeVisible();
   await show(room, 'tests');

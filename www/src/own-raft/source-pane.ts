@@ -17,7 +17,7 @@ export function sourcePane(screen: Screen, button?: TemplateResult): TemplateRes
   const { recording, explanation } = visit;
   const sight = sightOf(visit);
   // At a moment without a line, the file stays where the finding is.
-  const at = sight.at ?? explanation?.places[0]?.at ?? recentPlace(recording, sight.record);
+  const at = sight.at ?? explanation?.places[0]?.at ?? explanation?.finding.at ?? recentPlace(recording, sight.record);
   const { file, line } = splitPlace(at ?? '');
   const source = at === undefined ? recording.sources.find(({ has }) => has !== 'none') : recording.sourceOf(file);
   const isShown = source !== undefined && (at === undefined || hasLine(source, line));

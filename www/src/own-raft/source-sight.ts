@@ -38,7 +38,16 @@ export function sightOf(visit: Visit): Sight {
   // The place of a state is where the lock was released, which says least.
   const own = line?.kind === 'state' ? undefined : line?.at;
   const named = step && placesIn(step.text.text)[0];
-  const usual = place?.at ?? named ?? changed?.at ?? own ?? written[0]?.at ?? section?.lock ?? line?.at;
+  const isFirst = step !== undefined && visit.step === visit.firstStep;
+  const usual =
+    place?.at ??
+    (isFirst ? visit.explanation?.finding.at : undefined) ??
+    named ??
+    changed?.at ??
+    own ??
+    written[0]?.at ??
+    section?.lock ??
+    line?.at;
   const server = asked?.kind === 'write' ? asked.server : (section?.server ?? line?.server);
   return { at: asked === undefined ? usual : asked.at, place, record, server, section, changes };
 }

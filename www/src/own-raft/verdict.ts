@@ -116,7 +116,7 @@ export function findingVerdict(
     count > 1 ? say('times', { count: grouped(count) }) : undefined,
   ];
   const why = cause === undefined || cause.text === explanation.headline.text ? '' : tell(cause);
-  const isNamed = place === undefined || placesIn(text + why).includes(place.at);
+  const at = place?.at ?? finding.at;
   return verdictOf({
     text,
     title: isBroken ? stressed(text, speech, shown) : shown(text),
@@ -124,7 +124,7 @@ export function findingVerdict(
       <b class=${isBroken ? 'alarm' : ''}>${tell(label)}</b>${facts.map((fact) => fact && html` · ${fact}`)}
     </p>`,
     second: html`${shown(why)} ${place === undefined ? shown(tell(finding.look)) : nothing}
-      ${isNamed ? nothing : placeLink(place.at, open)} ${place?.function === undefined ? nothing : say('verdict.function', { name: place.function })}`,
+      ${at === undefined || placesIn(text + why).includes(at) ? nothing : placeLink(at, open)} ${place?.function === undefined ? nothing : say('verdict.function', { name: place.function })}`,
   });
 }
 
