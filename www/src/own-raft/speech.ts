@@ -26,11 +26,11 @@ export interface Speech {
   readonly t: Translate;
   readonly say: Say<typeof en>;
   /** A text of the room whose key ends in a word of the core; empty if there is none. */
-  lookUp(key: string): string;
+  readonly lookUp: (key: string) => string;
   readonly tell: (phrase: PhraseView) => string;
-  error(error: LabError): string;
+  readonly error: (error: LabError) => string;
   /** The name of a promise. */
-  judge(property: string): string;
+  readonly judge: (property: string) => string;
 }
 
 export function speechIn(language: Language): Speech {
