@@ -60,7 +60,7 @@ const WRONG: &[(&str, &str)] = &[
     ("cut-unasked", "saved s=1 term=3 vote=1 role=candidate <log=[0,1]|>"),
     ("conflict-kept", "start s=2; state s=2 term=1 vote=-1 log=[0,1,1,null,1]
         append 0-2 2 1@1 entries=[2]; saved s=2 term=2 log=[0,1,2<,null,1|>]; yes 2"),
-    ("appended-unelected", "saved s=<1|0> log=[0,1,2,2]; propose s=1 index=3"),
+    ("appended-unelected", "<saved s=1 log=[0,1,2,2]; propose s=1|saved s=0 log=[0,1,2,2]; propose s=0> index=3"),
     ("prev-misstated", "append 0-2 2 1@<2|1>"),
     ("snapshot-misstated", "COMPACT snapshot 0-2 2 2@<1|2>"),
     ("commit-unchecked", "state s=0 commit=2; append 0-2 2 <0@0|1@1> commit=2; saved s=2 term=2 commit=1; yes 2"),

@@ -32,7 +32,7 @@ export const stepFindings: Readonly<Record<string, string>> = {
   'cut-matching': '{server} 删除了从索引 {index} 起的条目，而它的领导者 {sender} 在那里有同一个任期 {term} 的条目。',
   'cut-unasked': '{server} 删除了从索引 {index} 起的条目，而当时它没有在处理领导者的请求。',
   'conflict-kept': '{server} 替换了索引 {index} 的条目，却保留了它后面直到索引 {last} 的旧条目。',
-  'appended-unelected': '{server} 在日志的索引 {index} 处添加了条目，但它不是领导者，也没有领导者发来这个条目。',
+  'appended-unelected': '{server} 不是领导者，却接受了一条命令，放在索引 {index}。',
   'prev-misstated': '{server} 发送的 `prevLogTerm` 是 {term}，但它在 `prevLogIndex` {index} 处的条目属于任期 {own}。',
   'snapshot-misstated': '{server} 发送的快照中 `lastIncludedTerm` 是 {term}，但索引 {index} 的条目属于任期 {own}。',
 

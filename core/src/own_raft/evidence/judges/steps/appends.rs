@@ -7,11 +7,16 @@ use super::words;
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::words as label;
-use crate::evidence::record::{Role, Rpc};
+use crate::evidence::record::{Record, Role, Rpc, What};
+
+/// The number of records after a new entry in which the result of its `Start` is looked for.
+const PROPOSAL: usize = 8;
 
 pub(super) fn see(scene: &Scene<'_>, event: &Event<'_>, found: &mut Found) {
+    if let Event::Changed(change) = event {
+        found.add(unelected(scene, &change.step));
+    }
     if let Event::Changed(Change { step, is_restored: false, .. }) = event {
-        found.add(unelected(scene, step));
         found.add(removal(scene, step).map(|found| {
             let request = scene.open(step.server).rfind(|one| one.is(Rpc::Append));
             let found = found.in_term(step.now.term).shown_by(step.before.at, label::BEFORE);
@@ -127,10 +132,13 @@ fn unelected(scene: &Scene<'_>, step: &Step) -> Option<WrongStep> {
     let index = before.last.filter(|_| before.first == now.first && before.last < now.last)? + 1;
     let follows =
         [before.role, now.role].iter().all(|role| role.is_some_and(|one| one != Role::Leader));
-    let is_unasked = scene.trust.logs && !scene.open(server).any(Exchange::is_from_leader);
-    let is_own = scene.held(server, Some(index)) == Held::Term(now.term?);
-    let was_sent = scene.accepted.get(&(server, now.term?)) >= Some(&index);
-    (follows && is_unasked && is_own && !was_sent).then(|| {
+    let is_start = |record: &Record| {
+        matches!(record.what, What::Proposed { server: own, index: told, .. }
+            if own == server && told == Some(index))
+    };
+    let is_proposed = || scene.case.run.records[now.at..].iter().take(PROPOSAL).any(is_start);
+    let is_unasked = scene.trust.states && !scene.open(server).any(Exchange::is_from_leader);
+    (follows && is_unasked && is_proposed()).then(|| {
         WrongStep::new((now.at, server), words::APPENDED_UNELECTED, &[("index", &index)])
             .in_term(now.term)
             .at_index(index)

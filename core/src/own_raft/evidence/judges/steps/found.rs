@@ -35,8 +35,6 @@ pub(crate) struct WrongStep {
     pub(crate) statement: Statement,
     /// The records that prove it, in order. `record` is among them.
     pub(crate) proof: Vec<(usize, &'static Word)>,
-    /// Whether a check, a write or a persist is missing.
-    pub(crate) is_omission: bool,
     /// How often the duty is not met in the run.
     pub(crate) count: u64,
 }
@@ -65,7 +63,6 @@ impl WrongStep {
             index: None,
             statement: say(word, &facts),
             proof: vec![(record, label::HERE)],
-            is_omission: duty.is_omission,
             count: 0,
         }
     }

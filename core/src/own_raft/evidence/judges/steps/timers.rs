@@ -87,11 +87,7 @@ impl Timers {
         (TOO_SHORT.contains(&wait) && !scene.trust.has_pre_votes).then_some(())?;
         let facts = &[("wait", &wait as _), ("sender", &request.from as _)];
         let found = WrongStep::new((agreed?, server), words::TIMER_NOT_RESTARTED, facts);
-        Some(
-            WrongStep { is_omission: true, ..found }
-                .of(case, request)
-                .shown_by(scene.at, label::AFTER),
-        )
+        Some(found.of(case, request).shown_by(scene.at, label::AFTER))
     }
 
     /// Finds the waits that are too long from their beginning, but not from their last refusal.

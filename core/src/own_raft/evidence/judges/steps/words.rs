@@ -34,7 +34,7 @@ words! {
     CUT_MATCHING "cut-matching" "{server} removed its entries from index {index} on, although its leader {sender} has the same entry of term {term} there."
     CUT_UNASKED "cut-unasked" "{server} removed its entries from index {index} on, while it handled no request of a leader."
     CONFLICT_KEPT "conflict-kept" "{server} replaced its entry at index {index}, but kept the old entries after it, up to index {last}."
-    APPENDED_UNELECTED "appended-unelected" "{server} added an entry at index {index} to its log, although it was not leader and no leader had sent it."
+    APPENDED_UNELECTED "appended-unelected" "{server} accepted a command for index {index}, although it was not leader."
     PREV_MISSTATED "prev-misstated" "{server} sent `prevLogTerm` {term}, but its entry at `prevLogIndex` {index} has term {own}."
     BASE_MISSTATED "snapshot-misstated" "{server} sent a snapshot with `lastIncludedTerm` {term}, but the entry at index {index} has term {own}."
 
