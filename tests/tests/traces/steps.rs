@@ -266,6 +266,23 @@ fn a_step_that_breaks_a_promise_at_once_is_told_once() {
 }
 
 #[test]
+fn a_follower_is_not_blamed_for_a_second_leader() {
+    let review = after("append 2-1 2 0@0; saved s=1 vote=2; yes 2");
+    assert_eq!(codes(&review), ["sent-unelected", "sent-as-second"]);
+}
+
+#[test]
+fn a_log_whose_indexes_contradict_the_variables_is_not_judged() {
+    for lines in [
+        "start s=0; state s=0 term=2 commit=2 base=0 log=[2]; saved s=0 term=3 vote=0 role=candidate",
+        "saved s=0 term=3 role=candidate base=2 from=0 log=[0,1,2]",
+        "saved s=0 term=3 role=candidate base=0 from=0 log=[1,2]",
+    ] {
+        assert!(steps(&after(&format!("COMPACT {lines}; vote 0-1 3 4@2"))).is_empty(), "{lines}");
+    }
+}
+
+#[test]
 fn a_hint_needs_a_failed_test_and_three_occasions() {
     let hidden = "append 0-2 2 0@0; no 0;";
     let failed = after(&format!("SHORT THRICE {hidden} END FAILS"));

@@ -4,6 +4,7 @@ use super::handlers::{End, Handled, Handlers, Held, View};
 use super::trust::Trust;
 use crate::evidence::judges::case::{Case, Exchange};
 use crate::evidence::judges::servers::{Servers, Step};
+use crate::evidence::log::Log;
 use crate::evidence::record::{Content, Role, Rpc, State, What};
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
@@ -41,6 +42,8 @@ pub(super) struct Scene<'a> {
     pub(super) servers: Servers,
     /// The servers that have sent or received a request in their current life.
     handlers: SortedMap<NodeId, Handlers<'a>>,
+    /// Whether the indexes of each server's log contradict its other variables.
+    misplaced: SortedMap<NodeId, bool>,
     /// The first server that has acted as the leader of each term.
     pub(super) leaders: BTreeMap<i64, NodeId>,
     /// The term of each entry at which a snapshot ends.
@@ -62,6 +65,7 @@ impl<'a> Scene<'a> {
             at: 0,
             servers: Servers::default(),
             handlers: SortedMap::new(),
+            misplaced: SortedMap::new(),
             leaders: BTreeMap::new(),
             bases: BTreeMap::new(),
             accepted: BTreeMap::new(),
@@ -87,8 +91,13 @@ impl<'a> Scene<'a> {
         now.leads().or(now.term.filter(has_led))
     }
 
+    /// A server's log, unless its indexes are known to be wrong.
+    fn log(&self, server: NodeId) -> Option<&Log> {
+        (self.misplaced.get(&server) != Some(&true)).then(|| &self.servers.get(server).log)
+    }
+
     pub(super) fn held(&self, server: NodeId, index: Option<i64>) -> Held {
-        let log = &self.servers.get(server).log;
+        let Some(log) = self.log(server) else { return Held::Unknown };
         let Some((index, first)) = index.zip(log.first()) else { return Held::Unknown };
         match log.get(index) {
             Some(entry) => self.case.term_of(entry).map_or(Held::Unknown, Held::Term),
@@ -106,7 +115,7 @@ impl<'a> Scene<'a> {
 
     /// The end of a server's log. That of an empty one is below all others.
     pub(super) fn end(&self, server: NodeId) -> Option<End> {
-        let log = &self.servers.get(server).log;
+        let log = self.log(server)?;
         let last = log.last()?;
         match (log.entries().last(), self.bases.get(&last)) {
             (Some(entry), _) => Some((self.case.term_of(*entry)?, last)),
@@ -165,7 +174,8 @@ impl<'a> Scene<'a> {
         let base =
             state.log.as_ref().and_then(|log| Some(log.from? + i64::from(log.has_placeholder) - 1));
         let (old_end, at_base) = (self.end(server), self.held(server, base));
-        let step @ Step { before, now, .. } = self.servers.step(self.case, self.at, what)?;
+        let step = self.servers.step(self.case, self.at, what)?;
+        let step @ Step { before, now, .. } = self.without_misplaced(step, state);
         if let (Some(base), Held::Term(term)) = (base, at_base)
             && Some(base) <= before.commit
         {
@@ -185,6 +195,28 @@ impl<'a> Scene<'a> {
             || is_new && before.term <= Some(0) && now.role != Some(Role::Candidate)
             || is_new && before.term == now.term && self.trust.handlers;
         Some(Change { step, state, is_restored, old_end, at_base, committed })
+    }
+
+    /// The indexes of a list are partly guessed. After a snapshot they are wrong if the list begins
+    /// inside the snapshot, if it moves down without an InstallSnapshot, or if a new life has
+    /// committed more than it has.
+    fn without_misplaced(&mut self, mut step: Step, state: &State) -> Step {
+        let Step { server, before, now, .. } = step;
+        let moves_down =
+            now.first < before.first && !self.open(server).any(|one| one.is(Rpc::Snapshot));
+        let is_misplaced = self.misplaced.get_or_default(server);
+        if *is_misplaced {
+            (step.before.first, step.before.last, step.removed) = (None, None, None);
+        }
+        if before.first != now.first {
+            let is_short = before.first.is_none() && now.commit > now.last;
+            let is_wrong = is_short || now.first < state.base;
+            *is_misplaced = moves_down || self.case.has_snapshots && is_wrong;
+        }
+        if *is_misplaced {
+            (step.now.first, step.now.last, step.removed) = (None, None, None);
+        }
+        step
     }
 
     fn send(&mut self, exchange: &'a Exchange<'a>) {

@@ -91,7 +91,10 @@ impl Votes {
         let Step { server, before, now, .. } = *step;
         let term = now.term.filter(|_| before.term == now.term && before.vote != now.vote)?;
         let (&(candidate, cast), value) = (self.cast.get(&(server, term))?, now.vote?);
-        let is_leader = scene.leaders.get(&term).is_some_and(|one| i64::from(one.0) == value);
+        // A term may have two leaders, through the fault of another server.
+        let senders = scene.open(server).filter(|one| one.is_from_leader()).map(|one| one.from);
+        let mut leaders = senders.chain(scene.leaders.get(&term).copied());
+        let is_leader = leaders.any(|leader| i64::from(leader.0) == value);
         let was_there = before.vote == Some(candidate.0.into());
         (was_there && !is_leader && scene.trust.states && scene.trust.votes).then(|| {
             let name = Variable::Vote.name(&scene.case.run.names);
