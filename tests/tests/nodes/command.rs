@@ -139,7 +139,7 @@ fn the_notes_of_runs_that_pass_are_told_and_a_trace_shows_them() {
     let options = "--test BasicAgree,InitialElection --seeds 3..5 --wait 600";
     let (code, printed) = node(&folder, options, &program);
     assert!(code == 0 && printed.contains("in 2 runs, first in BasicAgree3B, seed 3"), "{printed}");
-    assert_eq!(printed.matches("lowered its commit index").count(), 1);
+    assert_eq!(printed.matches("[commit-went-back]: S1 lowered its commit index").count(), 1);
     let kept = fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept");
     assert!(kept.lines().next().is_some_and(|run| run.contains("BasicAgree3B")));
     assert!(node(&folder, &format!("{options} --json"), &program).1.contains("commit-went-back"));
