@@ -67,12 +67,12 @@ export const stepFindings: Readonly<Record<string, string>> = {
   'snapshot-keeps-conflict':
     '{server} 安装了止于索引 {base}、任期 {term} 的快照。它自己在那里的条目属于任期 {own}，却保留了之后的条目。',
   'old-snapshot-installed': '{server} 已经提交到索引 {index}，却退回到了止于索引 {base} 的快照。',
-  'snapshot-sent-again': '{peer} 在 {wait} 毫秒内已确认了 {count} 次，{server} 却再次发送了直到索引 {index} 的快照。',
+  'snapshot-sent-again': '{peer} 在 {wait} ms 内已确认了 {count} 次，{server} 却再次发送了直到索引 {index} 的快照。',
 
   // Timers.
-  'timer-not-restarted': '{server} 同意了 {sender} 的请求，仅过 {wait} 毫秒就发起了选举。',
+  'timer-not-restarted': '{server} 同意了 {sender} 的请求，仅过 {wait} ms 就发起了选举。',
   'timer-on-refusal':
-    '{server} 在拒绝请求期间等了 {wait} 毫秒才发起选举。没有拒绝请求时，各服务器最多只等 {longest} 毫秒。',
+    '{server} 在拒绝请求期间等了 {wait} ms 才发起选举。没有拒绝请求时，各服务器最多只等 {longest} ms。',
 
   // The rules of Figures 2 and 13.
   'duty-adopt': '服务器在请求或响应中看到更高的任期时，要采用该任期并变为跟随者（图 2，所有服务器）。',
