@@ -60,7 +60,7 @@ fn only_the_lines_around_its_places_are_sent() {
     let has = |number: u32| trace.contains(&format!("statement {number};"));
     assert_eq!(
         (1..=300).filter(|number| has(*number)).collect::<Vec<_>>(),
-        Vec::from_iter(97..=108)
+        (97..=108).collect::<Vec<_>>()
     );
     assert_eq!(sent(&trace, 0, Opening::Explanation(0)), trace);
     assert_eq!(sent(&trace, 0, Opening::Account).matches("opens").count(), 1);

@@ -200,7 +200,7 @@ impl NodeWorld<'_> {
             }
             (Occasion::Message(id, _), _) if crash.is_some() => self.trace.message(now, "lost", id),
             (Occasion::Message(id, call), _) => {
-                self.respond(id, call, line.get("response"), &output.places)?
+                self.respond(id, call, line.get("response"), &output.places)?;
             }
             (Occasion::Start(command, request), Some(index)) => {
                 self.accept(server, index, command, request);

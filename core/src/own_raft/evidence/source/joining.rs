@@ -52,8 +52,9 @@ impl Evidence {
         let (aliases, named): (Vec<_>, Vec<_>) =
             self.named_lines(run).into_keys().partition(is_alias);
         let carried = sources.files().into_iter().map(|file| &*file.name);
-        let names = aliases.into_iter().take(NAMES_MAX).chain(named).chain(carried);
-        BTreeSet::from_iter(names).into_iter().map(str::to_owned).collect()
+        let all: BTreeSet<_> =
+            aliases.into_iter().take(NAMES_MAX).chain(named).chain(carried).collect();
+        all.into_iter().map(str::to_owned).collect()
     }
 
     /// Joins a source file to each run that names it, and that it does not contradict. Either name may
@@ -65,10 +66,10 @@ impl Evidence {
         let (mut joined, mut wrong) = (Vec::new(), None);
         // Runs in a row share a version, so each is compared once.
         let mut compared: BTreeMap<String, (&SourceFile, Option<u32>)> = BTreeMap::new();
-        let names = self.names_for(name)?;
+        let spellings = self.names_for(name)?;
         for run in &self.runs {
             let (named, sources) = (self.named_lines(run), self.sources(run));
-            for known in &names {
+            for known in &spellings {
                 let (last, own) =
                     (named.get(&**known).and_then(BTreeSet::last), sources.own(known));
                 if last.is_none() && own.is_none() {
@@ -94,7 +95,9 @@ impl Evidence {
         if let Some((word, line)) = wrong.filter(|_| joined.is_empty()) {
             return Err(refusal(word, &[("name", &name), ("line", &line)]));
         }
-        joined.into_iter().for_each(|(run, file)| self.entries.asides.shelf.join(run, file));
+        for (run, file) in joined {
+            self.entries.asides.shelf.join(run, file);
+        }
         Ok(())
     }
 

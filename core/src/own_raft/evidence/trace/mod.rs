@@ -91,15 +91,15 @@ impl Trace {
     }
 
     fn event(&mut self, number: u32, kind: &str, line: &Object<'_>) -> Result<bool, ReadError> {
-        let shelf = &mut self.evidence.entries.asides.shelf;
+        let files = &mut self.evidence.entries.asides.shelf;
         if kind == "source"
             && let Some(file) = paths::source(line)
         {
-            shelf.add(number, file, self.border);
+            files.add(number, file, self.border);
             self.source = number;
             return Ok(true);
         }
-        shelf.end = number;
+        files.end = number;
         if kind == "run" || kind == "test" {
             self.border = number;
         }
