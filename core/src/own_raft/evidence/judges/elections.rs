@@ -60,7 +60,10 @@ fn leader(
 }
 
 /// The first vote that completes a majority, with its term.
-fn majority<'a>(case: &Case<'_>, votes: &[&'a Exchange<'a>]) -> Option<(&'a Exchange<'a>, i64)> {
+pub(super) fn majority<'a>(
+    case: &Case<'_>,
+    votes: &[&'a Exchange<'a>],
+) -> Option<(&'a Exchange<'a>, i64)> {
     let mut by_election = BTreeMap::<_, BTreeSet<NodeId>>::new();
     votes.iter().filter(|one| one.is_granted()).find_map(|one| {
         let term = one.request.term?;
@@ -70,14 +73,34 @@ fn majority<'a>(case: &Case<'_>, votes: &[&'a Exchange<'a>]) -> Option<(&'a Exch
     })
 }
 
-/// If all requests are refused: one that a server refuses although it is no candidate of that term.
-/// Candidates refuse each other rightly, and then their timers are to blame.
+/// If all requests are refused: one that a server refuses although its vote is free. Candidates
+/// refuse each other rightly, and then their timers are to blame.
 fn needless_refusal<'a>(case: &Case<'_>, votes: &[&'a Exchange<'a>]) -> Option<&'a Exchange<'a>> {
-    let requests = case.exchanges.iter().filter(|one| one.is(Rpc::Vote));
-    let campaigns: BTreeSet<_> = requests.map(|one| (one.from, one.request.term)).collect();
-    let is_needless = |one: &&Exchange<'_>| {
-        !campaigns.contains(&(one.to, one.request.term))
+    let ballots = Ballots::new(case);
+    let needless = votes.iter().copied().find(|one| ballots.is_free(one));
+    needless.filter(|_| votes.iter().all(|one| one.is_refused()))
+}
+
+/// The servers that have used their vote in a term, for themselves or for another.
+pub(super) struct Ballots(BTreeSet<(NodeId, Option<i64>)>);
+
+impl Ballots {
+    pub(super) fn new(case: &Case<'_>) -> Self {
+        let requests = case.exchanges.iter().filter(|one| one.is(Rpc::Vote));
+        let voters = |one: &Exchange<'_>| {
+            let term = one.request.term;
+            [Some((one.from, term)), one.is_granted().then_some((one.to, term))]
+        };
+        Self(requests.flat_map(voters).flatten().collect())
+    }
+
+    pub(super) fn spend(&mut self, server: NodeId, term: i64) {
+        self.0.insert((server, Some(term)));
+    }
+
+    /// Whether neither its vote nor its term keeps the receiver of a request from granting it.
+    pub(super) fn is_free(&self, one: &Exchange<'_>) -> bool {
+        !self.0.contains(&(one.to, one.request.term))
             && one.response.is_some_and(|(_, response)| response.term <= one.request.term)
-    };
-    votes.iter().copied().find(is_needless).filter(|_| votes.iter().all(|one| one.is_refused()))
+    }
 }

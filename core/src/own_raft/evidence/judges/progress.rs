@@ -11,6 +11,7 @@ use crate::check::{Breach, Property};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::Rpc;
 use crate::evidence::run::Clock;
+use crate::sentence::Word;
 use crate::types::Tick;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -68,19 +69,28 @@ fn check_stretch(
         docket.checked(Property::LeaderElected);
         docket.checked(Property::QuietTerms);
     }
-    let (property, found) = if terms.is_empty() && length >= ELECTION {
-        let breach = Breach::NoLeader { since };
-        (Property::LeaderElected, elections::explain(case, (start..end, &side), &breach))
+    let (property, breach) = if terms.is_empty() && length >= ELECTION {
+        (Property::LeaderElected, Breach::NoLeader { since })
     } else if terms.len() > LEADERS {
         let elections = u32::try_from(terms.len() - 1).unwrap_or(u32::MAX);
-        let breach = Breach::ElectionsWithoutEnd { since, elections };
-        let found = Finding::new(end, None, breach, words::LOOK_TIMER);
-        (Property::QuietTerms, found.caused_by(&[causes::TIMER_NOT_RESET, causes::SERIAL_CALLS]))
+        (Property::QuietTerms, Breach::ElectionsWithoutEnd { since, elections })
     } else {
         return;
     };
-    let found = found.shown_by(start, words::CALM).shown_by(end, words::HERE);
-    docket.violation_if(case.is_passed() == Some(false), property, found);
+    let explain = || {
+        let found = if property == Property::LeaderElected {
+            elections::explain(case, (start..end, &side), &breach)
+        } else {
+            let found = Finding::new(end, None, breach.clone(), words::LOOK_TIMER);
+            found.caused_by(&[causes::TIMER_NOT_RESET, causes::SERIAL_CALLS])
+        };
+        found.shown_by(start, words::CALM).shown_by(end, words::HERE)
+    };
+    if case.is_passed() == Some(false) {
+        docket.violation(property, explain);
+    } else {
+        docket.note_once(&Word::new(breach.code(), ""), explain);
+    }
 }
 
 /// Equal refusals, each of a request that was sent after the one before had come back.

@@ -6,7 +6,7 @@ use super::mistakes as mistake;
 use super::scene::Scene;
 use super::story::Ask;
 use crate::evidence::record::{Role, What};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of requests that show a clerk's habit.
 const OFTEN: usize = 5;
@@ -39,6 +39,25 @@ pub(super) fn misplaced(scene: &Scene<'_>) -> Option<Hint> {
     }
     let (accepted, _) = given.iter().find(|(_, indexes)| indexes.contains_key(&index))?;
     Some(hint(mistake::WRONG_COMMAND).with(&[("accepted", accepted)]).at(applier(scene)))
+}
+
+/// A server that does not lead has accepted a command.
+pub(super) fn usurped(scene: &Scene<'_>) -> Option<Hint> {
+    let led: BTreeSet<_> =
+        scene.story.reigns.iter().map(|reign| (reign.leader, reign.term)).collect();
+    let shows_leaders = scene.case.shows(|state| state.role.is_some());
+    scene.case.facts().filter(|(at, _)| shows_leaders && *at >= scene.start).find_map(
+        |(at, what)| {
+            let What::Proposed { server, entry, .. } = *what else { return None };
+            let term = scene.case.term_of(entry).filter(|term| !led.contains(&(server, *term)))?;
+            let hint = Hint::new(
+                mistake::ACCEPTS_AS_FOLLOWER,
+                at,
+                &[("server", &server), ("term", &term)],
+            );
+            Some(hint.at(scene.function("Raft.Start")))
+        },
+    )
 }
 
 /// The first command of the run does not get index 1.
@@ -89,12 +108,25 @@ pub(super) fn unanswered(scene: &Scene<'_>) -> Option<Hint> {
     let wait = Some(scene.to - scene.time(at)).filter(|wait| *wait >= 2 * SECOND)?;
     let server = &scene.story.servers[(ask.server.0 - scene.case.run.first) as usize];
     let leads = server.term.filter(|_| server.role.is_some_and(|role| role.value == Role::Leader));
-    let hint =
-        |mistake| Hint::new(mistake, at, &[("server", &ask.server), ("wait", &seconds(wait))]);
+    let hint = |mistake| {
+        Hint::new(mistake, at, &[("server", &ask.server), ("wait", &seconds(wait))])
+            .at(handler(scene))
+    };
     Some(match led.filter(|term| leads.is_none_or(|now| now.value != *term)) {
         Some(term) => hint(mistake::WAITS_AS_FOLLOWER).with(&[("term", &term)]),
         None => hint(mistake::NO_REPLY),
     })
+}
+
+/// The place where a service gives a request to Raft, and then waits for it.
+pub(super) fn handler(scene: &Scene<'_>) -> Option<String> {
+    let names = ["RSM.Submit", "KVServer.PutAppend", "KVServer.Put", "KVServer.Get"];
+    names.iter().find_map(|name| scene.function(name))
+}
+
+/// The place of the clerks' last call.
+pub(super) fn clerk<'a>(scene: &Scene<'a>) -> Option<&'a str> {
+    scene.case.sent_at(scene.story.asks.last()?.sent)
 }
 
 /// The clerks do not get their requests to the leader, or are not content with its replies.

@@ -1,14 +1,13 @@
 //! Why an entry that a majority has is not committed, not made known, or not applied.
 
+use super::blockades::Pair;
 use super::hint::{Hint, MS, Mistake, mean, ms, seconds};
 use super::mistakes as mistake;
-use super::replication::Pair;
 use super::scene::Scene;
 use super::shares::Division;
 use super::stages::{Gap, Stage, Stretch};
-use super::story::Trip;
+use super::story::{Trip, is_blank};
 use crate::evidence::Variable;
-use crate::evidence::record::What;
 
 /// A stage that always ends within this time is slow, not stuck.
 const STUCK: u64 = 700 * MS;
@@ -78,10 +77,11 @@ pub(super) fn uncommitted(pair: &Pair<'_>) -> Option<Hint> {
 
 pub(super) fn untold(pair: &Pair<'_>) -> Option<Hint> {
     let (scene, (gap, hint)) = (pair.scene, stuck(pair)?);
-    let since = pair.trips.partition_point(|trip| trip.one.sent < pair.focus.record);
-    let pair = Pair { trips: &pair.trips[since..], ..*pair };
-    let is_told =
-        |trip: &Trip<'_>| trip.one.request.commit >= Some(gap.index) && trip.one.is_granted();
+    let since = pair.all.partition_point(|trip| trip.one.sent < pair.focus.record);
+    let (whole, pair) = (pair, Pair { trips: pair.all[since..].to_vec(), ..*pair });
+    let is_told = |trip: &Trip<'_>| {
+        trip.one.request.commit >= Some(gap.index) && !trip.is_mismatch() && !trip.is_outdated()
+    };
     let with = |mistake, (trip, count): (&Trip<'_>, usize)| {
         let mut hint =
             hint(mistake).with(&[("count", &count), ("name", &scene.name(Variable::Commit))]);
@@ -94,11 +94,11 @@ pub(super) fn untold(pair: &Pair<'_>) -> Option<Hint> {
         Some(
             with(mistake::COMMIT_UNSENT, found)
                 .with(&[("commit", &found.0.one.request.commit?)])
-                .at(scene.call(found.0)),
+                .at(scene.member(found.0, "leadercommit")),
         )
-    } else if let Some(found) =
-        pair.habit(|trip| is_told(trip) && trip.one.end() >= trip.one.request.commit)
-    {
+    } else if let Some(found) = pair.habit(|trip| {
+        is_told(trip) && (is_blank(trip.one) || trip.one.end() >= trip.one.request.commit)
+    }) {
         let hint = with(mistake::COMMIT_IGNORED, found).with(&[("commit", &gap.commit?)]);
         Some(hint.at(scene.decision(found.0)).at(scene.followers_write(Variable::Commit)))
     } else if let Some(found) = pair.habit(is_told) {
@@ -108,7 +108,7 @@ pub(super) fn untold(pair: &Pair<'_>) -> Option<Hint> {
                 .at(scene.call(found.0)),
         )
     } else {
-        pair.blockade()
+        whole.blockade()
     }
 }
 
@@ -143,12 +143,6 @@ pub(super) fn applier<'a>(scene: &Scene<'a>) -> Option<&'a str> {
 }
 
 /// The place where `Start` accepts a command.
-pub(super) fn start<'a>(scene: &Scene<'a>) -> Option<&'a str> {
-    let last = scene
-        .case
-        .run
-        .records
-        .iter()
-        .rposition(|record| matches!(record.what, What::Proposed { .. }));
-    scene.leaders_write(Variable::Log).or(last.and_then(|at| scene.case.sent_at(at)))
+pub(super) fn start(scene: &Scene<'_>) -> Option<String> {
+    scene.leaders_write(Variable::Log).map(Into::into).or(scene.function("Raft.Start"))
 }

@@ -1,5 +1,6 @@
 //! Sorts what a tester says: those of the labs of 2018 to 2026, of the hunt, and of nodes.
 
+use super::words;
 use crate::check::Property::{
     self, CommittedImmutable, CommittedOnQuorum, ElectionSafety, LeaderCompleteness,
 };
@@ -7,6 +8,7 @@ use crate::check::Property::{
     Linearizability, LogMatching, MajorityElects, OneVote, StateMachineSafety, StateOrder,
 };
 use crate::evidence::run::TestRun;
+use crate::sentence::Word;
 
 /// The maximum number of characters of a complaint that are quoted.
 const QUOTED: usize = 100;
@@ -30,6 +32,19 @@ pub(super) enum Kind {
     LargeLog,
     Index,
     Unknown,
+}
+
+impl Kind {
+    /// The headline as long as no reason is known.
+    pub fn headline(self) -> &'static Word {
+        if self == Self::Race {
+            words::RACE
+        } else if matches!(self, Self::Damage(_)) {
+            words::UNCONFIRMED
+        } else {
+            words::UNKNOWN
+        }
+    }
 }
 
 const LEADERS: Kind = Kind::Damage(&[ElectionSafety, MajorityElects, OneVote]);

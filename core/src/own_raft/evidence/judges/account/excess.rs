@@ -86,7 +86,8 @@ pub(super) fn log(scene: &Scene<'_>) -> Option<Hint> {
             &[("server", &id), ("count", &count), ("base", &base), ("applied", &applied)],
         )
     };
-    let trims = scene.followers_write(Variable::Base).or(scene.leaders_write(Variable::Base));
+    let trims =
+        scene.function("Raft.Snapshot").or(scene.leaders_write(Variable::Base).map(Into::into));
     Some(if log.first()? + 1 < base {
         hint(mistake::LOG_UNTRIMMED).at(trims)
     } else if count <= SHORT_LOG {

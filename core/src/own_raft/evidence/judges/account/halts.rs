@@ -1,18 +1,28 @@
 //! Failures whose reason is a finding: damage that the tester has seen, a deadlock or a panic.
 
 use super::complaint::Kind;
-use super::hint::Hint;
+use super::hint::{Hint, SECOND};
 use super::mistakes as mistake;
 use crate::check::Property;
 use crate::evidence::Wait;
 use crate::evidence::finding::{Finding, Review};
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::harm::Harm;
-use crate::evidence::record::{StallReason, What};
+use crate::evidence::judges::words::TERM_BACK;
+use crate::evidence::record::{Record, StallReason, What};
 
 /// The promises of progress. An account tells the same as their findings, and more.
-pub(super) const PROGRESS: [Property; 3] =
+const PROGRESS: [Property; 3] =
     [Property::LeaderElected, Property::QuietTerms, Property::FollowersCatchUp];
+
+pub(super) fn is_of_safety(found: &Finding) -> bool {
+    found.property.is_some_and(|one| !PROGRESS.contains(&one))
+}
+
+/// Whether a finding can leave logs or indexes in a state from which a correct Raft does not recover.
+pub(super) fn may_last(found: &Finding) -> bool {
+    found.property != Some(Property::OneVote) && found.headline.code != TERM_BACK.code
+}
 
 /// The note that the run cannot go on.
 pub(super) fn stall<'a>(case: &Case<'_>, review: &'a Review) -> Option<&'a Finding> {
@@ -22,9 +32,19 @@ pub(super) fn stall<'a>(case: &Case<'_>, review: &'a Review) -> Option<&'a Findi
     review.notes.iter().find(|note| note.harm() == Harm::Damage && is_stall(note.record))
 }
 
-/// The broken promise that the tester complains of.
-pub(super) fn damage(kind: Kind, review: &Review) -> Option<&Finding> {
-    let Kind::Damage(properties) = kind else { return None };
+/// The broken promise that the tester complains of. If its words are not known, that is damage
+/// which the test has not outlived.
+pub(super) fn damage<'a>(case: &Case<'_>, kind: Kind, review: &'a Review) -> Option<&'a Finding> {
+    let Kind::Damage(properties) = kind else {
+        let end = case.run.records.last().filter(|_| kind == Kind::Unknown)?.time;
+        let is_last =
+            |at| case.run.records.get(at).is_some_and(|one: &Record| end - one.time < SECOND);
+        let damage = review
+            .violations
+            .iter()
+            .filter(|found| found.harm() == Harm::Damage && is_last(found.record));
+        return damage.min_by_key(|found| found.property != Some(Property::StateMachineSafety));
+    };
     let of = |property: &Property| {
         review.violations.iter().find(|found| found.property == Some(*property))
     };
@@ -70,7 +90,7 @@ pub(super) fn deadlock(case: &Case<'_>, at: usize) -> Option<Hint> {
                 ("cycle", &chain.join(" → ")),
             ],
         );
-        return Some(hint.at(holder.at.as_deref()).at(Some(&stall.at)));
+        return Some(hint.at(holder.at.as_deref()).at(Some(stall.at.as_str())));
     }
     let waiting: Vec<_> = stall.waiting.iter().take(8).map(|place| named(None, place)).collect();
     let hint = Hint::new(
@@ -78,5 +98,5 @@ pub(super) fn deadlock(case: &Case<'_>, at: usize) -> Option<Hint> {
         at,
         &[("function", &named(None, &stall.at)), ("places", &waiting.join(", "))],
     );
-    (!stall.at.is_empty() && !waiting.is_empty()).then(|| hint.at(Some(&stall.at)))
+    (!stall.at.is_empty() && !waiting.is_empty()).then(|| hint.at(Some(stall.at.as_str())))
 }

@@ -36,13 +36,19 @@ impl Hint {
     }
 
     pub fn with(mut self, facts: &[(&'static str, &dyn Display)]) -> Self {
+        self.facts.retain(|(old, _)| facts.iter().all(|(name, _)| name != old));
         self.facts.extend(facts.iter().map(|(name, value)| (*name, Fact::name(value))));
         self
     }
 
     /// Names the place in the source, unless one is named already.
-    pub fn at(self, place: Option<&str>) -> Self {
-        Self { at: self.at.or(place.filter(|at| !at.is_empty()).map(Into::into)), ..self }
+    pub fn at(self, place: Option<impl Into<String>>) -> Self {
+        Self { at: self.at.or(place.map(Into::into).filter(|at| !at.is_empty())), ..self }
+    }
+
+    /// Names a better place, if there is one.
+    pub fn instead_at(self, place: Option<String>) -> Self {
+        Self { at: place.or(self.at), ..self }
     }
 
     /// A sentence with those of its facts that it names.

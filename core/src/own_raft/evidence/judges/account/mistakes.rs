@@ -26,7 +26,7 @@ mistakes! {
     STALE_CANDIDATES:
         SAYS "why-stale-candidates" "No leader for {part} s: servers with outdated logs keep the others from starting an election."
         TRY "try-stale-candidates" "Restart the election timer when you grant a vote, not when you refuse it or see a later term."
-        SEEN "seen-stale-candidates" "{count} of {elections} failed elections were refused for the candidate’s log, as {server} was by {voter}. The servers with newer logs must get to time out."
+        SEEN "seen-stale-candidates" "{count} of {elections} failed elections were refused for the candidate’s log, as {server} was by {voter}. That server had then started no election for {wait} s without a leader."
     VOTE_KEPT:
         SAYS "why-vote-kept" "No leader for {part} s: servers keep the vote of an earlier term."
         TRY "try-vote-kept" "Clear the vote whenever the term rises, and start without one."
@@ -41,12 +41,8 @@ mistakes! {
         SEEN "seen-wrong-claim" "{server} asked with index {index} of term {claimed}, but its log ends at index {last} of term {actual}. So {voter} refused."
     VOTES_UNCOUNTED:
         SAYS "why-votes-uncounted" "No leader for {part} s: a candidate with a majority of votes does not become leader."
-        TRY "try-votes-uncounted" "Count the candidate’s own vote, and lead as soon as more than half have voted."
+        TRY "try-votes-uncounted" "Lead as soon as more than half have voted: count the candidate’s own vote, and wait for no other response."
         SEEN "seen-votes-uncounted" "{server} had {votes} of {servers} votes in term {term}, with its own. {count} of {elections} failed elections went so."
-    WAITS_FOR_VOTES:
-        SAYS "why-waits-for-votes" "No leader for {part} s: a candidate with a majority of votes waits for the other responses."
-        TRY "try-waits-for-votes" "Count each vote as it arrives, with the candidate’s own, and lead as soon as more than half have voted."
-        SEEN "seen-waits-for-votes" "{server} had {votes} of {servers} votes in term {term}, while another request was still open. {count} of {elections} failed elections went so."
     SERIAL_VOTES:
         SAYS "why-serial-votes" "No leader for {part} s: candidates ask for votes one server after the other."
         TRY "try-serial-votes" "Send each RequestVote in a goroutine of its own."
@@ -64,47 +60,47 @@ mistakes! {
         TRY "try-no-election" "Let each server that is not leader start an election after less than a second without a leader."
         SEEN "seen-no-election" "For {wait} s there was no leader and no new election. The timeout is too long, the timer does not run, or something keeps restarting it."
     NO_RETRY:
-        SAYS "why-no-retry" "No leader for {part} s: after a failed election, no server starts another."
+        SAYS "why-no-retry" "No leader for {part} s: a candidate that has not won starts no new election."
         TRY "try-no-retry" "Keep the election timer running while a server is a candidate."
-        SEEN "seen-no-retry" "{server} did not win term {term}, and no election began in the next {wait} s."
+        SEEN "seen-no-retry" "{server} did not win term {term}, and stayed its candidate for {wait} s."
     TERM_IGNORED:
         SAYS "why-term-ignored" "A leader goes on after a response with a later term."
         TRY "try-term-ignored" "Step down when any response has a later term."
         SEEN "seen-term-ignored" "{server} responded with term {term}, and {leader} sent it {count} more requests of its old term."
     DENIES:
-        SAYS "why-denies" "There was a leader, but `GetState` says that it is none."
+        SAYS "why-denies" "There was a leader for {wait} s, but the tester was not told so."
         TRY "try-denies" "Return from `GetState` whether the server’s role is leader."
-        SEEN "seen-denies" "{server} led its term and told the tester otherwise; the tester got {count} such results."
+        SEEN "seen-denies" "{server} led the highest term, and the tester asks every connected server twice in a second."
 
     // Elections although there is a leader.
     TIMER_RUNS_ON:
-        SAYS "why-timer-runs-on" "Leaders are replaced without a fault: a heartbeat does not restart the election timer."
+        SAYS "why-timer-runs-on" "Needless elections, {count} in {whole} s: a heartbeat does not restart the election timer."
         TRY "try-timer-runs-on" "Restart the election timer with every AppendEntries of the current leader."
-        SEEN "seen-timer-runs-on" "{server} started an election {wait} ms after a request of {leader} had reached it. Elections against a reachable leader: {count}."
+        SEEN "seen-timer-runs-on" "{server} started an election {wait} ms after a request of {leader} had reached it."
     TIMER_ON_SUCCESS:
-        SAYS "why-timer-on-success" "Leaders are replaced without a fault: a refused AppendEntries does not restart the election timer."
+        SAYS "why-timer-on-success" "Needless elections, {count} in {whole} s: a refused AppendEntries does not restart the election timer."
         TRY "try-timer-on-success" "Restart the election timer before you check the log, also if you then refuse."
-        SEEN "seen-timer-on-success" "{server} started an election {wait} ms after it had refused a request of {leader} for its log. Elections against a reachable leader: {count}."
+        SEEN "seen-timer-on-success" "{server} started an election {wait} ms after it had refused a request of {leader} for its log."
     SHORT_TIMEOUT:
-        SAYS "why-short-timeout" "Leaders are replaced without a fault: the election timeout is too short."
+        SAYS "why-short-timeout" "Needless elections, {count} in {whole} s: the election timeout is too short."
         TRY "try-short-timeout" "Make the election timeout several times as long as the interval between heartbeats."
-        SEEN "seen-short-timeout" "{server} started an election after only {wait} ms without a request of {leader}. Elections against a reachable leader: {count}."
+        SEEN "seen-short-timeout" "{server} started an election after only {wait} ms without a request of {leader}."
     RARE_HEARTBEATS:
-        SAYS "why-rare-heartbeats" "Leaders are replaced without a fault: heartbeats are too rare for the election timeout."
+        SAYS "why-rare-heartbeats" "Needless elections, {count} in {whole} s: heartbeats are too rare for the election timeout."
         TRY "try-rare-heartbeats" "Send a heartbeat about every 100 ms, also without new entries, and let the timeout be several times as long."
-        SEEN "seen-rare-heartbeats" "{server} got no request of {leader} for {wait} ms, and started an election. Elections against a reachable leader: {count}."
+        SEEN "seen-rare-heartbeats" "{server} got no request of {leader} for {wait} ms, and started an election."
     NO_HEARTBEATS:
-        SAYS "why-no-heartbeats" "Leaders are replaced without a fault: a new leader sends no heartbeat in time."
+        SAYS "why-no-heartbeats" "Needless elections, {count} in {whole} s: a new leader sends no heartbeat in time."
         TRY "try-no-heartbeats" "Send heartbeats as soon as a server becomes leader, and then about every 100 ms."
-        SEEN "seen-no-heartbeats" "{leader} had led for {wait} ms without a request to {server}, which then started an election. Elections against a reachable leader: {count}."
+        SEEN "seen-no-heartbeats" "{leader} had led for {wait} ms without a request to {server}, which then started an election."
     SERIAL_HEARTBEATS:
-        SAYS "why-serial-heartbeats" "Leaders are replaced: their heartbeats wait for the response to an earlier request."
+        SAYS "why-serial-heartbeats" "Needless elections, {count} in {whole} s: heartbeats wait for the response to an earlier request."
         TRY "try-serial-heartbeats" "Send each AppendEntries in a goroutine of its own, without the lock, and wait for none."
         SEEN "seen-serial-heartbeats" "While a request of {leader} to {other} was open, {server} got nothing for {wait} ms, and started an election."
     LEADER_TIMES_OUT:
-        SAYS "why-leader-times-out" "Leaders are replaced without a fault: a leader starts an election itself."
+        SAYS "why-leader-times-out" "Needless elections, {count} in {whole} s: a leader starts an election itself."
         TRY "try-leader-times-out" "Let the election timer start no election while the server is leader."
-        SEEN "seen-leader-times-out" "{leader} became a candidate after it had led for {wait} ms. Elections against a reachable leader: {count}."
+        SEEN "seen-leader-times-out" "{leader} became a candidate after it had led for {wait} ms."
 
     // Entries that do not reach a follower.
     SINGLE_STEPS:
@@ -130,11 +126,11 @@ mistakes! {
     SNAPSHOT_AGAIN:
         SAYS "why-snapshot-again" "For {part} s, the leader sent the same snapshot again and again."
         TRY "try-snapshot-again" "After the response to InstallSnapshot, move `nextIndex` and `matchIndex` past the snapshot."
-        SEEN "seen-snapshot-again" "{leader} sent {server} the snapshot up to index {index} {count} times, and got no entry after it across."
+        SEEN "seen-snapshot-again" "{leader} sent {server} the same snapshot {count} times; it ends at index {index}."
     SNAPSHOT_IGNORED:
         SAYS "why-snapshot-ignored" "For {part} s, a follower got a snapshot and did not install it."
         TRY "try-snapshot-ignored" "Let InstallSnapshot replace the log, and move the log’s beginning to the snapshot’s last index."
-        SEEN "seen-snapshot-ignored" "{leader} sent the snapshot up to index {index} {count} times; the log of {server} still ends at {last}."
+        SEEN "seen-snapshot-ignored" "{leader} sent a snapshot {count} times that ends at index {index}; the log of {server} still ends at {last}."
     NO_SNAPSHOT:
         SAYS "why-no-snapshot" "For {part} s, a follower needed a snapshot, and the leader sent none."
         TRY "try-no-snapshot" "Send InstallSnapshot when a follower needs an entry that is no longer in the log."
@@ -144,9 +140,13 @@ mistakes! {
         TRY "try-silent-leader" "Send each follower a request with every heartbeat, whatever became of the last one."
         SEEN "seen-silent-leader" "{server} was behind and could be reached, but got no request of {leader}."
     HANDLER_HANGS:
-        SAYS "why-handler-hangs" "A follower’s handler did not return for {wait} s."
+        SAYS "why-handler-hangs" "The handler of a request did not return for {wait} s."
         TRY "try-handler-hangs" "Look for a path that keeps the lock, or a send on a channel that nobody reads."
-        SEEN "seen-handler-hangs" "{server} got {count} requests of {leader} in that time, and responded to none."
+        SEEN "seen-handler-hangs" "The request of {sender} arrived, and got no response until the end of the run."
+    CONFIRMED_LOST:
+        SAYS "why-confirmed-lost" "For {part} s, a follower lacked entries that it had confirmed, and the leader did not send them again."
+        TRY "try-confirmed-lost" "Cut the log only at an entry that conflicts, and persist it before you respond."
+        SEEN "seen-confirmed-lost" "{server} had confirmed index {index} to {leader}, but its log ends at {last}. It refused {count} requests for that."
     NOT_STORED:
         SAYS "why-not-stored" "For {part} s, a follower responded with success to entries that it does not have."
         TRY "try-not-stored" "Check `prevLogIndex` in every request, replace entries that conflict, and append all new ones."
@@ -154,7 +154,7 @@ mistakes! {
     ENTRIES_UNSENT:
         SAYS "why-entries-unsent" "For {part} s, the leader did not send entries that a follower lacks."
         TRY "try-entries-unsent" "Send the entries from `nextIndex` to the log’s end with every request, also with a heartbeat."
-        SEEN "seen-entries-unsent" "{leader} sent {server} {count} requests without entries, the last after index {index}; its own log ends at {last}."
+        SEEN "seen-entries-unsent" "{leader} sent {server} {count} requests without entries, although it lacks index {last}."
     NEXT_STAYS:
         SAYS "why-next-stays" "For {part} s, the leader sent the same entries again, and never the next ones."
         TRY "try-next-stays" "After a success, move `nextIndex` past the entries sent, and send up to the log’s end."
@@ -211,7 +211,7 @@ mistakes! {
         SEEN "seen-short-heartbeats" "{leader} has committed index {index}, but {count} requests to {server} ended before it, the last at index {last}."
     NOT_APPLIED:
         SAYS "why-not-applied" "An entry was committed, but not applied for {wait} s."
-        TRY "try-not-applied" "Start applying wherever the commit index rises, on leaders and on followers."
+        TRY "try-not-applied" "Apply up to and including the commit index, wherever it rises: on leaders and on followers."
         SEEN "seen-not-applied" "{server} has committed index {index}, and has applied only {applied}."
     APPLY_STOPS:
         SAYS "why-apply-stops" "Applying stopped before the commit index, for {wait} s."
@@ -247,6 +247,10 @@ mistakes! {
         SAYS "why-wrong-command" "The service gets another value than the command that `Start` accepted."
         TRY "try-wrong-command" "Apply the entry’s command itself, with its own index."
         SEEN "seen-wrong-command" "`Start` accepted `{accepted}` at index {index}, and {server} applied `{command}` there."
+    UNDELIVERED:
+        SAYS "why-undelivered" "Entries count as applied, but no command is seen to reach the service."
+        TRY "try-undelivered" "Send each entry on `applyCh`, with `CommandValid` set to true."
+        SEEN "seen-undelivered" "`{name}` rose, and the trace has no command that the service got."
     NO_OP:
         SAYS "why-no-op" "The first command got index {index}, because the leader adds an entry of its own first."
         TRY "try-no-op" "Add no no-op after an election: this tester expects the commands at 1, 2, 3."
@@ -255,6 +259,10 @@ mistakes! {
         SAYS "why-first-index" "The first command got index {index}; the tester expects 1."
         TRY "try-first-index" "Count the log’s entries from 1."
         SEEN "seen-first-index" "`Start` returned index {index} for the first command of the run."
+    ACCEPTS_AS_FOLLOWER:
+        SAYS "why-accepts-as-follower" "A server that is not leader accepted the command."
+        TRY "try-accepts-as-follower" "Return false from `Start` unless the server is leader."
+        SEEN "seen-accepts-as-follower" "{server} accepted a command in term {term}, which it never led."
     NOT_ACCEPTED:
         SAYS "why-not-accepted" "There was a leader for {wait} s, but its log got no new command."
         TRY "try-not-accepted" "Let a leader append each command to its log, and return its index and that it leads."

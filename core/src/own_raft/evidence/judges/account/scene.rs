@@ -118,6 +118,42 @@ impl<'a> Scene<'a> {
         self.case.sent_at(trip.one.sent)
     }
 
+    /// The line that fills in a member of a request, such as `leadercommit`, or else its call.
+    pub fn member(&self, trip: &Trip<'_>, name: &str) -> Option<String> {
+        let fills = |line: &str| {
+            let rest = line.split_once(name).map_or("", |(_, rest)| rest.trim_start());
+            rest.starts_with([':', '=']) && !rest.starts_with("==") && !line.contains('"')
+        };
+        self.only_line(fills).or(self.call(trip).map(Into::into))
+    }
+
+    /// The line that draws the election timeout.
+    pub fn dice(&self) -> Option<String> {
+        self.only_line(|line| {
+            line.contains("rand.") && !line.contains("seed") && !line.contains("rand.new")
+        })
+    }
+
+    /// The line of the source that fits, in lower case and without its comment, if no other does.
+    fn only_line(&self, fits: impl Fn(&str) -> bool) -> Option<String> {
+        let files = self.case.sources().files();
+        let own = files
+            .iter()
+            .filter(|file| file.functions.iter().any(|one| one.name.starts_with("Raft.")));
+        let lines =
+            own.flat_map(|file| file.lines().map(move |(number, text)| (&file.name, number, text)));
+        let code = |text: &str| text.split("//").next().unwrap_or(text).to_ascii_lowercase();
+        let mut found = lines.filter(|(.., text)| fits(&code(text)));
+        let (file, number, _) = found.next()?;
+        found.next().is_none().then(|| format!("{file}:{number}"))
+    }
+
+    /// The first line of a function that the lab prescribes, such as `Raft.Start`.
+    pub fn function(&self, name: &str) -> Option<String> {
+        let function = self.case.sources().function_named(name)?;
+        Some(format!("{}:{}", function.file, function.first))
+    }
+
     /// The place where a server decides to start an election.
     pub fn ticker(&self, campaign: &Campaign) -> Option<&'a str> {
         let lock = self.case.section(campaign.record).and_then(|section| section.lock);

@@ -8,6 +8,7 @@ use super::types::{Curve, Share, Span, Window};
 use super::words;
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::docket::say;
+use crate::evidence::overview::Chart;
 use crate::sentence::Word;
 use std::collections::BTreeMap;
 
@@ -164,9 +165,11 @@ pub(super) fn window(scene: &Scene<'_>) -> Window {
 /// How far the leader of a stretch came, if a majority had something to catch up with.
 pub(super) fn curve(scene: &Scene<'_>, focus: &Stretch) -> Option<Curve> {
     let reign = &scene.story.reigns[focus.reign?];
-    let all = &reign.shared.points;
-    let mut points =
-        all[all.partition_point(|point| point.micros <= scene.from).saturating_sub(1)..].to_vec();
+    let (all, mut chart) = (&reign.shared, Chart::new(scene.to - scene.from));
+    for point in &all[all.partition_point(|point| point.micros <= scene.from).saturating_sub(1)..] {
+        chart.set(scene.case.run, point.record, point.value);
+    }
+    let mut points = chart.points;
     let first = points.first_mut()?;
     (first.micros, first.record) = (first.micros.max(scene.from), first.record.max(scene.start));
     let needed = reign.needed.filter(|needed| first.value < needed.value);

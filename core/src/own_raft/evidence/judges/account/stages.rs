@@ -1,11 +1,15 @@
 //! What is in the way of a command at one moment. The first stage that holds counts.
 
-use super::story::{Contact, Trip, term_at};
+use super::hint::MS;
+use super::story::{Contact, Trip, is_blank, term_at};
 use super::sweep::Sweep;
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::record::Rpc;
 use crate::sorted::sort_few;
 use crate::types::NodeId;
+
+/// The time within which a tester offers a new leader a command, if it will offer one at all.
+const RETRY: u64 = 2100 * MS;
 
 /// What the tester waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,7 +101,8 @@ pub(super) struct Follower {
     pub confirmed: Option<i64>,
     /// The end of the last request, if the leader's log ended there too.
     complete: Option<i64>,
-    is_sent_snapshot: bool,
+    /// The last request that was not blank.
+    last: Option<Rpc>,
     /// Of the latest request with a response: its record, and whether it was refused.
     newest: (usize, bool),
 }
@@ -106,24 +111,32 @@ impl Follower {
     pub fn send(&mut self, trip: usize, one: &Exchange<'_>, last: Option<i64>) {
         self.contact.sent = Some(trip);
         self.contact.missed += 1;
-        self.complete = one.end().filter(|_| one.end() >= last);
-        self.is_sent_snapshot = one.is(Rpc::Snapshot);
+        if !is_blank(one) {
+            self.complete = one.end().filter(|_| one.end() >= last);
+            self.last = one.request.rpc;
+        }
     }
 
     pub fn respond(&mut self, trip: &Trip<'_>) {
         let one = trip.one;
+        if is_blank(one) {
+            return;
+        }
         let is_accepted = one.is_granted() || one.is(Rpc::Snapshot) && !one.is_refused();
         if is_accepted && !trip.is_hollow && !trip.is_outdated() {
             self.confirmed = self.confirmed.max(one.end());
         }
-        self.newest = self.newest.max((one.sent, trip.is_mismatch()));
+        // A heartbeat may name the end of the leader's log while entries are copied far below it.
+        if !(trip.is_heartbeat() && trip.is_mismatch()) {
+            self.newest = self.newest.max((one.sent, trip.is_mismatch()));
+        }
     }
 
     /// Why it lacks an index.
     fn stage(&self, index: i64) -> Stage {
-        if self.is_sent_snapshot {
+        if self.last == Some(Rpc::Snapshot) {
             Stage::Snapshot
-        } else if self.contact.sent.is_none() {
+        } else if self.last.is_none() {
             Stage::Waiting
         } else if self.confirmed.is_none() || self.newest.1 {
             Stage::Probing
@@ -147,7 +160,7 @@ impl Sweep<'_> {
         let from = self.case.run.records[at].time;
         let mut now = Stretch { record: at, from, to, ..Stretch::default() };
         if let Some((leader, lead)) = lead {
-            let (stage, position, index) = self.stage(leader, lead);
+            let (stage, position, index) = self.stage(leader, lead, from);
             let server = self.case.run.ids().nth(position);
             now = Stretch {
                 stage,
@@ -157,8 +170,11 @@ impl Sweep<'_> {
                 ..now
             };
             let shared = self.of_majority(leader, |other| self.confirmed(leader, lead, other));
+            let shared = self.point(at, shared.unwrap_or(0));
             let reign = &mut self.story.reigns[lead.reign];
-            reign.shared.set(self.case.run, at, shared.unwrap_or(0));
+            if reign.shared.last().is_none_or(|last| last.value != shared.value) {
+                reign.shared.push(shared);
+            }
             reign.until = to;
         } else if !self.story.side.is_empty() {
             now.stage = Stage::NoLeader;
@@ -171,7 +187,7 @@ impl Sweep<'_> {
     }
 
     /// The stage under a leader, the position of the server that is waited for, and the index.
-    fn stage(&self, leader: usize, lead: &Lead) -> (Stage, usize, i64) {
+    fn stage(&self, leader: usize, lead: &Lead, now: u64) -> (Stage, usize, i64) {
         let watch = &self.watches[leader];
         let commit = watch.sight.commit.or(self.delivered(leader));
         let Some((commit, last)) = commit.zip(lead.last).filter(|_| self.goal != Goal::Leader)
@@ -181,8 +197,14 @@ impl Sweep<'_> {
         let others =
             self.story.side.iter().map(|id| self.position(*id)).filter(|one| *one != leader);
         if commit < last {
-            let Some(needed) = self.story.reigns[lead.reign].needed else {
-                return (Stage::NoEntry, leader, last);
+            let reign = &self.story.reigns[lead.reign];
+            let Some(needed) = reign.needed else {
+                let is_overdue = now - self.case.run.records[reign.record].time > RETRY;
+                let lacks = |other| Some((self.lacks(leader, lead, other, last)?, other, last));
+                let slow = others
+                    .filter_map(lacks)
+                    .filter(|(stage, ..)| is_overdue && *stage < Stage::Waiting);
+                return slow.min().unwrap_or((Stage::NoEntry, leader, last));
             };
             let index = needed.value.max(commit + 1);
             let stage =

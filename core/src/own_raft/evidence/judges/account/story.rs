@@ -3,7 +3,7 @@
 
 use super::stages::Stretch;
 use crate::evidence::judges::case::Exchange;
-use crate::evidence::overview::{Chart, Point};
+use crate::evidence::overview::Point;
 use crate::evidence::picture::ServerPicture;
 use crate::evidence::record::{Role, Rpc};
 use crate::evidence::{Entries, Variable};
@@ -103,7 +103,10 @@ pub(super) struct Trip<'a> {
 impl Trip<'_> {
     /// Whether it is an AppendEntries that is refused for the log, not for its term.
     pub fn is_mismatch(&self) -> bool {
-        self.one.is(Rpc::Append) && self.one.is_refused() && !self.is_outdated()
+        self.one.is(Rpc::Append)
+            && self.one.is_refused()
+            && !self.is_outdated()
+            && !is_blank(self.one)
     }
 
     /// Whether the response has a later term.
@@ -113,8 +116,14 @@ impl Trip<'_> {
     }
 
     pub fn is_heartbeat(&self) -> bool {
-        self.one.is(Rpc::Append) && self.one.request.count == Some(0)
+        self.one.is(Rpc::Append) && self.one.request.count == Some(0) || is_blank(self.one)
     }
+}
+
+/// Whether a request is a heartbeat that names no place in the log. Some programs send all their
+/// heartbeats so, and neither side gives the response a meaning.
+pub(super) fn is_blank(one: &Exchange<'_>) -> bool {
+    one.is(Rpc::Append) && one.request.count.unwrap_or(0) == 0 && one.request.index <= Some(0)
 }
 
 /// The time in which a server leads a term.
@@ -124,8 +133,8 @@ pub(super) struct Reign {
     pub record: usize,
     /// The first entry of its term.
     pub needed: Option<Point>,
-    /// The highest index that a majority has confirmed.
-    pub shared: Chart,
+    /// The highest index that a majority has confirmed, where it changes.
+    pub shared: Vec<Point>,
     /// The last moment at which it led the highest term, in microseconds.
     pub until: u64,
     /// The first election against it: a position in `campaigns`.

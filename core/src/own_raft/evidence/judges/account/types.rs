@@ -29,8 +29,10 @@ pub struct Account {
     pub moment_note: Option<Statement>,
     /// How far the leader of the largest share came.
     pub curve: Option<Curve>,
-    /// The record of the finding that is the reason. All other findings are separate from the failure.
+    /// The record of the finding that is the reason.
     pub explained_by: Option<usize>,
+    /// Whether the headline's mistake would cost as much time in any run, whatever came before.
+    pub(super) is_habit: bool,
 }
 
 impl Account {

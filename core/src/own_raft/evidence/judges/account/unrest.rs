@@ -1,6 +1,6 @@
 //! Why servers start elections although they can reach a leader.
 
-use super::hint::{Hint, MS, most_frequent, ms};
+use super::hint::{Hint, MS, most_frequent, ms, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
 use super::story::{Campaign, Challenge, Trip};
@@ -61,7 +61,13 @@ pub(super) fn find(scene: &Scene<'_>) -> Option<Unrest> {
     if replaced.len() < MANY {
         replaced.clear();
     }
-    Some(Unrest { hint: hint.with(&[("count", &within.len())]), replaced })
+    let hint = hint
+        .clone()
+        .instead_at((hint.mistake == mistake::SHORT_TIMEOUT).then(|| scene.dice()).flatten());
+    Some(Unrest {
+        hint: hint.with(&[("count", &within.len()), ("whole", &seconds(scene.to - scene.from))]),
+        replaced,
+    })
 }
 
 /// None if lost messages are to blame, or the trace does not tell.

@@ -1,14 +1,14 @@
 //! The account of a test that waited in vain, or too long: the largest share of the time, and its reasons.
 
+use super::blockades::Pair;
 use super::commits::{self, delay};
 use super::complaint::Kind;
-use super::hint::{Hint, seconds};
-use super::replication::{self, Pair};
+use super::hint::{Hint, Mistake, seconds};
 use super::scene::Scene;
 use super::shares::{self, Division};
 use super::stages::{Stage, Stretch};
 use super::types::Account;
-use super::{commands, mistakes as mistake, unrest, voting, words};
+use super::{commands, leaders, mistakes as mistake, replication, unrest, voting, words};
 use crate::evidence::Variable;
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
@@ -18,10 +18,21 @@ const ADVICE: usize = 3;
 /// A share gets advice of its own if the window is at most this many times as long.
 const NOTABLE: u64 = 6;
 
+/// The mistakes that make a Raft slow, whatever has happened to its logs.
+const HABITS: [&Mistake; 6] = [
+    mistake::SINGLE_STEPS,
+    mistake::FEW_ENTRIES,
+    mistake::SINGLE_ENTRIES,
+    mistake::WAITS_TO_RESEND,
+    mistake::LATE_REFUSALS,
+    mistake::WAITS_TO_SEND,
+];
+
 /// Fills in an account. Returns none if no time has passed in the scene.
 pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Option<()> {
     let unrest = unrest::find(scene);
     let division = Division::new(scene, unrest.as_ref().map_or(&[], |unrest| &unrest.replaced));
+    let is_restless = unrest.as_ref().is_some_and(|unrest| !unrest.replaced.is_empty());
     let unrest = unrest.map(|unrest| unrest.hint);
     let whole = scene.to - scene.from;
     // The tester's own faults and sleeps are the reason only if there is no other.
@@ -40,7 +51,11 @@ pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Opti
         Some(first) => first.clone().with(times).say(&first.mistake.headline),
         None => say(largest.words().2, times),
     };
-    hints.extend(stages[1..].iter().flat_map(of).chain(unrest.clone()));
+    account.is_habit = largest <= Stage::Replaced
+        || hints.first().is_some_and(|first| HABITS.contains(&first.mistake));
+    // One rare heartbeat among lost messages is no habit.
+    let is_telling = |hint: &Hint| is_restless || hint.mistake != mistake::RARE_HEARTBEATS;
+    hints.extend(stages[1..].iter().flat_map(of).chain(unrest.clone()).filter(is_telling));
     account.shares = division.shares(scene, largest);
     for hint in &hints {
         if account.advice.len() < ADVICE
@@ -76,44 +91,52 @@ fn reasons(
     let Some(focus) = division.focus(stage) else { return Vec::new() };
     let (pair, unrest) = (Pair::of(scene, focus), unrest.cloned());
     let of_pair = |find: fn(&Pair<'_>) -> Option<Hint>| pair.as_ref().and_then(find);
-    let slow = |mistake, place| {
-        delay(division, stage, mistake).filter(|_| kind == Kind::Slow).map(|hint| hint.at(place))
-    };
-    let unaccepted = || commands::unaccepted(scene).filter(|_| kind == Kind::NoAgreement);
+    let is_slow = kind == Kind::Slow;
+    let slow = |mistake| delay(division, stage, mistake).filter(|_| is_slow);
+    let commit = |mistake| slow(mistake).map(|hint| hint.at(scene.leaders_write(Variable::Commit)));
+    let of_tester =
+        |find: fn(&Scene<'_>) -> Option<Hint>| find(scene).filter(|_| kind == Kind::NoAgreement);
+    let clerks = || commands::clerks(scene, is_slow).map(|hint| hint.at(commands::clerk(scene)));
     let hints = match stage {
         Stage::NoMajority => Vec::new(),
-        Stage::NoLeader => return voting::hints(scene, division),
+        Stage::NoLeader => {
+            return voting::hints(
+                scene,
+                division,
+                unrest.filter(|_| division.total(Stage::Replaced) > 0),
+            );
+        }
         Stage::Replaced => vec![unrest, replication::single_steps(scene)],
-        Stage::NoEntry => vec![commands::unanswered(scene), unaccepted(), unrest],
+        Stage::NoEntry => vec![
+            commands::unanswered(scene),
+            of_tester(commands::usurped),
+            of_tester(commands::unaccepted),
+            unrest,
+        ],
         Stage::Unanswered | Stage::Probing | Stage::Snapshot | Stage::Copying => {
             return replication::hints(scene, focus);
         }
-        Stage::Waiting => vec![
-            slow(mistake::WAITS_TO_SEND, commits::start(scene))
-                .or_else(|| of_pair(|pair| pair.blockade())),
-        ],
-        Stage::Uncommitted => vec![
-            of_pair(commits::uncommitted)
-                .or(slow(mistake::COMMITS_LATE, scene.leaders_write(Variable::Commit))),
-        ],
-        Stage::Untold => vec![
-            of_pair(commits::untold)
-                .or(slow(mistake::TELLS_LATE, scene.leaders_write(Variable::Commit))),
-        ],
-        Stage::Unapplied => vec![
-            of_pair(commits::unapplied).or(slow(mistake::APPLIES_LATE, commits::applier(scene))),
-        ],
-        Stage::Serving => vec![
-            commands::unanswered(scene),
-            slow(mistake::REPLIES_LATE, None)
-                .or_else(|| commands::clerks(scene, kind == Kind::Slow)),
-        ],
-        Stage::Asking => {
-            vec![commands::clerks(scene, kind == Kind::Slow), slow(mistake::CLERK_SLEEPS, None)]
+        Stage::Waiting => {
+            let waits = slow(mistake::WAITS_TO_SEND).map(|hint| hint.at(commits::start(scene)));
+            vec![waits.or_else(|| pair.as_ref()?.blockade())]
         }
-        Stage::Led => vec![voting::denial(scene), voting::ignored_term(scene), unrest],
+        Stage::Uncommitted => vec![of_pair(commits::uncommitted).or(commit(mistake::COMMITS_LATE))],
+        Stage::Untold => vec![of_pair(commits::untold).or(commit(mistake::TELLS_LATE))],
+        Stage::Unapplied => {
+            let late = slow(mistake::APPLIES_LATE).map(|hint| hint.at(commits::applier(scene)));
+            vec![of_tester(commands::misplaced).or(of_pair(commits::unapplied)).or(late)]
+        }
+        Stage::Serving => {
+            let late = slow(mistake::REPLIES_LATE).map(|hint| hint.at(commands::handler(scene)));
+            vec![commands::unanswered(scene), late.or_else(clerks)]
+        }
+        Stage::Asking => {
+            vec![clerks(), slow(mistake::CLERK_SLEEPS).map(|hint| hint.at(commands::clerk(scene)))]
+        }
+        Stage::Led => vec![leaders::denial(scene), leaders::ignored_term(scene), unrest],
         Stage::Done => {
-            vec![commands::misplaced(scene), unaccepted(), voting::ignored_term(scene), unrest]
+            let own = [commands::usurped, commands::misplaced, commands::unaccepted].map(of_tester);
+            own.into_iter().chain([leaders::ignored_term(scene), unrest]).collect()
         }
     };
     hints.into_iter().flatten().collect()

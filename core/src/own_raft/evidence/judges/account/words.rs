@@ -8,6 +8,7 @@ words! {
 
     // Headlines without a share.
     UNKNOWN "account-unknown" "The test failed, and this file does not show why."
+    UNCONFIRMED "account-unconfirmed" "The tester saw a wrong result, and no judge can confirm it from this file."
     RACE "account-race" "Go found a data race: two goroutines use a variable without a common lock."
     DAMAGE "account-damage" "The hunt found damage: {complaint}."
 

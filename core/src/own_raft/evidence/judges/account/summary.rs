@@ -1,0 +1,88 @@
+//! The sentences below the headline.
+
+use super::complaint::Kind;
+use super::halts::is_of_safety;
+use super::hint::{SECOND, seconds};
+use super::story::Story;
+use super::types::Account;
+use super::words;
+use crate::evidence::finding::{Review, Statement};
+use crate::evidence::judges::case::Case;
+use crate::evidence::judges::docket::say;
+use crate::evidence::run::{Clock, TestRun};
+
+/// The tester's complaint.
+pub(super) fn failure(run: &TestRun, complaint: &str) -> Statement {
+    match (run.name.as_str(), complaint) {
+        ("", "") => say(words::FAILED, &[]),
+        ("", _) => say(words::FAILED_WITH, &[("complaint", &complaint)]),
+        (name, "") => say(words::TEST_FAILED, &[("test", &name)]),
+        (name, _) => say(words::TEST_FAILED_WITH, &[("test", &name), ("complaint", &complaint)]),
+    }
+}
+
+/// Since when nothing was committed or applied; without shares, the last things that are known.
+pub(super) fn standstill(
+    case: &Case<'_>,
+    story: &Story<'_>,
+    account: &Account,
+    kind: Kind,
+) -> Vec<Statement> {
+    let end = case.run.records.last().map_or(0, |last| last.time);
+    let is_of_commands =
+        matches!(kind, Kind::NoAgreement | Kind::NoReply | Kind::Endless | Kind::Unknown);
+    let is_timed = case.run.clock != Clock::Lines;
+    let mut known = Vec::new();
+    if account.window.is_none()
+        && (is_of_commands || matches!(kind, Kind::NoLeader | Kind::TermChanged))
+    {
+        let last = story.reigns.iter().max_by_key(|reign| reign.term);
+        let later = story
+            .campaigns
+            .iter()
+            .filter(|one| last.is_none_or(|reign| reign.term < one.term))
+            .count();
+        known.extend(last.map(|reign| {
+            say(words::LAST_LEADER, &[("leader", &reign.leader), ("term", &reign.term)])
+        }));
+        known.extend((later > 1).then(|| say(words::LATER_ELECTIONS, &[("count", &later)])));
+    }
+    let (word, last) = match (story.committed, story.applied) {
+        (Some(committed), applied) if end - committed.micros >= SECOND || applied.is_none() => {
+            (words::LAST_COMMIT, Some(committed))
+        }
+        (_, applied) => (words::LAST_APPLY, applied),
+    };
+    if let Some(last) =
+        last.filter(|last| is_of_commands && is_timed && end - last.micros >= SECOND)
+    {
+        known.push(say(
+            word,
+            &[
+                ("index", &last.value),
+                ("time", &seconds(last.micros)),
+                ("wait", &seconds(end - last.micros)),
+            ],
+        ));
+    } else if last.is_none()
+        && is_of_commands
+        && case.shows(|state| state.commit.is_some())
+        && !case.shows(|state| state.commit > Some(0))
+    {
+        known.push(say(words::NO_COMMIT, &[]));
+    }
+    known
+}
+
+/// What the broken promises have to do with the failure.
+pub(super) fn promises(case: &Case<'_>, review: &Review, account: &Account) -> Statement {
+    let mut broken = review.violations.iter().filter(|found| is_of_safety(found));
+    match broken.clone().find(|found| !account.is_separate(found)).or(broken.next()) {
+        Some(found) if account.is_separate(found) => {
+            say(words::SEPARATE, &[("time", &seconds(case.run.records[found.record].time))])
+        }
+        Some(_) => say(words::PERHAPS_BROKEN, &[]),
+        None if review.violations.is_empty() => say(words::NONE_BROKEN, &[]),
+        None => say(words::ONLY_PROGRESS, &[]),
+    }
+}
