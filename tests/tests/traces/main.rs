@@ -1,8 +1,10 @@
 //! Traces of other people's Raft: how they are read, and what the judges say of them.
 
+mod accounts;
 mod advice;
 mod command;
 mod findings;
+mod flawed;
 mod hunts;
 mod joining;
 mod logs;

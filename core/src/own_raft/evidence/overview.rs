@@ -94,6 +94,7 @@ impl Evidence {
         let [mut longest, mut commit, mut refusals, mut faults] = [end; 4].map(Chart::new);
         let (mut terms, mut last_term, mut is_led) = (Vec::<Lead>::new(), None, false);
         let mut reaches = vec![None; run.servers as usize];
+        let mut are_known = vec![false; run.servers as usize];
         let (exchanges, mut picture) = (Exchanges::new(run), Picture::new(run));
         for (at, record) in run.records.iter().enumerate() {
             let exchange = exchanges.of(at);
@@ -129,7 +130,9 @@ impl Evidence {
                 refusals.count(run, at);
             }
             let is_fault = matches!(record.what, What::Crashed { .. } | What::Linked { .. });
-            let is_restart = matches!(record.what, What::Started { .. }) && last_term > Some(0);
+            let is_known = std::mem::replace(&mut are_known[position], true);
+            let is_restart =
+                matches!(record.what, What::Started { .. }) && is_known && last_term > Some(0);
             if is_fault || is_restart {
                 faults.count(run, at);
             }

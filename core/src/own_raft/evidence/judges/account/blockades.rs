@@ -71,7 +71,9 @@ impl<'a> Pair<'a> {
 
     fn wrong_previous(&self) -> Option<Hint> {
         let differs = |trip: &Trip<'_>| {
-            trip.own_term.zip(trip.one.request.index_term).is_some_and(|(own, sent)| own != sent)
+            trip.own_term
+                .zip(trip.one.request.index_term)
+                .is_some_and(|(own, sent)| own.max(0) != sent.max(0))
         };
         let (trip, count) = self.habit(|trip| trip.is_mismatch() && differs(trip))?;
         let (index, claimed, actual) =
@@ -127,7 +129,9 @@ impl<'a> Pair<'a> {
                 .with(&[("last", &end)])
                 .at(self.scene.handler(last))
                 .at(self.scene.function("Raft.InstallSnapshot")),
-            None => hint(mistake::SNAPSHOT_AGAIN).at(self.scene.reaction(last, Variable::Next)),
+            None => hint(mistake::SNAPSHOT_AGAIN)
+                .at(self.scene.reaction(last, Variable::Next))
+                .at(self.scene.call(last)),
         })
     }
 
@@ -227,6 +231,7 @@ impl<'a> Pair<'a> {
         is_stuck.then(|| {
             hint.at(self.scene.reaction(moved.unwrap_or(lowest), Variable::Next))
                 .at(self.scene.leaders_write(Variable::Next))
+                .at(self.scene.call(lowest))
         })
     }
 
@@ -258,7 +263,9 @@ impl<'a> Pair<'a> {
         let hint = if trip.is_heartbeat() {
             hint(mistake::ENTRIES_UNSENT).at(self.scene.call(trip))
         } else {
-            hint(mistake::NEXT_STAYS).at(self.scene.reaction(trip, Variable::Next))
+            hint(mistake::NEXT_STAYS)
+                .at(self.scene.reaction(trip, Variable::Next))
+                .at(self.scene.call(trip))
         };
         (is_lasting && !has_progress)
             .then_some(hint.with(&[("index", &trip.one.end()?), ("last", &trip.sender.last?)]))

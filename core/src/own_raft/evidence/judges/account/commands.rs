@@ -4,7 +4,9 @@ use super::commits::{applier, start};
 use super::hint::{Hint, SECOND, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
+use super::spots::Spot;
 use super::story::Ask;
+use crate::evidence::Variable;
 use crate::evidence::record::{Role, What};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,6 +43,18 @@ pub(super) fn misplaced(scene: &Scene<'_>) -> Option<Hint> {
     Some(hint(mistake::WRONG_COMMAND).with(&[("accepted", accepted)]).at(applier(scene)))
 }
 
+/// The trace has the commands that `Start` accepts and none that is applied, although `lastApplied` rises.
+pub(super) fn undelivered(scene: &Scene<'_>) -> Option<Hint> {
+    let tells = |fits: fn(&What) -> bool| scene.case.tells(fits);
+    let is_missing = tells(|what| matches!(what, What::Proposed { .. }))
+        && !tells(|what| matches!(what, What::Applied { .. }));
+    let at = *scene.story.writes.get(&(Variable::Applied, true)).filter(|_| is_missing)?;
+    Some(
+        Hint::new(mistake::UNDELIVERED, at, &[("name", &scene.name(Variable::Applied))])
+            .at(applier(scene)),
+    )
+}
+
 /// A server that does not lead has accepted a command.
 pub(super) fn usurped(scene: &Scene<'_>) -> Option<Hint> {
     let led: BTreeSet<_> =
@@ -69,9 +83,7 @@ pub(super) fn first_index(scene: &Scene<'_>) -> Option<Hint> {
     let no_op = needed.filter(|first| first.value < index && first.record < at);
     let hint = |mistake| Hint::new(mistake, at, &[("index", &index)]);
     match no_op {
-        Some(first) => Some(
-            hint(mistake::NO_OP).at(scene.written(first.record, crate::evidence::Variable::Log)),
-        ),
+        Some(first) => Some(hint(mistake::NO_OP).at(scene.written(first.record, Variable::Log))),
         None => (index != 1).then(|| hint(mistake::FIRST_INDEX).at(start(scene))),
     }
 }
@@ -80,11 +92,8 @@ pub(super) fn first_index(scene: &Scene<'_>) -> Option<Hint> {
 pub(super) fn unaccepted(scene: &Scene<'_>) -> Option<Hint> {
     let reign = scene.story.reigns.last()?;
     let since = scene.time(reign.record).max(scene.from);
-    let has_grown = scene
-        .story
-        .writes
-        .get(&(crate::evidence::Variable::Log, true))
-        .is_some_and(|at| scene.time(*at) >= since);
+    let has_grown =
+        scene.story.writes.get(&(Variable::Log, true)).is_some_and(|at| scene.time(*at) >= since);
     let shows_log = scene.story.servers.iter().all(|server| server.last.is_some());
     let wait = Some(reign.until.saturating_sub(since))
         .filter(|wait| *wait >= 3 * SECOND && shows_log && !has_grown)?;
@@ -119,14 +128,14 @@ pub(super) fn unanswered(scene: &Scene<'_>) -> Option<Hint> {
 }
 
 /// The place where a service gives a request to Raft, and then waits for it.
-pub(super) fn handler(scene: &Scene<'_>) -> Option<String> {
+pub(super) fn handler(scene: &Scene<'_>) -> Option<Spot> {
     let names = ["RSM.Submit", "KVServer.PutAppend", "KVServer.Put", "KVServer.Get"];
     names.iter().find_map(|name| scene.function(name))
 }
 
 /// The place of the clerks' last call.
-pub(super) fn clerk<'a>(scene: &Scene<'a>) -> Option<&'a str> {
-    scene.case.sent_at(scene.story.asks.last()?.sent)
+pub(super) fn clerk(scene: &Scene<'_>) -> Option<Spot> {
+    scene.named(scene.story.asks.last()?.sent)
 }
 
 /// The clerks do not get their requests to the leader, or are not content with its replies.

@@ -5,6 +5,7 @@ use super::hint::{Hint, MS, Mistake, mean, ms, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
+use super::spots::Spot;
 use super::stages::{Gap, Stage, Stretch};
 use super::story::{Trip, is_blank};
 use crate::evidence::Variable;
@@ -47,9 +48,9 @@ pub(super) fn uncommitted(pair: &Pair<'_>) -> Option<Hint> {
     let is_response = |trip: &&Trip<'_>| {
         trip.one.from == pair.leader && trip.one.is_granted() && !trip.is_heartbeat()
     };
-    let response =
-        scene.story.trips.iter().rev().filter(is_response).find(|trip| trip.reaction.is_some());
-    let handled = response.and_then(|trip| scene.reaction(trip, Variable::Match));
+    let mut responses = scene.story.trips.iter().rev().filter(is_response);
+    let call = responses.clone().find_map(|trip| scene.call(trip));
+    let handled = responses.find_map(|trip| scene.reaction(trip, Variable::Match)).or(call);
     if let Some(matched) =
         gap.matched.filter(|matched| *matched < gap.index && scene.case.run.has_all_messages)
     {
@@ -62,7 +63,7 @@ pub(super) fn uncommitted(pair: &Pair<'_>) -> Option<Hint> {
     }
     let mistake = if scene.story.fewest.is_some_and(|fewest| gap.holders < fewest) {
         mistake::MAJORITY_TOO_LARGE
-    } else if gap.is_behind_old {
+    } else if gap.is_behind_old && scene.story.fewest.is_some() {
         mistake::STOPS_AT_OLD_TERM
     } else {
         mistake::NOT_COMMITTED
@@ -120,7 +121,13 @@ pub(super) fn unapplied(pair: &Pair<'_>) -> Option<Hint> {
     };
     let raised = gap.committed.and_then(|at| scene.written(at, Variable::Commit));
     let applier = applier(scene);
-    gap.commit?;
+    // Of a follower that shows no commit index, its requests must tell.
+    let is_told = |trip: &&Trip<'_>| {
+        trip.one.is_granted() && trip.one.request.commit.min(trip.one.end()) >= Some(gap.index)
+    };
+    if gap.commit.is_none() && !pair.all.iter().any(is_told) {
+        return untold(pair);
+    }
     Some(if let Some(base) = gap.base.filter(|base| applied < *base) {
         hint(mistake::SNAPSHOT_UNAPPLIED)
             .with(&[("base", &base)])
@@ -132,17 +139,20 @@ pub(super) fn unapplied(pair: &Pair<'_>) -> Option<Hint> {
     {
         hint(mistake::APPLY_STOPS).at(applier)
     } else {
-        hint(mistake::NOT_APPLIED).at(raised).at(applier)
+        // If other servers apply, this way of raising the commit index fails to wake the loop.
+        let condition =
+            scene.comparison([Variable::Applied, Variable::Commit]).filter(|_| applier.is_none());
+        hint(mistake::NOT_APPLIED).at(condition).at(raised).at(applier)
     })
 }
 
 /// The place where commands are applied.
-pub(super) fn applier<'a>(scene: &Scene<'a>) -> Option<&'a str> {
-    let last = scene.story.applied.and_then(|point| scene.case.sent_at(point.record));
+pub(super) fn applier(scene: &Scene<'_>) -> Option<Spot> {
+    let last = scene.story.applied.and_then(|point| scene.named(point.record));
     scene.followers_write(Variable::Applied).or(scene.leaders_write(Variable::Applied)).or(last)
 }
 
 /// The place where `Start` accepts a command.
-pub(super) fn start(scene: &Scene<'_>) -> Option<String> {
-    scene.leaders_write(Variable::Log).map(Into::into).or(scene.function("Raft.Start"))
+pub(super) fn start(scene: &Scene<'_>) -> Option<Spot> {
+    scene.leaders_write(Variable::Log).or(scene.function("Raft.Start"))
 }

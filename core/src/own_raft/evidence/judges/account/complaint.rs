@@ -118,6 +118,20 @@ pub(super) fn of(run: &TestRun) -> (Kind, String) {
     (kind, quoted(line))
 }
 
+/// Whether the line of a hunt's finding tells of too little progress, or of too much work for it.
+pub(super) fn is_of_progress(line: &str) -> bool {
+    let kinds = [
+        "no-leader",
+        "no-commit",
+        "left-behind",
+        "never-returns",
+        "no-service",
+        "log-size",
+        "storm",
+    ];
+    kinds.iter().any(|kind| line.contains(&format!("\"finding\":\"{kind}\"")))
+}
+
 /// A line without the tester's own place, and without the tables that some testers add.
 fn quoted(line: &str) -> String {
     let line = line.trim().trim_start_matches("Fatal: ");

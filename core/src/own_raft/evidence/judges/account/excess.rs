@@ -86,12 +86,11 @@ pub(super) fn log(scene: &Scene<'_>) -> Option<Hint> {
             &[("server", &id), ("count", &count), ("base", &base), ("applied", &applied)],
         )
     };
-    let trims =
-        scene.function("Raft.Snapshot").or(scene.leaders_write(Variable::Base).map(Into::into));
+    let trims = scene.function("Raft.Snapshot").or(scene.leaders_write(Variable::Base));
     Some(if log.first()? + 1 < base {
         hint(mistake::LOG_UNTRIMMED).at(trims)
     } else if count <= SHORT_LOG {
-        hint(mistake::STATE_LARGE).at(server.persisted.and_then(|at| scene.case.sent_at(at)))
+        hint(mistake::STATE_LARGE).at(server.persisted.and_then(|at| scene.named(at)))
     } else if (applied - base) * 2 < count {
         hint(mistake::LOG_UNAPPLIED)
     } else if base <= 0 {

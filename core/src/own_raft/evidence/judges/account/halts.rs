@@ -3,6 +3,7 @@
 use super::complaint::Kind;
 use super::hint::{Hint, SECOND};
 use super::mistakes as mistake;
+use super::spots::Spot;
 use crate::check::Property;
 use crate::evidence::Wait;
 use crate::evidence::finding::{Finding, Review};
@@ -90,7 +91,7 @@ pub(super) fn deadlock(case: &Case<'_>, at: usize) -> Option<Hint> {
                 ("cycle", &chain.join(" → ")),
             ],
         );
-        return Some(hint.at(holder.at.as_deref()).at(Some(stall.at.as_str())));
+        return Some(hint.at(Spot::of(at, holder.at.as_deref().or(Some(&stall.at)))));
     }
     let waiting: Vec<_> = stall.waiting.iter().take(8).map(|place| named(None, place)).collect();
     let hint = Hint::new(
@@ -98,5 +99,5 @@ pub(super) fn deadlock(case: &Case<'_>, at: usize) -> Option<Hint> {
         at,
         &[("function", &named(None, &stall.at)), ("places", &waiting.join(", "))],
     );
-    (!stall.at.is_empty() && !waiting.is_empty()).then(|| hint.at(Some(stall.at.as_str())))
+    (!stall.at.is_empty() && !waiting.is_empty()).then(|| hint.at(Spot::of(at, Some(&stall.at))))
 }

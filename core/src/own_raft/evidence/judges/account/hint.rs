@@ -1,5 +1,6 @@
 //! A mistake that a run shows, with its facts.
 
+use super::spots::Spot;
 use super::types::Advice;
 use crate::evidence::finding::Statement;
 use crate::sentence::{Fact, Facts, Sentence, Word};
@@ -23,7 +24,7 @@ pub(super) struct Hint {
     pub mistake: &'static Mistake,
     pub record: usize,
     facts: Facts,
-    at: Option<String>,
+    at: Option<Spot>,
 }
 
 impl Hint {
@@ -42,12 +43,12 @@ impl Hint {
     }
 
     /// Names the place in the source, unless one is named already.
-    pub fn at(self, place: Option<impl Into<String>>) -> Self {
-        Self { at: self.at.or(place.map(Into::into).filter(|at| !at.is_empty())), ..self }
+    pub fn at(self, place: Option<Spot>) -> Self {
+        Self { at: self.at.or(place), ..self }
     }
 
     /// Names a better place, if there is one.
-    pub fn instead_at(self, place: Option<String>) -> Self {
+    pub fn instead_at(self, place: Option<Spot>) -> Self {
         Self { at: place.or(self.at), ..self }
     }
 
@@ -61,7 +62,8 @@ impl Hint {
 
     pub fn advice(&self) -> Advice {
         let (title, evidence) = (self.say(&self.mistake.title), self.say(&self.mistake.evidence));
-        Advice { title, evidence, at: self.at.clone(), record: self.record }
+        let record = self.at.as_ref().and_then(|spot| spot.record).unwrap_or(self.record);
+        Advice { title, evidence, at: self.at.clone().map(|spot| spot.at), record }
     }
 }
 

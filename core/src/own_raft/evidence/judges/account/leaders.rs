@@ -87,13 +87,12 @@ pub(super) fn ignored_term(scene: &Scene<'_>) -> Option<Hint> {
     })
 }
 
-/// A leader tells the tester that it is none.
+/// The tester has found no leader, although one has led for several of its rounds of asking.
 pub(super) fn denial(scene: &Scene<'_>) -> Option<Hint> {
-    let denials =
-        &scene.story.denials[scene.story.denials.partition_point(|(at, _)| *at < scene.start)..];
-    let &(at, server) = denials.get(1)?;
-    Some(
-        Hint::new(mistake::DENIES, at, &[("server", &server), ("count", &denials.len())])
-            .at(scene.function("Raft.GetState")),
-    )
+    let reign = scene.story.reigns.last().filter(|reign| reign.until == scene.to)?;
+    let at = reign.record.max(scene.start);
+    let wait = Some(scene.to - scene.time(at)).filter(|wait| *wait >= IDLE)?;
+    let hint =
+        Hint::new(mistake::DENIES, at, &[("server", &reign.leader), ("wait", &seconds(wait))]);
+    Some(hint.at(scene.function("Raft.GetState")))
 }

@@ -53,7 +53,10 @@ impl<'a> Sweep<'a> {
             confirmed = lead.followers[to].confirmed;
             lead.followers[to].send(number, one, lead.last);
         }
-        let own_term = |index| term_at(&self.picture.servers[from], index, self.case.entries);
+        let own_term = |index| {
+            term_at(&self.picture.servers[from], index, self.case.entries)
+                .or((index <= 0).then_some(0))
+        };
         self.story.trips.push(Trip {
             one,
             is_reachable: self.faults.reaches(one.from, one.to)

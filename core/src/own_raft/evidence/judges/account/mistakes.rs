@@ -198,31 +198,31 @@ mistakes! {
         TRY "try-not-committed" "After each success, commit the highest index of the current term that a majority has, up to the log’s last."
         SEEN "seen-not-committed" "{copies} of {servers} servers have index {index}, of the leader’s term. `{name}` of {leader} stays at {commit}."
     COMMIT_UNSENT:
-        SAYS "why-commit-unsent" "For {wait} s, the leader did not tell a follower of its commit."
+        SAYS "why-commit-unsent" "For {part} s, the leader did not tell a follower of its commit."
         TRY "try-commit-unsent" "Put the commit index into `leaderCommit` of every AppendEntries, also of a heartbeat."
         SEEN "seen-commit-unsent" "{leader} has committed index {index}, but {count} requests to {server} had a lower `leaderCommit`, the last {commit}."
     COMMIT_IGNORED:
-        SAYS "why-commit-ignored" "For {wait} s, a follower was told of a commit and did not follow it."
+        SAYS "why-commit-ignored" "For {part} s, a follower was told of a commit and did not follow it."
         TRY "try-commit-ignored" "Follow `leaderCommit` in every AppendEntries that you accept, also in a heartbeat."
         SEEN "seen-commit-ignored" "{server} accepted {count} requests that commit index {index}; its `{name}` stays at {commit}."
     SHORT_HEARTBEATS:
-        SAYS "why-short-heartbeats" "For {wait} s, heartbeats ended before the committed entry, so a follower could not commit it."
+        SAYS "why-short-heartbeats" "For {part} s, heartbeats ended before the committed entry, so a follower could not commit it."
         TRY "try-short-heartbeats" "Give a heartbeat the same `prevLogIndex` and entries as any other AppendEntries."
         SEEN "seen-short-heartbeats" "{leader} has committed index {index}, but {count} requests to {server} ended before it, the last at index {last}."
     NOT_APPLIED:
-        SAYS "why-not-applied" "An entry was committed, but not applied for {wait} s."
+        SAYS "why-not-applied" "An entry was committed, but not applied for {part} s."
         TRY "try-not-applied" "Apply up to and including the commit index, wherever it rises: on leaders and on followers."
-        SEEN "seen-not-applied" "{server} has committed index {index}, and has applied only {applied}."
+        SEEN "seen-not-applied" "{server} knows that index {index} is committed, and has applied only up to {applied}."
     APPLY_STOPS:
-        SAYS "why-apply-stops" "Applying stopped before the commit index, for {wait} s."
+        SAYS "why-apply-stops" "Applying stopped before the commit index, for {part} s."
         TRY "try-apply-stops" "Apply up to and including the commit index, and look at it again before you wait."
         SEEN "seen-apply-stops" "After its commit index rose to {index}, {server} applied entries only up to {applied}."
     APPLY_SKIPPED:
-        SAYS "why-apply-skipped" "For {wait} s, a committed entry counted as applied, but had not reached the service."
+        SAYS "why-apply-skipped" "For {part} s, a committed entry counted as applied, but had not reached the service."
         TRY "try-apply-skipped" "Give the service every entry that `{name}` passes."
         SEEN "seen-apply-skipped" "`{name}` of {server} is {counted}, but its service has got only index {applied}."
     SNAPSHOT_UNAPPLIED:
-        SAYS "why-snapshot-unapplied" "For {wait} s, a follower had a snapshot that it did not give to its service."
+        SAYS "why-snapshot-unapplied" "For {part} s, a follower had a snapshot that it did not give to its service."
         TRY "try-snapshot-unapplied" "Give an installed snapshot to the service, and go on applying after its last index."
         SEEN "seen-snapshot-unapplied" "The snapshot of {server} ends at index {base}, but its service has got only index {applied}."
     COMMITS_LATE:

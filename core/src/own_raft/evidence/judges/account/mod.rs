@@ -18,6 +18,7 @@ mod mistakes;
 mod replication;
 mod scene;
 mod shares;
+mod spots;
 mod stages;
 mod story;
 mod summary;
@@ -71,8 +72,9 @@ impl Evidence {
             account.take(halts::deadlock(&case, found.record));
             return Some(account);
         }
-        let is_damage = matches!(kind, Kind::Damage(_) | Kind::Unknown | Kind::Index);
-        if let Some(at) = self.mark(run, "\"damage\":true").filter(|_| is_damage) {
+        let is_damage =
+            |at: &usize| !complaint::is_of_progress(self.lines.get(run.records[*at].line));
+        if let Some(at) = self.mark(run, "\"damage\":true").filter(is_damage) {
             account.headline = say(words::DAMAGE, &[("complaint", &account.complaint)]);
             (account.moment, account.explained_by) = (at, Some(at));
             account.summary.clear();
@@ -81,7 +83,7 @@ impl Evidence {
         let story = Sweep::story(&case, goal(&case, kind));
         self.search(&Scene::since(&case, &story, 0), kind, &mut account);
         account.summary.extend(summary::standstill(&case, &story, &account, kind));
-        account.summary.push(summary::promises(&case, review, &account));
+        account.summary.extend(summary::promises(&case, review, &account));
         Some(account)
     }
 

@@ -10,6 +10,7 @@ use crate::evidence::judges::case::Case;
 use crate::evidence::judges::docket::say;
 use crate::evidence::overview::Chart;
 use crate::sentence::Word;
+use crate::sorted::sort_few;
 use std::collections::BTreeMap;
 
 /// The shortest time for which a tester waits before it gives up.
@@ -103,7 +104,7 @@ impl Division {
     /// The stages that fit, the largest first.
     pub fn ranked(&self, fits: impl Fn(Stage) -> bool) -> Vec<Stage> {
         let mut stages: Vec<_> = self.totals.keys().copied().filter(|stage| fits(*stage)).collect();
-        crate::sorted::sort_few(&mut stages, |one, other| self.total(*one) > self.total(*other));
+        sort_few(&mut stages, |one, other| self.total(*one) > self.total(*other));
         stages
     }
 

@@ -27,8 +27,7 @@ pub(super) struct Story<'a> {
     pub applied: Option<Point>,
     /// The smallest number of connected servers with which a leader has committed.
     pub fewest: Option<usize>,
-    /// The results of `GetState` in which a leader says that it is none.
-    pub denials: Vec<(usize, NodeId)>,
+
     /// The servers at the end, and those of them that are a connected majority.
     pub servers: Vec<ServerPicture>,
     pub side: Vec<NodeId>,

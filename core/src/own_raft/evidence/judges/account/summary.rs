@@ -32,6 +32,7 @@ pub(super) fn standstill(
     let is_of_commands =
         matches!(kind, Kind::NoAgreement | Kind::NoReply | Kind::Endless | Kind::Unknown);
     let is_timed = case.run.clock != Clock::Lines;
+    let long = account.window.as_ref().map_or(0, |window| (end - window.from) / 2).max(SECOND);
     let mut known = Vec::new();
     if account.window.is_none()
         && (is_of_commands || matches!(kind, Kind::NoLeader | Kind::TermChanged))
@@ -48,22 +49,14 @@ pub(super) fn standstill(
         known.extend((later > 1).then(|| say(words::LATER_ELECTIONS, &[("count", &later)])));
     }
     let (word, last) = match (story.committed, story.applied) {
-        (Some(committed), applied) if end - committed.micros >= SECOND || applied.is_none() => {
+        (Some(committed), applied) if end - committed.micros >= long || applied.is_none() => {
             (words::LAST_COMMIT, Some(committed))
         }
         (_, applied) => (words::LAST_APPLY, applied),
     };
-    if let Some(last) =
-        last.filter(|last| is_of_commands && is_timed && end - last.micros >= SECOND)
+    if let Some(last) = last.filter(|last| is_of_commands && is_timed && end - last.micros >= long)
     {
-        known.push(say(
-            word,
-            &[
-                ("index", &last.value),
-                ("time", &seconds(last.micros)),
-                ("wait", &seconds(end - last.micros)),
-            ],
-        ));
+        known.push(say(word, &[("index", &last.value), ("time", &seconds(last.micros))]));
     } else if last.is_none()
         && is_of_commands
         && case.shows(|state| state.commit.is_some())
@@ -75,14 +68,14 @@ pub(super) fn standstill(
 }
 
 /// What the broken promises have to do with the failure.
-pub(super) fn promises(case: &Case<'_>, review: &Review, account: &Account) -> Statement {
+pub(super) fn promises(case: &Case<'_>, review: &Review, account: &Account) -> Option<Statement> {
     let mut broken = review.violations.iter().filter(|found| is_of_safety(found));
-    match broken.clone().find(|found| !account.is_separate(found)).or(broken.next()) {
+    Some(match broken.clone().find(|found| !account.is_separate(found)).or(broken.next()) {
         Some(found) if account.is_separate(found) => {
             say(words::SEPARATE, &[("time", &seconds(case.run.records[found.record].time))])
         }
         Some(_) => say(words::PERHAPS_BROKEN, &[]),
-        None if review.violations.is_empty() => say(words::NONE_BROKEN, &[]),
-        None => say(words::ONLY_PROGRESS, &[]),
-    }
+        // A broken promise of progress says what the account says.
+        None => return review.violations.is_empty().then(|| say(words::NONE_BROKEN, &[])),
+    })
 }

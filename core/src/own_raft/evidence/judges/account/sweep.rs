@@ -137,10 +137,6 @@ impl<'a> Sweep<'a> {
             }
         } else if let What::Shown { state, .. } = what {
             self.shown(at, position, state, &before);
-        } else if let What::Told { term, is_leader: false, .. } = *what
-            && now.leads() == Some(term)
-        {
-            self.story.denials.push((at, id));
         }
         if let Some(index) =
             now.commit.filter(|_| before.commit.is_some_and(|old| Some(old) < now.commit))
@@ -166,8 +162,11 @@ impl<'a> Sweep<'a> {
     fn shown(&mut self, at: usize, position: usize, state: &State, before: &Sight) {
         let watch = &mut self.watches[position];
         let now = watch.sight;
-        let differs =
-            |old: &[i64], new: &Option<Box<[i64]>>| new.as_deref().is_some_and(|new| new != old);
+        // `Start` may move the leader's own index.
+        let differs = |old: &[i64], new: &Option<Box<[i64]>>| {
+            let mut pairs = new.iter().flatten().zip(old).enumerate();
+            pairs.any(|(other, (new, old))| other != position && new != old)
+        };
         let stays = before.leads() == now.leads() && before.term.is_some();
         for (variable, has_changed) in [
             (Variable::Commit, before.commit != now.commit),
@@ -184,7 +183,14 @@ impl<'a> Sweep<'a> {
         if let Some(trip) = watch.response.take().map(|trip| &mut self.story.trips[trip]) {
             let to = (trip.one.to.0 - self.case.run.first) as usize;
             let new = state.next.as_ref().and_then(|next| next.get(to).copied());
-            (trip.reaction, trip.next) = (Some(at), watch.next.get(to).copied().zip(new));
+            let is_other =
+                self.case.section(at).is_some_and(|one| one.function.is_some() && !one.is_response);
+            if !is_other
+                || differs(&watch.next, &state.next)
+                || differs(&watch.matched, &state.matched)
+            {
+                (trip.reaction, trip.next) = (Some(at), watch.next.get(to).copied().zip(new));
+            }
         }
         // A service reads the snapshot with which its server starts by itself.
         if watch.delivered.is_none() && before.role.is_none() {

@@ -96,7 +96,7 @@ pub struct Advice {
     pub evidence: Statement,
     /// The place in the source, such as `raft.go:291`, if the trace names one.
     pub at: Option<String>,
-    /// The position of a record that shows it.
+    /// The position of a record in which that place ran, or else of one that shows the mistake.
     pub record: usize,
 }
 

@@ -5,6 +5,8 @@ use super::mistakes as mistake;
 use super::scene::Scene;
 use super::story::{Campaign, Challenge, Trip};
 use super::voting::HASTY;
+use crate::evidence::Variable;
+use crate::sorted::sort_by_number;
 
 /// The number of leaders that are replaced for one reason before their time is counted apart.
 const MANY: usize = 3;
@@ -57,7 +59,7 @@ pub(super) fn find(scene: &Scene<'_>) -> Option<Unrest> {
         ))
     };
     let mut replaced: Vec<_> = within.iter().filter_map(time_of).collect();
-    crate::sorted::sort_by_number(&mut replaced, |(from, _)| *from);
+    sort_by_number(&mut replaced, |(from, _)| *from);
     if replaced.len() < MANY {
         replaced.clear();
     }
@@ -110,14 +112,13 @@ fn reason(
     Some(if let Some(open) = open {
         hint(mistake::SERIAL_HEARTBEATS).with(&[("other", &open.one.to)]).at(scene.call(open))
     } else if sent.is_none() {
-        hint(mistake::NO_HEARTBEATS)
-            .at(scene.written(reign.record, crate::evidence::Variable::Role))
+        hint(mistake::NO_HEARTBEATS).at(scene.written(reign.record, Variable::Role))
     } else if silence < HASTY {
         hint(mistake::SHORT_TIMEOUT).at(scene.ticker(campaign))
     } else if heard.is_some() {
         hint(mistake::RARE_HEARTBEATS)
             .at(call(sent))
-            .at(scene.written(reign.record, crate::evidence::Variable::Role))
+            .at(scene.written(reign.record, Variable::Role))
     } else {
         return None;
     })

@@ -117,11 +117,7 @@ impl<'a> Polls<'a> {
             last.returned?,
             &[("votes", &scene.case.majority())],
         );
-        Some(
-            hint.with(&[("servers", &scene.case.run.servers)])
-                .at(won)
-                .at(scene.case.sent_at(last.sent)),
-        )
+        Some(hint.with(&[("servers", &scene.case.run.servers)]).at(won).at(scene.named(last.sent)))
     }
 
     /// A server refuses a candidate for its log, and has long been without a leader or an election

@@ -133,9 +133,19 @@ fn reasons(
         Stage::Asking => {
             vec![clerks(), slow(mistake::CLERK_SLEEPS).map(|hint| hint.at(commands::clerk(scene)))]
         }
-        Stage::Led => vec![leaders::denial(scene), leaders::ignored_term(scene), unrest],
+        Stage::Led => vec![
+            leaders::denial(scene).filter(|_| kind == Kind::NoLeader),
+            leaders::ignored_term(scene),
+            unrest,
+        ],
         Stage::Done => {
-            let own = [commands::usurped, commands::misplaced, commands::unaccepted].map(of_tester);
+            let own = [
+                commands::usurped,
+                commands::misplaced,
+                commands::undelivered,
+                commands::unaccepted,
+            ]
+            .map(of_tester);
             own.into_iter().chain([leaders::ignored_term(scene), unrest]).collect()
         }
     };

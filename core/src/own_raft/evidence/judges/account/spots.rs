@@ -1,0 +1,117 @@
+//! The places of a program's code at which its mistakes are.
+
+use super::scene::Scene;
+use super::story::{Campaign, Trip};
+use crate::evidence::Variable;
+use crate::evidence::record::Rpc;
+
+/// A place in the source, with a record in which it ran.
+#[derive(Clone, Debug)]
+pub(super) struct Spot {
+    pub at: String,
+    pub record: Option<usize>,
+}
+
+impl Spot {
+    pub fn of(record: usize, at: Option<&str>) -> Option<Self> {
+        Some(Self { at: at.filter(|at| !at.is_empty())?.to_owned(), record: Some(record) })
+    }
+}
+
+impl Scene<'_> {
+    /// The statement that has assigned a variable in a record, or else the record's own place.
+    pub fn written(&self, record: usize, variable: Variable) -> Option<Spot> {
+        Spot::of(record, self.case.written_at(record, variable).or(Some(self.case.place(record))))
+    }
+
+    /// The place where a leader has last changed a variable.
+    pub fn leaders_write(&self, variable: Variable) -> Option<Spot> {
+        self.written(*self.story.writes.get(&(variable, true))?, variable)
+    }
+
+    /// The same for any other server.
+    pub fn followers_write(&self, variable: Variable) -> Option<Spot> {
+        self.written(*self.story.writes.get(&(variable, false))?, variable)
+    }
+
+    /// The place that a line of a send, an apply or a write to disk names.
+    pub fn named(&self, record: usize) -> Option<Spot> {
+        Spot::of(record, self.case.sent_at(record))
+    }
+
+    pub fn call(&self, trip: &Trip<'_>) -> Option<Spot> {
+        self.named(trip.one.sent)
+    }
+
+    /// The beginning of a request's handler.
+    pub fn handler(&self, trip: &Trip<'_>) -> Option<Spot> {
+        let names = &self.case.run.names;
+        let named = [(Rpc::Vote, &names.request_vote), (Rpc::Append, &names.append_entries)];
+        let named = named.into_iter().find(|(rpc, _)| trip.one.is(*rpc)).map(|(_, at)| at.as_str());
+        let at = trip.one.answered.or(trip.one.received)?;
+        Spot::of(at, self.case.section(at).and_then(|section| section.lock).or(named))
+    }
+
+    /// The place where a request's handler has decided its response.
+    pub fn decision(&self, trip: &Trip<'_>) -> Option<Spot> {
+        let reply = |at| Spot::of(at, self.case.written_at(at, Variable::Reply));
+        trip.one.answered.and_then(reply).or(self.handler(trip))
+    }
+
+    /// The place where the sender has handled a response, if that has changed anything.
+    pub fn reaction(&self, trip: &Trip<'_>, variable: Variable) -> Option<Spot> {
+        self.written(trip.reaction?, variable)
+    }
+
+    /// The place where a server decides to start an election.
+    pub fn ticker(&self, campaign: &Campaign) -> Option<Spot> {
+        let lock = self.case.section(campaign.record).and_then(|section| section.lock);
+        Spot::of(campaign.record, lock).or(self.written(campaign.record, Variable::Term))
+    }
+
+    /// The line that fills in a member of a request, such as `leadercommit`, or else its call.
+    pub fn member(&self, trip: &Trip<'_>, name: &str) -> Option<Spot> {
+        let fills = |line: &str| {
+            let rest = line.split_once(name).map_or("", |(_, rest)| rest.trim_start());
+            rest.starts_with([':', '=']) && !rest.starts_with("==") && !line.contains('"')
+        };
+        self.only_line(fills).or(self.call(trip))
+    }
+
+    /// The line that draws the election timeout.
+    pub fn dice(&self) -> Option<Spot> {
+        self.only_line(|line| {
+            line.contains("rand.") && !line.contains("seed") && !line.contains("rand.new")
+        })
+    }
+
+    /// The line that compares two variables by size.
+    pub fn comparison(&self, variables: [Variable; 2]) -> Option<Spot> {
+        let names = variables.map(|variable| self.name(variable).to_ascii_lowercase());
+        self.only_line(|line| {
+            line.contains(['<', '>'])
+                && !line.contains('"')
+                && names.iter().all(|name| line.contains(name))
+        })
+    }
+
+    /// The line of the source that fits, in lower case and without its comment, if no other does.
+    fn only_line(&self, fits: impl Fn(&str) -> bool) -> Option<Spot> {
+        let files = self.case.sources().files();
+        let own = files
+            .iter()
+            .filter(|file| file.functions.iter().any(|one| one.name.starts_with("Raft.")));
+        let lines =
+            own.flat_map(|file| file.lines().map(move |(number, text)| (&file.name, number, text)));
+        let code = |text: &str| text.split("//").next().unwrap_or(text).to_ascii_lowercase();
+        let mut found = lines.filter(|(.., text)| fits(&code(text)));
+        let (file, number, _) = found.next()?;
+        found.next().is_none().then(|| Spot { at: format!("{file}:{number}"), record: None })
+    }
+
+    /// The first line of a function that the lab prescribes, such as `Raft.Start`.
+    pub fn function(&self, name: &str) -> Option<Spot> {
+        let function = self.case.sources().function_named(name)?;
+        Some(Spot { at: format!("{}:{}", function.file, function.first), record: None })
+    }
+}
