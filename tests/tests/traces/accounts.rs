@@ -120,7 +120,7 @@ fn a_text_log_gets_no_shares() {
     let account = account(log);
     assert_eq!((account.headline.code, account.window), ("account-unknown", None));
     assert_eq!(
-        texts(&account.summary[..1]),
+        texts(&account.summary),
         ["TestBackup3B failed: “one(7) failed to reach agreement”."]
     );
     assert_eq!(account.advice[0].title.code, "try-untraced");

@@ -37,7 +37,8 @@ pub(super) fn stall<'a>(case: &Case<'_>, review: &'a Review) -> Option<&'a Findi
 /// which the test has not outlived.
 pub(super) fn damage<'a>(case: &Case<'_>, kind: Kind, review: &'a Review) -> Option<&'a Finding> {
     let Kind::Damage(properties) = kind else {
-        let end = case.run.records.last().filter(|_| kind == Kind::Unknown)?.time;
+        let end =
+            case.run.records.last().filter(|_| kind == Kind::Unknown && !case.run.is_hunt())?.time;
         let is_last =
             |at| case.run.records.get(at).is_some_and(|one: &Record| end - one.time < SECOND);
         let damage = review

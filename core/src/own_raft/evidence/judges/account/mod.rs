@@ -110,7 +110,9 @@ impl Evidence {
         let is_moving = story.applied.is_some_and(|last| all.to - last.micros < 3 * SECOND)
             && !is_stuck
             && commands::unanswered(all).is_none();
-        if let Some(hints) = counted(all, kind, first_command, beginning) {
+        // Requests without end that are neither heartbeats nor repeated entries come from a standstill.
+        let is_told = |hints: &Vec<Hint>| !hints.is_empty() || kind != Kind::Requests;
+        if let Some(hints) = counted(all, kind, first_command, beginning).filter(is_told) {
             return account.take(hints);
         }
         let is_repeated = || commands::clerks(&since(beginning), false).is_some();

@@ -300,7 +300,7 @@ impl Sweep<'_> {
             base: watch.sight.base,
             commit: watch.sight.commit,
             committed: watch.committed,
-            delivered: watch.delivered.filter(|_| self.has_applies),
+            delivered: self.has_applies.then(|| watch.delivered.unwrap_or_default()),
             applied: watch.applied,
             hung: watch.hung,
             leader_base: head.sight.base,

@@ -6,7 +6,7 @@ use super::hint::{SECOND, seconds};
 use super::story::Story;
 use super::types::Account;
 use super::words;
-use crate::evidence::finding::{Review, Statement};
+use crate::evidence::finding::{Review, Standing, Statement};
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::docket::say;
 use crate::evidence::run::{Clock, TestRun};
@@ -69,13 +69,15 @@ pub(super) fn standstill(
 
 /// What the broken promises have to do with the failure.
 pub(super) fn promises(case: &Case<'_>, review: &Review, account: &Account) -> Option<Statement> {
+    let is_judged = review.promises.iter().any(|(_, one)| matches!(one, Standing::Holds(_)));
     let mut broken = review.violations.iter().filter(|found| is_of_safety(found));
     Some(match broken.clone().find(|found| !account.is_separate(found)).or(broken.next()) {
         Some(found) if account.is_separate(found) => {
             say(words::SEPARATE, &[("time", &seconds(case.run.records[found.record].time))])
         }
         Some(_) => say(words::PERHAPS_BROKEN, &[]),
-        // A broken promise of progress says what the account says.
-        None => return review.violations.is_empty().then(|| say(words::NONE_BROKEN, &[])),
+
+        None if review.violations.is_empty() && is_judged => say(words::NONE_BROKEN, &[]),
+        None => return None,
     })
 }
