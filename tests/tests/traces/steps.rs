@@ -114,6 +114,8 @@ const FREE: &[(&str, &str)] = &[
     ("a response is ignored", "SHORT append 0-2 2 2@2; no 3; back; state s=0 t=900"),
     ("a request is ignored", "append 0-2 2 0@0; no 0"),
     ("a snapshot's response does not move nextIndex", "COMPACT snapshot 0-1 2 2@2; yes 2; back; say t=2000; snapshot 0-1 2 2@2"),
+    ("a request with unknown fields may go beyond the snapshot", "COMPACT THRICE snapshot 0-1 2 2@2; yes 2; back; END
+        send t=1100 m=1 s=0 to=1 rpc=append term=2 before=2; snapshot 0-1 2 2@2"),
     ("a leader resumes", "crash s=0; start s=0; state s=0 term=2 vote=0 role=follower commit=0 base=0 log=[0,1,2]; state s=0 role=leader"),
     ("matchIndex starts at the commit index", "state s=0 commit=2; AGAIN state s=0 match=[2,2,2]; append 0-1 4 2@2; yes 4; back"),
     ("all hold the old entry", "AGAIN append 0-1 4 2@2; yes 4; back; append 0-2 4 1@1 entries=[2]; saved s=2 term=4 log=[0,1,2]; yes 4; back; state s=0 commit=2"),

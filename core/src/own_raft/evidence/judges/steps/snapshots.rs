@@ -66,7 +66,8 @@ impl<'a> Snapshots<'a> {
         let wait = scene.case.ms(scene.at) - scene.case.ms(first);
         let is_again = exchange.is(Rpc::Snapshot) && snapshot == (request.term, request.index);
         let is_wrong = is_again && count >= RESPONSES && wait > PATIENCE;
-        if is_wrong || exchange.is(Rpc::Append) && request.index >= snapshot.1 {
+        let may_move_on = request.index.is_none() || request.index >= snapshot.1;
+        if is_wrong || exchange.is(Rpc::Append) && may_move_on {
             self.confirmed.remove(&link);
         }
         let index = request.index.filter(|_| is_wrong && scene.case.run.has_all_messages)?;
