@@ -14,7 +14,7 @@ use std::process::{Command, Output};
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 
 /// The pages for users, which exist in both languages.
-const PAGES: [&str; 17] = [
+const PAGES: [&str; 18] = [
     "index.md",
     "page.md",
     "actions.md",
@@ -24,6 +24,7 @@ const PAGES: [&str; 17] = [
     "histories.md",
     "hunt.md",
     "own-raft.md",
+    "findings.md",
     "tracing-locks.md",
     "text-logs.md",
     "seeds.md",
