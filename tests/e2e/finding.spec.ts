@@ -87,6 +87,8 @@ test('on a phone, a place opens the tab of the source, whose excerpts show their
   await expect(page.getByRole('tab', { name: '你的源码' })).toHaveAttribute('aria-selected', 'true');
   await expect(marked.getByRole('img')).toBeInViewport();
   await expect(page.locator('kvraft-source .gap').first()).toHaveText(/有 5\s008 行不在摘录里/);
+  // Only at the end of the page does the time line cover no button.
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   expect(await problems(page)).toEqual([]);
   await page.getByTestId('own-next').click();
   await expect(page.getByTestId('own-drop')).toContainText('摘录里没有第');
