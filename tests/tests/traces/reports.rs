@@ -216,6 +216,26 @@ fn a_panic_in_a_helper_is_placed_at_its_call() {
     assert_eq!(places(found), [("39", "why-calls"), ("36", "why-panics")]);
 }
 
+#[test]
+fn a_next_index_outside_the_log_is_the_place_of_its_panic() {
+    let (path, panic) = (path(&[20, 21], &[("next", 21)]), r#""text":"index out of range""#);
+    let trace = jsonl(&format!("{LED} state s=0 next=[1,9,1] {path}"))
+        + &format!(r#"{{"e":"stall","why":"panic","at":"raft.go:36",{panic}}}"#);
+    let report = report_of(&format!("{trace}\n{}", source()));
+    assert_eq!(places(&report.explanations[0])[..2], [("21", "why-strays"), ("36", "why-panics")]);
+}
+
+#[test]
+fn a_deadlock_is_placed_where_the_lock_is_held_and_has_no_usual_causes() {
+    let cycle = json!([
+        {"at": "raft.go:2", "waits": "rf.mu"},
+        {"at": "raft.go:24", "holds": "rf.mu", "waits": "applyCh"},
+    ]);
+    let found = &explained(&format!("stall why=lock s=0 cycle={cycle}"))[0];
+    assert_eq!(places(found), [("24", "why-waits-holding"), ("2", "why-waits")]);
+    assert!(found.suspects.is_empty());
+}
+
 /// The first explanation of a run without source.
 fn first(lines: &str) -> Explanation {
     report_of(&jsonl(lines)).explanations.remove(0)

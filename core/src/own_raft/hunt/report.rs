@@ -104,10 +104,8 @@ fn add_story(explanation: &mut Explanation, run: &TestRun, marks: &[Mark]) {
     };
     let story = story::of_marks(marks, last);
     let fact = |statement: &evidence::Statement, name: &str| {
-        statement.sentence.facts.iter().find(|(own, _)| *own == name).map(|(_, fact)| match fact {
-            Fact::Number(number) => Fact::name(number),
-            other => other.clone(),
-        })
+        let (_, fact) = statement.sentence.facts.iter().find(|(own, _)| *own == name)?;
+        Some(if let Fact::Number(number) = fact { Fact::name(number) } else { fact.clone() })
     };
     let is_told = |step: &evidence::Step| {
         let (code, own, theirs) = match step.statement.code {

@@ -48,6 +48,7 @@ export const reportFindings: Readonly<Record<string, string>> = {
   'told-gets-refusal': '{from} 得知 {to} 拒绝了它任期 {term} 的请求',
   'why-writes': '这条语句写了 `{name}`。',
   'why-responds': '这条语句填写了响应。',
+  'why-call-writes': '这次调用写了 `{name}`。',
   'why-calls': '这次调用导致了这一步。',
   'why-lets-through': '这个条件放行了这一步。',
   'why-decides': '本应由这个检查拦住它。',

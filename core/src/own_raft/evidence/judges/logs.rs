@@ -101,9 +101,9 @@ fn mismatch_causes(case: &Case<'_>, found: Finding, server: NodeId, index: i64) 
     let request = request.map(|one| one.request);
     let prev = request.and_then(|request| request.index);
     let own = prev.and_then(|prev| case.term_of(log.get(prev)?));
-    let matches = own.zip(request.and_then(|one| one.index_term)).map(|(own, its)| own == its);
-    let matched = (matches == Some(true)).then_some(words::PREV_MATCHED);
-    let unmatched = (matches == Some(false)).then_some(words::PREV_DIFFERED);
+    let is_match = own.zip(request.and_then(|one| one.index_term)).map(|(own, its)| own == its);
+    let matched = (is_match == Some(true)).then_some(words::PREV_MATCHED);
+    let unmatched = (is_match == Some(false)).then_some(words::PREV_DIFFERED);
     found
         .or_by(causes::NO_PREV_CHECK, matched)
         .or_by(causes::SHARED_SLICE, unmatched)

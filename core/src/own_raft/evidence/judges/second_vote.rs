@@ -151,7 +151,7 @@ fn suspect(
         .or_by(causes::VOTE_CLEARED, not_cleared)
         .or_by(causes::VOTE_NOT_CHECKED, was_gone)
         .or_by(causes::HEARTBEAT_CLEARS, not_cleared.or(never_shown).or(no_heartbeat))
-        .or_by(causes::CRASH_FORGETS, no_restart)
+        .or_by(causes::CRASH_FORGETS, no_restart.or(of_occasion.map(|_| words::OTHER_STEP)))
         .mostly_by_if(restart.is_some(), causes::CRASH_FORGETS);
     let is_unsaved = restart.zip(stored).is_some_and(|(restart, (stored, _))| {
         case.has_saved(first.server, stored.at, restart) == Some(false)

@@ -73,6 +73,15 @@ impl<'a> Inquiry<'a> {
         if let Some((at, line)) = stray.zip(write) {
             picker.add_in(at, line, why::STRAYS, Variable::Next);
         }
+        if stall.why == StallReason::Panic && self.only_applies(&picker) {
+            let is_behind = |step: &&Step| {
+                matches!(&self.case.run.records[step.now.at].what, What::Shown { state, .. }
+                    if state.applied.is_some() && state.applied.map(|it| it + 1) < step.now.first)
+            };
+            if let Some(step) = self.timeline.latest(record).find(is_behind) {
+                self.add_applied(&mut picker, step.server, 0);
+            }
+        }
         picker.pick(Pick::Write);
         picker.pick(Pick::Inner);
         if stall.why == StallReason::Panic {
@@ -82,9 +91,37 @@ impl<'a> Inquiry<'a> {
         picker
     }
 
+    /// Whether the code applies entries, and leaves snapshots to another function.
+    fn only_applies(&self, picker: &Picker<'a>) -> bool {
+        let has = |words: &str| picker.code.ran.iter().any(|line| mentions(line.text, words));
+        has(&self.spelling(Variable::Applied)) && !has("snapshot")
+    }
+
+    /// Adds the line outside the applier that has moved `lastApplied` since a record, or had to.
+    fn add_applied(&self, picker: &mut Picker<'a>, server: NodeId, since: usize) {
+        let only_applies = self.only_applies(picker);
+        let steps = self.timeline.of(server, picker.record).iter().rev();
+        let found = steps.take_while(|step| step.now.at > since).take(2000).find_map(|step| {
+            let line = |variable| picker.code.at(self.case.written_at(step.now.at, variable)?);
+            let installs = changes(step, Variable::Base)
+                && step.now.first > step.before.commit.map(|it| it + 1);
+            let installed =
+                [Variable::Commit, Variable::Base, Variable::Log].into_iter().find_map(line);
+            let missing = installed
+                .filter(|_| installs && only_applies)
+                .map(|line| (line, why::NEEDS_APPLIED));
+            let (line, word) =
+                line(Variable::Applied).map(|line| (line, why::WRITES)).or(missing)?;
+            (!picker.code.ran.contains(&line)).then_some((step.now.at, line, word))
+        });
+        if let Some((record, line, word)) = found {
+            picker.add_in(record, line, word, Variable::Applied);
+        }
+    }
+
     /// The places for entries that are applied out of order.
     pub(super) fn of_apply(&self, found: &Finding, server: NodeId) -> Picker<'a> {
-        let (case, mut picker) = (self.case, self.picker(found.record, Variable::Applied));
+        let mut picker = self.picker(found.record, Variable::Applied);
         let Some((send, _)) = picker.named else { return picker };
         let applied = format!("{}|commandindex", self.spelling(Variable::Applied));
         let moves =
@@ -93,26 +130,7 @@ impl<'a> Inquiry<'a> {
         sort_few(&mut own, |one, other| {
             one.number.abs_diff(send.number) < other.number.abs_diff(send.number)
         });
-        let since = found.proof.first().map_or(0, |(at, _)| *at);
-        let mut steps =
-            self.timeline.of(server, found.record).iter().rev().take_while(|it| it.now.at > since);
-        let knows_snapshots = own.iter().any(|line| mentions(line.text, "include|snapshot|base"));
-        let elsewhere = steps.find_map(|step| {
-            let line = |variable| picker.code.at(case.written_at(step.now.at, variable)?);
-            let installs = changes(step, Variable::Base)
-                && step.now.first > step.before.commit.map(|it| it + 1);
-            let installed =
-                || [Variable::Commit, Variable::Base, Variable::Log].into_iter().find_map(line);
-            let (line, word) = match line(Variable::Applied) {
-                Some(line) => (line, why::WRITES),
-                None if installs && !knows_snapshots => (installed()?, why::NEEDS_APPLIED),
-                None => return None,
-            };
-            (!line.is_beside(&send)).then_some((step.now.at, line, word))
-        });
-        if let Some((record, line, word)) = elsewhere {
-            picker.add_in(record, line, word, Variable::Applied);
-        }
+        self.add_applied(&mut picker, server, found.proof.first().map_or(0, |(at, _)| *at));
         let is_overtaken =
             found.causes.first().is_some_and(|first| first.cause == causes::TWO_APPLIERS);
         if is_overtaken || own.is_empty() {
@@ -169,7 +187,9 @@ impl<'a> Inquiry<'a> {
             (encodes(&own), why::ENCODES),
         ];
         for (line, word) in lines {
-            line.into_iter().for_each(|line| picker.add(line, word, variable));
+            if let Some(line) = line {
+                picker.add(line, word, variable);
+            }
         }
         picker
     }

@@ -144,6 +144,8 @@ impl<'a> Leads<'a> {
     pub(super) fn new(case: &'a Case<'a>, timeline: &'a Timeline, wrong: &'a [WrongStep]) -> Self {
         let lead = |wrong: &'a WrongStep| {
             let request = wrong.proof.iter().find(|(_, label)| *label == judged::REQUEST);
+            let is_vote = wrong.variable == Some(Variable::Vote);
+            let handled = || is_vote.then(|| case.handling(wrong.record, wrong.server))?;
             Lead {
                 origin: Origin::Step(wrong),
                 code: wrong.duty.code,
@@ -152,7 +154,7 @@ impl<'a> Leads<'a> {
                 server: wrong.server,
                 term: wrong.term,
                 index: wrong.index,
-                request: request.and_then(|(at, _)| case.exchange(*at)),
+                request: request.map_or_else(handled, |(at, _)| case.exchange(*at)),
                 step: timeline.of(wrong.server, wrong.record).last(),
             }
         };
@@ -168,9 +170,11 @@ impl<'a> Leads<'a> {
             None => own().min_by_key(|lead| lead.record).or_else(|| {
                 // An earlier finding has been traced itself, but a wrong step says more.
                 others().min_by_key(|lead| {
+                    let is_finding = matches!(lead.origin, Origin::Finding(_));
                     (
                         lead.reach == Reach::Delay,
-                        matches!(lead.origin, Origin::Finding(_)),
+                        is_finding,
+                        !proves(found, lead.record),
                         lead.record,
                     )
                 })
@@ -270,6 +274,12 @@ impl<'a> Leads<'a> {
                         || lead.index.is_none()
                             && (is_second_vote || is_own && among(&subject.terms)))
             }
+            // A finding that has the restart in its proof knows more of it than the note does.
+            Reach::Forgotten
+                if matches!(lead.origin, Origin::Finding(_)) && proves(found, lead.record) =>
+            {
+                false
+            }
             Reach::Forgotten => {
                 covers(lead.index) && lead.step.is_some_and(|step| step.now.last < subject.index)
             }
@@ -305,15 +315,14 @@ impl Lead<'_> {
     /// Whether it is a wrong step in one of the records that prove a finding, and endangers its promise.
     fn is_in_proof(&self, found: &Finding) -> bool {
         let Origin::Step(wrong) = self.origin else { return false };
-        let proves = |record| found.proof.iter().any(|(at, _)| *at == record);
-        let is_shown = proves(wrong.record)
-            || proves(wrong.certain())
+        let is_shown = proves(found, wrong.record)
+            || proves(found, wrong.certain())
             || wrong.proof.iter().any(|(at, _)| *at == found.record);
         // What is not on disk explains only the findings about disks, until a crash loses it.
-        let is_near = |property| match self.reach {
-            Reach::Unsaved => wrong.duty.endangers.first() == Some(&property),
-            Reach::Delay => false,
-            _ => wrong.duty.endangers.contains(&property),
+        let endangered = if self.reach == Reach::Unsaved { 1 } else { usize::MAX };
+        let is_near = |property| {
+            self.reach != Reach::Delay
+                && wrong.duty.endangers.iter().take(endangered).any(|it| *it == property)
         };
         let is_commit = wrong.variable == Some(Variable::Commit);
         self.record == wrong.record
@@ -321,4 +330,8 @@ impl Lead<'_> {
             && found.property.is_some_and(is_near)
             && (!is_commit || found.look != judged::LOOK_APPEND)
     }
+}
+
+fn proves(found: &Finding, record: usize) -> bool {
+    found.proof.iter().any(|(at, _)| *at == record)
 }

@@ -5,7 +5,7 @@ use crate::evidence::source::Variable::{self, Commit, Log, Match, Next, Reply, R
 use crate::sentence::Word;
 use Pick::{
     Any, Call, Check, Entry, Exit, Fills, Guard, Helper, Inner, Lacks, NewTerm, Overwrite, Own,
-    Persist, Seek, Unsaved, Value, Write, Writes,
+    Persist, Seek, Unsaved, Value, Write, Writes, Written,
 };
 
 /// A way to choose lines. A text has the [words](super::code::mentions) that they must be about.
@@ -13,6 +13,8 @@ use Pick::{
 pub(super) enum Pick {
     /// The statement that wrote the variable; the call, if that is in a helper of many callers.
     Write,
+    /// The same, but nothing if the variable was not written.
+    Written,
     /// That statement in the helper.
     Inner,
     /// The statements that wrote this variable, the last first.
@@ -139,7 +141,7 @@ const MISTAKES: &[Mistake] = &[
     (
         "success-without-storing success-with-other-entry cause-conflict-kept",
         Log,
-        &[Any(CONFLICT), Write, Any("entr|conflict"), Guard],
+        &[Written, Any(CONFLICT), Any("entr|conflict"), Write, Guard],
     ),
     ("refused-though-matching", Reply, &[Guard, Write, Guard]),
     ("cut-without-conflict cause-always-cut", Log, &[Helper, Write, Guard, Any(CONFLICT), Guard]),
@@ -150,7 +152,11 @@ const MISTAKES: &[Mistake] = &[
         &[Write, Writes(Commit), Value, Guard, Guard],
     ),
     ("commit-without-majority", Commit, &[Check(HALF), Any("match"), Value, Write, Guard]),
-    ("old-term-counted cause-counts-old", Commit, &[Own(TERM), Guard, Guard, Write]),
+    (
+        "old-term-counted cause-counts-old",
+        Commit,
+        &[Own("term&log|term&entr|term&index|term&("), Guard, Guard, Write],
+    ),
     ("match-unproven cause-match-from-log", Match, &[Write, Value, Guard, Guard]),
     (
         "match-not-reset cause-match-kept",

@@ -21,7 +21,8 @@ pub use words::REPORT_WORDS;
 use super::case::Case;
 use super::harm::Harm;
 use super::servers::Step;
-use super::{causes, steps, words as judged};
+use super::{steps, words as judged};
+use crate::check::Property;
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Cause, Finding, Review, Standing};
 use crate::evidence::report::{Class, Explanation, Report};
@@ -92,8 +93,9 @@ impl Evidence {
         &self,
         run: &TestRun,
         review: &Review,
-        all: Vec<Explanation>,
+        mut all: Vec<Explanation>,
     ) -> Report {
+        self.restore_places(run, &mut all);
         let account = self.account(run, review);
         let mut explanations = Vec::<Explanation>::new();
         for mut new in all {
@@ -147,6 +149,10 @@ impl<'a> Inquiry<'a> {
                 let own = Some(&wrong.statement).filter(|own| **own != found.headline);
                 (clue.or(own), Some(wrong.duty.rule), Vec::new())
             }
+            // The cycle of a deadlock is its cause, and its places tell it.
+            Origin::Finding(first) if !self.case.cycle(first.record).is_empty() => {
+                (None, None, Vec::new())
+            }
             Origin::Finding(first) => {
                 let headline = Some(&first.headline).filter(|_| first != found);
                 let clue =
@@ -159,7 +165,7 @@ impl<'a> Inquiry<'a> {
         Explanation {
             kind: found
                 .property
-                .map(|one| one.id())
+                .map(Property::id)
                 .or(duty)
                 .unwrap_or(found.headline.code)
                 .to_owned(),
@@ -182,22 +188,9 @@ impl<'a> Inquiry<'a> {
     }
 
     fn suspects(&self, found: &Finding) -> Vec<&'static Cause> {
-        let cycle = self.case.cycle(found.record);
-        let waits_for = |words| {
-            cycle.iter().any(|it| {
-                it.holds.is_some()
-                    && it.waits.as_deref().is_some_and(|it| code::mentions(it, words))
-            })
-        };
-        let fits = |cause: &&Cause| match *cause {
-            _ if cycle.is_empty() => true,
-            cause if cause == causes::APPLY_LOCKED => waits_for("ch"),
-            cause => cause != causes::CALL_LOCKED || waits_for("append|vote|snapshot"),
-        };
         let has_source = !self.case.sources().files().is_empty();
         let open = found.causes.iter().filter(|one| one.ruled_out.is_none()).map(|one| one.cause);
-        open.filter(fits)
-            .take(SUSPECTS_MAX)
+        open.take(SUSPECTS_MAX)
             .map(|cause| if has_source { cause.without_shape() } else { cause })
             .collect()
     }

@@ -92,11 +92,9 @@ impl<'a> Picker<'a> {
     fn write(&self, variable: Variable) -> Option<Line<'a>> {
         let writes = self.writes(variable);
         let says_yes = |line: &&Line<'_>| mentions(line.text, "grant|success|.ok");
-        match variable {
-            Variable::Reply => writes.iter().rfind(says_yes).or(writes.last()).copied(),
-            Variable::Log if self.removes => writes.first().copied(),
-            _ => writes.last().copied(),
-        }
+        let first = writes.first().filter(|_| variable == Variable::Log && self.removes);
+        let yes = writes.iter().rfind(says_yes).filter(|_| variable == Variable::Reply);
+        first.or(yes).or(writes.last()).copied()
     }
 
     /// The write, or else the line that stands in for it.
@@ -113,13 +111,13 @@ impl<'a> Picker<'a> {
             .or_else(|| Some((end()?, why::ENDS)))
     }
 
-    /// A helper that many callers use for a log or an index only does what it is told.
+    /// A helper that many callers use for a log, a role or the commit index only does what it is told.
     fn outer(&self, line: Line<'a>, variable: Variable) -> Line<'a> {
         let chain = self.code.chain(line);
         let owner =
             |line: &Line<'a>| line.function.and_then(|it| it.name.split_once('.')).map(|it| it.0);
         let is_tool = |line: &&Line<'a>| {
-            matches!(variable, Variable::Log | Variable::Base | Variable::Commit | Variable::Reply)
+            !matches!(variable, Variable::Term | Variable::Vote | Variable::Next | Variable::Match)
                 && (owner(line) != chain.last().and_then(owner) || self.is_plain_helper(line))
         };
         chain.iter().find(|line| !is_tool(line)).or(chain.last()).copied().unwrap_or(line)
@@ -195,7 +193,9 @@ impl<'a> Picker<'a> {
         let ((inner, word), anchor) = (self.inner()?, self.anchor()?);
         match pick {
             Pick::Write if anchor == inner => self.add_all([inner], word),
+            Pick::Write if word == why::WRITES => self.add_all([anchor], why::CALL_WRITES),
             Pick::Write => self.add_all([anchor], why::CALLS),
+            Pick::Written => self.write(self.variable).and_then(|_| self.pick(Pick::Write))?,
             Pick::Inner => self.add_all([inner], word),
             Pick::Writes(variable) => {
                 let word = if variable == Variable::Reply { why::RESPONDS } else { why::WRITES };
@@ -204,12 +204,7 @@ impl<'a> Picker<'a> {
                     .rev()
                     .for_each(|line| self.add(line, word, variable));
             }
-            Pick::Overwrite => {
-                let mut writes = self.writes(Variable::Vote);
-                let last =
-                    writes.pop().filter(|_| writes.iter().any(|it| mentions(it.text, "cand")))?;
-                self.add(last, why::WRITES, Variable::Vote);
-            }
+            Pick::Overwrite => self.add(self.overwrite()?, why::WRITES, Variable::Vote),
             Pick::Call => self.add_all(self.code.chain(anchor).get(1).copied(), why::CALLS),
             Pick::Value => {
                 let value = anchor.assignment().map_or(anchor.text, |(_, value)| value);
@@ -219,8 +214,7 @@ impl<'a> Picker<'a> {
                 );
             }
             Pick::Guard => self.add_all(self.next_guard(), why::LETS_THROUGH),
-            Pick::Helper => self
-                .add_all(self.code.helpers(self.next_guard()?).into_iter().take(1), why::DECIDES),
+            Pick::Helper => self.add_all(self.own_helper(), why::DECIDES),
             Pick::Seek(words) => drop(self.seek(self.on_the_way(), words)),
             Pick::Check(words) => {
                 if !self.seek(self.on_the_way(), words) {
@@ -253,16 +247,31 @@ impl<'a> Picker<'a> {
                     self.write(self.variable).map(|line| self.outer(line, self.variable))?;
                 self.add_all([self.persisting_caller(write).unwrap_or(write)], why::NEEDS_PERSIST);
             }
-            Pick::Persist => {
-                let chain = self.code.chain(anchor);
-                let is_own = |line: &&Line<'a>| {
-                    mentions(line.text, PERSIST) && chain.iter().any(|own| own.is_beside(line))
-                };
-                self.add_all(self.code.ran.iter().rfind(is_own).copied(), why::PERSISTS_EARLY);
-            }
+            Pick::Persist => self.add_all(self.last_persist(anchor), why::PERSISTS_EARLY),
             Pick::Fills(words) => self.add_all(self.fills(anchor, words), why::FILLS),
         }
         Some(())
+    }
+
+    /// The last write of the vote, if an earlier one has stored the candidate.
+    fn overwrite(&self) -> Option<Line<'a>> {
+        let mut writes = self.writes(Variable::Vote);
+        writes.pop().filter(|_| writes.iter().any(|line| mentions(line.text, "cand")))
+    }
+
+    /// The line that has decided the nearest condition, in a function that serves no other.
+    fn own_helper(&self) -> Option<Line<'a>> {
+        let line = *self.code.helpers(self.next_guard()?).first()?;
+        (!self.code.is_shared(&line)).then_some(line)
+    }
+
+    /// The last persist that ran in the function of a write, or in its callers.
+    fn last_persist(&self, write: Line<'a>) -> Option<Line<'a>> {
+        let chain = self.code.chain(write);
+        let is_own = |line: &&Line<'a>| {
+            mentions(line.text, PERSIST) && chain.iter().any(|own| own.is_beside(line))
+        };
+        self.code.ran.iter().rfind(is_own).copied()
     }
 
     /// The call of a write's function, if in other steps it is the callers that persist this write.
@@ -275,7 +284,7 @@ impl<'a> Picker<'a> {
                 code.ran.iter().any(|line| {
                     line.is_beside(own)
                         && mentions(line.text, PERSIST)
-                        && (line.number > own.number || line.text.starts_with("defer"))
+                        && (own.number..=own.number.saturating_add(3)).contains(&line.number)
                 })
             };
             !persists(&write) && chain.get(1).is_some_and(|other| *other != call && persists(other))
@@ -313,14 +322,14 @@ impl<'a> Picker<'a> {
 
 /// A reason, with the name of a variable if it has a place for one.
 fn say_of(word: &'static Word, variable: Variable, names: &Names) -> Statement {
-    let named = [
+    let facts = [
         ("name", variable),
         ("term", Variable::Term),
         ("vote", Variable::Vote),
         ("applied", Variable::Applied),
     ];
     let mut statement = say(word, &[]);
-    for (fact, variable) in named {
+    for (fact, variable) in facts {
         if word.english.contains(&format!("{{{fact}}}")) {
             statement.sentence.facts.push((fact, Fact::name(&variable.name(names))));
         }

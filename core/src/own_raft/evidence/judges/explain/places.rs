@@ -31,6 +31,7 @@ impl<'a> Inquiry<'a> {
     pub(super) fn picker(&self, record: usize, variable: Variable) -> Picker<'a> {
         let (case, what) = (self.case, &self.case.run.records[record].what);
         let section = case.section(record).unwrap_or_default();
+        #[expect(clippy::wildcard_enum_match_arm, reason = "the others name no statement")]
         let word = match what {
             What::Sent { .. } => Some(why::SENDS),
             What::Applied { .. } | What::Restored { .. } => Some(why::APPLIES),

@@ -50,9 +50,13 @@ impl Finding {
     /// What a hunt says in a record. What it says of an apply, it says right after that.
     pub(crate) fn seen(run: &TestRun, record: usize, kind: &str, headline: Statement) -> Self {
         let (look, property) = row(kind);
-        let applier = |at: usize| match run.records[at].what {
-            What::Applied { server, .. } | What::Restored { server, .. } => Some((at, server)),
-            _ => None,
+        let applier = |at: usize| {
+            let (What::Applied { server, .. } | What::Restored { server, .. }) =
+                run.records[at].what
+            else {
+                return None;
+            };
+            Some((at, server))
         };
         let at_once =
             (0..record).rev().take_while(|at| run.records[*at].time == run.records[record].time);

@@ -49,6 +49,12 @@ impl Inquiry<'_> {
         let is_told = |at: usize| at == last || cause.is_some_and(|(record, _)| record == at);
 
         let mut context = Context::default();
+        // The response that a count or an index has wrongly taken for a yes.
+        let response = self.case.response_in(blamed).filter(|one| {
+            one.is_refused()
+                || self.step_in(blamed).is_some_and(|step| one.request.term < step.before.term)
+        });
+        let response = response.and_then(|one| Some((one.returned?, label::REFUSAL)));
         let proofs = origin.proof().iter().chain(&found.proof).filter(|(at, _)| !is_told(*at));
         let proofs = proofs.flat_map(|(at, shows)| self.behind(*at, shows, focus));
         let crash = cause.filter(
@@ -57,8 +63,11 @@ impl Inquiry<'_> {
         let restart =
             crash.and_then(|(at, _)| self.timeline.unsaved_restart(actor(self.case, at)?, at));
         let restart = restart.filter(|at| *at < last).map(|at| (at, label::RESTART));
-        for (at, shows) in
-            restart.into_iter().chain(proofs).chain(self.life_of_entry(subject, last))
+        for (at, shows) in restart
+            .into_iter()
+            .chain(response)
+            .chain(proofs)
+            .chain(self.life_of_entry(subject, last))
         {
             if !is_told(at) {
                 context.add(at, shows);

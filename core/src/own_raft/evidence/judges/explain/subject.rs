@@ -106,7 +106,7 @@ impl Subject {
         }
         let is_stuck = found.property.is_some_and(|property| OF_PROGRESS.contains(&property));
         let is_beyond = matches!(&case.run.records[found.record].what, What::Stalled(stall)
-            if stall.text.contains("out of range"));
+            if stall.text.contains("out of range") || stall.text.contains("index"));
         if is_stuck {
             let is_fault = |at: &usize| {
                 let what = &case.run.records[*at].what;
@@ -117,12 +117,12 @@ impl Subject {
         if is_beyond || found.property == Some(Property::FollowersCatchUp) {
             let missed = missed_entry(case, timeline, found.record, earlier);
             subject.index = missed.map(|(index, _)| index);
+            let leaders = timeline.latest(found.record).filter(|step| step.now.leads().is_some());
+            subject.servers.extend(leaders.map(|step| step.server));
             subject.servers.extend(missed.and_then(|(_, server)| server));
         } else if !is_of_order(found) {
-            let applied = match case.run.records[found.record].what {
-                What::Applied { index, .. } => Some(index),
-                _ => None,
-            };
+            let what = &case.run.records[found.record].what;
+            let applied = if let What::Applied { index, .. } = *what { Some(index) } else { None };
             subject.index = index_of(found).or(applied);
         }
         subject.follow_entry(timeline, found.record);

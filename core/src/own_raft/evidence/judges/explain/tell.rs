@@ -39,6 +39,7 @@ impl Inquiry<'_> {
         })
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "no proof has the others")]
     fn tell_known(
         &self,
         record: usize,
@@ -189,6 +190,7 @@ impl Inquiry<'_> {
                 &[("server", server), ("name", &name), ("before", &old), ("value", &new)],
             ))
         };
+        #[expect(clippy::wildcard_enum_match_arm, reason = "the others are told by the log")]
         let told = match focus {
             _ if shows == label::LEADS || shows == label::LEADS_TOO => {
                 number(told::LEADS, "term", now.term)

@@ -53,6 +53,7 @@ words! {
     // Why a line is shown.
     WRITES "why-writes" "This statement wrote `{name}`."
     RESPONDS "why-responds" "This statement filled in the response."
+    CALL_WRITES "why-call-writes" "This call wrote `{name}`."
     CALLS "why-calls" "This call led to the step."
     LETS_THROUGH "why-lets-through" "This condition let the step through."
     DECIDES "why-decides" "This is the check that had to prevent it."
