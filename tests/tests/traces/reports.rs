@@ -259,6 +259,12 @@ fn a_vote_that_the_winner_clears_is_told_as_that() {
 }
 
 #[test]
+fn a_cause_without_a_place_keeps_that_of_its_finding() {
+    let found = report_of(include_str!("../../traces/double-vote.jsonl")).explanations.remove(0);
+    assert_eq!(places(&found), [("election.go:34", "why-handler")]);
+}
+
+#[test]
 fn an_entry_that_a_crash_loses_is_not_blamed_on_the_vote() {
     let all = report_of(&jsonl(
         r#"run servers=3 first=0; persist s=0; state s=0 term=1 role=leader commit=0 from=1 log=[]

@@ -94,6 +94,7 @@ export const reportFindings: Readonly<Record<string, string>> = {
   'clue-copy-lost': '{server} 有过条目 {index}，重启后却没有了。',
   'clue-copy-removed': '{server} 有过条目 {index}，却把它删除了。',
   'look-protocol': '请看你的节点针对那一行输出了什么。',
+  'look-exit': '请找结束程序的调用，例如 `os.Exit` 或 `log.Fatal`。',
   'look-compact': '请看快照截短日志的地方。',
   'not-stored': '选票从未被记下',
   'not-before-crash': '直到崩溃，选票都还在',

@@ -89,6 +89,7 @@ words! {
     LOOK_COMPACT "look-compact" "Look where a snapshot shortens the log."
     LOOK_START "look-start" "Look at what `Start` does after it appends the entry."
     LOOK_PANIC "look-panic" "Look at the last requests before the panic."
+    LOOK_EXIT "look-exit" "Look for a call that ends the program, such as `os.Exit` or `log.Fatal`."
     LOOK_SERVICE "look-service" "Look where your service executes a request and replies to it."
     LOOK_PROTOCOL "look-protocol" "Look at what your node prints for that line."
     LOOK_NODE_APPLY "look-node-apply" "Look where entries are put into `apply`."

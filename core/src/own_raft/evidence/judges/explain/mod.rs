@@ -140,7 +140,7 @@ impl<'a> Inquiry<'a> {
     }
 
     fn explain(&self, found: &'a Finding, subject: &Subject, origin: Origin<'a>) -> Explanation {
-        let (places, blamed) = self.places(origin);
+        let (places, blamed) = self.places(found, origin);
         let is_full = |code: &str| FULL_CLUES.iter().any(|full| code.starts_with(full));
         let (cause, rule, suspects) = match origin {
             Origin::Step(wrong) => {

@@ -17,12 +17,13 @@ use std::cell::OnceCell;
 
 impl<'a> Inquiry<'a> {
     /// The places, and the record whose code they are in.
-    pub(super) fn places(&self, origin: Origin<'a>) -> (Vec<Place>, usize) {
+    pub(super) fn places(&self, found: &Finding, origin: Origin<'a>) -> (Vec<Place>, usize) {
         let (mut picker, at) = match origin {
             Origin::Step(wrong) => (self.of_step(wrong), wrong.finding(self.case).at),
-            Origin::Finding(found) => (self.of_finding(found), found.at.clone()),
+            Origin::Finding(first) => (self.of_finding(first), first.at.clone()),
         };
         if picker.places.is_empty() {
+            let at = at.or_else(|| found.at.clone());
             picker.places.extend(at.map(|at| self.as_named(at, picker.record, origin)));
         }
         (picker.places, picker.record)

@@ -8,7 +8,7 @@ use crate::evidence::run::TestRun;
 use crate::sentence::Word;
 
 /// The hunt's kinds of findings about Raft, with the code to look at and the promise at stake.
-const KINDS: [(&str, &Word, Option<Property>); 10] = [
+const KINDS: [(&str, &Word, Option<Property>); 11] = [
     ("conflict wrong-index", w::LOOK_COMMIT, None),
     ("gap repeat rollback not-replayed", w::LOOK_APPLY, None),
     ("bad-snapshot stale-tail", w::LOOK_SNAPSHOT, None),
@@ -16,7 +16,8 @@ const KINDS: [(&str, &Word, Option<Property>); 10] = [
     ("no-leader", w::LOOK_TIMER, Some(LeaderElected)),
     ("no-commit left-behind storm", w::LOOK_RESPONSE, Some(FollowersCatchUp)),
     ("deadlock", w::LOOK_LOCK, None),
-    ("panic exit", w::LOOK_PANIC, None),
+    ("panic", w::LOOK_PANIC, None),
+    ("exit", w::LOOK_EXIT, None),
     ("endless-loop endless-output spin", w::LOOK_LOOPS, None),
     ("protocol", w::LOOK_PROTOCOL, None),
 ];
