@@ -80,11 +80,10 @@ impl Disks {
         else {
             return;
         };
-        let wrote = write.and_then(|one| Some((one.last_term.unwrap_or(0), one.last?)));
-        self.tells_last |= wrote.is_some() && wrote == scene.end(server);
+        let end = write.and_then(|one| Some((one.last_term.unwrap_or(0), one.last?)));
+        self.tells_last |= end.is_some() && end == scene.end(server);
         let is_early = |(term, last)| Some((term, last)) == change.old_end || last == new - 1;
-        let has_old_log =
-            self.tells_last && wrote != scene.end(server) && wrote.is_some_and(is_early);
+        let has_old_log = self.tells_last && end != scene.end(server) && end.is_some_and(is_early);
         if is_unwritten || has_old_log {
             disk.log = disk.log.into_iter().chain([(new, now.at)]).min();
         }

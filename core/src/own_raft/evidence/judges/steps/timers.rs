@@ -33,7 +33,7 @@ struct Timer {
 
 #[derive(Default)]
 pub(super) struct Timers {
-    timers: SortedMap<NodeId, Timer>,
+    of_servers: SortedMap<NodeId, Timer>,
     /// The number of waits without a refusal, and the longest of them in ms.
     plain: (u32, u64),
     /// The other waits: their servers, and the records of their beginnings, refusals and ends.
@@ -49,19 +49,19 @@ impl Timers {
         }
         let restarted = Some(scene.at);
         if let Event::Started(server) = event {
-            self.timers.remove(server);
+            self.of_servers.remove(server);
         } else if let Event::Sent(exchange) = event {
             if exchange.is_from_leader() {
-                self.timers.get_or_default(exchange.from).restarted = None;
+                self.of_servers.get_or_default(exchange.from).restarted = None;
             } else if exchange.is(Rpc::Vote) {
                 found.add(self.election(scene, exchange));
             }
         } else if let Event::Returned(exchange, Some(reply)) = event
             && reply.term > exchange.request.term
         {
-            self.timers.get_or_default(exchange.from).restarted = None;
+            self.of_servers.get_or_default(exchange.from).restarted = None;
         } else if let Event::Handled(handled) = event {
-            let timer = self.timers.get_or_default(handled.exchange.to);
+            let timer = self.of_servers.get_or_default(handled.exchange.to);
             let is_new_term = handled.first.now.term != handled.last.now.term;
             let is_current_leader = handled.exchange.is_from_leader() && !handled.is_old();
             if handled.is_granted() || is_new_term || is_current_leader {
@@ -75,7 +75,8 @@ impl Timers {
 
     fn election(&mut self, scene: &Scene<'_>, exchange: &Exchange<'_>) -> Option<WrongStep> {
         let (case, server, term) = (scene.case, exchange.from, exchange.request.term);
-        let timer = Some(self.timers.get_or_default(server)).filter(|timer| timer.term < term)?;
+        let timer =
+            Some(self.of_servers.get_or_default(server)).filter(|timer| timer.term < term)?;
         let new = Timer { restarted: Some(scene.at), term, ..Timer::default() };
         let Timer { restarted, agreed, refused, .. } = std::mem::replace(timer, new);
         let wait = case.ms(scene.at) - case.ms(restarted?);

@@ -110,8 +110,8 @@ impl Votes {
 
     fn unelected(&self, scene: &Scene<'_>, step: &Step) -> Option<WrongStep> {
         let term = step.begins_leading().filter(|_| scene.trust.vote_responses)?;
-        let voters = self.arrived.get(&(step.server, term));
-        let votes = || voters.into_iter().flatten().filter(|(voter, _)| **voter != step.server);
+        let arrived = self.arrived.get(&(step.server, term));
+        let votes = || arrived.into_iter().flatten().filter(|(voter, _)| **voter != step.server);
         let (count, needed) = (votes().count() + 1, scene.case.majority());
         (count < needed).then(|| {
             let found = WrongStep::new(
