@@ -1,5 +1,5 @@
 /** The arithmetic of charts over time. Times are in ms, and places are fractions of a chart. Pure. */
-import { lastUpTo } from './event-order.ts';
+import { lastUpTo } from './recording.ts';
 
 export interface Period {
   readonly from: number;

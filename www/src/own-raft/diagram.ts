@@ -50,6 +50,7 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
   ];
 
   declare recording: Recording;
+  declare order: EventOrder;
   declare speech: Speech;
   override readonly store = new RecordedStore();
   #explanation: ExplanationView | undefined;
@@ -59,10 +60,6 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
     timeAt: (tick) => this.recording.when(tick === this.look.now ? this.look.view.now : this.order.recordAt(tick), this.speech),
     lengthOf: ({ from, to }) => this.recording.between(this.order.recordAt(from), this.order.recordAt(to), this.speech),
   };
-
-  get order(): EventOrder {
-    return this.recording.order;
-  }
 
   /** Shows the moment of a view. The picture is framed again when `explanation` changes. */
   showMoment(view: ClusterView, explanation: ExplanationView | undefined): void {

@@ -7,7 +7,7 @@ import { ECHO } from '../diagrams/quiet-stretches.ts';
 import type { Span } from '../diagrams/viewport.ts';
 import type { MarkView } from '../engine/engine.ts';
 import { KIND } from '../engine/event-codes.ts';
-import type { Recording } from './recording.ts';
+import { lastUpTo, type Recording } from './recording.ts';
 
 /** Ticks before an event, before one of a heartbeat, and for a pause of at least `PAUSE_MS`. */
 const STEP = 9;
@@ -29,17 +29,6 @@ const MARKED = new Map([
   [KIND.cut, 'cut'],
   [KIND.mended, 'healed'],
 ]);
-
-/** The position of the last of some ascending numbers that is not above a value; 0 if there is none. */
-export function lastUpTo(numbers: ArrayLike<number>, value: number): number {
-  let [low, high] = [0, numbers.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((numbers[middle] ?? 0) <= value) low = middle + 1;
-    else high = middle;
-  }
-  return Math.max(0, low - 1);
-}
 
 export class EventOrder {
   /** The events, as the diagram's store reads them. */

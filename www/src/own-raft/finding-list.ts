@@ -1,22 +1,15 @@
 /** All that was found in a run, the gravest first, and the answer of each judge. */
 import { html, nothing, type TemplateResult } from 'lit';
 
-import type { Evidence, ExplanationView, JudgedRun, PromiseView } from '../engine/evidence.ts';
+import type { Evidence, JudgedRun, PromiseView } from '../engine/evidence.ts';
 import { grouped } from '../i18n/translate.ts';
 import type { Recording } from './recording.ts';
-import type { Screen } from './screen.ts';
+import type { Found, Screen } from './screen.ts';
 import { withCode } from './speech.ts';
 import { groups, standing } from './summary.ts';
 import { sign, whyUntold } from './test-list.ts';
 import { headlineOf } from './verdict.ts';
 import { ACCOUNT } from './visit.ts';
-
-/** A finding, with its run and its position in that run's report. */
-export interface Found {
-  readonly run: JudgedRun;
-  readonly subject: number;
-  readonly explanation: ExplanationView;
-}
 
 const CLASSES = ['broken-promise', 'stall', 'wrong-step', 'note'] as const;
 

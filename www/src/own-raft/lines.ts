@@ -7,10 +7,9 @@ import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
 import { extentOf, rowAt, topOf, type Scroll } from '../ui/virtual-rows.ts';
 import { commonStyles } from './common.styles.ts';
-import { lastUpTo } from './event-order.ts';
 import { linesStyles } from './lines.styles.ts';
 import { aroundPlaces, placeLink, placesIn, type OpenPlace } from './place-link.ts';
-import type { Recording } from './recording.ts';
+import { lastUpTo, type Recording } from './recording.ts';
 import type { Speech } from './speech.ts';
 
 /** The height of a row in rem, as in the styles, and the rows rendered beyond the edges. */

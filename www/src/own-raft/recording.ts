@@ -7,7 +7,6 @@ import type { ChangeView, Evidence, JudgedRun, KnownServerView, MomentView, Phra
 import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
-import { EventOrder, lastUpTo } from './event-order.ts';
 import { lineWords, type LineWords } from './line-text.ts';
 import { variablesOf } from './source-text.ts';
 import type { Speech } from './speech.ts';
@@ -20,6 +19,17 @@ const INDEX_MAX = 2 ** 30;
 /** The columns of a phase are defined in wasm/src/evidence/run.rs. */
 const PHASE = 6;
 const DOING: readonly LaneState[] = ['follower', 'candidate', 'leader', 'crashed', 'unknown'];
+
+/** The position of the last of some ascending numbers that is not above a value; 0 if there is none. */
+export function lastUpTo(numbers: ArrayLike<number>, value: number): number {
+  let [low, high] = [0, numbers.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((numbers[middle] ?? 0) <= value) low = middle + 1;
+    else high = middle;
+  }
+  return Math.max(0, low - 1);
+}
 
 export class Recording {
   readonly run: JudgedRun;
@@ -36,7 +46,6 @@ export class Recording {
   /** The sentences of the stories, by record. */
   readonly #told: ReadonlyMap<number, PhraseView>;
   /** They take long in a long run, and are made when they are first needed. */
-  #order: EventOrder | undefined;
   #history: FileHistory | undefined;
   #changes: { readonly record: number; readonly all: readonly ChangeView[] } | undefined;
 
@@ -50,10 +59,6 @@ export class Recording {
     this.variables = variablesOf(this.#names);
     this.#times = this.core.times();
     this.#told = new Map(this.report.explanations.flatMap(({ steps }) => steps.map(({ record, text }) => [record, text] as const)));
-  }
-
-  get order(): EventOrder {
-    return (this.#order ??= new EventOrder(this));
   }
 
   get history(): FileHistory {

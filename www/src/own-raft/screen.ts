@@ -1,21 +1,10 @@
-/** The screen of one run below its headline: the panels of its subject, those that are switched on, and the time line. */
-import { html, nothing, type TemplateResult } from 'lit';
-import { keyed } from 'lit/directives/keyed.js';
-
+/** What every panel of a recorded run is given. */
 import type { ExplanationView, JudgedRun, MomentView, Variable } from '../engine/evidence.ts';
 import type { ClusterView } from '../engine/frame.ts';
-import { pane, switchBar, tabBar, type PaneParts, type PaneTexts } from '../ui/panes.ts';
-import './account.ts';
 import type { CorrectRun } from './correct-run.ts';
-import { findingList, judgeList, type Found } from './finding-list.ts';
 import type { OpenPlace } from './place-link.ts';
-import './run-overview.ts';
-import { DOCKED, LISTS, type Panel, type ShownPanels } from './shown-panels.ts';
-import { sourcePane } from './source-pane.ts';
+import type { ShownPanels } from './shown-panels.ts';
 import type { Speech } from './speech.ts';
-import { currentStep, storyList } from './story.ts';
-import { timeLine } from './time-line.ts';
-import { besidePane, clusterPane, diagramPane, inspectorPane, linesPane, logs, ring } from './views.ts';
 import type { Visit } from './visit.ts';
 
 /** What the panels show, and what they can do. */
@@ -45,110 +34,9 @@ export interface Screen {
   readonly play: (scenario: string, at: number) => void;
 }
 
-/** The parts that the result gives to the screen. */
-export interface Contents {
-  /** The list of tests, and the number of runs in it that fail or break a promise. */
-  readonly tests: () => unknown;
-  readonly failed: number;
-  /** What the finding means for the test; the next command, and the ways to send the run. */
-  readonly remarks: unknown;
-  readonly actions: unknown;
-}
-
-export function screenLayout(screen: Screen, contents: Contents): TemplateResult {
-  const { visit, shown, speech, found } = screen;
-  const { say, t } = speech;
-  const { explanation, account, recording } = visit;
-  const counted: Partial<Record<Panel, string | false>> = {
-    findings: say('tab.findings', { count: found.length + Number(recording.hasAccount) }),
-    tests: contents.failed > 1 && say('tab.tests.failed', { count: contents.failed }),
-  };
-  const texts: PaneTexts<Panel> = {
-    all: t('tab.label'),
-    name: (panel) => counted[panel] || say(`tab.${panel}`),
-    close: (name) => say('close', { name }),
-  };
-  const one = (panel: Panel): unknown => {
-    const { view, beside } = partsOf(panel, screen, contents);
-    // The list of tests leads to other runs, and must keep the focus. The other views belong to one run.
-    return pane(panel, { view: keyed(panel === 'tests' || recording, view), beside }, shown, texts);
-  };
-  const panes = (panels: readonly Panel[]): unknown => panels.map((panel) => (shown.has(panel) ? one(panel) : nothing));
-  if (recording.run.records + recording.run.calls === 0 && account === undefined) {
-    return html`<p>${say('run.empty')}</p>
-      <div class="panel list">${contents.tests()}</div>
-      <div class="foot">${contents.actions}</div>`;
-  }
-  return html`${shown.isTabbed ? tabBar(shown.tabs, shown, texts) : nothing} ${explanation && currentStep(explanation, screen)}
-    <div class="work ${shown.isTabbed ? 'tabbed' : 'switched'}" .style=${`--servers: ${recording.run.servers}`}>
-      <div class="middle">
-        <div class="upper">${panes(['account', 'story', 'cluster', 'source'])}</div>
-        <div class="dock">${panes(shown.hasSide ? [] : LISTS)} ${panes(DOCKED)}</div>
-      </div>
-      <div class="side">${panes(shown.hasSide ? LISTS : [])}</div>
-    </div>
-    ${account === undefined ? html`<div class="foot">${contents.remarks} ${contents.actions}</div>` : nothing}
-    <section class="time" aria-label=${t('transport.label')} .style=${`--switches: ${Math.ceil(shown.switches.length / 2)}`}>
-      ${timeLine(screen)} ${shown.isTabbed ? nothing : switchBar(shown, texts)}
-    </section>`;
-}
-
-/** The source takes the place of the cluster and the logs while the reader has asked for it. */
-function accountPane(screen: Screen, actions: unknown): TemplateResult {
-  const { visit, speech, seek, open, choose } = screen;
-  const { recording, account, asked } = visit;
-  const { explanations } = recording.report;
-  const close = (event: Event): void => {
-    visit.closeSource();
-    ((event.target as Element).getRootNode() as ShadowRoot).querySelector('h2')?.focus({ preventScroll: true });
-  };
-  const closer = html`<button class="plain" data-testid="own-close-source" @click=${close}>${speech.say('source.close')}</button>`;
-  return html`<kvraft-account .recording=${recording} .account=${account} .speech=${speech} .time=${visit.time} .seek=${seek} .open=${open}
-    .separate=${explanations} .choose=${(one: ExplanationView) => choose(recording.run, explanations.indexOf(one))}>
-    ${
-      asked === undefined
-        ? html`<div slot="cluster">${ring(screen)}</div><div slot="logs">${logs(screen)}</div>`
-        : html`<div slot="source">${sourcePane(screen, closer)}</div>`
-    }
-    <div slot="actions">${actions}</div>
-  </kvraft-account>`;
-}
-
-function partsOf(panel: Panel, screen: Screen, contents: Contents): PaneParts {
-  const { visit, speech, theme } = screen;
-  const { explanation, recording } = visit;
-  switch (panel) {
-    case 'account':
-      return { view: accountPane(screen, contents.actions) };
-    case 'story':
-      return { view: explanation && storyList(explanation, screen) };
-    case 'cluster':
-      return clusterPane(screen);
-    case 'source':
-      return { view: sourcePane(screen) };
-    case 'findings':
-      return { view: findingList(screen) };
-    case 'tests':
-      return { view: html`<div class="list scroll">${contents.tests()}</div>` };
-    case 'judges':
-      return { view: judgeList(screen) };
-    case 'inspect':
-      return { view: inspectorPane(screen) };
-    case 'whole':
-      return {
-        view: html`<kvraft-run-overview .recording=${recording} .speech=${speech} .time=${visit.time} .seek=${screen.seek}></kvraft-run-overview>`,
-      };
-    case 'space-time':
-      return diagramPane(screen);
-    case 'history':
-      return {
-        view: html`<kvraft-history .t=${speech.t} .language=${speech.language} .theme=${theme} .modest=${true}></kvraft-history>`,
-      };
-    case 'lines':
-      return { view: linesPane(screen) };
-    case 'beside':
-      return { view: besidePane(screen) };
-    default:
-      return panel satisfies never;
-  }
+/** A finding, with its run and its position in that run's report. */
+export interface Found {
+  readonly run: JudgedRun;
+  readonly subject: number;
+  readonly explanation: ExplanationView;
 }

@@ -63,7 +63,7 @@ export function timeLine({ visit, speech, end, isPlaying, togglePlay }: Screen):
   const captions = () =>
     steps.map(({ record }) => ({ tick: Math.floor(recording.timeOf(record)), say: {}, part: undefined }));
   // Crowded numbers move aside, and would take the colour of another step's violation.
-  const marks = () => recording.order.marks.filter(({ kind }) => kind !== 'violation' || explanation === undefined);
+  const marks = () => visit.order.marks.filter(({ kind }) => kind !== 'violation' || explanation === undefined);
   const clock = html`<span data-testid="own-time">${text(visit.time)}</span>`;
   return html`<div class="transport">
     ${button('back', say(`go.back.${by}`), () => visit.move(-1))}

@@ -67,7 +67,7 @@ export function diagramPane(screen: Screen): PaneParts {
   return {
     beside: html`<span class="about">${say('diagram.order')}</span>`,
     view: html`<div class="lanes">
-      <kvraft-recorded-diagram .recording=${visit.recording} .speech=${speech} .t=${t} .language=${language} .theme=${theme} .modest=${true}></kvraft-recorded-diagram>
+      <kvraft-recorded-diagram .recording=${visit.recording} .order=${visit.order} .speech=${speech} .t=${t} .language=${language} .theme=${theme} .modest=${true}></kvraft-recorded-diagram>
       <div class="beside-lanes">
         ${factsTable(screen)}
         <p class="muted"><span class="unknown"></span> ${say('unknown')}</p>

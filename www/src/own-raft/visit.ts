@@ -1,5 +1,6 @@
 /** The reader's way through one run: the subject, the moment, and the place in the source. No DOM. */
 import type { AccountView, ExplanationView, ReportView, Variable } from '../engine/evidence.ts';
+import { EventOrder } from './event-order.ts';
 import type { Recording } from './recording.ts';
 import { supposesOneCluster } from './summary.ts';
 
@@ -32,6 +33,7 @@ export function firstSubject({ explanations, account, opens }: ReportView, passe
 
 export class Visit {
   readonly recording: Recording;
+  readonly order: EventOrder;
   /** The position of an explanation in the report, or `ACCOUNT`. */
   subject: number | undefined;
   /** The current moment, and the clock, which may be later than that record. */
@@ -47,6 +49,7 @@ export class Visit {
 
   constructor(recording: Recording, changed: () => void) {
     this.recording = recording;
+    this.order = new EventOrder(recording);
     this.server = recording.run.first;
     this.#changed = changed;
     this.choose(firstSubject(recording.report, recording.run.passed));
