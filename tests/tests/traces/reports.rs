@@ -249,11 +249,12 @@ fn open_causes(found: &Explanation) -> Vec<&'static str> {
 #[test]
 fn a_vote_that_the_winner_clears_is_told_as_that() {
     let found = first(
-        "state s=0 term=1 vote=0 role=candidate; send m=1 s=0 to=2 rpc=vote term=1
+        "state s=0 term=0 vote=0; state s=0 term=1 role=candidate; send m=1 s=0 to=2 rpc=vote term=1
          send m=2 s=1 to=0 rpc=vote term=1; receive m=1; answer m=1 term=1 ok=true; back m=1
          state s=0 vote=-1 role=leader at=x.go:40; receive m=2; answer m=2 term=1 ok=true",
     );
     assert_eq!(cause(&found), "clue-vote-changed-winning");
+    assert_eq!(steps(&found)[0], "S0 votes for itself in term 1.");
     assert_eq!(open_causes(&found), ["cause-winner-clears"]);
     assert_eq!(places(&found), [("x.go:40", "why-unlocks")]);
 }

@@ -11,6 +11,7 @@ export const reportFindings: Readonly<Record<string, string>> = {
   'told-leads': '{server} 成为任期 {term} 的领导者。',
   'told-claims': '{server} 告诉测试程序，它是任期 {term} 的领导者。',
   'told-votes': '{server} 在任期 {term} 投票给 {candidate}。',
+  'told-votes-itself': '{server} 在任期 {term} 投票给自己。',
   'told-commits': '{server} 提交到索引 {index}。',
   'told-accepts-command': '{server} 在索引 {index} 接受一条命令。',
   'told-applies-command': '{server} 在索引 {index} 应用 `{command}`。',

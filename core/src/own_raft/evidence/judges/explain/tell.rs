@@ -198,7 +198,15 @@ impl Inquiry<'_> {
             _ if shows == label::COMMITS => number(told::COMMITS, "index", now.commit),
             _ if !changes(step, focus) => None,
             Variable::Term => changed(focus, before.term, now.term),
-            Variable::Vote => changed(focus, before.vote, now.vote),
+            Variable::Vote => {
+                match (now.vote.and_then(|vote| self.case.run.server(vote)), now.term) {
+                    (Some(candidate), Some(term)) if candidate == *server => {
+                        number(told::VOTES_ITSELF, "term", Some(term))
+                    }
+                    _ if before.vote == now.vote => changed(Variable::Term, before.term, now.term),
+                    _ => changed(focus, before.vote, now.vote),
+                }
+            }
             Variable::Commit => changed(focus, before.commit, now.commit),
             _ => tell_log(step),
         };

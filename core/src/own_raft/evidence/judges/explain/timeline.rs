@@ -71,7 +71,8 @@ impl Timeline {
 pub(super) fn changes(Step { before, now, removed, .. }: &Step, variable: Variable) -> bool {
     match variable {
         Variable::Term => before.term != now.term,
-        Variable::Vote => before.vote != now.vote,
+        // The same candidate in a new term is a new vote.
+        Variable::Vote => (before.term, before.vote) != (now.term, now.vote),
         Variable::Role => before.role != now.role,
         Variable::Commit => before.commit != now.commit,
         Variable::Base => before.first != now.first,

@@ -12,6 +12,7 @@ words! {
     LEADS "told-leads" "{server} becomes leader of term {term}."
     CLAIMS "told-claims" "{server} tells the tester that it leads term {term}."
     VOTES "told-votes" "{server} votes for {candidate} in term {term}."
+    VOTES_ITSELF "told-votes-itself" "{server} votes for itself in term {term}."
     COMMITS "told-commits" "{server} commits up to index {index}."
     ACCEPTS_COMMAND "told-accepts-command" "{server} accepts a command at index {index}."
     APPLIES_COMMAND "told-applies-command" "{server} applies `{command}` at index {index}."
