@@ -23,7 +23,7 @@ impl<'a> Inquiry<'a> {
             Origin::Finding(first) => (self.of_finding(first), first.at.clone()),
         };
         if picker.places.is_empty() {
-            let at = at.or_else(|| found.at.clone());
+            let at = at.or_else(|| self.handler_of(picker.record)).or_else(|| found.at.clone());
             picker.places.extend(at.map(|at| self.as_named(at, picker.record, origin)));
         }
         (picker.places, picker.record)
@@ -164,6 +164,14 @@ impl<'a> Inquiry<'a> {
             || Some(self.timeline.last_change(found.server?, found.record, variable)?.now.at);
         let own = sent.or(own).map(|record| (record, variable));
         own.or_else(any_named).or_else(|| Some((last().filter(wrote)?, variable)))
+    }
+
+    /// The place of the handler that returns in a record.
+    fn handler_of(&self, record: usize) -> Option<String> {
+        let (exchange, names) = (self.case.handled(record)?, &self.case.run.names);
+        let all = [(Rpc::Vote, &names.request_vote), (Rpc::Append, &names.append_entries)];
+        let (_, place) = all.into_iter().find(|(rpc, at)| exchange.is(*rpc) && !at.is_empty())?;
+        Some(place.clone())
     }
 
     /// The place that a judge has named, with what it means.
