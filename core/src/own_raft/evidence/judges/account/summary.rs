@@ -76,7 +76,6 @@ pub(super) fn promises(case: &Case<'_>, review: &Review, account: &Account) -> O
             say(words::SEPARATE, &[("time", &seconds(case.run.records[found.record].time))])
         }
         Some(_) => say(words::PERHAPS_BROKEN, &[]),
-
         None if review.violations.is_empty() && is_judged => say(words::NONE_BROKEN, &[]),
         None => return None,
     })
