@@ -120,7 +120,7 @@ pub(super) fn unapplied(pair: &Pair<'_>) -> Option<Hint> {
         hint(mistake).with(&[("applied", &applied), ("name", &scene.name(Variable::Applied))])
     };
     let raised = gap.committed.and_then(|at| scene.written(at, Variable::Commit));
-    let applier = applier(scene);
+    let sender = applier(scene);
     // Of a follower that shows no commit index, its requests must tell.
     let is_told = |trip: &&Trip<'_>| {
         trip.one.is_granted() && trip.one.request.commit.min(trip.one.end()) >= Some(gap.index)
@@ -133,16 +133,16 @@ pub(super) fn unapplied(pair: &Pair<'_>) -> Option<Hint> {
             .with(&[("base", &base)])
             .at(scene.followers_write(Variable::Base))
     } else if let Some(counted) = gap.applied.filter(|counted| *counted >= gap.index) {
-        hint(mistake::APPLY_SKIPPED).with(&[("counted", &counted)]).at(applier)
+        hint(mistake::APPLY_SKIPPED).with(&[("counted", &counted)]).at(sender)
     } else if gap.committed.is_some()
         && gap.delivered.is_some_and(|(_, at)| Some(at) > gap.committed)
     {
-        hint(mistake::APPLY_STOPS).at(applier)
+        hint(mistake::APPLY_STOPS).at(sender)
     } else {
         // If other servers apply, this way of raising the commit index fails to wake the loop.
         let condition =
-            scene.comparison([Variable::Applied, Variable::Commit]).filter(|_| applier.is_none());
-        hint(mistake::NOT_APPLIED).at(condition).at(raised).at(applier)
+            scene.comparison([Variable::Applied, Variable::Commit]).filter(|_| sender.is_none());
+        hint(mistake::NOT_APPLIED).at(condition).at(raised).at(sender)
     })
 }
 

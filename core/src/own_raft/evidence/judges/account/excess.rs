@@ -3,7 +3,7 @@
 use super::hint::{Hint, MS, ms, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
-use super::story::{Sight, Trip};
+use super::story::{Sight, Trip, is_heartbeat};
 use crate::evidence::Variable;
 use crate::evidence::log::signed;
 use crate::evidence::record::Rpc;
@@ -34,9 +34,9 @@ pub(super) fn requests(scene: &Scene<'_>, weight: fn(&Trip<'_>) -> u64) -> Vec<H
     let all = |fits: fn(&Trip<'_>) -> bool| {
         scene.trips.iter().filter(|trip| fits(trip)).collect::<Vec<_>>()
     };
-    let interval = scene.interval(|trip| trip.is_heartbeat());
+    let interval = scene.interval(|trip| is_heartbeat(trip.one));
     let heartbeats = if interval.is_some_and(|one| one < HEARTBEAT) {
-        all(|trip| trip.is_heartbeat())
+        all(|trip| is_heartbeat(trip.one))
     } else {
         Vec::new()
     };

@@ -46,10 +46,11 @@ impl Scene<'_> {
     /// The beginning of a request's handler.
     pub fn handler(&self, trip: &Trip<'_>) -> Option<Spot> {
         let names = &self.case.run.names;
-        let named = [(Rpc::Vote, &names.request_vote), (Rpc::Append, &names.append_entries)];
-        let named = named.into_iter().find(|(rpc, _)| trip.one.is(*rpc)).map(|(_, at)| at.as_str());
+        let handlers = [(Rpc::Vote, &names.request_vote), (Rpc::Append, &names.append_entries)];
+        let first =
+            handlers.into_iter().find(|(rpc, _)| trip.one.is(*rpc)).map(|(_, at)| at.as_str());
         let at = trip.one.answered.or(trip.one.received)?;
-        Spot::of(at, self.case.section(at).and_then(|section| section.lock).or(named))
+        Spot::of(at, self.case.section(at).and_then(|section| section.lock).or(first))
     }
 
     /// The place where a request's handler has decided its response.

@@ -115,8 +115,12 @@ impl Trip<'_> {
     }
 
     pub fn is_heartbeat(&self) -> bool {
-        self.one.is(Rpc::Append) && self.one.request.count == Some(0) || is_blank(self.one)
+        is_heartbeat(self.one)
     }
+}
+
+pub(super) fn is_heartbeat(one: &Exchange<'_>) -> bool {
+    one.is(Rpc::Append) && one.request.count == Some(0) || is_blank(one)
 }
 
 /// Whether a request is a heartbeat that names no place in the log. Some programs send all their

@@ -3,7 +3,7 @@
 use super::hint::{Hint, MS, most_frequent, ms, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
-use super::story::{Campaign, Challenge, Trip};
+use super::story::{Campaign, Challenge, Trip, is_heartbeat};
 use super::voting::HASTY;
 use crate::evidence::Variable;
 use crate::sorted::sort_by_number;
@@ -32,7 +32,7 @@ pub(super) fn find(scene: &Scene<'_>) -> Option<Unrest> {
     let pauses = story.campaigns.iter().filter_map(|one| one.pause);
     let timers = Timers {
         timeout: pauses.filter(|pause| *pause >= 5 * MS).min().unwrap_or(0),
-        heartbeat: Scene::since(scene.case, story, 0).interval(|trip| trip.is_heartbeat()),
+        heartbeat: Scene::since(scene.case, story, 0).interval(|trip| is_heartbeat(trip.one)),
     };
     let all = story
         .campaigns
