@@ -203,14 +203,14 @@ fn operations([send, apply, reply]: [u64; 3], first: fn(u64) -> u64) -> (String,
     let step = send + apply + reply + 1;
     let operation = |index: u64| {
         let (t, m, kept, before) = (index * step, 2 * index, index - 1, first(index));
-        let (sent, count) = (t + send, index - before);
+        let (leaves, count) = (t + send, index - before);
         format!(
             "send t={t} m={m} to=0 rpc=KVServer.Put key={index}; receive m={m}
              state s=0 keep={kept} from=1 log=[1]; propose s=0 index={index} term=1 text={index}
-             send t={sent} m={} s=0 to=1 rpc=append term=1 prevLogIndex={before} count={count}; receive m={0}
+             send t={leaves} m={} s=0 to=1 rpc=append term=1 prevLogIndex={before} count={count}; receive m={0}
              state s=1 keep={kept} from=1 log=[1]; answer m={0} term=1 success=true; back m={0}; state s=0 commit={index}
              apply t={} s=0 index={index} text={index}; answer t={} m={m}; back m={m}\n",
-            m + 1, sent + apply, sent + apply + reply,
+            m + 1, leaves + apply, leaves + apply + reply,
         )
     };
     ((1..=20).map(operation).collect(), 21 * step)

@@ -180,7 +180,9 @@ impl Cluster {
             self.wait(id);
             self.show(id, "ticker");
         }
-        candidates.into_iter().for_each(|id| self.campaign(id));
+        for id in candidates {
+            self.campaign(id);
+        }
     }
 
     fn others(&self, id: usize) -> Vec<usize> {
@@ -210,22 +212,22 @@ impl Cluster {
 
     fn campaign(&mut self, id: usize) {
         let end = |server: &Server| (server.log.last().copied().unwrap_or(0), server.log.len());
-        let (own, mut votes) = (end(&self.servers[id]), usize::from(!self.has("own-vote")));
+        let (own, mut granted) = (end(&self.servers[id]), usize::from(!self.has("own-vote")));
         for to in self.others(id) {
             let args = json!({"lastLogTerm": own.0, "lastLogIndex": own.1});
-            votes += usize::from(self.call((id, to), "vote", args, |all| {
+            granted += usize::from(self.call((id, to), "vote", args, |all| {
                 let voter = &all.servers[to];
                 let is_new =
                     if all.has("strict-log") { own > end(voter) } else { own >= end(voter) };
-                let grants = is_new && voter.vote.is_none();
-                if grants {
+                let is_yes = is_new && voter.vote.is_none();
+                if is_yes {
                     all.servers[to].vote = Some(id);
                     all.wait(to);
                 }
-                grants
+                is_yes
             }));
         }
-        if votes >= 2 {
+        if granted >= 2 {
             let server = &mut self.servers[id];
             (server.role, server.next, server.matched, server.due) =
                 ("leader", [own.1 + 1; 3], [0; 3], 0);

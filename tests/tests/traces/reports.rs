@@ -332,10 +332,7 @@ fn the_decisions_of_a_hunt_are_among_the_steps_and_its_damage_is_told_once() {
 fn a_line_that_failing_runs_have_in_common_is_told_only_if_it_stands_out() {
     let common = |failing: &[u32], passing: &[u32]| {
         let run = |lines| {
-            format!(
-                r#"run servers=3; path n=1 ran={}; state s=0 path=1;"#,
-                json!({ "a.go": lines })
-            )
+            format!("run servers=3; path n=1 ran={}; state s=0 path=1;", json!({ "a.go": lines }))
         };
         let file = evidence::read(&jsonl(&(run(failing).repeat(3) + &run(passing).repeat(4))));
         let (file, mut coverage) = (file.expect("it is a trace"), Coverage::default());

@@ -93,10 +93,10 @@ impl ReportView {
         let caught = Verdict::read(&trace).unwrap_or_default().findings;
         let view = |one: &Explanation| {
             let line = run.records.get(one.finding.record).map_or(0, |record| record.line);
-            let like = caught.iter().filter(|found| {
+            let same = caught.iter().filter(|found| {
                 found.kind == one.kind || found.judged.as_ref() == Some(&one.finding)
             });
-            explanation(file, run, one, like.min_by_key(|it| line.abs_diff(it.line + skipped)))
+            explanation(file, run, one, same.min_by_key(|it| line.abs_diff(it.line + skipped)))
         };
         Self {
             explanations: report.explanations.iter().map(view).collect(),
