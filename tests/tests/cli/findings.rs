@@ -296,6 +296,14 @@ fn the_file_for_a_ta_has_one_run_and_only_the_source_around_its_places() {
 
     assert_eq!(folder.check_with("t --for-ta t", &[]).0, Some(65));
     assert_eq!(fs::read_to_string(folder.0.join("t")).expect("it is there"), trace);
+    assert_eq!(folder.check_with("t --for-ta clean", &[]).0, Some(65));
+    assert_eq!(fs::read_to_string(folder.0.join("clean")).expect("it is there"), clean);
+    for (old, code) in [("package raft\n", 65), ("", 1), (&*sent, 1)] {
+        fs::write(folder.0.join("old"), old).expect("it can be written");
+        assert_eq!(folder.check_with("t --for-ta old", &[]).0, Some(code), "{old}");
+        let now = fs::read_to_string(folder.0.join("old")).expect("it is there");
+        assert_eq!(now, if code == 1 { &*sent } else { old });
+    }
     assert_eq!(folder.check_with("t clean --for-ta other", &[]).0, Some(64));
     assert_eq!(folder.check_with("clean --for-ta other", &[]).0, Some(0));
     assert!(!folder.0.join("other").exists());

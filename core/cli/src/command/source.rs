@@ -3,7 +3,9 @@
 use super::findings::Reported;
 use super::{complain, input};
 use kvraft_core::evidence::{Evidence, Opening, SOURCE_MAX};
-use std::fs;
+use serde_json::Value;
+use std::fs::{self, File};
+use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 /// The code of the refusal of a file in which no run names a place.
@@ -39,6 +41,11 @@ pub fn write_for_ta(
     if to.canonicalize().is_ok_and(|to| from.canonicalize().is_ok_and(|from| from == to)) {
         return Err(format!("{name} is the trace itself; give `--for-ta` another name."));
     }
+    if fs::metadata(to).is_ok_and(|old| old.len() > 0) && !is_for_ta(to) {
+        return Err(format!(
+            "{name} exists, and is not a file for a TA; give `--for-ta` another name."
+        ));
+    }
     let opening = position.map_or(Opening::Account, Opening::Explanation);
     let trace = evidence.to_send(run, report, opening).map_err(|why| why.sentence.to_string())?;
     fs::write(to, &trace).map_err(|error| format!("{name}: {error}"))?;
@@ -54,4 +61,12 @@ pub fn write_for_ta(
     Ok(format!(
         "Send {name} ({size} kB) to your TA. It has the run of {run}, its prints, and {source}."
     ))
+}
+
+/// Whether the first run in a file says where it opens.
+fn is_for_ta(path: &Path) -> bool {
+    let Ok(file) = File::open(path) else { return false };
+    let lines = BufReader::new(file.take(input::DOCUMENT_MAX as u64)).lines().map_while(Result::ok);
+    let mut events = lines.map_while(|line| serde_json::from_str::<Value>(&line).ok());
+    events.find(|event| event["e"] == "run").is_some_and(|run| run["opens"].is_object())
 }
