@@ -92,6 +92,28 @@ fn source_that_was_not_understood_is_not_sent() {
 }
 
 #[test]
+fn source_behind_a_print_or_in_another_case_is_not_sent() {
+    let with = |line: &str| {
+        let text = format!("{}{line}\n{}", jsonl("run; stall why=spin"), jsonl("test ok=false"));
+        sent(&text, 0, Opening::Account)
+    };
+    for line in [
+        r#"S0 votes{"e":"source","file":"b.go","text":"secret"}"#,
+        r#"S0 votes{"text": "secret", "e": "source", "file": "b"#,
+        r#"{"e":"Source","file":"b.go","text":"secret"}"#,
+        r#"{"E":"source","file":"b.go","text":"secret"#,
+        r#"{"line":{"e":"source","file":"b.go","text":"secret"}}"#,
+    ] {
+        let trace = with(line);
+        assert!(!trace.contains("secret"), "{trace}");
+        assert_eq!(trace.contains("S0 votes"), line.contains("S0 votes"));
+    }
+    for line in [r#"got {"source":"kept"}"#, r#"{"e":"say","text":"kept","of":{"e":"source"}}"#] {
+        assert!(with(line).contains("kept"), "{line}");
+    }
+}
+
+#[test]
 fn long_lines_and_results_from_beside_the_trace_are_kept() {
     let log = json!(vec![1; 3000]);
     let leaders = format!("state s=0 term=1 role=leader log={log}; state s=1 term=1 role=leader");

@@ -155,19 +155,28 @@ impl Evidence {
 /// A line as it is sent.
 fn as_event(line: &str) -> String {
     // The program's own output would be searched for the results of other tests.
-    if !line.starts_with('{') {
-        return json!({ "e": "say", "text": line }).to_string();
+    let said = |text: &str| json!({ "e": "say", "text": text }).to_string();
+    if !may_be_source(line) {
+        return if line.starts_with('{') { line.to_owned() } else { said(line) };
     }
     // A `source` line that was not understood still has its file. One that is cut off has no record.
-    match (line.contains("\"source\"") && is_event(line))
-        .then(|| Object::parse(line.trim_end_matches(',')))
-    {
-        Some(Ok(line)) if line.get(&["e"]).is_some_and(|kind| kind.printed() == "source") => {
-            r#"{"e":"say"}"#.to_owned()
-        }
-        Some(Err(_)) => String::new(),
-        Some(Ok(_)) | None => line.to_owned(),
+    let is_other = |line: &Object<'_>| {
+        line.get(&["e"]).is_some_and(|kind| !kind.printed().eq_ignore_ascii_case("source"))
+    };
+    match line.starts_with('{').then(|| Object::parse(line.trim_end_matches(','))) {
+        Some(Ok(event)) if is_other(&event) => line.to_owned(),
+        Some(Err(_)) if is_event(line) => String::new(),
+        Some(_) | None => said(line.split_once('{').map_or("", |(before, _)| before)),
     }
+}
+
+/// Whether a line has `"e":"source"` anywhere, in any case.
+fn may_be_source(line: &str) -> bool {
+    let line = line.to_ascii_lowercase();
+    line.match_indices("\"source\"").any(|(at, _)| {
+        let name = line[..at].trim_end().strip_suffix(':');
+        name.is_some_and(|name| name.trim_end().ends_with("\"e\""))
+    })
 }
 
 /// A line of a trace with these members in place of its own of the same names.
