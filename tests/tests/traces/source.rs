@@ -215,3 +215,13 @@ fn a_place_may_have_a_drive_and_a_column() {
     let places = [r"C:\a.rs:12:5", "a.rs:12", "a.rs", "a.rs:-1"].map(split_place);
     assert_eq!(places, [Some((r"C:\a.rs", 12)), Some(("a.rs", 12)), None, None]);
 }
+
+#[test]
+fn the_lines_that_ran_in_a_file_with_an_endless_name_are_ignored() {
+    let name = "x".repeat(301);
+    for ran in [format!(r#"{{"{name}":[1],"a.go":[2]}}"#), format!(r#"["{name}:1","a.go:2"]"#)] {
+        let file = read(&jsonl(&format!("run; path n=1 ran={ran}; state s=0 path=1")));
+        let files: Vec<_> = file.paths(&file.runs[0]).flat_map(|path| path.ran).collect();
+        assert_eq!(files, [&("a.go".to_owned(), vec![2])]);
+    }
+}

@@ -5,6 +5,7 @@ use super::COMMON;
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::Statement;
 use crate::evidence::run::TestRun;
+use crate::evidence::source::Function;
 use crate::sentence::{Fact, Sentence};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +16,10 @@ const RUNS_MIN: u64 = 3;
 #[derive(Clone, Debug, Default)]
 pub struct Coverage {
     /// By file and number.
-    lines: BTreeMap<(String, u32), Covered>,
+    lines: BTreeMap<(String, u32), Runs>,
+    /// For each of those files, its name in the source; and by that name, its functions.
+    names: BTreeMap<String, String>,
+    functions: BTreeMap<String, Vec<Function>>,
     all: Runs,
 }
 
@@ -23,12 +27,6 @@ pub struct Coverage {
 struct Runs {
     failing: u64,
     passing: u64,
-}
-
-#[derive(Clone, Debug)]
-struct Covered {
-    runs: Runs,
-    function: Option<String>,
 }
 
 /// A line that runs in all failing runs, and in few others.
@@ -64,34 +62,38 @@ impl Coverage {
             self.all.count(is_failing);
         }
         for (name, line) in lines {
-            let covered = self.lines.entry((name.clone(), line)).or_insert_with(|| {
-                let function = file.sources(run).function_at(&format!("{name}:{line}"));
-                Covered { runs: Runs::default(), function: function.map(|it| it.name.clone()) }
-            });
-            covered.runs.count(is_failing);
+            self.lines.entry((name.clone(), line)).or_default().count(is_failing);
+            if !self.names.contains_key(name)
+                && let Some(source) = file.sources(run).file(name)
+            {
+                self.names.insert(name.clone(), source.name.clone());
+                self.functions
+                    .entry(source.name.clone())
+                    .or_insert_with(|| source.functions.clone());
+            }
         }
     }
 
     /// The first line of the one block that all failing runs have, and at most half of the others;
     /// none if there is no such block, or if a line elsewhere comes close.
     pub fn standing_out(&self) -> Option<CommonLine> {
-        let score = |covered: &Covered| covered.runs.score(self.all);
-        let (best @ (file, line), covered) =
-            self.lines.iter().rev().max_by_key(|(_, it)| score(it))?;
-        let is_of_block = |(other_file, other_line): &(String, u32), other: &Covered| {
-            let is_near = match (&covered.function, &other.function) {
-                (Some(own), Some(its)) => own == its,
-                _ => other_line.abs_diff(*line) <= 10,
-            };
-            other_file == file && is_near
+        let score = |runs: &Runs| runs.score(self.all);
+        let ((file, line), best) = self.lines.iter().rev().max_by_key(|(_, it)| score(it))?;
+        let function_at = |line| Function::around(self.functions.get(self.names.get(file)?)?, line);
+        let function = function_at(*line);
+        let is_of_block = |(other_file, other): &(String, u32)| {
+            let is_within = function.is_some_and(|own| (own.first..=own.last).contains(other));
+            let is_near =
+                || other.abs_diff(*line) <= 10 && function.and(function_at(*other)).is_none();
+            other_file == file && (is_within || is_near())
         };
-        let others = self.lines.iter().filter(|(at, other)| *at != best && !is_of_block(at, other));
+        let others = self.lines.iter().filter(|(at, _)| !is_of_block(at));
         let second = others.map(|(_, other)| score(other)).max().unwrap_or(0);
-        let (Runs { failing, passing }, all) = (covered.runs, self.all);
+        let (Runs { failing, passing }, all) = (*best, self.all);
         let stands_out = failing.min(all.passing) >= RUNS_MIN
             && failing == all.failing
             && 2 * passing <= all.passing
-            && 4 * score(covered) >= 5 * second;
+            && 4 * score(best) >= 5 * second;
         let at = format!("{file}:{line}");
         let facts = vec![
             ("at", Fact::name(&at)),
@@ -101,6 +103,10 @@ impl Coverage {
         ];
         let statement =
             Statement { code: COMMON.code, sentence: Sentence::new(COMMON.english, facts) };
-        stands_out.then(|| CommonLine { at, function: covered.function.clone(), statement })
+        stands_out.then(|| CommonLine {
+            at,
+            function: function.map(|it| it.name.clone()),
+            statement,
+        })
     }
 }

@@ -43,6 +43,14 @@ pub struct Function {
     pub last: u32,
 }
 
+impl Function {
+    /// The innermost of some functions around a line.
+    pub(in crate::own_raft::evidence) fn around(functions: &[Self], line: u32) -> Option<&Self> {
+        let around = functions.iter().filter(|one| (one.first..=one.last).contains(&line));
+        around.min_by_key(|one| one.last - one.first)
+    }
+}
+
 /// The lines around a place.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -56,7 +64,8 @@ pub struct Excerpt<'a> {
 }
 
 impl SourceFile {
-    /// The maximum number of bytes in the name of a file that has functions, or joins a run.
+    /// The maximum number of bytes in the name of a file that has functions or lines that ran, or
+    /// joins a run.
     pub(in crate::own_raft::evidence) const NAME_MAX: usize = 300;
 
     /// A whole file, or with `from` an excerpt that begins at that line.
@@ -191,9 +200,7 @@ impl<'a> Sources<'a> {
     /// The innermost function around a place.
     pub fn function_at(&self, place: &str) -> Option<&'a Function> {
         let (name, line) = split_place(place)?;
-        let functions = self.file(name)?.functions.iter();
-        let around = functions.filter(|function| (function.first..=function.last).contains(&line));
-        around.min_by_key(|function| function.last - function.first)
+        Function::around(&self.file(name)?.functions, line)
     }
 
     /// The first function with this name.

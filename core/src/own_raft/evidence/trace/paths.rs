@@ -114,16 +114,18 @@ fn path(line: &Object<'_>) -> Option<Path> {
 
 /// The lines of each file, from an object of lists of numbers or from a list of places.
 fn ran(member: Member<'_>) -> Vec<(String, Vec<u32>)> {
+    // The place of each line has a copy of the name.
+    let fits = |(name, _): &(String, Vec<u32>)| name.len() <= SourceFile::NAME_MAX;
     if let Ok(files) = member.object() {
         let of_file = |lines: Member<'_>| (lines.key(), items(lines, |line| line.count().ok()));
-        return files.members().take(ITEMS_MAX).map(of_file).collect();
+        return files.members().take(ITEMS_MAX).map(of_file).filter(fits).collect();
     }
     let mut files = BTreeMap::<String, Vec<u32>>::new();
     let places = items(member, |place| text(Some(place)));
     for (file, line) in places.iter().filter_map(|place| split_place(place)) {
         files.entry(file.to_owned()).or_default().push(line);
     }
-    files.into_iter().collect()
+    files.into_iter().filter(fits).collect()
 }
 
 fn written(line: &Object<'_>) -> Option<Written> {
