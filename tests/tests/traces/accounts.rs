@@ -267,7 +267,7 @@ fn the_other_complaints_of_the_labs_have_their_reasons() {
             "one(a) failed to reach agreement",
             "why-accepts-as-follower",
         ),
-        ("", "expected one leader, got none", "why-denies"),
+        ("told s=0 term=1 leader=false", "expected one leader, got none", "why-denies"),
         (
             "state s=0 from=1 log=[1]; propose s=0 index=2 term=1 text=a",
             "got index 2 but expected 1",
@@ -278,6 +278,74 @@ fn the_other_complaints_of_the_labs_have_their_reasons() {
     ] {
         assert_eq!(account(&led(lines, 5000, complaint)).headline.code, code, "{complaint}");
     }
+}
+
+fn advises(trace: &str, mistake: &str) -> bool {
+    account(trace).advice.iter().any(|one| one.title.code == format!("try-{mistake}"))
+}
+
+const NO_LEADER: &str = "expected one leader, got none";
+const NO_AGREEMENT: &str = "one(a) failed to reach agreement";
+
+/// Lines that show a mistake, and a change after which they no longer do.
+fn assert_needs(mistake: &str, complaint: &str, lines: &str, (old, new): (&str, &str)) {
+    assert!(advises(&led(lines, 5000, complaint), mistake), "{mistake}: {lines}");
+    let changed = lines.replace(old, new);
+    assert!(!advises(&led(&changed, 5000, complaint), mistake), "{mistake}: {changed}");
+}
+
+#[test]
+fn no_advice_concludes_across_a_crash() {
+    let candidate = "state t=10 s=0 term=2 role=candidate";
+    let ask = |m| format!("send m={m} s=0 to={m} rpc=vote term=2");
+    let (first, both) = (ask(1), format!("{}; {}", ask(1), ask(2)));
+    for (mistake, lines, server) in [
+        ("handler-hangs", format!("{both}; receive m=1; say"), 1),
+        ("handler-hangs", format!("{both}; say; receive m=1"), 1),
+        ("no-requests", "say".to_owned(), 0),
+        ("no-retry", "say".to_owned(), 0),
+        ("serial-votes", format!("{first}; say"), 0),
+        ("votes-uncounted", format!("{both}; answer m=1 ok=true; back m=1; say"), 0),
+    ] {
+        let crash = format!("crash s={server}");
+        assert_needs(mistake, NO_LEADER, &format!("{candidate}; {lines}"), ("say", &crash));
+    }
+}
+
+#[test]
+fn no_advice_concludes_from_requests_that_cannot_be_read() {
+    for send in ["to=1 rpc=vote", "to=1 rpc=prevote term=2", "to=1 rpc=Ask", "rpc=vote term=2"] {
+        let change = ("say", &*format!("send m=1 s=0 {send}"));
+        assert_needs("no-requests", NO_LEADER, "state t=10 s=0 term=2 role=candidate; say", change);
+    }
+    let lines = "state t=1 s=0 from=1 log=[1]; crash s=2; say t=4900";
+    assert_needs("silent-leader", NO_AGREEMENT, lines, ("say", "send m=1 s=0 to=1 rpc=append"));
+}
+
+#[test]
+fn no_advice_concludes_from_lines_that_a_trace_need_not_have() {
+    let asks =
+        (1..9).map(|m| format!("send t={m}00 m={m} to=1 rpc=Get; receive m={m}; back m={m};"));
+    let asks = asks.collect::<Vec<_>>().concat();
+    assert_needs("wrong-server", "Get did not complete", &asks, ("receive", "say"));
+    let lost = "state t=10 s=0 term=2 role=candidate; send m=1 s=0 to=1 rpc=vote term=2
+        send m=2 s=0 to=2 rpc=vote term=2; receive m=1; lost m=1; answer m=2; lost m=2";
+    assert_needs("handler-hangs", NO_LEADER, lost, ("answer", "say"));
+    for change in [("false", "true"), ("told", "say"), ("s=0", "s=1")] {
+        assert_needs("denies", NO_LEADER, "told s=0 term=1 leader=false", change);
+    }
+    assert_needs("not-accepted", NO_AGREEMENT, "say s=0 index=1 term=1", ("say", "propose"));
+    let ask = led("send t=5 m=1 to=0 rpc=Get; receive m=1", 5000, "Get did not complete");
+    assert!(advises(&ask, "no-reply") && !advises(&ask.replace("\"all\"", "\"some\""), "no-reply"));
+
+    let states =
+        [0, 1, 2].map(|s| format!("state s={s} commit=1 applied=1 from=1 log=[1];")).concat();
+    let accepted = format!("propose s=0 index=1 term=1 text=a; {states}");
+    let applies = [0, 1, 2].map(|s| format!("apply s={s} index=1 text=b;")).concat();
+    assert_needs("wrong-command", NO_AGREEMENT, &format!("{accepted}{applies}"), ("text=a", ""));
+    let trace = led(&accepted, 5000, NO_AGREEMENT);
+    let of_tap = trace.replace(r#""e":"run""#, r#""e":"run","names":{"AppendEntries":"a.go:1"}"#);
+    assert!(advises(&of_tap, "undelivered") && !advises(&trace, "undelivered"));
 }
 
 #[test]

@@ -136,11 +136,8 @@ impl<'a> Pair<'a> {
     }
 
     fn no_snapshot(&self) -> Option<Hint> {
-        let base = self
-            .focus
-            .gap
-            .leader_base
-            .filter(|base| *base > 0 && self.scene.case.run.has_all_messages)?;
+        let base =
+            self.focus.gap.leader_base.filter(|base| *base > 0 && self.scene.story.has_requests)?;
         let last = self.trips.iter().rfind(|trip| trip.one.returned.is_some());
         let is_silent = self
             .trips
@@ -167,8 +164,8 @@ impl<'a> Pair<'a> {
         let is_before = |trip: &&&Trip<'_>| scene.time(trip.one.sent) < focus.to;
         let last = self.trips.iter().rfind(is_before);
         let since = last.map_or(focus.from, |trip| scene.time(trip.one.sent));
-        let pause = Some(focus.to - since)
-            .filter(|pause| *pause >= SECOND && scene.case.run.has_all_messages)?;
+        let pause =
+            Some(focus.to - since).filter(|pause| *pause >= SECOND && scene.story.has_requests)?;
         let blank =
             self.all.iter().filter(is_before).filter(|trip| scene.time(trip.one.sent) > since);
         let hint = match blank.clone().next_back() {
@@ -272,12 +269,12 @@ impl<'a> Pair<'a> {
     }
 }
 
-/// The handler of the request that leaves in this record has not returned by the end of the run.
+/// The handler of the request that leaves in this record has not returned while its server ran.
 pub(super) fn hung(scene: &Scene<'_>, sent: usize) -> Option<Hint> {
     let trips = &scene.story.trips;
     let trip = &trips[trips.binary_search_by_key(&sent, |trip| trip.one.sent).ok()?];
-    let at = trip.one.received.filter(|_| trip.one.answered.or(trip.one.returned).is_none())?;
-    let wait = Some(scene.to - scene.time(at)).filter(|wait| *wait >= SECOND)?;
+    let at = trip.one.received.filter(|_| trip.is_unanswered && scene.case.run.has_all_messages)?;
+    let wait = Some(scene.lives_on(trip.one.to, at)).filter(|wait| *wait >= SECOND)?;
     let facts: &[(_, &dyn std::fmt::Display)] =
         &[("server", &trip.one.to), ("sender", &trip.one.from), ("wait", &seconds(wait))];
     Some(Hint::new(mistake::HANDLER_HANGS, at, facts).at(scene.handler(trip)))

@@ -20,7 +20,9 @@ pub(super) fn misplaced(scene: &Scene<'_>) -> Option<Hint> {
     let mut given = BTreeMap::<&str, BTreeMap<i64, usize>>::new();
     let mut last = None;
     for (at, what) in scene.case.facts() {
-        if let What::Proposed { index: Some(index), entry, .. } = *what {
+        if let What::Proposed { index: Some(index), entry, .. } = *what
+            && scene.case.entries.get(entry).has_command()
+        {
             given.entry(text(entry)).or_default().insert(index, at);
         } else if let What::Applied { server, index, entry: Some(entry) } = *what
             && scene.case.entries.get(entry).has_command()
@@ -46,7 +48,11 @@ pub(super) fn misplaced(scene: &Scene<'_>) -> Option<Hint> {
 /// The trace has the commands that `Start` accepts and none that is applied, although `lastApplied` rises.
 pub(super) fn undelivered(scene: &Scene<'_>) -> Option<Hint> {
     let tells = |fits: fn(&What) -> bool| scene.case.tells(fits);
-    let is_missing = tells(|what| matches!(what, What::Proposed { .. }))
+    // Only the tap is sure to write each `apply`. It has all messages, and names the handlers.
+    let run = scene.case.run;
+    let is_missing = run.has_all_messages
+        && !run.names.append_entries.is_empty()
+        && tells(|what| matches!(what, What::Proposed { .. }))
         && !tells(|what| matches!(what, What::Applied { .. }));
     let at = *scene.story.writes.get(&(Variable::Applied, true)).filter(|_| is_missing)?;
     Some(
@@ -92,8 +98,13 @@ pub(super) fn first_index(scene: &Scene<'_>) -> Option<Hint> {
 pub(super) fn unaccepted(scene: &Scene<'_>) -> Option<Hint> {
     let reign = scene.story.reigns.last()?;
     let since = scene.time(reign.record).max(scene.from);
+    let is_accepted = |(at, what): (usize, &What)| {
+        matches!(what, What::Proposed { server, .. } if *server == reign.leader)
+            && scene.time(at) >= since
+    };
     let has_grown =
-        scene.story.writes.get(&(Variable::Log, true)).is_some_and(|at| scene.time(*at) >= since);
+        scene.story.writes.get(&(Variable::Log, true)).is_some_and(|at| scene.time(*at) >= since)
+            || scene.case.facts().any(is_accepted);
     let shows_log = scene.story.servers.iter().all(|server| server.last.is_some());
     let wait = Some(reign.until.saturating_sub(since))
         .filter(|wait| *wait >= 3 * SECOND && shows_log && !has_grown)?;
@@ -114,8 +125,11 @@ pub(super) fn unanswered(scene: &Scene<'_>) -> Option<Hint> {
         .asks
         .iter()
         .find_map(|ask| Some((ask, ask.received.filter(|_| ask.ended.is_none())?)))?;
-    let wait = Some(scene.to - scene.time(at)).filter(|wait| *wait >= 2 * SECOND)?;
     let server = &scene.story.servers[(ask.server.0 - scene.case.run.first) as usize];
+    let shows_ends = scene.case.run.has_all_messages && scene.story.has_answers
+        || scene.case.tells(|what| matches!(what, What::Answered { .. }));
+    let wait = Some(scene.lives_on(ask.server, at))
+        .filter(|wait| *wait >= 2 * SECOND && shows_ends && !server.is_down)?;
     let leads = server.term.filter(|_| server.role.is_some_and(|role| role.value == Role::Leader));
     let hint = |mistake| {
         Hint::new(mistake, at, &[("server", &ask.server), ("wait", &seconds(wait))])
@@ -144,7 +158,8 @@ pub(super) fn clerks(scene: &Scene<'_>, is_slow: bool) -> Option<Hint> {
     let arrived = asks.iter().filter(|ask| ask.received.is_some());
     let is_right = |ask: &&Ask| ask.received.is_some_and(|(_, led)| led.is_some());
     let (all, right) = (arrived.clone().count(), arrived.clone().filter(is_right).count());
-    let last = asks.last().filter(|_| asks.len() >= OFTEN)?;
+    let shows_arrivals = scene.story.asks.iter().any(|ask| ask.received.is_some());
+    let last = asks.last().filter(|_| asks.len() >= OFTEN && shows_arrivals)?;
     let hint = |mistake| {
         Hint::new(
             mistake,

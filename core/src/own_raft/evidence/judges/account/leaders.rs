@@ -7,14 +7,14 @@ use super::shares::Division;
 use super::stages::Stage;
 use super::story::{Campaign, Trip};
 use super::voting::AT_ONCE;
-use crate::evidence::record::Role;
+use crate::evidence::record::{Role, What};
 
 /// A time without any election that uses up much of a tester's patience.
 const IDLE: u64 = 1500 * MS;
 
 /// The longest time in which there was no leader, and no server started an election.
 pub(super) fn idle(scene: &Scene<'_>, division: &Division) -> Option<Hint> {
-    let shows_elections = scene.case.run.has_all_messages || !scene.story.campaigns.is_empty();
+    let shows_elections = scene.story.has_requests || !scene.story.campaigns.is_empty();
     let mut pauses = Vec::new();
     let mut campaigns = scene.campaigns.iter().filter(|one| one.has_majority).peekable();
     for stretch in division.of(Stage::NoLeader) {
@@ -43,10 +43,10 @@ pub(super) fn idle(scene: &Scene<'_>, division: &Division) -> Option<Hint> {
         .iter()
         .rev()
         .filter(is_candidate)
-        .find(|one| scene.to - scene.time(one.record) >= pause.max(2 * SECOND));
+        .find(|one| scene.lives_on(one.server, one.record) >= pause.max(2 * SECOND));
     let hint = match stuck.filter(|_| !is_slow) {
         Some(one) => {
-            let wait = seconds(scene.to - scene.time(one.record));
+            let wait = seconds(scene.lives_on(one.server, one.record));
             Hint::new(
                 mistake::NO_RETRY,
                 one.record,
@@ -87,9 +87,22 @@ pub(super) fn ignored_term(scene: &Scene<'_>) -> Option<Hint> {
     })
 }
 
-/// The tester has found no leader, although one has led for several of its rounds of asking.
+/// The tester has found no leader, because one that has led for several of its rounds of asking
+/// has denied it.
 pub(super) fn denial(scene: &Scene<'_>) -> Option<Hint> {
     let reign = scene.story.reigns.last().filter(|reign| reign.until == scene.to)?;
+    let lives = scene.story.lives.range((reign.leader, 0)..(reign.leader, reign.record));
+    // The tap writes a result only if it differs from the one before it in that life.
+    let since = if scene.case.run.has_all_messages {
+        lives.map(|(_, at)| *at).next_back().unwrap_or(0)
+    } else {
+        reign.record
+    };
+    let results = scene.case.facts().filter(|(at, _)| *at >= since).filter_map(|(_, what)| {
+        let What::Told { server, is_leader, .. } = *what else { return None };
+        (server == reign.leader).then_some(is_leader)
+    });
+    results.last().filter(|is_leader| !is_leader)?;
     let at = reign.record.max(scene.start);
     let wait = Some(scene.to - scene.time(at)).filter(|wait| *wait >= IDLE)?;
     let hint =

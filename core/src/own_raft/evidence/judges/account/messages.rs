@@ -71,6 +71,7 @@ impl<'a> Sweep<'a> {
             held_term: None,
             confirmed,
             ended: None,
+            is_unanswered: false,
             is_awaited: false,
             is_hollow: false,
             reaction: None,
@@ -85,7 +86,10 @@ impl<'a> Sweep<'a> {
         let (trip, watch) = (&mut self.story.trips[number], &mut self.watches[to]);
         (trip.before, trip.held_term) = (watch.sight, one.request.index.and_then(held_term));
         watch.response = None;
-        if one.answered.or(one.returned).is_none() {
+        trip.is_unanswered = self.story.has_answers
+            && !self.picture.servers[to].is_down
+            && one.answered.or(one.returned).is_none();
+        if trip.is_unanswered {
             watch.hung.get_or_insert(at);
         }
         let sender = &mut self.watches[from];
@@ -157,4 +161,13 @@ impl<'a> Sweep<'a> {
             self.watches[position].serving.remove(message);
         }
     }
+}
+
+/// Whether a record may be a request between servers, and lacks one of them, its kind or its term.
+pub(super) fn is_unread(what: &What) -> bool {
+    let What::Sent { from, to, content, .. } = what else { return false };
+    if content.rpc.is_none_or(|rpc| rpc == Rpc::Other) {
+        return from.is_some();
+    }
+    from.is_none() || to.is_none() || content.term.is_none()
 }

@@ -53,6 +53,12 @@ impl<'a> Scene<'a> {
         self.time(to).saturating_sub(self.time(from))
     }
 
+    /// The time from a record until a server crashes or starts again, or else until the end.
+    pub fn lives_on(&self, server: NodeId, record: usize) -> u64 {
+        let end = self.story.lives.range((server, record)..(server, usize::MAX)).next();
+        end.map_or(self.to, |(_, at)| self.time(*at)) - self.time(record)
+    }
+
     /// The usual time between two requests of a link that both fit.
     pub fn interval(&self, fits: impl Fn(&Trip<'_>) -> bool) -> Option<u64> {
         let pairs = self.links.values().flat_map(|link| link.windows(2));

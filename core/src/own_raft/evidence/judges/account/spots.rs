@@ -72,11 +72,16 @@ impl Scene<'_> {
 
     /// The line that fills in a member of a request, such as `leadercommit`, or else its call.
     pub fn member(&self, trip: &Trip<'_>, name: &str) -> Option<Spot> {
+        self.filling(name).or(self.call(trip))
+    }
+
+    /// The same without a request. It searches the whole source.
+    pub fn filling(&self, name: &str) -> Option<Spot> {
         let fills = |line: &str| {
             let rest = line.split_once(name).map_or("", |(_, rest)| rest.trim_start());
             rest.starts_with([':', '=']) && !rest.starts_with("==") && !line.contains('"')
         };
-        self.only_line(fills).or(self.call(trip))
+        self.only_line(fills)
     }
 
     /// The line that draws the election timeout.

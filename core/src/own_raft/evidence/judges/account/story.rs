@@ -9,6 +9,7 @@ use crate::evidence::record::{Role, Rpc};
 use crate::evidence::{Entries, Variable};
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
+use std::collections::BTreeSet;
 
 /// All lists are in the order of the run. A `usize` is the position of a record, unless its comment
 /// names a list.
@@ -20,6 +21,12 @@ pub(super) struct Story<'a> {
     pub campaigns: Vec<Campaign>,
     pub asks: Vec<Ask>,
     pub faults: Vec<usize>,
+    /// The crashes and the starts of each server.
+    pub lives: BTreeSet<(NodeId, usize)>,
+    /// Whether every request between servers is traced with its receiver, its kind and its term.
+    pub has_requests: bool,
+    /// Whether the trace would show that a handler returns, also if its response is lost.
+    pub has_answers: bool,
     /// The last change of each variable, by a leader (true) and by any other server.
     pub writes: SortedMap<(Variable, bool), usize>,
     /// The last rise of the highest commit index, and of the highest index that is applied.
@@ -89,6 +96,8 @@ pub(super) struct Trip<'a> {
     pub confirmed: Option<i64>,
     /// The response arrives, or the sender learns that there is none.
     pub ended: Option<usize>,
+    /// Whether it has reached a running server, whose handler is known not to return.
+    pub is_unanswered: bool,
     /// Whether the sender still had the same term and role when the response arrived.
     pub is_awaited: bool,
     /// Whether the response says yes, although the receiver's log lacks what the request covers.

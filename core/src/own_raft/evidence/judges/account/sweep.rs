@@ -1,5 +1,6 @@
 //! Goes through a run once, and writes down its story.
 
+use super::messages::is_unread;
 use super::stages::{Follower, Goal, Lead};
 use super::story::{Campaign, Challenge, Reign, Sight, Story, term_at};
 use crate::evidence::Variable;
@@ -59,10 +60,13 @@ pub(super) struct Watch {
 impl<'a> Sweep<'a> {
     pub fn story(case: &'a Case<'a>, goal: Goal) -> Story<'a> {
         let run = case.run;
+        let has_answers = case.tells(|what| matches!(what, What::Answered { .. }))
+            || !case.tells(|what| matches!(what, What::Returned { .. } | What::Lost { .. }));
+        let has_requests = run.has_all_messages && !case.tells(is_unread);
         let mut sweep = Self {
             case,
             goal,
-            story: Story::default(),
+            story: Story { has_requests, has_answers, ..Story::default() },
             picture: Picture::new(run),
             watches: run.ids().map(|_| Watch::default()).collect(),
             has_applies: case.tells(|what| matches!(what, What::Applied { .. })),
@@ -125,6 +129,7 @@ impl<'a> Sweep<'a> {
         }
         let watch = &mut self.watches[position];
         if let What::Crashed { .. } | What::Started { .. } = what {
+            self.story.lives.insert((id, at));
             watch.serving.values().for_each(|ask| self.story.asks[*ask].ended = Some(at));
             *watch = Watch { timed: Some(at), ..Watch::default() };
         }

@@ -101,7 +101,7 @@ fn reason(
     }
     // A rival of the same moment has had no time to hear of the leader.
     let is_rival = heard.is_none() && silence < (timers.timeout / 2).max(30 * MS);
-    if !scene.case.run.has_all_messages || is_rival || contact.missed > 1 {
+    if !scene.story.has_requests || is_rival || contact.missed > 1 {
         return None;
     }
     let pause = sent.map(|trip| scene.between(trip.one.sent, campaign.record));

@@ -6,12 +6,14 @@ use super::leaders::{idle, ignored_term};
 use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
+use super::spots::Spot;
 use super::stages::Stage;
 use super::story::{Campaign, Trip};
 use crate::evidence::Variable;
 use crate::evidence::judges::elections::{self, Ballots};
 use crate::evidence::record::Rpc;
 use crate::types::NodeId;
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The time within which requests that do not wait for each other leave.
@@ -28,6 +30,10 @@ struct Polls<'a> {
     starts: BTreeSet<(NodeId, usize)>,
     /// For each term, the first two elections.
     rivals: BTreeMap<i64, (usize, Option<usize>)>,
+    /// Whether a candidate without a request in `requests` has asked for no vote.
+    has_requests: bool,
+    /// The lines that fill in `lastLogIndex` and `lastLogTerm`, once they are needed.
+    claims: [OnceCell<Option<Spot>>; 2],
 }
 
 /// The reasons for a time without a leader. `unrest` is why the leaders before it did not last.
@@ -66,6 +72,9 @@ impl<'a> Polls<'a> {
             ballots: Ballots::new(scene.case),
             starts: BTreeSet::new(),
             rivals: BTreeMap::new(),
+            has_requests: scene.story.has_requests
+                && !scene.story.trips.iter().any(|trip| trip.one.is(Rpc::PreVote)),
+            claims: Default::default(),
         };
         for trip in scene.story.trips.iter().filter(|trip| trip.one.is(Rpc::Vote)) {
             let Some(term) = trip.one.request.term else { continue };
@@ -84,12 +93,16 @@ impl<'a> Polls<'a> {
     /// Why an election has failed; none if the network is to blame, or the trace does not tell.
     fn reason(&self, campaign: &Campaign) -> Option<Hint> {
         let (scene, case) = (self.scene, self.scene.case);
-        if !case.run.has_all_messages || scene.to - scene.time(campaign.record) < AT_ONCE {
+        if !case.run.has_all_messages || scene.lives_on(campaign.server, campaign.record) < AT_ONCE
+        {
             return self.split(campaign);
         }
         let about =
             |hint: Hint| hint.with(&[("server", &campaign.server), ("term", &campaign.term)]);
         let Some(requests) = self.requests.get(&(campaign.server, campaign.term)) else {
+            if !self.has_requests {
+                return self.split(campaign);
+            }
             return Some(
                 about(Hint::new(mistake::NO_REQUESTS, campaign.record, &[]))
                     .at(scene.ticker(campaign)),
@@ -114,7 +127,7 @@ impl<'a> Polls<'a> {
             scene.story.reigns.last().and_then(|reign| scene.written(reign.record, Variable::Role));
         let hint = Hint::new(
             mistake::VOTES_UNCOUNTED,
-            last.returned?,
+            last.returned.filter(|at| scene.lives_on(last.from, *at) >= AT_ONCE)?,
             &[("votes", &scene.case.majority())],
         );
         Some(hint.with(&[("servers", &scene.case.run.servers)]).at(won).at(scene.named(last.sent)))
@@ -169,10 +182,10 @@ impl<'a> Polls<'a> {
         {
             let facts: &[(_, &dyn std::fmt::Display)] =
                 &[("index", &claim.1), ("claimed", &claim.0), ("last", &own.1), ("actual", &own.0)];
-            hint(mistake::WRONG_CLAIM)
-                .with(facts)
-                .at(scene
-                    .member(trip, if claim.0 == own.0 { "lastlogindex" } else { "lastlogterm" }))
+            let wrong = usize::from(claim.0 != own.0);
+            let line = self.claims[wrong]
+                .get_or_init(|| scene.filling(["lastlogindex", "lastlogterm"][wrong]));
+            hint(mistake::WRONG_CLAIM).with(facts).at(line.clone()).at(scene.call(trip))
         } else {
             hint(mistake::VOTE_REFUSED).at(scene.decision(trip))
         })
@@ -184,7 +197,8 @@ impl<'a> Polls<'a> {
         let follows =
             requests.windows(2).all(|pair| pair[0].ended.is_some_and(|end| end < pair[1].one.sent));
         let wait = |trip: &Trip<'_>| {
-            trip.ended.map_or(scene.to, |end| scene.time(end)) - scene.time(trip.one.sent)
+            let life = scene.lives_on(trip.one.from, trip.one.sent);
+            trip.ended.map_or(life, |end| life.min(scene.between(trip.one.sent, end)))
         };
         let blocking =
             &requests[..requests.len().min(scene.case.run.servers.saturating_sub(2) as usize)];
