@@ -70,6 +70,9 @@ func (m *marker) list(at token.Pos, statements []ast.Stmt, lines []int, pauses b
 		row, lines, pauses = nil, nil, false
 	}
 	for i, statement := range statements {
+		if _, isEmpty := statement.(*ast.EmptyStmt); isEmpty {
+			continue // A point after a return would leave its function without a terminating statement.
+		}
 		if _, isLabeled := statement.(*ast.LabeledStmt); isLabeled && i > 0 {
 			flush() // A goto runs it without those before it.
 		}
