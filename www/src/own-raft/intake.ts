@@ -136,7 +136,8 @@ export class Intake {
     try {
       const found = await read(file, this.#reporter(file.name, signal), signal);
       this.program = undefined;
-      this.#show(found, spot);
+      this.#hold(found, undefined);
+      this.keeper.resume(found, spot);
       if (isProgram(file.name)) this.remarks = [({ say }) => say('kept.program', { name: file.name })];
       await this.#joinWaiting();
     } catch (error) {

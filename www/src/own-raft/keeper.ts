@@ -10,6 +10,8 @@ export class Keeper {
   standing: 'kept' | 'deleted' | Refusal | undefined;
   spot: Spot | undefined;
   #id: string | undefined;
+  /** The last file that was written or restored. Its blob is the same as long as only source joins it. */
+  #stored: Pick<KeptFile, 'id' | 'blob'> | undefined;
   /** The writes, one after the other. */
   #queue = Promise.resolve();
   readonly #host: ReactiveControllerHost;
@@ -31,7 +33,19 @@ export class Keeper {
     keepShown({ id: file.id, spot: spot ?? {} });
     void this.#after(async () => {
       const refusal = await keepFile(file);
-      if (file.id === this.#id && this.standing !== 'deleted') this.standing = refusal ?? 'kept';
+      const isKept = refusal === undefined || this.#stored?.blob === file.blob;
+      this.#stored = isKept ? { id: file.id, blob: file.blob } : undefined;
+      // A reload must not show an earlier run of the file.
+      if (!isKept) await deleteFile(file.id);
+      if (file.id === this.#id && this.standing !== 'deleted') this.standing = isKept ? 'kept' : refusal;
+    });
+  }
+
+  /** Takes a kept file as the open one, without writing it again. The tab recalls it once it has a spot. */
+  resume({ id, blob }: KeptFile, spot: Spot | undefined): void {
+    [this.#id, this.standing, this.spot] = [id, 'kept', spot];
+    void this.#after(async () => {
+      this.#stored = { id, blob };
     });
   }
 

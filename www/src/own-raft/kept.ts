@@ -94,10 +94,8 @@ export async function keepFile(file: KeptFile): Promise<Refusal | undefined> {
     };
     return store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time });
   };
-  const refusal = KEPT_MIB_MAX << 20 < size ? 'too-large' : (await inStore(put)) === undefined ? 'refused' : undefined;
-  // A reload must not show an earlier form of the file.
-  if (refusal !== undefined) await deleteFile(id);
-  return refusal;
+  if (KEPT_MIB_MAX << 20 < size) return 'too-large';
+  return (await inStore(put)) === undefined ? 'refused' : undefined;
 }
 
 export async function deleteFile(id: string): Promise<void> {

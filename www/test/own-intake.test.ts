@@ -1,0 +1,65 @@
+import { readFileSync } from 'node:fs';
+
+import type { ReactiveControllerHost } from 'lit';
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+
+import { SOURCE, clearedVote } from '../../tests/e2e/finding-trace.ts';
+import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { loadTools } from '../src/engine/engine.ts';
+import { Intake } from '../src/own-raft/intake.ts';
+import { keptFiles, type KeptFile } from '../src/own-raft/kept.ts';
+import { stubIndexedDb, type StoredRuns } from './stored-runs.ts';
+
+const bytes = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url));
+const TRACE = clearedVote([]);
+const source = new File([SOURCE], 'raft.go');
+const host = { requestUpdate: () => undefined } as ReactiveControllerHost;
+const newIntake = (): Intake => new Intake(host, async () => 'evidence');
+const keptNames = async (): Promise<readonly string[]> => (await keptFiles()).map(({ name }) => name);
+let stored: StoredRuns;
+
+vi.setConfig({ testTimeout: 60_000 });
+
+beforeAll(async () => {
+  initSync({ module: bytes('wasm/pkg/page/kvraft_wasm_bg.wasm') });
+  await loadTools(new WebAssembly.Module(bytes('wasm/pkg/tools/kvraft_tools_bg.wasm')));
+}, 120_000);
+
+beforeEach(() => {
+  stored = stubIndexedDb();
+  let now = 0;
+  vi.spyOn(Date, 'now').mockImplementation(() => ++now);
+});
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+/** A room in which traces with these names were opened, one after the other. */
+async function opened(...names: readonly string[]): Promise<Intake> {
+  const intake = newIntake();
+  for (const name of names) await intake.open([new File([TRACE], name)]);
+  await intake.keeper.look();
+  return intake;
+}
+
+/** Keeps another run of the open file, as when it has changed on disk. */
+async function keepNext({ keeper, shown }: Intake): Promise<void> {
+  keeper.keep({ ...shown!, blob: new Blob([TRACE]) }, undefined);
+  await keeper.look();
+}
+
+test('a reload writes nothing, and a full store loses a run only to a newer one', async () => {
+  const [kept] = (await opened('a.jsonl')).keeper.files;
+  [stored.isFull, stored.puts] = [true, 0];
+  const intake = newIntake();
+  await intake.restore(kept as KeptFile, { record: 3 });
+  await intake.keeper.look();
+  expect([stored.puts, intake.keeper.standing, intake.keeper.spot]).toEqual([0, 'kept', { record: 3 }]);
+  await intake.open([source]);
+  await intake.keeper.look();
+  expect([stored.puts, intake.keeper.standing, await keptNames()]).toEqual([1, 'kept', ['a.jsonl']]);
+  await keepNext(intake);
+  expect([intake.keeper.standing, await keptNames()]).toEqual(['refused', []]);
+});
