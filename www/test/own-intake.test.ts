@@ -8,6 +8,7 @@ import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { loadTools } from '../src/engine/engine.ts';
 import { Intake } from '../src/own-raft/intake.ts';
 import { keptFiles, type KeptFile } from '../src/own-raft/kept.ts';
+import { SAMPLES } from '../src/own-raft/samples.ts';
 import { stubIndexedDb, type StoredRuns } from './stored-runs.ts';
 
 const bytes = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url));
@@ -62,4 +63,17 @@ test('a reload writes nothing, and a full store loses a run only to a newer one'
   expect([stored.puts, intake.keeper.standing, await keptNames()]).toEqual([1, 'kept', ['a.jsonl']]);
   await keepNext(intake);
   expect([intake.keeper.standing, await keptNames()]).toEqual(['refused', []]);
+});
+
+test('the samples take no place from the reader’s files', async () => {
+  await opened('a.jsonl', 'b.jsonl', 'c.jsonl', ...Object.values(SAMPLES));
+  expect(await keptNames()).toEqual([SAMPLES.trace, 'c.jsonl', 'b.jsonl', 'a.jsonl']);
+});
+
+test('a file that is opened from the list is the last to go', async () => {
+  const intake = await opened('a.jsonl', 'b.jsonl', 'c.jsonl');
+  await intake.restore(intake.keeper.files.at(-1) as KeptFile);
+  await intake.keeper.look();
+  await opened('d.jsonl');
+  expect(await keptNames()).toEqual(['d.jsonl', 'a.jsonl', 'c.jsonl']);
 });

@@ -1,6 +1,7 @@
 /** The room without a run: how to get a trace, and where to put it. */
 import { html, type TemplateResult } from 'lit';
 import { commandLine } from './command-line.ts';
+import { SAMPLES } from './samples.ts';
 import { withCode, type Speech } from './speech.ts';
 import { TAP } from './summary.ts';
 import { linkNotice } from './wasm/texts.ts';
@@ -46,9 +47,9 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
           <p class="muted">${withCode(say('door.drop.note'))}</p>
           <p class="buttons">
             <button class="primary" data-testid="own-choose" @click=${act.choose}>${say('door.choose')}</button>
-            <button data-testid="own-hunt-sample" @click=${() => act.sample('sample-hunt.jsonl')}>${say('door.sample')}</button>
+            <button data-testid="own-hunt-sample" @click=${() => act.sample(SAMPLES.hunt)}>${say('door.sample')}</button>
           </p>
-          <button class="link" data-testid="own-slow-sample" @click=${() => act.sample('sample-slow.jsonl.gz')}>${say('door.slow.sample')}</button>
+          <button class="link" data-testid="own-slow-sample" @click=${() => act.sample(SAMPLES.slow)}>${say('door.slow.sample')}</button>
           <p class="muted">${say('door.private')}</p>
           ${kept}
         </div>
@@ -65,7 +66,7 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
         <h3>${say('door.rare')}</h3>
         <p class="muted">${withCode(say('door.rare.note'))} <a href=${guide}>${say('door.guide')}</a></p>
         ${commandLine(`${TAP} -run 3A`, speech)}
-        <button class="link" data-testid="own-sample" @click=${() => act.sample('sample-trace.jsonl')}>${say('door.rare.sample')}</button>
+        <button class="link" data-testid="own-sample" @click=${() => act.sample(SAMPLES.trace)}>${say('door.rare.sample')}</button>
       </div>
       <div>
         <h3>${say('door.languages')}</h3>

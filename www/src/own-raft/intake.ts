@@ -134,7 +134,7 @@ export class Intake {
   async restore(file: KeptFile, spot?: Spot): Promise<void> {
     const signal = this.#begin();
     try {
-      const found = await read(file, this.#reporter(file.name, signal), signal);
+      const found = await read({ ...file, time: Date.now() }, this.#reporter(file.name, signal), signal);
       this.program = undefined;
       this.#hold(found, undefined);
       this.keeper.resume(found, spot);

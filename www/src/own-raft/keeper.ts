@@ -1,7 +1,16 @@
 /** Keeps the room's open file in the browser, and knows what is kept there. */
 import type { ReactiveControllerHost } from 'lit';
 
-import { deleteFile, keepFile, keepShown, keptFiles, type KeptFile, type Refusal, type Spot } from './kept.ts';
+import {
+  deleteFile,
+  keepFile,
+  keepShown,
+  keptFiles,
+  touchFile,
+  type KeptFile,
+  type Refusal,
+  type Spot,
+} from './kept.ts';
 
 export class Keeper {
   /** The files in the browser, the newest first. */
@@ -41,11 +50,15 @@ export class Keeper {
     });
   }
 
-  /** Takes a kept file as the open one, without writing it again. The tab recalls it once it has a spot. */
+  /**
+   * Takes a kept file as the open one: after a reload with its spot, or else from the list, in which it becomes the
+   * newest. The tab recalls it only once it is `spotted`.
+   */
   resume({ id, blob }: KeptFile, spot: Spot | undefined): void {
     [this.#id, this.standing, this.spot] = [id, 'kept', spot];
     void this.#after(async () => {
       this.#stored = { id, blob };
+      if (spot === undefined) await touchFile(id);
     });
   }
 

@@ -3,6 +3,7 @@
  * Storage may be full or forbidden, so nothing here throws.
  */
 import { DATABASE, isReload } from '../simulation/browser-storage.ts';
+import { isSample } from './samples.ts';
 
 /** What the reader looks at. */
 export interface Spot {
@@ -81,21 +82,33 @@ export async function keptFiles(): Promise<readonly KeptFile[]> {
 /** Why a file is not kept. */
 export type Refusal = 'too-large' | 'refused';
 
-/** Keeps a file in place of its earlier form, of a copy, or of the oldest. */
+/** Keeps a file in place of its earlier form, of a copy, or of the oldest. A sample replaces only a sample. */
 export async function keepFile(file: KeptFile): Promise<Refusal | undefined> {
   const { id, name, blob, isOneCluster, sources, time } = file;
   const size = sources.reduce((sum, source) => sum + source.size, blob.size);
   const put = (store: IDBObjectStore): IDBRequest => {
     const all = store.getAll();
     all.onsuccess = () => {
-      const others = filesIn(all.result).filter((other) => other.id !== id);
+      const others = filesIn(all.result).filter((other) => other.id !== id && isSample(other.name) === isSample(name));
       const staying = others.filter((other) => other.name !== name || other.blob.size !== blob.size);
-      for (const other of others) if (!staying.slice(0, KEPT_MAX - 1).includes(other)) store.delete(other.id);
+      const places = isSample(name) ? 0 : KEPT_MAX - 1;
+      for (const other of others) if (!staying.slice(0, places).includes(other)) store.delete(other.id);
     };
     return store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time });
   };
   if (KEPT_MIB_MAX << 20 < size) return 'too-large';
   return (await inStore(put)) === undefined ? 'refused' : undefined;
+}
+
+/** Makes a kept file the newest. */
+export async function touchFile(id: string): Promise<void> {
+  await inStore((store) => {
+    const kept = store.get(id);
+    kept.onsuccess = () => {
+      for (const file of filesIn([kept.result])) store.put({ ...file, time: Date.now() });
+    };
+    return kept;
+  });
 }
 
 export async function deleteFile(id: string): Promise<void> {
