@@ -77,3 +77,12 @@ test('a file that is opened from the list is the last to go', async () => {
   await opened('d.jsonl');
   expect(await keptNames()).toEqual(['d.jsonl', 'a.jsonl', 'c.jsonl']);
 });
+
+test('a file that was deleted elsewhere is not kept again when it changes', async () => {
+  const intake = await opened('a.jsonl');
+  await keepNext(intake);
+  expect([stored.puts, intake.keeper.standing]).toEqual([2, 'kept']);
+  stored.values.clear();
+  await keepNext(intake);
+  expect([intake.keeper.standing, await keptNames()]).toEqual(['deleted', []]);
+});

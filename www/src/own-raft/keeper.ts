@@ -16,7 +16,7 @@ export class Keeper {
   /** The files in the browser, the newest first. */
   files: readonly KeptFile[] = [];
   /** Whether the open file is among them, or why not; undefined while it is being written. */
-  standing: 'kept' | 'deleted' | Refusal | undefined;
+  standing: 'kept' | Refusal | undefined;
   spot: Spot | undefined;
   #id: string | undefined;
   /** The last file that was written or restored. Its blob is the same as long as only source joins it. */
@@ -41,9 +41,9 @@ export class Keeper {
     [this.#id, this.standing] = [file.id, undefined];
     keepShown({ id: file.id, spot: spot ?? {} });
     void this.#after(async () => {
-      const refusal = await keepFile(file);
-      const isKept = refusal === undefined || this.#stored?.blob === file.blob;
-      this.#stored = isKept ? { id: file.id, blob: file.blob } : undefined;
+      const refusal = await keepFile(file, this.#stored?.id === file.id);
+      const isKept = refusal === undefined || (refusal !== 'deleted' && this.#stored?.blob === file.blob);
+      if (refusal !== 'deleted') this.#stored = isKept ? { id: file.id, blob: file.blob } : undefined;
       // A reload must not show an earlier run of the file.
       if (!isKept) await deleteFile(file.id);
       if (file.id === this.#id && this.standing !== 'deleted') this.standing = isKept ? 'kept' : refusal;

@@ -80,24 +80,34 @@ export async function keptFiles(): Promise<readonly KeptFile[]> {
 }
 
 /** Why a file is not kept. */
-export type Refusal = 'too-large' | 'refused';
+export type Refusal = 'too-large' | 'refused' | 'deleted';
 
-/** Keeps a file in place of its earlier form, of a copy, or of the oldest. A sample replaces only a sample. */
-export async function keepFile(file: KeptFile): Promise<Refusal | undefined> {
+/**
+ * Keeps a file in place of its earlier form, of a copy, or of the oldest. A sample replaces only a sample.
+ * If it `wasKept` and is gone, the reader has deleted it, here or in another tab.
+ */
+export async function keepFile(file: KeptFile, wasKept = false): Promise<Refusal | undefined> {
   const { id, name, blob, isOneCluster, sources, time } = file;
   const size = sources.reduce((sum, source) => sum + source.size, blob.size);
+  let refusal: Refusal | undefined;
   const put = (store: IDBObjectStore): IDBRequest => {
     const all = store.getAll();
     all.onsuccess = () => {
-      const others = filesIn(all.result).filter((other) => other.id !== id && isSample(other.name) === isSample(name));
+      const files = filesIn(all.result);
+      if (wasKept && !files.some((other) => other.id === id)) {
+        refusal = 'deleted';
+        return;
+      }
+      const others = files.filter((other) => other.id !== id && isSample(other.name) === isSample(name));
       const staying = others.filter((other) => other.name !== name || other.blob.size !== blob.size);
       const places = isSample(name) ? 0 : KEPT_MAX - 1;
       for (const other of others) if (!staying.slice(0, places).includes(other)) store.delete(other.id);
+      store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time });
     };
-    return store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time });
+    return all;
   };
   if (KEPT_MIB_MAX << 20 < size) return 'too-large';
-  return (await inStore(put)) === undefined ? 'refused' : undefined;
+  return (await inStore(put)) === undefined ? 'refused' : refusal;
 }
 
 /** Makes a kept file the newest. */
