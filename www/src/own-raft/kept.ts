@@ -140,11 +140,12 @@ export function keepShown(shown: Shown | undefined): void {
   }
 }
 
-/** What this tab showed before it was reloaded. */
+/** What this tab showed before it was reloaded. It can be read only once, in case restoring it kills the tab. */
 export function recalledShown(): Shown | undefined {
   try {
     const { version, id, run, finding, record } = membersOf(JSON.parse(sessionStorage.getItem(TAB) ?? '{}'));
     if (version !== VERSION || !isText(id) || !isReload()) return undefined;
+    keepShown(undefined);
     const whole = (value: unknown): number | undefined => (Number.isSafeInteger(value) ? Number(value) : undefined);
     return { id, spot: { run: whole(run), finding: whole(finding), record: whole(record) } };
   } catch {
