@@ -9,6 +9,7 @@ import { loadTools } from '../src/engine/engine.ts';
 import { Intake } from '../src/own-raft/intake.ts';
 import { keptFiles, type KeptFile } from '../src/own-raft/kept.ts';
 import { SAMPLES } from '../src/own-raft/samples.ts';
+import type { SourceControls, SourceHost } from '../src/own-raft/source.ts';
 import { stubIndexedDb, type StoredRuns } from './stored-runs.ts';
 
 const bytes = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url));
@@ -19,6 +20,17 @@ const newIntake = (): Intake => new Intake(host, async () => 'evidence');
 const keptNames = async (): Promise<readonly string[]> => (await keptFiles()).map(({ name }) => name);
 let stored: StoredRuns;
 
+/** The room's side of each program that was dropped. */
+const rooms = vi.hoisted((): SourceHost[] => []);
+vi.mock('../src/own-raft/node/controls.ts', () => ({
+  ownNodes: {
+    claims: () => true,
+    open: (_: unknown, room: SourceHost) => {
+      rooms.push(room);
+      return {} as SourceControls;
+    },
+  },
+}));
 vi.setConfig({ testTimeout: 60_000 });
 
 beforeAll(async () => {
@@ -85,4 +97,14 @@ test('a file that was deleted elsewhere is not kept again when it changes', asyn
   stored.values.clear();
   await keepNext(intake);
   expect([intake.keeper.standing, await keptNames()]).toEqual(['deleted', []]);
+});
+
+test('a JavaScript node is the source of each run that names it', async () => {
+  const intake = newIntake();
+  await intake.open([new File([SOURCE], 'raft.mjs')]);
+  const [room] = rooms;
+  await room?.show(new Blob([TRACE]));
+  expect(intake.shown?.sources).toEqual([]);
+  await room?.show(new Blob([TRACE.replaceAll('raft.go', 'raft.mjs')]));
+  expect(intake.shown?.evidence.file.sources(0)).toMatchObject([{ file: 'raft.mjs', has: 'whole' }]);
 });

@@ -2,10 +2,12 @@
 
 const TRACE = /\.jsonl(\.gz)?$/i;
 const PROGRAM = /\.(wasm|m?js)$/i;
+const SCRIPT = /\.m?js$/i;
 const LOG = /\.(log|txt|out|gz)$/i;
 const SOURCE = /\.(go|rs|py|java|kt|scala|cs|c|cc|cpp|cxx|h|hh|hpp|m?ts|zig|rb|swift|exs?|erl|ml|hs)$/i;
 
 export const isProgram = (name: string): boolean => PROGRAM.test(name);
+export const isScript = (name: string): boolean => SCRIPT.test(name);
 
 export interface Sorted<T> {
   /** The trace, log or program. */
@@ -21,7 +23,7 @@ export function sorted<T extends { readonly name: string }>(
   isWanted: (name: string) => boolean,
 ): Sorted<T> {
   const hasTrace = files.some(({ name }) => TRACE.test(name));
-  const isSource = ({ name }: T): boolean => SOURCE.test(name) || (hasTrace ? /\.m?js$/i.test(name) : isWanted(name));
+  const isSource = ({ name }: T): boolean => SOURCE.test(name) || (hasTrace ? isScript(name) : isWanted(name));
   const rest = files.filter((file) => !isSource(file));
   const sources = files.filter(isSource);
   const [best] = [TRACE, PROGRAM, LOG].flatMap((kind) => rest.filter(({ name }) => kind.test(name)));

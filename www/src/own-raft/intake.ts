@@ -4,7 +4,7 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 
-import { isProgram, sorted } from './dropped.ts';
+import { isProgram, isScript, sorted } from './dropped.ts';
 import { watchFile } from './file-watch.ts';
 import { copyOf, excerpted, join, lacks, listed, withNewer, type Saying } from './joining.ts';
 import { Keeper } from './keeper.ts';
@@ -187,8 +187,9 @@ export class Intake {
     checkSize(file);
     const program = { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
     const own = newFile(file.name, file);
+    const itself = isScript(file.name) ? [new File([program.bytes], file.name)] : [];
     const show = async (blob: Blob): Promise<void> => {
-      const sources = this.opened?.id === own.id ? this.opened.sources : [];
+      const sources = withNewer(this.opened?.id === own.id ? this.opened.sources : [], itself);
       if (this.program?.id === own.id) await this.#renew({ ...own, blob, sources, time: Date.now() });
     };
     for (const load of SOURCES) {

@@ -16,7 +16,7 @@ export interface Spot {
   readonly at?: string | undefined;
 }
 
-/** A trace or a log as it was dropped, with the source that has joined it. Never a program. */
+/** A trace or a log as it was dropped, with the source that has joined it. None of it is ever run. */
 export interface KeptFile {
   readonly id: string;
   readonly name: string;

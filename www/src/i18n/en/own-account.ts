@@ -18,7 +18,7 @@ export const ownAccount = {
   'kept.delete.label': 'Delete {name} from this browser',
   'kept.title': 'Kept in this browser',
   'kept.note': 'Your last {count} files of up to {most} MiB, with their source.',
-  'kept.program': 'This is the last run of {name}. The program is not kept: drop it again to run it.',
+  'kept.program': 'This is the last run of {name}. To run the program, drop it again.',
   'kept.pasted': 'Pasted text',
 
   whole: 'The whole run',

@@ -19,7 +19,7 @@ export const ownAccount: Readonly<Record<keyof typeof english, string>> = {
   'kept.delete.label': '从此浏览器删除 {name}',
   'kept.title': '保存在此浏览器中',
   'kept.note': '最近 {count} 个文件及其源码，每个最多 {most} MiB。',
-  'kept.program': '这是 {name} 的上一次运行。程序本身没有保存：要运行它，请再拖入一次。',
+  'kept.program': '这是 {name} 的上一次运行。要运行这个程序，请再拖入一次。',
   'kept.pasted': '粘贴的文本',
 
   whole: '整次运行',
