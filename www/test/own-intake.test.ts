@@ -108,3 +108,16 @@ test('a JavaScript node is the source of each run that names it', async () => {
   await room?.show(new Blob([TRACE.replaceAll('raft.go', 'raft.mjs')]));
   expect(intake.shown?.evidence.file.sources(0)).toMatchObject([{ file: 'raft.mjs', has: 'whole' }]);
 });
+
+test.each([
+  ['CMakeLists.txt', 'project(raft)', ['raft.go']],
+  ['b.jsonl', '{"e":"commit"}\n\n{}', []],
+])(
+  'the source beside %s, which does not open, joins the open run unless it came with a trace',
+  async (name, text, joined) => {
+    const intake = await opened('a.jsonl');
+    await intake.open([new File([text], name), source]);
+    expect([intake.problem?.name, intake.shown?.name]).toEqual([name, 'a.jsonl']);
+    expect(intake.shown?.sources.map((file) => file.name)).toEqual(joined);
+  },
+);

@@ -8,6 +8,7 @@ const SOURCE = /\.(go|rs|py|java|kt|scala|cs|c|cc|cpp|cxx|h|hh|hpp|m?ts|zig|rb|s
 
 export const isProgram = (name: string): boolean => PROGRAM.test(name);
 export const isScript = (name: string): boolean => SCRIPT.test(name);
+export const isLog = (name: string): boolean => LOG.test(name) && !TRACE.test(name);
 
 export interface Sorted<T> {
   /** The trace, log or program. */

@@ -4,7 +4,7 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 
-import { isProgram, isScript, sorted } from './dropped.ts';
+import { isLog, isProgram, isScript, sorted } from './dropped.ts';
 import { watchFile } from './file-watch.ts';
 import { copyOf, excerpted, join, lacks, listed, withNewer, type Saying } from './joining.ts';
 import { Keeper } from './keeper.ts';
@@ -117,8 +117,14 @@ export class Intake {
       name = (main ?? sources[0])?.name ?? '';
       const copies = await Promise.all(sources.map(copyOf));
       signal.throwIfAborted();
-      if (main !== undefined && isProgram(name)) await this.#run(main, signal);
-      else if (main !== undefined) await this.#openFile(main, handles[files.indexOf(main)], signal);
+      try {
+        if (main !== undefined && isProgram(name)) await this.#run(main, signal);
+        else if (main !== undefined) await this.#openFile(main, handles[files.indexOf(main)], signal);
+      } catch (error) {
+        // A CMakeLists.txt was no log, and the source beside it is for the open run. That of a bad trace is not.
+        if (signal.aborted || !isLog(name)) throw error;
+        this.problem = { name, saying: sayingOf(error) };
+      }
       this.waiting = withNewer(this.waiting, copies);
       await this.#joinWaiting();
       const names = others.map((file) => file.name);
