@@ -1,5 +1,6 @@
 /** The reader's run and a correct Raft at the moment of the finding, in words. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 
 import type { ServerNode } from '../engine/frame.ts';
 import { timeText } from '../i18n/translate.ts';
@@ -14,7 +15,12 @@ const SETTLED = 10;
 /** The laboratory opens this many ms before a finding. */
 const LEAD_IN = 100;
 
-export function sameOnCorrect(correct: CorrectRun, { visit, speech, seek, play }: Screen): TemplateResult {
+/** It is made once for a finding, because it takes the simulator away from the current moment. */
+export function sameOnCorrect(correct: CorrectRun, screen: Screen): unknown {
+  return guard([correct, screen.visit.explanation, screen.speech], () => compared(correct, screen));
+}
+
+function compared(correct: CorrectRun, { visit, speech, seek, play }: Screen): TemplateResult {
   const { say } = speech;
   const { recording } = visit;
   const finding = visit.explanation?.finding;
