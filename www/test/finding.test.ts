@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 
 import { clearedVote, lineOf } from '../../tests/e2e/finding-trace.ts';
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
@@ -93,6 +93,14 @@ describe('a visit', { timeout: 60_000 }, () => {
     });
     visit.move(1);
     expect(visit.step).toBe(visit.steps.length - 1);
+  });
+
+  test('lights the lines that ran while the cursor moves, and reads the changes when it rests', async () => {
+    const visit = await visitOf(clearedVote());
+    const changes = vi.spyOn(visit.recording.core, 'changes');
+    expect(sightOf(visit, true).section?.function).toBe('Raft.AppendEntries');
+    expect(changes).not.toHaveBeenCalled();
+    expect(sightOf(visit).changes).toContainEqual(expect.objectContaining({ variable: 'vote', after: '-1' }));
   });
 
   test('goes back from between two steps to the one before, and from a step to the previous one', async () => {

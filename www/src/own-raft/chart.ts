@@ -4,6 +4,7 @@ import { guard } from 'lit/directives/guard.js';
 
 import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { signal } from '../ui/view-events.ts';
 import { percent, placeOf, stairs, ticksOf, timeAt, type Period, type Step } from './chart-scale.ts';
 import { chartStyles } from './chart.styles.ts';
 
@@ -111,6 +112,7 @@ export class KvraftChart extends LitElement {
     if (event.button !== 0) return;
     (event.currentTarget as Element).setPointerCapture(event.pointerId);
     this.#press = { x: event.clientX, isDragging: event.pointerType !== 'touch' };
+    signal(this, 'lab-hold', { holds: true });
     if (this.#press.isDragging) this.#follow(event);
   };
 
@@ -127,6 +129,7 @@ export class KvraftChart extends LitElement {
 
   readonly #release = (): void => {
     this.#press = undefined;
+    signal(this, 'lab-hold', { holds: false });
   };
 
   readonly #key = (event: KeyboardEvent): void => {

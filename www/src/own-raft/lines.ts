@@ -25,6 +25,7 @@ export class KvraftRecordedLines extends LitElement {
     speech: { attribute: false },
     record: { attribute: false },
     explanation: { attribute: false },
+    isMoving: { attribute: false },
     query: { state: true },
     server: { state: true },
   };
@@ -34,6 +35,7 @@ export class KvraftRecordedLines extends LitElement {
   declare speech: Speech;
   declare record: number;
   declare explanation: ExplanationView | undefined;
+  declare isMoving: boolean;
   declare open: OpenPlace;
   declare query: string;
   declare server: number | undefined;
@@ -54,7 +56,7 @@ export class KvraftRecordedLines extends LitElement {
   override render(): TemplateResult {
     const { recording, record, speech } = this;
     const line = recording.core.line(record);
-    const written = recording.changes(record).flatMap(({ at }) => at ?? []);
+    const written = this.isMoving ? [] : recording.changes(record).flatMap(({ at }) => at ?? []);
     const places = [...new Set([...written, ...placesIn(line?.text ?? '')])].slice(0, PLACES_MAX);
     return html`${this.#all()}
       <p class="source mono scroll" tabindex="0" data-testid="own-source">

@@ -78,6 +78,7 @@ export class KvraftOwnResult extends LitElement {
   /** Null if the run has none. It is made when it is first shown. */
   #correct: CorrectRun | null | undefined;
   #isSimulated = false;
+  #isDragged = false;
   #failed = 0;
   #screen: Screen | undefined;
   readonly #shown = new ShownPanels(this);
@@ -88,6 +89,10 @@ export class KvraftOwnResult extends LitElement {
     for (const name of SIGNALS) this.addEventListener(name, (event) => event.stopPropagation());
     onSignal(this, 'lab-event', ({ event }) => this.#visit?.go(event));
     onSignal(this, 'lab-seek', ({ tick }) => this.#seek(tick));
+    onSignal(this, 'lab-hold', ({ holds }) => {
+      this.#isDragged = holds;
+      this.requestUpdate();
+    });
     onSignal(this, 'lab-step', () => this.#visit?.go(this.#visit.record + 1));
     onSignal(this, 'lab-step-back', () => this.#visit?.go(this.#visit.record - 1));
     onSignal(this, 'lab-caption', ({ index }) => this.#visit?.goToStep(index));
@@ -134,6 +139,7 @@ export class KvraftOwnResult extends LitElement {
   /** Without a subject, a run opens with the one that needs attention first. */
   readonly #open = (run?: JudgedRun, subject?: number): void => {
     if (run !== this.#visit?.recording.run) this.#load(run);
+    this.#isDragged = false;
     if (subject !== undefined) this.#visit?.choose(subject);
     if (this.#visit !== undefined) this.#shown.begin(this.#visit);
     this.requestUpdate();
@@ -256,6 +262,7 @@ export class KvraftOwnResult extends LitElement {
       found: this.#found,
       end: this.#end,
       isPlaying: this.#player.isPlaying,
+      isMoving: this.#player.isPlaying || this.#isDragged,
       togglePlay: () => this.#togglePlay(visit),
       seek: this.#seek,
       choose: this.#choose,

@@ -22,6 +22,8 @@ export interface Screen {
   /** The length of the time line, in ms. */
   readonly end: number;
   readonly isPlaying: boolean;
+  /** Whether it plays, or the reader drags the cursor. Then nothing may read the run from its start. */
+  readonly isMoving: boolean;
   readonly togglePlay: () => void;
   readonly seek: (time: number) => void;
   readonly choose: (run: JudgedRun, subject: number) => void;

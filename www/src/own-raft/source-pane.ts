@@ -15,7 +15,7 @@ import { withCode, type Speech } from './speech.ts';
 export function sourcePane(screen: Screen, button?: TemplateResult): TemplateResult {
   const { visit, speech } = screen;
   const { recording, explanation } = visit;
-  const sight = sightOf(visit);
+  const sight = sightOf(visit, screen.isMoving);
   // At a moment without a line, the file stays where the finding is.
   const at = sight.at ?? explanation?.places[0]?.at ?? explanation?.finding.at ?? recentPlace(recording, sight.record);
   const { file, line } = splitPlace(at ?? '');

@@ -25,14 +25,15 @@ export function splitPlace(at: string): { readonly file: string; readonly line: 
   return colon < 0 || !Number.isInteger(line) ? { file: at, line: 0 } : { file: at.slice(0, colon), line };
 }
 
-export function sightOf(visit: Visit): Sight {
+/** While the cursor moves it has no changes, because they take a reading of the run from its start. */
+export function sightOf(visit: Visit, isMoving = false): Sight {
   const { recording, asked } = visit;
   const step = asked === undefined && visit.isAtStep ? visit.steps[visit.step] : undefined;
   const moment = step?.record ?? visit.record;
   const place = placeOf(visit, moment);
   const record = place?.record ?? moment;
   const [line, section] = [recording.core.line(record), recording.core.section(record)];
-  const changes = recording.changes(record);
+  const changes = isMoving ? [] : recording.changes(record);
   const written = changes.filter(({ at }) => at !== undefined);
   const changed = written.find(({ variable, before, after }) => variable !== 'reply' && before !== after);
   // The place of a state is where the lock was released, which says least.

@@ -76,9 +76,9 @@ export function diagramPane(screen: Screen): PaneParts {
   };
 }
 
-export function linesPane({ visit, speech, open }: Screen): TemplateResult {
+export function linesPane({ visit, speech, open, isMoving }: Screen): TemplateResult {
   return html`<kvraft-recorded-lines .recording=${visit.recording} .speech=${speech} .record=${visit.record} .explanation=${visit.explanation}
-    .open=${open}></kvraft-recorded-lines>`;
+    .open=${open} .isMoving=${isMoving}></kvraft-recorded-lines>`;
 }
 
 export function inspectorPane(screen: Screen): TemplateResult {
