@@ -11,7 +11,7 @@ import { commonStyles } from './common.styles.ts';
 import { placeLink, withPlaces, type OpenPlace } from './place-link.ts';
 import type { Recording } from './recording.ts';
 import { momentText } from './run-overview.ts';
-import { plain, withCode, type Speech } from './speech.ts';
+import { plain, type Speech } from './speech.ts';
 
 /** The number of other findings that are named. The list of findings has all. */
 const FINDINGS_MAX = 2;
@@ -84,7 +84,7 @@ export class KvraftAccount extends LitElement {
           <section class="logs">
             <div class="title">
               <h3>${say('account.logs', { time: momentText(time, recording, speech) })}</h3>
-              ${isThen ? account.moment_note && html`<span class="muted">${withCode(tell(account.moment_note))}</span>` : back}
+              ${isThen ? account.moment_note && html`<span class="muted">${withPlaces(tell(account.moment_note), this.open)}</span>` : back}
             </div>
             <div><slot name="logs"></slot></div>
           </section>
@@ -169,7 +169,7 @@ export class KvraftAccount extends LitElement {
         (each) => html`<p class="muted">
         <b>${say(isReason(each) ? 'account.reason' : each.is_separate ? 'account.separate' : 'account.also', { time: momentText(recording.timeOf(each.finding.record), recording, speech) })}</b>
         ${each.class === 'broken-promise' ? html`<span class="alarm" role="img" aria-label=${tell(each.label)}>✗</span>` : nothing}
-        ${withCode(tell(each.headline))}
+        ${withPlaces(tell(each.headline), (at) => this.open(at, each.finding.record))}
         <button class="link" @click=${() => this.choose(each)}>${say('account.open')}</button>
       </p>`,
       )}
