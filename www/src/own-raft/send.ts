@@ -121,15 +121,18 @@ export class KvraftSend extends LitElement {
   override render(): TemplateResult {
     const { speech, done, trouble } = this;
     const { say } = speech;
+    // Only a trace can be saved as a file.
+    const { isText } = this.recording;
     const count = this.#excerpts.reduce((sum, { lines }) => sum + lines.length, 0);
     const names = listed([...new Set(this.#excerpts.map(({ file }) => file))], speech);
+    const excerpts = count === 0 ? nothing : say(isText ? 'send.excerpts.text' : 'send.excerpts', { count });
     const button = (way: Way, act: () => Promise<void>): TemplateResult =>
       html`<button class=${done === way ? 'done' : ''} data-testid="own-${way}" aria-describedby="contents" @click=${act}>
         <span><svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d=${ICONS[way]}></path></svg>${say(`send.${way}`)}</span>
         <span aria-hidden="true">✓ ${say(`send.${way}.done`)}</span>
       </button>`;
-    return html`<p class="buttons">${button('copy', () => this.#copy())} ${button('save', () => this.#save())}</p>
-      <p class="note muted" id="contents" data-testid="own-contents" title=${names}>${count === 0 ? nothing : say('send.excerpts', { count })}</p>
+    return html`<p class="buttons">${button('copy', () => this.#copy())} ${isText ? nothing : button('save', () => this.#save())}</p>
+      <p class="note muted" id="contents" data-testid="own-contents" title=${names}>${excerpts} ${isText ? nothing : say('send.prints')}</p>
       <p class=${trouble ? 'note' : 'hidden-text'} role="status" data-testid="own-sent">
         ${trouble ? withCode(trouble.saying(speech)) : done && say(`send.${done}.done`)}
       </p>

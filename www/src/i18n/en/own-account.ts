@@ -60,6 +60,9 @@ export const ownAccount = {
   'send.save': 'Save one file for a TA',
   'send.excerpts':
     'Both have excerpts of your source: up to {count, plural, one {{count} line} other {{count} lines}}.',
+  'send.excerpts.text':
+    'It has excerpts of your source: up to {count, plural, one {{count} line} other {{count} lines}}.',
+  'send.prints': 'The file has all that this run printed.',
   'send.opened': 'This file contains excerpts of source: {names}. Drop the whole source here to see more.',
   'send.copy.done': 'Copied',
   'send.uncopied': 'The browser refuses to copy. Copy the text below.',

@@ -60,6 +60,8 @@ export const ownAccount: Readonly<Record<keyof typeof english, string>> = {
   'send.copy': '复制为文本',
   'send.save': '存成一个文件发给助教',
   'send.excerpts': '两者都含有你的源码片段：最多 {count} 行。',
+  'send.excerpts.text': '其中含有你的源码片段：最多 {count} 行。',
+  'send.prints': '文件含有这次运行打印的全部内容。',
   'send.opened': '这个文件含有源码片段：{names}。把完整的源码拖到这里可以看到更多。',
   'send.copy.done': '已复制',
   'send.uncopied': '浏览器不允许复制。请手动复制下面的文本。',
