@@ -7,6 +7,7 @@ import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { loadTools } from '../src/engine/engine.ts';
 import { readEvidence, type JudgedRun, type SourceView } from '../src/engine/evidence.ts';
 import { loadLanguage } from '../src/i18n/translate.ts';
+import { changeText } from '../src/own-raft/line-text.ts';
 import { logMarks } from '../src/own-raft/log-marks.ts';
 import { placesIn } from '../src/own-raft/place-link.ts';
 import { Recording } from '../src/own-raft/recording.ts';
@@ -160,4 +161,14 @@ test('in Chinese, the lines of a trace have no English but the program’s own',
   const ours = all.filter((text) => !/^S\d (votes for|is the leader)/.test(text));
   expect(ours.length).toBeLessThan(all.length);
   expect(ours.filter((text) => /\b(the|is|index|term|follower|leader|candidate)\b(?!\.go)/.test(text))).toEqual([]);
+});
+
+test('in Chinese, a change of the role has no English', { timeout: 60_000 }, async () => {
+  await loadLanguage('zh-CN');
+  const zh = speechIn('zh-CN');
+  const { recording } = await visitOf(clearedVote());
+  const all = Array.from({ length: recording.run.records }, (_, record) => recording.changes(record)).flat();
+  const texts = all.filter(({ variable }) => variable === 'role').map((change) => changeText(change, zh));
+  expect(texts).toContain(`${zh.t('role.candidate')} → ${zh.t('role.leader')}`);
+  expect(texts.join()).not.toMatch(/[a-z]/i);
 });

@@ -1,5 +1,5 @@
 /** A line of a trace in a few words. The reader's own lines stay as they are. Pure. */
-import type { LineView, PhraseView } from '../engine/evidence.ts';
+import type { ChangeView, LineView, PhraseView } from '../engine/evidence.ts';
 import { HUNT } from './hunt/name.ts';
 import { plain, type Speech } from './speech.ts';
 import { tapSentence } from './tap-sentence.ts';
@@ -27,6 +27,15 @@ export function lineWords(line: LineView, isText: boolean, speech: Speech, step?
   ];
   const what = kind === 'say' ? printed(text, speech, step) : parts.filter((part) => part !== '').join(' · ');
   return { line, who, what, whole: `${who} ${what}`.trim() };
+}
+
+/** What a record does to a variable: `follower → leader`. */
+export function changeText({ variable, before = '', after }: ChangeView, { say, t }: Speech): string {
+  const text = (value: string): string => {
+    const role = ROLES.find((each) => variable === 'role' && each === value);
+    return role === undefined ? value : t(`role.${role}`);
+  };
+  return before === after ? say('source.same', { value: text(after) }) : `${text(before)} → ${text(after)}`.trim();
 }
 
 /** The names of the program and of Figure 2 stay; the core's own words are translated. */

@@ -3,13 +3,14 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { ChangeView, SourceView, Variable } from '../engine/evidence.ts';
 import { rule, suspects } from './advice.ts';
+import { changeText } from './line-text.ts';
 import { placeLink, withPlaces } from './place-link.ts';
 import type { Screen } from './screen.ts';
 import './source-listing.ts';
 import type { Marks } from './source-listing.ts';
 import { recentPlace, sightOf, splitPlace, type Sight } from './source-sight.ts';
 import { functionAt, hasLine } from './source-text.ts';
-import { withCode, type Speech } from './speech.ts';
+import { withCode } from './speech.ts';
 
 /** `button` goes into its upper corner. */
 export function sourcePane(screen: Screen, button?: TemplateResult): TemplateResult {
@@ -90,10 +91,6 @@ function litText({ section, server, record, at }: Sight, { file }: SourceView, {
   return isOfStep
     ? say('source.lit.step', { server: `S${server}`, step: step + 1 })
     : say('source.lit.time', { server: `S${server}`, when: recording.when(record, speech) });
-}
-
-function changeText({ before, after }: ChangeView, { say }: Speech): string {
-  return before === after ? say('source.same', { value: after }) : `${before ?? ''} → ${after}`.trim();
 }
 
 function marksOf({ at, place, section, changes }: Sight, { file }: SourceView, { visit, speech }: Screen): Marks {
