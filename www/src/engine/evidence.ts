@@ -24,7 +24,6 @@ export type {
   SectionView,
   ShareView,
   SourceView,
-  StoryView,
   SuspectPlaceView,
   Variable,
   WaitView,
