@@ -218,6 +218,11 @@ export const resultStyles = css`
   .tabbed .tab > :is(kvraft-history, kvraft-recorded-lines) {
     height: 22rem;
   }
+  /* The story scrolls by itself, so that its current step and the headline are both in sight. */
+  .tabbed .story {
+    max-height: max(14rem, 45svh);
+    overscroll-behavior: auto;
+  }
   .current-step {
     min-height: 2.9em;
     overflow-wrap: anywhere;
