@@ -45,6 +45,35 @@ func (rf *Raft) termAt(index int) int {
 func (rf *Raft) send(peer int) {
 	term := rf.termAt(rf.nextIndex[peer] - 1)
 	last := rf.termAt(len(rf.log) - 1) // line 40
+}
+func (rf *Raft) InstallSnapshot(args *Args) {
+	if args.LastIncludedIndex > rf.base {
+		rf.log = rf.after(args.LastIncludedIndex)
+		rf.lastApplied = args.LastIncludedIndex // line 45
+		rf.applyCh <- ApplyMsg{
+			SnapshotValid: true,
+		}
+	}
+}
+func (rf *Raft) applier() {
+	rf.applyCh <- ApplyMsg{CommandValid: true}
+}
+func (rf *Raft) Start(command any) (int, bool) {
+	rf.log = append(rf.log, command) // line 55
+	return rf.lastIndex(), true
+}
+func (rf *Raft) Snapshot(index int, data []byte) {
+	rf.persister.SaveSnapshot(data)
+	rf.log = rf.after(index) // line 60
+	rf.persister.SaveRaftState(rf.state())
+}
+func (rf *Raft) campaign() {
+	rf.persist()
+	rf.votedFor = rf.me // line 65
+	rf.lead()
+}
+func (rf *Raft) lead() {
+	must(rf.isCandidate, \"server %d is no candidate\", rf.me)
 }";
 
 /// S0 leads term 2 with the vote of S1, which has acknowledged its entry.
@@ -67,14 +96,18 @@ fn path(ran: &[u32], wrote: &[(&str, u32)]) -> String {
 }
 
 fn source() -> String {
-    let lines = || (1..).zip(SOURCE.lines());
+    source_of(SOURCE)
+}
+
+fn source_of(text: &str) -> String {
+    let lines = || (1..).zip(text.lines());
     let functions = lines().filter_map(|(first, line)| {
         let name = line.strip_prefix("func (rf *Raft) ")?.split('(').next()?;
         let (last, _) = lines().find(|(number, line)| *number > first && *line == "}")?;
         Some(json!([format!("Raft.{name}"), first, last]))
     });
     let functions: Vec<_> = functions.collect();
-    json!({"e": "source", "file": "raft.go", "text": SOURCE, "functions": functions}).to_string()
+    json!({"e": "source", "file": "raft.go", "text": text, "functions": functions}).to_string()
 }
 
 fn report_of(trace: &str) -> Report {
@@ -343,4 +376,159 @@ fn a_line_that_failing_runs_have_in_common_is_told_only_if_it_stands_out() {
     assert_eq!(common(&[1, 50, 51], &[1]).as_deref(), Some(told));
     assert_eq!(common(&[1, 50, 90], &[1]), None);
     assert_eq!(common(&[1, 50], &[1, 50]), None);
+}
+
+/// The explanations of a hunt that says a finding after [`LED`] and some lines.
+fn hunted(lines: &str, kind: &str) -> Vec<Explanation> {
+    let run = LED.replacen("run ", "run test=Hunt ", 1);
+    let trace = jsonl(&format!("{run}{lines}; say finding={kind} damage=true text=Wrong."));
+    report_of(&(trace + &source())).explanations
+}
+
+/// S2 installs the snapshot of S0 up to index 1.
+fn install() -> String {
+    let path = path(&[43, 44, 45], &[("log", 44), ("applied", 45)]);
+    format!(
+        "send m=5 s=0 to=2 rpc=snapshot term=2 lastIncludedIndex=1 lastIncludedTerm=2; receive m=5
+         persist s=2; state s=2 term=2 commit=1 applied=1 base=1 from=2 log=[] m=5 {path}
+         answer m=5 term=2"
+    )
+}
+
+#[test]
+fn a_snapshot_and_a_command_out_of_order_are_placed_at_their_sends() {
+    let (snapshot, command) = ("apply s=2 index=1 snapshot=true", "apply s=2 index=2 text=b");
+    for (lines, kind, expected) in [
+        (command.to_owned(), "gap", "trail-snapshot-skipped"),
+        (format!("{snapshot}; apply s=2 index=1 text=a"), "repeat", "trail-snapshot-early"),
+        (format!("{command}; {snapshot}"), "rollback", "trail-snapshot-late"),
+    ] {
+        let found = &hunted(&format!("{}; {lines}", install()), kind)[0];
+        assert_eq!(cause(found), expected);
+        let sends = [("46", "why-gives-snapshot"), ("45", "why-writes"), ("52", "why-applies")];
+        assert_eq!(places(found), sends);
+        let told = "S2 installs a snapshot up to index 1, and sets `lastApplied` to that index.";
+        assert!(steps(found).iter().any(|step| step == told), "{:#?}", steps(found));
+    }
+}
+
+#[test]
+fn a_gap_is_not_blamed_on_a_snapshot_that_the_service_has_got() {
+    let lines = format!("{}; apply s=2 index=1 snapshot=true; apply s=2 index=3 text=c", install());
+    assert!(!cause(&hunted(&lines, "gap")[0]).starts_with("trail-"));
+}
+
+#[test]
+fn a_snapshot_behind_the_service_is_placed_at_its_check() {
+    let lines = format!("apply s=2 index=2 text=b; {}; apply s=2 index=1 snapshot=true", install());
+    let found = &hunted(&lines, "rollback")[0];
+    assert_eq!((cause(found), places(found)[0]), ("trail-snapshot-old", ("43", "why-decides")));
+}
+
+#[test]
+fn a_wrong_index_is_placed_where_start_returns_it() {
+    let path = path(&[55], &[("log", 55)]);
+    let lines = format!(
+        r#"persist s=0; state s=0 keep=2 log=["2:b"] {path}; propose s=0 index=3 term=2 text=b
+        apply s=0 index=2 text=b"#
+    );
+    let found = &hunted(&lines, "wrong-index")[0];
+    assert_eq!(cause(found), "trail-other-index");
+    assert_eq!(places(found), [("56", "why-returns-index"), ("55", "why-writes")]);
+}
+
+#[test]
+fn a_bad_snapshot_after_a_restart_is_placed_at_the_writes_and_has_no_cause() {
+    let (path, state) = (path(&[59, 60, 61], &[("log", 60)]), "state s=0 base=1 from=2 log=[]");
+    let lines = format!(
+        "persist s=0; {state} {path}; crash s=0; start s=0; {state} term=2 vote=0 role=follower
+         apply s=0 index=1 snapshot=true"
+    );
+    let found = &hunted(&lines, "bad-snapshot")[0];
+    assert_eq!(places(found)[..2], [("59", "why-saves-apart"), ("61", "why-saves-apart")]);
+    assert!(found.cause.is_none() && found.steps.iter().all(|step| !step.is_cause));
+    assert!(steps(found).iter().any(|step| step == "S0 restarts after a crash."));
+}
+
+/// S1 and S2 lead term 3. S1 has persisted that term before its own vote, and has crashed.
+fn two_leaders() -> String {
+    let path = path(&[64, 65], &[("vote", 65)]);
+    format!(
+        r#"persist s=1 term=3 vote=-1; state s=1 term=3 vote=1 role=candidate {path}
+        send m=6 s=1 to=0 rpc=vote term=3 lastLogIndex=1 lastLogTerm=2; receive m=6; persist s=0
+        state s=0 term=3 vote=1 role=follower; answer m=6 term=3 ok=true; back m=6
+        state s=1 role=leader; crash s=1; start s=1
+        state s=1 term=3 vote=-1 role=follower log=[0,"2:a"]
+        persist s=2; state s=2 term=3 vote=2 role=candidate log=[0,"2:a"]
+        send m=7 s=2 to=1 rpc=vote term=3 lastLogIndex=1 lastLogTerm=2; receive m=7; persist s=1
+        state s=1 vote=2; answer m=7 term=3 ok=true; back m=7; state s=2 role=leader"#
+    )
+}
+
+#[test]
+fn two_leaders_are_traced_to_a_vote_that_a_restart_has_lost() {
+    let found = &explained(&two_leaders())[0];
+    assert_eq!((found.headline.code, cause(found)), ("two-leaders", "vote-lost"));
+    assert_eq!(places(found)[..2], [("65", "why-needs-persist"), ("64", "why-persists-early")]);
+}
+
+#[test]
+fn a_panic_between_two_leaders_has_their_places_but_not_their_cause() {
+    let path = path(&[23, 24], &[("role", 24)]);
+    let lines = format!(
+        "state s=1 role=candidate; state s=1 role=leader {path}
+         send m=3 s=1 to=0 rpc=append term=2; receive m=3; stall why=panic text=oops at=raft.go:69"
+    );
+    let all = explained(&lines);
+    let of = |code| all.iter().find(|one| one.headline.code == code).expect("it is found");
+    let (panic, rivals) = (of("stall-panic"), of("two-leaders"));
+    assert_eq!((places(panic)[0], cause(panic)), (places(rivals)[0], ""));
+    assert!(places(panic).contains(&("69", "why-panics")));
+    assert!(panic.steps.iter().all(|step| !step.is_cause));
+}
+
+#[test]
+fn a_vote_within_a_saved_struct_is_placed_at_the_call_that_overwrites_it() {
+    let source = source_of(
+        "func (rf *Raft) set(vote int) {\nrf.hard.votedFor = vote\n}
+func (rf *Raft) persist() {\ne.Encode(rf.hard)\ne.Encode(rf.log)\n}
+func (rf *Raft) read() {\nd.Decode(&rf.hard)\nd.Decode(&rf.log)\n}
+func (rf *Raft) boot() {\nrf.read()\nrf.set(-1)\n}",
+    );
+    let lines = r#"crash s=1; start s=1; state s=1 term=2 vote=-1 log=[0,"2:a"]"#;
+    let run = LED.replacen("run ", r#"run names={"vote":"hard.votedFor"} "#, 1);
+    let report = report_of(&(jsonl(&format!("{run}{lines}")) + &source));
+    assert_eq!(places(&report.explanations[0])[0], ("14", "why-resets"));
+}
+
+#[test]
+fn an_entry_that_is_no_longer_shown_is_placed_at_the_request_after_which_it_is_gone() {
+    let path = path(&[13, 14, 15], &[("log", 15)]);
+    let found = &explained(&format!(
+        "send m=3 s=0 to=1 rpc=append term=2 prevLogIndex=0 prevLogTerm=0 entries=[]; receive m=3
+         persist s=1; state s=1 commit=1 keep=1 log=[] m=3 {path}; answer m=3 term=2 ok=true
+         {}",
+        stale_election()
+    ))[0];
+    assert_eq!(places(found)[0], ("15", "why-writes"));
+}
+
+#[test]
+fn an_exit_is_placed_at_its_message_and_not_in_the_helper_that_prints_it() {
+    let exit = json!({"e": "say", "finding": "exit", "damage": true, "at": "util.go:9",
+        "text": "S0 ends the process at util.go:9: server 0 is no candidate"});
+    let report = report_of(&format!("{}{exit}\n{}", jsonl("run servers=3 test=Hunt"), source()));
+    assert_eq!(places(&report.explanations[0]), [("66", "why-calls"), ("69", "why-gives-up")]);
+}
+
+#[test]
+fn a_lock_that_is_held_at_a_send_is_placed_at_that_send() {
+    let stall = format!("stall why=lock s=0 text=raft.go:46. {}", path(&[43, 44, 46], &[]));
+    assert_eq!(places(&explained(&stall)[0])[0], ("46", "why-stands"));
+}
+
+#[test]
+fn a_finding_of_the_hunt_without_a_better_place_has_the_last_step() {
+    let lines = format!("state s=0 next=[1,2,1] {}", path(&[21], &[("next", 21)]));
+    assert_eq!(places(&hunted(&lines, "spin")[0]), [("21", "why-ran-last")]);
 }

@@ -120,6 +120,11 @@ impl<'a> Code<'a> {
         self.sources.files().into_iter().flat_map(|file| &file.functions).take(LINES_MAX)
     }
 
+    /// The lines of all functions.
+    pub(super) fn lines(&self) -> impl Iterator<Item = Line<'a>> {
+        self.functions().flat_map(|function| self.body(function)).take(20 * LINES_MAX)
+    }
+
     /// The line of a place. The hunt may name a file with its folder, and the source without.
     pub(super) fn at(&self, place: &'a str) -> Option<Line<'a>> {
         let (file, number) = split_place(place)?;
@@ -157,7 +162,7 @@ impl<'a> Code<'a> {
 
     /// Whether the function of a line is called in several places.
     pub(super) fn is_shared(&self, line: &Line<'a>) -> bool {
-        let all = self.functions().flat_map(|function| self.body(function)).take(20 * LINES_MAX);
+        let all = self.lines();
         line.function.is_some_and(|function| all.filter(|one| one.calls(function)).nth(1).is_some())
     }
 

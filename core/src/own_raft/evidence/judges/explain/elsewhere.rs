@@ -1,23 +1,24 @@
-//! Places for findings that no single locked section explains: stalls, applies, and restarts.
+//! Places for findings that no single locked section explains: stalls, applies, and lost entries.
 
 use super::code::{Line, mentions};
-use super::mistakes::Pick;
+use super::mistakes::{self, Pick};
+
 use super::picker::{PLACES_MAX, Picker};
+use super::subject::index_of;
 use super::timeline::changes;
 use super::{Inquiry, words as why};
 use crate::evidence::finding::Finding;
 use crate::evidence::judges::causes;
 use crate::evidence::judges::docket::say;
 use crate::evidence::judges::servers::Step;
-use crate::evidence::record::{Stall, StallReason, What};
+use crate::evidence::record::{Rpc, Stall, StallReason, What};
 use crate::evidence::source::{Variable, Wait};
-use crate::sentence::Word;
 use crate::sorted::sort_few;
 use crate::types::NodeId;
 
 impl<'a> Inquiry<'a> {
     /// The name of a variable, as [`mentions`] takes it.
-    fn spelling(&self, variable: Variable) -> String {
+    pub(super) fn spelling(&self, variable: Variable) -> String {
         variable.name(&self.case.run.names).replace('_', "").to_ascii_lowercase()
     }
 
@@ -61,6 +62,13 @@ impl<'a> Inquiry<'a> {
                 };
             }
         }
+        let is_awaited = |line: &&Line<'a>| {
+            let mut words = stall.text.split(' ').map(|word| word.trim_end_matches(['.', ',']));
+            line.text.contains("<-") && words.any(|word| word == line.place())
+        };
+        if let Some(send) = picker.code.ran.iter().rfind(is_awaited).copied() {
+            picker.add(send, why::STANDS, Variable::Reply);
+        }
         let last = picker.code.ran.iter().rfind(|line| line.text.starts_with("return")).copied();
         let is_outer =
             |line: &Line<'_>| line.function.map(|it| &*it.name) == picker.section.function;
@@ -89,6 +97,18 @@ impl<'a> Inquiry<'a> {
             picker.pick(Pick::Value);
         }
         picker
+    }
+
+    /// The places of the last AppendEntries after which a log no longer shows a finding's entry.
+    pub(super) fn of_lost_entry(&self, found: &Finding) -> Option<Picker<'a>> {
+        let index = Some(index_of(found)?);
+        let drops = |step: &&Step| step.before.last >= index && step.now.last < index;
+        let is_told = |step: &&Step| {
+            self.case.written_at(step.now.at, Variable::Log).is_some()
+                && self.case.handling(step.now.at, step.server).is_some_and(|it| it.is(Rpc::Append))
+        };
+        let all = self.timeline.all(found.record).filter(drops).take(200).filter(is_told);
+        Some(self.picked(all.map(|step| step.now.at).max()?, Variable::Log, mistakes::USUAL))
     }
 
     /// Whether the code applies entries, and leaves snapshots to another function.
@@ -139,58 +159,6 @@ impl<'a> Inquiry<'a> {
         let room = PLACES_MAX.saturating_sub(picker.places.len() + usize::from(!is_overtaken));
         own.into_iter().take(room).for_each(|line| picker.add(line, why::MOVES, Variable::Applied));
         picker.pick(Pick::Write);
-        picker
-    }
-
-    /// The places for a variable that was persisted, and is lost in a restart all the same.
-    pub(super) fn of_restart(&self, record: usize, variable: Variable) -> Picker<'a> {
-        let mut picker = self.picker(record, variable);
-        let name = |variable| format!(".{}", self.spelling(variable));
-        let own = name(variable);
-        let any = [Variable::Term, Variable::Vote, Variable::Log].map(name).join("|");
-        let code = &picker.code;
-        let body_with = |call: &str| {
-            let has =
-                |body: &Vec<Line<'a>>, words| body.iter().any(|line| mentions(line.text, words));
-            code.functions().map(|it| code.body(it)).find(|body| has(body, call) && has(body, &any))
-        };
-        let (writer, reader) =
-            (body_with("encode(").unwrap_or_default(), body_with("decode(").unwrap_or_default());
-        let encodes = |words: &str| {
-            let is_print =
-                |line: &Line<'_>| line.text.contains('%') || !mentions(line.text, "encode|{|:");
-            writer.iter().rfind(|line| mentions(line.text, words) && !is_print(line)).copied()
-        };
-        let sets = |line: &&Line<'a>, words: &str| {
-            line.assignment().is_some_and(|(name, _)| mentions(name, words))
-                || mentions(line.text, words) && mentions(line.text, "decode(")
-        };
-        let restores = |words: &str| reader.iter().rfind(|line| sets(line, words)).copied();
-        let reads = |line: &Line<'a>| {
-            reader.first().and_then(|it| it.function).is_some_and(|it| line.calls(it))
-        };
-        let reset = code.functions().find_map(|function| {
-            let body = code.body(function);
-            body.iter()
-                .skip_while(|line| !reads(line))
-                .skip(1)
-                .find(|line| sets(line, &own))
-                .copied()
-        });
-        let missing =
-            |find: &dyn Fn(&str) -> Option<Line<'a>>| find(&any).filter(|_| find(&own).is_none());
-        let lines: [(_, &'static Word); 5] = [
-            (missing(&encodes), why::NEEDS_ENCODING),
-            (missing(&restores), why::NEEDS_RESTORING),
-            (reset, why::RESETS),
-            (restores(&own), why::RESTORES),
-            (encodes(&own), why::ENCODES),
-        ];
-        for (line, word) in lines {
-            if let Some(line) = line {
-                picker.add(line, word, variable);
-            }
-        }
         picker
     }
 }

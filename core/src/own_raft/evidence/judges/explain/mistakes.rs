@@ -62,6 +62,7 @@ const GRANTED: &str = "grant";
 const PREV_TERM: &str = "prev&term";
 const CONFLICT: &str = "entr&term";
 const LEADER: &str = "leader";
+pub(super) const SNAPSHOT_INDEX: &str = "include&index|snapshot&index";
 
 /// The codes of sentences and causes, the variable that they are about, and the picks in order.
 pub(super) type Mistake = (&'static str, Variable, &'static [Pick]);
@@ -174,7 +175,7 @@ const MISTAKES: &[Mistake] = &[
     (
         "old-snapshot-installed cause-snapshot-cuts",
         Log,
-        &[Check("include&index|snapshot&index"), Guard, Write, Guard],
+        &[Check(SNAPSHOT_INDEX), Guard, Write, Guard],
     ),
     ("snapshot-sent-again", Reply, &[Write, Fills("nextindex")]),
 ];

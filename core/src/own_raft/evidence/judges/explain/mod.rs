@@ -1,15 +1,20 @@
 //! Explains findings: from the damage back to the wrong step, and from there to a line.
 //!
 //! A finding has a `subject`. The `leads` that touch it give its origin. The `mistakes` tell which
-//! `places` in the `code` of that step to show, and its `story` is told in words.
+//! `places` in the `code` of that step to show, and its `story` is told in words. Where no lead
+//! touches it, its own records may still give a `Trail`.
 
+mod applies;
 mod code;
 mod elsewhere;
+mod ends;
 mod leads;
 mod mistakes;
 mod picker;
 mod places;
+mod restarts;
 mod seen;
+mod service;
 mod story;
 mod subject;
 mod tell;
@@ -24,12 +29,14 @@ use super::servers::Step;
 use super::{steps, words as judged};
 use crate::check::Property;
 use crate::evidence::file::Evidence;
-use crate::evidence::finding::{Cause, Finding, Review, Standing};
+use crate::evidence::finding::{Cause, Finding, Review, Standing, Statement};
+use crate::evidence::record::What;
 use crate::evidence::report::{Class, Explanation, Report};
 use crate::evidence::run::TestRun;
 use crate::evidence::source::Section;
 use crate::sorted::sort_few;
 use leads::{Leads, Origin};
+use picker::Picker;
 use subject::Subject;
 use timeline::Timeline;
 
@@ -48,6 +55,17 @@ struct Inquiry<'a> {
     case: &'a Case<'a>,
     timeline: &'a Timeline,
     paths: &'a [Section<'a>],
+}
+
+/// How a finding has come about without a wrong step.
+struct Trail<'a> {
+    /// What its records prove.
+    cause: Option<Statement>,
+    /// The record in which it goes wrong, which may be that of the finding.
+    blamed: usize,
+    /// Those records, some with a sentence of their own.
+    steps: Vec<(usize, Option<Statement>)>,
+    picker: Picker<'a>,
 }
 
 impl Evidence {
@@ -74,13 +92,14 @@ impl Evidence {
         let mut order: Vec<usize> = (0..all.len()).collect();
         // Of two findings in one record, the lesser can only be the cause of the graver.
         sort_few(&mut order, |one, other| (all[*one].record, other) < (all[*other].record, one));
-        let (mut earlier, mut explained) = (Vec::new(), vec![None; all.len()]);
+        let (mut earlier, mut explained) = (Vec::new(), vec![None::<Explanation>; all.len()]);
         for position in order {
             let found = all[position];
             let subject = Subject::of(&case, &timeline, found, &earlier);
             let mut new = inquiry.explain(found, &subject, leads.trace(found, &subject));
             let same = wrong.iter().find(|step| Some(step.duty) == found.duty());
             new.count = same.map_or_else(|| count(review, found), |step| step.count);
+            explained.iter().flatten().for_each(|other| inquiry.add_rivals(&mut new, other));
             explained[position] = Some(new);
             earlier.push(found);
         }
@@ -116,6 +135,10 @@ impl Evidence {
                 explanations.push(new);
             }
         }
+        let is_bare = |one: &&mut Explanation| one.places.is_empty() && one.class != Class::Note;
+        for one in explanations.iter_mut().filter(is_bare).filter(|_| run.is_hunt()) {
+            one.places.extend(self.last_place(run, &one.finding));
+        }
         Report { explanations, account }
     }
 }
@@ -139,8 +162,31 @@ impl<'a> Inquiry<'a> {
         self.timeline.of(server, record).last().filter(|step| step.now.at == record)
     }
 
+    fn trail(&self, origin: Origin<'_>) -> Option<Trail<'a>> {
+        let Origin::Finding(found) = origin else { return None };
+        let (record, what) = (found.record, &self.case.run.records[found.record].what);
+        if found.property == Some(Property::ElectionSafety) {
+            self.vote_trail(found)
+        } else if found.look == judged::LOOK_APPLY {
+            let is_given = matches!(what, What::Applied { .. } | What::Restored { .. });
+            self.snapshot_trail(found.server.filter(|_| is_given)?, record)
+        } else if let What::Restored { server, index } = *what {
+            (found.look == judged::LOOK_SNAPSHOT).then(|| self.content_trail(server, record, index))
+        } else if let (What::Applied { index, entry, .. }, None) = (what, found.property) {
+            self.start_trail(record, *index, entry.filter(|_| found.look == judged::LOOK_COMMIT)?)
+        } else {
+            None
+        }
+    }
+
     fn explain(&self, found: &'a Finding, subject: &Subject, origin: Origin<'a>) -> Explanation {
-        let (places, blamed) = self.places(found, origin);
+        let (proven, trail, (places, blamed)) = match self.trail(origin) {
+            Some(Trail { cause, blamed, steps, picker }) => {
+                let own = Some(picker.places).filter(|places| !places.is_empty());
+                (cause, steps, (own.unwrap_or_else(|| self.places(found, origin).0), blamed))
+            }
+            None => (None, Vec::new(), self.places(found, origin)),
+        };
         let is_full = |code: &str| FULL_CLUES.iter().any(|full| code.starts_with(full));
         let (cause, rule, suspects) = match origin {
             Origin::Step(wrong) => {
@@ -153,6 +199,7 @@ impl<'a> Inquiry<'a> {
             Origin::Finding(first) if !self.case.cycle(first.record).is_empty() => {
                 (None, None, Vec::new())
             }
+            Origin::Finding(_) if proven.is_some() => (proven.as_ref(), None, Vec::new()),
             Origin::Finding(first) => {
                 let headline = Some(&first.headline).filter(|_| first != found);
                 let clue =
@@ -178,7 +225,7 @@ impl<'a> Inquiry<'a> {
             },
             count: 1,
             headline: found.headline.clone(),
-            steps: self.steps(found, subject, origin, blamed),
+            steps: self.steps(found, subject, origin, blamed, &trail),
             cause: cause.cloned(),
             rule,
             places,

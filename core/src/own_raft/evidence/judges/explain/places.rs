@@ -5,6 +5,7 @@ use super::leads::Origin;
 use super::mistakes::{self, Pick};
 use super::picker::{PLACES_MAX, Picker};
 use super::{Inquiry, words as why};
+use crate::check::Property;
 use crate::evidence::finding::Finding;
 use crate::evidence::judges::Advice;
 use crate::evidence::judges::docket::say;
@@ -61,7 +62,7 @@ impl<'a> Inquiry<'a> {
         }
     }
 
-    fn picked(&self, record: usize, variable: Variable, picks: &[Pick]) -> Picker<'a> {
+    pub(super) fn picked(&self, record: usize, variable: Variable, picks: &[Pick]) -> Picker<'a> {
         let mut picker = self.picker(record, variable);
         for pick in self.by_message(record, variable).unwrap_or(picks).iter().chain(&[Pick::Write])
         {
@@ -104,6 +105,8 @@ impl<'a> Inquiry<'a> {
         let cause = found.causes.iter().find(|one| one.ruled_out.is_none()).map(|one| one.cause);
         if let What::Stalled(stall) = what {
             return self.of_stall(found.record, stall);
+        } else if found.look == judged::LOOK_EXIT {
+            return self.of_exit(found);
         }
         if let (What::Applied { server, .. } | What::Restored { server, .. }, true) =
             (what, found.look == judged::LOOK_APPLY)
@@ -127,7 +130,10 @@ impl<'a> Inquiry<'a> {
         match self.blamed(found, usual) {
             Some((at, variable)) if Some(variable) == usual => self.picked(at, variable, picks),
             Some((at, variable)) => self.picked(at, variable, mistakes::USUAL),
-            None => self.picker(found.record, Variable::Reply),
+            None => (found.property == Some(Property::LeaderCompleteness))
+                .then(|| self.of_lost_entry(found))
+                .flatten()
+                .unwrap_or_else(|| self.picker(found.record, Variable::Reply)),
         }
     }
 

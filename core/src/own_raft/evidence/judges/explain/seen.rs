@@ -61,12 +61,13 @@ impl Finding {
         };
         let at_once =
             (0..record).rev().take_while(|at| run.records[*at].time == run.records[record].time);
-        let last =
-            at_once.filter_map(applier).find(|_| [w::LOOK_COMMIT, w::LOOK_APPLY].contains(&look));
+        let is_of_apply = [w::LOOK_COMMIT, w::LOOK_APPLY].contains(&look) || kind == "bad-snapshot";
+        let last = at_once.filter_map(applier).find(|_| is_of_apply);
         let Some((at, server)) = last else {
             return Self { property, ..Self::new(record, None, headline, look) };
         };
-        let before = (0..at).rev().filter_map(applier).find(|(_, other)| *other == server);
+        let life = (0..at).rev().take_while(|at| run.records[*at].what != What::Started { server });
+        let before = life.filter_map(applier).find(|(_, other)| *other == server);
         let found = Self::new(at, server, headline, look).shown_by(at, w::AFTER);
         before.into_iter().fold(found, |found, (at, _)| found.shown_by(at, w::BEFORE))
     }

@@ -27,13 +27,15 @@ impl Context {
 }
 
 impl Inquiry<'_> {
-    /// The steps of a finding. `blamed` is the record whose code its places are in.
+    /// The steps of a finding. `blamed` is the record whose code its places are in, and `trail`
+    /// has the records of its trail.
     pub(super) fn steps(
         &self,
         found: &Finding,
         subject: &Subject,
         origin: Origin<'_>,
         blamed: usize,
+        trail: &[(usize, Option<Statement>)],
     ) -> Vec<Step> {
         let (cause, variable): (Option<(usize, &Statement)>, _) = match origin {
             Origin::Step(wrong) => (Some((wrong.record, &wrong.statement)), wrong.variable),
@@ -63,8 +65,8 @@ impl Inquiry<'_> {
         let restart =
             crash.and_then(|(at, _)| self.timeline.unsaved_restart(actor(self.case, at)?, at));
         let restart = restart.filter(|at| *at < last).map(|at| (at, label::RESTART));
-        for (at, shows) in restart
-            .into_iter()
+        for (at, shows) in (trail.iter().map(|(at, _)| (*at, label::BEFORE)))
+            .chain(restart)
             .chain(response)
             .chain(proofs)
             .chain(self.life_of_entry(subject, last))
@@ -81,8 +83,12 @@ impl Inquiry<'_> {
             is_cause,
         };
         let is_blamed = |at| cause.is_none() && at == blamed && at != last;
+        let tell = |at: usize, shows| {
+            let own = trail.iter().find(|(own, _)| *own == at).and_then(|(_, told)| told.clone());
+            own.unwrap_or_else(|| self.tell(at, shows, focus))
+        };
         let mut steps: Vec<Step> = (context.0.iter())
-            .map(|(at, shows)| step(*at, self.tell(*at, shows, focus), is_blamed(*at)))
+            .map(|(at, shows)| step(*at, tell(*at, *shows), is_blamed(*at)))
             .collect();
         steps.dedup_by(|one, other| {
             one.statement == other.statement && !one.is_cause && other.record + 1 == one.record

@@ -59,12 +59,26 @@ impl Timeline {
         self.of(server, record).iter().rfind(|step| changes(step, variable))
     }
 
+    /// The last start of a server before a record.
+    pub(super) fn start(&self, server: NodeId, record: usize) -> Option<usize> {
+        last_before(&self.0.get(&server)?.starts, record)
+    }
+
+    /// Its last write to disk before a record.
+    pub(super) fn last_write(&self, server: NodeId, record: usize) -> Option<usize> {
+        last_before(&self.0.get(&server)?.writes, record)
+    }
+
     /// The start of a server after a record, if it does not write its disk in between.
     pub(super) fn unsaved_restart(&self, server: NodeId, record: usize) -> Option<usize> {
         let track = self.0.get(&server)?;
         let next = |all: &[usize]| all.get(all.partition_point(|at| *at <= record)).copied();
         next(&track.starts).filter(|start| next(&track.writes).is_none_or(|write| *start < write))
     }
+}
+
+fn last_before(records: &[usize], record: usize) -> Option<usize> {
+    records[..records.partition_point(|at| *at < record)].last().copied()
 }
 
 /// Whether a step changes a variable. Of some, it does not tell.

@@ -34,6 +34,16 @@ words! {
     REPLACES "told-replaces" "{server} replaces its entries from index {first} on; its log now ends at index {last}."
     INSTALLS "told-installs" "{server} installs a snapshot; its log now ends at index {last}."
     HAS "told-has" "{server} has {fields}."
+    TAKES_SNAPSHOT "told-takes-snapshot" "{server} installs a snapshot up to index {index}."
+    SKIPS_TO_SNAPSHOT "told-skips-to-snapshot" "{server} installs a snapshot up to index {index}, and sets `{name}` to that index."
+    COMPACTS "told-compacts" "{server} replaces its entries up to index {index} with a snapshot."
+
+    // What a trail proves.
+    SNAPSHOT_SKIPPED "trail-snapshot-skipped" "{server} installed a snapshot up to index {base}, but its service got index {index} without having got that snapshot."
+    SNAPSHOT_EARLY "trail-snapshot-early" "The service of {server} got a snapshot up to index {base}, and then index {index}, which that snapshot already covers."
+    SNAPSHOT_LATE "trail-snapshot-late" "{server} installed a snapshot up to index {base}, but its service got it only after index {index}."
+    SNAPSHOT_OLD "trail-snapshot-old" "{server} installed a snapshot up to index {base} and gave it to its service, which was already at index {index}."
+    OTHER_INDEX "trail-other-index" "{server} put `{command}` at index {index} of its log, but `Start` returned index {other}."
 
     // Steps that may end with the fields of a message.
     PLAIN "told-plain" "{what}."
@@ -77,6 +87,13 @@ words! {
     UNLOCKS "why-unlocks" "The locked section of the step ends here. The statement is before this line, or in a function that the section calls."
     HANDLER "why-handler" "The handler of the request begins here."
     NAMED "why-named" "The trace names this line for the step."
+    GIVES_SNAPSHOT "why-gives-snapshot" "The snapshot is sent to the service here."
+    RETURNS_INDEX "why-returns-index" "The index of the command is returned here."
+    SAVES "why-saves" "The step that made the snapshot wrote to disk here."
+    SAVES_APART "why-saves-apart" "This is one of two writes to disk in the step that made the snapshot. A crash can come between them."
+    SAVES_LAST "why-saves-last" "This was the last write of the state to disk before the crash."
+    GIVES_UP "why-gives-up" "The message with which the program ended comes from here."
+    RAN_LAST "why-ran-last" "This line ran before the finding. The trace points to no better one."
 
     // What is missing next to a line.
     NEEDS_CHECK "why-needs-check" "The check belongs here, and the step got past it."
