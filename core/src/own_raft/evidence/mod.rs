@@ -31,6 +31,8 @@ mod reader;
 
 pub mod picture;
 
+mod program;
+
 mod record;
 
 mod report;
@@ -52,19 +54,20 @@ pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
 pub use judges::REPORT_WORDS;
-pub use judges::{ACCOUNT_WORDS, ADVICE_WORDS, Account, Advice, Curve, Share, Span, Window};
+pub use judges::{ACCOUNT_WORDS, ADVICE_WORDS};
 pub use judges::{CAUSES, FINDING_WORDS, Harm, review};
 pub use judges::{DUTIES, Duty, STEP_WORDS};
 pub use lines::{LINE_KEPT, Lines};
 pub use log::{Log, LogChange};
 pub use overview::{Lead, Overview, Point};
+pub use program::{Change, SOURCE_MAX, SOURCE_WORDS, Value, Write};
 pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
+pub use report::{Account, Advice, Curve, Share, Span, Window};
 pub use report::{Class, CommonLine, Coverage, Explanation, Place, REPORT_LABELS, Report, Step};
 pub use run::{Clock, Names, TestResult, TestRun};
 pub use source::{
-    Change, Excerpt, Function, Persisted, SOURCE_MAX, SOURCE_WORDS, Section, SourceFile, Sources,
-    Value, Variable, Wait, Write, split_place,
+    Excerpt, Function, Persisted, Section, SourceFile, Sources, Variable, Wait, split_place,
 };
 pub use text::is_log;
 pub(crate) use text::is_test_output;

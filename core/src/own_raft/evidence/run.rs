@@ -1,6 +1,7 @@
 //! The runs of a file: one for each test.
 
 use super::record::{Record, What};
+use super::source::Variable;
 use crate::history::History;
 use crate::types::NodeId;
 
@@ -40,6 +41,11 @@ impl TestRun {
     /// The line of its first record.
     pub(super) fn first_line(&self) -> Option<u32> {
         self.records.first().map(|first| first.line)
+    }
+
+    /// The line of its last record; 0 if it has none.
+    pub(super) fn last_line(&self) -> u32 {
+        self.records.last().map_or(0, |last| last.line)
     }
 
     /// Whether it is a run of the hunt, not of a course's test.
@@ -107,4 +113,22 @@ pub struct Names {
     pub request_vote: String,
     /// The place of the handler of AppendEntries.
     pub append_entries: String,
+}
+
+impl Variable {
+    /// The program's name for it, or else that of the paper.
+    pub fn name(self, names: &Names) -> &str {
+        let (own, usual) = match self {
+            Self::Term => (&*names.term, "currentTerm"),
+            Self::Vote => (&*names.vote, "votedFor"),
+            Self::Commit => (&*names.commit, "commitIndex"),
+            Self::Applied => (&*names.applied, "lastApplied"),
+            Self::Log => (&*names.log, "log"),
+            Self::Base => ("", "lastIncludedIndex"),
+            Self::Next => ("", "nextIndex"),
+            Self::Match => ("", "matchIndex"),
+            Self::Role | Self::Reply => ("", self.key()),
+        };
+        if own.is_empty() { usual } else { own }
+    }
 }

@@ -37,7 +37,7 @@ mod votes;
 mod words;
 mod writers;
 
-pub use account::{ACCOUNT_WORDS, ADVICE_WORDS, Account, Advice, Curve, Share, Span, Window};
+pub use account::{ACCOUNT_WORDS, ADVICE_WORDS};
 pub use causes::CAUSES;
 pub use explain::REPORT_WORDS;
 pub use harm::Harm;

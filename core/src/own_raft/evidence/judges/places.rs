@@ -31,6 +31,6 @@ impl<'a> Case<'a> {
 
     /// The source. It may join a run later or in part, so no finding depends on it.
     pub(super) fn sources(&self) -> Sources<'a> {
-        self.entries.asides.shelf.of(self.run)
+        self.entries.asides.shelf.until(self.run.last_line())
     }
 }

@@ -3,13 +3,23 @@
 use super::case::{Case, Exchange, name_or};
 use super::docket::say;
 use super::servers::{Servers, Variables};
-use super::votes::Vote;
 use super::{causes, words};
 use crate::evidence::finding::{Cause, Finding};
 use crate::evidence::record::{Role, Rpc, What};
 use crate::evidence::source::Variable;
 use crate::sentence::Word;
 use crate::types::NodeId;
+
+#[derive(Clone, Copy)]
+pub(super) struct Vote {
+    pub(super) server: NodeId,
+    pub(super) term: i64,
+    pub(super) candidate: NodeId,
+    /// The records between which the server has decided. The second shows the vote.
+    pub(super) span: (usize, usize),
+    /// Whether it was sent in a response. Any other vote may be lost in a crash without harm.
+    pub(super) is_promised: bool,
+}
 
 /// What has happened to `votedFor` between two votes.
 #[derive(Default)]

@@ -2,7 +2,7 @@
 
 use super::case::Case;
 use super::docket::{Docket, say};
-use super::second_vote::explain;
+use super::second_vote::{Vote, explain};
 use super::servers::{Servers, Step};
 use super::{leaders, words};
 use crate::check::Property;
@@ -11,17 +11,6 @@ use crate::evidence::record::{Role, Rpc, What};
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
-
-#[derive(Clone, Copy)]
-pub(super) struct Vote {
-    pub(super) server: NodeId,
-    pub(super) term: i64,
-    pub(super) candidate: NodeId,
-    /// The records between which the server has decided. The second shows the vote.
-    pub(super) span: (usize, usize),
-    /// Whether it was sent in a response. Any other vote may be lost in a crash without harm.
-    pub(super) is_promised: bool,
-}
 
 pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
     // Many programs set `votedFor` to a leader that they hear of, which is no vote. So the variable

@@ -1,12 +1,13 @@
 //! What a reader is told of a run: each finding with the steps that lead to it, its cause, and the
 //! places in the source to look at. The terminal, `--json` and the page all show a [`Report`].
 
+mod account;
 mod coverage;
 
+pub use account::{Account, Advice, Curve, Share, Span, Window};
 pub use coverage::{CommonLine, Coverage};
 
 use super::finding::{Cause, Finding, Statement};
-use super::judges::Account;
 use crate::sentence::Word;
 use crate::types::NodeId;
 

@@ -2,8 +2,6 @@
 //! several versions, and each run has its own.
 
 use super::split_place;
-use crate::evidence::file::Evidence;
-use crate::evidence::run::TestRun;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -131,10 +129,9 @@ impl Shelf {
         }
     }
 
-    /// Gives a run a file. If the trace has the whole of it, that one stays.
-    pub fn join(&mut self, run: &TestRun, file: Arc<SourceFile>) {
-        if !self.of(run).own(&file.name).is_some_and(|own| own.is_whole) {
-            let until = self.of(run).until;
+    /// Gives a file to the run that ends at this line. If the trace has the whole of it, that one stays.
+    pub fn join(&mut self, until: u32, file: Arc<SourceFile>) {
+        if !self.until(until).own(&file.name).is_some_and(|own| own.is_whole) {
             self.joined.entry(until).or_default().insert(file.name.clone(), file);
         }
     }
@@ -144,8 +141,9 @@ impl Shelf {
         self.files.keys().map(String::as_str)
     }
 
-    pub fn of(&self, run: &TestRun) -> Sources<'_> {
-        Sources { shelf: self, until: run.records.last().map_or(0, |last| last.line) }
+    /// The source of the run that ends at this line of the trace.
+    pub fn until(&self, until: u32) -> Sources<'_> {
+        Sources { shelf: self, until }
     }
 }
 
@@ -160,7 +158,7 @@ pub struct Sources<'a> {
 impl<'a> Sources<'a> {
     /// A file of the trace itself: its last version before the end of the run, or else one after all
     /// runs. A place may name the package of a file that the trace has without it.
-    pub(super) fn own(&self, name: &str) -> Option<&'a SourceFile> {
+    pub(in crate::own_raft::evidence) fn own(&self, name: &str) -> Option<&'a SourceFile> {
         let files = &self.shelf.files;
         let versions = files.get(name).or_else(|| files.get(name.rsplit_once('/')?.1))?;
         let before = &versions[..versions.partition_point(|version| version.line <= self.until)];
@@ -207,12 +205,5 @@ impl<'a> Sources<'a> {
     pub fn function_named(&self, name: &str) -> Option<&'a Function> {
         let mut functions = self.files().into_iter().flat_map(|file| &file.functions);
         functions.find(|function| function.name == name)
-    }
-}
-
-impl Evidence {
-    /// The source of one of its runs.
-    pub fn sources(&self, run: &TestRun) -> Sources<'_> {
-        self.entries.asides.shelf.of(run)
     }
 }

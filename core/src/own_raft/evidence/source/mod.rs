@@ -2,13 +2,7 @@
 //!
 //! A place is a text such as `raft.go:212`.
 
-mod changes;
-
 mod files;
-
-mod joining;
-
-mod outline;
 
 mod places;
 
@@ -16,18 +10,12 @@ mod section;
 
 mod variable;
 
-mod words;
-
-pub use changes::{Change, Value, Write};
 pub use files::{Excerpt, Function, SourceFile, Sources};
 pub(super) use files::{FUNCTIONS_MAX, Shelf};
-pub use joining::SOURCE_MAX;
-pub(super) use places::{Handled, Places, Written};
-pub(super) use section::Path;
+pub(super) use places::{Places, Written};
+pub(super) use section::{Handled, Path};
 pub use section::{Persisted, Section, Wait};
 pub use variable::Variable;
-pub use words::SOURCE_WORDS;
-pub(super) use words::refusal;
 
 /// The file and the line of a place. A column after the line is left out.
 pub fn split_place(place: &str) -> Option<(&str, u32)> {

@@ -1,8 +1,14 @@
 //! What the program did for one line of its trace.
 
-use super::places::Handled;
 use super::split_place;
 use super::variable::Variable;
+
+/// The message that a section handles, by the number of its request.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::own_raft::evidence) enum Handled {
+    Request(u64),
+    Response(u64),
+}
 
 /// A way through the program. Many sections take the same one.
 #[derive(Clone, Debug, Default)]
@@ -31,7 +37,10 @@ pub struct Section<'a> {
 }
 
 impl<'a> Section<'a> {
-    pub(super) fn new(path: Option<&'a Path>, handled: Option<Handled>) -> Self {
+    pub(in crate::own_raft::evidence) fn new(
+        path: Option<&'a Path>,
+        handled: Option<Handled>,
+    ) -> Self {
         let taken = path.map_or_else(Self::default, |path| Self {
             function: path.function.as_deref(),
             lock: path.lock.as_deref(),

@@ -1,7 +1,5 @@
 //! What a statement of the program can assign.
 
-use crate::evidence::run::Names;
-
 /// A traced variable of a server, or the response that it fills in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
@@ -62,21 +60,5 @@ impl Variable {
     /// The one with this [key](Self::key).
     pub fn named(key: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|variable| variable.key() == key)
-    }
-
-    /// The program's name for it, or else that of the paper.
-    pub fn name(self, names: &Names) -> &str {
-        let (own, usual) = match self {
-            Self::Term => (&*names.term, "currentTerm"),
-            Self::Vote => (&*names.vote, "votedFor"),
-            Self::Commit => (&*names.commit, "commitIndex"),
-            Self::Applied => (&*names.applied, "lastApplied"),
-            Self::Log => (&*names.log, "log"),
-            Self::Base => ("", "lastIncludedIndex"),
-            Self::Next => ("", "nextIndex"),
-            Self::Match => ("", "matchIndex"),
-            Self::Role | Self::Reply => ("", self.key()),
-        };
-        if own.is_empty() { usual } else { own }
     }
 }

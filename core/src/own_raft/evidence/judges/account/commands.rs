@@ -1,10 +1,9 @@
 //! Why the tester or a client is not content, although Raft has applied all that it has.
 
 use super::commits::{applier, start};
-use super::hint::{Hint, SECOND, seconds};
+use super::hint::{Hint, SECOND, Spot, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
-use super::spots::Spot;
 use super::story::Ask;
 use crate::evidence::Variable;
 use crate::evidence::record::{Role, What};

@@ -1,11 +1,10 @@
 //! Why an entry that a majority has is not committed, not made known, or not applied.
 
 use super::blockades::Pair;
-use super::hint::{Hint, MS, Mistake, mean, ms, seconds};
+use super::hint::{Hint, MS, Mistake, Spot, mean, ms, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
-use super::spots::Spot;
 use super::stages::{Gap, Stage, Stretch};
 use super::story::{Trip, is_blank};
 use crate::evidence::Variable;

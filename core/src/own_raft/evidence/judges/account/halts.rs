@@ -1,9 +1,8 @@
 //! Failures whose reason is a finding: damage that the tester has seen, a deadlock or a panic.
 
 use super::complaint::Kind;
-use super::hint::{Hint, SECOND};
+use super::hint::{Hint, SECOND, Spot};
 use super::mistakes as mistake;
-use super::spots::Spot;
 use crate::check::Property;
 use crate::evidence::Wait;
 use crate::evidence::finding::{Finding, Review};

@@ -1,8 +1,7 @@
 //! A mistake that a run shows, with its facts.
 
-use super::spots::Spot;
-use super::types::Advice;
 use crate::evidence::finding::Statement;
+use crate::evidence::report::Advice;
 use crate::sentence::{Fact, Facts, Sentence, Word};
 use crate::sorted::sort_by_number;
 use std::fmt::Display;
@@ -10,6 +9,22 @@ use std::fmt::Display;
 /// A millisecond and a second, in microseconds.
 pub(super) const MS: u64 = 1000;
 pub(super) const SECOND: u64 = 1000 * MS;
+
+/// The time within which requests that do not wait for each other leave.
+pub(super) const AT_ONCE: u64 = 30 * MS;
+
+/// A place in the source, with a record in which it ran.
+#[derive(Clone, Debug)]
+pub(super) struct Spot {
+    pub at: String,
+    pub record: Option<usize>,
+}
+
+impl Spot {
+    pub fn of(record: usize, at: Option<&str>) -> Option<Self> {
+        Some(Self { at: at.filter(|at| !at.is_empty())?.to_owned(), record: Some(record) })
+    }
+}
 
 /// The sentences of a mistake.
 #[derive(Debug, PartialEq, Eq)]

@@ -162,12 +162,3 @@ impl<'a> Sweep<'a> {
         }
     }
 }
-
-/// Whether a record may be a request between servers, and lacks one of them, its kind or its term.
-pub(super) fn is_unread(what: &What) -> bool {
-    let What::Sent { from, to, content, .. } = what else { return false };
-    if content.rpc.is_none_or(|rpc| rpc == Rpc::Other) {
-        return from.is_some();
-    }
-    from.is_none() || to.is_none() || content.term.is_none()
-}

@@ -12,9 +12,11 @@ mod complaint;
 mod excess;
 mod halts;
 mod hint;
+mod lead;
 mod leaders;
 mod messages;
 mod mistakes;
+mod passing;
 mod replication;
 mod scene;
 mod shares;
@@ -23,14 +25,12 @@ mod stages;
 mod story;
 mod summary;
 mod sweep;
-mod types;
 mod unrest;
 mod voting;
 mod waits;
 mod words;
 
 pub use mistakes::ADVICE_WORDS;
-pub use types::{Account, Advice, Curve, Share, Span, Window};
 pub use words::ACCOUNT_WORDS;
 
 use super::case::Case;
@@ -38,12 +38,12 @@ use super::docket::say;
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Finding, Review};
 use crate::evidence::record::What;
+use crate::evidence::report::Account;
 use crate::evidence::run::{Clock, TestRun};
 use complaint::Kind;
 use hint::{Hint, SECOND};
 use scene::Scene;
 use stages::Goal;
-
 use sweep::Sweep;
 
 impl Evidence {

@@ -1,22 +1,10 @@
 //! The places of a program's code at which its mistakes are.
 
+use super::hint::Spot;
 use super::scene::Scene;
 use super::story::{Campaign, Trip};
 use crate::evidence::Variable;
 use crate::evidence::record::Rpc;
-
-/// A place in the source, with a record in which it ran.
-#[derive(Clone, Debug)]
-pub(super) struct Spot {
-    pub at: String,
-    pub record: Option<usize>,
-}
-
-impl Spot {
-    pub fn of(record: usize, at: Option<&str>) -> Option<Self> {
-        Some(Self { at: at.filter(|at| !at.is_empty())?.to_owned(), record: Some(record) })
-    }
-}
 
 impl Scene<'_> {
     /// The statement that has assigned a variable in a record, or else the record's own place.

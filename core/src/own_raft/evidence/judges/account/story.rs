@@ -81,6 +81,7 @@ pub(super) fn term_at(server: &ServerPicture, index: i64, entries: &Entries) -> 
 }
 
 /// A request between two servers, with what both knew.
+#[expect(clippy::struct_excessive_bools, reason = "each fact is learned by itself")]
 pub(super) struct Trip<'a> {
     pub one: &'a Exchange<'a>,
     /// Whether no crash or partition was in its way when it left.

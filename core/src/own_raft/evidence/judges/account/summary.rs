@@ -4,11 +4,11 @@ use super::complaint::Kind;
 use super::halts::is_of_safety;
 use super::hint::{SECOND, seconds};
 use super::story::Story;
-use super::types::Account;
 use super::words;
 use crate::evidence::finding::{Review, Standing, Statement};
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::docket::say;
+use crate::evidence::report::Account;
 use crate::evidence::run::{Clock, TestRun};
 
 /// The tester's complaint.

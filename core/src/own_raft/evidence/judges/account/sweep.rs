@@ -1,7 +1,7 @@
 //! Goes through a run once, and writes down its story.
 
-use super::messages::is_unread;
-use super::stages::{Follower, Goal, Lead};
+use super::lead::{Follower, Lead};
+use super::stages::Goal;
 use super::story::{Campaign, Challenge, Reign, Sight, Story, term_at};
 use crate::evidence::Variable;
 use crate::evidence::judges::case::{Case, Exchange};
@@ -299,4 +299,13 @@ impl<'a> Sweep<'a> {
             self.story.reigns[lead.reign].needed.get_or_insert(first);
         }
     }
+}
+
+/// Whether a record may be a request between servers, and lacks one of them, its kind or its term.
+fn is_unread(what: &What) -> bool {
+    let What::Sent { from, to, content, .. } = what else { return false };
+    if content.rpc.is_none_or(|rpc| rpc == Rpc::Other) {
+        return from.is_some();
+    }
+    from.is_none() || to.is_none() || content.term.is_none()
 }

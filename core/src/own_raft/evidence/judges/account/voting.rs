@@ -1,12 +1,11 @@
 //! Why elections fail, or do not begin.
 
 use super::blockades;
-use super::hint::{Hint, MS, SECOND, median, most_frequent, ms, seconds};
+use super::hint::{AT_ONCE, Hint, MS, SECOND, Spot, median, most_frequent, ms, seconds};
 use super::leaders::{idle, ignored_term};
 use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
-use super::spots::Spot;
 use super::stages::Stage;
 use super::story::{Campaign, Trip};
 use crate::evidence::Variable;
@@ -16,8 +15,6 @@ use crate::types::NodeId;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The time within which requests that do not wait for each other leave.
-pub(super) const AT_ONCE: u64 = 30 * MS;
 /// An election timeout below this leaves no time for the labs' heartbeats and delays.
 pub(super) const HASTY: u64 = 150 * MS;
 

@@ -7,11 +7,11 @@ use super::hint::{Hint, Mistake, seconds};
 use super::scene::Scene;
 use super::shares::{self, Division};
 use super::stages::{Stage, Stretch};
-use super::types::Account;
 use super::{commands, leaders, mistakes as mistake, replication, unrest, voting, words};
 use crate::evidence::Variable;
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
+use crate::evidence::report::Account;
 
 /// The number of things to try.
 const ADVICE: usize = 3;

@@ -130,7 +130,7 @@ impl Evidence {
                 if let Some(account) =
                     account.as_ref().filter(|_| is_stuck && new.places.is_empty())
                 {
-                    new.places = places::of_advice(self.sources(run), &account.advice);
+                    new.places = picker::of_advice(self.sources(run), &account.advice);
                 }
                 explanations.push(new);
             }

@@ -5,9 +5,9 @@ use super::mistakes::Pick;
 use super::words as why;
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
-use crate::evidence::report::Place;
+use crate::evidence::report::{Advice, Place};
 use crate::evidence::run::Names;
-use crate::evidence::source::{Section, Variable};
+use crate::evidence::source::{Section, Sources, Variable};
 use crate::sentence::{Fact, Word};
 use std::cell::OnceCell;
 
@@ -335,4 +335,20 @@ fn say_of(word: &'static Word, variable: Variable, names: &Names) -> Statement {
         }
     }
     statement
+}
+
+/// The places of an account's advice.
+pub(super) fn of_advice(sources: Sources<'_>, advice: &[Advice]) -> Vec<Place> {
+    let place = |advice: &Advice| {
+        let at = advice.at.clone()?;
+        let function = sources.function_at(&at).map(|function| function.name.clone());
+        Some(Place {
+            at,
+            function,
+            record: advice.record,
+            why: advice.evidence.clone(),
+            is_missing: false,
+        })
+    };
+    advice.iter().filter_map(place).take(PLACES_MAX).collect()
 }

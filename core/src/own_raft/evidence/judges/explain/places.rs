@@ -3,17 +3,16 @@
 use super::code::Code;
 use super::leads::Origin;
 use super::mistakes::{self, Pick};
-use super::picker::{PLACES_MAX, Picker};
+use super::picker::Picker;
 use super::{Inquiry, words as why};
 use crate::check::Property;
 use crate::evidence::finding::Finding;
-use crate::evidence::judges::Advice;
 use crate::evidence::judges::docket::say;
 use crate::evidence::judges::steps::{WrongStep, duties};
 use crate::evidence::judges::{causes, words as judged};
 use crate::evidence::record::{Rpc, StallReason, What};
 use crate::evidence::report::Place;
-use crate::evidence::source::{Sources, Variable};
+use crate::evidence::source::Variable;
 use std::cell::OnceCell;
 
 impl<'a> Inquiry<'a> {
@@ -196,22 +195,6 @@ impl<'a> Inquiry<'a> {
         let function = code.at(&at).and_then(|line| Some(line.function?.name.clone()));
         Place { at, function, record: unlocks.unwrap_or(record), why, is_missing: false }
     }
-}
-
-/// The places of an account's advice.
-pub(super) fn of_advice(sources: Sources<'_>, advice: &[Advice]) -> Vec<Place> {
-    let place = |advice: &Advice| {
-        let at = advice.at.clone()?;
-        let function = sources.function_at(&at).map(|function| function.name.clone());
-        Some(Place {
-            at,
-            function,
-            record: advice.record,
-            why: advice.evidence.clone(),
-            is_missing: false,
-        })
-    };
-    advice.iter().filter_map(place).take(PLACES_MAX).collect()
 }
 
 /// The durable variable that a finding is about.

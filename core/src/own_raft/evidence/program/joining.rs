@@ -1,13 +1,13 @@
 //! Joins a source file to the runs that name places in it.
 
-use super::files::SourceFile;
+use super::outline;
 use super::words::{self, refusal};
-use super::{outline, split_place};
 use crate::encoding::Decoder;
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::Statement;
 use crate::evidence::record::What;
 use crate::evidence::run::TestRun;
+use crate::evidence::source::{SourceFile, split_place};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -96,7 +96,7 @@ impl Evidence {
             return Err(refusal(word, &[("name", &name), ("line", &line)]));
         }
         for (run, file) in joined {
-            self.entries.asides.shelf.join(run, file);
+            self.entries.asides.shelf.join(run.last_line(), file);
         }
         Ok(())
     }

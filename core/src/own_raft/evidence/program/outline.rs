@@ -1,11 +1,11 @@
 //! Finds the functions of a file that has come without a list of them. It knows those that begin
 //! with a keyword, as in Go, Python, Rust and JavaScript, and relies on their indentation.
 
-use super::files::{FUNCTIONS_MAX, Function, SourceFile};
+use crate::evidence::source::{FUNCTIONS_MAX, Function, SourceFile};
 
 /// The words that may come before the keyword.
-const MODIFIERS: [&str; 7] =
-    ["pub ", "pub(crate) ", "pub(super) ", "export ", "default ", "async ", "unsafe "];
+const MODIFIERS: [&str; 6] =
+    ["pub ", "pub(crate) ", "pub(super) ", "export ", "default ", "async "];
 
 /// A function whose end has not been found yet.
 struct Open {

@@ -1,11 +1,11 @@
 //! The values of a server's variables before and after a record, and the record that wrote each.
 
-use super::variable::Variable;
 use crate::evidence::entries::{Entries, Entry};
 use crate::evidence::file::Evidence;
 use crate::evidence::log::{Log, signed};
 use crate::evidence::record::{Record, Role, RoleMark, What};
 use crate::evidence::run::TestRun;
+use crate::evidence::source::Variable;
 use crate::types::NodeId;
 use std::fmt;
 

@@ -32,7 +32,7 @@ pub struct Account {
     /// The record of the finding that is the reason.
     pub explained_by: Option<usize>,
     /// Whether the headline's mistake would cost as much time in any run, whatever came before.
-    pub(super) is_habit: bool,
+    pub(in crate::own_raft::evidence) is_habit: bool,
 }
 
 impl Account {

@@ -1,0 +1,17 @@
+//! Joins the records of a run to the program's [source](super::source): the section and the changes
+//! of each record, and files that come without their trace.
+
+mod changes;
+
+mod joining;
+
+mod outline;
+
+mod sections;
+
+mod words;
+
+pub use changes::{Change, Value, Write};
+pub use joining::SOURCE_MAX;
+pub use words::SOURCE_WORDS;
+pub(super) use words::refusal;
