@@ -97,7 +97,7 @@ test('all that the core says of a hunt has a Chinese text with the same facts', 
       .filter((name) => name.endsWith('.rs'))
       .map((name) => readFileSync(path(folder + name), 'utf8')),
   );
-  const words = sources.join('\n').matchAll(/^ +[A-Z_]+ "((?:class|step|kind|hunt|reached)-[a-z-]+)"\s+"(.*)"/gm);
+  const words = sources.join('\n').matchAll(/^ +[A-Z_]+ "((?:class|step|kind|hunt|reached|layer)-[a-z-]+)"\s+"(.*)"/gm);
   const facts = (texts: readonly (readonly [string, string])[]) =>
     Object.fromEntries(texts.map(([code, text]) => [code, [...new Set(text.match(/\{\w+\}/g))].sort()]));
   expect(facts(Object.entries(HUNT_WORDS))).toEqual(facts([...words].map(([, code = '', text = '']) => [code, text])));
