@@ -295,6 +295,28 @@ fn assert_needs(mistake: &str, complaint: &str, lines: &str, (old, new): (&str, 
 }
 
 #[test]
+fn a_leader_that_backs_up_is_not_said_to_refuse_commands() {
+    let refusals = (1..60).map(|m| {
+        format!(
+            "send t={m}00 m={m} s=0 to=1 rpc=append term=3 prevLogIndex={} prevLogTerm=2 count={m}
+             receive m={m}; answer m={m} term=3 success=false; back m={m};",
+            80 - m
+        )
+    });
+    let log = |term: &str| vec![term; 80].join(",");
+    let lines = format!(
+        "run servers=3 first=0 messages=all; state s=0 term=3 role=leader commit=0 from=1 log=[{}]
+         state s=1 term=3 role=follower commit=0 from=1 log=[{1}]; state s=2 term=3 from=1 log=[{1}]
+         crash s=2; {2} test t=6100 ok=false text=no_agreement",
+        log("2"),
+        log("1"),
+        refusals.collect::<Vec<_>>().concat()
+    );
+    let trace = jsonl(&lines).replace("no_agreement", NO_AGREEMENT);
+    assert!(advises(&trace, "single-steps") && !advises(&trace, "not-accepted"));
+}
+
+#[test]
 fn no_advice_concludes_across_a_crash() {
     let candidate = "state t=10 s=0 term=2 role=candidate";
     let ask = |m| format!("send m={m} s=0 to={m} rpc=vote term=2");

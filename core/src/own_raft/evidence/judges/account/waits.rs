@@ -53,8 +53,12 @@ pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Opti
     };
     account.is_habit = largest <= Stage::Replaced
         || hints.first().is_some_and(|first| HABITS.contains(&first.mistake));
-    // One rare heartbeat among lost messages is no habit.
-    let is_telling = |hint: &Hint| is_restless || hint.mistake != mistake::RARE_HEARTBEATS;
+    // One rare heartbeat among lost messages is no habit. And a trace does not show a command that
+    // was refused, so that is supposed only where nothing else explains the wait.
+    let is_telling = |hint: &Hint| {
+        hint.mistake != mistake::NOT_ACCEPTED
+            && (is_restless || hint.mistake != mistake::RARE_HEARTBEATS)
+    };
     hints.extend(stages[1..].iter().flat_map(of).chain(unrest.clone()).filter(is_telling));
     account.shares = division.shares(scene, largest);
     for hint in &hints {
