@@ -152,7 +152,7 @@ func TestAnExitIsNoPanicInTheTrace(t *testing.T) {
 	}
 	traceOf("exits", "exit").says(`"finding":"exit".*"A server ends the process with the code 3\.`, `"ok":false.*\n$`).lacks("panic").
 		judged().exits(1).says("ends the process with the code 3").lacks("panic")
-	traceOf("index-out-of-range", "panic").says(`"e":"stall","text":"runtime error: index out of range.*"why":"panic"`)
+	traceOf("index-out-of-range", "panic").says(`"e":"stall","ran":\{"raft.go":.*"text":"runtime error: index out of range.*"why":"panic"`)
 }
 
 func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
