@@ -317,6 +317,22 @@ fn a_leader_that_backs_up_is_not_said_to_refuse_commands() {
 }
 
 #[test]
+fn a_gap_is_found_where_no_snapshot_can_fill_it() {
+    let has_gap = |between: &str| {
+        let lines = format!(
+            "start s=0; state s=0 base=1; apply s=0 index=1 text=a; propose s=0 index=2 term=1 text=b
+             {between}; apply s=0 index=3 text=c"
+        );
+        let file = evidence::read(&led(&lines, 100, "out of order")).expect("it is a trace");
+        let review = evidence::review(&file.runs[0], &file.entries);
+        review.violations.iter().any(|found| found.headline.code == "applied-gap")
+    };
+    assert!(has_gap("state s=0 commit=3"));
+    assert!(!has_gap("state s=0 base=2"));
+    assert!(!has_gap("send m=1 s=1 to=0 rpc=snapshot term=1"));
+}
+
+#[test]
 fn no_advice_concludes_across_a_crash() {
     let candidate = "state t=10 s=0 term=2 role=candidate";
     let ask = |m| format!("send m={m} s=0 to={m} rpc=vote term=2");

@@ -1,6 +1,6 @@
 //! All servers apply the same commands, each once and in order (Figure 3).
 
-use super::case::Case;
+use super::case::{Case, Exchange};
 use super::docket::{Docket, say};
 use super::{causes, first_apply, words};
 use crate::check::Property;
@@ -111,6 +111,8 @@ struct Progress {
     /// The snapshots. In some editions of the lab the service may decline one or accept it later,
     /// so the next command may follow any of them.
     snapshots: BTreeSet<i64>,
+    /// The end of its own snapshot, as it has shown it last.
+    base: Option<i64>,
 }
 
 fn in_order(case: &Case<'_>, docket: &mut Docket) {
@@ -132,10 +134,17 @@ fn in_order(case: &Case<'_>, docket: &mut Docket) {
     let is_complete = case.has_lives && case.run.has_all_messages;
     let shows_gaps = is_complete
         && (!case.has_snapshots || case.tells(|what| matches!(what, What::Restored { .. })));
+    // Otherwise a snapshot that is not traced may fill a gap, but only on a server that can have one.
+    let may_carry =
+        |one: &&Exchange<'_>| !one.is(Rpc::Vote) && !one.is(Rpc::PreVote) && !one.is(Rpc::Append);
+    let offered: BTreeSet<_> = case.exchanges.iter().filter(may_carry).map(|one| one.to).collect();
     let mut servers = SortedMap::<NodeId, Progress>::new();
     for (at, what) in case.facts() {
         if let What::Started { server } | What::Crashed { server } = what {
             servers.remove(server);
+        } else if let What::Shown { server, state } = what {
+            let progress = servers.get_or_default(*server);
+            progress.base = state.base.or(progress.base);
         }
         let (What::Applied { server, index, .. } | What::Restored { server, index }) = *what else {
             continue;
@@ -161,11 +170,13 @@ fn in_order(case: &Case<'_>, docket: &mut Docket) {
         if progress.snapshots.range(previous..index).next().is_some() {
             continue;
         }
+        let has_none =
+            progress.base.is_some_and(|base| base <= last.0) && !offered.contains(&server);
         if index <= last.0 && is_complete {
             docket.violation(Property::StateOrder, || explain(words::APPLIED_AGAIN, last));
         } else if index < last.0 && has_failed {
             docket.note_once(words::APPLIED_AGAIN, || explain(words::APPLIED_AGAIN, last));
-        } else if previous > last.0 && shows_gaps {
+        } else if previous > last.0 && (shows_gaps || is_complete && has_none) {
             docket.violation(Property::StateOrder, || explain(words::APPLIED_GAP, last));
         }
     }
