@@ -146,7 +146,7 @@ impl<'a> Reported<'a> {
     }
 }
 
-/// A line that stands in for source which the trace lacks.
+/// The line that is printed instead of an excerpt when the trace has no source.
 fn margin(mark: &Mark<'_>, text: &str) -> Line {
     Line::default().with(paint::FRAME, &format!("{:GUTTER$} | ", "")).with(mark.style, text)
 }

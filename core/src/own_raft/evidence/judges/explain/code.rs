@@ -1,5 +1,5 @@
 //! Reads the lines of a program that ran: which conditions let a statement through, and where their
-//! values come from. It parses no language, and goes by indentation and by names.
+//! values come from. It parses no language, and relies on indentation and names.
 
 use crate::evidence::source::{Function, Section, Sources, split_place};
 

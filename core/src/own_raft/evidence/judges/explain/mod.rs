@@ -143,7 +143,7 @@ impl Evidence {
     }
 }
 
-/// The breaches that a finding stands in for. The first of a promise has those that were only counted.
+/// The number of breaches of a finding. The first finding of a promise includes the unexplained ones.
 fn count(review: &Review, found: &Finding) -> u64 {
     let standing = review.promises.iter().find(|(property, _)| Some(*property) == found.property);
     let mut kept = review.violations.iter().filter(|other| other.property == found.property);

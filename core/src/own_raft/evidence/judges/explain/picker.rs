@@ -46,7 +46,7 @@ pub(super) struct Picker<'a> {
     pub(super) paths: &'a [Section<'a>],
     /// Whether the step removes entries, which it does before it adds any.
     pub(super) removes: bool,
-    /// The line that stands in for the step, once it is known.
+    /// The line that represents the step, once it is known.
     pub(super) anchor: OnceCell<Option<Line<'a>>>,
     pub(super) places: Vec<Place>,
 }
@@ -97,7 +97,7 @@ impl<'a> Picker<'a> {
         first.or(yes).or(writes.last()).copied()
     }
 
-    /// The write, or else the line that stands in for it.
+    /// The write, or else the line that is shown instead.
     fn inner(&self) -> Option<(Line<'a>, &'static Word)> {
         let word = if self.variable == Variable::Reply { why::RESPONDS } else { why::WRITES };
         let own = self.write(self.variable).map(|line| (line, word));
