@@ -56,7 +56,7 @@ export const listingStyles = css`
     min-height: 0;
     padding: 0;
     border: 0;
-    border-radius: 2px;
+    border-radius: calc(var(--round-1) / 2);
     background: none;
     text-decoration: underline dotted var(--faint);
     text-underline-offset: 0.25em;
