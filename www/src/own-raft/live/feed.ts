@@ -1,0 +1,66 @@
+/** What the live screen shows: a run that grows, and the way to act on it. Times are the run's, in ms. */
+import type { BranchView } from '../../engine/engine.ts';
+import type { Saying } from '../joining.ts';
+import type { Recording } from '../recording.ts';
+
+/** A request of a client. */
+export interface FeedCall {
+  /** Counted from 1. */
+  readonly client: number;
+  /** As in the action language, without the client: `put x 1`. */
+  readonly command: string;
+  readonly call: number;
+  /** When it ended; undefined while it waits. */
+  readonly returned?: number | undefined;
+  /** `OK`, a value or an error's name; undefined after its end if nobody knows whether it took effect. */
+  readonly result?: string | undefined;
+}
+
+/** What only a feed can do whose time is virtual. */
+export interface Steering {
+  /** Asks for the run up to a time, and returns at once. With `isStep`, it may stop at the first event before that. */
+  reach(time: number, isStep: boolean): void;
+  /** Whether an order or an action is under way. */
+  readonly isBusy: boolean;
+  /** The finished share of a replay, 0 to 1; undefined if there is none. */
+  readonly progress: number | undefined;
+  readonly branches: readonly BranchView[];
+  readonly branch: number;
+  switchTo(branch: number): Promise<void>;
+  name(branch: number, name: string): void;
+  /** Takes back the last action up to a time. Resolves to its lines and its time; undefined if there is none. */
+  undo(at: number): Promise<{ readonly line: string; readonly time: number } | undefined>;
+  /** Begins again without actions, with the same seed unless another is given. */
+  restart(seed?: number): Promise<void>;
+  readonly seed: number;
+}
+
+export interface Feed {
+  /** Chooses the screen's words: the reader's own code in virtual time, or real servers. */
+  readonly kind: 'program' | 'servers';
+  /** Undefined until the run has begun. Another object is another run or branch; the feed frees the one before. */
+  readonly recording: Recording | undefined;
+  /** The time up to which the run is known. That of real servers moves on even without new lines. */
+  readonly end: number;
+  /** The number of clients that the form offers. */
+  readonly clients: number;
+  /** The requests that the reader has made, oldest first. Another array after each change. */
+  readonly calls: readonly FeedCall[];
+  /** Why the run does not begin or go on. */
+  readonly trouble: Saying | undefined;
+  /** Undefined for real servers: the screen then follows `end`, and pausing stops only the picture. */
+  readonly steering: Steering | undefined;
+  /** The feed calls it after any change but that of `end`. The screen sets it. */
+  onchange: () => void;
+  /** Whether menus and buttons offer a line of the action language. Only its verb may matter. */
+  allows(line: string): boolean;
+  /**
+   * Executes the lines of one action, which name servers as the trace does. `past` is the time that the reader has gone
+   * back to, if any. Resolves to the lines as they were understood, without waiting for the reply to a request; rejects
+   * with a `LabError`, which the console shows.
+   */
+  act(lines: readonly string[], past?: number): Promise<readonly string[]>;
+  /** The trace so far. */
+  trace(): Blob;
+  close(): void;
+}
