@@ -6,7 +6,7 @@ import { fitted } from '../src/cluster/message-glyphs.ts';
 import { ChallengeSession } from '../src/lessons/challenge-session.ts';
 import { ruleText } from '../src/narration/raft-rules.ts';
 import { tallyOf } from '../src/simulation/majority.ts';
-import { areWorking } from '../src/page/calm/steps.ts';
+import { areWorking } from '../src/cluster/steps.ts';
 import { carriedBy, commandOf, isCommitted, storedOn } from '../src/simulation/values.ts';
 import { directed } from './directed.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 
 import { clientItems } from '../src/cluster/menu-items.ts';
 import { wordsOf } from '../src/page/calm/situation.ts';
-import { requestLine } from '../src/page/calm/steps.ts';
+import { requestLine } from '../src/cluster/steps.ts';
 import { columnsOf, lagOf } from '../src/panels/store-columns.ts';
 import { undoAction } from '../src/simulation/command-runner.ts';
 import { storedOn, valueIn } from '../src/simulation/values.ts';

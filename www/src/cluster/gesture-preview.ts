@@ -2,6 +2,7 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
+import { partyName } from '../narration/message-text.ts';
 import type { Scene } from './ring-layout.ts';
 import { carried, destination, isLoop, partedByStroke, type Wish } from './partition-gesture.ts';
 import { partitionSides } from './partition-walls.ts';
@@ -20,15 +21,15 @@ export function gestureText(gesture: Gesture, view: ClusterView, scene: Scene, t
   const wish = wishOf(gesture, view, scene);
   if (wish === undefined) return t(gesture.kind === 'carry' ? 'carry.none' : 'wall.none');
   if (wish.kind === 'heal') return t('carry.heal');
-  const named = wish.sides.map((side) => side.map((id) => `S${id}`).join(' ')).join(' | ');
+  const named = wish.sides.map((side) => side.map((id) => partyName(id, view.first)).join(' ')).join(' | ');
   return t('wall.hint', { sides: named });
 }
 
-export function gestureDrawing(gesture: Gesture, scene: Scene): SVGTemplateResult | typeof nothing {
+export function gestureDrawing(gesture: Gesture, scene: Scene, first?: number): SVGTemplateResult | typeof nothing {
   if (gesture.kind === 'carry') {
     const radius = scene.servers[gesture.server - 1]?.radius ?? 30;
     return svg`<g class="carried" transform="translate(${gesture.at.x} ${gesture.at.y})">
-      <circle r=${radius}></circle><text class="name" y="5">S${gesture.server}</text>
+      <circle r=${radius}></circle><text class="name" y="5">${partyName(gesture.server, first)}</text>
     </g>`;
   }
   const { path } = gesture;

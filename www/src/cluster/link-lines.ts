@@ -1,8 +1,9 @@
 /** The links between servers: a thin visible line each, and a wider one that reacts to the pointer and the keyboard. */
 import { svg, type SVGTemplateResult } from 'lit';
-import type { ClusterView, Cut } from '../engine/frame.ts';
+import type { ClusterView } from '../engine/frame.ts';
 import { pathOf, type Place } from './geometry.ts';
 import type { Translate } from '../i18n/translate.ts';
+import { partyName } from '../narration/message-text.ts';
 import { laneOf, type Scene } from './ring-layout.ts';
 
 /** The visible lines, below everything that moves: from leaders and candidates, and from clients that wait. */
@@ -19,19 +20,19 @@ export function linkLines({ servers, clients }: ClusterView, scene: Scene): read
 }
 
 /** The lines that react. Servers in rows have none: hundreds of links would only be in the way. */
-export function linkHits(scene: Scene, cuts: readonly Cut[], t: Translate): readonly SVGTemplateResult[] {
+export function linkHits(scene: Scene, view: ClusterView, t: Translate): readonly SVGTemplateResult[] {
   return scene.links.filter(({ from, to }) => from.id < to.id).map(
     ({ from: a, to: b }) => svg`<line class="link-hit" role="button" tabindex="-1" aria-haspopup="menu"
-      data-link="${a.id} ${b.id}" aria-label=${nameOf(a, b, cuts, t)}
+      data-link="${a.id} ${b.id}" aria-label=${nameOf(a, b, view, t)}
       x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>`,
   );
 }
 
-function nameOf(a: Place, b: Place, cuts: readonly Cut[], t: Translate): string {
+function nameOf(a: Place, b: Place, { cuts, first }: ClusterView, t: Translate): string {
   const isCut = (from: number, to: number): boolean =>
     cuts.some((cut) => cut.from === from && cut.to === to);
   const [there, back] = [isCut(a.id, b.id), isCut(b.id, a.id)];
-  const names = { a: `S${a.id}`, b: `S${b.id}` };
+  const names = { a: partyName(a.id, first), b: partyName(b.id, first) };
   if (there && back) return t('ring.link.cut', names);
   if (!there && !back) return t('ring.link', names);
   const [from, to] = there ? [names.a, names.b] : [names.b, names.a];

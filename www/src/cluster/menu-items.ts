@@ -1,5 +1,5 @@
 /** The actions on a server, a link, a client or a message, as lines of the action language. Pure. */
-import { leaderOf, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
+import { leaderOf, numberOf, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import type { Params, TextKey } from '../i18n/translate.ts';
 
 export type MenuItem =
@@ -14,10 +14,15 @@ export type MenuItem =
 
 export type MenuPage = 'main' | 'cuts';
 
+/** Its ends are named as in commands. */
+function isCutFrom(view: ClusterView, from: number, to: number): boolean {
+  return view.cuts.some((cut) => numberOf(cut.from, view) === from && numberOf(cut.to, view) === to);
+}
+
 /** The actions on the link between two servers. */
-export function linkItems(view: ClusterView, a: number, b: number): readonly MenuItem[] {
-  const isCut = (from: number, to: number): boolean =>
-    view.cuts.some((cut) => cut.from === from && cut.to === to);
+export function linkItems(view: ClusterView, one: number, other: number): readonly MenuItem[] {
+  const [a, b] = [numberOf(one, view), numberOf(other, view)];
+  const isCut = (from: number, to: number): boolean => isCutFrom(view, from, to);
   const ways = [
     [a, b],
     [b, a],
@@ -71,8 +76,8 @@ export function menuItems(view: ClusterView, id: number, page: MenuPage): readon
   return page === 'main' ? mainItems(view, id) : cutItems(view, id);
 }
 
-function mainItems(view: ClusterView, id: number): readonly MenuItem[] {
-  const server = view.servers[id - 1];
+function mainItems(view: ClusterView, at: number): readonly MenuItem[] {
+  const [server, id] = [view.servers[at - 1], numberOf(at, view)];
   if (server === undefined) return [];
   const action = (label: TextKey, line: string): MenuItem => ({ kind: 'action', label, lines: [line] });
   const items: MenuItem[] = [];
@@ -119,11 +124,12 @@ function cutItems(view: ClusterView, id: number): readonly MenuItem[] {
   const items: MenuItem[] = [{ kind: 'page', label: 'menu.back', page: 'main' }];
   for (const other of view.servers) {
     if (other.id === id) continue;
+    const [a, b] = [numberOf(id, view), numberOf(other.id, view)];
     for (const [from, to] of [
-      [id, other.id],
-      [other.id, id],
+      [a, b],
+      [b, a],
     ] as const) {
-      const cut = view.cuts.some((each) => each.from === from && each.to === to);
+      const cut = isCutFrom(view, from, to);
       items.push({
         kind: 'action',
         label: cut ? 'menu.mend' : 'menu.cut',
@@ -137,8 +143,8 @@ function cutItems(view: ClusterView, id: number): readonly MenuItem[] {
 
 /** An instructive partition for a newcomer: the leader with a minority on one side. */
 export function teachingPartition(view: ClusterView, leader: number | undefined): string {
-  const ids = view.servers.map((server) => server.id);
-  const first = leader ?? ids[0] ?? 1;
+  const ids = view.servers.map((server) => numberOf(server.id, view));
+  const first = numberOf(leader ?? 1, view);
   const minority = Math.max(1, Math.floor((ids.length - 1) / 2));
   const side = Array.from(
     { length: minority },

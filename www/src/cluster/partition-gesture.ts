@@ -1,4 +1,5 @@
 /** Turns a gesture on the cluster into a partition: a wall, a loop, or a dragged server. Pure. */
+import { numberOf, type ClusterView } from '../engine/frame.ts';
 import type { Place, Point } from './geometry.ts';
 import { partedBy } from './partition-walls.ts';
 
@@ -73,8 +74,8 @@ export function carried(server: number, other: number | undefined, sides: Sides)
 }
 
 /** The effect as a command. */
-export function lineOf(wish: Wish): string {
-  return wish.kind === 'heal' ? 'heal' : `partition ${wish.sides.map((side) => side.join(' ')).join(' | ')}`;
+export function lineOf(wish: Wish, view: Pick<ClusterView, 'first'> = {}): string {
+  return wish.kind === 'heal' ? 'heal' : `partition ${wish.sides.map((side) => side.map((id) => numberOf(id, view)).join(' ')).join(' | ')}`;
 }
 
 /** Whether a closed path contains a point: a ray from the point crosses the path an odd number of times. */

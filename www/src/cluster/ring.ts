@@ -144,7 +144,7 @@ export class KvraftRing extends LitElement {
     },
     finish: (gesture) => {
       const wish = wishOf(gesture, this.#view, this.#scene);
-      if (wish !== undefined) signal(this, 'lab-run', { lines: [lineOf(wish)] });
+      if (wish !== undefined) signal(this, 'lab-run', { lines: [lineOf(wish, this.#view)] });
     },
     open: (target, at) => this.#openAt(target, at, true),
     wait: (waits) => signal(this, 'lab-wait', { waits }),
@@ -422,7 +422,7 @@ export class KvraftRing extends LitElement {
         @pointercancel=${() => this.#hand.cancel()}
         @contextmenu=${(event: MouseEvent) => this.acts && this.#hand.context(event)}
       >
-        ${this.acts ? guard([scene, t], () => linkHits(scene, view.cuts, t)) : nothing}
+        ${this.acts ? guard([scene, t], () => linkHits(scene, view, t)) : nothing}
         ${wallLines(scene, view.first, t)}
         <g class="flows" aria-hidden="true"></g>
         <g class="messages" aria-hidden="true"></g>
@@ -447,7 +447,7 @@ export class KvraftRing extends LitElement {
         })}
         ${this.hints ? cutHint(scene) : nothing}
         <g class="names" aria-hidden="true"></g>
-        ${this.gesture === undefined ? nothing : gestureDrawing(this.gesture, scene)}
+        ${this.gesture === undefined ? nothing : gestureDrawing(this.gesture, scene, view.first)}
       </svg>
       ${
         this.menu === undefined
@@ -460,13 +460,14 @@ export class KvraftRing extends LitElement {
   }
 
   #menu(menu: Menu) {
+    const nameOf = (id: number): string => partyName(id, this.#view.first);
     const [name, items] =
       'server' in menu
-        ? [`S${menu.server}`, menuItems(this.#view, menu.server, menu.page)]
+        ? [nameOf(menu.server), menuItems(this.#view, menu.server, menu.page)]
         : 'client' in menu
           ? [`C${menu.client}`, clientItemsOf(this.#view, menu.client, this.values?.key)]
           : 'link' in menu
-            ? [`S${menu.link[0]}–S${menu.link[1]}`, linkItems(this.#view, ...menu.link)]
+            ? [menu.link.map(nameOf).join('–'), linkItems(this.#view, ...menu.link)]
             : [`m${menu.message.id}`, messageItems(menu.message)];
     return actionMenu(name, allowedItems(items, this.allows), this.t, {
       run: (lines) => {
@@ -799,7 +800,7 @@ function clientItemsOf(view: ClusterView, id: number, key: string | undefined): 
 
 function sceneKeyOf(view: ClusterView, size: Size): string {
   const cuts = view.cuts.map((cut) => `${cut.from}-${cut.to}`).join();
-  return `${size.width}×${size.height} ${view.servers.length} ${view.clients.length} ${cuts}`;
+  return `${size.width}×${size.height} ${view.first} ${view.servers.length} ${view.clients.length} ${cuts}`;
 }
 
 /** The same view, with values on its messages. */

@@ -1,13 +1,19 @@
 /** The commands behind the four actions and the suggested next steps. No DOM. */
-import { teachingPartition } from '../../cluster/menu-items.ts';
-import { leaderOf } from '../../engine/frame.ts';
-import type { Lab } from '../../simulation/lab.ts';
-import { inRole, reachesMajority } from '../../simulation/majority.ts';
-import { wordsIn } from '../../simulation/values.ts';
-import { canAgree, type Step } from './situation.ts';
+import type { Engine } from '../engine/engine.ts';
+import { leaderOf, numberOf } from '../engine/frame.ts';
+import type { Step } from '../i18n/calm-texts.ts';
+import type { Lab } from '../simulation/lab.ts';
+import { canAgree, inRole, reachesMajority } from '../simulation/majority.ts';
+import { wordsIn } from '../simulation/values.ts';
+import { teachingPartition } from './menu-items.ts';
+
+/** The part of a run from which commands are made. */
+export interface Acted extends Pick<Lab, 'view' | 'loss' | 'quote'> {
+  readonly engine: Pick<Engine, 'recording'> | undefined;
+}
 
 /** A request as a line. A new client is sent to the leader, because it would first try the servers one by one. */
-export function requestLine(lab: Lab, client: number, verb: string, words: readonly string[]): string {
+export function requestLine(lab: Acted, client: number, verb: string, words: readonly string[]): string {
   const leader = leaderOf(lab.view);
   const first = leader !== undefined && lab.view.clients[client - 1]?.number === 0 ? [`@${leader.id}`] : [];
   return [`c${client}`, verb, ...words.map((word) => lab.quote(word)), ...first].join(' ');
@@ -20,7 +26,7 @@ export function lastKey(recording: string): string | undefined {
 }
 
 /** The commands of a step at this moment, on the reader's key; undefined if it has to wait for a leader. */
-export function linesOf(step: Step, lab: Lab, key?: string): readonly string[] | undefined {
+export function linesOf(step: Step, lab: Acted, key?: string): readonly string[] | undefined {
   const { view, loss, engine } = lab;
   const leader = leaderOf(view);
   const recording = engine?.recording() ?? '';
@@ -29,10 +35,10 @@ export function linesOf(step: Step, lab: Lab, key?: string): readonly string[] |
   const written = [...recording.matchAll(/\b(?:put|append) ("(?:\\.|[^"\\])*"|\S+)/g)];
   const put = `${client} put ${lab.quote(key ?? 'x')} ${written.length + 1}`;
   const heal = view.cuts.length === 0 ? [] : ['heal'];
-  const restart = view.servers.flatMap(({ id, status }) => (status === 'up' ? [] : `${status === 'paused' ? 'resume' : 'restart'} ${id}`));
+  const restart = view.servers.flatMap(({ id, status }) => (status === 'up' ? [] : `${status === 'paused' ? 'resume' : 'restart'} ${numberOf(id, view)}`));
   switch (step) {
     case 'crash':
-      return leader && [`crash ${leader.id}`];
+      return leader && [`crash ${numberOf(leader.id, view)}`];
     case 'cut':
     case 'cut-now':
       // A leader that is cut off already would get the same cut again.
@@ -64,7 +70,7 @@ export function linesOf(step: Step, lab: Lab, key?: string): readonly string[] |
 const SAMPLES: Partial<Record<Step, string>> = { crash: 'crash 1', write: 'put x 1', cut: 'partition 1 | 2' };
 
 /** Commands of the kinds that a step consists of, even if it has to wait. */
-export function samplesOf(step: Step, lab: Lab): readonly string[] {
+export function samplesOf(step: Step, lab: Acted): readonly string[] {
   return linesOf(step, lab) ?? [SAMPLES[step] ?? ''];
 }
 
@@ -74,7 +80,7 @@ export function areWorking(recording: string): boolean {
 }
 
 /** Whether the run has the clients or servers that a step needs. */
-export function isPossible(step: Step, { view }: Lab): boolean {
+export function isPossible(step: Step, { view }: Acted): boolean {
   if (step === 'cut' || step === 'cut-now') return 1 < view.servers.length;
   return 0 < view.clients.length || !['write', 'write-now', 'ask-old', 'read', 'work'].includes(step);
 }

@@ -125,7 +125,7 @@ export interface Cut {
 /** The cluster at one moment. */
 export interface ClusterView {
   readonly now: number;
-  /** In a run that can only be looked at: the number in the name of the first server. Ids always count from 1. */
+  /** In a recorded run: the number in the name of the first server. Ids always count from 1. */
   readonly first?: number;
   readonly servers: readonly ServerNode[];
   readonly clients: readonly ClientNode[];
@@ -310,6 +310,11 @@ export function serversOf(bits: number): readonly number[] {
 /** Whether a set of servers, as bits, contains this one. */
 export function hasBit(bits: number, id: number): boolean {
   return ((bits >>> (id - 1)) & 1) === 1;
+}
+
+/** The number by which texts and commands name a server. */
+export function numberOf(id: number, { first = 1 }: Pick<ClusterView, 'first'>): number {
+  return id + first - 1;
 }
 
 /** The leader: of several servers that believe they lead, the one with the highest term. */

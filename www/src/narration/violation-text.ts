@@ -1,5 +1,5 @@
 /** Violations in the reader's language. The core reports each one as a code with facts, and in English. Pure. */
-import { breachTold, type Translate } from '../i18n/translate.ts';
+import { breachTold, isTextKey, type Translate } from '../i18n/translate.ts';
 import type { Told } from '../i18n/teller.ts';
 
 /** The sentence of a judge, or of the explorer. */
@@ -17,6 +17,11 @@ const WHO: readonly string[] = ['server', 'leader', 'first', 'second', 'candidat
 /** The sentence in the reader's language; the English one if there is no translation. */
 export function breachText({ text, code, facts }: Found, t: Translate): string {
   return (code === undefined ? undefined : breachTold({ code, facts }, t)) ?? text;
+}
+
+export function promiseName(judge: string, t: Translate): string {
+  const key = `judge.${judge}`;
+  return isTextKey(key) ? t(key) : judge;
 }
 
 /** The servers and clients named in the facts, each once. */

@@ -1,4 +1,4 @@
 /** The panels that a first visit shows. They are fetched after the cluster has been drawn. */
 import '../panels/console.ts';
 import '../panels/logs.ts';
-import './calm/digest.ts';
+import '../panels/so-far.ts';

@@ -1,13 +1,12 @@
 /** The headline of the calm screen, with one next step, or a scenario's Back and Next. Its height never depends on its text. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
-import type { Translate } from '../../i18n/translate.ts';
-import { withKey } from '../../ui/actions.ts';
-import { FitText } from '../../ui/fit-text.ts';
-import { shared } from '../../ui/shared.styles.ts';
-import { signal } from '../../ui/view-events.ts';
+import type { Translate } from '../i18n/translate.ts';
+import { withKey } from '../ui/actions.ts';
+import { FitText } from '../ui/fit-text.ts';
+import { shared } from '../ui/shared.styles.ts';
+import { signal } from '../ui/view-events.ts';
 import { headlineStyles } from './headline.styles.ts';
-import type { Step } from './situation.ts';
-import { calmTexts } from './texts.ts';
+import { calmTexts, type Step } from '../i18n/calm-texts.ts';
 
 export interface Headline {
   readonly title: string;
@@ -103,6 +102,7 @@ export class KvraftHeadline extends LitElement {
                 ${calmTexts(t)(`step.${step}`)}
               </button>`
         }
+        <slot></slot>
         <button class="plain why" aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>
           ${t('narrator.why')}
         </button>
@@ -122,7 +122,7 @@ export class KvraftHeadline extends LitElement {
 
   readonly #ask = async (): Promise<void> => {
     const { said } = this;
-    const rules = this.rule === undefined ? await import('../../narration/raft-rules.ts').catch(() => undefined) : undefined;
+    const rules = this.rule === undefined ? await import('../narration/raft-rules.ts').catch(() => undefined) : undefined;
     this.rule = rules && said && { title: said.explained ?? said.title, text: rules.ruleText(said.why ?? '', this.t) };
   };
 }

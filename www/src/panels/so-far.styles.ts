@@ -1,7 +1,7 @@
 import { css } from 'lit';
 
 /** The turning points. */
-export const digestStyles = css`
+export const soFarStyles = css`
   :host {
     display: block;
     position: relative;

@@ -1,17 +1,17 @@
 /** The turning points of the run so far, newest first. It has one tab stop; arrow keys go from line to line. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
-import type { MarkView } from '../../engine/engine.ts';
-import { timeText, type Translate } from '../../i18n/translate.ts';
-import { firstSentence } from '../../simulation/captions.ts';
-import type { Lab } from '../../simulation/lab.ts';
-import { textIn } from '../../simulation/scenario.ts';
-import { commandOf, quotedIfNeeded } from '../../simulation/values.ts';
-import { shared } from '../../ui/shared.styles.ts';
-import { hueOf } from '../../ui/tokens.ts';
-import { signal, stayAt } from '../../ui/view-events.ts';
-import { digestStyles } from './digest.styles.ts';
-import { promiseName } from './situation.ts';
-import { calmTexts } from './texts.ts';
+import type { MarkView, OperationView } from '../engine/engine.ts';
+import { timeText, type Translate } from '../i18n/translate.ts';
+import { promiseName } from '../narration/violation-text.ts';
+import { firstSentence } from '../simulation/captions.ts';
+import type { Lab } from '../simulation/lab.ts';
+import { textIn } from '../simulation/scenario.ts';
+import { commandOf, quotedIfNeeded } from '../simulation/values.ts';
+import { shared } from '../ui/shared.styles.ts';
+import { hueOf } from '../ui/tokens.ts';
+import { signal, stayAt } from '../ui/view-events.ts';
+import { soFarStyles } from './so-far.styles.ts';
+import { calmTexts } from '../i18n/calm-texts.ts';
 
 /** The number of turning points in the list. */
 const TURNS = 12;
@@ -26,17 +26,33 @@ interface Turn {
   readonly index?: number;
 }
 
+/** What has happened up to the current moment, oldest first. */
+export interface Past {
+  readonly marks: readonly MarkView[];
+  readonly calls: readonly Pick<OperationView, 'client' | 'command' | 'returned' | 'result' | 'outcome'>[];
+  readonly captions: readonly { readonly tick: number; readonly text: string }[];
+}
+
 export class KvraftSoFar extends LitElement {
-  static override styles = [shared, digestStyles];
+  static override styles = [shared, soFarStyles];
   #shown: TemplateResult | undefined;
   #key = '';
 
   show(lab: Lab): void {
-    const { view, travel } = lab;
-    const key = `${lab.timeJumpCount} ${lab.language} ${lab.captions.index} ${travel.marks.filter(({ tick }) => tick <= view.now).length} ${view.clientVersion}`;
+    const { engine, view, travel, captions, language, t } = lab;
+    const marks = travel.marks.filter(({ tick }) => tick <= view.now);
+    this.showPast(`${lab.timeJumpCount} ${language} ${captions.index} ${marks.length} ${view.clientVersion}`, t, () => ({
+      marks,
+      calls: view.clients.flatMap(({ id, number }) => (number === 0 ? [] : (engine?.client(id).history.slice(-TURNS) ?? []))),
+      captions: captions.list.slice(0, captions.index + 1).map(({ tick, say }) => ({ tick, text: textIn(say, language) })),
+    }));
+  }
+
+  /** Reads the past only if its key has changed. */
+  showPast(key: string, t: Translate, read: () => Past): void {
     if (key === this.#key) return;
     this.#key = key;
-    this.#shown = this.#draw(lab);
+    this.#shown = this.#draw(read(), t);
     this.requestUpdate();
   }
 
@@ -56,21 +72,18 @@ export class KvraftSoFar extends LitElement {
     buttons[buttons.indexOf(event.target as HTMLButtonElement) + step]?.focus();
   }
 
-  #draw({ engine, view, travel, captions, language, t }: Lab): TemplateResult {
+  #draw({ marks: all, calls, captions }: Past, t: Translate): TemplateResult {
     const say = calmTexts(t);
-    const calls = view.clients.flatMap(({ id, number }) => (number === 0 ? [] : (engine?.client(id).history.slice(-TURNS) ?? [])));
     const replies = calls.flatMap(({ client, command, returned: tick, result, outcome }): Turn[] => {
       if (tick == null || outcome !== 'done') return [];
       const { key, text: value } = commandOf(command);
       const isWritten = key !== undefined && result === 'OK';
       return [{ tick, sign: '✓', text: isWritten ? say('so-far.committed', { c: `C${client}`, value }) : `${value} → ${quotedIfNeeded(result)}` }];
     });
-    const marks = travel.marks.filter(({ tick }) => tick <= view.now).slice(-TURNS);
+    const marks = all.slice(-TURNS);
     // Each cut link has a mark of its own.
     const changes = marks.filter(({ kind }, i) => kind !== 'cut' || marks[i - 1]?.kind !== kind || marks[i - 1]?.tick !== marks[i]?.tick);
-    const told = captions.list
-      .slice(0, captions.index + 1)
-      .map(({ tick, say: texts }, index): Turn => ({ tick, index, sign: String(index + 1), text: firstSentence(textIn(texts, language))[0] }));
+    const told = captions.map(({ tick, text }, index): Turn => ({ tick, index, sign: String(index + 1), text: firstSentence(text)[0] }));
     // Captions tell what the marks would, so only a violation is listed beside them.
     const others = [...changes.flatMap((mark) => turnOf(mark, t) ?? []), ...replies].filter(({ sign }) => told.length === 0 || sign === SIGNS.violation);
     const turns = [...others, ...told].sort((a, b) => a.tick - b.tick).slice(-TURNS - told.length).reverse();

@@ -3,6 +3,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
+import { partyName } from '../narration/message-text.ts';
 import { keysIn, valueIn, valueText } from '../simulation/values.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -97,7 +98,7 @@ export class KvraftStores extends LitElement {
     const lag = isCovered ? 0 : lagOf(server, this.servers ?? []);
     const note = isCovered ? '?' : t(disk.last_index === 0 ? 'stores.no-disk' : 'stores.lost');
     return html`<tr data-store=${id} class=${0 < lag ? 'lags' : ''}>
-      <th scope="row">S${id}${this.#marks(id)}</th>
+      <th scope="row">${partyName(id, this.view?.first)}${this.#marks(id)}</th>
       ${
         isCovered || status === 'crashed'
           ? html`<td class="note" colspan=${keys.length + Number(hasGap) + 1} title=${note}>${note}</td>`

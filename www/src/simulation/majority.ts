@@ -36,6 +36,11 @@ export function reachesMajority(server: ServerNode, view: ClusterView): boolean 
   return server.status === 'up' && needed <= have;
 }
 
+/** Whether any server reaches a majority. */
+export function canAgree(view: ClusterView): boolean {
+  return view.servers.some((each) => reachesMajority(each, view));
+}
+
 /** The running servers with a role, the highest term first. */
 export function inRole(view: ClusterView, role: ServerNode['role']): readonly ServerNode[] {
   return view.servers.filter((each) => each.role === role && each.status === 'up').sort((a, b) => b.term - a.term);

@@ -1,5 +1,6 @@
 /** The screen below its header: the headline, the cluster with its actions, the panels, and the time line. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { actionBar } from '../../cluster/action-bar.ts';
 import { ringKey } from '../../cluster/ring-key.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { Lab } from '../../simulation/lab.ts';
@@ -7,9 +8,9 @@ import { pane, switchBar, tabBar, type PaneParts, type PaneTexts } from '../../u
 import { PANELS, type Panel } from '../../ui/tabs.ts';
 import type { PageState } from '../page-state.ts';
 import type { CalmScreen } from './screen.ts';
-import { repair, type Step } from './situation.ts';
-import { areWorking, isPossible } from './steps.ts';
-import { calmTexts } from './texts.ts';
+import { repair } from './situation.ts';
+import { areWorking, isPossible } from '../../cluster/steps.ts';
+import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
 
 /** The parts that the page gives to the layout. */
 export interface Contents {
@@ -23,13 +24,6 @@ export interface Contents {
   /** The panel of a challenge. */
   readonly guide: unknown;
 }
-
-const ACTIONS = [
-  ['crash', 'M8 1.5a6.5 6.5 0 1 0 .01 0zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6'],
-  ['write', 'M2 14l1-3.8L11.2 2L14 4.8L5.8 13zM9.5 4l2.5 2.5'],
-  ['cut', 'M10 1.5L6 14.5M1 8h3M12 8h3'],
-  ['lose', 'M1 8h5M9 8h.1M12 8h.1M15 8h.1'],
-] as const;
 
 export function calmLayout(
   page: PageState,
@@ -79,16 +73,8 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
   // A double click is one action.
   const press = (step: Step) => (event: MouseEvent) => event.detail < 2 && screen.act(step);
   const isWhole = repair(lab.view) === undefined && lab.loss === 0;
-  const action = ([step, icon]: (typeof ACTIONS)[number]): TemplateResult =>
-    html`<button
-      data-testid="act-${step}"
-      class=${screen.director.pending.includes(step) ? 'pending' : ''}
-      aria-pressed=${step === 'lose' ? 0 < lab.loss : nothing}
-      ?disabled=${isOff(step)}
-      @click=${press(step)}
-    >
-      <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d=${icon}></path></svg>${say(`step.${step}`)}
-    </button>`;
+  const bar = { pending: screen.director.pending, isLossy: 0 < lab.loss, isOff, act: screen.act };
+  const has = (step: Step): boolean => screen.allows(step) && (step !== 'write' || screen.shown.hasStore);
   return html`<section class="scene" id="cluster" aria-label=${t('ring.label')}>
     <h2 class="hidden-text">${t('ring.label')}</h2>
     <div class="picture">
@@ -103,6 +89,6 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
     </div>
     ${screen.choices.has('signs') ? ringKey(t) : nothing}
     ${screen.shown.isTabbed ? nothing : screen.store.form(t)}
-    <div class="actions">${ACTIONS.filter(([step]) => screen.allows(step) && (step !== 'write' || screen.shown.hasStore)).map(action)}</div>
+    ${actionBar({ ...bar, has }, t)}
   </section>`;
 }

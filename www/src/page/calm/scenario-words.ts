@@ -2,8 +2,8 @@
 import { firstSentence } from '../../simulation/captions.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import { textIn } from '../../simulation/scenario.ts';
-import type { Headline } from './headline.ts';
-import { calmTexts } from './texts.ts';
+import type { Headline } from '../../panels/headline.ts';
+import { calmTexts } from '../../i18n/calm-texts.ts';
 
 /** `usual` is the headline without a scenario; `brokenAt` is the tick of the violation that it reports, if it does. */
 export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefined): Headline {

@@ -11,17 +11,17 @@ import { NO_VALUES } from '../../simulation/values.ts';
 import type { ActionRuns } from '../../ui/actions.ts';
 import type { PageState } from '../page-state.ts';
 import { DiagramChoices } from './diagram-choices.ts';
-import type { KvraftSoFar } from './digest.ts';
+import type { KvraftSoFar } from '../../panels/so-far.ts';
 import { Director } from './director.ts';
-import type { Headline, KvraftHeadline } from './headline.ts';
-import './headline.ts';
+import type { Headline, KvraftHeadline } from '../../panels/headline.ts';
+import '../../panels/headline.ts';
 import { requestMarks } from './request-marks.ts';
 import { inScenario } from './scenario-words.ts';
 import { ShownPanels } from './shown-panels.ts';
-import { wordsOf, type Situation, type Step } from './situation.ts';
-import { samplesOf } from './steps.ts';
+import { wordsOf, type Situation } from './situation.ts';
+import { samplesOf } from '../../cluster/steps.ts';
 import { StoreHost } from './store-host.ts';
-import { calmTexts } from './texts.ts';
+import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
 import { ViewChoices } from './view-choices.ts';
 
 /** The bug that is offered to a reader who could not break the correct cluster. */

@@ -5,18 +5,16 @@
 import type { ServerView, ViolationView } from '../../engine/engine.ts';
 import { traitsOf } from '../../engine/event-codes.ts';
 import { leaderOf, type ClientNode, type ClusterView, type ServerNode } from '../../engine/frame.ts';
-import { isTextKey, type Params, type Translate } from '../../i18n/translate.ts';
+import type { Params, Translate } from '../../i18n/translate.ts';
 import { narrate } from '../../narration/event-text.ts';
-import { breachText } from '../../narration/violation-text.ts';
+import { breachText, promiseName } from '../../narration/violation-text.ts';
 import type { Happening } from '../../simulation/event-feed.ts';
-import { countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../../simulation/majority.ts';
-import { calmTexts, type CalmKey } from './texts.ts';
+import { canAgree, countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../../simulation/majority.ts';
+import { calmTexts, type CalmKey, type Named, type Step } from '../../i18n/calm-texts.ts';
 import { commandOf, isCommitted, isMissing, listedKey, quotedIfNeeded, shortened, valueIn, wordsIn, type Values } from '../../simulation/values.ts';
 import type { Wipes } from './dare.ts';
 
-type Named<Key, Before extends string, After extends string = ''> = Key extends `${Before}${infer Name}${After}` ? Name : never;
 export type SituationName = Named<CalmKey, 'now.', '.more'>;
-export type Step = Named<CalmKey, 'step.'>;
 
 export interface Situation {
   readonly name: SituationName;
@@ -61,11 +59,6 @@ export function situationOf(facts: Facts, t: Translate): Situation {
 export function wordsOf({ name, params, more }: Situation, t: Translate): { readonly title: string; readonly more: string } {
   const say = calmTexts(t);
   return { title: say(`now.${name}`, params), more: more ?? say(`now.${name}.more`, params) };
-}
-
-export function promiseName(judge: string, t: Translate): string {
-  const key = `judge.${judge}`;
-  return isTextKey(key) ? t(key) : judge;
 }
 
 const VIOLATIONS: Readonly<Record<string, SituationName>> = {
@@ -232,11 +225,6 @@ function latest(all: Facts, t: Translate): Situation {
   if (event.kind === 'healed') return say('healed', mend ?? 'bug');
   if (event.kind === 'tuned' && 0 < loss) return say('lossy', 'write-now');
   return say(mend === undefined ? 'leads' : 'reduced', 'write-now');
-}
-
-/** Whether any server reaches a majority. */
-export function canAgree(view: ClusterView): boolean {
-  return view.servers.some((each) => reachesMajority(each, view));
 }
 
 export function repair(view: ClusterView): Step | undefined {

@@ -10,7 +10,7 @@ import '../../panels/stores.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { PageState } from '../page-state.ts';
 import type { Director } from './director.ts';
-import { requestLine } from './steps.ts';
+import { requestLine } from '../../cluster/steps.ts';
 
 export class StoreHost {
   readonly #page: PageState;

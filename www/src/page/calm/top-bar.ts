@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../../i18n/translate.ts';
 import { FIND, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
 import type { CalmScreen } from './screen.ts';
-import { calmTexts } from './texts.ts';
+import { calmTexts } from '../../i18n/calm-texts.ts';
 
 export interface BarState extends HeaderState {
   readonly names: boolean;
