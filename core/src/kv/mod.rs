@@ -15,6 +15,10 @@ mod command;
 #[doc(hidden)]
 pub mod rules;
 
+// Public for the command, whose client reads lines as the action language does.
+#[doc(hidden)]
+pub mod words;
+
 mod store;
 
 mod sessions;

@@ -4,9 +4,9 @@
 //! A line stays one line, whatever it contains. Output of several lines is a list of lines.
 
 use anstyle::Style;
-use std::borrow::Cow;
-use std::fmt::Write as _;
 use std::io::{self, Write};
+
+pub use kvraft_core::encoding::printable;
 
 /// The colours, which are those of rustc.
 pub mod paint {
@@ -78,33 +78,4 @@ pub fn complain(line: &str) {
 /// A reader that has closed the output, as `head` does, is no error of this command.
 fn print(mut stream: impl Write, text: &str) {
     let _ = writeln!(stream, "{text}");
-}
-
-/// The text with a space for each tab, and an escape for each other character that a terminal
-/// obeys. The escapes are those of JSON, so a line of JSON keeps its meaning.
-pub fn printable(text: &str) -> Cow<'_, str> {
-    // The first test is much faster, and enough for most texts.
-    if text.bytes().fold(true, |all, byte| all & matches!(byte, b' '..=b'~'))
-        || !text.contains(is_obeyed)
-    {
-        return text.into();
-    }
-    let mut shown = String::new();
-    for c in text.chars() {
-        match c {
-            '\t' => shown.push(' '),
-            '\n' => shown.push_str("\\n"),
-            '\r' => shown.push_str("\\r"),
-            c if is_obeyed(c) => write!(shown, "\\u{:04x}", u32::from(c)).expect("a string grows"),
-            c => shown.push(c),
-        }
-    }
-    shown.into()
-}
-
-/// Whether it is a control character (C0, DEL, C1), a separator of lines, or changes the direction
-/// of the text.
-fn is_obeyed(c: char) -> bool {
-    c.is_control()
-        || matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }

@@ -4,8 +4,10 @@
 //! logs, into which programs print any bytes.
 
 mod binary;
+mod printable;
 
 pub use binary::Binary;
+pub use printable::printable;
 
 use std::borrow::Cow;
 use std::fmt;
