@@ -94,12 +94,14 @@ const PAGE_ARROWS: [(&str, &str); 15] = [
 
 /// Each package of the workspace, with the packages that it may depend on. Dependencies of its
 /// tests count, too.
-const PACKAGES: [(&str, &[&str]); 6] = [
-    // The core depends on itself for its tests, which need another feature.
-    ("core", &["kvraft-core"]),
-    ("core/cli", &["kvraft-core"]),
+const PACKAGES: [(&str, &[&str]); 7] = [
+    // The core depends on itself for its tests, which need another feature, and on the store for
+    // its example.
+    ("core", &["kvraft-core", "kvraft-store"]),
+    ("core/cli", &["kvraft-core", "kvraft-store"]),
+    ("core/store", &["kvraft-core"]),
     ("core/benches/peers", &["kvraft-core"]),
-    ("tests", &["kvraft-core", "kvraft-lab"]),
+    ("tests", &["kvraft-core", "kvraft-lab", "kvraft-store"]),
     ("wasm", &["kvraft-core", "kvraft-tests"]),
     ("wasm/bind", &[]),
 ];

@@ -1,0 +1,24 @@
+//! A small replicated key/value store: the Raft of `kvraft-core` with a real clock, files and
+//! sockets. [`start`] starts a server, and its [`Handle`] takes calls.
+
+mod call;
+
+mod members;
+
+mod options;
+
+mod proposal;
+
+mod status;
+
+mod watcher;
+
+mod handle;
+
+pub use call::{Call, Caller, Condition, Done, Trouble};
+pub use handle::{Handle, Stop, start};
+pub use members::{Change, Member};
+pub use options::Options;
+pub use proposal::Proposal;
+pub use status::{Metrics, Seat, Status};
+pub use watcher::{View, Watcher};

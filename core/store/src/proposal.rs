@@ -1,0 +1,43 @@
+//! What the log of a server contains.
+
+use crate::call::Call;
+use crate::members::Member;
+use kvraft_core::kv::{Command, Op};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// The command type of the store's Raft.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Proposal {
+    /// A write of a client.
+    Write(Arc<Call>),
+    /// The addresses of a server that is about to be added.
+    Addresses(Arc<Member>),
+    /// An entry from a folder of format 2. It is executed by the rules of that time.
+    Format2(Op),
+}
+
+/// The bytes that an entry takes in memory besides its texts, roughly.
+const OVERHEAD: usize = 128;
+
+impl Proposal {
+    /// The command for the store, if there is one.
+    pub fn command(&self) -> Option<&Command> {
+        match self {
+            Self::Write(call) => Some(&call.command),
+            Self::Format2(request) => Some(&request.command),
+            Self::Addresses(_) => None,
+        }
+    }
+
+    /// Approximate size in a log, in bytes.
+    pub fn size(&self) -> usize {
+        self.command().map_or(OVERHEAD, size_of_command)
+    }
+}
+
+/// Approximate size of a command in a log, in bytes.
+pub(crate) fn size_of_command(command: &Command) -> usize {
+    OVERHEAD + command.key().len() + command.values().map(|value| value.len()).sum::<usize>()
+}

@@ -1,0 +1,41 @@
+//! The hook through which others see each step of a server.
+
+use crate::call::{Call, Done, Trouble};
+use crate::proposal::Proposal;
+use kvraft_core::kv::Store;
+use kvraft_core::raft::{Effect, Input, Server};
+use std::sync::Arc;
+
+/// A server between two steps.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct View<'a> {
+    /// Its Raft.
+    pub raft: &'a Server<Proposal>,
+    /// Its keys after entry `raft.last_applied()`, each in one of these stores. Cloning the list
+    /// is cheap, and keeps this state.
+    pub stores: &'a [Arc<Store>],
+}
+
+/// Sees what a server does. Its methods run between the server's steps, so they must not block.
+/// A server without watchers copies nothing for them.
+pub trait Watcher: Send {
+    /// The first thing it sees: the server as it is now.
+    fn begin(&mut self, _view: View<'_>) {}
+
+    /// The server took a step, and is now as in `view`. The effects are about to be carried out; a
+    /// message leaves once the write that it names is [`Input::Persisted`]. There is one input,
+    /// except that proposals which arrive together are one step.
+    fn step(&mut self, view: View<'_>, inputs: &[Input<Proposal>], effects: &[Effect<Proposal>]);
+
+    /// A client has made a call at this server. Each call has another ticket.
+    fn called(&mut self, _ticket: u64, _call: &Call) {}
+
+    /// A call returns to its client. It may have been made before this watcher began.
+    fn returned(&mut self, _ticket: u64, _result: &Result<Done, Trouble>) {}
+
+    /// Whether it has seen enough. It is then dropped.
+    fn is_over(&self) -> bool {
+        false
+    }
+}
