@@ -6,6 +6,7 @@ import { exhibits } from './scripts/plugins/exhibits.mjs';
 import { guides } from './scripts/plugins/guides.mjs';
 import { hints } from './scripts/plugins/hints.mjs';
 import { offline } from './scripts/plugins/offline.mjs';
+import { sandbox } from './scripts/plugins/sandbox.mjs';
 import { searchIndex } from './scripts/plugins/search-index.mjs';
 import { ADDRESSES, SITE, siteUrl } from './scripts/build/site-url.mjs';
 import { slim } from './scripts/plugins/slim.mjs';
@@ -16,7 +17,7 @@ import { tap } from './scripts/plugins/tap.mjs';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), standalone(), galleryStrips(), searchIndex(), siteUrl(), hints(), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), standalone(), galleryStrips(), searchIndex(), siteUrl(), hints(), offline()],
   define: {
     KVRAFT_SITE: JSON.stringify(SITE),
     KVRAFT_RELEASE: JSON.stringify(ADDRESSES.release),

@@ -5,8 +5,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 
 import { buildModule, builtCommand } from '../../www/scripts/test/go.mjs';
+import { compile } from '../../www/src/engine/wasi.ts';
+import { runTest } from '../../www/src/own-raft/sandbox/inside/test-run.ts';
+import { LIMITS, MIB } from '../../www/src/own-raft/sandbox/limits.ts';
 import { openSuite } from '../../www/src/own-raft/wasm/suite.ts';
-import { runTest } from '../../www/src/own-raft/wasm/test-run.ts';
 import { BAD, ENDLESS, give, hunting, PANICKING, PASSING, savedTrace } from './wasm-modules.ts';
 
 const SEEDS = Number(process.env['KVRAFT_SEEDS'] ?? 2);
@@ -24,10 +26,10 @@ function command(module: Buffer, ...options: string[]): { code: number | null; t
 }
 
 async function inNode(module: Buffer, name: string, seed: number): Promise<string> {
-  const suite = await openSuite(new Uint8Array(module));
+  const suite = openSuite(new Uint8Array(module));
   if ('why' in suite) throw new Error(suite.why);
   let trace = '';
-  expect(runTest(suite.compiled, { test: name, seed, module: suite.hash }, (piece) => (trace += piece))).toBeUndefined();
+  expect(runTest(await compile(new Uint8Array(module), LIMITS.memory * MIB), { test: name, seed, module: suite.hash }, (piece) => (trace += piece))).toBeUndefined();
   return trace;
 }
 

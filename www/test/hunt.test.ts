@@ -5,9 +5,10 @@ import { expect, test } from 'vitest';
 import type { CatchView, Shrinking } from '../src/engine/hunt-tools.ts';
 import { GO_FINDINGS } from '../src/i18n/go-findings.ts';
 import { GO_SITUATIONS, HUNT_WORDS } from '../src/i18n/hunt-words.ts';
-import type { Played, RunName } from '../src/own-raft/hunt/orders.ts';
 import { Search, type Example } from '../src/own-raft/hunt/search.ts';
-import type { Unfinished } from '../src/own-raft/node/orders.ts';
+import type { RunName } from '../src/own-raft/sandbox/orders.ts';
+import type { Played } from '../src/own-raft/sandbox/reports.ts';
+import type { Unfinished } from '../src/own-raft/sandbox/trouble.ts';
 import { tapSentence } from '../src/own-raft/tap-sentence.ts';
 
 const path = (name: string): URL => new URL(`../../${name}`, import.meta.url);
@@ -70,8 +71,8 @@ test('a run that the course’s network can produce replaces one that it cannot'
 
 test('a run without a result is neither clean nor a finding', async () => {
   const reach = { reached: [phrase('a restart')], missed: [phrase('a snapshot')] };
-  const search = await searched(3, ({ seed }) => played(undefined, seed === 1 ? { stop: { why: 'time' } } : reach));
-  expect([search.runs, search.groups, search.unfinished]).toEqual([2, [], [{ seed: 1, why: { why: 'time' } }]]);
+  const search = await searched(3, ({ seed }) => played(undefined, seed === 1 ? { stop: { why: 'exited', detail: '2' } } : reach));
+  expect([search.runs, search.groups, search.unfinished]).toEqual([2, [], [{ seed: 1, why: { why: 'exited', detail: '2' } }]]);
   expect([...search.situations].map(([text, { runs }]) => `${text} ${runs}`)).toEqual(['a restart 2', 'a snapshot 0']);
 });
 

@@ -1,13 +1,18 @@
-/** The core with its tools, compiled once and shared by all workers. */
+/** The core with its tools, fetched and compiled once. */
 import wasm from '../../../wasm/pkg/tools/kvraft_tools_bg.wasm?url';
 
+let fetched: Promise<ArrayBuffer> | undefined;
 let compiled: Promise<WebAssembly.Module> | undefined;
 
-/** Compiles the module, which is usually in the browser's cache already. */
+/** The module's bytes, which are usually in the browser's cache already. */
+export function fetchTools(): Promise<ArrayBuffer> {
+  fetched ??= fetch(wasm).then((answer) => (answer.ok ? answer.arrayBuffer() : Promise.reject(new Error(answer.statusText))));
+  fetched.catch(() => (fetched = undefined));
+  return fetched;
+}
+
 export function compileTools(): Promise<WebAssembly.Module> {
-  compiled ??= fetch(wasm)
-    .then((answer) => answer.arrayBuffer())
-    .then((bytes) => WebAssembly.compile(bytes));
-  compiled.catch(() => (compiled = undefined));
+  compiled ??= fetchTools().then((bytes) => WebAssembly.compile(bytes));
+  compiled.catch(() => (compiled = fetched = undefined));
   return compiled;
 }

@@ -1,15 +1,19 @@
 /** A source of runs: it takes a program that was dropped, runs it, and gives the room its trace. */
 import type { Language } from '../i18n/language.ts';
-import type { Quarry } from './hunt/orders.ts';
 import type { Example } from './hunt/search.ts';
-import type { Trouble } from './node/orders.ts';
 import type { Program } from './program.ts';
-import type { Trouble as Stop } from './wasm/runner.ts';
+import type { Ticket } from './wasm/ticket.ts';
+
+/** What repeats a run of a program. */
+export type RunOfProgram = Omit<Ticket, 'module'>;
 
 /** What the room does for a source. */
 export interface SourceHost {
-  /** Reads, judges and shows a trace in place of the one before. It reports its own errors and never rejects. */
-  show(trace: Blob): Promise<void>;
+  /**
+   * Reads, judges and shows a trace in place of the one before. It reports its own errors and never rejects.
+   * `run` is missing if the trace has several runs, or our own servers.
+   */
+  show(trace: Blob, run?: RunOfProgram): Promise<void>;
 }
 
 /**
@@ -18,15 +22,23 @@ export interface SourceHost {
  */
 export interface SourceControls extends HTMLElement {
   language: Language;
+  /** Runs the test that is chosen. */
+  test(): void;
   /** The program for a hunt; `none` if it has no hunt, and undefined if the controls show why it cannot run at all. */
-  quarry(): Promise<Quarry | 'none' | undefined>;
+  quarry(): Program | 'none' | undefined;
   /** Makes a run of the hunt the one that the views show, and that the controls save. */
   showHunted(example: Example): void;
-  /** Why a run of the hunt has no result, as a sentence. */
-  explain(why: Stop | Trouble): string;
 }
 
 export interface RunSource {
   claims(program: Program): boolean;
   open(program: Program, host: SourceHost): SourceControls;
+}
+
+/** What the room does for the editor. */
+export interface EditorHost {
+  /** Runs the text in place of its earlier version. The sandbox must get this very object, to tell the editor of it. */
+  run(program: Program, how: 'live' | 'tests' | 'hunt'): void;
+  stop(): void;
+  close(): void;
 }

@@ -9,7 +9,7 @@ export const nodes = {
   'node.stop': 'Stop',
   'node.save': 'Save trace',
   'node.welcome': 'Choose a test and press Run. Hello checks the protocol; 3A begins the lab. Once the tests pass, press Hunt.',
-  'node.trust': '{name} will run in this browser. Run only code that you trust.',
+  'node.ready': '{name} runs in a sandbox in this browser, without the network.',
   'node.running': 'Running …',
   'node.progress': '{test}, seed {seed}; {passed} passed',
   'node.noted': '{passed} passed, none failed, but the judges have notes. The views show a run for each kind.',
@@ -19,8 +19,4 @@ export const nodes = {
   'node.hunted': 'The views show the hunt’s run with seed {seed}.',
   'node.stopped': 'You stopped the tests; {passed} passed.',
   'node.details': 'Last lines and console output',
-  'node.why.load': '{name} cannot be loaded: {detail}',
-  'node.why.class': '{name} has no class with a method “step” as its default export. Write “export default class Raft”.',
-  'node.why.stuck': '{name} has not responded for {seconds} seconds. Look for an endless loop, also outside the class.',
-  'node.why.worker': 'The tests could not be run. Check the connection, then run again. {detail}',
 } as const;

@@ -9,7 +9,7 @@ export const nodes = {
   'node.stop': '停止',
   'node.save': '保存轨迹',
   'node.welcome': '选择测试，再按“运行”。Hello 检查协议，实验从 3A 开始。测试通过之后，再按“猎错”。',
-  'node.trust': '{name} 将在这个浏览器里运行。请只运行你信任的代码。',
+  'node.ready': '{name} 在这个浏览器的沙箱里运行，不能联网。',
   'node.running': '正在运行……',
   'node.progress': '{test}，种子 {seed}；已通过 {passed} 次',
   'node.noted': '通过 {passed} 次，没有失败，但裁判有提示。每种提示都有一次模拟显示在视图里。',
@@ -19,8 +19,4 @@ export const nodes = {
   'node.hunted': '视图显示的是猎错中种子为 {seed} 的运行。',
   'node.stopped': '你停止了测试；已通过 {passed} 次。',
   'node.details': '最后的输入、输出和控制台内容',
-  'node.why.load': '无法加载 {name}：{detail}',
-  'node.why.class': '{name} 的默认导出不是带有“step”方法的类。请写“export default class Raft”。',
-  'node.why.stuck': '{name} 已有 {seconds} 秒没有响应。请检查是否有死循环，包括类之外的代码。',
-  'node.why.worker': '无法运行测试。请检查网络连接后重新运行。{detail}',
 } as const;

@@ -8,12 +8,15 @@ import { catalog, grouped, type Say } from '../../i18n/translate.ts';
 import { hunt as zhCN } from '../../i18n/zh-cn/hunt.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { commonStyles } from '../common.styles.ts';
-import { WAIT } from '../node/orders.ts';
+import type { Program } from '../program.ts';
+import { authors } from '../sandbox/author.ts';
+import { LIMITS } from '../sandbox/limits.ts';
+import type { RunName } from '../sandbox/orders.ts';
+import { played as shape, type Played } from '../sandbox/reports.ts';
+import { kindOf, Sandbox } from '../sandbox/sandbox.ts';
+import { explain, trouble, type Reason } from '../sandbox/trouble.ts';
 import type { SourceControls } from '../source.ts';
 import { withCode, type Speech } from '../speech.ts';
-import { LIMITS } from '../wasm/limits.ts';
-import { WatchedWorker } from '../watched-worker.ts';
-import type { Played, Quarry, RunName, Setup } from './orders.ts';
 import { panelStyles } from './panel.styles.ts';
 import { Search, type Example, type Group } from './search.ts';
 
@@ -25,7 +28,7 @@ const TRIES = 300;
 /** Such a run is not shrunk, because each try would take many seconds. */
 const isStuck = ({ failure }: Played): boolean => failure?.code === 'waits';
 
-class HuntPanel extends LitElement {
+export class HuntPanel extends LitElement {
   static override properties = { speech: { attribute: false } };
   static override styles = [shared, commonStyles, panelStyles];
 
@@ -55,9 +58,14 @@ class HuntPanel extends LitElement {
   }
 
   readonly #toggle = (): void => {
-    if (this.#running === undefined) void this.#hunt();
-    else this.#running.abort();
+    const program = this.controls.quarry();
+    if (this.#running !== undefined) this.#running.abort();
+    else if (typeof program !== 'object' || authors.get(program)?.runsNewer('hunt') !== true) this.start();
   };
+
+  start(): void {
+    if (this.#running === undefined) void this.#hunt();
+  }
 
   async #hunt(): Promise<void> {
     const running = new AbortController();
@@ -66,7 +74,7 @@ class HuntPanel extends LitElement {
     this.#hasFailed = false;
     this.requestUpdate();
     try {
-      const quarry = await this.controls.quarry();
+      const quarry = this.controls.quarry();
       this.#lacksHunt = quarry === 'none';
       if (typeof quarry === 'object') await this.#searchIn(quarry, running.signal);
     } catch {
@@ -77,18 +85,15 @@ class HuntPanel extends LitElement {
     if (this.isConnected) this.#changed();
   }
 
-  async #searchIn(quarry: Quarry, signal: AbortSignal): Promise<void> {
-    const setup: Setup = { tools: await compileTools(), quarry };
-    const tools = await loadHuntTools(setup.tools);
-    const start = (): Worker => {
-      const worker = new Worker(new URL('./hunt.worker.ts', import.meta.url), { type: 'module' });
-      worker.postMessage(setup);
-      return worker;
-    };
-    const workers = Array.from(
-      { length: Math.max(2, navigator.hardwareConcurrency || 2) },
-      () => new WatchedWorker<RunName, Played>(start, quarry.kind === 'node' ? WAIT : LIMITS.time, signal),
-    );
+  async #searchIn(program: Program, signal: AbortSignal): Promise<void> {
+    const tools = await loadHuntTools(await compileTools());
+    const length = Math.max(2, navigator.hardwareConcurrency || 2);
+    const sandboxes = Array.from({ length }, () => new Sandbox(program, signal));
+    const asking = { shape, wait: kindOf(program) === 'node' ? LIMITS.wait : undefined };
+    const players = sandboxes.map((sandbox) => ({
+      ask: (run: RunName) => sandbox.ask({ job: 'hunt', ...run }, asking),
+    }));
+    authors.get(program)?.begin();
     const shrinking = ({ played }: Example) => tools.shrinking(played.trace, isStuck(played) ? 0 : TRIES);
     const search = new Search(shrinking, this.#changed);
     [this.#search, this.#secondsLeft] = [search, SECONDS];
@@ -101,11 +106,12 @@ class HuntPanel extends LitElement {
       this.requestUpdate();
     }, 250);
     try {
-      await search.run(workers);
+      await search.run(players);
+      if (search.trouble !== undefined) authors.get(program)?.fail(search.trouble);
     } finally {
       this.#seed = search.seed;
       clearInterval(clock);
-      for (const worker of workers) worker.close();
+      for (const sandbox of sandboxes) sandbox.close();
     }
   }
 
@@ -185,16 +191,18 @@ class HuntPanel extends LitElement {
   }
 
   #warning(): TemplateResult | typeof nothing {
-    const [say, { controls }, search] = [this.#say, this, this.#search];
+    const [say, program, search] = [this.#say, this.controls.quarry(), this.#search];
+    const tell = (why: Reason): string =>
+      explain(why, typeof program === 'object' ? program.name : '', this.speech.language);
     if (this.#lacksHunt) {
       return html`<p role="alert">${withCode(say('hunt.old'))} <a href="./kvraft-tap.go" download>${say('hunt.tap')}</a></p>`;
     }
-    const trouble = this.#hasFailed ? ({ kind: 'trouble', why: 'worker', detail: '' } as const) : search?.trouble;
-    if (trouble !== undefined) return html`<p role="alert">${controls.explain(trouble)}</p>`;
+    const failure = this.#hasFailed ? trouble('worker') : search?.trouble;
+    if (failure !== undefined) return html`<p role="alert">${tell(failure)}</p>`;
     const [first] = search?.unfinished ?? [];
     if (search === undefined || first === undefined || this.#running !== undefined) return nothing;
     const facts = { count: search.unfinished.length, seed: String(first.seed) };
-    return html`<p role="alert">${say('hunt.unfinished', facts)} ${controls.explain(first.why)}</p>`;
+    return html`<p role="alert">${say('hunt.unfinished', facts)} ${tell(first.why)}</p>`;
   }
 }
 

@@ -1,8 +1,8 @@
 /** The search of a hunt: it plays seeds on several players, keeps one run for each kind of finding, and shrinks it. */
 import type { CatchView, PhraseView, Shrinking } from '../../engine/hunt-tools.ts';
-import type { Trouble, Unfinished } from '../node/orders.ts';
-import type { Played, RunName } from './orders.ts';
-import type { Trouble as Stop } from '../wasm/runner.ts';
+import type { RunName } from '../sandbox/orders.ts';
+import type { Played } from '../sandbox/reports.ts';
+import type { Reason, Trouble, Unfinished } from '../sandbox/trouble.ts';
 
 /** Plays one run at a time. */
 export interface Player {
@@ -27,6 +27,9 @@ export interface Group {
 /** The seeds below this one have only the faults of the course's network. */
 const GENTLE_SEEDS = 200;
 
+/** The troubles after which another seed may still have a result. */
+const OF_ONE_RUN: readonly Reason['why'][] = ['stuck', 'time', 'output', 'printed'];
+
 const isAlike = (one: CatchView, other: CatchView): boolean => one.kind === other.kind && one.at === other.at;
 
 /** Nobody can dispute a finding with milder faults, and one with fewer decisions is shrunk sooner. */
@@ -44,7 +47,7 @@ export class Search {
   readonly situations = new Map<string, { readonly phrase: PhraseView; runs: number }>();
   remarks: readonly PhraseView[] = [];
   /** The runs without a result. They say nothing for or against the program. */
-  readonly unfinished: { readonly seed: number; readonly why: Stop | Trouble }[] = [];
+  readonly unfinished: { readonly seed: number; readonly why: Reason }[] = [];
   /** Why no run can be played. It ends the search. */
   trouble: Trouble | undefined;
   #isOver = false;
@@ -89,7 +92,7 @@ export class Search {
 
   async #play(run: RunName, player: Player): Promise<Played | Trouble | undefined> {
     const outcome = await player.ask(run);
-    if (outcome.kind === 'ended' || (outcome.kind === 'trouble' && outcome.why === 'stuck')) return outcome;
+    if (outcome.kind === 'ended' || (outcome.kind === 'trouble' && OF_ONE_RUN.includes(outcome.why))) return outcome;
     this.#isStopped = true;
     if (outcome.kind === 'trouble') this.trouble = outcome;
     return undefined;

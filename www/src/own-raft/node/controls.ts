@@ -3,7 +3,6 @@ import { html, LitElement, nothing, type TemplateResult } from 'lit';
 
 import { loadNodeTools } from '../../engine/node-tools.ts';
 import { compileTools } from '../../engine/tools-module.ts';
-import { exportsName } from '../../engine/wasm-sections.ts';
 import { nodes as en } from '../../i18n/en/nodes.ts';
 import { failureText } from '../../i18n/node-failures.ts';
 import { catalog, type Language, type Say } from '../../i18n/translate.ts';
@@ -11,16 +10,16 @@ import { nodes as zhCN } from '../../i18n/zh-cn/nodes.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { HUNT } from '../hunt/name.ts';
-import type { Quarry } from '../hunt/orders.ts';
 import '../hunt/panel.ts';
 import type { Example } from '../hunt/search.ts';
+import { authors } from '../sandbox/author.ts';
+import { kindOf } from '../sandbox/sandbox.ts';
+import { explain, trouble } from '../sandbox/trouble.ts';
 import { sourceStyles } from '../source.styles.ts';
 import type { Program } from '../program.ts';
 import type { RunSource, SourceHost } from '../source.ts';
 import { styles } from './controls.styles.ts';
-import { WAIT, type Outcome, type Position, type Trouble } from './orders.ts';
-import { search } from './search.ts';
-import type { Trouble as Stop } from '../wasm/runner.ts';
+import { search, type Outcome, type Position } from './search.ts';
 
 const GROUPS = ['Raft', 'KV', '3A', '3B', '3C', '3D', '4B', '4C'];
 
@@ -54,22 +53,22 @@ class NodeControls extends LitElement {
     this.#running?.abort();
   }
 
-  async quarry(): Promise<Quarry> {
-    return { kind: 'node', program: this.#program };
+  quarry(): Program {
+    return this.#program;
   }
 
-  showHunted({ seed, played }: Example): void {
+  test(): void {
+    void this.#search();
+  }
+
+  showHunted({ seed, only, played }: Example): void {
     this.#running?.abort();
     this.#running = undefined;
-    const at = { passed: 0, test: HUNT, seed, line: 0, isExact: false };
-    this.#outcome = { kind: 'ended', at, run: played, isClean: false, kinds: 0, printed: played.printed };
-    void this.#host.show(new Blob([played.trace]));
+    const at = { passed: 0, test: HUNT, seed };
+    this.#outcome = { kind: 'ended', at, run: played, isClean: false, kinds: 0 };
+    this.#tellAuthor(this.#outcome);
+    void this.#host.show(new Blob([played.trace]), { test: HUNT, seed, ...(only && { only: only.map(String) }) });
     this.requestUpdate();
-  }
-
-  explain(trouble: Stop | Trouble): string {
-    const { why, detail } = 'kind' in trouble ? trouble : ({ why: 'worker', detail: '' } as const);
-    return this.#say(`node.why.${why}`, { name: this.#program.name, detail, seconds: WAIT });
   }
 
   get #say(): Say<typeof en> {
@@ -77,30 +76,52 @@ class NodeControls extends LitElement {
   }
 
   async #listTests(): Promise<void> {
-    try {
-      this.#tests = (await loadNodeTools(await compileTools())).tests('all').slice(1);
-    } catch {
-      this.#outcome = { kind: 'trouble', why: 'worker', detail: '' };
-    }
+    const tests = await testsNamed('all');
+    if (tests === undefined) this.#outcome = trouble('worker');
+    else this.#tests = tests.slice(1);
     this.requestUpdate();
   }
 
-  async #submit(event: SubmitEvent): Promise<void> {
+  #submit(event: SubmitEvent): void {
     event.preventDefault();
     if (this.#running !== undefined) return this.#running.abort();
-    const form = new FormData(event.target as HTMLFormElement);
+    this.#choose(event);
+    if (authors.get(this.#program)?.runsNewer('tests') !== true) void this.#search();
+  }
+
+  #choose(event: Event): void {
+    if (!(event.currentTarget as HTMLFormElement).checkValidity()) return;
+    const form = new FormData(event.currentTarget as HTMLFormElement);
     chosen = { test: String(form.get('test')), seed: Number(form.get('seed')), seeds: Number(form.get('seeds')), amongOurs: form.has('among') };
+  }
+
+  async #search(): Promise<void> {
+    this.#running?.abort();
     const running = (this.#running = new AbortController());
     this.#at = this.#outcome = undefined;
     this.requestUpdate();
-    const outcome = await search({ ...chosen, program: this.#program }, running.signal, (at) => {
-      if (at.passed !== this.#at?.passed) this.requestUpdate();
+    const wanted = { ...chosen, program: this.#program };
+    const tests = await testsNamed(wanted.test);
+    const progress = (at: Position): void => {
       this.#at = at;
-    });
+      this.requestUpdate();
+    };
+    const outcome = tests === undefined ? trouble('worker') : await search({ ...wanted, tests }, running.signal, progress);
     if (this.#running !== running) return;
-    if (outcome.kind === 'ended') await this.#host.show(new Blob([outcome.run.trace]));
+    this.#tellAuthor(outcome);
+    if (outcome.kind === 'ended') {
+      const isRepeatable = !wanted.amongOurs && outcome.kinds === 0;
+      await this.#host.show(new Blob([outcome.run.trace]), isRepeatable ? { test: outcome.at.test, seed: outcome.at.seed } : undefined);
+    }
     [this.#running, this.#outcome] = [undefined, outcome];
     this.requestUpdate();
+  }
+
+  #tellAuthor(outcome: Outcome): void {
+    const author = authors.get(this.#program);
+    author?.begin();
+    if (outcome.kind === 'ended') author?.hear(outcome.run);
+    else if (outcome.kind === 'trouble') author?.fail(outcome);
   }
 
   protected override render(): TemplateResult {
@@ -117,7 +138,7 @@ class NodeControls extends LitElement {
     const [say, isRunning] = [this.#say, this.#running !== undefined];
     const trace = this.#outcome?.kind === 'ended' ? this.#outcome.run.trace : undefined;
     const option = (name: string, label = name): TemplateResult => html`<option value=${name} ?selected=${name === chosen.test}>${label}</option>`;
-    return html`<form ?novalidate=${isRunning} @submit=${this.#submit}>
+    return html`<form ?novalidate=${isRunning} @submit=${this.#submit} @change=${this.#choose}>
       <label>
         ${say('node.test')}
         <select name="test">
@@ -139,7 +160,7 @@ class NodeControls extends LitElement {
   #status(): string {
     const [say, outcome] = [this.#say, this.#outcome];
     if (this.#running !== undefined) return say('node.running');
-    if (outcome === undefined) return say('node.trust', { name: this.#program.name });
+    if (outcome === undefined) return say('node.ready', { name: this.#program.name });
     if (outcome.kind === 'trouble') return '';
     if (outcome.kind === 'stopped') return say('node.stopped', { passed: this.#at?.passed ?? 0 });
     if (outcome.at.test === HUNT) return say('node.hunted', factsOf(outcome.at));
@@ -150,7 +171,7 @@ class NodeControls extends LitElement {
 
   #warning(): TemplateResult | typeof nothing {
     const outcome = this.#outcome;
-    if (outcome?.kind === 'trouble') return html`<p role="alert">${this.explain(outcome)}</p>`;
+    if (outcome?.kind === 'trouble') return html`<p role="alert">${explain(outcome, this.#program.name, this.language)}</p>`;
     if (outcome?.kind !== 'ended' || outcome.run.failure === undefined || outcome.at.test === HUNT) return nothing;
     const parts = failureText(this.language, outcome.run.failure).split('`');
     return html`<p role="alert">${parts.map((part, at) => (at % 2 === 0 ? part : html`<code>${part}</code>`))}</p>`;
@@ -159,7 +180,7 @@ class NodeControls extends LitElement {
   #details(): TemplateResult | typeof nothing {
     if (this.#outcome?.kind !== 'ended') return nothing;
     const { input, output } = this.#outcome.run.failure ?? {};
-    const text = [input && `> ${input}`, output && `< ${output}`, this.#outcome.printed].filter(Boolean).join('\n');
+    const text = [input && `> ${input}`, output && `< ${output}`, this.#outcome.run.printed].filter(Boolean).join('\n');
     if (text === '') return nothing;
     return html`<details ?open=${input !== undefined && this.#outcome.at.test !== HUNT}>
       <summary>${this.#say('node.details')}</summary>
@@ -168,11 +189,20 @@ class NodeControls extends LitElement {
   }
 }
 
+/** Undefined if the tools cannot be fetched. */
+async function testsNamed(name: string): Promise<readonly string[] | undefined> {
+  try {
+    return (await loadNodeTools(await compileTools())).tests(name);
+  } catch {
+    return undefined;
+  }
+}
+
 const factsOf = ({ test, seed, passed }: Position) => ({ test, seed: String(seed), passed });
 
 customElements.define('kvraft-node-controls', NodeControls);
 
 export const ownNodes: RunSource = {
-  claims: ({ name, bytes }) => /\.m?js$/i.test(name) || exportsName(bytes, 'step'),
+  claims: (program) => kindOf(program) === 'node',
   open: (program, host) => new NodeControls(program, host),
 };

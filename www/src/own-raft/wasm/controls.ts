@@ -5,15 +5,13 @@ import { copyText } from '../../ui/copy.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { HUNT } from '../hunt/name.ts';
-import type { Quarry } from '../hunt/orders.ts';
 import '../hunt/panel.ts';
 import type { Example } from '../hunt/search.ts';
-import type { Trouble as WorkerTrouble } from '../node/orders.ts';
+import { explain, type Reason } from '../sandbox/trouble.ts';
 import { sourceStyles } from '../source.styles.ts';
 import type { Program } from '../program.ts';
 import type { RunSource, SourceHost } from '../source.ts';
-import { LIMITS } from './limits.ts';
-import { runInWorker, type Trouble } from './runner.ts';
+import { runInSandbox } from './runner.ts';
 import { openSuite, type Suite } from './suite.ts';
 import { sayIn } from './texts.ts';
 import { ticketIn, ticketText, type Ticket } from './ticket.ts';
@@ -42,17 +40,18 @@ class WasmControls extends LitElement {
   ];
 
   declare language: Language;
-  readonly #name: string;
+  readonly #program: Program;
   readonly #host: SourceHost;
-  /** It ends when the module is compiled, or refused. */
-  readonly #opening: Promise<Suite | Trouble>;
-  #suite: Suite | undefined;
+  /** Undefined if the file is no module of tests. */
+  readonly #suite: Suite | undefined;
+  /** It ends when there is a ticket, unless the controls have left the page. */
+  readonly #opening: Promise<void>;
   #ticket: Ticket | undefined;
   /** Stops the run that is under way; undefined between runs. */
   #running: AbortController | undefined;
   #trace: Blob | undefined;
   #hasShown = false;
-  #trouble: Trouble | undefined;
+  #trouble: Reason | undefined;
   /** The module that the link names, if this is another one. */
   #wanted: string | undefined;
   #isCopied: boolean | undefined;
@@ -60,10 +59,12 @@ class WasmControls extends LitElement {
   constructor(program: Program, host: SourceHost) {
     super();
     this.language = 'en';
-    this.#name = program.name;
+    this.#program = program;
     this.#host = host;
-    this.#opening = openSuite(program.bytes);
-    void this.#open();
+    const suite = openSuite(program.bytes);
+    if ('why' in suite) this.#trouble = suite;
+    else this.#suite = suite;
+    this.#opening = this.#open();
   }
 
   override disconnectedCallback(): void {
@@ -72,10 +73,15 @@ class WasmControls extends LitElement {
     this.#running = undefined;
   }
 
-  async quarry(): Promise<Quarry | 'none' | undefined> {
-    const suite = await this.#opening;
-    if ('why' in suite) return undefined;
-    return suite.tests.includes(HUNT) ? { kind: 'module', compiled: suite.compiled, hash: suite.hash } : 'none';
+  quarry(): Program | 'none' | undefined {
+    return this.#suite && (this.#suite.tests.includes(HUNT) ? this.#program : 'none');
+  }
+
+  test(): void {
+    const suite = this.#suite;
+    if (suite === undefined || this.#running !== undefined) return;
+    if (this.#ticket === undefined) void this.#opening.then(() => this.#ticket && this.test());
+    else void this.#run(this.#ticket, this.#wanted);
   }
 
   showHunted({ seed, only, played }: Example): void {
@@ -84,29 +90,23 @@ class WasmControls extends LitElement {
     this.#running = this.#wanted = this.#trouble = this.#isCopied = undefined;
     this.#ticket = { test: HUNT, seed, module: this.#suite.hash, ...(only && { only: only.map(String) }) };
     [this.#trace, this.#hasShown] = [new Blob([played.trace]), true];
-    void this.#host.show(this.#trace);
+    void this.#host.show(this.#trace, this.#ticket);
     this.requestUpdate();
   }
 
-  explain(trouble: Trouble | WorkerTrouble): string {
-    const why = 'kind' in trouble ? (trouble.why === 'stuck' ? 'time' : 'worker') : trouble.why;
-    return sayIn(this.language)(`wasm.why.${why}`, { ...LIMITS, detail: 'detail' in trouble ? trouble.detail : '' });
-  }
-
+  /** Only the run that the page's address names begins by itself. */
   async #open(): Promise<void> {
-    const suite = await this.#opening;
+    const suite = this.#suite;
     await this.updateComplete;
-    if (!this.isConnected) return;
-    if ('why' in suite) {
-      this.#trouble = suite;
-      return this.requestUpdate();
-    }
-    this.#suite = suite;
+    if (!this.isConnected || suite === undefined || this.#ticket !== undefined) return;
     const first = { test: suite.tests[0], seed: 0, module: suite.hash };
     const linked = ticketIn(location.hash);
-    if (typeof linked !== 'object') return this.#run(first);
+    if (typeof linked !== 'object') {
+      this.#ticket = first;
+      return this.requestUpdate();
+    }
     const ticket = suite.tests.includes(linked.test) ? { ...linked, module: suite.hash } : first;
-    return this.#run(ticket, linked.module === suite.hash ? undefined : linked.module);
+    void this.#run(ticket, linked.module === suite.hash ? undefined : linked.module);
   }
 
   async #run(ticket: Ticket, wanted?: string): Promise<void> {
@@ -116,8 +116,8 @@ class WasmControls extends LitElement {
     [this.#running, this.#ticket, this.#wanted] = [running, ticket, wanted];
     this.#trace = this.#trouble = this.#isCopied = undefined;
     this.requestUpdate();
-    const { trace, trouble } = await runInWorker({ compiled: this.#suite.compiled, ticket }, running.signal);
-    if (this.#running === running && trace.size > 0) await this.#host.show(trace);
+    const { trace, trouble } = await runInSandbox(this.#program, ticket, running.signal);
+    if (this.#running === running && trace.size > 0) await this.#host.show(trace, ticket);
     if (this.#running !== running) return;
     if (trace.size > 0) [this.#trace, this.#hasShown] = [trace, true];
     [this.#running, this.#trouble] = [undefined, trouble];
@@ -181,7 +181,7 @@ class WasmControls extends LitElement {
 
   #status({ seed: number, module, only }: Ticket): string {
     const [say, seed] = [sayIn(this.language), String(number)];
-    if (this.#isCopied !== undefined) return this.#isCopied ? say('wasm.copied', { name: this.#name }) : say('wasm.uncopied');
+    if (this.#isCopied !== undefined) return this.#isCopied ? say('wasm.copied', { name: this.#program.name }) : say('wasm.uncopied');
     if (this.#running !== undefined) return say('wasm.running', { seed });
     if (this.#trace === undefined) return this.#hasShown ? say('wasm.earlier') : '';
     return say(only === undefined ? 'wasm.done' : 'wasm.shrunk', { seed, module });
@@ -189,7 +189,7 @@ class WasmControls extends LitElement {
 
   #warning(): string | undefined {
     const [say, trouble, wanted] = [sayIn(this.language), this.#trouble, this.#wanted];
-    if (trouble !== undefined) return this.explain(trouble);
+    if (trouble !== undefined) return explain(trouble, this.#program.name, this.language);
     return wanted === undefined ? undefined : say('wasm.link.other', { wanted });
   }
 }

@@ -1,25 +1,23 @@
-/** Opens a module of tests that the tap has built. */
-import { compile, type Compiled } from '../../engine/wasi.ts';
+/** Reads what a module of tests that the tap has built says of itself. Only the sandbox compiles it. */
 import { customSection } from '../../engine/wasm-sections.ts';
 import { HUNT } from '../hunt/name.ts';
-import { LIMITS, MIB } from './limits.ts';
-import type { Trouble } from './runner.ts';
+import { LIMITS, MIB } from '../sandbox/limits.ts';
+import type { Reason } from '../sandbox/trouble.ts';
 import { hashOf, isTest } from './ticket.ts';
 
 export interface Suite {
-  readonly compiled: Compiled;
   readonly hash: string;
   /** The names of the tests, in the order of the source; then `Hunt`, if the module has the hunt. */
   readonly tests: readonly [string, ...string[]];
 }
 
-export async function openSuite(bytes: Uint8Array<ArrayBuffer>): Promise<Suite | Trouble> {
+export function openSuite(bytes: Uint8Array<ArrayBuffer>): Suite | Reason {
   if (bytes.length > LIMITS.module * MIB) return { why: 'large' };
   try {
     const { version, tests, hunt } = JSON.parse(customSection(bytes, 'kvraft-tap') ?? '{}') as Record<string, unknown>;
     const [first, ...others] = version === 1 && Array.isArray(tests) ? [...tests.filter(isTest), ...(hunt === true ? [HUNT] : [])] : [];
     if (first === undefined) return { why: 'tests' };
-    return { compiled: await compile(bytes, LIMITS.memory * MIB), hash: hashOf(bytes), tests: [first, ...others] };
+    return { hash: hashOf(bytes), tests: [first, ...others] };
   } catch (error) {
     return { why: 'invalid', detail: String(error) };
   }

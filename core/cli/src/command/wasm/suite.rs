@@ -1,5 +1,5 @@
-//! A module of tests that the tap has built, and one run of it. `www/src/own-raft/wasm/test-run.ts`
-//! writes the same trace, to the byte.
+//! A module of tests that the tap has built, and one run of it.
+//! `www/src/own-raft/sandbox/inside/test-run.ts` writes the same trace, to the byte.
 
 use super::ticket::{self, Ticket};
 use crate::command::input;

@@ -1,0 +1,65 @@
+/** Makes the nodes of a cluster from a program: objects of its class, or instances of its module. */
+import type { NodeExchange } from '../../../engine/node-tools.ts';
+import { compile, Process } from '../../../engine/wasi.ts';
+import { LIMITS, MIB } from '../limits.ts';
+import type { Setup } from '../orders.ts';
+import type { Fault } from '../reports.ts';
+import { Refusal } from './refusal.ts';
+import { loadScript, type NodeObject } from './script.ts';
+
+/** Takes what the running node writes to its console or its stderr, and what it throws. */
+export interface Listener {
+  readonly print: (text: string) => void;
+  readonly threw: (fault: Fault) => void;
+}
+
+export function loadNodes(setup: Setup, listener: Listener): Promise<NodeExchange> {
+  return /\.wasm$/i.test(setup.name) ? loadModule(setup, listener) : loadClass(setup, listener);
+}
+
+async function loadClass(setup: Setup, { print, threw }: Listener): Promise<NodeExchange> {
+  const script = await loadScript(setup, print);
+  const objects: NodeObject[] = [];
+  return (server, text) => {
+    try {
+      const input = JSON.parse(text) as { line: number; init?: unknown };
+      if (input.init !== undefined) objects[server] = new script.Raft(input.init);
+      const output = objects[server]?.step(input);
+      if (typeof output !== 'object' || output instanceof Promise) return undefined;
+      return JSON.stringify({ line: input.line, ...output });
+    } catch (error) {
+      const { frames, ...fault } = script.describe(error);
+      print(frames);
+      threw(fault);
+      return { reason: fault.text };
+    }
+  };
+}
+
+async function loadModule({ name, bytes }: Setup, { print }: Listener): Promise<NodeExchange> {
+  const compiled = await compile(bytes, LIMITS.nodeMemory * MIB).catch((error: unknown) => {
+    throw new Refusal({ why: 'load', detail: String(error) });
+  });
+  const hasRuntime = WebAssembly.Module.exports(compiled.module).some((each) => each.name === '_initialize');
+  const [encoder, decoder] = [new TextEncoder(), new TextDecoder()];
+  let output = '';
+  const write = (piece: Uint8Array): void => void (output += decoder.decode(piece, { stream: true }));
+  const setup = { arguments: [name], environment: [], seed: 0, outputMax: LIMITS.nodeOutput * MIB, write };
+  const processes: (Process | undefined)[] = [];
+  return (server, line) => {
+    output = '';
+    try {
+      const initializes = hasRuntime && processes[server] === undefined;
+      const node = (processes[server] ??= new Process(compiled, setup));
+      const stop =
+        (initializes ? node.call('_initialize') : undefined) ?? node.call('step', encoder.encode(`${line}\n`));
+      print(node.errors);
+      if (stop === undefined) return output.trimEnd() || undefined;
+      // A node that has ended is of no use to the next run.
+      processes[server] = undefined;
+      return { reason: `${stop.why} (${stop.detail})` };
+    } catch (error) {
+      return { reason: String(error) };
+    }
+  };
+}

@@ -1,0 +1,69 @@
+/** The reader's nodes: they tell the page how far they are, and keep what they print. */
+import type { NodeExchange } from '../../../engine/node-tools.ts';
+import { LIMITS, MIB } from '../limits.ts';
+import type { Setup } from '../orders.ts';
+import type { Fault, Position, Said } from '../reports.ts';
+import { report } from './channel.ts';
+import { loadNodes } from './nodes.ts';
+
+/** The interval between two reports of the position, in ms. */
+const INTERVAL = 100;
+/** The number of prints that are kept, and the characters of each. */
+const PRINTS_MAX = 200;
+const PRINT_MAX = 1000;
+
+export interface WatchedNodes {
+  /** The nodes for a run. They are spared the line at which they are known to get stuck. */
+  inRun(stuckAt: Position | undefined): NodeExchange;
+  /** The nodes for something that is not repeated. They report only that they go on. */
+  outsideRun(): NodeExchange;
+  /** The end of the console of one server, or of all, since the last call. */
+  said(server?: number): Said;
+}
+
+export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
+  /** While the script is loaded, it is no server's turn. */
+  let turn: number | undefined;
+  let prints: { readonly server: number | undefined; readonly text: string }[] = [];
+  let fault: Fault | undefined;
+  let room = LIMITS.nodeOutput * MIB;
+  const print = (text: string): void => {
+    if (text === '' || room < 0) return;
+    room -= text.length;
+    if (room < 0) report({ kind: 'trouble', why: 'printed', detail: '' });
+    // The end of a module's stderr matters most; it comes in one piece.
+    const kept = text.length <= 2 * PRINT_MAX ? text : `${text.slice(0, PRINT_MAX)} … ${text.slice(-PRINT_MAX)}`;
+    if (prints.push({ server: turn, text: kept }) === 10 * PRINTS_MAX) prints = prints.slice(-5 * PRINTS_MAX);
+  };
+  report({ kind: 'running' });
+  const nodes = await loadNodes(setup, { print, threw: (thrown) => void (fault ??= thrown) });
+
+  const watched = (isRun: boolean, stuckAt?: Position): NodeExchange => {
+    let [line, due] = [0, 0];
+    return (server, text) => {
+      line++;
+      const isExact = stuckAt !== undefined && stuckAt.line <= line;
+      if (isExact && stuckAt.isExact) return { seconds: String(LIMITS.wait) };
+      if (isExact || due <= performance.now()) {
+        due = performance.now() + INTERVAL;
+        report({ kind: 'running', at: isRun ? { line, isExact } : undefined });
+      }
+      [turn, room] = [server, LIMITS.nodeOutput * MIB];
+      return nodes(server, text);
+    };
+  };
+  return {
+    inRun: (stuckAt) => watched(true, stuckAt),
+    outsideRun: () => watched(false),
+    said(wanted) {
+      const printed = prints
+        .filter(({ server }) => server === undefined || server === (wanted ?? server))
+        .slice(-PRINTS_MAX)
+        .map(({ server, text }) => (server === undefined ? text : `S${server}: ${text}`))
+        .join('');
+      const said = { printed, fault };
+      [prints, fault] = [[], undefined];
+      return said;
+    },
+  };
+}

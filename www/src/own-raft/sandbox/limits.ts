@@ -1,0 +1,18 @@
+/** What the reader's code may use: sizes in MiB, times in seconds. */
+export const LIMITS = {
+  /** The file of a program. */
+  module: 64,
+  /** The memory of a module of tests, and that of each server of a WebAssembly node. */
+  memory: 1024,
+  nodeMemory: 256,
+  /** The trace of one run or order, and what a node prints for one line. */
+  output: 128,
+  nodeOutput: 8,
+  /** One run or order. */
+  time: 120,
+  /** One line of a node, and the silence of a live module. */
+  wait: 5,
+  liveWait: 20,
+} as const;
+
+export const MIB = 2 ** 20;

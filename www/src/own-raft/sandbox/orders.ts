@@ -1,0 +1,39 @@
+/** What the page tells the sandbox. */
+import type { Ticket } from '../wasm/ticket.ts';
+import type { Position } from './reports.ts';
+
+/** A node is a JavaScript class or a module with `step`; a module has a lab's Go tests. */
+export type Kind = 'node' | 'module';
+
+/** The first message. */
+export interface Setup {
+  readonly kind: Kind;
+  readonly name: string;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+  /** The core with its tools. Browsers pass no compiled module to another origin. */
+  readonly tools: ArrayBuffer;
+}
+
+/** A run of the hunt: its seed, and the decisions that stay on, unless all do. */
+export interface RunName {
+  readonly seed: number;
+  readonly only?: readonly number[] | undefined;
+}
+
+export interface NodeTest {
+  readonly test: string;
+  readonly seed: number;
+  readonly amongOurs: boolean;
+  /** The kinds of notes for which the page has a trace already. */
+  readonly noted: readonly string[];
+  readonly wantsTrace: boolean;
+}
+
+export type Job =
+  | ({ readonly job: 'node-test' } & NodeTest)
+  | { readonly job: 'module-test'; readonly ticket: Ticket }
+  | ({ readonly job: 'hunt' } & RunName)
+  | { readonly job: 'live'; readonly text: string; readonly begins: boolean };
+
+/** `stuckAt` is the last position of an earlier sandbox that was stuck in this job. */
+export type Order = Job & { readonly stuckAt: Position | undefined };

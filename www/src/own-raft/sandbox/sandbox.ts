@@ -1,0 +1,125 @@
+/**
+ * Runs the reader's code in a frame, and ends it at its limits. Code that is stuck can only be ended with its frame,
+ * and the trace is lost with it. But runs of nodes repeat: a second frame finds the exact line, and a third stops
+ * before it, with the server's name and the trace.
+ */
+import * as v from 'valibot';
+
+import { fetchTools } from '../../engine/tools-module.ts';
+import { exportsName } from '../../engine/wasm-sections.ts';
+import type { Program } from '../program.ts';
+import { openFrame } from './frame.ts';
+import { LIMITS, MIB } from './limits.ts';
+import type { Job, Kind, Order, Setup } from './orders.ts';
+import { report, type Position } from './reports.ts';
+import { trouble, type Unfinished } from './trouble.ts';
+
+const ATTEMPTS = 3;
+/** The seconds after which a frame that has not started counts as forbidden. */
+const START_WAIT = 20;
+/** The most reports for one order, and their characters. JSON makes a trace longer. */
+const REPORTS_MAX = 200_000;
+const CHARACTERS_MAX = 2 * LIMITS.output * MIB;
+
+export const kindOf = ({ name, bytes }: Program): Kind =>
+  /\.m?js$/i.test(name) || exportsName(bytes, 'step') ? 'node' : 'module';
+
+export interface Asking<Ended> {
+  /** The shape of the result. */
+  readonly shape: v.GenericSchema<unknown, Ended>;
+  /** The seconds of silence after which the reader's code counts as stuck. Without them, only the whole time counts. */
+  readonly wait?: number | undefined;
+  readonly onPiece?: (text: string) => void;
+}
+
+export class Sandbox {
+  readonly #program: Program;
+  readonly #signal: AbortSignal;
+  #frame: { readonly port: MessagePort; readonly life: AbortController; isReady: boolean } | undefined;
+
+  /** The signal stops the order that is under way, and ends the sandbox for good. */
+  constructor(program: Program, signal: AbortSignal) {
+    this.#program = program;
+    this.#signal = signal;
+    signal.addEventListener('abort', () => this.close());
+  }
+
+  /** One job at a time. It never rejects. After a trouble, the next job gets a new frame. */
+  async ask<Ended extends { readonly kind: 'ended' }>(job: Job, asking: Asking<Ended>): Promise<Ended | Unfinished> {
+    let stuckAt: Position | undefined;
+    const note = (at: Position): void => void (stuckAt = at);
+    for (let attempt = 1; ; attempt++) {
+      const outcome = (await this.#open()) ?? (await this.#attempt({ ...job, stuckAt }, asking, note));
+      if (outcome.kind === 'ended') return outcome;
+      this.close();
+      const isStuck = outcome.kind === 'trouble' && outcome.why === 'stuck';
+      if (!isStuck || stuckAt === undefined || job.job === 'live' || attempt === ATTEMPTS) return outcome;
+    }
+  }
+
+  /** Gives back the frame with its memory. */
+  close(): void {
+    this.#frame?.life.abort();
+    this.#frame = undefined;
+  }
+
+  async #open(): Promise<Unfinished | undefined> {
+    if (this.#frame !== undefined) return undefined;
+    const { name, bytes } = this.#program;
+    if (LIMITS.module * MIB < bytes.length) return trouble('large');
+    const parts = await Promise.all([import('virtual:sandbox-script'), fetchTools()]).catch(() => undefined);
+    if (this.#signal.aborted) return { kind: 'stopped' };
+    if (parts === undefined) return trouble('worker');
+    const [{ script }, tools] = parts;
+    const life = new AbortController();
+    try {
+      this.#frame = { port: openFrame(script, life.signal), life, isReady: false };
+    } catch {
+      return trouble('blocked'); // by Trusted Types
+    }
+    this.#frame.port.postMessage({ kind: kindOf(this.#program), name, bytes, tools } satisfies Setup);
+    return undefined;
+  }
+
+  #attempt<Ended>(order: Order, asking: Asking<Ended>, note: (at: Position) => void): Promise<Ended | Unfinished> {
+    const frame = this.#frame;
+    if (frame === undefined) return Promise.resolve({ kind: 'stopped' });
+    const { shape, wait = Infinity, onPiece } = asking;
+    return new Promise((resolve) => {
+      const listening = new AbortController();
+      const { signal } = listening;
+      let [reports, characters] = [0, 0];
+      let secondsLeft = frame.isReady ? wait : START_WAIT;
+      // Seconds are counted one by one, so that a page that was busy or asleep blames nobody.
+      const clock = setInterval(() => {
+        if (secondsLeft-- === 0) end(frame.isReady ? trouble('stuck', String(wait)) : trouble('blocked'));
+      }, 1000);
+      const deadline = setTimeout(() => end(trouble('time')), LIMITS.time * 1000);
+      const end = (outcome: Ended | Unfinished): void => {
+        clearInterval(clock);
+        clearTimeout(deadline);
+        listening.abort();
+        resolve(outcome);
+      };
+      const hear = ({ data }: MessageEvent<unknown>): void => {
+        if (typeof data !== 'string') return end(trouble('garbled'));
+        characters += data.length;
+        if (REPORTS_MAX < ++reports || CHARACTERS_MAX < characters) return end(trouble('output'));
+        try {
+          const heard = v.parse(report, JSON.parse(data), { abortEarly: true });
+          frame.isReady = true;
+          secondsLeft = heard.kind === 'running' ? wait : Infinity;
+          if (heard.kind === 'running' && heard.at !== undefined) note(heard.at);
+          else if (heard.kind === 'piece') onPiece?.(heard.text);
+          else if (heard.kind === 'trouble') end(heard);
+          else if (heard.kind === 'ended') end(v.parse(shape, heard, { abortEarly: true }));
+        } catch {
+          end(trouble('garbled'));
+        }
+      };
+      frame.port.addEventListener('message', hear, { signal });
+      frame.life.signal.addEventListener('abort', () => end({ kind: 'stopped' }), { signal });
+      frame.port.postMessage(order);
+    });
+  }
+}
