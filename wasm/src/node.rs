@@ -1,4 +1,4 @@
-//! Runs the course's tests and the hunt on nodes that JavaScript provides, for Web Workers.
+//! Runs the course's tests, the hunt and a live cluster on nodes that JavaScript provides, for Web Workers.
 
 use crate::error::{LabError, by_name};
 use crate::evidence::PhraseView;
@@ -7,9 +7,11 @@ use crate::session::to_js;
 use js_sys::{Function, Reflect};
 use kvraft_core::evidence;
 use kvraft_core::hunt::Faults;
-use kvraft_core::node::{AmongOurs, Failure, Hunt, Nodes, Test, failure};
+use kvraft_core::node::{self, AmongOurs, Failure, Hunt, Nodes, Test, failure};
 use kvraft_core::sentence::Sentence;
 use serde::Serialize;
+use std::cell::RefCell;
+use std::rc::Rc;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
@@ -128,6 +130,45 @@ impl NodeHunt {
             missed: missed.into_iter().map(PhraseView::from).collect(),
             remarks: self.0.remarks().iter().map(PhraseView::from).collect(),
         })
+    }
+}
+
+/// A live cluster of nodes.
+#[wasm_bindgen]
+pub struct LiveNodes {
+    cluster: node::LiveNodes<'static>,
+    /// The function of the order that is being done.
+    exchange: Rc<RefCell<Option<Function>>>,
+}
+
+#[wasm_bindgen]
+impl LiveNodes {
+    /// A cluster that waits for the order `begin`.
+    #[wasm_bindgen(constructor)]
+    #[expect(clippy::new_without_default, reason = "only JavaScript calls it")]
+    pub fn new() -> Self {
+        let exchange = Rc::new(RefCell::new(None));
+        let current = Rc::clone(&exchange);
+        let nodes = move |server: u32, line: &str| {
+            let exchange = current.borrow();
+            nodes_of(exchange.as_ref().expect("an order is being done")).exchange(server, line)
+        };
+        Self { cluster: node::LiveNodes::new(nodes), exchange }
+    }
+
+    /// Does an order. Returns the new lines of the trace, and then a line with the time.
+    pub fn order(
+        &mut self,
+        order: &str,
+        #[wasm_bindgen(unchecked_param_type = "NodeExchange")] exchange: &Function,
+    ) -> String {
+        self.exchange.replace(Some(exchange.clone()));
+        self.cluster.order(order)
+    }
+
+    /// What has ended the run.
+    pub fn failure(&self) -> Result<Option<Ts<NodeFailureView>>, JsValue> {
+        self.cluster.failure().map(|one| to_js(&NodeFailureView::from(one.clone()))).transpose()
     }
 }
 

@@ -10,7 +10,7 @@ use crate::types::{ClientId, NodeId, RequestNumber};
 use serde_json::{Value, json};
 
 /// A request as the protocol and a history name it.
-fn to_json(Request { client, number, command }: &Request) -> Value {
+pub fn to_json(Request { client, number, command }: &Request) -> Value {
     let mut request = json!({ "client": client.0, "number": number.0, "op": command.verb(), "key": command.key() });
     if let Some(value) = command.values().next() {
         request["value"] = (**value).into();
@@ -19,8 +19,9 @@ fn to_json(Request { client, number, command }: &Request) -> Value {
 }
 
 impl NodeWorld<'_> {
+    /// Adds clients until there are this many.
     pub fn add_clients(&mut self, count: u32) {
-        for client in (0..count).map(ClientId) {
+        for client in (0..count).skip(self.callers.len()).map(ClientId) {
             let config = ClerkConfig { retry_after: 300, pause: 100, give_up_after: None };
             let clerk = Clerk::new(client, self.all().map(NodeId).collect(), config);
             self.callers.push(Caller { clerk, clock: 0, side: None, call: None, read: None });
@@ -39,6 +40,9 @@ impl NodeWorld<'_> {
                 ClerkEffect::Send { to: NodeId(to), request } => {
                     self.callers[client as usize].call.get_or_insert((request.clone(), self.now));
                     let id = self.trace.send(self.now, None, to, None);
+                    if self.is_live() {
+                        self.trace.add(format_args!(r#""client":{client}"#));
+                    }
                     self.post(id, Cargo::Request { to, request });
                 }
                 ClerkEffect::Return { answer, .. } => self.end_call(client, answer),

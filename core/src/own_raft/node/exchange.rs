@@ -124,9 +124,15 @@ impl NodeWorld<'_> {
         input: fmt::Arguments<'_>,
         occasion: Occasion<'_>,
     ) -> Result<Option<u64>> {
-        ensure(self.lines < LINES_MAX && self.trace.text.len() <= TRACE_MAX, || {
-            Failure::new(failure::RUN_TOO_LONG).with("most", &LINES_MAX).with("bytes", &TRACE_MAX)
-        })?;
+        // A live run ends when its reader wants, and gives its trace away after each order.
+        ensure(
+            (self.lines < LINES_MAX || self.is_live()) && self.trace.text.len() <= TRACE_MAX,
+            || {
+                Failure::new(failure::RUN_TOO_LONG)
+                    .with("most", &LINES_MAX)
+                    .with("bytes", &TRACE_MAX)
+            },
+        )?;
         self.lines += 1;
         let (line, now, random) = (self.lines, self.now, self.random(server, occasion));
         let mut text = String::with_capacity(1000);

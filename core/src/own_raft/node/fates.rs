@@ -1,5 +1,5 @@
 //! What happens to a message: on the course's network, on that network with some faults switched
-//! off, or in a hunt.
+//! off, in a hunt, or live.
 
 use super::decisions::Topic;
 use super::mix::{Mix, one_of};
@@ -14,7 +14,8 @@ use serde_json::json;
 const DELAY_MAX: u64 = 26;
 
 impl NodeWorld<'_> {
-    /// Sends a message on its way. `id` is the number of its request in the trace.
+    /// Sends a message on its way. `id` is the number of its request in the trace, whose last line
+    /// tells that it leaves.
     pub fn post(&mut self, id: u64, cargo: Cargo) {
         let is_linked = self.can_carry(&cargo);
         let mut fate = match &self.mix {
@@ -25,6 +26,9 @@ impl NodeWorld<'_> {
             self.harass(&cargo, &mut fate);
         } else if is_linked && self.network.reliability != Reliability::Reliable {
             self.revise(&cargo, &mut fate);
+        }
+        if self.is_live() {
+            self.trace.add(format_args!(r#""due":{}"#, self.now + fate.delay));
         }
         self.network.send(self.now, Flight { id, cargo, fate });
     }

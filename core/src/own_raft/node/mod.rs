@@ -3,7 +3,8 @@
 //! A *node* is a program that reads a line of JSON and prints a line of JSON. It has no threads, clock,
 //! network or disk: the world here has them all, so a seed decides the whole run. [`Test::run`] runs a
 //! test of the [course](crate::course) on any [`Nodes`], and writes a trace for [`evidence`](crate::evidence).
-//! A [`Hunt`] plays harsher runs of our own. [`Witness`] is this crate's Raft as a node.
+//! A [`Hunt`] plays harsher runs of our own, and [`LiveNodes`] takes the orders of a person. [`Witness`]
+//! is this crate's Raft as a node.
 //!
 //! ```
 //! use kvraft_core::node::{Test, Witnesses};
@@ -41,6 +42,8 @@ mod mix;
 
 mod trace;
 
+mod links;
+
 mod network;
 
 mod ledger;
@@ -63,8 +66,11 @@ mod on_nodes;
 
 mod hunt;
 
+mod live;
+
 pub use crate::course::{Failure, Test, failure};
 pub use hunt::Hunt;
+pub use live::LiveNodes;
 pub use nodes::{LINE_MAX, Nodes};
 pub use run::Run;
 pub use witness::{AmongOurs, Witness, Witnesses};

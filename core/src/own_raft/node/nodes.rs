@@ -23,3 +23,16 @@ impl<F: FnMut(u32, &str) -> Result<String, Failure>> Nodes for F {
         self(server, line)
     }
 }
+
+/// Nodes that a world has only for one run.
+pub struct Lent<'a>(pub &'a mut dyn Nodes);
+
+impl Nodes for Lent<'_> {
+    fn exchange(&mut self, server: u32, line: &str) -> Result<String, Failure> {
+        self.0.exchange(server, line)
+    }
+
+    fn are_mixed(&self) -> bool {
+        self.0.are_mixed()
+    }
+}

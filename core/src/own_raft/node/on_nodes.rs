@@ -28,7 +28,8 @@ impl Test {
         self.run_in(world, seed)
     }
 
-    fn run_in(&self, mut world: NodeWorld<'_>, seed: u64) -> Run {
+    /// Plays the script in a new world.
+    pub(super) fn play_in(&self, world: &mut NodeWorld<'_>, seed: u64) -> Result {
         world.set_network(self.network());
         let every: u16 = if self.clients == 0 { 10 } else { 25 };
         world.snapshot_every = self.has_snapshots().then_some(every.into());
@@ -41,7 +42,11 @@ impl Test {
         // Clients rest between calls, so that a test has about as many operations as in the course.
         let call_chance = 1000 / (2 + self.clients);
         let limits = Limits { snapshots, burst: None, in_churn: 0, call_every: 10, call_chance };
-        let failure = self.play(&mut world, limits, seed).err();
+        self.play(world, limits, seed)
+    }
+
+    fn run_in(&self, mut world: NodeWorld<'_>, seed: u64) -> Run {
+        let failure = self.play_in(&mut world, seed).err();
         let failure = failure.filter(|failure| !world.is_off_script || kind_of(failure).is_some());
         world.end_calls();
         // Persistence is a later part of the lab, also for a node among servers that have it.

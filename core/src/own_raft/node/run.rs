@@ -3,7 +3,7 @@
 use super::failure::{self, Failure};
 use super::world::NodeWorld;
 use crate::sentence::Word;
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// A test or a hunt that was run with one seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,10 +83,10 @@ pub fn kind_of(failure: &Failure) -> Option<&'static str> {
 }
 
 impl NodeWorld<'_> {
-    /// Writes the result. A run with decisions also tells its failure as a finding.
+    /// Writes the result. A live run, and one with decisions, also tells its failure as a finding.
     pub fn trace_result(&mut self, name: &str, failure: Option<&Failure>) {
         let text = failure.map(ToString::to_string).unwrap_or_default();
-        if let Some(failure) = failure.filter(|_| self.decisions.is_some()) {
+        if let Some(failure) = failure.filter(|_| self.decisions.is_some() || self.is_live()) {
             let kind = kind_of(failure).or(look_up(&DEMANDS, failure));
             let is_damage = kind.is_some_and(|kind| kind != "rollback" && kind != "two-leaders");
             self.trace.finding(self.now, kind.unwrap_or(failure.code), is_damage, failure);
@@ -95,15 +95,21 @@ impl NodeWorld<'_> {
         self.trace.object(self.now, "test", &result);
     }
 
-    pub fn into_run(self, name: &str, seed: u64, failure: Option<Failure>) -> Run {
-        let Self { mut trace, now, lines, traffic, servers, reached, .. } = self;
+    /// The first line of the trace.
+    pub fn head(&self, name: &str, seed: u64) -> Value {
         let mut head = json!({
             "e": "run", "version": 1, "test": name, "seed": seed,
-            "servers": servers, "first": 0, "unit": "ms", "nodes": true,
+            "servers": self.servers, "first": 0, "unit": "ms", "nodes": true,
         });
-        if !trace.has_own_kinds {
+        if !self.trace.has_own_kinds {
             head["messages"] = "all".into();
         }
+        head
+    }
+
+    pub fn into_run(self, name: &str, seed: u64, failure: Option<Failure>) -> Run {
+        let head = self.head(name, seed);
+        let Self { mut trace, now, lines, traffic, reached, .. } = self;
         trace.text.insert_str(0, &format!("{head}\n"));
         let rpcs = traffic.requests as u64;
         Run { failure, trace: trace.text, virtual_ms: now, lines, rpcs, reached }

@@ -28,6 +28,12 @@ impl Trace {
         let _ = writeln!(self.text, r#"{{"t":{now},"e":"{event}",{members}}}"#);
     }
 
+    /// Adds members to the last line.
+    pub fn add(&mut self, members: fmt::Arguments<'_>) {
+        self.text.truncate(self.text.len() - "}\n".len());
+        let _ = writeln!(self.text, ",{members}}}");
+    }
+
     /// Writes a line with the members of an object, which has at least one.
     pub fn object(&mut self, now: u64, event: &str, object: &Value) {
         let object = object.to_string();

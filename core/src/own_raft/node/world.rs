@@ -1,13 +1,13 @@
 //! The state of a run, and its time. `exchange.rs` talks to the nodes, `clients.rs` moves the clients,
-//! `on_nodes.rs` runs the course's tests on it, and `hunt/` the hunt.
+//! `on_nodes.rs` runs the course's tests on it, `hunt/` the hunt, and `live/` a person's orders.
 
 use super::decisions::{Decisions, Topic};
 use super::disk::Saved;
-use super::failure::Result;
+use super::failure::{Failure, Result};
 use super::ledger::Ledger;
 use super::mix::Mix;
-use super::network::{Cargo, Flight, Network};
-use super::nodes::Nodes;
+use super::network::{Cargo, Flight, Network, Stop};
+use super::nodes::{Lent, Nodes};
 use super::output::Shown;
 use super::trace::Trace;
 use crate::course::cluster::Traffic;
@@ -17,6 +17,9 @@ use crate::rng::Rng;
 use crate::sentence::Word;
 use std::collections::BTreeMap;
 use std::ops::Range;
+
+/// Ends a test or a hunt at [`NodeWorld::handover`]. No reader sees it.
+pub const HANDED_OVER: &Word = &Word::new("handed-over", "The run goes on live.");
 
 /// What the world knows of one server.
 #[derive(Default)]
@@ -33,6 +36,8 @@ pub struct Machine {
 #[derive(Default)]
 pub struct Memory {
     pub is_up: bool,
+    /// Whether it is frozen: its timer and its messages wait.
+    pub is_paused: bool,
     /// The time at which its timer expires.
     pub timer: Option<u64>,
     /// The variables as it has last shown them.
@@ -71,7 +76,7 @@ pub struct Caller {
 }
 
 pub struct NodeWorld<'a> {
-    pub nodes: &'a mut dyn Nodes,
+    pub nodes: Box<dyn Nodes + 'a>,
     /// The virtual time in ms.
     pub now: u64,
     /// The number of lines that nodes were given.
@@ -106,6 +111,8 @@ pub struct NodeWorld<'a> {
     pub elections: u64,
     /// The number of commands that the hunt has made.
     pub commands: u64,
+    /// The time after which a test or a hunt stops, because a person takes over.
+    pub handover: Option<u64>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -118,6 +125,11 @@ enum Due {
 impl<'a> NodeWorld<'a> {
     /// A world whose servers are connected, and not started yet.
     pub fn new(nodes: &'a mut dyn Nodes, servers: u32, seed: u64) -> Self {
+        Self::owning(Box::new(Lent(nodes)), servers, seed)
+    }
+
+    /// The same with nodes that stay in it.
+    pub fn owning(nodes: Box<dyn Nodes + 'a>, servers: u32, seed: u64) -> Self {
         let rng = Rng::new(seed);
         Self {
             nodes,
@@ -144,7 +156,13 @@ impl<'a> NodeWorld<'a> {
             reached: Vec::new(),
             elections: 0,
             commands: 0,
+            handover: None,
         }
+    }
+
+    /// Whether a person gives the orders.
+    pub fn is_live(&self) -> bool {
+        self.network.links.is_some()
     }
 
     pub fn all(&self) -> Range<u32> {
@@ -239,32 +257,51 @@ impl<'a> NodeWorld<'a> {
 
     /// Handles the next event. Without one until `end`, goes there and returns false.
     pub fn handle_next(&mut self, end: u64) -> Result<bool> {
+        let awake = self.all().filter(|server| !self.memory(*server).is_paused);
         let timers =
-            self.all().filter_map(|server| Some((self.memory(server).timer?, Due::Timer(server))));
+            awake.filter_map(|server| Some((self.memory(server).timer?, Due::Timer(server))));
         let retries = self.callers.iter().filter_map(|Caller { clerk, clock, .. }| {
             Some((clock + clerk.timer()?, Due::Retry(clerk.id().0)))
         });
         let arrival = self.network.next_arrival().map(|time| (time, Due::Arrival));
         let next = timers.chain(retries).chain(arrival).min();
+        let handover = self.handover.filter(|handover| *handover < end);
+        let end = handover.unwrap_or(end);
         let Some((time, due)) = next.filter(|(time, _)| *time <= end) else {
             self.now = end;
-            return Ok(false);
+            return handover.map_or(Ok(false), |_| Err(Failure::new(HANDED_OVER)));
         };
-        self.now = time;
+        // What has waited for a frozen server is overdue.
+        self.now = self.now.max(time);
         match due {
             Due::Timer(server) => self.expire_timer(server)?,
             Due::Retry(client) => self.step_clerk(client, None),
-            Due::Arrival => self.deliver()?,
+            Due::Arrival => self.arrive()?,
         }
         Ok(true)
     }
 
-    fn deliver(&mut self) -> Result {
-        let Some(Flight { id, cargo, fate }) = self.network.take() else { return Ok(()) };
-        if fate.is_lost || !self.can_carry(&cargo) {
+    /// Whether the receiver of a message is a frozen server.
+    pub fn must_wait(&self, cargo: &Cargo) -> bool {
+        cargo.receiver().is_some_and(|server| self.memory(server).is_paused)
+    }
+
+    fn arrive(&mut self) -> Result {
+        let Some((due, flight)) = self.network.take() else { return Ok(()) };
+        let (id, must_wait) = (flight.id, self.must_wait(&flight.cargo));
+        let has_no_room = must_wait && !self.network.has_room_to_wait();
+        if flight.fate.is_lost || !self.can_carry(&flight.cargo) || has_no_room {
             self.trace.message(self.now, "lost", id);
-            return Ok(());
+        } else if must_wait {
+            self.network.stop(Stop::Overdue(due), flight);
+        } else {
+            self.deliver(flight)?;
         }
+        Ok(())
+    }
+
+    /// Gives a message to its receiver, which is up.
+    pub fn deliver(&mut self, Flight { id, cargo, fate }: Flight) -> Result {
         if let Some(number) = fate.decision {
             self.trace.ends(self.now, number);
         }

@@ -7,8 +7,9 @@ mod parts;
 mod adversary;
 
 use super::decisions::{Decisions, Topic};
+use super::failure::Result;
 use super::mix::{self, Mix, one_of};
-use super::nodes::Nodes;
+use super::nodes::{Lent, Nodes};
 use super::run::Run;
 use super::words;
 use super::world::NodeWorld;
@@ -50,6 +51,28 @@ impl Hunt {
 
     /// Plays the run of a seed; with `only`, without all other decisions.
     pub fn run(&self, seed: u64, only: Option<&[u64]>, nodes: &mut dyn Nodes) -> Run {
+        let (mut world, result) = self.play(seed, only, Box::new(Lent(nodes)), None);
+        let failure = result.err();
+        world.end_calls();
+        if !self.has_persistence() {
+            world.trace.omit_writes();
+        }
+        world.trace_result(NAME, failure.as_ref());
+        world.into_run(NAME, seed, failure)
+    }
+
+    pub(super) fn has_persistence(&self) -> bool {
+        self.parts.persistence
+    }
+
+    /// Plays a run to its end, or to the time at which a person takes over.
+    pub(super) fn play<'a>(
+        &self,
+        seed: u64,
+        only: Option<&[u64]>,
+        nodes: Box<dyn Nodes + 'a>,
+        handover: Option<u64>,
+    ) -> (NodeWorld<'a>, Result) {
         let has_clients = self.parts.service && Rng::new(seed).fork(6).chance(500);
         let has_snapshots =
             if has_clients { self.parts.service_snapshots } else { self.parts.snapshots };
@@ -62,8 +85,9 @@ impl Hunt {
         let five = decisions.next(Topic::FiveServers, 0, 0);
         let has_five = decisions.roll(five, 250).is_some();
 
-        let mut world = NodeWorld::new(nodes, if has_five { 5 } else { 3 }, seed);
+        let mut world = NodeWorld::owning(nodes, if has_five { 5 } else { 3 }, seed);
         (world.mix, world.decisions) = (Some(mix.clone()), Some(decisions));
+        world.handover = handover;
         if has_five {
             world.trace.decision(0, five, "five-servers", json!({}));
         }
@@ -77,16 +101,10 @@ impl Hunt {
                 world.trace.decision(0, number, Fault::Snapshot.name(), json!({ "every": every }));
             }
         }
-        let failure = Adversary::new(&mut world, mix)
+        let result = Adversary::new(&mut world, mix)
             .play()
-            .and_then(|()| calm::demand_progress(&mut world, self.parts.log))
-            .err();
-        world.end_calls();
-        if !self.parts.persistence {
-            world.trace.omit_writes();
-        }
-        world.trace_result(NAME, failure.as_ref());
-        world.into_run(NAME, seed, failure)
+            .and_then(|()| calm::demand_progress(&mut world, self.parts.log));
+        (world, result)
     }
 
     /// The faults that were asked for, and that these nodes can have.

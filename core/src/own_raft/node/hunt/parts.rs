@@ -31,11 +31,13 @@ impl Parts {
         let has_entries = |saved: &Saved| !saved.entries().is_empty() || saved.snapshot.is_some();
         let persistence =
             saves(&world, |saved| if log { has_entries(saved) } else { saved.term > 0 });
+        drop(world);
 
         let has_snapshot = |saved: &Saved| saved.snapshot.is_some();
         let (world, _) = calm_run(nodes, 1, Some(EVERY));
         let service = log && world.ledger.is_foreign;
         let service_snapshots = service && saves(&world, has_snapshot);
+        drop(world);
         // This one is last, because a node may end at an input that it does not know.
         let snapshots = log && saves(&calm_run(nodes, 0, Some(EVERY)).0, has_snapshot);
         Self { log, persistence, snapshots, service, service_snapshots }
