@@ -46,7 +46,7 @@ impl EvidenceReader {
     }
 }
 
-fn thrown(error: &ReadError) -> JsValue {
+pub(super) fn thrown(error: &ReadError) -> JsValue {
     let Sentence { template, mut facts } = error.sentence();
     facts.push(("line", Fact::Number(error.line.into())));
     facts.push(("problem", Fact::Other { code: error.code(), template }));
@@ -66,6 +66,10 @@ pub struct ReadingView {
     with_term: u32,
     first_unread: Option<u32>,
     runs: Vec<TestView>,
+    /// What a log calls the servers of its first run, from the first on; empty if by their numbers.
+    ids: Vec<String>,
+    /// Whether each run has lines of only one server, and is no finished test.
+    is_of_one_server: bool,
 }
 
 /// The run of one test.
@@ -117,7 +121,8 @@ pub struct EvidenceFile(Rc<RefCell<Judged>>);
 impl EvidenceFile {
     /// What it was taken for, and its runs.
     pub fn reading(&self) -> Result<Ts<ReadingView>, JsValue> {
-        let Evidence { reading, runs, lines, .. } = &self.0.borrow().file;
+        let file @ Evidence { reading, runs, lines, .. } = &self.0.borrow().file;
+        let is_alone = |run: &TestRun| run.result.is_none() && file.speakers(run).len() == 1;
         to_js(&ReadingView {
             style: reading.style,
             lines: reading.lines,
@@ -126,6 +131,8 @@ impl EvidenceFile {
             with_term: reading.with_term,
             first_unread: reading.first_unread,
             runs: runs.iter().map(TestView::from).collect(),
+            ids: runs.first().map(|run| file.ids(run).to_vec()).unwrap_or_default(),
+            is_of_one_server: !runs.is_empty() && runs.iter().all(is_alone),
         })
     }
 

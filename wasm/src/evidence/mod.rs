@@ -7,6 +7,7 @@ mod file;
 mod judged;
 mod line;
 mod moment;
+mod parts;
 mod report;
 mod review;
 mod run;
@@ -14,6 +15,7 @@ mod source;
 mod story;
 
 pub use self::file::{EvidenceFile, EvidenceReader};
+pub use self::parts::EvidenceParts;
 pub(crate) use self::review::PhraseView;
 pub use self::run::RecordedRun;
 pub(crate) use self::story::CatchView;

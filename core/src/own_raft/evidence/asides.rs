@@ -30,6 +30,10 @@ pub(super) struct Origin {
     pub(super) paths: Range<usize>,
     /// Whether the servers speak the protocol of nodes.
     pub(super) is_of_nodes: bool,
+    /// What a log calls the servers, from the first on; empty if it calls them by their numbers.
+    pub(super) ids: Vec<String>,
+    /// The ids of the servers that print the lines of a library; empty in any other run.
+    pub(super) speakers: Vec<String>,
 }
 
 /// The asides of a file.

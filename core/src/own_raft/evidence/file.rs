@@ -40,7 +40,8 @@ impl Evidence {
 /// What a file was taken for, and how much of it was understood.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
-    /// `trace`, or the style of a text: `dslogs`, `raft-course`, `node-braces`, `etcd`, `any`.
+    /// `trace`, or the style of a text: `dslogs`, `raft-course`, `node-braces`, `etcd`, `hashicorp`,
+    /// `any`.
     pub style: &'static str,
     /// The number of lines that are not empty.
     pub lines: u32,

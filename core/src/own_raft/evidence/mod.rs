@@ -27,6 +27,8 @@ mod log;
 
 mod overview;
 
+mod parts;
+
 mod reader;
 
 pub mod picture;
@@ -60,6 +62,7 @@ pub use judges::{DUTIES, Duty, STEP_WORDS};
 pub use lines::{LINE_KEPT, Lines};
 pub use log::{Log, LogChange};
 pub use overview::{Lead, Overview, Point};
+pub use parts::{Parts, Speakers};
 pub use program::{Change, SOURCE_MAX, SOURCE_WORDS, Value, Write};
 pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};

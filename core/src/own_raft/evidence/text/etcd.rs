@@ -1,7 +1,7 @@
-//! The words of etcd's Raft, which TiKV, TinyKV and many ports share: `3 became leader at term 2`.
+//! The words of etcd's Raft, which raft-rs, TinyKV and many ports share: `3 became leader at term 2`.
 
+use super::ids::Ids;
 use super::meaning::{Event, Meaning};
-use crate::evidence::file::SERVERS_MAX;
 use crate::evidence::record::Role;
 
 /// Whether a line is one that only etcd's Raft prints.
@@ -13,7 +13,7 @@ pub(super) fn is_typical(line: &str) -> bool {
 
 /// Whether a line is a change of role with an id as real servers have it, and no lab.
 pub(super) fn has_own_id(line: &str) -> bool {
-    let is_own = |phrase: Phrase<'_>| phrase.id.len() >= 8 || field(line, "raft_id").is_some();
+    let is_own = |phrase: Phrase<'_>| phrase.id.len() >= 8 || is_of_raft_rs(line);
     line.contains("became ") && Phrase::of(line).is_some_and(is_own)
 }
 
@@ -23,10 +23,19 @@ pub(super) fn is_change_of_role(line: &str) -> bool {
     line.contains("became ") && Phrase::of(line).is_some_and(is_bare)
 }
 
+/// Whether a line has the fields of raft-rs, which follow its words.
+fn is_of_raft_rs(line: &str) -> bool {
+    let (_, fields) = line.split_once(" at term ").unwrap_or_default();
+    field(line, "raft_id").is_some()
+        || fields.contains(", term: ")
+        || fields.contains(", msg type: ")
+}
+
 /// A line that has an id, a verb and `at term`.
 struct Phrase<'a> {
     /// The word before the id.
     before: &'a str,
+    /// Empty if the line has none.
     id: &'a str,
     /// The words from the verb to `at term`.
     words: Vec<&'a str>,
@@ -49,13 +58,14 @@ impl<'a> Phrase<'a> {
         let verbs =
             ["became", "cast", "sent", "received", "rejected", "is", "elected", "lost", "changed"];
         let own = words.split_off(words.iter().rposition(|word| verbs.contains(word))?);
-        let id = named.or_else(|| words.pop()).filter(|id| is_id(id))?;
+        let unnamed = is_of_raft_rs(line).then_some("");
+        let id = named.or(unnamed).or_else(|| words.pop().filter(|id| is_id(id)))?;
         Some(Self { before: words.pop().unwrap_or_default(), id, words: own, term })
     }
 }
 
 fn is_id(word: &str) -> bool {
-    u64::from_str_radix(word, 16).is_ok()
+    u64::from_str_radix(word, 16).is_ok() || word.parse::<u64>().is_ok()
 }
 
 /// The number in a field such as `[raft_id=2]`, `raft_id: 2` or `"raft_id":2`.
@@ -64,73 +74,82 @@ fn field<'a>(line: &'a str, name: &str) -> Option<&'a str> {
     value.split(|c: char| !c.is_ascii_digit()).next().filter(|number| !number.is_empty())
 }
 
-/// The servers of a test.
+/// The id in `newRaft 3 [peers: …]`, which a server prints when it starts.
+fn started(line: &str) -> Option<&str> {
+    let rest = line.split_once("newRaft")?.1;
+    field(line, "raft_id").or_else(|| rest.split(' ').nth(1).filter(|id| is_id(id)))
+}
+
+/// What the lines of a test have said of its servers.
 #[derive(Default)]
-pub(super) struct Ids {
-    /// Their ids as they occur. Empty if each is a digit, which is then the number of its server.
-    known: Vec<String>,
-    /// Whether the lines come from several regions of TiKV, each of which is a Raft group.
+pub(super) struct Log {
+    pub(super) ids: Ids,
+    /// The first region of TiKV that a line names. Each region is a Raft group.
+    region: Option<String>,
     has_regions: bool,
 }
 
-impl Ids {
-    pub(super) fn of(lines: impl Iterator<Item = impl AsRef<str>>) -> Self {
-        let (mut ids, mut first_region) = (Self::default(), None);
-        for line in lines {
-            let Some(phrase) = Phrase::of(line.as_ref()) else { continue };
-            ids.add(phrase.id);
-            if let Some(region) = field(line.as_ref(), "region_id") {
-                ids.has_regions |= first_region.get_or_insert_with(|| region.to_owned()) != region;
-            }
+impl Log {
+    /// Learns the servers from a line. All lines come here before any is read.
+    pub(super) fn learn(&mut self, line: &str, source: &str) {
+        let Some(phrase) = Phrase::of(line) else { return };
+        self.ids.add_speaker(if phrase.id.is_empty() { source } else { phrase.id });
+        if let Some(region) = field(line, "region_id") {
+            self.has_regions |= self.region.get_or_insert_with(|| region.to_owned()) != region;
         }
-        if ids.known.iter().all(|id| id.len() == 1 && id.parse::<u8>().is_ok()) {
-            ids.known.clear();
-        }
-        ids
-    }
-
-    /// Whether the servers count from 1 as their ids occur, so that no other number names one.
-    pub(super) fn are_renumbered(&self) -> bool {
-        !self.known.is_empty()
-    }
-
-    fn add(&mut self, id: &str) {
-        if !self.known.iter().any(|known| known == id) && self.known.len() < SERVERS_MAX as usize {
-            self.known.push(id.to_owned());
-        }
-    }
-
-    fn number(&mut self, id: &str) -> Option<i64> {
-        if !self.are_renumbered() {
-            return id.parse().ok();
-        }
-        self.add(Some(id).filter(|id| is_id(id))?);
-        (1..).zip(&self.known).find(|(_, known)| *known == id).map(|(number, _)| number)
     }
 
     /// The meaning of a line in etcd's words.
-    pub(super) fn read(&mut self, line: &str) -> Option<Meaning> {
+    pub(super) fn read(&mut self, line: &str, source: &str) -> Option<Meaning> {
+        let plain = Meaning { names_group: self.has_regions, ..Meaning::default() };
+        if let Some(id) = started(line).filter(|id| self.ids.speaks(id)) {
+            let (event, role) = (Some(Event::Start), Some(Role::Follower));
+            let term = field(line, " term").or_else(|| field(line, "[term"));
+            let term = term.and_then(|term| term.parse::<u32>().ok()).map(Into::into);
+            return Some(Meaning {
+                server: self.ids.number(id),
+                term,
+                event,
+                role,
+                is_sure: true,
+                ..plain
+            });
+        }
         let phrase = Phrase::of(line)?;
-        let server = self.number(phrase.id)?;
-        let event = match phrase.words[..] {
-            ["became", "leader"] => Some(Event::Role(Role::Leader)),
-            ["became", "candidate"] => Some(Event::Role(Role::Candidate)),
-            ["became", "follower"] => Some(Event::Role(Role::Follower)),
-            ["cast", "MsgVote" | "MsgRequestVote" | "vote", "for", peer] => {
-                self.number(peer).map(Event::Vote)
+        let id = if phrase.id.is_empty() { source } else { phrase.id };
+        let own = self.ids.number(id)?;
+        // Without its own id, nobody can tell which file the ids of its peers mean.
+        let is_peer = |peer: &str| is_id(peer) && !phrase.id.is_empty();
+        // What is said of a server counts only if its own lines are missing.
+        let is_silent = |peer: &str| is_peer(peer) && !self.ids.speaks(peer);
+        let (server, event) = match phrase.words[..] {
+            ["became", "leader"] => (own, Some(Event::Role(Role::Leader))),
+            ["became", "candidate"] => (own, Some(Event::Role(Role::Candidate))),
+            ["became", "follower"] => (own, Some(Event::Role(Role::Follower))),
+            ["cast", "MsgVote" | "MsgRequestVote" | "vote", "for", peer]
+                if is_peer(peer) && !line.contains("PreVote") =>
+            {
+                (own, self.ids.number(peer).map(Event::Vote))
             }
-            _ => None,
+            ["elected", "leader", peer] | ["changed", "leader", .., peer] if is_silent(peer) => {
+                (self.ids.number(peer)?, Some(Event::Role(Role::Leader)))
+            }
+            ["received", "MsgVoteResp", "from", peer] if peer == id || is_silent(peer) => {
+                (self.ids.number(peer)?, Some(Event::Vote(own)))
+            }
+            _ => (own, None),
         };
-        // TiKV has the same words for a vote and a pre-vote.
+        // raft-rs has the same words for a vote and a pre-vote, and tells them apart in a field.
         let is_sure = matches!(event, Some(Event::Role(Role::Leader) | Event::Vote(_)))
-            && !phrase.words.contains(&"vote");
+            && (!phrase.words.contains(&"vote") || line.contains("MsgRequestVote"))
+            && !id.is_empty();
         Some(Meaning {
             server: Some(server),
             term: Some(phrase.term.into()),
             event,
             is_sure,
-            names_group: self.has_regions,
-            ..Meaning::default()
+            has_true_term: line.contains("logterm") || line.contains("MsgVoteResp"),
+            ..plain
         })
     }
 }

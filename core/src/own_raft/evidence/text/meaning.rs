@@ -18,6 +18,10 @@ pub(super) struct Meaning {
     pub event: Option<Event>,
     /// Whether server, term and event can be read in only one way.
     pub is_sure: bool,
+    /// Whether its term is known to be that of its event, because a library has printed it.
+    pub has_true_term: bool,
+    /// The joined file that it comes from, by a fingerprint of its name; 0 in a log that is not joined.
+    pub file: u64,
     /// Whether the line speaks of groups or shards.
     pub names_group: bool,
     /// Why a line that was sure by itself no longer is.

@@ -6,11 +6,16 @@
 //! other, and only what is left beyond doubt reaches the judges.
 
 mod beside;
+mod calendar;
 mod complaint;
 mod dictionary;
 mod etcd;
 mod frame;
 mod general;
+mod hashicorp;
+mod ids;
+mod joined;
+mod library;
 mod marks;
 mod meaning;
 mod printed;
@@ -24,18 +29,21 @@ mod trust;
 mod wrapped;
 
 pub(super) use beside::add_results;
+pub(super) use joined::{join, place_of};
 pub use sniff::is_log;
 pub(crate) use sniff::is_test_output;
 pub(super) use trust::Cluster;
 pub(super) use wrapped::Unwrapper;
 
 use super::apply_error::ApplyError;
+use super::asides::Origin;
 use super::entries::Entries;
 use super::file::{Evidence, SERVERS_MAX};
 use super::lines::Lines;
 use super::record::What;
 use super::run::TestRun;
 use super::usage::{Doubt, Use};
+use crate::hash::fingerprint;
 use frame::{Frame, Section};
 use meaning::{Event, Meaning};
 use printed::Printed;
@@ -72,6 +80,7 @@ pub(super) fn read(mut lines: Lines, told: Cluster) -> Evidence {
                 log.reading.first_unread.get_or_insert(*line);
             }
         }
+        log.entries.asides.add_origin(run.first_line(), test.origin);
         log.runs.push(run);
     }
     lines.set_uses(uses);
@@ -89,12 +98,13 @@ fn use_of(run: &TestRun, line: u32, meaning: &Meaning) -> Use {
     }
 }
 
-/// The lines of one test that are not empty. The lists have the same length.
+/// The lines of one test that are not empty. The three lists have the same length.
 #[derive(Default)]
 struct Test {
     numbers: Vec<u32>,
     stamps: Vec<Option<Stamp>>,
     meanings: Vec<Meaning>,
+    origin: Origin,
 }
 
 impl Test {
@@ -104,8 +114,10 @@ impl Test {
         style: Style,
         frame: &Frame,
     ) -> Self {
-        let of_etcd = numbers.clone().take_while(|_| style == Style::Etcd);
-        let mut ids = etcd::Ids::of(of_etcd.map(|number| printed.get(number)));
+        let mut library = style.library();
+        if let Some(library) = &mut library {
+            numbers.clone().for_each(|at| library.learn(&printed.get(at), &printed.source(at)));
+        }
         let mut test = Self::default();
         for number in numbers {
             let line = printed.get(number);
@@ -116,16 +128,29 @@ impl Test {
                 (None, ApplyError::of(&line).map(Meaning::from).unwrap_or_default())
             } else {
                 let (stamp, words) = time::split(&line);
-                let mut meaning = style.read(words, &mut ids);
+                let source = library.as_ref().map(|_| printed.source(number)).unwrap_or_default();
+                let mut meaning = style.read(words, &source, library.as_mut());
                 // Text in a code page is lost, and with it perhaps a "not".
                 meaning.require(!line.contains("\u{fffd}\u{fffd}"), Doubt::Wording);
-                (stamp.or_else(|| printed.stamp(number)), meaning)
+                let Some(joined) = printed.joined(number) else {
+                    test.push(number, stamp.or_else(|| printed.stamp(number)), meaning);
+                    continue;
+                };
+                (joined.stamp, Meaning { file: fingerprint(&joined.file), ..meaning })
             };
-            test.numbers.push(number);
-            test.stamps.push(stamp);
-            test.meanings.push(meaning);
+            test.push(number, stamp, meaning);
+        }
+        if let Some(library) = library {
+            (test.origin.ids, test.origin.speakers) =
+                (library.labels(), library.ids().speakers().to_vec());
         }
         test
+    }
+
+    fn push(&mut self, number: u32, stamp: Option<Stamp>, meaning: Meaning) {
+        self.numbers.push(number);
+        self.stamps.push(stamp);
+        self.meanings.push(meaning);
     }
 
     /// The run without its records. Lines lose a server whose number is far from all others.
@@ -198,6 +223,9 @@ impl Test {
         }
         let title = section.title.as_ref().filter(|_| !is_mixed);
         let known = title.map_or(Cluster::Unknown, |(title, _)| Cluster::of(title));
+        // To join files is to say that they come from one cluster.
+        let is_joined = self.meanings.iter().any(|line| line.file != 0);
+        let known = if is_joined { known.max(Cluster::One) } else { known };
         trust::doubt(&mut self.meanings, known, told);
     }
 

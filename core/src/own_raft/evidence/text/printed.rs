@@ -1,6 +1,7 @@
 //! The lines of a log as the program has printed them: without colours, and without the prefix that
 //! CI, Docker Compose or `cat -n` puts before each.
 
+use super::joined::{self, Prefix};
 use super::marks;
 use super::time::{self, Stamp};
 use super::tokens::span;
@@ -25,7 +26,7 @@ impl<'a> Printed<'a> {
     pub(super) fn new(lines: &'a Lines, is_foreign: fn(&str) -> bool) -> Self {
         let mut counts = SortedMap::<String, usize>::new();
         for (_, line) in lines.iter().filter(|(_, line)| !is_foreign(line)) {
-            let line = plain(line);
+            let line = plain(joined::split(line).1);
             if let Some(shape) = marks::start(&line).map(|at| shape(&line[..at]))
                 && (shape.is_empty() || counts.len() < SHAPES_MAX || counts.get(&shape).is_some())
             {
@@ -45,7 +46,7 @@ impl<'a> Printed<'a> {
 
     /// The line with this number, counted from 1; empty if there is none. It keeps its indentation.
     pub(super) fn get(&self, number: u32) -> Cow<'a, str> {
-        let line = self.lines.get(number);
+        let line = joined::split(self.lines.get(number)).1;
         let mut line = plain(if (self.is_foreign)(line) { "" } else { line });
         let prefix = self.prefix(&line);
         match &mut line {
@@ -53,6 +54,28 @@ impl<'a> Printed<'a> {
             Cow::Owned(text) => text.replace_range(..prefix, ""),
         }
         line
+    }
+
+    /// The prefix that a line has got when its file was joined to others.
+    pub(super) fn joined(&self, number: u32) -> Option<Prefix<'a>> {
+        joined::split(self.lines.get(number)).0
+    }
+
+    /// The joined file or the container of Docker Compose that a line comes from; empty if unknown.
+    pub(super) fn source(&self, number: u32) -> Cow<'a, str> {
+        let (prefix, line) = joined::split(self.lines.get(number));
+        let line = plain(line);
+        let container = line.split_once(" | ").map(|(name, _)| name.trim());
+        // A time or a level may come before a bar, too.
+        let is_name = |name: &&str| {
+            name.ends_with(|c: char| c.is_ascii_alphanumeric())
+                && name.starts_with(|c: char| c.is_ascii_lowercase())
+                && !name.contains([' ', ':'])
+        };
+        match container.filter(is_name) {
+            Some(name) => name.to_owned().into(),
+            None => prefix.map_or("", |prefix| prefix.file).into(),
+        }
     }
 
     /// The time in the prefix of a line.

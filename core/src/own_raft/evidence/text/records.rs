@@ -41,8 +41,13 @@ impl<'a> Recorder<'a> {
             .is_some_and(|what| !meaning.is_sure || matches!(what, What::Shown { .. }));
         let what = what.unwrap_or(What::Said { server });
         self.run.records.push(Record { is_guess, ..Record::new(time, line, what) });
-        if let (Some(server), Some(Event::Link(is_up))) = (server, meaning.event) {
-            self.link(time, line, server, is_up);
+        match (server, meaning.event, meaning.role) {
+            (Some(server), Some(Event::Link(is_up)), _) => self.link(time, line, server, is_up),
+            (Some(server), Some(Event::Start), Some(role)) if meaning.is_sure => {
+                let what = What::Role { server, role, term: meaning.term };
+                self.run.records.push(Record { is_guess: true, ..Record::new(time, line, what) });
+            }
+            _ => {}
         }
     }
 

@@ -1,10 +1,11 @@
 //! The styles of logs, and what each adds to the general way of reading a line.
 
 use super::dictionary::Token as T;
+use super::library::Library;
 use super::meaning::{Event, Meaning};
 use super::time::{self, Stamp};
 use super::tokens::tokens;
-use super::{etcd, general};
+use super::{etcd, general, hashicorp};
 use crate::evidence::record::{Role, Rpc};
 
 /// A way to print that many programs share.
@@ -18,6 +19,8 @@ pub(super) enum Style {
     NodeBraces,
     /// `3 became leader at term 2`
     Etcd,
+    /// `entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"`
+    Hashicorp,
     Any,
 }
 
@@ -26,20 +29,28 @@ impl Style {
     pub(super) fn of(mut all: impl Iterator<Item = impl AsRef<str>>) -> Self {
         let lines: Vec<_> = all.by_ref().take(500).collect();
         let styles: Vec<Self> = lines.iter().map(|line| Self::of_line(line.as_ref())).collect();
-        // etcd's Raft is a library: most lines are those of the program around it.
-        let shares =
-            [(Self::RaftCourse, 3), (Self::Dslogs, 3), (Self::NodeBraces, 3), (Self::Etcd, 500)];
+        // In the log of a library, most lines are those of the program around it.
+        let shares = [
+            (Self::RaftCourse, 3),
+            (Self::Dslogs, 3),
+            (Self::NodeBraces, 3),
+            (Self::Etcd, 500),
+            (Self::Hashicorp, 500),
+        ];
         let is_common = |(style, one_in): &(Self, usize)| {
             styles.iter().filter(|other| *other == style).count() * one_in >= styles.len().max(1)
         };
         let changes = lines.iter().filter(|line| etcd::is_change_of_role(line.as_ref())).count();
         let common = shares.into_iter().find(is_common).map(|(style, _)| style);
         // A real server may print much before its first election.
-        common.unwrap_or_else(|| {
-            let is_etcd =
-                changes * 2 > lines.len() || all.any(|line| etcd::has_own_id(line.as_ref()));
-            if is_etcd { Self::Etcd } else { Self::Any }
-        })
+        let of_library = |line: &str| match hashicorp::role(line) {
+            Some(_) => Some(Self::Hashicorp),
+            None => etcd::has_own_id(line).then_some(Self::Etcd),
+        };
+        common
+            .or_else(|| (changes * 2 > lines.len()).then_some(Self::Etcd))
+            .or_else(|| all.find_map(|line| of_library(line.as_ref())))
+            .unwrap_or(Self::Any)
     }
 
     fn of_line(line: &str) -> Self {
@@ -48,6 +59,7 @@ impl Style {
             (Some(Stamp::Count(..)), rest) if after_topic(rest).is_some() => Self::Dslogs,
             _ if line.contains("{Node ") => Self::NodeBraces,
             _ if etcd::is_typical(line) => Self::Etcd,
+            _ if hashicorp::role(line).is_some() => Self::Hashicorp,
             _ => Self::Any,
         }
     }
@@ -58,23 +70,33 @@ impl Style {
             Self::RaftCourse => "raft-course",
             Self::NodeBraces => "node-braces",
             Self::Etcd => "etcd",
+            Self::Hashicorp => "hashicorp",
             Self::Any => "any",
         }
     }
 
-    /// The meaning of a line after its time.
-    pub(super) fn read(self, text: &str, ids: &mut etcd::Ids) -> Meaning {
-        let any = |text| general::read(&tokens(text));
+    /// The reader for a test, if the style is that of a library.
+    pub(super) fn library(self) -> Option<Library> {
         match self {
-            Self::Dslogs => any(after_topic(text).unwrap_or(text)),
-            Self::RaftCourse => raft_course(text).unwrap_or_else(|| any(text)),
-            Self::NodeBraces => node_braces(text),
-            Self::Etcd => ids.read(text).unwrap_or_else(|| {
+            Self::Etcd => Some(Library::Etcd(etcd::Log::default())),
+            Self::Hashicorp => Some(Library::Hashicorp(hashicorp::Log::default())),
+            Self::Dslogs | Self::RaftCourse | Self::NodeBraces | Self::Any => None,
+        }
+    }
+
+    /// The meaning of a line after its time. `source` is its file or its container.
+    pub(super) fn read(self, text: &str, source: &str, library: Option<&mut Library>) -> Meaning {
+        let any = |text| general::read(&tokens(text));
+        match (self, library) {
+            (_, Some(library)) => library.read(text, source).unwrap_or_else(|| {
                 let meaning = any(text);
-                let server = meaning.server.filter(|_| !ids.are_renumbered());
+                let server = meaning.server.filter(|_| !library.ids().are_renumbered());
                 Meaning { server, is_sure: false, ..meaning }
             }),
-            Self::Any => any(text),
+            (Self::Dslogs, None) => any(after_topic(text).unwrap_or(text)),
+            (Self::RaftCourse, None) => raft_course(text).unwrap_or_else(|| any(text)),
+            (Self::NodeBraces, None) => node_braces(text),
+            (Self::Etcd | Self::Hashicorp | Self::Any, None) => any(text),
         }
     }
 }

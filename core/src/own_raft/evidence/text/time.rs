@@ -3,8 +3,8 @@
 use super::tokens::span;
 use crate::evidence::run::Clock;
 
-const SECOND: u64 = 1_000_000;
-const DAY: u64 = 86_400 * SECOND;
+pub(super) const SECOND: u64 = 1_000_000;
+pub(super) const DAY: u64 = 86_400 * SECOND;
 
 /// The time of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,6 +17,9 @@ pub(super) enum Stamp {
 
 /// The time of a line, and the line without it if it could be taken for another number.
 pub(super) fn split(line: &str) -> (Option<Stamp>, &str) {
+    if let Some(value) = of_json(line) {
+        return (of_day(value).or_else(|| since_1970(value)).map(Stamp::Micros), line);
+    }
     let text = line.trim_start_matches(['[', ' ']);
     let (number, rest) = text.split_at(span(text, |byte| byte.is_ascii_digit() || *byte == b'\''));
     let digits = number.bytes().filter(u8::is_ascii_digit);
@@ -33,19 +36,48 @@ pub(super) fn split(line: &str) -> (Option<Stamp>, &str) {
     (of_day(line).map(Stamp::Micros), line)
 }
 
-/// Finds `15:04:05` or `15:04:05.000` near the beginning.
-pub(super) fn of_day(line: &str) -> Option<u64> {
+/// The rest of a line in JSON from the value of its time on.
+pub(super) fn of_json(line: &str) -> Option<&str> {
+    let names = ["\"ts\":", "\"@timestamp\":", "\"timestamp\":", "\"time\":"];
+    let object = line.strip_prefix('{')?;
+    names.iter().find_map(|name| Some(object.split_once(name)?.1))
+}
+
+/// Seconds with a fraction, as zap prints them.
+fn since_1970(value: &str) -> Option<u64> {
+    let (seconds, fraction) = value.split_once('.').filter(|(seconds, _)| seconds.len() == 10)?;
+    Some(seconds.parse::<u64>().ok()? * SECOND + micros(fraction))
+}
+
+fn micros(fraction: &str) -> u64 {
+    let digits = fraction.bytes().take_while(u8::is_ascii_digit).chain([b'0'; 6]).take(6);
+    digits.fold(0, |sum, digit| sum * 10 + u64::from(digit - b'0'))
+}
+
+/// The position of `15:04:05` near the beginning.
+pub(super) fn position(line: &str) -> Option<usize> {
     let is_time = |part: &[u8]| {
         part[2] == b':'
             && part[5] == b':'
             && [0, 1, 3, 4, 6, 7].iter().all(|at| part[*at].is_ascii_digit())
     };
-    let text = &line[line.as_bytes().windows(8).take(40).position(is_time)?..];
+    line.as_bytes().windows(8).take(40).position(is_time)
+}
+
+/// Finds `15:04:05` or `15:04:05.000` near the beginning.
+pub(super) fn of_day(line: &str) -> Option<u64> {
+    let text = &line[position(line)?..];
     let two = |at: usize| text[at..at + 2].parse::<u64>().ok();
     let fraction = text[8..].strip_prefix(['.', ',', ':']).unwrap_or_default();
-    let digits = fraction.bytes().take_while(u8::is_ascii_digit).chain([b'0'; 6]).take(6);
-    let micros = digits.fold(0, |sum, digit| sum * 10 + u64::from(digit - b'0'));
-    Some((two(0)? * 3600 + two(3)? * 60 + two(6)?) * SECOND + micros)
+    Some((two(0)? * 3600 + two(3)? * 60 + two(6)?) * SECOND + micros(fraction))
+}
+
+/// The first time of a log, in microseconds.
+pub(super) fn first(stamps: &[Option<Stamp>]) -> Option<u64> {
+    Some(match stamps.iter().flatten().next()? {
+        Stamp::Micros(micros) => *micros,
+        Stamp::Count(count, _) => count.saturating_mul(unit(stamps, None)) / 1000,
+    })
 }
 
 /// The clock of a run and the time of each line. `duration` is what the tester has measured, in

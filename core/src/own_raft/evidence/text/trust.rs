@@ -60,9 +60,11 @@ fn is_victory(line: &Meaning) -> bool {
     line.is_sure && line.term.is_some() && line.event == Some(Event::Role(Role::Leader))
 }
 
-/// Whether a term is won after a later one, as when another cluster starts.
+/// Whether a term is won after a later one of the same file, as when another cluster starts.
 fn begins_again(lines: &[Meaning]) -> bool {
-    !lines.iter().filter(|line| is_victory(line)).map(|line| line.term).is_sorted()
+    let mut latest = SortedMap::default();
+    let mut victories = lines.iter().filter(|line| is_victory(line));
+    victories.any(|line| latest.insert(line.file, line.term).flatten() > line.term)
 }
 
 /// Many programs print a vote before they adopt the candidate's term. So a vote counts only if the
@@ -73,7 +75,7 @@ fn doubt_votes(lines: &mut [Meaning]) {
     for line in lines.iter_mut() {
         if let Some(Event::Vote(candidate)) = line.event {
             let is_same = line.term.is_some() && terms.get(&candidate).copied() == line.term;
-            line.require(is_same, Doubt::VoteTerm);
+            line.require(is_same || line.has_true_term, Doubt::VoteTerm);
         }
         if let (Some(server), Some(term)) = (line.server, line.term) {
             terms.insert(server, term);
@@ -84,7 +86,7 @@ fn doubt_votes(lines: &mut [Meaning]) {
         let (Some(server), Some(term)) = (line.server, line.term) else { continue };
         let next = terms.insert(server, term);
         if matches!(line.event, Some(Event::Vote(_))) {
-            line.require(next == Some(term), Doubt::VoteTerm);
+            line.require(next == Some(term) || line.has_true_term, Doubt::VoteTerm);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Turns the lines of one run into records.
 
-use super::header::Header;
+use super::header::{HOUR, Header};
 use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
@@ -16,9 +16,6 @@ use crate::history;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// A first time above this, in microseconds, is taken for a date: the run then begins there.
-const HOUR: u64 = 3_600_000_000;
 
 /// A run while it is read.
 #[derive(Debug, Default)]

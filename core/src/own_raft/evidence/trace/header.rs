@@ -9,6 +9,14 @@ use crate::types::NodeId;
 /// Each unit of time, with the power of ten that turns it into microseconds.
 const UNITS: [(&str, i32); 5] = [("ms", 3), ("us", 0), ("ns", -3), ("s", 6), ("line", 3)];
 
+/// A first time above this, in microseconds, is taken for a date: the run then begins there.
+pub(super) const HOUR: u64 = 3_600_000_000;
+
+/// The power of ten that turns the times after a `run` line into microseconds.
+pub(super) fn unit_of(line: &Object<'_>) -> i32 {
+    line.get(&["unit"]).and_then(|unit| unit.one_of(&UNITS).ok()).unwrap_or(3)
+}
+
 /// How a run counts its servers and its time.
 #[derive(Debug, Default)]
 pub(super) struct Header {

@@ -10,6 +10,8 @@ mod header;
 
 mod indexes;
 
+mod joined;
+
 mod lives;
 
 mod logs;
@@ -24,10 +26,15 @@ mod roles;
 
 mod sending;
 
+mod strands;
+
 mod tails;
 
 mod tally;
 
+mod weave;
+
+pub(super) use joined::{join, place_of};
 pub use opening::Opening;
 pub use sending::SENDING_WORDS;
 

@@ -1,0 +1,147 @@
+//! Divides the traces of single servers into strands, and finds those that belong to one run.
+
+use super::header::{HOUR, unit_of};
+use super::object::Object;
+use std::collections::BTreeMap;
+
+/// The steps of a message, in their order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Leg {
+    Sent,
+    Received,
+    Answered,
+    Returned,
+}
+
+pub(super) struct Line<'a> {
+    pub(super) file: &'a str,
+    pub(super) number: u32,
+    pub(super) text: &'a str,
+    /// The power of ten that turns its times into microseconds.
+    pub(super) unit: i32,
+    /// In microseconds, by the clock of its server.
+    pub(super) time: Option<u64>,
+    pub(super) message: Option<(u64, Leg)>,
+}
+
+/// The lines of one run that one clock has timed.
+#[derive(Default)]
+pub(super) struct Strand<'a> {
+    /// Its `run` line.
+    pub(super) header: Option<&'a str>,
+    test: String,
+    /// A bit for each server that has lines in it.
+    pub(super) servers: u128,
+    pub(super) has_calls: bool,
+    has_start: bool,
+    pub(super) lines: Vec<Line<'a>>,
+}
+
+impl<'a> Strand<'a> {
+    /// Its first and its last time, if those are dates.
+    pub(super) fn dates(&self) -> Option<(u64, u64)> {
+        let mut times = self.lines.iter().filter_map(|line| line.time);
+        let first = times.next().filter(|first| *first > HOUR)?;
+        Some((first, times.next_back().unwrap_or(first)))
+    }
+
+    fn take(&mut self, kind: &str, object: &Object<'_>, line: Line<'a>) {
+        let leg = match kind {
+            "send" => Some(Leg::Sent),
+            "receive" | "recv" => Some(Leg::Received),
+            "answer" | "done" => Some(Leg::Answered),
+            "back" | "lost" => Some(Leg::Returned),
+            _ => None,
+        };
+        let server = object.get(&["s"]).and_then(|server| server.count().ok());
+        if let Some(server) = server.filter(|_| !["say", "decision", "call"].contains(&kind)) {
+            self.servers |= 1_u128.checked_shl(server).unwrap_or(0);
+        }
+        self.has_calls |= kind == "call";
+        self.has_start |= kind == "start";
+        let time = object.get(&["t"]).and_then(|time| time.scaled(line.unit).ok());
+        let message = object.get(&["m"]).and_then(|id| id.id().ok()).zip(leg);
+        self.lines.push(Line { time, message, ..line });
+    }
+}
+
+/// The runs of a file. A line that a killed server has left unfinished is left out.
+fn of_file<'a>(file: &'a str, trace: &'a str) -> Vec<Strand<'a>> {
+    let (mut strands, mut unit) = (vec![Strand::default()], unit_of(&Object::default()));
+    let lines = trace.split('\n').flat_map(|line| line.trim_end_matches('\r').split('\r'));
+    for (number, text) in (1..).zip(lines) {
+        let text = super::bare(text).trim_end_matches(',');
+        let object = Object::parse(text).unwrap_or_default();
+        let kind = object.text(&["e"]).unwrap_or_default();
+        if kind == "run" {
+            let test = object.text(&["test"]).unwrap_or_default();
+            unit = unit_of(&object);
+            strands.push(Strand { header: Some(text), test, ..Strand::default() });
+        } else if let Some(strand) = strands.last_mut()
+            && !text.is_empty()
+            && (!kind.is_empty() || !super::is_event(text))
+        {
+            strand.take(
+                &kind,
+                &object,
+                Line { file, number, text, unit, time: None, message: None },
+            );
+        }
+    }
+    // What a program prints before its first `run` line belongs to that run.
+    if let [before, first, ..] = &mut strands[..]
+        && before.servers == 0
+    {
+        first.lines.splice(..0, before.lines.drain(..));
+    }
+    strands.retain(|strand| !strand.lines.is_empty());
+    strands
+}
+
+/// The strands of each run of the cluster. The second run of a test in one file belongs to the
+/// second run of that test in the others, unless it is a restart.
+pub(super) fn runs<'a>(traces: &[(&'a str, &'a str)]) -> Vec<Vec<Strand<'a>>> {
+    let all: Vec<_> = traces.iter().flat_map(|(file, trace)| of_file(file, trace)).collect();
+    // Servers are known by their bits, and clients by their files.
+    let key = |strand: &Strand<'a>| {
+        (strand.test.clone(), strand.servers, (strand.servers == 0).then(|| strand.lines[0].file))
+    };
+    let mut counts = BTreeMap::<_, usize>::new();
+    all.iter().for_each(|strand| *counts.entry(key(strand)).or_default() += 1);
+    let lasting = all.iter().filter(|strand| counts[&key(strand)] == 1 && strand.test.is_empty());
+    let end = lasting.filter_map(|strand| Some(strand.dates()?.1)).max();
+    let (mut runs, mut of_tests) =
+        (Vec::<Vec<Strand<'a>>>::new(), BTreeMap::<_, Vec<usize>>::new());
+    let mut next = BTreeMap::<_, usize>::new();
+    for strand in all {
+        let (known, at) = (
+            of_tests.entry(strand.test.clone()).or_default(),
+            next.entry(key(&strand)).or_default(),
+        );
+        // It is a restart if another server ran before it and after it without a break.
+        let is_restart = strand.test.is_empty()
+            && strand.has_start
+            && strand.dates().is_some_and(|(first, _)| Some(first) <= end);
+        let earlier = at.checked_sub(1).filter(|_| is_restart).and_then(|at| {
+            let is_earlier = |one: &&mut Strand<'a>| {
+                one.servers == strand.servers
+                    && one.dates().zip(strand.dates()).is_some_and(|(old, new)| old.1 <= new.0)
+            };
+            runs[known[at]].iter_mut().find(is_earlier)
+        });
+        if let Some(earlier) = earlier {
+            earlier.has_calls |= strand.has_calls;
+            earlier.lines.extend(strand.lines);
+            continue;
+        }
+        let overlaps = |run: &usize| runs[*run].iter().any(|one| one.servers & strand.servers != 0);
+        *at += known[*at..].iter().take_while(|run| overlaps(run)).count();
+        if *at == known.len() {
+            known.push(runs.len());
+            runs.push(Vec::new());
+        }
+        runs[known[*at]].push(strand);
+        *at += 1;
+    }
+    runs
+}
