@@ -8,6 +8,7 @@ mod flawed;
 mod hunts;
 mod joining;
 mod logs;
+mod parts;
 mod reading;
 mod reports;
 mod sending;

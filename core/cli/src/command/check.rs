@@ -5,9 +5,9 @@ use super::content::{self, Content, Failure};
 use super::explain::{self, Explained};
 use super::findings::{Findings, Folders, Reported, Setting};
 use super::skip::Skip;
-use super::{Line, USAGE, complain, history, review, say, say_lines, show, source};
+use super::{Line, USAGE, complain, history, parts, review, say, say_lines, show, source};
 use kvraft_core::check::linearizability::{Judgement, MissingKey};
-use kvraft_core::evidence::{self, Evidence};
+use kvraft_core::evidence::{self, Evidence, Speakers};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -56,6 +56,9 @@ pub struct Arguments {
     /// this, only the titles of the course's Raft tests say so.
     #[arg(long, conflicts_with = "challenge")]
     one_cluster: bool,
+    /// The files are the traces or logs of the servers of one cluster: judge them as one run.
+    #[arg(long, conflicts_with = "challenge")]
+    join: bool,
     /// Print only the findings of this kind, which is in their brackets, with all their steps.
     #[arg(long, value_name = "KIND", conflicts_with_all = ["challenge", "json", "explain"])]
     only: Option<String>,
@@ -99,26 +102,53 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     if let Some(challenge) = &arguments.challenge {
         return super::attempt::run(challenge, &arguments.files, arguments.json);
     }
-    if arguments.for_ta.is_some() && arguments.files.len() > 1 {
+    if arguments.for_ta.is_some() && arguments.files.len() > 1 && !arguments.join {
         complain("`--for-ta` writes one run; give it one trace.");
         return ExitCode::from(USAGE);
     }
-    let codes: Vec<u8> = arguments.files.iter().map(|file| judge(file, arguments)).collect();
+    if arguments.join {
+        return ExitCode::from(judge_joined(arguments));
+    }
+    let mut speakers = Speakers::default();
+    let judged = arguments.files.iter().map(|file| judge(file, arguments, &mut speakers));
+    let mut codes: Vec<u8> = judged.collect();
+    if speakers.are_apart() {
+        complain(parts::HINT);
+        codes.push(RAN_OUT);
+    }
     // The exit code is that of the worst result: first a file that cannot be read, then a history
     // that is not linearizable.
     let order = [UNREADABLE, USAGE, NO, RAN_OUT];
     ExitCode::from(order.into_iter().find(|code| codes.contains(code)).unwrap_or(YES))
 }
 
-/// Prints the verdict on one file, and returns its exit code.
-fn judge(file: &Path, arguments: &Arguments) -> u8 {
-    let name = file.display().to_string();
+fn reader(arguments: &Arguments) -> evidence::Reader {
     let mut reader = evidence::Reader::default();
     if arguments.one_cluster {
         reader.expect_one_cluster();
     }
-    match content::read(file, reader) {
-        Ok(Content::Evidence(evidence)) => judge_runs(file, *evidence, arguments),
+    reader
+}
+
+/// Prints the verdict on all files as one, and returns its exit code.
+fn judge_joined(arguments: &Arguments) -> u8 {
+    let names: Vec<_> = arguments.files.iter().map(|file| file.display().to_string()).collect();
+    let name = names.join(" + ");
+    match parts::read(&arguments.files, reader(arguments)) {
+        Ok(evidence) => judge_runs(&name, &arguments.files[0], evidence, arguments),
+        Err((Some(file), failure)) => fail(&file.display().to_string(), failure, arguments),
+        Err((None, failure)) => fail(&name, failure, arguments),
+    }
+}
+
+/// Prints the verdict on one file, and returns its exit code.
+fn judge(file: &Path, arguments: &Arguments, speakers: &mut Speakers) -> u8 {
+    let name = file.display().to_string();
+    match content::read(file, reader(arguments)) {
+        Ok(Content::Evidence(evidence)) => {
+            speakers.add(&name, &evidence);
+            judge_runs(&name, file, *evidence, arguments)
+        }
         Ok(Content::History(_)) if arguments.for_ta.is_some() || arguments.only.is_some() => {
             complain(&format!(
                 "{name}: `--only` and `--for-ta` are for traces; this is a history."
@@ -142,7 +172,14 @@ fn judge(file: &Path, arguments: &Arguments) -> u8 {
                 Judgement::Unknown { .. } => RAN_OUT,
             }
         }
-        Err(Failure::Line { line, words, is_too_long: true }) => {
+        Err(failure) => fail(&name, failure, arguments),
+    }
+}
+
+/// Says why a file has no verdict, and returns the exit code for that.
+fn fail(name: &str, failure: Failure, arguments: &Arguments) -> u8 {
+    match failure {
+        Failure::Line { line, words, is_too_long: true } => {
             let words = format!("gave up at line {line}: {words}");
             let value =
                 json!({ "file": name, "verdict": "unknown", "line": line, "reason": words });
@@ -150,8 +187,8 @@ fn judge(file: &Path, arguments: &Arguments) -> u8 {
             say(&if arguments.json { value.to_string() } else { text });
             RAN_OUT
         }
-        Err(Failure::Line { line, words, .. }) => refuse(&name, Some(line), &words, arguments),
-        Err(Failure::File(words)) => refuse(&name, None, &words, arguments),
+        Failure::Line { line, words, .. } => refuse(name, Some(line), &words, arguments),
+        Failure::File(words) => refuse(name, None, &words, arguments),
     }
 }
 
@@ -167,10 +204,9 @@ fn refuse(name: &str, line: Option<u64>, words: &str, arguments: &Arguments) -> 
 }
 
 /// Prints the verdict on a trace or a log, and returns its exit code.
-fn judge_runs(file: &Path, mut evidence: Evidence, arguments: &Arguments) -> u8 {
-    let name = file.display().to_string();
+fn judge_runs(name: &str, file: &Path, mut evidence: Evidence, arguments: &Arguments) -> u8 {
     if let Err(words) = source::join(&mut evidence, &arguments.source) {
-        return refuse(&name, None, &words, arguments);
+        return refuse(name, None, &words, arguments);
     }
     let mut reviews = review::reviews(&evidence);
     arguments.skip.apply(&mut reviews);
@@ -180,7 +216,7 @@ fn judge_runs(file: &Path, mut evidence: Evidence, arguments: &Arguments) -> u8 
     let setting = Setting { folders: Folders::around(files), tells_command: true };
     let mut findings = Findings::of(&runs);
     if arguments.json {
-        let mut object = review::in_json(&name, &evidence, &runs);
+        let mut object = review::in_json(name, &evidence, &runs);
         object["skipped"] = arguments.skip.ids().into();
         say_json(object, explained);
     } else if let Some(kind) = &arguments.only {
@@ -192,13 +228,14 @@ fn judge_runs(file: &Path, mut evidence: Evidence, arguments: &Arguments) -> u8 
     } else {
         say_explained(explained);
         say(&format!("{name}: {}", review::headline(&evidence, &runs)));
-        show(review::in_words(&runs, findings.in_words(&setting, Some(&name))));
+        say_lines(review::ids(&evidence));
+        show(review::in_words(&runs, findings.in_words(&setting, Some(name))));
         show(arguments.skip.in_words().map(Line::from));
     }
     if let Some(to) = &arguments.for_ta {
         match findings.first().map(|first| source::write_for_ta(first, file, to)) {
             Some(Ok(words)) => say(&words),
-            Some(Err(words)) => return refuse(&name, None, &words, arguments),
+            Some(Err(words)) => return refuse(name, None, &words, arguments),
             None => {
                 say("Nothing was found and no test has failed, so no file for a TA is written.");
             }

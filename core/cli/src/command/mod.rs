@@ -19,6 +19,7 @@ mod merge;
 mod node;
 mod notes;
 mod output;
+mod parts;
 mod replay;
 mod results;
 mod review;

@@ -58,6 +58,16 @@ pub fn headline(evidence: &Evidence, runs: &[Reported<'_>]) -> String {
     format!("{untold}read as `{style}`; {understood} % of {lines} lines understood{guessed}")
 }
 
+/// What the file calls the servers, for each run in which that is not their number.
+pub fn ids(evidence: &Evidence) -> impl Iterator<Item = String> {
+    let mut lists: Vec<_> = evidence.runs.iter().map(|run| evidence.ids(run)).collect();
+    lists.dedup();
+    lists.into_iter().filter(|ids| ids.iter().any(|id| !id.is_empty())).map(|ids| {
+        let named = (1..).zip(ids).map(|(number, id)| format!("S{number} is {}", cut(id)));
+        named.collect::<Vec<_>>().join(", ")
+    })
+}
+
 /// The tests that went wrong, the blocks of the findings, the other tests, and the sums.
 pub fn in_words(runs: &[Reported<'_>], blocks: Vec<Line>) -> Vec<Line> {
     let rows = Rows::of(runs);
@@ -132,6 +142,9 @@ pub fn in_json(name: &str, evidence: &Evidence, runs: &[Reported<'_>]) -> Value 
     let runs = runs.iter().map(|one| {
         let mut object = run_in_json(one.run, one.review);
         one.add_to(&mut object);
+        if let ids @ [_, ..] = evidence.ids(one.run) {
+            object["ids"] = ids.into();
+        }
         if let Some(story) = &one.story {
             object["hunt"] = story.in_json();
         }

@@ -128,7 +128,8 @@ impl<'a> Example<'a> {
         let (line, micros) = self.0.line_and_time(explanation.finding.record);
         let time = micros.map_or(String::new(), |micros| format!(", at {}", seconds(micros)));
         let file = if self.0.evidence.reading.style == "trace" { "trace" } else { "log" };
-        format!("{}{time}, line {line} of the {file}", self.0.name())
+        let (file, line) = self.0.evidence.place_of(line).unwrap_or((format!("the {file}"), line));
+        format!("{}{time}, line {line} of {file}", self.0.name())
     }
 }
 
