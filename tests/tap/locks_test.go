@@ -1,7 +1,9 @@
 package tests
 
 import (
+	"bufio"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -23,6 +25,51 @@ func TestTheLockInGo(t *testing.T) {
 	results := strings.Repeat("--- PASS: TestSnapshot3D (1.00s)\n", 2)
 	check(os.WriteFile(o.file, []byte(o.trace().output+results), 0o644))
 	o.judged().exits(0)
+}
+
+// A server that leads the term of its second argument until its input ends.
+const lockedServer = `package main
+import ("fmt"; "io"; "os"; "strconv")
+type Raft struct { mu labMutex; currentTerm, votedFor, commitIndex, lastIncludedIndex int; role string; log []struct{ Term int } }
+func main() {
+	rf := &Raft{votedFor: -1, role: "follower"}
+	me, _ := strconv.Atoi(os.Args[1])
+	rf.mu.start(rf, me)
+	rf.mu.Lock()
+	rf.currentTerm, _ = strconv.Atoi(os.Args[2])
+	rf.role = "leader"
+	rf.mu.Unlock()
+	fmt.Println()
+	io.ReadAll(os.Stdin)
+}`
+
+func TestTheLockInGoAcrossProcesses(t *testing.T) {
+	folder := t.TempDir()
+	lock := strings.Replace(string(must(os.ReadFile("../../www/public/kvraft-lock.go"))), "package raft", "package main", 1)
+	for name, text := range map[string]string{"lock.go": lock, "main.go": lockedServer, "go.mod": "module server\ngo 1.18"} {
+		check(os.WriteFile(filepath.Join(folder, name), []byte(text), 0o644))
+	}
+	o := run(t, folder, "go", "build", "-o", "server.exe").exits(0)
+	o.file = filepath.Join(folder, "raft.jsonl")
+	cluster := func(terms ...string) {
+		var outputs []*bufio.Reader
+		for me, term := range terms {
+			server := exec.Command(filepath.Join(folder, "server.exe"), string(rune('0'+me)), term)
+			server.Dir = folder
+			input := must(server.StdinPipe())
+			outputs = append(outputs, bufio.NewReader(must(server.StdoutPipe())))
+			check(server.Start())
+			defer func() { check(input.Close()); check(server.Wait()) }()
+		}
+		for _, output := range outputs {
+			must(output.ReadString('\n'))
+		}
+	}
+	cluster("1", "2", "3")
+	cluster("3", "1", "2")
+	o.judged().exits(0).says("runs: 2,")
+	cluster("1", "2", "1")
+	o.judged().exits(1).says("election-safety", "runs: 3,")
 }
 
 func TestTheLocksInOtherLanguages(t *testing.T) {

@@ -4,12 +4,15 @@
 //	rf.mu.start(rf, me)  in Make, after the saved state is read and before any goroutine starts
 //	rf.mu.crash()        in Kill
 //
+// Processes that start in one folder share the file.
+//
 // Its licence is MIT or Apache-2.0, at your choice.
 
 package raft
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path"
@@ -17,8 +20,10 @@ import (
 	"regexp"
 	"runtime"
 	"runtime/debug"
+	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -43,7 +48,6 @@ var labTrace struct {
 	sync.Mutex
 	file    *os.File
 	test    string // its goroutine
-	began   time.Time
 	running map[int]*labMutex
 }
 
@@ -53,8 +57,21 @@ func (m *labMutex) start(raft interface{}, me int) {
 	labTrace.Lock()
 	if labTrace.file == nil {
 		var err error
-		if labTrace.file, err = os.Create("raft.jsonl"); err != nil {
+		flags := os.O_WRONLY | os.O_CREATE | os.O_APPEND
+		if test != nil {
+			flags |= os.O_TRUNC
+		} else {
+			// Of processes that start together, only the first may begin a run. A killed one may leave the folder behind.
+			for i := 0; i < 500 && os.Mkdir("raft.jsonl.lock", 0o755) != nil; i++ {
+				time.Sleep(10 * time.Millisecond)
+			}
+			defer os.Remove("raft.jsonl.lock")
+		}
+		if labTrace.file, err = os.OpenFile("raft.jsonl", flags, 0o644); err != nil {
 			panic(err)
+		}
+		if test == nil && labIsRunning() {
+			labTrace.running = map[int]*labMutex{}
 		}
 		for _, name := range labFields {
 			if !m.raft.FieldByName(name).IsValid() {
@@ -67,13 +84,25 @@ func (m *labMutex) start(raft interface{}, me int) {
 		if test != nil {
 			labTrace.test, run["test"] = test[1], test[2]
 		}
-		labTrace.began, labTrace.running = time.Now(), map[int]*labMutex{}
+		labTrace.running = map[int]*labMutex{}
 		labWrite(run)
 	}
 	labTrace.running[me] = m
-	labWrite(labLine{"e": "start", "s": me})
+	labWrite(labLine{"e": "start", "s": me, "pid": os.Getpid()})
 	labTrace.Unlock()
 	m.show()
+}
+
+// labIsRunning tells whether a process that has written to the trace is still there.
+func labIsRunning() bool {
+	trace, _ := os.ReadFile("raft.jsonl")
+	for _, found := range regexp.MustCompile(`"pid":(\d+)`).FindAllSubmatch(trace, -1) {
+		pid, _ := strconv.Atoi(string(found[1]))
+		if process, err := os.FindProcess(pid); err == nil && !errors.Is(process.Signal(syscall.Signal(0)), os.ErrProcessDone) {
+			return true
+		}
+	}
+	return false
 }
 
 func (m *labMutex) crash() { m.write(labLine{"e": "crash"}) }
@@ -138,7 +167,7 @@ func (m *labMutex) write(line labLine) {
 }
 
 func labWrite(line labLine) {
-	line["t"] = time.Since(labTrace.began).Microseconds()
+	line["t"] = time.Now().UnixMicro()
 	if err := json.NewEncoder(labTrace.file).Encode(line); err != nil {
 		panic(err)
 	}

@@ -17,8 +17,8 @@ class Raft {
           me, currentTerm, votedFor, role, commitIndex, logTerms).replace('\'', '"');
       if (getHoldCount() == 1 && !line.equals(shown)) {
         StackTraceElement caller = new Throwable().getStackTrace()[1];
-        System.out.println((shown = line) + ",\"in\":\"" + caller.getMethodName()
-            + "\",\"at\":\"" + caller.getFileName() + ":" + caller.getLineNumber() + "\"}");
+        System.out.print((shown = line) + ",\"t\":" + System.currentTimeMillis() + ",\"in\":\"" + caller.getMethodName()
+            + "\",\"at\":\"" + caller.getFileName() + ":" + caller.getLineNumber() + "\"}\n");
       }
       super.unlock();
     }

@@ -1,3 +1,4 @@
+#include <chrono>
 #include <cstdio>
 #include <mutex>
 #include <string>
@@ -29,7 +30,8 @@ class Traced {
                        to_string(r.commitIndex) + R"(,"from":1,"log":[)" + log + "]";
     if (line == r.shown) return;
     r.shown = line;
-    std::printf("%s,\"in\":\"%s\",\"at\":\"%s\"}\n", line.c_str(), in.c_str(), at.c_str());
+    double ms = std::chrono::duration<double, std::milli>(std::chrono::system_clock::now().time_since_epoch()).count();
+    std::printf("%s,\"t\":%lld,\"in\":\"%s\",\"at\":\"%s\"}\n", line.c_str(), (long long)ms, in.c_str(), at.c_str());
     std::fflush(stdout);
   }
 };

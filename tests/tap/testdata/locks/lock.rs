@@ -28,7 +28,8 @@ impl Drop for Traced<'_> {
             r#"{{"e":"state","s":{me},"term":{term},"vote":{vote},"role":"{role}","commit":{commit},"from":1,"log":{log_terms:?}"#
         );
         if line != *shown {
-            println!(r#"{line},"at":{:?}}}"#, self.1);
+            let ms = std::time::UNIX_EPOCH.elapsed().unwrap().as_millis();
+            println!(r#"{line},"t":{ms},"at":{:?}}}"#, self.1);
             *shown = line;
         }
     }
