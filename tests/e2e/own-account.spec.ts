@@ -128,3 +128,19 @@ test('the room needs no storage, and the way to the laboratory and back stays op
   await page.goBack();
   await expect(page.getByTestId('own-headline')).toBeVisible();
 });
+
+test('the files of single servers are one run when they are dropped together', async ({ lab, page }) => {
+  const trace = (server: number): string => `{"e":"run"}\n{"t":9,"e":"leader","s":${server},"term":2}\n`;
+  const log = (id: string, term: number): string =>
+    `${JSON.stringify({ level: 'info', msg: `${id} became leader at term ${term}` })}\n`;
+  await lab.open('?lang=en');
+  await drop(page, { 's0.jsonl': trace(0) });
+  await expect(page.getByTestId('own-remarks')).toContainText('Drop the files of all servers together');
+  await drop(page, { 's0.jsonl': trace(0), 's1.jsonl': trace(1) });
+  await expect(page.getByTestId('own-headline')).toContainText('term 2');
+  await expect(page.getByTestId('own-about')).toContainText('s0.jsonl + s1.jsonl · 2 servers');
+  await drop(page, { 's0.jsonl': trace(0), 's1.jsonl': trace(1), 's2.jsonl': '{"e":"run"}\n{"e":"leader"}\n' });
+  await expect(page.getByText(/not joined, because of s2\.jsonl\. Line 2/)).toBeVisible();
+  await drop(page, { 'a.json': log('8e9e05c52164694d', 2), 'b.json': log('fd422379fda50e48', 3) });
+  await expect(page.getByTestId('own-ids')).toHaveText('S1 = 8e9e05c52164694d, S2 = fd422379fda50e48');
+});

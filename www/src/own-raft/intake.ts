@@ -24,6 +24,7 @@ import {
 import { hasRun } from './reading-card.ts';
 import type { SourceControls } from './source.ts';
 import { SOURCES } from './sources.ts';
+import { together } from './together.ts';
 
 /** Chromium's way to read a file again, for each of some files. */
 export type Handles = readonly (Promise<FileSystemHandle | null> | undefined)[];
@@ -113,12 +114,15 @@ export class Intake {
     this.reading = { name, share: 0 };
     try {
       const files = await coming;
-      const { main, sources, others } = sorted(files, (file) => this.#wants(file));
+      const dropped = sorted(files, (file) => this.#wants(file));
+      const { main, sources } = dropped;
       name = (main ?? sources[0])?.name ?? '';
+      const whole = await together(dropped);
       const copies = await Promise.all(sources.map(copyOf));
       signal.throwIfAborted();
       try {
-        if (main !== undefined && isProgram(name)) await this.#run(main, signal);
+        if (whole !== undefined) this.#take(await read(newFile(whole.name, whole), this.#reporter(whole.name, signal), signal));
+        else if (main !== undefined && isProgram(name)) await this.#run(main, signal);
         else if (main !== undefined) await this.#openFile(main, handles[files.indexOf(main)], signal);
       } catch (error) {
         // A CMakeLists.txt was no log, and the source beside it is for the open run. That of a bad trace is not.
@@ -127,7 +131,7 @@ export class Intake {
       }
       this.waiting = withNewer(this.waiting, copies);
       await this.#joinWaiting();
-      const names = others.map((file) => file.name);
+      const names = whole === undefined ? dropped.others.map((file) => file.name) : [];
       if (0 < names.length)
         this.remarks = [...this.remarks, (speech) => speech.say('drop.others', { names: listed(names, speech) })];
     } catch (error) {
@@ -167,6 +171,12 @@ export class Intake {
   async #openFile(file: File, handle: Handles[number], signal: AbortSignal): Promise<void> {
     const found = await readOrPass(file, this.#pass, this.#reporter(file.name, signal), signal);
     if (found === undefined) return;
+    this.#take(found);
+    void handle?.then((given) => this.#watch(found, file, given));
+  }
+
+  /** Shows a trace, or offers a log. */
+  #take(found: Opened): void {
     if (!hasRun(found.evidence) && this.opened !== undefined) {
       found.evidence.file.free();
       throw new Unfit(({ say }) => say('read.nothing'));
@@ -174,7 +184,7 @@ export class Intake {
     this.program = undefined;
     if (isTrace(found)) this.#show(found);
     else this.#hold(this.opened, found);
-    void handle?.then((given) => this.#watch(found, file, given));
+    if (found.evidence.is_of_one_server) this.remarks = [({ say }) => say('drop.one-server')];
   }
 
   #watch(opened: Opened, first: File, handle: FileSystemHandle | null): void {
@@ -249,7 +259,7 @@ export class Intake {
     // Another file may take its place meanwhile, and then this one is freed.
     const { joined, remarks } = await join(evidence, waiting).catch(() => ({ joined: [], remarks: [] }));
     if (shown !== this.shown) return;
-    this.remarks = remarks;
+    this.remarks = [...this.remarks, ...remarks];
     this.#host.requestUpdate();
     if (joined.length === 0) return;
     // With a new object, the result is made again.

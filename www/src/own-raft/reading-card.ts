@@ -23,6 +23,11 @@ export function readingText({ style, lines, understood, with_term, runs }: Evide
   return parts.join(' · ');
 }
 
+/** `S1 = 8e9e05c52164694d, S2 = …`; empty if the log calls its servers by their numbers. */
+export function idsText({ ids }: Evidence, { t }: Speech): string {
+  return ids.flatMap((id, at) => (id === '' ? [] : [`S${at + 1} = ${id}`])).join(t('list.comma'));
+}
+
 export interface CardActions {
   readonly show: () => void;
   readonly close: () => void;
@@ -69,6 +74,7 @@ function understood(evidence: Evidence, speech: Speech): TemplateResult {
     ${quoted(evidence, finding?.lines ?? [])}
     ${finding === undefined && run?.complaint ? html`<p class="complaint mono">${run.complaint}</p>` : nothing}
     <dl>
+      ${idsText(evidence, speech) === '' ? nothing : html`<dt>${say('read.ids')}</dt><dd class="mono" data-testid="own-ids">${idsText(evidence, speech)}</dd>`}
       <dt>${say('read.judged')}</dt>
       <dd>${judged.join(t('list.comma')) || say('read.judged.none')}</dd>
       <dt>${say('read.guessed')}</dt>

@@ -9,7 +9,7 @@ import { Intake, type Handles } from './intake.ts';
 import { recalledShown, type Spot } from './kept.ts';
 import { keptList, keptStanding, notices, noticeStyles, type KeptActions } from './notices.ts';
 import type { Pass } from './opened.ts';
-import { readingCard, readingText, type CardActions } from './reading-card.ts';
+import { idsText, readingCard, readingText, type CardActions } from './reading-card.ts';
 import './result.ts';
 import { roomStyles } from './room.styles.ts';
 import { speechIn } from './speech.ts';
@@ -165,7 +165,7 @@ export class KvraftOwnRaft extends LitElement {
     if (reading !== undefined) return [reading.name, speech.say('reading')];
     if (shown === undefined) return [(offered ?? program)?.name ?? ''];
     const time = shown.reread?.toLocaleTimeString(this.language);
-    return [shown.name, readingText(shown.evidence, speech), time === undefined ? '' : speech.say('reread', { time })];
+    return [shown.name, readingText(shown.evidence, speech), idsText(shown.evidence, speech), time === undefined ? '' : speech.say('reread', { time })];
   }
 
   #body(): unknown {

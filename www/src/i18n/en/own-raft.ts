@@ -54,6 +54,7 @@ export const ownRaft = {
   'read.untold': '{count, plural, one {{count} promise} other {{count} promises}}: your lines do not say enough',
   'read.unread': 'First unread line',
   'read.show': 'Show the run',
+  'read.ids': 'Servers',
   'read.more': 'The tap shows much more: every message, and every change of a server.',
   'read.nothing': 'No run was found in this text.',
   'read.nothing.note': 'A line must name its server, such as S1, server 1 or [1].',

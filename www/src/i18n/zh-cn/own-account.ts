@@ -5,7 +5,9 @@ export const ownAccount: Readonly<Record<keyof typeof english, string>> = {
 
   'drop.joined': '已加入这次运行：{names}。点击代码位置即可查看你的源码。',
   'drop.more': '另有 {count} 个文件没有加入。',
-  'drop.others': '未打开：{names}。本页一次只显示一个轨迹。',
+  'drop.others': '未打开：{names}。只有每个文件各含一台服务器时，它们才会合并成一次运行。',
+  'drop.one-server': '这些行只来自一台服务器。把所有服务器的文件一起拖进来，它们就会合并成一次运行。',
+  'drop.bad-part': '因为 {name}，这些文件没有合并。{why}',
   'drop.waiting': '只有源码，还没有运行记录：{names}。再拖入轨迹，源码就会加入其中。',
   'drop.stays': '{name} 仍然打开着。',
   'drop.back': '← 返回 {name}',

@@ -53,6 +53,7 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'read.untold': '{count} 项保证：你的输出信息不足',
   'read.unread': '第一个没读懂的行',
   'read.show': '查看这次运行',
+  'read.ids': '服务器',
   'read.more': '用探针能看到更多：每条消息，以及服务器的每次变化。',
   'read.nothing': '这段文本里没有找到运行记录。',
   'read.nothing.note': '每行需要写明是哪台服务器，例如 S1、server 1 或 [1]。',
