@@ -15,7 +15,20 @@ mod watcher;
 
 mod handle;
 
+mod spelling;
+
+mod secret;
+
+mod config;
+
+mod http;
+
+mod client;
+
+mod command;
+
 pub use call::{Call, Caller, Condition, Done, Trouble};
+pub use command::Commands;
 pub use handle::{Handle, Stop, start};
 pub use members::{Change, Member};
 pub use options::Options;

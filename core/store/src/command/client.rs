@@ -1,0 +1,190 @@
+//! `kvraft-lab client`: one command, a prompt, or the lines of a pipe.
+
+use super::exit::{Exit, Failed, complain, say, say_lines};
+use super::{folder, prompt};
+use crate::client::calls::{Client, DENIED, Failure};
+use crate::client::line::{self, Line};
+use crate::client::survey::Survey;
+use crate::config::Config;
+use crate::members::{Change, Member};
+use kvraft_core::kv::{Answer, Command};
+use kvraft_core::types::NodeId;
+use std::io::{self, IsTerminal, Write};
+use std::ops::ControlFlow;
+use std::path::PathBuf;
+use std::time::Duration;
+use tokio::runtime::Runtime;
+
+#[derive(clap::Args)]
+#[command(after_help = commands_and_codes())]
+pub struct Arguments {
+    /// The configuration [default: that of `cluster`, kvraft-data/cluster.toml]
+    #[arg(long, value_name = "FILE")]
+    config: Option<PathBuf>,
+    /// How long a call is retried, in milliseconds.
+    #[arg(long, value_name = "MS", default_value_t = 10_000)]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..))]
+    timeout: u32,
+    /// One command. Without it, each line of the input is one.
+    #[arg(value_name = "COMMAND", allow_negative_numbers = true)]
+    words: Vec<String>,
+}
+
+fn commands_and_codes() -> String {
+    format!(
+        "Commands:\n{}\n\nExit codes: 0 done, 1 the store said no, 2 the outcome is unknown, 64 a \
+         wrong command,\n65 a wrong file, 69 not done because no leader was reached, 77 a wrong secret.",
+        line::help().collect::<Vec<String>>().join("\n")
+    )
+}
+
+pub fn run(arguments: &Arguments, runtime: &Runtime) -> Result<Exit, Failed> {
+    let words: Vec<&str> = arguments.words.iter().map(String::as_str).collect();
+    let line = words.split_first().map(|(verb, rest)| Line::of(verb, rest)).transpose();
+    let line = line.map_err(|why| Exit::Usage.because(why))?;
+    if line == Some(Line::Help) {
+        say_lines(line::help());
+        return Ok(Exit::Done);
+    }
+    let config = folder::configuration(arguments.config.as_deref())?;
+    let timeout = Duration::from_millis(arguments.timeout.into());
+    let history = config.path.with_file_name(".kvraft-history");
+    let mut session = Session { client: Client::new(&config, timeout), config, timeout, runtime };
+    let mut gravest = Exit::Done;
+    match line {
+        Some(Line::Call(command)) => return session.call_alone(&command),
+        Some(line) => return session.execute(line),
+        None if io::stdin().is_terminal() => {
+            say("Type a command such as `put x 1`, or `help`. Ctrl-D leaves.");
+            prompt::typed(&history, |text| session.take(text, "", &mut Exit::Done))?;
+        }
+        None => {
+            prompt::piped(|at, text| session.take(text, &format!("line {at}: "), &mut gravest))?
+        }
+    }
+    Ok(gravest)
+}
+
+struct Session<'a> {
+    config: Config,
+    client: Client,
+    timeout: Duration,
+    runtime: &'a Runtime,
+}
+
+impl Session<'_> {
+    /// Executes one line of several. A complaint begins with `place`.
+    fn take(&mut self, text: &str, place: &str, gravest: &mut Exit) -> ControlFlow<()> {
+        let outcome = match Line::typed(text) {
+            Ok(None) => Ok(Exit::Done),
+            Ok(Some(Line::Exit)) => return ControlFlow::Break(()),
+            Ok(Some(line)) => self.execute(line),
+            Err(why) => Err(Exit::Usage.because(why)),
+        };
+        let exit = outcome.unwrap_or_else(|Failed(exit, words)| {
+            complain(&format!("{place}{words}"));
+            exit
+        });
+        *gravest = exit.max(*gravest);
+        ControlFlow::Continue(())
+    }
+
+    /// A call from the arguments. A script gets a value exactly, and nothing else in its place.
+    fn call_alone(&mut self, command: &Command) -> Result<Exit, Failed> {
+        match self.runtime.block_on(self.client.call(command))? {
+            Answer::Value(value) if !io::stdout().is_terminal() => {
+                if let Err(error) = writeln!(io::stdout(), "{value}")
+                    && error.kind() != io::ErrorKind::BrokenPipe
+                {
+                    return Err(Exit::Unreadable.because(format!("The output fails: {error}")));
+                }
+            }
+            answer if exit_of(&answer) == Exit::Done => say(&answer.to_string()),
+            answer => return Err(Exit::Refused.because(answer.to_string())),
+        }
+        Ok(Exit::Done)
+    }
+
+    fn execute(&mut self, line: Line) -> Result<Exit, Failed> {
+        match line {
+            Line::Call(command) => {
+                // Each call prints one line, so that a program can pair them.
+                let answer = self.runtime.block_on(self.client.call(&command));
+                say(&answer.as_ref().map_or_else(|it| word_of(it).to_owned(), Answer::to_string));
+                return Ok(exit_of(&answer?));
+            }
+            Line::Status => {
+                let survey = self.survey()?;
+                say_lines(survey.status());
+                survey.leader().ok_or_else(|| Exit::Unavailable.because("There is no leader."))?;
+            }
+            Line::Members => {
+                let members = self.survey()?.members();
+                say_lines(members.ok_or_else(|| Exit::Unavailable.because("No server replies."))?);
+            }
+            Line::Add { id, replaces } => {
+                let new = self.newcomer(id)?;
+                self.change(&match replaces {
+                    Some(old) => Change::Replace { old, new },
+                    None => Change::Add(new),
+                })?;
+            }
+            Line::Remove(id) => self.change(&Change::Remove(id))?,
+            Line::Transfer(id) => self.change(&Change::Transfer(id))?,
+            Line::Help => say_lines(line::help()),
+            Line::Exit => {}
+        }
+        Ok(Exit::Done)
+    }
+
+    fn change(&mut self, change: &Change) -> Result<(), Failed> {
+        self.runtime.block_on(self.client.change(change))?;
+        say("OK");
+        Ok(())
+    }
+
+    fn survey(&self) -> Result<Survey, Failed> {
+        let survey = self.runtime.block_on(Survey::of(&self.config, self.timeout / 5));
+        if survey.is_denied() { Err(Exit::Denied.because(DENIED)) } else { Ok(survey) }
+    }
+
+    /// A server to be added, which must be running. The file is read again, because it may have
+    /// got the server while the prompt was open.
+    fn newcomer(&mut self, id: NodeId) -> Result<Member, Failed> {
+        self.config = folder::configuration(Some(&self.config.path))?;
+        self.client = Client::new(&self.config, self.timeout);
+        let first = |why| Exit::Usage.because(format!("{why} List the new server there first."));
+        let server = self.config.server(id).map_err(first)?;
+        if self.survey()?.report(id).is_none() {
+            let serve = folder::command_line("serve", &self.config);
+            return Err(Exit::Unavailable.because(format!(
+                "{id} does not reply at {}. Start it first: {serve} --id {}",
+                server.http, id.0
+            )));
+        }
+        Ok(Member::new(id, server.raft.to_string(), server.http.to_string()))
+    }
+}
+
+fn exit_of(answer: &Answer) -> Exit {
+    let is_done = matches!(answer, Answer::Ok | Answer::Value(_) | Answer::Versioned { .. });
+    if is_done { Exit::Done } else { Exit::Refused }
+}
+
+fn word_of(failure: &Failure) -> &'static str {
+    match failure {
+        Failure::Unknown(_) => "ErrMaybe",
+        Failure::Refused(_) | Failure::Denied(_) | Failure::Unavailable(_) => "ErrNotDone",
+    }
+}
+
+impl From<Failure> for Failed {
+    fn from(failure: Failure) -> Self {
+        match failure {
+            Failure::Refused(words) => Self(Exit::Refused, words),
+            Failure::Denied(words) => Self(Exit::Denied, words),
+            Failure::Unavailable(words) => Self(Exit::Unavailable, words),
+            Failure::Unknown(words) => Self(Exit::Unknown, words),
+        }
+    }
+}

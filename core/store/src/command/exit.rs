@@ -1,0 +1,59 @@
+//! What the commands print, and how they end.
+
+use kvraft_core::encoding::printable;
+use std::io::{self, Write};
+
+/// The ways to end, the gravest last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Exit {
+    Done,
+    /// The store has said no.
+    Refused,
+    /// An argument or a line is wrong.
+    Usage,
+    /// A file or a folder cannot be read or written.
+    Unreadable,
+    /// No leader was reached, or an address cannot be used.
+    Unavailable,
+    /// The secret is missing or wrong.
+    Denied,
+    /// A write may or may not have taken effect.
+    Unknown,
+}
+
+impl Exit {
+    /// The codes above 2 are those of `sysexits.h`.
+    pub fn code(self) -> u8 {
+        match self {
+            Self::Done => 0,
+            Self::Refused => 1,
+            Self::Unknown => 2,
+            Self::Usage => 64,
+            Self::Unreadable => 65,
+            Self::Unavailable => 69,
+            Self::Denied => 77,
+        }
+    }
+
+    pub fn because(self, words: impl Into<String>) -> Failed {
+        Failed(self, words.into())
+    }
+}
+
+/// An end with its reason, which has not been printed yet.
+#[derive(Debug)]
+pub struct Failed(pub Exit, pub String);
+
+/// Prints one line. A reader that has closed the output is no error.
+pub fn say(line: &str) {
+    let _ = writeln!(io::stdout(), "{}", printable(line));
+}
+
+pub fn say_lines(lines: impl IntoIterator<Item = impl AsRef<str>>) {
+    lines.into_iter().for_each(|line| say(line.as_ref()));
+}
+
+/// Prints one line to the standard error.
+pub fn complain(line: &str) {
+    let _ = writeln!(io::stderr(), "{}", printable(line));
+}

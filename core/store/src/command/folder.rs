@@ -1,0 +1,98 @@
+//! The folder of `cluster`: its lock, and the configuration that is written at the first start.
+
+use super::exit::{Exit, Failed};
+use crate::config::Config;
+use crate::secret::Secret;
+use kvraft_core::kv::Word;
+use std::fmt::Write as _;
+use std::fs::{self, File, TryLockError};
+use std::io;
+use std::net::{Ipv4Addr, TcpListener};
+use std::path::{Path, PathBuf};
+
+pub const USUAL: &str = "kvraft-data";
+
+/// The distance from a server's port for peers to its port for clients.
+const TO_HTTP: u16 = 100;
+
+pub fn file_in(folder: &Path) -> PathBuf {
+    folder.join("cluster.toml")
+}
+
+/// The configuration that the user has named, or else that of the cluster of the current folder.
+pub fn configuration(named: Option<&Path>) -> Result<Config, Failed> {
+    let usual = file_in(Path::new(USUAL));
+    if named.is_none() && !usual.exists() {
+        return Err(Exit::Usage.because(format!(
+            "This folder has no {}. Start `kvraft-lab cluster` here, or add --config FILE.",
+            usual.display()
+        )));
+    }
+    Config::read(named.unwrap_or(&usual)).map_err(|why| Exit::Unreadable.because(why))
+}
+
+/// A command with this configuration, as the user would type it.
+pub fn command_line(verb: &str, config: &Config) -> String {
+    if config.path == file_in(Path::new(USUAL)) {
+        return format!("kvraft-lab {verb}");
+    }
+    let path = config.path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+    format!("kvraft-lab {verb} --config {}", Word(&path))
+}
+
+/// Creates the folder if necessary, and keeps other clusters out until the result is dropped.
+pub fn lock(folder: &Path) -> Result<File, Failed> {
+    let file = fs::create_dir_all(folder).and_then(|()| File::create(folder.join("cluster.lock")));
+    let file = file.map_err(|error| unusable(folder, &error))?;
+    match file.try_lock() {
+        Ok(()) => Ok(file),
+        Err(TryLockError::Error(error)) => Err(unusable(folder, &error)),
+        Err(TryLockError::WouldBlock) => Err(Exit::Unavailable.because(format!(
+            "The cluster of {} is already running. For a second one, add --data FOLDER.",
+            folder.display()
+        ))),
+    }
+}
+
+/// Writes the configuration of a new cluster. Its ports are the first free ones from `port` on.
+pub fn found(folder: &Path, servers: u16, port: u16) -> Result<(), Failed> {
+    // The name keeps the clients and servers of this folder from another that has the same ports.
+    let name = Secret::random().map_err(|error| unusable(folder, &error))?;
+    let mut text = format!(
+        "# Written by `kvraft-lab cluster`, which starts every server of this file.\n\
+         name = \"local-{}\"\n",
+        &name.expose()[..8]
+    );
+    let ports = free_ports(servers, port).ok_or_else(|| {
+        Exit::Unavailable.because(format!("Too few ports from {port} on are free; change --port."))
+    })?;
+    for (id, (raft, http)) in (1..).zip(ports) {
+        let addresses = format!("raft = \"127.0.0.1:{raft}\"\nhttp = \"127.0.0.1:{http}\"");
+        writeln!(text, "\n[[servers]]\nid = {id}\n{addresses}\ndata = \"{id}\"")
+            .expect("a string grows");
+    }
+    let (file, unfinished) = (file_in(folder), folder.join("cluster.toml.new"));
+    fs::write(&unfinished, text)
+        .and_then(|()| File::options().write(true).open(&unfinished)?.sync_all())
+        .and_then(|()| fs::rename(&unfinished, &file))
+        .map_err(|error| unusable(&file, &error))
+}
+
+/// A port for peers and one for clients for each server. With 0, the system chooses them.
+fn free_ports(servers: u16, first: u16) -> Option<Vec<(u16, u16)>> {
+    let bind = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok();
+    let pair = |step: u16| {
+        let raft = first.checked_add(step)?;
+        let (raft, http) = if first == 0 { (0, 0) } else { (raft, raft.checked_add(TO_HTTP)?) };
+        Some((bind(raft)?, bind(http)?))
+    };
+    // All are held until the end, so that none is given twice.
+    let held: Vec<_> = (0..TO_HTTP).filter_map(pair).take(servers.into()).collect();
+    let port = |listener: &TcpListener| Some(listener.local_addr().ok()?.port());
+    let ports = held.iter().map(|(raft, http)| Some((port(raft)?, port(http)?)));
+    ports.collect::<Option<Vec<_>>>().filter(|ports| ports.len() == usize::from(servers))
+}
+
+pub fn unusable(path: &Path, error: &io::Error) -> Failed {
+    Exit::Unreadable.because(format!("{}: {error}", path.display()))
+}

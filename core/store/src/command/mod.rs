@@ -1,0 +1,48 @@
+//! The commands `cluster`, `serve` and `client` of `kvraft-lab`.
+
+mod children;
+mod client;
+mod cluster;
+mod exit;
+mod folder;
+mod listen;
+mod process;
+mod prompt;
+mod serve;
+
+use clap::Subcommand;
+use exit::{Exit, Failed, complain};
+use std::process::ExitCode;
+
+/// The commands for real servers.
+#[derive(Subcommand)]
+#[non_exhaustive]
+pub enum Commands {
+    /// Starts real servers on this machine, and stops them at Ctrl-C.
+    Cluster(cluster::Arguments),
+    /// Starts one real server of a configuration file.
+    Serve(serve::Arguments),
+    /// Calls real servers: put, get, append, delete, cas, status, members, transfer.
+    Client(client::Arguments),
+}
+
+impl Commands {
+    /// Runs the command. For `cluster`, this program must offer `serve` as its first argument.
+    pub fn run(&self) -> ExitCode {
+        let outcome = process::runtime().and_then(|runtime| {
+            let outcome = match self {
+                Self::Cluster(arguments) => runtime.block_on(cluster::run(arguments)),
+                Self::Serve(arguments) => runtime.block_on(serve::run(arguments)),
+                Self::Client(arguments) => client::run(arguments, &runtime),
+            };
+            // The lookup of a name may still be waiting.
+            runtime.shutdown_background();
+            outcome
+        });
+        let exit: Exit = outcome.unwrap_or_else(|Failed(exit, words)| {
+            complain(&words);
+            exit
+        });
+        ExitCode::from(exit.code())
+    }
+}

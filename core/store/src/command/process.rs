@@ -1,0 +1,64 @@
+//! The runtime, the log and the signals of a process.
+
+use super::exit::{Exit, Failed};
+use kvraft_core::encoding::printable;
+use std::io::{self, Write};
+use tokio::runtime::{Builder, Runtime};
+
+/// One thread for HTTP and Raft, so that a call wakes no other thread.
+pub fn runtime() -> Result<Runtime, Failed> {
+    Builder::new_current_thread().enable_all().build().map_err(|error| lacking(&error))
+}
+
+/// Sends the log to the standard error, a line for each event.
+pub fn log_to_stderr() {
+    let level = env_logger::Env::new().filter_or("KVRAFT_LOG", "info");
+    let _ = env_logger::Builder::from_env(level)
+        .format(|line, record| {
+            let (time, words) = (line.timestamp_millis(), record.args().to_string());
+            writeln!(line, "{time} {:5} {}", record.level(), printable(&words))
+        })
+        .try_init();
+}
+
+/// A future that ends at Ctrl-C or SIGTERM. From this call on, neither ends the process by itself.
+#[cfg(unix)]
+pub fn interruption() -> Result<impl Future<Output = ()>, Failed> {
+    use tokio::signal::unix::{SignalKind, signal};
+    let listen = |kind| signal(kind).map_err(|error| lacking(&error));
+    let mut interrupt = listen(SignalKind::interrupt())?;
+    let mut terminate = listen(SignalKind::terminate())?;
+    // Without a handler, a write beyond `ulimit -f` would end the process without a word.
+    drop(listen(SignalKind::from_raw(libc::SIGXFSZ))?);
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+        }
+    })
+}
+
+/// A future that ends at Ctrl-C. From this call on, that no longer ends the process by itself.
+#[cfg(windows)]
+pub fn interruption() -> Result<impl Future<Output = ()>, Failed> {
+    let mut interrupt = tokio::signal::windows::ctrl_c().map_err(|error| lacking(&error))?;
+    Ok(async move {
+        interrupt.recv().await;
+    })
+}
+
+/// A future that ends when the standard input does.
+pub fn end_of_input() -> impl Future<Output = ()> {
+    let (ended, end) = tokio::sync::oneshot::channel();
+    std::thread::spawn(move || {
+        let _ = io::copy(&mut io::stdin(), &mut io::sink());
+        let _ = ended.send(());
+    });
+    async {
+        let _ = end.await;
+    }
+}
+
+pub fn lacking(error: &io::Error) -> Failed {
+    Exit::Unavailable.because(format!("The system refuses what this command needs: {error}"))
+}

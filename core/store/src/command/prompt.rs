@@ -1,0 +1,69 @@
+//! The lines of the client: from a prompt with history, or from a pipe.
+
+use super::exit::{Exit, Failed};
+use kvraft_core::encoding::{Decoder, NotUnicode};
+use kvraft_core::kv::VALUE_MAX;
+use rustyline::DefaultEditor;
+use rustyline::error::ReadlineError;
+use std::io::{self, BufRead};
+use std::ops::ControlFlow;
+use std::path::Path;
+
+/// The maximum length of a line in bytes: two values, with room for their escapes.
+const LINE_MAX: usize = 16 * VALUE_MAX;
+
+/// Gives each typed line to `take`, until that breaks or the user presses Ctrl-D.
+pub fn typed(history: &Path, mut take: impl FnMut(&str) -> ControlFlow<()>) -> Result<(), Failed> {
+    let unusable = |error| Exit::Unreadable.because(format!("The terminal fails: {error}"));
+    let mut editor = DefaultEditor::new().map_err(unusable)?;
+    // The prompt works without its file, too.
+    let _ = editor.load_history(history);
+    loop {
+        let lines = match editor.readline("kvraft> ") {
+            Ok(lines) => lines,
+            Err(ReadlineError::Interrupted) => continue,
+            Err(ReadlineError::Eof) => return Ok(()),
+            Err(error) => return Err(unusable(error)),
+        };
+        // A paste may have several lines.
+        for line in lines.lines() {
+            let _ = editor.add_history_entry(line);
+            let _ = editor.append_history(history);
+            if take(line).is_break() {
+                return Ok(());
+            }
+        }
+    }
+}
+
+/// Gives each line of the standard input to `take` as soon as it is complete, with its number.
+pub fn piped(mut take: impl FnMut(u64, &str) -> ControlFlow<()>) -> Result<(), Failed> {
+    let not_text =
+        |error: NotUnicode| Exit::Unreadable.because(format!("line {}: {error}", error.line));
+    let (mut input, mut decoder) = (io::stdin().lock(), Decoder::default());
+    let (mut line, mut number) = (String::new(), 1);
+    loop {
+        let bytes = input.fill_buf().map_err(|it| Exit::Unreadable.because(it.to_string()))?;
+        if bytes.is_empty() {
+            let _ = take(number, &(line + &decoder.finish().map_err(not_text)?));
+            return Ok(());
+        }
+        // A line at a time, so that all lines before one that is not text are done.
+        let length = bytes.iter().position(|byte| *byte == b'\n').map_or(bytes.len(), |at| at + 1);
+        let text = decoder.decode(&bytes[..length]).map_err(not_text)?;
+        input.consume(length);
+        for piece in text.split_inclusive('\n') {
+            line += piece;
+            if line.len() > LINE_MAX {
+                return Err(Exit::Usage.because(format!("line {number}: It is over 16 MiB long.")));
+            }
+            if piece.ends_with('\n') {
+                if take(number, &line).is_break() {
+                    return Ok(());
+                }
+                line.clear();
+                number += 1;
+            }
+        }
+    }
+}

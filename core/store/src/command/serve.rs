@@ -1,0 +1,77 @@
+//! `kvraft-lab serve`: one server.
+
+use super::exit::{Exit, Failed};
+use super::listen::{self, Reach};
+use super::{folder, process};
+use crate::handle::{self, Stop};
+use crate::http;
+use kvraft_core::types::NodeId;
+use std::path::PathBuf;
+use std::time::Duration;
+
+/// The time in which the last responses are written, after the server has stopped.
+const FAREWELL: Duration = Duration::from_millis(50);
+
+#[derive(clap::Args)]
+#[command(after_help = "The smallest configuration:\n\n  [[servers]]\n  id = 1\n  \
+    raft = \"127.0.0.1:7101\"\n  http = \"127.0.0.1:7201\"\n  data = \"data/1\"")]
+pub struct Arguments {
+    /// The configuration [default: that of `cluster`, kvraft-data/cluster.toml]
+    #[arg(long, value_name = "FILE")]
+    config: Option<PathBuf>,
+    /// The id of this server in the configuration.
+    #[arg(long, value_name = "N")]
+    id: u32,
+    /// Listens beyond loopback without a secret: every machine that reaches it can read and write.
+    #[arg(long)]
+    insecure: bool,
+    /// Stops at the end of the standard input, which comes when `cluster` ends in any way.
+    #[arg(long, hide = true)]
+    supervised: bool,
+}
+
+pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
+    let interruption = process::interruption()?;
+    let config = folder::configuration(arguments.config.as_deref())?;
+    let server = config.server(NodeId(arguments.id)).map_err(|why| Exit::Usage.because(why))?;
+    let may_be_open = arguments.insecure || config.secret.is_some();
+    let reach = if may_be_open { Reach::Anywhere } else { Reach::Loopback };
+    let for_peers = listen::resolve(&server.raft_listen, reach)?;
+    let for_clients = listen::resolve(&server.http_listen, reach)?;
+    let for_peers = listen::bind(&server.raft_listen, &for_peers)?.into_std();
+    let for_peers = for_peers.map_err(|error| process::lacking(&error))?;
+    let for_clients = listen::bind(&server.http_listen, &for_clients)?;
+
+    process::log_to_stderr();
+    let handle = handle::start(config.options(server), for_peers, Vec::new())
+        .map_err(|error| Exit::Unreadable.because(error.to_string()))?;
+    let (id, data) = (server.id, server.data.display());
+    log::info!(
+        "{id} listens for peers on {} and for clients on http://{}, with its data in {data}",
+        server.raft_listen,
+        server.http_listen
+    );
+    if arguments.insecure && config.secret.is_none() {
+        log::warn!("{id} has no secret: every machine that reaches it can read and write");
+    }
+    let asked = async {
+        tokio::select! {
+            () = interruption => {}
+            () = async { process::end_of_input().await }, if arguments.supervised => {}
+        }
+        handle.stop();
+        std::future::pending().await
+    };
+    let stop = tokio::select! {
+        stop = handle.stopped() => stop,
+        stop = asked => stop,
+        never = http::serve(for_clients, handle.clone(), &config) => match never {},
+    };
+    tokio::time::sleep(FAREWELL).await;
+    match stop {
+        Stop::Asked => log::info!("{id} has stopped"),
+        Stop::Removed => log::info!("{id} was removed from the cluster, and has stopped"),
+        Stop::Failed(why) => return Err(Exit::Unreadable.because(why)),
+    }
+    Ok(Exit::Done)
+}

@@ -1,0 +1,155 @@
+//! `/kv/KEY`: a request becomes a call, and its answer a response.
+
+use super::bodies::{self, Bodies};
+use super::metrics::Counters;
+use super::reply::{self, Refusal, Reply};
+use crate::call::{Call, Caller, Condition, Done};
+use crate::handle::Handle;
+use bytes::Bytes;
+use hyper::body::Incoming;
+use hyper::header::{self, HeaderName, HeaderValue};
+use hyper::{HeaderMap, Method, Request, StatusCode, Uri};
+use kvraft_core::kv::{Answer, Command, KEY_MAX, Text};
+use percent_encoding::percent_decode_str;
+use sha2::{Digest, Sha256};
+use std::sync::Arc;
+use std::time::Instant;
+
+/// The path up to the key.
+pub const PREFIX: &str = "/kv/";
+
+/// The headers with which a write takes effect once, however often it is retried.
+pub static CLIENT: HeaderName = HeaderName::from_static("kvraft-client");
+pub static NUMBER: HeaderName = HeaderName::from_static("kvraft-number");
+
+pub async fn answer(
+    handle: &Handle,
+    bodies: &Bodies,
+    counters: &Counters,
+    request: &mut Request<Incoming>,
+) -> Result<Reply, Refusal> {
+    let key = key(request.uri())?;
+    let (command, _room) = match *request.method() {
+        Method::GET | Method::HEAD => (Command::get(key), None),
+        Method::DELETE => (Command::Delete { key }, None),
+        Method::PUT => {
+            let (value, room) = bodies.text(request).await?;
+            (Command::Put { key, value }, Some(room))
+        }
+        Method::POST => {
+            let (value, room) = bodies.text(request).await?;
+            (Command::Append { key, value }, Some(room))
+        }
+        _ => return Err(Refusal::method("GET, HEAD, PUT, POST, DELETE")),
+    };
+    let (headers, verb) = (request.headers(), command.verb());
+    let mut call = Call::new(command);
+    if !call.is_read() {
+        call = call.only_if(condition(headers)?).by(caller(headers)?);
+    }
+    let began = Instant::now();
+    let done = handle.call(call).await;
+    counters.count_call(verb, began.elapsed());
+    response(done?, headers)
+}
+
+fn key(uri: &Uri) -> Result<Text, Refusal> {
+    if uri.query().is_some() {
+        return Err(Refusal::bad("bad-key", "There are no parameters; write ? in a key as %3F."));
+    }
+    let key = percent_decode_str(uri.path().strip_prefix(PREFIX).unwrap_or_default());
+    let key = key.decode_utf8().map_err(|_| Refusal::bad("bad-key", "The key is not UTF-8."))?;
+    match key.len() {
+        0 => Err(Refusal::bad("bad-key", "The key is empty; the path is /kv/KEY.")),
+        1..=KEY_MAX => Ok(key.into()),
+        bytes => {
+            let message = format!("The key has {bytes} bytes; at most {KEY_MAX} are allowed.");
+            Err(Refusal::new(StatusCode::URI_TOO_LONG, "key-too-long", message))
+        }
+    }
+}
+
+/// The value of a header that may be there once.
+fn one<'a>(headers: &'a HeaderMap, name: &HeaderName) -> Result<Option<&'a [u8]>, Refusal> {
+    let mut values = headers.get_all(name).iter();
+    match (values.next(), values.next()) {
+        (value, None) => Ok(value.map(HeaderValue::as_bytes)),
+        (_, Some(_)) => Err(Refusal::bad("bad-header", format!("Send `{name}` only once."))),
+    }
+}
+
+fn number(digits: &[u8]) -> Option<u64> {
+    std::str::from_utf8(digits).ok()?.parse().ok()
+}
+
+/// The version in an ETag. It may lack its quotes, which a shell easily swallows.
+pub fn version(tag: &[u8]) -> Option<u64> {
+    let tag = tag.trim_ascii();
+    number(tag.strip_prefix(b"\"").and_then(|tag| tag.strip_suffix(b"\"")).unwrap_or(tag))
+}
+
+fn condition(headers: &HeaderMap) -> Result<Option<Condition>, Refusal> {
+    let condition = match (one(headers, &header::IF_MATCH)?, one(headers, &header::IF_NONE_MATCH)?)
+    {
+        (None, None) => return Ok(None),
+        (Some(b"*"), None) => Some(Condition::Exists),
+        (None, Some(b"*")) => Some(Condition::Missing),
+        (Some(tag), None) => version(tag).map(Condition::Version),
+        (_, Some(_)) => None,
+    };
+    let expected = "A write takes one of `If-Match: \"12\"`, `If-Match: *` and `If-None-Match: *`.";
+    condition.map(Some).ok_or_else(|| Refusal::bad("bad-header", expected))
+}
+
+fn caller(headers: &HeaderMap) -> Result<Option<Caller>, Refusal> {
+    match (one(headers, &CLIENT)?, one(headers, &NUMBER)?.map(number)) {
+        (None, None) => Ok(None),
+        (Some(name @ [_, ..]), Some(Some(write @ 1..))) => {
+            let hashed =
+                || Sha256::digest(name).iter().fold(0, |all, it| all << 8 | u64::from(*it));
+            Ok(Some(Caller { client: number(name).unwrap_or_else(hashed), number: write }))
+        }
+        _ => Err(Refusal::bad(
+            "bad-header",
+            "Send both `Kvraft-Client`, a name of your choice, and `Kvraft-Number`, from 1.",
+        )),
+    }
+}
+
+fn response(done: Done, headers: &HeaderMap) -> Result<Reply, Refusal> {
+    let Done { answer, version: actual, .. } = done;
+    let lists = |name: HeaderName| {
+        let list = headers.get(name)?.as_bytes();
+        Some(list == b"*" || list.split(|it| *it == b',').any(|tag| version(tag) == Some(actual)))
+    };
+    let mut reply = match answer {
+        Answer::Ok => reply::empty(StatusCode::NO_CONTENT),
+        Answer::Value(_) if lists(header::IF_MATCH) == Some(false) => wrong_version(actual),
+        Answer::Value(_) if lists(header::IF_NONE_MATCH) == Some(true) => {
+            reply::empty(StatusCode::NOT_MODIFIED)
+        }
+        Answer::Value(value) | Answer::Versioned { value, .. } => {
+            reply::content("text/plain; charset=utf-8", Bytes::from_owner(Arc::<[u8]>::from(value)))
+        }
+        Answer::NoKey => {
+            return Err(Refusal::new(StatusCode::NOT_FOUND, "no-key", "The key does not exist."));
+        }
+        Answer::ValueTooLong => return Err(bodies::too_long()),
+        Answer::WrongVersion { .. } | Answer::CasFailed { .. } | Answer::Maybe => {
+            wrong_version(actual)
+        }
+    };
+    if actual > 0 {
+        let tag = HeaderValue::try_from(format!("\"{actual}\"")).expect("it is ASCII");
+        reply.headers_mut().insert(header::ETAG, tag);
+    }
+    Ok(reply)
+}
+
+fn wrong_version(actual: u64) -> Reply {
+    let message = match actual {
+        0 => "The key does not exist; nothing was done.".to_owned(),
+        _ => format!("The key has version {actual}; nothing was done."),
+    };
+    Refusal::new(StatusCode::PRECONDITION_FAILED, "wrong-version", message).reply()
+}

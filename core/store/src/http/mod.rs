@@ -1,0 +1,75 @@
+//! The HTTP server through which clients reach a server.
+
+pub mod bodies;
+pub mod connections;
+pub mod guard;
+pub mod kv;
+pub mod members;
+mod metrics;
+pub mod reply;
+
+use crate::config::Config;
+use crate::handle::Handle;
+use bodies::Bodies;
+use connections::Connections;
+use guard::Guard;
+use hyper::body::Incoming;
+use hyper::{Method, Request, StatusCode};
+use metrics::Counters;
+use reply::{Refusal, Reply};
+use std::convert::Infallible;
+use std::sync::Arc;
+use tokio::net::TcpListener;
+
+/// What all requests share.
+struct Front {
+    handle: Handle,
+    guard: Guard,
+    connections: Connections,
+    bodies: Bodies,
+    counters: Counters,
+}
+
+/// Answers the requests of clients for as long as it is awaited.
+pub async fn serve(listener: TcpListener, handle: Handle, config: &Config) -> Infallible {
+    let front = Arc::new(Front {
+        handle,
+        guard: Guard::new(config),
+        connections: Connections::new(config.idle_timeout),
+        bodies: Bodies::new(config.idle_timeout),
+        counters: Counters::default(),
+    });
+    let shared = front.clone();
+    front.connections.serve(listener, move |request| shared.clone().answer(request)).await
+}
+
+impl Front {
+    async fn answer(self: Arc<Self>, mut request: Request<Incoming>) -> Reply {
+        let reply = self.route(&mut request).await.unwrap_or_else(Refusal::reply);
+        self.counters.count_response(reply.status());
+        reply
+    }
+
+    async fn route(&self, request: &mut Request<Incoming>) -> Result<Reply, Refusal> {
+        let Self { handle, guard, connections, bodies, counters } = self;
+        guard.host(request.headers())?;
+        guard.caller(request.headers())?;
+        let is_read = matches!(*request.method(), Method::GET | Method::HEAD);
+        match request.uri().path() {
+            path if path.starts_with(kv::PREFIX) => {
+                kv::answer(handle, bodies, counters, request).await
+            }
+            path if path.starts_with(members::PREFIX) => {
+                members::make(handle, members::of_member(bodies, request).await?).await
+            }
+            "/leader" => members::make(handle, members::of_leader(bodies, request).await?).await,
+            "/status" | "/metrics" if !is_read => Err(Refusal::method("GET, HEAD")),
+            "/status" => Ok(members::status(&handle.status().await?)),
+            "/metrics" => Ok(counters.reply(&handle.status().await?, connections.open())),
+            _ => {
+                let message = "The paths are /kv/KEY, /status, /metrics, /members/ID and /leader.";
+                Err(Refusal::new(StatusCode::NOT_FOUND, "no-path", message))
+            }
+        }
+    }
+}

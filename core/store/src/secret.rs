@@ -1,0 +1,68 @@
+//! A shared secret. It is never printed, and never compared in a time that depends on its content.
+
+use kvraft_core::encoding;
+use std::fmt::{self, Write as _};
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+use subtle::ConstantTimeEq;
+
+/// The variable of the environment that may hold the secret of a cluster.
+pub const VARIABLE: &str = "KVRAFT_SECRET";
+
+/// The lengths that a secret may have, in characters.
+const LENGTHS: std::ops::RangeInclusive<usize> = 16..=1024;
+
+/// A text that admits the programs that know it.
+#[derive(Clone)]
+pub struct Secret(String);
+
+impl Secret {
+    /// A new secret of 128 random bits.
+    pub fn random() -> io::Result<Self> {
+        let mut bytes = [0; 16];
+        getrandom::fill(&mut bytes).map_err(|error| io::Error::other(error.to_string()))?;
+        let mut text = String::new();
+        for byte in bytes {
+            write!(text, "{byte:02x}").expect("a string grows");
+        }
+        Ok(Self(text))
+    }
+
+    /// The secret that `text` is without the space around it. It must fit into a header of HTTP.
+    pub fn new(text: &str) -> Result<Self, String> {
+        let text = text.trim();
+        if LENGTHS.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic()) {
+            return Ok(Self(text.to_owned()));
+        }
+        Err(format!(
+            "A secret is one word of {} to {} ASCII characters; `openssl rand -hex 16` makes one.",
+            LENGTHS.start(),
+            LENGTHS.end()
+        ))
+    }
+
+    /// The secret that is the content of a file.
+    pub fn read(path: &Path) -> Result<Self, String> {
+        let mut bytes = Vec::new();
+        let read = File::open(path).and_then(|file| file.take(1 << 16).read_to_end(&mut bytes));
+        read.map_err(|error| error.to_string())?;
+        Self::new(&encoding::decode(&bytes).unwrap_or_default())
+    }
+
+    /// Whether `shown` is this secret. The time that it takes tells only whether the lengths agree.
+    pub fn matches(&self, shown: &[u8]) -> bool {
+        self.0.as_bytes().ct_eq(shown).into()
+    }
+
+    /// The text itself, to be sent.
+    pub fn expose(&self) -> &str {
+        &self.0
+    }
+}
+
+impl fmt::Debug for Secret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Secret(hidden)")
+    }
+}
