@@ -161,8 +161,10 @@ func (l *lab) hookRaft(p *pkg) bool {
 }
 
 // isConditional returns whether the tester or the service calls CondInstallSnapshot.
-func (l *lab) isConditional() bool {
-	for _, fn := range l.target.functions() {
+func (l *lab) isConditional() bool { return l.target.isConditional() }
+
+func (p *pkg) isConditional() bool {
+	for _, fn := range p.functions() {
 		if !strings.HasPrefix(fn.name, "Raft.") && callsIn(fn.Body, "CondInstallSnapshot") != nil {
 			return true
 		}

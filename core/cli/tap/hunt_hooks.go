@@ -32,9 +32,13 @@ func (l *lab) hookHunt() {
 		fn.hunts, fn.tail = true, fn.tail+fmt.Sprintf("var _ = kvrafthunt.Offer(%q, %s)\n", name, value)
 	}
 	offer(l.labrpc.function("ClientEnd.Call"), "End", "func(name interface{}) *ClientEnd { return &ClientEnd{endname: name} }")
-	for _, name := range []string{"Make", "StartKVServer", "MakeClerk"} {
-		if fn := l.target.function(name); fn != nil && (name == "Make") == (l.target == l.raft) {
-			offer(fn, name, name)
+	// A live run can leave the service out, unless Raft's own tester calls a method that the service does not.
+	if fn := l.raft.function("Make"); fn != nil && (l.isConditional() || !l.raft.isConditional()) {
+		offer(fn, "Make", "Make")
+	}
+	for _, name := range []string{"StartKVServer", "MakeClerk"} {
+		if l.target != l.raft {
+			offer(l.target.function(name), name, name)
 		}
 	}
 	for _, p := range l.packages {
@@ -186,8 +190,22 @@ func (l *lab) huntingTest(imported string) string {
 	return fmt.Sprintf(`
 import (kvrafttesting "testing"; kvrafthunt %q)
 func %s(t *kvrafttesting.T) {
-	kvrafthunt.Main(t, kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v})
+	kvrafthunt.Main(t, kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
 }
 `, imported+"/hunt", huntTest, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, l.isConditional(), forgiving || !hasSnapshots,
-		l.target.function("random_handles") != nil)
+		l.target.function("random_handles") != nil, l.needsNumbers())
+}
+
+// needsNumbers returns whether a file with methods of Raft asserts that something is an int, which may be a command.
+func (l *lab) needsNumbers() (needs bool) {
+	for _, fn := range l.raft.functions() {
+		if fn.name == "Make" || strings.HasPrefix(fn.name, "Raft.") {
+			ast.Inspect(fn.tree, func(n ast.Node) bool {
+				assertion, isAssertion := n.(*ast.TypeAssertExpr)
+				needs = needs || isAssertion && assertion.Type != nil && lastName(assertion.Type) == "int"
+				return !needs
+			})
+		}
+	}
+	return needs
 }

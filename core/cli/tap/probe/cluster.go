@@ -140,7 +140,8 @@ func Enable(network, name any, enabled bool) {
 }
 
 func (c *cluster) showLink(e *end) {
-	if !c.connected || !e.owner.alive() {
+	// A person may also cut off a server that is down.
+	if !c.connected || e.owner == nil || !e.owner.alive() && schedule == nil {
 		return
 	}
 	link := [2]int{e.owner.server, c.numbers[e.target]}
@@ -198,7 +199,7 @@ type Source struct {
 
 // Begin is called before Make. It returns nil for a server that is not traced.
 func Begin(source Source, peers any, me int, others ...any) *Life {
-	if Virtual {
+	if Virtual && schedule == nil {
 		Sleep(10 * time.Microsecond) // Servers that seed their dice with the clock need different times.
 	}
 	if hunter != nil {

@@ -13,6 +13,8 @@ type Hunter interface {
 	// Call carries a request from the end with this name. The message is nil unless the run is traced.
 	Call(end any, method string, args, reply any, m *Message) bool
 	Sleep(time.Duration)
+	// Woke does not return to a paused server until it resumes.
+	Woke()
 	// Making is told the arguments of Make that follow the server's number, and Made its result.
 	Making(things []any)
 	Made(raft any)
@@ -108,6 +110,7 @@ func (m *Message) Again() *Message {
 		return nil
 	}
 	again := *m
+	again.isLost = true
 	return &again
 }
 

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // A Message is a request and its response.
@@ -12,14 +13,18 @@ type Message struct {
 	cluster  *cluster
 	number   int
 	sender   *Life // nil for a client
+	end      any   // the name of its ClientEnd
 	to       int
 	method   string
 	handler  *routine // guarded by mu
 	position int      // its link, and its number on that link
 	answered line     // the response as the handler left it
+	isLost   bool     // whether nobody waits for its response, and the trace needs no more word of that
+	// In a live run: when the request is due, and later the response.
+	Due time.Duration
 }
 
-// The messages under way, and the number of all. Guarded by mu.
+// The messages under way in a test, and the number of all. Guarded by mu.
 var (
 	messages = map[int]*Message{}
 	sent     int
@@ -30,6 +35,9 @@ var (
 func Call(clientEnd any, method string, args, reply any, call func(string, any, any) bool) bool {
 	if untraced {
 		return hunter.Call(nameOf(clientEnd), method, args, reply, nil)
+	}
+	if schedule != nil {
+		hunter.Woke()
 	}
 	var from site
 	from.take(2, 3)
@@ -62,7 +70,9 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	if ok && !bytes.Equal(fields, m.answered) {
 		l = l.object("reply", fields) // gob leaves old values in a reply that is used twice
 	}
-	m.cluster.write(l)
+	if !m.isLost {
+		m.cluster.write(l)
+	}
 	if m.answered != nil {
 		delete(messages, m.number)
 	}
@@ -105,21 +115,27 @@ func send(clientEnd any, method string, args, reply any, caller site) (m *Messag
 		return nil, e.owner == nil
 	}
 	sent++
-	m = &Message{cluster: c, number: sent, sender: e.owner, to: to, method: method}
+	m = &Message{cluster: c, number: sent, sender: e.owner, end: nameOf(clientEnd), to: to, method: method}
 	from := nobody
 	if e.owner != nil {
 		from = e.owner.server
 	}
 	m.position = nextPosition(lostRequest, from, to)
-	messages[sent] = m
+	if hunter == nil {
+		messages[sent] = m
+	}
 	c.replies.set(reply, nil)
 	c.showLink(e)
-	l := m.event("send", m.sender).number("to", to).text("rpc", method).object("args", fields)
+	c.write(m.sendLine(fields, count).place("at", above(caller.frames(), "send").at))
+	return m, e.owner == nil
+}
+
+func (m *Message) sendLine(fields line, count int) line {
+	l := m.event("send", m.sender).number("to", m.to).text("rpc", m.method).object("args", fields)
 	if count > entriesShown {
 		l = l.number("count", count)
 	}
-	c.write(l.place("at", above(caller.frames(), "send").at))
-	return m, e.owner == nil
+	return m.scheduled(l, false)
 }
 
 // Untag splits the name of a method from its message, which is nil if it is not traced.
@@ -148,11 +164,14 @@ func (m *Message) Handle(handler func([]reflect.Value) []reflect.Value, in []ref
 	m.cluster.write(m.event("receive", life))
 	mu.Unlock()
 	results := handler(in)
+	if schedule != nil {
+		hunter.Woke()
+	}
 	fields, _ := fieldsOf(in[len(in)-1])
 	mu.Lock()
 	defer mu.Unlock()
 	m.answered, m.handler = fields, nil
-	l := m.event("answer", life).object("reply", fields)
+	l := m.scheduled(m.event("answer", life).object("reply", fields), true)
 	if life != nil {
 		l = r.trail.path(l, life, 0, r.trail.firstLock, true)
 	}

@@ -37,7 +37,7 @@ func (w tee) Write(p []byte) (int, error) {
 	lines := strings.Split(unfinished+string(p), "\n")
 	unfinished = clip(lines[len(lines)-1], sayLimit)
 	for _, text := range lines[:len(lines)-1] {
-		if text != "" && !untraced && trace.written <= traceLimit {
+		if text != "" && !untraced && !trace.isFull() {
 			say(clip(text, sayLimit))
 		}
 	}

@@ -120,8 +120,16 @@ func Took(channel, message any) {
 type call struct {
 	client   int
 	what     string // its operation and arguments
-	line     line
+	members  line
 	returned bool
+}
+
+// line returns the line of a call. In a live run, one that has not returned will get another.
+func (c *call) line() line {
+	if schedule != nil && !c.returned {
+		return append(event("calling"), c.members...)
+	}
+	return append(event("call"), c.members...)
 }
 
 // Operation is called before a Clerk's Get, Put, Append or PutAppend, and its result with their results.
@@ -157,22 +165,30 @@ func Operation(clerk any, method string, args ...any) func(results ...any) {
 		c.clients++
 		this.client = c.clients
 	}
-	this.line = event("call").number("client", this.client).number("call", now()).text("op", op).text("key", args[0].(string))
+	this.members = line{}.number("client", this.client).number("call", now()).text("op", op).text("key", args[0].(string))
 	if len(args) > 1 {
-		this.line = this.line.text("value", fmt.Sprint(args[1]))
+		this.members = this.members.text("value", fmt.Sprint(args[1]))
 	}
 	if len(args) > 2 {
-		this.line = this.line.value("version", reflect.ValueOf(args[2]))
+		this.members = this.members.value("version", reflect.ValueOf(args[2]))
 	}
-	c.clerks[clerk], c.calls = this, append(c.calls, this)
+	if c.clerks[clerk] = this; schedule != nil {
+		write(this.line())
+	} else {
+		c.calls = append(c.calls, this)
+	}
 	return func(results ...any) {
 		answer := answerOf(op, results)
 		mu.Lock()
 		defer mu.Unlock()
-		if !c.over {
-			this.returned = true
-			this.line = append(this.line.number("return", now()), answer...)
-			trace.written += len(this.line)
+		if c.over {
+			return
+		}
+		this.returned, this.members = true, append(this.members.number("return", now()), answer...)
+		if schedule != nil {
+			write(this.line())
+		} else {
+			trace.written += len(this.members)
 		}
 	}
 }
@@ -205,7 +221,7 @@ func (c *cluster) writeCalls() {
 		write(c.unseen)
 	}
 	for _, each := range c.calls {
-		write(each.line)
+		write(each.line())
 	}
 	c.calls = nil
 }

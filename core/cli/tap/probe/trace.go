@@ -37,6 +37,9 @@ type traceState struct {
 	shown   map[*File]bool // the files whose source it has
 }
 
+// The reader of a live run has a limit of its own.
+func (t *traceState) isFull() bool { return t.written > traceLimit && schedule == nil }
+
 var out = openTrace()
 var seed, _ = strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64)
 
@@ -135,7 +138,7 @@ func writeAlone(l line) {
 	_, err := out.Write(whole)
 	stopAt(err)
 	trace.written += len(whole)
-	if trace.written > traceLimit && !current.over {
+	if trace.isFull() && !current.over {
 		current.over = true
 		note("The trace of this test has reached 200 MB. The rest of the test is not traced.")
 	}

@@ -10,7 +10,9 @@ import (
 
 // An actor is one life of a server, or a client. Its goroutines are a team, so each hook knows whose code has called it.
 type actor struct {
-	number, life int // clients have the numbers from firstClient on
+	number, life int // the hunt's clients have the numbers from firstClient on
+	isClient     bool
+	asClient     int // the number that a client has in the trace
 	team         *probe.Team
 	isDead       bool
 	ends         []*link
@@ -23,7 +25,8 @@ type actor struct {
 	server
 }
 
-const firstClient = 5
+// A run of the hunt has at most five servers, and a live one seven.
+const firstClient, serverLimit = 5, 7
 
 // newActor returns an actor, and runs its first goroutine. The caller is a goroutine of the hunt, which needs no team.
 func (w *world) newActor(number, life int, first func(*actor)) *actor {
@@ -60,7 +63,14 @@ func (w *world) resume(a *actor) {
 }
 
 // stopIfDead ends the goroutine of a crashed server as a killed process would end: it runs nothing more, not even a defer.
+// That of a paused server waits here.
 func (w *world) stopIfDead(a *actor) {
+	for a != nil && a.isPaused() {
+		thawed := a.thawed
+		mu.Unlock()
+		<-thawed
+		mu.Lock()
+	}
 	if w.isOver || a != nil && a.isDead {
 		mu.Unlock()
 		select {}
@@ -69,10 +79,29 @@ func (w *world) stopIfDead(a *actor) {
 
 // rest releases mu for a time, or until the faults end.
 func (w *world) rest(d time.Duration, wake <-chan struct{}) {
-	calmed := w.calmed
+	if d <= 30*ms {
+		w.doze(d)
+		return
+	}
+	calmed, takenOver := w.calmed, w.takenOver
 	mu.Unlock()
 	defer mu.Lock()
-	if d <= 30*ms {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+	case <-wake:
+	case <-calmed:
+	case <-takenOver:
+	}
+}
+
+// doze releases mu for a time that only a take-over shortens.
+func (w *world) doze(d time.Duration) {
+	takenOver := w.takenOver
+	mu.Unlock()
+	defer mu.Lock()
+	if takenOver == nil || d <= 0 {
 		time.Sleep(d)
 		return
 	}
@@ -80,9 +109,13 @@ func (w *world) rest(d time.Duration, wake <-chan struct{}) {
 	defer timer.Stop()
 	select {
 	case <-timer.C:
-	case <-wake:
-	case <-calmed:
+	case <-takenOver:
 	}
+}
+
+func (w *world) Woke() {
+	w.enter()
+	mu.Unlock()
 }
 
 // Sleep takes a little longer than asked, as a real one does.

@@ -50,6 +50,10 @@ func (w *world) calmDown() {
 func (w *world) mend() {
 	w.heal()
 	w.relink()
+	w.endSilences()
+}
+
+func (w *world) endSilences() {
 	close(w.calmed)
 	w.calmed = make(chan struct{})
 }

@@ -61,8 +61,12 @@ func (w *world) openStore() {
 
 // join adds a client. Its script runs with mu held, which a call releases.
 func (w *world) join(script func(*client)) *client {
+	return w.joinAs(firstClient+len(w.store.clients), len(w.store.clients)+1, script)
+}
+
+func (w *world) joinAs(number, asClient int, script func(*client)) *client {
 	c := &client{versions: map[string]int{}}
-	c.actor = w.newActor(firstClient+len(w.store.clients), 1, func(a *actor) {
+	c.actor = w.newActor(number, 1, func(a *actor) {
 		w.resume(a)
 		first := 0
 		if lab.Shuffles {
@@ -77,6 +81,7 @@ func (w *world) join(script func(*client)) *client {
 		script(c)
 		mu.Unlock() // Not deferred: the Clerk may panic, and does not hold it then.
 	})
+	c.isClient, c.asClient = true, asClient
 	w.connect(c.actor)
 	w.store.clients = append(w.store.clients, c)
 	return c
@@ -84,12 +89,14 @@ func (w *world) join(script func(*client)) *client {
 
 func (c *client) hasVersions() bool { return c.clerk.MethodByName("Put").Type().NumIn() == 3 }
 
+func (c *client) isBusy() bool { return c.doing != nil || !c.clerk.IsValid() }
+
 func (c *client) ownKey() string { return strings.ToLower(c.String()) }
 
 // work makes the calls of a client while there are faults. All write to the shared key, each to its own, and all read all.
 func (w *world) work(c *client) {
 	times, at := w.diceFor(c.number, int(clerkCall)), 250*ms
-	for i := 0; i < callLimit && !w.isCalm; i++ {
+	for i := 0; i < callLimit && !w.isCalm && w.live == nil; i++ {
 		at += times.upTo(max(w.load, w.length/10) * 2 * time.Duration(times.below(2)))
 		w.rest(max(0, at-w.now()), nil)
 		w.stopIfDead(c.actor)
@@ -110,34 +117,20 @@ func (w *world) work(c *client) {
 
 // call makes one call and judges it. Each value is written once, and ends with a semicolon.
 func (w *world) call(c *client, d *decision, kind, key, padding string) *operation {
-	o, args := &operation{client: c.actor, kind: kind, key: key}, []any{key}
+	w.stopIfLive()
+	o := &operation{client: c.actor, kind: kind, key: key}
 	if kind != "Get" {
 		c.written++
-		o.value = fmt.Sprintf("%s%c%d;", padding, 'a'+c.number-firstClient, c.written)
-		if args = append(args, o.value); c.hasVersions() {
+		if o.value = fmt.Sprintf("%s%c%d;", padding, 'a'+c.number-firstClient, c.written); c.hasVersions() {
 			o.kind, o.version, o.hasVersion = "Put", c.versions[key], true
-			args = append(args, o.version)
 		}
-	}
-	method := c.clerk.MethodByName(o.kind)
-	if !method.IsValid() || method.Type().NumIn() != len(args) {
-		w.giveUp("the Clerk does not have the course's " + o.kind)
-		w.stopIfDead(c.actor)
-	}
-	in := make([]reflect.Value, len(args))
-	for i, arg := range args {
-		in[i] = reflect.ValueOf(arg).Convert(method.Type().In(i))
 	}
 	if d != nil {
 		w.tell(d, step{Client: c.client(), Command: o.String()}, "%v calls %v, and waits.", c, o)
 	}
-	c.doing, c.tries = o, 0
 	w.store.begin(o)
-	mu.Unlock()
-	results := method.Call(in)
-	w.resume(c.actor)
-	c.doing = nil
-	o.read(results)
+	w.invoke(c, o)
+	w.stopIfLive()
 	if o.kind == "Get" {
 		c.versions[key] = o.version
 	} else if o.err == "OK" {
@@ -151,6 +144,40 @@ func (w *world) call(c *client, d *decision, kind, key, padding string) *operati
 		w.stopIfDead(c.actor)
 	}
 	return o
+}
+
+// stopIfLive ends a script of the hunt. Its Clerk is the person's from then on.
+func (w *world) stopIfLive() {
+	if w.live != nil {
+		mu.Unlock()
+		select {}
+	}
+}
+
+// invoke calls a method of the Clerk, and notes its results in the operation.
+func (w *world) invoke(c *client, o *operation) {
+	args := []any{o.key}
+	if o.kind != "Get" {
+		args = append(args, o.value)
+	}
+	if o.hasVersion {
+		args = append(args, o.version)
+	}
+	method := c.clerk.MethodByName(o.kind)
+	if !method.IsValid() || method.Type().NumIn() != len(args) {
+		w.giveUp("the Clerk does not have the course's " + o.kind)
+		w.stopIfDead(c.actor)
+	}
+	in := make([]reflect.Value, len(args))
+	for i, arg := range args {
+		in[i] = reflect.ValueOf(arg).Convert(method.Type().In(i))
+	}
+	c.doing, c.tries = o, 0
+	mu.Unlock()
+	results := method.Call(in)
+	w.resume(c.actor)
+	c.doing = nil
+	o.read(results)
 }
 
 // closeStore waits for the calls that are open, while a new client writes. The course lets a server find out that it has

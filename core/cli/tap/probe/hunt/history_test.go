@@ -16,7 +16,7 @@ func judge(script string) (kind, text string) {
 	for call := range strings.SplitSeq(script, ", ") {
 		words := strings.Fields(strings.TrimSuffix(call, "&"))
 		if words[0] != "end" {
-			o := &operation{client: &actor{number: firstClient}, kind: words[0], key: words[1], value: strings.Trim(words[2], "-")}
+			o := &operation{client: &actor{isClient: true, asClient: 1}, kind: words[0], key: words[1], value: strings.Trim(words[2], "-")}
 			if o.hasVersion = len(words) > 3; o.hasVersion {
 				o.version, _ = strconv.Atoi(words[3])
 			}
@@ -97,7 +97,7 @@ func TestNoLinearizableHistoryIsAccused(t *testing.T) {
 			c := d.IntN(3)
 			switch o := doing[c]; {
 			case o == nil:
-				o = &operation{client: &actor{number: firstClient + c}, kind: "Get", key: []string{sharedKey, "0", "1"}[d.IntN(3)], hasVersion: hasVersions}
+				o = &operation{client: &actor{isClient: true, asClient: 1 + c}, kind: "Get", key: []string{sharedKey, "0", "1"}[d.IntN(3)], hasVersion: hasVersions}
 				if d.IntN(2) == 0 && (o.key == sharedKey || o.key == strconv.Itoa(c)) {
 					o.kind, o.value, o.version = "Append", strconv.Itoa(n)+";", max(0, versions[o.key]-d.IntN(2))
 					if hasVersions || o.key != sharedKey && d.IntN(2) == 0 {

@@ -72,8 +72,7 @@ func Sent(at string) {
 // Woke is called after a wait on channels. Without it, a crashed server could complain that its other goroutines have stopped.
 func Woke() {
 	if w := hunted; w != nil {
-		w.enter()
-		mu.Unlock()
+		w.Woke()
 	}
 }
 

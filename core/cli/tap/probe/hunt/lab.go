@@ -20,6 +20,7 @@ type Edition struct {
 	Conditional  bool // whether it calls CondInstallSnapshot
 	Forgiving    bool // whether it ignores an index that it has applied before
 	Shuffles     bool // whether each Clerk gets the servers in another order; since 2025 a hint can name the leader
+	NeedsNumbers bool // whether Raft takes a command for an int
 }
 
 type seam struct {

@@ -12,7 +12,8 @@ import (
 
 type ledger struct {
 	commands      map[int]appliedBy // by index
-	promised      map[int]int       // the index that Start has returned for each of the hunt's commands
+	promised      map[any]int       // the index that Start has returned for each command
+	offers        map[any]int       // how often each was given
 	taken         map[int]bool      // the indexes that Start has returned
 	leaders       map[int]int       // by term
 	leader        int               // of the highest term
@@ -32,7 +33,7 @@ type appliedBy struct {
 }
 
 func newLedger() ledger {
-	return ledger{commands: map[int]appliedBy{}, promised: map[int]int{}, taken: map[int]bool{}, leaders: map[int]int{}}
+	return ledger{commands: map[int]appliedBy{}, promised: map[any]int{}, offers: map[any]int{}, taken: map[int]bool{}, leaders: map[int]int{}}
 }
 
 // leads is called when GetState or Start says that a server leads a term.
@@ -108,7 +109,7 @@ func (w *world) apply(a *actor, m applied) *finding {
 // install notes a snapshot that a service has received, and returns what is wrong with it, if anything is.
 func (w *world) install(a *actor, index int) *finding {
 	before := a.applied
-	if a.applied = index; index < before {
+	if a.applied, a.hasNews = index, false; index < before {
 		return found("rollback", "%v gives its service a snapshot up to index %d, when the service is at index %d.", a, index, before)
 	}
 	if index > before {

@@ -33,6 +33,9 @@ type order struct {
 	IsHasty bool   // whether it waits only briefly for progress. Its finding is then a guess, for shrinking
 	Detail  probe.Detail
 	Written *traits // nil for a survey, which finds that out
+	// Whether a host of WebAssembly has asked for it, and that host's first order if the run is to be live.
+	isHosted bool
+	opening  liveOrder
 }
 
 // Main plays the orders on the standard input. A host of WebAssembly gives one by variables, as it does for a test.
@@ -40,12 +43,19 @@ func Main(t *testing.T, edition Edition) {
 	lab.Edition = edition
 	runtime.GOMAXPROCS(1)
 	debug.SetMaxStack(16 << 20)
+	var opening liveOrder
+	if runtime.GOARCH == "wasm" {
+		opening = readOrder()
+	}
+	if opening.is("service", "false") && !opening.has("test") && lab.offered["Make"].IsValid() {
+		delete(lab.offered, "StartKVServer")
+	}
 	if err := lab.prepare(); err != nil {
 		fmt.Fprintln(os.Stderr, "kvraft-tap:", err)
 		os.Exit(2)
 	}
 	if os.Getenv("KVRAFT_ORDERS") == "" {
-		playOne(t)
+		playOne(t, opening)
 		return
 	}
 	// A collection reorders goroutines, so it happens between runs.
@@ -60,14 +70,24 @@ func Main(t *testing.T, edition Edition) {
 	}
 }
 
-func playOne(t *testing.T) {
+func playOne(t *testing.T, opening liveOrder) {
 	o := order{Faults: os.Getenv("KVRAFT_FAULTS"), Off: os.Getenv("KVRAFT_OFF"), Detail: probe.Everything, Number: -1}
 	if o.Seed, _ = strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64); !strings.HasPrefix(o.Off, "!") {
 		o.Number = int(o.Seed % (1 << 62))
 	} else if o.Faults == "" {
 		o.Faults = "all,duplicate" // The list says which faults happen.
 	}
-	o.Written = &play(t, order{Detail: probe.Silent}).seen
+	o.isHosted, o.opening = runtime.GOARCH == "wasm", opening
+	_, hasServers := opening.number("servers", 1, serverLimit)
+	_, hasMoment := opening.duration("from", 0, liveLimit)
+	switch {
+	case opening == nil, opening.has("test") && hasMoment:
+		o.Written = &play(t, order{Detail: probe.Silent}).seen
+	case !opening.has("test") && hasServers:
+		o.Written = &traits{Commands: true, Tempo: 1}
+	default:
+		refuseToBegin(badOrder)
+	}
 	if play(t, o).damage != nil {
 		t.Fail()
 	}

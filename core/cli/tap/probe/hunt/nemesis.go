@@ -119,7 +119,7 @@ func (w *world) heal() {
 	if w.splitBy != nil {
 		w.tellEnd(w.splitBy)
 	}
-	w.splitBy, w.side = nil, [firstClient]bool{}
+	w.splitBy, w.side = nil, [serverLimit]bool{}
 }
 
 func (w *world) cut(d *decision) {
@@ -155,7 +155,7 @@ func (w *world) untilCalm(d *decision, after time.Duration, end func()) {
 	go func() {
 		mu.Lock()
 		defer mu.Unlock()
-		if w.rest(after, nil); !w.isOver {
+		if w.rest(after, nil); !w.isOver && w.live == nil {
 			w.tellEnd(d)
 			end()
 		}

@@ -26,8 +26,8 @@ const (
 )
 
 type network struct {
-	side     [firstClient]bool // of the partition
-	cuts     [subjects][firstClient]int
+	side     [serverLimit]bool // of the partition
+	cuts     [subjects][serverLimit]int
 	splitBy  *decision
 	handling []*exchange      // whose handlers have not returned
 	idle     []chan *exchange // of goroutines that can run a handler; their stacks have grown already
@@ -41,6 +41,8 @@ type link struct {
 	clientEnd reflect.Value
 	latency   time.Duration
 	slowUntil time.Duration // when its last request of a burst arrives
+	failures  int           // of its calls in the slot failedIn of a live run
+	failedIn  time.Duration
 }
 
 // A round is the requests of one kind and term. Names are only a hint here: no verdict depends on them.
@@ -58,6 +60,9 @@ type exchange struct {
 	args     reflect.Value
 	by       *actor
 	handled  chan reflect.Value // gets the reply, or no value if the call fails
+	due      time.Duration      // when the hunt will let its request or response arrive, or fail
+	// In a live run: whether it was on its way when a cut of the hunt began, and whether no caller waits for it.
+	passesCut, isCopy bool
 }
 
 func (x *exchange) rpc() string { return x.method[strings.LastIndexByte(x.method, '.')+1:] }
@@ -76,7 +81,7 @@ func (w *world) connect(a *actor) {
 
 func (w *world) isCut(l *link) bool {
 	from := l.from.number
-	return !w.isCalm && w.cuts[from][l.to] > 0 || from < firstClient && w.side[from] != w.side[l.to]
+	return !w.isCalm && from < subjects && w.cuts[from][l.to] > 0 || !l.from.isClient && w.side[from] != w.side[l.to]
 }
 
 // relink is called after a link was cut or mended.
@@ -92,7 +97,7 @@ func (w *world) relink() {
 // abandonCalls fails the calls whose handlers can no longer respond.
 func (w *world) abandonCalls() {
 	w.handling = slices.DeleteFunc(w.handling, func(x *exchange) bool {
-		gone := x.by.isDead || w.isCut(x.link)
+		gone := x.by.isDead || w.isCut(x.link) && w.live == nil
 		if gone {
 			x.handled <- reflect.Value{}
 		}
@@ -110,8 +115,8 @@ func (w *world) Call(end any, method string, args, reply any, traced *probe.Mess
 	x := &exchange{link: l, round: round{method, numberIn(reflect.ValueOf(args), "Term")}, traced: traced}
 	w.depart(x)
 	x.args = w.copyOf(reflect.ValueOf(args))
-	response := w.carryRequest(x)
-	if ok = response.IsValid() && w.carryResponse(x); ok {
+	response := w.carry(x)
+	if ok = response.IsValid(); ok {
 		w.stopIfDead(l.from)
 		w.copyInto(reflect.ValueOf(reply), response)
 	}
@@ -119,14 +124,30 @@ func (w *world) Call(end any, method string, args, reply any, traced *probe.Mess
 	return ok
 }
 
+// carry returns the handler's reply, or no value if the call has failed.
+func (w *world) carry(x *exchange) (none reflect.Value) {
+	if w.deliver(x, w.carryRequest(x)) {
+		w.handling = append(w.handling, x)
+		mu.Unlock()
+		response := <-x.handled
+		if mu.Lock(); response.IsValid() && w.carryResponse(x) {
+			return response
+		}
+	}
+	if w.live != nil {
+		w.fail(x)
+	}
+	return none
+}
+
 func (w *world) depart(x *exchange) {
 	a := x.from
-	if w.requests++; w.requests > requestLimit {
+	if w.requests++; w.requests > requestLimit && w.live == nil {
 		w.giveUp("it has sent 40,000 requests")
 	} else if w.requests == faultyRequests {
 		w.after(0, w.calmDown)
 	}
-	if a.number < firstClient && x.round != a.round {
+	if !a.isClient && x.round != a.round {
 		if a.newRound != nil && x.term != a.round.term || a.newRound != nil && !isVote(x.method) && isVote(a.round.method) {
 			close(a.newRound)
 			a.newRound = nil
@@ -134,8 +155,9 @@ func (w *world) depart(x *exchange) {
 		a.round = x.round
 		w.ask(a, nil)
 	}
-	a.tries++
-	x.position = w.nextPosition(loss, a.number, x.to)
+	if a.tries++; w.live == nil {
+		x.position = w.nextPosition(loss, a.number, x.to)
+	}
 }
 
 func isVote(method string) bool { return strings.Contains(method, "Vote") }
@@ -149,47 +171,73 @@ func (w *world) tellOfResponse(d *decision, x *exchange, after time.Duration, fa
 		"The response of S%d to the %s of %v is %s.", x.to, x.rpc(), x.from, fate)
 }
 
-// carryRequest returns the handler's reply, or no value if the call has failed.
-func (w *world) carryRequest(x *exchange) (none reflect.Value) {
+// carryRequest returns the life at which the request arrives, or nil.
+func (w *world) carryRequest(x *exchange) *actor {
+	arrives := false
+	if w.live != nil {
+		arrives = w.launch(x, false)
+	} else if by := w.disturbRequest(x); w.live == nil {
+		return by
+	} else {
+		arrives = w.adopt(x, false, by == nil)
+	}
+	if !arrives {
+		return nil
+	}
+	return w.servers[x.to]
+}
+
+// linger lets a request be on its way. After a take-over it only adds up the time that is left.
+func (w *world) linger(x *exchange, d time.Duration) {
+	if w.live != nil {
+		x.due += d
+		return
+	}
+	x.due = w.now() + d
+	w.rest(d, nil)
+}
+
+// disturbRequest lets the hunt's decisions act on a request.
+func (w *world) disturbRequest(x *exchange) *actor {
 	by, takes := w.servers[x.to], x.latency
 	if w.isCut(x.link) || !by.isUp() {
 		d, longest := w.diceFor(int(x.position)), w.silent
 		if w.isCalm && w.isCut(x.link) {
-			w.rest(longSilence/2+d.upTo(longSilence/2), nil) // The majority must not wait for these calls.
-			return none
-		} else if x.from.number >= firstClient || w.isCalm {
+			w.linger(x, longSilence/2+d.upTo(longSilence/2)) // The majority must not wait for these calls.
+			return nil
+		} else if x.from.isClient || w.isCalm {
 			longest = shortSilence // The key/value tests never switch the long delays on.
 		} else if x.position.turn() >= 2 {
 			longest = longSilence // Retries without a sleep would take the hunt's time.
 		}
-		w.rest(ms+d.upTo(longest-ms), nil)
-		return none
+		w.linger(x, ms+d.upTo(longest-ms))
+		return nil
 	}
 	if d := w.decide(loss, x.position, w.rates[loss]); d != nil {
 		w.tellOfRequest(d, x, 0, "is lost")
-		w.rest(ms+d.upTo(longestDelay-ms), nil)
-		return none
+		w.linger(x, ms+d.upTo(longestDelay-ms))
+		return nil
 	}
 	if d := w.decide(duplicate, x.position, w.rates[duplicate]); d != nil {
 		w.deliverLater(d, x, "is sent twice, and its copy is held back")
 	}
 	if d := w.decide(lateRequest, x.position, w.rates[lateRequest]); d != nil && d.chance(.4) {
 		w.deliverLater(d, x, "fails for its caller, but is only held back")
-		w.rest(ms+d.upTo(99*ms), nil)
-		return none
+		w.linger(x, ms+d.upTo(99*ms))
+		return nil
 	} else if d != nil {
 		late := lateness(d)
 		w.tellOfRequest(d, x, late, "is held back")
-		w.rest(late, nil)
+		w.linger(x, late)
 		w.tellEnd(d)
 		w.reach(requestLate)
 		by, takes = w.servers[x.to], 0
 	} else if d := w.decide(delay, x.position, w.rates[delay]); d != nil {
 		late := d.upTo(longestDelay - takes)
 		w.tellOfRequest(d, x, late, "is delayed")
-		w.rest(late, nil)
+		w.linger(x, late)
 		w.tellEnd(d)
-	} else if x.position.turn() > burstLimit || x.from.number >= firstClient && x.from.tries > clerkBurst {
+	} else if x.position.turn() > burstLimit || x.from.isClient && x.from.tries > clerkBurst {
 		x.slowUntil = max(x.slowUntil, w.now()+longestDelay)
 	}
 	if x.slowUntil > w.now() && takes > 0 {
@@ -197,13 +245,8 @@ func (w *world) carryRequest(x *exchange) (none reflect.Value) {
 		x.slowUntil++
 		takes = max(takes, x.slowUntil-w.now())
 	}
-	if w.rest(takes, nil); !w.deliver(x, by) {
-		return none
-	}
-	w.handling = append(w.handling, x)
-	mu.Unlock()
-	defer mu.Lock()
-	return <-x.handled
+	w.linger(x, takes)
+	return by
 }
 
 func lateness(d *decision) time.Duration {
@@ -221,7 +264,10 @@ func (w *world) deliverLater(d *decision, x *exchange, fate string) {
 	go func() {
 		mu.Lock()
 		defer mu.Unlock()
-		w.rest(late, nil)
+		due := w.now() + late
+		if w.rest(late, nil); w.live != nil {
+			w.doze(due - w.now())
+		}
 		w.tellEnd(d)
 		w.reach(requestLate)
 		w.deliver(&ghost, w.servers[x.to])
@@ -257,7 +303,7 @@ func (w *world) handle(work chan *exchange) {
 			// The reply may share memory with the server, which goes on.
 			x.handled <- w.copyOf(in[2])
 		}
-		if x.by.writes > writes && x.from.number < firstClient {
+		if x.by.writes > writes && !x.from.isClient {
 			w.stored(x)
 		}
 		w.idle = append(w.idle, work)
@@ -289,12 +335,14 @@ func (w *world) handlerFor(x *exchange) (reflect.Value, []reflect.Value) {
 // carryResponse returns whether the response arrives.
 func (w *world) carryResponse(x *exchange) bool {
 	at, a := x.position+responseLeg*turns, x.from
-	if a.isDead {
+	if w.live != nil {
+		return w.launch(x, true)
+	} else if a.isDead {
 		return false
 	}
 	if d := w.decide(loss, at, w.rates[loss]); d != nil {
 		w.tellOfResponse(d, x, 0, "lost")
-		if w.store != nil && a.number >= firstClient {
+		if w.store != nil && a.isClient {
 			w.reach(replyLost)
 		}
 		return false
@@ -302,18 +350,20 @@ func (w *world) carryResponse(x *exchange) bool {
 	if d := w.decide(lateResponse, at, w.rates[lateResponse]); d != nil {
 		late := pick(&d.dice, d.upTo(300*ms), d.upTo(2000*ms), 2000*ms)
 		w.tellOfResponse(d, x, 200*ms+late, "held back")
-		mu.Unlock()
-		time.Sleep(200 * ms) // labrpc holds none back for less, so the end of the faults does not shorten this.
-		mu.Lock()
+		x.due = w.now() + 200*ms + late
+		w.doze(200 * ms) // labrpc holds none back for less, so the end of the faults does not shorten this.
 		// A late response does most harm just after its caller has started an election, or has won one.
-		for until := w.now() + late; !w.isCalm && !a.isDead && w.now() < until; {
+		for until := w.now() + late; !w.isCalm && !a.isDead && w.live == nil && w.now() < until; {
 			if a.newRound == nil {
 				a.newRound = make(chan struct{})
 			}
-			if w.rest(until-w.now(), a.newRound); d.chance(.5) {
+			if w.rest(until-w.now(), a.newRound); w.live == nil && d.chance(.5) {
 				w.rest(min(d.upTo(pick(&d.dice, 100*us, 5*ms, 100*ms)), max(0, until-w.now())), nil)
 				break
 			}
+		}
+		if w.live != nil {
+			return w.adopt(x, true, false)
 		}
 		if w.stopIfDead(a); a.round.term > x.term && x.term > 0 {
 			w.reach(responseOfOldTerm)

@@ -77,6 +77,9 @@ func (w *world) tell(d *decision, s step, format string, a ...any) {
 
 // tellEnd writes that the effect of a decision is over.
 func (w *world) tellEnd(d *decision) {
+	if w.live != nil {
+		return
+	}
 	w.tell(nil, step{Ends: &d.number}, "The effect of decision %d is over.", d.number)
 }
 

@@ -29,10 +29,16 @@ type server struct {
 	newRound   chan struct{} // closed when that changes; nil if nobody waits for it
 	applied    int           // the last index that its service has; -1 if that is unknown
 	hasApplied bool          // any command, in this life
+	hasNews    bool          // whether it has applied a command after its last snapshot
+	thawed     chan struct{} // closed when its pause ends; nil unless it is paused
+	inbox      int           // the messages that wait for that
 }
 
+// A snapshotter is a Raft of the editions since 2021.
+type snapshotter interface{ Snapshot(int, []byte) }
+
 func (a *actor) String() string {
-	if a.number >= firstClient {
+	if a.isClient {
 		return "C" + strconv.Itoa(a.client())
 	}
 	return "S" + strconv.Itoa(a.number)
@@ -40,14 +46,16 @@ func (a *actor) String() string {
 
 // id returns the number of a server for a line of the trace; nil for a client.
 func (a *actor) id() *int {
-	if a.number >= firstClient {
+	if a.isClient {
 		return nil
 	}
 	return &a.number
 }
 
 // client returns the number of a client for a line of the trace; 0 for a server.
-func (a *actor) client() int { return max(0, a.number-firstClient+1) }
+func (a *actor) client() int { return a.asClient }
+
+func (a *actor) isPaused() bool { return a.thawed != nil }
 
 func (a *actor) isUp() bool { return a != nil && !a.isDead && a.services != nil }
 

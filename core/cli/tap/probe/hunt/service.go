@@ -109,12 +109,12 @@ func (w *world) serveCommand(a *actor, m applied) {
 			a, m.index, a.applied+1)
 		a.applied = m.index - 1
 	}
-	a.hasApplied = true
+	a.hasApplied, a.hasNews = true, true
 	number, isOurs := m.command.(int)
 	if problem := w.apply(a, m); problem != nil {
 		w.harm(problem)
-	} else if index, known := w.promised[number]; isOurs && known && index != m.index {
-		w.harm(found("wrong-index", "%v applies %d at index %d, but Start has returned index %d for it.", a, number, m.index, index))
+	} else if index, known := w.promiseFor(m.command); known && index != m.index {
+		w.harm(found("wrong-index", "%v applies %v at index %d, but Start has returned index %d for it.", a, m.command, m.index, index))
 	}
 	w.stopIfDead(a)
 	if isOurs && w.firstCalm > 0 && number >= w.firstCalm && w.goal == 0 {
@@ -124,10 +124,11 @@ func (w *world) serveCommand(a *actor, m applied) {
 	if !w.may(snapshot) {
 		return
 	}
-	rf, can := a.raft.(interface{ Snapshot(int, []byte) })
+	rf, can := a.raft.(snapshotter)
 	if d := w.decide(snapshot, w.nextPosition(snapshot, a.number, 0), w.rates[snapshot]); d != nil && can && lab.HasSnapshots {
 		w.tell(d, step{S: a.id(), Index: m.index}, "The service of %v takes a snapshot up to index %d.", a, m.index)
 		data := snapshotOf(m.index)
+		a.hasNews = false
 		w.callRaft(a, func() { rf.Snapshot(m.index, data) })
 	}
 }
@@ -170,7 +171,7 @@ func (w *world) offer(a *actor, d *decision) {
 	w.ask(a, func() {
 		count := d.dice
 		for range pick(&count, 1, 1, 1, 2, 5) {
-			if w.isCalm || w.given >= commandLimit {
+			if w.isCalm || w.live != nil || w.given >= commandLimit {
 				return
 			}
 			w.tell(d, step{S: a.id(), Command: w.given + 1}, "%v is given command %d.", a, w.given+1)
@@ -181,11 +182,26 @@ func (w *world) offer(a *actor, d *decision) {
 
 func (w *world) give(a *actor) {
 	w.given++
-	number := w.given
+	w.propose(a, w.given)
+}
+
+// propose returns whether Start has accepted a command.
+func (w *world) propose(a *actor, command any) (accepted bool) {
 	var index, term int
-	var accepted bool
-	if w.callRaft(a, func() { index, term, accepted = a.raft.Start(number) }); accepted {
-		w.promised[number] = index
+	w.offers[command]++
+	if w.callRaft(a, func() { index, term, accepted = a.raft.Start(command) }); accepted {
+		w.promised[command] = index
 		w.leads(a, term)
 	}
+	return accepted
+}
+
+// promiseFor returns the index that Start has returned for a command. A person may give the same text twice.
+func (w *world) promiseFor(command any) (index int, isKnown bool) {
+	switch command.(type) {
+	case int, string:
+		index, isKnown = w.promised[command]
+		return index, isKnown && w.offers[command] == 1
+	}
+	return 0, false
 }

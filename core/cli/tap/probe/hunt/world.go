@@ -37,6 +37,10 @@ type world struct {
 	calmed   chan struct{} // closed when the faults end, and again when a last partition does
 	over     chan struct{} // closed when the run ends
 	isOver   bool
+	live     *live // nil while the hunt makes the faults
+	// nil unless the run can still be taken over. The channel is closed then.
+	takenOver     chan struct{}
+	takeOverTimer *time.Timer
 }
 
 func newWorld(o order) *world {
@@ -53,12 +57,12 @@ func (w *world) now() time.Duration { return time.Since(w.began) }
 
 func (w *world) isSurvey() bool { return w.Written == nil }
 
-// after calls a function with mu held, unless the run is over by then.
+// after calls a function with mu held, unless the run is over or live by then.
 func (w *world) after(d time.Duration, do func()) {
 	time.AfterFunc(d, func() {
 		mu.Lock()
 		defer mu.Unlock()
-		if !w.isOver {
+		if !w.isOver && w.live == nil {
 			do()
 		}
 	})
@@ -66,7 +70,11 @@ func (w *world) after(d time.Duration, do func()) {
 
 func (w *world) run() {
 	mu.Lock()
-	if err := w.begin(); err != nil {
+	if w.opening.has("servers") && !w.opening.has("test") {
+		go w.beginLive()
+	} else if err := w.begin(); err != nil && w.opening != nil {
+		refuseToBegin("no-such-run")
+	} else if err != nil {
 		w.giveUp(err.Error())
 	}
 	mu.Unlock()
@@ -117,12 +125,21 @@ func (w *world) begin() error {
 	if w.UntilMs > 0 {
 		w.after(time.Duration(w.UntilMs)*ms, func() { w.giveUp("its time is over") })
 	}
+	if w.isHosted {
+		w.prepareTakeOver()
+	}
 	return nil
 }
 
 // end stops all servers and clients, each goroutine at its next hook.
 func (w *world) end() {
 	if w.isOver {
+		return
+	}
+	if w.opening != nil && w.damage == nil && w.givenUp == "" {
+		if w.takeOverTimer.Stop() {
+			w.takeOverTimer.Reset(endOfInstant - w.now()%us) // The servers still live, so the person gets them.
+		}
 		return
 	}
 	w.isOver = true
