@@ -19,6 +19,8 @@ export interface Setup {
   readonly seed: number;
   /** The maximum number of bytes that one call writes. */
   readonly outputMax: number;
+  /** Whether a read of the empty standard input ends the call. The module can then be called again. */
+  readonly waitsForInput?: boolean;
   /** Takes the standard output. The bytes are valid only during the call. */
   write(bytes: Uint8Array): void;
 }
@@ -48,6 +50,9 @@ const u64 = (value: bigint): bigint => BigInt.asUintN(64, value);
 
 /** Unwinds the module's stack. Its message is the exit code. */
 class Exit extends Error {}
+
+/** Unwinds the stack of a module that waits for input. */
+class Wait extends Error {}
 
 /** A module with its memory and its streams. */
 export class Process {
@@ -87,6 +92,7 @@ export class Process {
       exported();
       return undefined;
     } catch (error) {
+      if (error instanceof Wait) return undefined;
       return { why: this.#explain(error), detail: error instanceof Error ? error.message : String(error) };
     }
   }
@@ -135,6 +141,7 @@ export class Process {
           this.#part(a, b).set(this.#part(a, b).map(() => this.#randomByte()));
           return 0;
         case 'fd_read':
+          if (a === 0 && this.#input.length === 0 && this.#setup.waitsForInput === true) throw new Wait();
           return a === 0 ? this.#transfer(view, a, b, c, d) : BAD_FILE;
         case 'fd_write':
           return a === 1 || a === 2 ? this.#transfer(view, a, b, c, d) : BAD_FILE;
