@@ -11,13 +11,14 @@ import { searchIndex } from './scripts/plugins/search-index.mjs';
 import { ADDRESSES, SITE, siteUrl } from './scripts/build/site-url.mjs';
 import { slim } from './scripts/plugins/slim.mjs';
 import { standalone } from './scripts/plugins/standalone.mjs';
+import { starter } from './scripts/plugins/starter.mjs';
 import { startChunkOf } from './scripts/plugins/start-chunks.mjs';
 import { galleryStrips } from './scripts/plugins/strips.mjs';
 import { tap } from './scripts/plugins/tap.mjs';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), standalone(), galleryStrips(), searchIndex(), siteUrl(), hints(), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), hints(), offline()],
   define: {
     KVRAFT_SITE: JSON.stringify(SITE),
     KVRAFT_RELEASE: JSON.stringify(ADDRESSES.release),

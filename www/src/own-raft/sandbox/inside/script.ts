@@ -1,4 +1,5 @@
 /** Loads the reader's JavaScript class, and finds the lines of its errors. */
+import { textOf } from '../file-text.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault } from '../reports.ts';
 import { Refusal } from './refusal.ts';
@@ -41,7 +42,7 @@ function reportedLine(thrown: unknown, url: string): number | undefined {
 
 export async function loadScript({ name, bytes }: Setup, print: (text: string) => void): Promise<Script> {
   captureConsole(print);
-  const url = URL.createObjectURL(new Blob([bytes], { type: 'text/javascript' }));
+  const url = URL.createObjectURL(new Blob([textOf(bytes)], { type: 'text/javascript' }));
   const describe: Script['describe'] = (thrown) => {
     const stack = thrown instanceof Error ? String(thrown.stack).split('\n') : [];
     const own = stack.filter((frame) => frame.includes(`${url}:`)).slice(0, 20);

@@ -1,0 +1,128 @@
+/** The field for the code: CodeMirror, set up for JavaScript. */
+import { autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { javascript } from '@codemirror/lang-javascript';
+import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { searchKeymap } from '@codemirror/search';
+import { Compartment, EditorState, type ChangeDesc, type Extension, type Text } from '@codemirror/state';
+import {
+  EditorView,
+  highlightActiveLine,
+  highlightActiveLineGutter,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
+
+import { faultLine, setFault } from './fault-line.ts';
+import { look } from './look.ts';
+import { CODEMIRROR_PHRASES, type Say } from './texts.ts';
+
+export interface CodeHost {
+  /** Called after the reader's changes only. */
+  readonly changed: (text: string) => void;
+  readonly run: () => void;
+  readonly save: () => void;
+}
+
+const words = new Compartment();
+
+export class Code {
+  readonly view: EditorView;
+  readonly #host: CodeHost;
+  #words: Extension = [];
+  /** The text that was last run, and the changes since. Errors name its lines. */
+  #ran: { readonly text: Text; readonly since: ChangeDesc } | undefined;
+  #isReplacing = false;
+
+  constructor(root: ShadowRoot, host: CodeHost) {
+    this.#host = host;
+    this.view = new EditorView({ root });
+  }
+
+  /** Whether the text differs from the one that was last run. */
+  get isNewer(): boolean {
+    return this.#ran?.text.eq(this.view.state.doc) !== true;
+  }
+
+  /** Shows another text, with a new history. */
+  open(text: string): void {
+    this.#ran = undefined;
+    this.view.setState(EditorState.create({ doc: text, extensions: this.#extensions() }));
+  }
+
+  /** Shows a new version of the same text. The reader can undo that. */
+  replace(text: string): void {
+    const { doc, selection } = this.view.state;
+    const insert = this.view.state.toText(text);
+    this.#isReplacing = true;
+    this.view.dispatch({
+      changes: { from: 0, to: doc.length, insert },
+      selection: { anchor: Math.min(selection.main.head, insert.length) },
+    });
+    this.#isReplacing = false;
+  }
+
+  speak(say: Say): void {
+    const phrases = Object.entries(CODEMIRROR_PHRASES).map(([phrase, key]) => [phrase, say(key)] as const);
+    this.#words = [
+      EditorState.phrases.of(Object.fromEntries(phrases)),
+      EditorView.contentAttributes.of({ 'aria-label': say('editor.code'), 'aria-describedby': 'keys', tabindex: '0' }),
+    ];
+    this.view.dispatch({ effects: words.reconfigure(this.#words) });
+  }
+
+  /** The text for a run. */
+  take(): string {
+    const { state } = this.view;
+    this.#ran = { text: state.doc, since: state.changes().desc };
+    return state.doc.toString();
+  }
+
+  /** Marks a line of the text that was last run, where it is now. */
+  mark(line: number | undefined, text = ''): void {
+    const at = this.#positionOf(line);
+    const effects =
+      at === undefined
+        ? setFault.of(undefined)
+        : [setFault.of({ at, text }), EditorView.scrollIntoView(at, { y: 'center' })];
+    this.view.dispatch({ effects });
+  }
+
+  goTo(line: number | undefined): void {
+    const anchor = this.#positionOf(line);
+    if (anchor !== undefined) this.view.dispatch({ selection: { anchor }, scrollIntoView: true });
+    this.view.focus();
+  }
+
+  #positionOf(line: number | undefined): number | undefined {
+    if (line === undefined || this.#ran === undefined) return undefined;
+    const { text, since } = this.#ran;
+    return since.mapPos(text.line(Math.max(1, Math.min(line, text.lines))).from, 1);
+  }
+
+  #extensions(): Extension {
+    const { changed, run, save } = this.#host;
+    return [
+      [lineNumbers(), highlightActiveLine(), highlightActiveLineGutter(), highlightSpecialChars(), look, faultLine],
+      [javascript(), history(), indentOnInput(), bracketMatching(), closeBrackets(), autocompletion({ icons: false })],
+      [EditorView.lineWrapping, words.of(this.#words)],
+      keymap.of([
+        { key: 'Mod-Enter', run: () => (run(), true) },
+        { key: 'Mod-s', run: () => (save(), true) },
+        ...closeBracketsKeymap,
+        ...defaultKeymap,
+        ...searchKeymap,
+        ...historyKeymap,
+        indentWithTab,
+      ]),
+      // The page opens a file that is dropped here; it does not belong into the text.
+      EditorView.domEventHandlers({ drop: ({ dataTransfer }) => 0 < (dataTransfer?.files.length ?? 0) }),
+      EditorView.updateListener.of(({ docChanged, changes, state }) => {
+        if (!docChanged) return;
+        this.#ran &&= { ...this.#ran, since: this.#ran.since.composeDesc(changes.desc) };
+        if (!this.#isReplacing) changed(state.doc.toString());
+      }),
+    ];
+  }
+}

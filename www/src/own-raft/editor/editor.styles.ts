@@ -1,0 +1,90 @@
+import { css } from 'lit';
+
+export const editorStyles = css`
+  :host {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-2);
+    min-width: 0;
+    min-height: 28rem;
+  }
+  .close {
+    margin-inline-start: auto;
+  }
+  .files {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+  }
+  .files > :first-child {
+    flex: 1 1 6rem;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .files button {
+    padding-inline: var(--gap-2);
+  }
+  .standing.muted,
+  #keys {
+    font-size: var(--size-1);
+  }
+  .standing.muted {
+    margin-top: calc(-1 * var(--gap-2));
+  }
+  #keys {
+    flex: 1 1 10rem;
+    text-align: end;
+  }
+  .code {
+    flex: 3 1 0;
+    min-height: 10rem;
+    overflow: hidden;
+  }
+  .code:has(.cm-focused) {
+    border-color: var(--ink);
+    outline: 1px solid var(--ink);
+  }
+  .cm-content:focus-visible {
+    outline: none;
+  }
+  .problem {
+    padding: var(--gap-1) var(--gap-3);
+    border: 1.5px solid var(--ink);
+    border-radius: var(--round-2);
+    background: var(--tint);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  .pane {
+    flex: 2 1 0;
+    min-height: 6rem;
+    margin: 0;
+    padding: var(--gap-2) var(--gap-3);
+    overflow-wrap: anywhere;
+  }
+  pre.pane {
+    flex-grow: 1;
+    font-size: var(--size-1);
+    white-space: pre-wrap;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: 5rem minmax(0, 1fr);
+    gap: var(--gap-1) var(--gap-2);
+    margin-block: var(--gap-2) var(--gap-3);
+  }
+  dd code {
+    font-size: var(--size-1);
+    font-weight: 400;
+  }
+  @media (pointer: coarse) {
+    /* A phone zooms in on a field with smaller letters. */
+    .code {
+      font-size: 1rem;
+    }
+    #keys {
+      display: none;
+    }
+  }
+`;

@@ -1,0 +1,49 @@
+/** CodeMirror in our tokens. Colours have their meanings in the cluster, so the code has weights instead. */
+import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
+import type { Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+
+const field = {
+  minHeight: 'var(--target-small)',
+  border: '1px solid var(--line)',
+  borderRadius: 'var(--round-1)',
+  background: 'var(--raised)',
+  color: 'var(--ink)',
+  fontSize: 'inherit',
+};
+
+const theme = EditorView.theme({
+  '&': { height: '100%', color: 'var(--ink)' },
+  '&.cm-focused': { outline: 'none' },
+  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5', fontVariantLigatures: 'none' },
+  '.cm-content': { caretColor: 'var(--ink)' },
+  '.cm-gutters': { border: '0', background: 'var(--surface)', color: 'var(--muted)' },
+  '.cm-activeLine, .cm-activeLineGutter': { background: 'none' },
+  '&.cm-focused .cm-activeLine, &.cm-focused .cm-activeLineGutter': { background: 'var(--wash)' },
+  '&.cm-focused .cm-matchingBracket': { background: 'none', outline: '1px solid var(--faint)' },
+  '&.cm-focused .cm-nonmatchingBracket': { background: 'none', outline: '1px dashed var(--faint)' },
+  '.cm-specialChar': { color: 'var(--muted)' },
+  '.cm-searchMatch': { background: 'var(--tint)', outline: '1px solid var(--faint)' },
+  '.cm-searchMatch-selected': { outline: '2px solid var(--ink)' },
+  '.cm-panels, .cm-tooltip': { border: '1px solid var(--line)', background: 'var(--raised)', color: 'var(--ink)' },
+  '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--ink)', color: 'var(--on-ink)' },
+  '.cm-panel.cm-search label': { fontSize: 'inherit' },
+  '.cm-button, .cm-textfield': field,
+  '.cm-snippetField': { background: 'var(--tint)' },
+  '.cm-line.fault-line, .fault-message': { background: 'var(--tint)', boxShadow: 'inset 3px 0 var(--ink)' },
+  '.fault-message': {
+    padding: 'var(--gap-1) var(--gap-3)',
+    font: '600 var(--size-2) / 1.45 var(--font)',
+    whiteSpace: 'normal',
+  },
+});
+
+const highlight = HighlightStyle.define([
+  { tag: [tags.keyword, tags.definition(tags.propertyName), tags.definition(tags.className)], fontWeight: '700' },
+  { tag: tags.self, fontWeight: '400' },
+  { tag: tags.comment, color: 'var(--muted)', fontStyle: 'italic' },
+  { tag: [tags.string, tags.regexp], color: 'var(--muted)' },
+]);
+
+export const look: Extension = [theme, syntaxHighlighting(highlight)];
