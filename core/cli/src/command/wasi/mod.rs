@@ -1,10 +1,12 @@
 //! Runs a WebAssembly module for WASI (preview 1) in a world that repeats: its clock counts calls,
 //! its random numbers come from a seed, and it has no files and no network.
 
+mod live;
 mod system;
 
+pub use live::{LiveModule, panic_lines};
 use std::fmt;
-use system::System;
+use system::{System, Wait};
 use wasmi::{CompilationMode, Config, Engine, Instance, Linker, Module, Store, TrapCode};
 
 const WASI: &str = "wasi_snapshot_preview1";
@@ -131,7 +133,10 @@ impl Process {
         let function = function.map_err(|_| invalid(format!("it exports no function `{name}`")))?;
         self.store.data_mut().input.extend(input);
         self.store.set_fuel(self.store.data().setup.limits.fuel).map_err(invalid)?;
-        function.call(&mut self.store, ()).map_err(|error| self.explain(&error))
+        match function.call(&mut self.store, ()) {
+            Err(error) if error.downcast_ref::<Wait>().is_none() => Err(self.explain(&error)),
+            _ => Ok(()),
+        }
     }
 
     /// Takes what was written to the standard output, and to the standard error.

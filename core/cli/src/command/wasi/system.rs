@@ -3,7 +3,9 @@
 
 use super::Setup;
 use std::collections::VecDeque;
+use std::fmt;
 use std::io::Read;
+use wasmi::errors::HostError;
 use wasmi::{Caller, Error, Extern, StoreLimits, StoreLimitsBuilder, Val};
 
 type Errno = i32;
@@ -28,6 +30,8 @@ pub struct System {
     pub input: VecDeque<u8>,
     pub output: [Vec<u8>; 2],
     pub wants_files: bool,
+    /// Whether a read of the empty standard input ends the call. The module can then be called again.
+    pub waits_for_input: bool,
     /// A bit for each standard stream that the module has closed.
     closed: u8,
     /// Nanoseconds since 1970. It begins in the year 2000.
@@ -35,6 +39,18 @@ pub struct System {
     /// The state of SplitMix64.
     dice: u64,
 }
+
+/// Unwinds the stack of a module that waits for input.
+#[derive(Debug)]
+pub struct Wait;
+
+impl fmt::Display for Wait {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("it waits for input")
+    }
+}
+
+impl HostError for Wait {}
 
 /// Answers a call of the module.
 pub fn serve(
@@ -46,6 +62,10 @@ pub fn serve(
     let number = |place: usize| given.get(place).and_then(Val::i32).unwrap_or(0);
     if name == "proc_exit" {
         return Err(Error::i32_exit(number(0)));
+    }
+    let system = caller.data();
+    if name == "fd_read" && number(0) == 0 && system.waits_for_input && system.input.is_empty() {
+        return Err(Error::host(Wait));
     }
     let memory = caller.get_export("memory").and_then(Extern::into_memory);
     let memory = memory.ok_or_else(|| Error::new("it exports no memory"))?;
@@ -74,6 +94,7 @@ impl System {
             input: VecDeque::new(),
             output: Default::default(),
             wants_files: false,
+            waits_for_input: false,
             closed: 0,
             clock: 946_684_800_000_000_000,
             dice: setup.seed,

@@ -6,10 +6,10 @@ use crate::command::input;
 use crate::command::review;
 use crate::command::skip::Skip;
 use crate::command::story::Story;
-use crate::command::wasi::{Limits, MODULE_MAX, Program, Setup, Stop};
+use crate::command::wasi::{Limits, MODULE_MAX, Program, Setup, Stop, panic_lines};
 use kvraft_core::evidence::{self, Evidence, Finding, Review, TestRun};
 use kvraft_core::hunt::{self, Faults};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::path::Path;
 
 pub struct Suite {
@@ -120,26 +120,4 @@ impl Suite {
         let story = first.and_then(|(run, review)| Story::of(&evidence, run, review));
         Ok(Trial { ticket, trace, evidence, reviews, story, stop })
     }
-}
-
-/// The end of the trace of a program that has panicked, from Go's last words.
-fn panic_lines(errors: &str) -> Option<String> {
-    const FOREIGN: [&str; 6] =
-        ["/runtime/", "/testing/", "/sync/", "/reflect/", "/internal/", "/labrpc/"];
-    let mut lines = errors.split('\n');
-    let text = json!(lines.find_map(|line| {
-        line.strip_prefix("panic: ").or(line.strip_prefix("fatal error: "))
-    })?);
-    let is_own = |line: &&str| {
-        let path = line.replacen('\t', "/", 1);
-        line.starts_with('\t')
-            && line.contains(".go:")
-            && !FOREIGN.iter().any(|folder| path.contains(folder))
-    };
-    let at = lines.find(is_own).and_then(|line| line.rsplit(['/', '\t']).next()?.split(' ').next());
-    let at = json!(at.unwrap_or_default());
-    Some(format!(
-        "{{\"e\":\"stall\",\"why\":\"panic\",\"text\":{text},\"at\":{at}}}\n\
-         {{\"e\":\"test\",\"ok\":false,\"text\":{text}}}\n"
-    ))
 }

@@ -1,0 +1,143 @@
+//! The live cluster in a module of the tap: orders go in, and lines of trace come out.
+//! `www/src/engine/live-module.ts` gives the same answers, to the byte.
+
+use super::{Limits, Process, Program, Setup, Stop};
+use serde_json::{Value, json};
+
+/// The export that does each order but the first.
+const OBEY: &str = "kvraft_order";
+
+/// One live run. The module runs only during an order.
+pub struct LiveModule<'a> {
+    program: &'a Program,
+    limits: Limits,
+    process: Option<Process>,
+    /// The time of the last line, in microseconds.
+    now: u64,
+    has_ended: bool,
+    stop: Option<Stop>,
+}
+
+impl<'a> LiveModule<'a> {
+    /// The limits of fuel and output hold for each order.
+    pub fn open(program: &'a Program, limits: Limits) -> Result<Self, String> {
+        if program.module.get_export(OBEY).is_none() {
+            return Err("This module has no live cluster. Get the tap again, and build it with \
+                 `go run kvraft-tap.go -wasm`."
+                .to_owned());
+        }
+        Ok(Self { program, limits, process: None, now: 0, has_ended: false, stop: None })
+    }
+
+    /// Why the run has ended, if its trace does not tell.
+    pub fn stop(&self) -> Option<&Stop> {
+        self.stop.as_ref()
+    }
+
+    /// Returns the lines of trace that an order causes, and a last line that begins with `{"now":`.
+    pub fn order(&mut self, text: &str) -> String {
+        match self.process.take() {
+            Some(process) => self.call(process, OBEY, text),
+            None if self.has_ended => self.end(""),
+            None => self.begin(text),
+        }
+    }
+
+    fn begin(&mut self, text: &str) -> String {
+        let setup = match setup_of(text, self.limits) {
+            Ok(setup) => setup,
+            Err(refusal) => return format!("{{\"now\":0,\"refused\":\"{refusal}\"}}\n"),
+        };
+        let mut process = match self.program.start(setup) {
+            Ok(process) => process,
+            Err(stop) => {
+                self.stop = Some(stop);
+                return self.end("");
+            }
+        };
+        process.store.data_mut().waits_for_input = true;
+        let mut answer = self.call(process, "_start", text);
+        if answer.starts_with("{\"now\":0,\"refused\"") {
+            self.process = None;
+        } else if answer.starts_with("{\"t\":") {
+            // The module cannot write this itself: a run that is taken over must do just what it
+            // did when it was found.
+            answer.insert_str(1, "\"live\":true,");
+        }
+        answer
+    }
+
+    fn call(&mut self, mut process: Process, name: &str, order: &str) -> String {
+        let stop = process.call(name, (order.replace('\n', " ") + "\n").as_bytes()).err();
+        let [output, errors] = process.take_output();
+        let mut lines = String::from_utf8_lossy(&output).into_owned();
+        // The limit of the output can cut a line.
+        lines.truncate(lines.rfind('\n').map_or(0, |end| end + 1));
+        let last = lines.lines().next_back().unwrap_or_default();
+        self.now = self.now.max(time_of(last).unwrap_or_default());
+        if stop.is_none() && last.starts_with("{\"now\":") {
+            self.process = Some(process);
+            return lines;
+        }
+        if !last.contains("\"e\":\"test\"") {
+            let has_exited = matches!(stop, Some(Stop::Exited(_)));
+            match panic_lines(&String::from_utf8_lossy(&errors)).filter(|_| has_exited) {
+                Some(panic) => lines += &panic,
+                None => self.stop = Some(stop.unwrap_or(Stop::Exited(0))),
+            }
+        }
+        self.end(&lines)
+    }
+
+    fn end(&mut self, lines: &str) -> String {
+        self.has_ended = true;
+        format!("{lines}{{\"now\":{},\"ended\":true}}\n", self.now)
+    }
+}
+
+fn time_of(line: &str) -> Option<u64> {
+    let rest = line.strip_prefix("{\"now\":").or(line.strip_prefix("{\"t\":"))?;
+    rest.split([',', '}']).next()?.parse().ok()
+}
+
+/// The setup for a first order, which is that of a run of the hunt; or else why it is refused.
+fn setup_of(order: &str, limits: Limits) -> Result<Setup, &'static str> {
+    const BAD: &str = "bad-order";
+    let order: Value = serde_json::from_str(order).map_err(|_| BAD)?;
+    let seed = order["seed"].as_u64().filter(|seed| *seed < 1 << 53 && order["do"] == "begin");
+    let seed = seed.ok_or(BAD)?;
+    let only: Option<Vec<String>> =
+        serde_json::from_value(order["only"].clone()).map_err(|_| BAD)?;
+    let faults: Option<String> =
+        serde_json::from_value(order["faults"].clone()).map_err(|_| BAD)?;
+    if !order["test"].is_null() && order["test"] != "Hunt" {
+        return Err("cannot");
+    }
+    let off = only.map(|faults| format!("!{}", faults.join(","))).unwrap_or_default();
+    let mut environment = vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")];
+    environment.extend(faults.map(|faults| format!("KVRAFT_FAULTS={faults}")));
+    let arguments = ["raft.test", "-test.run=^TestKvrafttapHunt$"].map(str::to_owned).to_vec();
+    Ok(Setup { arguments, environment, seed, limits })
+}
+
+/// The end of the trace of a program that has panicked, from Go's last words.
+pub fn panic_lines(errors: &str) -> Option<String> {
+    const FOREIGN: [&str; 6] =
+        ["/runtime/", "/testing/", "/sync/", "/reflect/", "/internal/", "/labrpc/"];
+    let mut lines = errors.split('\n');
+    let text = json!(lines.find_map(|line| {
+        line.strip_prefix("panic: ").or(line.strip_prefix("fatal error: "))
+    })?);
+    let is_own = |line: &&str| {
+        let path = line.replacen('\t', "/", 1);
+        line.starts_with('\t')
+            && line.contains(".go:")
+            && !FOREIGN.iter().any(|folder| path.contains(folder))
+    };
+    let at = lines.find(is_own).and_then(|line| line.rsplit(['/', '\t']).next()?.split(' ').next());
+    let at = json!(at.unwrap_or_default());
+    Some(format!(
+        "{{\"e\":\"stall\",\"why\":\"panic\",\"text\":{text},\"at\":{at}}}\n\
+         {{\"e\":\"test\",\"ok\":false,\"text\":{text}}}\n"
+    ))
+}
