@@ -15,6 +15,8 @@ export const sandbox = {
   'sandbox.line': 'Line {line}: {sentence}',
   'sandbox.stuck':
     '{name} has not responded for {detail} seconds, and was stopped. Look for an endless loop, or for a list that grows until no memory is left.',
+  'sandbox.crashed':
+    'The browser has ended {name}, most likely because it used too much memory. Look for a list that grows without end.',
   'sandbox.time': '{name} was stopped after {time} seconds. Choose a shorter test, or run this one in a terminal.',
   'sandbox.output': '{name} was stopped after {output} MiB of output. Switch your debug prints off.',
   'sandbox.printed':
@@ -25,5 +27,5 @@ export const sandbox = {
     'The sandbox for {name} has not started, so none of it was run. This site’s Content-Security-Policy may forbid it: tell its owner, or use the command.',
   'sandbox.worker':
     'The part of the page that runs your code could not be loaded. Check the connection, then run again. {detail}',
-  'sandbox.not-live': '{name} cannot run live. Build it again with the newest kvraft-tap.go and “-wasm”.',
+  'sandbox.not-live': '{name} cannot run live. Get the tap again, and build it with “go run kvraft-tap.go -wasm”.',
 } as const;

@@ -14,6 +14,7 @@ export const sandbox: Readonly<Record<keyof typeof english, string>> = {
   'sandbox.stopped': '你停止了运行。',
   'sandbox.line': '第 {line} 行：{sentence}',
   'sandbox.stuck': '{name} 已有 {detail} 秒没有响应，已被停止。请检查是否有死循环，或者不断增长、耗尽内存的列表。',
+  'sandbox.crashed': '浏览器终止了 {name}，很可能是因为它用了太多内存。请检查是否有列表在无限增长。',
   'sandbox.time': '{name} 运行了 {time} 秒，已被停止。请选择较短的测试，或在终端里运行这个测试。',
   'sandbox.output': '{name} 的输出达到 {output} MiB，已被停止。请关闭调试打印。',
   'sandbox.printed': '{name} 在一步之内打印了超过 {nodeOutput} MiB，已被停止。请检查死循环里是否有打印语句。',
@@ -21,5 +22,5 @@ export const sandbox: Readonly<Record<keyof typeof english, string>> = {
   'sandbox.blocked':
     '{name} 的沙箱没有启动，所以它的代码没有运行。可能是本网站的 Content-Security-Policy 不允许：请告知网站管理者，或改用命令行。',
   'sandbox.worker': '页面中负责运行你的代码的部分加载失败。请检查网络连接后重新运行。{detail}',
-  'sandbox.not-live': '{name} 不能实时运行。请用最新的 kvraft-tap.go 加“-wasm”重新构建。',
+  'sandbox.not-live': '{name} 不能实时运行。请重新下载 kvraft-tap.go，再用“go run kvraft-tap.go -wasm”构建。',
 };

@@ -8,24 +8,46 @@
 
 const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; worker-src blob:";
 
-/** The frame also inherits the policy of the page's host. `contributing.md` gives hosts the hash of this script. */
-const START =
-  'onmessage = ({ source, data, ports }) => source === parent && ' +
-  "(self.worker ??= new Worker(URL.createObjectURL(new Blob([data], { type: 'text/javascript' })))).postMessage(0, ports)";
+/** The frame also inherits the policy of the page's host. `live.md` gives hosts the hash of this script. */
+const START = `onmessage = ({ source, data, ports: [port, pulse] }) => {
+  if (source !== parent) return;
+  pulse.onmessage = () => pulse.postMessage(0);
+  self.worker = new Worker(URL.createObjectURL(new Blob([data], { type: 'text/javascript' })));
+  self.worker.postMessage(0, [port]);
+}`;
 
-/** Starts a script in a sandbox, and gives it the other end of the port. The signal ends it, whatever it does. */
-export function openFrame(script: string, signal: AbortSignal): MessagePort {
-  const { port1, port2 } = new MessageChannel();
+export interface Frame {
+  /** The script has the other end. */
+  readonly port: MessagePort;
+  /**
+   * Asks the frame whether it lives, and returns the number of such questions in a row that it has not answered.
+   * It answers even if its Worker is stuck, but not after the browser has ended its process.
+   */
+  ping(): number;
+}
+
+/** Starts a script in a sandbox. The signal ends it, whatever it does. */
+export function openFrame(script: string, signal: AbortSignal): Frame {
+  const [line, pulse] = [new MessageChannel(), new MessageChannel()];
   const frame = document.createElement('iframe');
   frame.hidden = true;
   frame.sandbox.add('allow-scripts');
   frame.srcdoc = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>${START}</script>`;
-  frame.addEventListener('load', () => frame.contentWindow?.postMessage(script, '*', [port2]), { once: true });
+  const start = (): void => frame.contentWindow?.postMessage(script, '*', [line.port2, pulse.port2]);
+  frame.addEventListener('load', start, { once: true });
   signal.addEventListener('abort', () => {
-    port1.close();
+    for (const { port1 } of [line, pulse]) port1.close();
     frame.remove();
   });
   document.body.append(frame);
-  port1.start();
-  return port1;
+  let unanswered = 0;
+  pulse.port1.addEventListener('message', () => (unanswered = 0));
+  for (const { port1 } of [line, pulse]) port1.start();
+  return {
+    port: line.port1,
+    ping() {
+      pulse.port1.postMessage(0);
+      return unanswered++;
+    },
+  };
 }

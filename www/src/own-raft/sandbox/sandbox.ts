@@ -8,15 +8,18 @@ import * as v from 'valibot';
 import { fetchTools } from '../../engine/tools-module.ts';
 import { exportsName } from '../../engine/wasm-sections.ts';
 import type { Program } from '../program.ts';
-import { openFrame } from './frame.ts';
+import { authors } from './author.ts';
+import { openFrame, type Frame } from './frame.ts';
 import { LIMITS, MIB } from './limits.ts';
 import type { Job, Kind, Order, Setup } from './orders.ts';
 import { report, type Position } from './reports.ts';
 import { trouble, type Unfinished } from './trouble.ts';
 
 const ATTEMPTS = 3;
-/** The seconds after which a frame that has not started counts as forbidden. */
-const START_WAIT = 20;
+/** The seconds after which a frame that does not answer is given up. */
+const FRAME_WAIT = 20;
+/** The seconds without an answer of the frame after which the silence of the reader's code is due to a crash. */
+const CRASH_WAIT = 3;
 /** The most reports for one order, and their characters. JSON makes a trace longer. */
 const REPORTS_MAX = 200_000;
 const CHARACTERS_MAX = 2 * LIMITS.output * MIB;
@@ -35,7 +38,7 @@ export interface Asking<Ended> {
 export class Sandbox {
   readonly #program: Program;
   readonly #signal: AbortSignal;
-  #frame: { readonly port: MessagePort; readonly life: AbortController; isReady: boolean } | undefined;
+  #frame: (Frame & { readonly life: AbortController; isReady: boolean }) | undefined;
 
   /** The signal stops the order that is under way, and ends the sandbox for good. */
   constructor(program: Program, signal: AbortSignal) {
@@ -73,11 +76,12 @@ export class Sandbox {
     const [{ script }, tools] = parts;
     const life = new AbortController();
     try {
-      this.#frame = { port: openFrame(script, life.signal), life, isReady: false };
+      this.#frame = { ...openFrame(script, life.signal), life, isReady: false };
     } catch {
       return trouble('blocked'); // by Trusted Types
     }
-    this.#frame.port.postMessage({ kind: kindOf(this.#program), name, bytes, tools } satisfies Setup);
+    const [kind, tracesWrites] = [kindOf(this.#program), authors.has(this.#program)];
+    this.#frame.port.postMessage({ kind, name, bytes, tracesWrites, tools } satisfies Setup);
     return undefined;
   }
 
@@ -89,10 +93,13 @@ export class Sandbox {
       const listening = new AbortController();
       const { signal } = listening;
       let [reports, characters] = [0, 0];
-      let secondsLeft = frame.isReady ? wait : START_WAIT;
+      let secondsLeft = frame.isReady ? wait : FRAME_WAIT;
       // Seconds are counted one by one, so that a page that was busy or asleep blames nobody.
       const clock = setInterval(() => {
-        if (secondsLeft-- === 0) end(frame.isReady ? trouble('stuck', String(wait)) : trouble('blocked'));
+        const unanswered = frame.ping();
+        if (0 < secondsLeft-- && unanswered < FRAME_WAIT) return;
+        if (!frame.isReady) end(trouble('blocked'));
+        else end(unanswered < CRASH_WAIT ? trouble('stuck', String(wait)) : trouble('crashed'));
       }, 1000);
       const deadline = setTimeout(() => end(trouble('time')), LIMITS.time * 1000);
       const end = (outcome: Ended | Unfinished): void => {

@@ -6,7 +6,7 @@ import { LIMITS } from './limits.ts';
 import type { Stop } from './reports.ts';
 
 export interface Reason {
-  readonly why: Stop['why'] | 'large' | 'tests' | 'blocked' | 'stuck' | 'time' | 'garbled' | 'stopped';
+  readonly why: Stop['why'] | 'large' | 'tests' | 'blocked' | 'stuck' | 'crashed' | 'time' | 'garbled' | 'stopped';
   /** The words of the browser or the program; for `stuck`, the seconds. */
   readonly detail?: string;
   /** The line in the reader's script. */

@@ -27,11 +27,7 @@ async function onNodes(
   tools: HuntTools,
 ): Promise<Played> {
   const nodes = await loaded.nodes();
-  if (nodeHunt === undefined) {
-    nodeHunt = tools.huntNodes(nodes.outsideRun());
-    // What they have printed while the hunt tried which parts they have belongs to no run.
-    nodes.said();
-  }
+  nodeHunt ??= tools.huntNodes(nodes.outsideRun());
   const run = nodeHunt.run(String(name.seed), nodes.inRun(stuckAt), name.only && wide(name.only));
   return { kind: 'ended', ...run, ...nodes.said(run.failure?.server) };
 }

@@ -1,9 +1,43 @@
-/** The live cluster of nodes or of a module. */
+/** The live cluster of nodes or of a module. `begin` makes a new one; the empty order only loads the program. */
+import { hasLiveCluster, LiveModule } from '../../../engine/live-module.ts';
+import { loadLiveTools, type LiveNodes } from '../../../engine/live-tools.ts';
+import { textOf } from '../file-text.ts';
+import { LIMITS, MIB } from '../limits.ts';
 import type { Answered } from '../reports.ts';
+import { report } from './channel.ts';
 import type { Loaded } from './loaded.ts';
 import { Refusal } from './refusal.ts';
 
-export async function live(loaded: Loaded, _text: string, _begins: boolean): Promise<Answered> {
-  await (loaded.setup.kind === 'node' ? loaded.nodes() : loaded.module());
-  throw new Refusal({ why: 'not-live', detail: '' });
+let ofNodes: LiveNodes | undefined;
+let ofModule: LiveModule | undefined;
+
+export function live(loaded: Loaded, text: string, begins: boolean): Promise<Answered> {
+  return (loaded.setup.kind === 'node' ? onNodes : inModule)(loaded, text, begins);
+}
+
+async function onNodes(loaded: Loaded, order: string, begins: boolean): Promise<Answered> {
+  const { LiveNodes } = await loadLiveTools(await loaded.tools());
+  const nodes = await loaded.nodes();
+  if (begins || ofNodes === undefined) {
+    ofNodes?.free();
+    ofNodes = new LiveNodes();
+  }
+  let text = order === '' ? '' : ofNodes.order(order, nodes.outsideRun());
+  const { name, bytes, tracesWrites } = loaded.setup;
+  const afterRun = text.indexOf('\n') + 1;
+  if (begins && tracesWrites && !text.startsWith('{"now":')) {
+    const source = JSON.stringify({ e: 'source', file: name, text: textOf(bytes) });
+    text = `${text.slice(0, afterRun)}${source}\n${text.slice(afterRun)}`;
+  }
+  return { kind: 'ended', text, ...nodes.said() };
+}
+
+async function inModule(loaded: Loaded, order: string, begins: boolean): Promise<Answered> {
+  if (ofModule === undefined) report({ kind: 'working' });
+  const compiled = await loaded.module();
+  if (ofModule === undefined && !hasLiveCluster(loaded.setup.bytes)) throw new Refusal({ why: 'not-live', detail: '' });
+  if (begins || ofModule === undefined) ofModule = new LiveModule(compiled, LIMITS.output * MIB);
+  report({ kind: 'running' });
+  const text = order === '' ? '' : ofModule.order(order);
+  return { kind: 'ended', text, printed: '', stop: ofModule.stop };
 }

@@ -6,6 +6,7 @@ import type { Setup } from '../orders.ts';
 import type { Fault } from '../reports.ts';
 import { Refusal } from './refusal.ts';
 import { loadScript, type NodeObject } from './script.ts';
+import { watchWrites, type Writes } from './writes.ts';
 
 /** Takes what the running node writes to its console or its stderr, and what it throws. */
 export interface Listener {
@@ -19,14 +20,18 @@ export function loadNodes(setup: Setup, listener: Listener): Promise<NodeExchang
 
 async function loadClass(setup: Setup, { print, threw }: Listener): Promise<NodeExchange> {
   const script = await loadScript(setup, print);
-  const objects: NodeObject[] = [];
+  const lives: { readonly node: NodeObject; readonly writes: Writes | undefined }[] = [];
   return (server, text) => {
     try {
       const input = JSON.parse(text) as { line: number; init?: unknown };
-      if (input.init !== undefined) objects[server] = new script.Raft(input.init);
-      const output = objects[server]?.step(input);
+      if (input.init !== undefined) {
+        const node = new script.Raft(input.init);
+        lives[server] = { node, writes: setup.tracesWrites ? watchWrites(node, script.here) : undefined };
+      }
+      const output = lives[server]?.node.step(input);
       if (typeof output !== 'object' || output instanceof Promise) return undefined;
-      return JSON.stringify({ line: input.line, ...output });
+      const wrote = lives[server]?.writes?.(Reflect.get(output ?? {}, 'state'));
+      return JSON.stringify({ line: input.line, wrote, ...output });
     } catch (error) {
       const { frames, ...fault } = script.describe(error);
       print(frames);

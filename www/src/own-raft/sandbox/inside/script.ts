@@ -12,6 +12,8 @@ export interface Script {
   readonly Raft: new (init: unknown) => NodeObject;
   /** What was thrown, and the frames of its stack that are in the script, one on each line. */
   describe(thrown: unknown): Fault & { readonly frames: string };
+  /** The place in the script that is running, such as `raft.mjs:12`. */
+  readonly here: () => string | undefined;
 }
 
 function shown(value: unknown): string {
@@ -43,12 +45,18 @@ function reportedLine(thrown: unknown, url: string): number | undefined {
 export async function loadScript({ name, bytes }: Setup, print: (text: string) => void): Promise<Script> {
   captureConsole(print);
   const url = URL.createObjectURL(new Blob([textOf(bytes)], { type: 'text/javascript' }));
+  const firstLine = (stack = ''): number | undefined =>
+    Number.parseInt(stack.split(`${url}:`, 2)[1] ?? '') || undefined;
+  const here = (): string | undefined => {
+    const line = firstLine(new Error().stack);
+    return line === undefined ? undefined : `${name}:${line}`;
+  };
   const describe: Script['describe'] = (thrown) => {
     const stack = thrown instanceof Error ? String(thrown.stack).split('\n') : [];
     const own = stack.filter((frame) => frame.includes(`${url}:`)).slice(0, 20);
-    const line = own[0] === undefined ? reportedLine(thrown, url) : Number.parseInt(own[0].split(`${url}:`)[1] ?? '');
+    const line = firstLine(own[0]) ?? (reportedLine(thrown, url) || undefined);
     const frames = own.map((frame) => `${frame.replaceAll(url, name)}\n`).join('');
-    return { text: shown(thrown).replaceAll(url, name).slice(0, 1000), line: line || undefined, frames };
+    return { text: shown(thrown).replaceAll(url, name).slice(0, 1000), line, frames };
   };
   const exports = await import(/* @vite-ignore */ url).catch((error: unknown) => {
     const { text, line } = describe(error);
@@ -56,5 +64,5 @@ export async function loadScript({ name, bytes }: Setup, print: (text: string) =
   });
   const { default: Raft } = exports as { default?: Script['Raft'] };
   if (typeof Raft !== 'function') throw new Refusal({ why: 'class', detail: '' });
-  return { Raft, describe };
+  return { Raft, describe, here };
 }

@@ -48,6 +48,11 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
         due = performance.now() + INTERVAL;
         report({ kind: 'running', at: isRun ? { line, isExact } : undefined });
       }
+      if (text.startsWith('{"line":1,')) {
+        // A run begins. The hunt and the live cluster play short runs of their own before the one that is shown.
+        prints = prints.filter((each) => each.server === undefined);
+        fault = undefined;
+      }
       [turn, room] = [server, LIMITS.nodeOutput * MIB];
       return nodes(server, text);
     };
