@@ -175,7 +175,7 @@ impl<C: Clone> Server<C> {
         Ok(Self::new(id, membership, config, BugSet::NONE, durable, Rng::new(seed)))
     }
 
-    /// The only way to change a server. What follows from `input` is added to `effects`.
+    /// The way to change a server. What follows from `input` is added to `effects`.
     #[expect(clippy::inline_always, reason = "a service around it has a step of its own: one call")]
     #[inline(always)]
     pub fn step(&mut self, input: Input<C>, effects: &mut impl Sink<C>) {
@@ -206,6 +206,28 @@ impl<C: Clone> Server<C> {
             Input::TransferLeadership { to } => self.start_transfer(to, effects),
             Input::Persisted(id) => self.persisted(id, effects),
         }
+        self.end_step(effects);
+    }
+
+    /// One step for commands that arrived together. Each has the outcome of an [`Input::Propose`],
+    /// but their entries share one write and, as far as `batch_max` allows, one message.
+    pub fn propose_all(
+        &mut self,
+        commands: impl IntoIterator<Item = C>,
+        effects: &mut impl Sink<C>,
+    ) {
+        for command in commands {
+            self.accept(command, effects);
+        }
+        self.replicate(effects);
+        if !(self.config.coalesce && self.is_holding_back()) {
+            self.end_step(effects);
+        }
+    }
+
+    #[expect(clippy::inline_always, reason = "it is part of `step`")]
+    #[inline(always)]
+    fn end_step(&mut self, effects: &mut impl Sink<C>) {
         self.save(effects);
         // A write that was durable immediately is handled at the end of the step, as if the disk
         // had reported it in the next one.
@@ -236,6 +258,14 @@ impl<C: Clone> Server<C> {
     }
 
     fn propose(&mut self, command: C, effects: &mut impl Sink<C>) {
+        if self.accept(command, effects) && !(self.config.coalesce && self.all_await_batches()) {
+            self.replicate(effects);
+        }
+    }
+
+    /// Appends a command to the log, or refuses it. Returns whether it was appended.
+    #[inline]
+    fn accept(&mut self, command: C, effects: &mut impl Sink<C>) -> bool {
         let refusal = match &self.role {
             Role::Leader(Leader { transfer: None, .. }) => None,
             // The target of a transfer might not receive a command proposed now, so the client
@@ -246,13 +276,12 @@ impl<C: Clone> Server<C> {
             }
         };
         if let Some(refusal) = refusal {
-            return effects.push(Effect::Proposed(Err(refusal)));
+            effects.push(Effect::Proposed(Err(refusal)));
+            return false;
         }
         let id = self.append_own(Payload::Command(command), effects);
         effects.push(Effect::Proposed(Ok(id)));
-        if !(self.config.coalesce && self.all_await_batches()) {
-            self.replicate(effects);
-        }
+        true
     }
 
     /// Whether every follower is busy, and none lacks enough entries to fill a request.
