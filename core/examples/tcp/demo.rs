@@ -58,12 +58,15 @@ impl Cluster {
         }
     }
 
+    /// The leader, once every server has applied an entry.
     fn leader(&self) -> io::Result<NodeId> {
         let began = Instant::now();
         while began.elapsed() < PATIENCE {
             let all = self.peers.values().filter_map(|&address| status(address).ok());
-            if let Some(leader) =
-                all.filter(|one| one.leader == Some(one.id)).max_by_key(|one| one.term)
+            let all: Vec<_> = all.filter(|one| one.applied.0 > 0).collect();
+            let leading = all.iter().filter(|one| one.leader == Some(one.id));
+            if let Some(leader) = leading.max_by_key(|one| one.term)
+                && all.len() == self.peers.len()
             {
                 return Ok(leader.id);
             }
@@ -102,7 +105,7 @@ fn spell(peers: &Peers) -> String {
 pub fn demo(folder: &Path) -> io::Result<()> {
     let folder = folder.join(format!("kvraft-tcp-{}", process::id()));
     let mut cluster = Cluster { peers: free_ports()?, folder, processes: BTreeMap::new() };
-    let mut client = Client::new(cluster.peers.clone(), PATIENCE);
+    let mut client = Client::new(cluster.peers.clone(), PATIENCE)?;
     let mut say = |command: Command| {
         let answer = client.call(command.clone());
         let answer = answer.ok_or_else(|| io::Error::other(format!("no answer to {command}")))?;

@@ -8,20 +8,13 @@
 //! cargo run -p kvraft-core --example tcp -- client --peers $PEERS put color blue
 //! ```
 //!
-//! The core is a step function. Everything that it does not do is in these files, in reading order:
-//! `codec` (values as bytes), `net` (frames on a stream), `disk` (a file that survives `kill -9`),
-//! `server` (threads, clock, and the order in which effects are carried out), `client` (a Clerk
-//! that calls), `demo`. Besides the standard library, the example uses serde and postcard to encode
-//! values. These things are left out, because they are the same in every program: encryption,
-//! authentication, membership changes from outside, metrics.
+//! The core is a step function. What it does not do is in `kvraft-store`, the crate behind
+//! `kvraft-lab serve`: `disk` (files that survive `kill -9`), `net` (frames on a stream) and `driver`
+//! (the clock, and the order in which effects are carried out). This program is the least around
+//! that, in reading order: `server`, `client` (calls that take effect once), `demo`. It has no
+//! secret, no HTTP and no changes of members.
 
 #![allow(clippy::disallowed_types, reason = "a driver is where the real clock comes in")]
-
-mod codec;
-
-mod net;
-
-mod disk;
 
 mod server;
 
@@ -125,7 +118,7 @@ fn run(words: &[String]) -> Result<bool, Failure> {
                 }
             }
             let Some(peers) = peers else { return usage("client needs --peers") };
-            let mut client = Client::new(peers, Duration::from_millis(timeout));
+            let mut client = Client::new(peers, Duration::from_millis(timeout))?;
             if arguments.rest.is_empty() {
                 answer_lines(&mut client)
             } else {

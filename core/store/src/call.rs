@@ -71,8 +71,15 @@ pub struct Done {
     /// The version of the key after the call; 0 if the key does not exist. It is the index of the
     /// entry that last wrote the key, so it never repeats, even after the key was deleted.
     pub version: u64,
-    /// The entry that executed a write, or the last one applied before a read.
+    /// The entry that first executed a write, or the last one applied before a read.
     pub index: LogIndex,
+}
+
+impl Done {
+    #[doc(hidden)]
+    pub fn new(answer: Answer, version: u64, index: LogIndex) -> Self {
+        Self { answer, version, index }
+    }
 }
 
 /// Why a call or a change has no result.

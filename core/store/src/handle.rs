@@ -1,12 +1,13 @@
 //! A running server, as the rest of its process sees it.
 
 use crate::call::{Call, Done, Trouble};
+use crate::inbox::{Inbox, Incoming};
 use crate::members::Change;
-use crate::options::Options;
 use crate::status::Status;
 use crate::watcher::Watcher;
-use std::io;
-use std::net::TcpListener;
+use crate::wire::Ask;
+use std::sync::Arc;
+use tokio::sync::watch;
 
 /// Why a server has stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,37 +23,40 @@ pub enum Stop {
 
 /// A running server. Clones are cheap, and stand for the same server.
 #[derive(Clone, Debug)]
-pub struct Handle {}
-
-/// Opens the folder and starts a server on the current runtime. Its peers connect to `listener`.
-pub fn start(_: Options, _: TcpListener, _: Vec<Box<dyn Watcher>>) -> io::Result<Handle> {
-    Err(io::ErrorKind::Unsupported.into())
+pub struct Handle {
+    pub(crate) inbox: Inbox,
+    pub(crate) stop: watch::Receiver<Option<Stop>>,
 }
 
 impl Handle {
-    /// Executes a call.
-    pub async fn call(&self, _: Call) -> Result<Done, Trouble> {
-        Err(Trouble::Stopped)
+    /// Executes a call. This server passes it to the leader, and waits for one if there is none.
+    pub async fn call(&self, call: Call) -> Result<Done, Trouble> {
+        self.inbox.ask(Ask::Call(Arc::new(call))).await.done()
     }
 
-    /// Changes the members or the leader.
-    pub async fn change(&self, _: Change) -> Result<(), Trouble> {
-        Err(Trouble::Stopped)
+    /// Changes the members or the leader, and returns when that is committed: within a minute.
+    pub async fn change(&self, change: Change) -> Result<(), Trouble> {
+        self.inbox.ask(Ask::Change(Box::new(change))).await.changed()
     }
 
-    /// The state of this server.
+    /// The state of this server. It asks no other server.
     pub async fn status(&self) -> Result<Status, Trouble> {
-        Err(Trouble::Stopped)
+        self.inbox.ask(Ask::Status).await.status()
     }
 
     /// Adds a watcher.
-    pub fn watch(&self, _: Box<dyn Watcher>) {}
+    pub fn watch(&self, watcher: Box<dyn Watcher>) {
+        self.inbox.send(Incoming::Watch(watcher));
+    }
 
     /// Asks the server to stop.
-    pub fn stop(&self) {}
+    pub fn stop(&self) {
+        self.inbox.send(Incoming::Stop);
+    }
 
-    /// Waits until the server has stopped.
+    /// Waits until the server has stopped and has released its folder.
     pub async fn stopped(&self) -> Stop {
-        Stop::Asked
+        let stop = self.stop.clone().wait_for(Option::is_some).await.ok().and_then(|it| it.clone());
+        stop.unwrap_or_else(|| Stop::Failed("the server has ended with an internal error".into()))
     }
 }

@@ -11,9 +11,29 @@ mod proposal;
 
 mod status;
 
+mod machine;
+
 mod watcher;
 
+mod codec;
+
+mod random;
+
+mod disk;
+
+mod identity;
+
+mod wire;
+
+mod inbox;
+
+mod net;
+
 mod handle;
+
+mod driver;
+
+mod start;
 
 mod spelling;
 
@@ -29,9 +49,11 @@ mod command;
 
 pub use call::{Call, Caller, Condition, Done, Trouble};
 pub use command::Commands;
-pub use handle::{Handle, Stop, start};
+pub use handle::{Handle, Stop};
 pub use members::{Change, Member};
+pub use net::Remote;
 pub use options::Options;
 pub use proposal::Proposal;
+pub use start::start;
 pub use status::{Metrics, Seat, Status};
 pub use watcher::{View, Watcher};

@@ -40,3 +40,15 @@ pub enum Change {
     /// Transfers leadership to this server.
     Transfer(NodeId),
 }
+
+/// The ids of these servers, ascending.
+pub(crate) fn ids(members: &[Member]) -> Vec<NodeId> {
+    let mut ids: Vec<NodeId> = members.iter().map(|member| member.id).collect();
+    ids.sort_unstable();
+    ids
+}
+
+/// A list such as `S1, S2, S3`.
+pub(crate) fn spell(ids: &[NodeId]) -> String {
+    ids.iter().map(ToString::to_string).collect::<Vec<String>>().join(", ")
+}

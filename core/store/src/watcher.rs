@@ -1,9 +1,10 @@
 //! The hook through which others see each step of a server.
 
 use crate::call::{Call, Done, Trouble};
+use crate::machine::place;
 use crate::proposal::Proposal;
 use kvraft_core::kv::Store;
-use kvraft_core::raft::{Effect, Input, Server};
+use kvraft_core::raft::{Effect, Input, Server, WriteId};
 use std::sync::Arc;
 
 /// A server between two steps.
@@ -15,6 +16,20 @@ pub struct View<'a> {
     /// Its keys after entry `raft.last_applied()`, each in one of these stores. Cloning the list
     /// is cheap, and keeps this state.
     pub stores: &'a [Arc<Store>],
+    /// The last write that is durable.
+    pub durable: WriteId,
+}
+
+impl<'a> View<'a> {
+    #[doc(hidden)]
+    pub fn new(raft: &'a Server<Proposal>, stores: &'a [Arc<Store>], durable: WriteId) -> Self {
+        Self { raft, stores, durable }
+    }
+
+    /// The value of a key.
+    pub fn get(&self, key: &str) -> Option<&'a str> {
+        self.stores.get(place(key, self.stores.len()))?.get(key)
+    }
 }
 
 /// Sees what a server does. Its methods run between the server's steps, so they must not block.
@@ -23,7 +38,7 @@ pub trait Watcher: Send {
     /// The first thing it sees: the server as it is now.
     fn begin(&mut self, _view: View<'_>) {}
 
-    /// The server took a step, and is now as in `view`. The effects are about to be carried out; a
+    /// The server took a step, and is now as in `view`. None of its messages has left yet; a
     /// message leaves once the write that it names is [`Input::Persisted`]. There is one input,
     /// except that proposals which arrive together are one step.
     fn step(&mut self, view: View<'_>, inputs: &[Input<Proposal>], effects: &[Effect<Proposal>]);

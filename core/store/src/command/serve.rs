@@ -3,7 +3,7 @@
 use super::exit::{Exit, Failed};
 use super::listen::{self, Reach};
 use super::{folder, process};
-use crate::handle::{self, Stop};
+use crate::handle::Stop;
 use crate::http;
 use kvraft_core::types::NodeId;
 use std::path::PathBuf;
@@ -43,7 +43,7 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let for_clients = listen::bind(&server.http_listen, &for_clients)?;
 
     process::log_to_stderr();
-    let handle = handle::start(config.options(server), for_peers, Vec::new())
+    let handle = crate::start(config.options(server), for_peers, Vec::new())
         .map_err(|error| Exit::Unreadable.because(error.to_string()))?;
     let (id, data) = (server.id, server.data.display());
     log::info!(

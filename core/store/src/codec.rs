@@ -5,17 +5,31 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::io;
 
+/// Encodes a value at the end of `bytes`.
+pub fn put(bytes: &mut Vec<u8>, value: &impl Serialize) {
+    postcard::to_io(value, bytes).expect("a vector has room, and every list knows its length");
+}
+
 /// Encodes a value.
-pub fn to_bytes(value: &impl Serialize) -> io::Result<Vec<u8>> {
-    postcard::to_stdvec(value).map_err(invalid)
+pub fn to_bytes(value: &impl Serialize) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    put(&mut bytes, value);
+    bytes
+}
+
+/// Decodes the value at the beginning of `rest`, and removes its bytes.
+pub fn take<T: DeserializeOwned>(rest: &mut &[u8]) -> io::Result<T> {
+    let (value, behind) = postcard::take_from_bytes(rest).map_err(invalid)?;
+    *rest = behind;
+    Ok(value)
 }
 
 /// Decodes a value. All bytes must belong to it.
-pub fn from_bytes<T: DeserializeOwned>(bytes: &[u8]) -> io::Result<T> {
-    match postcard::take_from_bytes(bytes) {
-        Ok((value, [])) => Ok(value),
-        Ok((_, rest)) => Err(invalid(format!("{} bytes too many", rest.len()))),
-        Err(error) => Err(invalid(error)),
+pub fn from_bytes<T: DeserializeOwned>(mut bytes: &[u8]) -> io::Result<T> {
+    let value = take(&mut bytes)?;
+    match bytes.len() {
+        0 => Ok(value),
+        rest => Err(invalid(format!("{rest} bytes too many"))),
     }
 }
 
@@ -50,7 +64,7 @@ mod tests {
 
     #[test]
     fn a_message_reads_back_whole_or_not_at_all() {
-        let bytes = to_bytes(&envelope()).expect("it has a form");
+        let bytes = to_bytes(&envelope());
         assert_eq!(from_bytes::<Envelope<Op>>(&bytes).expect("it is whole"), envelope());
         for length in 0..bytes.len() {
             assert!(from_bytes::<Envelope<Op>>(&bytes[..length]).is_err(), "cut at {length}");
@@ -65,7 +79,7 @@ mod tests {
         let mut below = |bound: usize| {
             usize::try_from(rng.below(bound as u64)).expect("below a length that fits")
         };
-        let good = to_bytes(&envelope()).expect("it has a form");
+        let good = to_bytes(&envelope());
         for _ in 0..20_000 {
             let mut bytes = good.clone();
             for _ in 0..=below(3) {

@@ -1,0 +1,44 @@
+//! A clock that counts ticks and never goes back. A tick is a millisecond.
+
+use std::pin::Pin;
+use std::time::Duration;
+use tokio::time::{Instant, Sleep, sleep_until};
+
+/// A time in ticks.
+pub fn ticks(time: Duration) -> u64 {
+    u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
+}
+
+pub struct Clock {
+    started: Instant,
+    told: u64,
+    alarm: Pin<Box<Sleep>>,
+}
+
+impl Clock {
+    pub fn start() -> Self {
+        let started = Instant::now();
+        Self { started, told: 0, alarm: Box::pin(sleep_until(started)) }
+    }
+
+    /// The ticks from the start to the last call of `elapsed`.
+    pub fn now(&self) -> u64 {
+        self.told
+    }
+
+    /// The ticks since the last call.
+    pub fn elapsed(&mut self) -> u64 {
+        let now = ticks(self.started.elapsed());
+        now - std::mem::replace(&mut self.told, now)
+    }
+
+    /// Waits until `ticks` after [`Clock::now`] at the latest. An alarm that is set for an earlier
+    /// moment stays: ringing early now and then costs less than setting it in every turn.
+    pub async fn wait(&mut self, ticks: u64) {
+        let due = self.started + Duration::from_millis(self.told + ticks.min(60_000));
+        if self.alarm.is_elapsed() || due < self.alarm.deadline() {
+            self.alarm.as_mut().reset(due);
+        }
+        self.alarm.as_mut().await;
+    }
+}

@@ -1,0 +1,59 @@
+//! What a server tells about itself: lines of its log, and its status.
+
+use super::Driver;
+use crate::status::{Metrics, Seat, Status};
+use kvraft_core::raft::{Event, Role};
+
+impl Driver {
+    pub(super) fn report(&mut self, event: &Event) {
+        let id = self.options.id;
+        if let Event::ElectionStarted { term } = event {
+            self.metrics.elections += 1;
+            log::info!("{id} starts an election in term {}", term.0);
+        } else if let Event::QuorumLost { .. } = event {
+            log::warn!("{id} steps down, because it does not hear a majority");
+        } else if let Event::MembershipEntered { membership, .. } = event {
+            log::info!("the members are {membership}");
+        } else if let Event::Compacted { last } | Event::SnapshotInstalled { last } = event {
+            self.metrics.snapshots += 1;
+            log::info!("{id} has a snapshot up to entry {}", last.index.0);
+        }
+    }
+
+    pub(super) fn status(&self) -> Status {
+        let (raft, id) = (&self.raft, self.options.id);
+        let membership = raft.membership();
+        let role = match raft.role() {
+            Role::Leader(_) => "leader",
+            _ if self.peers.is_joining || !membership.contains(id) => "joining",
+            Role::Follower { .. } if !membership.is_voter(id) => "learner",
+            Role::Follower { .. } => "follower",
+            Role::PreCandidate { .. } => "pre-candidate",
+            Role::Candidate { .. } => "candidate",
+        };
+        let seat = |id| Seat {
+            member: self.member(id),
+            is_voter: membership.is_voter(id),
+            matched: self.matched(id),
+        };
+        Status {
+            id,
+            cluster: self.options.cluster.clone(),
+            role: role.into(),
+            term: raft.current_term(),
+            leader: raft.leader(),
+            last: raft.log().last(),
+            commit: raft.commit_index(),
+            applied: raft.last_applied(),
+            snapshot: raft.log().base().index,
+            keys: self.machine.key_count() as u64,
+            members: membership.members().into_iter().map(seat).collect(),
+            metrics: Metrics {
+                waiting: self.calls.len() as u64,
+                snapshot_bytes: self.snapshot_bytes(),
+                sessions: self.machine.session_count() as u64,
+                ..self.metrics.clone()
+            },
+        }
+    }
+}

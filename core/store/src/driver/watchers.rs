@@ -1,0 +1,63 @@
+//! Those who watch a server. They see a call return after the step that has completed it.
+
+use crate::call::Call;
+use crate::proposal::Proposal;
+use crate::watcher::{View, Watcher};
+use crate::wire::Tell;
+use kvraft_core::raft::{Effect, Input};
+
+#[derive(Default)]
+pub struct Watchers {
+    all: Vec<Box<dyn Watcher>>,
+    /// The results that they have not seen yet, with their tickets.
+    results: Vec<(u64, Tell)>,
+}
+
+impl Watchers {
+    pub fn are_there(&self) -> bool {
+        !self.all.is_empty()
+    }
+
+    pub fn add(&mut self, mut watcher: Box<dyn Watcher>, view: View<'_>) {
+        watcher.begin(view);
+        self.all.push(watcher);
+    }
+
+    pub fn step(
+        &mut self,
+        view: View<'_>,
+        inputs: &[Input<Proposal>],
+        effects: &[Effect<Proposal>],
+    ) {
+        for watcher in &mut self.all {
+            watcher.step(view, inputs, effects);
+        }
+        self.show_results();
+    }
+
+    pub fn called(&mut self, ticket: u64, call: &Call) {
+        for watcher in &mut self.all {
+            watcher.called(ticket, call);
+        }
+    }
+
+    pub fn returned(&mut self, ticket: u64, tell: &Tell) {
+        if self.are_there() {
+            self.results.push((ticket, tell.clone()));
+        }
+    }
+
+    pub fn end_turn(&mut self) {
+        self.show_results();
+        self.all.retain(|watcher| !watcher.is_over());
+    }
+
+    fn show_results(&mut self) {
+        for (ticket, tell) in self.results.drain(..) {
+            let result = tell.done();
+            for watcher in &mut self.all {
+                watcher.returned(ticket, &result);
+            }
+        }
+    }
+}

@@ -1,0 +1,215 @@
+//! Which cluster a folder belongs to, and which peers belong to the same one.
+//!
+//! A folder draws a random number when it is made. Before a server hears a peer, it durably notes
+//! the numbers that the peer knows, and passes them on. A server that comes back with an empty
+//! folder has another number, so the others refuse it: it has forgotten its votes and what it
+//! acknowledged. Two clusters with the same ids refuse each other in the same way, because any two
+//! majorities have an id in common.
+
+use crate::codec::{from_bytes, to_bytes};
+use crate::disk::LOG;
+use crate::disk::files::{self, damaged, wrong};
+use crate::members::{Member, ids, spell};
+use crate::options::Options;
+use crate::proposal::Proposal;
+use crate::random;
+use kvraft_core::raft::{Durable, Payload};
+use kvraft_core::types::NodeId;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::{fs, io};
+
+const MAGIC: [u8; 8] = *b"KVSELF-3";
+const FILE: &str = "identity";
+
+/// What a folder knows besides the state of Raft.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Identity {
+    pub id: NodeId,
+    /// The name of the cluster.
+    pub cluster: String,
+    /// The members before the first entry of the log.
+    pub founders: Vec<Member>,
+    /// The servers that the operator listed when the folder was made.
+    pub listed: Vec<NodeId>,
+    /// The number of each folder that it has heard of, including its own.
+    pub folders: BTreeMap<NodeId, u64>,
+}
+
+/// What a server shows to its peers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Card {
+    pub identity: Identity,
+    /// Where it can be reached.
+    pub address: String,
+    /// Whether it has neither voted nor received an entry.
+    pub is_blank: bool,
+    /// The members by its log.
+    pub members: Vec<NodeId>,
+    /// The servers whose removal it has applied.
+    pub removed: Vec<NodeId>,
+}
+
+/// What a server makes of a peer's card.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// The peer belongs to the same cluster.
+    Admit,
+    /// This server was added to the peer's cluster, and takes over its founders.
+    Join,
+    /// The peer has a cluster to which this server has not been added yet.
+    Wait,
+    /// This server was removed.
+    Removed,
+    /// The peer knows this server with another folder.
+    FolderLost,
+    /// The peer is not heard, for this reason.
+    Refuse(String),
+}
+
+impl Card {
+    pub fn judge(&self, theirs: &Self) -> Verdict {
+        let (own, other) = (&self.identity, &theirs.identity);
+        if own.cluster != other.cluster {
+            let (theirs, ours) = (&other.cluster, &own.cluster);
+            return Verdict::Refuse(format!("its cluster is named {theirs:?}, not {ours:?}"));
+        }
+        let differs = |id: &NodeId| {
+            own.folders.get(id).zip(other.folders.get(id)).is_some_and(|(one, two)| one != two)
+        };
+        if self.is_blank && differs(&own.id) {
+            return Verdict::FolderLost;
+        }
+        let (founders, their_founders) = (ids(&own.founders), ids(&other.founders));
+        if founders != their_founders {
+            return match (self.is_blank, theirs.is_blank) {
+                (true, false) if theirs.members.contains(&own.id) => Verdict::Join,
+                (true, false) => Verdict::Wait,
+                (false, true) if !differs(&other.id) => {
+                    Verdict::Refuse(if self.members.contains(&other.id) {
+                        "it has yet to learn that it was added".into()
+                    } else {
+                        "it has not been added to the cluster".into()
+                    })
+                }
+                _ => Verdict::Refuse(format!(
+                    "its cluster began with {}, this one with {}",
+                    spell(&their_founders),
+                    spell(&founders)
+                )),
+            };
+        }
+        if let Some(id) = own.folders.keys().find(|id| differs(id)) {
+            return Verdict::Refuse(format!(
+                "it belongs to another cluster, or {id} has lost its folder and needs a new id"
+            ));
+        }
+        if theirs.removed.contains(&own.id) {
+            Verdict::Removed
+        } else if self.removed.contains(&other.id) {
+            Verdict::Refuse("it was removed from the cluster".into())
+        } else {
+            Verdict::Admit
+        }
+    }
+}
+
+/// Whether a server with this disk has neither voted nor received an entry.
+pub fn is_blank(durable: &Durable<Proposal>) -> bool {
+    durable.voted_for.is_none() && durable.snapshot.is_none() && durable.log.is_empty()
+}
+
+impl Identity {
+    /// The identity of the folder with this state, if the options agree with it. `is_current` says
+    /// whether its log has today's format; none if it has no log.
+    pub fn of(
+        options: &Options,
+        durable: &Durable<Proposal>,
+        is_current: Option<bool>,
+    ) -> io::Result<Self> {
+        let (folder, path) = (&options.folder, options.folder.join(FILE));
+        let read = || files::read_checked::<Self>(&path, MAGIC, from_bytes);
+        let found = path.try_exists()?.then(read).transpose()?;
+        let identity = match (found, is_current) {
+            (Some(_), None) => return Err(damaged(&folder.join(LOG), "is missing")),
+            (None, Some(true)) if !is_blank(durable) => return Err(damaged(&path, "is missing")),
+            // Until the server has met a peer, a mistake in the list can be corrected.
+            (Some(Self { id, folders, .. }), _) if folders.len() == 1 && is_blank(durable) => {
+                Self { id, folders, ..Self::new(options, durable)? }
+            }
+            (Some(found), _) => found,
+            (None, _) => Self::new(options, durable)?,
+        };
+        identity.check(options, durable)?;
+        // A log of today's format that is not blank must never be without an identity.
+        if is_current == Some(false) {
+            identity.save(folder)?;
+        }
+        Ok(identity)
+    }
+
+    fn new(options: &Options, durable: &Durable<Proposal>) -> io::Result<Self> {
+        // A folder of format 2 knows its members only if it has a snapshot.
+        let listed = match &durable.snapshot {
+            Some(snapshot) => snapshot.membership.members(),
+            None => ids(&options.members),
+        };
+        let founder = |&id: &NodeId| {
+            let member = options.members.iter().find(|member| member.id == id);
+            member.cloned().unwrap_or_else(|| Member::new(id, "", ""))
+        };
+        Ok(Self {
+            id: options.id,
+            cluster: options.cluster.clone(),
+            founders: listed.iter().map(founder).collect(),
+            listed,
+            folders: [(options.id, random::number()?)].into(),
+        })
+    }
+
+    fn check(&self, options: &Options, durable: &Durable<Proposal>) -> io::Result<()> {
+        let refuse = |why: String| Err(wrong(&options.folder, why));
+        if self.id != options.id {
+            return refuse(format!("belongs to {}, not to {}", self.id, options.id));
+        }
+        if self.cluster != options.cluster {
+            let (found, given) = (&self.cluster, &options.cluster);
+            return refuse(format!("belongs to the cluster named {found:?}, not to {given:?}"));
+        }
+        let (given, members) = (ids(&options.members), self.members(durable));
+        let named = members.iter().filter(|id| given.contains(id)).count();
+        let (theirs, ours) = (spell(&given), spell(&members));
+        if given == members {
+            Ok(())
+        } else if given == self.listed || (!options.has_fixed_members && 2 * named > members.len())
+        {
+            log::warn!("the list of servers has {theirs}, but the members are {ours}");
+            Ok(())
+        } else {
+            refuse(format!(
+                "belongs to a cluster of {ours}, not of {theirs}. Editing the list of servers does \
+                 not change the members: start with the list as it was"
+            ))
+        }
+    }
+
+    /// The members by the latest membership on this disk.
+    fn members(&self, durable: &Durable<Proposal>) -> Vec<NodeId> {
+        let in_log = durable.log.iter().rev().find_map(|entry| match &entry.payload {
+            Payload::Membership(membership) => Some(membership),
+            Payload::Noop | Payload::Command(_) => None,
+        });
+        let latest = in_log.or(durable.snapshot.as_ref().map(|snapshot| &snapshot.membership));
+        latest.map_or_else(|| ids(&self.founders), |membership| membership.members())
+    }
+
+    pub fn save(&self, folder: &Path) -> io::Result<()> {
+        files::write_checked(&folder.join(FILE), MAGIC, &[&to_bytes(self)])
+    }
+}
+
+/// Empties the folder of a blank server, so that a server with another id can have it.
+pub fn give_up(folder: &Path) {
+    let _ = [FILE, LOG].into_iter().try_for_each(|name| fs::remove_file(folder.join(name)));
+}

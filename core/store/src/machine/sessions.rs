@@ -1,0 +1,49 @@
+//! For each client, its last write and the result (paper §8). Unlike the core's table, this one has
+//! ids of 64 bits: real clients draw theirs at random, and two with the same id would lose writes.
+
+use crate::call::{Caller, Done, Trouble};
+use kvraft_core::types::LogIndex;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sessions {
+    /// By client: the number of its last write, and the result.
+    last: BTreeMap<u64, (u64, Done)>,
+    /// The clients, by the entry of their last write.
+    by_use: BTreeMap<LogIndex, u64>,
+}
+
+impl Sessions {
+    pub fn len(&self) -> usize {
+        self.last.len()
+    }
+
+    pub fn contains(&self, client: u64) -> bool {
+        self.last.contains_key(&client)
+    }
+
+    /// The result of a write that must not be executed again; none if it is new.
+    pub fn look_up(&self, caller: Caller) -> Option<Result<Done, Trouble>> {
+        let (number, done) = self.last.get(&caller.client)?;
+        match caller.number.cmp(number) {
+            std::cmp::Ordering::Less => Some(Err(Trouble::Outdated)),
+            std::cmp::Ordering::Equal => Some(Ok(done.clone())),
+            std::cmp::Ordering::Greater => None,
+        }
+    }
+
+    /// Stores a result, and removes the sessions that were unused for longest until at most `most`
+    /// are left.
+    pub fn remember(&mut self, caller: Caller, done: Done, most: usize) {
+        self.by_use.insert(done.index, caller.client);
+        if let Some((_, earlier)) = self.last.insert(caller.client, (caller.number, done)) {
+            self.by_use.remove(&earlier.index);
+        }
+        while self.last.len() > most
+            && let Some((_, client)) = self.by_use.pop_first()
+        {
+            self.last.remove(&client);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! The beginning of a connection. Each side sends the version of the protocol, its id, and a random
+//! challenge. Then the side that dialled proves that it knows the secret, and the other side does
+//! the same. The secret itself is never sent, but nothing afterwards is encrypted or signed.
+
+use crate::codec::invalid;
+use crate::random;
+use hmac::{Hmac, KeyInit, Mac};
+use kvraft_core::types::NodeId;
+use sha2::Sha256;
+use std::io;
+use std::time::Duration;
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
+use tokio::net::TcpStream;
+
+/// It changes with every change of the protocol.
+const VERSION: [u8; 4] = *b"KVT3";
+
+/// A connection is closed if its beginning takes this long, or if it is silent for this long.
+pub const PATIENCE: Duration = Duration::from_secs(5);
+
+/// The version, an id and a challenge.
+type Opening = [u8; 24];
+
+type Proof = [u8; 32];
+
+/// Fails if `work` takes longer than [`PATIENCE`].
+pub async fn in_time<T>(work: impl Future<Output = io::Result<T>>) -> io::Result<T> {
+    tokio::time::timeout(PATIENCE, work).await?
+}
+
+/// Connects to an address, and returns the id of the server there.
+pub async fn connect(address: &str, id: NodeId, secret: &[u8]) -> io::Result<(TcpStream, NodeId)> {
+    let mut stream = TcpStream::connect(address).await?;
+    // If no process listens at the port, the system may choose the same port for this side, and
+    // connect it to itself.
+    if stream.local_addr()? == stream.peer_addr()? {
+        return Err(io::ErrorKind::ConnectionRefused.into());
+    }
+    // Each frame is written as a whole, so waiting for more data would only cost time.
+    stream.set_nodelay(true)?;
+    let other = dial(&mut stream, id, secret).await?;
+    Ok((stream, other))
+}
+
+/// The side that has opened the connection. Returns the id of the other side.
+pub async fn dial(
+    stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
+    id: NodeId,
+    secret: &[u8],
+) -> io::Result<NodeId> {
+    let own = opening(id)?;
+    stream.write_all(&own).await?;
+    let theirs = read_opening(stream).await?;
+    stream.write_all(&proof(secret, b"dial", &own, &theirs).finalize().into_bytes()).await?;
+    check(stream, proof(secret, b"answer", &own, &theirs)).await?;
+    Ok(NodeId(u32::from_le_bytes([theirs[4], theirs[5], theirs[6], theirs[7]])))
+}
+
+/// The side that has accepted the connection.
+pub async fn answer(
+    stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
+    id: NodeId,
+    secret: &[u8],
+) -> io::Result<()> {
+    let (theirs, own) = (read_opening(stream).await?, opening(id)?);
+    stream.write_all(&own).await?;
+    let outcome = check(stream, proof(secret, b"dial", &theirs, &own)).await;
+    // A stranger gets a false proof: it learns why it is refused, and nothing about the secret.
+    let proof: Proof = match outcome {
+        Ok(()) => proof(secret, b"answer", &theirs, &own).finalize().into_bytes().into(),
+        Err(_) => Proof::default(),
+    };
+    stream.write_all(&proof).await?;
+    outcome
+}
+
+fn opening(id: NodeId) -> io::Result<Opening> {
+    let mut opening = Opening::default();
+    opening[..4].copy_from_slice(&VERSION);
+    opening[4..8].copy_from_slice(&id.0.to_le_bytes());
+    let challenge = [random::number()?, random::number()?].map(u64::to_le_bytes);
+    opening[8..].copy_from_slice(challenge.as_flattened());
+    Ok(opening)
+}
+
+async fn read_opening(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<Opening> {
+    let mut opening = Opening::default();
+    stream.read_exact(&mut opening[..4]).await?;
+    if opening[..4] != VERSION {
+        return Err(invalid("it speaks another protocol, or another version of this one"));
+    }
+    stream.read_exact(&mut opening[4..]).await?;
+    Ok(opening)
+}
+
+fn proof(secret: &[u8], side: &[u8], first: &Opening, second: &Opening) -> Hmac<Sha256> {
+    let mac = Hmac::<Sha256>::new_from_slice(secret).expect("HMAC takes a key of any length");
+    mac.chain_update(side).chain_update(first).chain_update(second)
+}
+
+async fn check(stream: &mut (impl AsyncRead + Unpin), expected: Hmac<Sha256>) -> io::Result<()> {
+    let mut proof = Proof::default();
+    stream.read_exact(&mut proof).await?;
+    expected.verify_slice(&proof).map_err(|_| invalid("it does not have the same secret"))
+}

@@ -1,0 +1,111 @@
+//! The connections that other processes open: peers, and clients that do not use HTTP.
+
+use super::frames::{self, Frames};
+use super::handshake::{answer, in_time};
+use super::local::Local;
+use crate::codec::invalid;
+use crate::inbox::{Inbox, Incoming};
+use crate::wire::{Frame, Hello};
+use kvraft_core::types::NodeId;
+use std::io;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use tokio::io::AsyncWriteExt;
+use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::{Semaphore, oneshot};
+use tokio::task::JoinSet;
+
+/// The maximum number of connections. Further ones are closed at once.
+const CONNECTIONS_MAX: usize = 256;
+
+/// The maximum number of clients among them, so that there is room for the peers.
+const CLIENTS_MAX: usize = 192;
+
+/// The interval between the signs of life that a peer receives.
+const SIGN_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The least interval between two lines in the log about refused connections.
+const COMPLAINT_INTERVAL: Duration = Duration::from_secs(30);
+
+/// Accepts connections. An error of one ends only that one; dropping this ends all.
+pub async fn listen(listener: TcpListener, local: Local) {
+    let (mut connections, clients) = (JoinSet::new(), Arc::new(Semaphore::new(CLIENTS_MAX)));
+    let mut complained: Option<Instant> = None;
+    loop {
+        tokio::select! {
+            accepted = listener.accept() => match accepted {
+                Ok((stream, from)) if connections.len() < CONNECTIONS_MAX => {
+                    let hearing = hear(stream, local.clone(), clients.clone());
+                    connections.spawn(async move { (from, hearing.await) });
+                }
+                Ok(_) => {}
+                // The process may have no file descriptors left for now.
+                Err(_) => tokio::time::sleep(Duration::from_millis(50)).await,
+            },
+            Some(ended) = connections.join_next() => {
+                if let Ok((from, Err(error))) = ended
+                    && error.kind() == io::ErrorKind::InvalidData
+                    && complained.is_none_or(|at| at.elapsed() > COMPLAINT_INTERVAL)
+                {
+                    complained = Some(Instant::now());
+                    log::warn!("a connection from {from} is refused: {error}");
+                }
+            }
+        }
+    }
+}
+
+async fn hear(mut stream: TcpStream, local: Local, clients: Arc<Semaphore>) -> io::Result<()> {
+    stream.set_nodelay(true)?;
+    in_time(answer(&mut stream, local.id, &local.secret)).await?;
+    let (reader, mut writer) = stream.into_split();
+    let (mut reader, inbox) = (Frames::new(reader), &local.inbox);
+    let Hello::Peer(card) = in_time(reader.next()).await? else {
+        let _seat = clients.try_acquire().map_err(|_| invalid("there are too many clients"))?;
+        loop {
+            let tell = inbox.ask(reader.next().await?).await;
+            in_time(frames::send(&mut writer, &tell)).await?;
+        }
+    };
+    let (peer, (line, closed)) = (card.identity.id, oneshot::channel());
+    let is_admitted = inbox.meet(card, Some(line)).await;
+    // A refused peer sees the card, too: it may learn from it that it must stop.
+    in_time(frames::send(&mut writer, &inbox.card().await?)).await?;
+    if !is_admitted {
+        return Ok(());
+    }
+    let outcome = tokio::select! {
+        outcome = hear_peer(reader, peer, inbox) => outcome,
+        outcome = give_signs(writer) => outcome,
+        _ = closed => Ok(()),
+    };
+    inbox.send(Incoming::Lost(peer));
+    outcome
+}
+
+async fn hear_peer(
+    mut reader: Frames<OwnedReadHalf>,
+    peer: NodeId,
+    inbox: &Inbox,
+) -> io::Result<()> {
+    loop {
+        let frame = reader.next().await?;
+        let sender = match &frame {
+            Frame::Message(envelope) => envelope.from,
+            Frame::Card(card) => card.identity.id,
+            Frame::Ask(..) | Frame::Tell(..) => peer,
+        };
+        if sender != peer {
+            return Err(invalid(format!("{peer} sends in the name of {sender}")));
+        }
+        inbox.send(Incoming::Frame(peer, frame));
+    }
+}
+
+async fn give_signs(mut writer: OwnedWriteHalf) -> io::Result<()> {
+    loop {
+        in_time(writer.write_u8(0)).await?;
+        tokio::time::sleep(SIGN_INTERVAL).await;
+    }
+}

@@ -1,0 +1,14 @@
+//! What every connection of a server needs.
+
+use crate::inbox::Inbox;
+use kvraft_core::types::NodeId;
+use std::sync::Arc;
+
+/// This side of a connection.
+#[derive(Clone)]
+pub struct Local {
+    pub id: NodeId,
+    /// Empty if the cluster has none.
+    pub secret: Arc<[u8]>,
+    pub inbox: Inbox,
+}

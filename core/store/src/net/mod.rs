@@ -1,0 +1,19 @@
+//! The connections between servers. Each server dials every other one, and sends only on the
+//! connections that it has opened.
+
+mod frames;
+
+mod handshake;
+
+mod local;
+
+mod link;
+
+mod listener;
+
+mod remote;
+
+pub use link::Link;
+pub use listener::listen;
+pub use local::Local;
+pub use remote::Remote;

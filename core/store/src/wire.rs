@@ -1,0 +1,88 @@
+//! What the frames between processes contain.
+
+use crate::call::{Call, Done, Trouble};
+use crate::identity::Card;
+use crate::members::Change;
+use crate::proposal::{Proposal, size_of_command};
+use crate::status::Status;
+use kvraft_core::raft::Envelope;
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// The first frame of a connection.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Hello {
+    /// A server. It receives the other's [`Card`], and then sends [`Frame`]s.
+    Peer(Box<Card>),
+    /// A client. It sends one [`Ask`] at a time, and receives a [`Tell`] for each.
+    Client,
+}
+
+/// What one server sends to another.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Frame {
+    /// A message of Raft.
+    Message(Envelope<Proposal>),
+    /// What a client asked of the sender, passed to the leader with the sender's ticket.
+    Ask(u64, Ask),
+    /// The result for a ticket. None: nothing was done, because the sender is not leader.
+    Tell(u64, Option<Tell>),
+    /// The sender's card has changed.
+    Card(Box<Card>),
+}
+
+/// What a client can ask.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Ask {
+    Call(Arc<Call>),
+    Change(Box<Change>),
+    Status,
+}
+
+impl Ask {
+    /// Whether it can change anything.
+    pub fn has_effect(&self) -> bool {
+        match self {
+            Self::Call(call) => !call.is_read(),
+            Self::Change(_) => true,
+            Self::Status => false,
+        }
+    }
+
+    /// Whether doing it twice is the same as doing it once.
+    pub fn may_be_repeated(&self) -> bool {
+        !matches!(self, Self::Call(call) if !call.is_read() && call.caller.is_none())
+    }
+
+    /// Approximate size in memory, in bytes.
+    pub fn size(&self) -> usize {
+        if let Self::Call(call) = self { size_of_command(&call.command) } else { 0 }
+    }
+}
+
+/// The result of an [`Ask`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Tell {
+    Done(Done),
+    Changed,
+    Status(Box<Status>),
+    Trouble(Trouble),
+}
+
+impl Tell {
+    pub fn done(self) -> Result<Done, Trouble> {
+        if let Self::Done(done) = self { Ok(done) } else { Err(self.trouble()) }
+    }
+
+    pub fn changed(self) -> Result<(), Trouble> {
+        if self == Self::Changed { Ok(()) } else { Err(self.trouble()) }
+    }
+
+    pub fn status(self) -> Result<Status, Trouble> {
+        if let Self::Status(status) = self { Ok(*status) } else { Err(self.trouble()) }
+    }
+
+    fn trouble(self) -> Trouble {
+        if let Self::Trouble(trouble) = self { trouble } else { Trouble::Unknown }
+    }
+}
