@@ -38,9 +38,9 @@ pub struct Connections {
 }
 
 impl Connections {
-    /// Raises the limit of open files as far as is needed and allowed.
+    /// Raises the limit of open files to a generous one, if that is allowed.
     pub fn new(idle_timeout: Duration) -> Self {
-        let files = rlimit::increase_nofile_limit(CONNECTIONS_MAX + FILES_RESERVED).unwrap_or(256);
+        let files = rlimit::increase_nofile_limit(2 * CONNECTIONS_MAX).unwrap_or(256);
         let most = files.saturating_sub(FILES_RESERVED).clamp(1, CONNECTIONS_MAX);
         if most < CONNECTIONS_MAX {
             log::warn!(

@@ -1,0 +1,131 @@
+//! `kvraft-lab cluster`.
+
+use crate::harness::{Folder, Port, signal, wait_until};
+use crate::wire::ask;
+use std::fs::{self, File};
+use std::net::TcpListener;
+use std::process::Child;
+
+/// A running `cluster` that has printed how to go on.
+struct Cluster<'a> {
+    child: Child,
+    folder: &'a Folder,
+}
+
+impl<'a> Cluster<'a> {
+    fn start(folder: &'a Folder, options: &str) -> Self {
+        let out = File::create(folder.0.join("out")).expect("it can be created");
+        let mut command = folder.command(&format!("cluster {options}"));
+        let child = command.stderr(out.try_clone().expect("a copy")).stdout(out).spawn();
+        let mut cluster = Self { child: child.expect("it was built"), folder };
+        wait_until("the cluster is ready", || {
+            let ended = cluster.child.try_wait().expect("it is ours");
+            assert!(ended.is_none(), "{}", cluster.output());
+            cluster.output().contains("Ctrl-C stops")
+        });
+        cluster
+    }
+
+    fn output(&self) -> String {
+        self.folder.read("out")
+    }
+
+    /// The port for clients and the process of each server.
+    fn servers(&self) -> Vec<(u16, u32)> {
+        let row = |line: &str| {
+            let cells: Vec<&str> = line.split_whitespace().collect();
+            let port = cells.get(1)?.strip_prefix("http://127.0.0.1:")?.parse().ok()?;
+            Some((port, cells.get(3)?.parse().ok()?))
+        };
+        self.output().lines().filter_map(row).collect()
+    }
+
+    fn end(&mut self, name: &str) -> Option<i32> {
+        signal(self.child.id(), name);
+        self.child.wait().expect("it is ours").code()
+    }
+}
+
+impl Drop for Cluster<'_> {
+    fn drop(&mut self) {
+        let _ = (self.child.kill(), self.child.wait());
+    }
+}
+
+/// A process that has ended has no command line, even before it is reaped.
+fn is_running(process: u32) -> bool {
+    fs::read(format!("/proc/{process}/cmdline")).is_ok_and(|line| !line.is_empty())
+}
+
+/// A configuration in the folder of `cluster`, with ports that stay ours between two starts.
+fn hold_ports(folder: &Folder) -> Vec<Port> {
+    let mut held = Vec::new();
+    let lines = folder.read("kvraft-data/cluster.toml");
+    let lines = lines.lines().map(|line| match line.split_once("127.0.0.1:") {
+        Some((before, _)) => {
+            held.push(Port::new());
+            format!("{before}127.0.0.1:{}\"\n", held[held.len() - 1].number)
+        }
+        None => format!("{line}\n"),
+    });
+    folder.write("kvraft-data/cluster.toml", lines.collect::<String>());
+    held
+}
+
+#[test]
+fn a_cluster_is_started_used_stopped_and_started_again() {
+    let folder = Folder::new("cluster");
+    let client = |line: &str| folder.run(&format!("client --timeout 100000 {line}"));
+    let mut cluster = Cluster::start(&folder, "--port 0");
+    let servers = cluster.servers();
+    assert_eq!(servers.len(), 3, "{}", cluster.output());
+    assert!(cluster.output().contains("  kvraft-lab client put x 1\n"));
+    client("put x 1").ok();
+    for (port, _) in &servers {
+        assert_eq!(ask(*port, "GET /kv/x", &[], "").gist(), "200 1");
+    }
+    folder.run("cluster").fails(69, "The cluster of kvraft-data is already running.");
+    assert_eq!(cluster.end("INT"), Some(0));
+    assert!(!servers.iter().any(|(_, process)| is_running(*process)));
+    assert!(!cluster.output().contains("has ended"), "{}", cluster.output());
+    folder.run("cluster --servers 5").fails(64, "has a cluster of 3");
+
+    let _held = hold_ports(&folder);
+    let mut cluster = Cluster::start(&folder, "");
+    let (port, process) = cluster.servers()[1];
+    signal(process, "KILL");
+    let hint = "To start it again: kvraft-lab serve --id 2\n";
+    wait_until("the death is told", || cluster.output().ends_with(hint));
+    assert!(cluster.output().contains(&format!("S2 (process {process}) was killed")));
+    client("append x 2").ok();
+    let again = folder.command("serve --id 2").stderr(std::process::Stdio::null()).spawn();
+    let again = Cluster { child: again.expect("it was built"), folder: &folder };
+    wait_until("S2 is back", || !client("status").out.contains("down"));
+    assert_eq!(ask(port, "GET /kv/x", &[], "").gist(), "200 12");
+    drop(again);
+    assert_eq!(cluster.end("TERM"), Some(0));
+}
+
+#[test]
+fn no_server_outlives_its_cluster() {
+    let folder = Folder::new("orphans");
+    for (name, data) in [("KILL", "a"), ("TERM", "b")] {
+        let mut cluster = Cluster::start(&folder, &format!("--servers 2 --port 0 --data {data}"));
+        assert!(cluster.output().contains(&format!("client --config {data}/cluster.toml status")));
+        let servers = cluster.servers();
+        signal(servers[0].1, "STOP");
+        cluster.end(name);
+        wait_until("the servers end", || !servers.iter().any(|(_, process)| is_running(*process)));
+    }
+}
+
+#[test]
+fn a_cluster_that_cannot_start_says_why() {
+    let folder = Folder::new("no-start");
+    Cluster::start(&folder, "--servers 1 --port 0").end("TERM");
+    let held = hold_ports(&folder);
+    let _other = TcpListener::bind(("127.0.0.1", held[1].number)).expect("it is held for us");
+    folder.run("cluster").fails(69, &format!("127.0.0.1:{} is in use", held[1].number));
+    folder.write("a-file", "");
+    folder.run("cluster --data a-file").fails(65, "a-file: ");
+}

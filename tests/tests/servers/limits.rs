@@ -1,0 +1,91 @@
+//! Beyond its limits a server refuses, and goes on serving the others.
+
+use crate::harness::{CALM, Servers, wait_until};
+use crate::wire::{Response, ask, connect, send, try_ask};
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::process::Command;
+
+fn metric(port: u16, name: &str) -> Option<u64> {
+    let text = try_ask(port, "GET /metrics", &[], b"").ok()?.body;
+    text.lines().find_map(|line| line.strip_prefix(name)?.trim().parse().ok())
+}
+
+#[test]
+fn too_much_is_refused_with_a_response_that_arrives() {
+    let servers = Servers::started("sizes", 1, CALM);
+    let (port, large) = (servers.port(1), "v".repeat((1 << 20) + 1));
+    assert_eq!(ask(port, "PUT /kv/x", &[], &large).gist(), "413 value-too-long");
+    let chunk = format!("{:x}\r\n{large}\r\n0\r\n\r\n", large.len());
+    let chunked = ask(port, "PUT /kv/x", &["Transfer-Encoding: chunked"], chunk);
+    assert_eq!(chunked.gist(), "413 value-too-long");
+    // The body is not waited for.
+    assert_eq!(ask(port, "PUT /kv/x", &["Content-Length: 99999999999"], "").status, 413);
+    assert_eq!(ask(port, "PUT /kv/x", &[&format!("Long: {}", &large[..200_000])], "").status, 431);
+    assert_eq!(ask(port, "GET /kv/x", &[], "").gist(), "404 no-key");
+}
+
+#[test]
+fn bodies_on_their_way_have_a_limit_together() {
+    let servers = Servers::started("bodies", 1, &format!("{CALM}idle_timeout_ms = 600000\n"));
+    let port = servers.port(1);
+    let announce = |_| {
+        let mut stream = connect(port).expect("it listens");
+        let headers = ["Content-Length: 1048576", "Expect: 100-continue"];
+        send(&mut stream, "PUT /kv/x", &headers, b"").expect("it reads");
+        let mut status = [0; 12];
+        stream.read_exact(&mut status).expect("it responds");
+        assert_eq!(&status, b"HTTP/1.1 100");
+        stream
+    };
+    let announced: Vec<TcpStream> = (0..256).map(announce).collect();
+    assert_eq!(ask(port, "PUT /kv/x", &[], "1").gist(), "503 busy");
+    assert_eq!(ask(port, "GET /kv/x", &[], "").gist(), "404 no-key");
+    drop(announced);
+    wait_until("there is room again", || ask(port, "PUT /kv/y", &[], "1").status == 204);
+    assert_eq!(ask(port, "GET /kv/x", &[], "").gist(), "404 no-key");
+}
+
+#[test]
+fn connections_never_take_the_files_that_the_server_needs() {
+    let settings = format!("{CALM}idle_timeout_ms = 600000\nsnapshot_bytes = 1\n");
+    let mut servers = Servers::listed("connections", 1, &settings);
+    let mut limited = Command::new("sh");
+    let line = "ulimit -n 138; exec \"$0\" serve --config cluster.toml --id 1";
+    limited.args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]).current_dir(&servers.folder.0);
+    servers.start_as(1, limited);
+    let port = servers.port(1);
+    wait_until("no connection is left", || metric(port, "kvraft_http_connections") == Some(1));
+    let mut open: Vec<TcpStream> = (0..10).map(|_| connect(port).expect("it listens")).collect();
+    wait_until("the next is refused", || {
+        open.push(connect(port).expect("it listens"));
+        try_ask(port, "GET /status", &[], b"").is_ok_and(|it| it.gist() == "503 busy")
+    });
+    open.extend((0..200).map(|_| connect(port).expect("it listens")));
+    send(&mut open[0], "PUT /kv/x", &[], b"1").expect("it reads");
+    assert_eq!(Response::read(&mut open[0]).expect("it responds").status, 204);
+    drop(open);
+    assert_eq!(servers.client("get x").ok(), "1\n");
+    assert!(servers.log(1).contains("only 10 connections"));
+}
+
+#[test]
+fn silent_and_slow_clients_are_dropped() {
+    let servers = Servers::started("slow", 1, &format!("{CALM}idle_timeout_ms = 1000\n"));
+    let port = servers.port(1);
+    let large = "v".repeat(1 << 20);
+    wait_until("a value is stored", || {
+        try_ask(port, "PUT /kv/large", &[], large.as_bytes()).is_ok_and(|it| it.status == 204)
+    });
+    let begin = |text: &str| {
+        let mut stream = connect(port).expect("it listens");
+        stream.write_all(text.as_bytes()).expect("it reads");
+        stream
+    };
+    let _silent = [begin(""), begin("GET /kv/x HT")];
+    let _not_reading = begin(&"GET /kv/large HTTP/1.1\r\n\r\n".repeat(64));
+    let mut slow = begin("PUT /kv/x HTTP/1.1\r\nContent-Length: 5\r\n\r\nab");
+    assert_eq!(Response::read(&mut slow).expect("it responds").gist(), "408 too-slow");
+    wait_until("all are dropped", || metric(port, "kvraft_http_connections") == Some(1));
+    assert_eq!(servers.client("get x").code, 1);
+}
