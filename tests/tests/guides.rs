@@ -14,7 +14,7 @@ use std::process::{Command, Output};
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 
 /// The pages for users, which exist in both languages.
-const PAGES: [&str; 18] = [
+const PAGES: [&str; 19] = [
     "index.md",
     "page.md",
     "actions.md",
@@ -32,6 +32,7 @@ const PAGES: [&str; 18] = [
     "students.md",
     "nodes.md",
     "engineers.md",
+    "servers.md",
     "reference.md",
 ];
 
