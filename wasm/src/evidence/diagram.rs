@@ -69,12 +69,13 @@ fn lane(run: &TestRun, id: Option<NodeId>) -> f64 {
     id.and_then(|id| run.server(id.0.into())).map_or(0, |id| id.0 - run.first + 1).into()
 }
 
+/// The events after the replay's current picture.
 pub(super) fn events(run: &TestRun, replay: &Replay) -> Vec<f64> {
     let mut out = Vec::new();
-    let mut cuts = BTreeSet::new();
+    let (first, mut cuts) = (replay.picture().records, replay.picture().cuts.clone());
     // The kind of the latest event; none while the tester sets the cluster up.
-    let mut latest = None;
-    for (at, record) in run.records.iter().enumerate() {
+    let mut latest = (first > 0).then_some(OTHER);
+    for (at, record) in run.records.iter().enumerate().skip(first) {
         let mut push = |event: Event| {
             let is_wall = matches!(event.kind, CUT | MENDED);
             let is_setup = is_wall || matches!(event.kind, CRASHED | RESTARTED | OTHER);
@@ -107,7 +108,7 @@ pub(super) fn events(run: &TestRun, replay: &Replay) -> Vec<f64> {
             push(event);
         }
         if let Some(exchange) = replay.exchanges().of(at) {
-            of_exchange(run, exchange, at, &cuts, push);
+            of_exchange(run, exchange, (first, at), &cuts, push);
         }
     }
     out
@@ -145,11 +146,11 @@ fn of_change(change: &PhaseChange) -> Event {
 }
 
 /// The steps of an exchange at a record. A message that is lost ends at once, because the sender
-/// learns of it only seconds later. The number of a message is the record of its sending, plus 1.
+/// learns of it only seconds later; one that left before `first` ends at its loss. The number of a message is the record of its sending, plus 1.
 fn of_exchange(
     run: &TestRun,
     exchange: &Exchange,
-    at: usize,
+    (first, at): (usize, usize),
     cuts: &BTreeSet<(NodeId, NodeId)>,
     mut push: impl FnMut(Event),
 ) {
@@ -167,6 +168,9 @@ fn of_exchange(
             if arrived.is_none() && is_lost {
                 push(Event { kind: DROPPED, more: is_cut.into(), ..way });
             }
+        }
+        if sent < first && arrived.is_none() && exchange.lost == Some(at) && !is_cut {
+            push(Event { kind: DROPPED, more: 0, ..way });
         }
         if arrived == Some(at) {
             push(Event { kind: DELIVERED, lane: way.peer, peer: way.lane, more: 0, ..way });
@@ -195,9 +199,10 @@ fn of_exchange(
     }
 }
 
-pub(super) fn phases(run: &TestRun, replay: &Replay) -> Vec<f64> {
+pub(super) fn phases(run: &TestRun, replay: &Replay, from: usize) -> Vec<f64> {
     let drawn = |phase| Phase { commit: None, ..phase };
-    let changes = replay.changes().iter().filter(|one| drawn(one.before) != drawn(one.after));
+    let later = &replay.changes()[replay.changes().partition_point(|one| one.record < from)..];
+    let changes = later.iter().filter(|one| drawn(one.before) != drawn(one.after));
     let columns = changes.flat_map(|&PhaseChange { record, server, after, .. }| {
         let doing: u8 = match after.role {
             _ if after.is_down => 3,

@@ -149,7 +149,8 @@ impl EvidenceFile {
 
     /// Explains what is wrong in a run.
     pub fn report(&self, run: usize) -> Result<Ts<ReportView>, JsValue> {
-        to_js(&ReportView::new(&*self.with_run(run)?, run))
+        let judged = self.with_run(run)?;
+        to_js(&ReportView::new(&judged.file, &judged.file.runs[run], judged.report(run)))
     }
 
     /// The source files that a run names or carries.

@@ -4,6 +4,7 @@
 mod account;
 mod diagram;
 mod file;
+mod growing;
 mod judged;
 mod line;
 mod moment;
@@ -11,10 +12,12 @@ mod parts;
 mod report;
 mod review;
 mod run;
+mod scene;
 mod source;
 mod story;
 
 pub use self::file::{EvidenceFile, EvidenceReader};
+pub use self::growing::GrowingRun;
 pub use self::parts::EvidenceParts;
 pub(crate) use self::review::PhraseView;
 pub use self::run::RecordedRun;

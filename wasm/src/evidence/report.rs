@@ -1,11 +1,10 @@
 //! The findings of a run, explained.
 
 use super::account::AccountView;
-use super::judged::Judged;
 use super::review::{DiagnosisView, PhraseView};
 use super::story::CatchView;
 use kvraft_core::check::Property;
-use kvraft_core::evidence::{DUTIES, Evidence, Explanation, Opening, TestRun};
+use kvraft_core::evidence::{DUTIES, Evidence, Explanation, Opening, Report, TestRun};
 use kvraft_core::hunt::{Finding, Verdict};
 use serde::Serialize;
 use tsify::Tsify;
@@ -86,8 +85,7 @@ pub(super) fn opening(number: i32) -> Opening {
 }
 
 impl ReportView {
-    pub(super) fn new(judged: &Judged, at: usize) -> Self {
-        let (file, run, report) = (&judged.file, &judged.file.runs[at], judged.report(at));
+    pub(super) fn new(file: &Evidence, run: &TestRun, report: &Report) -> Self {
         let hunted = file.trace_of_hunt(run).filter(|_| !report.explanations.is_empty());
         let (trace, skipped) = hunted.unwrap_or_default();
         let caught = Verdict::read(&trace).unwrap_or_default().findings;

@@ -98,6 +98,11 @@ pub struct CauseView {
 
 impl ReviewView {
     pub(super) fn new(file: &Evidence, run: &TestRun, review: &Review) -> Self {
+        Self { stories: stories(file, run, review), ..Self::without_stories(file, run, review) }
+    }
+
+    /// The stories take the whole run to read.
+    pub(super) fn without_stories(file: &Evidence, run: &TestRun, review: &Review) -> Self {
         let promise = |&(property, standing): &(Property, Standing)| {
             let (standing, count, why) = match standing {
                 Standing::Holds(checks) => ("holds", checks, None),
@@ -110,7 +115,7 @@ impl ReviewView {
         Self {
             promises: review.promises.iter().map(promise).collect(),
             findings: findings.map(|finding| DiagnosisView::new(file, run, finding)).collect(),
-            stories: stories(file, run, review),
+            stories: Vec::new(),
             is_of_nodes: file.is_of_nodes(run),
         }
     }

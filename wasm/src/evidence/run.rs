@@ -1,4 +1,4 @@
-//! One run of a file.
+//! One run of a file, or one that grows.
 
 use super::account::OverviewView;
 use super::judged::Judged;
@@ -12,7 +12,9 @@ use super::{diagram, milliseconds};
 use crate::history_file::HistoryFile;
 use crate::session::{list, to_js};
 use kvraft_core::evidence::picture::{Picture, Replay};
-use kvraft_core::evidence::{Evidence, TestRun, Variable, same_on_correct_raft};
+use kvraft_core::evidence::{
+    Change, Evidence, GrowingRun, Report, TestRun, Variable, same_on_correct_raft,
+};
 use kvraft_core::types::NodeId;
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
@@ -22,43 +24,77 @@ use wasm_bindgen::prelude::*;
 /// A recorded run. A moment of it is the position of a record, and includes that record.
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct RecordedRun {
-    judged: Rc<RefCell<Judged>>,
-    at: usize,
-    replay: Replay,
+pub struct RecordedRun(Origin);
+
+#[derive(Debug)]
+enum Origin {
+    File { judged: Rc<RefCell<Judged>>, at: usize, replay: Box<RefCell<Replay>> },
+    Growing(Rc<RefCell<GrowingRun>>),
 }
 
 impl RecordedRun {
     pub(super) fn new(judged: Rc<RefCell<Judged>>, at: usize) -> Self {
         let replay = Replay::new(&judged.borrow().file.runs[at], &judged.borrow().file.entries);
-        Self { judged, at, replay }
+        Self(Origin::File { judged, at, replay: Box::new(replay.into()) })
+    }
+
+    pub(super) fn following(growing: Rc<RefCell<GrowingRun>>) -> Self {
+        Self(Origin::Growing(growing))
     }
 
     fn file(&self) -> Ref<'_, Evidence> {
-        Ref::map(self.judged.borrow(), |judged| &judged.file)
+        match &self.0 {
+            Origin::File { judged, .. } => Ref::map(judged.borrow(), |judged| &judged.file),
+            Origin::Growing(growing) => Ref::map(growing.borrow(), GrowingRun::file),
+        }
     }
 
     fn run(&self) -> Ref<'_, TestRun> {
-        Ref::map(self.file(), |file| &file.runs[self.at])
+        match &self.0 {
+            Origin::File { at, .. } => Ref::map(self.file(), |file| &file.runs[*at]),
+            Origin::Growing(growing) => Ref::map(growing.borrow(), GrowingRun::run),
+        }
     }
 
-    fn seek(&mut self, record: usize) {
-        let file = &self.judged.borrow().file;
-        self.replay.seek(&file.runs[self.at], &file.entries, record.saturating_add(1));
+    fn replay(&self) -> Ref<'_, Replay> {
+        match &self.0 {
+            Origin::File { replay, .. } => replay.borrow(),
+            Origin::Growing(growing) => Ref::map(growing.borrow(), GrowingRun::replay),
+        }
+    }
+
+    fn explained(&self) -> Report {
+        match &self.0 {
+            Origin::File { judged, at, .. } => judged.borrow().report(*at).clone(),
+            Origin::Growing(growing) => growing.borrow_mut().examine(),
+        }
+    }
+
+    /// Goes to the moment after a number of records.
+    fn seek(&self, records: usize) {
+        match &self.0 {
+            Origin::File { replay, .. } => {
+                replay.borrow_mut().seek(&self.run(), &self.file().entries, records);
+            }
+            Origin::Growing(growing) => {
+                growing.borrow_mut().seek(records);
+            }
+        }
     }
 }
 
 #[wasm_bindgen]
 impl RecordedRun {
-    /// The time of each record.
-    pub fn times(&self) -> Vec<f64> {
-        self.run().records.iter().map(|record| milliseconds(record.time)).collect()
+    /// The time of each record, or of those from one on.
+    pub fn times(&self, from: Option<usize>) -> Vec<f64> {
+        let run = self.run();
+        run.records.iter().skip(from.unwrap_or(0)).map(|it| milliseconds(it.time)).collect()
     }
 
     /// What is known at a moment.
     pub fn moment(&mut self, record: usize) -> Result<Ts<MomentView>, JsValue> {
-        self.seek(record);
-        to_js(&MomentView::new(&self.run(), &self.replay))
+        self.seek(record.saturating_add(1));
+        to_js(&MomentView::new(&self.run(), &self.replay()))
     }
 
     /// The logs at a moment: `count` entries of each, from an index on.
@@ -68,15 +104,16 @@ impl RecordedRun {
         from: i32,
         count: u16,
     ) -> Result<Vec<Ts<SeenLogView>>, JsValue> {
-        self.seek(record);
+        self.seek(record.saturating_add(1));
         let indexes = i64::from(from)..i64::from(from) + i64::from(count);
-        let servers = self.replay.picture().servers.iter();
+        let replay = self.replay();
+        let servers = replay.picture().servers.iter();
         list(servers.map(|server| SeenLogView::new(server, &self.file().entries, indexes.clone())))
     }
 
     /// A record with its line; undefined if there is none.
     pub fn line(&self, record: usize) -> Result<Option<Ts<LineView>>, JsValue> {
-        LineView::new(&self.file(), &self.run(), &self.replay, record)
+        LineView::new(&self.file(), &self.run(), &self.replay(), record)
             .as_ref()
             .map(to_js)
             .transpose()
@@ -84,11 +121,11 @@ impl RecordedRun {
 
     /// The last record of each line that contains a text, in any case, and is about a server.
     pub fn find(&self, text: &str, server: Option<u32>) -> Vec<usize> {
-        let file = self.file();
-        let (records, text) = (&file.runs[self.at].records, text.to_ascii_lowercase());
+        let (file, run) = (self.file(), self.run());
+        let (records, text) = (&run.records, text.to_ascii_lowercase());
         let has_text = |line| file.lines.get(line).to_ascii_lowercase().contains(&text);
         let is_found = |&at: &usize| {
-            let place = || Picture::place_of(&records[at].what, self.replay.exchanges().of(at));
+            let place = || Picture::place_of(&records[at].what, self.replay().exchanges().of(at));
             records.get(at + 1).is_none_or(|next| next.line != records[at].line)
                 && (server.is_none() || server == place().map(|id| id.0))
                 && (text.is_empty() || has_text(records[at].line))
@@ -99,21 +136,23 @@ impl RecordedRun {
     /// The events of the space-time diagram, like `Chronicle.read` with these differences: the first
     /// number is the position of the record; servers count from 1; the index of a message is -1 if
     /// its number of entries is unknown, and -2 in a response to a heartbeat; 1000 is added to the
-    /// details of a guess.
-    pub fn events(&self) -> Vec<f64> {
-        diagram::events(&self.run(), &self.replay)
+    /// details of a guess. With `from`, only those from that record on.
+    pub fn events(&self, from: Option<usize>) -> Vec<f64> {
+        self.seek(from.unwrap_or(0));
+        diagram::events(&self.run(), &self.replay())
     }
 
     /// The phases of the servers, six numbers for each: its first record; the server, counted from
     /// 1; the term, 0 if unknown; 0 follower, 1 candidate, 2 leader, 3 down, 4 unknown; whether the
-    /// server is isolated; whether its role is a guess.
-    pub fn phases(&self) -> Vec<f64> {
-        diagram::phases(&self.run(), &self.replay)
+    /// server is isolated; whether its role is a guess. With `from`, only those from that record on.
+    pub fn phases(&self, from: Option<usize>) -> Vec<f64> {
+        diagram::phases(&self.run(), &self.replay(), from.unwrap_or(0))
     }
 
     /// Explains what is wrong in it.
     pub fn report(&self) -> Result<Ts<ReportView>, JsValue> {
-        to_js(&ReportView::new(&self.judged.borrow(), self.at))
+        let report = self.explained();
+        to_js(&ReportView::new(&self.file(), &self.run(), &report))
     }
 
     /// The charts of the whole run.
@@ -135,14 +174,19 @@ impl RecordedRun {
 
     /// What the program did for a record; undefined if the trace does not tell.
     pub fn section(&self, record: usize) -> Result<Option<Ts<SectionView>>, JsValue> {
-        let section = SectionView::new(&self.file(), &self.run(), self.replay.exchanges(), record);
+        let section =
+            SectionView::new(&self.file(), &self.run(), self.replay().exchanges(), record);
         section.as_ref().map(to_js).transpose()
     }
 
     /// The variables that a record changes or assigns.
     pub fn changes(&self, record: usize) -> Result<Vec<Ts<ChangeView>>, JsValue> {
-        let run = self.run();
-        list(self.file().changes(&run, record).iter().map(|change| ChangeView::new(&run, change)))
+        let names = self.run().names.clone();
+        let views = |all: Vec<Change<'_>>| list(all.iter().map(|it| ChangeView::new(&names, it)));
+        match &self.0 {
+            Origin::File { .. } => views(self.file().changes(&self.run(), record)),
+            Origin::Growing(growing) => views(growing.borrow_mut().changes(record)),
+        }
     }
 
     /// The last change of a server's variable up to a moment; undefined if its life has none.
@@ -162,17 +206,16 @@ impl RecordedRun {
     /// A trace of this run alone that opens at an explanation of its report, or with -1 at its account.
     #[wasm_bindgen(js_name = forSending)]
     pub fn for_sending(&self, explanation: i32) -> Result<Ts<SendingView>, JsValue> {
-        let judged = self.judged.borrow();
-        let trace = judged.file.to_send(&self.run(), judged.report(self.at), opening(explanation));
+        let report = self.explained();
+        let trace = self.file().to_send(&self.run(), &report, opening(explanation));
         to_js(&SendingView { why: trace.as_ref().err().map(Into::into), trace: trace.ok() })
     }
 
     /// The source in that trace.
     #[wasm_bindgen(js_name = excerptsToSend)]
     pub fn excerpts_to_send(&self, explanation: i32) -> Result<Vec<Ts<ExcerptView>>, JsValue> {
-        let judged = self.judged.borrow();
-        let report = judged.report(self.at);
-        let excerpts = judged.file.excerpts_to_send(&self.run(), report, opening(explanation));
+        let (report, file) = (self.explained(), self.file());
+        let excerpts = file.excerpts_to_send(&self.run(), &report, opening(explanation));
         list(excerpts.iter().map(ExcerptView::from))
     }
 
@@ -183,7 +226,7 @@ impl RecordedRun {
 
     /// A scenario file that does the same to a correct Raft; undefined if the run tells too little.
     pub fn scenario(&self) -> Option<String> {
-        let scenario = same_on_correct_raft(&self.run(), &self.file().entries, &self.replay)?;
+        let scenario = same_on_correct_raft(&self.run(), &self.file().entries, &self.replay())?;
         Some(scenario.to_json().to_string())
     }
 }

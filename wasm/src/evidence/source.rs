@@ -2,7 +2,7 @@
 
 use super::review::PhraseView;
 use kvraft_core::evidence::picture::{Exchanges, Picture};
-use kvraft_core::evidence::{Change, Evidence, Excerpt, SourceFile, TestRun, Write};
+use kvraft_core::evidence::{Change, Evidence, Excerpt, Names, SourceFile, TestRun, Write};
 use serde::Serialize;
 use tsify::Tsify;
 use wasm_bindgen::prelude::*;
@@ -145,10 +145,10 @@ pub struct ChangeView {
 }
 
 impl ChangeView {
-    pub(super) fn new(run: &TestRun, change: &Change<'_>) -> Self {
+    pub(super) fn new(names: &Names, change: &Change<'_>) -> Self {
         Self {
             variable: change.variable.key(),
-            name: change.variable.name(&run.names).to_owned(),
+            name: change.variable.name(names).to_owned(),
             before: change.before.as_ref().map(ToString::to_string),
             after: change.after.to_string(),
             at: change.at.map(str::to_owned),

@@ -1,5 +1,5 @@
 /** Reads and judges a trace or a log with the core's tools, in slices, so that the page stays responsive. */
-import type { EvidenceFile, PhraseView, ReadingView, ReviewView, TestView } from '../../../wasm/pkg/tools/kvraft_tools.js';
+import type { EvidenceFile, GrowingRun, PhraseView, ReadingView, ReviewView, TestView } from '../../../wasm/pkg/tools/kvraft_tools.js';
 import { loadTools } from './engine.ts';
 
 export type {
@@ -7,10 +7,14 @@ export type {
   AdviceView,
   ChangeView,
   CurveView,
+  DerivedStoreView,
   DiagnosisView,
   ExcerptView,
   ExplainedStepView,
   ExplanationView,
+  GrowingRun,
+  GrowthView,
+  HappeningView,
   KnownServerView,
   LeadView,
   LineView,
@@ -21,10 +25,13 @@ export type {
   PromiseView,
   RecordedRun,
   ReportView,
+  SceneView,
   SectionView,
+  SeenCallView,
   ShareView,
   SourceView,
   SuspectPlaceView,
+  TravelView,
   Variable,
   WaitView,
   WindowView,
@@ -89,6 +96,13 @@ export async function readEvidence(
   } finally {
     reader.free();
   }
+}
+
+/** A run without lines, which keeps at most `limit` of them. Its owner frees it. */
+export async function newGrowingRun(limit?: number): Promise<GrowingRun> {
+  await loadTools();
+  const { GrowingRun } = await import('../../../wasm/pkg/tools/kvraft_tools.js');
+  return new GrowingRun(limit);
 }
 
 /** Joins a source file to the runs that name it. Resolves to the reason if none takes it. */

@@ -1,9 +1,9 @@
-/** One recorded run, in the shapes that the views of a simulated run read. A moment is the position of a record. */
+/** One recorded or growing run, in the shapes that the views of a simulated run read. A moment is the position of a record. */
 import type { LaneState, Stretch } from '../diagrams/event-store.ts';
 import { fileHistory, type FileHistory } from '../diagrams/run-reader.ts';
 import type { LogsView } from '../engine/engine.ts';
 import { GRANTED } from '../engine/event-codes.ts';
-import type { ChangeView, Evidence, JudgedRun, KnownServerView, MomentView, PhraseView, RecordedRun, ReportView, SourceView, Variable } from '../engine/evidence.ts';
+import type { ChangeView, Evidence, GrowingRun, GrowthView, JudgedRun, KnownServerView, MomentView, PhraseView, RecordedRun, ReportView, SourceView, Variable } from '../engine/evidence.ts';
 import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
@@ -19,6 +19,7 @@ const INDEX_MAX = 2 ** 30;
 /** The columns of a phase are defined in wasm/src/evidence/run.rs. */
 const PHASE = 6;
 const DOING: readonly LaneState[] = ['follower', 'candidate', 'leader', 'crashed', 'unknown'];
+const NO_REPORT: ReportView = { explanations: [], account: undefined, opens: undefined };
 
 /** The position of the last of some ascending numbers that is not above a value; 0 if there is none. */
 export function lastUpTo(numbers: ArrayLike<number>, value: number): number {
@@ -32,33 +33,99 @@ export function lastUpTo(numbers: ArrayLike<number>, value: number): number {
 }
 
 export class Recording {
-  readonly run: JudgedRun;
+  /** That of a growing run is another object after each `follow` and `judge`. */
+  run: JudgedRun;
   readonly core: RecordedRun;
+  /** The run that it follows; undefined for that of a file. */
+  readonly growing: GrowingRun | undefined;
   /** Whether its lines are the reader's own text, not a trace. */
   readonly isText: boolean;
-  readonly report: ReportView;
+  /** That of a growing run is empty until `examine`. */
+  report: ReportView = NO_REPORT;
   /** The files that it names, with their lines if they are there. */
-  readonly sources: readonly SourceView[];
+  sources: readonly SourceView[] = [];
   /** The traced variables, by their names in the source. */
-  readonly variables: ReadonlyMap<string, Variable>;
-  readonly #names: Readonly<Partial<Record<Variable, string>>>;
-  readonly #times: Float64Array;
+  variables: ReadonlyMap<string, Variable> = new Map();
+  #names: Readonly<Partial<Record<Variable, string>>> = {};
+  /** The times of the records are the beginning of a buffer that may be longer. */
+  #times: Float64Array<ArrayBuffer> = new Float64Array();
+  #growth: GrowthView | undefined;
   /** The sentences of the stories, by record. */
-  readonly #told: ReadonlyMap<number, PhraseView>;
+  #told: ReadonlyMap<number, PhraseView> = new Map();
   /** They take long in a long run, and are made when they are first needed. */
   #history: FileHistory | undefined;
   #changes: { readonly record: number; readonly all: readonly ChangeView[] } | undefined;
 
-  constructor(evidence: Evidence, run: JudgedRun) {
-    this.run = run;
-    this.core = evidence.file.open(run.at);
-    this.isText = evidence.style !== 'trace';
+  /** The recording of a run that grows. It has the new lines after each `follow`. */
+  static following(growing: GrowingRun): Recording {
+    return new Recording(growing);
+  }
+
+  constructor(...origin: [Evidence, JudgedRun] | [GrowingRun]) {
+    if (origin.length === 1) {
+      const [growing] = origin;
+      this.growing = growing;
+      this.core = growing.recorded();
+      this.run = { ...growing.test(), ...growing.review(), at: 0 };
+      this.isText = false;
+      this.follow();
+    } else {
+      const [evidence, run] = origin;
+      this.core = evidence.file.open(run.at);
+      this.run = run;
+      this.isText = evidence.style !== 'trace';
+      this.#readProgram();
+      this.#addTimes();
+      this.examine();
+    }
+  }
+
+  /** Takes in what a growing run has gained. After `other`, records that were there have changed or moved. */
+  follow(): 'same' | 'longer' | 'other' {
+    if (this.growing === undefined) return 'same';
+    const [before, now] = [this.#growth, this.growing.growth()];
+    const isOther = before?.edition !== now.edition;
+    if (!isOther && before.records === now.records && before.sources === now.sources) return 'same';
+    this.#growth = now;
+    this.#history = undefined;
+    this.run = { ...this.run, ...this.growing.test() };
+    if (isOther) {
+      [this.#times, this.#changes, this.#told, this.report] = [new Float64Array(), undefined, new Map(), NO_REPORT];
+      this.judge();
+    }
+    if (isOther || before.records === 0 || before.sources !== now.sources) this.#readProgram();
+    this.#addTimes();
+    return isOther ? 'other' : 'longer';
+  }
+
+  /** Brings the promises and findings of a growing run up to date. */
+  judge(): void {
+    if (this.growing !== undefined) this.run = { ...this.run, ...this.growing.review() };
+  }
+
+  /** Makes the report. That reads all lines of a growing run. */
+  examine(): void {
     this.report = this.core.report();
+    this.#told = new Map(this.report.explanations.flatMap(({ steps }) => steps.map(({ record, text }) => [record, text] as const)));
+    this.judge();
+  }
+
+  #readProgram(): void {
     this.sources = this.core.sources();
     this.#names = this.core.moment(0).names;
     this.variables = variablesOf(this.#names);
-    this.#times = this.core.times();
-    this.#told = new Map(this.report.explanations.flatMap(({ steps }) => steps.map(({ record, text }) => [record, text] as const)));
+  }
+
+  #addTimes(): void {
+    const [known, more] = [this.#times, this.core.times(this.#times.length)];
+    const length = known.length + more.length;
+    let room = new Float64Array(known.buffer);
+    if (room.length < length) {
+      room = new Float64Array(Math.max(length, 2 * known.length));
+      room.set(known);
+    }
+    room.set(more, known.length);
+    this.#times = room.subarray(0, length);
   }
 
   get history(): FileHistory {
@@ -130,9 +197,9 @@ export class Recording {
     return server - this.run.first + 1;
   }
 
-  /** Each change of a server's role, term or health. */
-  *phases(): Generator<Omit<Stretch, 'tick'> & { readonly id: number; readonly record: number }> {
-    const phases = this.core.phases();
+  /** Each change of a server's role, term or health, from a record on. */
+  *phases(from = 0): Generator<Omit<Stretch, 'tick'> & { readonly id: number; readonly record: number }> {
+    const phases = this.core.phases(from);
     for (let at = 0; at < phases.length; at += PHASE) {
       const [record = 0, id = 0, term = 0, doing = 0, isolated, guess] = phases.subarray(at, at + PHASE);
       yield { id, record, term, doing: DOING[doing] ?? 'unknown', isIsolated: isolated === 1, isGuess: guess === 1 };

@@ -1,6 +1,8 @@
 //! What some lines of a trace tell beyond their records.
 
+use super::cue::Cue;
 use super::source::{Places, Shelf};
+use crate::types::NodeId;
 use std::ops::Range;
 
 /// A fact of one line that only the judges use.
@@ -19,6 +21,7 @@ pub(super) enum Aside {
 
 /// Where a run of a trace is in its file, and what its `run` line tells. A missing line is 0.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a member of the line")]
 pub(super) struct Origin {
     /// Its first line.
     pub(super) first: u32,
@@ -30,10 +33,45 @@ pub(super) struct Origin {
     pub(super) paths: Range<usize>,
     /// Whether the servers speak the protocol of nodes.
     pub(super) is_of_nodes: bool,
+    /// Whether a person makes the faults, and each call is traced when it begins.
+    pub(super) is_live: bool,
+    /// Whether the run goes on after its last line.
+    pub(super) is_open: bool,
+    /// Whether it has begun before its first line.
+    pub(super) is_joined: bool,
+    /// Whether the lines of different servers may be out of order.
+    pub(super) has_own_clocks: bool,
+    /// Whether that holds for the calls of different clients, too.
+    pub(super) has_calls_apart: bool,
+    /// What its `members` lines tell; none without them.
+    pub(super) voters: Option<Voters>,
     /// What a log calls the servers, from the first on; empty if it calls them by their numbers.
     pub(super) ids: Vec<String>,
     /// The ids of the servers that print the lines of a library; empty in any other run.
     pub(super) speakers: Vec<String>,
+}
+
+/// The voters in all configurations of a run.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Voters {
+    /// Those of any configuration.
+    pub(super) all: Vec<NodeId>,
+    /// Their number in the smallest.
+    pub(super) fewest: usize,
+    pub(super) have_changed: bool,
+}
+
+impl Voters {
+    pub(super) fn add(&mut self, voters: &[NodeId]) {
+        let is_first = self.all.is_empty();
+        self.have_changed |= !is_first && self.all != voters;
+        self.fewest = if is_first { voters.len() } else { self.fewest.min(voters.len()) };
+        for voter in voters {
+            if !self.all.contains(voter) {
+                self.all.push(*voter);
+            }
+        }
+    }
 }
 
 /// The asides of a file.
@@ -41,6 +79,7 @@ pub(super) struct Origin {
 pub(super) struct Asides {
     /// In the order of their lines.
     of_lines: Vec<(u32, Aside)>,
+    cues: Vec<(u32, Cue)>,
     /// Each by the line of its run's first record, ascending.
     of_runs: Vec<(u32, Origin)>,
     /// That of a run of a log.
@@ -56,6 +95,20 @@ impl Asides {
 
     pub(super) fn add_origin(&mut self, first_line: Option<u32>, origin: Origin) {
         self.of_runs.extend(first_line.map(|line| (line, origin)));
+    }
+
+    /// Replaces that of the only run.
+    pub(super) fn set_origin(&mut self, first_line: Option<u32>, origin: Origin) {
+        self.of_runs.clear();
+        self.add_origin(first_line, origin);
+    }
+
+    pub(super) fn add_cue(&mut self, line: u32, cue: Cue) {
+        self.cues.push((line, cue));
+    }
+
+    pub(super) fn cue(&self, line: u32) -> Option<&Cue> {
+        Some(&self.cues[self.cues.binary_search_by_key(&line, |(at, _)| *at).ok()?].1)
     }
 
     pub(super) fn origin(&self, first_line: Option<u32>) -> &Origin {

@@ -26,10 +26,15 @@ impl Evidence {
         self.entries.asides.origin(run.first_line()).is_of_nodes
     }
 
-    /// If one of its runs is a hunt's: the trace of that run alone, for [`hunt`](crate::hunt), and the
+    /// Whether a person makes the faults in one of its runs.
+    pub fn is_live(&self, run: &TestRun) -> bool {
+        self.entries.asides.origin(run.first_line()).is_live
+    }
+
+    /// If one of its runs is a hunt's or live: the trace of that run alone, for [`hunt`](crate::hunt), and the
     /// number of the file's lines before it. Its lines of source are empty.
     pub fn trace_of_hunt(&self, run: &TestRun) -> Option<(String, u32)> {
-        let last = run.records.last().filter(|_| run.is_hunt())?.line;
+        let last = run.records.last().filter(|_| run.is_hunt() || self.is_live(run))?.line;
         let origin = self.entries.asides.origin(run.first_line());
         let before = origin.first.checked_sub(1).filter(|_| origin.header > 0)?;
         let lines = (before + 1..=last).flat_map(|number| [self.lines.get(number), "\n"]);

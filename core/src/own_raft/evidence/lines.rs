@@ -6,6 +6,9 @@ use super::usage::Use;
 /// except in a run of the hunt.
 pub const LINE_KEPT: usize = 2000;
 
+/// The maximum length of a line in bytes.
+pub(super) const LINE_MAX: usize = 16 << 20;
+
 /// The maximum number of bytes in the longer lines of a trace that are also kept whole.
 const LONG_MAX: usize = 64 << 20;
 

@@ -11,6 +11,8 @@ mod apply_error;
 
 mod asides;
 
+mod cue;
+
 mod entries;
 
 mod error;
@@ -18,6 +20,8 @@ mod error;
 mod file;
 
 mod finding;
+
+mod growing;
 
 mod judges;
 
@@ -51,10 +55,12 @@ mod usage;
 
 mod scenario;
 
+pub use cue::{Members, SeenCall};
 pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
 pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
+pub use growing::{GrowingRun, Happening, Store};
 pub use judges::REPORT_WORDS;
 pub use judges::{ACCOUNT_WORDS, ADVICE_WORDS};
 pub use judges::{CAUSES, FINDING_WORDS, Harm, review};

@@ -2,13 +2,10 @@
 
 use super::error::{self, ReadError};
 use super::file::Evidence;
-use super::lines::{LINE_KEPT, Lines};
+use super::lines::{LINE_KEPT, LINE_MAX, Lines};
 use super::text::{self, Cluster, Unwrapper};
 use super::trace::{Trace, is_trace};
 use crate::encoding::{Binary, Decoder, NotUnicode};
-
-/// The maximum length of a line in bytes.
-const LINE_MAX: usize = 16 << 20;
 
 /// The limits at which a [`Reader`] stops with an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -59,9 +59,9 @@ impl TestRun {
     }
 
     /// Whether it is a test of which the file does not say that it has passed or failed. A run
-    /// without a name, such as that of real servers, is no test.
+    /// without a name, such as that of real servers, is no test, and neither is one named `Live`.
     pub fn lacks_result(&self) -> bool {
-        !self.name.is_empty() && self.result.is_none() && !self.is_stalled()
+        !matches!(&*self.name, "" | "Live") && self.result.is_none() && !self.is_stalled()
     }
 
     /// Whether it has ended in a deadlock, an endless loop or a panic.

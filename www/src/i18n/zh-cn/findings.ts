@@ -173,6 +173,12 @@ export const findings: Readonly<Record<string, string>> = {
   'untold-other-requests': '有客户端发出了被跟踪的调用解释不了的请求',
   'untold-other-commands': '日志里有被跟踪的调用解释不了的命令',
   'untold-other-values': '读到了被跟踪的调用都没有写过的值',
+  'untold-open': '运行还在继续，所以不判断进展',
+  'untold-open-calls': '还没返回的调用尚未写进跟踪',
+  'untold-joined': '跟踪是从运行的中途开始的',
+  'untold-members': '这次运行中集群的成员有变化',
+  'untold-clocks': '各台服务器用的是自己的时钟',
+  'untold-doubted': '裁判有一个还没核实的疑点',
   'untold-skipped': '这个裁判被跳过了',
 
   // Causes.

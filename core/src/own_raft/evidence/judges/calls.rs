@@ -19,7 +19,16 @@ const DOUBTED: usize = 20;
 
 /// Returns the reason to give if nothing is checked.
 pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) -> &'static Word {
-    let all = &case.run.history.calls;
+    let (all, origin) = (&case.run.history.calls, case.origin);
+    if all.is_empty() {
+        return words::NO_CALLS;
+    } else if origin.is_joined {
+        return words::JOINED;
+    } else if origin.has_calls_apart {
+        return words::OWN_CLOCKS;
+    } else if origin.is_open && !origin.is_live {
+        return words::OPEN_CALLS;
+    }
     let mut keys: BTreeSet<&str> = all.iter().map(|call| call.command.key()).collect();
     let count = keys.len();
     keys.retain(|key| !writers::is_declared(case, key));

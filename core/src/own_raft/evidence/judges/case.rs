@@ -1,111 +1,57 @@
 //! A run as the judges look at it: its facts, with each response joined to its request.
 
+pub(super) use super::dossier::Exchange;
+
+use super::dossier::{Dossier, Traits};
 use super::words;
-use crate::evidence::asides::Aside;
+use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::entries::{Entries, EntryNumber};
-use crate::evidence::picture::{self, Exchanges};
+use crate::evidence::picture::Exchanges;
 use crate::evidence::record::{Content, Record, Rpc, State, What};
 use crate::evidence::run::TestRun;
 use crate::sentence::Word;
 use crate::types::NodeId;
+use std::borrow::Cow;
+use std::ops::Range;
 
 /// A run under review.
 pub(super) struct Case<'a> {
     pub(super) run: &'a TestRun,
     pub(super) entries: &'a Entries,
-    pub(super) exchanges: Vec<Exchange<'a>>,
+    pub(super) origin: &'a Origin,
+    pub(super) exchanges: Cow<'a, [Exchange]>,
     /// For each record, the position in `exchanges` of its message.
-    of_record: Vec<Option<usize>>,
-    pub(super) has_snapshots: bool,
-    /// Whether starts are traced. Otherwise a restart looks like a server that goes back.
-    pub(super) has_lives: bool,
-}
-
-/// A request between two servers, and the positions of the records that tell its way.
-pub(super) struct Exchange<'a> {
-    pub(super) from: NodeId,
-    pub(super) to: NodeId,
-    pub(super) request: &'a Content,
-    pub(super) sent: usize,
-    pub(super) received: Option<usize>,
-    pub(super) answered: Option<usize>,
-    pub(super) returned: Option<usize>,
-    /// The response, with the first record that shows it.
-    pub(super) response: Option<(usize, &'a Content)>,
-}
-
-impl<'a> Exchange<'a> {
-    /// The steps that are no guesses, if the request is certainly one between two servers.
-    fn certain(run: &'a TestRun, steps: &picture::Exchange) -> Option<Self> {
-        let [sent, received, answered, returned] =
-            [Some(steps.sent), steps.received, steps.answered, steps.returned]
-                .map(|step| step.filter(|at| !run.records[*at].is_guess));
-        let response = picture::Exchange { answered, returned, ..*steps }.shown_reply(run);
-        let (from, to, request) = (steps.from?, steps.to?, steps.request(run)?);
-        Some(Self { from, to, request, sent: sent?, received, answered, returned, response })
-    }
-
-    pub(super) fn is(&self, rpc: Rpc) -> bool {
-        self.request.rpc == Some(rpc)
-    }
-
-    pub(super) fn is_from_leader(&self) -> bool {
-        self.is(Rpc::Append) || self.is(Rpc::Snapshot)
-    }
-
-    /// Whether the response certainly says yes. One with a later term is a no, whatever it says.
-    pub(super) fn is_granted(&self) -> bool {
-        self.response.is_some_and(|(_, response)| {
-            response.is_granted == Some(true) && response.term <= self.request.term
-        })
-    }
-
-    /// Whether the response certainly says no.
-    pub(super) fn is_refused(&self) -> bool {
-        self.response.is_some_and(|(_, response)| response.is_granted == Some(false))
-    }
-
-    /// The record that shows the response.
-    pub(super) fn shown(&self) -> usize {
-        self.response.map_or(self.sent, |(at, _)| at)
-    }
-
-    /// The last index that a leader's request covers.
-    pub(super) fn end(&self) -> Option<i64> {
-        let count = if self.is(Rpc::Snapshot) { 0 } else { self.request.count? };
-        Some(self.request.index? + i64::from(count))
-    }
+    of_record: Cow<'a, [Option<usize>]>,
+    pub(super) traits: Traits,
 }
 
 impl<'a> Case<'a> {
     pub(super) fn new(run: &'a TestRun, entries: &'a Entries) -> Self {
-        let mut case = Self {
-            run,
-            entries,
-            exchanges: Vec::new(),
-            of_record: Vec::new(),
-            has_snapshots: run.records.iter().any(|record| record.what.tells_of_snapshot()),
-            has_lives: false,
-        };
-        case.has_lives = case.tells(|what| matches!(what, What::Started { .. }));
-        let all = Exchanges::new(run);
-        for at in 0..run.records.len() {
-            let position = match all.of(at) {
-                Some(steps) if steps.sent == at => Exchange::certain(run, steps).map(|exchange| {
-                    case.exchanges.push(exchange);
-                    case.exchanges.len() - 1
-                }),
-                Some(steps) => case.of_record[steps.sent],
-                None => None,
-            };
-            case.of_record.push(position);
-        }
-        case
+        let mut dossier = Dossier::default();
+        dossier.extend(run, entries, &Exchanges::new(run));
+        let (exchanges, of_record) = (dossier.exchanges.into(), dossier.of_record.into());
+        let origin = entries.asides.origin(run.first_line());
+        Self { run, entries, origin, exchanges, of_record, traits: dossier.traits }
+    }
+
+    /// The case of a run whose dossier is kept up to date. It costs nothing.
+    pub(super) fn of(run: &'a TestRun, entries: &'a Entries, dossier: &'a Dossier) -> Self {
+        let (exchanges, of_record) = ((&dossier.exchanges).into(), (&dossier.of_record).into());
+        let origin = entries.asides.origin(run.first_line());
+        Self { run, entries, origin, exchanges, of_record, traits: dossier.traits }
     }
 
     /// The records that may be judged, with their positions: no guesses, and no ended lives.
     pub(super) fn facts(&self) -> impl Iterator<Item = (usize, &'a What)> + use<'a> {
-        let records = self.run.records.iter().enumerate();
+        self.facts_in(&(0..self.run.records.len()))
+    }
+
+    /// Those among some records.
+    pub(super) fn facts_in(
+        &self,
+        records: &Range<usize>,
+    ) -> impl Iterator<Item = (usize, &'a What)> + use<'a> {
+        let records = records.clone().zip(&self.run.records[records.clone()]);
         let certain = records.filter(|(_, record)| !record.is_guess && !record.is_after_death);
         certain.map(|(at, record)| (at, &record.what))
     }
@@ -119,26 +65,50 @@ impl<'a> Case<'a> {
     }
 
     /// The message that a record is about.
-    pub(super) fn exchange(&self, at: usize) -> Option<&Exchange<'a>> {
+    pub(super) fn exchange(&self, at: usize) -> Option<&Exchange> {
         self.of_record[at].map(|position| &self.exchanges[position])
     }
 
     /// The request that leaves in a record.
-    pub(super) fn sent(&self, at: usize) -> Option<&Exchange<'a>> {
+    pub(super) fn sent(&self, at: usize) -> Option<&Exchange> {
         self.exchange(at).filter(|exchange| exchange.sent == at)
     }
 
     /// The request that is first known to be handled in a record.
-    pub(super) fn handled(&self, at: usize) -> Option<&Exchange<'a>> {
+    pub(super) fn handled(&self, at: usize) -> Option<&Exchange> {
         self.exchange(at).filter(|exchange| exchange.answered.or(exchange.returned) == Some(at))
     }
 
     /// Whether all requests of this kind are traced and understood.
     pub(super) fn has_all(&self, rpc: Rpc) -> bool {
-        let mut requests = self.exchanges.iter().filter(|exchange| exchange.is(rpc)).peekable();
-        self.run.has_all_messages
-            && requests.peek().is_some()
-            && requests.all(|exchange| exchange.request.term.is_some())
+        self.run.has_all_messages && self.traits.have_terms[rpc as usize] == Some(true)
+    }
+
+    /// Whether it is a trace of states alone. That comes from the servers' locks, and shows every
+    /// change.
+    pub(super) fn has_only_states(&self) -> bool {
+        let is_ordered = !self.origin.has_own_clocks;
+        !self.traits.has_exchanges && self.traits.has_lives && self.run.servers >= 3 && is_ordered
+    }
+
+    /// Whether lines about an index may have come before the trace began.
+    pub(super) fn predates(&self, index: i64) -> bool {
+        self.traits.joined.is_some_and(|joined| index <= joined.index)
+    }
+
+    /// The same for a term.
+    pub(super) fn predates_term(&self, term: Option<i64>) -> bool {
+        self.traits.joined.is_some_and(|joined| term <= Some(joined.term))
+    }
+
+    /// All that the response of an exchange carries.
+    pub(super) fn reply(&self, exchange: &Exchange) -> Option<&'a Content> {
+        let (What::Answered { reply, .. } | What::Returned { reply, .. }) =
+            &self.run.records[exchange.response?.0].what
+        else {
+            return None;
+        };
+        reply.as_deref()
     }
 
     /// The time of a record, in milliseconds.
@@ -146,8 +116,16 @@ impl<'a> Case<'a> {
         self.run.records[at].time / 1000
     }
 
+    /// The smallest majority of any configuration.
     pub(super) fn majority(&self) -> usize {
-        self.run.servers as usize / 2 + 1
+        self.origin.voters.as_ref().map_or(self.run.servers as usize, |voters| voters.fewest) / 2
+            + 1
+    }
+
+    /// The servers that vote in any configuration.
+    pub(super) fn voters(&self) -> impl Iterator<Item = NodeId> + use<'a> {
+        let voters = self.origin.voters.as_ref();
+        self.run.ids().filter(move |id| voters.is_none_or(|voters| voters.all.contains(id)))
     }
 
     /// Whether the test has passed; none if that is unknown.
@@ -199,7 +177,7 @@ impl<'a> Case<'a> {
 
     /// Why a mistake with snapshots is no cause, if it is none.
     pub(super) fn unless_snapshots(&self) -> Option<&'static Word> {
-        (self.run.has_all_messages && !self.has_snapshots).then_some(words::NO_SNAPSHOT)
+        (self.run.has_all_messages && !self.traits.has_snapshots).then_some(words::NO_SNAPSHOT)
     }
 }
 

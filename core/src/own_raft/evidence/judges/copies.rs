@@ -9,9 +9,8 @@ use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// All that the servers have held or were sent so far.
+#[derive(Default)]
 pub(super) struct Copies {
-    /// Whether no copy can be made without a record of it.
-    pub(super) is_complete: bool,
     /// Each server with the index and term of each entry that it has ever shown.
     held: BTreeSet<(NodeId, i64, Option<i64>)>,
     /// For a server and a term, the highest index in a request that it has sent or may have
@@ -20,11 +19,9 @@ pub(super) struct Copies {
 }
 
 impl Copies {
-    pub(super) fn new(case: &Case<'_>) -> Self {
-        // A trace of states alone comes from the servers' locks, and shows every change.
-        let has_only_states = case.exchanges.is_empty() && case.has_lives && case.run.servers >= 3;
-        let is_complete = case.has_all(Rpc::Append) || has_only_states;
-        Self { is_complete, held: BTreeSet::new(), accepted: BTreeMap::new() }
+    /// Whether no copy can be made without a record of it.
+    pub(super) fn are_complete(case: &Case<'_>) -> bool {
+        case.has_all(Rpc::Append) || case.has_only_states()
     }
 
     pub(super) fn see_message(&mut self, case: &Case<'_>, at: usize) {
@@ -43,19 +40,28 @@ impl Copies {
         self.held.extend(new.map(|(index, entry)| (step.server, index, case.term_of(entry))));
     }
 
-    /// The servers that may have an entry of the leader of `term`.
+    /// Whether a server may have an entry of the leader of `term`.
+    pub(super) fn may_hold(
+        &self,
+        case: &Case<'_>,
+        servers: &Servers,
+        (server, term): (NodeId, i64),
+        (index, entry): (i64, EntryNumber),
+    ) -> bool {
+        self.held.contains(&(server, index, case.term_of(entry)))
+            || self.accepted.get(&(server, Some(term))) >= Some(&index)
+            || servers.get(server).log.first().is_none_or(|first| first > index)
+            || case.predates(index)
+    }
+
+    /// The voters that may have it.
     pub(super) fn holders(
         &self,
         case: &Case<'_>,
         servers: &Servers,
         term: i64,
-        (index, entry): (i64, EntryNumber),
+        entry: (i64, EntryNumber),
     ) -> Vec<NodeId> {
-        let may_hold = |server: &NodeId| {
-            self.held.contains(&(*server, index, case.term_of(entry)))
-                || self.accepted.get(&(*server, Some(term))) >= Some(&index)
-                || servers.get(*server).log.first().is_none_or(|first| first > index)
-        };
-        case.run.ids().filter(may_hold).collect()
+        case.voters().filter(|id| self.may_hold(case, servers, (*id, term), entry)).collect()
     }
 }

@@ -14,6 +14,7 @@ use crate::evidence::record::{Rpc, What};
 use crate::evidence::source::Variable;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
+use std::ops::Range;
 
 /// A server's disk and its promises.
 #[derive(Default)]
@@ -29,45 +30,63 @@ struct Disk {
     handling: u32,
 }
 
-pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
-    let has_writes = case.has_lives && case.tells(|what| matches!(what, What::Persisted { .. }));
-    let (mut servers, mut disks) = (Servers::default(), SortedMap::<NodeId, Disk>::new());
-    let mut restarts = Restarts::new(case);
-    for (at, what) in case.facts() {
-        restarts.copies.see_message(case, at);
-        if let Some(step) = servers.step(case, at, what) {
-            if restarts.step(&step, &servers, docket) {
-                disks.get_or_default(step.server).see(&step);
-            }
-        } else if let What::Persisted { server } | What::Started { server } = what {
-            let disk = disks.get_or_default(*server);
-            (disk.written, disk.unsaved_vote, disk.unsaved_entry) = (at, None, None);
-            if matches!(what, What::Started { .. }) {
-                // A handler that the crash has overtaken may have shortened the log unseen.
-                let was_idle = std::mem::take(&mut disk.handling) == 0;
-                disk.promises.entry = disk.promises.entry.filter(|_| was_idle);
-                restarts.end(Some(*server), &servers, docket);
-                restarts.start(*server, at, disk.promises);
-            }
-        } else if let Some(exchange) = case.exchange(at) {
-            let disk = disks.get_or_default(exchange.to);
-            let count = u32::from(exchange.is_from_leader());
-            if exchange.received == Some(at) {
-                disk.handling += count;
-            } else if exchange.answered == Some(at) {
-                disk.handling = disk.handling.saturating_sub(count);
-                let now = servers.get(exchange.to).now;
-                if exchange.is_granted() && now.term.is_some() && now.term == exchange.request.term
-                {
-                    disk.promise(exchange, servers.get(exchange.to));
-                    if has_writes {
-                        disk.check_saved(case, exchange, docket);
+#[derive(Default)]
+pub(super) struct Judge {
+    servers: Servers,
+    disks: SortedMap<NodeId, Disk>,
+    restarts: Restarts,
+}
+
+impl Judge {
+    pub(super) fn resume(&mut self, case: &Case<'_>, records: &Range<usize>, docket: &mut Docket) {
+        let has_writes = case.traits.has_lives && case.traits.has_writes;
+        let Self { servers, disks, restarts } = self;
+        for (at, what) in case.facts_in(records) {
+            restarts.copies.see_message(case, at);
+            if let Some(step) = servers.step(case, at, what) {
+                if restarts.step(case, &step, servers, docket) {
+                    let disk = disks.get_or_default(step.server);
+                    disk.see(&step);
+                    // The write for its next change may have come before the trace began.
+                    if step.before.term.is_none() && case.predates_term(step.now.term) {
+                        disk.written = at;
+                    }
+                }
+            } else if let What::Persisted { server } | What::Started { server } = what {
+                let disk = disks.get_or_default(*server);
+                (disk.written, disk.unsaved_vote, disk.unsaved_entry) = (at, None, None);
+                if matches!(what, What::Started { .. }) {
+                    // A handler that the crash has overtaken may have shortened the log unseen.
+                    let was_idle = std::mem::take(&mut disk.handling) == 0;
+                    disk.promises.entry = disk.promises.entry.filter(|_| was_idle);
+                    restarts.end(case, Some(*server), servers, docket);
+                    restarts.start(*server, at, disk.promises);
+                }
+            } else if let Some(exchange) = case.exchange(at) {
+                let disk = disks.get_or_default(exchange.to);
+                let count = u32::from(exchange.is_from_leader());
+                if exchange.received == Some(at) {
+                    disk.handling += count;
+                } else if exchange.answered == Some(at) {
+                    disk.handling = disk.handling.saturating_sub(count);
+                    let now = servers.get(exchange.to).now;
+                    if exchange.is_granted()
+                        && now.term.is_some()
+                        && now.term == exchange.request.term
+                    {
+                        disk.promise(exchange, servers.get(exchange.to));
+                        if has_writes {
+                            disk.check_saved(case, exchange, docket);
+                        }
                     }
                 }
             }
         }
     }
-    restarts.end(None, &servers, docket);
+
+    pub(super) fn end(&mut self, case: &Case<'_>, docket: &mut Docket) {
+        self.restarts.end(case, None, &self.servers, docket);
+    }
 }
 
 impl Disk {
@@ -90,7 +109,7 @@ impl Disk {
         self.promises.entry = self.promises.entry.filter(|(index, ..)| stays(*index));
     }
 
-    fn promise(&mut self, exchange: &Exchange<'_>, Server { now, log }: &Server) {
+    fn promise(&mut self, exchange: &Exchange, Server { now, log }: &Server) {
         let (at, Some(term)) = (exchange.shown(), now.term) else { return };
         if exchange.is(Rpc::Vote) && now.vote == Some(exchange.from.0.into()) {
             self.promises.vote = Some((term, exchange.from, at));
@@ -104,7 +123,7 @@ impl Disk {
         }
     }
 
-    fn check_saved(&mut self, case: &Case<'_>, exchange: &Exchange<'_>, docket: &mut Docket) {
+    fn check_saved(&mut self, case: &Case<'_>, exchange: &Exchange, docket: &mut Docket) {
         let (server, at) = (exchange.to, exchange.shown());
         docket.checked(Property::DurablePromises);
         let (headline, changed, variable) = if let Some((term, candidate, _)) =

@@ -10,15 +10,26 @@ use std::fmt::Display;
 const KEPT: u64 = 3;
 
 /// The findings so far.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Docket {
     pub(super) checks: [u64; Property::ALL.len()],
     pub(super) breaches: [u64; Property::ALL.len()],
     pub(super) violations: Vec<Finding>,
     pub(super) notes: Vec<Finding>,
+    /// Whether it keeps no findings, and so has none explained.
+    is_counting: bool,
 }
 
 impl Docket {
+    pub(super) fn counting() -> Self {
+        Self { is_counting: true, ..Self::default() }
+    }
+
+    /// Counts what only hindsight can tell from a violation. With hindsight it does nothing.
+    pub(super) fn suspicion(&mut self, property: Property) {
+        self.breaches[property as usize] += u64::from(self.is_counting);
+    }
+
     pub(super) fn checked(&mut self, property: Property) {
         self.checks[property as usize] += 1;
     }
@@ -26,23 +37,27 @@ impl Docket {
     /// Counts a violation. Explaining one may read the whole run, so only the first are explained.
     pub(super) fn violation(&mut self, property: Property, explain: impl FnOnce() -> Finding) {
         self.breaches[property as usize] += 1;
-        if self.breaches[property as usize] <= KEPT {
+        if self.breaches[property as usize] <= KEPT && !self.is_counting {
             self.violations.push(Finding { property: Some(property), ..explain() });
         }
     }
 
     /// Keeps the first note of each kind.
     pub(super) fn note(&mut self, note: Finding) {
-        if self.notes.iter().all(|known| known.headline.code != note.headline.code) {
+        if self.lacks(note.headline.code) {
             self.notes.push(note);
         }
     }
 
     /// The same, for a note that is costly to explain.
     pub(super) fn note_once(&mut self, kind: &Word, explain: impl FnOnce() -> Finding) {
-        if self.notes.iter().all(|known| known.headline.code != kind.code) {
+        if self.lacks(kind.code) {
             self.notes.push(explain());
         }
+    }
+
+    fn lacks(&self, code: &str) -> bool {
+        !self.is_counting && self.notes.iter().all(|known| known.headline.code != code)
     }
 
     /// Reports a violation if it is certain, and otherwise a note.

@@ -18,7 +18,7 @@ pub(super) fn explain(
     breach: &Breach,
 ) -> Finding {
     let new = |look| Finding::new(records.end, None, breach.clone(), look);
-    let is_within = |one: &&Exchange<'_>| {
+    let is_within = |one: &&Exchange| {
         records.contains(&one.sent) && side.contains(&one.from) && one.returned.is_some()
     };
     let votes = case.exchanges.iter().filter(|one| one.is(Rpc::Vote)).filter(is_within);
@@ -60,10 +60,7 @@ fn leader(
 }
 
 /// The first vote that completes a majority, with its term.
-pub(super) fn majority<'a>(
-    case: &Case<'_>,
-    votes: &[&'a Exchange<'a>],
-) -> Option<(&'a Exchange<'a>, i64)> {
+pub(super) fn majority<'a>(case: &Case<'_>, votes: &[&'a Exchange]) -> Option<(&'a Exchange, i64)> {
     let mut by_election = BTreeMap::<_, BTreeSet<NodeId>>::new();
     votes.iter().filter(|one| one.is_granted()).find_map(|one| {
         let term = one.request.term?;
@@ -75,7 +72,7 @@ pub(super) fn majority<'a>(
 
 /// If all requests are refused: one that a server refuses although its vote is free. Candidates
 /// refuse each other rightly, and then their timers are to blame.
-fn needless_refusal<'a>(case: &Case<'_>, votes: &[&'a Exchange<'a>]) -> Option<&'a Exchange<'a>> {
+fn needless_refusal<'a>(case: &Case<'_>, votes: &[&'a Exchange]) -> Option<&'a Exchange> {
     let ballots = Ballots::new(case);
     let needless = votes.iter().copied().find(|one| ballots.is_free(one));
     needless.filter(|_| votes.iter().all(|one| one.is_refused()))
@@ -87,7 +84,7 @@ pub(super) struct Ballots(BTreeSet<(NodeId, Option<i64>)>);
 impl Ballots {
     pub(super) fn new(case: &Case<'_>) -> Self {
         let requests = case.exchanges.iter().filter(|one| one.is(Rpc::Vote));
-        let voters = |one: &Exchange<'_>| {
+        let voters = |one: &Exchange| {
             let term = one.request.term;
             [Some((one.from, term)), one.is_granted().then_some((one.to, term))]
         };
@@ -99,7 +96,7 @@ impl Ballots {
     }
 
     /// Whether neither its vote nor its term keeps the receiver of a request from granting it.
-    pub(super) fn is_free(&self, one: &Exchange<'_>) -> bool {
+    pub(super) fn is_free(&self, one: &Exchange) -> bool {
         !self.0.contains(&(one.to, one.request.term))
             && one.response.is_some_and(|(_, response)| response.term <= one.request.term)
     }

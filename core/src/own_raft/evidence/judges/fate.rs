@@ -80,7 +80,7 @@ pub(super) fn explain(
             && one.is_granted()
             && held.get(&one.to).is_some_and(|gained| *gained < one.shown())
     });
-    let is_on_few = case.run.servers as usize - held.len() >= case.majority();
+    let is_on_few = (case.run.servers as usize).saturating_sub(held.len()) >= case.majority();
     let no_voter =
         (!has_voted && (is_on_few || case.has_all(Rpc::Vote))).then_some(words::NO_VOTER);
     let is_own = case.term_of(commit.entry) == commit.term;

@@ -12,6 +12,7 @@ use crate::evidence::record::{Rpc, What};
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// What is known of a server's service, over all its lives.
 #[derive(Default)]
@@ -27,73 +28,87 @@ struct Service {
     base: Option<i64>,
 }
 
-/// `commands` has the indexes at which a command is known to be. With `has_no_ops`, an entry of a
-/// log need not be one.
-pub(super) fn judge(
-    case: &Case<'_>,
-    commands: &BTreeSet<i64>,
-    has_no_ops: bool,
-    docket: &mut Docket,
-) {
-    let (mut servers, mut services) = (Servers::default(), SortedMap::<NodeId, Service>::new());
-    let has_failed = case.is_passed() == Some(false);
-    for (at, what) in case.facts() {
-        servers.step(case, at, what);
-        if let What::Started { server } = *what {
-            let service = services.get_or_default(server);
-            (service.start, service.resumes_at, service.base) = (Some(at), None, None);
-        } else if let What::Shown { server, state } = what {
-            let service = services.get_or_default(*server);
-            service.resumes_at = service.resumes_at.or(state.applied);
-            service.base = state.base.or(service.base);
-            service.snapshot = service.snapshot.max(state.base.filter(|base| *base > 0));
-        } else if let What::Compacted { server, index } | What::Restored { server, index } = *what {
-            let service = services.get_or_default(server);
-            service.snapshot = service.snapshot.max(Some(index));
-        } else if let Some(exchange) = case.sent(at).filter(|one| one.is(Rpc::Snapshot)) {
-            let service = services.get_or_default(exchange.to);
-            service.snapshot = service.snapshot.max(exchange.end().or(Some(i64::MAX)));
-        }
-        let What::Applied { server, index, entry } = *what else { continue };
-        let service = services.get_or_default(server);
-        let highest = service.highest;
-        service.highest = highest.max(Some(index));
-        let Some(start) = service.start.take() else { continue };
-        let log = &servers.get(server).log;
-        let in_log = command_before(case, log, index, entry).filter(|_| !has_no_ops);
-        let known = commands.range(..index).next_back().copied();
-        let Some(skipped) = known.max(in_log).filter(|one| Some(*one) > service.snapshot) else {
-            continue;
-        };
-        // Unless the server shows where its log begins, any command of an earlier life, and in a
-        // trace with gaps any command at all, may be in a snapshot.
-        let is_new = Some(skipped) > highest;
-        let is_shown = in_log == Some(skipped)
-            || service.base.is_some() && log.first().is_none_or(|first| first <= skipped);
-        if !(is_shown || is_new && case.run.has_all_messages) {
-            continue;
-        }
-        // A service with a disk of its own goes on where it was.
-        let resumes = service.resumes_at.map_or(!is_new && !has_failed, |at| at >= skipped);
-        let is_certain =
-            !resumes && (has_failed || case.run.has_all_messages && known == Some(skipped));
-        if !is_certain && !has_failed && (resumes || case.is_passed().is_some()) {
-            continue;
-        }
-        let headline = match service.snapshot {
-            Some(last) => {
-                say(words::APPLIED_LATE, &[("server", &server), ("index", &index), ("last", &last)])
+#[derive(Default)]
+pub(super) struct Judge {
+    servers: Servers,
+    services: SortedMap<NodeId, Service>,
+}
+
+impl Judge {
+    /// `commands` has the indexes at which a command is known to be.
+    pub(super) fn resume(
+        &mut self,
+        case: &Case<'_>,
+        records: &Range<usize>,
+        commands: &BTreeSet<i64>,
+        docket: &mut Docket,
+    ) {
+        let Self { servers, services } = self;
+        let has_failed = case.is_passed() == Some(false);
+        for (at, what) in case.facts_in(records) {
+            servers.step(case, at, what);
+            if let What::Started { server } = *what {
+                let service = services.get_or_default(server);
+                (service.start, service.resumes_at, service.base) = (Some(at), None, None);
+            } else if let What::Shown { server, state } = what {
+                let service = services.get_or_default(*server);
+                service.resumes_at = service.resumes_at.or(state.applied);
+                service.base = state.base.or(service.base);
+                service.snapshot = service.snapshot.max(state.base.filter(|base| *base > 0));
+            } else if let What::Compacted { server, index } | What::Restored { server, index } =
+                *what
+            {
+                let service = services.get_or_default(server);
+                service.snapshot = service.snapshot.max(Some(index));
+            } else if let Some(exchange) = case.sent(at).filter(|one| one.is(Rpc::Snapshot)) {
+                let service = services.get_or_default(exchange.to);
+                service.snapshot = service.snapshot.max(exchange.end().or(Some(i64::MAX)));
             }
-            None => say(words::APPLIED_FIRST, &[("server", &server), ("index", &index)]),
-        };
-        let found = Finding::new(at, server, headline, words::LOOK_APPLY)
-            .in_source(case.place_of_apply(at, server))
-            .shown_by(start, words::START)
-            .shown_by(at, words::HERE)
-            .caused_by(&[causes::TWO_APPLIERS, causes::APPLIED_STALE])
-            .or_by(causes::OFFSET, case.unless_snapshots())
-            .mostly_by_if(service.snapshot.is_some(), causes::APPLIED_STALE);
-        docket.violation_if(is_certain, Property::StateOrder, found);
+            let What::Applied { server, index, entry } = *what else { continue };
+            let service = services.get_or_default(server);
+            let highest = service.highest;
+            service.highest = highest.max(Some(index));
+            let Some(start) = service.start.take() else { continue };
+            let log = &servers.get(server).log;
+            // With no-ops, an entry of a log need not be a command.
+            let in_log =
+                command_before(case, log, index, entry).filter(|_| !case.traits.has_no_ops);
+            let known = commands.range(..index).next_back().copied();
+            let is_skipped = |one: &i64| Some(*one) > service.snapshot && !case.predates(*one);
+            let Some(skipped) = known.max(in_log).filter(is_skipped) else {
+                continue;
+            };
+            // Unless the server shows where its log begins, any command of an earlier life, and in a
+            // trace with gaps any command at all, may be in a snapshot.
+            let is_new = Some(skipped) > highest;
+            let is_shown = in_log == Some(skipped)
+                || service.base.is_some() && log.first().is_none_or(|first| first <= skipped);
+            if !(is_shown || is_new && case.run.has_all_messages) {
+                continue;
+            }
+            // A service with a disk of its own goes on where it was.
+            let resumes = service.resumes_at.map_or(!is_new && !has_failed, |at| at >= skipped);
+            let is_certain =
+                !resumes && (has_failed || case.run.has_all_messages && known == Some(skipped));
+            if !is_certain && !has_failed && (resumes || case.is_passed().is_some()) {
+                continue;
+            }
+            let headline = match service.snapshot {
+                Some(last) => say(
+                    words::APPLIED_LATE,
+                    &[("server", &server), ("index", &index), ("last", &last)],
+                ),
+                None => say(words::APPLIED_FIRST, &[("server", &server), ("index", &index)]),
+            };
+            let found = Finding::new(at, server, headline, words::LOOK_APPLY)
+                .in_source(case.place_of_apply(at, server))
+                .shown_by(start, words::START)
+                .shown_by(at, words::HERE)
+                .caused_by(&[causes::TWO_APPLIERS, causes::APPLIED_STALE])
+                .or_by(causes::OFFSET, case.unless_snapshots())
+                .mostly_by_if(service.snapshot.is_some(), causes::APPLIED_STALE);
+            docket.violation_if(is_certain, Property::StateOrder, found);
+        }
     }
 }
 

@@ -49,7 +49,7 @@ fn stalled(case: &Case<'_>, at: usize, stall: &Stall) -> Finding {
                 say(words::PANICKED, &[("text", &stall.text.trim_start_matches("panic: "))]),
                 words::LOOK_PANIC,
             );
-            let is_open = |one: &&Exchange<'_>| one.received.is_some() && one.answered.is_none();
+            let is_open = |one: &&Exchange| one.received.is_some() && one.answered.is_none();
             let open = case.exchanges.iter().rev().filter(is_open).take(3);
             let found = open.fold(found, |found, one| found.shown_by(one.sent, words::REQUEST));
             if stall.text.contains("out of range") {
@@ -90,14 +90,14 @@ fn killed_sends(case: &Case<'_>) -> Option<Finding> {
 }
 
 fn round_differs(case: &Case<'_>) -> Option<Finding> {
-    let mut latest = SortedMap::<NodeId, &Exchange<'_>>::new();
+    let mut latest = SortedMap::<NodeId, &Exchange>::new();
     let mut campaigns = BTreeSet::new();
     let (one, other) = case.facts().filter_map(|(at, _)| case.sent(at)).find_map(|other| {
         if other.is(Rpc::Vote) {
             campaigns.insert((other.from, other.request.term));
         }
         let one = latest.insert(other.from, other)?;
-        let (old, new) = (one.request, other.request);
+        let (old, new) = (&one.request, &other.request);
         let differs = if other.is(Rpc::Vote) {
             old.term.is_some()
                 && old.term == new.term

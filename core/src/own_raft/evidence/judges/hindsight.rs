@@ -16,13 +16,13 @@ impl<'a> Case<'a> {
     }
 
     /// The request that a server is handling in a record.
-    pub(super) fn handling(&self, at: usize, server: NodeId) -> Option<&Exchange<'a>> {
+    pub(super) fn handling(&self, at: usize, server: NodeId) -> Option<&Exchange> {
         let section = self.section(at).unwrap_or_default();
         let is_named = |record: &usize| {
             matches!(self.run.records[*record].what, What::Received { message, .. }
                 if section.message.is_none_or(|named| named == message))
         };
-        let is_open = |one: &&Exchange<'_>| {
+        let is_open = |one: &&Exchange| {
             one.to == server && one.answered.or(one.returned).is_none_or(|end| end >= at)
         };
         let arrivals = (0..at).rev().take(RECENT).filter(is_named);
@@ -30,7 +30,7 @@ impl<'a> Case<'a> {
     }
 
     /// The exchange whose response a record says that it handles.
-    pub(super) fn response_in(&self, at: usize) -> Option<&Exchange<'a>> {
+    pub(super) fn response_in(&self, at: usize) -> Option<&Exchange> {
         let named = self.section(at).filter(|section| section.is_response)?.message?;
         let is_named = |record: &usize| matches!(self.run.records[*record].what, What::Returned { message, .. } if message == named);
         self.exchange((0..at).rev().take(RECENT).find(is_named)?)

@@ -11,6 +11,7 @@ use crate::evidence::source::Variable;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// A sign that a server takes itself for the leader of a term.
 #[derive(Clone, Copy)]
@@ -31,53 +32,78 @@ enum Sign {
 /// The servers that may have voted for a candidate, each with the record of its response.
 type Voters = SortedMap<NodeId, usize>;
 
-pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
-    let counts_votes = case.has_all(Rpc::Vote);
-    let mut voters = BTreeMap::<(NodeId, Option<i64>), Voters>::new();
-    for exchange in case.exchanges.iter().filter(|one| one.is(Rpc::Vote) && !one.is_refused()) {
-        if let Some(at) = exchange.answered.or(exchange.returned) {
-            let voters = voters.entry((exchange.from, exchange.request.term)).or_default();
-            let first = voters.get_or_insert(exchange.to, at);
-            *first = at.min(*first);
-        }
-    }
-    // Where responses travel as requests of their own, none is joined to its request.
-    let counts_votes = counts_votes
-        && case.exchanges.iter().any(|one| one.is(Rpc::Vote) && one.response.is_some());
-    let (mut servers, mut seen) = (Servers::default(), BTreeSet::new());
-    let mut leaders = BTreeMap::<i64, Claim>::new();
-    for (at, what) in case.facts() {
-        let Some(claim) = claim(case, at, what, &mut servers) else { continue };
-        if claim.term <= 0 || !seen.insert((claim.server, claim.term)) {
-            continue;
-        }
-        if counts_votes {
-            docket.checked(Property::MajorityElects);
-            let mut voters = voters.remove(&(claim.server, Some(claim.term))).unwrap_or_default();
-            voters.retain(|_, answered| *answered < at);
-            voters.insert(claim.server, at);
-            if voters.len() < case.majority() {
-                let shown = servers.get(claim.server).now;
-                let shown = shown.term.map(|_| shown.at);
-                docket
-                    .violation(Property::MajorityElects, || unelected(case, claim, &voters, shown));
+#[derive(Default)]
+pub(super) struct Judge {
+    servers: Servers,
+    voters: BTreeMap<(NodeId, Option<i64>), Voters>,
+    seen: BTreeSet<(NodeId, i64)>,
+    leaders: BTreeMap<i64, Claim>,
+}
+
+impl Judge {
+    pub(super) fn resume(&mut self, case: &Case<'_>, records: &Range<usize>, docket: &mut Docket) {
+        let Self { servers, voters, seen, leaders } = self;
+        for at in records.clone() {
+            if let Some(vote) =
+                case.handled(at).filter(|one| one.is(Rpc::Vote) && !one.is_refused())
+            {
+                voters
+                    .entry((vote.from, vote.request.term))
+                    .or_default()
+                    .get_or_insert(vote.to, at);
             }
         }
-        docket.checked(Property::ElectionSafety);
-        let first = *leaders.entry(claim.term).or_insert(claim);
-        if first.server != claim.server {
-            docket.violation(Property::ElectionSafety, || two_leaders(case, first, claim));
+        // Where responses travel as requests of their own, none is joined to its request.
+        let counts_votes = case.has_all(Rpc::Vote) && case.traits.has_vote_responses;
+        for (at, what) in case.facts_in(records) {
+            let Some(claim) = claim(case, at, what, servers) else { continue };
+            if claim.term <= 0 || !seen.insert((claim.server, claim.term)) {
+                continue;
+            }
+            if counts_votes && !case.predates_term(Some(claim.term)) {
+                docket.checked(Property::MajorityElects);
+                let mut voters =
+                    voters.remove(&(claim.server, Some(claim.term))).unwrap_or_default();
+                voters.retain(|_, answered| *answered < at);
+                voters.insert(claim.server, at);
+                if voters.len() < case.majority() {
+                    let shown = servers.get(claim.server).now;
+                    let shown = shown.term.map(|_| shown.at);
+                    docket.violation(Property::MajorityElects, || {
+                        unelected(case, claim, &voters, shown)
+                    });
+                }
+            }
+            docket.checked(Property::ElectionSafety);
+            let first = *leaders.entry(claim.term).or_insert(claim);
+            if first.server != claim.server {
+                docket.violation(Property::ElectionSafety, || two_leaders(case, first, claim));
+            }
         }
     }
 }
 
 /// For each server and term, the first record in which it takes itself for the leader.
-pub(super) fn first_claims(case: &Case<'_>) -> BTreeMap<(NodeId, i64), usize> {
-    let (mut servers, mut first) = (Servers::default(), BTreeMap::new());
-    for claim in case.facts().filter_map(|(at, what)| claim(case, at, what, &mut servers)) {
-        first.entry((claim.server, claim.term)).or_insert(claim.at);
+#[derive(Default)]
+pub(super) struct FirstClaims {
+    servers: Servers,
+    first: BTreeMap<(NodeId, i64), usize>,
+}
+
+impl FirstClaims {
+    /// Takes in the next records, and returns all claims so far.
+    pub(super) fn extend(
+        &mut self,
+        case: &Case<'_>,
+        records: &Range<usize>,
+    ) -> &BTreeMap<(NodeId, i64), usize> {
+        for (at, what) in case.facts_in(records) {
+            if let Some(claim) = claim(case, at, what, &mut self.servers) {
+                self.first.entry((claim.server, claim.term)).or_insert(at);
+            }
+        }
+        &self.first
     }
-    first
 }
 
 fn claim(case: &Case<'_>, at: usize, what: &What, servers: &mut Servers) -> Option<Claim> {
@@ -163,7 +189,7 @@ fn two_leaders(case: &Case<'_>, one: Claim, other: Claim) -> Finding {
         say(words::SENT_AS_SECOND, &[("first", &first), ("second", &second), ("term", &term)])
     };
     let has_majority = |claim: &Claim| {
-        let is_for = |one: &&Exchange<'_>| {
+        let is_for = |one: &&Exchange| {
             (one.from, one.request.term) == (claim.server, Some(term))
                 && one.is(Rpc::Vote)
                 && one.is_granted()

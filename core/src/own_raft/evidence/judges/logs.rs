@@ -11,6 +11,7 @@ use crate::evidence::record::Rpc;
 use crate::evidence::source::Variable;
 use crate::types::NodeId;
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// An entry as it was first seen.
 struct Seen {
@@ -25,24 +26,32 @@ struct Seen {
 #[derive(Default)]
 struct Matching(BTreeMap<(i64, i64), Seen>);
 
-pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
-    let has_logs = case.shows(|state| state.log.is_some());
-    let (mut servers, mut matching) = (Servers::default(), Matching::default());
-    for (at, what) in case.facts() {
-        if let Some(step) = servers.step(case, at, what) {
-            let Some(from) = step.changed_from else { continue };
-            let log = &servers.get(step.server).log;
-            let prev = log.get(from - 1).and_then(|prev| case.term_of(prev));
-            matching.compare(case, (at, step.server), prev, &mut log.since(from), docket);
-            check_removal(case, &step, docket);
-        } else if let Some(exchange) = case.handled(at).filter(|_| !has_logs)
-            && exchange.is(Rpc::Append)
-            && exchange.is_granted()
-            && let (Some(prev), Some(entries)) = (exchange.request.index, &exchange.request.entries)
-        {
-            let mut entries = (prev + 1..).zip(entries.iter().copied());
-            let prev = exchange.request.index_term.filter(|term| *term > 0);
-            matching.compare(case, (exchange.sent, exchange.from), prev, &mut entries, docket);
+#[derive(Default)]
+pub(super) struct Judge {
+    servers: Servers,
+    matching: Matching,
+}
+
+impl Judge {
+    pub(super) fn resume(&mut self, case: &Case<'_>, records: &Range<usize>, docket: &mut Docket) {
+        let Self { servers, matching } = self;
+        for (at, what) in case.facts_in(records) {
+            if let Some(step) = servers.step(case, at, what) {
+                let Some(from) = step.changed_from else { continue };
+                let log = &servers.get(step.server).log;
+                let prev = log.get(from - 1).and_then(|prev| case.term_of(prev));
+                matching.compare(case, (at, step.server), prev, &mut log.since(from), docket);
+                check_removal(case, &step, docket);
+            } else if let Some(exchange) = case.handled(at).filter(|_| !case.traits.has_logs)
+                && exchange.is(Rpc::Append)
+                && exchange.is_granted()
+                && let (Some(prev), Some(entries)) =
+                    (exchange.request.index, &exchange.request.entries)
+            {
+                let mut entries = (prev + 1..).zip(entries.iter().copied());
+                let prev = exchange.request.index_term.filter(|term| *term > 0);
+                matching.compare(case, (exchange.sent, exchange.from), prev, &mut entries, docket);
+            }
         }
     }
 }
@@ -98,7 +107,7 @@ fn mismatch_causes(case: &Case<'_>, found: Finding, server: NodeId, index: i64) 
             .or_by(causes::NO_PREV_CHECK, Some(words::IT_LED));
     }
     let request = case.handling(found.record, server).filter(|one| one.is(Rpc::Append));
-    let request = request.map(|one| one.request);
+    let request = request.map(|one| &one.request);
     let prev = request.and_then(|request| request.index);
     let own = prev.and_then(|prev| case.term_of(log.get(prev)?));
     let is_match = own.zip(request.and_then(|one| one.index_term)).map(|(own, its)| own == its);
@@ -156,7 +165,7 @@ pub(super) fn removal_causes(case: &Case<'_>, step: &Step, found: Finding) -> Fi
             .mostly_by_if(is_old, causes::SNAPSHOT_CUTS);
     }
     let conflicts = || {
-        let ((index, old), request) = (step.removed?, request?.request);
+        let ((index, old), request) = (step.removed?, &request?.request);
         let position = usize::try_from(index - request.index? - 1).ok()?;
         case.differ(old, *request.entries.as_ref()?.get(position)?).then_some(words::IT_CONFLICTED)
     };

@@ -69,7 +69,7 @@ fn unsaved_entry(case: &Case<'_>) -> Option<Finding> {
 fn blame(case: &Case<'_>, unsaved: Finding, docket: &mut Docket) {
     let is_crash =
         |(at, what): &(usize, &What)| *at > unsaved.record && matches!(what, What::Crashed { .. });
-    let saves_logs = case.shows(|state| state.log.is_some());
+    let saves_logs = case.traits.has_logs;
     let since = if saves_logs { Some(0) } else { case.facts().find(is_crash).map(|(at, _)| at) };
     let Some(since) = since else { return };
     let is_explained = |found: &&mut Finding| {

@@ -7,28 +7,37 @@ use super::{causes, words};
 use crate::check::Property;
 use crate::evidence::finding::Finding;
 use crate::evidence::source::Variable;
+use std::ops::Range;
 
-pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
-    let mut servers = Servers::default();
-    for (at, what) in case.facts().filter(|_| case.has_lives) {
-        let Some(Step { server, before, now, .. }) = servers.step(case, at, what) else { continue };
-        let explain = |headline, look, variable| {
-            Finding::new(at, server, headline, look)
-                .in_source(case.assigned(at, variable))
-                .shown_by(before.at, words::BEFORE)
-                .shown_by(at, words::AFTER)
-        };
-        if let Some((before, term)) = before.term.zip(now.term) {
-            docket.checked(Property::StateOrder);
-            if term < before && before > 0 {
-                let headline = say(
-                    words::TERM_BACK,
-                    &[("server", &server), ("before", &before), ("term", &term)],
-                );
-                docket.violation(Property::StateOrder, || {
-                    explain(headline, words::LOOK_TERM, Variable::Term)
-                        .caused_by(&[causes::ANY_TERM])
-                });
+#[derive(Default)]
+pub(super) struct Judge {
+    servers: Servers,
+}
+
+impl Judge {
+    pub(super) fn resume(&mut self, case: &Case<'_>, records: &Range<usize>, docket: &mut Docket) {
+        for (at, what) in case.facts_in(records).filter(|_| case.traits.has_lives) {
+            let Some(Step { server, before, now, .. }) = self.servers.step(case, at, what) else {
+                continue;
+            };
+            let explain = |headline, look, variable| {
+                Finding::new(at, server, headline, look)
+                    .in_source(case.assigned(at, variable))
+                    .shown_by(before.at, words::BEFORE)
+                    .shown_by(at, words::AFTER)
+            };
+            if let Some((before, term)) = before.term.zip(now.term) {
+                docket.checked(Property::StateOrder);
+                if term < before && before > 0 {
+                    let headline = say(
+                        words::TERM_BACK,
+                        &[("server", &server), ("before", &before), ("term", &term)],
+                    );
+                    docket.violation(Property::StateOrder, || {
+                        explain(headline, words::LOOK_TERM, Variable::Term)
+                            .caused_by(&[causes::ANY_TERM])
+                    });
+                }
             }
         }
     }

@@ -81,19 +81,13 @@ struct Loss {
     is_certain: bool,
 }
 
-pub(super) struct Restarts<'a> {
-    case: &'a Case<'a>,
+#[derive(Default)]
+pub(super) struct Restarts {
     pub(super) copies: Copies,
     servers: SortedMap<NodeId, Lives>,
-    has_writes: bool,
 }
 
-impl<'a> Restarts<'a> {
-    pub(super) fn new(case: &'a Case<'a>) -> Self {
-        let has_writes = case.tells(|what| matches!(what, What::Persisted { .. }));
-        Self { case, copies: Copies::new(case), servers: SortedMap::new(), has_writes }
-    }
-
+impl Restarts {
     /// Takes in a start. A life that has shown nothing of its disk passes its duties on.
     pub(super) fn start(&mut self, server: NodeId, at: usize, promises: Promises) {
         let lives = self.servers.get_or_default(server);
@@ -109,8 +103,14 @@ impl<'a> Restarts<'a> {
     }
 
     /// Takes in a step. Returns false while the server may not have read its disk.
-    pub(super) fn step(&mut self, step: &Step, servers: &Servers, docket: &mut Docket) -> bool {
-        let (case, Step { server, now, .. }) = (self.case, *step);
+    pub(super) fn step(
+        &mut self,
+        case: &Case<'_>,
+        step: &Step,
+        servers: &Servers,
+        docket: &mut Docket,
+    ) -> bool {
+        let Step { server, now, .. } = *step;
         self.copies.see_step(case, step, servers);
         let (lives, log) = (self.servers.get_or_default(server), &servers.get(server).log);
         lives.initial_term = lives.initial_term.or(now.term.map(|term| term.min(1)));
@@ -122,7 +122,7 @@ impl<'a> Restarts<'a> {
                 lives.restart = Some(restart);
                 return false;
             }
-            let mut is_reported = self.check(&restart, step, (servers, log), true, docket);
+            let mut is_reported = self.check(case, &restart, step, (servers, log), true, docket);
             // The tap shows a state only when a lock is released, which may be much later.
             let is_timed = !case.run.has_all_messages && case.run.clock != Clock::Lines;
             if let Some(blank) = restart.blank.take()
@@ -130,7 +130,7 @@ impl<'a> Restarts<'a> {
                 && case.ms(now.at) - case.ms(blank.now.at) >= READING
             {
                 is_reported |=
-                    self.check(&restart, &blank, (servers, &Log::default()), false, docket);
+                    self.check(case, &restart, &blank, (servers, &Log::default()), false, docket);
             }
             restart.awaits_term &= now.term.is_none();
             restart.awaits_log &= now.last.is_none();
@@ -151,12 +151,18 @@ impl<'a> Restarts<'a> {
     }
 
     /// Judges the servers that have shown nothing but initial values since a restart.
-    pub(super) fn end(&mut self, only: Option<NodeId>, servers: &Servers, docket: &mut Docket) {
-        for server in self.case.run.ids().filter(|id| only.is_none_or(|only| only == *id)) {
+    pub(super) fn end(
+        &mut self,
+        case: &Case<'_>,
+        only: Option<NodeId>,
+        servers: &Servers,
+        docket: &mut Docket,
+    ) {
+        for server in case.run.ids().filter(|id| only.is_none_or(|only| only == *id)) {
             if let Some(restart) = self.servers.get(&server).and_then(|lives| lives.restart)
                 && let Some(blank) = restart.blank
             {
-                self.check(&restart, &blank, (servers, &Log::default()), false, docket);
+                self.check(case, &restart, &blank, (servers, &Log::default()), false, docket);
             }
         }
     }
@@ -164,18 +170,19 @@ impl<'a> Restarts<'a> {
     /// Reports the losses that a step shows. Returns whether one is a violation.
     fn check(
         &mut self,
+        case: &Case<'_>,
         restart: &Restart,
         step: &Step,
         (servers, log): (&Servers, &Log),
         has_read: bool,
         docket: &mut Docket,
     ) -> bool {
-        let (case, server) = (self.case, step.server);
+        let server = step.server;
         if has_read && restart.promises.term.is_some() {
             docket.checked(Property::DurablePromises);
         }
         let of_term = restart.awaits_term.then(|| lost_term(case, restart, step)).flatten();
-        let of_log = restart.awaits_log.then(|| self.lost_entry(restart, step, servers, log));
+        let of_log = restart.awaits_log.then(|| self.lost_entry(case, restart, step, servers, log));
         let mut is_reported = false;
         for Loss { headline, clue, had, is_certain } in of_term.into_iter().chain(of_log.flatten())
         {
@@ -187,8 +194,8 @@ impl<'a> Restarts<'a> {
             let arrival = case.exchange(had).and_then(|exchange| exchange.received);
             let wrote = |at: usize| case.run.records[at].what == What::Persisted { server };
             let persisted = (had..restart.at).any(wrote).then_some(words::IT_PERSISTED);
-            let is_unsaved =
-                self.has_writes && arrival.is_some_and(|since| !(since..restart.at).any(wrote));
+            let is_unsaved = case.traits.has_writes
+                && arrival.is_some_and(|since| !(since..restart.at).any(wrote));
             let label = if case.exchange(had).is_some() { words::PROMISE } else { words::BEFORE };
             let found = Finding::new(step.now.at, server, headline, words::LOOK_PERSIST)
                 .with_clue(clue)
@@ -205,12 +212,13 @@ impl<'a> Restarts<'a> {
 
     fn lost_entry(
         &mut self,
+        case: &Case<'_>,
         restart: &Restart,
         step: &Step,
         servers: &Servers,
         log: &Log,
     ) -> Option<Loss> {
-        let (case, server, last) = (self.case, step.server, step.now.last?);
+        let (server, last) = (step.server, step.now.last?);
         // A leader's request may have changed the log since the start, but never emptied it.
         let is_touched = || {
             let mut exchanges = (restart.at..step.now.at).filter_map(|at| case.exchange(at));
@@ -227,7 +235,12 @@ impl<'a> Restarts<'a> {
                 }
                 (_, Some(old)) if is_gone(old.index, old.entry) => {
                     self.servers.get_or_default(server).has_lost_entries = true;
-                    (words::COMMITTED_LOST, old.index, old.at, self.is_on_too_few(old, servers))
+                    (
+                        words::COMMITTED_LOST,
+                        old.index,
+                        old.at,
+                        self.is_on_too_few(case, old, servers),
+                    )
                 }
                 _ => return None,
             };
@@ -238,10 +251,11 @@ impl<'a> Restarts<'a> {
     /// Whether restarts have left a committed entry on less than a majority.
     fn is_on_too_few(
         &self,
+        case: &Case<'_>,
         Committed { index, entry, term, .. }: Committed,
         all: &Servers,
     ) -> bool {
-        let (case, Some((entry, term))) = (self.case, entry.zip(term)) else { return false };
+        let Some((entry, term)) = entry.zip(term) else { return false };
         let has_lost = |server: &NodeId| {
             let log = &all.get(*server).log;
             self.servers.get(server).is_some_and(|lives| lives.has_lost_entries)
@@ -249,7 +263,7 @@ impl<'a> Restarts<'a> {
                 && log.get(index).is_none_or(|now| case.differ(now, entry))
         };
         let holders = self.copies.holders(case, all, term, (index, entry));
-        self.copies.is_complete
+        Copies::are_complete(case)
             && holders.iter().filter(|server| !has_lost(server)).count() < case.majority()
     }
 }

@@ -48,7 +48,7 @@ fn between(case: &Case<'_>, first: Vote, second: Vote) -> Between {
         if at > first.span.0 && *what == (What::Started { server: first.server }) {
             found.restart = Some(at);
         }
-        let arrives = |exchange: &Exchange<'_>| {
+        let arrives = |exchange: &Exchange| {
             exchange.is_from_leader()
                 && exchange.to == first.server
                 && exchange.received == Some(at)
@@ -147,7 +147,7 @@ fn suspect(
     let not_cleared = was_there.or(in_crash).or(of_occasion.map(|_| words::OTHER_STEP));
     let never_shown = gone.filter(|_| stored.is_none()).map(|_| words::VOTE_NEVER_SHOWN);
     let no_heartbeat = (first.is_promised && !has_heartbeat).then_some(words::NO_HEARTBEAT);
-    let no_restart = (case.has_lives && restart.is_none()).then_some(words::NO_CRASH_LOSS);
+    let no_restart = (case.traits.has_lives && restart.is_none()).then_some(words::NO_CRASH_LOSS);
     if first.candidate == first.server {
         // A server that shows its own vote in a term was a candidate of that term.
         let was_candidate = gone.is_some_and(|gone| gone.role == Some(Role::Candidate));

@@ -11,49 +11,61 @@ use crate::evidence::record::{Role, Rpc, What};
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
-pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
-    // Many programs set `votedFor` to a leader that they hear of, which is no vote. So the variable
-    // counts only where responses are not traced.
-    let has_responses = case.exchanges.iter().any(|exchange| exchange.is(Rpc::Vote));
-    let mut servers = Servers::default();
-    let mut started = SortedMap::<NodeId, usize>::new();
-    let mut votes = BTreeMap::<(NodeId, i64), Vote>::new();
-    let leaders = leaders::first_claims(case);
-    let mut reported = BTreeSet::new();
-    for (at, what) in case.facts() {
-        if let What::Started { server } | What::Crashed { server } = what {
-            started.insert(*server, at);
-        }
-        let step = servers.step(case, at, what).filter(|_| !has_responses);
-        let shown = step.and_then(|step| shown_vote(case, &step, &servers));
-        let Some(vote) = shown.or_else(|| told_vote(case, at, what)) else { continue };
-        docket.checked(Property::OneVote);
-        let first = votes.entry((vote.server, vote.term)).or_insert(vote);
-        if !first.is_promised && started.get(&vote.server) > Some(&first.span.1) {
-            *first = vote;
-        }
-        if first.candidate == vote.candidate {
-            first.is_promised |= vote.is_promised;
-        } else if let Some(leads) = elected_before(case, &leaders, vote, at) {
-            docket.note_once(words::VOTED_FOR_LEADER, || for_leader(case, *first, vote, leads));
-        } else if reported.insert((vote.server, vote.term)) {
-            docket.violation(Property::OneVote, || explain(case, *first, vote));
+#[derive(Default)]
+pub(super) struct Judge {
+    servers: Servers,
+    started: SortedMap<NodeId, usize>,
+    votes: BTreeMap<(NodeId, i64), Vote>,
+    leaders: leaders::FirstClaims,
+    reported: BTreeSet<(NodeId, i64)>,
+}
+
+impl Judge {
+    pub(super) fn resume(&mut self, case: &Case<'_>, records: &Range<usize>, docket: &mut Docket) {
+        // Many programs set `votedFor` to a leader that they hear of, which is no vote. So the variable
+        // counts only where responses are not traced.
+        let has_responses = case.traits.have_terms[Rpc::Vote as usize].is_some();
+        let Self { servers, started, votes, leaders, reported } = self;
+        let leaders = leaders.extend(case, records);
+        for (at, what) in case.facts_in(records) {
+            if let What::Started { server } | What::Crashed { server } = what {
+                started.insert(*server, at);
+            }
+            let step = servers.step(case, at, what).filter(|_| !has_responses);
+            let shown = step.and_then(|step| shown_vote(case, &step, servers));
+            let Some(vote) = shown.or_else(|| told_vote(case, at, what)) else { continue };
+            docket.checked(Property::OneVote);
+            let first = votes.entry((vote.server, vote.term)).or_insert(vote);
+            if !first.is_promised && started.get(&vote.server) > Some(&first.span.1) {
+                *first = vote;
+            }
+            if first.candidate == vote.candidate {
+                first.is_promised |= vote.is_promised;
+            } else if let Some(leads) = elected_before(case, leaders, vote, at, shown.is_some()) {
+                docket.note_once(words::VOTED_FOR_LEADER, || for_leader(case, *first, vote, leads));
+            } else if reported.insert((vote.server, vote.term)) {
+                docket.violation(Property::OneVote, || explain(case, *first, vote));
+            }
         }
     }
 }
 
-/// The record in which the candidate of a vote leads its term, if that is before the vote.
+/// The record in which the candidate of a vote leads its term, if that may be before the vote.
 fn elected_before(
     case: &Case<'_>,
     leaders: &BTreeMap<(NodeId, i64), usize>,
     vote: Vote,
     at: usize,
+    is_shown: bool,
 ) -> Option<usize> {
     // A response that is known only from its arrival may have been counted before that line.
     let answered = case.exchange(at).and_then(|exchange| exchange.answered);
     let leads = *leaders.get(&(vote.candidate, vote.term))?;
-    (leads < answered.unwrap_or(vote.span.0) && vote.candidate != vote.server).then_some(leads)
+    let is_before =
+        leads < answered.unwrap_or(vote.span.0) || is_shown && case.origin.has_own_clocks;
+    (is_before && vote.candidate != vote.server).then_some(leads)
 }
 
 /// Explains a second vote that could elect nobody.

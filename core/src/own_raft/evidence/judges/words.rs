@@ -173,5 +173,11 @@ words! {
     OTHER_REQUESTS "untold-other-requests" "a client sent a request that no traced call explains"
     OTHER_COMMANDS "untold-other-commands" "the log has a command that no traced call explains"
     OTHER_VALUES "untold-other-values" "a value was read that no traced call wrote"
+    OPEN "untold-open" "progress is not judged in a run that goes on"
+    OPEN_CALLS "untold-open-calls" "calls under way are not in this trace yet"
+    JOINED "untold-joined" "the trace begins in the middle of the run"
+    MEMBERS "untold-members" "the members of the cluster change in this run"
+    OWN_CLOCKS "untold-clocks" "the servers have clocks of their own"
+    DOUBTED "untold-doubted" "a judge has a doubt that is not settled yet"
     SKIPPED "untold-skipped" "the judge was skipped"
 }

@@ -66,13 +66,21 @@ pub struct Exchanges {
     list: Vec<Exchange>,
     /// For each record, the position of its exchange in `list`.
     of_record: Vec<Option<usize>>,
+    /// The position of the latest exchange with each number.
+    numbered: BTreeMap<u64, usize>,
 }
 
 impl Exchanges {
     /// Pairs the records of a run. Of a step that is traced twice, the first counts.
     pub fn new(run: &TestRun) -> Self {
-        let mut list: Vec<Exchange> = Vec::new();
-        let mut numbered = BTreeMap::new();
+        let mut all = Self::default();
+        all.extend(run);
+        all
+    }
+
+    /// Pairs the records that a growing run has gained.
+    pub(super) fn extend(&mut self, run: &TestRun) {
+        let Self { list, of_record, numbered } = self;
         let mut pair = |at: usize, what: &What| {
             if let What::Sent { message, from, to, .. } = *what {
                 numbered.insert(message, list.len());
@@ -99,9 +107,8 @@ impl Exchanges {
             exchange.to = exchange.to.or(server);
             Some(place)
         };
-        let records = run.records.iter().enumerate();
-        let of_record = records.map(|(at, record)| pair(at, &record.what)).collect();
-        Self { list, of_record }
+        let records = run.records.iter().enumerate().skip(of_record.len());
+        of_record.extend(records.map(|(at, record)| pair(at, &record.what)));
     }
 
     /// The exchange that a record belongs to.
@@ -111,7 +118,8 @@ impl Exchanges {
 
     /// The latest exchange up to a record whose request has this number.
     pub fn numbered(&self, run: &TestRun, number: u64, record: usize) -> Option<&Exchange> {
-        self.until(record).iter().rev().find(|exchange| {
+        let latest = *self.numbered.get(&number)?;
+        self.until(record.min(self.list[latest].sent)).iter().rev().find(|exchange| {
             matches!(run.records[exchange.sent].what, What::Sent { message, .. } if message == number)
         })
     }

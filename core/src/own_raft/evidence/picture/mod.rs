@@ -3,13 +3,17 @@
 
 mod exchange;
 mod moment;
+mod reel;
 mod replay;
 mod server;
+mod stage;
 
 #[cfg(test)]
 mod tests;
 
 pub use exchange::{Exchange, Exchanges};
 pub use moment::{Phase, Picture};
+pub(super) use reel::Reel;
 pub use replay::{PhaseChange, Replay};
 pub use server::{Known, SeenEntry, ServerPicture};
+pub use stage::{Flight, Stage};

@@ -2,13 +2,11 @@
 
 use super::exchange::Exchanges;
 use super::moment::{Phase, Picture};
+use super::reel::Reel;
 use crate::evidence::entries::Entries;
 use crate::evidence::record::Role;
 use crate::evidence::run::TestRun;
 use crate::types::NodeId;
-
-/// The maximum number of pictures that are kept to seek from, besides the first.
-const KEYFRAMES: usize = 32;
 
 /// A record that changes the phase of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,22 +34,35 @@ impl PhaseChange {
 pub struct Replay {
     exchanges: Exchanges,
     changes: Vec<PhaseChange>,
-    /// The pictures after 0, `apart`, 2 × `apart` … records. Never empty.
-    keyframes: Vec<Picture>,
-    apart: usize,
-    picture: Picture,
+    /// The phase of each server after the last record.
+    phases: Vec<Phase>,
+    pictures: Reel<Picture>,
 }
 
 impl Replay {
     /// Reads a run once. The picture is that of its end.
     pub fn new(run: &TestRun, entries: &Entries) -> Self {
-        let exchanges = Exchanges::new(run);
-        let apart = run.records.len() / KEYFRAMES + 1;
-        let mut picture = Picture::new(run);
-        let mut keyframes = vec![picture.clone()];
-        let mut phases = vec![Phase::default(); picture.servers.len()];
-        let mut changes = Vec::new();
-        for record in 0..run.records.len() {
+        let mut replay = Self::before(run);
+        replay.extend(run, entries);
+        replay.seek(run, entries, usize::MAX);
+        replay
+    }
+
+    /// The index of a run before its first record.
+    pub(in crate::own_raft::evidence) fn before(run: &TestRun) -> Self {
+        Self {
+            exchanges: Exchanges::default(),
+            changes: Vec::new(),
+            phases: vec![Phase::default(); run.servers as usize],
+            pictures: Reel::new(Picture::new(run), run.records.len()),
+        }
+    }
+
+    /// Reads the records that the run has gained.
+    pub(in crate::own_raft::evidence) fn extend(&mut self, run: &TestRun, entries: &Entries) {
+        let Self { exchanges, changes, phases, pictures } = self;
+        exchanges.extend(run);
+        pictures.extend(run.records.len(), |picture, record| {
             if let Some(server) = picture.advance(run, entries, exchanges.of(record)) {
                 let after = picture.phase(run, server);
                 let before = std::mem::replace(&mut phases[(server.0 - run.first) as usize], after);
@@ -59,30 +70,25 @@ impl Replay {
                     changes.push(PhaseChange { record, server, before, after });
                 }
             }
-            if picture.records.is_multiple_of(apart) {
-                keyframes.push(picture.clone());
-            }
-        }
-        Self { exchanges, changes, keyframes, apart, picture }
+        });
     }
 
     /// Goes to the moment after a number of records, or to the end. `run` and `entries` must be
     /// those given to [`Replay::new`].
     pub fn seek(&mut self, run: &TestRun, entries: &Entries, records: usize) -> &Picture {
-        let records = records.min(run.records.len());
-        let keyframe = &self.keyframes[records / self.apart];
-        if !(keyframe.records..=records).contains(&self.picture.records) {
-            self.picture.clone_from(keyframe);
-        }
-        for record in self.picture.records..records {
-            self.picture.advance(run, entries, self.exchanges.of(record));
-        }
-        &self.picture
+        self.pictures.seek(records, |picture, record| {
+            picture.advance(run, entries, self.exchanges.of(record));
+        })
     }
 
     /// The current picture.
     pub fn picture(&self) -> &Picture {
-        &self.picture
+        self.pictures.current()
+    }
+
+    /// The picture after the last record.
+    pub(in crate::own_raft::evidence) fn end(&self) -> &Picture {
+        self.pictures.end()
     }
 
     /// The requests of the run, with their responses.

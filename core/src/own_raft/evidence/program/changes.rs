@@ -6,6 +6,7 @@ use crate::evidence::log::{Log, signed};
 use crate::evidence::record::{Record, Role, RoleMark, What};
 use crate::evidence::run::TestRun;
 use crate::evidence::source::Variable;
+use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::fmt;
 
@@ -88,7 +89,7 @@ pub struct Write<'a> {
 
 /// What a server has told of its variables in its current life.
 #[derive(Clone, Debug, Default)]
-struct Held {
+pub(in crate::own_raft::evidence) struct Held {
     /// By variable. That of the log is always none.
     values: [Option<Value>; Variable::ALL.len()],
     /// By variable, the record of its last change.
@@ -174,6 +175,26 @@ impl Held {
     }
 }
 
+/// What all servers have told of their variables after some records.
+#[derive(Clone, Debug, Default)]
+pub(in crate::own_raft::evidence) struct Variables(SortedMap<NodeId, Held>);
+
+impl Variables {
+    /// Includes the next record.
+    pub fn advance(&mut self, run: &TestRun, at: usize) {
+        if let Some(server) = owner(&run.records[at]) {
+            self.0.get_or_default(server).take(at, &run.records[at].what);
+        }
+    }
+
+    pub fn of(&self, server: NodeId) -> Held {
+        self.0.get(&server).cloned().unwrap_or_default()
+    }
+}
+
+/// Gives the variables of a server after a number of records.
+type Past<'a> = &'a mut dyn FnMut(NodeId, usize) -> Held;
+
 /// The living server of whose variables a record tells for certain.
 fn owner(record: &Record) -> Option<NodeId> {
     let (What::Shown { server, .. }
@@ -192,10 +213,20 @@ impl Evidence {
     /// The variables that a record changes or assigns. Those of an answer are its handler's, and the
     /// response. This reads the run up to the record.
     pub fn changes(&self, run: &TestRun, record: usize) -> Vec<Change<'_>> {
+        self.changes_from(run, record, &mut |server, records| Held::after(run, server, records))
+    }
+
+    /// The same, with another way to the variables before a record.
+    pub(in crate::own_raft::evidence) fn changes_from(
+        &self,
+        run: &TestRun,
+        record: usize,
+        past: Past<'_>,
+    ) -> Vec<Change<'_>> {
         let Some(What::Answered { message, reply, .. }) =
             run.records.get(record).map(|it| &it.what)
         else {
-            return self.changes_of_state(run, record);
+            return self.changes_of_state(run, record, past);
         };
         let is_handler = |at: &usize| {
             let section = self.section(run, *at);
@@ -203,7 +234,7 @@ impl Evidence {
         };
         let is_later = |at: &usize| !matches!(run.records[*at].what, What::Sent { message: sent, .. } if sent == *message);
         let handled = (0..record).rev().take_while(is_later).find(is_handler);
-        let mut changes = handled.map_or_else(Vec::new, |at| self.changes_of_state(run, at));
+        let mut changes = handled.map_or_else(Vec::new, |at| self.changes_of_state(run, at, past));
         changes.extend(reply.as_ref().and_then(|reply| reply.is_granted).map(|is_granted| {
             Change {
                 variable: Variable::Reply,
@@ -215,9 +246,9 @@ impl Evidence {
         changes
     }
 
-    fn changes_of_state(&self, run: &TestRun, record: usize) -> Vec<Change<'_>> {
+    fn changes_of_state(&self, run: &TestRun, record: usize, past: Past<'_>) -> Vec<Change<'_>> {
         let Some(server) = run.records.get(record).and_then(owner) else { return Vec::new() };
-        let before = Held::after(run, server, record);
+        let before = past(server, record);
         let mut after = before.clone();
         after.take(record, &run.records[record].what);
         let change = |&variable: &Variable| {

@@ -11,6 +11,7 @@ mod sections;
 
 mod words;
 
+pub(super) use changes::Variables;
 pub use changes::{Change, Value, Write};
 pub use joining::SOURCE_MAX;
 pub use words::SOURCE_WORDS;

@@ -1,18 +1,20 @@
 //! Turns the lines of one run into records.
 
+use super::calls::Calls;
+use super::habits::Habits;
 use super::header::{HOUR, Header};
 use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
 use super::paths::Paths;
-use super::{fields, indexes, roles, tails};
+use super::{cues, fields};
 use crate::evidence::asides::{Aside, Origin};
+use crate::evidence::cue::Cue;
 use crate::evidence::entries::Entries;
-use crate::evidence::error::{self, ReadError};
+use crate::evidence::error::ReadError;
 use crate::evidence::record::{Record, Role, Stall, StallReason, State, What};
 use crate::evidence::run::{Clock, TestResult, TestRun};
 use crate::hash::fingerprint;
-use crate::history;
 use crate::sorted::SortedMap;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,30 +22,47 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A run while it is read.
 #[derive(Debug, Default)]
 pub(super) struct OpenRun {
-    run: TestRun,
-    header: Header,
-    place: Origin,
-    lives: Lives,
+    pub(super) run: TestRun,
+    pub(super) header: Header,
+    pub(super) place: Origin,
+    pub(super) habits: Habits,
+    pub(super) lives: Lives,
     paths: Paths,
-    logs: SortedMap<NodeId, ShownLog>,
+    pub(super) logs: SortedMap<NodeId, ShownLog>,
     /// For each request without a response: its receiver, and the life that handles it.
     handlers: BTreeMap<u64, (NodeId, Option<u32>)>,
     /// The fingerprints of the clients' requests.
     requests: BTreeSet<u64>,
-    calls: history::Reader,
+    pub(super) calls: Calls,
     /// The time at which the run began; none until a line has a time.
-    origin: Option<u64>,
-    time: u64,
+    pub(super) origin: Option<u64>,
+    pub(super) time: u64,
     line: u32,
 }
 
 impl OpenRun {
     pub(super) fn new(number: u32, line: &Object<'_>) -> Result<Self, ReadError> {
-        let (header, run) = Header::read(line)?;
+        let (header, mut run) = Header::read(line)?;
         // Another type is no error: other programs may have a member of this name.
-        let is_of_nodes = line.get(&["nodes"]).is_some_and(|nodes| nodes.json == "true");
-        let place = Origin { first: number, header: number, is_of_nodes, ..Origin::default() };
-        Ok(Self { run, header, place, ..Self::default() })
+        let is = |name, json| line.get(&[name]).is_some_and(|member| member.json == json);
+        let has_own_clocks = is("clocks", "\"several\"");
+        run.has_all_messages &= !has_own_clocks;
+        let place = Origin {
+            first: number,
+            header: number,
+            is_of_nodes: is("nodes", "true"),
+            is_live: is("live", "true"),
+            is_joined: is("joined", "true"),
+            has_own_clocks,
+            has_calls_apart: has_own_clocks && is("calls", "\"apart\""),
+            ..Origin::default()
+        };
+        let carried = line.get(&["carried"]).filter(|_| place.is_joined);
+        let carried = carried.and_then(|carried| carried.object().ok()).unwrap_or_default();
+        let micros = |name| carried.get(&[name]).and_then(|time| time.id().ok());
+        let (origin, time) = (micros("origin"), micros("time").unwrap_or(0));
+        let habits = Habits::from_carried(&carried);
+        Ok(Self { run, header, place, habits, origin, time, ..Self::default() })
     }
 
     /// Whether it has only text, and no `run` line. A hunt may decide the size of its cluster before that.
@@ -59,8 +78,9 @@ impl OpenRun {
         self.run.records.extend(prelude.run.records.into_iter().map(untimed));
     }
 
+    /// Whether it is a run of the hunt, or a live one, which tells its findings in the same way.
     pub(super) fn is_hunt(&self) -> bool {
-        self.run.is_hunt()
+        self.run.is_hunt() || self.place.is_live
     }
 
     pub(super) fn has_result(&self) -> bool {
@@ -97,6 +117,10 @@ impl OpenRun {
             self.time = self.time.max(time.saturating_sub(origin));
         }
         self.paths.read((number, kind), line, &mut entries.asides.places);
+        let has_cues = self.place.is_live || self.place.is_joined;
+        let times = (self.origin.unwrap_or(0), self.time);
+        let cue = has_cues.then(|| cues::read((number, kind), line, &mut self.header, times));
+        let (cue, mut is_known) = (cue.transpose()?.flatten(), true);
         match kind {
             "state" | "entries" | "leader" | "candidate" | "follower" | "vote" | "commit"
             | "apply" | "snapshot" | "persist" | "told" | "propose" => {
@@ -111,7 +135,14 @@ impl OpenRun {
             "link" if line.get(&["from"]).and(line.get(&["to"])).is_some() => {
                 self.link(line, line.required(&["on"])?.truth()?)?;
             }
-            "call" => self.call(line)?,
+            "call" => {
+                self.calls.end(number, line, &self.header)?;
+                self.text(number);
+            }
+            "calling" if has_cues => {
+                self.calls.begin((number, times.0.saturating_add(times.1)), line, &self.header)?;
+                self.text(number);
+            }
             "unseen" => {
                 let key = line.read(&["key"], Member::text)?.map(Into::into);
                 entries.asides.add(number, Aside::Unseen(key));
@@ -122,10 +153,16 @@ impl OpenRun {
             _ => {
                 let server = self.server(line, &["s"]).ok().flatten();
                 self.push(What::Said { server }, false);
-                return Ok(kind == "say" || kind == "decision");
+                is_known = kind == "say" || kind == "decision" || cue.is_some();
             }
         }
-        Ok(true)
+        if let Some(cue) = cue {
+            if let Cue::Members(members) = &cue {
+                self.place.voters.get_or_insert_default().add(&members.voters);
+            }
+            entries.asides.add_cue(number, cue);
+        }
+        Ok(is_known)
     }
 
     fn push(&mut self, what: What, is_after_death: bool) {
@@ -290,25 +327,6 @@ impl OpenRun {
         Ok(())
     }
 
-    fn call(&mut self, line: &Object<'_>) -> Result<(), ReadError> {
-        let mut members = Vec::new();
-        for member @ Member { name, json } in line.members().filter(|member| !member.is_null()) {
-            match name {
-                "e" | "t" | "s" | "life" => {}
-                "call" | "return" => {
-                    let time = self.header.time(member)?;
-                    members.push(format!("\"{name}\":{time}"));
-                }
-                _ => members.push(format!("\"{name}\":{json}")),
-            }
-        }
-        let read =
-            self.calls.numbered_line(self.line.into(), &format!("{{{}}}", members.join(",")));
-        read.map_err(|wrong| ReadError::new(error::CALL).with("reason", &wrong.kind))?;
-        self.text(self.line);
-        Ok(())
-    }
-
     fn stall(&mut self, line: &Object<'_>) -> Result<(), ReadError> {
         use StallReason::{Lock, Panic, Spin};
         let places = |list: Member<'_>| list.list(|at| Ok(at.text()?.into_owned()));
@@ -339,27 +357,24 @@ impl OpenRun {
         Ok(())
     }
 
+    /// Where it is in its file. If it `is_open`, more lines may follow.
+    pub(super) fn origin(&self, entries: &Entries, is_open: bool) -> Origin {
+        let end = entries.asides.places.path_count();
+        let (paths, is_open) = (end - self.paths.count()..end, is_open || self.place.is_live);
+        Origin { paths, is_open, ..self.place.clone() }
+    }
+
     /// The run, with all that can be learned only from the whole of it.
-    pub(super) fn close(self, entries: &mut Entries) -> TestRun {
-        let (first, servers) = self.header.cluster();
-        let mut run = TestRun { first, servers, history: self.calls.finish(), ..self.run };
-        // Calls are often written at the end, and may have begun before the first line.
-        let calls = &mut run.history.calls;
-        let origin = calls.iter().map(|call| call.call).fold(self.origin.unwrap_or(0), u64::min);
-        for call in calls {
-            call.call -= origin;
-            call.returned = call.returned.map(|time| time - origin);
-        }
+    pub(super) fn close(self, entries: &mut Entries, is_open: bool) -> TestRun {
+        let ((first, servers), origin) = (self.header.cluster(), self.origin(entries, is_open));
+        let history = self.calls.history(self.origin.unwrap_or(0));
+        let mut run = TestRun { first, servers, history, ..self.run };
         if self.origin.is_none() {
             run.clock = Clock::Lines;
             run.records.iter_mut().zip(0..).for_each(|(record, at)| record.time = at * 1000);
         }
-        roles::name(&mut run.records);
-        indexes::place(&mut run.records, entries);
-        tails::cut(&mut run.records, entries);
-        let end = entries.asides.places.path_count();
-        let paths = end - self.paths.count()..end;
-        entries.asides.add_origin(run.first_line(), Origin { paths, ..self.place });
+        self.habits.settle_all(&mut run.records, entries, origin.is_open);
+        entries.asides.add_origin(run.first_line(), origin);
         run
     }
 }

@@ -30,64 +30,78 @@ struct List {
 }
 
 /// What is known of the way in which a program counts.
+#[derive(Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each habit is learned by itself")]
-struct Habits<'a> {
-    entries: &'a Entries,
+pub(super) struct Indexes {
+    lists: SortedMap<NodeId, List>,
     /// The index of each entry with a command; none for one that occurs at several.
     indexes: BTreeMap<EntryNumber, Option<i64>>,
-    has_messages: bool,
+    /// Whether messages tell the indexes of entries. Otherwise the lists tell each other.
+    pub(super) has_messages: bool,
     /// The distance from `base` to the first item: before the first snapshot, and after it.
     offsets: [Tally; 2],
     /// Whether a list may have lost its beginning to a snapshot.
-    compacts: bool,
+    pub(super) compacts: bool,
     counts_from_zero: bool,
-    uses_placeholder: bool,
+    pub(super) uses_placeholder: bool,
 }
 
-/// Sets `from` and `has_placeholder` of each change of a log.
-pub(super) fn place(records: &mut [Record], entries: &Entries) {
-    let mut habits = Habits::of(records, entries);
-    let mut lists = SortedMap::<NodeId, List>::new();
-    for record in records.iter_mut().filter(|record| !record.is_after_death) {
+impl Indexes {
+    pub(super) fn knowing(offsets: [Option<i64>; 2]) -> Self {
+        let mut new = Self::default();
+        for (tally, offset) in new.offsets.iter_mut().zip(offsets) {
+            offset.into_iter().for_each(|offset| tally.add(offset));
+        }
+        new
+    }
+
+    /// The usual distances from `base` to the first item.
+    pub(super) fn offsets(&self) -> [Option<i64>; 2] {
+        let [before, after] = &self.offsets;
+        [before.winner().or(self.counts_from_zero.then_some(0)), after.winner()]
+    }
+
+    /// Whether all items of a server's list are known.
+    pub(super) fn knows_list(&self, server: NodeId) -> bool {
+        self.lists.get(&server).is_some_and(|list| list.is_shown)
+    }
+
+    /// Learns from a record before it is placed.
+    pub(super) fn learn(&mut self, Record { what, .. }: &Record, entries: &Entries) {
+        self.compacts |= what.tells_of_snapshot();
+        if let What::Sent { content, .. } = what
+            && let (Some(Rpc::Append), Some(prev), Some(list)) =
+                (content.rpc, content.index, &content.entries)
+        {
+            self.has_messages |= self.learn_list(prev + 1, list, entries);
+        }
+    }
+
+    /// Sets `from` and `has_placeholder` of a change of a log.
+    pub(super) fn place(&mut self, record: &mut Record, entries: &Entries) {
+        if record.is_after_death {
+            return;
+        }
         if let What::Started { server } = &record.what {
-            lists.remove(server);
+            self.lists.remove(server);
         } else if let What::Shown { server, state } = &mut record.what {
-            habits.place(lists.get_or_default(*server), state);
+            let mut list = std::mem::take(self.lists.get_or_default(*server));
+            self.place_list(&mut list, state, entries);
+            self.lists.insert(*server, list);
         }
     }
-}
 
-impl<'a> Habits<'a> {
-    fn of(records: &[Record], entries: &'a Entries) -> Self {
-        let mut habits = Self {
-            entries,
-            indexes: BTreeMap::new(),
-            has_messages: false,
-            offsets: Default::default(),
-            compacts: false,
-            counts_from_zero: false,
-            uses_placeholder: false,
-        };
-        for Record { what, .. } in records {
-            habits.compacts |= what.tells_of_snapshot();
-            if let What::Sent { content, .. } = what
-                && let (Some(Rpc::Append), Some(prev), Some(list)) =
-                    (content.rpc, content.index, &content.entries)
-            {
-                habits.learn(prev + 1, list);
-            }
-        }
-        habits.has_messages = !habits.indexes.is_empty();
-        habits
-    }
-
-    fn learn(&mut self, from: i64, list: &[EntryNumber]) {
+    /// Returns whether the list has a command.
+    fn learn_list(&mut self, from: i64, list: &[EntryNumber], entries: &Entries) -> bool {
+        let mut has_command = false;
         for (entry, index) in list.iter().zip(from..) {
-            if self.entries.get(*entry).has_command() {
+            if entries.get(*entry).has_command() {
                 let known = self.indexes.entry(*entry).or_insert(Some(index));
                 *known = known.filter(|known| *known == index);
+                has_command = true;
             }
         }
+        has_command
     }
 
     /// The index of the first item, if the first entries agree on it.
@@ -98,7 +112,7 @@ impl<'a> Habits<'a> {
         found.next().filter(|from| found.all(|other| other == *from))
     }
 
-    fn place(&mut self, list: &mut List, state: &mut State) {
+    fn place_list(&mut self, list: &mut List, state: &mut State, entries: &Entries) {
         self.counts_from_zero |= state.commit == Some(-1);
         list.commit = state.commit.or(list.commit);
         let has_moved = state.base.is_some() && state.base != list.base;
@@ -122,7 +136,7 @@ impl<'a> Habits<'a> {
         list.items.extend_from_slice(&change.entries);
         list.is_shown = true;
 
-        let first = list.items.first().map(|first| self.entries.get(*first));
+        let first = list.items.first().map(|first| entries.get(*first));
         let is_blank = first.is_some_and(|first| first.term <= Some(0) && !first.has_command())
             || first.is_some_and(|first| matches!(first.term, Some(..=0)));
         self.uses_placeholder |= is_blank;
@@ -141,7 +155,7 @@ impl<'a> Habits<'a> {
                 .base
                 .map_or(self.uses_placeholder, |base| base > 0 && change.from <= Some(base));
         if let (false, Some(from)) = (self.has_messages, change.from) {
-            self.learn(from + signed(change.keep), &change.entries);
+            self.learn_list(from + signed(change.keep), &change.entries, entries);
         }
     }
 

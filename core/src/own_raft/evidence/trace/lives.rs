@@ -51,6 +51,11 @@ impl Lives {
         self.of_line(server, told)
     }
 
+    /// The number of the latest life.
+    pub(super) fn number(&self, server: NodeId) -> Option<u32> {
+        self.0.get(&server).map(|life| life.number)
+    }
+
     /// Whether a life has ended.
     pub(super) fn is_over(&self, server: NodeId, number: u32) -> bool {
         self.0.get(&server).is_some_and(|life| life.is_over || number < life.number)

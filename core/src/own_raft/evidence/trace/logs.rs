@@ -9,8 +9,8 @@ use crate::evidence::log::LogChange;
 /// The list that a server has shown last in its life.
 #[derive(Debug, Default)]
 pub(super) struct ShownLog {
-    items: Vec<EntryNumber>,
-    from: Option<i64>,
+    pub(super) items: Vec<EntryNumber>,
+    pub(super) from: Option<i64>,
 }
 
 impl ShownLog {

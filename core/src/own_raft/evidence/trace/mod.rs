@@ -1,10 +1,18 @@
 //! Reads `raft.jsonl`: finds the lines of the format, and divides them into runs.
 
+mod calls;
+
+mod cues;
+
 mod events;
 
 mod extras;
 
 mod fields;
+
+mod growing;
+
+mod habits;
 
 mod header;
 
@@ -22,6 +30,8 @@ mod opening;
 
 mod paths;
 
+mod recap;
+
 mod roles;
 
 mod sending;
@@ -34,6 +44,7 @@ mod tally;
 
 mod weave;
 
+pub(super) use growing::GrowingTrace;
 pub(super) use joined::{join, place_of};
 pub use opening::Opening;
 pub use sending::SENDING_WORDS;
@@ -52,6 +63,8 @@ pub(super) struct Trace {
     /// The error of a line that ends too early. It is none if no line of its run follows.
     cut_off: Option<ReadError>,
     has_run_line: bool,
+    /// Whether more lines may follow the last one.
+    is_open: bool,
     /// The last `run` or `test` line.
     border: u32,
     /// The last `source` line.
@@ -147,7 +160,7 @@ impl Trace {
     }
 
     fn close(&mut self) {
-        let run = self.open.take().map(|open| open.close(&mut self.evidence.entries));
+        let run = self.open.take().map(|open| open.close(&mut self.evidence.entries, self.is_open));
         self.evidence.runs.extend(run);
     }
 

@@ -4,6 +4,7 @@
 use crate::evidence::error::{self, ReadError};
 use crate::sentence::Word;
 use serde_core::de::{Deserializer as _, MapAccess, Visitor};
+use serde_json::Value;
 use serde_json::value::RawValue;
 use std::borrow::Cow;
 use std::fmt;
@@ -224,4 +225,13 @@ impl<'a> Member<'a> {
             serde_json::from_str(self.json).map_err(|_| self.wrong(error::NOT_LIST))?;
         items.into_iter().map(|item| parse(Self { json: item.get(), ..self })).collect()
     }
+}
+
+/// A line of a trace with these members in place of its own of the same names.
+pub(super) fn with_members(line: &str, members: &Value) -> String {
+    let line = Object::parse(line.trim_start_matches('\u{feff}').trim().trim_end_matches(','))
+        .unwrap_or_default();
+    let own = line.members().filter(|one| members.get(one.name.to_ascii_lowercase()).is_none());
+    let own: String = own.flat_map(|one| ["\"", one.name, "\":", one.json, ","]).collect();
+    format!("{{{own}{}", &members.to_string()[1..])
 }

@@ -21,8 +21,7 @@ pub(super) struct Paths {
     numbered: BTreeMap<u64, usize>,
     /// Those that lines describe themselves, by the text of the description.
     described: BTreeMap<String, Option<usize>>,
-    /// The number of `path` lines.
-    defined: usize,
+    count: usize,
 }
 
 impl Paths {
@@ -31,13 +30,13 @@ impl Paths {
         let number = line.get(&["n"]).and_then(|number| number.id().ok());
         let Some((number, path)) = number.zip(path(line)) else { return false };
         self.numbered.insert(number, places.add_path(path));
-        self.defined += 1;
+        self.count += 1;
         true
     }
 
     /// The number of paths that it has added to [`Places`].
     pub(super) fn count(&self) -> usize {
-        self.defined + self.described.values().flatten().count()
+        self.count
     }
 
     /// Reads the places in a line.
@@ -62,7 +61,7 @@ impl Paths {
             }
         }
         if taken.is_none() && !description.is_empty() {
-            let new = || path(line).map(|path| places.add_path(path));
+            let new = || path(line).map(|path| places.add_path(path)).inspect(|_| self.count += 1);
             taken = *self.described.entry(description).or_insert_with(new);
         }
         let handled = handled.map(|message| match line.get(&["response"]).map(Member::truth) {

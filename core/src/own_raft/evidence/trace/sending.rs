@@ -1,7 +1,7 @@
 //! Cuts one run out of a trace, for somebody else to open. Of the source, it keeps only the lines
 //! around the places of one explanation, or of the account.
 
-use super::object::Object;
+use super::object::{Object, with_members};
 use super::opening::{Opening, explained, opens};
 use super::{bare, is_event};
 use crate::evidence::file::Evidence;
@@ -107,7 +107,7 @@ impl Evidence {
             "test": run.name, "excerpts": files,
             "opens": opens(report, opening, &after), "explained": explained(report, &after),
         });
-        let header = with(header, &members);
+        let header = with_members(header, &members);
 
         // The result may have come from the output of `go test` beside the trace.
         let result = run.result.as_ref().map(|it| json!({ "ok": it.is_passed, "text": it.text }));
@@ -116,11 +116,11 @@ impl Evidence {
         trace.extend(before.map(|(_, text)| as_event(text)));
         trace.extend([header].into_iter().chain(source));
         trace.extend(after.map(|(number, text)| match &result {
-            Some(result) if *number == origin.result => with(text, result),
+            Some(result) if *number == origin.result => with_members(text, result),
             Some(_) | None => as_event(text),
         }));
         let untold = result.filter(|_| origin.result == 0);
-        trace.extend(untold.map(|result| with(r#"{"e":"test"}"#, &result)));
+        trace.extend(untold.map(|result| with_members(r#"{"e":"test"}"#, &result)));
         Ok(trace.join("\n") + "\n")
     }
 
@@ -178,12 +178,4 @@ fn may_be_source(line: &str) -> bool {
         let name = line[..at].trim_end().strip_suffix(':');
         name.is_some_and(|name| name.trim_end().ends_with("\"e\""))
     })
-}
-
-/// A line of a trace with these members in place of its own of the same names.
-fn with(line: &str, members: &Value) -> String {
-    let line = Object::parse(line.trim_end_matches(',')).unwrap_or_default();
-    let own = line.members().filter(|one| members.get(one.name.to_ascii_lowercase()).is_none());
-    let own: String = own.flat_map(|one| ["\"", one.name, "\":", one.json, ","]).collect();
-    format!("{{{own}{}", &members.to_string()[1..])
 }

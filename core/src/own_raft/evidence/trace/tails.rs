@@ -21,48 +21,72 @@ struct List {
     live: usize,
 }
 
-/// Leaves in each change of a log only the items up to the last index.
-pub(super) fn cut(records: &mut [Record], entries: &Entries) {
-    let is_lazy = cuts_lazily(records, entries);
-    let mut lists = SortedMap::<NodeId, List>::new();
-    for record in records.iter_mut().filter(|record| !record.is_after_death) {
-        if let What::Started { server } = &record.what {
-            lists.remove(server);
-        } else if let What::Shown { server, state } = &mut record.what {
-            lists.get_or_default(*server).cut(state, is_lazy, entries);
-        }
-    }
+#[derive(Debug, Default)]
+pub(super) struct Tails {
+    /// The lists as far as they are learned from, and as far as they are cut.
+    watched: SortedMap<NodeId, List>,
+    lists: SortedMap<NodeId, List>,
+    tells_last: bool,
+    /// Whether a program without a traced `last` shows that items behind a replaced entry are dead:
+    /// it drops them when it appends, or asks for votes without them.
+    pub(super) is_lazy: bool,
+    /// Whether it shows that it only forgets to truncate its log: it appends behind such items,
+    /// commits them, or asks for votes with them.
+    is_careless: bool,
 }
 
-/// Whether a program without a traced `last` shows that items behind a replaced entry are dead: it
-/// drops them when it appends, or asks for votes without them. A program that only forgets to
-/// truncate its log does neither.
-fn cuts_lazily(records: &[Record], entries: &Entries) -> bool {
-    let mut lists = SortedMap::<NodeId, List>::new();
-    let mut is_lazy = false;
-    for record in records.iter().filter(|record| !record.is_after_death) {
+impl Tails {
+    /// Learns from a record before it is cut.
+    pub(super) fn learn(&mut self, record: &Record, entries: &Entries) {
+        if record.is_after_death || self.tells_last {
+            return;
+        }
         if let What::Started { server } = &record.what {
-            lists.remove(server);
+            self.watched.remove(server);
         } else if let What::Shown { server, state } = &record.what {
-            if state.last.is_some() {
-                return false;
+            self.tells_last = state.last.is_some();
+            let list = self.watched.get_or_default(*server);
+            if let Some(change) = &state.log {
+                let (old, length) = (list.items.len(), change.keep + change.entries.len());
+                self.is_lazy |=
+                    change.keep == list.fresh && (list.fresh + 1..old).contains(&length);
+                self.is_careless |= list.fresh < change.keep && old < length;
+                list.apply(change, entries);
             }
-            let Some(change) = &state.log else { continue };
-            let list = lists.get_or_default(*server);
-            let length = change.keep + change.entries.len();
-            is_lazy |=
-                change.keep == list.fresh && (list.fresh + 1..list.items.len()).contains(&length);
-            list.apply(change, entries);
+            let tail = list.from.filter(|_| list.fresh < list.items.len());
+            self.is_careless |=
+                tail.is_some_and(|from| state.commit >= Some(from + signed(list.fresh)));
         } else if let What::Sent { from: Some(server), content, .. } = &record.what
             && content.rpc == Some(Rpc::Vote)
-            && let Some(list) = lists.get(server).filter(|list| list.fresh < list.items.len())
+            && let Some(list) = self.watched.get(server).filter(|it| it.fresh < it.items.len())
             && let (Some(from), Some(end)) = (list.from, list.fresh.checked_sub(1))
         {
-            is_lazy |= content.index == Some(from + signed(end))
+            self.is_lazy |= content.index == Some(from + signed(end))
                 && content.index_term == entries.get(list.items[end]).term;
+            self.is_careless |= content.index == Some(from + signed(list.items.len()) - 1);
         }
     }
-    is_lazy
+
+    /// Leaves in a change of a log only the items up to the last index. A run that `is_open` may
+    /// yet show that older items behind a replaced entry are dead, so they are until it uses them.
+    pub(super) fn cut(&mut self, record: &mut Record, entries: &Entries, is_open: bool) {
+        if record.is_after_death {
+            return;
+        }
+        if let What::Started { server } = &record.what {
+            self.lists.remove(server);
+        } else if let What::Shown { server, state } = &mut record.what {
+            let is_dead = |list: &List| {
+                let term = |at: usize| entries.get(list.items[at]).term;
+                let falls = || {
+                    (1..list.items.len()).contains(&list.fresh)
+                        && term(list.fresh) < term(list.fresh - 1)
+                };
+                !self.tells_last && (self.is_lazy || is_open && !self.is_careless && falls())
+            };
+            self.lists.get_or_default(*server).cut(state, is_dead, entries);
+        }
+    }
 }
 
 impl List {
@@ -84,7 +108,7 @@ impl List {
         (self.from, self.has_placeholder) = (change.from, change.has_placeholder);
     }
 
-    fn cut(&mut self, state: &mut State, is_lazy: bool, entries: &Entries) {
+    fn cut(&mut self, state: &mut State, is_dead: impl Fn(&Self) -> bool, entries: &Entries) {
         let mut keep = self.live;
         if let Some(change) = &state.log {
             keep = keep.min(change.keep);
@@ -93,7 +117,7 @@ impl List {
         let (length, last) = (self.items.len(), state.last.or(self.last));
         let told =
             last.zip(self.from).and_then(|(last, from)| usize::try_from(last + 1 - from).ok());
-        let live = told.unwrap_or(if is_lazy { self.fresh } else { length }).min(length);
+        let live = told.unwrap_or(if is_dead(self) { self.fresh } else { length }).min(length);
         self.last = last.filter(|_| live < length);
         let is_same = std::mem::replace(&mut self.live, live) == live;
         if state.log.is_some() || !is_same {

@@ -95,7 +95,7 @@ impl<'a> Pair<'a> {
             trip.one.request.index > Some(0) && trip.one.request.index == trip.before.base
         };
         let matches = |trip: &Trip<'_>| {
-            let request = trip.one.request;
+            let request = &trip.one.request;
             request.index.is_some_and(|index| index <= 0) && trip.before.base <= Some(0)
                 || trip.held_term.is_some() && trip.held_term == request.index_term
         };

@@ -29,7 +29,7 @@ pub(super) struct Follower {
 }
 
 impl Follower {
-    pub fn send(&mut self, trip: usize, one: &Exchange<'_>, last: Option<i64>) {
+    pub fn send(&mut self, trip: usize, one: &Exchange, last: Option<i64>) {
         self.contact.sent = Some(trip);
         self.contact.missed += 1;
         if !is_blank(one) {

@@ -37,7 +37,7 @@ impl<'a> Sweep<'a> {
         }
     }
 
-    fn send(&mut self, one: &'a Exchange<'a>) {
+    fn send(&mut self, one: &'a Exchange) {
         let (from, to, number) =
             (self.position(one.from), self.position(one.to), self.story.trips.len());
         if one.is(Rpc::Vote) && self.watches[from].sight.role.is_none() {

@@ -83,7 +83,7 @@ pub(super) fn term_at(server: &ServerPicture, index: i64, entries: &Entries) -> 
 /// A request between two servers, with what both knew.
 #[expect(clippy::struct_excessive_bools, reason = "each fact is learned by itself")]
 pub(super) struct Trip<'a> {
-    pub one: &'a Exchange<'a>,
+    pub one: &'a Exchange,
     /// Whether no crash or partition was in its way when it left.
     pub is_reachable: bool,
     pub sender: Sight,
@@ -129,13 +129,13 @@ impl Trip<'_> {
     }
 }
 
-pub(super) fn is_heartbeat(one: &Exchange<'_>) -> bool {
+pub(super) fn is_heartbeat(one: &Exchange) -> bool {
     one.is(Rpc::Append) && one.request.count == Some(0) || is_blank(one)
 }
 
 /// Whether a request is a heartbeat that names no place in the log. Some programs send all their
 /// heartbeats so, and neither side gives the response a meaning.
-pub(super) fn is_blank(one: &Exchange<'_>) -> bool {
+pub(super) fn is_blank(one: &Exchange) -> bool {
     one.is(Rpc::Append) && one.request.count.unwrap_or(0) == 0 && one.request.index <= Some(0)
 }
 

@@ -33,7 +33,7 @@ struct Given {
 pub(super) struct Install<'a> {
     pub(super) record: usize,
     pub(super) index: i64,
-    pub(super) request: &'a Exchange<'a>,
+    pub(super) request: &'a Exchange,
 }
 
 impl<'a> Inquiry<'a> {

@@ -128,7 +128,7 @@ struct Lead<'a> {
     server: NodeId,
     term: Option<i64>,
     index: Option<i64>,
-    request: Option<&'a Exchange<'a>>,
+    request: Option<&'a Exchange>,
     /// The server's last step up to the record.
     step: Option<&'a Step>,
 }

@@ -117,8 +117,8 @@ impl Inquiry<'_> {
         })
     }
 
-    fn tell_request(exchange: &Exchange<'_>) -> Option<Statement> {
-        let (request, first) = (exchange.request, exchange.request.index.map(|prev| prev + 1));
+    fn tell_request(exchange: &Exchange) -> Option<Statement> {
+        let (request, first) = (&exchange.request, exchange.request.index.map(|prev| prev + 1));
         let (word, names) = match (request.rpc?, request.count.filter(|_| first.is_some())) {
             (Rpc::Vote | Rpc::PreVote, _) => (told::ASKS, ["lastLogIndex", "lastLogTerm"]),
             (Rpc::Snapshot, _) => (told::SENDS_SNAPSHOT, ["lastIncludedIndex", "lastIncludedTerm"]),

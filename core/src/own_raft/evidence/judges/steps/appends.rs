@@ -60,7 +60,7 @@ fn without_match(scene: &Scene<'_>, handled: &Handled<'_>) -> Option<WrongStep> 
 
 fn without_storing(scene: &Scene<'_>, handled: &Handled<'_>) -> Option<WrongStep> {
     let Handled { exchange, last, .. } = handled;
-    let (request, index) = (exchange.request, exchange.end()?);
+    let (request, index) = (&exchange.request, exchange.end()?);
     let shown = request.entries.as_deref().filter(|all| request.count == all.len().try_into().ok());
     let term = match (shown.and_then(<[_]>::last), scene.held_by_leader(request.term, index)) {
         (Some(entry), _) => scene.case.term_of(*entry),
@@ -105,7 +105,7 @@ fn refused(scene: &Scene<'_>, handled: &Handled<'_>) -> Option<WrongStep> {
 /// A log may be cut wherever the leader lacks the entry, such as at a conflicting `prevLogIndex`.
 fn removal(scene: &Scene<'_>, step: &Step) -> Option<WrongStep> {
     let Step { server, before, now, removed, .. } = *step;
-    let is_judged = scene.case.has_lives && before.first == now.first;
+    let is_judged = scene.case.traits.has_lives && before.first == now.first;
     let (index, entry) = removed.filter(|_| is_judged && step.keeps_leading().is_none())?;
     let (term, here) = (scene.case.term_of(entry)?, (now.at, server));
     let found = if Some(term) == now.term {
@@ -119,7 +119,7 @@ fn removal(scene: &Scene<'_>, step: &Step) -> Option<WrongStep> {
     } else if let Held::Term(new) = scene.held(server, Some(index)) {
         let (_, last) = scene.end(server).filter(|(last_term, _)| *last_term < new)?;
         WrongStep::new(here, words::CONFLICT_KEPT, &[("index", &index), ("last", &last)])
-    } else if scene.open(server).any(Exchange::is_from_leader) || scene.case.has_snapshots {
+    } else if scene.open(server).any(Exchange::is_from_leader) || scene.case.traits.has_snapshots {
         return None;
     } else {
         WrongStep::new(here, words::CUT_UNASKED, &[("index", &index)])
@@ -146,8 +146,8 @@ fn unelected(scene: &Scene<'_>, step: &Step) -> Option<WrongStep> {
     })
 }
 
-fn misstated(scene: &Scene<'_>, exchange: &Exchange<'_>) -> Option<WrongStep> {
-    let (server, request) = (exchange.from, exchange.request);
+fn misstated(scene: &Scene<'_>, exchange: &Exchange) -> Option<WrongStep> {
+    let (server, request) = (exchange.from, &exchange.request);
     let (index, term) = (request.index?, request.index_term?);
     let (word, own) = match scene.held(server, request.index) {
         _ if exchange.is(Rpc::Snapshot) => (words::BASE_MISSTATED, *scene.bases.get(&index)?),

@@ -27,7 +27,7 @@ pub(super) struct Commits(SortedMap<NodeId, Learned>);
 impl Commits {
     pub(super) fn see(&mut self, scene: &Scene<'_>, event: &Event<'_>, found: &mut Found) {
         if let Event::Received(exchange) = event {
-            let (learned, request) = (self.0.get_or_default(exchange.to), exchange.request);
+            let (learned, request) = (self.0.get_or_default(exchange.to), &exchange.request);
             if exchange.is(Rpc::Snapshot) {
                 learned.safe = learned.safe.max(request.index.unwrap_or(i64::MAX));
             }
@@ -56,8 +56,9 @@ impl Commits {
 fn lowered(scene: &Scene<'_>, step: &Step, (before, index): (i64, i64)) -> Option<WrongStep> {
     // Some programs count their commit index from the end of their snapshot.
     let first = step.now.first;
-    let is_compacted = scene.case.has_snapshots && (first.is_none() || step.before.first != first);
-    (scene.case.has_lives && before > 0 && !is_compacted).then(|| {
+    let is_compacted =
+        scene.case.traits.has_snapshots && (first.is_none() || step.before.first != first);
+    (scene.case.traits.has_lives && before > 0 && !is_compacted).then(|| {
         let facts = &[("before", &before as _), ("index", &index as _)];
         WrongStep::new((scene.at, step.server), words::COMMIT_BACK, facts)
     })
@@ -102,14 +103,13 @@ pub(super) fn reach(scene: &Scene<'_>, leader: NodeId, term: i64) -> Option<Vec<
 /// The same by the logs that the servers show, as far as it concerns one entry of the leader.
 fn reach_by_logs(scene: &Scene<'_>, term: i64, (index, old): (i64, i64)) -> Option<Vec<i64>> {
     let case = scene.case;
-    let has_only_states = case.exchanges.is_empty() && case.has_lives && case.run.servers >= 3;
     let of = |server| match scene.end(server) {
         Some((last_term, last)) if last_term == term => last,
         Some(_) if scene.held(server, Some(index)).may_be(Some(old)) => index,
         Some(_) => 0,
         None => i64::MAX,
     };
-    (has_only_states || scene.trust.logs).then(|| case.run.ids().map(of).collect())
+    (case.has_only_states() || scene.trust.logs).then(|| case.run.ids().map(of).collect())
 }
 
 /// The highest index that a majority reaches.

@@ -113,7 +113,7 @@ impl Disk {
     }
 
     /// A candidate may ask for votes before it has persisted its own.
-    fn leads(&mut self, scene: &Scene<'_>, exchange: &Exchange<'_>) -> Option<WrongStep> {
+    fn leads(&mut self, scene: &Scene<'_>, exchange: &Exchange) -> Option<WrongStep> {
         let term =
             scene.leads(exchange.from).filter(|term| exchange.request.term == Some(*term))?;
         let at = self.term.take()?;

@@ -87,7 +87,7 @@ impl WrongStep {
     }
 
     /// Names its request, whose term it has unless it has one already.
-    pub(super) fn of(mut self, case: &Case<'_>, exchange: &Exchange<'_>) -> Self {
+    pub(super) fn of(mut self, case: &Case<'_>, exchange: &Exchange) -> Self {
         if let What::Sent { message, .. } = case.run.records[exchange.sent].what {
             self.message = Some(message);
         }
@@ -121,7 +121,8 @@ impl Found {
         let (Self { mut steps, counts }, has_failed) = (self, case.run.has_failed());
         steps.retain_mut(|step| {
             step.count = counts[&step.duty.code];
-            !step.duty.is_hint || has_failed && step.count >= HINT_MIN
+            !case.predates_term(step.term)
+                && (!step.duty.is_hint || has_failed && step.count >= HINT_MIN)
         });
         sort_by_number(&mut steps, |step| step.record as u64);
         steps

@@ -45,7 +45,7 @@ pub(super) struct View {
 /// A request that a server is handling.
 #[derive(Clone)]
 pub(super) struct Handler<'a> {
-    pub(super) exchange: &'a Exchange<'a>,
+    pub(super) exchange: &'a Exchange,
     /// The state at its arrival, and each one since. The decision was made in one of them.
     pub(super) views: Vec<View>,
     /// Whether no other request was handled meanwhile.
@@ -56,7 +56,7 @@ pub(super) struct Handler<'a> {
 
 /// A request with its response.
 pub(super) struct Handled<'a> {
-    pub(super) exchange: &'a Exchange<'a>,
+    pub(super) exchange: &'a Exchange,
     pub(super) term: i64,
     pub(super) reply: Option<&'a Content>,
     pub(super) views: Vec<View>,
@@ -90,11 +90,11 @@ impl Handled<'_> {
 pub(super) struct Handlers<'a>(Vec<Handler<'a>>);
 
 impl<'a> Handlers<'a> {
-    pub(super) fn requests(&self) -> impl DoubleEndedIterator<Item = &'a Exchange<'a>> {
+    pub(super) fn requests(&self) -> impl DoubleEndedIterator<Item = &'a Exchange> {
         self.0.iter().map(|handler| handler.exchange)
     }
 
-    pub(super) fn begin(&mut self, exchange: &'a Exchange<'a>, view: View) {
+    pub(super) fn begin(&mut self, exchange: &'a Exchange, view: View) {
         if let Some(same) = self.0.iter_mut().find(|one| one.exchange.sent == exchange.sent) {
             same.copies += 1;
             return;
@@ -107,7 +107,7 @@ impl<'a> Handlers<'a> {
         self.0.push(Handler { exchange, views: vec![view], is_alone, copies: 1 });
     }
 
-    pub(super) fn show(&mut self, view: impl Fn(&Exchange<'_>) -> View) {
+    pub(super) fn show(&mut self, view: impl Fn(&Exchange) -> View) {
         for handler in self.0.iter_mut().filter(|handler| handler.views.len() < FOLLOWED) {
             handler.views.push(view(handler.exchange));
         }
@@ -115,7 +115,7 @@ impl<'a> Handlers<'a> {
 
     pub(super) fn end(
         &mut self,
-        exchange: &Exchange<'_>,
+        exchange: &Exchange,
         reply: Option<&'a Content>,
     ) -> Option<Handled<'a>> {
         let position = self.0.iter().position(|one| one.exchange.sent == exchange.sent)?;

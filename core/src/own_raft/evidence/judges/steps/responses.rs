@@ -23,7 +23,7 @@ const REMEMBERED: usize = 64;
 
 #[derive(Clone, Copy)]
 struct Response<'a> {
-    exchange: &'a Exchange<'a>,
+    exchange: &'a Exchange,
     term: Option<i64>,
     at: usize,
 }

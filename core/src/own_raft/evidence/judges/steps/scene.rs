@@ -15,10 +15,10 @@ pub(super) enum Event<'a> {
     Started(NodeId),
     Changed(Change<'a>),
     Persisted(NodeId),
-    Sent(&'a Exchange<'a>),
-    Received(&'a Exchange<'a>),
+    Sent(&'a Exchange),
+    Received(&'a Exchange),
     Handled(Handled<'a>),
-    Returned(&'a Exchange<'a>, Option<&'a Content>),
+    Returned(&'a Exchange, Option<&'a Content>),
 }
 
 /// A `state` line, with what it has overwritten.
@@ -80,7 +80,7 @@ impl<'a> Scene<'a> {
     }
 
     /// The requests that a server is handling, the oldest first.
-    pub(super) fn open(&self, server: NodeId) -> impl DoubleEndedIterator<Item = &'a Exchange<'a>> {
+    pub(super) fn open(&self, server: NodeId) -> impl DoubleEndedIterator<Item = &'a Exchange> {
         self.handlers.get(&server).into_iter().flat_map(Handlers::requests)
     }
 
@@ -124,7 +124,7 @@ impl<'a> Scene<'a> {
         }
     }
 
-    fn view(&self, exchange: &Exchange<'_>) -> View {
+    fn view(&self, exchange: &Exchange) -> View {
         View {
             now: self.servers.get(exchange.to).now,
             end: self.end(exchange.to),
@@ -159,10 +159,10 @@ impl<'a> Scene<'a> {
             self.begin(exchange);
             Some(Event::Received(exchange))
         } else if let What::Answered { reply, .. } = what {
-            let reply = reply.as_deref().or(exchange.response.map(|(_, reply)| reply));
+            let reply = reply.as_deref().or(self.case.reply(exchange));
             self.handlers.get_mut(&exchange.to)?.end(exchange, reply).map(Event::Handled)
         } else if let What::Returned { reply, .. } = what {
-            let reply = reply.as_deref().or(exchange.response.map(|(_, reply)| reply));
+            let reply = reply.as_deref().or(self.case.reply(exchange));
             self.prove(exchange, reply);
             Some(Event::Returned(exchange, reply))
         } else {
@@ -211,7 +211,7 @@ impl<'a> Scene<'a> {
         if before.first != now.first {
             let is_short = before.first.is_none() && now.commit > now.last;
             let is_wrong = is_short || now.first < state.base;
-            *is_misplaced = moves_down || self.case.has_snapshots && is_wrong;
+            *is_misplaced = moves_down || self.case.traits.has_snapshots && is_wrong;
         }
         if *is_misplaced {
             (step.now.first, step.now.last, step.removed) = (None, None, None);
@@ -219,8 +219,8 @@ impl<'a> Scene<'a> {
         step
     }
 
-    fn send(&mut self, exchange: &'a Exchange<'a>) {
-        let request = exchange.request;
+    fn send(&mut self, exchange: &'a Exchange) {
+        let request = &exchange.request;
         self.handlers.get_or_default(exchange.from);
         if let Some(term) = request.term.filter(|_| exchange.is_from_leader()) {
             self.leaders.entry(term).or_insert(exchange.from);
@@ -239,12 +239,12 @@ impl<'a> Scene<'a> {
         }
     }
 
-    fn begin(&mut self, exchange: &'a Exchange<'a>) {
+    fn begin(&mut self, exchange: &'a Exchange) {
         let view = self.view(exchange);
         self.handlers.get_or_default(exchange.to).begin(exchange, view);
     }
 
-    fn accept(&mut self, exchange: &Exchange<'_>) {
+    fn accept(&mut self, exchange: &Exchange) {
         if let Some(term) = exchange.request.term.filter(|_| exchange.is_from_leader()) {
             // A heartbeat of its own kind, without an index, checks nothing.
             let is_bare = exchange.request.index.is_none() && exchange.request.count.is_none();
@@ -255,7 +255,7 @@ impl<'a> Scene<'a> {
         }
     }
 
-    fn prove(&mut self, exchange: &Exchange<'_>, reply: Option<&Content>) {
+    fn prove(&mut self, exchange: &Exchange, reply: Option<&Content>) {
         let Some(term) = exchange.request.term.filter(|_| exchange.is_from_leader()) else {
             return;
         };

@@ -29,7 +29,7 @@ struct Confirmed {
 #[derive(Default)]
 pub(super) struct Snapshots<'a> {
     /// The latest request that has offered a server the snapshot up to an index.
-    offered: BTreeMap<(NodeId, i64), &'a Exchange<'a>>,
+    offered: BTreeMap<(NodeId, i64), &'a Exchange>,
     confirmed: SortedMap<(NodeId, NodeId), Confirmed>,
 }
 
@@ -60,8 +60,8 @@ impl<'a> Snapshots<'a> {
         }
     }
 
-    fn sent_again(&mut self, scene: &Scene<'_>, exchange: &Exchange<'_>) -> Option<WrongStep> {
-        let (link, request) = ((exchange.from, exchange.to), exchange.request);
+    fn sent_again(&mut self, scene: &Scene<'_>, exchange: &Exchange) -> Option<WrongStep> {
+        let (link, request) = ((exchange.from, exchange.to), &exchange.request);
         let &Confirmed { snapshot, first, count } = self.confirmed.get(&link)?;
         let wait = scene.case.ms(scene.at) - scene.case.ms(first);
         let is_again = exchange.is(Rpc::Snapshot) && snapshot == (request.term, request.index);
@@ -105,7 +105,7 @@ fn suffix(
     scene: &Scene<'_>,
     change: &Change<'_>,
     base: i64,
-    request: Option<&Exchange<'_>>,
+    request: Option<&Exchange>,
 ) -> Option<WrongStep> {
     let Step { server, before, now, removed, .. } = change.step;
     let (Held::Term(own), last) = (change.at_base, before.last?) else { return None };

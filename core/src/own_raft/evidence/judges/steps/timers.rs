@@ -42,9 +42,8 @@ pub(super) struct Timers {
 
 impl Timers {
     pub(super) fn see(&mut self, scene: &Scene<'_>, event: &Event<'_>, found: &mut Found) {
-        // The hunt pauses servers.
-        if !scene.trust.handlers || scene.case.run.is_hunt() || scene.case.run.clock != Clock::Exact
-        {
+        let has_pauses = scene.case.run.is_hunt() || scene.case.origin.is_live;
+        if !scene.trust.handlers || has_pauses || scene.case.run.clock != Clock::Exact {
             return;
         }
         let restarted = Some(scene.at);
@@ -73,7 +72,7 @@ impl Timers {
         }
     }
 
-    fn election(&mut self, scene: &Scene<'_>, exchange: &Exchange<'_>) -> Option<WrongStep> {
+    fn election(&mut self, scene: &Scene<'_>, exchange: &Exchange) -> Option<WrongStep> {
         let (case, server, term) = (scene.case, exchange.from, exchange.request.term);
         let timer =
             Some(self.of_servers.get_or_default(server)).filter(|timer| timer.term < term)?;

@@ -77,8 +77,8 @@ impl Trust {
             }
         }
         let Habits { terms, logs, votes, commits, .. } = habits;
-        let is_of_nodes = case.entries.asides.origin(case.run.first_line()).is_of_nodes;
-        let is_whole = case.has_lives && case.run.has_all_messages;
+        let is_of_nodes = case.origin.is_of_nodes;
+        let is_whole = case.traits.has_lives && case.run.has_all_messages;
         let handlers = is_whole && terms.yes > terms.no;
         let has_responses = |rpc| {
             case.has_all(rpc)
@@ -86,7 +86,7 @@ impl Trust {
         };
         Self {
             is_of_nodes,
-            states: is_whole || case.has_lives && case.shows(|state| state.log.is_some()),
+            states: is_whole || case.traits.has_lives && case.traits.has_logs,
             handlers,
             logs: handlers
                 && case.has_all(Rpc::Append)
@@ -96,7 +96,7 @@ impl Trust {
             commits: commits.yes >= commits.no && !habits.commits_beyond_empty_log,
             vote_responses: has_responses(Rpc::Vote),
             append_responses: has_responses(Rpc::Append),
-            disks: handlers && case.tells(|what| matches!(what, What::Persisted { .. })),
+            disks: handlers && case.traits.has_writes,
             has_pre_votes: case.exchanges.iter().any(|one| one.is(Rpc::PreVote)),
         }
     }
@@ -119,8 +119,8 @@ impl Habits {
             !self.has_entries && now.last.is_some() && now.commit > now.last;
     }
 
-    fn see_message(&mut self, case: &Case<'_>, what: &What, exchange: &Exchange<'_>) {
-        let (request, is_vote) = (exchange.request, exchange.is(Rpc::Vote));
+    fn see_message(&mut self, case: &Case<'_>, what: &What, exchange: &Exchange) {
+        let (request, is_vote) = (&exchange.request, exchange.is(Rpc::Vote));
         let server = if matches!(what, What::Sent { .. }) { exchange.from } else { exchange.to };
         let now = self.servers.get(server).now;
         let vote = now.vote.and_then(|vote| case.run.server(vote));

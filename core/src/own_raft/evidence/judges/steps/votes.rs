@@ -126,7 +126,7 @@ impl Votes {
     fn own_not_recorded(
         &self,
         scene: &Scene<'_>,
-        exchange: &Exchange<'_>,
+        exchange: &Exchange,
         term: i64,
     ) -> Option<WrongStep> {
         let (server, now) = (exchange.from, scene.servers.get(exchange.from).now);
@@ -178,7 +178,7 @@ impl Votes {
 }
 
 /// The end of a candidate's log by its request.
-fn claimed_end(exchange: &Exchange<'_>) -> Option<End> {
+fn claimed_end(exchange: &Exchange) -> Option<End> {
     Some((exchange.request.index_term?.max(0), exchange.request.index?))
 }
 
@@ -226,7 +226,7 @@ fn not_recorded(scene: &Scene<'_>, handled: &Handled<'_>) -> Option<WrongStep> {
     })
 }
 
-fn misstated(scene: &Scene<'_>, exchange: &Exchange<'_>) -> Option<WrongStep> {
+fn misstated(scene: &Scene<'_>, exchange: &Exchange) -> Option<WrongStep> {
     let now = scene.servers.get(exchange.from).now;
     let ((term, index), (own, last)) = (claimed_end(exchange)?, scene.end(exchange.from)?);
     let is_candidate = now.term == exchange.request.term && now.role == Some(Role::Candidate);
