@@ -35,6 +35,10 @@ mod driver;
 
 mod start;
 
+// Public for tests, which record simulated servers.
+#[doc(hidden)]
+pub mod watch;
+
 mod spelling;
 
 mod secret;
@@ -44,6 +48,8 @@ mod config;
 mod http;
 
 mod client;
+
+mod hub;
 
 mod command;
 

@@ -16,6 +16,9 @@ use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::time::{self, Instant};
 
+/// The reason for a silence if nothing listens at the address.
+pub const NOT_RUNNING: &str = "not running";
+
 /// Why a request has no response.
 #[derive(Debug)]
 pub struct Silence {
@@ -115,5 +118,5 @@ fn no_reply() -> Silence {
 
 fn reason(error: &io::Error) -> String {
     let is_down = error.kind() == io::ErrorKind::ConnectionRefused;
-    if is_down { "not running".to_owned() } else { error.to_string() }
+    if is_down { NOT_RUNNING.to_owned() } else { error.to_string() }
 }

@@ -3,14 +3,22 @@
 use super::children::{Children, Ended};
 use super::exit::{Exit, Failed, complain, say, say_lines};
 use super::{folder, process};
+use crate::client::remote::NOT_RUNNING;
 use crate::client::survey::{self, Survey};
 use crate::config::Config;
+use crate::hub::Tracing;
+use crate::hub::page::{self, Page};
+use crate::watch::TraceFile;
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{self, Instant};
 
 /// How long the addresses are held back for the first leader.
 const START_TIMEOUT: Duration = Duration::from_mins(1);
+
+/// The interval at which servers that others have started are asked whether they still run.
+const LOOK_AGAIN: Duration = Duration::from_secs(1);
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -24,18 +32,31 @@ pub struct Arguments {
     /// for clients. With 0, the system chooses [default: 7101]
     #[arg(long, value_name = "PORT")]
     port: Option<u16>,
+    /// The page that may watch the servers and call their store, with the link that is printed.
+    #[arg(long, value_name = "URL", default_value = page::USUAL)]
+    page: Page,
+    /// Writes what the servers do to this file, for `check` and the page.
+    #[arg(long, value_name = "FILE")]
+    trace: Option<PathBuf>,
 }
 
 pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let interruption = process::interruption()?;
     let _lock = folder::lock(&arguments.data)?;
-    let config = configuration(arguments)?;
+    let config = Arc::new(configuration(arguments)?);
+    process::log_to_stderr();
+    let trace = folder::trace(arguments.trace.as_deref(), &config, TraceFile::create)?;
+    let tracing = trace.map(|file| Tracing::start(&config, file));
+    let link = page::admit(&arguments.page, &config).await.map_err(|it| process::lacking(&it))?;
     let mut children = Children::start(&config, &arguments.data)?;
     let outcome = tokio::select! {
         () = interruption => Ok(Exit::Done),
-        failed = supervise(&config, &mut children) => Err(failed),
+        failed = supervise(&config, &mut children, &link) => Err(failed),
     };
     children.stop().await;
+    if let Some(tracing) = tracing {
+        tracing.finish().await;
+    }
     if outcome.is_ok() {
         say(&format!(
             "The servers have stopped. Their data stays in {}.",
@@ -46,7 +67,7 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
 }
 
 /// The configuration in the folder, which is written first if there is none.
-fn configuration(Arguments { servers, data, port }: &Arguments) -> Result<Config, Failed> {
+fn configuration(Arguments { servers, data, port, .. }: &Arguments) -> Result<Config, Failed> {
     let file = folder::file_in(data);
     let is_new = !file.exists();
     if is_new {
@@ -67,13 +88,19 @@ fn configuration(Arguments { servers, data, port }: &Arguments) -> Result<Config
 }
 
 /// Tells what the servers do, until they cannot go on.
-async fn supervise(config: &Config, children: &mut Children) -> Failed {
+async fn supervise(config: &Config, children: &mut Children, link: &str) -> Failed {
     match first_leader(config, children).await {
-        Ok(survey) => welcome(config, &survey),
+        Ok(survey) => welcome(config, &survey, link),
         Err(failed) => return failed,
     }
     while let Some(ended) = children.next_end().await {
         tell_end(config, &ended);
+    }
+    // Servers that were started again by hand may still be watched.
+    let is_down =
+        |(_, report): &(_, Result<_, String>)| report.as_ref().is_err_and(|it| it == NOT_RUNNING);
+    while !Survey::of(config, LOOK_AGAIN).await.0.iter().all(is_down) {
+        time::sleep(LOOK_AGAIN).await;
     }
     Exit::Unavailable.because("No server of this command is left.")
 }
@@ -112,7 +139,7 @@ async fn first_leader(config: &Config, children: &mut Children) -> Result<Survey
     }
 }
 
-fn welcome(config: &Config, survey: &Survey) {
+fn welcome(config: &Config, survey: &Survey, link: &str) {
     let rows = survey.0.iter().filter_map(|(server, report)| {
         let report = report.as_ref().ok()?;
         let (id, http) = (server.id.to_string(), format!("http://{}", server.http));
@@ -137,6 +164,14 @@ fn welcome(config: &Config, survey: &Survey) {
             say(&format!("  {client} status"));
         }
         None => say(&format!("There is no leader yet; `{client} status` shows the servers.")),
+    }
+    say("");
+    if let Some(why) = folder::unwatchable(config) {
+        say(&why);
+    } else {
+        let how = if link.starts_with(page::USUAL) { " (`npm --prefix www start`)" } else { "" };
+        say(&format!("Watch them in the page{how}. With this link, it can read and write:"));
+        say(&format!("  {link}"));
     }
     say("");
     let file = config.path.display();

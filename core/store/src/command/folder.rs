@@ -3,6 +3,7 @@
 use super::exit::{Exit, Failed};
 use crate::config::Config;
 use crate::secret::Secret;
+use crate::watch::{ID_MAX, TraceFile};
 use kvraft_core::kv::Word;
 use std::fmt::Write as _;
 use std::fs::{self, File, TryLockError};
@@ -95,4 +96,23 @@ fn free_ports(servers: u16, first: u16) -> Option<Vec<(u16, u16)>> {
 
 pub fn unusable(path: &Path, error: &io::Error) -> Failed {
     Exit::Unreadable.because(format!("{}: {error}", path.display()))
+}
+
+/// Opens the file of `--trace`, if there is one.
+pub fn trace(
+    path: Option<&Path>,
+    config: &Config,
+    open: fn(&Path) -> io::Result<TraceFile>,
+) -> Result<Option<TraceFile>, Failed> {
+    let Some(path) = path else { return Ok(None) };
+    if let Some(why) = unwatchable(config) {
+        return Err(Exit::Usage.because(why));
+    }
+    open(path).map(Some).map_err(|error| unusable(path, &error))
+}
+
+/// Why the servers can be neither traced nor watched; none if they can.
+pub fn unwatchable(config: &Config) -> Option<String> {
+    let id = config.servers.iter().map(|it| it.id).find(|id| id.0 > ID_MAX)?;
+    Some(format!("{id} cannot be traced or watched: a trace has the ids 1 to {ID_MAX}."))
 }

@@ -5,8 +5,11 @@ use super::listen::{self, Reach};
 use super::{folder, process};
 use crate::handle::Stop;
 use crate::http;
+use crate::watch::{self, TraceFile};
+use crate::watcher::Watcher;
 use kvraft_core::types::NodeId;
 use std::path::PathBuf;
+use std::thread::JoinHandle;
 use std::time::Duration;
 
 /// The time in which the last responses are written, after the server has stopped.
@@ -25,6 +28,9 @@ pub struct Arguments {
     /// Listens beyond loopback without a secret: every machine that reaches it can read and write.
     #[arg(long)]
     insecure: bool,
+    /// Adds what this server does to a trace. `check --join` judges the traces of all servers.
+    #[arg(long, value_name = "FILE")]
+    trace: Option<PathBuf>,
     /// Stops at the end of the standard input, which comes when `cluster` ends in any way.
     #[arg(long, hide = true)]
     supervised: bool,
@@ -43,7 +49,10 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let for_clients = listen::bind(&server.http_listen, &for_clients)?;
 
     process::log_to_stderr();
-    let handle = crate::start(config.options(server), for_peers, Vec::new())
+    let trace = folder::trace(arguments.trace.as_deref(), &config, TraceFile::append)?;
+    let (recorder, tracing) = trace.map(|file| watch::trace_server(server.id, file)).unzip();
+    let watchers = recorder.into_iter().map(|it| Box::new(it) as Box<dyn Watcher>).collect();
+    let handle = crate::start(config.options(server), for_peers, watchers)
         .map_err(|error| Exit::Unreadable.because(error.to_string()))?;
     let (id, data) = (server.id, server.data.display());
     log::info!(
@@ -68,6 +77,7 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
         never = http::serve(for_clients, handle.clone(), &config) => match never {},
     };
     tokio::time::sleep(FAREWELL).await;
+    drop(tracing.map(JoinHandle::join));
     match stop {
         Stop::Asked => log::info!("{id} has stopped"),
         Stop::Removed => log::info!("{id} was removed from the cluster, and has stopped"),

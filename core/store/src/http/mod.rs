@@ -7,6 +7,7 @@ pub mod kv;
 pub mod members;
 mod metrics;
 pub mod reply;
+pub mod watch;
 
 use crate::config::Config;
 use crate::handle::Handle;
@@ -20,6 +21,7 @@ use reply::{Refusal, Reply};
 use std::convert::Infallible;
 use std::sync::Arc;
 use tokio::net::TcpListener;
+use watch::Watchers;
 
 /// What all requests share.
 struct Front {
@@ -28,6 +30,7 @@ struct Front {
     connections: Connections,
     bodies: Bodies,
     counters: Counters,
+    watchers: Watchers,
 }
 
 /// Answers the requests of clients for as long as it is awaited.
@@ -38,6 +41,7 @@ pub async fn serve(listener: TcpListener, handle: Handle, config: &Config) -> In
         connections: Connections::new(config.idle_timeout),
         bodies: Bodies::new(config.idle_timeout),
         counters: Counters::default(),
+        watchers: Watchers::new(),
     });
     let shared = front.clone();
     front.connections.serve(listener, move |request| shared.clone().answer(request)).await
@@ -51,7 +55,7 @@ impl Front {
     }
 
     async fn route(&self, request: &mut Request<Incoming>) -> Result<Reply, Refusal> {
-        let Self { handle, guard, connections, bodies, counters } = self;
+        let Self { handle, guard, connections, bodies, counters, watchers } = self;
         guard.host(request.headers())?;
         guard.caller(request.headers())?;
         let is_read = matches!(*request.method(), Method::GET | Method::HEAD);
@@ -61,6 +65,9 @@ impl Front {
             }
             path if path.starts_with(members::PREFIX) => {
                 members::make(handle, members::of_member(bodies, request).await?).await
+            }
+            path if path.starts_with(watch::PREFIX) && request.method() == Method::GET => {
+                watchers.answer(handle, path).await
             }
             "/leader" => members::make(handle, members::of_leader(bodies, request).await?).await,
             "/status" | "/metrics" if !is_read => Err(Refusal::method("GET, HEAD")),

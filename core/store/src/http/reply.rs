@@ -2,8 +2,9 @@
 
 use crate::call::Trouble;
 use bytes::Bytes;
+use http_body_util::channel::{Channel, Sender};
 use http_body_util::combinators::BoxBody;
-use http_body_util::{Either, Full};
+use http_body_util::{BodyExt, Either, Full};
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::{Response, StatusCode};
 use serde_json::{Value, json};
@@ -38,6 +39,12 @@ pub fn content(kind: &'static str, body: impl Into<Bytes>) -> Reply {
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(kind));
     headers.extend(INERT.iter().cloned());
     reply
+}
+
+/// A response whose body is what is sent, piece by piece. Sending waits for the reader.
+pub fn stream(kind: &'static str) -> (Sender<Bytes>, Reply) {
+    let (sender, body) = Channel::new(1);
+    (sender, content(kind, "").map(|_| Either::Right(body.boxed())))
 }
 
 pub fn json(value: &Value) -> Reply {
