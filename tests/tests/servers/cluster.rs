@@ -102,6 +102,9 @@ fn a_cluster_is_started_used_stopped_and_started_again() {
     let again = Cluster { child: again.expect("it was built"), folder: &folder };
     wait_until("S2 is back", || !client("status").out.contains("down"));
     assert_eq!(ask(port, "GET /kv/x", &[], "").gist(), "200 12");
+    client("members remove 3").ok();
+    let hint = "Take it out of kvraft-data/cluster.toml.\n";
+    wait_until("the removal is told", || cluster.output().ends_with(hint));
     drop(again);
     assert_eq!(cluster.end("TERM"), Some(0));
 }
@@ -113,16 +116,21 @@ fn no_server_outlives_its_cluster() {
         let mut cluster = Cluster::start(&folder, &format!("--servers 2 --port 0 --data {data}"));
         assert!(cluster.output().contains(&format!("client --config {data}/cluster.toml status")));
         let servers = cluster.servers();
-        signal(servers[0].1, "STOP");
+        if name == "TERM" {
+            signal(servers[0].1, "STOP");
+        }
         cluster.end(name);
         wait_until("the servers end", || !servers.iter().any(|(_, process)| is_running(*process)));
     }
 }
 
 #[test]
-fn a_cluster_that_cannot_start_says_why() {
+fn a_new_cluster_skips_a_port_in_use_and_an_old_one_names_it() {
     let folder = Folder::new("no-start");
-    Cluster::start(&folder, "--servers 1 --port 0").end("TERM");
+    let taken = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    let port = taken.local_addr().expect("it is bound").port();
+    Cluster::start(&folder, &format!("--servers 1 --port {port}")).end("TERM");
+    assert!(!folder.read("kvraft-data/cluster.toml").contains(&format!(":{port}")));
     let held = hold_ports(&folder);
     let _other = TcpListener::bind(("127.0.0.1", held[1].number)).expect("it is held for us");
     folder.run("cluster").fails(69, &format!("127.0.0.1:{} is in use", held[1].number));

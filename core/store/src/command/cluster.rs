@@ -2,7 +2,7 @@
 
 use super::children::{Children, Ended};
 use super::exit::{Exit, Failed, complain, say, say_lines};
-use super::{folder, process};
+use super::{folder, process, serve};
 use crate::client::remote::NOT_RUNNING;
 use crate::client::survey::{self, Survey};
 use crate::config::Config;
@@ -159,7 +159,8 @@ fn welcome(config: &Config, survey: &Survey, link: &str) {
             let kill = if cfg!(windows) { "taskkill /f /pid" } else { "kill -9" };
             say("In another terminal, in this folder:");
             say(&format!("  {client} put x 1"));
-            say(&format!("  curl http://{}/kv/x", leader.http));
+            let bearer = config.secret.as_ref().map_or("", |_| "--oauth2-bearer SECRET ");
+            say(&format!("  curl {bearer}http://{}/kv/x", leader.http));
             say(&format!("  {kill} {}", report.process));
             say(&format!("  {client} status"));
         }
@@ -181,7 +182,12 @@ fn welcome(config: &Config, survey: &Survey, link: &str) {
 }
 
 fn tell_end(config: &Config, ended: &Ended) {
-    say(&ended.sentence());
-    let serve = folder::command_line("serve", config);
-    say(&format!("  To start it again: {serve} --id {}", ended.id.0));
+    let sentence = ended.sentence();
+    say(&sentence);
+    if sentence.ends_with(serve::REMOVED) {
+        say(&format!("  Take it out of {}.", config.path.display()));
+    } else {
+        let serve = folder::command_line("serve", config);
+        say(&format!("  To start it again: {serve} --id {}", ended.id.0));
+    }
 }

@@ -15,6 +15,9 @@ use std::time::Duration;
 /// The time in which the last responses are written, after the server has stopped.
 const FAREWELL: Duration = Duration::from_millis(50);
 
+/// The last words of a server that must not be started again.
+pub const REMOVED: &str = "was removed from the cluster, and has stopped";
+
 #[derive(clap::Args)]
 #[command(after_help = "The smallest configuration:\n\n  [[servers]]\n  id = 1\n  \
     raft = \"127.0.0.1:7101\"\n  http = \"127.0.0.1:7201\"\n  data = \"data/1\"")]
@@ -80,7 +83,7 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     drop(tracing.map(JoinHandle::join));
     match stop {
         Stop::Asked => log::info!("{id} has stopped"),
-        Stop::Removed => log::info!("{id} was removed from the cluster, and has stopped"),
+        Stop::Removed => log::info!("{id} {REMOVED}"),
         Stop::Failed(why) => return Err(Exit::Unreadable.because(why)),
     }
     Ok(Exit::Done)
