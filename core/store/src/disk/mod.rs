@@ -19,6 +19,9 @@ mod records;
 
 pub mod snapshots;
 
+#[cfg(test)]
+mod tests;
+
 use crate::codec::from_bytes;
 use crate::proposal::Proposal;
 use crate::random;

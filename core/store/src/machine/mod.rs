@@ -5,6 +5,9 @@ mod keys;
 
 mod sessions;
 
+#[cfg(test)]
+mod tests;
+
 use crate::call::{Call, Caller, Done, Trouble};
 use crate::codec::{put, take};
 use crate::members::Member;

@@ -13,6 +13,9 @@ mod listener;
 
 mod remote;
 
+#[cfg(test)]
+mod tests;
+
 pub use link::Link;
 pub use listener::listen;
 pub use local::Local;

@@ -1,0 +1,105 @@
+use super::*;
+use crate::call::Condition;
+use kvraft_core::kv::Answer;
+use kvraft_core::raft::Membership;
+use kvraft_core::rng::Rng;
+use kvraft_core::types::{EntryId, Term};
+
+/// A machine and the index of its last entry.
+#[derive(Default)]
+struct Applier(Machine, LogIndex);
+
+impl Applier {
+    fn write(&mut self, call: Call) -> Result<Done, Trouble> {
+        self.1 = self.1.next();
+        let payload = Payload::Command(Proposal::Write(Arc::new(call)));
+        self.0.apply(self.1, &payload).expect("a write has a result")
+    }
+
+    fn answer(&mut self, command: Command, condition: Condition) -> Answer {
+        self.write(Call::new(command).only_if(Some(condition))).expect("it has no caller").answer
+    }
+
+    fn snapshot(&self) -> Snapshot {
+        let membership = Arc::new(Membership::new(self.0.members.clone()));
+        Snapshot { last: EntryId::new(self.1, Term(1)), membership, data: self.0.clone().encode() }
+    }
+}
+
+fn append(key: &str) -> Command {
+    Command::Append { key: key.into(), value: "a".into() }
+}
+
+fn by(client: u64, number: u64) -> Call {
+    Call::new(append("x")).by(Some(Caller { client, number }))
+}
+
+#[test]
+fn the_version_of_a_deleted_key_never_comes_back() {
+    let (mut one, delete) = (Applier::default(), Command::Delete { key: "x".into() });
+    assert_eq!(one.answer(append("x"), Condition::Exists), Answer::WrongVersion { actual: 0 });
+    assert_eq!(one.answer(append("x"), Condition::Version(0)), Answer::WrongVersion { actual: 0 });
+    assert_eq!(one.answer(append("x"), Condition::Missing), Answer::Ok);
+    assert_eq!(one.answer(delete.clone(), Condition::Missing), Answer::WrongVersion { actual: 3 });
+    assert_eq!(one.answer(delete, Condition::Version(3)), Answer::Ok);
+    assert_eq!(one.answer(append("x"), Condition::Missing), Answer::Ok);
+    assert_eq!(one.answer(append("x"), Condition::Version(3)), Answer::WrongVersion { actual: 6 });
+    let read = one.0.read(&Call::new(Command::get("x")), one.1);
+    assert_eq!((read.answer, read.version), (Answer::Value("a".into()), 6));
+    assert_eq!(one.0.session_count(), 0);
+}
+
+#[test]
+fn a_retry_gets_the_first_result_also_after_a_snapshot() {
+    let mut one = Applier::default();
+    let call = by(u64::MAX, 5).only_if(Some(Condition::Missing));
+    let first = one.write(call.clone());
+    assert_eq!(first, Ok(Done::new(Answer::Ok, 1, LogIndex(1))));
+    one.0 = Machine::decode(&one.snapshot()).expect("it is whole");
+    assert_eq!(one.write(call), first);
+    assert_eq!(one.write(by(u64::MAX, 4)), Err(Trouble::Outdated));
+    assert_eq!(one.0.keys.get(&"x".into()), Some(("a".into(), 1)));
+}
+
+#[test]
+fn a_write_whose_session_was_removed_is_not_executed_again() {
+    let mut one = Applier::default();
+    for call in [by(0, 2), by(1, 2), by(0, 3)] {
+        one.write(call).expect("it is new");
+    }
+    for client in 2..=SESSIONS_MAX as u64 {
+        one.1 = one.1.next();
+        let done = Done::new(Answer::Ok, 0, one.1);
+        one.0.sessions.remember(Caller { client, number: 1 }, done, SESSIONS_MAX);
+    }
+    assert_eq!(one.write(by(1, 2)), Err(Trouble::Forgotten));
+    assert_eq!(one.write(by(0, 3)).map(|done| done.version), Ok(3));
+    assert!(one.write(by(u64::MAX, 1)).is_ok());
+    assert_eq!(one.0.session_count(), SESSIONS_MAX);
+}
+
+#[test]
+fn a_snapshot_has_the_state_of_its_moment() {
+    for seed in 0..5 {
+        let (mut one, mut rng) = (Applier::default(), Rng::new(seed));
+        for voters in [[1, 2], [2, 3]] {
+            let membership = Arc::new(Membership::new(voters.map(NodeId)));
+            one.0.apply(LogIndex::ZERO, &Payload::Membership(membership));
+        }
+        let member = Arc::new(Member::new(NodeId(3), "c:1", "c:2"));
+        one.0.apply(LogIndex::ZERO, &Payload::Command(Proposal::Addresses(member)));
+        for number in 1..300 {
+            let key = rng.below(50).to_string();
+            let command =
+                if rng.chance(200) { Command::Delete { key: key.into() } } else { append(&key) };
+            let caller = rng.chance(500).then(|| Caller { client: rng.below(9), number });
+            one.write(Call::new(command).by(caller)).expect("it is new");
+        }
+        let (copy, mut snapshot) = (one.0.clone(), one.snapshot());
+        one.write(by(99, 1)).expect("it is new");
+        assert!(Machine::decode(&snapshot).as_ref() == Some(&copy) && copy != one.0, "seed {seed}");
+        assert_eq!(copy.removed, [NodeId(1)].into());
+        snapshot.data = snapshot.data[..snapshot.data.len() - 1].into();
+        assert!(Machine::decode(&snapshot).is_none(), "seed {seed}");
+    }
+}
