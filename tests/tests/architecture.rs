@@ -100,7 +100,7 @@ const PACKAGES: [(&str, &[&str]); 7] = [
     ("core", &["kvraft-core", "kvraft-store"]),
     ("core/cli", &["kvraft-core", "kvraft-store"]),
     ("core/store", &["kvraft-core"]),
-    ("core/benches/peers", &["kvraft-core"]),
+    ("core/benches/peers", &["kvraft-core", "kvraft-store"]),
     ("tests", &["kvraft-core", "kvraft-lab", "kvraft-store"]),
     ("wasm", &["kvraft-core", "kvraft-tests"]),
     ("wasm/bind", &[]),

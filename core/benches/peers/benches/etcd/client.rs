@@ -1,0 +1,125 @@
+//! One connection of the load, to either store. Both go through hyper: ours by HTTP/1.1, etcd by
+//! gRPC over HTTP/2, which is what its own clients use. Its JSON gateway would cost it a
+//! translation and a second request for each call.
+
+use bytes::Bytes;
+use http_body_util::{BodyExt, Full};
+use hyper::client::conn::{http1, http2};
+use hyper::header::{CONTENT_TYPE, HOST, TE};
+use hyper::{Method, Request};
+use hyper_util::rt::{TokioExecutor, TokioIo};
+use std::net::SocketAddr;
+use tokio::net::TcpStream;
+
+pub type Outcome<T> = Result<T, Box<dyn std::error::Error + Send + Sync>>;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum System {
+    Ours,
+    Etcd,
+}
+
+pub enum Client {
+    Http(http1::SendRequest<Full<Bytes>>),
+    Grpc(http2::SendRequest<Full<Bytes>>),
+}
+
+impl Client {
+    pub async fn connect(system: System, address: SocketAddr) -> Outcome<Self> {
+        let stream = TcpStream::connect(address).await?;
+        stream.set_nodelay(true)?;
+        let stream = TokioIo::new(stream);
+        Ok(if system == System::Ours {
+            let (sender, connection) = http1::handshake(stream).await?;
+            tokio::spawn(connection);
+            Self::Http(sender)
+        } else {
+            let (sender, connection) = http2::handshake(TokioExecutor::new(), stream).await?;
+            tokio::spawn(connection);
+            Self::Grpc(sender)
+        })
+    }
+
+    pub async fn put(&mut self, key: &str, value: &Bytes) -> Outcome<()> {
+        match self {
+            Self::Http(sender) => http(sender, Method::PUT, &format!("/kv/{key}"), value).await?,
+            Self::Grpc(sender) => grpc(sender, PUT, &[key.as_bytes(), value]).await?,
+        };
+        Ok(())
+    }
+
+    /// A linearizable read, which is what both do by default. The key must have this value.
+    pub async fn get(&mut self, key: &str, value: &Bytes) -> Outcome<()> {
+        let body = match self {
+            Self::Http(sender) => {
+                http(sender, Method::GET, &format!("/kv/{key}"), &Bytes::new()).await?
+            }
+            Self::Grpc(sender) => grpc(sender, RANGE, &[key.as_bytes()]).await?,
+        };
+        let has_value = body.windows(value.len()).rev().any(|part| part == value);
+        if has_value { Ok(()) } else { Err(format!("{key} has another value").into()) }
+    }
+}
+
+const PUT: &str = "http://localhost/etcdserverpb.KV/Put";
+const RANGE: &str = "http://localhost/etcdserverpb.KV/Range";
+
+/// Whether the server at this address says that it is leader.
+pub async fn leads(system: System, address: SocketAddr) -> Outcome<bool> {
+    let (mut sender, connection) =
+        http1::handshake(TokioIo::new(TcpStream::connect(address).await?)).await?;
+    tokio::spawn(connection);
+    let line = match system {
+        System::Ours => "kvraft_is_leader 1",
+        System::Etcd => "etcd_server_is_leader 1",
+    };
+    let metrics = http(&mut sender, Method::GET, "/metrics", &Bytes::new()).await?;
+    Ok(String::from_utf8_lossy(&metrics).lines().any(|one| one == line))
+}
+
+async fn http(
+    sender: &mut http1::SendRequest<Full<Bytes>>,
+    method: Method,
+    path: &str,
+    body: &Bytes,
+) -> Outcome<Bytes> {
+    let request = Request::builder().method(method).uri(path).header(HOST, "localhost");
+    sender.ready().await?;
+    let response = sender.send_request(request.body(Full::new(body.clone()))?).await?;
+    let status = response.status();
+    let body = response.into_body().collect().await?.to_bytes();
+    if status.is_success() { Ok(body) } else { Err(format!("{status}: {body:?}").into()) }
+}
+
+/// Calls a method whose request has these bytes in its fields 1, 2, and so on.
+async fn grpc(
+    sender: &mut http2::SendRequest<Full<Bytes>>,
+    method: &'static str,
+    fields: &[&[u8]],
+) -> Outcome<Bytes> {
+    let mut message = vec![0; 5];
+    for (number, field) in (1..).zip(fields) {
+        message.push(number << 3 | 2);
+        let mut length = field.len();
+        while length >= 0x80 {
+            message.push(length.to_le_bytes()[0] | 0x80);
+            length >>= 7;
+        }
+        message.push(length.to_le_bytes()[0]);
+        message.extend_from_slice(field);
+    }
+    let length = u32::try_from(message.len() - 5)?;
+    message[1..5].copy_from_slice(&length.to_be_bytes());
+    let request = Request::post(hyper::Uri::from_static(method))
+        .header(CONTENT_TYPE, "application/grpc")
+        .header(TE, "trailers");
+    sender.ready().await?;
+    let response = sender.send_request(request.body(Full::from(message))?).await?;
+    let (head, body) = response.into_parts();
+    let body = body.collect().await?;
+    let trailers = body.trailers().unwrap_or(&head.headers);
+    if trailers.get("grpc-status").is_none_or(|status| status != "0") {
+        return Err(format!("{trailers:?}").into());
+    }
+    Ok(body.to_bytes())
+}
