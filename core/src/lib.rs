@@ -46,4 +46,4 @@ pub mod course;
 #[cfg(feature = "json")]
 mod own_raft;
 #[cfg(feature = "json")]
-pub use own_raft::{evidence, hunt, node};
+pub use own_raft::{evidence, hunt, live, node};

@@ -11,11 +11,11 @@ const GROUPS: [(&str, &str); 4] = [
     ("support", "canon encoding hash rng sentence sorted table tape"),
     ("lab", "challenge check console document event_text export history scenario session sim"),
     ("search", "model nemesis shrink"),
-    ("own_raft", "evidence hunt node"),
+    ("own_raft", "evidence hunt live node"),
 ];
 
 /// Each module of the core, with the modules that it may name. All arrows point up this list.
-const ARROWS: [(&str, &[&str]); 28] = [
+const ARROWS: [(&str, &[&str]); 29] = [
     ("types", &[]),
     ("sentence", &[]),
     ("encoding", &[]),
@@ -62,6 +62,7 @@ const ARROWS: [(&str, &[&str]); 28] = [
     ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check"]),
     ("hunt", &["sentence", "check", "evidence", "course"]),
     ("node", &["types", "sentence", "rng", "raft", "kv", "evidence", "course", "hunt"]),
+    ("live", &["types", "sentence", "kv", "sim", "console", "scenario", "evidence", "hunt"]),
 ];
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only

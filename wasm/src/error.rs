@@ -95,7 +95,7 @@ impl LabError {
         Self::new("bad-options", Sentence::new("The {what} cannot be read: {reason}.", facts))
     }
 
-    fn at_column(mut self, column: usize) -> Self {
+    pub(crate) fn at_column(mut self, column: usize) -> Self {
         self.0.column = u32::try_from(column).ok();
         self
     }

@@ -22,6 +22,8 @@ pub mod history_file;
 #[cfg(feature = "tools")]
 pub mod hunt;
 pub mod life;
+#[cfg(feature = "tools")]
+pub mod live;
 #[cfg(feature = "manual")]
 pub mod manual;
 #[cfg(feature = "tools")]

@@ -1,5 +1,5 @@
 //! Checks of somebody else's Raft. `evidence` judges its traces and logs; `hunt` has what all hunts
-//! share; `node` runs it as a program. The tap, which traces a Go lab, is in `core/cli/tap`.
+//! share; `node` runs it as a program; `live` lets a person drive it. The tap, which traces a Go lab, is in `core/cli/tap`.
 
 /// Declares words as constants, and a list of them all.
 macro_rules! words {
@@ -13,4 +13,5 @@ macro_rules! words {
 
 pub mod evidence;
 pub mod hunt;
+pub mod live;
 pub mod node;

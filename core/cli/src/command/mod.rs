@@ -15,6 +15,7 @@ mod gallery;
 mod history;
 mod input;
 mod lab;
+mod live;
 mod merge;
 mod node;
 mod notes;

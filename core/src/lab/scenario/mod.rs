@@ -18,6 +18,8 @@ pub(crate) use condition::Scene;
 pub use condition::{Condition, MESSAGES, RoleName};
 #[cfg(feature = "json")]
 pub use json::{FormatError, LinkError, Problem, VERSION, challenge_schema, schema};
+#[cfg(feature = "json")]
+pub(crate) use json::{pack, unpack};
 pub(crate) use script::Script;
 pub use script::{Told, Trouble, Verdict};
 

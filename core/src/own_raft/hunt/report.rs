@@ -12,9 +12,10 @@ const SAID_MAX: usize = 20;
 /// The kinds of findings after which a run cannot go on.
 const STALLS: [&str; 5] = ["deadlock", "panic", "exit", "endless-loop", "endless-output"];
 
-/// Explains any run of a file. Unlike [`Evidence::report`], it knows what a hunt writes into a run.
+/// Explains any run of a file. Unlike [`Evidence::report`], it knows what a hunt or a live cluster writes
+/// into a run.
 pub fn report(file: &Evidence, run: &TestRun, review: &Review) -> Report {
-    if !run.is_hunt() {
+    if !run.is_hunt() && !file.is_live(run) {
         return file.report(run, review);
     }
     let marks = Mark::in_file(file, run, &["\"finding\""]);

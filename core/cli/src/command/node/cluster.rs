@@ -60,9 +60,14 @@ impl<'a> Cluster<'a> {
             .iter()
             .any(|text| Some(text.code) == code)
         {
-            self.nodes.clear();
+            self.clear();
         }
         run
+    }
+
+    /// Ends all nodes. New ones are started when they are needed.
+    pub fn clear(&mut self) {
+        self.nodes.clear();
     }
 
     /// Ends all nodes, and returns the end of each one's stderr.

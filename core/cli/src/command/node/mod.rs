@@ -3,6 +3,7 @@
 mod bag;
 mod cluster;
 mod hunt;
+mod live;
 mod module;
 mod process;
 mod report;
@@ -10,6 +11,7 @@ mod search;
 mod shrink;
 
 use super::explore::{bug_id, duration, seeds};
+use super::live::Wanted;
 use super::skip::Skip;
 use super::{printable, say, say_verbatim, unreadable};
 use cluster::Launcher;
@@ -35,6 +37,7 @@ use std::time::Duration;
 /// be started or the trace cannot be written.
 #[derive(clap::Args)]
 #[command(group = clap::ArgGroup::new("task").required(true))]
+#[command(mut_group("by-hand", |group| group.conflicts_with_all(["test", "hunt", "shrink", "only", "among_ours", "starter", "list", "serve"])))]
 #[expect(clippy::struct_excessive_bools, reason = "they are flags")]
 pub struct Arguments {
     /// Your program with its arguments, or a `.wasm` module. Put `--` before it if it has options.
@@ -70,6 +73,8 @@ pub struct Arguments {
     /// Run your program only as S0, and our Raft as all other servers.
     #[arg(long)]
     among_ours: bool,
+    #[command(flatten)]
+    by_hand: Wanted,
     #[command(flatten)]
     skip: Skip,
     /// The file for the trace of the run that failed, or else of one with a note, or else of the last.
@@ -157,7 +162,13 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     } else if arguments.serve {
         serve(&arguments.bug)
     } else {
-        let run = if arguments.hunt { hunt::run } else { search::run };
+        let run = if arguments.by_hand.is_given() {
+            live::run
+        } else if arguments.hunt {
+            hunt::run
+        } else {
+            search::run
+        };
         launcher(arguments).and_then(|launch| run(arguments, &*launch))
     };
     result.unwrap_or_else(|error| unreadable(&error))

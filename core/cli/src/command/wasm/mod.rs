@@ -1,12 +1,14 @@
 //! `kvraft-lab wasm`: somebody's own Go tests as WebAssembly, with seeds that repeat.
 
 mod hunt;
+mod live;
 mod shrink;
 mod suite;
 mod ticket;
 
 use super::explore::{duration, seeds};
 use super::findings::{Findings, Reported, Setting};
+use super::live::Wanted;
 use super::notes::Notes;
 use super::skip::Skip;
 use super::wasi::{Limits, Stop};
@@ -23,6 +25,7 @@ use std::process::ExitCode;
 use std::thread;
 use std::time::{Duration, Instant};
 use suite::{Suite, Trial};
+pub use ticket::hash;
 use ticket::{SEED_MAX, Ticket};
 
 /// The exit code for a run without a result.
@@ -39,6 +42,8 @@ const OUTPUT_MAX: usize = 128 << 20;
 /// for each kind of finding, and then exits with 1.
 #[derive(clap::Args)]
 #[command(group = ArgGroup::new("shrinking").args(["shrink", "hunt"]).multiple(true))]
+#[command(mut_group("by-hand", |group| group.conflicts_with_all(["tests", "hunt", "faults", "replay", "shrink", "list"])))]
+#[command(mut_arg("live", |live| live.conflicts_with("seed")))]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command")]
 pub struct Arguments {
     /// The file that `go run kvraft-tap.go -wasm` has built; `kvraft-lab tap` prints that program.
@@ -65,6 +70,8 @@ pub struct Arguments {
     /// trace.
     #[arg(long, value_name = "RUN", conflicts_with_all = ["tests", "seeds", "seed"])]
     replay: Option<String>,
+    #[command(flatten)]
+    by_hand: Wanted,
     #[command(flatten)]
     skip: Skip,
     /// Switch off the losses, delays, cuts and crashes that the failure does not need.
@@ -118,6 +125,9 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         memory: MEMORY_MAX,
         output: OUTPUT_MAX,
     };
+    if arguments.by_hand.is_given() {
+        return live::run(arguments, &suite, limits).unwrap_or_else(|error| unreadable(&error));
+    }
     match plan(arguments, &suite) {
         Ok(plan) if arguments.list => {
             say_lines(&plan.tests);

@@ -13,7 +13,7 @@ use serde_json::Value;
 use std::path::Path;
 
 pub struct Suite {
-    program: Program,
+    pub program: Program,
     pub hash: u32,
     /// The names of the tests, in the order of the source.
     pub tests: Vec<String>,

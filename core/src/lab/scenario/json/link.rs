@@ -11,7 +11,6 @@ use super::read;
 use crate::hash::fingerprint;
 use crate::scenario::{Scenario, Step, Trigger};
 use crate::sentence::{self, Fact, Facts, Sentence};
-use crate::types::Tick;
 use serde_json::{Value, json};
 use std::fmt;
 
@@ -189,21 +188,32 @@ pub(super) fn encode(scenario: &Scenario) -> String {
     if timed {
         header.steps.clear();
     }
-    let header = header.to_json().to_string();
+    let steps = scenario.steps.iter().filter(|_| timed).filter_map(|step| {
+        let Trigger::At { tick, after } = step.trigger else { return None };
+        Some((tick.0, after, step.lines.clone()))
+    });
+    pack(&header.to_json(), steps)
+}
+
+/// Writes a header, and steps in the order of their times: each with its time, its place within that
+/// time, and its lines.
+pub(crate) fn pack(
+    header: &Value,
+    steps: impl Iterator<Item = (u64, Option<u64>, Vec<String>)>,
+) -> String {
+    let header = header.to_string();
     let mut body = Vec::new();
     number(&mut body, header.len() as u64);
     body.extend(header.as_bytes());
-    let mut last = Tick(0);
-    for step in scenario.steps.iter().filter(|_| timed) {
-        if let Trigger::At { tick, after } = step.trigger {
-            number(&mut body, tick.since(last) << 1 | u64::from(after.is_some()));
-            if let Some(after) = after {
-                number(&mut body, after);
-            }
-            last = tick;
+    let mut last = 0;
+    for (time, after, lines) in steps {
+        number(&mut body, time.saturating_sub(last) << 1 | u64::from(after.is_some()));
+        if let Some(after) = after {
+            number(&mut body, after);
         }
-        number(&mut body, step.lines.len() as u64);
-        for line in &step.lines {
+        last = time;
+        number(&mut body, lines.len() as u64);
+        for line in &lines {
             write_line(&mut body, line);
         }
     }
@@ -219,6 +229,17 @@ fn is_timed(step: &Step) -> bool {
 }
 
 pub(super) fn decode(text: &str) -> Result<Scenario, LinkError> {
+    let (mut header, steps) = unpack(text)?;
+    if let Value::Object(map) = &mut header
+        && !steps.is_empty()
+    {
+        map.insert("steps".to_owned(), Value::Array(steps));
+    }
+    read::read_value(&header).map_err(LinkError::Format)
+}
+
+/// The header and the steps that were packed. A step has the members `at`, `after` and `do`.
+pub(crate) fn unpack(text: &str) -> Result<(Value, Vec<Value>), LinkError> {
     let bytes = from_base64(text)?;
     let [version, low, high, body @ ..] = bytes.as_slice() else { return Err(LinkError::Damaged) };
     if *version != VERSION {
@@ -227,14 +248,7 @@ pub(super) fn decode(text: &str) -> Result<Scenario, LinkError> {
     if !fingerprint(&body).to_le_bytes().starts_with(&[*low, *high]) {
         return Err(LinkError::Damaged);
     }
-    let mut file = Reader { bytes: body }.file().ok_or(LinkError::Damaged)?;
-    let (header, steps) = (&mut file.0, file.1);
-    if let Value::Object(map) = header
-        && !steps.is_empty()
-    {
-        map.insert("steps".to_owned(), Value::Array(steps));
-    }
-    read::read_value(header).map_err(LinkError::Format)
+    Reader { bytes: body }.file().ok_or(LinkError::Damaged)
 }
 
 fn write_line(bytes: &mut Vec<u8>, line: &str) {

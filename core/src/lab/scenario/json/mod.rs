@@ -31,6 +31,7 @@ mod write;
 pub use error::{FormatError, Problem};
 pub use format::VERSION;
 pub use link::LinkError;
+pub(crate) use link::{pack, unpack};
 
 use super::Scenario;
 use serde_json::Value;

@@ -169,7 +169,12 @@ fn call(world: &mut NodeWorld<'_>, order: Order<'_>) -> Done {
         let (server, text) = (server(world, order.get("s"))?, valid(order.get("text").text())?);
         refuse_if(!world.is_up(server), "down")?;
         refuse_if(world.memory(server).is_paused, "paused")?;
-        return refuse_if(world.offer(server, &text, None)?.is_none(), "not-leader");
+        refuse_if(!world.is_leader(server), "not-leader")?;
+        if world.offer(server, &text, None)?.is_none() {
+            let text = format!("S{server} is leader, but gave no `index` for the command.");
+            world.trace.object(world.now, "say", &json!({ "s": server, "text": text }));
+        }
+        return Ok(());
     }
     let client = valid(order.get("client").below(CLIENTS))?;
     let op = valid(order.get("op").choice(&["put", "append", "get"]))?;
