@@ -134,6 +134,9 @@ func (l *lab) hookRaft(p *pkg) bool {
 	markPoints(p) // Its edits come first, so that they are outside any block that others add.
 	handlers, locks := "", 0
 	for _, fn := range p.functions() {
+		if among(" Raft.GetState Raft.Start Raft.CondInstallSnapshot Raft.Snapshot ", fn.name) {
+			fn.prepend("defer kvrafttap.Visit(" + fn.self + ")()")
+		}
 		switch fn.name + " " + fn.signature() {
 		case "Raft.GetState >int,bool":
 			fn.wrap("CALL; kvrafttap.GetState(self, RESULTS)")
@@ -156,7 +159,7 @@ func (l *lab) hookRaft(p *pkg) bool {
 	maker.tail += fmt.Sprintf("var kvrafttapSource = kvrafttap.Source{Raft: (*Raft)(nil), Roles: []interface{}{%s}, Handlers: []string{%s}, Start: %q, Locks: %v, Conditional: %v,"+
 		" Writes: %#v, Measured: %#v}\n",
 		roleConstants(p), handlers, start.place(start.FuncDecl), locks > 0, l.isConditional(), lockedWrites(p), measuredSlices(p))
-	maker.wrap("life := kvrafttap.Begin(kvrafttapSource, ARGS); CALL; life.Made(r0)")
+	maker.wrap("done := kvrafttap.Starting(true, ARGS); life := kvrafttap.Begin(kvrafttapSource, ARGS); CALL; life.Made(r0); done(r0)")
 	return true
 }
 

@@ -36,10 +36,11 @@ func (l *lab) hookHunt() {
 	if fn := l.raft.function("Make"); fn != nil && (l.isConditional() || !l.raft.isConditional()) {
 		offer(fn, "Make", "Make")
 	}
-	for _, name := range []string{"StartKVServer", "MakeClerk"} {
-		if l.target != l.raft {
+	if l.target != l.raft {
+		for _, name := range []string{"StartKVServer", "MakeClerk"} {
 			offer(l.target.function(name), name, name)
 		}
+		l.target.function("StartKVServer").wrap("done := kvrafttap.Starting(false, ARGS); CALL; done(RESULTS)")
 	}
 	for _, p := range l.packages {
 		for _, fn := range p.functions() {
@@ -189,8 +190,9 @@ func (l *lab) huntingTest(imported string) string {
 	hasSnapshots = hasSnapshots && asked
 	return fmt.Sprintf(`
 import (kvrafttesting "testing"; kvrafthunt %q)
-func %s(t *kvrafttesting.T) {
-	kvrafthunt.Main(t, kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
+func %s(t *kvrafttesting.T) { kvrafthunt.Main(t) }
+func init() {
+	kvrafthunt.Describe(kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
 }
 `, imported+"/hunt", huntTest, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, l.isConditional(), forgiving || !hasSnapshots,
 		l.target.function("random_handles") != nil, l.needsNumbers())

@@ -2,7 +2,7 @@
  * The live cluster in a module of the tap: orders go in, and lines of trace come out. `core/cli/src/command/wasi/live.rs`
  * gives the same answers, to the byte.
  */
-import { Process, type Compiled, type Stop } from './wasi.ts';
+import { Process, type Compiled, type Setup, type Stop } from './wasi.ts';
 import { exportsName } from './wasm-sections.ts';
 
 /** The export that does each order but the first. */
@@ -11,8 +11,8 @@ const OBEY = 'kvraft_order';
 /** False for a module of an older tap, and for a lab that has no hunt. */
 export const hasLiveCluster = (bytes: Uint8Array<ArrayBuffer>): boolean => exportsName(bytes, OBEY);
 
-/** The seed and the variables of a first order, which are those of a run of the hunt; or else why it is refused. */
-function settingsOf(order: string): { seed: number; environment: string[] } | 'bad-order' | 'cannot' {
+/** The setup for a first order, which is that of a run of its test; or else why it is refused. */
+function settingsOf(order: string): Pick<Setup, 'seed' | 'arguments' | 'environment'> | 'bad-order' | 'no-such-run' {
   let members: Record<string, unknown>;
   try {
     members = { ...(JSON.parse(order) as object) };
@@ -25,9 +25,10 @@ function settingsOf(order: string): { seed: number; environment: string[] } | 'b
   if (members['do'] !== 'begin' || typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0) return 'bad-order';
   if (only !== undefined && !(Array.isArray(only) && only.every(isText))) return 'bad-order';
   if (faults !== undefined && !isText(faults)) return 'bad-order';
-  if (test !== 'Hunt') return 'cannot';
+  if (!isText(test) || !/^[\p{L}\p{N}_]+$/u.test(test)) return 'no-such-run';
   const environment = [`KVRAFT_SEED=${seed}`, `KVRAFT_OFF=${only === undefined ? '' : `!${only.join(',')}`}`];
-  return { seed, environment: faults === undefined ? environment : [...environment, `KVRAFT_FAULTS=${faults}`] };
+  if (faults !== undefined) environment.push(`KVRAFT_FAULTS=${faults}`);
+  return { seed, arguments: ['raft.test', `-test.run=^${test === 'Hunt' ? 'TestKvrafttapHunt' : test}$`], environment };
 }
 
 /** One live run. The module runs only during an order. */
@@ -57,11 +58,10 @@ export class LiveModule {
 
   #begin(text: string): string {
     const settings = settingsOf(text);
-    if (typeof settings === 'string') return `{"now":0,"refused":"${settings}"}\n`;
+    if (typeof settings === 'string') return this.#refuse(settings);
     try {
       this.#process = new Process(this.#compiled, {
         ...settings,
-        arguments: ['raft.test', '-test.run=^TestKvrafttapHunt$'],
         outputMax: this.#outputMax,
         waitsForInput: true,
         write: (bytes) => (this.#output += this.#decoder.decode(bytes, { stream: true })),
@@ -71,9 +71,18 @@ export class LiveModule {
       return this.#end('');
     }
     const answer = this.#call(this.#process, '_start', text);
-    if (answer.startsWith('{"now":0,"refused"')) this.#process = undefined;
+    const [, refusal] = /\{"now":0,"refused":"([a-z-]+)"\}\n$/.exec(answer.slice(-64)) ?? [];
+    if (refusal !== undefined) return this.#refuse(refusal);
+    // Go finds no test of that name, and is content.
+    if (this.stop?.why === 'exited' && this.stop.detail === '0' && answer.startsWith('{"now":')) return this.#refuse('no-such-run');
     // The module cannot write this itself: a run that is taken over must do just what it did when it was found.
     return answer.startsWith('{"t":') ? `{"live":true,${answer.slice(1)}` : answer;
+  }
+
+  /** Another first order may follow. */
+  #refuse(why: string): string {
+    [this.#process, this.#now, this.#hasEnded, this.stop] = [undefined, 0, false, undefined];
+    return `{"now":0,"refused":"${why}"}\n`;
   }
 
   #call(process: Process, name: string, order: string): string {

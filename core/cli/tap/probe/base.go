@@ -26,6 +26,9 @@ func Snapshot(index int) (done func()) {
 	if untraced {
 		return func() {}
 	}
+	if l := presentLegacy(); l != nil {
+		l.Saved = index
+	}
 	s := ownTrail()
 	s.snapshot = index
 	return func() { s.snapshot = 0 }

@@ -45,6 +45,7 @@ type Life struct {
 	guard          *guard
 	sends          sends    // guarded by mu
 	reader         *routine // of its apply channel; guarded by mu
+	legacy         *Legacy
 }
 
 const (
@@ -117,6 +118,9 @@ func nameOf(clientEnd any) any { return clientEnd.(interface{ TappedName() any }
 
 // Connect is called by Network.Connect.
 func Connect(network, name, target any) {
+	if network != any(hunter) {
+		StopTester()
+	}
 	mu.Lock()
 	defer mu.Unlock()
 	if clusters[network] == nil {
@@ -166,6 +170,7 @@ func DeleteServer(network, name any) {
 
 // Kill is called by Raft.Kill.
 func Kill(raft any) {
+	StopTester()
 	mu.Lock()
 	defer mu.Unlock()
 	ownerOf(raft).crash()
@@ -175,11 +180,18 @@ func (life *Life) crash() {
 	if life.alive() {
 		atomic.StoreInt32(&life.ended, crashed)
 		life.cluster.write(life.event("crash"))
+		life.legacy.end(life)
 	}
 }
 
 // Cleanup is called when the tester begins to shut the cluster down, which is no part of the run.
 func Cleanup() {
+	StopTester()
+	StopTracing()
+}
+
+// StopTracing ends what the trace tells of the servers.
+func StopTracing() {
 	mu.Lock()
 	defer mu.Unlock()
 	current.over = true
@@ -243,6 +255,7 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 		life.number = before.number + 1
 	}
 	c.servers[me] = life
+	presentLegacy().begin(life)
 	c.write(life.event("start"))
 	for _, e := range life.ends {
 		e.owner = life

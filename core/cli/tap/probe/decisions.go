@@ -175,6 +175,7 @@ func running(server int) *Life {
 
 // SkipsCut is asked before the tester isolates a server.
 func SkipsCut(server int) bool {
+	StopTester()
 	mu.Lock()
 	defer mu.Unlock()
 	return running(server) != nil && !decide(nextPosition(cutServer, server, 0)+cutServer, "cut", line{}.number("s", server))
@@ -182,6 +183,7 @@ func SkipsCut(server int) bool {
 
 // SkipsPartition is asked before the tester partitions the servers. A partition with an empty side heals the network.
 func SkipsPartition(one, other []int) bool {
+	StopTester()
 	mu.Lock()
 	defer mu.Unlock()
 	return len(one) > 0 && len(other) > 0 && !decide(nextPosition(cutServer, nobody, 0)+cutServer, "cut", nil)
@@ -189,6 +191,7 @@ func SkipsPartition(one, other []int) bool {
 
 // SkipsCrash is asked before the tester crashes a server.
 func SkipsCrash(server int) bool {
+	StopTester()
 	mu.Lock()
 	defer mu.Unlock()
 	life := running(server)
@@ -197,6 +200,7 @@ func SkipsCrash(server int) bool {
 
 // SkipsStart is asked before the tester starts a server, which crashes it first if it is up.
 func SkipsStart(server int) bool {
+	StopTester()
 	mu.Lock()
 	defer mu.Unlock()
 	life := running(server)

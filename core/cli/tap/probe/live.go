@@ -22,10 +22,30 @@ func GoLive(s Schedule) {
 	if schedule = s; !trace.opened {
 		trace.test = "Live"
 	}
+	if current.unseen != nil {
+		write(current.unseen)
+	}
 	for _, each := range current.calls {
-		write(each.line())
+		if write(each.line()); !each.returned {
+			earlierCalls = append(earlierCalls, each)
+		}
 	}
 	current.calls = nil
+}
+
+// The calls that were under way when the run became live. Guarded by mu.
+var earlierCalls []*call
+
+// IsCalling returns whether such a call of this client has not returned.
+func IsCalling(client int) bool {
+	mu.Lock()
+	defer mu.Unlock()
+	for _, each := range earlierCalls {
+		if each.client == client && !each.returned {
+			return true
+		}
+	}
+	return false
 }
 
 // Written returns the bytes of the trace so far.
@@ -48,7 +68,7 @@ func DoesNotLead(server int) bool {
 
 // scheduled adds to the line of a send or an answer when the message is due. The caller holds mu.
 func (m *Message) scheduled(l line, isResponse bool) line {
-	if schedule == nil || m.isLost {
+	if schedule == nil || m.isLost || m.isOfTest {
 		return l
 	}
 	due, client := schedule(m.end, m.number, isResponse)
@@ -67,6 +87,14 @@ func (m *Message) Lose() {
 	defer mu.Unlock()
 	m.isLost = true
 	m.cluster.write(m.event("lost", m.sender))
+}
+
+// arriveFromTest is called when the course's network ends a call after a take-over.
+func (m *Message) arriveFromTest() {
+	if m.sender != nil && !m.sender.alive() {
+		m.Lose()
+	}
+	hunter.Woke()
 }
 
 // Copy sends a request with these arguments a second time, under a number of its own.

@@ -20,6 +20,7 @@ type Message struct {
 	position int      // its link, and its number on that link
 	answered line     // the response as the handler left it
 	isLost   bool     // whether nobody waits for its response, and the trace needs no more word of that
+	isOfTest bool     // whether the course's network carries it
 	// In a live run: when the request is due, and later the response.
 	Due time.Duration
 }
@@ -55,6 +56,9 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	r.beginCall(m)
 	ok := call(method+"#"+strconv.Itoa(m.number), args, reply)
 	r.endCall(ok)
+	if schedule != nil && m.isOfTest {
+		m.arriveFromTest()
+	}
 	m.sender.stopIfFrozen()
 	kind, fields := "lost", line(nil)
 	if ok {
@@ -121,7 +125,7 @@ func send(clientEnd any, method string, args, reply any, caller site) (m *Messag
 		from = e.owner.server
 	}
 	m.position = nextPosition(lostRequest, from, to)
-	if hunter == nil {
+	if m.isOfTest = hunter == nil; m.isOfTest {
 		messages[sent] = m
 	}
 	c.replies.set(reply, nil)
@@ -155,7 +159,10 @@ func (m *Message) Handle(handler func([]reflect.Value) []reflect.Value, in []ref
 	life := ownerOf(in[0].Interface())
 	// Some networks call the handler in the sender's goroutine.
 	defer setLabels(presentLabels())
-	r := (&routine{team: PresentTeam()}).enter()
+	r := (&routine{team: teamFor(in[0])}).enter()
+	if schedule != nil {
+		hunter.Woke()
+	}
 	if life != nil {
 		r.trail = &Trail{request: m}
 	}

@@ -33,6 +33,7 @@ func Start(raft, command any, index, term int, accepted bool) {
 func CondInstallSnapshot(raft any, term, index int, snapshot []byte, accepted bool) {
 	if life := ownerOf(raft); life != nil && accepted && life.view.source.Conditional {
 		life.cluster.lockAndWrite(life.event("apply").number("index", index).truth("snapshot", true))
+		life.legacy.apply(index, true)
 	}
 	if hunter != nil && accepted {
 		hunter.Installed(index)
@@ -110,9 +111,11 @@ func Took(channel, message any) {
 	if index, valid := indexOf("Snapshot"); valid {
 		if !life.view.source.Conditional {
 			write(life.event("apply").number("index", index).truth("snapshot", true))
+			life.legacy.apply(index, true)
 		}
 	} else if index, valid := indexOf("Command"); valid && v.FieldByName("Command").IsValid() {
 		write(life.event("apply").number("index", index).command(v.FieldByName("Command").Interface()))
+		life.legacy.apply(index, false)
 	}
 }
 
@@ -150,6 +153,10 @@ func Operation(clerk any, method string, args ...any) func(results ...any) {
 	this.what = fmt.Sprint(op, args)
 	if c.clerks == nil || c.over || inOperation || test == "" && before != nil && !before.returned && before.what == this.what {
 		return func(...any) {}
+	}
+	if isStoppedTester() {
+		mu.Unlock()
+		select {}
 	}
 	if op != "put" && op != "append" && (op != "get" || len(args) > 1) {
 		c.missWrites("the test gives PutAppend the operation "+shorten(method), test)

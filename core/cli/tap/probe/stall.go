@@ -85,6 +85,7 @@ func (g *guard) show(members line, unlock site, trail *Trail) {
 func watch() {
 	for began := time.Now(); ; {
 		time.Sleep(watchInterval)
+		StopTester()
 		mu.Lock()
 		for _, life := range current.servers {
 			if life.alive() && life.guard != nil && !trace.closed {

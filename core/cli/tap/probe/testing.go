@@ -51,8 +51,12 @@ func observe(t *testing.T, test func(*testing.T)) {
 	mu.Lock()
 	trace.began = time.Now()
 	mu.Unlock()
+	if hasHeir = TheHeir != nil; hasHeir {
+		TheHeir.Expect()
+	}
 	go watch()
 	defer func() {
+		StopTester()
 		if problem := recover(); problem != nil {
 			panic(problem) // The trace of a panic is completed from outside, in whichever goroutine it happens.
 		}
@@ -97,6 +101,7 @@ func Complain(a ...any) string { return Complainf("%s", strings.TrimSuffix(fmt.S
 
 // Complainf formats and remembers the arguments of t.Fatalf.
 func Complainf(format string, a ...any) string {
+	StopTester()
 	text := fmt.Sprintf(format, a...)
 	mu.Lock()
 	defer mu.Unlock()

@@ -6,6 +6,8 @@ use serde_json::{Value, json};
 
 /// The export that does each order but the first.
 const OBEY: &str = "kvraft_order";
+/// The test that plays a run of the hunt, or a live run that takes over none.
+const HUNT: &str = "TestKvrafttapHunt";
 
 /// One live run. The module runs only during an order.
 pub struct LiveModule<'a> {
@@ -46,7 +48,7 @@ impl<'a> LiveModule<'a> {
     fn begin(&mut self, text: &str) -> String {
         let setup = match setup_of(text, self.limits) {
             Ok(setup) => setup,
-            Err(refusal) => return format!("{{\"now\":0,\"refused\":\"{refusal}\"}}\n"),
+            Err(refusal) => return self.refuse(refusal),
         };
         let mut process = match self.program.start(setup) {
             Ok(process) => process,
@@ -57,14 +59,26 @@ impl<'a> LiveModule<'a> {
         };
         process.store.data_mut().waits_for_input = true;
         let mut answer = self.call(process, "_start", text);
-        if answer.starts_with("{\"now\":0,\"refused\"") {
-            self.process = None;
-        } else if answer.starts_with("{\"t\":") {
+        let last = answer.lines().next_back().unwrap_or_default();
+        if let Some(rest) = last.strip_prefix("{\"now\":0,\"refused\":\"") {
+            return self.refuse(rest.trim_end_matches(['"', '}']));
+        }
+        // Go finds no test of that name, and is content.
+        if self.stop == Some(Stop::Exited(0)) && answer.starts_with("{\"now\":") {
+            return self.refuse("no-such-run");
+        }
+        if answer.starts_with("{\"t\":") {
             // The module cannot write this itself: a run that is taken over must do just what it
             // did when it was found.
             answer.insert_str(1, "\"live\":true,");
         }
         answer
+    }
+
+    /// Another first order may follow.
+    fn refuse(&mut self, why: &str) -> String {
+        (self.process, self.now, self.has_ended, self.stop) = (None, 0, false, None);
+        format!("{{\"now\":0,\"refused\":\"{why}\"}}\n")
     }
 
     fn call(&mut self, mut process: Process, name: &str, order: &str) -> String {
@@ -95,12 +109,16 @@ impl<'a> LiveModule<'a> {
     }
 }
 
+fn is_name(test: &str) -> bool {
+    !test.is_empty() && test.chars().all(|c| c.is_alphanumeric() || c == '_')
+}
+
 fn time_of(line: &str) -> Option<u64> {
     let rest = line.strip_prefix("{\"now\":").or(line.strip_prefix("{\"t\":"))?;
     rest.split([',', '}']).next()?.parse().ok()
 }
 
-/// The setup for a first order, which is that of a run of the hunt; or else why it is refused.
+/// The setup for a first order, which is that of a run of its test; or else why it is refused.
 fn setup_of(order: &str, limits: Limits) -> Result<Setup, &'static str> {
     const BAD: &str = "bad-order";
     let order: Value = serde_json::from_str(order).map_err(|_| BAD)?;
@@ -110,13 +128,16 @@ fn setup_of(order: &str, limits: Limits) -> Result<Setup, &'static str> {
         serde_json::from_value(order["only"].clone()).map_err(|_| BAD)?;
     let faults: Option<String> =
         serde_json::from_value(order["faults"].clone()).map_err(|_| BAD)?;
-    if !order["test"].is_null() && order["test"] != "Hunt" {
-        return Err("cannot");
-    }
+    let test = match &order["test"] {
+        Value::String(name) if name == "Hunt" => HUNT,
+        Value::String(name) if is_name(name) => name,
+        Value::Null => HUNT,
+        _ => return Err("no-such-run"),
+    };
     let off = only.map(|faults| format!("!{}", faults.join(","))).unwrap_or_default();
     let mut environment = vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")];
     environment.extend(faults.map(|faults| format!("KVRAFT_FAULTS={faults}")));
-    let arguments = ["raft.test", "-test.run=^TestKvrafttapHunt$"].map(str::to_owned).to_vec();
+    let arguments = vec!["raft.test".to_owned(), format!("-test.run=^{test}$")];
     Ok(Setup { arguments, environment, seed, limits })
 }
 

@@ -30,13 +30,17 @@ const firstClient, serverLimit = 5, 7
 
 // newActor returns an actor, and runs its first goroutine. The caller is a goroutine of the hunt, which needs no team.
 func (w *world) newActor(number, life int, first func(*actor)) *actor {
-	a := &actor{number: number, life: life, diceSlot: -1, sending: map[string]int{}}
-	d := w.diceFor(number, life, 0)
-	a.team, a.lag = probe.NewTeam(), time.Duration(1+d.below(50000))
-	w.actors[a.team] = a
+	a := w.actorOf(probe.NewTeam(), number, life)
 	a.team.Join()
 	go first(a)
 	(*probe.Team)(nil).Join()
+	return a
+}
+
+func (w *world) actorOf(team *probe.Team, number, life int) *actor {
+	d := w.diceFor(number, life, 0)
+	a := &actor{number: number, life: life, team: team, lag: time.Duration(1 + d.below(50000)), diceSlot: -1, sending: map[string]int{}}
+	w.actors[team] = a
 	return a
 }
 

@@ -5,8 +5,11 @@ package hunt
 // The calls that the tap adds to a lab only for the hunt. In a test they do nothing.
 
 import (
+	"cmp"
 	"fmt"
 	"time"
+
+	"kvraft-tap/probe"
 )
 
 // The share of the places in the source at which one run pauses. To pause often at a few finds the races at those.
@@ -79,7 +82,13 @@ func Woke() {
 // AfterFunc replaces time.AfterFunc, whose goroutine would belong to nobody.
 func AfterFunc(d time.Duration, do func()) *time.Timer {
 	w := hunted
-	if w == nil {
+	if team := probe.PresentTeam(); w == nil && team != nil {
+		return time.AfterFunc(d, func() {
+			team.Join() // The test may be taken over.
+			Woke()
+			do()
+		})
+	} else if w == nil {
 		return time.AfterFunc(d, do)
 	}
 	a := w.enter()
@@ -96,6 +105,7 @@ func AfterFunc(d time.Duration, do func()) *time.Timer {
 // Exit is called with the argument of os.Exit.
 func Exit(code int) int {
 	if w := hunted; w != nil {
+		probe.StopTester()
 		w.Exits(fmt.Sprintf("os.Exit(%d)", code))
 	}
 	return code
@@ -106,7 +116,7 @@ func IsOn() bool { return hunted != nil }
 
 // CallByName replaces the method by which a Clerk calls a server since 2025.
 func CallByName(name, method string, args, reply any) bool {
-	a := hunted.enter()
+	a := cmp.Or(hunted.enter(), hunted.guest)
 	mu.Unlock()
 	for s := 0; a != nil && s < len(a.ends); s++ {
 		if name == serverName(s) {

@@ -38,6 +38,9 @@ func Offer(name string, function any) bool {
 	return true
 }
 
+// Describe is called once by the package of the tests.
+func Describe(edition Edition) { lab.Edition = edition }
+
 func (l *seam) hasService() bool { return l.offered["StartKVServer"].IsValid() }
 
 func (l *seam) prepare() error {

@@ -8,6 +8,8 @@ package hunt
 import (
 	"reflect"
 	"slices"
+
+	"kvraft-tap/probe"
 )
 
 type layers struct {
@@ -34,6 +36,9 @@ func (w *world) suspect(problem *finding) {
 
 func (w *world) Took(channel, message any) {
 	if w.store == nil {
+		if w.guest != nil && probe.PresentTeam() == nil {
+			w.replaceReader(channel, message)
+		}
 		return
 	}
 	a := w.enter()

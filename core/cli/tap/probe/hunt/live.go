@@ -19,6 +19,7 @@ const (
 	// The conductor wakes at the end of a microsecond, which is the unit of the trace.
 	endOfInstant = us - 1
 	liveLimit    = 12 * time.Hour
+	never        = 1000 * time.Hour
 )
 
 // live is what a run has once a person makes its faults.
@@ -48,7 +49,6 @@ func (w *world) beginLive() {
 // prepareTakeOver is called in every run of a module, so that a run which is taken over is until then the run that was
 // found. To move a timer that is already set leaves no mark.
 func (w *world) prepareTakeOver() {
-	const never = 1000 * time.Hour
 	w.takenOver, w.takeOverTimer = make(chan struct{}), time.AfterFunc(never, w.takeOver)
 	if from, isGiven := w.opening.duration("from", 0, liveLimit); isGiven {
 		w.takeOverTimer.Reset(max(from, ms) + endOfInstant)
@@ -59,7 +59,6 @@ func (w *world) prepareTakeOver() {
 func (w *world) takeOver() {
 	w.resume(nil)
 	w.pass(w.now())
-	w.tell(nil, step{Step: "live"}, "From here on, the faults are made by hand.")
 	var cuts [subjects][serverLimit]int
 	for from, a := range w.servers {
 		for _, l := range a.ends {
@@ -69,10 +68,15 @@ func (w *world) takeOver() {
 		}
 	}
 	w.cuts, w.splitBy, w.side, w.plan, w.isCalm = cuts, nil, [serverLimit]bool{}, plan{}, false
-	w.goLive()
-	w.relink()
 	close(w.takenOver)
 	w.takenOver = nil
+	w.handOver()
+}
+
+func (w *world) handOver() {
+	w.tell(nil, step{Step: "live"}, "From here on, the faults are made by hand.")
+	w.goLive()
+	w.relink()
 	w.pass(w.now())
 	w.conduct()
 }
@@ -94,7 +98,8 @@ func (w *world) obey() {
 	o, refusal := readOrder(), badOrder
 	if until, isGiven := o.duration("until", 0, 1<<62); isGiven && o.is("do", `"run"`) {
 		refusal = done
-		for written := probe.Written(); w.now().Truncate(us) < until && !(o.is("step", "true") && probe.Written() > written); {
+		isStep, written := o.is("step", "true"), probe.Written()
+		for w.now().Truncate(us) < until && !(isStep && probe.Written() > written) {
 			w.tick()
 		}
 	} else if refusal = w.do(o); refusal == done {

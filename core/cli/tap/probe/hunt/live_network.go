@@ -67,7 +67,7 @@ func (w *world) fateOf(l *link, message int, isResponse bool) (time.Duration, bo
 
 // schedule cannot take mu, and need not: WebAssembly has one thread, and routes change only while all else is idle.
 func (w *world) schedule(end any, message int, isResponse bool) (due time.Duration, client int) {
-	l := end.(*link)
+	l := w.linkOf(end)
 	takes, _ := w.fateOf(l, message, isResponse)
 	if client = -1; l.from.isClient {
 		client = l.from.client()

@@ -233,7 +233,7 @@ func (w *world) callByHand(o liveOrder) refusal {
 		return badOrder
 	}
 	at := slices.IndexFunc(w.store.clients, func(c *client) bool { return c.client() == number })
-	if at >= 0 && w.store.clients[at].isBusy() {
+	if at >= 0 && w.store.clients[at].isBusy() || probe.IsCalling(number) {
 		return "busy"
 	}
 	kind := map[string]string{"put": "Put", "append": "Append", "get": "Get"}[o.text("op")]

@@ -39,8 +39,7 @@ type order struct {
 }
 
 // Main plays the orders on the standard input. A host of WebAssembly gives one by variables, as it does for a test.
-func Main(t *testing.T, edition Edition) {
-	lab.Edition = edition
+func Main(t *testing.T) {
 	runtime.GOMAXPROCS(1)
 	debug.SetMaxStack(16 << 20)
 	var opening liveOrder

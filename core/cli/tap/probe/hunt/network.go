@@ -34,8 +34,9 @@ type network struct {
 	requests int
 }
 
-// A link is the name of a ClientEnd.
+// A link is a ClientEnd.
 type link struct {
+	name      any // the link itself, unless a test has made the end
 	from      *actor
 	to        int
 	clientEnd reflect.Value
@@ -71,6 +72,7 @@ func (w *world) connect(a *actor) {
 	for to := range w.servers {
 		d := w.diceFor(a.number, to, 1, 1)
 		l := &link{from: a, to: to, latency: 100*us + d.upTo(400*us)}
+		l.name = l
 		l.clientEnd = lab.offered["End"].Call([]reflect.Value{reflect.ValueOf(l)})[0]
 		if a.ends = append(a.ends, l); w.isTraced() {
 			probe.Connect(w, l, to)
@@ -88,7 +90,7 @@ func (w *world) isCut(l *link) bool {
 func (w *world) relink() {
 	for s := 0; w.isTraced() && s < len(w.servers); s++ {
 		for _, l := range w.servers[s].ends {
-			probe.Enable(w, l, !w.isCut(l))
+			probe.Enable(w, l.name, !w.isCut(l))
 		}
 	}
 	w.abandonCalls()
@@ -106,8 +108,8 @@ func (w *world) abandonCalls() {
 }
 
 func (w *world) Call(end any, method string, args, reply any, traced *probe.Message) bool {
-	l, ok := end.(*link)
-	if !ok {
+	l := w.linkOf(end)
+	if l == nil {
 		return false
 	}
 	w.resume(l.from)
@@ -116,12 +118,12 @@ func (w *world) Call(end any, method string, args, reply any, traced *probe.Mess
 	w.depart(x)
 	x.args = w.copyOf(reflect.ValueOf(args))
 	response := w.carry(x)
-	if ok = response.IsValid(); ok {
+	if response.IsValid() {
 		w.stopIfDead(l.from)
 		w.copyInto(reflect.ValueOf(reply), response)
 	}
 	w.stopIfDead(l.from)
-	return ok
+	return response.IsValid()
 }
 
 // carry returns the handler's reply, or no value if the call has failed.

@@ -97,11 +97,8 @@ func (w *world) boot(a *actor) {
 	}
 	a.services = []reflect.Value{reflect.ValueOf(a.raft)}
 	for _, result := range results {
-		if result.Kind() != reflect.Slice {
-			a.services = append(a.services, reflect.ValueOf(result.Interface()))
-		}
-		for i := 0; result.Kind() == reflect.Slice && i < result.Len(); i++ {
-			a.services = append(a.services, reflect.ValueOf(result.Index(i).Interface()))
+		for _, service := range probe.Flattened([]any{result.Interface()}) {
+			a.services = append(a.services, reflect.ValueOf(service))
 		}
 	}
 	close(a.made)

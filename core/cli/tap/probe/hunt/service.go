@@ -8,6 +8,7 @@ import (
 	"bytes"
 	"encoding/gob"
 	"fmt"
+	"reflect"
 	"strconv"
 
 	"kvraft-tap/probe"
@@ -54,14 +55,18 @@ func (w *world) serve(a *actor) {
 		if Woke(); w.isTraced() {
 			probe.Took(a.applyCh.Interface(), message.Interface())
 		}
-		w.resume(a)
-		if m := readApplied(message); m.isSnapshot {
-			w.serveSnapshot(a, m)
-		} else if m.isCommand {
-			w.serveCommand(a, m)
-		}
-		mu.Unlock()
+		w.serveMessage(a, message)
 	}
+}
+
+func (w *world) serveMessage(a *actor, message reflect.Value) {
+	w.resume(a)
+	if m := readApplied(message); m.isSnapshot {
+		w.serveSnapshot(a, m)
+	} else if m.isCommand {
+		w.serveCommand(a, m)
+	}
+	mu.Unlock()
 }
 
 // callRaft releases mu while a method of Raft runs.
@@ -82,7 +87,11 @@ func (w *world) serveSnapshot(a *actor, m applied) {
 			}
 		})
 	}
-	switch index := indexIn(m.data); {
+	index := indexIn(m.data)
+	if index < 0 && w.guest != nil && len(m.data) > 0 {
+		index = m.index // The test's service has written it.
+	}
+	switch {
 	case !accepts, len(m.data) == 0 && m.index <= 0:
 	case index != m.index:
 		has := "bytes that the service has not written"

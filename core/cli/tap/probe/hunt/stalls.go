@@ -71,7 +71,8 @@ func (w *world) blameLock() bool {
 		return false
 	}
 	for _, each := range waits {
-		if each.holder.By != each.waiter.By {
+		// A lock that was taken in a test has no holder.
+		if each.holder.By != each.waiter.By && (each.holder.By != nil || w.guest == nil) {
 			w.giveUp("servers share a lock, which one of them held when it crashed")
 			return true
 		}

@@ -24,6 +24,7 @@ type world struct {
 	report
 	network
 	ledger
+	inheritance
 	store    *store // nil unless the key/value lab is hunted
 	isOff    func(number int) bool
 	turns    map[int]int
@@ -43,11 +44,15 @@ type world struct {
 	takeOverTimer *time.Timer
 }
 
-func newWorld(o order) *world {
-	w := &world{
+func emptyWorld(o order) *world {
+	return &world{
 		order: o, turns: map[int]int{}, began: time.Now(), actors: map[*probe.Team]*actor{}, waits: map[*wait]bool{},
 		spinning: map[string]bool{}, calmed: make(chan struct{}), over: make(chan struct{}), ledger: newLedger(),
 	}
+}
+
+func newWorld(o order) *world {
+	w := emptyWorld(o)
 	hunted = w
 	probe.BeginHunt(w, o.Seed, o.Detail)
 	return w
@@ -78,6 +83,11 @@ func (w *world) run() {
 		w.giveUp(err.Error())
 	}
 	mu.Unlock()
+	w.finish()
+}
+
+// finish waits for the end of the run, and writes it.
+func (w *world) finish() {
 	<-w.over
 	mu.Lock()
 	defer mu.Unlock()
@@ -146,6 +156,6 @@ func (w *world) end() {
 	for _, a := range w.actors {
 		a.isDead = true
 	}
-	probe.Cleanup()
+	probe.StopTracing()
 	close(w.over)
 }
