@@ -69,6 +69,8 @@ enum Subcommands {
     Digest(digest::Arguments),
     Schema(schema::Arguments),
     Gallery(gallery::Arguments),
+    #[command(flatten)]
+    Servers(kvraft_store::Commands),
 }
 
 impl Arguments {
@@ -114,6 +116,7 @@ pub fn run() -> ExitCode {
             Subcommands::Digest(arguments) => digest::run(&arguments),
             Subcommands::Schema(arguments) => schema::run(&arguments),
             Subcommands::Gallery(arguments) => gallery::run(&arguments),
+            Subcommands::Servers(command) => command.run(),
         },
         Err(error) if error.use_stderr() => {
             // The message quotes arguments, which may be the names of other people's files.
