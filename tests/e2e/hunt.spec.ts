@@ -5,6 +5,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 
 import { problems } from './axe.ts';
 import { test } from './lab.ts';
+import { examine } from './live.ts';
 import { give, hunting, PASSING, savedTrace } from './wasm-modules.ts';
 
 const STARTER = readFileSync(new URL('../../core/cli/starters/raft.mjs', import.meta.url), 'utf8');
@@ -80,7 +81,7 @@ test('the story is told in Chinese', async ({ page }) => {
 test('a node is hunted, and its finding is shrunk', async ({ page, troubles }) => {
   const source = STARTER.replace('const out = {};', "if (this.term === 3) throw new Error('oh'); const out = {};");
   const hunt = await open(page, 'en', 'raft.mjs', source);
-  await hunt.getByRole('button', { name: 'Hunt' }).click();
+  await examine(page, 'hunt');
   await expect(page.getByTestId('own-headline')).toContainText('has ended: Error: oh');
   await hunt.getByRole('button', { name: 'Stop' }).click();
   await expect(hunt.getByRole('status')).toContainText('You stopped the hunt. 1 kind of finding in');
@@ -93,7 +94,7 @@ test('a node is hunted, and its finding is shrunk', async ({ page, troubles }) =
 
 test('a hunt says why a program cannot be hunted', async ({ page }) => {
   const hunt = await open(page, 'en', 'raft.mjs', 'class Raft {}');
-  await hunt.getByRole('button', { name: 'Hunt' }).click();
+  await examine(page, 'hunt');
   await expect(hunt.getByRole('alert')).toContainText('export default class Raft');
   await give(page, PASSING);
   await hunt.getByRole('button', { name: 'Hunt' }).click();

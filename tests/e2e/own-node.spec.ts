@@ -5,19 +5,18 @@ import { expect, type Locator, type Page } from '@playwright/test';
 
 import { problems } from './axe.ts';
 import { test } from './lab.ts';
+import { examine } from './live.ts';
 
 const STARTER = readFileSync(new URL('../../core/cli/starters/raft.mjs', import.meta.url), 'utf8');
 
 /** The starter, with a statement at the beginning of `step`. */
 const starterWith = (statement: string): string => STARTER.replace('const out = {};', `${statement}; const out = {};`);
 
-/** Gives the page a program, and runs it. */
+/** Gives the page a program, and tests it. */
 async function run(page: Page, source: string | Buffer, name = 'raft.mjs'): Promise<Locator> {
   await page.getByTestId('own-file').setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(source) });
-  const controls = page.locator('kvraft-node-controls');
-  await expect(controls.getByRole('status')).toContainText(name);
-  await controls.locator('.run').click();
-  return controls;
+  await examine(page);
+  return page.locator('kvraft-node-controls');
 }
 
 test('the starter passes Hello, elects nobody, and is outvoted among our servers', async ({ page, troubles }) => {

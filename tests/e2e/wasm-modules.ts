@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import binaryen from 'binaryen';
 
+import { examine } from './live.ts';
+
 const BEGIN = '{"e":"run","servers":3,"test":"TestOne"}\n{"t":1,"e":"leader","s":0,"term":1}\n';
 const END = '{"t":2,"e":"test","ok":true}\n';
 const PANIC = 'panic: "boom"\n\ngoroutine 1:\n\truntime/panic.go:7 +0x1\n\tlab/raft/raft.go:12 +0x2\n';
@@ -54,6 +56,7 @@ export const BAD: readonly (readonly [module: Buffer, words: RegExp, code: numbe
 /** Gives a module to the open room, and returns its controls. */
 export async function give(page: Page, buffer: Buffer): Promise<Locator> {
   await page.getByTestId('own-file').setInputFiles({ name: 'raft.test.wasm', mimeType: 'application/wasm', buffer });
+  await examine(page);
   return page.locator('kvraft-wasm-controls');
 }
 

@@ -84,7 +84,11 @@ const PAGE_ARROWS: [(&str, &str); 15] = [
         "i18n engine narration simulation ui cluster diagrams lessons panels controller \
          embed/api.ts embed/reserved-height.ts",
     ),
-    ("own-raft", "i18n engine narration simulation ui cluster diagrams panels"),
+    (
+        "own-raft",
+        "i18n engine narration simulation ui cluster diagrams panels controller/keyboard.ts \
+         dialogs/branches.ts dialogs/branch-tree.ts",
+    ),
     (
         "page",
         "i18n engine narration simulation ui cluster diagrams lessons panels controller embed \

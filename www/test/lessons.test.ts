@@ -103,11 +103,11 @@ test('a timer that restarts in the timer lesson grows by a third of a turn at le
   }
 });
 
-test('a lab lesson ends at Your own Raft, and no headline reads as a numbered item', () => {
+test('a lab lesson ends at a scenario on the reader’s code, and no headline reads as a numbered item', () => {
   for (const [language] of LANGUAGES) {
     for (const { id, track } of index) {
       const { parts } = lessonOf(id, language);
-      if (track === 'lab') expect(parts.at(-1)?.text.at(-1)?.raw, id).toContain('](#own-raft)');
+      if (track === 'lab') expect(parts.at(-1)?.text.at(-1)?.raw, id).toMatch(/\]\(#own-raft&scenario=[\w-]+\)/);
       for (const { block } of parts) expect(block?.headline ?? '').not.toMatch(/^\d+\. /);
     }
   }

@@ -108,7 +108,7 @@ describe('a recorded run', () => {
   test('in the diagram, every message ends after it was sent, at its receiver', async () => {
     const order = new EventOrder(await recorded(trace('lost-entry')));
     const store = new Store();
-    store.append(order.events);
+    for (const piece of order.pieces) store.append(piece);
     const arrivals = [...order.records.keys()].filter((at) => store.kind[at] === KIND.delivered);
     expect(arrivals.length).toBeGreaterThan(20);
     for (const at of arrivals) {

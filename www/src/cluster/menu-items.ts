@@ -55,9 +55,14 @@ export function linkItems(view: ClusterView, one: number, other: number): readon
   ];
 }
 
+/** A key or a value as one word of a command. */
+export function quoted(word: string): string {
+  return /^\w+$/.test(word) ? word : `"${word.replace(/["\\]/g, '\\$&')}"`;
+}
+
 /** The actions on a client. It writes and reads the key that the servers show. */
 export function clientItems({ id, waiting }: ClientNode, key = 'x'): readonly MenuItem[] {
-  const word = /^\w+$/.test(key) ? key : `"${key.replace(/["\\]/g, '\\$&')}"`;
+  const word = quoted(key);
   const action = (label: TextKey, line: string): MenuItem => {
     return { kind: 'action', label, lines: [`c${id} ${line}`] };
   };

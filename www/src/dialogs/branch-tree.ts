@@ -1,9 +1,11 @@
 /** The branches of a run as a tree: the row of each branch, and its start and end. Pure. */
 import type { BranchView } from '../engine/engine.ts';
 
+export type Branch = Pick<BranchView, 'id' | 'name' | 'origin' | 'start' | 'end'>;
+
 /** A branch and its row. Times are fractions: 0 is the start of the run, 1 the latest moment of any branch. */
 export interface Twig {
-  readonly branch: BranchView;
+  readonly branch: Branch;
   readonly row: number;
   /** The row of its parent; undefined for the first branch. */
   readonly origin: number | undefined;
@@ -13,10 +15,10 @@ export interface Twig {
 }
 
 /** One row per branch. The last branch to leave a parent comes right below it, so that no connection crosses a line. */
-export function treeOf(branches: readonly BranchView[]): readonly Twig[] {
+export function treeOf(branches: readonly Branch[]): readonly Twig[] {
   const longest = longestOf(branches);
   const rows = new Map<number, number>();
-  const order: BranchView[] = [];
+  const order: Branch[] = [];
   const grow = (origin: number | undefined): void => {
     const young = branches.filter((each) => each.origin === origin);
     young.sort((a, b) => b.start - a.start || a.id - b.id);
@@ -37,7 +39,7 @@ export function treeOf(branches: readonly BranchView[]): readonly Twig[] {
 }
 
 /** The latest simulated tick of any branch; never 0. */
-export function longestOf(branches: readonly BranchView[]): number {
+export function longestOf(branches: readonly Branch[]): number {
   return Math.max(1, ...branches.map(({ end }) => end));
 }
 

@@ -1,7 +1,7 @@
 /** The sheet of branches: a small tree that shows where they part. Branches can be opened, named and compared. */
 import { html, nothing, svg, type SVGTemplateResult, type TemplateResult } from 'lit';
-import { compared, longestOf, treeOf, type Twig } from './branch-tree.ts';
-import type { BranchView, DifferenceView, EventView } from '../engine/engine.ts';
+import { compared, longestOf, treeOf, type Branch, type Twig } from './branch-tree.ts';
+import type { DifferenceView, EventView } from '../engine/engine.ts';
 import { grouped, timeText, withTexts, type Say } from '../i18n/translate.ts';
 import { futures } from '../i18n/en/futures.ts';
 import { narrate } from '../narration/event-text.ts';
@@ -9,14 +9,15 @@ import { futuresStyles } from './branches.styles.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface FuturesActions {
-  readonly read: () => readonly BranchView[];
+  readonly read: () => readonly Branch[];
   readonly current: () => number;
   readonly now: () => number;
   readonly switchTo: (id: number) => void;
   readonly name: (id: number, name: string) => void;
-  readonly compare: (one: number, other: number) => DifferenceView | undefined;
+  /** A live run of the reader's code has the events of one branch only, and so neither of these. */
+  readonly compare?: (one: number, other: number) => DifferenceView | undefined;
   /** Goes to just before an event of a branch. */
-  readonly go: (branch: number, event: number) => void;
+  readonly go?: (branch: number, event: number) => void;
 }
 
 const texts = withTexts(futures);
@@ -81,7 +82,7 @@ export class KvraftFutures extends Sheet {
     const pair = this.#pair(branches, current);
     const [one, other] = pair;
     const difference =
-      one === undefined || other === undefined ? undefined : this.act.compare(one, other);
+      one === undefined || other === undefined ? undefined : this.act.compare?.(one, other);
     return html`
       <h2>${t('futures.label')}</h2>
       <p class="muted">${this.#say('futures.note')}</p>
@@ -91,26 +92,26 @@ export class KvraftFutures extends Sheet {
           ${twigs.map(({ branch }) => this.#row(branch, branches, current, pair))}
         </ul>
       </div>
-      ${branches.length < 2 ? nothing : this.#comparison(branches, pair, difference)}
+      ${branches.length < 2 || this.act.compare === undefined ? nothing : this.#comparison(branches, pair, difference)}
     `;
   }
 
   /** The compared branches; by default the current branch and its parent. */
-  #pair(branches: readonly BranchView[], current: number): readonly number[] {
+  #pair(branches: readonly Branch[], current: number): readonly number[] {
     const known = this.pair?.filter((id) => id < branches.length);
     if (known !== undefined && this.pair?.length === known.length) return known;
     const other = branches[current]?.origin ?? branches.find((each) => each.id !== current)?.id;
     return other === undefined ? [current] : [other, current];
   }
 
-  #name(branch: BranchView): string {
+  #name(branch: Branch): string {
     return branch.name ?? this.#say('futures.name', { number: branch.id + 1 });
   }
 
   /** The tree, which shows the same facts as the rows of text. */
   #graph(
     twigs: readonly Twig[],
-    branches: readonly BranchView[],
+    branches: readonly Branch[],
     current: number,
     pair: readonly number[],
     difference: DifferenceView | undefined,
@@ -151,8 +152,8 @@ export class KvraftFutures extends Sheet {
   }
 
   #row(
-    branch: BranchView,
-    branches: readonly BranchView[],
+    branch: Branch,
+    branches: readonly Branch[],
     current: number,
     pair: readonly number[],
   ): TemplateResult {
@@ -190,7 +191,7 @@ export class KvraftFutures extends Sheet {
         aria-pressed=${chosen}
         aria-label=${this.#say('futures.choose', { name })}
         title=${this.#say('futures.choose', { name })}
-        ?hidden=${branches.length < 2}
+        ?hidden=${branches.length < 2 || this.act.compare === undefined}
         @click=${() => (this.pair = compared(pair, branch.id))}
       >
         ≠
@@ -212,7 +213,7 @@ export class KvraftFutures extends Sheet {
   }
 
   #comparison(
-    branches: readonly BranchView[],
+    branches: readonly Branch[],
     pair: readonly number[],
     difference: DifferenceView | undefined,
   ): TemplateResult {
@@ -240,7 +241,7 @@ export class KvraftFutures extends Sheet {
     </section>`;
   }
 
-  #side(branch: BranchView | undefined, event: EventView | undefined): TemplateResult {
+  #side(branch: Branch | undefined, event: EventView | undefined): TemplateResult {
     const { t } = this;
     const context = { leads: true, command: undefined, result: undefined };
     const text =
@@ -255,7 +256,7 @@ export class KvraftFutures extends Sheet {
 
   #go(branch: number, event: number): void {
     this.close();
-    this.act.go(branch, event);
+    this.act.go?.(branch, event);
   }
 }
 

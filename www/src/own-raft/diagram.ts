@@ -56,6 +56,8 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
   #explanation: ExplanationView | undefined;
   /** The parts around the steps, until the reader switches folding. */
   #scenes: readonly Span[] = [];
+  /** The number of the order's pieces that are in the store. */
+  #pieces = 0;
   readonly #clock: AxisClock = {
     timeAt: (tick) => this.recording.when(tick === this.look.now ? this.look.view.now : this.order.recordAt(tick), this.speech),
     lengthOf: ({ from, to }) => this.recording.between(this.order.recordAt(from), this.order.recordAt(to), this.speech),
@@ -71,6 +73,7 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
       this.folding.turn(this.folded);
       this.span = { from: 0, to: 0 };
     }
+    if (this.store.order === order) this.#append();
     const now = order.tickOf(view.now);
     const fold = this.folding.folds.at(now);
     if (fold !== undefined && 0 < lengthOf(this.span) && now !== this.look.now) this.folding.open(fold);
@@ -89,7 +92,13 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
     super.begin(undefined);
     if (!this.isConnected) return;
     this.store.order = this.order;
-    this.store.append(this.order.events);
+    this.#pieces = 0;
+    this.#append();
+  }
+
+  #append(): void {
+    for (const piece of this.order.pieces.slice(this.#pieces)) this.store.append(piece);
+    this.#pieces = this.order.pieces.length;
     this.vacant = this.store.count === 0;
   }
 

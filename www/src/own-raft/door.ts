@@ -1,6 +1,7 @@
 /** The room without a run: how to get a trace, and where to put it. */
 import { html, type TemplateResult } from 'lit';
 import { commandLine } from './command-line.ts';
+import { sayLive } from './live/texts.ts';
 import { SAMPLES } from './samples.ts';
 import { withCode, type Speech } from './speech.ts';
 import { TAP } from './summary.ts';
@@ -10,17 +11,19 @@ export interface DoorActions {
   readonly choose: () => void;
   readonly read: (text: string) => void;
   readonly sample: (file: string) => void;
+  readonly write: () => void;
 }
 
 const LOG = '003415 VOTE S3 votes for S0 in T1\n003417 VOTE S0 received vote from S3 in T1';
 const STATE = '{"e":"state","s":1,"term":2,"vote":4}';
 
-/** `card` takes the place of the drop zone; `kept` lists the runs in this browser. */
-export function door(card: TemplateResult | undefined, kept: TemplateResult | undefined, act: DoorActions, speech: Speech): TemplateResult {
+/** `card` takes the place of the drop zone; `kept` lists the runs in this browser; `wish` asks for a program. */
+export function door(card: TemplateResult | undefined, kept: TemplateResult | undefined, act: DoorActions, speech: Speech, wish?: string): TemplateResult {
   const { say, language } = speech;
   const tap = new URL('kvraft-tap.go', location.href).href;
   const guide = `./docs/${language}/own-raft.html`;
-  const linked = linkNotice(language);
+  const linked = wish ?? linkNotice(language);
+  const sayOfLive = sayLive(speech);
   const submit = (event: Event): void => {
     event.preventDefault();
     act.read((event.currentTarget as Element).querySelector('textarea')?.value ?? '');
@@ -37,6 +40,9 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
       <h3>${say('door.run')}</h3>
       <p class="muted">${withCode(say('door.run.note'))}</p>
       ${commandLine(`${TAP} -hunt`, speech)}
+      <h3>${sayOfLive('live.door')}</h3>
+      <p class="muted">${sayOfLive('live.door.note')} <a href="./docs/${language}/live.html">${sayOfLive('live.door.guide')}</a></p>
+      ${commandLine(`${TAP} -wasm`, speech)}
     </div>
     ${
       card ??
@@ -48,6 +54,7 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
           <p class="buttons">
             <button class="primary" data-testid="own-choose" @click=${act.choose}>${say('door.choose')}</button>
             <button data-testid="own-hunt-sample" @click=${() => act.sample(SAMPLES.hunt)}>${say('door.sample')}</button>
+            <button data-testid="own-write" @click=${act.write}>${sayOfLive('live.door.editor')}</button>
           </p>
           <button class="link" data-testid="own-slow-sample" @click=${() => act.sample(SAMPLES.slow)}>${say('door.slow.sample')}</button>
           <p class="muted">${say('door.private')}</p>

@@ -31,47 +31,59 @@ const MARKED = new Map([
 ]);
 
 export class EventOrder {
-  /** The events, as the diagram's store reads them. */
-  readonly events: Float64Array;
+  /** The events, as the diagram's store reads them: one piece, and another each time that the run has grown. */
+  readonly pieces: Float64Array[] = [];
   /** The record of each event. */
-  readonly records: Uint32Array;
+  readonly records: number[] = [];
   readonly guesses = new Set<number>();
   readonly lanes = new Map<number, Stretch[]>();
-  /** The marks of the time line, in ms. */
+  /** The marks of the time line, in ms, as the run was at first. */
   readonly marks: readonly MarkView[];
-  readonly #ticks: Float64Array;
+  readonly #recording: Recording;
+  readonly #ticks: number[] = [];
+  /** The number of records that were read. */
+  #read = 0;
 
   constructor(recording: Recording) {
-    const events = recording.core.events();
-    this.events = events;
-    this.records = new Uint32Array(events.length / RECORD);
-    this.#ticks = new Float64Array(this.records.length);
+    this.#recording = recording;
+    const marks = this.grow();
+    const violations = recording.run.findings
+      .filter(({ property }) => property !== undefined)
+      .map(({ record }) => ({ tick: Math.floor(recording.timeOf(record)), event: record, kind: 'violation' }));
+    this.marks = [...marks, violations].flatMap(thinned).sort((a, b) => a.event - b.event);
+  }
+
+  /** Reads the new records; returns their marks, a list for each kind. */
+  grow(): readonly (readonly MarkView[])[] {
+    const [recording, from] = [this.#recording, this.#read];
+    if (from === recording.run.records) return [];
+    this.#read = recording.run.records;
+    const events = recording.core.events(from);
+    this.pieces.push(events);
     const marks = new Map([...MARKED.values()].map((kind) => [kind, [] as MarkView[]]));
-    for (let at = 0, tick = 2 * STEP, before = 0; at < this.records.length; at++) {
+    let [tick, before] = [this.#ticks.at(-1) ?? 2 * STEP, from === 0 ? 0 : recording.timeOf(this.records.at(-1) ?? 0)];
+    for (let at = 0; at < events.length / RECORD; at++) {
       const column = (i: number): number => events[at * RECORD + i] ?? 0;
       const record = column(0);
       const time = recording.timeOf(record);
       const isRoutine = column(4) !== 0 && (column(6) === 0 || column(6) === ECHO);
       tick += (isRoutine || column(1) === KIND.other ? ROUTINE_STEP : STEP) + (PAUSE_MS <= time - before ? PAUSE : 0);
       before = time;
-      this.records[at] = record;
-      this.#ticks[at] = events[at * RECORD] = tick;
-      if (GUESS <= column(7)) this.guesses.add(at);
+      if (GUESS <= column(7)) this.guesses.add(this.records.length);
+      this.records.push(record);
+      this.#ticks.push((events[at * RECORD] = tick));
       events[at * RECORD + 7] = column(7) % GUESS;
       const kind = MARKED.get(column(1));
       if (kind === undefined || (kind === 'leader' && column(5) <= 0)) continue;
       const server = column(2) === 0 ? {} : { server: column(2) + recording.run.first - 1 };
       marks.get(kind)?.push({ tick: Math.floor(time), event: record, kind, term: column(5), ...server });
     }
-    const violations = recording.run.findings
-      .filter(({ property }) => property !== undefined)
-      .map(({ record }) => ({ tick: Math.floor(recording.timeOf(record)), event: record, kind: 'violation' }));
-    this.marks = [...marks.values(), violations].flatMap(thinned).sort((a, b) => a.event - b.event);
-    for (const { id, record, ...phase } of recording.phases()) {
+    for (const { id, record, ...phase } of recording.phases(from)) {
       const stretches = this.lanes.get(id) ?? [];
       this.lanes.set(id, stretches);
       stretches.push({ tick: this.tickOf(record), ...phase });
     }
+    return [...marks.values()];
   }
 
   get end(): number {

@@ -34,7 +34,10 @@ function bothVotes({ server, term }: KnownServerView, { visit, speech }: Screen)
 }
 
 /** How long ago a record was: in time if the run has a clock, else in lines. Undefined if it is now. */
-function age(since: number, { visit: { recording, record }, speech }: Screen): string | undefined {
+function age(
+  since: number,
+  { visit: { recording, record }, speech }: Pick<Screen, 'visit' | 'speech'>,
+): string | undefined {
   const isSameTime = recording.run.clock === 'exact' && recording.timeOf(record) - recording.timeOf(since) < 1;
   return since === record || isSameTime ? undefined : recording.between(since, record, speech);
 }
@@ -76,7 +79,9 @@ export function factsTable(screen: Screen): TemplateResult {
   </table>`;
 }
 
-export function inspector(screen: Screen): TemplateResult | typeof nothing {
+export function inspector(
+  screen: Pick<Screen, 'visit' | 'speech' | 'moment' | 'goToWrite' | 'inspect'>,
+): TemplateResult | typeof nothing {
   const { visit, speech, moment, goToWrite, inspect } = screen;
   const { recording } = visit;
   const { say, t } = speech;

@@ -58,7 +58,7 @@ export function findingList({ visit, speech, found, choose }: Screen): TemplateR
   </div>`;
 }
 
-export function judgeList({ visit, speech, choose }: Screen): TemplateResult {
+export function judgeList({ visit, speech, choose }: Pick<Screen, 'visit' | 'speech' | 'choose'>): TemplateResult {
   const { say, judge, t } = speech;
   const { run, report } = visit.recording;
   const line = (promise: PromiseView): TemplateResult =>

@@ -21,13 +21,22 @@ import {
   type Pass,
   type Unread,
 } from './opened.ts';
+import type { Program } from './program.ts';
 import { hasRun } from './reading-card.ts';
-import type { SourceControls } from './source.ts';
+import type { RunOfProgram, SourceControls, SourceHost } from './source.ts';
 import { SOURCES } from './sources.ts';
 import { together } from './together.ts';
 
 /** Chromium's way to read a file again, for each of some files. */
 export type Handles = readonly (Promise<FileSystemHandle | null> | undefined)[];
+
+/** A program in the room. */
+export interface Loaded extends Pick<KeptFile, 'id' | 'name'>, SourceHost {
+  readonly program: Program;
+  readonly controls: SourceControls;
+  /** What repeats the run that it has shown last. */
+  run?: RunOfProgram | undefined;
+}
 
 export class Intake {
   readonly keeper: Keeper;
@@ -35,7 +44,7 @@ export class Intake {
   /** A text whose run the reader has not asked for yet. It hides the open run. */
   offered: Opened | undefined;
   /** A program hides the open run until it has one of its own, which then has its id. */
-  program: (Pick<KeptFile, 'id' | 'name'> & { readonly controls: SourceControls }) | undefined;
+  program: Loaded | undefined;
   /** The file that is being read, and the finished share. */
   reading: { readonly name: string; readonly share: number } | undefined;
   /** Why the last file cannot be shown. */
@@ -121,8 +130,9 @@ export class Intake {
       const copies = await Promise.all(sources.map(copyOf));
       signal.throwIfAborted();
       try {
-        if (whole !== undefined) this.#take(await read(newFile(whole.name, whole), this.#reporter(whole.name, signal), signal));
-        else if (main !== undefined && isProgram(name)) await this.#run(main, signal);
+        if (whole !== undefined)
+          this.#take(await read(newFile(whole.name, whole), this.#reporter(whole.name, signal), signal));
+        else if (main !== undefined && isProgram(name)) await this.#run(await programOf(main), signal);
         else if (main !== undefined) await this.#openFile(main, handles[files.indexOf(main)], signal);
       } catch (error) {
         // A CMakeLists.txt was no log, and the source beside it is for the open run. That of a bad trace is not.
@@ -136,6 +146,17 @@ export class Intake {
         this.remarks = [...this.remarks, (speech) => speech.say('drop.others', { names: listed(names, speech) })];
     } catch (error) {
       if (!signal.aborted) this.problem = { name, saying: sayingOf(error) };
+    }
+    this.#end(signal);
+  }
+
+  /** Takes the editor's text as the program. */
+  async load(program: Program): Promise<void> {
+    const signal = this.#begin();
+    try {
+      await this.#run(program, signal);
+    } catch (error) {
+      if (!signal.aborted) this.problem = { name: program.name, saying: sayingOf(error) };
     }
     this.#end(signal);
   }
@@ -199,20 +220,20 @@ export class Intake {
     watchFile(handle as FileSystemFileHandle, first, again, watch.signal);
   }
 
-  async #run(file: File, signal: AbortSignal): Promise<void> {
-    checkSize(file);
-    const program = { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
-    const own = newFile(file.name, file);
-    const itself = isScript(file.name) ? [new File([program.bytes], file.name)] : [];
-    const show = async (blob: Blob): Promise<void> => {
+  async #run(program: Program, signal: AbortSignal): Promise<void> {
+    const own = newFile(program.name, new Blob());
+    const itself = isScript(own.name) ? [new File([program.bytes], own.name)] : [];
+    const show = async (blob: Blob, run?: RunOfProgram): Promise<void> => {
       const sources = withNewer(this.opened?.id === own.id ? this.opened.sources : [], itself);
-      if (this.program?.id === own.id) await this.#renew({ ...own, blob, sources, time: Date.now() });
+      if (this.program?.id !== own.id) return;
+      this.program.run = run;
+      await this.#renew({ ...own, blob, sources, time: Date.now() });
     };
     for (const load of SOURCES) {
       const source = await load();
       signal.throwIfAborted();
       if (!source.claims(program)) continue;
-      this.program = { id: own.id, name: own.name, controls: source.open(program, { show }) };
+      this.program = { id: own.id, name: own.name, program, show, controls: source.open(program, { show }) };
       return this.#hold(this.opened, undefined);
     }
     throw new Unfit(({ say }) => say('problem.program'));
@@ -299,4 +320,9 @@ export class Intake {
     if (!signal.aborted) this.reading = undefined;
     this.#host.requestUpdate();
   }
+}
+
+async function programOf(file: File): Promise<Program> {
+  checkSize(file);
+  return { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
 }

@@ -24,6 +24,7 @@ export class KvraftRecordedLines extends LitElement {
   static override properties = {
     speech: { attribute: false },
     record: { attribute: false },
+    last: { attribute: false },
     explanation: { attribute: false },
     isMoving: { attribute: false },
     query: { state: true },
@@ -34,6 +35,8 @@ export class KvraftRecordedLines extends LitElement {
   declare recording: Recording;
   declare speech: Speech;
   declare record: number;
+  /** The last record of a run that grows. */
+  declare last: number | undefined;
   declare explanation: ExplanationView | undefined;
   declare isMoving: boolean;
   declare open: OpenPlace;
@@ -50,7 +53,7 @@ export class KvraftRecordedLines extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('query') || changed.has('server')) this.#found = this.recording.core.find(this.query, this.server);
+    if (changed.has('query') || changed.has('server') || changed.has('last')) this.#found = this.recording.core.find(this.query, this.server);
   }
 
   override render(): TemplateResult {

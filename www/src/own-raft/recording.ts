@@ -7,7 +7,7 @@ import type { ChangeView, Evidence, GrowingRun, GrowthView, JudgedRun, KnownServ
 import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
-import { lineWords, type LineWords } from './line-text.ts';
+import { lineWords, spelled, type LineWords } from './line-text.ts';
 import { variablesOf } from './source-text.ts';
 import type { Speech } from './speech.ts';
 
@@ -294,7 +294,7 @@ export class Recording {
         };
         // Unknown entries stay holes in the list.
         for (const [at, entry] of entries.slice(Math.max(0, begin - from)).entries()) {
-          if (entry !== undefined) log.entries[at] = { term: entry[0], text: entry[1], client: 0, number: 0 };
+          if (entry !== undefined) log.entries[at] = { term: entry[0], text: spelled(entry[1]), client: 0, number: 0 };
         }
         return log;
       });

@@ -11,9 +11,11 @@ import { allRuns, forTeachers } from './all-runs.ts';
 import { commonStyles } from './common.styles.ts';
 import { CorrectRun } from './correct-run.ts';
 import { findingsOf } from './finding-list.ts';
+import { inspectorStyles } from './inspector.styles.ts';
 import type { Spot } from './kept.ts';
 import { screenLayout } from './layout.ts';
 import { listStyles } from './lists.styles.ts';
+import { sayLive } from './live/texts.ts';
 import { again, nextCommand, type Origin } from './next-command.ts';
 import type { OpenPlace } from './place-link.ts';
 import { Recording } from './recording.ts';
@@ -51,6 +53,7 @@ export class KvraftOwnResult extends LitElement {
     speech: { attribute: false },
     theme: { attribute: false },
     origin: { attribute: false },
+    playOn: { attribute: false },
   };
   static override styles = [
     shared,
@@ -59,6 +62,7 @@ export class KvraftOwnResult extends LitElement {
     resultStyles,
     listStyles,
     viewsStyles,
+    inspectorStyles,
     sourcePaneStyles,
     stallStyles,
   ];
@@ -72,6 +76,8 @@ export class KvraftOwnResult extends LitElement {
   declare speech: Speech;
   declare theme: string;
   declare origin: Origin;
+  /** Takes the run over at a time, if the program in the room has made it. */
+  declare playOn: ((time: number) => void) | undefined;
   /** The open run; undefined for the sum of all runs. */
   #visit: Visit | undefined;
   #found: readonly Found[] = [];
@@ -233,6 +239,9 @@ export class KvraftOwnResult extends LitElement {
     this.#screen = this.#screenOf(visit);
     const next = nextCommand(evidence, recording.run, origin);
     const send = html`<kvraft-send .recording=${recording} .explanation=${explanation} .speech=${speech} .command=${next?.command}></kvraft-send>`;
+    const goOn = (): void => this.playOn?.(recording.timeOf(visit.record));
+    const playOn =
+      this.playOn && html`<button data-testid="own-play-on" @click=${goOn}>${sayLive(speech)('live.play-on')}</button>`;
     const verdict =
       (explanation && findingVerdict(explanation, recording, this.#openPlace, speech)) ??
       (account && accountVerdict(account, this.#openPlace, speech)) ??
@@ -243,7 +252,7 @@ export class KvraftOwnResult extends LitElement {
       failed: this.#failed,
       remarks:
         explanation === undefined ? forTeachers(evidence, origin, speech) : remarks(explanation, recording, speech),
-      actions: html`${next && again(next, speech)} ${visit.subject === undefined ? nothing : keyed(recording, send)}`,
+      actions: html`${playOn} ${next && again(next, speech)} ${visit.subject === undefined ? nothing : keyed(recording, send)}`,
     })}`;
   }
 

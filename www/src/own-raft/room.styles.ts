@@ -42,12 +42,50 @@ export const roomStyles = css`
     width: 100%;
     height: 0.5rem;
   }
-  main {
+  kvraft-live-pill {
+    margin-inline: auto var(--gap-2);
+  }
+  header .to-live {
+    border-color: var(--ink);
+    border-radius: var(--round-pill);
+  }
+  main, .stage {
     display: flex;
     flex: 1;
     flex-direction: column;
     gap: var(--gap-2);
+    min-width: 0;
+  }
+  main {
     padding-top: var(--gap-2);
+  }
+  main.live {
+    margin-bottom: calc(-1 * var(--gap-4));
+    padding-top: 0;
+  }
+  .controls {
+    display: contents;
+  }
+  kvraft-editor {
+    flex: none;
+    height: 70dvh;
+  }
+  .idle {
+    margin: auto;
+    padding: var(--gap-5);
+    font-size: var(--size-4);
+  }
+  @media (min-width: 1000px) {
+    main.edits {
+      flex-direction: row;
+      gap: var(--margin);
+    }
+    kvraft-editor {
+      position: sticky;
+      top: var(--gap-2);
+      width: clamp(22rem, 36vw, 52rem);
+      height: calc(100dvh - 5rem);
+    }
   }
   .problem {
     padding: var(--gap-3) var(--gap-4);

@@ -5,13 +5,21 @@ import type { Language } from '../i18n/language.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './door.ts';
+import { isScript } from './dropped.ts';
+import type { HuntPanel } from './hunt/panel.ts';
 import { Intake, type Handles } from './intake.ts';
 import { recalledShown, type Spot } from './kept.ts';
+import { LiveHost } from './live/host.ts';
+import './live/pill.ts';
+import type { KvraftLivePill, PillActions } from './live/pill.ts';
+import { sayLive } from './live/texts.ts';
 import { keptList, keptStanding, notices, noticeStyles, type KeptActions } from './notices.ts';
-import type { Pass } from './opened.ts';
+import { sayingOf, type Pass } from './opened.ts';
+import type { Program } from './program.ts';
 import { idsText, readingCard, readingText, type CardActions } from './reading-card.ts';
 import './result.ts';
 import { roomStyles } from './room.styles.ts';
+import type { EditorHost } from './source.ts';
 import { speechIn } from './speech.ts';
 import { ticketIn } from './wasm/ticket.ts';
 
@@ -34,6 +42,9 @@ export class KvraftOwnRaft extends LitElement {
   declare play: (scenario: string, at: number) => void;
   declare pass: Pass;
   readonly #intake = new Intake(this, (content, name) => this.pass(content, name));
+  readonly #live = new LiveHost(this, this.#intake);
+  /** The open editor, with the dropped script that it was opened for. */
+  #editor: { readonly dropped: Program | undefined } | undefined;
   #speech = speechIn('en');
   /** What this tab showed before a reload, until the room is entered. */
   #recalled = recalledShown();
@@ -49,26 +60,107 @@ export class KvraftOwnRaft extends LitElement {
     super.disconnectedCallback();
     this.ownerDocument.removeEventListener('paste', this.#paste);
     this.#intake.release();
+    this.#live.stop();
   }
 
   /** Opens files if any are given, and moves the focus to the answer. */
   async enter(files?: readonly File[] | Promise<readonly File[]>, handles?: Handles): Promise<void> {
     const [intake, recalled] = [this.#intake, this.#recalled];
     this.#recalled = undefined;
-    const looked = intake.keeper.look();
-    // A link to the run of a program asks for that program.
-    if (recalled !== undefined && ticketIn(location.hash) === undefined) {
+    const [looked, before] = [intake.keeper.look(), intake.program];
+    // A link asks for a program, for the editor, or for real servers.
+    if (recalled !== undefined && !location.hash.includes('&')) {
       await looked;
       const kept = intake.keeper.files.find(({ id }) => id === recalled.id);
       if (kept !== undefined && files === undefined) await intake.restore(kept, recalled.spot);
     }
     this.#isRestoring = false;
-    if (files !== undefined) await intake.open(files, handles);
+    if (files === undefined && /&editor\b/.test(location.hash)) await this.#edit();
+    await this.#live.followAddress();
+    if (files !== undefined) await this.#open(files, handles);
     this.requestUpdate();
     await this.updateComplete;
+    // The next build is tested at once, unless a link names its run.
+    if (intake.program !== before && !this.#live.isWanted && ticketIn(location.hash) === undefined)
+      intake.program?.controls.test();
     const find = (what: string) => this.renderRoot.querySelector<HTMLElement>(what);
-    if (intake.problem === undefined) (find('kvraft-own-result, .found') ?? find('h2'))?.focus();
+    if (intake.problem === undefined)
+      (find('kvraft-live:not([hidden]), kvraft-own-result, .found') ?? find('h2'))?.focus();
     find('.notices')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** A file of actions is for the live run, and any other for the intake. */
+  async #open(files: readonly File[] | Promise<readonly File[]>, handles?: Handles): Promise<void> {
+    const before = this.#intake.program?.program;
+    const given = await Promise.resolve(files).catch(() => []);
+    const others = await this.#live.sift(given);
+    if (others === given) await this.#intake.open(files, handles);
+    else if (others.length > 0) await this.#intake.open(others);
+    const { program } = this.#intake.program ?? {};
+    // The editor must not show one text while another one runs.
+    if (this.#editor !== undefined && program !== undefined && program !== before)
+      this.#editor = isScript(program.name) ? { dropped: program } : undefined;
+    if (others.length > 0 && this.#intake.program === undefined && this.#intake.shown !== undefined) this.#live.leave();
+  }
+
+  async #edit(dropped?: Program): Promise<void> {
+    try {
+      await import('./editor/editor.ts');
+      this.#editor ??= { dropped };
+      if (location.hash === '#own-raft') history.replaceState(history.state, '', '#own-raft&editor');
+    } catch (error) {
+      this.#intake.problem = { name: '', saying: sayingOf(error) };
+    }
+    this.requestUpdate();
+  }
+
+  readonly #editorHost: EditorHost = {
+    run: (program, how) => void this.#runEdited(program, how),
+    close: () =>
+      void this.#thenEnter(() => {
+        this.#editor = undefined;
+        if (/&editor\b/.test(location.hash)) history.replaceState(history.state, '', '#own-raft');
+      }),
+  };
+
+  async #runEdited(program: Program, how: Parameters<EditorHost['run']>[1]): Promise<void> {
+    await this.#intake.load(program);
+    if (how === 'live') this.#live.isWanted = true;
+    else await this.#examine(how);
+    this.requestUpdate();
+  }
+
+  /** Leaves the live run for the program's tests, or its hunt. */
+  async #examine(how: 'tests' | 'hunt'): Promise<void> {
+    const isFocused = this.renderRoot.querySelector(':is(kvraft-live, kvraft-live-pill):focus-within') !== null;
+    this.#live.hide();
+    await this.updateComplete;
+    if (how === 'tests') this.#intake.program?.controls.test();
+    else this.renderRoot.querySelector<HuntPanel>('kvraft-hunt')?.start();
+    if (isFocused) this.renderRoot.querySelector<HTMLElement>('.to-live')?.focus();
+  }
+
+  readonly #toPrograms = {
+    tests: () => void this.#examine('tests'),
+    hunt: () => void this.#examine('hunt'),
+  };
+
+  readonly #exits = {
+    finding: () => void this.#thenEnter(() => this.#live.showFinding()),
+    scenarios: () => this.renderRoot.querySelector<KvraftLivePill>('kvraft-live-pill')?.open(),
+  };
+  readonly #programExits = { ...this.#exits, ...this.#toPrograms };
+
+  get #pill(): PillActions {
+    const { program, shown } = this.#intake;
+    const canEdit = program !== undefined && isScript(program.name) && this.#editor === undefined;
+    return {
+      ...this.#toPrograms,
+      choose: this.#door.choose,
+      stop: this.#close,
+      result: shown && (() => void this.#thenEnter(() => this.#live.hide())),
+      edit: canEdit ? () => void this.#edit(program.program) : undefined,
+    };
   }
 
   /** A log is read at once, because a text field with 20,000 lines is slow. */
@@ -84,6 +176,7 @@ export class KvraftOwnRaft extends LitElement {
     choose: () => void this.#choose(),
     read: (text) => void this.enter([new File([text], '')]),
     sample: (file) => void this.enter(fetchSample(file).then((sample) => [sample])),
+    write: () => void this.#edit(),
   };
 
   async #choose(): Promise<void> {
@@ -114,7 +207,11 @@ export class KvraftOwnRaft extends LitElement {
     await this.enter();
   }
 
-  readonly #close = (): void => void this.#thenEnter(() => this.#intake.close());
+  readonly #close = (): void =>
+    void this.#thenEnter(() => {
+      this.#intake.close();
+      this.#live.stop();
+    });
 
   readonly #card: CardActions = {
     show: () => void this.#thenEnter(() => this.#intake.confirm()),
@@ -132,31 +229,50 @@ export class KvraftOwnRaft extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('language')) this.#speech = speechIn(this.language);
     if (this.#intake.program !== undefined) this.#intake.program.controls.language = this.language;
+    const live = this.#live;
+    live.follow();
+    const exits = this.#intake.program === undefined ? this.#exits : this.#programExits;
+    if (live.screen)
+      Object.assign(live.screen, { speech: this.#speech, theme: this.theme, exits, hidden: !live.isShown });
   }
 
   override render(): TemplateResult {
     const [speech, intake] = [this.#speech, this.#intake];
     const { say, t } = speech;
     const { shown, program, reading, keeper } = intake;
-    const controls = program?.controls;
+    const [controls, live, editor] = [program?.controls, this.#live, this.#editor];
+    const { isShown: isLive } = live;
     return html`<header>
         <button class="plain home" data-testid="own-leave" title=${say('leave')} @click=${this.leave}><span aria-hidden="true">←</span> ${t('title')}</button>
         <h1>${t('header.own')}</h1>
-        <p class="muted">
+        <p class="muted" ?hidden=${isLive && reading === undefined}>
           <span role="status" data-testid="own-about">${this.#about()
             .filter((part) => part !== '')
             .join(' · ')}</span>
           ${shown === undefined || reading !== undefined ? nothing : keptStanding(shown, keeper.standing, this.#kept, speech)}
         </p>
-        ${shown !== undefined || controls !== undefined ? html`<button class="plain another" data-testid="own-another" @click=${this.#close}>${say('another')}</button>` : nothing}
+        ${isLive ? html`<kvraft-live-pill .host=${live} .speech=${speech} .act=${this.#pill}></kvraft-live-pill>` : this.#wayToLive()}
+        ${!isLive && (shown !== undefined || controls !== undefined) ? html`<button class="plain another" data-testid="own-another" @click=${this.#close}>${say('another')}</button>` : nothing}
         <slot></slot>
         ${reading && html`<progress aria-label=${say('reading')} value=${reading.share}></progress>`}
       </header>
-      <main>
+      <main class="${isLive ? 'live' : ''} ${editor === undefined ? '' : 'edits'}">
         <input type="file" multiple hidden data-testid="own-file" @change=${this.#chosen} />
-        ${controls && keyed(controls, html`<kvraft-hunt .controls=${controls} .speech=${speech}></kvraft-hunt>`)} ${controls}
-        ${notices(intake, this.#kept, speech)} ${this.#body()}
+        ${editor && html`<kvraft-editor .speech=${speech} .host=${this.#editorHost} .dropped=${editor.dropped}></kvraft-editor>`}
+        <div class="stage">
+          <div class="controls" ?hidden=${isLive}>
+            ${controls && keyed(controls, html`<kvraft-hunt .controls=${controls} .speech=${speech}></kvraft-hunt>`)} ${controls}
+          </div>
+          ${notices(intake, this.#kept, speech)} ${live.screen} ${isLive ? nothing : this.#body()}
+        </div>
       </main>`;
+  }
+
+  #wayToLive(): unknown {
+    const live = this.#live;
+    if (live.screen === undefined && this.#intake.program === undefined) return nothing;
+    const text = sayLive(this.#speech)(live.screen === undefined ? 'live.run' : 'live.back');
+    return html`<button class="to-live" data-testid="own-live" @click=${live.show}>${text}</button>`;
   }
 
   #about(): readonly string[] {
@@ -165,7 +281,12 @@ export class KvraftOwnRaft extends LitElement {
     if (reading !== undefined) return [reading.name, speech.say('reading')];
     if (shown === undefined) return [(offered ?? program)?.name ?? ''];
     const time = shown.reread?.toLocaleTimeString(this.language);
-    return [shown.name, readingText(shown.evidence, speech), idsText(shown.evidence, speech), time === undefined ? '' : speech.say('reread', { time })];
+    return [
+      shown.name,
+      readingText(shown.evidence, speech),
+      idsText(shown.evidence, speech),
+      time === undefined ? '' : speech.say('reread', { time }),
+    ];
   }
 
   #body(): unknown {
@@ -173,9 +294,11 @@ export class KvraftOwnRaft extends LitElement {
     const { shown, offered, program, isWatched, keeper } = this.#intake;
     if (shown === undefined) {
       const card = offered && readingCard(offered.evidence, this.#card, speech);
-      return program !== undefined || this.#isRestoring
-        ? card
-        : door(card, keptList(keeper.files, this.#kept, speech), this.#door, speech);
+      const wish = this.#live.wish?.saying(speech);
+      if (program !== undefined || this.#isRestoring) return card;
+      if (this.#editor === undefined)
+        return door(card, keptList(keeper.files, this.#kept, speech), this.#door, speech, wish);
+      return card ?? html`<p class="idle muted">${sayLive(speech)('live.editor.empty')}</p>`;
     }
     const origin = program !== undefined ? 'program' : isWatched ? 'watched' : 'file';
     // A result that has left the page may update once more.
@@ -184,7 +307,7 @@ export class KvraftOwnRaft extends LitElement {
     return keyed(
       shown.evidence,
       html`<kvraft-own-result .evidence=${shown.evidence} .speech=${speech} .theme=${this.theme} .origin=${origin} .play=${this.play}
-        .spot=${keeper.spot} .spotted=${spotted} .browse=${this.#door.choose}></kvraft-own-result>`,
+        .playOn=${this.#live.playOn} .spot=${keeper.spot} .spotted=${spotted} .browse=${this.#door.choose}></kvraft-own-result>`,
     );
   }
 }

@@ -93,7 +93,11 @@ function litText({ section, server, record, at }: Sight, { file }: SourceView, {
     : say('source.lit.time', { server: `S${server}`, when: recording.when(record, speech) });
 }
 
-function marksOf({ at, place, section, changes }: Sight, { file }: SourceView, { visit, speech }: Screen): Marks {
+export function marksOf(
+  { at, place, section, changes }: Sight,
+  { file }: SourceView,
+  { visit, speech }: Pick<Screen, 'visit' | 'speech'>,
+): Marks {
   const margin = new Map<number, string[]>();
   for (const change of changes) {
     const written = splitPlace(change.at ?? '');

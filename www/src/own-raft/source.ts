@@ -39,6 +39,5 @@ export interface RunSource {
 export interface EditorHost {
   /** Runs the text in place of its earlier version. The sandbox must get this very object, to tell the editor of it. */
   run(program: Program, how: 'live' | 'tests' | 'hunt'): void;
-  stop(): void;
   close(): void;
 }

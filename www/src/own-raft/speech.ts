@@ -11,6 +11,7 @@ import { teller } from '../i18n/teller.ts';
 import { catalog, errorText, isTextKey, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
 import { errors } from '../i18n/zh-cn/errors.ts';
 import { tellFinding } from '../i18n/zh-cn/findings.ts';
+import { tellLive } from '../i18n/zh-cn/live-words.ts';
 import { ownAccount as accountZh } from '../i18n/zh-cn/own-account.ts';
 import { ownFinding as findingZh } from '../i18n/zh-cn/own-finding.ts';
 import { ownRaft as roomZh } from '../i18n/zh-cn/own-raft.ts';
@@ -36,7 +37,7 @@ export interface Speech {
 export function speechIn(language: Language): Speech {
   const t = translator(language);
   const { say } = catalog<typeof en>(language, language === 'en' ? en : zhCN);
-  const translate = language === 'en' ? undefined : tellFinding;
+  const translate = language === 'en' ? undefined : (error: LabError) => tellFinding(error) ?? tellLive(error);
   return {
     language,
     t,
@@ -51,11 +52,11 @@ export function speechIn(language: Language): Speech {
   };
 }
 
-/** A sentence of the judges, of the hunt, of the tap, or of the tests for nodes. */
+/** A sentence of the judges, of the hunt, of the tap, of a live run, or of the tests for nodes. */
 function inChinese(phrase: PhraseView): string {
   const { code, text, facts } = phrase;
   if (code === 'step-text') return tapSentence(text, 'zh-CN') ?? text;
-  return tellFinding(phrase) ?? tellHunt(phrase) ?? failureText('zh-CN', { code, message: text, facts });
+  return tellFinding(phrase) ?? tellHunt(phrase) ?? tellLive(phrase) ?? failureText('zh-CN', { code, message: text, facts });
 }
 
 /** A text whose parts between backticks are code. */

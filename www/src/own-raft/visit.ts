@@ -33,7 +33,6 @@ export function firstSubject({ explanations, account, opens }: ReportView, passe
 
 export class Visit {
   readonly recording: Recording;
-  readonly order: EventOrder;
   /** The position of an explanation in the report, or `ACCOUNT`. */
   subject: number | undefined;
   /** The current moment, and the clock, which may be later than that record. */
@@ -45,14 +44,18 @@ export class Visit {
   asked: Asked | undefined;
   /** The step that the reader went to. Several steps may share a record. */
   #chosen: number | undefined;
+  #order: EventOrder | undefined;
   readonly #changed: () => void;
 
   constructor(recording: Recording, changed: () => void) {
     this.recording = recording;
-    this.order = new EventOrder(recording);
     this.server = recording.run.first;
     this.#changed = changed;
     this.choose(firstSubject(recording.report, recording.run.passed));
+  }
+
+  get order(): EventOrder {
+    return (this.#order ??= new EventOrder(this.recording));
   }
 
   get explanation(): ExplanationView | undefined {

@@ -30,7 +30,7 @@ import '../panels/scrubber.ts';
 import { onSignal, type Found, type Selection } from '../ui/view-events.ts';
 import type { Stage } from '../diagrams/stages.ts';
 import type { Panel } from '../ui/tabs.ts';
-import '../panels/transport.ts';
+import { FORK } from '../panels/transport.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
 import { runLine, undoAction } from '../simulation/command-runner.ts';
 import type { PageState } from './page-state.ts';
@@ -46,6 +46,7 @@ import { RunKeeper } from './keep-run.ts';
 import { startPage } from './startup.ts';
 import { calmLayout, type Contents } from './calm/layout.ts';
 import { layoutStyles } from '../ui/layout.styles.ts';
+import { menuStyles } from '../ui/menu.styles.ts';
 import { paneStyles } from '../ui/panes.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
 import { CalmScreen } from './calm/screen.ts';
@@ -87,7 +88,7 @@ export class KvraftApp extends LitElement implements PageState {
     names: { state: true },
     panelsLoaded: { state: true },
   };
-  static override styles = [shared, tokens, pastStyles, appStyles, topBarStyles, sceneStyles, paneStyles, layoutStyles, printStyles];
+  static override styles = [shared, tokens, pastStyles, appStyles, menuStyles, topBarStyles, sceneStyles, paneStyles, layoutStyles, printStyles];
 
   declare language: Language;
   declare theme: Theme;
@@ -491,7 +492,5 @@ export class KvraftApp extends LitElement implements PageState {
     if (!this.#dialogs.isModalOpen) onPageKey(event, this, { ...this.#actions.runs, ...this.#screen.captionRuns });
   };
 }
-
-const FORK = 'M3.5 14V2.5M3.5 10.5c0 -4 8 -1.5 8 -8M8.7 5L11.5 2.2L14.3 5';
 
 customElements.define('kvraft-app', KvraftApp);

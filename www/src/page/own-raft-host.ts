@@ -14,8 +14,10 @@ const ADDRESS = '#own-raft';
 const ENTRY = 'own-raft';
 /** A link to the run of a program has more after the room's address. */
 const isRoom = (): boolean => location.hash.split('&')[0] === ADDRESS;
-/** Files that are for the room whatever they contain: the tap's trace, programs and Go. */
-const ITS_FILES = /^raft\.jsonl$|\.(wasm|m?js|go)$/i;
+/** Files that are for the room whatever they contain: the tap's trace, programs, Go, and the actions of a live run. */
+const ITS_FILES = /^raft\.jsonl$|\.(wasm|m?js|go|live\b.*\.json)$/i;
+/** The beginning of such actions, whatever their file is named. */
+const ACTIONS = '{"live":';
 /** The bytes that show most logs to be logs. */
 const HEAD = 1 << 16;
 
@@ -66,6 +68,7 @@ export class OwnRaftHost {
     if (file === undefined || this.#page.own || 1 < files.length || ITS_FILES.test(file.name)) {
       return this.open(files, isSecureContext ? items.map((item) => item.getAsFileSystemHandle?.().catch(() => null)) : []);
     }
+    if ((await file.slice(0, ACTIONS.length).text()) === ACTIONS) return this.open(files);
     await this.#opener.open(new Uint8Array(await file.arrayBuffer()), file.name, true);
   }
 

@@ -26,6 +26,7 @@ export class KvraftConsole extends LitElement {
     language: { attribute: false },
     entries: { attribute: false },
     complete: { attribute: false },
+    lists: { attribute: false },
     ghost: { state: true },
   };
   static override styles = [shared, consoleStyles];
@@ -34,6 +35,8 @@ export class KvraftConsole extends LitElement {
   declare language: Language;
   declare entries: readonly Entry[];
   declare complete: Complete;
+  /** Limits the commands in the help. */
+  declare lists: ((command: string) => boolean) | undefined;
   /** The current completion: the rest of the word, shown after the caret. */
   declare ghost: string;
 
@@ -150,9 +153,13 @@ export class KvraftConsole extends LitElement {
           return nothing;
         }
         const { COMMANDS, referenceIn } = commands;
-        const some = COMMANDS.filter(([syntax]) => syntax.includes(wanted));
+        const all = COMMANDS.flatMap(([syntax, meaning]) => {
+          const listed = syntax.split(' · ').filter((command) => this.lists?.(command) !== false);
+          return listed.length === 0 ? [] : [[listed.join(' · '), meaning] as const];
+        });
+        const some = all.filter(([syntax]) => syntax.includes(wanted));
         return html`<dl class="help" data-testid="console-help">
-          ${(some.length === 0 ? COMMANDS : some).map(
+          ${(some.length === 0 ? all : some).map(
             ([syntax, meaning]) =>
               html`<div>
                 <dt>${syntax}</dt>

@@ -13,6 +13,8 @@ const PAUSE = svg`<path d="M4 3h3v10h-3zM9 3h3v10h-3z"></path>`;
 const STEP = svg`<path d="M3 3v10l7 -5zM11 3h2v10h-2z"></path>`;
 const NEXT = svg`<path d="M2 3.5v9l5 -4.5zM7.5 3.5v9l5 -4.5zM13 3h1.6v10H13z"></path>`;
 const RESET = svg`<path d="M8 3a5 5 0 1 1 -4.9 6h1.7a3.4 3.4 0 1 0 3.2 -4.4v2.2l-3.6 -3 3.6 -3z"></path>`;
+/** The sign of branches, as lines. */
+export const FORK = 'M3.5 14V2.5M3.5 10.5c0 -4 8 -1.5 8 -8M8.7 5L11.5 2.2L14.3 5';
 
 export class KvraftTransport extends LitElement {
   static override properties = {

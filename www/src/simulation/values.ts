@@ -68,7 +68,7 @@ export function shortened(value: string): string {
   return letters.length <= 20 ? value : [...letters.slice(0, 11), '…', ...letters.slice(-8)].join('');
 }
 
-export function readValues(engine: Engine, view: ClusterView): Values {
+export function readValues(engine: Pick<Engine, 'logs' | 'inspect' | 'request'>, view: ClusterView): Values {
   const last = Math.max(1, ...view.servers.map(({ lastIndex }) => lastIndex));
   const window = engine.logs(Math.max(1, last - WINDOW + 1), last);
   const { from, servers } = window;
@@ -83,7 +83,8 @@ export function readValues(engine: Engine, view: ClusterView): Values {
     window,
     servers: view.servers.map(({ id }) => engine.inspect(id)),
     logs: servers.map(({ entries, first_index: first }) =>
-      entries.map((entry, i) => entryOf(entry, Math.max(from, first) + i)),
+      // The unknown entries of a recorded run are holes in the list.
+      entries.flatMap((entry, i) => entryOf(entry, Math.max(from, first) + i)),
     ),
     requests: view.clients.map(({ id, waiting }) => (waiting ? commandOf(engine.request(id) ?? '') : undefined)),
   };

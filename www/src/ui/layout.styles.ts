@@ -1,8 +1,8 @@
 import { css } from 'lit';
 
-/** The places of the screen's parts. A panel that is switched on makes the others smaller. */
+/** The places of the screen's parts. A panel that is switched on makes the others smaller. In the room, it is an `article`. */
 export const layoutStyles = css`
-  main,
+  :is(main, article),
   .middle,
   .aside,
   .side {
@@ -10,14 +10,14 @@ export const layoutStyles = css`
     flex-direction: column;
     min-width: 0;
   }
-  main {
+  :is(main, article) {
     --between: clamp(1rem, 2vw, 2.5rem);
     --time: clamp(3.5rem, 8.5vh, 5rem);
     flex: 1;
     padding-top: 1.2vh;
   }
-  main :is(.dock, .side):not(:has(.pane)),
-  main.wide.switched .upper {
+  :is(main, article) :is(.dock, .side):not(:has(.pane)),
+  :is(main, article).wide.switched .upper {
     display: none;
   }
   .guide {
@@ -150,7 +150,7 @@ export const layoutStyles = css`
   .tabbed :is(.middle, .upper, .aside, .dock, .side) {
     display: contents;
   }
-  main.tabbed {
+  :is(main, article).tabbed {
     --time: 3.5rem;
     --widen: none;
     padding-top: var(--gap-1);
@@ -199,7 +199,7 @@ export const layoutStyles = css`
 
   /* With tabs in a window that is wider than high: the cluster stays at the left, and the panel scrolls beside it. */
   @media screen and (min-width: 600px) and (orientation: landscape) {
-    main.tabbed {
+    :is(main, article).tabbed {
       position: relative;
       display: grid;
       grid-template: auto minmax(0, 1fr) auto / 56% minmax(0, 1fr);
@@ -222,7 +222,7 @@ export const layoutStyles = css`
       inset: 0 0 var(--gap-1);
       grid-area: 2 / 1 / 3 / 2;
     }
-    main.tabbed .scene .picture {
+    :is(main, article).tabbed .scene .picture {
       flex: 1;
       height: auto;
       min-height: 0;

@@ -1,5 +1,6 @@
 /** What the live screen shows: a run that grows, and the way to act on it. Times are the run's, in ms. */
-import type { BranchView } from '../../engine/engine.ts';
+import type { Branch } from '../../dialogs/branch-tree.ts';
+import type { LiveView } from '../../engine/live-tools.ts';
 import type { Saying } from '../joining.ts';
 import type { Recording } from '../recording.ts';
 
@@ -20,19 +21,31 @@ export interface FeedCall {
 export interface Steering {
   /** Asks for the run up to a time, and returns at once. With `isStep`, it may stop at the first event before that. */
   reach(time: number, isStep: boolean): void;
+  /** Runs up to a time as fast as it can, with `progress`. It stops at a promise that breaks on the way. */
+  skipTo(time: number): Promise<void>;
+  /** It ends with the work that is under way. */
+  settled(): Promise<void>;
   /** Whether an order or an action is under way. */
   readonly isBusy: boolean;
   /** The finished share of a replay, 0 to 1; undefined if there is none. */
   readonly progress: number | undefined;
-  readonly branches: readonly BranchView[];
+  readonly branches: readonly Branch[];
   readonly branch: number;
   switchTo(branch: number): Promise<void>;
   name(branch: number, name: string): void;
   /** Takes back the last action up to a time. Resolves to its lines and its time; undefined if there is none. */
   undo(at: number): Promise<{ readonly line: string; readonly time: number } | undefined>;
   /** Begins again without actions, with the same seed unless another is given. */
-  restart(seed?: number): Promise<void>;
-  readonly seed: number;
+  restart(seed?: string): Promise<void>;
+  /** The reader's actions in this branch, oldest first. */
+  readonly actions: readonly { readonly at: number; readonly line: string }[];
+  /** The scenario that directs the run, until the reader acts. */
+  readonly scenario: LiveView['scenario'];
+  /** How the run came to its moment, until the next action. */
+  readonly remark: Saying | undefined;
+  readonly seed: string;
+  /** The words that can complete a line. */
+  complete(line: string): readonly string[];
 }
 
 export interface Feed {

@@ -1,0 +1,143 @@
+/** A reader's own node, live on the one screen. wasm-hosts.spec.ts has a Go lab, and compares with the command. */
+import { expect } from '@playwright/test';
+
+import { problems } from './axe.ts';
+import { test } from './lab.ts';
+import { LivePage, NODE } from './live.ts';
+
+/** It forgets its log when it restarts. */
+const FORGETFUL = NODE.replace('this.log = saved.log;', 'this.log = [];');
+const RESTARTS = [0, 1, 2, 3, 4].flatMap((server) => [`crash ${server}`, `restart ${server}`]);
+
+test('a dropped node is the five servers: a value survives its leader', async ({ page, troubles }) => {
+  const live = new LivePage(page);
+  await live.open();
+  await live.drop(NODE);
+  const first = await live.leader();
+  await expect(live.headline).toHaveText(new RegExp(`^Your S${first} is the leader`));
+  await live.screen.getByTestId('speed').fill('0.5');
+  await live.screen.getByTestId('store-put').click();
+  await expect(live.headline).toHaveText('x = hello is committed.');
+  await expect(live.screen.locator('kvraft-logs')).toContainText('x=hello');
+
+  await live.server(first).click();
+  const lines = await page.getByTestId('server-menu').locator('.line').allTextContents();
+  expect(lines).toEqual(['crash', 'pause', 'compact', 'isolate'].map((verb) => `${verb} ${first}`));
+  await page.getByTestId('server-menu').locator(`[data-line="crash ${first}"]`).click();
+  await expect(live.server(first)).toHaveAttribute('data-status', 'crashed');
+  expect(await live.leader()).not.toBe(first);
+  await live.screen.getByTestId('store-get').click();
+  await expect(live.headline).toHaveText('C1 reads “hello”.');
+  await expect(live.screen.locator('kvraft-so-far')).toContainText(`S${first} crashed`);
+  await expect(live.screen.getByTestId('promises')).toHaveText(/All \d+ promises hold/);
+
+  await live.type('stop', 'timeout 1');
+  await expect(live.screen.getByTestId('console-error')).toContainText('timer');
+  await live.screen.getByTestId('live-earlier').click();
+  await expect(live.screen.getByTestId('live-step')).toContainText('→');
+  for (const panel of ['inspect', 'space-time', 'events', 'judges', 'stores']) {
+    await live.screen.locator(`button[data-panel=${panel}]`).click();
+  }
+  await expect(live.screen.locator('kvraft-stores')).toContainText('hello');
+  await expect(live.screen.getByTestId('own-promises')).toContainText('Election Safety');
+  expect(await problems(page)).toEqual([]);
+  expect(troubles).toEqual([]);
+});
+
+test('an action in the past makes a branch, and undo takes one back', async ({ page, troubles }) => {
+  const live = new LivePage(page);
+  await live.open();
+  await live.drop(NODE);
+  await live.type('goto 3000', 'crash 1', 'goto 4000');
+  const whole = await live.trace();
+  await live.type('goto 2500');
+  await expect(live.server(1)).toHaveAttribute('data-status', 'up');
+  await expect(live.screen.getByTestId('past')).toBeVisible();
+  await live.type('crash 2', 'goto 4000');
+  await expect(live.output).toContainText(/A new branch starts at 2\s500 ms/);
+  await expect(live.screen.locator('[data-status=crashed]')).toHaveAttribute('aria-label', /^S2/);
+
+  await live.type('undo');
+  await expect(live.output).toContainText('before: crash 2');
+  await expect(live.screen.locator('[data-status=crashed]')).toHaveCount(0);
+  await live.screen.getByTestId('futures-button').click();
+  await live.screen.locator('[data-branch="0"]').getByTestId('go').click();
+  await expect(live.server(1)).toHaveAttribute('data-status', 'crashed');
+  expect(await live.trace()).toBe(whole);
+  expect(troubles).toEqual([]);
+});
+
+test('a broken promise leads to its finding and back, and the next build gets the same actions', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const live = new LivePage(page);
+  await live.open();
+  await live.drop(FORGETFUL);
+  await live.type('goto 2000', 'put x 1', 'goto 2500', ...RESTARTS, 'goto 6000');
+  await expect(live.headline).toContainText('A promise is broken');
+  await live.screen.getByTestId('live-finding').click();
+  await expect(page.getByTestId('own-kind')).toContainText('broken promise');
+  await page.getByTestId('own-play-on').click();
+  await expect(live.screen).toBeVisible();
+
+  const [file, trace] = [await live.saved('save'), await live.saved('trace')];
+  await live.menu('link');
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.keyboard.press('Escape');
+  await live.drop(NODE);
+  await expect(live.subline).toContainText(/11 actions were played on this other build.*No promise is broken/);
+
+  const other = new LivePage(await context.newPage());
+  await other.page.goto(link);
+  await expect(other.page.getByTestId('own-door')).toContainText('Drop the program to play 11 actions');
+  await expect(other.page.locator('iframe')).toHaveCount(0);
+  await other.drop(FORGETFUL);
+  await expect(other.headline).toContainText('A promise is broken');
+  expect(trace.startsWith(await other.trace())).toBe(true);
+
+  await other.menu('again');
+  await other.leader();
+  await other.drop(Buffer.from(`\ufeff${file}`, 'utf16le'), 'raft.live.json');
+  await expect(other.headline).toContainText('A promise is broken');
+  await other.drop(file.slice(0, 40), 'raft.live.json');
+  await expect(other.page.getByTestId('own-problem')).toContainText('raft.live.json');
+  await expect(other.headline).toContainText('A promise is broken');
+});
+
+test('a lesson leads to a scenario on the reader’s code, in Chinese, on a phone', async ({ page, troubles }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const live = new LivePage(page);
+  await live.open('&scenario=split-vote', 'zh-CN');
+  await expect(page.getByTestId('own-door')).toContainText('拖入你的模块或节点');
+  await live.drop(NODE);
+  await expect(live.screen.getByTestId('story')).toContainText(/第 1/);
+  await live.screen.getByTestId('next-caption').click();
+  await expect(live.screen.getByTestId('story')).toContainText(/第 2/);
+  await live.type('goto 60000');
+  await expect(live.screen.getByTestId('told')).toContainText('论文');
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  expect(troubles).toEqual([]);
+});
+
+test('the reader plays on from a step of the hunt’s finding', async ({ page }) => {
+  test.slow();
+  const live = new LivePage(page);
+  await live.open();
+  await live.drop(FORGETFUL);
+  await live.screen.getByTestId('live-hunt').click();
+  const hunt = page.locator('kvraft-hunt');
+  await expect(hunt.getByRole('listitem').first()).toBeVisible({ timeout: 90_000 });
+  await hunt.getByRole('button', { name: 'Stop' }).click();
+  await expect(hunt.getByRole('status')).toContainText('stopped');
+  const steps = page.getByTestId('own-story').getByRole('button');
+  await steps.filter({ hasText: 'crashes' }).first().click();
+  const time = await page.getByTestId('own-time').innerText();
+  await page.getByTestId('own-play-on').click();
+  await expect(live.subline).toContainText('From here on the faults are yours');
+  await expect(live.screen.getByTestId('clock')).toHaveText(time);
+  await expect(live.screen.locator('[data-status=crashed]').first()).toBeVisible();
+  await live.screen.getByTestId('act-repair').click();
+  await expect(live.screen.locator('[data-status=crashed]')).toHaveCount(0);
+});

@@ -1,0 +1,63 @@
+/** The words above a live run: its trouble, its broken promise, its scenario, or else its situation. Pure. */
+import type { MarkView } from '../../engine/engine.ts';
+import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
+import type { Params } from '../../i18n/translate.ts';
+import type { Headline } from '../../panels/headline.ts';
+import { firstSentence } from '../../simulation/captions.ts';
+import { plain, type Speech } from '../speech.ts';
+import type { Feed, Steering } from './feed.ts';
+import { situationOf } from './situation.ts';
+import { sayLive } from './texts.ts';
+import type { Viewer } from './viewer.ts';
+
+type Scenario = NonNullable<Steering['scenario']>;
+
+/** The position of the last caption up to a time; -1 before the first. */
+export const captionAt = ({ captions }: Scenario, now: number): number =>
+  captions.filter(({ at }) => at <= now).length - 1;
+
+export const marksUpTo = ({ marks, visit }: Viewer): readonly MarkView[] =>
+  marks.filter(({ event }) => event <= visit.record);
+
+export function headlineOf(feed: Feed, viewer: Viewer | undefined, pending: readonly Step[], speech: Speech): Headline {
+  const say = sayLive(speech);
+  const { kind, steering } = feed;
+  const trouble = feed.trouble && plain(feed.trouble(speech));
+  if (steering?.progress !== undefined) return { title: say('live.replay'), more: say('live.replay.more') };
+  if (viewer === undefined) {
+    return { title: say(trouble === undefined ? `live.starting.${kind}` : `live.cannot.${kind}`), more: trouble ?? '' };
+  }
+  const { broken, visit, picture } = viewer;
+  const { now } = picture.view;
+  const remark = steering?.remark && plain(steering.remark(speech));
+  if (broken !== undefined && broken.record <= visit.record) {
+    const title = say('live.broken', { promise: speech.judge(broken.property ?? '') });
+    return { title, more: plain(speech.tell(broken.headline)), isAlarm: true, why: 'violation' };
+  }
+  const isAtEnd = Math.floor(feed.end) <= now;
+  if (trouble !== undefined && steering !== undefined && isAtEnd) return { title: say('live.stopped'), more: trouble };
+  if (steering?.scenario !== undefined) return inScenario(steering.scenario, now, speech);
+  const { name, subject, params, why } = situationOf({ ...picture, marks: marksUpTo(viewer), calls: viewer.calls });
+  const s = subject === undefined ? '' : say(`live.subject.${kind}`, { s: subject });
+  const title = (say as (key: string, params: Params) => string)(`live.now.${name}`, { ...params, s });
+  const waits = pending.at(-1);
+  const about = waits && calmTexts(speech.t)(`calm.waits.${waits === 'write' || waits === 'cut' ? waits : 'crash'}`);
+  return { title, more: trouble ?? about ?? (isAtEnd ? remark : undefined) ?? say(`live.more.${kind}`), why };
+}
+
+function inScenario(scenario: Scenario, now: number, speech: Speech): Headline {
+  const { title, captions, outcome } = scenario;
+  const at = captionAt(scenario, now);
+  const name = speech.tell(title);
+  const isOver = outcome !== undefined && outcome.at <= now;
+  const told = isOver ? outcome.text : captions[at]?.text;
+  const [first, rest] = firstSentence(plain(told === undefined ? name : speech.tell(told)));
+  const note =
+    at < 0 ? '' : calmTexts(speech.t)('scenario.place', { number: at + 1, all: Math.max(scenario.stages, at + 1) });
+  return {
+    title: first,
+    more: rest,
+    isTold: true,
+    scenario: { name, about: sayLive(speech)('live.scenario.other'), note, ways: { back: at > 0, next: !isOver } },
+  };
+}

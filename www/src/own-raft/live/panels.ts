@@ -1,0 +1,179 @@
+/** The panels of a live run. All are those of the laboratory, or of a recorded run. */
+import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { keyed } from 'lit/directives/keyed.js';
+
+import type { Variable } from '../../engine/evidence.ts';
+import { calmTexts } from '../../i18n/calm-texts.ts';
+import '../../panels/console.ts';
+import '../../panels/logs.ts';
+import '../../panels/so-far.ts';
+import type { KvraftSoFar, Past } from '../../panels/so-far.ts';
+import '../../panels/stores.ts';
+import type { PaneParts } from '../../ui/panes.ts';
+import '../diagram.ts';
+import type { KvraftRecordedDiagram } from '../diagram.ts';
+import { inspector } from '../facts.ts';
+import { judgeList } from '../finding-list.ts';
+import '../lines.ts';
+import { plain, type Speech } from '../speech.ts';
+import { standing } from '../summary.ts';
+import type { Actor } from './actor.ts';
+import type { Feed, FeedCall } from './feed.ts';
+import { captionAt, marksUpTo } from './headline.ts';
+import { lastStep } from './last-step.ts';
+import type { Player } from './player.ts';
+import type { Panel, ShownPanels } from './shown.ts';
+import { sayLive } from './texts.ts';
+import type { Viewer } from './viewer.ts';
+
+/** What the panels show. */
+export interface Panels {
+  readonly feed: Feed;
+  readonly player: Player;
+  readonly actor: Actor;
+  readonly shown: ShownPanels;
+  readonly speech: Speech;
+  readonly theme: string;
+  readonly viewer: Viewer | undefined;
+  readonly isDragged: boolean;
+  /** Chooses the key that the servers show. */
+  readonly choose: (key: string) => void;
+}
+
+export function operationOf({ client, command, returned, result }: FeedCall): Past['calls'][number] {
+  const outcome = returned === undefined ? 'pending' : result === undefined ? 'unknown' : 'done';
+  return { client, command, returned: returned && Math.floor(returned), result: result ?? '', outcome };
+}
+
+export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): PaneParts {
+  const { viewer, speech, actor, player, shown, feed, theme } = screen;
+  const { t, language } = speech;
+  if (panel === 'console') {
+    const complete = (line: string): readonly string[] => feed.steering?.complete(line) ?? [];
+    return {
+      view: html`<kvraft-console .t=${t} .language=${language} .entries=${actor.transcript.entries} .lists=${actor.lists} .complete=${guard([feed], () => complete)}></kvraft-console>`,
+    };
+  }
+  if (viewer === undefined) return { view: nothing };
+  const { picture, visit, recording } = viewer;
+  const goToWrite = (server: number, variable: Variable, upTo = visit.record): void => {
+    const write = upTo < 0 ? undefined : recording.core.lastWrite(upTo, server, variable);
+    if (write !== undefined) player.goTo(write.record);
+  };
+  switch (panel) {
+    case 'logs':
+      return { view: logs(viewer, screen) };
+    case 'step':
+      return stepPane(viewer, screen, (server, variable) => goToWrite(server, variable, viewer.step.record - 1));
+    case 'so-far':
+      return { view: html`<kvraft-so-far></kvraft-so-far>`, beside: promises(viewer, screen) };
+    case 'stores':
+      return {
+        view: picture.hasStores
+          ? html`<kvraft-stores .t=${t} .servers=${picture.values.servers} .view=${picture.view} .key=${actor.key} .choose=${screen.choose}></kvraft-stores>`
+          : html`<p class="muted none">${sayLive(speech)('live.stores.unknown')}</p>`,
+      };
+    case 'inspect': {
+      const inspect = (server: number): void => {
+        visit.server = server;
+        shown.open('inspect');
+      };
+      const facts = picture.moment && inspector({ visit, speech, moment: picture.moment, goToWrite, inspect });
+      return {
+        view: html`<div class="scroll" tabindex="0" role="group" aria-label=${t('tab.inspect')}>${facts}</div>`,
+      };
+    }
+    case 'judges':
+      return { view: judgeList({ visit, speech, choose: showFinding }) };
+    case 'space-time':
+      return {
+        beside: html`<span class="about">${speech.say('diagram.order')}</span>`,
+        view: keyed(
+          viewer,
+          html`<kvraft-recorded-diagram .recording=${recording} .order=${visit.order} .speech=${speech} .t=${t} .language=${language} .theme=${theme} .modest=${true}></kvraft-recorded-diagram>`,
+        ),
+      };
+    case 'events': {
+      const open = (_: string, record = visit.record): void => {
+        player.goTo(record);
+        shown.open('step');
+      };
+      const lines = html`<kvraft-recorded-lines .recording=${recording} .speech=${speech} .record=${visit.record} .last=${recording.last} .open=${open}
+        .isMoving=${player.playback.playing || screen.isDragged}></kvraft-recorded-lines>`;
+      return { view: keyed(viewer, lines) };
+    }
+    default:
+      return panel satisfies never;
+  }
+}
+
+function logs({ picture, recording }: Viewer, { speech, player }: Panels): unknown {
+  const { logs: now, view } = picture;
+  const facts = view.servers.map(({ labels, status, lastApplied, lastIndex }) => [
+    labels,
+    status,
+    lastApplied,
+    lastIndex,
+  ]);
+  const version = JSON.stringify([facts, view.cuts, now?.leader]);
+  return guard(
+    [version, recording, player.jumps, speech],
+    () =>
+      now &&
+      html`<kvraft-logs .t=${speech.t} .read=${now.read} .view=${now.view} .leader=${now.leader} .partial=${now.partial} .timeJumpCount=${player.jumps}></kvraft-logs>`,
+  );
+}
+
+function stepPane(viewer: Viewer, { speech, player }: Panels, pick: Parameters<typeof lastStep>[2]): PaneParts {
+  const say = sayLive(speech);
+  const { step, hasStep, recording } = viewer;
+  const button = (way: 1 | -1, name: 'earlier' | 'later'): TemplateResult => {
+    const go = (): void => {
+      const record = viewer.stepBeside(way);
+      if (record === undefined) player.playback.pause();
+      else player.goTo(record);
+    };
+    return html`<button class="plain ${name}" data-testid="live-${name}" @click=${go}>${say(`live.step.${name}`)}</button>`;
+  };
+  return {
+    beside: [button(-1, 'earlier'), button(1, 'later')],
+    view: guard([viewer, hasStep && step.record, speech, recording.sources], () =>
+      hasStep ? lastStep(step, speech, pick) : html`<p class="muted none">${say('live.step.none')}</p>`,
+    ),
+  };
+}
+
+/** Whether the promises hold that can be told; the button shows their judges. */
+function promises({ recording }: Viewer, { speech, shown }: Panels): TemplateResult {
+  const say = calmTexts(speech.t);
+  const broken = standing(recording.run.promises, 'broken').length;
+  const all = broken + standing(recording.run.promises, 'holds').length;
+  return html`<button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-expanded=${shown.has('judges')} ?hidden=${all === 0}
+    @click=${() => shown.toggle('judges')}>${broken === 0 ? say('calm.promises', { all }) : say('calm.promises.broken', { broken, all })}</button>`;
+}
+
+export function fillPanels(root: ParentNode, { viewer, speech, feed, player }: Panels): void {
+  if (viewer === undefined) return;
+  const { picture, calls, visit } = viewer;
+  const marks = marksUpTo(viewer);
+  const scenario = feed.steering?.scenario;
+  const told = scenario?.captions.slice(0, captionAt(scenario, player.now) + 1) ?? [];
+  const replies = calls.filter(({ returned }) => returned !== undefined);
+  const key = [
+    player.jumps,
+    speech.language,
+    marks.at(-1)?.event,
+    replies.length,
+    replies.at(-1)?.call,
+    told.length,
+  ].join();
+  root.querySelector<KvraftSoFar>('kvraft-so-far')?.showPast(key, speech.t, () => ({
+    marks,
+    calls: replies.map(operationOf),
+    captions: told.map(({ at, text }) => ({ tick: at, text: plain(speech.tell(text)) })),
+  }));
+  const diagram = root.querySelector<KvraftRecordedDiagram>('kvraft-recorded-diagram');
+  if (diagram !== null) visit.order.grow();
+  diagram?.showMoment({ ...picture.view, now: visit.record, clients: [] }, undefined);
+}

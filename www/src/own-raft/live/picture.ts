@@ -1,0 +1,179 @@
+/** A moment of a run that grows, in the shapes that the views of a simulated run read. Its time is in ms. No DOM. */
+import type { ServerView } from '../../engine/engine.ts';
+import { GRANTED } from '../../engine/event-codes.ts';
+import type { MomentView, SceneView } from '../../engine/evidence.ts';
+import {
+  EMPTY_VIEW,
+  MESSAGE_KINDS,
+  bitsOf,
+  type ClientNode,
+  type ClusterView,
+  type MessageInFlight,
+  type ServerNode,
+} from '../../engine/frame.ts';
+import { NO_VALUES, readValues, type Values } from '../../simulation/values.ts';
+import type { Recording } from '../recording.ts';
+import type { Speech } from '../speech.ts';
+import type { FeedCall } from './feed.ts';
+
+type Flight = SceneView['messages'][number];
+
+/** The ms for which a message is drawn on its way if the trace does not tell when it is due. */
+const UNTOLD = 10;
+
+/** The calls that have begun at a time, as they were then. */
+export function callsAt(calls: readonly FeedCall[], now: number): readonly FeedCall[] {
+  const begun = calls.filter(({ call }) => Math.floor(call) <= now);
+  return begun.map((each) =>
+    Math.floor(each.returned ?? 0) <= now ? each : { client: each.client, command: each.command, call: each.call },
+  );
+}
+
+export class Picture {
+  view = EMPTY_VIEW;
+  values: Values = NO_VALUES;
+  moment: MomentView | undefined;
+  logs: ReturnType<Recording['logs']> | undefined;
+  /** The latest call of each client. */
+  latest: readonly (FeedCall | undefined)[] = [];
+  /** Whether the trace tells what is in the stores. That of a reader's own service does not. */
+  hasStores = true;
+
+  readonly #recording: Recording;
+  #scene: SceneView | undefined;
+  #key = '';
+  #shift = 0;
+  /** The descriptions of the messages in flight, by the records of their sending. */
+  #texts = new Map<number, string>();
+
+  constructor(recording: Recording) {
+    this.#recording = recording;
+  }
+
+  /** Makes `view` that of a record, at a time up to the next one. */
+  follow(record: number, time: number, latest: readonly (FeedCall | undefined)[], speech: Speech): void {
+    const recording = this.#recording;
+    const key = `${record} ${speech.language} ${latest.map((call) => `${call?.call} ${call?.returned}`).join()}`;
+    const now = Math.floor(time);
+    if (key === this.#key && !this.view.messages.some(({ held }) => held)) {
+      if (now !== this.view.now) this.view = { ...this.view, now };
+      return;
+    }
+    if (key !== this.#key || this.#scene === undefined || this.moment === undefined) {
+      [this.#key, this.latest] = [key, latest];
+      this.moment = recording.core.moment(record);
+      this.#scene = recording.growing?.scene(record);
+    }
+    const [moment, scene] = [this.moment, this.#scene];
+    if (scene === undefined) return;
+    const known = recording.view(record, speech, { ...moment, messages: [] });
+    const texts = new Map<number, string>();
+    const messages = scene.messages.map((flight) => {
+      const text = this.#texts.get(flight.sent) ?? recording.words(flight.sent, speech)?.whole ?? '';
+      texts.set(flight.sent, text);
+      return this.#message(flight, time, `m${flight.m} · ${text}`);
+    });
+    this.#texts = texts;
+    const servers = known.servers.map((node) => this.#server(node, known, moment, scene));
+    const clients = latest.map((call, at) => clientOf(at + 1, call, messages));
+    this.view = { ...known, now, eventCount: record, servers, clients, messages };
+  }
+
+  /** Reads the logs and the stores of the current view, which takes too long for each frame at high speed. */
+  read(key: string | undefined, speech: Speech): void {
+    const [recording, { view }, stores] = [this.#recording, this, this.#scene?.stores ?? []];
+    const logs = recording.logs(view.eventCount, speech);
+    this.#shift = 1 - (logs.partial?.firstIndex ?? 1);
+    this.logs = logs;
+    this.hasStores = stores.every(({ is_whole, values }) => is_whole || values.length > 0);
+    const inspect = (id: number): ServerView =>
+      serverView(view.servers[id - 1], stores[id - 1], logs.leader?.id === id ? logs.leader.peers : []);
+    const read = (from: number, to: number) => logs.read(from, to) ?? NO_VALUES.window;
+    const request = (id: number): string | undefined => this.latest[id - 1]?.command;
+    this.values = { ...readValues({ logs: read, inspect, request }, view), key };
+  }
+
+  #server(node: ServerNode, { servers }: ClusterView, moment: MomentView, scene: SceneView): ServerNode {
+    const [recording, shift] = [this.#recording, this.#shift];
+    const { server = 0, vote, applied } = moment.servers[node.id - 1] ?? {};
+    const bits = (numbers: readonly number[]): number => bitsOf(numbers.map((each) => recording.idOf(each)));
+    const voters = scene.voters === undefined ? bitsOf(servers.map(({ id }) => id)) : bits(scene.voters);
+    return {
+      ...node,
+      status: node.status === 'up' && scene.paused.includes(server) ? 'paused' : node.status,
+      votedFor: vote === undefined || vote[0] < recording.run.first ? 0 : recording.idOf(vote[0]),
+      leader: servers.find(({ role, term }) => role === 'leader' && term === node.term)?.id ?? 0,
+      commitIndex: node.commitIndex + shift,
+      lastIndex: node.lastIndex + shift,
+      lastApplied: (applied?.[0] ?? 0) + shift,
+      storeKeys: node.status === 'crashed' ? 0 : (scene.stores[node.id - 1]?.values.length ?? 0),
+      voters,
+      learners: bits(scene.learners),
+      majorities: [voters],
+    };
+  }
+
+  #message(flight: Flight, time: number, text: string): MessageInFlight {
+    const { m, kind: code, from, to, client = 0, term = 0, count = 0, prev = 0, is_response, sent_at } = flight;
+    const party = (server: number | undefined): number =>
+      server === undefined ? -client : this.#recording.idOf(server);
+    const isOfClient = from === undefined || to === undefined;
+    const named = MESSAGE_KINDS[code % GRANTED] ?? 'other';
+    const kind = isOfClient ? (is_response ? 'client-reply' : 'client-request') : named;
+    // A held message keeps its place on its way.
+    const delay = flight.held_at === undefined ? 0 : time - flight.held_at;
+    const before = prev + this.#shift;
+    const numbers: Partial<Record<MessageInFlight['kind'], readonly [number, number]>> = {
+      'append-entries': [count, before],
+      'append-response': [Number(GRANTED <= code), count === 0 ? 0 : before + count],
+      'client-request': [1, 0],
+      'client-reply': [1, 1],
+    };
+    const [a, b] = numbers[kind] ?? [Number(GRANTED <= code), 0];
+    return {
+      id: m,
+      kind,
+      from: party(from),
+      to: party(to),
+      term,
+      sent: sent_at + delay,
+      due: (flight.due_at ?? sent_at + UNTOLD) + delay,
+      a,
+      b,
+      lost: flight.is_lost,
+      duplicate: false,
+      held: flight.held_at !== undefined,
+      text,
+    };
+  }
+}
+
+function clientOf(id: number, call: FeedCall | undefined, messages: readonly MessageInFlight[]): ClientNode {
+  const waiting = call !== undefined && call.returned === undefined;
+  const way = messages.find(({ from, to }) => from === -id || to === -id);
+  const target = way === undefined ? 0 : Math.max(way.from, way.to);
+  return { id, waiting, target, number: 1, since: call?.call ?? 0, attempts: 1 };
+}
+
+/** What the ring and the table of stores read of a server. A trace does not tell the rest. */
+function serverView(
+  node: ServerNode | undefined,
+  known: SceneView['stores'][number] | undefined,
+  peers: readonly Pick<ServerView['peers'][number], 'server' | 'match_index'>[],
+): ServerView {
+  const isDown = node?.status === 'crashed';
+  const store = isDown ? [] : (known?.values ?? []).map(([key, value]) => ({ key, value }));
+  const view = {
+    id: node?.id ?? 0,
+    status: node?.status ?? 'up',
+    role: node?.role ?? 'follower',
+    commit_index: node?.commitIndex ?? 0,
+    last_applied: node?.lastApplied ?? 0,
+    store,
+    // One more than it lists makes a missing key unknown.
+    store_keys: store.length + Number(!isDown && known?.is_whole === false),
+    disk: { last_index: 1 },
+    peers,
+  };
+  return view as ServerView;
+}

@@ -1,0 +1,161 @@
+/** The pill in the room's header, which says whose code runs, and its menu. */
+import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
+
+import type { PhraseView } from '../../engine/evidence.ts';
+import { loadLiveTools } from '../../engine/live-tools.ts';
+import { calmTexts } from '../../i18n/calm-texts.ts';
+import { copyText } from '../../ui/copy.ts';
+import { download } from '../../ui/download.ts';
+import { menuStyles } from '../../ui/menu.styles.ts';
+import { shared } from '../../ui/shared.styles.ts';
+import type { Speech } from '../speech.ts';
+import type { LiveHost } from './host.ts';
+import { ProgramFeed } from './program-feed.ts';
+import { sayLive } from './texts.ts';
+
+/** What the room does for the menu. */
+export interface PillActions {
+  readonly tests: () => void;
+  readonly hunt: () => void;
+  readonly choose: () => void;
+  readonly stop: () => void;
+  /** Only after a test or a hunt. */
+  readonly result: (() => void) | undefined;
+  /** Only for a script. */
+  readonly edit: (() => void) | undefined;
+}
+
+export class KvraftLivePill extends LitElement {
+  static override properties = { speech: { attribute: false }, act: { attribute: false } };
+  static override styles = [
+    shared,
+    menuStyles,
+    css`
+      :host {
+        min-width: 0;
+      }
+      .pill {
+        max-width: 100%;
+        border-color: var(--ink);
+        border-radius: var(--round-pill);
+        background: none;
+      }
+      .pill::before {
+        content: '●' / '';
+      }
+      .pill::after {
+        content: '▾' / '';
+      }
+      .pill span {
+        overflow: hidden;
+        text-overflow: ellipsis;
+      }
+      .choices {
+        width: min(24rem, 100vw - 2 * var(--margin));
+      }
+      .choices[popover] > :is(button.plain, label) {
+        align-items: center;
+        text-align: start;
+        white-space: normal;
+      }
+      .choices p {
+        padding: var(--gap-1) var(--gap-2);
+        color: var(--muted);
+        font-size: var(--size-1);
+      }
+      .choices p:empty {
+        padding: 0;
+      }
+      @media (max-width: 599px) {
+        .pill span {
+          display: none;
+        }
+      }
+    `,
+  ];
+
+  declare host: LiveHost;
+  declare speech: Speech;
+  declare act: PillActions;
+  #scenarios: readonly { readonly id: string; readonly title: PhraseView; readonly summary: PhraseView }[] = [];
+  #isCopied: boolean | undefined;
+
+  open(): void {
+    this.#menu?.showPopover();
+  }
+
+  get #menu(): HTMLElement | null {
+    return this.renderRoot.querySelector('.choices');
+  }
+
+  readonly #opened = async (): Promise<void> => {
+    this.#isCopied = undefined;
+    this.requestUpdate();
+    this.#scenarios = (await loadLiveTools().catch(() => undefined))?.live_scenarios() ?? [];
+    this.requestUpdate();
+  };
+
+  async #copy(link: string): Promise<void> {
+    const address = `${location.origin}${location.pathname}#own-raft&${link}`;
+    this.#isCopied = await copyText(address);
+    if (!this.#isCopied) this.host.showInAddress(address);
+    this.requestUpdate();
+  }
+
+  override render(): TemplateResult | typeof nothing {
+    const { feed } = this.host;
+    if (feed === undefined) return nothing;
+    const say = sayLive(this.speech);
+    const program = feed instanceof ProgramFeed ? feed : undefined;
+    const state = program === undefined ? 'servers' : program.trouble === undefined ? 'program' : 'stopped';
+    return html`<button class="pill" popovertarget="menu" data-testid="live-pill"><b>${say(`live.pill.${state}`)}</b> <span>${program?.program.name}</span></button>
+      <div class="choices" id="menu" popover role="group" aria-label=${say(`live.pill.${state}`)} @beforetoggle=${this.#opened}>
+        ${program && this.#ofProgram(program)}
+        ${this.#item('trace', () => download(feed.trace(), 'raft.jsonl'), feed.recording === undefined)}
+        <hr />
+        ${this.#item(program === undefined ? 'leave' : 'stop', this.act.stop)}
+      </div>`;
+  }
+
+  #ofProgram(feed: ProgramFeed): TemplateResult {
+    const { act, speech, host } = this;
+    const [say, { live }, player] = [sayLive(speech), feed, host.screen?.player];
+    const save = (): void => download(new Blob([live?.file() ?? '']), 'raft.live.json');
+    const seed = (): string => String(crypto.getRandomValues(new Uint16Array(1))[0]);
+    const scenario = ({ id, title, summary }: { id: string; title: PhraseView; summary: PhraseView }): TemplateResult =>
+      html`<button class="plain" data-scenario=${id} title=${speech.tell(summary)} @click=${this.#closing(() => host.begin({ kind: 'scenario', id }))}>${speech.tell(title)}</button>`;
+    const copied =
+      this.#isCopied === undefined
+        ? nothing
+        : say(this.#isCopied ? 'live.copied' : 'live.uncopied', { name: feed.program.name });
+    return html`${this.#item('tests', act.tests)} ${this.#item('hunt', act.hunt)} ${act.result && this.#item('result', act.result)}
+      ${act.edit && this.#item('edit', act.edit)} ${this.#item('build', act.choose)}
+      <hr />
+      <p>${say('live.menu.scenarios')}</p>
+      ${this.#scenarios.map(scenario)}
+      <hr />
+      ${this.#item('again', () => host.begin({ kind: 'fresh', seed: feed.seed || seed() }))} ${this.#item('seed', () => host.begin({ kind: 'fresh', seed: seed() }))}
+      <label><input type="checkbox" .checked=${player?.isPaced ?? true} @change=${() => player?.togglePace()} />${calmTexts(speech.t)('view.pace')}</label>
+      <hr />
+      <button class="plain" data-testid="live-menu-link" ?disabled=${live === undefined} @click=${() => this.#copy(live?.link() ?? '')}>${say('live.menu.link')}</button>
+      <p role="status">${copied}</p>
+      ${this.#item('save', save, live === undefined)}`;
+  }
+
+  #item(
+    name: 'tests' | 'hunt' | 'result' | 'edit' | 'build' | 'again' | 'seed' | 'save' | 'trace' | 'stop' | 'leave',
+    act: () => void,
+    isOff = false,
+  ): TemplateResult {
+    return html`<button class="plain" data-testid="live-menu-${name}" ?disabled=${isOff} @click=${this.#closing(act)}>${sayLive(this.speech)(`live.menu.${name}`)}</button>`;
+  }
+
+  #closing(act: () => void): () => void {
+    return () => {
+      this.#menu?.hidePopover();
+      act();
+    };
+  }
+}
+
+customElements.define('kvraft-live-pill', KvraftLivePill);

@@ -1,0 +1,143 @@
+/** The moment that the live screen shows, and its way through time. It keeps the feed a little ahead. No DOM. */
+import { Playback, SPEED_DEFAULT, type Clock } from '../../simulation/playback.ts';
+import type { Feed } from './feed.ts';
+
+/** The real ms by which the feed runs ahead. An action happens at the feed's time, so the picture jumps by that much. */
+const LEAD = 50;
+/** The most ms that one order asks for, because an action waits for the order under way. */
+const LEAD_MAX = 250;
+/** The ms that a step waits for an event. */
+const STEP_MAX = 5000;
+
+export class Player {
+  readonly playback: Playback;
+  /** The time of the picture, in whole ms. Never after the end of the feed. */
+  now = 0;
+  /** Whether the reader has gone back. Otherwise an action happens in the present, even if the picture is a little behind. */
+  isBack = false;
+  /** Counts the jumps in time. */
+  jumps = 0;
+  /** Whether the speed follows the events, and that speed at the moment. */
+  isPaced: boolean;
+  pace = 1;
+
+  readonly #feed: Feed;
+  /** A record that was chosen among those of one ms. */
+  #record: number | undefined;
+
+  constructor(feed: Feed, clock?: Clock) {
+    this.#feed = feed;
+    this.isPaced = feed.steering !== undefined;
+    this.playback = new Playback(clock);
+    this.playback.speed = this.isPaced ? SPEED_DEFAULT : 1;
+    this.playback.pacer = (elapsed) => (this.isPaced ? elapsed * this.pace : undefined);
+    this.playback.attach({
+      advance: (ticks) => this.#advance(ticks),
+      step: () => this.#step(),
+      retreat: (ticks) => {
+        this.#put(this.now - ticks);
+        return this.#begin < this.now;
+      },
+    });
+  }
+
+  get end(): number {
+    return Math.floor(this.#feed.end);
+  }
+
+  /** A long run forgets its beginning. */
+  get #begin(): number {
+    return Math.floor(this.#feed.recording?.timeOf(0) ?? 0);
+  }
+
+  /** The last record that the picture includes. */
+  get record(): number {
+    const { recording } = this.#feed;
+    return Math.min(recording?.last ?? 0, this.#record ?? recording?.recordAt(this.now) ?? 0);
+  }
+
+  /** The time of an action in the past: after everything that the picture shows. */
+  get past(): number | undefined {
+    return this.isBack ? Math.max(this.now, Math.ceil(this.#feed.recording?.timeOf(this.record) ?? 0)) : undefined;
+  }
+
+  setSpeed(speed: number): void {
+    this.isPaced = false;
+    this.playback.speed = speed;
+  }
+
+  togglePace(): void {
+    this.isPaced = !this.isPaced;
+    this.playback.speed = SPEED_DEFAULT;
+  }
+
+  seek(time: number): void {
+    this.#put(time);
+    this.playback.moved();
+  }
+
+  /** Pauses at a record. */
+  goTo(record: number): void {
+    const { recording } = this.#feed;
+    this.playback.pause();
+    this.seek(recording?.timeOf(record) ?? 0);
+    this.#record = record;
+  }
+
+  toEnd(): void {
+    this.seek(this.end);
+  }
+
+  stepBack(): void {
+    const { recording } = this.#feed;
+    this.playback.pause();
+    this.seek(recording?.timeOf(recording.recordAt(this.now - 1)) ?? 0);
+  }
+
+  /** Call it before each frame is drawn. */
+  follow(): void {
+    const { steering, recording, trouble } = this.#feed;
+    const { playback, end } = this;
+    this.now = Math.min(end, Math.max(this.#begin, this.now));
+    if (steering === undefined) this.isBack ||= !playback.playing;
+    if (steering === undefined || recording === undefined || this.isBack) return;
+    if (!playback.playing) {
+      if (this.now < end) [this.now, this.#record] = [end, undefined];
+    } else if (trouble !== undefined) {
+      if (this.now === end) playback.pause();
+    } else if (!steering.isBusy && !(this.isPaced && this.record < recording.last)) {
+      // What comes next may slow the pace down, so the feed stops at it.
+      const lead = LEAD * (this.isPaced ? this.pace : playback.speed);
+      steering.reach(this.now + 1 + Math.min(LEAD_MAX, Math.ceil(lead)), this.isPaced);
+    }
+  }
+
+  #put(time: number): void {
+    this.now = Math.min(this.end, Math.max(this.#begin, Math.floor(time)));
+    this.isBack = this.now < this.end;
+    this.#record = undefined;
+    this.jumps++;
+  }
+
+  #advance(ticks: number): number {
+    const left = this.end - this.now;
+    const isReal = this.#feed.steering === undefined && !this.isBack;
+    const passed = isReal ? left : Math.min(ticks, left);
+    this.now += passed;
+    this.#record = undefined;
+    if (passed === left) this.isBack = false;
+    return isReal ? ticks : passed;
+  }
+
+  #step(): boolean {
+    const { recording, steering } = this.#feed;
+    if (recording === undefined) return false;
+    const next = recording.recordAt(this.now) + 1;
+    if (next <= recording.last) this.#put(recording.timeOf(next));
+    else if (steering?.isBusy === false) {
+      this.#put(this.end);
+      steering.reach(this.end + STEP_MAX, true);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,96 @@
+/** Chooses the headline of a live run. It tells what the trace shows, and never what a correct Raft would do. Pure. */
+import type { MarkView } from '../../engine/engine.ts';
+import { leaderOf, type ClusterView, type ServerNode } from '../../engine/frame.ts';
+import type { Named } from '../../i18n/calm-texts.ts';
+import type { live } from '../../i18n/en/live.ts';
+import { timeText, type Params } from '../../i18n/translate.ts';
+import { partyName } from '../../narration/message-text.ts';
+import { canAgree, countOf, inRole, reachOf, reachesMajority } from '../../simulation/majority.ts';
+import { commandOf, entryAt, latestWrite, shortened, wordsIn, type Values } from '../../simulation/values.ts';
+import type { FeedCall } from './feed.ts';
+
+export interface Situation {
+  readonly name: Named<keyof typeof live, 'live.now.'>;
+  /** The server that the sentence begins with. */
+  readonly subject?: string;
+  readonly params?: Params;
+  /** The name of the rule behind it; see narration/raft-rules.ts. */
+  readonly why: string;
+}
+
+export interface Facts {
+  readonly view: ClusterView;
+  readonly values: Values;
+  /** Both up to the moment, oldest first. */
+  readonly marks: readonly MarkView[];
+  readonly calls: readonly FeedCall[];
+}
+
+/** The ms without a leader after which the headline says how long it has been. */
+const LONG = 5000;
+
+export function situationOf(facts: Facts): Situation {
+  const { view, calls, marks } = facts;
+  const [leader, old] = inRole(view, 'leader');
+  const reply = calls.reduce<FeedCall | undefined>(
+    (last, call) => (call.returned !== undefined && (last?.returned ?? 0) <= call.returned ? call : last),
+    undefined,
+  );
+  const waiting = calls.filter(({ returned }) => returned === undefined).at(-1);
+  const isNews = (time: number | undefined): boolean => time !== undefined && (marks.at(-1)?.tick ?? 0) <= time;
+  if (reply !== undefined && isNews(reply.returned) && (waiting?.call ?? -1) < (reply.returned ?? 0))
+    return replied(reply);
+  if (!canAgree(view)) return { name: 'no-majority', why: 'partitioned.no-majority' };
+  if (leader === undefined || !reachesMajority(leader, view)) return leaderless(facts);
+  const about = aboutServer(leader, view);
+  const copying = copied(leader, facts);
+  if (copying !== undefined) return copying;
+  if (old !== undefined) {
+    return { ...about, name: 'two-leaders', params: { old: partyName(old.id, view.first) }, why: 'partitioned' };
+  }
+  if (waiting !== undefined && isNews(waiting.call)) {
+    const params = { c: `C${waiting.client}`, value: commandOf(waiting.command).text };
+    return { name: 'waits', params, why: 'called' };
+  }
+  const isWhole = view.cuts.length === 0 && view.servers.every(({ status }) => status === 'up');
+  return { ...about, name: isWhole ? 'leads' : 'reduced', why: 'became-leader' };
+}
+
+function aboutServer(server: ServerNode, view: ClusterView): Pick<Situation, 'subject' | 'params'> {
+  const params = { term: server.term, ...countOf(server, reachOf(server, view)) };
+  return { subject: partyName(server.id, view.first), params };
+}
+
+function replied({ client, command, result }: FeedCall): Situation {
+  const { key, text: value } = commandOf(command);
+  const params = { c: `C${client}`, value, result: shortened(result ?? ''), key: shortened(wordsIn(command)[1] ?? '') };
+  if (result === undefined) return { name: 'unanswered', params, why: 'gave-up' };
+  if (key !== undefined && result === 'OK') return { name: 'committed', params, why: 'committed' };
+  return { name: command.startsWith('get ') && result !== 'ErrNoKey' ? 'read' : 'reply', params, why: 'returned' };
+}
+
+function leaderless({ view, marks }: Facts): Situation {
+  const [candidate] = inRole(view, 'candidate').filter((each) => reachesMajority(each, view));
+  const leader = leaderOf(view);
+  const passed = view.now - (marks.at(-1)?.tick ?? 0);
+  if (LONG <= passed) return { name: 'long', params: { time: timeText(passed - (passed % 1000)) }, why: 'start' };
+  if (candidate !== undefined) return { ...aboutServer(candidate, view), name: 'candidate', why: 'election-started' };
+  if (leader !== undefined) return { ...aboutServer(leader, view), name: 'cut-off', why: 'partitioned' };
+  const elected = marks.filter(({ kind }) => kind === 'leader').at(-1)?.server;
+  const lost = view.servers.find(({ id, status }) => status !== 'up' && partyName(id, view.first) === `S${elected}`);
+  if (lost === undefined) return { name: 'no-leader', why: 'start' };
+  return { ...aboutServer(lost, view), name: lost.status === 'paused' ? 'frozen' : 'lost', why: lost.status };
+}
+
+/** The way of the leader's latest write to a majority. */
+function copied(leader: ServerNode, { view, values }: Facts): Situation | undefined {
+  const write = latestWrite(values, leader.id, leader.commitIndex, leader.lastIndex);
+  if (write?.term !== leader.term) return undefined;
+  const others = view.servers.filter(
+    ({ id }) => id !== leader.id && entryAt(values, id, write.index)?.term === write.term,
+  );
+  const missing = countOf(leader, 0).needed - 1 - others.length;
+  const name = missing <= 0 ? 'stored' : others.length === 0 ? 'takes' : 'stores';
+  const subject = partyName((others.at(-1) ?? leader).id, view.first);
+  return { name, subject, params: { value: write.text, missing }, why: 'committed' };
+}

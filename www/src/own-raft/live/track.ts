@@ -1,0 +1,54 @@
+/** One branch of a program's live run: passes the driver's orders to the cluster, and its lines to the judges. */
+import type { GrowingRun } from '../../engine/evidence.ts';
+import type { Live, LiveView } from '../../engine/live-tools.ts';
+import { Recording } from '../recording.ts';
+import type { Cluster } from '../sandbox/cluster.ts';
+import { Calls } from './calls.ts';
+
+export class Track {
+  readonly live: Live;
+  readonly run: GrowingRun;
+  readonly recording: Recording;
+  readonly calls = new Calls();
+  view: LiveView;
+  /** The first error in a line of the trace. That line is left out. */
+  error: unknown;
+  readonly #cluster: Cluster;
+
+  /** The driver's first order begins the cluster again, so no other track can go on after it. */
+  constructor(live: Live, run: GrowingRun, cluster: Cluster) {
+    [this.live, this.run, this.#cluster] = [live, run, cluster];
+    this.recording = Recording.following(run);
+    this.view = live.view();
+  }
+
+  /** Executes orders until the driver has reached its goal. */
+  async pump(): Promise<void> {
+    const { live, run } = this;
+    for (let order = live.next(run); order !== undefined; order = live.next(run)) {
+      const lines = live.answer(await this.#cluster.order(order));
+      try {
+        run.push(lines);
+      } catch (error) {
+        this.error ??= error;
+      }
+      this.recording.follow();
+    }
+    this.view = live.view();
+    this.calls.follow(run, this.view.service);
+  }
+
+  get isBroken(): boolean {
+    this.recording.judge();
+    return this.recording.run.promises.some(({ standing }) => standing === 'broken');
+  }
+
+  /** The driver stays, because it has the actions of the branch. */
+  free(): void {
+    // After the next frame, in which the views let go of it.
+    setTimeout(() => {
+      this.recording.core.free();
+      this.run.free();
+    }, 1000);
+  }
+}
