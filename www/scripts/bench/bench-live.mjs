@@ -1,0 +1,122 @@
+// node www/scripts/bench/bench-live.mjs FILE [--browser=chromium|firefox] [--seconds=600]
+// Measures a live run of a module or a node in the built page (www/dist): the time from the drop to the first leader, the
+// time between frames at real-time speed, the time until an action is answered, and the memory of the whole browser.
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { basename, join } from 'node:path';
+import { parseArgs } from 'node:util';
+
+import { chromium, firefox } from '@playwright/test';
+
+import { CHROMIUM_ARGS, findChromium, findFirefox } from '../browser.mjs';
+import { say, www } from '../run.mjs';
+
+/** The seconds between two actions. */
+const EVERY = 2;
+/** With them the run has elections, restarts and a growing log all the time. */
+const ACTIONS = ['put x 1', 'append x 2', 'get x', 'crash leader', 'repair', 'isolate leader', 'heal'];
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { browser: { type: 'string', default: 'chromium' }, seconds: { type: 'string', default: '600' } },
+});
+const [file] = positionals;
+if (file === undefined) throw new Error('Name a module or a node: bench-live.mjs raft.test.wasm');
+
+const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), '--port=0']);
+const site = String(await once(server.stdout, 'data')).trim();
+let browser;
+try {
+  browser = await (values.browser === 'firefox'
+    ? firefox.launch({ channel: 'moz-firefox', executablePath: findFirefox() })
+    : chromium.launch({ executablePath: findChromium(), args: [...CHROMIUM_ARGS, '--disable-gpu'] }));
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await page.goto(`${site}?lang=en#own-raft`);
+  const input = page.getByTestId('own-file');
+  await input.evaluate(awaitLeader);
+  await input.setInputFiles(file);
+  say(`| ${basename(file)} in ${values.browser} | |`);
+  say(`| first leader after the drop | ${(await page.evaluate('globalThis.leader')).toFixed(0)} ms |`);
+
+  const [gaps, answers, memory] = [[], [], []];
+  let ran = { virtual: 0, real: 0, stop: '' };
+  const part = Number(values.seconds) / 10;
+  for (let i = 0; i < 10 && ran.stop === ''; i++) {
+    const result = await page.locator('kvraft-live').evaluate(play, { seconds: part, every: EVERY, actions: ACTIONS });
+    gaps.push(...result.gaps);
+    answers.push(...result.answers);
+    ran = { virtual: ran.virtual + result.virtual, real: ran.real + result.real, stop: result.stop };
+    memory.push(residentMiB());
+  }
+  say(`| between frames: median, 95th, 99th percentile, longest | ${percentiles(gaps)} ms (${gaps.length} frames) |`);
+  say(
+    `| action answered: median, 95th, 99th percentile, longest | ${percentiles(answers)} ms (${answers.length} actions) |`,
+  );
+  say(`| virtual time in ${(ran.real / 1000).toFixed(0)} s | ${(ran.virtual / 1000).toFixed(0)} s ${ran.stop} |`);
+  say(`| memory of the browser after each ${part} s | ${memory.join(', ')} MiB |`);
+} finally {
+  await browser?.close();
+  server.kill();
+}
+
+/** In the page: the ms from the choice of the file to the frame with a leader. */
+function awaitLeader(input) {
+  Object.assign(globalThis, {
+    leader: (async () => {
+      await new Promise((resolve) => input.addEventListener('change', resolve));
+      const start = performance.now();
+      const screen = () => input.getRootNode().querySelector('kvraft-live');
+      while (!screen()?.view.servers.some(({ role }) => role === 'leader')) {
+        if (screen()?.feed.trouble !== undefined || 60_000 < performance.now() - start)
+          throw new Error(screen()?.said.more);
+        await new Promise(requestAnimationFrame);
+      }
+      return performance.now() - start;
+    })(),
+  });
+}
+
+/** In the page: plays at real-time speed. An action is answered in the first frame after the cluster has done it. */
+async function play(screen, { seconds, every, actions }) {
+  const { actor, player } = screen;
+  const [gaps, answers] = [[], []];
+  player.setSpeed(1);
+  player.playback.play();
+  const [start, from] = [await new Promise(requestAnimationFrame), player.now];
+  const act = async (line) => {
+    const begun = performance.now();
+    const down = screen.view.servers.filter(({ status }) => status !== 'up');
+    await actor.run(line === 'repair' ? down.map(({ id }) => `restart ${id + screen.view.first - 1}`) : [line]);
+    screen.shown.close('console');
+    await new Promise(requestAnimationFrame);
+    answers.push(performance.now() - begun);
+  };
+  let last = start;
+  for (let done = 0; last - start < 1000 * seconds && player.playback.playing;) {
+    const now = await new Promise(requestAnimationFrame);
+    gaps.push(now - last);
+    last = now;
+    if (1000 * every * (done + 1) < now - start)
+      void act(actions[(screen.turn = (screen.turn ?? -1) + 1) % actions.length], done++);
+  }
+  const stop = player.playback.playing ? '' : `(stopped: ${screen.said.title} ${screen.said.more})`;
+  return { gaps, answers, virtual: player.now - from, real: last - start, stop };
+}
+
+function percentiles(numbers) {
+  const sorted = [...numbers].sort((a, b) => a - b);
+  return [0.5, 0.95, 0.99, 1]
+    .map((share) => sorted[Math.ceil(share * sorted.length) - 1]?.toFixed(1) ?? '–')
+    .join(', ');
+}
+
+/** The resident memory of the browser's processes. Shared pages count once for each. */
+function residentMiB() {
+  const rows = execFileSync('ps', ['-A', '-o', 'pid=,ppid=,rss='], { encoding: 'utf8' })
+    .trim()
+    .split('\n')
+    .map((row) => row.trim().split(/\s+/).map(Number));
+  const below = (parent) =>
+    rows.reduce((sum, [pid, ppid, kib]) => (ppid === parent && pid !== server.pid ? sum + kib + below(pid) : sum), 0);
+  return Math.round(below(process.pid) / 1024);
+}
