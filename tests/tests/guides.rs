@@ -14,7 +14,7 @@ use std::process::{Command, Output};
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 
 /// The pages for users, which exist in both languages.
-const PAGES: [&str; 19] = [
+const PAGES: [&str; 20] = [
     "index.md",
     "page.md",
     "actions.md",
@@ -23,6 +23,7 @@ const PAGES: [&str; 19] = [
     "many-machines.md",
     "histories.md",
     "hunt.md",
+    "live.md",
     "own-raft.md",
     "findings.md",
     "tracing-locks.md",
