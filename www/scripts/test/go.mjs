@@ -35,12 +35,12 @@ const builtTap = once(async () => {
   return { folder, source, program };
 });
 
-/** Builds the Raft tests of tests/tap/lab as WebAssembly, with one of its bugs or none, and returns the module's path. */
-export async function buildModule(bug = '') {
+/** Builds the tests of a folder of tests/tap/lab as WebAssembly, with one of its bugs or none, and returns the module's path. */
+export async function buildModule(bug = '', lab = 'raft') {
   const { folder, program } = await builtTap();
-  const module = join(folder, `${bug || 'raft'}.test.wasm`);
+  const module = join(folder, `${lab}-${bug}.test.wasm`);
   const args = ['-wasm', '-o', module, '-ldflags', `-s -w -X lab/bug.chosen=${bug}`];
-  await must(program, args, { cwd: join(tests, 'lab', 'raft'), env: await goEnv() });
+  await must(program, args, { cwd: join(tests, 'lab', lab), env: await goEnv() });
   return module;
 }
 

@@ -20,9 +20,14 @@ function settingsOf(order: string): Pick<Setup, 'seed' | 'arguments' | 'environm
     return 'bad-order';
   }
   const { seed } = members;
-  const [test, only, faults] = [members['test'] ?? 'Hunt', members['only'] ?? undefined, members['faults'] ?? undefined];
+  const [test, only, faults] = [
+    members['test'] ?? 'Hunt',
+    members['only'] ?? undefined,
+    members['faults'] ?? undefined,
+  ];
   const isText = (value: unknown): value is string => typeof value === 'string';
-  if (members['do'] !== 'begin' || typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0) return 'bad-order';
+  if (members['do'] !== 'begin' || typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0)
+    return 'bad-order';
   if (only !== undefined && !(Array.isArray(only) && only.every(isText))) return 'bad-order';
   if (faults !== undefined && !isText(faults)) return 'bad-order';
   if (!isText(test) || !/^[\p{L}\p{N}_]+$/u.test(test)) return 'no-such-run';
@@ -74,7 +79,8 @@ export class LiveModule {
     const [, refusal] = /\{"now":0,"refused":"([a-z-]+)"\}\n$/.exec(answer.slice(-64)) ?? [];
     if (refusal !== undefined) return this.#refuse(refusal);
     // Go finds no test of that name, and is content.
-    if (this.stop?.why === 'exited' && this.stop.detail === '0' && answer.startsWith('{"now":')) return this.#refuse('no-such-run');
+    if (this.stop?.why === 'exited' && this.stop.detail === '0' && answer.startsWith('{"now":'))
+      return this.#refuse('no-such-run');
     // The module cannot write this itself: a run that is taken over must do just what it did when it was found.
     return answer.startsWith('{"t":') ? `{"live":true,${answer.slice(1)}` : answer;
   }
@@ -111,7 +117,8 @@ export function panicLines(errors: string): string {
   const first = lines.findIndex((line) => /^(panic|fatal error): /.test(line));
   const text = lines[first]?.replace(/^.*?: /, '');
   if (text === undefined) return '';
-  const isOwn = (line: string): boolean => /^\t.*\.go:/.test(line) && !/[\t/](runtime|testing|sync|reflect|internal|labrpc)\//.test(line);
+  const isOwn = (line: string): boolean =>
+    /^\t.*\.go:/.test(line) && !/[\t/](runtime|testing|sync|reflect|internal|labrpc)\//.test(line);
   const at = lines.slice(first).find(isOwn)?.split(/[\t/]/).at(-1)?.split(' ')[0] ?? '';
   return `${JSON.stringify({ e: 'stall', why: 'panic', text, at })}\n${JSON.stringify({ e: 'test', ok: false, text })}\n`;
 }

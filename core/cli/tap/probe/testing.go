@@ -51,7 +51,8 @@ func observe(t *testing.T, test func(*testing.T)) {
 	mu.Lock()
 	trace.began = time.Now()
 	mu.Unlock()
-	if hasHeir = TheHeir != nil; hasHeir {
+	if TheHeir != nil {
+		hasHeir = true
 		TheHeir.Expect()
 	}
 	go watch()
