@@ -10,7 +10,7 @@ export const editor: Readonly<Record<keyof typeof english, string>> = {
   'editor.texts': '这个浏览器里你的代码',
   'editor.save': '保存文件',
   'editor.new': '新建',
-  'editor.new.note': '从起始代码重新开始。当前的代码会留在列表里。',
+  'editor.new.note': '从起步代码重新开始。当前的代码会留在列表里。',
   'editor.delete': '删除',
   'editor.deleted': '{name} 已删除。',
   'editor.undo': '撤销',
@@ -38,7 +38,7 @@ export const editor: Readonly<Record<keyof typeof english, string>> = {
   'editor.go': '跳转',
   'editor.completions': '补全',
   'protocol.in':
-    '每次调用 `step(line)` 都会得到时间 `now`（毫秒）、随机数 `random`，以及下面的某一项。不要使用其他时钟或随机数。',
+    '每次调用 `step(line)` 都会得到时间 `now`（ms）、随机数 `random`，以及下面的某一项。不要使用其他时钟或随机数。',
   'protocol.in.init':
     '服务器启动，这时是一个新对象。其中有 `me`、`servers` 和 `saved`（含 `term`、`vote`、`log`、`snapshot`）。',
   'protocol.in.timer': '你的定时器到期了。',
@@ -47,7 +47,7 @@ export const editor: Readonly<Record<keyof typeof english, string>> = {
   'protocol.in.start': '一条新命令，是字符串。',
   'protocol.in.snapshot': '服务在条目 `index` 之后的 `data`。请保存它，并丢弃到此为止的日志。',
   'protocol.out': '它返回一个对象，可以含有下列任意成员。服务器从 0 开始编号，日志索引从 1 开始。',
-  'protocol.out.timer': '让你唯一的定时器在这么多毫秒后到期一次。',
+  'protocol.out.timer': '让你唯一的定时器在给定的时间（ms）后到期一次。',
   'protocol.out.state': '`role` 和 `term`；给裁判看的还有 `vote`、`commit`，以及列表 `next` 和 `match`。',
   'protocol.out.send': '请求的列表，每个请求都有 `to`、`kind` 和 `term`。',
   'protocol.out.response': '对这一行 `message` 的响应，带有 `term`。',

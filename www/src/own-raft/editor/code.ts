@@ -17,6 +17,7 @@ import {
 import { faultLine, setFault } from './fault-line.ts';
 import { look } from './look.ts';
 import { CODEMIRROR_PHRASES, type Say } from './texts.ts';
+import { wrapping } from './wrapping.ts';
 
 export interface CodeHost {
   /** Called after the reader's changes only. */
@@ -106,7 +107,7 @@ export class Code {
     return [
       [lineNumbers(), highlightActiveLine(), highlightActiveLineGutter(), highlightSpecialChars(), look, faultLine],
       [javascript(), history(), indentOnInput(), bracketMatching(), closeBrackets(), autocompletion({ icons: false })],
-      [EditorView.lineWrapping, words.of(this.#words)],
+      [wrapping, words.of(this.#words)],
       keymap.of([
         { key: 'Mod-Enter', run: () => (run(), true) },
         { key: 'Mod-s', run: () => (save(), true) },

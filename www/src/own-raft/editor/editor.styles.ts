@@ -6,7 +6,11 @@ export const editorStyles = css`
     flex-direction: column;
     gap: var(--gap-2);
     min-width: 0;
-    min-height: 28rem;
+    min-height: min-content;
+  }
+  /* The way to run that Ctrl+Enter repeats. */
+  .last {
+    border-color: var(--ink);
   }
   .close {
     margin-inline-start: auto;
@@ -38,7 +42,8 @@ export const editorStyles = css`
   }
   .code {
     flex: 3 1 0;
-    min-height: 10rem;
+    min-height: 16rem;
+    contain: size;
     overflow: hidden;
   }
   .code:has(.cm-focused) {
@@ -56,9 +61,18 @@ export const editorStyles = css`
     font-weight: 600;
     overflow-wrap: anywhere;
   }
+  /* The whole message is below its line. */
+  .short {
+    flex: none;
+    padding-block: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
   .pane {
     flex: 2 1 0;
-    min-height: 6rem;
+    min-height: 9rem;
+    contain: size;
     margin: 0;
     padding: var(--gap-2) var(--gap-3);
     overflow-wrap: anywhere;

@@ -160,7 +160,7 @@ export class KvraftEditor extends LitElement {
   protected override render(): TemplateResult {
     const say = this.#say;
     const way = (how: How): TemplateResult =>
-      html`<button class=${how === this.#how ? 'primary' : ''} data-testid="editor-${how}" @click=${() => this.#run(how)}>${say(`editor.${how}`)}</button>`;
+      html`<button class=${how !== this.#how ? '' : this.#program === undefined ? 'primary' : 'last'} data-testid="editor-${how}" @click=${() => this.#run(how)}>${say(`editor.${how}`)}</button>`;
     return html`<h2 class="hidden-text" tabindex="-1">${say('editor.title')}</h2>
       <div class="buttons">
         ${WAYS.map(way)}
@@ -210,7 +210,7 @@ export class KvraftEditor extends LitElement {
       'why' in problem
         ? explain({ ...problem, line: undefined }, this.#open.draft.name, this.speech.language)
         : problem.text;
-    return html`<p role="alert" class="problem">
+    return html`<p role="alert" class="problem ${line === undefined ? '' : 'short'}">
       ${line === undefined ? nothing : html`<button class="link" @click=${() => this.#code.goTo(line)}>${say('editor.at', { line: String(line) })}</button>`}
       ${text}
     </p>`;

@@ -1,4 +1,5 @@
 /** One run of a module of tests. `core/cli/src/command/wasm/suite.rs` writes the same trace, to the byte. */
+import { panicLines } from '../../../engine/live-module.ts';
 import { Process, type Compiled, type Stop } from '../../../engine/wasi.ts';
 import { HUNT } from '../../hunt/name.ts';
 import { ticketText, type Ticket } from '../../wasm/ticket.ts';
@@ -37,15 +38,4 @@ export function runTest(compiled: Compiled, ticket: Ticket, take: (piece: string
   const panic = isTrace === true && !hasResult && stop.why === 'exited' ? panicLines(process.errors) : '';
   take(pending + panic);
   return hasResult || panic !== '' ? undefined : stop;
-}
-
-/** The end of the trace of a program that has panicked, from Go's last words. */
-function panicLines(errors: string): string {
-  const lines = errors.split('\n');
-  const first = lines.findIndex((line) => /^(panic|fatal error): /.test(line));
-  const text = lines[first]?.replace(/^.*?: /, '');
-  if (text === undefined) return '';
-  const isOwn = (line: string): boolean => /^\t.*\.go:/.test(line) && !/[\t/](runtime|testing|sync|reflect|internal|labrpc)\//.test(line);
-  const at = lines.slice(first).find(isOwn)?.split(/[\t/]/).at(-1)?.split(' ')[0] ?? '';
-  return `${JSON.stringify({ e: 'stall', why: 'panic', text, at })}\n${JSON.stringify({ e: 'test', ok: false, text })}\n`;
 }
