@@ -57,7 +57,7 @@ export default defineConfig({
     {
       // The system's Firefox, driven by WebDriver BiDi: Playwright's own would be another download.
       name: 'firefox',
-      testMatch: 'firefox.spec.ts',
+      testMatch: ['firefox.spec.ts', 'sandbox.spec.ts'],
       fullyParallel: false, // one start is enough
       timeout: 120_000, // it takes about ten seconds to start, and longer the first time
       use: {

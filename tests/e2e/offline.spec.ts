@@ -10,6 +10,7 @@ import type { Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { writeWorker } from '../../www/scripts/plugins/offline.mjs';
+import { EDITOR, expectPass } from './editor.ts';
 import { frames } from './frames.ts';
 import { expect, test as base } from './lab.ts';
 
@@ -113,6 +114,10 @@ test('after one visit the whole page works without a network', async ({ page, ho
   await expect(page.locator('.dock .cursor')).toBeVisible();
   await page.locator('[popovertarget=museum]:visible').click();
   await expect(page.locator('[data-bug="vote-twice"]')).toBeVisible();
+  // The editor, and the sandbox, which no service worker serves.
+  await page.goto(address + EDITOR);
+  await page.getByTestId('editor-tests').click();
+  await expectPass(page);
 });
 
 test('a new version is offered, waits, and is then taken over completely by every tab', async ({ page, context, host, address }) => {

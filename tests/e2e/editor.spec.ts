@@ -1,0 +1,60 @@
+/** Writing a Raft in the page. `sandbox.spec.ts` has its errors, and `drafts.test.ts` the ways in which work could be lost. */
+import { readFileSync } from 'node:fs';
+
+import { problems } from './axe.ts';
+import { codeOf, EDITOR, editorOf, expectPass, run, STARTER, starterWith, write } from './editor.ts';
+import { expect, test } from './lab.ts';
+
+test('the starter is edited by keyboard, tested, saved, and there after a reload', async ({ page, troubles }) => {
+  await page.goto(`./${EDITOR}`);
+  const [editor, code] = [editorOf(page), codeOf(page)];
+  await expect(code).toContainText('export default class Raft');
+  await expect(page.locator('iframe')).toHaveCount(0);
+  await page.getByTestId('editor-tests').click();
+  await expectPass(page);
+
+  // The controls' own button runs the new text, too.
+  await code.press('ControlOrMeta+Home');
+  await page.keyboard.insertText('console.log("<b>loaded</b>");\n');
+  await page.locator('kvraft-node-controls .run').click();
+  await expect(editor.getByRole('region', { name: 'Your output' })).toHaveText('<b>loaded</b>');
+  await editor.getByRole('button', { name: 'Protocol' }).click();
+  await expect(editor.getByRole('region', { name: 'Protocol' })).toContainText('prevLogIndex');
+  expect(await problems(page)).toEqual([]);
+
+  await code.press('Escape');
+  await page.keyboard.press('Tab');
+  await expect(editor.getByRole('button', { name: 'Your output' })).toBeFocused();
+  const [saved] = await Promise.all([page.waitForEvent('download'), code.press('ControlOrMeta+s')]);
+  expect(saved.suggestedFilename()).toBe('raft.mjs');
+  expect(readFileSync(await saved.path(), 'utf8')).toBe(`console.log("<b>loaded</b>");\n${STARTER}`);
+  await page.reload();
+  await expect(code).toContainText('<b>loaded</b>');
+  expect(troubles).toEqual([]);
+});
+
+test('a second tab follows, and neither New nor Delete loses a text', async ({ page, context }) => {
+  await page.goto(`./${EDITOR}`);
+  await write(page, '// first');
+  const other = await context.newPage();
+  await other.goto(`./${EDITOR}`);
+  await write(other, '// second');
+  await expect(codeOf(page)).toHaveText('// second');
+  await other.close();
+
+  const editor = editorOf(page);
+  await editor.getByRole('button', { name: 'New', exact: true }).click();
+  await expect(codeOf(page)).toContainText('export default class Raft');
+  await editor.getByRole('combobox').selectOption({ index: 1 });
+  await editor.getByRole('button', { name: 'Delete' }).click();
+  await expect(codeOf(page)).toContainText('export default class Raft');
+  await editor.getByRole('button', { name: 'Undo' }).click();
+  await expect(codeOf(page)).toHaveText('// second');
+  await expect(editor.getByRole('status')).toHaveText('Kept in this browser.');
+});
+
+test('a finding shows the line that caused it', async ({ page }) => {
+  await page.goto(`./${EDITOR}`);
+  await run(page, starterWith('if (line.response) this.vote = line.from'));
+  await expect(page.locator('kvraft-own-result')).toContainText('raft.mjs:12', { timeout: 45_000 });
+});
