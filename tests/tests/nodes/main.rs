@@ -4,6 +4,7 @@ mod command;
 mod course;
 mod hunt;
 mod hunt_command;
+mod live;
 mod protocol;
 mod service;
 #[cfg(unix)]

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, PartialEq)]
-enum Flaw {
+pub enum Flaw {
     ExecutesDuplicates,
     ReadsLocally,
 }
@@ -66,7 +66,7 @@ impl Service {
     }
 }
 
-fn services(flaw: Option<Flaw>) -> impl Nodes {
+pub fn services(flaw: Option<Flaw>) -> impl Nodes {
     let mut services: [Service; 7] = Default::default();
     move |server: u32, line: &str| services[server as usize].step(line, flaw)
 }

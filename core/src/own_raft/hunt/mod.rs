@@ -27,6 +27,8 @@ mod shrinker;
 
 mod marks;
 
+mod by_hand;
+
 mod story;
 
 mod verdict;

@@ -1,5 +1,6 @@
 //! The findings of a trace: those that its hunt wrote into it, and those of the judges.
 
+use super::by_hand;
 use super::faults::Class;
 use super::marks::Mark;
 use super::story::{self, Step};
@@ -80,6 +81,11 @@ impl Verdict {
         if !verdict.findings.is_empty() {
             let decisions = Mark::all(trace, run, &["\"decision\""]);
             verdict.findings.iter_mut().for_each(|finding| finding.follow(&decisions));
+            let by_hand = if read.is_live(run) { by_hand::classes(trace, run) } else { Vec::new() };
+            for finding in &mut verdict.findings {
+                let before = by_hand.iter().filter(|(line, _)| *line <= finding.line);
+                finding.class = before.map(|(_, class)| *class).fold(finding.class, Class::max);
+            }
         }
         let with_line = |note: evidence::Finding| (run.records[note.record].line, note);
         verdict.notes = review.notes.into_iter().map(with_line).collect();

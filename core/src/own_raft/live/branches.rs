@@ -48,7 +48,7 @@ impl Live {
 
     /// The same run up to its last action, without that; none if nothing was done.
     pub fn undone(&self) -> Option<Self> {
-        let mut plan = self.so_far();
+        let mut plan = if self.abilities.is_some() { self.so_far() } else { self.plan.clone() };
         let at = plan.deeds.pop()?.at;
         plan.end = at;
         Some(Self::of(plan, self.module, Goal::Until(at)))
@@ -166,7 +166,7 @@ impl Live {
     /// The number of captions that the whole scenario has.
     pub fn stages(&self) -> usize {
         let has_service = self.abilities.is_some_and(|abilities| abilities.has_service);
-        self.scenario().map_or(0, |scenario| scenario.captions(has_service))
+        self.director.as_ref().map_or(0, |director| director.stages(has_service))
     }
 
     /// How the scenario has ended.

@@ -39,7 +39,10 @@ pub fn run(arguments: &Arguments, launch: &Launcher) -> Result<ExitCode, String>
         let failure = nodes.failure().cloned();
         drop(nodes);
         if let Some(failure) = failure {
-            played.remarks.push(failure.to_string());
+            // Any other failure is told as a finding.
+            if !played.trace.contains(r#""e":"test""#) {
+                played.remarks.push(failure.to_string());
+            }
             let aftermath = Aftermath { stderr: cluster.end(), repeats: None };
             played.remarks.extend(aftermath.in_words(Some(&failure)));
         } else {

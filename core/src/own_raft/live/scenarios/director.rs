@@ -114,9 +114,10 @@ impl Director {
             } else if let Progress::End(ending, word) = progress {
                 self.end(ending, word);
             } else {
-                if progress == Progress::Next {
-                    (self.stage, self.memo, self.has_news) =
-                        (self.stage + 1, Memo::default(), true);
+                match progress {
+                    Progress::Next => self.enter(self.stage + 1),
+                    Progress::Again(stage) => self.enter(stage),
+                    Progress::Wait | Progress::End(..) => {}
                 }
                 if !orders.is_empty() {
                     return orders;
@@ -124,6 +125,17 @@ impl Director {
             }
         }
         Vec::new()
+    }
+
+    fn enter(&mut self, stage: usize) {
+        (self.stage, self.memo, self.has_news) = (stage, Memo::default(), true);
+    }
+
+    /// The number of captions so far, and of those that are still to come.
+    pub fn stages(&self, has_service: bool) -> usize {
+        let next = self.stage + usize::from(self.memo.looks > 0);
+        let coming = self.scenario.stages(has_service).iter().skip(next);
+        self.captions.len() + coming.filter(|stage| !stage.captions.is_empty()).count()
     }
 
     fn play(&mut self, run: &GrowingRun, has_service: bool) -> (Progress, Vec<Order>) {

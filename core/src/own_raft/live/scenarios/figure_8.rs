@@ -36,6 +36,9 @@ pub const STAGES: &[Stage] = &[
 fn copy_old_entry(play: &mut Play<'_>) -> Progress {
     play.let_speak(A, &[B, C]);
     let (term, index, third) = (play.cast.term, play.position(OLD), play.server(C));
+    if play.scene.leads(play.server(A)) && !play.still_leads(A) {
+        return Progress::missed(words::DEPOSED);
+    }
     if play.seen.has_stored(third, term, index + 1) {
         play.cast.case = CASE_E;
     } else if play.seen.has_stored(third, term, index) {

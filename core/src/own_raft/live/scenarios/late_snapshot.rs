@@ -4,8 +4,11 @@ use super::play::{A, B, C, Ending, Part, Play, Progress, Stage};
 use super::words::{self, NO_APPLY, OWES_APPLY};
 use crate::evidence::Rpc;
 use crate::live::orders;
+use crate::sim::MessageAction;
 
 const ALL: &[Part] = &[A, B, C];
+/// The maximum number of further tries after an election has come in between.
+const TRIES: u32 = 5;
 
 pub const STAGES: &[Stage] = &[
     Stage::new(&[words::SETTLE], NO_APPLY, |play| play.commit(Some(A), ALL)),
@@ -21,7 +24,7 @@ pub const STAGES: &[Stage] = &[
     }),
     Stage::new(&[words::LATE_SEND], words::NO_SNAPSHOT, install),
     Stage::owed(&[words::LATE_MORE], OWES_APPLY, |play| play.commit(None, ALL)),
-    Stage::new(&[words::LATE_ARRIVES], words::UNTOLD, |play| play.deliver_held()),
+    Stage::new(&[words::LATE_ARRIVES], words::UNTOLD, deliver),
     Stage::owed(&[], OWES_APPLY, |play| play.commit(None, ALL)),
     Stage::new(&[], words::UNTOLD, |_| Progress::End(Ending::AsThePaperSays, words::LATE_KEPT)),
 ];
@@ -31,7 +34,10 @@ pub const STAGES: &[Stage] = &[
 fn install(play: &mut Play<'_>) -> Progress {
     play.connect(ALL);
     let follower = play.server(C);
-    if play.seen.restored.contains_key(&follower) && play.cast.held.is_some() {
+    if play.is_new() {
+        play.memo.level = play.seen.times_restored(follower);
+    }
+    if play.seen.times_restored(follower) > play.memo.level && play.cast.held.is_some() {
         return Progress::Next;
     }
     if play.seen.applied(follower) >= play.seen.last_applied() {
@@ -44,4 +50,17 @@ fn install(play: &mut Play<'_>) -> Progress {
         is_snapshot && message.request.term >= Some(term) && message.request.term > held_term
     });
     Progress::Wait
+}
+
+/// A snapshot of a past term proves nothing, so `C` is then cut off once more.
+fn deliver(play: &mut Play<'_>) -> Progress {
+    let progress = play.deliver_held();
+    if progress != Progress::missed(words::DEPOSED) || play.cast.tries == TRIES {
+        return progress;
+    }
+    if let Some(held) = play.cast.held.take().and_then(|number| play.scene.message(number)) {
+        play.handle(MessageAction::Drop, &held);
+    }
+    play.cast.tries += 1;
+    Progress::Again(1)
 }

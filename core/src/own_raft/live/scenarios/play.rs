@@ -74,6 +74,8 @@ impl Stage {
 pub enum Progress {
     Wait,
     Next,
+    /// Goes back to the stage at this position.
+    Again(usize),
     End(Ending, &'static Word),
 }
 
@@ -100,6 +102,8 @@ pub struct Cast {
     pub commands: (u32, u32),
     /// The message that is held back.
     pub held: Option<u64>,
+    /// The number of times that it has gone back.
+    pub tries: u32,
     /// The way that a scenario with several has taken.
     pub case: usize,
 }
@@ -113,7 +117,7 @@ pub struct Memo {
     pub alarm: Option<u64>,
     /// The position of the first proposal since it began.
     pub first_proposal: usize,
-    /// A term or an index that it compares with.
+    /// A term, an index or a count that it compares with.
     pub level: i64,
     /// Whether it has asked for a copy, which it has to hold.
     pub is_copying: bool,

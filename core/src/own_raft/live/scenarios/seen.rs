@@ -22,8 +22,8 @@ pub struct Seen {
     chosen: BTreeMap<i64, Box<str>>,
     /// The highest index that each server has applied.
     applied: BTreeMap<u32, i64>,
-    /// The servers that have given their service a snapshot, and how often.
-    pub restored: BTreeMap<u32, u32>,
+    /// The number of snapshots that each server has given its service.
+    restored: BTreeMap<u32, i64>,
     /// For each follower, the term and the last index of the farthest AppendEntries that it has accepted.
     stored: BTreeMap<u32, (i64, i64)>,
     /// The same for those whose response has arrived.
@@ -94,6 +94,10 @@ impl Seen {
 
     pub fn applied(&self, server: u32) -> i64 {
         self.applied.get(&server).copied().unwrap_or_default()
+    }
+
+    pub fn times_restored(&self, server: u32) -> i64 {
+        self.restored.get(&server).copied().unwrap_or_default()
     }
 
     /// The highest index that a server has applied.

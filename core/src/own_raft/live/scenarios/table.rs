@@ -60,9 +60,4 @@ impl Scenario {
     pub(super) fn stages(&self, has_service: bool) -> &'static [Stage] {
         self.service.filter(|_| has_service).unwrap_or(self.stages)
     }
-
-    /// The number of its captions.
-    pub(in crate::own_raft::live) fn captions(&self, has_service: bool) -> usize {
-        self.stages(has_service).iter().filter(|stage| !stage.captions.is_empty()).count()
-    }
 }
