@@ -5,6 +5,7 @@ mod advice;
 mod command;
 mod findings;
 mod flawed;
+mod gaps;
 mod hunts;
 mod joining;
 mod logs;

@@ -2,7 +2,6 @@
 
 use super::cue::Cue;
 use super::source::{Places, Shelf};
-use crate::types::NodeId;
 use std::ops::Range;
 
 /// A fact of one line that only the judges use.
@@ -43,35 +42,10 @@ pub(super) struct Origin {
     pub(super) has_own_clocks: bool,
     /// Whether that holds for the calls of different clients, too.
     pub(super) has_calls_apart: bool,
-    /// What its `members` lines tell; none without them.
-    pub(super) voters: Option<Voters>,
     /// What a log calls the servers, from the first on; empty if it calls them by their numbers.
     pub(super) ids: Vec<String>,
     /// The ids of the servers that print the lines of a library; empty in any other run.
     pub(super) speakers: Vec<String>,
-}
-
-/// The voters in all configurations of a run.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Voters {
-    /// Those of any configuration.
-    pub(super) all: Vec<NodeId>,
-    /// Their number in the smallest.
-    pub(super) fewest: usize,
-    pub(super) have_changed: bool,
-}
-
-impl Voters {
-    pub(super) fn add(&mut self, voters: &[NodeId]) {
-        let is_first = self.all.is_empty();
-        self.have_changed |= !is_first && self.all != voters;
-        self.fewest = if is_first { voters.len() } else { self.fewest.min(voters.len()) };
-        for voter in voters {
-            if !self.all.contains(voter) {
-                self.all.push(*voter);
-            }
-        }
-    }
 }
 
 /// The asides of a file.

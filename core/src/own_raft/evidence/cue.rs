@@ -3,7 +3,7 @@
 
 use crate::types::NodeId;
 
-/// A fact of one line that only views use.
+/// A fact of one line that has no record of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Cue {
     /// A request or a response leaves.
@@ -18,6 +18,8 @@ pub(super) enum Cue {
     Call(Box<SeenCall>),
     /// The tester tells a finding of its own, with this sentence.
     Found(Box<str>),
+    /// Lines of a server are missing.
+    Gap(NodeId),
     /// The configuration changes.
     Members(Box<Members>),
     /// The commands up to an index leave these values; none is a key that is deleted.
@@ -52,6 +54,8 @@ pub struct SeenCall {
 pub struct Members {
     /// Those that vote, in ascending order.
     pub voters: Vec<NodeId>,
+    /// During a change, those that voted before it.
+    pub outgoing: Vec<NodeId>,
     /// Those that only get the log.
     pub learners: Vec<NodeId>,
 }

@@ -110,7 +110,8 @@ impl Part {
         told.extend(stage.members().map(|members| {
             let numbers = |ids: &[NodeId]| ids.iter().map(|id| id.0).collect::<Vec<_>>();
             let (voters, learners) = (numbers(&members.voters), numbers(&members.learners));
-            json!({ "e": "members", "voters": voters, "learners": learners })
+            let outgoing = numbers(&members.outgoing);
+            json!({ "e": "members", "voters": voters, "outgoing": outgoing, "learners": learners })
         }));
         let applied = picture.servers.iter().filter_map(|server| server.applied);
         let mut before = Map::new();

@@ -50,6 +50,8 @@ pub(super) struct Stores {
     latest: BTreeSet<(i64, String)>,
     /// The lowest index of a `store` line that leaves no key out.
     told_at: Option<i64>,
+    /// Whether a `store` line is the result of commands that no line has applied.
+    has_hole: bool,
     /// A service executes a request once, however often it is in the log. These are the texts of
     /// its commands, and the lines of the calls that they belong to.
     executed: BTreeSet<Box<str>>,
@@ -83,8 +85,21 @@ impl Stores {
         } else if let What::Said { .. } = record.what
             && let Some(Cue::Store { index, values, is_whole }) = entries.asides.cue(record.line)
         {
+            if self.first.keys().next_back() < Some(index) {
+                self.skip_to(*index, *is_whole);
+            }
             self.told_at = self.told_at.into_iter().chain(is_whole.then_some(*index)).min();
             values.iter().for_each(|(key, value)| self.set(key, *index, value.clone()));
+        }
+    }
+
+    /// Goes on after commands that are unknown. They may have written or deleted any key.
+    fn skip_to(&mut self, index: i64, is_whole: bool) {
+        self.has_hole = true;
+        self.told_at = self.told_at.filter(|_| is_whole);
+        let older = self.latest.iter().rev().filter(|(at, _)| *at < index).take(KEYS_MAX);
+        for (_, key) in older.cloned().collect::<Vec<_>>() {
+            self.set(&key, index, None);
         }
     }
 
@@ -155,7 +170,8 @@ impl Stores {
         }
         let by_index: BTreeSet<_> =
             found.into_iter().filter_map(|(key, (at, value))| Some((at, key, value?))).collect();
-        let has_beginning = !is_joined || self.told_at.is_some_and(|told| told <= index);
+        let has_beginning =
+            !is_joined && !self.has_hole || self.told_at.is_some_and(|told| told <= index);
         Store {
             values: by_index
                 .into_iter()

@@ -5,7 +5,7 @@ use super::case::Case;
 use super::docket::Docket;
 use super::dossier::Dossier;
 use super::standings::standings;
-use super::{applies, calls, commits, disks, leaders, logs, order, votes, words};
+use super::{applies, calls, commits, disks, leaders, logs, order, quorums, votes, words};
 use crate::check::Property;
 use crate::evidence::entries::Entries;
 use crate::evidence::finding::Standing;
@@ -26,6 +26,7 @@ pub(super) struct Judges {
     leaders: leaders::Judge,
     logs: logs::Judge,
     commits: commits::Judge,
+    quorums: quorums::Judge,
     applies: applies::Judge,
     order: order::Judge,
     disks: disks::Judge,
@@ -38,6 +39,7 @@ impl Judges {
         self.leaders.resume(case, records, docket);
         self.logs.resume(case, records, docket);
         self.commits.resume(case, records, docket);
+        self.quorums.resume(case, records, docket);
         self.applies.resume(case, records, docket);
         self.order.resume(case, records, docket);
         self.disks.resume(case, records, docket);

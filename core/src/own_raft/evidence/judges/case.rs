@@ -5,6 +5,7 @@ pub(super) use super::dossier::Exchange;
 use super::dossier::{Dossier, Traits};
 use super::words;
 use crate::evidence::asides::{Aside, Origin};
+use crate::evidence::cue::Cue;
 use crate::evidence::entries::{Entries, EntryNumber};
 use crate::evidence::picture::Exchanges;
 use crate::evidence::record::{Content, Record, Rpc, State, What};
@@ -87,8 +88,8 @@ impl<'a> Case<'a> {
     /// Whether it is a trace of states alone. That comes from the servers' locks, and shows every
     /// change.
     pub(super) fn has_only_states(&self) -> bool {
-        let is_ordered = !self.origin.has_own_clocks;
-        !self.traits.has_exchanges && self.traits.has_lives && self.run.servers >= 3 && is_ordered
+        let is_whole = !self.origin.has_own_clocks && !self.traits.is_partial;
+        !self.traits.has_exchanges && self.traits.has_lives && self.run.servers >= 3 && is_whole
     }
 
     /// Whether lines about an index may have come before the trace began.
@@ -116,16 +117,20 @@ impl<'a> Case<'a> {
         self.run.records[at].time / 1000
     }
 
-    /// The smallest majority of any configuration.
     pub(super) fn majority(&self) -> usize {
-        self.origin.voters.as_ref().map_or(self.run.servers as usize, |voters| voters.fewest) / 2
-            + 1
+        self.run.servers as usize / 2 + 1
     }
 
-    /// The servers that vote in any configuration.
-    pub(super) fn voters(&self) -> impl Iterator<Item = NodeId> + use<'a> {
-        let voters = self.origin.voters.as_ref();
-        self.run.ids().filter(move |id| voters.is_none_or(|voters| voters.all.contains(id)))
+    /// What the line of a record tells beyond it.
+    pub(super) fn cue(&self, at: usize) -> Option<&'a Cue> {
+        self.entries.asides.cue(self.run.records[at].line)
+    }
+
+    /// The server whose lines are missing at a record.
+    pub(super) fn gap(&self, at: usize) -> Option<NodeId> {
+        let is_said =
+            self.traits.is_partial && matches!(self.run.records[at].what, What::Said { .. });
+        if is_said && let Some(Cue::Gap(server)) = self.cue(at) { Some(*server) } else { None }
     }
 
     /// Whether the test has passed; none if that is unknown.

@@ -54,7 +54,7 @@ impl Copies {
             || case.predates(index)
     }
 
-    /// The voters that may have it.
+    /// The servers that may have it.
     pub(super) fn holders(
         &self,
         case: &Case<'_>,
@@ -62,6 +62,6 @@ impl Copies {
         term: i64,
         entry: (i64, EntryNumber),
     ) -> Vec<NodeId> {
-        case.voters().filter(|id| self.may_hold(case, servers, (*id, term), entry)).collect()
+        case.run.ids().filter(|id| self.may_hold(case, servers, (*id, term), entry)).collect()
     }
 }

@@ -47,6 +47,9 @@ impl Judge {
                 if restarts.step(case, &step, servers, docket) {
                     let disk = disks.get_or_default(step.server);
                     disk.see(&step);
+                    if step.before.term.is_none() && !disk.promises.bind(case, &step) {
+                        disk.promises.entry = None;
+                    }
                     // The write for its next change may have come before the trace began.
                     if step.before.term.is_none() && case.predates_term(step.now.term) {
                         disk.written = at;
@@ -62,6 +65,9 @@ impl Judge {
                     restarts.end(case, Some(*server), servers, docket);
                     restarts.start(*server, at, disk.promises);
                 }
+            } else if let Some(server) = case.gap(at) {
+                let disk = disks.get_or_default(server);
+                *disk = Disk { written: at, promises: disk.promises, ..Disk::default() };
             } else if let Some(exchange) = case.exchange(at) {
                 let disk = disks.get_or_default(exchange.to);
                 let count = u32::from(exchange.is_from_leader());
@@ -118,7 +124,10 @@ impl Disk {
             && exchange.request.count > Some(0)
             && let Some(end) = exchange.end().filter(|end| Some(*end) <= now.last)
         {
-            self.promises.entry = self.promises.entry.max(Some((end, at, log.get(end))));
+            if self.promises.entry.is_none_or(|(index, ..)| index <= end) {
+                self.promises.entry = Some((end, at, log.get(end)));
+                self.promises.entry_term = Some(term);
+            }
             self.promises.term = Some((term, at));
         }
     }

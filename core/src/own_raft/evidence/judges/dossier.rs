@@ -1,5 +1,6 @@
 //! What the judges look up about a run: its exchanges, and what its trace tells at all.
 
+use crate::evidence::cue::Cue;
 use crate::evidence::entries::{Entries, EntryNumber};
 use crate::evidence::log::signed;
 use crate::evidence::picture::{self, Exchanges};
@@ -97,6 +98,8 @@ pub(super) struct Traits {
     pub(super) has_writes: bool,
     pub(super) has_restores: bool,
     pub(super) has_stall: bool,
+    /// Whether it has a gap, or tells its members. Then only the lines of one server are counted.
+    pub(super) is_partial: bool,
     /// Whether a log is shown; one with its indexes; one with an entry.
     pub(super) has_logs: bool,
     pub(super) has_indexes: bool,
@@ -173,6 +176,10 @@ impl Dossier {
             What::Started { .. } => traits.has_lives = true,
             What::Persisted { .. } => traits.has_writes = true,
             What::Restored { .. } => traits.has_restores = true,
+            What::Said { .. } => {
+                let cue = entries.asides.cue(record.line);
+                traits.is_partial |= matches!(cue, Some(Cue::Gap(_) | Cue::Members(_)));
+            }
             What::Stalled(_) => traits.has_stall = true,
             What::Shown { server, state } => {
                 if let Some(log) = &state.log {

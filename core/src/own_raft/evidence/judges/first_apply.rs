@@ -50,6 +50,8 @@ impl Judge {
             if let What::Started { server } = *what {
                 let service = services.get_or_default(server);
                 (service.start, service.resumes_at, service.base) = (Some(at), None, None);
+            } else if let Some(server) = case.gap(at) {
+                services.get_or_default(server).start = None;
             } else if let What::Shown { server, state } = what {
                 let service = services.get_or_default(*server);
                 service.resumes_at = service.resumes_at.or(state.applied);

@@ -31,6 +31,7 @@ mod nodes;
 mod order;
 mod places;
 mod progress;
+mod quorums;
 mod restarts;
 mod second_vote;
 mod servers;

@@ -30,6 +30,16 @@ pub(super) struct Promises {
     pub(super) vote: Option<(i64, NodeId, usize)>,
     /// The last index that was acknowledged and is still in the log, with its entry.
     pub(super) entry: Option<(i64, usize, Option<EntryNumber>)>,
+    /// The term in which it was acknowledged.
+    pub(super) entry_term: Option<i64>,
+}
+
+impl Promises {
+    /// Whether the promised entry must still be there in the first step after a gap or a start.
+    /// The leader of a later term may have replaced it in lines that are missing.
+    pub(super) fn bind(&self, case: &Case<'_>, step: &Step) -> bool {
+        !case.traits.is_partial || step.now.term <= self.entry_term
+    }
 }
 
 /// What a server has shown in a life.
@@ -186,8 +196,9 @@ impl Restarts {
         let mut is_reported = false;
         for Loss { headline, clue, had, is_certain } in of_term.into_iter().chain(of_log.flatten())
         {
-            // With all messages known, a loss of something that nobody relied on is no news.
-            if is_reported || !is_certain && has_read && case.run.has_all_messages {
+            // With the responses known, a loss of something that nobody relied on is no news.
+            let has_responses = case.run.has_all_messages || case.traits.is_partial;
+            if is_reported || !is_certain && has_read && has_responses {
                 continue;
             }
             is_reported = is_certain && has_read;
@@ -230,7 +241,9 @@ impl Restarts {
         };
         let (word, index, had, is_certain) =
             match (restart.promises.entry, restart.before.committed) {
-                (Some((index, at, entry)), _) if is_gone(index, entry) => {
+                (Some((index, at, entry)), _)
+                    if is_gone(index, entry) && restart.promises.bind(case, step) =>
+                {
                     (words::ENTRIES_LOST, index, at, true)
                 }
                 (_, Some(old)) if is_gone(old.index, old.entry) => {

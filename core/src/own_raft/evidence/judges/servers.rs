@@ -75,6 +75,8 @@ impl Servers {
     pub(super) fn step(&mut self, case: &Case<'_>, at: usize, what: &What) -> Option<Step> {
         if let What::Started { server } = what {
             self.known.remove(server);
+        } else if let Some(server) = case.gap(at) {
+            self.known.remove(&server);
         }
         let What::Shown { server, state } = what else { return None };
         let known = self.known.get_or_default(*server);

@@ -16,12 +16,9 @@ pub(super) fn standings(
     docket: &Docket,
     no_order: &'static Word,
 ) -> Vec<(Property, Standing)> {
-    let has_changed = case.origin.voters.as_ref().is_some_and(|voters| voters.have_changed);
     let standing = |(property, reason): (Property, &'static Word)| {
-        let counts = matches!(property, Property::MajorityElects | Property::CommittedOnQuorum);
         let standing = match (docket.breaches[property as usize], docket.checks[property as usize])
         {
-            (0, _) if counts && has_changed => Standing::Untold(words::MEMBERS),
             (0, 0) => Standing::Untold(reason),
             (0, checks) => Standing::Holds(checks),
             (breaches, _) => Standing::Broken(breaches),
@@ -43,17 +40,20 @@ fn promises(case: &Case<'_>, no_order: &'static Word) -> [(Property, &'static Wo
     let no_messages = case.origin.has_own_clocks.then_some(words::OWN_CLOCKS).or(no_messages);
     let hunted = case.run.is_hunt().then_some(words::HUNTED);
     let no_progress = case.origin.is_open.then_some(words::OPEN).or(hunted).or(no_messages);
+    // The judge of quorums needs only the lines of each server.
+    let uncounted = no_messages.filter(|_| !case.traits.is_partial);
+    let no_election = if case.traits.is_partial { words::NO_ELECTION } else { words::NO_LEADERS };
     let has_disks = case.traits.has_writes;
     [
         (Property::OneVote, words::NO_VOTES),
         (Property::ElectionSafety, words::NO_LEADERS),
-        (Property::MajorityElects, no_messages.unwrap_or(words::NO_LEADERS)),
+        (Property::MajorityElects, uncounted.unwrap_or(no_election)),
         (Property::LogMatching, no_logs.unwrap_or(words::NO_LOGS)),
         (Property::LeaderAppendOnly, no_logs.unwrap_or(words::NO_LEADERS)),
         (Property::LeaderCompleteness, no_logs.unwrap_or(words::NO_LATER_LEADER)),
-        (Property::CommittedOnQuorum, no_logs.or(no_messages).unwrap_or(words::NO_COMMITS)),
+        (Property::CommittedOnQuorum, no_logs.or(uncounted).unwrap_or(words::NO_COMMITS)),
         (Property::CommittedImmutable, no_logs.unwrap_or(words::NO_COMMITS)),
-        (Property::LeaderKnowledge, no_logs.or(no_messages).unwrap_or(words::NO_MATCH)),
+        (Property::LeaderKnowledge, no_logs.or(uncounted).unwrap_or(words::NO_MATCH)),
         (Property::StateMachineSafety, no_entries.unwrap_or(words::NO_APPLIES)),
         (Property::StateOrder, words::NO_LIVES),
         (Property::DurablePromises, if has_disks { words::NO_PROMISES } else { words::NO_DISKS }),

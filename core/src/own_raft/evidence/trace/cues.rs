@@ -42,14 +42,16 @@ pub(super) fn read(
             line: number,
         })),
         "say" if line.get(&["finding"]).is_some() => Cue::Found(line.text(&["text"])?.into()),
+        "gap" => Cue::Gap(header.server(line.required(&["s"])?)?),
         "members" => {
             let mut servers = |list: Member<'_>| -> Result<Vec<_>, ReadError> {
                 let all = BTreeSet::from_iter(list.list(|one| header.server(one))?);
                 Ok(all.into_iter().collect())
             };
             let voters = servers(line.required(&["voters"])?)?;
+            let outgoing = line.read(&["outgoing"], &mut servers)?.unwrap_or_default();
             let learners = line.read(&["learners"], servers)?.unwrap_or_default();
-            Cue::Members(Box::new(Members { voters, learners }))
+            Cue::Members(Box::new(Members { voters, outgoing, learners }))
         }
         "store" => {
             let value =

@@ -157,9 +157,11 @@ impl OpenRun {
             }
         }
         if let Some(cue) = cue {
-            if let Cue::Members(members) = &cue {
-                self.place.voters.get_or_insert_default().add(&members.voters);
+            // The next list is no difference from the one before.
+            if let Cue::Gap(server) = &cue {
+                self.logs.remove(server);
             }
+            self.run.has_all_messages &= !matches!(cue, Cue::Gap(_) | Cue::Members(_));
             entries.asides.add_cue(number, cue);
         }
         Ok(is_known)

@@ -54,7 +54,7 @@ impl GrowingTrace {
         (open.run.first, open.run.servers) = open.header.cluster();
         open.habits.indexes.has_messages |= open.run.has_all_messages;
         for at in self.settled..open.run.records.len() {
-            self.recap.see(&open.run.records[at]);
+            self.recap.see(&open.run.records[at], entries);
             let has_renamed = open.habits.settle_last(&mut open.run.records[..=at], entries);
             self.renamings += u32::from(has_renamed);
         }

@@ -5,6 +5,7 @@
 
 use super::events::OpenRun;
 use super::object::with_members;
+use crate::evidence::cue::Cue;
 use crate::evidence::entries::Entries;
 use crate::evidence::file::Evidence;
 use crate::evidence::record::{Record, Role, RoleMark, State, What};
@@ -25,6 +26,10 @@ struct Server {
     state: Option<State>,
     /// Its last `apply` line.
     applied: Option<u32>,
+    /// Its last `members` line since a gap.
+    members: Option<u32>,
+    /// Whether it has shown nothing since a gap.
+    is_in_gap: bool,
 }
 
 #[derive(Debug, Default)]
@@ -38,7 +43,7 @@ pub(super) struct Recap {
 impl Recap {
     /// Takes in a record before it is settled.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others leave nothing to repeat")]
-    pub(super) fn see(&mut self, record: &Record) {
+    pub(super) fn see(&mut self, record: &Record, entries: &Entries) {
         match &record.what {
             _ if record.is_after_death => {}
             What::Started { server } => {
@@ -48,7 +53,18 @@ impl Recap {
             What::Applied { server, .. } | What::Restored { server, .. } => {
                 self.servers.get_or_default(*server).applied = Some(record.line);
             }
+            What::Said { server: Some(server) } => match entries.asides.cue(record.line) {
+                Some(Cue::Gap(_)) => {
+                    let known = self.servers.get_or_default(*server);
+                    (known.members, known.is_in_gap) = (None, true);
+                }
+                Some(Cue::Members(_)) => {
+                    self.servers.get_or_default(*server).members = Some(record.line);
+                }
+                _ => {}
+            },
             What::Shown { server, state: new } => {
+                self.servers.get_or_default(*server).is_in_gap = false;
                 let known = &mut self.servers.get_or_default(*server).state;
                 let old = known.take().unwrap_or_default();
                 *known = Some(State {
@@ -98,8 +114,11 @@ impl Recap {
                 let life = open.lives.number(id);
                 lines.push(json!({ "e": "start", "s": id.0, "life": life }).to_string());
             }
+            let gap = || json!({ "e": "gap", "s": id.0 }).to_string();
+            lines.extend(server.members.map(line));
             lines.extend(server.state.as_ref().map(|it| state(id, it, open, &file.entries)));
             lines.extend(server.applied.map(line));
+            lines.extend(server.is_in_gap.then(gap));
             lines.extend(server.is_down.then(|| json!({ "e": "crash", "s": id.0 }).to_string()));
         }
         lines.extend(Some(open.place.result).filter(|number| *number > 0).map(line));
