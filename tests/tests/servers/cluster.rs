@@ -7,13 +7,13 @@ use std::net::TcpListener;
 use std::process::Child;
 
 /// A running `cluster` that has printed how to go on.
-struct Cluster<'a> {
-    child: Child,
-    folder: &'a Folder,
+pub struct Cluster<'a> {
+    pub child: Child,
+    pub folder: &'a Folder,
 }
 
 impl<'a> Cluster<'a> {
-    fn start(folder: &'a Folder, options: &str) -> Self {
+    pub fn start(folder: &'a Folder, options: &str) -> Self {
         let out = File::create(folder.0.join("out")).expect("it can be created");
         let mut command = folder.command(&format!("cluster {options}"));
         let child = command.stderr(out.try_clone().expect("a copy")).stdout(out).spawn();
@@ -26,12 +26,12 @@ impl<'a> Cluster<'a> {
         cluster
     }
 
-    fn output(&self) -> String {
+    pub fn output(&self) -> String {
         self.folder.read("out")
     }
 
     /// The port for clients and the process of each server.
-    fn servers(&self) -> Vec<(u16, u32)> {
+    pub fn servers(&self) -> Vec<(u16, u32)> {
         let row = |line: &str| {
             let cells: Vec<&str> = line.split_whitespace().collect();
             let port = cells.get(1)?.strip_prefix("http://127.0.0.1:")?.parse().ok()?;
@@ -40,7 +40,7 @@ impl<'a> Cluster<'a> {
         self.output().lines().filter_map(row).collect()
     }
 
-    fn end(&mut self, name: &str) -> Option<i32> {
+    pub fn end(&mut self, name: &str) -> Option<i32> {
         signal(self.child.id(), name);
         self.child.wait().expect("it is ours").code()
     }

@@ -15,3 +15,4 @@ mod guard;
 mod history;
 mod http;
 mod limits;
+mod watch;

@@ -12,8 +12,10 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Display};
 
-/// The maximum number of keys, and of writes that were never applied, that are remembered.
+/// The maximum number of writes that are remembered.
 const REMEMBERED: usize = 100_000;
+/// With more keys whose values are unknown, all count as unknown.
+const UNKNOWN_MAX: usize = 200;
 
 #[derive(Debug, Default)]
 pub(super) struct History {
@@ -141,7 +143,7 @@ impl History {
 
     /// Whether an operation can be written. Says so if the value of its key is unknown.
     fn admits(&mut self, operation: &Operation, out: &mut Lines) -> bool {
-        if self.unknown.len() > REMEMBERED {
+        if self.unknown.len() > UNKNOWN_MAX {
             self.doubt_all(out);
         } else if operation.is_too_long {
             self.unknown.entry(operation.key.clone()).or_default();

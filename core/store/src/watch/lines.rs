@@ -1,12 +1,15 @@
 //! Writes records as the lines of a trace.
 
-use super::record::{Entry, Fact, LogChange, Request, Response, Role, Rpc, Values, Variables, Way};
+use super::record::{
+    Entry, Extent, Fact, LogChange, Request, Response, Role, Rpc, Values, Variables, Way,
+};
 use kvraft_core::types::NodeId;
 use serde_json::Value;
 use std::fmt::{self, Display, Write};
 
 /// The first line. The judges of progress are off, because nobody tells them of partitions.
-pub(super) const RUN: &str = "{\"e\":\"run\",\"version\":1,\"test\":\"Real servers\",\"first\":1,\"unit\":\"us\",\"live\":true}\n";
+pub(super) const RUN: &str =
+    "{\"e\":\"run\",\"version\":1,\"first\":1,\"unit\":\"us\",\"live\":true}\n";
 
 /// A trace while it is written.
 #[derive(Debug, Default)]
@@ -70,11 +73,17 @@ impl Lines {
             Fact::Compacted(index) => {
                 self.of(server, "snapshot", format_args!(r#","index":{index}"#))
             }
-            Fact::Store(Values { index, values, .. }) => {
+            Fact::Store(Values { index, values, extent }) => {
                 let values = list(values.iter().map(|(key, value)| {
                     format!("{}:{}", quoted(key), value.as_deref().map_or(Value::Null, quoted))
                 }));
-                self.line("store", format_args!(r#","index":{index},"values":{{{values}}}"#));
+                self.line(
+                    "store",
+                    format_args!(
+                        r#","index":{index},"whole":{},"values":{{{values}}}"#,
+                        *extent == Extent::All
+                    ),
+                );
             }
         }
     }
