@@ -36,7 +36,10 @@ const CASES: &[(&str, &str)] = &[
         r#"state s=1 keep=1 log=["2:b"]; <|members s=1 voters=[1,2,3]>; state s=1 commit=2"#,
     ),
     ("match-unconfirmed", "state s=1 match=[1,<0,1|1,0>]"),
-    ("leads-on", "<|gap s=1>; state s=1 term=4 role=leader"),
+    (
+        "committed-other",
+        r#"state s=1 commit=1; gap s=2; state s=2 term=2 commit=1 from=1 log=[<|"2:a",>"2:b"]"#,
+    ),
     (
         "entries-unsaved",
         r#"send m=3 s=1 to=2 rpc=append term=2 prevLogIndex=1 entries=["2:b"]; state s=2 commit=0
