@@ -19,8 +19,8 @@ const LOOKS = /(accessibility|axe|looks|low|sizes|small|states)\.spec\.ts$/;
 /** Each key, text and view by itself; what people do most is tested without these. */
 const DETAILS =
   /(answers|calm|calm-challenge|chinese|first-picture|folds|frame-rate|hosting|hunt|keys|large|learn|lessons|log-view|long-run|motion|offline|own-account|own-node|own-raft|package|palette|pictures|print|return|search|statistics|switches|until|wasm-controls)\.spec\.ts$/;
-/** The tests that need Go and the command. */
-const TAP = /was[im]-hosts\.spec\.ts$/;
+/** The tests that need Go or the command. */
+const TAP = /(was[im]-hosts|watch)\.spec\.ts$/;
 /** The README's lines. They compile, and build the page again. */
 const INSTALL = /install\.spec\.ts$/;
 /** Without a graphics card, Chromium would emulate one, which takes more processor time than plain drawing. */

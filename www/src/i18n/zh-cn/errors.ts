@@ -52,6 +52,11 @@ export const errors: ErrorTexts = {
     'already-held': '{message}已被拦住。',
     'not-held': '{message}没有被拦住。',
 
+    // Real servers.
+    'only-requests': '在这里，真实的服务器只接受 put、append、get、delete 和 cas。请在终端里停止和启动它们。',
+    'bad-request': '应为 {usage}。词中若有空格，须加双引号。',
+    'not-watching': '页面没有连接到服务器，所以什么都没有发送。',
+
     // Files and links.
     'not-json': '第 {line}行第 {column}列不是 JSON：{reason}。',
     'too-long': '文件有 {bytes}字节；至多 {max}字节。',

@@ -63,6 +63,7 @@ export class LiveHost {
     if (hash === this.#hash) return;
     this.#hash = hash;
     if (ticketIn(hash) !== undefined) this.isWanted = false;
+    if (/&watch\b/.test(hash)) return this.watch((await import('../watch/open.ts')).openWatch(hash));
     const start = startIn(hash);
     if (start !== undefined) await this.#ask(start);
   }
