@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { initSync, Session } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { findFirefox } from '../../www/scripts/browser.mjs';
 import { expect, test } from './lab.ts';
+import { LivePage, NODE } from './live.ts';
 
 // The main features of the page in another browser engine. All other tests run in Chromium only.
 
@@ -78,4 +79,15 @@ test('a scenario has the same trace hash as in other browsers', async ({ lab }) 
     });
     expect([id, found]).toEqual([id, expected]);
   }
+});
+
+test('a dropped node runs live, and an action in its past makes a branch', async ({ page }) => {
+  const live = new LivePage(page);
+  await live.open();
+  await live.drop(NODE);
+  await live.type('goto 2000', 'put x 1', 'goto 2500');
+  await expect(live.headline).toHaveText('x = 1 is committed.');
+  await live.type('goto 1500', 'put x 2', 'goto 2500');
+  await expect(live.headline).toHaveText('x = 2 is committed.');
+  await expect(live.screen.getByTestId('futures-button')).toHaveText('2');
 });

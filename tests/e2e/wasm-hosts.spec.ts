@@ -2,13 +2,15 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 
-import { expect, test } from '@playwright/test';
+import { expect, firefox, test, type Page } from '@playwright/test';
 
+import { findFirefox } from '../../www/scripts/browser.mjs';
 import { buildModule, builtCommand } from '../../www/scripts/test/go.mjs';
 import { compile } from '../../www/src/engine/wasi.ts';
 import { runTest } from '../../www/src/own-raft/sandbox/inside/test-run.ts';
 import { LIMITS, MIB } from '../../www/src/own-raft/sandbox/limits.ts';
 import { openSuite } from '../../www/src/own-raft/wasm/suite.ts';
+import { LivePage } from './live.ts';
 import { BAD, ENDLESS, give, hunting, PANICKING, PASSING, savedTrace } from './wasm-modules.ts';
 
 const SEEDS = Number(process.env['KVRAFT_SEEDS'] ?? 2);
@@ -49,6 +51,35 @@ test('a seed gives the same trace in every host, and another seed another', asyn
     runs.add(trace.slice(trace.indexOf('\n')));
   }
   expect(runs.size).toBe(SEEDS);
+});
+
+test('the same actions give the same live run in Chromium, in Firefox and in the command', async ({ page, baseURL }) => {
+  const module = readFileSync(await buildModule());
+  const play = async (each: Page): Promise<LivePage> => {
+    const live = new LivePage(each);
+    await each.goto(`${baseURL}?lang=en#own-raft`);
+    await live.drop(module, 'raft.test.wasm');
+    await live.leader();
+    await live.type('goto 2000', 'put x 1', 'goto 2500', 'crash leader', 'loss 10', 'goto 4500', 'append x 2', 'goto 5500');
+    await expect(live.screen.locator('[data-role=leader][data-status=up]')).toHaveAttribute('aria-label', /x = 12/);
+    await expect(live.screen.getByTestId('live-step').locator('[aria-current=location]')).toContainText('rf.');
+    return live;
+  };
+  const live = await play(page);
+  const trace = await live.saved('trace');
+  writeFileSync(test.info().outputPath('raft.live.json'), await live.saved('save'));
+  const native = command(module, '--live', 'raft.live.json');
+  expect(native.code, native.text).toBe(0);
+  expect(native.trace()).toBe(trace);
+
+  const executablePath = findFirefox();
+  if (executablePath === undefined) return;
+  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath, args: [] });
+  try {
+    expect(await (await play(await browser.newPage({ viewport: { width: 1440, height: 900 } }))).trace()).toBe(trace);
+  } finally {
+    await browser.close();
+  }
 });
 
 test('a failure is shrunk, and its link and its trace repeat it', async ({ page }) => {
