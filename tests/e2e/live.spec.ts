@@ -75,7 +75,7 @@ test('a broken promise leads to its finding and back, and the next build gets th
   const live = new LivePage(page);
   await live.open();
   await live.drop(FORGETFUL);
-  await live.type('goto 2000', 'put x 1', 'goto 2500', ...RESTARTS, 'goto 6000');
+  await live.type('goto 2000', 'put x 1', 'goto 2500', ...RESTARTS, 'goto 5000', 'put x 2', 'goto 6000');
   await expect(live.headline).toContainText('A promise is broken');
   await live.screen.getByTestId('live-finding').click();
   await expect(page.getByTestId('own-kind')).toContainText('broken promise');
@@ -87,11 +87,11 @@ test('a broken promise leads to its finding and back, and the next build gets th
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');
   await live.drop(NODE);
-  await expect(live.subline).toContainText(/11 actions were played on this other build.*No promise is broken/);
+  await expect(live.subline).toContainText(/12 actions were played on this other build.*No promise is broken/);
 
   const other = new LivePage(await context.newPage());
   await other.page.goto(link);
-  await expect(other.page.getByTestId('own-door')).toContainText('Drop the program to play 11 actions');
+  await expect(other.page.getByTestId('own-door')).toContainText('Drop the program to play 12 actions');
   await expect(other.page.locator('iframe')).toHaveCount(0);
   await other.drop(FORGETFUL);
   await expect(other.headline).toContainText('A promise is broken');

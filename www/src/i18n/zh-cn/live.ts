@@ -46,7 +46,7 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'live.scenario.other': '选择另一个场景',
   'live.stores.unknown': '存储在你自己的服务里，轨迹（trace）看不到。请用 Get 去问它。',
 
-  'live.step': '上一步',
+  'live.step': '最近一步',
   'live.step.none': '还没有服务器改变过状态。',
   'live.step.handles': '{s} 处理来自 {from} 的 {rpc}',
   'live.step.response': '{s} 处理来自 {from} 的响应',

@@ -51,7 +51,10 @@ function inScenario(scenario: Scenario, now: number, speech: Speech): Headline {
   const name = speech.tell(title);
   const isOver = outcome !== undefined && outcome.at <= now;
   const told = isOver ? outcome.text : captions[at]?.text;
-  const [first, rest] = firstSentence(plain(told === undefined ? name : speech.tell(told)));
+  const text = plain(told === undefined ? name : speech.tell(told));
+  // An ending is a verdict, a colon, and its grounds.
+  const [, verdict, grounds] = (isOver ? /^(.+?(?:: |：))(.+)$/s.exec(text) : null) ?? [];
+  const [first, rest] = verdict === undefined ? firstSentence(text) : [verdict.trim(), grounds ?? ''];
   const note =
     at < 0 ? '' : calmTexts(speech.t)('scenario.place', { number: at + 1, all: Math.max(scenario.stages, at + 1) });
   return {

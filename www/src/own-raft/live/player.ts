@@ -13,8 +13,6 @@ export class Player {
   readonly playback: Playback;
   /** The time of the picture, in whole ms. Never after the end of the feed. */
   now = 0;
-  /** Whether the reader has gone back. Otherwise an action happens in the present, even if the picture is a little behind. */
-  isBack = false;
   /** Counts the jumps in time. */
   jumps = 0;
   /** Whether the speed follows the events, and that speed at the moment. */
@@ -22,6 +20,8 @@ export class Player {
   pace = 1;
 
   readonly #feed: Feed;
+  /** Whether the reader has chosen the time, so that the picture stays there if the feed goes on. */
+  #isChosen = false;
   /** A record that was chosen among those of one ms. */
   #record: number | undefined;
 
@@ -43,6 +43,11 @@ export class Player {
 
   get end(): number {
     return Math.floor(this.#feed.end);
+  }
+
+  /** Whether the reader has gone back. Otherwise an action happens in the present, even if the picture is a little behind. */
+  get isBack(): boolean {
+    return this.#isChosen && this.now < this.end;
   }
 
   /** A long run forgets its beginning. */
@@ -86,6 +91,7 @@ export class Player {
 
   toEnd(): void {
     this.seek(this.end);
+    this.#isChosen = false;
   }
 
   stepBack(): void {
@@ -99,22 +105,25 @@ export class Player {
     const { steering, recording, trouble } = this.#feed;
     const { playback, end } = this;
     this.now = Math.min(end, Math.max(this.#begin, this.now));
-    if (steering === undefined) this.isBack ||= !playback.playing;
+    if (playback.playing) this.#isChosen = this.isBack;
+    else if (steering === undefined) this.#isChosen = true;
     if (steering === undefined || recording === undefined || this.isBack) return;
     if (!playback.playing) {
       if (this.now < end) [this.now, this.#record] = [end, undefined];
     } else if (trouble !== undefined) {
       if (this.now === end) playback.pause();
-    } else if (!steering.isBusy && !(this.isPaced && this.record < recording.last)) {
+    } else if (!steering.isBusy) {
       // What comes next may slow the pace down, so the feed stops at it.
+      const isStep = this.isPaced && this.pace <= 1;
+      if (isStep && this.record < recording.last) return;
       const lead = LEAD * (this.isPaced ? this.pace : playback.speed);
-      steering.reach(this.now + 1 + Math.min(LEAD_MAX, Math.ceil(lead)), this.isPaced);
+      steering.reach(this.now + 1 + Math.min(LEAD_MAX, Math.ceil(lead)), isStep);
     }
   }
 
   #put(time: number): void {
     this.now = Math.min(this.end, Math.max(this.#begin, Math.floor(time)));
-    this.isBack = this.now < this.end;
+    this.#isChosen = true;
     this.#record = undefined;
     this.jumps++;
   }
@@ -125,7 +134,7 @@ export class Player {
     const passed = isReal ? left : Math.min(ticks, left);
     this.now += passed;
     this.#record = undefined;
-    if (passed === left) this.isBack = false;
+    if (passed === left) this.#isChosen = false;
     return isReal ? ticks : passed;
   }
 
@@ -135,7 +144,7 @@ export class Player {
     const next = recording.recordAt(this.now) + 1;
     if (next <= recording.last) this.#put(recording.timeOf(next));
     else if (steering?.isBusy === false) {
-      this.#put(this.end);
+      this.toEnd();
       steering.reach(this.end + STEP_MAX, true);
     }
     return true;

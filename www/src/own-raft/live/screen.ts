@@ -206,7 +206,8 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     this.#read = '';
     if (this.viewer === undefined) return true;
     if (isSame) {
-      player.seek(player.isBack ? player.now : player.end);
+      if (player.isBack) player.seek(player.now);
+      else player.toEnd();
       return true;
     }
     this.#director.begin(this.viewer);

@@ -25,8 +25,10 @@ export class Track {
   /** Executes orders until the driver has reached its goal. */
   async pump(): Promise<void> {
     const { live, run } = this;
+    let hasCalls = false;
     for (let order = live.next(run); order !== undefined; order = live.next(run)) {
       const lines = live.answer(await this.#cluster.order(order));
+      hasCalls ||= /"e":"call/.test(lines);
       try {
         run.push(lines);
       } catch (error) {
@@ -35,7 +37,8 @@ export class Track {
       this.recording.follow();
     }
     this.view = live.view();
-    this.calls.follow(run, this.view.service);
+    // The calls of a service are read at the end of the run, which takes the core's picture away from the screen's moment.
+    if (hasCalls || !this.view.service) this.calls.follow(run, this.view.service);
   }
 
   get isBroken(): boolean {
