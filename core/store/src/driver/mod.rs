@@ -13,6 +13,8 @@
 
 mod calls;
 
+mod attempts;
+
 mod changes;
 
 mod clock;
