@@ -129,7 +129,7 @@ impl Identity {
         is_current: Option<bool>,
     ) -> io::Result<Self> {
         let (folder, path) = (&options.folder, options.folder.join(FILE));
-        let read = || files::read_checked::<Self>(&path, MAGIC, from_bytes);
+        let read = || files::read_checked::<Self>(&path, MAGIC, |bytes| from_bytes(bytes).ok());
         let found = path.try_exists()?.then(read).transpose()?;
         let identity = match (found, is_current) {
             (Some(_), None) => return Err(damaged(&folder.join(LOG), "is missing")),
@@ -205,7 +205,7 @@ impl Identity {
     }
 
     pub fn save(&self, folder: &Path) -> io::Result<()> {
-        files::write_checked(&folder.join(FILE), MAGIC, &[&to_bytes(self)])
+        files::write_checked(&folder.join(FILE), MAGIC, [to_bytes(self)]).map(drop)
     }
 }
 

@@ -2,11 +2,12 @@
 //! send much more, and the driver empties the inbox in each turn, so it needs no limit of its own.
 
 use crate::call::Trouble;
+use crate::disk::snapshots::SnapshotFile;
 use crate::identity::Card;
 use crate::watcher::Watcher;
 use crate::wire::{Ask, Frame, Tell};
-use kvraft_core::raft::{Snapshot, WriteId};
-use kvraft_core::types::NodeId;
+use kvraft_core::raft::WriteId;
+use kvraft_core::types::{LogIndex, NodeId};
 use std::io;
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
@@ -33,8 +34,8 @@ pub enum Incoming {
     Absent(NodeId),
     /// The disk has synced a group of writes, or has failed.
     Synced(io::Result<Synced>),
-    /// A snapshot is durable, or could not be written.
-    Saved(io::Result<Snapshot>),
+    /// The snapshot up to this entry is durable, or could not be written.
+    Saved(LogIndex, io::Result<SnapshotFile>),
     Watch(Box<dyn Watcher>),
     Stop,
 }

@@ -1,9 +1,11 @@
 //! Files that are written as a whole, and errors that name their file.
 
 use crate::codec::invalid;
+use std::cell::RefCell;
 use std::fmt::Display;
 use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, BufWriter, ErrorKind, Write};
+use std::iter::{once, once_with};
 use std::path::Path;
 
 /// The ending of a file that is still being written.
@@ -14,16 +16,23 @@ pub const UNFINISHED: &str = "unfinished";
 const PIECE: usize = 2 << 20;
 
 /// Writes a new file and replaces the one at `path` by it. A crash leaves one or the other.
-pub fn replace(path: &Path, parts: &[&[u8]]) -> io::Result<File> {
+pub fn replace(path: &Path, parts: impl IntoIterator<Item = impl AsRef<[u8]>>) -> io::Result<File> {
     let unfinished = path.with_added_extension(UNFINISHED);
     let write = || {
-        let mut file = File::create(&unfinished)?;
-        for piece in parts.iter().flat_map(|part| part.chunks(PIECE)) {
-            file.write_all(piece)?;
-            if piece.len() == PIECE {
-                file.sync_data()?;
+        let mut options = File::options();
+        let file = options.read(true).write(true).create(true).truncate(true).open(&unfinished)?;
+        let (mut buffer, mut unsynced) = (BufWriter::with_capacity(64 << 10, file), 0);
+        for part in parts {
+            for piece in part.as_ref().chunks(PIECE) {
+                buffer.write_all(piece)?;
+                unsynced += piece.len();
+                if unsynced >= PIECE {
+                    buffer.get_ref().sync_data()?;
+                    unsynced = 0;
+                }
             }
         }
+        let file = buffer.into_inner()?;
         file.sync_all()?;
         fs::rename(&unfinished, path)?;
         sync_name(path)?;
@@ -44,25 +53,35 @@ pub fn sync_name(path: &Path) -> io::Result<()> {
     }
 }
 
-/// Replaces a file by one with a name of its format, a checksum, and these parts.
-pub fn write_checked(path: &Path, magic: [u8; 8], parts: &[&[u8]]) -> io::Result<()> {
-    let mut checksum = crc32fast::Hasher::new();
-    for part in parts {
-        checksum.update(part);
-    }
-    replace(path, &[&[&magic[..], &checksum.finalize().to_le_bytes()], parts].concat()).map(drop)
+/// Replaces a file by one with a name of its format, these parts, and a checksum.
+pub fn write_checked(
+    path: &Path,
+    magic: [u8; 8],
+    parts: impl IntoIterator<Item = Vec<u8>>,
+) -> io::Result<File> {
+    let checksum = RefCell::new(crc32fast::Hasher::new());
+    let parts = parts.into_iter().inspect(|part| checksum.borrow_mut().update(part));
+    let end = once_with(|| checksum.take().finalize().to_le_bytes().to_vec());
+    replace(path, once(magic.to_vec()).chain(parts).chain(end))
 }
 
-/// Reads a file of [`write_checked`], and decodes its content.
+/// The content in the bytes of such a file, if they are whole.
+pub fn checked(bytes: &[u8], magic: [u8; 8]) -> Option<&[u8]> {
+    let (content, checksum) = bytes.strip_prefix(&magic)?.split_last_chunk()?;
+    (crc32fast::hash(content).to_le_bytes() == *checksum).then_some(content)
+}
+
+/// Reads such a file, and decodes its content.
 pub fn read_checked<T>(
     path: &Path,
     magic: [u8; 8],
-    decode: impl FnOnce(&[u8]) -> io::Result<T>,
+    decode: impl FnOnce(&[u8]) -> Option<T>,
 ) -> io::Result<T> {
+    if !path.try_exists()? {
+        return Err(damaged(path, "is missing"));
+    }
     let bytes = fs::read(path).map_err(|error| cannot("read", path, &error))?;
-    let content = bytes.strip_prefix(&magic).and_then(<[u8]>::split_first_chunk);
-    let content = content.filter(|(sum, rest)| crc32fast::hash(rest).to_le_bytes() == **sum);
-    content.and_then(|(_, rest)| decode(rest).ok()).ok_or_else(|| damaged(path, "is damaged"))
+    checked(&bytes, magic).and_then(decode).ok_or_else(|| damaged(path, "is damaged"))
 }
 
 /// An error of the system, with the file that it concerns.

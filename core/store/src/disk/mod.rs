@@ -27,9 +27,10 @@ use crate::proposal::Proposal;
 use crate::random;
 use durable::apply;
 use files::{cannot, damaged, wrong};
-use kvraft_core::raft::{Durable, Write};
+use kvraft_core::raft::{Durable, Snapshot, Write};
 use kvraft_core::types::{LogIndex, NodeId};
 use records::{Found, Records};
+use snapshots::SnapshotFile;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Seek, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
@@ -49,8 +50,8 @@ const HEADER: usize = 20;
 /// file system need not record a new length.
 const ROOM: usize = 256 << 10;
 
-/// The content of the first record: the snapshot's index, and the state after it.
-type First = (Option<LogIndex>, Vec<Write<Proposal>>);
+/// The content of the first record: the snapshot's stand-in, and the state after it.
+type First = (Option<Arc<Snapshot>>, Vec<Write<Proposal>>);
 
 /// The disk of one server.
 #[derive(Debug)]
@@ -91,7 +92,7 @@ impl Disk {
     ) -> io::Result<(Self, T)> {
         let lock = lock(folder)?;
         let path = folder.join(LOG);
-        let (durable, is_current, place) = match fs::read(&path) {
+        let (mut durable, is_current, place) = match fs::read(&path) {
             Ok(bytes) => {
                 let (durable, place) = read(folder, &bytes, id)?;
                 (durable, Some(place.is_some()), place)
@@ -107,7 +108,15 @@ impl Disk {
             Some((salt, end)) => {
                 Log::reopen(&path, salt, end).map_err(|error| cannot("write", &path, &error))?
             }
-            None => Log::create(folder, id, &durable)?,
+            None => {
+                // In format 2, the log has the data of its snapshot.
+                if let Some(snapshot) = durable.snapshot.as_mut().map(Arc::make_mut) {
+                    let data = [snapshot.data.to_vec()];
+                    snapshot.data =
+                        SnapshotFile::write(folder, snapshot.last.index, data)?.stand_in();
+                }
+                Log::create(folder, id, &durable)?
+            }
         };
         Ok((Self { id, folder: folder.into(), log, durable, _lock: lock }, admitted))
     }
@@ -122,7 +131,7 @@ impl Disk {
         self.log.end
     }
 
-    /// Makes these writes durable, in this order. After an error, it is not known which of them are
+    /// Makes these writes durable, in this order. The file of a snapshot must be there. After an error, it is not known which of them are
     /// durable, and the server must stop.
     pub fn append(&mut self, writes: &[Write<Proposal>]) -> io::Result<()> {
         let has_snapshot = writes.iter().any(|write| matches!(write, Write::Snapshot(_)));
@@ -151,19 +160,16 @@ impl Log {
     /// Writes a new log with this state, and replaces the old one by it.
     fn create(folder: &Path, id: NodeId, durable: &Durable<Proposal>) -> io::Result<Self> {
         let Durable { current_term, voted_for, snapshot, log } = durable;
-        if let Some(snapshot) = snapshot {
-            snapshots::save(folder, snapshot)?;
-        }
         let first = base(durable).unwrap_or_default().next();
         let writes = vec![
             Write::HardState { current_term: *current_term, voted_for: *voted_for },
             Write::Log { first, entries: log.iter().cloned().collect() },
         ];
         let (salt, mut record, content): (_, _, First) =
-            (random::number()?, Vec::new(), (base(durable), writes));
+            (random::number()?, Vec::new(), (snapshot.clone(), writes));
         records::encode(&mut record, salt, HEADER as u64, &content)?;
         let parts = [&MAGIC[..], &id.0.to_le_bytes(), &salt.to_le_bytes(), &record];
-        let file = files::replace(&folder.join(LOG), &parts)?;
+        let file = files::replace(&folder.join(LOG), parts)?;
         let end = (HEADER + record.len()) as u64;
         Ok(Self { file, salt, end, length: end, record: Vec::new() })
     }
@@ -236,9 +242,8 @@ fn read(
             Found::End | Found::Damage => return Err(damage(at)),
         };
         let writes = if at == HEADER {
-            let (base, writes): First = from_bytes(content).map_err(|_| damage(at))?;
-            let snapshot = base.map(|index| snapshots::read(folder, index)).transpose()?;
-            durable.snapshot = snapshot.map(Arc::new);
+            let (snapshot, writes): First = from_bytes(content).map_err(|_| damage(at))?;
+            durable.snapshot = snapshot;
             writes
         } else {
             from_bytes(content).map_err(|_| damage(at))?

@@ -1,39 +1,85 @@
 //! The files of snapshots, each named after its last entry. One counts only once the log names it.
+//!
+//! Raft keeps the data of its snapshot in memory, which would double what the store needs. So it
+//! gets a stand-in with one byte for each chunk of the file, and the driver exchanges the two in
+//! every InstallSnapshot.
 
-use super::files::{self, UNFINISHED};
-use crate::codec::{take, to_bytes};
-use kvraft_core::raft::Snapshot;
+use super::files::{self, UNFINISHED, cannot};
 use kvraft_core::types::LogIndex;
-use std::fs;
-use std::io;
+use std::fs::{self, File};
+use std::io::{self, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 const MAGIC: [u8; 8] = *b"KVSNAP-3";
 const PREFIX: &str = "snapshot-";
+
+/// The bytes of a file that one InstallSnapshot carries.
+pub const CHUNK: u64 = 256 << 10;
 
 fn path(folder: &Path, index: LogIndex) -> PathBuf {
     folder.join(format!("{PREFIX}{}", index.0))
 }
 
-/// Makes a snapshot durable, unless it already is.
-pub fn save(folder: &Path, snapshot: &Snapshot) -> io::Result<()> {
-    let path = path(folder, snapshot.last.index);
-    if path.try_exists()? {
-        return Ok(());
-    }
-    let head = to_bytes(&(snapshot.last, &snapshot.membership));
-    files::write_checked(&path, MAGIC, &[&head, &snapshot.data])
+/// A durable snapshot. It can be read even after its name is removed.
+#[derive(Debug)]
+pub struct SnapshotFile {
+    file: File,
+    pub bytes: u64,
 }
 
-pub fn read(folder: &Path, index: LogIndex) -> io::Result<Snapshot> {
-    let path = path(folder, index);
-    if !path.try_exists()? {
-        return Err(files::damaged(&path, "is missing"));
+impl SnapshotFile {
+    fn new(file: File) -> io::Result<Self> {
+        Ok(Self { bytes: file.metadata()?.len(), file })
     }
-    files::read_checked(&path, MAGIC, |mut rest| {
-        let (last, membership) = take(&mut rest)?;
-        Ok(Snapshot { last, membership, data: rest.into() })
-    })
+
+    /// Writes the state after entry `index`, part by part.
+    pub fn write(
+        folder: &Path,
+        index: LogIndex,
+        parts: impl IntoIterator<Item = Vec<u8>>,
+    ) -> io::Result<Self> {
+        Self::new(files::write_checked(&path(folder, index), MAGIC, parts)?)
+    }
+
+    /// Opens a snapshot, and decodes its state.
+    pub fn open<T>(
+        folder: &Path,
+        index: LogIndex,
+        decode: impl FnOnce(&[u8]) -> Option<T>,
+    ) -> io::Result<(Self, T)> {
+        let path = path(folder, index);
+        let state = files::read_checked(&path, MAGIC, decode)?;
+        let file = File::open(&path).map_err(|error| cannot("read", &path, &error))?;
+        Ok((Self::new(file)?, state))
+    }
+
+    /// Decodes the chunks of another server's file, and keeps them.
+    pub fn receive<T>(
+        folder: &Path,
+        index: LogIndex,
+        chunks: &[u8],
+        decode: impl FnOnce(&[u8]) -> Option<T>,
+    ) -> io::Result<(Self, T)> {
+        let state = files::checked(chunks, MAGIC).and_then(decode).ok_or_else(|| {
+            io::Error::other(
+                "the leader's snapshot is damaged: restart the leader, then this server",
+            )
+        })?;
+        Ok((Self::new(files::replace(&path(folder, index), [chunks])?)?, state))
+    }
+
+    /// What Raft holds instead of the data.
+    pub fn stand_in(&self) -> Arc<[u8]> {
+        (0..self.bytes.div_ceil(CHUNK)).map(|_| 0).collect()
+    }
+
+    pub fn chunk(&mut self, number: u64) -> io::Result<Arc<[u8]>> {
+        let mut chunk = Vec::new();
+        self.file.seek(SeekFrom::Start(number * CHUNK))?;
+        (&self.file).take(CHUNK).read_to_end(&mut chunk)?;
+        Ok(chunk.into())
+    }
 }
 
 /// Removes files of snapshots. `is_needless` gets the index, or none if the file is unfinished. What

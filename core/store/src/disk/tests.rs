@@ -1,7 +1,7 @@
 use super::*;
 use crate::call::Call;
 use kvraft_core::kv::Command;
-use kvraft_core::raft::{Entry, Payload, Snapshot};
+use kvraft_core::raft::{Entry, Payload};
 use kvraft_core::rng::Rng;
 use kvraft_core::types::{EntryId, Term};
 
@@ -143,7 +143,6 @@ fn a_snapshot_makes_the_file_short_and_keeps_what_follows_it() {
     // If the log does not contain the last entry of a snapshot, the snapshot replaces the whole log.
     folder.open().and_then(|mut disk| disk.append(&[snapshot(901, 3)])).expect("there is room");
     assert_eq!(terms(&folder.found()), [0; 0]);
-    assert!(!folder.0.join("snapshot-898").exists());
 }
 
 #[test]
@@ -153,12 +152,14 @@ fn a_crash_during_a_snapshot_leaves_the_state_before_it() {
     disk.append(&[vote(1), entries(1, &[1; 9]), snapshot(3, 1)]).expect("there is room");
     let before = disk.durable().clone();
     drop(disk);
-    let Write::Snapshot(next) = snapshot(7, 1) else { unreachable!() };
-    snapshots::save(&folder.0, &next).expect("there is room");
+    for index in [3, 7] {
+        SnapshotFile::write(&folder.0, LogIndex(index), [vec![7]]).expect("there is room");
+    }
     for name in ["snapshot-8.unfinished", "raft.log.unfinished"] {
         fs::write(folder.0.join(name), "KV").expect("there is room");
     }
     assert_eq!(folder.found(), before);
+    assert!(folder.0.join("snapshot-3").exists());
     assert!(!folder.0.join("snapshot-7").exists());
     assert!(!folder.0.join("snapshot-8.unfinished").exists());
 }
@@ -226,10 +227,6 @@ fn damage_is_named_and_so_is_the_disk_of_another() {
     let damaged = folder.bytes();
     expect("raft.log is damaged at byte");
     assert_eq!(folder.bytes(), damaged);
-    folder.change("snapshot-1", |bytes| bytes[20] ^= 1);
-    expect("snapshot-1 is damaged");
-    fs::remove_file(folder.0.join("snapshot-1")).expect("it is there");
-    expect("snapshot-1 is missing");
     for (magic, words) in [
         (b"?VRAFT-3", "is no log of this program"),
         (b"KVRAFT-1", "by an earlier version of this program"),
@@ -251,6 +248,27 @@ fn a_log_of_format_2_is_cut_off_or_refused_in_the_same_way() {
         bytes[at] ^= 1 << (at % 8);
         assert!(folder.state_of(&bytes).is_err(), "byte {at}");
     }
+}
+
+#[test]
+fn a_snapshot_is_read_and_received_whole_or_not_at_all() {
+    let (folder, index) = (Folder::new("chunks"), LogIndex(1));
+    drop(folder.open());
+    let parts = [vec![1; 300_000], vec![2; 300_000]];
+    let mut file = SnapshotFile::write(&folder.0, index, parts.clone()).expect("there is room");
+    assert_eq!(file.stand_in().len(), 3);
+    let chunks: Vec<_> = (0..3).map(|number| file.chunk(number).expect("it is there")).collect();
+    let (mut chunks, copy) = (chunks.concat(), |data: &[u8]| Some(data.to_vec()));
+    let receive = |chunks: &[u8]| SnapshotFile::receive(&folder.0, index, chunks, copy);
+    assert!(receive(&chunks).is_ok_and(|(_, data)| data == parts.concat()));
+    chunks[400_000] ^= 1;
+    assert!(receive(&chunks).is_err());
+    let open = || SnapshotFile::open(&folder.0, index, copy).map(drop).map_err(|it| it.to_string());
+    assert_eq!(open(), Ok(()));
+    folder.change("snapshot-1", |bytes| *bytes = chunks);
+    assert!(open().is_err_and(|why| why.contains("snapshot-1 is damaged")));
+    fs::remove_file(folder.0.join("snapshot-1")).expect("it is there");
+    assert!(open().is_err_and(|why| why.contains("snapshot-1 is missing")));
 }
 
 #[test]

@@ -30,9 +30,9 @@ pub struct Job {
     change: Change,
     /// The calls that wait for it.
     tickets: Vec<u64>,
-    /// The term in which this server began it.
+    /// The term in which this server began it, and the time.
     term: Term,
-    deadline: u64,
+    began: u64,
     /// The server that was asked to take over.
     successor: Option<NodeId>,
 }
@@ -43,6 +43,8 @@ enum Move {
     Wait,
     /// Wait for a learner.
     CatchUp,
+    /// Wait a moment for servers that may just have started; then refuse for this reason.
+    Reach(String),
     Announce(Member),
     Enter {
         voters: Vec<NodeId>,
@@ -67,8 +69,8 @@ impl Driver {
             }
             None => {}
         }
-        let (term, deadline) = (self.raft.current_term(), self.clock.now() + CATCH_UP_TICKS);
-        self.job = Some(Job { change, tickets: vec![ticket], term, deadline, successor: None });
+        let (term, began) = (self.raft.current_term(), self.clock.now());
+        self.job = Some(Job { change, tickets: vec![ticket], term, began, successor: None });
     }
 
     fn end_change(&mut self, tell: &Tell) {
@@ -85,8 +87,11 @@ impl Driver {
             job.tickets.into_iter().for_each(|ticket| self.retry(ticket, true));
             return Ok(());
         }
+        let (age, patience) =
+            (self.clock.now() - job.began, self.raft.config().election_timeout_max);
         let next = match self.next_move(&job.change) {
-            Ok(Move::CatchUp) if self.clock.now() > job.deadline => Err(Trouble::NotCaughtUp),
+            Ok(Move::CatchUp) if age > CATCH_UP_TICKS => Err(Trouble::NotCaughtUp),
+            Ok(Move::Reach(why)) if age > patience => Err(Trouble::Invalid(why)),
             Ok(Move::HandOver(to)) if job.successor.replace(to) == Some(to) => {
                 Err(Trouble::Invalid(format!("{to} has not taken over in time")))
             }
@@ -96,7 +101,7 @@ impl Driver {
         match next {
             Err(trouble) => self.end_change(&Tell::Trouble(trouble)),
             Ok(Move::Done) => self.end_change(&Tell::Changed),
-            Ok(Move::Wait | Move::CatchUp) => {}
+            Ok(Move::Wait | Move::CatchUp | Move::Reach(_)) => {}
             Ok(Move::Announce(new)) => self.propose(vec![Proposal::Addresses(Arc::new(new))])?,
             Ok(Move::Enter { voters, learners }) => {
                 self.step(Input::ChangeMembership(raft::Change { voters, learners }))?;
@@ -123,7 +128,7 @@ impl Driver {
                 ));
             }
             Change::Transfer(to) if !self.is_up(*to) => {
-                return Err(format!("{to} is not connected"));
+                return Ok(Move::Reach(format!("{to} is not connected")));
             }
             Change::Transfer(to) => return Ok(Move::HandOver(*to)),
             Change::Add(new) => (None, Some(new)),
@@ -212,10 +217,10 @@ impl Driver {
         }
         let (up, down): (Vec<NodeId>, Vec<NodeId>) = voters.iter().partition(|&&id| self.is_up(id));
         if !target.is_majority(&up) {
-            return Err(format!(
-                "the cluster would have no majority without {}, which the leader cannot reach",
-                spell(&down)
-            ));
+            let down = spell(&down);
+            return Ok(Move::Reach(format!(
+                "the cluster would have no majority without {down}, which the leader cannot reach"
+            )));
         }
         // A leader that leaves hands over first, so that no client waits for an election.
         let successors = up.into_iter().filter(|&id| membership.is_voter(id));

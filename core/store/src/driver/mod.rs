@@ -30,7 +30,6 @@ mod watchers;
 mod writer;
 
 use crate::disk::Disk;
-use crate::disk::files::damaged;
 use crate::handle::Stop;
 use crate::identity::{self, Identity};
 use crate::inbox::{Incoming, Synced};
@@ -98,7 +97,8 @@ fn start_raft(
         heartbeat_interval: ticks(options.heartbeat),
         batch_max: 1024,
         coalesce: true,
-        chunk_max: 128 << 10,
+        // One byte of a snapshot's stand-in is one chunk of its file.
+        chunk_max: 1,
         // Without leases, nothing but progress depends on a clock.
         lease_drift: None,
         ..Config::production()
@@ -117,10 +117,10 @@ impl Driver {
         watchers: Vec<Box<dyn Watcher>>,
     ) -> io::Result<Self> {
         let durable = disk.durable().clone();
+        let mut snapshots = Snapshots::default();
         let machine = match &durable.snapshot {
             None => Machine::new(ids(&identity.founders)),
-            Some(snapshot) => Machine::decode(snapshot)
-                .ok_or_else(|| damaged(&options.folder, "has a damaged snapshot"))?,
+            Some(snapshot) => snapshots.open(&options.folder, snapshot)?,
         };
         let is_blank = identity::is_blank(&durable);
         let mut driver = Self {
@@ -134,7 +134,7 @@ impl Driver {
             peers: Peers::new(local, identity, is_blank, machine.addresses.clone()),
             calls: Calls::new(random::number()?),
             job: None,
-            snapshots: Snapshots::default(),
+            snapshots,
             watchers: Watchers::default(),
             machine,
             options,
@@ -194,7 +194,7 @@ impl Driver {
             Incoming::Asked(ask, reply) => self.asked(ask, calls::Asker::Client(reply)),
             Incoming::Frame(peer, frame) => self.receive(peer, frame)?,
             Incoming::Synced(synced) => self.synced(&synced?)?,
-            Incoming::Saved(snapshot) => self.snapshots.saved(snapshot?, self.clock.now()),
+            Incoming::Saved(index, file) => self.snapshots.saved(index, file?, self.clock.now()),
             Incoming::Show(reply) => drop(reply.send(self.card())),
             Incoming::Met { card, line, reply } => drop(reply.send(self.meet(&card, line)?)),
             Incoming::Lost(peer) => self.doubt_forwarded(peer),

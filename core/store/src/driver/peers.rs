@@ -33,8 +33,6 @@ pub struct Peers {
     links: BTreeMap<NodeId, Link>,
     /// The membership and the number of removed servers for which `links` is right.
     linked_for: Option<(Membership, usize)>,
-    /// The last chunk of a snapshot that was sent to each peer, and when.
-    chunks: BTreeMap<NodeId, ((EntryId, u64), u64)>,
     complaints: BTreeMap<NodeId, String>,
 }
 
@@ -54,7 +52,6 @@ impl Peers {
             heard: BTreeMap::new(),
             links: BTreeMap::new(),
             linked_for: None,
-            chunks: BTreeMap::new(),
             complaints: BTreeMap::new(),
         }
     }
@@ -213,9 +210,10 @@ impl Driver {
             return Ok(());
         }
         match frame {
-            Frame::Message(envelope) => {
+            Frame::Message(mut envelope) => {
                 self.metrics.messages_received += 1;
                 if self.may_hear(&envelope) {
+                    self.unload_chunk(&mut envelope);
                     self.step(Input::Receive(envelope))?;
                 }
             }
@@ -248,15 +246,9 @@ impl Driver {
         !self.peers.is_joining
     }
 
-    pub(super) fn send(&mut self, envelope: Envelope<Proposal>) {
-        // Raft repeats an unanswered chunk in every round, and reads begin many rounds.
-        if let Message::InstallSnapshot { last, offset, .. } = envelope.message {
-            let (now, interval) = (self.clock.now(), self.raft.config().heartbeat_interval);
-            let sent = self.peers.chunks.get(&envelope.to);
-            if sent.is_some_and(|&(chunk, at)| chunk == (last, offset) && now < at + interval / 2) {
-                return;
-            }
-            self.peers.chunks.insert(envelope.to, ((last, offset), now));
+    pub(super) fn send(&mut self, mut envelope: Envelope<Proposal>) {
+        if !self.load_chunk(&mut envelope) {
+            return;
         }
         let link = self.peers.links.get(&envelope.to);
         if link.is_some_and(|link| link.send_message(envelope)) {

@@ -50,7 +50,7 @@ impl Driver {
             members: membership.members().into_iter().map(seat).collect(),
             metrics: Metrics {
                 waiting: self.calls.len() as u64,
-                snapshot_bytes: self.snapshot_bytes(),
+                snapshot_bytes: self.snapshots.bytes(),
                 sessions: self.machine.session_count() as u64,
                 ..self.metrics.clone()
             },

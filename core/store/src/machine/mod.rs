@@ -9,13 +9,13 @@ mod sessions;
 mod tests;
 
 use crate::call::{Call, Caller, Done, Trouble};
-use crate::codec::{put, take};
+use crate::codec::{put, take, to_bytes};
 use crate::members::Member;
 use crate::proposal::Proposal;
 use keys::Keys;
 pub use keys::place;
 use kvraft_core::kv::{self, Command, Request, Store};
-use kvraft_core::raft::{Payload, Snapshot};
+use kvraft_core::raft::{Membership, Payload};
 use kvraft_core::types::{LogIndex, NodeId};
 use sessions::Sessions;
 use std::collections::{BTreeMap, BTreeSet};
@@ -120,28 +120,23 @@ impl Machine {
         }
     }
 
-    /// The data of a snapshot. Each store is released as soon as it is encoded.
-    pub fn encode(self) -> Arc<[u8]> {
-        let mut bytes = MAGIC.to_vec();
-        put(&mut bytes, &(self.sessions, self.addresses, self.removed));
-        for store in self.keys.stores {
+    /// The parts of a snapshot's data. Each store is released as soon as it is encoded.
+    pub fn encode(self) -> impl Iterator<Item = Vec<u8>> {
+        let mut head = MAGIC.to_vec();
+        put(&mut head, &(self.sessions, self.addresses, self.removed));
+        std::iter::once(head).chain(self.keys.stores.into_iter().map(|store| {
             if store.is_empty() {
-                put(&mut bytes, &0_usize);
-            } else {
-                let encoded = kv::snapshot::encode(&store, &kv::Sessions::default());
-                put(&mut bytes, &encoded.len());
-                bytes.extend_from_slice(&encoded);
+                return to_bytes(&0_usize);
             }
-        }
-        bytes.into()
+            let encoded = kv::snapshot::encode(&store, &kv::Sessions::default());
+            [&to_bytes(&encoded.len()), &*encoded].concat()
+        }))
     }
 
-    /// The state in a snapshot; none if its data is no such state.
-    pub fn decode(snapshot: &Snapshot) -> Option<Self> {
-        let mut machine = Self::new(snapshot.membership.members());
-        let Some(mut rest) = snapshot.data.strip_prefix(MAGIC) else {
-            return machine.with_format2(&snapshot.data);
-        };
+    /// The state in a snapshot with this membership; none if the data is no such state.
+    pub fn decode(membership: &Membership, data: &[u8]) -> Option<Self> {
+        let mut machine = Self::new(membership.members());
+        let Some(mut rest) = data.strip_prefix(MAGIC) else { return machine.with_format2(data) };
         (machine.sessions, machine.addresses, machine.removed) = take(&mut rest).ok()?;
         for store in &mut machine.keys.stores {
             let length = take(&mut rest).ok()?;

@@ -1,9 +1,7 @@
 use super::*;
 use crate::call::Condition;
 use kvraft_core::kv::Answer;
-use kvraft_core::raft::Membership;
 use kvraft_core::rng::Rng;
-use kvraft_core::types::{EntryId, Term};
 
 /// A machine and the index of its last entry.
 #[derive(Default)]
@@ -20,9 +18,12 @@ impl Applier {
         self.write(Call::new(command).only_if(Some(condition))).expect("it has no caller").answer
     }
 
-    fn snapshot(&self) -> Snapshot {
-        let membership = Arc::new(Membership::new(self.0.members.clone()));
-        Snapshot { last: EntryId::new(self.1, Term(1)), membership, data: self.0.clone().encode() }
+    fn snapshot(&self) -> Vec<u8> {
+        self.0.clone().encode().flatten().collect()
+    }
+
+    fn decode(&self, data: &[u8]) -> Option<Machine> {
+        Machine::decode(&Membership::new(self.0.members.clone()), data)
     }
 }
 
@@ -55,7 +56,7 @@ fn a_retry_gets_the_first_result_also_after_a_snapshot() {
     let call = by(u64::MAX, 5).only_if(Some(Condition::Missing));
     let first = one.write(call.clone());
     assert_eq!(first, Ok(Done::new(Answer::Ok, 1, LogIndex(1))));
-    one.0 = Machine::decode(&one.snapshot()).expect("it is whole");
+    one.0 = one.decode(&one.snapshot()).expect("it is whole");
     assert_eq!(one.write(call), first);
     assert_eq!(one.write(by(u64::MAX, 4)), Err(Trouble::Outdated));
     assert_eq!(one.0.keys.get(&"x".into()), Some(("a".into(), 1)));
@@ -97,9 +98,9 @@ fn a_snapshot_has_the_state_of_its_moment() {
         }
         let (copy, mut snapshot) = (one.0.clone(), one.snapshot());
         one.write(by(99, 1)).expect("it is new");
-        assert!(Machine::decode(&snapshot).as_ref() == Some(&copy) && copy != one.0, "seed {seed}");
+        assert!(one.decode(&snapshot).as_ref() == Some(&copy) && copy != one.0, "seed {seed}");
         assert_eq!(copy.removed, [NodeId(1)].into());
-        snapshot.data = snapshot.data[..snapshot.data.len() - 1].into();
-        assert!(Machine::decode(&snapshot).is_none(), "seed {seed}");
+        snapshot.pop();
+        assert!(one.decode(&snapshot).is_none(), "seed {seed}");
     }
 }
