@@ -43,8 +43,22 @@ impl Client {
     pub async fn put(&mut self, key: &str, value: &Bytes) -> Outcome<()> {
         match self {
             Self::Http(sender) => http(sender, Method::PUT, &format!("/kv/{key}"), value).await?,
-            Self::Grpc(sender) => grpc(sender, PUT, &[key.as_bytes(), value]).await?,
+            Self::Grpc(sender) => grpc(sender, PUT, &put_request(key, value)).await?,
         };
+        Ok(())
+    }
+
+    /// Writes several keys; etcd in one transaction.
+    pub async fn put_all(&mut self, keys: &[String], value: &Bytes) -> Outcome<()> {
+        if let (Self::Grpc(sender), [_, _, ..]) = (&mut *self, keys) {
+            let put = |key: &String| field(2, &field(2, &put_request(key, value)));
+            return grpc(sender, TXN, &keys.iter().flat_map(put).collect::<Vec<u8>>())
+                .await
+                .map(drop);
+        }
+        for key in keys {
+            self.put(key, value).await?;
+        }
         Ok(())
     }
 
@@ -54,7 +68,7 @@ impl Client {
             Self::Http(sender) => {
                 http(sender, Method::GET, &format!("/kv/{key}"), &Bytes::new()).await?
             }
-            Self::Grpc(sender) => grpc(sender, RANGE, &[key.as_bytes()]).await?,
+            Self::Grpc(sender) => grpc(sender, RANGE, &field(1, key.as_bytes())).await?,
         };
         let has_value = body.windows(value.len()).rev().any(|part| part == value);
         if has_value { Ok(()) } else { Err(format!("{key} has another value").into()) }
@@ -62,6 +76,7 @@ impl Client {
 }
 
 const PUT: &str = "http://localhost/etcdserverpb.KV/Put";
+const TXN: &str = "http://localhost/etcdserverpb.KV/Txn";
 const RANGE: &str = "http://localhost/etcdserverpb.KV/Range";
 
 /// Whether the server at this address says that it is leader.
@@ -91,25 +106,28 @@ async fn http(
     if status.is_success() { Ok(body) } else { Err(format!("{status}: {body:?}").into()) }
 }
 
-/// Calls a method whose request has these bytes in its fields 1, 2, and so on.
+/// A field of a protocol buffer that holds bytes or a message.
+fn field(number: u8, content: &[u8]) -> Vec<u8> {
+    let (mut bytes, mut length) = (vec![number << 3 | 2], content.len());
+    while length >= 0x80 {
+        bytes.push(length.to_le_bytes()[0] | 0x80);
+        length >>= 7;
+    }
+    bytes.push(length.to_le_bytes()[0]);
+    bytes.extend_from_slice(content);
+    bytes
+}
+
+fn put_request(key: &str, value: &[u8]) -> Vec<u8> {
+    [field(1, key.as_bytes()), field(2, value)].concat()
+}
+
 async fn grpc(
     sender: &mut http2::SendRequest<Full<Bytes>>,
     method: &'static str,
-    fields: &[&[u8]],
+    message: &[u8],
 ) -> Outcome<Bytes> {
-    let mut message = vec![0; 5];
-    for (number, field) in (1..).zip(fields) {
-        message.push(number << 3 | 2);
-        let mut length = field.len();
-        while length >= 0x80 {
-            message.push(length.to_le_bytes()[0] | 0x80);
-            length >>= 7;
-        }
-        message.push(length.to_le_bytes()[0]);
-        message.extend_from_slice(field);
-    }
-    let length = u32::try_from(message.len() - 5)?;
-    message[1..5].copy_from_slice(&length.to_be_bytes());
+    let message = [&[0][..], &u32::try_from(message.len())?.to_be_bytes(), message].concat();
     let request = Request::post(hyper::Uri::from_static(method))
         .header(CONTENT_TYPE, "application/grpc")
         .header(TE, "trailers");

@@ -19,6 +19,8 @@ pub const ELECTION_MS: u64 = 500;
 pub struct Cluster {
     pub system: System,
     program: PathBuf,
+    /// Further arguments of etcd.
+    extra: Vec<String>,
     folder: PathBuf,
     peers: Vec<SocketAddr>,
     pub addresses: Vec<SocketAddr>,
@@ -33,7 +35,12 @@ impl Drop for Cluster {
 }
 
 impl Cluster {
-    pub async fn start(system: System, program: &Path, parent: &Path) -> Outcome<Self> {
+    pub async fn start(
+        system: System,
+        program: &Path,
+        parent: &Path,
+        extra: Vec<String>,
+    ) -> Outcome<Self> {
         let folder = parent.join(format!("bench-{system:?}-{}", std::process::id()));
         fs::create_dir_all(&folder)?;
         let ports = (0..6).map(|_| TcpListener::bind("127.0.0.1:0"));
@@ -42,7 +49,7 @@ impl Cluster {
         let mut peers: Vec<SocketAddr> = ports.collect::<Result<_, _>>()?;
         let (addresses, processes) = (peers.split_off(3), Vec::new());
         let mut cluster =
-            Self { system, program: program.into(), folder, peers, addresses, processes };
+            Self { system, program: program.into(), extra, folder, peers, addresses, processes };
         let server = |at: usize| {
             let (id, raft, http) = (at + 1, cluster.peers[at], cluster.addresses[at]);
             format!(
@@ -79,6 +86,7 @@ impl Cluster {
                 format!("--heartbeat-interval={HEARTBEAT_MS}"),
                 format!("--election-timeout={ELECTION_MS}"),
             ]);
+            command.args(&self.extra);
         }
         let log = File::create(self.folder.join(format!("{at}.log")))?;
         command.current_dir(&self.folder).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);

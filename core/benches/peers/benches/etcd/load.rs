@@ -21,6 +21,8 @@ pub struct Load {
     pub connections: usize,
     /// The calls go round this many keys of 8 bytes.
     pub keys: u64,
+    /// The keys that count as one Put.
+    pub batch: u64,
     pub value: Bytes,
     /// How long it lasts; none: until each key has had one call.
     pub time: Option<Duration>,
@@ -77,16 +79,18 @@ impl Load {
     ) -> Outcome<(Vec<Duration>, usize)> {
         let (mut times, mut failed) = (Vec::new(), 0);
         loop {
-            let (number, called) = (next.fetch_add(1, Ordering::Relaxed), Instant::now());
+            let (number, called) = (next.fetch_add(self.batch, Ordering::Relaxed), Instant::now());
             if self.time.map_or(number >= self.keys, |time| called - began >= time) {
                 return Ok((times, failed));
             }
             // Multiplying by an odd number scatters the keys, and makes no two equal.
-            let key =
-                format!("{:08x}", u32::try_from(number % self.keys)?.wrapping_mul(0x9E37_79B1));
+            let key = |number: u64| {
+                format!("{:08x}", (number % self.keys).wrapping_mul(0x9E37_79B1) % (1 << 32))
+            };
+            let keys: Vec<String> = (number..number + self.batch).map(key).collect();
             while let Err(error) = match self.verb {
-                Verb::Put => client.put(&key, &self.value).await,
-                Verb::Get => client.get(&key, &self.value).await,
+                Verb::Put => client.put_all(&keys, &self.value).await,
+                Verb::Get => client.get(&keys[0], &self.value).await,
             } {
                 failed += 1;
                 if failed > 100 {

@@ -50,6 +50,9 @@ struct Arguments {
     /// The keys with which memory is measured.
     #[arg(long, default_value = "1000000")]
     keys: std::num::NonZeroU64,
+    /// The keys in each transaction that fills etcd for that. With 1, it takes minutes longer.
+    #[arg(long, default_value = "16")]
+    batch: std::num::NonZeroU64,
     /// The length of each value. Keys have 8 bytes; both are as in etcd's own benchmarks.
     #[arg(long, default_value = "256")]
     value_bytes: std::num::NonZeroUsize,
@@ -125,13 +128,13 @@ impl Arguments {
 
     async fn start(&self, system: System) -> Outcome<Cluster> {
         let program = if system == System::Ours { &std::env::current_exe()? } else { &self.etcd };
-        Cluster::start(system, program, &self.folder).await
+        Cluster::start(system, program, &self.folder, Vec::new()).await
     }
 
     /// A load that writes each of this many keys once.
     fn fill(&self, keys: u64) -> Load {
         let value: Bytes = (b'a'..=b'z').cycle().take(self.value_bytes.get()).collect();
-        Load { verb: Verb::Put, connections: 256, keys, value, time: None }
+        Load { verb: Verb::Put, connections: 256, keys, batch: 1, value, time: None }
     }
 
     async fn speed(&self) -> Outcome<()> {
@@ -187,19 +190,31 @@ impl Arguments {
     async fn memory(&self) -> Outcome<()> {
         const KINDS: [(&str, &str); 3] =
             [("VmRSS", "resident"), ("RssAnon", "without mapped files"), ("VmHWM", "at its peak")];
-        let mut rows: [[Vec<f64>; 2]; 4] = Default::default();
+        let mut rows: [[Vec<f64>; 2]; 3] = Default::default();
         for (at, system) in [System::Ours, System::Etcd].into_iter().enumerate() {
-            let cluster = self.start(system).await?;
-            rows[3][at].push(self.fill(self.keys.get()).run(&cluster).await?.per_second);
+            let (cluster, batch) = if system == System::Ours {
+                (self.start(system).await?, 1)
+            } else {
+                // etcd trims its log after 100,000 entries: here, after as many keys.
+                let count = format!("--snapshot-count={}", 100_000_u64.div_ceil(self.batch.get()));
+                (
+                    Cluster::start(system, &self.etcd, &self.folder, vec![count]).await?,
+                    self.batch.get(),
+                )
+            };
+            let connections = if batch == 1 { 256 } else { 32 };
+            Load { batch, connections, ..self.fill(self.keys.get()) }.run(&cluster).await?;
             tokio::time::sleep(Duration::from_secs(2)).await;
             for ((name, _), row) in KINDS.iter().zip(&mut rows) {
                 row[at].push(cluster.memory(name)?);
             }
         }
-        let [memory @ .., speed] = rows;
-        row(&format!("{} new keys: Puts a second", self.keys), Better::More, speed);
-        for ((_, kind), figures) in KINDS.iter().zip(memory) {
-            row(&format!("memory of a server then, {kind}, MiB"), Better::Less, figures);
+        for ((_, kind), figures) in KINDS.iter().zip(rows) {
+            row(
+                &format!("{} keys: memory of a server, {kind}, MiB", self.keys),
+                Better::Less,
+                figures,
+            );
         }
         Ok(())
     }
