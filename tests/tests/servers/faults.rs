@@ -118,11 +118,15 @@ impl Nemesis<'_> {
     }
 
     fn kill(&mut self, ids: &[u32]) {
-        ids.iter().for_each(|id| self.servers.kill(*id));
+        for id in ids {
+            self.servers.kill(*id);
+        }
         if ids.len() < 3 {
             self.let_time_pass();
         }
-        ids.iter().for_each(|id| self.servers.start(*id));
+        for id in ids {
+            self.servers.start(*id);
+        }
     }
 
     fn isolate(&mut self, id: u32) {

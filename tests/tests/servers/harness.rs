@@ -148,7 +148,7 @@ struct Server {
 
 /// The servers of `cluster.toml` in a folder. All are killed when this is dropped.
 pub struct Servers {
-    servers: BTreeMap<u32, Server>,
+    by_id: BTreeMap<u32, Server>,
     /// The lines of the configuration that are for all servers.
     settings: String,
     pub network: Arc<Network>,
@@ -160,7 +160,7 @@ impl Servers {
     pub fn listed(name: &str, count: u32, settings: &str) -> Self {
         let (folder, network) = (Folder::new(name), Arc::default());
         let settings = settings.to_owned();
-        let mut servers = Self { servers: BTreeMap::new(), settings, network, folder };
+        let mut servers = Self { by_id: BTreeMap::new(), settings, network, folder };
         (1..=count).for_each(|id| servers.list(id));
         servers
     }
@@ -174,19 +174,19 @@ impl Servers {
     }
 
     pub fn ids(&self) -> Vec<u32> {
-        self.servers.keys().copied().collect()
+        self.by_id.keys().copied().collect()
     }
 
     /// The port for clients.
     pub fn port(&self, id: u32) -> u16 {
-        self.servers[&id].http.number
+        self.by_id[&id].http.number
     }
 
     /// Adds a server to the configuration.
     pub fn list(&mut self, id: u32) {
         let raft = Port::new();
         let proxy = self.network.proxy(id, raft.number);
-        self.servers.insert(id, Server { raft, proxy, http: Port::new(), process: None });
+        self.by_id.insert(id, Server { raft, proxy, http: Port::new(), process: None });
         self.write_configuration();
     }
 
@@ -195,7 +195,7 @@ impl Servers {
         self.kill(id);
         let _ = fs::remove_dir_all(self.folder.0.join(id.to_string()));
         // Its proxy may still be dialled, and must not lead to a stranger.
-        std::mem::forget(self.servers.remove(&id));
+        std::mem::forget(self.by_id.remove(&id));
         self.write_configuration();
     }
 
@@ -206,7 +206,7 @@ impl Servers {
     /// The text of the configuration, with the servers rotated by `shift` places.
     pub fn configuration(&self, shift: usize) -> String {
         let mut text = self.settings.clone();
-        for (id, server) in self.servers.iter().cycle().skip(shift).take(self.servers.len()) {
+        for (id, server) in self.by_id.iter().cycle().skip(shift).take(self.by_id.len()) {
             let (proxy, raft, http) = (server.proxy, server.raft.number, server.http.number);
             writeln!(
                 text,
@@ -237,11 +237,11 @@ impl Servers {
     }
 
     fn server(&mut self, id: u32) -> &mut Server {
-        self.servers.get_mut(&id).expect("it is listed")
+        self.by_id.get_mut(&id).expect("it is listed")
     }
 
     pub fn process(&self, id: u32) -> u32 {
-        self.servers[&id].process.as_ref().expect("it was started").0.id()
+        self.by_id[&id].process.as_ref().expect("it was started").0.id()
     }
 
     /// Whether a server that was started has ended by itself.

@@ -123,9 +123,9 @@ impl Client {
             if *actual != *expected {
                 return Ok(Answer::CasFailed { actual });
             }
-            match self.write(on_key(Method::PUT, key, new, Some(version)), deadline).await? {
-                Answer::WrongVersion { .. } | Answer::NoKey => {}
-                answer => return Ok(answer),
+            let answer = self.write(on_key(Method::PUT, key, new, Some(version)), deadline).await?;
+            if !matches!(answer, Answer::WrongVersion { .. } | Answer::NoKey) {
+                return Ok(answer);
             }
         }
     }

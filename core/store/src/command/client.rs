@@ -59,7 +59,7 @@ pub fn run(arguments: &Arguments, runtime: &Runtime) -> Result<Exit, Failed> {
             prompt::typed(&history, |text| session.take(text, "", &mut Exit::Done))?;
         }
         None => {
-            prompt::piped(|at, text| session.take(text, &format!("line {at}: "), &mut gravest))?
+            prompt::piped(|at, text| session.take(text, &format!("line {at}: "), &mut gravest))?;
         }
     }
     Ok(gravest)
@@ -91,16 +91,18 @@ impl Session<'_> {
 
     /// A call from the arguments. A script gets a value exactly, and nothing else in its place.
     fn call_alone(&mut self, command: &Command) -> Result<Exit, Failed> {
-        match self.runtime.block_on(self.client.call(command))? {
-            Answer::Value(value) if !io::stdout().is_terminal() => {
-                if let Err(error) = writeln!(io::stdout(), "{value}")
-                    && error.kind() != io::ErrorKind::BrokenPipe
-                {
-                    return Err(Exit::Unreadable.because(format!("The output fails: {error}")));
-                }
+        let answer = self.runtime.block_on(self.client.call(command))?;
+        if exit_of(&answer) != Exit::Done {
+            return Err(Exit::Refused.because(answer.to_string()));
+        }
+        if let (Answer::Value(value), false) = (&answer, io::stdout().is_terminal()) {
+            if let Err(error) = writeln!(io::stdout(), "{value}")
+                && error.kind() != io::ErrorKind::BrokenPipe
+            {
+                return Err(Exit::Unreadable.because(format!("The output fails: {error}")));
             }
-            answer if exit_of(&answer) == Exit::Done => say(&answer.to_string()),
-            answer => return Err(Exit::Refused.because(answer.to_string())),
+        } else {
+            say(&answer.to_string());
         }
         Ok(Exit::Done)
     }

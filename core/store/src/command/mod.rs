@@ -18,11 +18,11 @@ use std::process::ExitCode;
 #[derive(Subcommand)]
 #[non_exhaustive]
 pub enum Commands {
-    /// Starts real servers on this machine, and stops them at Ctrl-C.
+    /// Start real servers on this machine, and stop them at Ctrl-C.
     Cluster(cluster::Arguments),
-    /// Starts one real server of a configuration file.
+    /// Start one real server of a configuration file.
     Serve(serve::Arguments),
-    /// Calls real servers: put, get, append, delete, cas, status, members, transfer.
+    /// Call real servers: put, get, append, delete, cas, status, members, transfer.
     Client(client::Arguments),
 }
 
