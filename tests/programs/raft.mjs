@@ -95,7 +95,14 @@ export default class Raft {
     const { index, term, data } = this.snapshot;
     const prev = this.next[to] - 1;
     if (prev < index) {
-      this.out.send.push({ to, kind: 'snapshot', term: this.term, lastIncludedIndex: index, lastIncludedTerm: term, data });
+      this.out.send.push({
+        to,
+        kind: 'snapshot',
+        term: this.term,
+        lastIncludedIndex: index,
+        lastIncludedTerm: term,
+        data,
+      });
       return;
     }
     const entries = this.log.slice(prev - index, HABITS.has('single') ? prev - index + 1 : undefined);
@@ -144,7 +151,8 @@ export default class Raft {
   append({ prevLogIndex, prevLogTerm, entries, leaderCommit }) {
     if (prevLogIndex > this.last) return { success: false, conflictIndex: this.last + 1 };
     if (prevLogIndex >= this.snapshot.index && this.entry(prevLogIndex).term !== prevLogTerm) return { success: false };
-    const isNew = ({ term }, i) => prevLogIndex + i >= this.snapshot.index && this.entry(prevLogIndex + i + 1)?.term !== term;
+    const isNew = ({ term }, i) =>
+      prevLogIndex + i >= this.snapshot.index && this.entry(prevLogIndex + i + 1)?.term !== term;
     const first = entries.findIndex(isNew);
     if (first >= 0) this.write(prevLogIndex + first + 1, entries.slice(first));
     this.commit = Math.max(this.commit, Math.min(leaderCommit, prevLogIndex + entries.length));
@@ -160,7 +168,8 @@ export default class Raft {
   }
 
   count(from, request, response) {
-    if (request.kind === this.ballot?.kind && request.term === this.ballot.term && response.voteGranted) this.tally(from);
+    if (request.kind === this.ballot?.kind && request.term === this.ballot.term && response.voteGranted)
+      this.tally(from);
     else if (this.role === 'leader' && request.term === this.term && !request.kind.endsWith('vote')) {
       if (request.kind === 'snapshot' || response.success) {
         const held = request.lastIncludedIndex ?? request.prevLogIndex + request.entries.length;

@@ -62,10 +62,12 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-7-f': '领导者 {f} 被隔离，又接受了三条别人收不到的命令。它就是图中的跟随者 (f)。',
   'staged-7-e': '其余六台选出领导者并提交一条命令。随后这位领导者带着自己的两条命令被隔离：跟随者 (e)。',
   'staged-7-b': '{b} 也被隔离，它只是缺少条目：跟随者 (b)。最后四台选出领导者并提交一条命令。',
-  'staged-7-a': '领导者 {c} 把下一条命令复制给 {d} 和 {g}，却没有给 {a}：跟随者 (a)。再下一条只有它自己有：跟随者 (c)。',
+  'staged-7-a':
+    '领导者 {c} 把下一条命令复制给 {d} 和 {g}，却没有给 {a}：跟随者 (a)。再下一条只有它自己有：跟随者 (c)。',
   'staged-7-d': '{a}、{b}、{d} 和 {g} 从日志最长的两台中选出一台。它带着自己的两条命令被隔离：跟随者 (d)。',
   'staged-7-vote': '{a}、{b}、{e} 和 {g} 投票。只有 {g} 能当选，因为四台之中它的日志最新（§5.4.1）。',
-  'staged-7-repair': '{g} 成为领导者，各日志的差异与图 7 一样。它必须补齐 {a} 和 {b} 的日志，并替换 {e} 多出的条目（§5.3）。',
+  'staged-7-repair':
+    '{g} 成为领导者，各日志的差异与图 7 一样。它必须补齐 {a} 和 {b} 的日志，并替换 {e} 多出的条目（§5.3）。',
   'staged-7-heal': '{c}、{d} 和 {f} 回来了。它们多出的条目从未提交，必须删除。',
   'staged-7-kept': '你的代码做到了论文所说的：七台服务器都应用了领导者的日志，多出的条目一个也没有应用。',
 
@@ -80,7 +82,8 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-8-e': '(e) 你的领导者把自己任期的一个条目一并复制了过去。所以 {c}、{d} 和 {e} 投票时，{e} 无法当选。',
   'staged-8-d-commit': '{e} 替换 `put y=1`。只有从未有人提交过它，这样做才是安全的。',
   'staged-8-e-commit': '{c} 成为领导者，并替换 `put y=2`。',
-  'staged-8-d-kept': '你的代码做到了论文所说的：`put y=1` 曾在多数派上，但没有服务器应用它，所以它可以被替换（§5.4.2）。',
+  'staged-8-d-kept':
+    '你的代码做到了论文所说的：`put y=1` 曾在多数派上，但没有服务器应用它，所以它可以被替换（§5.4.2）。',
   'staged-8-e-kept':
     '你的代码做到了论文在情形 (e) 中所说的：领导者自己任期的条目保护了 `put y=1`。情形 (d) 没有出现，因为你的领导者把两者一起发出。',
 
@@ -89,7 +92,8 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-split-wait': '所有投票请求都被拦住，直到两台服务器在同一任期成为候选人。',
   'staged-split-vote': '{a} 的请求先到达 {c}，{b} 的请求先到达 {d}。每台服务器只有一票。',
   'staged-split-again': '二比二：这个任期没有领导者。下一次选举要靠随机的选举超时来分出胜负（§5.2）。',
-  'staged-split-kept': '你的代码做到了论文所说的：每台服务器只投了一票，没有人凭四票中的两票当选，之后的任期有了领导者。',
+  'staged-split-kept':
+    '你的代码做到了论文所说的：每台服务器只投了一票，没有人凭四票中的两票当选，之后的任期有了领导者。',
 
   'staged-lost-title': '丢失的回复',
   'staged-lost': '请求已经执行，发送方却不知道，于是重试。它只能生效一次。',
@@ -98,7 +102,8 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-lost-retry': '{a} 重试，响应又能到达了。{b} 不能再次追加这个条目。',
   'staged-lost-more': '所有服务器又应用了一条命令。',
   'staged-lost-late': '现在被拦住的 AppendEntries 到达 {b}。它不能删除在其后到来的条目（图 2，规则 3）。',
-  'staged-lost-kept': '你的代码做到了论文所说的：`put y=1` 在收到响应之后才提交，并且只应用了一次。迟到的请求没有删除任何条目。',
+  'staged-lost-kept':
+    '你的代码做到了论文所说的：`put y=1` 在收到响应之后才提交，并且只应用了一次。迟到的请求没有删除任何条目。',
   'staged-lost-put': '客户端把 `a` 写入 `x`。',
   'staged-lost-append': '客户端追加 `b`。',
   'staged-lost-reply': '领导者已经应用了这个请求，但回复丢失了。Clerk 必须重试，服务必须认出重复的请求（§8）。',
@@ -114,12 +119,15 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-late-kept': '你的代码做到了论文所说的：迟到的快照没有让 {c} 倒退，也没有让它与其他服务器不一致。',
 
   'staged-found': '你的代码在这个场景中出了错。详情见下面的发现。',
-  'staged-wrong-winner': '一台服务器靠日志比它更新的服务器的选票当选了（§5.4.1）。请检查你的 RequestVote 如何比较日志。',
+  'staged-wrong-winner':
+    '一台服务器靠日志比它更新的服务器的选票当选了（§5.4.1）。请检查你的 RequestVote 如何比较日志。',
   'staged-unheard': '还没有任何响应告诉 {a} 已有副本，它就应用了 `put y=1`。只有收到响应才能提高 `matchIndex`。',
   'staged-twice': '`put y=1` 只被接受一次，却被应用了两次。跟随者只能追加自己没有的条目（图 2，规则 4）。',
   'staged-owes-leader': '在没有故障的 {seconds} s 内没有选出领导者。请检查你如何选择选举超时（§5.2）。',
-  'staged-owes-apply': '在没有故障的 {seconds} s 内，并非所有服务器都应用了新命令。请检查领导者如何重试，以及如何回退 `nextIndex`。',
-  'staged-owes-return': '回复丢失后，请求在 {seconds} s 内没有返回。请检查你的 Clerk 如何重试，以及服务如何回复重复的请求。',
+  'staged-owes-apply':
+    '在没有故障的 {seconds} s 内，并非所有服务器都应用了新命令。请检查领导者如何重试，以及如何回退 `nextIndex`。',
+  'staged-owes-return':
+    '回复丢失后，请求在 {seconds} s 内没有返回。请检查你的 Clerk 如何重试，以及服务如何回复重复的请求。',
 
   'staged-no-leader': '没能达到那个局面：能互相通信的服务器在 {seconds} s 内没有选出领导者。',
   'staged-no-apply': '没能达到那个局面：能互相通信的服务器在 {seconds} s 内没有都应用一条命令。',
