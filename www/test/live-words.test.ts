@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LIVE_WORDS, tellLive } from '../src/i18n/zh-cn/live-words.ts';
+import { LIVE_WORDS, tellLive } from '../src/i18n/live-words.ts';
 
 const facts = (texts: readonly (readonly [string, string])[]) =>
   Object.fromEntries(texts.map(([code, text]) => [code, [...new Set(text.match(/\{\w+\}/g))].sort()]));

@@ -11,7 +11,7 @@ import { teller } from '../i18n/teller.ts';
 import { catalog, errorText, isTextKey, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
 import { errors } from '../i18n/zh-cn/errors.ts';
 import { tellFinding } from '../i18n/zh-cn/findings.ts';
-import { tellLive } from '../i18n/zh-cn/live-words.ts';
+import { tellLive } from '../i18n/live-words.ts';
 import { ownAccount as accountZh } from '../i18n/zh-cn/own-account.ts';
 import { ownFinding as findingZh } from '../i18n/zh-cn/own-finding.ts';
 import { ownRaft as roomZh } from '../i18n/zh-cn/own-raft.ts';

@@ -1,5 +1,5 @@
-import { teller } from '../teller.ts';
-import { errors } from './errors.ts';
+import { teller } from './teller.ts';
+import { errors } from './zh-cn/errors.ts';
 
 /** What the core says of a live run, in Chinese: `WORDS` and `SCENARIO_WORDS` of `live`. */
 export const LIVE_WORDS: Readonly<Record<string, string>> = {
