@@ -9,6 +9,7 @@ import { LabError, mistake, toLabError } from '../src/engine/errors.ts';
 import { decodeFrame } from '../src/engine/frame.ts';
 import { errorText, loadLanguage } from '../src/i18n/translate.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
+import { notWatching, requestOf } from '../src/own-raft/watch/request.ts';
 import { conditionIn } from '../src/simulation/run-until.ts';
 
 // Every error is explained completely in the reader's language: the examples below cause one error of each kind.
@@ -252,6 +253,9 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
       }
     },
   ],
+  'only-requests': [(): LabError => thrown(() => requestOf('crash 1'))],
+  'bad-request': [(): LabError => thrown(() => requestOf('put x'))],
+  'not-watching': [notWatching],
   'load': [(): LabError => mistake('load', 'The core is not there yet.')],
   'internal': [(): LabError => toLabError(new TypeError('x is not a function'))],
 };

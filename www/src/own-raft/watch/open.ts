@@ -1,5 +1,5 @@
 /** Real servers as a feed of the live screen. */
-import { mistake, toLabError } from '../../engine/errors.ts';
+import { toLabError } from '../../engine/errors.ts';
 import { newGrowingRun, type GrowingRun } from '../../engine/evidence.ts';
 import { watch as en } from '../../i18n/en/watch.ts';
 import type { Params } from '../../i18n/message.ts';
@@ -10,7 +10,7 @@ import type { Feed, FeedCall } from '../live/feed.ts';
 import { Recording } from '../recording.ts';
 import { Connection, type Progress } from './connection.ts';
 import { forgetLink, takeLink, type Link } from './link.ts';
-import { CLIENTS, isRequest, requestOf, type Request } from './request.ts';
+import { CLIENTS, isRequest, notWatching, requestOf, type Request } from './request.ts';
 
 /** The most calls that are kept. */
 const CALLS_MAX = 200;
@@ -72,8 +72,7 @@ class WatchFeed implements Feed {
 
   async act(lines: readonly string[]): Promise<readonly string[]> {
     const [requests, connection] = [lines.map(requestOf), this.#connection];
-    if (connection === undefined)
-      throw mistake('not-watching', 'The page is not connected to the servers, so nothing was sent.');
+    if (connection === undefined) throw notWatching();
     for (const request of requests) void this.#call(connection, request);
     return requests.map(({ client, command }) => `c${client} ${command}`);
   }

@@ -1,6 +1,6 @@
 /** The lines of the action language that real servers take: the requests of clients. */
 import { quoted } from '../../cluster/menu-items.ts';
-import { mistake } from '../../engine/errors.ts';
+import { mistake, type LabError } from '../../engine/errors.ts';
 import { wordsIn } from '../../simulation/values.ts';
 
 export interface Request {
@@ -26,6 +26,9 @@ const START = /^\s*(?:c(\d+)\s+)?([a-z]*)/i;
 const WORD = /(?<=\s)(?:"(?:[^"\\]|\\["\\nt]|\\u\{[\da-f]{1,5}\})*"|[^\s"|#@][^\s"|]*)(?=\s|$)/g;
 
 export const isRequest = (line: string): boolean => USAGES.has(START.exec(line)?.[2]?.toLowerCase() ?? '');
+
+export const notWatching = (): LabError =>
+  mistake('not-watching', 'The page is not connected to the servers, so nothing was sent.');
 
 /** Reads a line strictly, because a misread one would change a real store. */
 export function requestOf(line: string): Request {
