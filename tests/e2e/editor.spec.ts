@@ -33,7 +33,7 @@ test('the starter is edited by keyboard, tested, saved, and there after a reload
   expect(troubles).toEqual([]);
 });
 
-test('a second tab follows, and neither New nor Delete loses a text', async ({ page, context }) => {
+test('a second tab follows, and New, Delete and a dropped file lose no text', async ({ page, context }) => {
   await page.goto(`./${EDITOR}`);
   await write(page, '// first');
   const other = await context.newPage();
@@ -51,6 +51,12 @@ test('a second tab follows, and neither New nor Delete loses a text', async ({ p
   await editor.getByRole('button', { name: 'Undo' }).click();
   await expect(codeOf(page)).toHaveText('// second');
   await expect(editor.getByRole('status')).toHaveText('Kept in this browser.');
+
+  const buffer = Buffer.from('\ufeff// 中\r\nno.such();', 'utf16le');
+  await page.getByTestId('own-file').setInputFiles({ name: 'raft.mjs', mimeType: 'text/javascript', buffer });
+  await expect(editor.locator('.fault-line')).toHaveText('no.such();', { timeout: 45_000 });
+  await editor.getByRole('combobox').selectOption({ index: 1 });
+  await expect(codeOf(page)).toHaveText('// second');
 });
 
 test('a finding shows the line that caused it', async ({ page }) => {

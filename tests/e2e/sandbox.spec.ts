@@ -70,7 +70,7 @@ test('tests, the hunt and live runs reach neither storage nor a server', async (
   }
   expect(server.connections()).toBe(0);
   // The page itself can reach it, so the count means something.
-  await page.evaluate(async (url) => void (await fetch(url)), server.url);
+  await page.evaluate(async (url) => (await fetch(url)).ok, server.url);
   expect(server.connections()).toBeGreaterThan(0);
 });
 

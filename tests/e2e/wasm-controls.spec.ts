@@ -42,6 +42,8 @@ test('a module that never returns is stopped by hand, or at the time limit', asy
   await expect(controls.getByRole('alert')).toHaveText('You stopped the run.');
   await controls.getByRole('button', { name: 'Run' }).click();
   await expect(controls.getByRole('status')).toContainText('Running');
+  // The time counts from the start of the sandbox.
+  await expect(page.locator('iframe')).toHaveCount(1);
   await page.clock.fastForward(120_000);
   await expect(controls.getByRole('alert')).toContainText('stopped after 120 seconds');
 });

@@ -65,7 +65,7 @@ test('what is damaged or of a later version is left alone', () => {
   Object.assign(localStorage, strange);
   written('a');
   expect(texts()).toEqual(['a']);
-  expect({ ...localStorage }).toMatchObject(strange);
+  for (const [key, text] of Object.entries(strange)) expect(localStorage.getItem(key)).toBe(text);
 });
 
 test('a script is read in the encodings and line ends of all systems', () => {

@@ -25,6 +25,9 @@ const WAYS: readonly How[] = ['live', 'tests', 'hunt'];
 /** The number of characters that are kept of the console. */
 const CONSOLE_MAX = 20_000;
 
+/** For each program that an editor has known, the id of its text, which may have changed since. */
+const draftIds = new WeakMap<Program, string>();
+
 const newDraft = (): Draft => draftOf('raft.mjs', starter);
 
 export class KvraftEditor extends LitElement {
@@ -72,16 +75,20 @@ export class KvraftEditor extends LitElement {
       this.#code = new Code(this.renderRoot as ShadowRoot, host);
       this.#code.open(this.#open.draft.text);
     }
-    const { dropped } = this;
-    if (changed.has('dropped') && dropped !== undefined && !authors.has(dropped)) {
-      this.#show(draftOf(dropped.name, textOf(dropped.bytes)));
-    }
+    if (changed.has('dropped') && this.dropped !== undefined) this.#edit(this.dropped);
     if (changed.has('speech')) this.#code.speak(this.#say);
   }
 
   protected override updated(): void {
     const output = this.renderRoot.querySelector('pre');
     if (output?.matches(':hover, :focus') === false) output.scrollTop = output.scrollHeight;
+  }
+
+  #edit(program: Program): void {
+    const text = textOf(program.bytes);
+    this.#show(drafts().find(({ id }) => id === draftIds.get(program)) ?? draftOf(program.name, text));
+    if (this.#open.draft.text === text) this.#code.take();
+    this.#listenTo(program);
   }
 
   #show(draft: Draft): void {
@@ -128,6 +135,15 @@ export class KvraftEditor extends LitElement {
 
   #run(how: How): void {
     const program = { name: this.#open.draft.name, bytes: new TextEncoder().encode(this.#code.take()) };
+    this.#how = how;
+    this.#listenTo(program);
+    this.#clear();
+    this.host.run(program, how);
+  }
+
+  #listenTo(program: Program): void {
+    this.#program = program;
+    draftIds.set(program, this.#open.draft.id);
     const ifLast = (work: () => void): void => (this.#program === program ? work() : undefined);
     authors.set(program, {
       runsNewer: (again) => this.isConnected && this.#code.isNewer && (this.#run(again), true),
@@ -135,9 +151,6 @@ export class KvraftEditor extends LitElement {
       hear: ({ printed, fault }) => ifLast(() => this.#hear(printed, fault)),
       fail: (reason) => ifLast(() => this.#hear('', reason)),
     });
-    [this.#program, this.#how] = [program, how];
-    this.#clear();
-    this.host.run(program, how);
   }
 
   #clear(): void {

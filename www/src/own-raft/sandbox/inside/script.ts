@@ -19,7 +19,8 @@ export interface Script {
 function shown(value: unknown): string {
   try {
     if (value instanceof Map || value instanceof Set) return `${value.constructor.name} ${JSON.stringify([...value])}`;
-    return typeof value === 'object' && !(value instanceof Error) ? JSON.stringify(value) : String(value);
+    if (value instanceof Error) return value.toString();
+    return typeof value === 'object' ? JSON.stringify(value) : String(value as string | number | symbol);
   } catch {
     return '[object]'; // it contains itself
   }
