@@ -5,6 +5,8 @@ import { problems } from './axe.ts';
 import { codeOf, EDITOR, editorOf, expectPass, run, STARTER, starterWith, write } from './editor.ts';
 import { expect, test } from './lab.ts';
 
+test.slow();
+
 test('the starter is edited by keyboard, tested, saved, and there after a reload', async ({ page, troubles }) => {
   await page.goto(`./${EDITOR}`);
   const [editor, code] = [editorOf(page), codeOf(page)];

@@ -43,7 +43,7 @@ test('a node that throws is named in Chinese, with its console and its place, as
   await page.goto('./?lang=zh-CN#own-raft');
   const controls = await run(page, starterWith("console.log({ me: this.me }); if (this.me === 1) throw new Error('<b>oh</b>')"));
   await expect(controls.getByRole('alert')).toHaveText('S1 已终止：Error: <b>oh</b>');
-  await expect(controls.locator('pre')).toContainText(/S1:\s\{"me":1\}\s+at Raft.step \(raft.mjs:12:/);
+  await expect(controls.locator('pre')).toContainText(/S1:\s\{"me":1\}\sS1:\s+at Raft.step \(raft.mjs:12:/);
 });
 
 test('a node that never returns is named with its input', async ({ page }) => {
