@@ -4,9 +4,9 @@ package hunt
 
 // A live run: the orders of a host of WebAssembly take the place of the nemesis.
 //
-// The trace must not depend on how the host cuts up the time. Each timer, switch of goroutines and allocation can change
-// what Go's scheduler does later, so the conductor wakes in every millisecond, whether an order waits there or not. To
-// read an order, to refuse it, and to answer it does none of those three things.
+// The trace must not depend on how the host cuts up the time. Each timer, switch of goroutines, allocation and growth
+// of a stack leaves a mark: it can change what Go's scheduler does later. So the conductor wakes in every millisecond,
+// whether an order waits there or not; and to read an order, to refuse it and to answer it leaves no mark.
 
 import (
 	"testing/synctest"
@@ -32,8 +32,7 @@ type live struct {
 // beginLive starts a cluster that has no faults of the hunt.
 func (w *world) beginLive() {
 	w.resume(nil)
-	servers, _ := w.opening.number("servers", 1, serverLimit)
-	if w.servers = make([]*actor, servers); lab.hasService() {
+	if w.servers = make([]*actor, w.opening.servers); lab.hasService() {
 		w.store = w.newStore()
 		w.store.maxRaftState = courseLimit
 	}
@@ -44,15 +43,6 @@ func (w *world) beginLive() {
 	}
 	w.tick()
 	w.conduct()
-}
-
-// prepareTakeOver is called in every run of a module, so that a run which is taken over is until then the run that was
-// found. To move a timer that is already set leaves no mark.
-func (w *world) prepareTakeOver() {
-	w.takenOver, w.takeOverTimer = make(chan struct{}), time.AfterFunc(never, w.takeOver)
-	if from, isGiven := w.opening.duration("from", 0, liveLimit); isGiven {
-		w.takeOverTimer.Reset(max(from, ms) + endOfInstant)
-	}
 }
 
 // takeOver ends the hunt's faults, repairs and commands. Cuts and crashes stay, and messages keep their fate.
@@ -90,7 +80,7 @@ func (w *world) goLive() {
 // conduct answers the first order, and leaves the module. The host comes back by obey, in this goroutine.
 func (w *world) conduct() {
 	answer(w.now()).number("servers", len(w.servers)).truth("service", w.store != nil).truth("snapshots", w.canCompact()).send()
-	leave()
+	withRoom(leave)
 }
 
 // obey does one order. The conductor keeps mu between two orders, when nothing else runs.

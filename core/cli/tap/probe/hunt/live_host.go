@@ -8,6 +8,7 @@ package hunt
 import (
 	"bytes"
 	"encoding/json"
+	"runtime"
 	"strconv"
 	"syscall"
 	"time"
@@ -32,6 +33,51 @@ func readOrder() liveOrder {
 			return input[:0]
 		}
 	}
+}
+
+// withRoom calls a function that must not make the stack grow, which would leave a mark. The stack grows to 64 KiB before,
+// and Go does not shrink one of which a quarter is in use.
+//
+//go:noinline
+func withRoom(do func()) {
+	var ballast [40 << 10]byte
+	do()
+	runtime.KeepAlive(&ballast)
+}
+
+// An opening is what the host's first order asks for.
+type opening struct {
+	isLive  bool          // false if there is no order
+	servers int           // of a run that begins live; 0 for one that is taken over
+	from    time.Duration // the moment of the take-over, or never
+	isAlone bool          // whether the service is left out
+}
+
+func readOpening() (first opening) {
+	withRoom(func() {
+		o := readOrder()
+		from, hasMoment := o.duration("from", 0, liveLimit)
+		servers, hasServers := o.number("servers", 1, serverLimit)
+		switch first = (opening{isLive: o != nil, from: never}); {
+		case o.has("test") && hasMoment:
+			first.from = max(from, ms)
+		case !o.has("test") && hasServers:
+			first.servers, first.isAlone = servers, o.is("service", "false")
+		case first.isLive:
+			refuseToBegin(badOrder)
+		}
+	})
+	return first
+}
+
+// setTakeOver is called in every run of a module, so that a run which is taken over is until then the run that was found.
+// The timer is set far ahead and then moved, because it keeps that place among the others until it is due.
+func (first opening) setTakeOver(takeOver func()) (timer *time.Timer) {
+	withRoom(func() {
+		timer = time.AfterFunc(2*never, takeOver)
+		timer.Reset(first.from + endOfInstant)
+	})
+	return timer
 }
 
 // leave reads the empty input, from which the host of a live run does not return.

@@ -31,16 +31,7 @@ func init() {
 	}
 }
 
-// Expect does the same in every test, as prepareTakeOver does in every run of the hunt.
-func (heir) Expect() {
-	opening := readOrder()
-	timer := time.AfterFunc(never, func() { inherit(opening) })
-	if from, isGiven := opening.duration("from", 0, liveLimit); isGiven {
-		timer.Reset(max(from, ms) + endOfInstant)
-	} else if opening != nil {
-		refuseToBegin(badOrder)
-	}
-}
+func (heir) Expect() { readOpening().setTakeOver(inherit) }
 
 func (heir) CopyDisk(arguments []any) any {
 	if disk := diskAmong(arguments); disk.IsValid() {
@@ -60,10 +51,10 @@ func diskAmong(arguments []any) reflect.Value {
 }
 
 // inherit takes the test over as soon as that can be done. If it never can, the test runs to its end.
-func inherit(opening liveOrder) {
+func inherit() {
 	synctest.Wait()
 	seed, _ := strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64)
-	w := emptyWorld(order{Seed: seed, Detail: probe.Everything, Written: &traits{Commands: true, Tempo: 1}, opening: opening})
+	w := emptyWorld(order{Seed: seed, Detail: probe.Everything, Written: &traits{Commands: true, Tempo: 1}})
 	if lab.prepare() != nil {
 		refuseToBegin(cannot)
 	}

@@ -33,20 +33,20 @@ type order struct {
 	IsHasty bool   // whether it waits only briefly for progress. Its finding is then a guess, for shrinking
 	Detail  probe.Detail
 	Written *traits // nil for a survey, which finds that out
-	// Whether a host of WebAssembly has asked for it, and that host's first order if the run is to be live.
+	// Whether a host of WebAssembly has asked for it, and that host's first order.
 	isHosted bool
-	opening  liveOrder
+	opening  opening
 }
 
 // Main plays the orders on the standard input. A host of WebAssembly gives one by variables, as it does for a test.
 func Main(t *testing.T) {
 	runtime.GOMAXPROCS(1)
 	debug.SetMaxStack(16 << 20)
-	var opening liveOrder
+	var first opening
 	if runtime.GOARCH == "wasm" {
-		opening = readOrder()
+		first = readOpening()
 	}
-	if opening.is("service", "false") && !opening.has("test") && lab.offered["Make"].IsValid() {
+	if first.isAlone && lab.offered["Make"].IsValid() {
 		delete(lab.offered, "StartKVServer")
 	}
 	if err := lab.prepare(); err != nil {
@@ -54,7 +54,7 @@ func Main(t *testing.T) {
 		os.Exit(2)
 	}
 	if os.Getenv("KVRAFT_ORDERS") == "" {
-		playOne(t, opening)
+		playOne(t, first)
 		return
 	}
 	// A collection reorders goroutines, so it happens between runs.
@@ -69,23 +69,18 @@ func Main(t *testing.T) {
 	}
 }
 
-func playOne(t *testing.T, opening liveOrder) {
+func playOne(t *testing.T, first opening) {
 	o := order{Faults: os.Getenv("KVRAFT_FAULTS"), Off: os.Getenv("KVRAFT_OFF"), Detail: probe.Everything, Number: -1}
 	if o.Seed, _ = strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64); !strings.HasPrefix(o.Off, "!") {
 		o.Number = int(o.Seed % (1 << 62))
 	} else if o.Faults == "" {
 		o.Faults = "all,duplicate" // The list says which faults happen.
 	}
-	o.isHosted, o.opening = runtime.GOARCH == "wasm", opening
-	_, hasServers := opening.number("servers", 1, serverLimit)
-	_, hasMoment := opening.duration("from", 0, liveLimit)
-	switch {
-	case opening == nil, opening.has("test") && hasMoment:
-		o.Written = &play(t, order{Detail: probe.Silent}).seen
-	case !opening.has("test") && hasServers:
+	o.isHosted, o.opening = runtime.GOARCH == "wasm", first
+	if first.servers > 0 {
 		o.Written = &traits{Commands: true, Tempo: 1}
-	default:
-		refuseToBegin(badOrder)
+	} else {
+		o.Written = &play(t, order{Detail: probe.Silent}).seen
 	}
 	if play(t, o).damage != nil {
 		t.Fail()

@@ -75,9 +75,9 @@ func (w *world) after(d time.Duration, do func()) {
 
 func (w *world) run() {
 	mu.Lock()
-	if w.opening.has("servers") && !w.opening.has("test") {
+	if w.opening.servers > 0 {
 		go w.beginLive()
-	} else if err := w.begin(); err != nil && w.opening != nil {
+	} else if err := w.begin(); err != nil && w.opening.isLive {
 		refuseToBegin("no-such-run")
 	} else if err != nil {
 		w.giveUp(err.Error())
@@ -136,7 +136,7 @@ func (w *world) begin() error {
 		w.after(time.Duration(w.UntilMs)*ms, func() { w.giveUp("its time is over") })
 	}
 	if w.isHosted {
-		w.prepareTakeOver()
+		w.takenOver, w.takeOverTimer = make(chan struct{}), w.opening.setTakeOver(w.takeOver)
 	}
 	return nil
 }
@@ -146,7 +146,7 @@ func (w *world) end() {
 	if w.isOver {
 		return
 	}
-	if w.opening != nil && w.damage == nil && w.givenUp == "" {
+	if w.opening.isLive && w.damage == nil && w.givenUp == "" {
 		if w.takeOverTimer.Stop() {
 			w.takeOverTimer.Reset(endOfInstant - w.now()%us) // The servers still live, so the person gets them.
 		}
