@@ -104,19 +104,15 @@ impl Disk {
         };
         let admitted = admit(&durable, is_current)?;
         snapshots::remove(folder, |index| index.is_none() || index != base(&durable));
-        let log = match place {
-            Some((salt, end)) => {
-                Log::reopen(&path, salt, end).map_err(|error| cannot("write", &path, &error))?
+        let log = if let Some((salt, end)) = place {
+            Log::reopen(&path, salt, end).map_err(|error| cannot("write", &path, &error))?
+        } else {
+            // In format 2, the log has the data of its snapshot.
+            if let Some(snapshot) = durable.snapshot.as_mut().map(Arc::make_mut) {
+                let data = [snapshot.data.to_vec()];
+                snapshot.data = SnapshotFile::write(folder, snapshot.last.index, data)?.stand_in();
             }
-            None => {
-                // In format 2, the log has the data of its snapshot.
-                if let Some(snapshot) = durable.snapshot.as_mut().map(Arc::make_mut) {
-                    let data = [snapshot.data.to_vec()];
-                    snapshot.data =
-                        SnapshotFile::write(folder, snapshot.last.index, data)?.stand_in();
-                }
-                Log::create(folder, id, &durable)?
-            }
+            Log::create(folder, id, &durable)?
         };
         Ok((Self { id, folder: folder.into(), log, durable, _lock: lock }, admitted))
     }

@@ -80,7 +80,7 @@ impl Driver {
             Some(Tell::Done(_) | Tell::Changed) => self.finish(ticket, tell),
             _ if !is_latest => {}
             None | Some(Tell::Trouble(Trouble::NoLeader | Trouble::Stopped)) => {
-                self.retry(ticket, false)
+                self.retry(ticket, false);
             }
             Some(Tell::Trouble(Trouble::Unknown)) => self.retry(ticket, true),
             Some(_) => self.finish(ticket, tell),
@@ -95,7 +95,7 @@ impl Driver {
         {
             match result.take_if(|_| own == id) {
                 Some(result) => {
-                    self.finish(ticket, Some(result.map_or_else(Tell::Trouble, Tell::Done)))
+                    self.finish(ticket, Some(result.map_or_else(Tell::Trouble, Tell::Done)));
                 }
                 None => self.retry(ticket, false),
             }

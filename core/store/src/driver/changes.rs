@@ -84,7 +84,9 @@ impl Driver {
         job.tickets.retain(|&ticket| self.calls.contains(ticket));
         if job.tickets.is_empty() || !self.raft.is_leader() || self.raft.current_term() != job.term
         {
-            job.tickets.into_iter().for_each(|ticket| self.retry(ticket, true));
+            for ticket in job.tickets {
+                self.retry(ticket, true);
+            }
             return Ok(());
         }
         let (age, patience) =

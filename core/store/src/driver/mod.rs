@@ -140,7 +140,9 @@ impl Driver {
             options,
         };
         driver.peers.note_addresses(&durable.log);
-        watchers.into_iter().for_each(|watcher| driver.add_watcher(watcher));
+        for watcher in watchers {
+            driver.add_watcher(watcher);
+        }
         Ok(driver)
     }
 

@@ -51,7 +51,9 @@ async fn an_unknown_outcome_is_told_apart_from_a_refusal() {
         }
         if result == Err(Trouble::NoLeader) {
             // On a busy machine, it had stepped down before.
-            others.into_iter().for_each(|id| cluster.start(id, &[1, 2, 3]));
+            for id in others {
+                cluster.start(id, &[1, 2, 3]);
+            }
             return Err(result);
         }
         Ok((leader, result))

@@ -87,7 +87,9 @@ async fn a_server_that_lost_its_folder_is_refused_and_then_replaced() {
     }
     // S2 and S3 would be a majority without that write.
     fs::remove_dir_all(cluster.folder(2)).expect("it is there");
-    [2, 3].into_iter().for_each(|id| cluster.start(id, &[1, 2, 3]));
+    for id in [2, 3] {
+        cluster.start(id, &[1, 2, 3]);
+    }
     let stop = cluster.stopped(2).await;
     assert!(matches!(&stop, Stop::Failed(why) if why.contains("a new id")), "{stop:?}");
     cluster.start(1, &[1, 2, 3]);
@@ -103,7 +105,9 @@ async fn a_server_that_lost_its_folder_is_refused_and_then_replaced() {
 #[tokio::test]
 async fn an_empty_server_does_not_vote_for_one_that_has_never_met_it() {
     let mut cluster = Cluster::new("stranger");
-    [1, 3].into_iter().for_each(|id| cluster.start(id, &[1, 2, 3]));
+    for id in [1, 3] {
+        cluster.start(id, &[1, 2, 3]);
+    }
     cluster.append(1, "x", "a").await;
     cluster.stop(3).await;
     cluster.start(2, &[1, 2, 3]);
@@ -125,7 +129,9 @@ async fn an_empty_server_does_not_vote_for_one_that_has_never_met_it() {
         fs::remove_dir_all(cluster.folder(id)).expect("it is there");
     }
     fs::rename(saved, cluster.folder(3)).expect("it is there");
-    [2, 3].into_iter().for_each(|id| cluster.start(id, &[1, 2, 3]));
+    for id in [2, 3] {
+        cluster.start(id, &[1, 2, 3]);
+    }
     cluster.has_no_leader(3).await;
     assert!(cluster.status(2).await.last.index.0 == 0);
 }

@@ -123,14 +123,14 @@ pub async fn failover(cluster: &mut Cluster, is_killed: bool) -> Outcome<f64> {
                     return;
                 }
             }
-            std::future::pending().await
+            std::future::pending::<()>().await;
         };
         if timeout(Duration::from_millis(10), success).await.is_ok() {
             let took = began.elapsed();
             if is_killed {
-                cluster.restart(leader)?
+                cluster.restart(leader)?;
             } else {
-                cluster.signal(leader, "CONT")?
+                cluster.signal(leader, "CONT")?;
             }
             return Ok(took.as_secs_f64() * 1e3);
         }

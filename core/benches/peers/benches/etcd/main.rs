@@ -203,7 +203,7 @@ impl Arguments {
                 )
             };
             let connections = if batch == 1 { 256 } else { 32 };
-            Load { batch, connections, ..self.fill(self.keys.get()) }.run(&cluster).await?;
+            Load { connections, batch, ..self.fill(self.keys.get()) }.run(&cluster).await?;
             tokio::time::sleep(Duration::from_secs(2)).await;
             for ((name, _), row) in KINDS.iter().zip(&mut rows) {
                 row[at].push(cluster.memory(name)?);
