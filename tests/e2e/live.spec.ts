@@ -67,6 +67,23 @@ test('an action in the past makes a branch, and undo takes one back', async ({ p
   expect(troubles).toEqual([]);
 });
 
+test('a message is held by mouse, and a drawn partition names the servers from S0', async ({ page }) => {
+  const live = new LivePage(page);
+  await live.open();
+  await live.drop(NODE);
+  await live.type('goto 2000', 'put x 1', 'goto 2006');
+  await live.screen.locator('[data-message][data-kind=append-entries]').last().click({ force: true });
+  await page.getByTestId('message-menu').locator('[data-line^=hold]').click();
+  await expect(live.output).toContainText('✓ hold m');
+  await live.type('goto 2050');
+  await live.screen.locator('.message.held').click({ force: true });
+  await page.getByTestId('message-menu').locator('[data-line^=deliver]').click();
+  await expect(live.screen.locator('.message.held')).toHaveCount(0);
+
+  await live.server(0).dragTo(live.server(1));
+  await expect(live.output).toContainText('✓ partition 0 1 | 2 3 4');
+});
+
 test('a broken promise leads to its finding and back, and the next build gets the same actions', async ({
   page,
   context,

@@ -37,7 +37,12 @@ export function headlineOf(feed: Feed, viewer: Viewer | undefined, pending: read
   const isAtEnd = Math.floor(feed.end) <= now;
   if (trouble !== undefined && steering !== undefined && isAtEnd) return { title: say('live.stopped'), more: trouble };
   if (steering?.scenario !== undefined) return inScenario(steering.scenario, now, speech);
-  const { name, subject, params, why } = situationOf({ ...picture, marks: marksUpTo(viewer), calls: viewer.calls });
+  const { name, subject, params, why } = situationOf({
+    view: picture.view,
+    values: picture.values,
+    marks: marksUpTo(viewer),
+    calls: viewer.calls,
+  });
   const s = subject === undefined ? '' : say(`live.subject.${kind}`, { s: subject });
   const title = (say as (key: string, params: Params) => string)(`live.now.${name}`, { ...params, s });
   const waits = pending.at(-1);

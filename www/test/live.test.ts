@@ -1,0 +1,92 @@
+import { expect, test } from 'vitest';
+
+import type { HappeningView } from '../src/engine/evidence.ts';
+import { spelled } from '../src/own-raft/line-text.ts';
+import type { Feed } from '../src/own-raft/live/feed.ts';
+import { Player } from '../src/own-raft/live/player.ts';
+import { Turns } from '../src/own-raft/live/turns.ts';
+import { wordsIn } from '../src/simulation/values.ts';
+
+/** A feed with a record in each ms, whose orders are answered by hand. */
+function played(isSteered = true) {
+  const asked: number[] = [];
+  const state = {
+    end: 0,
+    steering: isSteered ? { isBusy: false, reach: (time: number) => asked.push(time) } : undefined,
+    recording: { last: 1e6, timeOf: (record: number) => record, recordAt: (time: number) => time },
+  };
+  let [next, realTime] = [undefined as ((time: number) => void) | undefined, 0];
+  const request = (callback: (time: number) => void): number => {
+    next = callback;
+    return 1;
+  };
+  const player = new Player(state as unknown as Feed, { now: () => 0, request, cancel: () => undefined });
+  player.playback.onframe = () => player.follow();
+  player.setSpeed(1);
+  const frames = (count: number): void => {
+    for (let left = count; left > 0; left--) {
+      player.playback.invalidate();
+      next?.((realTime += 20));
+    }
+  };
+  return { player, state, asked, frames };
+}
+
+test('the picture waits for the feed, which is asked to stay a little ahead', () => {
+  const { player, state, asked, frames } = played();
+  player.playback.play();
+  frames(10);
+  expect([player.now, asked.at(-1)]).toEqual([0, 51]);
+  state.end = 51;
+  frames(1);
+  expect([player.now, asked.at(-1), player.past]).toEqual([20, 71, undefined]);
+  // A message that is seen in a paused picture must still be under way for an action.
+  player.playback.pause();
+  frames(1);
+  expect(player.now).toBe(51);
+});
+
+test('a chosen moment stays when an order under way is answered, and an action there is in the past', () => {
+  const { player, state, asked, frames } = played();
+  state.end = 100;
+  player.seek(100);
+  expect(player.past).toBeUndefined();
+  state.end = 150;
+  frames(2);
+  expect([player.now, player.past]).toEqual([100, 100]);
+  player.playback.play();
+  frames(2);
+  expect(asked).toEqual([]);
+  frames(3);
+  expect([player.now, player.past, asked.at(-1)]).toEqual([150, undefined, 201]);
+});
+
+test('the picture follows real servers, and a pause stops only the picture', () => {
+  const { player, state, frames } = played(false);
+  player.playback.play();
+  state.end = 5000;
+  frames(2);
+  expect(player.now).toBe(5000);
+  player.playback.pause();
+  frames(1);
+  state.end = 6000;
+  frames(1);
+  expect([player.now, player.isBack]).toEqual([5000, true]);
+});
+
+test('a partition is one mark, and the network is healed only with its last cut', () => {
+  const link = (time: number, kind: 'cut' | 'mended', server: number, peer: number) =>
+    ({ record: time, time, kind, server, peer }) as HappeningView;
+  const turns = new Turns();
+  turns.add([link(1, 'cut', 0, 1), link(1, 'cut', 1, 0), link(2, 'mended', 0, 1)]);
+  turns.add([link(3, 'mended', 1, 0), link(3, 'cut', 2, 0), link(4, 'mended', 2, 0)]);
+  expect(turns.marks.map(({ tick, kind }) => `${tick} ${kind}`)).toEqual(['1 cut', '3 cut', '4 healed']);
+});
+
+test.each([
+  ['put x=1', ['put', 'x', '1']],
+  ['append "a=b"="c d"', ['append', 'a=b', 'c d']],
+  ['get x', ['get', 'x']],
+])('the command %s has its key and its value', (text, words) => {
+  expect(wordsIn(spelled(text))).toEqual(words);
+});
