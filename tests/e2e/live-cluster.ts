@@ -106,9 +106,14 @@ export class Cluster {
 
   /** The servers that have applied a command. */
   appliers(text: string): number[] {
-    return [
-      ...new Set(this.lines.flatMap((line) => (line.e === 'apply' && line['text'] === text ? [line.s ?? -1] : []))),
-    ].toSorted((a, b) => a - b);
+    const servers = Array.from({ length: Number(this.lines[0]?.['servers']) }, (_, s) => s);
+    return servers.filter((s) =>
+      this.lines.some((line) => line.e === 'apply' && line.s === s && line['text'] === text),
+    );
+  }
+
+  latest(kind: string): Line | undefined {
+    return this.lines.reduce<Line | undefined>((found, line) => (line.e === kind ? line : found), undefined);
   }
 
   findings(): unknown[] {

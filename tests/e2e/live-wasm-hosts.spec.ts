@@ -107,7 +107,7 @@ test('the trace depends neither on the cuts of the time nor on refused orders', 
   const below = (limit: number): number => (dice = (dice * 48_271) % 2_147_483_647) % limit;
   while (person.now < 6_000_000) {
     person.order({ do: 'run', until: person.now + below(60_000), step: below(2) === 0 });
-    const [s, to, m] = [below(3), below(3), person.lines.findLast((line) => line.e === 'send')?.m];
+    const [s, to, m] = [below(3), below(3), person.latest('send')?.m];
     const verbs =
       'call call call crash restart restart pause resume resume cut mend mend hold release deliver drop copy'.split(
         ' ',
@@ -145,7 +145,7 @@ test('the calls go through the Clerk, unless the service is left out', async () 
     expect(cluster.refusalOf({ do: 'call', client: 0, op: 'get', key: 'x' })).toBe('busy');
     cluster.run(1500);
   }
-  expect(cluster.lines.findLast(({ e }) => e === 'call')).toMatchObject({
+  expect(cluster.latest('call')).toMatchObject({
     op: 'get',
     key: 'a "key"',
     answer: { value: '值值' },
