@@ -14,8 +14,8 @@ const TARGET = 'wasm32-unknown-unknown';
  * `s`, because `z` would halve the speed of a run, and the rest at `z`. The module that explores and shrinks is fetched on
  * demand, and all of it is optimised for speed. Neither binds single servers.
  */
-const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], level: 'z', levels: { 'kvraft-core': 's' } };
-const TOOLS = { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'], level: '3' };
+const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], profile: 'release', level: 'z', levels: { 'kvraft-core': 's' } };
+const TOOLS = { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'], profile: 'tools', level: '3' };
 /** Packages that the profile `serve` optimises besides the core, so that fast playback works. */
 const QUICK = { 'kvraft-wasm': 2, 'serde-wasm-bindgen': 2 };
 /**
@@ -38,7 +38,7 @@ function fileOf({ name, folder }) {
 export async function buildWasm() {
   for (const module of [PAGE, TOOLS]) {
     const env = { CARGO_PROFILE_RELEASE_OPT_LEVEL: module.level };
-    if (!(await build(module, 'release', env))) return false;
+    if (!(await build(module, module.profile, env))) return false;
     say(wasmSize(fileOf(module)));
   }
   return true;
@@ -95,7 +95,7 @@ async function build({ name, folder, features, levels = {} }, profile, env = {})
   // Its package.json tells Node that the files here and in the folders below are ES modules.
   cpSync(join(crate, 'package'), pkg, { recursive: true });
   const file = fileOf({ name, folder });
-  if (profile === 'release' && !(await optimise(file))) return false;
+  if (['release', 'tools'].includes(profile) && !(await optimise(file))) return false;
   writeFileSync(stampOf(folder), wanted);
   return true;
 }
