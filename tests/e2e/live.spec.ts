@@ -132,7 +132,7 @@ test('a lesson leads to a scenario on the reader’s code, in Chinese, on a phon
   await expect(live.screen.getByTestId('story')).toContainText(/第 1/);
   await live.screen.getByTestId('next-caption').click();
   await expect(live.screen.getByTestId('story')).toContainText(/第 2/);
-  await live.type('goto 60000');
+  await live.type('goto 5000');
   await expect(live.screen.getByTestId('told')).toContainText('论文');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   expect(troubles).toEqual([]);

@@ -83,7 +83,7 @@ export function liveLayout(screen: LiveScreen): TemplateResult {
   ${feed.steering && branches(feed.steering, screen)}`;
 }
 
-function exitButtons({ exits, said, feed, viewer, speech }: LiveScreen): TemplateResult {
+function exitButtons({ exits, said, feed, viewer, speech, shown }: LiveScreen): TemplateResult {
   const say = sayLive(speech);
   const hasFinding =
     said.isAlarm === true || (viewer !== undefined && feed.steering !== undefined && feed.trouble !== undefined);
@@ -92,7 +92,8 @@ function exitButtons({ exits, said, feed, viewer, speech }: LiveScreen): Templat
     html`<button class=${isPrimary ? 'exit primary' : 'exit'} data-testid="live-${name}" @click=${exits[name]}>${say(`live.exit.${name}`)}</button>`;
   if (hasFinding) return html`${button('finding', true)}`;
   // A scenario has its own buttons; the menu in the header has these two at any time.
-  return said.scenario?.ways?.next === true ? html`` : html`${button('tests', false)} ${button('hunt', true)}`;
+  const isCrowded = said.scenario !== undefined && (shown.isTabbed || said.scenario.ways?.next === true);
+  return isCrowded ? html`` : html`${button('tests', false)} ${button('hunt', true)}`;
 }
 
 function pastNotice({ player, feed, speech, isDragged }: LiveScreen): unknown {
