@@ -166,6 +166,25 @@ fn tests_stay_apart_and_a_restart_goes_on() {
     assert_eq!(broken(&[lasting, jsonl(lives)]), [Property::ElectionSafety]);
 }
 
+#[test]
+fn a_rolling_restart_is_one_run() {
+    let lives = |s: u32, first: &str, second: &str| {
+        let [down, up] = [9002 + 4 * s, 9003 + 4 * s];
+        jsonl(&format!(
+            "run unit=s; start t=9000 s={s}; {first} t={down} s={s} term=1; \
+            run unit=s; gap t={up} s={s}; start s={s}; {second} t=9020 s={s} term=1"
+        ))
+    };
+    let files = [lives(0, "leader", "follower"), lives(1, "follower", "leader")];
+    assert_eq!(broken(&files), [Property::ElectionSafety]);
+}
+
+#[test]
+fn a_date_beyond_all_clocks_is_none() {
+    let log = |id: &str| format!("999999-1-1 12:00:00 {id} became leader at term 2");
+    assert_eq!(broken(&[log(HEX[0]), log(HEX[1])]), [Property::ElectionSafety]);
+}
+
 /// What a server does in a term: it leads, or votes for the server with this position.
 #[derive(Clone, Copy)]
 enum Deed {

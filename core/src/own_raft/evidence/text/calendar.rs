@@ -12,7 +12,9 @@ pub(super) fn moment(line: &str) -> Option<u64> {
     let day = day(numbers.next()??, numbers.next()??, numbers.next()??)?;
     let rest = &line[at + 8..];
     let zone = &rest[span(rest, |byte| byte.is_ascii_digit() || b".,".contains(byte))..];
-    (day * DAY + time::of_day(line)?).checked_add_signed(-ahead(zone).unwrap_or(0))
+    day.checked_mul(DAY)?
+        .checked_add(time::of_day(line)?)?
+        .checked_add_signed(-ahead(zone).unwrap_or(0))
 }
 
 /// The days since 1970.

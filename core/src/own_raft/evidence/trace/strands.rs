@@ -34,6 +34,8 @@ pub(super) struct Strand<'a> {
     pub(super) servers: u128,
     pub(super) has_calls: bool,
     has_start: bool,
+    /// Whether it begins with a `gap`, and so says that its server has had lines before.
+    goes_on: bool,
     pub(super) lines: Vec<Line<'a>>,
 }
 
@@ -58,6 +60,7 @@ impl<'a> Strand<'a> {
             self.servers |= 1_u128.checked_shl(server).unwrap_or(0);
         }
         self.has_calls |= kind == "call";
+        self.goes_on |= kind == "gap" && self.lines.is_empty();
         self.has_start |= kind == "start";
         let time = object.get(&["t"]).and_then(|time| time.scaled(line.unit).ok());
         let message = object.get(&["m"]).and_then(|id| id.id().ok()).zip(leg);
@@ -110,6 +113,12 @@ pub(super) fn runs<'a>(traces: &[(&'a str, &'a str)]) -> Vec<Vec<Strand<'a>>> {
     all.iter().for_each(|strand| *counts.entry(key(strand)).or_default() += 1);
     let lasting = all.iter().filter(|strand| counts[&key(strand)] == 1 && strand.test.is_empty());
     let end = lasting.filter_map(|strand| Some(strand.dates()?.1)).max();
+    // Each beginning of a strand, with the latest end of those that have begun by then.
+    let mut spans: Vec<_> = all.iter().filter_map(Strand::dates).collect();
+    spans.sort_unstable();
+    (1..spans.len()).for_each(|at| spans[at].1 = spans[at].1.max(spans[at - 1].1));
+    let lasts_until =
+        |time| spans[..spans.partition_point(|span| span.0 <= time)].last().map(|it| it.1);
     let (mut runs, mut of_tests) =
         (Vec::<Vec<Strand<'a>>>::new(), BTreeMap::<_, Vec<usize>>::new());
     let mut next = BTreeMap::<_, usize>::new();
@@ -119,13 +128,15 @@ pub(super) fn runs<'a>(traces: &[(&'a str, &'a str)]) -> Vec<Vec<Strand<'a>>> {
             next.entry(key(&strand)).or_default(),
         );
         // It is a restart if another server ran before it and after it without a break.
-        let is_restart = strand.test.is_empty()
-            && strand.has_start
-            && strand.dates().is_some_and(|(first, _)| Some(first) <= end);
+        let is_restart = strand.test.is_empty() && strand.has_start;
+        let is_bridged = |((_, ended), (began, _))| {
+            let other = if strand.goes_on { lasts_until(ended) } else { end };
+            ended <= began && Some(began) <= other
+        };
         let earlier = at.checked_sub(1).filter(|_| is_restart).and_then(|at| {
             let is_earlier = |one: &&mut Strand<'a>| {
                 one.servers == strand.servers
-                    && one.dates().zip(strand.dates()).is_some_and(|(old, new)| old.1 <= new.0)
+                    && one.dates().zip(strand.dates()).is_some_and(is_bridged)
             };
             runs[known[at]].iter_mut().find(is_earlier)
         });
