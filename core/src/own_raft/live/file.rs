@@ -140,16 +140,18 @@ fn origin(file: &Value) -> Result<Origin> {
     if let Some(id) = optional(&file["scenario"], "scenario", Value::as_str)? {
         return Ok(Origin::Scenario(Scenario::named(id)?));
     }
-    let text = |value: &Value| value.as_str().map(str::to_owned);
-    let Some(test) = optional(&file["test"], "test", text)? else {
+    let string = |value: &Value| value.as_str().map(str::to_owned);
+    let Some(test) = optional(&file["test"], "test", string)? else {
         return Ok(Origin::New {
             servers: small(&file["servers"]).ok_or_else(|| wrong("servers"))?,
         });
     };
     Ok(Origin::Run {
         test,
-        only: optional(&file["only"], "only", |only| only.as_array()?.iter().map(text).collect())?,
-        faults: optional(&file["faults"], "faults", text)?,
+        only: optional(&file["only"], "only", |only| {
+            only.as_array()?.iter().map(string).collect()
+        })?,
+        faults: optional(&file["faults"], "faults", string)?,
         from: time(&file["from"]).ok_or_else(|| wrong("from"))?,
     })
 }

@@ -113,13 +113,13 @@ impl<'a> Scene<'a> {
 impl Route {
     pub fn read(text: &str) -> Option<Self> {
         let words: Vec<&str> = text.split(' ').collect();
-        let ([kind, caller, callee] | [kind, caller, callee, "response"]) = words[..] else {
+        let ([kind, from, to] | [kind, from, to, "response"]) = words[..] else {
             return None;
         };
         Some(Self {
             kind: KINDS.iter().find(|(name, _)| *name == kind)?.1,
-            caller: if caller == "client" { None } else { Some(caller.parse().ok()?) },
-            callee: callee.parse().ok()?,
+            caller: if from == "client" { None } else { Some(from.parse().ok()?) },
+            callee: to.parse().ok()?,
             is_response: words.len() == 4,
         })
     }

@@ -57,10 +57,10 @@ impl Wanted {
         }
         let mut kept: Option<(u8, String)> = None;
         for live in opened.chain(staged) {
-            let played = player(live?)?;
-            let code = played.report(task, is_single)?;
+            let run = player(live?)?;
+            let code = run.report(task, is_single)?;
             if code == FOUND || kept.as_ref().is_none_or(|(worst, _)| *worst != UNTOLD) {
-                kept = Some((code, played.trace));
+                kept = Some((code, run.trace));
             }
             if code == FOUND {
                 break;

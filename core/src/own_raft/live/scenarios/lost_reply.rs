@@ -32,13 +32,17 @@ pub const OF_RAFT: &[Stage] = &[
         if play.times_applied(0) > 0 { Progress::Next } else { play.wait_for(A) }
     }),
     Stage::owed(&[words::LOST_MORE], OWES_APPLY, |play| play.commit(None, ALL)),
-    Stage::new(&[words::LOST_LATE], UNTOLD, |play| play.deliver_held()),
+    Stage::new(&[words::LOST_LATE], UNTOLD, deliver),
     Stage::owed(&[], OWES_APPLY, |play| play.commit(None, ALL)),
     Stage::new(&[], UNTOLD, |play| match play.times_applied(0) {
         1 => Progress::End(Ending::AsThePaperSays, words::LOST_KEPT),
         _ => Progress::End(Ending::Finding, words::TWICE),
     }),
 ];
+
+fn deliver(play: &mut Play<'_>) -> Progress {
+    play.deliver_held()
+}
 
 fn drop_responses(play: &mut Play<'_>) {
     play.drop_all(|message| message.route.is_response);

@@ -36,7 +36,9 @@ impl Play<'_> {
             |proposal| side.iter().all(|part| self.seen.has_applied(self.server(*part), proposal));
         // With an earlier command, their logs would not be alike yet.
         if term == self.memo.level && offered.next_back().is_some_and(is_applied) {
-            part.into_iter().for_each(|part| self.give(part, leader));
+            if let Some(part) = part {
+                self.give(part, leader);
+            }
             self.cast.term = term;
             return Progress::Next;
         }

@@ -170,7 +170,9 @@ impl Play<'_> {
     /// Loses all such messages that are under way. Returns whether there was one.
     pub fn drop_all(&mut self, is_such: impl Fn(&Message<'_>) -> bool) -> bool {
         let such: Vec<_> = self.scene.messages().into_iter().filter(is_such).collect();
-        such.iter().for_each(|message| self.handle(MessageAction::Drop, message));
+        for message in &such {
+            self.handle(MessageAction::Drop, message);
+        }
         !such.is_empty()
     }
 

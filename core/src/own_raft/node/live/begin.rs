@@ -63,9 +63,10 @@ impl Beginning {
             return Ok(Self { seed, origin: origin.ok_or(BAD_ORDER)? });
         };
         let from = valid(order.get("from").number())? / 1000;
-        let only = valid(order.get("only").optional(|only| only.list(|one| one.text())))?;
-        let numbers = only.map(|only| only.iter().map(|one| one.parse().ok()).collect());
-        let only = numbers.map(|numbers: Option<_>| numbers.ok_or(BAD_ORDER)).transpose()?;
+        let number = |one: Member<'_, '_>| Ok(one.text()?.parse::<u64>().ok());
+        let only = valid(order.get("only").optional(|only| only.list(number)))?;
+        let only = only.map(|only| only.into_iter().collect::<Option<_>>().ok_or(BAD_ORDER));
+        let only = only.transpose()?;
         let origin = if name == hunt::NAME {
             let faults = valid(order.get("faults").optional(Member::text))?;
             let faults = faults.map(|list| list.parse().map_err(|_| BAD_ORDER)).transpose()?;
