@@ -104,6 +104,9 @@ export const errors: ErrorTexts = {
     'internal': '内部出错：{reason}',
   },
   words: {
+    // A run of nodes that a person takes over.
+    'handed-over': '这次运行转为实时运行。',
+
     // The expected inputs at a place in a line.
     'arrow': '>',
     'bytes-each-ms': '每 ms 的字节数（整数），或 unlimited',
