@@ -58,7 +58,7 @@ impl Calls {
         let mut members = Vec::new();
         for member @ Member { name, json } in line.members().filter(|member| !member.is_null()) {
             match name {
-                "e" | "t" | "s" | "life" => {}
+                "e" | "t" | "s" | "life" | "of" => {}
                 "call" | "return" => members.push(format!("\"{name}\":{}", header.time(member)?)),
                 _ => members.push(format!("\"{name}\":{json}")),
             }
