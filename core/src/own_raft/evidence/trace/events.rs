@@ -375,7 +375,7 @@ impl OpenRun {
             run.clock = Clock::Lines;
             run.records.iter_mut().zip(0..).for_each(|(record, at)| record.time = at * 1000);
         }
-        self.habits.settle_all(&mut run.records, entries, origin.is_open);
+        self.habits.settle_all(&mut run.records, entries, &origin);
         entries.asides.add_origin(run.first_line(), origin);
         run
     }

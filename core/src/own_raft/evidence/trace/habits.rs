@@ -5,6 +5,7 @@ use super::indexes::Indexes;
 use super::object::{Member, Object};
 use super::roles::Roles;
 use super::tails::Tails;
+use crate::evidence::asides::Origin;
 use crate::evidence::entries::Entries;
 use crate::evidence::record::Record;
 use serde_json::{Value, json};
@@ -17,8 +18,10 @@ pub(super) struct Habits {
 }
 
 impl Habits {
-    /// Settles all records of a run. If it `is_open`, more may follow.
-    pub(super) fn settle_all(mut self, records: &mut [Record], entries: &Entries, is_open: bool) {
+    /// Settles all records of a run.
+    pub(super) fn settle_all(mut self, records: &mut [Record], entries: &Entries, origin: &Origin) {
+        let is_open = origin.is_open;
+        self.indexes.is_partial = is_open || origin.is_joined;
         self.roles.name_all(records);
         records.iter().for_each(|record| self.indexes.learn(record, entries));
         records.iter_mut().for_each(|record| self.indexes.place(record, entries));
@@ -28,6 +31,7 @@ impl Habits {
 
     /// Settles the last of these records. Returns whether that has changed earlier ones.
     pub(super) fn settle_last(&mut self, records: &mut [Record], entries: &Entries) -> bool {
+        self.indexes.is_partial = true;
         let has_renamed = self.roles.name_last(records);
         if let Some(record) = records.last_mut() {
             self.indexes.learn(record, entries);
@@ -42,7 +46,7 @@ impl Habits {
     pub(super) fn carried(&self) -> Value {
         json!({
             "roles": self.roles.known, "offsets": self.indexes.offsets(),
-            "compacts": self.indexes.compacts, "placeholder": self.indexes.uses_placeholder,
+            "compacts": self.indexes.has_compacted, "placeholder": self.indexes.uses_placeholder,
             "lazy": self.tails.is_lazy,
         })
     }
@@ -59,7 +63,7 @@ impl Habits {
             indexes: Indexes::knowing(numbers(carried.get(&["offsets"]))),
             tails: Tails::default(),
         };
-        habits.indexes.compacts = is("compacts");
+        habits.indexes.has_compacted = is("compacts");
         habits.indexes.uses_placeholder = is("placeholder");
         habits.tails.is_lazy = is("lazy");
         habits

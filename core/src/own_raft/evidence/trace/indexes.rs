@@ -41,7 +41,11 @@ pub(super) struct Indexes {
     /// The distance from `base` to the first item: before the first snapshot, and after it.
     offsets: [Tally; 2],
     /// Whether a list may have lost its beginning to a snapshot.
-    pub(super) compacts: bool,
+    compacts: bool,
+    /// Whether that has shown in the records that are placed so far.
+    pub(super) has_compacted: bool,
+    /// Whether the run has messages before the trace's first line or after its last.
+    pub(super) is_partial: bool,
     counts_from_zero: bool,
     pub(super) uses_placeholder: bool,
 }
@@ -79,6 +83,7 @@ impl Indexes {
 
     /// Sets `from` and `has_placeholder` of a change of a log.
     pub(super) fn place(&mut self, record: &mut Record, entries: &Entries) {
+        self.has_compacted |= record.what.tells_of_snapshot();
         if record.is_after_death {
             return;
         }
@@ -129,9 +134,10 @@ impl Indexes {
         // Without `base`, a snapshot shows only as a list that loses its first entries.
         let has_new_front =
             change.keep < list.items.len().min(1 + usize::from(self.uses_placeholder));
-        self.compacts |= has_new_front
+        self.has_compacted |= has_new_front
             && list.commit.is_none_or(|commit| commit > 0)
             && change.keep + change.entries.len() < list.items.len();
+        self.compacts |= self.has_compacted;
         list.items.truncate(change.keep);
         list.items.extend_from_slice(&change.entries);
         list.is_shown = true;
@@ -166,9 +172,11 @@ impl Indexes {
             let is_stale = list.base.is_some_and(|base| told + signed(list.items.len()) <= base);
             return Some(told).filter(|_| !is_stale);
         }
-        self.compacts |= anchor > Some(1);
+        self.has_compacted |= anchor > Some(1);
+        self.compacts |= self.has_compacted;
         if list.base.is_none() && self.compacts {
-            return anchor;
+            // A message that is not in the trace may have the same command at another index.
+            return anchor.filter(|_| !(self.is_partial && self.has_compacted));
         }
         let base = list.base.unwrap_or(0).max(0);
         let offsets = &mut self.offsets[usize::from(base > 0)];

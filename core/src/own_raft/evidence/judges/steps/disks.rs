@@ -61,6 +61,8 @@ impl Disks {
         let disk = self.disks.get_or_default(server);
         let write = disk.written.take().map(|at| scene.case.persisted(at));
         if change.is_restored {
+            // The write for its next change may have come before the trace began.
+            disk.written = Some(now.at).filter(|_| scene.case.predates_term(now.term));
             return;
         }
         let (is_unwritten, write) = (write.is_none(), write.flatten());
