@@ -71,8 +71,14 @@ test('a run that the course’s network can produce replaces one that it cannot'
 
 test('a run without a result is neither clean nor a finding', async () => {
   const reach = { reached: [phrase('a restart')], missed: [phrase('a snapshot')] };
-  const search = await searched(3, ({ seed }) => played(undefined, seed === 1 ? { stop: { why: 'exited', detail: '2' } } : reach));
-  expect([search.runs, search.groups, search.unfinished]).toEqual([2, [], [{ seed: 1, why: { why: 'exited', detail: '2' } }]]);
+  const search = await searched(3, ({ seed }) =>
+    played(undefined, seed === 1 ? { stop: { why: 'exited', detail: '2' } } : reach),
+  );
+  expect([search.runs, search.groups, search.unfinished]).toEqual([
+    2,
+    [],
+    [{ seed: 1, why: { why: 'exited', detail: '2' } }],
+  ]);
   expect([...search.situations].map(([text, { runs }]) => `${text} ${runs}`)).toEqual(['a restart 2', 'a snapshot 0']);
 });
 

@@ -14,23 +14,26 @@ export function linkLines({ servers, clients }: ClusterView, scene: Scene): read
   });
   const lanes = clients.flatMap(({ id, waiting, target }) => (waiting && laneOf(-id, target, scene)) || []);
   return [
-    ...used.map(({ from, to, stop = to }) => svg`<line class="link" x1=${from.x} y1=${from.y} x2=${stop.x} y2=${stop.y}></line>`),
+    ...used.map(
+      ({ from, to, stop = to }) => svg`<line class="link" x1=${from.x} y1=${from.y} x2=${stop.x} y2=${stop.y}></line>`,
+    ),
     ...lanes.map((lane) => svg`<path class="asking" d=${pathOf(lane)}></path>`),
   ];
 }
 
 /** The lines that react. Servers in rows have none: hundreds of links would only be in the way. */
 export function linkHits(scene: Scene, view: ClusterView, t: Translate): readonly SVGTemplateResult[] {
-  return scene.links.filter(({ from, to }) => from.id < to.id).map(
-    ({ from: a, to: b }) => svg`<line class="link-hit" role="button" tabindex="-1" aria-haspopup="menu"
+  return scene.links
+    .filter(({ from, to }) => from.id < to.id)
+    .map(
+      ({ from: a, to: b }) => svg`<line class="link-hit" role="button" tabindex="-1" aria-haspopup="menu"
       data-link="${a.id} ${b.id}" aria-label=${nameOf(a, b, view, t)}
       x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>`,
-  );
+    );
 }
 
 function nameOf(a: Place, b: Place, { cuts, first }: ClusterView, t: Translate): string {
-  const isCut = (from: number, to: number): boolean =>
-    cuts.some((cut) => cut.from === from && cut.to === to);
+  const isCut = (from: number, to: number): boolean => cuts.some((cut) => cut.from === from && cut.to === to);
   const [there, back] = [isCut(a.id, b.id), isCut(b.id, a.id)];
   const names = { a: partyName(a.id, first), b: partyName(b.id, first) };
   if (there && back) return t('ring.link.cut', names);

@@ -6,7 +6,9 @@ let compiled: Promise<WebAssembly.Module> | undefined;
 
 /** The module's bytes, which are usually in the browser's cache already. */
 export function fetchTools(): Promise<ArrayBuffer> {
-  fetched ??= fetch(wasm).then((answer) => (answer.ok ? answer.arrayBuffer() : Promise.reject(new Error(answer.statusText))));
+  fetched ??= fetch(wasm).then((answer) =>
+    answer.ok ? answer.arrayBuffer() : Promise.reject(new Error(answer.statusText)),
+  );
   fetched.catch(() => (fetched = undefined));
   return fetched;
 }

@@ -5,7 +5,8 @@ export const ownAccount = {
   'drop.joined': 'Joined to this run: {names}. A click on a place opens your source.',
   'drop.more': '{count, plural, one {{count} more file was} other {{count} more files were}} not joined.',
   'drop.others': 'Not opened: {names}. Files become one run only if each has one server.',
-  'drop.one-server': 'These lines come from only one server. Drop the files of all servers together, and they become one run.',
+  'drop.one-server':
+    'These lines come from only one server. Drop the files of all servers together, and they become one run.',
   'drop.bad-part': 'The files were not joined, because of {name}. {why}',
   'drop.waiting': 'Source without a run: {names}. Now drop the trace, and the source joins it.',
   'drop.stays': '{name} is still open.',
