@@ -105,15 +105,20 @@ fn caller(headers: &HeaderMap) -> Result<Option<Caller>, Refusal> {
     match (one(headers, &CLIENT)?, one(headers, &NUMBER)?.map(number)) {
         (None, None) => Ok(None),
         (Some(name @ [_, ..]), Some(Some(write @ 1..))) => {
-            let hashed =
-                || Sha256::digest(name).iter().fold(0, |all, it| all << 8 | u64::from(*it));
-            Ok(Some(Caller { client: number(name).unwrap_or_else(hashed), number: write }))
+            Ok(Some(Caller { client: client(name), number: write }))
         }
         _ => Err(Refusal::bad(
             "bad-header",
             "Send both `Kvraft-Client`, a name of your choice, and `Kvraft-Number`, from 1.",
         )),
     }
+}
+
+/// The id for a name. Only the plain spelling of a number is that number: `07` is not `7`.
+fn client(name: &[u8]) -> u64 {
+    let plain = number(name).filter(|_| matches!(name, [b'0'] | [b'1'..=b'9', ..]));
+    plain
+        .unwrap_or_else(|| Sha256::digest(name).iter().fold(0, |all, it| all << 8 | u64::from(*it)))
 }
 
 fn response(done: Done, headers: &HeaderMap) -> Result<Reply, Refusal> {
@@ -152,4 +157,22 @@ fn wrong_version(actual: u64) -> Reply {
         _ => format!("The key has version {actual}; nothing was done."),
     };
     Refusal::new(StatusCode::PRECONDITION_FAILED, "wrong-version", message).reply()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn each_spelling_of_a_number_is_another_client() {
+        let id = |name| {
+            let headers = [(&CLIENT, name), (&NUMBER, "1")]
+                .map(|(header, value)| (header.clone(), HeaderValue::from_static(value)));
+            caller(&headers.into_iter().collect()).expect("it is allowed").expect("a name").client
+        };
+        let names = ["7", "07", "007", "+7", "+07", "0", "00", "+0", "7a", "18446744073709551623"];
+        assert_eq!(BTreeSet::from(names.map(id)).len(), names.len());
+        assert_eq!(["0", "7", "18446744073709551615"].map(id), [0, 7, u64::MAX]);
+    }
 }
