@@ -1,6 +1,8 @@
 //! The beginning of a connection. Each side sends the version of the protocol, its id, and a random
 //! challenge. Then the side that dialled proves that it knows the secret, and the other side does
 //! the same. The secret itself is never sent, but nothing afterwards is encrypted or signed.
+//!
+//! A proof covers both ids and both challenges, so only the server for which it was made takes it.
 
 use crate::codec::invalid;
 use crate::random;
@@ -28,8 +30,13 @@ pub async fn in_time<T>(work: impl Future<Output = io::Result<T>>) -> io::Result
     tokio::time::timeout(PATIENCE, work).await?
 }
 
-/// Connects to an address, and returns the id of the server there.
-pub async fn connect(address: &str, id: NodeId, secret: &[u8]) -> io::Result<(TcpStream, NodeId)> {
+/// Connects to the server `peer` at an address, or to any that is there.
+pub async fn connect(
+    address: &str,
+    id: NodeId,
+    peer: Option<NodeId>,
+    secret: &[u8],
+) -> io::Result<TcpStream> {
     let mut stream = TcpStream::connect(address).await?;
     // If no process listens at the port, the system may choose the same port for this side, and
     // connect it to itself.
@@ -38,22 +45,27 @@ pub async fn connect(address: &str, id: NodeId, secret: &[u8]) -> io::Result<(Tc
     }
     // Each frame is written as a whole, so waiting for more data would only cost time.
     stream.set_nodelay(true)?;
-    let other = dial(&mut stream, id, secret).await?;
-    Ok((stream, other))
+    dial(&mut stream, id, peer, secret).await?;
+    Ok(stream)
 }
 
-/// The side that has opened the connection. Returns the id of the other side.
+/// The side that has opened the connection. Another server than `peer` gets no proof: a process at
+/// the address of a stopped server could pass it on.
 pub async fn dial(
     stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
     id: NodeId,
+    peer: Option<NodeId>,
     secret: &[u8],
-) -> io::Result<NodeId> {
+) -> io::Result<()> {
     let own = opening(id)?;
     stream.write_all(&own).await?;
     let theirs = read_opening(stream).await?;
+    let found = NodeId(u32::from_le_bytes([theirs[4], theirs[5], theirs[6], theirs[7]]));
+    if peer.is_some_and(|peer| peer != found) {
+        return Err(invalid(format!("{found} is there instead")));
+    }
     stream.write_all(&proof(secret, b"dial", &own, &theirs).finalize().into_bytes()).await?;
-    check(stream, proof(secret, b"answer", &own, &theirs)).await?;
-    Ok(NodeId(u32::from_le_bytes([theirs[4], theirs[5], theirs[6], theirs[7]])))
+    check(stream, proof(secret, b"answer", &own, &theirs)).await
 }
 
 /// The side that has accepted the connection.

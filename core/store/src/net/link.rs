@@ -4,7 +4,6 @@
 use super::frames::{self, Frames};
 use super::handshake::{connect, in_time};
 use super::local::Local;
-use crate::codec::invalid;
 use crate::identity::Card;
 use crate::inbox::Incoming;
 use crate::proposal::Proposal;
@@ -168,10 +167,7 @@ async fn open(
     peer: NodeId,
     address: &str,
 ) -> io::Result<Option<(Frames<OwnedReadHalf>, OwnedWriteHalf)>> {
-    let (stream, found) = connect(address, local.id, &local.secret).await?;
-    if found != peer {
-        return Err(invalid(format!("{found} is there instead")));
-    }
+    let stream = connect(address, local.id, Some(peer), &local.secret).await?;
     let (reader, mut writer) = stream.into_split();
     let mut reader = Frames::new(reader);
     frames::send(&mut writer, &Hello::Peer(Box::new(local.inbox.card().await?))).await?;

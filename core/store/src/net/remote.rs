@@ -17,8 +17,8 @@ pub struct Remote(Frames<TcpStream>);
 impl Remote {
     /// Connects to a server's `raft` address.
     pub async fn connect(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
-        let (mut stream, _) =
-            in_time(connect(address, NodeId(0), secret.unwrap_or_default())).await?;
+        let mut stream =
+            in_time(connect(address, NodeId(0), None, secret.unwrap_or_default())).await?;
         frames::send(&mut stream, &Hello::Client).await?;
         Ok(Self(Frames::new(stream)))
     }

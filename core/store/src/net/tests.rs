@@ -10,7 +10,7 @@ use kvraft_core::rng::Rng;
 use kvraft_core::types::{EntryId, LogIndex, NodeId, Term};
 use std::io;
 use std::sync::Arc;
-use tokio::io::{AsyncWriteExt, duplex};
+use tokio::io::{AsyncReadExt, AsyncWriteExt, copy_bidirectional, duplex};
 
 fn below(rng: &mut Rng, bound: usize) -> usize {
     usize::try_from(rng.below(bound as u64)).expect("below a length that fits")
@@ -114,11 +114,35 @@ async fn both_sides_must_have_the_same_secret() {
     for (one, other) in [("", ""), ("a", "a"), ("a", "b"), ("", "a"), ("a", "")] {
         let (mut here, mut there) = duplex(64);
         let (dialled, answered) = tokio::join!(
-            dial(&mut here, NodeId(1), one.as_bytes()),
+            dial(&mut here, NodeId(1), Some(NodeId(2)), one.as_bytes()),
             answer(&mut there, NodeId(2), other.as_bytes())
         );
-        assert_eq!(dialled.ok(), (one == other).then_some(NodeId(2)), "{one:?} and {other:?}");
+        assert_eq!(dialled.is_ok(), one == other, "{one:?} and {other:?}");
         assert_eq!(answered.is_ok(), one == other, "{one:?} and {other:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_proof_is_of_no_use_at_another_server() {
+    // What listens in place of S2 passes everything on to S3, and shows S3's id or that of S2.
+    for (shown, words) in [(3, "S3 is there instead"), (2, "the same secret")] {
+        let ((mut one, mut near), (mut far, mut three)) = (duplex(64), duplex(64));
+        let (dialled, answered, _) = tokio::join!(
+            async move { dial(&mut one, NodeId(1), Some(NodeId(2)), b"a").await },
+            async move { answer(&mut three, NodeId(3), b"a").await },
+            async move {
+                let mut opening = [0; 24];
+                near.read_exact(&mut opening).await?;
+                far.write_all(&opening).await?;
+                far.read_exact(&mut opening).await?;
+                opening[4] = shown;
+                near.write_all(&opening).await?;
+                copy_bidirectional(&mut near, &mut far).await
+            }
+        );
+        assert!(answered.is_err(), "S3 has taken the proof");
+        let error = dialled.expect_err("S2 is not there");
+        assert!(error.to_string().contains(words), "{error}");
     }
 }
 
