@@ -127,7 +127,8 @@ impl History {
             return;
         }
         self.applied = store.index;
-        if store.extent == Extent::All && self.clients == 0 {
+        // A read that is open has no client yet, and may return one of these values.
+        if store.extent == Extent::All && self.clients == 0 && self.open.is_empty() {
             self.unknown.extend(store.values.iter().map(|(key, _)| (key.clone(), false)));
         } else {
             self.doubt_all(out);
@@ -187,4 +188,23 @@ fn members(client: u64, operation: &Operation, time: u64) -> impl Display {
             text.iter().try_for_each(|text| write!(f, r#","{name}":{}"#, quoted(text)))
         })
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_open_read_of_a_value_that_no_call_wrote_accuses_nobody() {
+        let (mut history, mut out, at) = (History::default(), Lines::default(), (NodeId(1), 1));
+        let (verb, key) = ("get".into(), "x".into());
+        let get = Operation { verb, key, value: None, expected: None, is_too_long: false };
+        history.called(at, get, 1, &mut out);
+        let store = serde_json::from_str(r#"{"index":5,"values":[["x","1"]],"extent":"All"}"#);
+        history.store(&store.expect("it is a store"), &mut out);
+        let outcome = Outcome { index: 5, answer: r#"{"value":"1"}"#.into() };
+        history.replied(at, Some(outcome), 2, &mut out);
+        let (before, _) = out.text.split_once(r#""e":"call""#).expect("the read is written");
+        assert!(before.contains(r#""e":"unseen""#), "{}", out.text);
+    }
 }
