@@ -169,7 +169,9 @@ impl Driver {
         }
         if membership.is_voter(id) {
             let known = self.member(id).raft;
-            let is_done = known == new.raft && (old.is_some() || self.is_up(id));
+            // A replacement gets its vote in the very change that removes the old server.
+            let is_done =
+                known == new.raft && old.map_or(self.is_up(id), |old| !membership.contains(old));
             return is_done.then_some(None).ok_or_else(|| {
                 format!("{id} is already a member, at {known}; a new server needs a new id")
             });

@@ -72,9 +72,11 @@ async fn changes_that_would_do_harm_are_refused() {
         (Change::Add(Member::new(NodeId(4), "nowhere", "")), "is no address"),
         (Change::Add(cluster.member(3)), "S3 is already a member"),
         (Change::Replace { old: NodeId(3), new: cluster.member(3) }, "never used again"),
+        (Change::Replace { old: NodeId(3), new: cluster.member(2) }, "S2 is already a member"),
     ] {
         cluster.refuses(1, change, words).await;
     }
+    assert_eq!(voters(&cluster, 1).await, [1, 2, 3]);
 }
 
 #[tokio::test]
@@ -96,7 +98,10 @@ async fn a_server_that_lost_its_folder_is_refused_and_then_replaced() {
     let mut options = cluster.options(4, &[1, 3, 4]);
     options.folder = cluster.folder(2);
     cluster.start_with(options).expect("the folder is empty again");
-    cluster.change(3, Change::Replace { old: NodeId(2), new: cluster.member(4) }).await;
+    // The second time is a retry.
+    for asked in [3, 1] {
+        cluster.change(asked, Change::Replace { old: NodeId(2), new: cluster.member(4) }).await;
+    }
     cluster.agree().await;
     cluster.stop(1).await;
     assert_eq!(cluster.get(4, "x").await.as_deref(), Some("a"));
