@@ -5,6 +5,9 @@
 //! folder has another number, so the others refuse it: it has forgotten its votes and what it
 //! acknowledged. Two clusters with the same ids refuse each other in the same way, because any two
 //! majorities have an id in common.
+//!
+//! Two servers of one cluster may each have met another folder of a third. They go on together, and
+//! admit neither of those folders.
 
 use crate::codec::{from_bytes, to_bytes};
 use crate::disk::LOG;
@@ -23,6 +26,9 @@ use std::{fs, io};
 const MAGIC: [u8; 8] = *b"KVSELF-3";
 const FILE: &str = "identity";
 
+/// Stands for the number of a server that was seen with two folders.
+const DISPUTED: u64 = 0;
+
 /// What a folder knows besides the state of Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Identity {
@@ -35,6 +41,9 @@ pub struct Identity {
     pub listed: Vec<NodeId>,
     /// The number of each folder that it has heard of, including its own.
     pub folders: BTreeMap<NodeId, u64>,
+    /// Those that it had heard of before its first vote or entry. They tell two clusters apart even
+    /// if their servers met before either was founded.
+    pub first_folders: BTreeMap<NodeId, u64>,
 }
 
 /// What a server shows to its peers.
@@ -75,9 +84,7 @@ impl Card {
             let (theirs, ours) = (&other.cluster, &own.cluster);
             return Verdict::Refuse(format!("its cluster is named {theirs:?}, not {ours:?}"));
         }
-        let differs = |id: &NodeId| {
-            own.folders.get(id).zip(other.folders.get(id)).is_some_and(|(one, two)| one != two)
-        };
+        let differs = |id: &NodeId| disputes(&own.folders, &other.folders).any(|it| it == *id);
         if self.is_blank && differs(&own.id) {
             return Verdict::FolderLost;
         }
@@ -100,7 +107,14 @@ impl Card {
                 )),
             };
         }
-        if let Some(id) = own.folders.keys().find(|id| differs(id)) {
+        let have_met =
+            [own.id, other.id].iter().all(|id| own.folders.get(id) == other.folders.get(id));
+        let dispute = if have_met {
+            disputes(&own.first_folders, &other.first_folders).next()
+        } else {
+            disputes(&own.folders, &other.folders).next()
+        };
+        if let Some(id) = dispute {
             return Verdict::Refuse(format!(
                 "it belongs to another cluster, or {id} has lost its folder and needs a new id"
             ));
@@ -113,6 +127,14 @@ impl Card {
             Verdict::Admit
         }
     }
+}
+
+/// The servers for which two lists have different numbers.
+fn disputes(
+    one: &BTreeMap<NodeId, u64>,
+    two: &BTreeMap<NodeId, u64>,
+) -> impl Iterator<Item = NodeId> {
+    one.iter().filter_map(|(id, number)| (two.get(id)? != number).then_some(*id))
 }
 
 /// Whether a server with this disk has neither voted nor received an entry.
@@ -164,8 +186,28 @@ impl Identity {
             cluster: options.cluster.clone(),
             founders: listed.iter().map(founder).collect(),
             listed,
-            folders: [(options.id, random::number()?)].into(),
+            folders: [(options.id, random::number()?.max(DISPUTED + 1))].into(),
+            first_folders: BTreeMap::new(),
         })
+    }
+
+    /// Notes the folders that an admitted peer knows. `is_blank` is about this server.
+    pub fn learn(&mut self, peer: &Self, is_blank: bool) {
+        for (&id, &number) in &peer.folders {
+            let known = self.folders.entry(id).or_insert(number);
+            if *known != number {
+                *known = DISPUTED;
+            }
+        }
+        if is_blank {
+            self.first_folders.clone_from(&self.folders);
+            self.first_folders.retain(|_, number| *number != DISPUTED);
+        }
+    }
+
+    /// Whether this server was seen with two folders.
+    pub fn is_disputed(&self, id: NodeId) -> bool {
+        self.folders.get(&id) == Some(&DISPUTED)
     }
 
     fn check(&self, options: &Options, durable: &Durable<Proposal>) -> io::Result<()> {
@@ -212,4 +254,61 @@ impl Identity {
 /// Empties the folder of a blank server, so that a server with another id can have it.
 pub fn give_up(folder: &Path) {
     let _ = [FILE, LOG].into_iter().try_for_each(|name| fs::remove_file(folder.join(name)));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// One of three founders, with an empty folder.
+    fn blank(id: u32, folder: u64) -> Card {
+        let (id, members) = (NodeId(id), [1, 2, 3].map(NodeId).to_vec());
+        let identity = Identity {
+            id,
+            cluster: String::new(),
+            founders: members.iter().map(|&id| Member::new(id, "", "")).collect(),
+            listed: members.clone(),
+            folders: [(id, folder)].into(),
+            first_folders: BTreeMap::new(),
+        };
+        Card { identity, address: String::new(), is_blank: true, members, removed: Vec::new() }
+    }
+
+    fn meet(one: &mut Card, two: &mut Card) {
+        assert_eq!([one.judge(two), two.judge(one)], [Verdict::Admit, Verdict::Admit]);
+        one.identity.learn(&two.identity, one.is_blank);
+        two.identity.learn(&one.identity, two.is_blank);
+    }
+
+    fn found(one: &mut Card, two: &mut Card) {
+        meet(one, two);
+        (one.is_blank, two.is_blank) = (false, false);
+    }
+
+    fn refuses(one: &Card, two: &Card) -> bool {
+        matches!(one.judge(two), Verdict::Refuse(_))
+    }
+
+    #[test]
+    fn two_that_know_different_folders_of_a_third_admit_each_other_and_neither_folder() {
+        let (mut one, mut two) = (blank(1, 10), blank(2, 20));
+        let (mut lost, mut empty) = (blank(3, 30), blank(3, 31));
+        found(&mut one, &mut two);
+        meet(&mut one, &mut lost);
+        meet(&mut two, &mut empty);
+        meet(&mut one, &mut two);
+        for server in [&one, &two] {
+            assert!(refuses(server, &lost) && refuses(server, &empty));
+            assert_eq!(empty.judge(server), Verdict::FolderLost);
+        }
+    }
+
+    #[test]
+    fn two_clusters_stay_apart_even_if_their_servers_met_before() {
+        let (mut one, mut two) = (blank(1, 10), blank(2, 20));
+        meet(&mut one, &mut two);
+        found(&mut one, &mut blank(3, 30));
+        found(&mut two, &mut blank(3, 31));
+        assert!(refuses(&one, &two) && refuses(&two, &one));
+    }
 }

@@ -174,7 +174,9 @@ impl Driver {
             self.peers.complain(peer, refusal);
             return Ok(false);
         }
-        self.peers.identity.folders.extend(&card.identity.folders);
+        let Peers { identity, heard, is_blank, .. } = &mut self.peers;
+        identity.learn(&card.identity, *is_blank);
+        heard.retain(|&known, _| !identity.is_disputed(known));
         if self.peers.identity != before {
             self.peers.identity.save(&self.options.folder)?;
             let news = Frame::Card(Box::new(self.card()));

@@ -138,7 +138,19 @@ async fn an_empty_server_does_not_vote_for_one_that_has_never_met_it() {
         cluster.start(id, &[1, 2, 3]);
     }
     cluster.has_no_leader(3).await;
+    let heard = async || cluster.status(2).await.metrics.messages_received;
+    eventually(async || (heard().await > 0).then_some(()).ok_or("S3 has not asked S2")).await;
     assert!(cluster.status(2).await.last.index.0 == 0);
+    // S1 and S3 now know different folders of S2.
+    cluster.start(1, &[1, 2, 3]);
+    assert_eq!(cluster.get(3, "x").await.as_deref(), Some("ab"));
+    let stop = cluster.stopped(2).await;
+    assert!(matches!(&stop, Stop::Failed(why) if why.contains("a new id")), "{stop:?}");
+    cluster.start(4, &[1, 3, 4]);
+    cluster.change(3, Change::Replace { old: NodeId(2), new: cluster.member(4) }).await;
+    cluster.agree().await;
+    cluster.stop(1).await;
+    assert_eq!(cluster.get(4, "x").await.as_deref(), Some("ab"));
 }
 
 #[tokio::test]
