@@ -71,6 +71,24 @@ fn each_scenario_catches_its_bug() {
 }
 
 #[test]
+fn praise_holds_with_hindsight() {
+    let mut praised = 0;
+    for bug in [BugId::VoteTwice, BugId::IgnorePrevTerm, BugId::TruncateAlways] {
+        for scenario in Scenario::ALL {
+            let mut desk = stage(scenario.id, 0, witnesses(&[bug], 100));
+            if outcome(&desk).0 == Ending::AsThePaperSays {
+                let said = desk.run.review();
+                desk.run.examine();
+                assert!(said.violations.is_empty(), "{}, {bug:?}", scenario.id);
+                assert_eq!(desk.run.review(), said, "{}, {bug:?}", scenario.id);
+                praised += 1;
+            }
+        }
+    }
+    assert!(praised > 0);
+}
+
+#[test]
 fn a_finding_says_which_faults_by_hand_it_needs() {
     for (id, bugs, class) in [
         ("figure-7", BugId::IgnorePrevTerm, Class::Network),

@@ -108,6 +108,10 @@ impl Director {
                 break;
             }
             let (progress, orders) = self.play(run, has_service);
+            if matches!(progress, Progress::End(Ending::AsThePaperSays, _)) {
+                // Praise needs hindsight: a review alone may leave an objection for later.
+                run.examine();
+            }
             let asks_judges = progress != Progress::Wait || self.now >= self.reviewed + REVIEW;
             if asks_judges && self.has_gone_wrong(run) {
                 self.end(Ending::Finding, words::FOUND);
