@@ -127,8 +127,8 @@ impl Live {
     }
 
     /// Does a line of the action language at the present time. Recorded actions that were still to
-    /// come are dropped, and a scenario is no longer steered. What only the cluster can refuse, such
-    /// as the crash of a server that is down, is told by [`Live::actions`].
+    /// come are dropped, and once it is done, a scenario is no longer steered. What only the cluster
+    /// can refuse, such as the crash of a server that is down, is told by [`Live::actions`].
     pub fn act(&mut self, line: &str, run: &GrowingRun) -> Result {
         ensure(!self.has_ended, || LiveError::new(words::ENDED))?;
         ensure(self.done.len() + self.typed.len() < ACTIONS_MAX, || {
@@ -228,11 +228,7 @@ impl Live {
             let may_come =
                 |error: LiveError| error.is(words::NO_LEADER) || error.is(words::NO_SUCH_MESSAGE);
             let line = deed.line.clone();
-            let must_wait = !is_late && result.is_err_and(may_come);
-            if let Some(director) = &mut self.director {
-                director.leave();
-            }
-            if must_wait {
+            if !is_late && result.is_err_and(may_come) {
                 self.is_waiting = true;
                 return false;
             }
@@ -249,9 +245,6 @@ impl Live {
     }
 
     fn carry_out(&mut self, line: String, action: Result<Action>, scene: Scene<'_>) {
-        if let Some(director) = &mut self.director {
-            director.leave();
-        }
         let mut deed = Deed { at: self.now, line, leader: scene.leader(), message: None };
         let orders = action.and_then(|action| {
             deed.line = action.to_string();
@@ -260,9 +253,20 @@ impl Live {
             }
             self.orders_of(&action, scene)
         });
+        if orders.as_ref().is_ok_and(Vec::is_empty) {
+            self.take_over();
+        }
         let refusal = orders.as_ref().err().map(|error| error.statement.clone());
         self.done.push(Done { refusal, deed });
         self.queue.extend(orders.into_iter().flatten().map(|order| (order, Giver::Action)));
+    }
+
+    /// Ends a scenario, after an action that was done. A refused one is not saved, so it must change
+    /// nothing.
+    fn take_over(&mut self) {
+        if let Some(director) = &mut self.director {
+            director.leave();
+        }
     }
 
     /// The order that lets time pass; none at the goal.
@@ -296,6 +300,7 @@ impl Live {
                     self.goal = Goal::Until(answer.now);
                 }
             }
+            Giver::Action if refusal.is_none() => self.take_over(),
             Giver::Action => {
                 if let Some((done, refusal)) = self.done.last_mut().zip(refusal) {
                     done.refusal = Some(refusal.statement);

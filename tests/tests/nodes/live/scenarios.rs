@@ -152,3 +152,17 @@ fn a_scenario_is_the_same_at_any_speed_and_ends_when_a_person_acts() {
         Desk::new(Live::open(&branch.live.file(), 1).expect("it was saved"), Witnesses::default());
     assert!(again.run.text() == branch.run.text());
 }
+
+#[test]
+fn a_refused_action_does_not_end_a_scenario() {
+    let mut live = directed("figure-8", 1);
+    live.run_until(0);
+    let mut desk = Desk::new(live, Witnesses::default());
+    assert!(desk.refusal("restart 0").is_some());
+    desk.live.run_to_end();
+    desk.pump();
+    assert_eq!(outcome(&desk).0, Ending::AsThePaperSays);
+    let again =
+        Desk::new(Live::open(&desk.live.file(), 1).expect("it was saved"), Witnesses::default());
+    assert!(again.run.text() == desk.run.text());
+}
