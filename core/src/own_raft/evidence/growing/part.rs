@@ -124,7 +124,8 @@ impl Part {
         let mut lines = self.trace.recap();
         lines.extend(told.iter().map(ToString::to_string));
         let line = |number| file.lines.get(number).to_owned();
-        lines.extend(stage.calls().iter().filter(|it| it.ended.is_none()).map(|it| line(it.line)));
+        let open = stage.calls().iter().filter(|call| call.ended.is_none());
+        lines.extend(open.filter_map(|call| self.trace.calling(call)));
         for flight in stage.flights().filter(|flight| flight.held.is_some()) {
             let steps = BTreeSet::from([flight.request, flight.sent]);
             lines.extend(steps.into_iter().map(|at| line(run.records[at].line)));

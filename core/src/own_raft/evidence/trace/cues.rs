@@ -36,7 +36,7 @@ pub(super) fn read(
             op: line.text(&["op"])?,
             key: line.text(&["key"])?,
             value: line.get(&["value"]).map(|value| value.printed().into_owned()),
-            begun: time("call")?.or(time("t")?).unwrap_or(now),
+            begun: time("call")?.unwrap_or(now),
             ended: time("return")?.or((kind == "call").then_some(now)),
             answer: line.get(&["answer"]).map(answer),
             line: number,

@@ -1,10 +1,13 @@
 //! Reads the lines of one run as they arrive, and has its records ready after each.
 
 use super::Trace;
+use super::object::with_members;
 use super::recap::Recap;
+use crate::evidence::cue::SeenCall;
 use crate::evidence::error::ReadError;
 use crate::evidence::file::Evidence;
 use crate::evidence::run::TestRun;
+use serde_json::{Value, json};
 
 /// The trace of a run that may go on.
 #[derive(Debug, Default)]
@@ -96,6 +99,14 @@ impl GrowingTrace {
     /// The `source` lines, which also hold for the next run.
     pub fn sources(&self) -> Vec<String> {
         self.recap.definitions(self.file(), false)
+    }
+
+    /// The `calling` line of a call, with the time of its beginning.
+    pub fn calling(&self, call: &SeenCall) -> Option<String> {
+        let open = self.trace.open.as_ref()?;
+        let begun = open.header.in_unit(call.begun.saturating_add(open.origin.unwrap_or(0)));
+        let members = json!({ "call": begun.parse::<Value>().ok()? });
+        Some(with_members(self.file().lines.get(call.line), &members))
     }
 
     /// The first lines of a trace that goes on from here: what the later lines refer to, and the

@@ -63,6 +63,11 @@ impl Header {
         member.scaled(self.unit.unwrap_or(3))
     }
 
+    /// A time in microseconds as a number of the run's unit.
+    pub(super) fn in_unit(&self, micros: u64) -> String {
+        format!("{micros}e{}", -self.unit.unwrap_or(3))
+    }
+
     /// A server, which must be one of the run.
     pub(super) fn server(&mut self, member: Member<'_>) -> Result<NodeId, ReadError> {
         let count = self.servers.unwrap_or(SERVERS_MAX);
