@@ -12,12 +12,12 @@
 
 use cpu_time::ThreadTime;
 use kvraft_core::check::linearizability::{Ledger, Verdict, check};
-use kvraft_core::evidence;
+use kvraft_core::evidence::{self, GrowingRun};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use kvraft_core::sim::{Operation, Setup};
 use kvraft_core::tape::Tape;
-use kvraft_core::types::Tick;
+use kvraft_core::types::{NodeId, Tick};
 use stats_alloc::{INSTRUMENTED_SYSTEM, StatsAlloc};
 use std::alloc::System;
 use std::fmt::Write;
@@ -38,7 +38,7 @@ type Job = fn(u64) -> Measurement;
 type Measurement = Box<dyn FnMut() -> Cost>;
 
 /// What grows, the job, the smaller size, and the exponent of time that the job needs.
-const ROWS: [(&str, &str, u64, u8, Job); 12] = [
+const ROWS: [(&str, &str, u64, u8, Job); 15] = [
     ("servers", "a minute of calls", 3, 1, servers),
     ("recording, minutes", "run, keeping all entries", 3, 1, whole_run),
     ("recording, minutes", "run, as the page does", 15, 1, page_run),
@@ -51,6 +51,9 @@ const ROWS: [(&str, &str, u64, u8, Job); 12] = [
     ("keys", "judge each for the history view", 5000, 1, viewed),
     ("trace, entries", "read and judge one run", 1000, 1, |entries| trace(1, entries)),
     ("trace, runs", "read and judge", 50, 1, |runs| trace(runs, 20)),
+    ("growing run, lines", "5,000 more, with views and judges", 15_000, 0, |lines| more(lines, 1)),
+    ("growing run, lines", "the same as one piece", 15_000, 0, |lines| more(lines, 500)),
+    ("endless run, lines", "all, within a limit of 30,000", 60_000, 1, endless),
 ];
 
 fn main() {
@@ -202,7 +205,7 @@ fn trace(runs: u64, entries: u64) -> Measurement {
     let mut text = String::new();
     for _ in 0..runs {
         text += "{\"e\":\"run\",\"version\":1,\"test\":\"TestLong\",\"servers\":3,\"first\":0}\n";
-        (1..=entries).for_each(|index| replicate(&mut text, index));
+        (1..=entries).for_each(|index| replicate(&mut text, index, 0));
     }
     Box::new(move || {
         cost(|| {
@@ -214,12 +217,63 @@ fn trace(runs: u64, entries: u64) -> Measurement {
     })
 }
 
-fn replicate(text: &mut String, index: u64) {
+const LIVE: &str = r#"{"e":"run","live":true,"servers":3,"first":0,"messages":"all"}"#;
+
+/// The lines of one entry of a growing run.
+const ROUND: u64 = 12;
+
+/// The lines in which S0 replicates an entry, and applies the one before. Snapshots keep logs short.
+fn round(index: u64) -> String {
+    let mut text = if index == 1 { format!("{LIVE}\n") } else { String::new() };
+    replicate(&mut text, index, (index - 1) / 100 * 100);
+    let (applied, key) = (index - 1, index % 10);
+    text + &format!(r#"{{"e":"apply","s":0,"index":{applied},"text":"put k{key}={index}"}}"#) + "\n"
+}
+
+/// Adds a piece, and asks what a frame of the live screen asks.
+fn frame(run: &mut GrowingRun, piece: &str) {
+    let known = run.run().records.len();
+    run.push(piece).expect("a valid trace");
+    assert!(run.review().violations.is_empty());
+    let shown = run.run().records.len().saturating_sub(20);
+    black_box(run.seek(shown).1.flights().count());
+    black_box((run.store(NodeId(0)), run.happenings(known).count(), run.changes(shown).len()));
+}
+
+/// 5,000 lines after some others, in pieces of a number of entries.
+fn more(lines: u64, entries: usize) -> Measurement {
+    let before: String = (1..=lines / ROUND).map(round).collect();
+    let rounds: Vec<_> = (1..=5000 / ROUND).map(|index| round(lines / ROUND + index)).collect();
+    let pieces: Vec<_> = rounds.chunks(entries).map(<[_]>::concat).collect();
+    Box::new(move || {
+        let (start, mut run) = (heap(), GrowingRun::new());
+        frame(&mut run, &before);
+        let (time, _) = cost(|| pieces.iter().for_each(|piece| frame(&mut run, piece)));
+        (time, heap() - start)
+    })
+}
+
+fn endless(lines: u64) -> Measurement {
+    let pieces: Vec<_> = (1..=lines / ROUND).map(round).collect();
+    Box::new(move || {
+        cost(|| {
+            let mut run = GrowingRun::with_limit(30_000);
+            for piece in &pieces {
+                frame(&mut run, piece);
+            }
+            run
+        })
+    })
+}
+
+/// The log begins after `base`.
+fn replicate(text: &mut String, index: u64, base: u64) {
     let mut add = |event: &str, server: u64, rest: String| {
         writeln!(text, r#"{{"t":{index},"e":"{event}","s":{server},{rest}}}"#).expect("a string");
     };
     let (prev, term, log) = (index - 1, u64::from(index > 1), format!(r#"["1:{index}"]"#));
-    let state = format!(r#""term":1,"vote":0,"commit":{prev},"from":1,"keep":{prev},"log":{log}"#);
+    let list = format!(r#""from":{},"keep":{},"log":{log}"#, base + 1, prev - base);
+    let state = format!(r#""term":1,"vote":0,"commit":{prev},{list}"#);
     let args = format!(r#""Term":1,"PrevLogIndex":{prev},"PrevLogTerm":{term},"Entries":{log}"#);
     add("state", 0, format!(r#"{state},"role":"leader""#));
     for to in [1, 2] {

@@ -112,18 +112,24 @@ fn found_after(lines: &str) -> Vec<&'static str> {
     codes(&judged(&jsonl(&format!("{STARTED}{LED}{lines}"))))
 }
 
-#[test]
-fn each_mistake_is_found_and_its_innocent_twin_is_not() {
-    let mut wrong = Vec::new();
-    for (code, lines) in CASES {
+/// Each case as its code, its guilty trace and its innocent one.
+pub fn twins() -> impl Iterator<Item = (&'static str, [String; 2])> {
+    CASES.iter().map(|(code, lines)| {
         let [before, guilty, innocent, after] =
             lines.split(['<', '|', '>']).collect::<Vec<_>>()[..]
         else {
             panic!("{lines}")
         };
-        let [guilty, innocent] =
-            [guilty, innocent].map(|one| found_after(&format!("{before}{one}{after}")));
-        if !guilty.contains(code) || !innocent.is_empty() {
+        (*code, [guilty, innocent].map(|one| jsonl(&format!("{STARTED}{LED}{before}{one}{after}"))))
+    })
+}
+
+#[test]
+fn each_mistake_is_found_and_its_innocent_twin_is_not() {
+    let mut wrong = Vec::new();
+    for ((code, traces), (_, lines)) in twins().zip(CASES) {
+        let [guilty, innocent] = traces.map(|trace| codes(&judged(&trace)));
+        if !guilty.contains(&code) || !innocent.is_empty() {
             wrong.push(format!("{code}: {guilty:?} and {innocent:?} in {lines}"));
         }
     }

@@ -15,7 +15,7 @@ use serde_json::Value;
 use std::fmt::Write;
 
 /// Runs of a correct Raft with random faults. `KVRAFT_TRACES=1000` tries more seeds.
-fn random_runs() -> impl Iterator<Item = (u64, Traced)> {
+pub fn random_runs() -> impl Iterator<Item = (u64, Traced)> {
     let count = std::env::var("KVRAFT_TRACES").map_or(24, |count| count.parse().expect("a number"));
     (0..count).filter_map(|seed| {
         let mut nemesis = Nemesis::new(seed, BugSet::NONE);
@@ -24,7 +24,7 @@ fn random_runs() -> impl Iterator<Item = (u64, Traced)> {
     })
 }
 
-fn text(lines: &[Value]) -> String {
+pub fn text(lines: &[Value]) -> String {
     lines.iter().fold(String::new(), |mut text, line| {
         let _ = writeln!(text, "{line}");
         text
@@ -32,7 +32,7 @@ fn text(lines: &[Value]) -> String {
 }
 
 /// A trace without these kinds of lines, and with these members renamed to unknown ones.
-fn without(text: &str, names: &str) -> String {
+pub fn without(text: &str, names: &str) -> String {
     names
         .split_whitespace()
         .fold(text.to_owned(), |text, name| text.replace(&format!("\"{name}\""), "\"unknown\""))
