@@ -89,12 +89,12 @@ test('the page shows real servers, writes to their store, and sees a kill, a res
   cluster.signal(other, 'SIGSTOP');
   try {
     await expect(headline(page)).toContainText(new RegExp(`Silent: (S\\d, )*S${other}`));
-    await expect(server(page, other)).toHaveAttribute('data-status', 'up');
+    await expect(server(page, other)).toHaveAttribute('data-status', 'paused');
   } finally {
     cluster.signal(other, 'SIGCONT');
   }
-  await expect(headline(page)).not.toContainText('Silent');
-  await expect(screen.getByTestId('promises')).toContainText(/1[12] /);
+  await expect(server(page, other)).toHaveAttribute('data-status', 'up');
+  await expect(screen.getByTestId('promises')).toContainText(/All 1[12] promises hold/);
   await expect(screen.getByTestId('promises')).not.toHaveClass(/alarm/);
 
   await page.reload();

@@ -92,9 +92,9 @@ impl Run {
                 return lines;
             }
             match needed.and_then(|id| Some((id, self.sources.get_mut(&id)?))) {
-                Some((id, source)) => match time::timeout(PATIENCE, source.recv()).await {
-                    Ok(Some(records)) => self.merger.push(id, records),
-                    Ok(None) | Err(_) => self.merger.give_up(id),
+                Some((id, source)) => match receive(source).await {
+                    Some(records) => self.merger.push(id, records),
+                    None => self.merger.give_up(id),
                 },
                 None => time::sleep(INTERVAL).await,
             }
@@ -111,4 +111,14 @@ impl Run {
     pub(super) fn has_passed(&self, time: u64) -> bool {
         self.merger.is_quiet() || self.origin + self.merger.now() > time
     }
+}
+
+/// None if the server is silent. It waits twice, because this process may itself have stood still.
+async fn receive(source: &mut Receiver<Vec<Record>>) -> Option<Vec<Record>> {
+    for _ in 0..2 {
+        if let Ok(records) = time::timeout(PATIENCE / 2, source.recv()).await {
+            return records;
+        }
+    }
+    None
 }

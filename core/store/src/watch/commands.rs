@@ -1,7 +1,7 @@
 //! Entries, calls and stores, as records tell them. Long texts are cut, so that the size of a record
 //! does not depend on the size of a value.
 
-use super::record::{Entry, Extent, Operation, Outcome, Values};
+use super::record::{Contents, Entry, Extent, Operation, Outcome};
 use crate::call::Done;
 use crate::proposal::Proposal;
 use crate::watcher::View;
@@ -95,19 +95,19 @@ fn shortened(value: &str) -> String {
 }
 
 /// The keys of the store, or the first of them.
-pub(super) fn store(view: View<'_>) -> Values {
+pub(super) fn store(view: View<'_>) -> Contents {
     let all = view.stores.iter().flat_map(|store| store.iter()).take(KEYS_MAX + 1);
     let mut values: Vec<_> =
         all.map(|(key, value)| (key.to_string(), Some(shortened(value)))).collect();
     let extent = if values.len() > KEYS_MAX { Extent::Sample } else { Extent::All };
     values.truncate(KEYS_MAX);
-    Values { index: view.raft.last_applied().0, values, extent }
+    Contents { index: view.raft.last_applied().0, values, extent }
 }
 
 /// The present values of some keys.
-pub(super) fn changed(view: View<'_>, keys: &mut Vec<&str>) -> Values {
+pub(super) fn changed(view: View<'_>, keys: &mut Vec<&str>) -> Contents {
     keys.sort_unstable();
     keys.dedup();
     let values = keys.iter().map(|key| ((*key).to_owned(), view.get(key).map(shortened))).collect();
-    Values { index: view.raft.last_applied().0, values, extent: Extent::Changed }
+    Contents { index: view.raft.last_applied().0, values, extent: Extent::Changed }
 }

@@ -5,7 +5,7 @@
 //! returned. Where not even the entries are known, the trace says that there are other writers.
 
 use super::lines::{Lines, quoted};
-use super::record::{Extent, Operation, Outcome, Values};
+use super::record::{Contents, Extent, Operation, Outcome};
 use kvraft_core::hash::fingerprint;
 use kvraft_core::types::NodeId;
 use std::collections::btree_map::Entry;
@@ -122,7 +122,7 @@ impl History {
     }
 
     /// Takes in a store, which may be the result of entries that no server has told.
-    pub(super) fn store(&mut self, store: &Values, out: &mut Lines) {
+    pub(super) fn store(&mut self, store: &Contents, out: &mut Lines) {
         if store.index <= self.applied {
             return;
         }

@@ -1,7 +1,7 @@
 //! Writes records as the lines of a trace.
 
 use super::record::{
-    Entry, Extent, Fact, LogChange, Request, Response, Role, Rpc, Values, Variables, Way,
+    Contents, Entry, Extent, Fact, LogChange, Request, Response, Role, Rpc, Variables, Way,
 };
 use kvraft_core::types::NodeId;
 use serde_json::Value;
@@ -71,9 +71,9 @@ impl Lines {
                 self.of(server, "apply", format_args!(r#","index":{index},"snapshot":true"#));
             }
             Fact::Compacted(index) => {
-                self.of(server, "snapshot", format_args!(r#","index":{index}"#))
+                self.of(server, "snapshot", format_args!(r#","index":{index}"#));
             }
-            Fact::Store(Values { index, values, extent }) => {
+            Fact::Store(Contents { index, values, extent }) => {
                 let values = list(values.iter().map(|(key, value)| {
                     format!("{}:{}", quoted(key), value.as_deref().map_or(Value::Null, quoted))
                 }));

@@ -37,9 +37,14 @@ pub struct Merger {
 }
 
 #[derive(Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is learned by itself")]
 struct Source {
     records: VecDeque<Record>,
     is_silent: bool,
+    /// Whether the trace shows its silence as a pause.
+    is_paused: bool,
+    /// Whether it may run on another machine.
+    is_elsewhere: bool,
     /// Its life; none before it was seen, and while it is down.
     life: Option<u64>,
     is_down: bool,
@@ -96,8 +101,13 @@ impl Merger {
 
     /// No longer waits for a server, until it has caught up with the others.
     pub fn give_up(&mut self, server: NodeId) {
-        if !std::mem::replace(&mut self.source(server).is_silent, true) {
-            self.out.of(server, "say", format_args!(r#","text":"{server} has fallen silent.""#));
+        let source = self.source(server);
+        if !std::mem::replace(&mut source.is_silent, true) {
+            // The thread that tells the time also runs Raft. So on this machine, a server that is
+            // connected and silent does nothing; of any other, only the silence is known.
+            source.is_paused = source.life.is_some() && !source.is_in_gap && !source.is_elsewhere;
+            let event = if source.is_paused { "pause" } else { "say" };
+            self.out.of(server, event, format_args!(r#","text":"{server} has fallen silent.""#));
         }
     }
 
@@ -135,8 +145,10 @@ impl Merger {
         let time = time.saturating_sub(self.origin);
         self.out.time = self.out.time.max(time);
         if self.source(server).is_silent && self.out.time - time < CAUGHT_UP {
-            self.source(server).is_silent = false;
-            self.out.of(server, "say", format_args!(r#","text":"{server} is no longer silent.""#));
+            let source = self.source(server);
+            source.is_silent = false;
+            let event = if std::mem::take(&mut source.is_paused) { "resume" } else { "say" };
+            self.out.of(server, event, format_args!(r#","text":"{server} is no longer silent.""#));
         }
         match told {
             Told::Begin { life } => {
@@ -157,7 +169,10 @@ impl Merger {
             }
             Told::Broken => self.gap(server),
             Told::End | Told::Down => self.down(server),
-            Told::OtherClock => self.history.doubt_all(&mut self.out),
+            Told::OtherClock => {
+                self.source(server).is_elsewhere = true;
+                self.history.doubt_all(&mut self.out);
+            }
             Told::Fact(fact) => self.fact(server, &fact),
             Told::Message(print, way) => self.message(server, print, &way),
             Told::Called(ticket, operation) => {

@@ -65,7 +65,7 @@ pub enum Fact {
     Applied(u64, Entry, Option<Operation>),
     Restored(u64),
     Compacted(u64),
-    Store(Values),
+    Store(Contents),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,7 +106,7 @@ pub struct Entry {
 
 /// Keys of the store after an entry, with their values, shortened.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Values {
+pub struct Contents {
     pub index: u64,
     pub values: Vec<(String, Option<String>)>,
     pub extent: Extent,

@@ -7,6 +7,7 @@ use super::requests::{self, Head, Requests};
 use crate::call::{Call, Done, Trouble};
 use crate::proposal::Proposal;
 use crate::watcher::{View, Watcher};
+use kvraft_core::kv::Command;
 use kvraft_core::raft::{self, Effect, Envelope, Event, Input, Membership, Server, WriteId};
 use kvraft_core::types::{LogIndex, NodeId};
 use std::collections::VecDeque;
@@ -93,7 +94,7 @@ impl Watcher for Recorder {
     fn called(&mut self, ticket: u64, call: &Call) {
         if self.has_calls && self.shown.is_some() {
             self.record(|out, _| {
-                out.push(Told::Called(ticket, commands::operation(&call.command)))
+                out.push(Told::Called(ticket, commands::operation(&call.command)));
             });
         }
     }
@@ -290,7 +291,7 @@ fn applies(view: View<'_>, effects: &[Effect<Proposal>], has_calls: bool, out: &
     for effect in effects {
         if let Effect::Apply { id, payload } = effect {
             let (entry, write) = (commands::entry(id.term, payload), commands::write_in(payload));
-            keys.extend(write.filter(|_| !commands::is_plain(payload, &entry)).map(|it| it.key()));
+            keys.extend(write.filter(|_| !commands::is_plain(payload, &entry)).map(Command::key));
             let operation = write.filter(|_| has_calls).map(commands::operation);
             tell(Fact::Applied(id.index.0, entry, operation));
         } else if let Effect::Proposed(Ok(id)) = effect

@@ -63,7 +63,7 @@ fn only_the_page_of_the_link_may_watch_and_call() {
     let mut pages: Vec<_> = (0..4).map(|_| watch().1).collect();
     assert!(watch().0.contains(" 503 "));
     let mut see = |words: &str| {
-        assert!(pages[0].by_ref().lines().map_while(Result::ok).any(|it| it.contains(words)))
+        assert!(pages[0].by_ref().lines().map_while(Result::ok).any(|it| it.contains(words)));
     };
     see(r#""role":"leader""#);
     assert_eq!(call(put).json()["result"], "OK");
@@ -87,7 +87,7 @@ fn a_watcher_that_reads_nothing_holds_up_no_write_and_is_told_of_the_gap() {
         assert_eq!(lines.filter(|line| line.starts_with("HTTP/1.1 ")).take(READS).count(), READS);
     });
     assert_eq!(ask(port, "PUT /kv/x", &[], "1").status, 204);
-    let (mut bytes, mut has_gap, mut piece) = (Vec::new(), false, [0; 1 << 16]);
+    let (mut bytes, mut has_gap, mut piece) = (Vec::new(), false, vec![0; 1 << 16]);
     loop {
         let count = slow.read(&mut piece).expect("it goes on");
         assert_ne!(count, 0);

@@ -1,6 +1,7 @@
 //! Recorders and the merger under more faults than real processes have time for.
 
 use super::world::World;
+use crate::harness::Folder;
 use kvraft_core::check::Property;
 use kvraft_core::evidence::{self, GrowingRun, Review, Standing};
 use kvraft_core::raft::BugSet;
@@ -57,7 +58,11 @@ fn correct_servers_are_never_accused_whatever_is_missing() {
         let trace = trace(seed, BugSet::NONE);
         assert_in_order(&trace);
         let review = judged(&trace);
-        assert_eq!(findings(&review), [""; 0], "seed {seed}");
+        if let Some(found) = findings(&review).first() {
+            let folder = Folder::new("simulated");
+            folder.write("run.jsonl", &trace);
+            panic!("seed {seed}: {found}");
+        }
         let holding = review.promises.iter().filter(|it| matches!(it.1, Standing::Holds(_)));
         kept.extend(holding.map(|(property, _)| *property));
     }

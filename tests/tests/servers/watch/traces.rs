@@ -95,7 +95,7 @@ fn a_cluster_under_load_kills_snapshots_and_changes_is_one_clean_run() {
         folder.write("cluster.toml", folder.read("cluster.toml") + &new);
         expect(r#""e":"state","s":4"#, &mut || again.push(serve(4)));
         expect(r#""snapshot":true"#, &mut || {
-            drop(listed.client(&format!("members replace {other} 4")).ok())
+            drop(listed.client(&format!("members replace {other} 4")).ok());
         });
         expect(r#""role":"leader""#, &mut || drop(listed.client("transfer 4").ok()));
         expect(r#""e":"apply","s":4"#, &mut || drop(listed.client("put a 2").ok()));

@@ -103,17 +103,18 @@ impl World {
             if self.now == 0 || self.once_in(100) {
                 self.start(id);
             }
-        } else if self.once_in(2500) {
-            self.disconnect(id);
-            self.machine(id).life = None;
-        } else if self.once_in(3000) {
-            self.disconnect(id);
-        } else if self.once_in(5000) {
-            self.machine(id).frozen = until;
-        } else if self.once_in(2500) {
-            self.machine(id).isolated = until;
-        } else if self.once_in(3000) {
-            self.machine(id).unread = until;
+            return;
+        }
+        match self.rng.below(15_000) {
+            0..6 => {
+                self.disconnect(id);
+                self.machine(id).life = None;
+            }
+            6..11 => self.disconnect(id),
+            11..14 => self.machine(id).frozen = until,
+            14..20 => self.machine(id).isolated = until,
+            20..25 => self.machine(id).unread = until,
+            _ => {}
         }
     }
 
@@ -283,7 +284,9 @@ impl Life {
 fn store_of(snapshot: &[u8]) -> Store {
     let (mut store, pairs) = (Store::default(), serde_json::from_slice(snapshot));
     let pairs: Vec<(String, String)> = pairs.expect("it is a snapshot");
-    pairs.into_iter().for_each(|(key, value)| store.restore(&key.into(), value.into(), 1));
+    for (key, value) in pairs {
+        store.restore(&key.into(), value.into(), 1);
+    }
     store
 }
 
@@ -296,9 +299,9 @@ fn save(disk: &mut Durable<Proposal>, write: Write<Proposal>) {
         }
         Write::Snapshot(snapshot) => {
             if log.contains(snapshot.last) {
-                log.compact(snapshot.last)
+                log.compact(snapshot.last);
             } else {
-                log.reset(snapshot.last)
+                log.reset(snapshot.last);
             }
             disk.snapshot = Some(snapshot);
         }
