@@ -185,7 +185,7 @@ impl Driver {
         if let Some(leader) = leader {
             self.calls.leader = Some((leader, term));
             self.metrics.leader_changes += 1;
-            log::info!("{leader} is leader in term {}", term.0);
+            log::info!("{leader} leads in term {}", term.0);
         } else if now < self.calls.next_review {
             return Ok(());
         }

@@ -130,12 +130,13 @@ fn the_traces_of_single_servers_are_joined_and_show_a_disk_that_lies() {
     servers.kill(first);
     servers.client("put x 2").ok();
     start_traced(&mut servers, first);
-    all.clone().for_each(|id| wait_for_line(&servers, id, r#""text":"put x=2""#));
+    servers.client("put y 1").ok();
+    all.for_each(|id| wait_for_line(&servers, id, r#""text":"put y=1""#));
     assert_clean(&servers.folder, files, OF_RAFT);
 
     // A follower's folder is put back to an earlier moment, after a write that needed its copy.
-    let leader = servers.leader();
-    let (liar, third) = (leader % 3 + 1, (leader + 1) % 3 + 1);
+    // The leader runs through all restarts, which makes them one run.
+    let (liar, leader, third) = (first, first % 3 + 1, (first + 1) % 3 + 1);
     let [data, copy] = [liar.to_string(), "copy".into()].map(|it| servers.folder.0.join(it));
     servers.kill(liar);
     fs::create_dir(&copy).expect("it can be created");
@@ -143,18 +144,21 @@ fn the_traces_of_single_servers_are_joined_and_show_a_disk_that_lies() {
         fs::copy(file.path(), copy.join(file.file_name())).expect("it can be copied");
     }
     start_traced(&mut servers, liar);
+    servers.client(&format!("transfer {leader}")).ok();
     servers.kill(third);
     for value in [3, 4] {
         servers.client(&format!("put x {value}")).ok();
-        all.clone().filter(|id| *id != third).for_each(|id| {
+        for id in [liar, leader] {
             wait_for_line(&servers, id, &format!(r#""text":"put x={value}""#));
-        });
+        }
     }
-    all.for_each(|id| servers.kill(id));
+    servers.kill(liar);
     fs::remove_dir_all(&data).and_then(|()| fs::rename(copy, data)).expect("it can be replaced");
     start_traced(&mut servers, liar);
-    signal(servers.process(liar), "TERM");
-    assert_eq!(servers.end_of(liar).0, Some(0));
+    for id in [liar, leader] {
+        signal(servers.process(id), "TERM");
+        assert_eq!(servers.end_of(id).0, Some(0));
+    }
     let (code, run) = check(&servers.folder, files);
     assert!(code == 1 && run["promises"]["durable-promises"]["broken"].is_u64(), "{run}");
 }
@@ -166,7 +170,7 @@ fn the_log_of_the_servers_tells_check_their_leaders() {
     servers.client("put x 1").ok();
     let logs = || (1..=3).map(|id| servers.log(id)).collect::<String>();
     let term = servers.status(servers.leader())["term"].take();
-    wait_until("the new leader is logged", || logs().contains(&format!("leader in term {term}")));
+    wait_until("the new leader is logged", || logs().contains(&format!("leads in term {term}")));
     servers.folder.write("all.log", logs());
     let (code, run) = check(&servers.folder, "all.log");
     assert!(code == 0 && run["promises"]["election-safety"]["holds"].as_u64() >= Some(2), "{run}");
