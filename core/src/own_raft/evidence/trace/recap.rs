@@ -111,8 +111,8 @@ impl Recap {
                 continue;
             };
             if server.has_started {
-                let life = open.lives.number(id);
-                lines.push(json!({ "e": "start", "s": id.0, "life": life }).to_string());
+                let number = open.lives.number(id);
+                lines.push(json!({ "e": "start", "s": id.0, "life": number }).to_string());
             }
             let gap = || json!({ "e": "gap", "s": id.0 }).to_string();
             lines.extend(server.members.map(line));

@@ -77,9 +77,9 @@ fn of_file<'a>(file: &'a str, trace: &'a str) -> Vec<Strand<'a>> {
         let object = Object::parse(text).unwrap_or_default();
         let kind = object.text(&["e"]).unwrap_or_default();
         if kind == "run" {
-            let test = object.text(&["test"]).unwrap_or_default();
+            let name = object.text(&["test"]).unwrap_or_default();
             unit = unit_of(&object);
-            strands.push(Strand { header: Some(text), test, ..Strand::default() });
+            strands.push(Strand { header: Some(text), test: name, ..Strand::default() });
         } else if let Some(strand) = strands.last_mut()
             && !text.is_empty()
             && (!kind.is_empty() || !super::is_event(text))

@@ -31,15 +31,19 @@ pub(super) fn weave<'s, 'a>(strands: &'s [Strand<'a>]) -> Weave<'s, 'a> {
     legs.retain(|(id, _), _| !unclear.contains(id));
     // A clock that counts from its own start is set to the first date of the others.
     let first = strands.iter().filter_map(|strand| Some(strand.dates()?.0)).min().unwrap_or(0);
-    let lag = |strand: &Strand<'_>| if strand.dates().is_some() { 0 } else { first };
-    let mut lags: Vec<u64> = strands.iter().map(lag).collect();
+    let offset = |strand: &Strand<'_>| if strand.dates().is_some() { 0 } else { first };
+    let mut offsets: Vec<u64> = strands.iter().map(offset).collect();
     // The first pass learns by how much each clock lags, so that the second knows it from the start.
-    merge(strands, &legs, &mut lags);
-    Weave { order: merge(strands, &legs, &mut lags), unclear }
+    merge(strands, &legs, &mut offsets);
+    Weave { order: merge(strands, &legs, &mut offsets), unclear }
 }
 
-/// `lags` grow where a line has to wait for another strand.
-fn merge<'s, 'a>(strands: &'s [Strand<'a>], legs: &Legs, lags: &mut [u64]) -> Vec<Placed<'s, 'a>> {
+/// `offsets` grow where a line has to wait for another strand.
+fn merge<'s, 'a>(
+    strands: &'s [Strand<'a>],
+    legs: &Legs,
+    offsets: &mut [u64],
+) -> Vec<Placed<'s, 'a>> {
     let first_time = |strand: &Strand<'_>| strand.lines.iter().find_map(|line| line.time);
     let is_timed = strands.iter().any(|strand| first_time(strand).is_some());
     let mut clocks: Vec<u64> = strands.iter().map(|one| first_time(one).unwrap_or(0)).collect();
@@ -53,12 +57,12 @@ fn merge<'s, 'a>(strands: &'s [Strand<'a>], legs: &Legs, lags: &mut [u64]) -> Ve
             let waits =
                 before.is_some_and(|(_, (other, at))| *other != strand && next[*other] <= *at);
             let own = line.time.map_or(clocks[strand], |time| time.max(clocks[strand]));
-            Some((waits, own.saturating_add(lags[strand]), strand, own))
+            Some((waits, own.saturating_add(offsets[strand]), strand, own))
         });
         // If all wait, the files contradict each other, and the earliest goes first.
         let Some((_, time, strand, own)) = heads.min() else { return order };
         now = time.max(now);
-        lags[strand] = lags[strand].saturating_add(now - time);
+        offsets[strand] = offsets[strand].saturating_add(now - time);
         clocks[strand] = own;
         order.push((is_timed.then_some(now), strand, &strands[strand].lines[next[strand]]));
         next[strand] += 1;
