@@ -97,8 +97,8 @@ fn healthy(clocks: [u64; 3]) -> Vec<String> {
         vec![(11, "term=1 vote=2 role=candidate"), (25, "vote=0 role=follower"), (41, "log=[1]")],
     ];
     let file = |(server, life): (usize, &Vec<(u64, &str)>)| {
-        let lines: String = life.iter().map(|(time, rest)| state(server, *time, rest)).collect();
-        jsonl(&(begin(server) + &lines))
+        let states: String = life.iter().map(|(time, rest)| state(server, *time, rest)).collect();
+        jsonl(&(begin(server) + &states))
     };
     lives.iter().enumerate().map(file).collect()
 }
@@ -242,15 +242,15 @@ fn hashicorp(own: usize, deed: Deed) -> Vec<String> {
 
 /// A log for each server. Their clocks and zones differ.
 fn logs(system: System, is_json: bool, lives: [&[Deed]; 3]) -> Vec<String> {
-    let log = |(own, life): (usize, &&[Deed])| {
-        let lines = life.iter().flat_map(|deed| system(own, *deed)).enumerate();
+    let log = |(own, deeds): (usize, &&[Deed])| {
+        let texts = deeds.iter().flat_map(|deed| system(own, *deed)).enumerate();
         let line = |(at, text): (usize, String)| {
             let (hour, zone) = [("01", "Z"), ("09", "+0800"), ("00", "Z")][own];
             let time = format!("2026-03-01T{hour}:00:{at:02}.250{zone}");
             let object = json!({ "level": "info", "msg": text, "ts": time });
             if is_json { format!("{object}\n") } else { format!("{time} [INFO]  {text}\n") }
         };
-        lines.map(line).collect()
+        texts.map(line).collect()
     };
     lives.iter().enumerate().map(log).collect()
 }
@@ -312,7 +312,7 @@ fn one_member_of_etcd_tells_of_its_leaders() {
 #[test]
 fn a_vote_that_a_crash_has_undone_and_other_regions_accuse_nobody() {
     let mut files = logs(etcd, false, [&[Deed::Leads(3)], &[Deed::Votes(2, 0)], &[Deed::Leads(2)]]);
-    files[1] += &format!("newRaft {} [peers: [], term: 1, commit: 3]\n", HEX[1]);
+    files[1] += &["newRaft ", HEX[1], " [peers: [], term: 1, commit: 3]\n"].concat();
     files[1] += &etcd(1, Deed::Votes(2, 2))[0];
     assert_eq!(broken(&files), []);
     let region = |id| format!("[\"became leader at term 6\"] [raft_id={id}] [region_id={id}]");

@@ -31,6 +31,7 @@ use std::process::ExitCode;
 /// Exits with 0 if all solve the challenge, else 2 if one breaks its rules, 1 if one does not reach
 /// the goals.
 #[derive(clap::Args)]
+#[expect(clippy::struct_excessive_bools, reason = "they are flags")]
 pub struct Arguments {
     /// The histories, traces or logs, also packed with gzip; `-` is standard input.
     #[arg(required = true, value_name = "FILE")]

@@ -30,6 +30,7 @@ impl Evidence {
         if !told.is_empty() {
             return told.clone();
         }
+        #[expect(clippy::wildcard_enum_match_arm, reason = "others may write the rest")]
         let speaker = |what: &What| match what {
             What::Shown { server, .. }
             | What::Role { server, .. }

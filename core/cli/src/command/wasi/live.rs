@@ -132,7 +132,11 @@ fn setup_of(order: &str, limits: Limits) -> Result<Setup, &'static str> {
         Value::String(name) if name == "Hunt" => HUNT,
         Value::String(name) if is_name(name) => name,
         Value::Null => HUNT,
-        _ => return Err("no-such-run"),
+        Value::Bool(_)
+        | Value::Number(_)
+        | Value::String(_)
+        | Value::Array(_)
+        | Value::Object(_) => return Err("no-such-run"),
     };
     let off = only.map(|faults| format!("!{}", faults.join(","))).unwrap_or_default();
     let mut environment = vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")];

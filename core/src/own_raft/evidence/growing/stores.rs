@@ -89,7 +89,9 @@ impl Stores {
                 self.skip_to(*index, *is_whole);
             }
             self.told_at = self.told_at.into_iter().chain(is_whole.then_some(*index)).min();
-            values.iter().for_each(|(key, value)| self.set(key, *index, value.clone()));
+            for (key, value) in values {
+                self.set(key, *index, value.clone());
+            }
         }
     }
 

@@ -370,7 +370,7 @@ impl OpenRun {
     pub(super) fn close(self, entries: &mut Entries, is_open: bool) -> TestRun {
         let ((first, servers), origin) = (self.header.cluster(), self.origin(entries, is_open));
         let history = self.calls.history(self.origin.unwrap_or(0));
-        let mut run = TestRun { first, servers, history, ..self.run };
+        let mut run = TestRun { servers, first, history, ..self.run };
         if self.origin.is_none() {
             run.clock = Clock::Lines;
             run.records.iter_mut().zip(0..).for_each(|(record, at)| record.time = at * 1000);

@@ -23,10 +23,18 @@ impl Habits {
         let is_open = origin.is_open;
         self.indexes.is_partial = is_open || origin.is_joined;
         self.roles.name_all(records);
-        records.iter().for_each(|record| self.indexes.learn(record, entries));
-        records.iter_mut().for_each(|record| self.indexes.place(record, entries));
-        records.iter().for_each(|record| self.tails.learn(record, entries));
-        records.iter_mut().for_each(|record| self.tails.cut(record, entries, is_open));
+        for record in &*records {
+            self.indexes.learn(record, entries);
+        }
+        for record in &mut *records {
+            self.indexes.place(record, entries);
+        }
+        for record in &*records {
+            self.tails.learn(record, entries);
+        }
+        for record in &mut *records {
+            self.tails.cut(record, entries, is_open);
+        }
     }
 
     /// Settles the last of these records. Returns whether that has changed earlier ones.

@@ -35,7 +35,7 @@ struct List {
 pub(super) struct Indexes {
     lists: SortedMap<NodeId, List>,
     /// The index of each entry with a command; none for one that occurs at several.
-    indexes: BTreeMap<EntryNumber, Option<i64>>,
+    of_entries: BTreeMap<EntryNumber, Option<i64>>,
     /// Whether messages tell the indexes of entries. Otherwise the lists tell each other.
     pub(super) has_messages: bool,
     /// The distance from `base` to the first item: before the first snapshot, and after it.
@@ -54,7 +54,9 @@ impl Indexes {
     pub(super) fn knowing(offsets: [Option<i64>; 2]) -> Self {
         let mut new = Self::default();
         for (tally, offset) in new.offsets.iter_mut().zip(offsets) {
-            offset.into_iter().for_each(|offset| tally.add(offset));
+            if let Some(offset) = offset {
+                tally.add(offset);
+            }
         }
         new
     }
@@ -101,7 +103,7 @@ impl Indexes {
         let mut has_command = false;
         for (entry, index) in list.iter().zip(from..) {
             if entries.get(*entry).has_command() {
-                let known = self.indexes.entry(*entry).or_insert(Some(index));
+                let known = self.of_entries.entry(*entry).or_insert(Some(index));
                 *known = known.filter(|known| *known == index);
                 has_command = true;
             }
@@ -113,7 +115,7 @@ impl Indexes {
     fn anchor(&self, items: &[EntryNumber]) -> Option<i64> {
         // A placeholder may keep the command of any entry.
         let first = items.iter().zip(0..).skip(usize::from(self.uses_placeholder)).take(ANCHORS);
-        let mut found = first.filter_map(|(item, at)| Some((*self.indexes.get(item)?)? - at));
+        let mut found = first.filter_map(|(item, at)| Some((*self.of_entries.get(item)?)? - at));
         found.next().filter(|from| found.all(|other| other == *from))
     }
 

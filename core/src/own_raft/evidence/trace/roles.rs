@@ -43,7 +43,9 @@ impl Roles {
 
     /// Replaces the numbered roles of a run by named ones.
     pub(super) fn name_all(&mut self, records: &mut [Record]) {
-        records.iter().for_each(|record| self.learn(record));
+        for record in &*records {
+            self.learn(record);
+        }
         self.known = self.meaning();
         for record in records {
             if let Some(number) = number_of(record) {

@@ -13,6 +13,7 @@ pub(super) enum Leg {
     Returned,
 }
 
+#[derive(Clone, Copy)]
 pub(super) struct Line<'a> {
     pub(super) file: &'a str,
     pub(super) number: u32,
@@ -110,7 +111,9 @@ pub(super) fn runs<'a>(traces: &[(&'a str, &'a str)]) -> Vec<Vec<Strand<'a>>> {
         (strand.test.clone(), strand.servers, (strand.servers == 0).then(|| strand.lines[0].file))
     };
     let mut counts = BTreeMap::<_, usize>::new();
-    all.iter().for_each(|strand| *counts.entry(key(strand)).or_default() += 1);
+    for strand in &all {
+        *counts.entry(key(strand)).or_default() += 1;
+    }
     let lasting = all.iter().filter(|strand| counts[&key(strand)] == 1 && strand.test.is_empty());
     let end = lasting.filter_map(|strand| Some(strand.dates()?.1)).max();
     // Each beginning of a strand, with the latest end of those that have begun by then.
