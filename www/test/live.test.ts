@@ -1,11 +1,20 @@
-import { expect, test } from 'vitest';
+import { readFileSync } from 'node:fs';
+
+import { expect, test, vi } from 'vitest';
 
 import type { HappeningView } from '../src/engine/evidence.ts';
+import { loadLiveTools, type LiveNodes } from '../src/engine/live-tools.ts';
 import { spelled } from '../src/own-raft/line-text.ts';
 import type { Feed } from '../src/own-raft/live/feed.ts';
 import { Player } from '../src/own-raft/live/player.ts';
+import { ProgramFeed } from '../src/own-raft/live/program-feed.ts';
+import { FRESH } from '../src/own-raft/live/start.ts';
 import { Turns } from '../src/own-raft/live/turns.ts';
+import { openCluster } from '../src/own-raft/sandbox/cluster.ts';
+import { speechIn } from '../src/own-raft/speech.ts';
 import { wordsIn } from '../src/simulation/values.ts';
+
+vi.mock('../src/own-raft/sandbox/cluster.ts', () => ({ openCluster: vi.fn<typeof openCluster>() }));
 
 /** A feed with a record in each ms, whose orders are answered by hand. */
 function played(isSteered = true) {
@@ -89,4 +98,50 @@ test.each([
   ['get x', ['get', 'x']],
 ])('the command %s has its key and its value', (text, words) => {
   expect(wordsIn(spelled(text))).toEqual(words);
+});
+
+const ENGLISH = speechIn('en');
+const TOOLS = new WebAssembly.Module(
+  readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)),
+);
+const { default: Raft } = (await import(new URL('../../tests/programs/raft.mjs', import.meta.url).href)) as {
+  default: new (init: object) => { step(input: object): object };
+};
+
+/** The feed of a whole Raft, without a sandbox. `instead` may give another output for an input. */
+async function feedOf(start = FRESH, instead?: (input: { timer?: unknown }) => object | undefined) {
+  const tools = await loadLiveTools(TOOLS);
+  const servers: InstanceType<typeof Raft>[] = [];
+  const exchange = (server: number, line: string): string => {
+    const input = JSON.parse(line) as { line: number; init?: object; timer?: unknown };
+    if (input.init !== undefined) servers[server] = new Raft(input.init);
+    return JSON.stringify({ line: input.line, ...(instead?.(input) ?? servers[server]?.step(input)) });
+  };
+  let nodes: LiveNodes | undefined;
+  const order = (text: string): Promise<string> => {
+    if (nodes === undefined || text.includes('"do":"begin"')) nodes = new tools.LiveNodes();
+    return Promise.resolve(nodes.order(text, exchange));
+  };
+  vi.mocked(openCluster).mockResolvedValue({ order, trouble: undefined, close: () => undefined });
+  const feed = new ProgramFeed({ name: 'raft.mjs', bytes: new Uint8Array() }, start);
+  await feed.ready;
+  return feed;
+}
+
+/** A feed in which the reader has put a value. */
+async function feedWithAction() {
+  const feed = await feedOf();
+  await feed.skipTo(1000);
+  await feed.act(['put x 1']);
+  await feed.skipTo(1100);
+  return feed;
+}
+
+test('saved actions are judged with hindsight before the page says that no promise is broken', async () => {
+  const first = await feedWithAction();
+  const examine = vi.spyOn(Object.getPrototypeOf(first.recording?.growing) as { examine(): unknown }, 'examine');
+  const feed = await feedOf(first.again);
+  expect(feed.remark?.(ENGLISH)).toMatch(/^1 action was played.*No promise is broken/);
+  expect(examine.mock.contexts).toEqual([feed.recording?.growing]);
+  examine.mockRestore();
 });

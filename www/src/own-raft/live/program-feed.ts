@@ -128,6 +128,8 @@ export class ProgramFeed implements Feed, Steering {
       const track = await this.#replay(live, start.kind === 'found' ? start.time : live.view().end, {
         stopsIfBroken: start.kind === 'saved',
       });
+      // The remark may say that no promise is broken, which needs hindsight.
+      if (start.kind === 'saved' && track?.view.ended === false) track.run.examine();
       this.remark = track && remarkOn(start, track.view, track.isBroken);
     });
   }
