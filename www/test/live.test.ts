@@ -145,3 +145,11 @@ test('saved actions are judged with hindsight before the page says that no promi
   expect(examine.mock.contexts).toEqual([feed.recording?.growing]);
   examine.mockRestore();
 });
+
+test('actions that do not fit one build are kept for the next, until the reader acts', async () => {
+  const leaderless = await feedOf((await feedWithAction()).again, ({ timer }) => (timer ? {} : undefined));
+  expect(leaderless.remark?.(ENGLISH)).toContain('1 did not fit');
+  expect((await feedOf(leaderless.again)).actions.map(({ line }) => line)).toEqual([expect.stringContaining('put x')]);
+  await leaderless.act(['crash 1']);
+  expect((await feedOf(leaderless.again)).actions.map(({ line }) => line)).toEqual(['crash 1']);
+});

@@ -49,6 +49,8 @@ export class ProgramFeed implements Feed, Steering {
   #queue: Promise<unknown> = Promise.resolve();
   #waiting = 0;
   #starts = 0;
+  /** Whether the reader has done or undone an action since the start. */
+  #hasActed = false;
   /** The number of lines of each action with several, by its time and its last line. */
   readonly #sizes = new Map<string, number>();
 
@@ -79,6 +81,9 @@ export class ProgramFeed implements Feed, Steering {
   get again(): Start {
     const [track, { start }] = [this.#track, this];
     if (track === undefined || this.scenario !== undefined) return start;
+    // The file lacks the actions that did not fit this build, and they may fit the next.
+    const hasMisfits = track.view.actions.some(({ refused }) => refused !== undefined);
+    if (start.kind === 'saved' && hasMisfits && !this.#hasActed) return start;
     const isPlain = start.kind === 'fresh' && track.view.actions.length === 0 && !track.isBroken;
     return isPlain ? start : { kind: 'saved', text: track.live.file() };
   }
@@ -124,7 +129,7 @@ export class ProgramFeed implements Feed, Steering {
       this.#cluster = cluster;
       if (mine !== this.#starts) return;
       const live = driverOf(start, tools.Live, this.module);
-      [this.start, this.#failure] = [start, undefined];
+      [this.start, this.#failure, this.#hasActed] = [start, undefined, false];
       const track = await this.#replay(live, start.kind === 'found' ? start.time : live.view().end, {
         stopsIfBroken: start.kind === 'saved',
       });
@@ -175,7 +180,7 @@ export class ProgramFeed implements Feed, Steering {
         await track.pump();
         const { refused, line: understood = line } = track.view.actions.at(-1) ?? {};
         if (refused !== undefined) throw new LabError(refused, refused.text);
-        this.remark = undefined;
+        [this.remark, this.#hasActed] = [undefined, true];
         done.push(understood);
       }
       if (done.length > 1) this.#sizes.set(`${this.end} ${done.at(-1)}`, done.length);
@@ -195,6 +200,7 @@ export class ProgramFeed implements Feed, Steering {
         live = shorter;
       }
       await this.#replay(live, last.at, { origin: this.branch });
+      this.#hasActed = true;
       return { line: last.line, time: last.at };
     });
   }
