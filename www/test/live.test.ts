@@ -153,3 +153,12 @@ test('actions that do not fit one build are kept for the next, until the reader 
   await leaderless.act(['crash 1']);
   expect((await feedOf(leaderless.again)).actions.map(({ line }) => line)).toEqual(['crash 1']);
 });
+
+test.each([
+  ['a full network', { send: Array.from({ length: 20_001 }, () => ({ to: 0, message: {} })) }, true, 'reached a limit'],
+  ['a wrong output', { send: 'all' }, false, 'The finding shows where'],
+])('the end of a run by %s is told as what it is', async (_, output, isGivenUp, text) => {
+  const feed = await feedOf(FRESH, ({ timer }) => (timer ? output : undefined));
+  await feed.skipTo(1000);
+  expect([feed.isGivenUp, feed.trouble?.(ENGLISH)]).toEqual([isGivenUp, expect.stringContaining(text)]);
+});

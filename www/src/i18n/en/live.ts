@@ -10,6 +10,7 @@ export const live = {
   'live.cannot.servers': 'Your servers cannot be watched.',
   'live.stopped': 'Your code has stopped.',
   'live.ended': 'It has panicked, exited or hung. The finding shows where.',
+  'live.limit': 'The run has reached a limit of the lab. That is no finding. The end of its trace says which limit.',
   'live.broken': 'A promise is broken: {promise}.',
   'live.replay': 'Your code is running up to that moment.',
   'live.replay.more': 'It runs from the start, with the same seed and the same actions.',

@@ -11,6 +11,7 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'live.cannot.servers': '无法观察你的服务器。',
   'live.stopped': '你的代码已停止。',
   'live.ended': '它发生了 panic、退出或卡死。查看发现，可以知道出在哪里。',
+  'live.limit': '这次运行达到了实验室的一项限制。这不算发现。轨迹的末尾写明了是哪一项。',
   'live.broken': '一项保证被违反：{promise}。',
   'live.replay': '你的代码正在运行到那个时刻。',
   'live.replay.more': '它用相同的种子和相同的操作从头运行。',

@@ -29,6 +29,8 @@ export interface Steering {
   readonly isBusy: boolean;
   /** The finished share of a replay, 0 to 1; undefined if there is none. */
   readonly progress: number | undefined;
+  /** Whether the run has ended at a limit of the lab, which is no finding. */
+  readonly isGivenUp: boolean;
   readonly branches: readonly Branch[];
   readonly branch: number;
   switchTo(branch: number): Promise<void>;

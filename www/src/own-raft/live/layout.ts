@@ -86,7 +86,7 @@ export function liveLayout(screen: LiveScreen): TemplateResult {
 function exitButtons({ exits, said, feed, viewer, speech, shown }: LiveScreen): TemplateResult {
   const say = sayLive(speech);
   const hasFinding =
-    said.isAlarm === true || (viewer !== undefined && feed.steering !== undefined && feed.trouble !== undefined);
+    said.isAlarm === true || (viewer !== undefined && feed.steering?.isGivenUp === false && feed.trouble !== undefined);
   const button = (name: 'finding' | 'tests' | 'hunt', isPrimary: boolean): unknown =>
     exits[name] &&
     html`<button class=${isPrimary ? 'exit primary' : 'exit'} data-testid="live-${name}" @click=${exits[name]}>${say(`live.exit.${name}`)}</button>`;

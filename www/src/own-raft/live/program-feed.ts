@@ -105,7 +105,11 @@ export class ProgramFeed implements Feed, Steering {
     const [why, track] = [this.refusal ?? this.#cluster?.trouble, this.#track];
     if (why !== undefined) return ({ language }) => explain(why, this.program.name, language);
     if (track?.error !== undefined) return ({ error }) => error(toLabError(track.error));
-    return this.#failure ?? (track?.view.ended === true ? (speech) => sayLive(speech)('live.ended') : undefined);
+    if (this.#failure !== undefined || track?.view.ended !== true) return this.#failure;
+    return (speech) => sayLive(speech)(track.isGivenUp ? 'live.limit' : 'live.ended');
+  }
+  get isGivenUp(): boolean {
+    return this.#cluster?.trouble === undefined && this.#track?.isGivenUp === true;
   }
 
   allows(line: string): boolean {

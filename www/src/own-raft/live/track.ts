@@ -13,6 +13,8 @@ export class Track {
   view: LiveView;
   /** The first error in a line of the trace. That line is left out. */
   error: unknown;
+  /** Whether the run has ended with neither a failure nor a finding, as it does at a limit. */
+  isGivenUp = false;
   readonly #cluster: Cluster;
 
   /** The driver's first order begins the cluster again, so no other track can go on after it. */
@@ -26,9 +28,12 @@ export class Track {
   async pump(): Promise<void> {
     const { live, run } = this;
     let hasCalls = false;
+    /** The last record before the last answer. */
+    let before: number | undefined;
     for (let order = live.next(run); order !== undefined; order = live.next(run)) {
       const lines = live.answer(await this.#cluster.order(order));
       hasCalls ||= /"e":"call/.test(lines);
+      before = this.recording.last;
       try {
         run.push(lines);
       } catch (error) {
@@ -37,6 +42,10 @@ export class Track {
       this.recording.follow();
     }
     this.view = live.view();
+    if (this.view.ended && before !== undefined) {
+      const hasFinding = run.happenings(before).some(({ kind }) => kind === 'found' || kind === 'stalled');
+      this.isGivenUp = !hasFinding && run.test().passed !== false;
+    }
     // The calls of a service are read at the end of the run, which takes the core's picture away from the screen's moment.
     if (hasCalls || !this.view.service) this.calls.follow(run, this.view.service);
   }
