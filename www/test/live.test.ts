@@ -162,3 +162,13 @@ test.each([
   await feed.skipTo(1000);
   expect([feed.isGivenUp, feed.trouble?.(ENGLISH)]).toEqual([isGivenUp, expect.stringContaining(text)]);
 });
+
+test('each line that the core reads makes a branch in the past, and no other does', async () => {
+  const feed = await feedWithAction();
+  await expect(feed.act(['crash banana'], 500)).rejects.toThrow('banana');
+  expect([feed.branches.length, feed.end]).toEqual([1, 1100]);
+  await feed.act(['> crash 1'], 500);
+  await feed.act(['ｃｒａｓｈ ２'], 400);
+  expect(feed.branches).toHaveLength(3);
+  expect(feed.actions).toMatchObject([{ at: 400, line: 'crash 2' }]);
+});

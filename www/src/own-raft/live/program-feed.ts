@@ -173,8 +173,14 @@ export class ProgramFeed implements Feed, Steering {
     const seen = this.#track;
     return this.#inTurn(async () => {
       let track = this.#track;
-      // A line that is refused anyway needs no replay.
-      if (past !== undefined && track !== undefined && track === seen && lines.every((line) => this.allows(line))) {
+      if (past !== undefined && track !== undefined && track === seen) {
+        // A line that cannot be read needs no replay. A driver that has not begun only reads it.
+        const reader = track.live.branch(past);
+        try {
+          for (const line of lines) reader.act(line, track.run);
+        } finally {
+          reader.free();
+        }
         track = await this.#replay(track.live.branch(past), past, { origin: this.branch });
       }
       const done: string[] = [];
