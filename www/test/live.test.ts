@@ -172,3 +172,13 @@ test('each line that the core reads makes a branch in the past, and no other doe
   expect(feed.branches).toHaveLength(3);
   expect(feed.actions).toMatchObject([{ at: 400, line: 'crash 2' }]);
 });
+
+test('a branch runs on after a start that has failed', async () => {
+  const feed = await feedWithAction();
+  await feed.begin({ kind: 'saved', text: '{"live":1' });
+  expect(feed.trouble).toBeDefined();
+  await feed.act(['crash 1'], 500);
+  feed.reach(600, false);
+  await feed.settled();
+  expect([feed.trouble, feed.end]).toEqual([undefined, 600]);
+});

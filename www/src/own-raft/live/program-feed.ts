@@ -133,7 +133,7 @@ export class ProgramFeed implements Feed, Steering {
       this.#cluster = cluster;
       if (mine !== this.#starts) return;
       const live = driverOf(start, tools.Live, this.module);
-      [this.start, this.#failure, this.#hasActed] = [start, undefined, false];
+      [this.start, this.#hasActed] = [start, false];
       const track = await this.#replay(live, start.kind === 'found' ? start.time : live.view().end, {
         stopsIfBroken: start.kind === 'saved',
       });
@@ -280,7 +280,7 @@ export class ProgramFeed implements Feed, Steering {
     for (const old of this.#branches) if (!kept.some((each) => each.live === old.live)) old.live.free();
     this.#track?.free();
     [this.#track, this.#branches, this.branch] = [track, kept, id];
-    this.progress = this.remark = undefined;
+    this.progress = this.remark = this.#failure = undefined;
   }
 
   /** For work whose error is no answer to an action. */
