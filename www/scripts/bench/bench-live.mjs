@@ -11,6 +11,8 @@ import { chromium, firefox } from '@playwright/test';
 import { CHROMIUM_ARGS, findChromium, findFirefox } from '../browser.mjs';
 import { say, www } from '../run.mjs';
 
+/** @typedef {import('../../src/own-raft/live/screen.ts').KvraftLive} KvraftLive */
+
 /** The seconds between two actions. */
 const EVERY = 2;
 /** With them the run has elections, restarts and a growing log all the time. */
@@ -22,27 +24,36 @@ const { values, positionals } = parseArgs({
 });
 const [file] = positionals;
 if (file === undefined) throw new Error('Name a module or a node: bench-live.mjs raft.test.wasm');
+const seconds = Number(values.seconds);
+if (!(0 < seconds)) throw new Error('--seconds needs a number above 0.');
+if (!['chromium', 'firefox'].includes(values.browser)) throw new Error('--browser is chromium or firefox.');
+const executablePath = values.browser === 'firefox' ? findFirefox() : findChromium();
+if (executablePath === undefined) throw new Error(`Install ${values.browser}: it was not found.`);
 
-const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), '--port=0']);
+const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), '--port=0'], {
+  stdio: ['ignore', 'pipe', 'inherit'],
+});
 const site = String(await once(server.stdout, 'data')).trim();
 let browser;
 try {
   browser = await (values.browser === 'firefox'
-    ? firefox.launch({ channel: 'moz-firefox', executablePath: findFirefox() })
-    : chromium.launch({ executablePath: findChromium(), args: [...CHROMIUM_ARGS, '--disable-gpu'] }));
+    ? firefox.launch({ channel: 'moz-firefox', executablePath })
+    : chromium.launch({ executablePath, args: [...CHROMIUM_ARGS, '--disable-gpu'] }));
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(`${site}?lang=en#own-raft`);
   const input = page.getByTestId('own-file');
   await input.evaluate(awaitLeader);
   await input.setInputFiles(file);
   say(`| ${basename(file)} in ${values.browser} | |`);
-  say(`| first leader after the drop | ${(await page.evaluate('globalThis.leader')).toFixed(0)} ms |`);
+  say(`| first leader after the drop | ${Number(await page.evaluate('globalThis.leader')).toFixed(0)} ms |`);
 
-  const [gaps, answers, memory] = [[], [], []];
+  const [gaps, answers, memory] = /** @type {[number[], number[], number[]]} */ ([[], [], []]);
   let ran = { virtual: 0, real: 0, stop: '' };
-  const part = Number(values.seconds) / 10;
+  const part = seconds / 10;
   for (let i = 0; i < 10 && ran.stop === ''; i++) {
-    const result = await page.locator('kvraft-live').evaluate(play, { seconds: part, every: EVERY, actions: ACTIONS });
+    const result = await page
+      .locator('kvraft-live')
+      .evaluate(play, { length: part, every: EVERY, actions: ACTIONS, turn: answers.length });
     gaps.push(...result.gaps);
     answers.push(...result.answers);
     ran = { virtual: ran.virtual + result.virtual, real: ran.real + result.real, stop: result.stop };
@@ -59,16 +70,20 @@ try {
   server.kill();
 }
 
-/** In the page: the ms from the choice of the file to the frame with a leader. */
+/**
+ * In the page: the ms from the choice of the file to the frame with a leader.
+ * @param {Element} input
+ */
 function awaitLeader(input) {
   Object.assign(globalThis, {
     leader: (async () => {
       await new Promise((resolve) => input.addEventListener('change', resolve));
       const start = performance.now();
-      const screen = () => input.getRootNode().querySelector('kvraft-live');
+      const room = /** @type {ShadowRoot} */ (input.getRootNode());
+      const screen = () => /** @type {KvraftLive | null} */ (room.querySelector('kvraft-live'));
       while (!screen()?.view.servers.some(({ role }) => role === 'leader')) {
         if (screen()?.feed.trouble !== undefined || 60_000 < performance.now() - start)
-          throw new Error(screen()?.said.more);
+          throw new Error(`No server has become leader. ${screen()?.said.more ?? ''}`);
         await new Promise(requestAnimationFrame);
       }
       return performance.now() - start;
@@ -76,33 +91,45 @@ function awaitLeader(input) {
   });
 }
 
-/** In the page: plays at real-time speed. An action is answered in the first frame after the cluster has done it. */
-async function play(screen, { seconds, every, actions }) {
+/**
+ * In the page: plays at real-time speed. An action is answered in the first frame after the cluster has done it.
+ * @param {KvraftLive} screen
+ * @param {{ length: number, every: number, actions: string[], turn: number }} plan `turn` counts the actions so far.
+ */
+async function play(screen, { length, every, actions, turn }) {
   const { actor, player } = screen;
-  const [gaps, answers] = [[], []];
+  const [gaps, answers] = /** @type {[number[], number[]]} */ ([[], []]);
+  /** @type {() => Promise<number>} */
+  const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
   player.setSpeed(1);
   player.playback.play();
-  const [start, from] = [await new Promise(requestAnimationFrame), player.now];
+  const [start, from] = [await frame(), player.now];
+  /** @param {string} line */
   const act = async (line) => {
     const begun = performance.now();
     const down = screen.view.servers.filter(({ status }) => status !== 'up');
-    await actor.run(line === 'repair' ? down.map(({ id }) => `restart ${id + screen.view.first - 1}`) : [line]);
+    await actor.run(line === 'repair' ? down.map(({ id }) => `restart ${id + (screen.view.first ?? 1) - 1}`) : [line]);
     screen.shown.close('console');
-    await new Promise(requestAnimationFrame);
+    await frame();
     answers.push(performance.now() - begun);
   };
   let last = start;
-  for (let done = 0; last - start < 1000 * seconds && player.playback.playing;) {
-    const now = await new Promise(requestAnimationFrame);
+  /** @type {Promise<void>[]} */
+  const acts = [];
+  while (last - start < 1000 * length && player.playback.playing) {
+    const now = await frame();
     gaps.push(now - last);
     last = now;
-    if (1000 * every * (done + 1) < now - start)
-      void act(actions[(screen.turn = (screen.turn ?? -1) + 1) % actions.length], done++);
+    if (1000 * every * (acts.length + 1) < now - start)
+      acts.push(act(actions[(turn + acts.length) % actions.length] ?? ''));
   }
+  const virtual = player.now - from;
+  await Promise.all(acts);
   const stop = player.playback.playing ? '' : `(stopped: ${screen.said.title} ${screen.said.more})`;
-  return { gaps, answers, virtual: player.now - from, real: last - start, stop };
+  return { gaps, answers, virtual, real: last - start, stop };
 }
 
+/** @param {number[]} numbers */
 function percentiles(numbers) {
   const sorted = [...numbers].sort((a, b) => a - b);
   return [0.5, 0.95, 0.99, 1]
@@ -116,7 +143,11 @@ function residentMiB() {
     .trim()
     .split('\n')
     .map((row) => row.trim().split(/\s+/).map(Number));
+  /** @type {(parent: number) => number} */
   const below = (parent) =>
-    rows.reduce((sum, [pid, ppid, kib]) => (ppid === parent && pid !== server.pid ? sum + kib + below(pid) : sum), 0);
+    rows.reduce(
+      (sum, [pid = 0, ppid, kib = 0]) => (ppid === parent && pid !== server.pid ? sum + kib + below(pid) : sum),
+      0,
+    );
   return Math.round(below(process.pid) / 1024);
 }
