@@ -109,13 +109,13 @@ const { default: Raft } = (await import(new URL('../../tests/programs/raft.mjs',
 };
 
 /** The feed of a whole Raft, without a sandbox. `instead` may give another output for an input. */
-async function feedOf(start = FRESH, instead?: (input: { timer?: unknown }) => object | undefined) {
+async function feedOf(start = FRESH, instead?: (input: { timer?: unknown }, server: number) => object | undefined) {
   const tools = await loadLiveTools(TOOLS);
   const servers: InstanceType<typeof Raft>[] = [];
   const exchange = (server: number, line: string): string => {
     const input = JSON.parse(line) as { line: number; init?: object; timer?: unknown };
     if (input.init !== undefined) servers[server] = new Raft(input.init);
-    return JSON.stringify({ line: input.line, ...(instead?.(input) ?? servers[server]?.step(input)) });
+    return JSON.stringify({ line: input.line, ...(instead?.(input, server) ?? servers[server]?.step(input)) });
   };
   let nodes: LiveNodes | undefined;
   const order = (text: string): Promise<string> => {
@@ -155,10 +155,15 @@ test('actions that do not fit one build are kept for the next, until the reader 
 });
 
 test.each([
-  ['a full network', { send: Array.from({ length: 20_001 }, () => ({ to: 0, message: {} })) }, true, 'reached a limit'],
+  [
+    'a full network',
+    { send: Array.from({ length: 20_001 }, () => ({ to: 1, kind: 'ping', term: 0 })) },
+    true,
+    'reached a limit',
+  ],
   ['a wrong output', { send: 'all' }, false, 'The finding shows where'],
 ])('the end of a run by %s is told as what it is', async (_, output, isGivenUp, text) => {
-  const feed = await feedOf(FRESH, ({ timer }) => (timer ? output : undefined));
+  const feed = await feedOf(FRESH, ({ timer }, server) => (timer ? (server === 0 ? output : {}) : undefined));
   await feed.skipTo(1000);
   expect([feed.isGivenUp, feed.trouble?.(ENGLISH)]).toEqual([isGivenUp, expect.stringContaining(text)]);
 });
