@@ -88,7 +88,8 @@ fn nor_are_they_while_the_run_grows_and_forgets() {
 #[test]
 fn planted_bugs_are_found_in_spite_of_the_gaps() {
     let planted = [
-        ("half-is-enough", Property::CommittedOnQuorum),
+        ("half-is-enough", Property::MajorityElects),
+        ("unsorted-quorum", Property::CommittedOnQuorum),
         ("send-before-persist", Property::DurablePromises),
         ("ignore-candidate-log", Property::LeaderCompleteness),
         ("ignore-prev-term", Property::LogMatching),
