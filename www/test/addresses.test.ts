@@ -85,7 +85,8 @@ describe.each(['en', 'zh-CN'])('the guides in %s', (language) => {
   const all = (addresses: typeof NOWHERE): string => [...guideSources(language, addresses).values()].join('\n');
 
   it('name only files of the clone if nothing is published', () => {
-    expect(all(NOWHERE)).not.toMatch(/^(curl|cargo .*--git)|^<!-- published|%[A-Z]+%|\]\(\.\.\/\.\./m);
+    // Real servers on the reader's own machine are no download.
+    expect(all(NOWHERE)).not.toMatch(/^(curl(?!.* http:\/\/127\.)|cargo .*--git)|^<!-- published|%[A-Z]+%|\]\(\.\.\/\.\./m);
     expect(all(NOWHERE)).toContain('`core/examples/tcp`');
     const page = guidePages(undefined, NOWHERE).get(`docs/${language}/engineers.html`);
     expect(page).not.toContain('docs/rust');

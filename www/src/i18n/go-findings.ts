@@ -15,7 +15,7 @@ export const GO_FINDINGS: Readonly<Record<string, string>> = {
   '%v applies index %d after index %d, so its service misses a command.':
     '{1} 在索引 {3} 之后应用索引 {2}，它的服务漏掉了命令。',
   '%v applies index %d again, when its service is at index %d.': '{1} 再次应用索引 {2}，而它的服务已在索引 {3}。',
-  '%v applies %d at index %d, but Start has returned index %d for it.':
+  '%v applies %v at index %d, but Start has returned index %d for it.':
     '{1} 在索引 {3} 应用 {2}，但 Start 为它返回的索引是 {4}。',
   '%v gives its service a snapshot up to index %d, when the service is at index %d.':
     '{1} 把到索引 {2} 为止的快照交给服务，而服务已在索引 {3}。',

@@ -160,7 +160,8 @@ fn welcome(config: &Config, survey: &Survey, link: &str) {
             say("In another terminal, in this folder:");
             say(&format!("  {client} put x 1"));
             let bearer = config.secret.as_ref().map_or("", |_| "--oauth2-bearer SECRET ");
-            say(&format!("  curl {bearer}http://{}/kv/x", leader.http));
+            let address = format!("http://{}/kv/x", leader.http);
+            say(&format!("  curl {bearer}{address}"));
             say(&format!("  {kill} {}", report.process));
             say(&format!("  {client} status"));
         }

@@ -44,7 +44,7 @@ export function requestOf(line: string): Request {
   if (Number(client) < 1 || CLIENTS < Number(client)) {
     throw mistake('no-such-client', 'There is no client {client}; the clients are 1 to {clients}.', {
       client,
-      clients: CLIENTS,
+      clients: String(CLIENTS),
     });
   }
   const words = [verb, ...wordsIn(rest)];
