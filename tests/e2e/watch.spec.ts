@@ -56,6 +56,7 @@ const test = base.extend<{ cluster: Cluster }>({
 test.skip(process.platform === 'win32', 'It has no signals.');
 
 const server = (page: Page, id: number): Locator => page.locator(`kvraft-live [data-server="${id}"]`);
+const values = (page: Page, id: number): Locator => page.locator(`kvraft-live [data-values="${id}"]`);
 const headline = (page: Page): Locator => page.locator('kvraft-live kvraft-headline');
 
 test('the page shows real servers, writes to their store, and sees a kill, a restart and a stop', async ({
@@ -75,7 +76,7 @@ test('the page shows real servers, writes to their store, and sees a kill, a res
   await screen.getByTestId('store-put').click();
   await expect.poll(() => cluster.client('get', 'x')).toBe('from the page');
   expect(cluster.client('put', 'x', 'typed')).toBe('OK');
-  await expect(server(page, 1)).toContainText('typed');
+  await expect(values(page, 1)).toContainText('typed');
 
   const leader = Number(await screen.locator(LEADER).getAttribute('data-server'));
   cluster.signal(leader, 'SIGKILL');
@@ -83,7 +84,7 @@ test('the page shows real servers, writes to their store, and sees a kill, a res
   await expect(screen.locator(LEADER)).toHaveCount(1);
   cluster.serve(leader);
   await expect(server(page, leader)).toHaveAttribute('data-status', 'up');
-  await expect(server(page, leader)).toContainText('typed');
+  await expect(values(page, leader)).toContainText('typed');
 
   const other = (leader % 3) + 1;
   cluster.signal(other, 'SIGSTOP');

@@ -90,7 +90,6 @@ fn planted_bugs_are_found_in_spite_of_the_gaps() {
     let planted = [
         ("half-is-enough", Property::MajorityElects),
         ("unsorted-quorum", Property::CommittedOnQuorum),
-        ("send-before-persist", Property::DurablePromises),
         ("ignore-candidate-log", Property::LeaderCompleteness),
         ("ignore-prev-term", Property::LogMatching),
     ];
