@@ -30,7 +30,7 @@ pub enum Told {
     },
     /// Nothing has happened up to this time.
     Tick,
-    /// The watcher is too slow. Records are missing until the next [`Fact::State`], which is whole.
+    /// The watcher is too slow. Records are missing until the next state, which is whole.
     Gap,
     /// The connection has ended, perhaps before the last records. Only a watcher tells this.
     Broken,
