@@ -86,7 +86,9 @@ describe.each(['en', 'zh-CN'])('the guides in %s', (language) => {
 
   it('name only files of the clone if nothing is published', () => {
     // Real servers on the reader's own machine are no download.
-    expect(all(NOWHERE)).not.toMatch(/^(curl(?!.* http:\/\/127\.)|cargo .*--git)|^<!-- published|%[A-Z]+%|\]\(\.\.\/\.\./m);
+    expect(all(NOWHERE)).not.toMatch(
+      /^(curl(?!.* http:\/\/127\.)|cargo .*--git)|^<!-- published|%[A-Z]+%|\]\(\.\.\/\.\./m,
+    );
     expect(all(NOWHERE)).toContain('`core/examples/tcp`');
     const page = guidePages(undefined, NOWHERE).get(`docs/${language}/engineers.html`);
     expect(page).not.toContain('docs/rust');
