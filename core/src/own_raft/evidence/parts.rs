@@ -58,6 +58,9 @@ impl Speakers {
     /// Takes in a file.
     pub fn add(&mut self, name: &str, file: &Evidence) {
         for run in &file.runs {
+            if self.has_cluster {
+                return;
+            }
             match &file.speakers(run)[..] {
                 [one] if run.result.is_none() => {
                     self.alone.insert(if one.is_empty() { name } else { one }.to_owned());

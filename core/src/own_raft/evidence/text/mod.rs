@@ -132,25 +132,22 @@ impl Test {
                 let mut meaning = style.read(words, &source, library.as_mut());
                 // Text in a code page is lost, and with it perhaps a "not".
                 meaning.require(!line.contains("\u{fffd}\u{fffd}"), Doubt::Wording);
-                let Some(joined) = printed.joined(number) else {
-                    test.push(number, stamp.or_else(|| printed.stamp(number)), meaning);
-                    continue;
-                };
-                (joined.stamp, Meaning { file: fingerprint(&joined.file), ..meaning })
+                match printed.joined(number) {
+                    Some(joined) => {
+                        (joined.stamp, Meaning { file: fingerprint(&joined.file), ..meaning })
+                    }
+                    None => (stamp.or_else(|| printed.stamp(number)), meaning),
+                }
             };
-            test.push(number, stamp, meaning);
+            test.numbers.push(number);
+            test.stamps.push(stamp);
+            test.meanings.push(meaning);
         }
         if let Some(library) = library {
             (test.origin.ids, test.origin.speakers) =
                 (library.labels(), library.ids().speakers().to_vec());
         }
         test
-    }
-
-    fn push(&mut self, number: u32, stamp: Option<Stamp>, meaning: Meaning) {
-        self.numbers.push(number);
-        self.stamps.push(stamp);
-        self.meanings.push(meaning);
     }
 
     /// The run without its records. Lines lose a server whose number is far from all others.

@@ -82,6 +82,9 @@ impl Roles {
     }
 
     fn meaning(&self) -> [Option<i64>; 3] {
+        if self.is_told {
+            return self.known;
+        }
         let most = |fits: &dyn Fn(NodeId, Seen, Seen) -> bool| {
             let mut tally = Tally::default();
             let fitting = self.steps.iter().filter(|(server, old, now)| fits(*server, *old, *now));
@@ -109,7 +112,6 @@ impl Roles {
             leads && now.has_own_vote && now.role != follower && now.role != candidate
         });
         match (follower, candidate) {
-            _ if self.is_told => self.known,
             (Some(_), Some(_)) => [follower, candidate, leader],
             // Without a candidate, the votes are not shown, and the follower is a guess.
             _ => [None; 3],

@@ -93,8 +93,7 @@ impl<'a> Inquiry<'a> {
         let cause = |word: &'static Word, base: i64, index: i64| {
             say(word, &[("server", &server), ("base", &base), ("index", &index)])
         };
-        let is_traced = self.case.run.is_hunt()
-            || self.case.tells(|what| matches!(what, What::Restored { .. }));
+        let is_traced = self.case.run.is_hunt() || self.case.traits.has_restores;
         let skipped = installs.iter().copied().find(|one| {
             before.map(|it| it.index) < Some(one.index) && one.index < now.index && !now.is_snapshot
         });
