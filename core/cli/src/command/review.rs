@@ -8,7 +8,7 @@ use kvraft_core::evidence::{Class, Clock, Evidence, Finding, Review, Standing, T
 use serde_json::{Value, json};
 
 /// The exit code if there are no grounds to call a file clean.
-const UNTOLD: u8 = 2;
+pub const UNTOLD: u8 = 2;
 
 /// The number of characters of a line that are printed.
 const WIDTH: usize = 200;

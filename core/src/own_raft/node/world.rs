@@ -238,21 +238,19 @@ impl<'a> NodeWorld<'a> {
             let side = self.callers[client as usize].side;
             side.is_none() || side == self.machine(server).side
         };
-        match cargo {
-            Cargo::Message(call) => {
-                self.are_linked(call.from, call.to) && self.memory(call.to).is_up
-            }
-            Cargo::Response(call, _) => {
-                let caller = self.machine(call.from);
-                self.are_linked(call.from, call.to)
-                    && caller.memory.is_up
-                    && caller.life == call.life
-            }
-            Cargo::Request { to, request } => {
-                reaches(request.client.0, *to) && self.memory(*to).is_up
-            }
+        let has_way = match cargo {
+            Cargo::Message(call) | Cargo::Response(call, _) => self.are_linked(call.from, call.to),
+            Cargo::Request { to, request } => reaches(request.client.0, *to),
             Cargo::Reply { from, reply } => reaches(reply.client, *from),
-        }
+        };
+        has_way && self.has_receiver(cargo)
+    }
+
+    /// Whether the receiver is up, and for a response still in the life that has asked.
+    pub fn has_receiver(&self, cargo: &Cargo) -> bool {
+        let is_stale =
+            matches!(cargo, Cargo::Response(call, _) if self.machine(call.from).life != call.life);
+        !is_stale && cargo.receiver().is_none_or(|server| self.memory(server).is_up)
     }
 
     /// Handles the next event. Without one until `end`, goes there and returns false.

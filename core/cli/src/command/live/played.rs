@@ -9,9 +9,6 @@ use serde_json::{Value, json};
 use std::ops::Range;
 use std::path::Path;
 
-/// The exit code for a run that proves nothing.
-pub const UNTOLD: u8 = 2;
-
 /// The size of a trace at which its run is stopped.
 const TRACE_MAX: usize = 128 << 20;
 
@@ -72,7 +69,7 @@ impl Played {
         let code = if has_gone_wrong || ending == Some(Ending::Finding) {
             FOUND
         } else if is_missed || misfits > 0 || self.live.has_ended() || held == 0 {
-            UNTOLD
+            review::UNTOLD
         } else {
             0
         };

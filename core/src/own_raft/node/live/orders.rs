@@ -124,7 +124,7 @@ fn at_message(world: &mut NodeWorld<'_>, verb: &str, order: Order<'_>) -> Done {
             trace_flight(world, "release", id, is_back, Some(due));
             world.network.send_for(due, flight);
         }
-        "deliver" if has_receiver(world, &flight.cargo) => world.deliver(flight)?,
+        "deliver" if world.has_receiver(&flight.cargo) => world.deliver(flight)?,
         _ => world.trace.message(now, "lost", id),
     }
     Ok(())
@@ -145,13 +145,6 @@ pub fn trace_flight(
     if let Some(due) = due {
         world.trace.add(format_args!(r#""due":{due}"#));
     }
-}
-
-/// Whether the receiver is up, and for a response still in the life that has asked.
-fn has_receiver(world: &NodeWorld<'_>, cargo: &Cargo) -> bool {
-    let is_stale =
-        matches!(cargo, Cargo::Response(call, _) if world.machine(call.from).life != call.life);
-    !is_stale && cargo.receiver().is_none_or(|server| world.is_up(server))
 }
 
 fn copy(world: &mut NodeWorld<'_>, original: u64, call: RpcCall) -> Done {
