@@ -164,7 +164,7 @@ impl Session<'_> {
                 server.http, id.0
             )));
         }
-        Ok(Member::new(id, server.raft.to_string(), server.http.to_string()))
+        Ok(server.member())
     }
 }
 

@@ -62,6 +62,13 @@ pub struct Server {
     pub http_listen: Address,
 }
 
+impl Server {
+    /// What the other servers know of it.
+    pub fn member(&self) -> Member {
+        Member::new(self.id, self.raft.to_string(), self.http.to_string())
+    }
+}
+
 impl Config {
     /// Reads a file. An error begins with its name, and with the line if there is one. Without a
     /// `secret_file`, the secret is that of the environment.
@@ -136,8 +143,7 @@ impl Config {
 
     /// The options with which one of its servers starts.
     pub fn options(&self, server: &Server) -> Options {
-        let member = |it: &Server| Member::new(it.id, it.raft.to_string(), it.http.to_string());
-        let members = self.servers.iter().map(member).collect();
+        let members = self.servers.iter().map(Server::member).collect();
         let mut options = Options::new(server.id, members, &server.data);
         options.cluster.clone_from(&self.name);
         options.secret = self.secret.as_ref().map(|secret| secret.expose().into());

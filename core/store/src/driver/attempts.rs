@@ -12,11 +12,15 @@ use kvraft_core::raft::{Input, ReadId, ReadKind, Role};
 use kvraft_core::types::{EntryId, LogIndex, NodeId};
 
 impl Driver {
+    /// Whether Raft accepts proposals. A leader that transfers leadership accepts none.
+    pub(super) fn accepts(&self) -> bool {
+        matches!(self.raft.role(), Role::Leader(it) if it.transfer_to().is_none())
+    }
+
     /// Tries the calls that are ready. Those that find no leader stay queued.
     pub(super) fn dispatch(&mut self) -> Result<(), Stop> {
         let (mut proposals, mut reads) = (Vec::new(), Vec::new());
-        // A leader that hands over accepts nothing.
-        let leads = matches!(self.raft.role(), Role::Leader(it) if it.transfer_to().is_none());
+        let leads = self.accepts();
         let unsynced = self.raft.log().last_index().0.saturating_sub(self.raft.durable_index().0);
         for ticket in std::mem::take(&mut self.calls.ready) {
             let calls = &mut self.calls;

@@ -116,7 +116,7 @@ impl Driver {
     /// The error says why the change is not allowed.
     fn next_move(&self, change: &Change) -> Result<Move, String> {
         let (raft, membership) = (&self.raft, self.raft.membership());
-        let is_settled = matches!(raft.role(), Role::Leader(it) if it.transfer_to().is_none())
+        let is_settled = self.accepts()
             && raft.log().term_at(raft.commit_index()) == Some(raft.current_term())
             && raft.membership_at(raft.commit_index()) == membership
             && !membership.is_joint();
@@ -177,10 +177,9 @@ impl Driver {
             });
         }
         check_address(&new.raft)?;
-        Some(&new.http)
-            .filter(|http| !http.is_empty())
-            .map(|http| check_address(http))
-            .transpose()?;
+        if !new.http.is_empty() {
+            check_address(&new.http)?;
+        }
         let others = membership.members().into_iter().filter(|&it| it != id && Some(it) != old);
         let others: Vec<NodeId> = others.collect();
         if let Some(other) = others.iter().find(|&&other| self.member(other).raft == new.raft) {

@@ -100,6 +100,6 @@ impl Waiting {
 
     fn encode(&mut self, told: Told) {
         let record = Record { time: self.time, told };
-        postcard::to_io(&record, &mut self.bytes).expect("a vector takes any record");
+        crate::codec::put(&mut self.bytes, &record);
     }
 }
