@@ -274,9 +274,8 @@ export class Recording {
   }
 
   /** The properties of the table of logs at a moment. */
-  logs(record: number, speech: Speech): Pick<KvraftLogs, 'read' | 'view' | 'leader' | 'partial'> {
+  logs(record: number, speech: Speech, moment = this.core.moment(record)): Pick<KvraftLogs, 'read' | 'view' | 'leader' | 'partial'> {
     const { say } = speech;
-    const moment = this.core.moment(record);
     const shift = this.shiftAt(record);
     const row = (index: number | undefined): number => (index === undefined ? 0 : Math.min(INDEX_MAX, index + shift));
     const read = (from: number, to: number): LogsView => {

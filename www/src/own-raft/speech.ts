@@ -8,13 +8,14 @@ import { ownRaft as roomEn } from '../i18n/en/own-raft.ts';
 import { GO_SITUATIONS, HUNT_WORDS } from '../i18n/hunt-words.ts';
 import { failureText } from '../i18n/node-failures.ts';
 import { teller } from '../i18n/teller.ts';
-import { catalog, errorText, isTextKey, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
+import { catalog, errorText, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
 import { errors } from '../i18n/zh-cn/errors.ts';
 import { tellFinding } from '../i18n/zh-cn/findings.ts';
 import { tellLive } from '../i18n/live-words.ts';
 import { ownAccount as accountZh } from '../i18n/zh-cn/own-account.ts';
 import { ownFinding as findingZh } from '../i18n/zh-cn/own-finding.ts';
 import { ownRaft as roomZh } from '../i18n/zh-cn/own-raft.ts';
+import { promiseName } from '../narration/violation-text.ts';
 import { tapSentence } from './tap-sentence.ts';
 
 const en = { ...roomEn, ...accountEn, ...findingEn };
@@ -45,10 +46,7 @@ export function speechIn(language: Language): Speech {
     lookUp: (key) => (Object.hasOwn(en, key) ? say(key as keyof typeof en) : ''),
     tell: (phrase) => (language === 'en' ? phrase.text : inChinese(phrase)),
     error: (error) => translate?.(error) ?? errorText(error, language),
-    judge: (property) => {
-      const key = `judge.${property}`;
-      return isTextKey(key) ? t(key) : property;
-    },
+    judge: (property) => promiseName(property, t),
   };
 }
 

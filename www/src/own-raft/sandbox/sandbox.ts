@@ -7,6 +7,7 @@ import * as v from 'valibot';
 
 import { fetchTools } from '../../engine/tools-module.ts';
 import { exportsName } from '../../engine/wasm-sections.ts';
+import { isScript } from '../dropped.ts';
 import type { Program } from '../program.ts';
 import { authors } from './author.ts';
 import { openFrame, type Frame } from './frame.ts';
@@ -25,7 +26,7 @@ const REPORTS_MAX = 200_000;
 const CHARACTERS_MAX = 2 * LIMITS.output * MIB;
 
 export const kindOf = ({ name, bytes }: Program): Kind =>
-  /\.m?js$/i.test(name) || exportsName(bytes, 'step') ? 'node' : 'module';
+  isScript(name) || exportsName(bytes, 'step') ? 'node' : 'module';
 
 export interface Asking<Ended> {
   /** The shape of the result. */
