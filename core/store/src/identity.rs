@@ -26,7 +26,7 @@ use std::{fs, io};
 const MAGIC: [u8; 8] = *b"KVSELF-3";
 const FILE: &str = "identity";
 
-/// Stands for the number of a server that was seen with two folders.
+/// The folder number that is kept for a server that was seen with two folders.
 const DISPUTED: u64 = 0;
 
 /// What a folder knows besides the state of Raft.

@@ -1,5 +1,5 @@
 //! The network between servers. Each is reached through a proxy, which learns from the first bytes
-//! of a connection who has dialled.
+//! of a connection which server has opened it.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read, Write};

@@ -25,7 +25,7 @@ pub struct Record {
 pub enum Told {
     /// The first record of each connection. Each start of a server has another `life`.
     Begin {
-        /// A number that stands for the process.
+        /// A number that identifies the process.
         life: u64,
     },
     /// Nothing has happened up to this time.

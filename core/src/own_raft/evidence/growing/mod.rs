@@ -77,7 +77,7 @@ impl GrowingRun {
     }
 
     /// Reads the next text of the trace, divided anywhere. A line with an error is left out, and the
-    /// first error is returned. A second `run` line begins anew.
+    /// first error is returned. A second `run` line starts a new run.
     pub fn push(&mut self, text: &str) -> Result<(), ReadError> {
         let mut result = Ok(());
         for piece in text.split_inclusive('\n') {

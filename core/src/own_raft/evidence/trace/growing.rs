@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 #[derive(Debug, Default)]
 pub(in crate::own_raft::evidence) struct GrowingTrace {
     trace: Trace,
-    /// Stands in for the run until its first line.
+    /// An empty run, used until the first line arrives.
     no_run: TestRun,
     /// The number of records whose roles and indexes are settled.
     settled: usize,
