@@ -63,6 +63,13 @@ export const roomStyles = css`
     margin-bottom: calc(-1 * var(--gap-4));
     padding-top: 0;
   }
+  /* The window decides the height of a live run, so that nothing measures it; see live/screen.styles.ts. */
+  @media (min-width: 1000px) and (min-height: 42rem) {
+    main.live, main.live .stage, kvraft-live {
+      flex-basis: 0px;
+      min-height: 0;
+    }
+  }
   .controls {
     display: contents;
   }

@@ -1,5 +1,6 @@
 /** One file of the reader's source, with its marks. Only the blocks that have been near the view are drawn. */
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
 
 import type { SourceView, Variable } from '../engine/evidence.ts';
@@ -88,7 +89,11 @@ export class KvraftSource extends LitElement {
     }
     if (!this.#drawn.has(at))
       return html`<div class="far" data-block=${at} .style=${`--lines: ${block.lines.length}`}></div>`;
-    return html`${block.lines.map((text, i) => this.#row(text, block.from + i))}`;
+    const { line, ran, margin } = this.marks;
+    const numbers = block.lines.map((_, i) => block.from + i);
+    const isMarked = numbers.some((number) => number === line || ran.has(number) || margin.has(number));
+    // A live run has new marks many times a second.
+    return html`${guard([isMarked && this.marks, this.speech, this.variables], () => block.lines.map((text, i) => this.#row(text, block.from + i)))}`;
   }
 
   #row(text: string, number: number): TemplateResult {

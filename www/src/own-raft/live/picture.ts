@@ -82,7 +82,7 @@ export class Picture {
   /** Reads the logs and the stores of the current view, which takes too long for each frame at high speed. */
   read(key: string | undefined, speech: Speech): void {
     const [recording, { view }, stores] = [this.#recording, this, this.#scene?.stores ?? []];
-    const logs = recording.logs(view.eventCount, speech, this.moment);
+    const logs = recording.logs(view.eventCount, speech, this.moment && { ...this.moment, messages: [] });
     this.#shift = 1 - (logs.partial?.firstIndex ?? 1);
     this.logs = logs;
     this.hasStores = stores.every(({ is_whole, values }) => is_whole || values.length > 0);

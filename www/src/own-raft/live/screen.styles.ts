@@ -28,6 +28,20 @@ const own = css`
   article {
     container-type: inline-size;
   }
+  /*
+   * A box whose height depends on its content is laid out twice, at two heights, and so is all that it holds: each new
+   * word in the headline would cost 10 to 100 ms. Only a row of panels below the cluster can need more than the window.
+   */
+  @media (min-width: 1000px) and (min-height: 42rem) {
+    article.switched:not(:has(.dock > .pane)) {
+      flex-basis: 0px;
+      min-height: 37rem;
+    }
+    article.switched:not(:has(.dock > .pane)) :is(.work, .upper) {
+      flex-basis: 0px;
+      min-height: 0;
+    }
+  }
   .exit {
     flex: none;
     min-height: 2.75rem;

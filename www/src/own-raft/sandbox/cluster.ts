@@ -29,6 +29,7 @@ export async function openCluster(program: Program, signal?: AbortSignal): Promi
 class SandboxedCluster implements Cluster {
   trouble: Trouble | undefined;
   readonly #program: Program;
+  readonly #isNode: boolean;
   readonly #life = new AbortController();
   readonly #sandbox: Sandbox;
   #queue: Promise<unknown> = Promise.resolve();
@@ -36,7 +37,7 @@ class SandboxedCluster implements Cluster {
   #now = 0;
 
   constructor(program: Program, signal: AbortSignal | undefined) {
-    this.#program = program;
+    [this.#program, this.#isNode] = [program, kindOf(program) === 'node'];
     this.#sandbox = new Sandbox(program, AbortSignal.any([this.#life.signal, ...(signal ? [signal] : [])]));
     authors.get(program)?.begin();
   }
@@ -57,7 +58,7 @@ class SandboxedCluster implements Cluster {
     if (begins) [this.trouble, this.#now] = [undefined, 0];
     if (this.trouble !== undefined) return this.#ended;
     // A module may play a whole run of the hunt before it answers `begin`.
-    const wait = kindOf(this.#program) === 'node' ? LIMITS.wait : begins ? undefined : LIMITS.liveWait;
+    const wait = this.#isNode ? LIMITS.wait : begins ? undefined : LIMITS.liveWait;
     const outcome = await this.#sandbox.ask({ job: 'live', text, begins }, { shape: answered, wait });
     const author = authors.get(this.#program);
     if (outcome.kind === 'ended') {
