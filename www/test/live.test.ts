@@ -43,16 +43,29 @@ function played(isSteered = true) {
 
 test('the picture waits for the feed, which is asked to stay a little ahead', () => {
   const { player, state, asked, frames } = played();
+  player.setSpeed(0.5);
   player.playback.play();
   frames(10);
-  expect([player.now, asked.at(-1)]).toEqual([0, 51]);
-  state.end = 51;
+  expect([player.now, asked.at(-1)]).toEqual([0, 26]);
+  state.end = 26;
   frames(1);
-  expect([player.now, asked.at(-1), player.past]).toEqual([20, 71, undefined]);
+  expect([player.now, asked.at(-1), player.past]).toEqual([10, 36, undefined]);
   // A message that is seen in a paused picture must still be under way for an action.
   player.playback.pause();
   frames(1);
-  expect(player.now).toBe(51);
+  expect(player.now).toBe(26);
+});
+
+test('at real-time speed the lead outlasts a slow answer, and is renewed in large steps', () => {
+  const { player, state, asked, frames } = played();
+  player.playback.play();
+  frames(1);
+  expect(asked).toEqual([201]);
+  state.end = 201;
+  frames(3);
+  expect([player.now, asked]).toEqual([60, [201]]);
+  frames(1);
+  expect(asked).toEqual([201, 281]);
 });
 
 test('a chosen moment stays when an order under way is answered, and an action there is in the past', () => {
@@ -67,7 +80,7 @@ test('a chosen moment stays when an order under way is answered, and an action t
   frames(2);
   expect(asked).toEqual([]);
   frames(3);
-  expect([player.now, player.past, asked.at(-1)]).toEqual([150, undefined, 201]);
+  expect([player.now, player.past, asked.at(-1)]).toEqual([150, undefined, 351]);
 });
 
 test('the picture follows real servers, and a pause stops only the picture', () => {

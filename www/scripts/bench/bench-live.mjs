@@ -41,6 +41,8 @@ try {
     : chromium.launch({ executablePath, args: [...CHROMIUM_ARGS, '--disable-gpu'] }));
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(`${site}?lang=en#own-raft`);
+  // A first visit saves the site for use offline. That is over before a person has found the file.
+  await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
   const input = page.getByTestId('own-file');
   await input.evaluate(awaitLeader);
   await input.setInputFiles(file);

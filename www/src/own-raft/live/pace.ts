@@ -4,7 +4,7 @@ import { glyphOf } from '../../narration/message-text.ts';
 import { reachesMajority } from '../../simulation/majority.ts';
 
 /** In ms of the run for each real ms. The timers of a lab are ten to fifty times as long as the way of a message. */
-const PACE = { entries: 1 / 60, news: 1 / 25, quiet: 1 / 10, waiting: 1 / 2, first: 1 };
+const PACE = { entries: 1 / 60, news: 1 / 25, quiet: 1 / 10, waiting: 1 / 2, first: 4 };
 /** A scenario lasts many seconds, and stops at each of its captions. */
 const IN_SCENARIO = 6;
 

@@ -1,9 +1,13 @@
 /** The moment that the live screen shows, and its way through time. It keeps the feed a little ahead. No DOM. */
+import { FLOWS_FROM } from '../../cluster/message-flows.ts';
 import { Playback, SPEED_DEFAULT, type Clock } from '../../simulation/playback.ts';
 import type { Feed } from './feed.ts';
 
-/** The real ms by which the feed runs ahead. An action happens at the feed's time, so the picture jumps by that much. */
-const LEAD = 50;
+/**
+ * The real ms by which the feed runs ahead. An action happens at the feed's time, so the picture jumps by that much.
+ * Where single messages cannot be seen, nobody sees that jump, and the lead outlasts a late frame or a busy module.
+ */
+const LEAD = { slow: 50, fast: 200 };
 /** The most ms that one order asks for, because an action waits for the order under way. */
 const LEAD_MAX = 250;
 /** The ms that a step waits for an event. */
@@ -114,10 +118,14 @@ export class Player {
       if (this.now === end) playback.pause();
     } else if (!steering.isBusy) {
       // What comes next may slow the pace down, so the feed stops at it.
-      const isStep = this.isPaced && this.pace <= 1;
+      const isStep = this.isPaced;
       if (isStep && this.record < recording.last) return;
-      const lead = LEAD * (this.isPaced ? this.pace : playback.speed);
-      steering.reach(this.now + 1 + Math.min(LEAD_MAX, Math.ceil(lead)), isStep);
+      const speed = this.isPaced ? this.pace : playback.speed;
+      const isFast = !this.isPaced && FLOWS_FROM <= speed;
+      const lead = Math.min(LEAD_MAX, Math.ceil(speed * (isFast ? LEAD.fast : LEAD.slow)));
+      // Each order has a fixed cost, so a long lead is renewed only when a third of it is used up.
+      if (isFast && 2 * lead < 3 * (end - this.now) && lead < LEAD_MAX) return;
+      steering.reach(this.now + 1 + lead, isStep);
     }
   }
 
