@@ -102,7 +102,7 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     void this.updateComplete.then(async () => {
       const headline = this.renderRoot.querySelector<LitElement>('kvraft-headline');
       await headline?.updateComplete;
-      headline?.renderRoot.querySelector<HTMLElement>('.words')?.focus({ preventScroll: true });
+      headline?.renderRoot.querySelector<HTMLElement>('.words')?.focus({ preventScroll: true, focusVisible: false });
     });
   }
 
