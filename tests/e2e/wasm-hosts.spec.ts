@@ -96,6 +96,17 @@ test('a failure is shrunk, and its link and its trace repeat it', async ({ page 
   expect([again.code, again.trace()]).toEqual([1, trace]);
   await page.goto(`./?lang=en#own-raft&wasm=${replay}`);
   expect(await savedTrace(await give(page, module), Number(replay.split('.')[1]))).toBe(trace);
+
+  const live = new LivePage(await page.context().newPage());
+  await live.open();
+  await live.drop(trace, 'raft.jsonl');
+  await live.page.getByTestId('own-story').getByRole('button').first().click();
+  await live.page.getByTestId('own-play-on').click();
+  await expect(live.page.getByTestId('own-door')).toContainText(`build ${replay.split('.')[2]}`);
+  await live.drop(module, 'raft.test.wasm');
+  await expect(live.subline).toContainText('From here on the faults are yours', { timeout: 120_000 });
+  const secondLine = (text: string) => text.split('\n')[1];
+  expect(secondLine(await live.trace())).toBe(secondLine(trace));
 });
 
 test('a hunt shrinks its finding, which the page repeats and tells in the same steps', async ({ page }) => {

@@ -304,10 +304,12 @@ export class KvraftOwnRaft extends LitElement {
     // A result that has left the page may update once more.
     const spotted = (spot: Spot): void =>
       this.#intake.shown?.evidence === shown.evidence ? keeper.spotted(spot) : undefined;
+    const { playOn } = this.#live;
+    const goOn = playOn && ((time: number): void => void this.#thenEnter(() => playOn(time)));
     return keyed(
       shown.evidence,
       html`<kvraft-own-result .evidence=${shown.evidence} .speech=${speech} .theme=${this.theme} .origin=${origin} .play=${this.play}
-        .playOn=${this.#live.playOn} .spot=${keeper.spot} .spotted=${spotted} .browse=${this.#door.choose}></kvraft-own-result>`,
+        .playOn=${goOn} .spot=${keeper.spot} .spotted=${spotted} .browse=${this.#door.choose}></kvraft-own-result>`,
     );
   }
 }

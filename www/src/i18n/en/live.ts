@@ -36,6 +36,7 @@ export const live = {
   'live.now.unanswered': '{c} has no result for {value}.',
 
   'live.taken': 'From here on the faults are yours. Cuts, crashed servers and messages under way stay as they were.',
+  'live.taken.other': 'The finding was made with build {module}. This is another build, so the run may be another one.',
   'live.played': '{count, plural, one {{count} action was} other {{count} actions were}} played, up to {time}.',
   'live.played.other':
     '{count, plural, one {{count} action was} other {{count} actions were}} played on this other build, up to {time}.',
@@ -43,6 +44,7 @@ export const live = {
   'live.played.refused': '{count} did not fit this run, first “{line}”: {why}',
   'live.wish.saved':
     'Drop the program to play {count, plural, one {{count} action} other {{count} actions}} on it. The run was made with build {module}. No code runs until you do.',
+  'live.wish.found': 'Drop the module that made this run, build {module}, to play on from {time}.',
   'live.wish.scenario': 'Drop your module or your node to play “{title}” on it, or write a Raft here.',
   'live.past.servers': 'You are viewing the past. The servers go on.',
   'live.scenario.other': 'Choose another scenario',

@@ -36,12 +36,14 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'live.now.unanswered': '{c} 没有得到 {value} 的结果。',
 
   'live.taken': '从这里起，故障由你来制造。切断的链路、宕机的服务器和途中的消息都保持原样。',
+  'live.taken.other': '那个发现来自构建 {module}。这是另一个构建，所以运行可能不同。',
   'live.played': '已重放 {count} 个操作，直到 {time}。',
   'live.played.other': '已在这个不同的构建上重放 {count} 个操作，直到 {time}。',
   'live.played.holds': '没有保证被违反。',
   'live.played.refused': '有 {count} 个不适用于这次运行，第一个是“{line}”：{why}',
   'live.wish.saved':
     '拖入程序，就会在它上面重放 {count} 个操作。这次运行用的是构建 {module}。在你拖入之前，不会运行任何代码。',
+  'live.wish.found': '拖入产生这次运行的模块（构建 {module}），就能从 {time} 接着玩。',
   'live.wish.scenario': '拖入你的模块或节点，在它上面演示“{title}”；也可以就在这里写一个 Raft。',
   'live.past.servers': '你正在查看过去。服务器仍在运行。',
   'live.scenario.other': '选择另一个场景',

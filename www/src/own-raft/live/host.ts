@@ -3,9 +3,11 @@ import type { ReactiveControllerHost } from 'lit';
 
 import { toLabError } from '../../engine/errors.ts';
 import { loadLiveTools } from '../../engine/live-tools.ts';
+import { timeText } from '../../i18n/translate.ts';
 import type { Intake, Loaded } from '../intake.ts';
 import type { Saying } from '../joining.ts';
-import { hashOf, ticketIn } from '../wasm/ticket.ts';
+import { textOf } from '../sandbox/file-text.ts';
+import { hashOf, ticketIn, ticketOfTrace, type Ticket } from '../wasm/ticket.ts';
 import type { Feed } from './feed.ts';
 import { ProgramFeed } from './program-feed.ts';
 import { KvraftLive } from './screen.ts';
@@ -32,6 +34,8 @@ export class LiveHost {
   /** The recording whose finding the room has shown, and its trace there. */
   #judged: Feed['recording'];
   #shown: Blob | undefined;
+  /** The file in the room, and the run of a module that it names. */
+  #named: { readonly blob?: Blob | undefined; ticket?: Ticket | undefined } = {};
 
   constructor(host: ReactiveControllerHost, intake: Intake) {
     [this.#host, this.#intake] = [host, intake];
@@ -47,7 +51,8 @@ export class LiveHost {
 
   /** Follows the program in the room. Call it before each update. */
   follow(): void {
-    const { program } = this.#intake;
+    const { program, shown } = this.#intake;
+    if (shown?.blob !== this.#named.blob) void this.#readName(shown?.blob);
     if (program !== this.#program) {
       this.#program = program;
       if (program !== undefined || this.feed instanceof ProgramFeed) this.#take(undefined);
@@ -55,6 +60,13 @@ export class LiveHost {
     }
     if (this.isWanted && program !== undefined && this.screen === undefined)
       this.#start(program, this.wish?.start ?? this.#again);
+  }
+
+  async #readName(blob: Blob | undefined): Promise<void> {
+    const named: { blob: Blob | undefined; ticket?: Ticket | undefined } = { blob };
+    this.#named = named;
+    named.ticket = await (blob && ticketOfTrace(blob).catch(() => undefined));
+    if (named.ticket !== undefined) this.#host.requestUpdate();
   }
 
   /** A link never runs code: it waits for a program, unless the reader has given one. */
@@ -80,7 +92,7 @@ export class LiveHost {
   /** Takes the first file of actions among some files; returns the others. */
   async sift(files: readonly File[]): Promise<readonly File[]> {
     for (const file of files.filter(({ name, size }) => /\.json$/i.test(name) && size <= FILE_MAX)) {
-      const text = await textOf(file).catch(() => '');
+      const text = textOf(new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer())));
       const { live_module_of } = await loadLiveTools();
       if (live_module_of(text) === undefined && !/\.live\b/i.test(file.name)) continue;
       const others = files.filter((other) => other !== file);
@@ -99,10 +111,14 @@ export class LiveHost {
       const count = live.view().actions.length;
       live.free();
       const title = live_scenarios().find(({ id }) => start.kind === 'scenario' && id === start.id)?.title;
-      const saying: Saying = (speech) =>
-        title === undefined
-          ? sayLive(speech)('live.wish.saved', { count, module })
-          : sayLive(speech)('live.wish.scenario', { title: speech.tell(title) });
+      const saying: Saying = (speech) => {
+        const say = sayLive(speech);
+        if (start.kind === 'found')
+          return say('live.wish.found', { time: timeText(start.time), module: start.module ?? '' });
+        return title === undefined
+          ? say('live.wish.saved', { count, module })
+          : say('live.wish.scenario', { title: speech.tell(title) });
+      };
       this.wish = { start, saying };
       if (this.#program !== undefined && !waits) this.begin(start);
     } catch (error) {
@@ -166,12 +182,19 @@ export class LiveHost {
     this.#hash = location.hash;
   }
 
-  /** Goes on from a time of the run that the room shows; undefined if the present program has not made that run. */
-  get playOn(): ((time: number) => void) | undefined {
+  /** Goes on from a time of the run that the room shows; undefined if nothing tells how to repeat that run. */
+  get playOn(): ((time: number) => void | Promise<void>) | undefined {
     const [{ shown }, run, { screen }] = [this.#intake, this.#program?.run, this];
     if (shown === undefined) return undefined;
     if (run !== undefined && shown.id === this.#program?.id)
       return (time) => this.begin({ kind: 'found', run, time: Math.ceil(time) });
+    const { ticket } = this.#named;
+    if (ticket !== undefined && this.#program === undefined && shown.evidence.runs.length === 1) {
+      return (time) => {
+        this.#intake.close();
+        return this.#ask({ kind: 'found', run: ticket, time: Math.ceil(time), module: ticket.module });
+      };
+    }
     if (shown.blob !== this.#shown || screen?.feed.steering === undefined || screen.feed.recording !== this.#judged)
       return undefined;
     return (time) => {
@@ -193,10 +216,4 @@ export class LiveHost {
     before?.close();
     this.screen = feed && new KvraftLive(feed);
   }
-}
-
-/** Windows may have saved it as UTF-16. */
-async function textOf(file: File): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes);
 }

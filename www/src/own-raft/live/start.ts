@@ -10,8 +10,8 @@ export type Start =
   | { readonly kind: 'scenario'; readonly id: string }
   /** The actions of a file, of a link, or of the run of an earlier build. */
   | { readonly kind: 'saved'; readonly text: string }
-  /** A run of a test or of the hunt, which the reader takes over at a time. */
-  | { readonly kind: 'found'; readonly run: RunOfProgram; readonly time: number };
+  /** A run of a test or of the hunt, which the reader takes over at a time. A trace also names its build. */
+  | { readonly kind: 'found'; readonly run: RunOfProgram; readonly time: number; readonly module?: string };
 
 const SERVERS = 5;
 const SEED = '1';
@@ -37,7 +37,10 @@ export function driverOf(start: Start, Driver: typeof Live, module: string): Liv
 
 /** What the reader must know of a run that has begun with a replay. */
 export function remarkOn(start: Start, view: LiveView, isBroken: boolean): Saying | undefined {
-  if (start.kind === 'found') return (speech) => sayLive(speech)('live.taken');
+  if (start.kind === 'found') {
+    const { module = view.module } = start;
+    return (speech) => sayLive(speech)(module === view.module ? 'live.taken' : 'live.taken.other', { module });
+  }
   if (start.kind !== 'saved') return undefined;
   const played = view.actions.filter(({ done, refused }) => done && refused === undefined);
   const refused = view.actions.filter((action) => action.refused !== undefined);

@@ -11,10 +11,18 @@ export interface Ticket {
   readonly only?: readonly string[];
 }
 
-/** FNV-1a. It tells one build from another, and is no protection against forgery. */
+/** The bytes of a trace in which its ticket is looked for. */
+const FIRST_LINE = 1 << 16;
+const hashes = new WeakMap<Uint8Array, number>();
+
+/** FNV-1a, once for each array. It tells one build from another, and is no protection against forgery. */
 export function hashOf(bytes: Uint8Array): string {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ (bytes[at] ?? 0), 0x01000193);
+  let hash = hashes.get(bytes);
+  if (hash === undefined) {
+    hash = 0x811c9dc5;
+    for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ (bytes[at] ?? 0), 0x01000193);
+    hashes.set(bytes, hash);
+  }
   return (hash >>> 0).toString(16).padStart(8, '0');
 }
 
@@ -27,7 +35,17 @@ export function ticketText({ test, seed, module, only }: Ticket): string {
 /** The ticket at the end of an address: `#own-raft&wasm=…`. */
 export function ticketIn(hash: string): Ticket | 'damaged' | undefined {
   const text = new URLSearchParams(hash).get('wasm');
-  if (text === null) return undefined;
+  return text === null ? undefined : ticketOf(text);
+}
+
+/** The ticket with which the trace of a module's run begins. */
+export async function ticketOfTrace(trace: Blob): Promise<Ticket | undefined> {
+  const [, text = ''] = /^\{"wasm":"([^"]*)"/.exec(await trace.slice(0, FIRST_LINE).text()) ?? [];
+  const ticket = ticketOf(text);
+  return ticket === 'damaged' ? undefined : ticket;
+}
+
+function ticketOf(text: string): Ticket | 'damaged' {
   const [, test, digits, module = '', only] = /^([^.]+)\.(\d+)\.([\da-f]{8})(?:\.(none|(?:tester|\d+)(?:-\d+)*))?$/.exec(text) ?? [];
   const seed = Number(digits);
   if (!isTest(test) || !Number.isSafeInteger(seed)) return 'damaged';
