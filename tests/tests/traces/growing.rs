@@ -273,3 +273,57 @@ fn a_repeated_command_does_not_misplace_a_log_whose_snapshot_is_not_traced() {
     run.examine();
     assert_eq!(codes(&run.review()), [""; 0]);
 }
+
+/// Reviews a run after each line, as the page does, and holds it against the file of its lines.
+fn broken_line_by_line(lines: &str) -> Vec<Property> {
+    let (whole, mut run) = (jsonl(lines), GrowingRun::new());
+    for line in whole.split_inclusive('\n') {
+        run.push(line).expect("it is a trace");
+        run.review();
+    }
+    assert_eq!(broken(&run.review()), broken(&judged(&whole)));
+    assert_eq!(run.run().records, evidence::read(&whole).expect("it is a trace").runs[0].records);
+    broken(&run.review())
+}
+
+#[test]
+fn logs_place_each_other_after_a_snapshot_if_no_message_tells_an_index() {
+    let start = r#"run servers=3 first=0 messages=all live=true; start s=0 t=1; start s=1
+        state s=0 term=1 role=leader commit=0 base=0 log=[0,"1:a","1:b"]
+        state s=1 term=1 role=follower commit=0 base=0 log=[0,"1:a","1:b"]
+        state s=0 commit=1; state s=0 base=1 log=[0,"1:b"]; state s=1 commit=1 base=1 log=[0,"1:b"]
+        state s=0 commit=2;"#;
+    assert_eq!(broken_line_by_line(start), []);
+    let cut = format!("{start} state s=1 log=[0]");
+    assert_eq!(broken_line_by_line(&cut), [Property::CommittedImmutable]);
+}
+
+#[test]
+fn a_message_places_the_logs_that_were_shown_before_it() {
+    let start = r#"run servers=3 first=0 live=true; start s=0 t=1; start s=1
+        state s=0 term=1 role=leader commit=5 base=5 log=[0,"1:a"]
+        send m=1 s=0 to=1 rpc=append term=1 prevLogIndex=5 entries=["1:a"];"#;
+    assert_eq!(broken_line_by_line(start), []);
+    let cut = format!("{start} state s=0 log=[0]");
+    assert_eq!(broken_line_by_line(&cut), [Property::LeaderAppendOnly]);
+}
+
+#[test]
+fn a_run_that_keeps_revising_its_logs_is_seldom_placed_again() {
+    // Each list shows a command that a message has had at another index.
+    let round = |n: u32| {
+        let send = |prev| {
+            format!(r#"send m={prev} s=0 to=1 rpc=append prevLogIndex={prev} entries=["1:c{n}"];"#)
+        };
+        format!(
+            r#"{} state s=0 base={} log=[0,"1:c{n}"]; {}"#,
+            send(2 * n),
+            2 * n + 1,
+            send(2 * n + 1)
+        )
+    };
+    let start = r#"run servers=3 first=0 live=true; state s=0 t=1 term=1 base=1 log=[0,"1:a"]
+        send m=1 s=0 to=1 rpc=append prevLogIndex=1 entries=["1:a"];"#;
+    let run = grown(&jsonl(&(1..1000).map(round).fold(start.to_owned(), |all, one| all + &one)));
+    assert!((10..100).contains(&run.edition()), "{}", run.edition());
+}

@@ -43,7 +43,7 @@ pub(super) struct Part {
     pub(super) recapped: u32,
     /// The number of bytes in the other lines.
     pub(super) bytes: usize,
-    /// The first server, the number of servers and the renamings that views and judges suppose.
+    /// The first server, the number of servers and the revisions that views and judges suppose.
     pub(super) premises: (u32, u32, u32),
 }
 
@@ -76,7 +76,7 @@ impl Part {
             return read;
         }
         let (run, entries) = (self.trace.run(), &self.trace.file().entries);
-        let premises = (run.first, run.servers, self.trace.renamings);
+        let premises = (run.first, run.servers, self.trace.revisions);
         if std::mem::replace(&mut self.premises, premises) != premises {
             self.views = Views::new(run);
             self.verdict.rewind();

@@ -44,7 +44,8 @@ impl Verdict {
         let standings = self.bench.standings(trace.run(), &trace.file().entries);
         let open: Vec<Property> =
             standings.iter().filter(|one| self.is_open(one)).map(|it| it.0).collect();
-        let has_news = !open.is_empty() && (is_final || self.rest_until <= records);
+        let has_news = !open.is_empty() && (is_final || self.rest_until <= records)
+            || is_final && trace.is_outdated();
         if has_news || self.had_ended != self.has_ended(trace) {
             self.examine(trace);
             if open.iter().any(|property| !self.is_broken(*property)) {

@@ -21,7 +21,7 @@ pub(in crate::own_raft::evidence) struct GrowingTrace {
     wrong: Vec<u32>,
     recap: Recap,
     /// How often records have changed after they were settled.
-    pub renamings: u32,
+    pub revisions: u32,
 }
 
 impl GrowingTrace {
@@ -55,16 +55,20 @@ impl GrowingTrace {
         let is_path = open.run.last_line() < number && entries.asides.places.path_count() > paths;
         self.recap.paths.extend(is_path.then_some(number));
         (open.run.first, open.run.servers) = open.header.cluster();
-        open.habits.indexes.has_messages |= open.run.has_all_messages;
         for at in self.settled..open.run.records.len() {
             self.recap.see(&open.run.records[at], entries);
-            let has_renamed = open.habits.settle_last(&mut open.run.records[..=at], entries);
-            self.renamings += u32::from(has_renamed);
+            let has_revised = open.habits.settle_last(&mut open.run.records[..=at], entries);
+            self.revisions += u32::from(has_revised);
         }
         self.settled = open.run.records.len();
         let origin = open.origin(entries, true);
         entries.asides.set_origin(open.run.first_line(), origin);
         read
+    }
+
+    /// Whether hindsight may place its logs otherwise than they are placed now.
+    pub fn is_outdated(&self) -> bool {
+        self.trace.open.as_ref().is_some_and(|open| open.habits.is_outdated)
     }
 
     /// The number of calls that have ended.

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 const ANCHORS: usize = 4;
 
 /// A server's list in its current life.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct List {
     items: Vec<EntryNumber>,
     base: Option<i64>,
@@ -30,19 +30,23 @@ struct List {
 }
 
 /// What is known of the way in which a program counts.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each habit is learned by itself")]
 pub(super) struct Indexes {
     lists: SortedMap<NodeId, List>,
     /// The index of each entry with a command; none for one that occurs at several.
     of_entries: BTreeMap<EntryNumber, Option<i64>>,
     /// Whether messages tell the indexes of entries. Otherwise the lists tell each other.
-    pub(super) has_messages: bool,
+    has_messages: bool,
+    /// Whether a list was placed by its entries; and whether one with a command has got no indexes
+    /// for want of a message.
+    has_guessed: bool,
+    has_unplaced: bool,
     /// The distance from `base` to the first item: before the first snapshot, and after it.
     offsets: [Tally; 2],
-    /// Whether a list may have lost its beginning to a snapshot.
-    compacts: bool,
-    /// Whether that has shown in the records that are placed so far.
+    /// Whether any record tells of a snapshot, also one that is not placed yet.
+    has_snapshots: bool,
+    /// Whether a list that is placed so far may have lost its beginning to a snapshot.
     pub(super) has_compacted: bool,
     /// Whether the run has messages before the trace's first line or after its last.
     pub(super) is_partial: bool,
@@ -72,15 +76,19 @@ impl Indexes {
         self.lists.get(&server).is_some_and(|list| list.is_shown)
     }
 
-    /// Learns from a record before it is placed.
-    pub(super) fn learn(&mut self, Record { what, .. }: &Record, entries: &Entries) {
-        self.compacts |= what.tells_of_snapshot();
+    /// Learns from a record before it is placed. Returns whether earlier lists might have been placed
+    /// otherwise with that knowledge.
+    pub(super) fn learn(&mut self, Record { what, .. }: &Record, entries: &Entries) -> bool {
+        let (before, mut is_news) = ((self.has_messages, self.has_snapshots), false);
+        self.has_snapshots |= what.tells_of_snapshot();
         if let What::Sent { content, .. } = what
             && let (Some(Rpc::Append), Some(prev), Some(list)) =
                 (content.rpc, content.index, &content.entries)
         {
-            self.has_messages |= self.learn_list(prev + 1, list, entries);
+            self.has_messages |= list.iter().any(|entry| entries.get(*entry).has_command());
+            is_news = self.learn_list(prev + 1, list, entries);
         }
+        self.has_guessed && (is_news || before != (self.has_messages, self.has_snapshots))
     }
 
     /// Sets `from` and `has_placeholder` of a change of a log.
@@ -98,17 +106,16 @@ impl Indexes {
         }
     }
 
-    /// Returns whether the list has a command.
+    /// Returns whether it contradicts a known index, or has a new one that an earlier list may lack.
     fn learn_list(&mut self, from: i64, list: &[EntryNumber], entries: &Entries) -> bool {
-        let mut has_command = false;
+        let (count, mut contradicts) = (self.of_entries.len(), false);
         for (entry, index) in list.iter().zip(from..) {
             if entries.get(*entry).has_command() {
                 let known = self.of_entries.entry(*entry).or_insert(Some(index));
-                *known = known.filter(|known| *known == index);
-                has_command = true;
+                contradicts |= known.take_if(|known| *known != index).is_some();
             }
         }
-        has_command
+        contradicts || self.has_unplaced && self.of_entries.len() > count
     }
 
     /// The index of the first item, if the first entries agree on it.
@@ -139,7 +146,6 @@ impl Indexes {
         self.has_compacted |= has_new_front
             && list.commit.is_none_or(|commit| commit > 0)
             && change.keep + change.entries.len() < list.items.len();
-        self.compacts |= self.has_compacted;
         list.items.truncate(change.keep);
         list.items.extend_from_slice(&change.entries);
         list.is_shown = true;
@@ -155,8 +161,12 @@ impl Indexes {
             let from = last + 1 - signed(list.items.len());
             known.filter(|known| *known <= last + 1).map_or(from, |known| known.max(from))
         });
+        self.has_guessed |= change.from.is_none();
         list.told = change.from.or(by_last);
         change.from = self.first_index(list, is_blank);
+        self.has_unplaced |= change.from.is_none()
+            && !self.is_adrift(list)
+            && change.entries.iter().any(|entry| entries.get(*entry).has_command());
         list.from = change.from;
         change.has_placeholder = is_blank
             || list
@@ -167,6 +177,12 @@ impl Indexes {
         }
     }
 
+    /// Whether no message can place a list. One that is not in the trace may have the same command
+    /// at another index.
+    fn is_adrift(&self, list: &List) -> bool {
+        list.base.is_none() && self.is_partial && self.has_compacted
+    }
+
     fn first_index(&mut self, list: &List, is_blank: bool) -> Option<i64> {
         let anchor = self.anchor(&list.items);
         if let Some(told) = list.told {
@@ -175,10 +191,8 @@ impl Indexes {
             return Some(told).filter(|_| !is_stale);
         }
         self.has_compacted |= anchor > Some(1);
-        self.compacts |= self.has_compacted;
-        if list.base.is_none() && self.compacts {
-            // A message that is not in the trace may have the same command at another index.
-            return anchor.filter(|_| !(self.is_partial && self.has_compacted));
+        if list.base.is_none() && (self.has_snapshots || self.has_compacted) {
+            return anchor.filter(|_| !self.is_adrift(list));
         }
         let base = list.base.unwrap_or(0).max(0);
         let offsets = &mut self.offsets[usize::from(base > 0)];

@@ -8,7 +8,7 @@ use crate::sorted::SortedMap;
 use crate::types::NodeId;
 
 /// A server's list in its current life, as the program holds it.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct List {
     items: Vec<EntryNumber>,
     from: Option<i64>,
@@ -21,7 +21,7 @@ struct List {
     live: usize,
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Tails {
     /// The lists as far as they are learned from, and as far as they are cut.
     watched: SortedMap<NodeId, List>,
@@ -36,6 +36,11 @@ pub(super) struct Tails {
 }
 
 impl Tails {
+    /// All that it has learned. Each part changes at most once.
+    pub(super) fn lessons(&self) -> [bool; 3] {
+        [self.tells_last, self.is_lazy, self.is_careless]
+    }
+
     /// Learns from a record before it is cut.
     pub(super) fn learn(&mut self, record: &Record, entries: &Entries) {
         if record.is_after_death || self.tells_last {

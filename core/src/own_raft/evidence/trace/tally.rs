@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 /// How often each number was seen.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Tally {
     counts: BTreeMap<i64, u64>,
     best: Option<(i64, u64)>,
