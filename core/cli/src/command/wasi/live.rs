@@ -2,12 +2,11 @@
 //! `www/src/engine/live-module.ts` gives the same answers, to the byte.
 
 use super::{Limits, Process, Program, Setup, Stop};
+use kvraft_core::hunt;
 use serde_json::{Value, json};
 
 /// The export that does each order but the first.
 const OBEY: &str = "kvraft_order";
-/// The test that plays a run of the hunt, or a live run that takes over none.
-const HUNT: &str = "TestKvrafttapHunt";
 
 /// One live run. The module runs only during an order.
 pub struct LiveModule<'a> {
@@ -128,21 +127,10 @@ fn setup_of(order: &str, limits: Limits) -> Result<Setup, &'static str> {
         serde_json::from_value(order["only"].clone()).map_err(|_| BAD)?;
     let faults: Option<String> =
         serde_json::from_value(order["faults"].clone()).map_err(|_| BAD)?;
-    let test = match &order["test"] {
-        Value::String(name) if name == "Hunt" => HUNT,
-        Value::String(name) if is_name(name) => name,
-        Value::Null => HUNT,
-        Value::Bool(_)
-        | Value::Number(_)
-        | Value::String(_)
-        | Value::Array(_)
-        | Value::Object(_) => return Err("no-such-run"),
-    };
-    let off = only.map(|faults| format!("!{}", faults.join(","))).unwrap_or_default();
-    let mut environment = vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")];
-    environment.extend(faults.map(|faults| format!("KVRAFT_FAULTS={faults}")));
-    let arguments = vec!["raft.test".to_owned(), format!("-test.run=^{test}$")];
-    Ok(Setup { arguments, environment, seed, limits })
+    // A live run that takes over none is played by the hunt's test.
+    let test = if order["test"].is_null() { Some(hunt::NAME) } else { order["test"].as_str() };
+    let test = test.filter(|name| is_name(name)).ok_or("no-such-run")?;
+    Ok(Setup::of_test(test, seed, only.as_deref(), faults, limits))
 }
 
 /// The end of the trace of a program that has panicked, from Go's last words.

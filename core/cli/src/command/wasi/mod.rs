@@ -4,6 +4,7 @@
 mod live;
 mod system;
 
+use kvraft_core::hunt;
 pub use live::{LiveModule, panic_lines};
 use std::fmt;
 use system::{System, Wait};
@@ -32,6 +33,25 @@ pub struct Setup {
     pub environment: Vec<String>,
     pub seed: u64,
     pub limits: Limits,
+}
+
+impl Setup {
+    /// For a run of a test or of the hunt in a module of the tap. The hunt draws from `faults`, and
+    /// makes `only` some of its decisions.
+    pub fn of_test(
+        test: &str,
+        seed: u64,
+        only: Option<&[String]>,
+        faults: Option<impl fmt::Display>,
+        limits: Limits,
+    ) -> Self {
+        let off = only.map(|only| format!("!{}", only.join(","))).unwrap_or_default();
+        let mut environment = vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")];
+        environment.extend(faults.map(|faults| format!("KVRAFT_FAULTS={faults}")));
+        let test = if test == hunt::NAME { "TestKvrafttapHunt" } else { test };
+        let arguments = vec!["raft.test".to_owned(), format!("-test.run=^{test}$")];
+        Self { arguments, environment, seed, limits }
+    }
 }
 
 /// Why a call did not return.

@@ -83,16 +83,7 @@ impl Suite {
 
     pub fn run(&self, ticket: Ticket, limits: Limits) -> Result<Trial, String> {
         let Ticket { test, seed, only, .. } = &ticket;
-        let off = only.as_ref().map(|faults| format!("!{}", faults.join(","))).unwrap_or_default();
-        let mut environment = vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")];
-        environment.extend(self.faults.map(|faults| format!("KVRAFT_FAULTS={faults}")));
-        let test = if test == hunt::NAME { "TestKvrafttapHunt" } else { test };
-        let setup = Setup {
-            arguments: vec!["raft.test".to_owned(), format!("-test.run=^{test}$")],
-            environment,
-            seed: *seed,
-            limits,
-        };
+        let setup = Setup::of_test(test, *seed, only.as_deref(), self.faults, limits);
         let mut process = self.program.start(setup).map_err(|stop| stop.to_string())?;
         let stop = process.call("_start", &[]).err().unwrap_or(Stop::Exited(0));
         if matches!(stop, Stop::Invalid(_)) {
