@@ -15,6 +15,7 @@ use kvraft_core::evidence::picture::{Picture, Replay};
 use kvraft_core::evidence::{
     Change, Evidence, GrowingRun, Report, TestRun, Variable, same_on_correct_raft,
 };
+use kvraft_core::hunt;
 use kvraft_core::types::NodeId;
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
@@ -66,7 +67,11 @@ impl RecordedRun {
     fn explained(&self) -> Report {
         match &self.0 {
             Origin::File { judged, at, .. } => judged.borrow().report(*at).clone(),
-            Origin::Growing(growing) => growing.borrow_mut().examine(),
+            Origin::Growing(growing) => {
+                let mut growing = growing.borrow_mut();
+                let (file, review) = growing.with_hindsight();
+                file.runs.first().map(|run| hunt::report(&file, run, review)).unwrap_or_default()
+            }
         }
     }
 

@@ -250,10 +250,16 @@ impl GrowingRun {
         review
     }
 
-    /// Judges and explains all kept lines with hindsight, which also finds wrong steps and other
-    /// notes. Later reviews have these findings.
+    /// Judges all kept lines with hindsight, which also finds wrong steps and other notes. Returns
+    /// them as a file of at most one run, and its review. Later reviews have these findings.
+    pub fn with_hindsight(&mut self) -> (Evidence, &Review) {
+        self.part.verdict.examine(&self.part.trace)
+    }
+
+    /// The same, explained. [`hunt::report`](crate::hunt::report) also knows the findings that a live
+    /// cluster writes itself.
     pub fn examine(&mut self) -> Report {
-        let (file, review) = self.part.verdict.examine(&self.part.trace);
+        let (file, review) = self.with_hindsight();
         file.runs.first().map(|run| file.report(run, review)).unwrap_or_default()
     }
 }

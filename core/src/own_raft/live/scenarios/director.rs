@@ -110,7 +110,7 @@ impl Director {
             let (progress, orders) = self.play(run, has_service);
             if matches!(progress, Progress::End(Ending::AsThePaperSays, _)) {
                 // Praise needs hindsight: a review alone may leave an objection for later.
-                run.examine();
+                run.with_hindsight();
             }
             let asks_judges = progress != Progress::Wait || self.now >= self.reviewed + REVIEW;
             if asks_judges && self.has_gone_wrong(run) {
