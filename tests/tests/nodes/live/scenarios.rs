@@ -96,6 +96,8 @@ fn a_finding_says_which_faults_by_hand_it_needs() {
         ("lost-reply", BugId::TruncateAlways, Class::Duplicate),
     ] {
         let trace = stage(id, 0, witnesses(&[bugs], 100)).run.text();
+        // A program's own fields may have the names of faults.
+        let trace = trace.replace(r#""rpc":"#, r#""own":{"e":"pause","copy":1},"rpc":"#);
         assert_eq!(Verdict::read(&trace).expect("it is a trace").findings[0].class, class, "{id}");
     }
 }
