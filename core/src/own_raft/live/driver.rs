@@ -138,7 +138,7 @@ impl Live {
             let scene = self.scene(run);
             self.orders_of(&parse(line, scene.leader())?, scene)?;
         } else {
-            parse(line, Some(0))?;
+            offer::check_line(line)?;
         }
         self.planned.clear();
         self.is_waiting = false;
@@ -333,7 +333,7 @@ impl Live {
 /// Reads a line that foreign code can do.
 fn parse(line: &str, leader: Option<u32>) -> Result<Action> {
     // A verb that is not offered is refused for that, also while nobody leads.
-    offer::check(&console::parse(line, Some(NodeId(0)))?)?;
+    offer::check_line(line)?;
     Ok(console::parse(line, leader.map(NodeId))?)
 }
 

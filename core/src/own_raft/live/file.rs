@@ -15,10 +15,8 @@ use super::plan::{ACTIONS_MAX, Deed, Origin, Plan, TIME_MAX};
 use super::scenarios::Scenario;
 use super::scene::Route;
 use super::words;
-use crate::console;
 use crate::scenario::{pack, unpack};
 use crate::sentence::Fact;
-use crate::types::NodeId;
 use serde_json::{Value, json};
 
 const VERSION: u64 = 1;
@@ -160,8 +158,7 @@ fn deed(action: &Value, position: usize, earliest: u64) -> Result<Deed> {
     let place = |name: &str| format!("actions[{position}].{name}");
     let at = time(&action["at"]).filter(|at| *at >= earliest).ok_or_else(|| wrong(&place("at")))?;
     let line = action["do"].as_str().ok_or_else(|| wrong(&place("do")))?;
-    let parsed = console::parse(line, Some(NodeId(0))).map_err(LiveError::from);
-    parsed.and_then(|action| offer::check(&action)).map_err(|reason| {
+    offer::check_line(line).map_err(|reason| {
         let mut error = LiveError::new(words::BAD_ACTION).with("place", &place("do"));
         let (code, sentence) = (reason.statement.code, reason.statement.sentence);
         let facts = &mut error.statement.sentence.facts;

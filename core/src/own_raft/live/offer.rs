@@ -2,6 +2,7 @@
 
 use super::error::{LiveError, Result, ensure};
 use super::words;
+use crate::console;
 use crate::kv::{Command, ReadMode};
 use crate::sim::{Action, Address, Shape};
 use crate::types::{ClientId, NodeId};
@@ -40,8 +41,12 @@ const DELAY_MAX: u64 = 60_000;
 /// The maximum length of a key or a value, in bytes.
 const TEXT_MAX: usize = 1000;
 
-/// Refuses an action that no live cluster can do.
-pub fn check(action: &Action) -> Result {
+/// Refuses a line that is no action, or that no live cluster can do, whoever leads.
+pub fn check_line(line: &str) -> Result {
+    check(&console::parse(line, Some(NodeId(0)))?)
+}
+
+fn check(action: &Action) -> Result {
     let is_client = |end: &Address| matches!(end, Address::Client(_));
     let reason = match action {
         Action::Timeout(_) | Action::Heartbeat(_) => words::NO_TIMERS,
@@ -93,7 +98,7 @@ pub fn check(action: &Action) -> Result {
         | Action::Message { .. } => return Ok(()),
     };
     let line = action.to_string();
-    let is_verb = |word: &&str| crate::console::VERBS.iter().any(|(verb, _)| verb == word);
+    let is_verb = |word: &&str| console::VERBS.iter().any(|(verb, _)| verb == word);
     Err(LiveError::new(reason).with("verb", &line.split(' ').find(is_verb).unwrap_or_default()))
 }
 
@@ -113,7 +118,7 @@ fn check_call(client: ClientId, command: &Command) -> Result {
     ensure(is_short, || LiveError::new(words::LONG_TEXT).with("most", &TEXT_MAX))
 }
 
-/// The servers that an action names, if [`check`] has let it pass.
+/// The servers that an action names, if [`check_line`] has let it pass.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the others name none, or are refused")]
 pub fn servers_in(action: &mut Action) -> Vec<&mut NodeId> {
     match action {

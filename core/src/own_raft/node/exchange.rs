@@ -3,7 +3,7 @@
 use super::decisions::Topic;
 use super::failure::{self, Failure, Result, at_most, clipped, ensure, text_of};
 use super::json::{OrNull, Quoted};
-use super::ledger::snapshot_data;
+use super::ledger::snapshot_input;
 use super::member::{self, Member};
 use super::message::RpcResponse;
 use super::network::{Cargo, Flight, RpcCall};
@@ -112,8 +112,7 @@ impl NodeWorld<'_> {
     ) -> Result<Option<u64>> {
         let accepted = self.exchange(server, input, occasion)?;
         while let Some(index) = self.memory_mut(server).snapshot_due.take() {
-            let snapshot = json!({ "index": index, "data": snapshot_data(index) });
-            self.exchange(server, format_args!(r#""snapshot":{snapshot}"#), Occasion::Other)?;
+            self.exchange(server, format_args!("{}", snapshot_input(index)), Occasion::Other)?;
         }
         Ok(accepted)
     }

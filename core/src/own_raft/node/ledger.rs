@@ -24,8 +24,13 @@ pub struct Ledger {
 }
 
 /// The data of the service's snapshot.
-pub fn snapshot_data(index: u64) -> String {
+fn snapshot_data(index: u64) -> String {
     format!("state after {index}")
+}
+
+/// The input that gives a node that snapshot, as JSON without its braces.
+pub fn snapshot_input(index: u64) -> String {
+    format!(r#""snapshot":{}"#, serde_json::json!({ "index": index, "data": snapshot_data(index) }))
 }
 
 impl Ledger {
