@@ -3,6 +3,8 @@
 
 mod call;
 
+mod address;
+
 mod members;
 
 mod options;

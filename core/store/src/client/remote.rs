@@ -1,6 +1,7 @@
 //! One server as a client sees it: an address, and a connection that is opened when it is needed.
 
-use crate::config::{Address, Config};
+use crate::address::Address;
+use crate::config::Config;
 use crate::http::guard;
 use bytes::Bytes;
 use http_body_util::{BodyExt, Full, Limited};

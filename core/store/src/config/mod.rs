@@ -1,10 +1,8 @@
 //! The configuration file: the servers of a cluster, and what they have in common.
 
-mod address;
 mod table;
 
-pub use address::{Address, ip_of};
-
+use crate::address::Address;
 use crate::members::Member;
 use crate::options::Options;
 use crate::secret::{self, Secret};

@@ -7,7 +7,8 @@
 //! resolve to this server (DNS rebinding) is not foreign to the browser, but has that name in `Host`.
 
 use super::reply::Refusal;
-use crate::config::{Config, ip_of};
+use crate::address::ip_of;
+use crate::config::Config;
 use crate::secret::Secret;
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::{HeaderMap, StatusCode};

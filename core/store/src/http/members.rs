@@ -2,7 +2,7 @@
 
 use super::bodies::Bodies;
 use super::reply::{self, Refusal, Reply};
-use crate::config::Address;
+use crate::address::Address;
 use crate::handle::Handle;
 use crate::members::{Change, Member};
 use crate::status::{Seat, Status};
