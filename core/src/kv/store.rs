@@ -93,6 +93,19 @@ impl Store {
         self.pair(key).map(|pair| pair.value.as_str())
     }
 
+    /// The version of `key`.
+    pub fn version(&self, key: &str) -> Option<u64> {
+        self.pair(key).map(|pair| pair.version)
+    }
+
+    /// Gives `key` another version, if it exists. The time does not depend on the size of its value.
+    pub fn set_version(&mut self, key: &str, version: u64) {
+        if let Some(pair) = self.pair_mut(key) {
+            pair.version = version;
+            self.digest ^= pair.renew(pair.value.hashes());
+        }
+    }
+
     fn pair(&self, key: &str) -> Option<&Pair> {
         self.pairs.get(hashed(key).finish(), has(key))
     }
@@ -235,6 +248,19 @@ mod tests {
         assert_eq!(store.execute(&read), Answer::NoKey);
         assert_eq!(store.execute(&put_at(0)), Answer::Ok);
         assert_eq!(store.execute(&read), Answer::Versioned { value: "v".into(), version: 1 });
+    }
+
+    #[test]
+    fn a_version_that_is_set_is_like_one_that_is_restored() {
+        let (mut store, mut restored) = (Store::default(), Store::default());
+        store.set_version("x", 1);
+        assert_eq!((store.version("x"), &store), (None, &restored));
+        for version in 10..30 {
+            store.execute(&append("x", &"a".repeat(64)));
+            store.set_version("x", version * 3);
+            restored.restore(&"x".into(), store.get("x").expect("it exists").into(), version * 3);
+            assert_eq!((store.version("x"), &store), (Some(version * 3), &restored));
+        }
     }
 
     #[test]

@@ -127,9 +127,19 @@ impl Value {
             }
             Form::Grown { text, .. } => Arc::make_mut(text).push_str(more),
         }
-        let hashes = Hashes::new(self.pieces, &self.as_str().as_bytes()[before / PIECE * PIECE..]);
+        let hashes = self.hashes_after(before);
         self.pieces = hashes.pieces;
         hashes
+    }
+
+    /// The hashes of the text. This reads less than one piece.
+    pub(super) fn hashes(&self) -> Hashes {
+        self.hashes_after(self.as_str().len())
+    }
+
+    /// The hashes of the text, if `pieces` is the fingerprint for its first `length` bytes.
+    fn hashes_after(&self, length: usize) -> Hashes {
+        Hashes::new(self.pieces, &self.as_str().as_bytes()[length / PIECE * PIECE..])
     }
 }
 

@@ -64,8 +64,9 @@ impl Keys {
             | Command::Delete { key }
             | Command::Cas { key, .. } => key,
         };
+        let store = self.store_of(key);
         if let Some(condition) = condition {
-            let actual = self.get(key).map_or(0, |(_, version)| version);
+            let actual = store.version(key).unwrap_or(0);
             let holds = match condition {
                 Condition::Version(expected) => actual > 0 && actual == expected,
                 Condition::Exists => actual > 0,
@@ -75,15 +76,14 @@ impl Keys {
                 return done(Answer::WrongVersion { actual }, actual);
             }
         }
-        let value = if let Command::Put { value, .. } = command {
-            value.clone()
-        } else {
-            match (self.store_of(key).execute(command), self.get(key)) {
-                (Answer::Ok, Some((value, _))) => value,
-                (answer, now) => return done(answer, now.map_or(0, |(_, version)| version)),
-            }
-        };
-        self.store_of(key).restore(key, value, index.0);
-        done(Answer::Ok, index.0)
+        if let Command::Put { value, .. } = command {
+            store.restore(key, value.clone(), index.0);
+            return done(Answer::Ok, index.0);
+        }
+        let answer = store.execute(command);
+        if answer == Answer::Ok {
+            store.set_version(key, index.0);
+        }
+        done(answer, store.version(key).unwrap_or(0))
     }
 }

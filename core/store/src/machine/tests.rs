@@ -51,6 +51,19 @@ fn the_version_of_a_deleted_key_never_comes_back() {
 }
 
 #[test]
+fn an_append_seldom_copies_the_value() {
+    let (mut one, mut addresses) = (Applier::default(), Vec::new());
+    one.write(Call::new(append("x"))).expect("it has no caller");
+    for version in 1..1000 {
+        assert_eq!(one.answer(append("x"), Condition::Version(version)), Answer::Ok);
+        addresses.push(one.0.keys.store_of("x").get("x").map(str::as_ptr));
+    }
+    addresses.dedup();
+    assert!(addresses.len() < 20, "it was moved {} times", addresses.len());
+    assert_eq!(one.0.keys.get(&"x".into()), Some(("a".repeat(1000).into(), 1000)));
+}
+
+#[test]
 fn a_retry_gets_the_first_result_also_after_a_snapshot() {
     let mut one = Applier::default();
     let call = by(u64::MAX, 5).only_if(Some(Condition::Missing));
