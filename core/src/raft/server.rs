@@ -3,7 +3,7 @@
 
 use super::bug::BugSet;
 use super::config::{Config, ConfigError};
-use super::effects::{Effect, Event, Input, NotLeader, Sink, WriteId};
+use super::effects::{Effect, Event, Input, NotLeader, Sink, Write, WriteId};
 use super::log::{Batch, Entry, Incoming, Log, Payload, Snapshot};
 use super::membership::{Membership, Memberships};
 use super::message::ReadId;
@@ -33,6 +33,45 @@ pub struct Durable<C> {
 impl<C> Default for Durable<C> {
     fn default() -> Self {
         Self { current_term: Term(0), voted_for: None, snapshot: None, log: Tape::default() }
+    }
+}
+
+impl<C: Clone> Durable<C> {
+    /// The index of the last entry, in the log or in the snapshot.
+    pub fn last_index(&self) -> LogIndex {
+        self.base().plus(self.log.len())
+    }
+
+    /// Changes it as a write changes a disk. The entries of a write must begin at most one after
+    /// [`Durable::last_index`], as those of a server do.
+    pub fn apply(&mut self, write: &Write<C>) {
+        match write {
+            Write::HardState { current_term, voted_for } => {
+                (self.current_term, self.voted_for) = (*current_term, *voted_for);
+            }
+            Write::Snapshot(snapshot) => {
+                let covered = self.entries_up_to(snapshot.last.index);
+                let last = covered.checked_sub(1).and_then(|at| self.log.get(at));
+                // Entries after the snapshot's last one belong to the same log only if the log
+                // contains that entry.
+                let continues = last.is_some_and(|entry| entry.term == snapshot.last.term);
+                self.log.drop_first(if continues { covered } else { self.log.len() });
+                self.snapshot = Some(snapshot.clone());
+            }
+            Write::Log { first, entries } => {
+                self.log.truncate(self.entries_up_to(first.previous()));
+                self.log.extend_from_slice(entries);
+            }
+        }
+    }
+
+    fn base(&self) -> LogIndex {
+        self.snapshot.as_ref().map_or(LogIndex::ZERO, |snapshot| snapshot.last.index)
+    }
+
+    /// The number of entries after the snapshot, up to `index`.
+    fn entries_up_to(&self, index: LogIndex) -> usize {
+        usize::try_from(index.0.saturating_sub(self.base().0)).unwrap_or(usize::MAX)
     }
 }
 

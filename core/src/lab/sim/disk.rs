@@ -4,7 +4,7 @@
 
 use super::message::entry_size;
 use crate::kv::Op;
-use crate::raft::{Durable, Snapshot, Write, WriteId};
+use crate::raft::{Durable, Write, WriteId};
 use crate::types::{EntryId, LogIndex, Term, Tick};
 use std::collections::VecDeque;
 
@@ -100,7 +100,7 @@ impl Disk {
         self.mode = mode;
         if !mode.lies {
             for (_, write) in self.claimed.drain(..) {
-                apply(&mut self.durable, write);
+                self.durable.apply(&write);
             }
         }
     }
@@ -187,7 +187,7 @@ impl Disk {
                 self.pending.pop_front_if(|one| one.progress == Progress::Syncing(now))
         {
             (self.syncing, self.durable_write) = (0, id);
-            apply(&mut self.durable, write);
+            self.durable.apply(&write);
             return Synced::Durable { first: id, last: id };
         }
         self.finish_any_sync(now)
@@ -210,7 +210,7 @@ impl Disk {
             if self.mode.lies {
                 self.claimed.push((id, write));
             } else {
-                apply(&mut self.durable, write);
+                self.durable.apply(&write);
             }
         }
         match (first, written) {
@@ -242,8 +242,7 @@ impl Disk {
 
     /// Index of the last durable entry.
     pub fn last_index(&self) -> LogIndex {
-        let snapshot = self.durable.snapshot.as_deref();
-        snapshot.map_or(LogIndex::ZERO, |snapshot| snapshot.last.index).plus(self.durable.log.len())
+        self.durable.last_index()
     }
 
     /// Whether the entry named `id` is durable, in the log or covered by the snapshot.
@@ -264,39 +263,10 @@ impl Disk {
     }
 }
 
-/// Applies a write to the content that a restart would find.
-fn apply(durable: &mut Durable<Op>, write: Write<Op>) {
-    match write {
-        Write::HardState { current_term, voted_for } => {
-            durable.current_term = current_term;
-            durable.voted_for = voted_for;
-        }
-        Write::Snapshot(snapshot) => {
-            let Durable { log, snapshot: before, .. } = durable;
-            let known = entries_up_to(before.as_deref(), snapshot.last.index);
-            let last = known.checked_sub(1).and_then(|at| log.get(at));
-            let holds_last = last.is_some_and(|entry| entry.term == snapshot.last.term);
-            log.drop_first(if holds_last { known } else { log.len() });
-            *before = Some(snapshot);
-        }
-        Write::Log { first, entries } => {
-            let snapshot = durable.snapshot.as_deref();
-            durable.log.truncate(entries_up_to(snapshot, first.previous()));
-            durable.log.extend_from_slice(&entries);
-        }
-    }
-}
-
-/// The number of entries after the snapshot up to `index`.
-fn entries_up_to(snapshot: Option<&Snapshot>, index: LogIndex) -> usize {
-    let base = snapshot.map_or(0, |snapshot| snapshot.last.index.0);
-    usize::try_from(index.0.saturating_sub(base)).unwrap_or(usize::MAX)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::{Entry, Payload};
+    use crate::raft::{Entry, Payload, Snapshot};
     use crate::types::NodeId;
     use std::sync::Arc;
 

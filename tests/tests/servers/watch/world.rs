@@ -3,8 +3,8 @@
 
 use kvraft_core::kv::{Answer, Command, Store};
 use kvraft_core::raft::{
-    BugSet, Change, Config, Durable, Effect, Effects, Envelope, Input, Log, Membership, Payload,
-    ReadId, ReadKind, Server, Write, WriteId,
+    BugSet, Change, Config, Durable, Effect, Effects, Envelope, Input, Membership, Payload, ReadId,
+    ReadKind, Server, Write, WriteId,
 };
 use kvraft_core::rng::Rng;
 use kvraft_core::types::{EntryId, LogIndex, NodeId};
@@ -179,7 +179,7 @@ impl World {
         }
         let mut inputs = vec![Input::Tick { elapsed: 1 }];
         if let Some((number, write)) = life.writes.pop_front_if(|_| is_written) {
-            save(&mut machine.disk, write);
+            machine.disk.apply(&write);
             inputs.push(Input::Persisted(number));
         }
         inputs.extend(machine.inbox.drain(..).map(Input::Receive));
@@ -288,27 +288,4 @@ fn store_of(snapshot: &[u8]) -> Store {
         store.restore(&key.into(), value.into(), 1);
     }
     store
-}
-
-fn save(disk: &mut Durable<Proposal>, write: Write<Proposal>) {
-    let base = disk.snapshot.as_ref().map_or(EntryId::ZERO, |snapshot| snapshot.last);
-    let mut log = Log::after_base(base, disk.log.clone());
-    match write {
-        Write::HardState { current_term, voted_for } => {
-            return (disk.current_term, disk.voted_for) = (current_term, voted_for);
-        }
-        Write::Snapshot(snapshot) => {
-            if log.contains(snapshot.last) {
-                log.compact(snapshot.last);
-            } else {
-                log.reset(snapshot.last);
-            }
-            disk.snapshot = Some(snapshot);
-        }
-        Write::Log { first, entries } => {
-            log.truncate_from(first);
-            log.extend(&entries);
-        }
-    }
-    disk.log = log.after(log.base().index, usize::MAX).iter().cloned().collect();
 }
