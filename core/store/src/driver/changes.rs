@@ -2,6 +2,7 @@
 //! so a later leader that is asked for the same change goes on where this one stopped.
 
 use super::Driver;
+use crate::address::Address;
 use crate::call::Trouble;
 use crate::handle::Stop;
 use crate::members::{Change, Member, spell};
@@ -22,9 +23,6 @@ const LAG_MAX: usize = 1024;
 
 /// The maximum number of members, learners included.
 const MEMBERS_MAX: usize = 31;
-
-/// The maximum length of an address, in bytes.
-const ADDRESS_MAX: usize = 260;
 
 pub struct Job {
     change: Change,
@@ -245,16 +243,12 @@ impl Driver {
     }
 }
 
+/// An address is replicated and dialled as it is written, so it must have its plain spelling.
 fn check_address(address: &str) -> Result<(), String> {
-    let is_host = |host: &str| {
-        !host.is_empty() && host.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'/')
-    };
-    let is_port = |port: &str| port.parse::<u16>().is_ok_and(|port| port > 0);
-    match address.rsplit_once(':') {
-        _ if address.len() > ADDRESS_MAX => {
-            Err(format!("an address has at most {ADDRESS_MAX} bytes"))
-        }
-        Some((host, port)) if is_host(host) && is_port(port) => Ok(()),
-        _ => Err(format!("{address:?} is no address; expected a host, a colon and a port")),
+    let plain = Address::to_reach(address)?.to_string();
+    if plain.eq_ignore_ascii_case(address) {
+        Ok(())
+    } else {
+        Err(format!("write the address as {plain}"))
     }
 }
