@@ -65,6 +65,7 @@ impl Line {
     pub fn of(verb: &str, rest: &[&str]) -> Result<Self, String> {
         let lower = verb.to_ascii_lowercase();
         let call = |command: Command| match command.validate() {
+            Ok(()) if command.key().is_empty() => Err("The key is empty.".to_owned()),
             Ok(()) => Ok(Self::Call(command)),
             Err(error) => Err(format!("Too long: {error}.")),
         };
@@ -118,6 +119,6 @@ fn usage(beginning: &str) -> String {
 }
 
 fn server(word: &str) -> Result<NodeId, String> {
-    let id = word.strip_prefix(['S', 's']).unwrap_or(word).parse();
-    id.map(NodeId).map_err(|_| format!("A server is written as 3 or S3, not `{word}`."))
+    let id = word.strip_prefix(['S', 's']).unwrap_or(word).parse().ok().filter(|id| *id > 0);
+    id.map(NodeId).ok_or_else(|| format!("A server is written as 3 or S3, not `{word}`."))
 }

@@ -12,6 +12,9 @@ use std::path::Path;
 /// The maximum length of a line in bytes: two values, with room for their escapes.
 const LINE_MAX: usize = 16 * VALUE_MAX;
 
+/// Each of these ends a line, and so do both together.
+const ENDS: [char; 2] = ['\r', '\n'];
+
 /// Gives each typed line to `take`, until that breaks or the user presses Ctrl-D.
 pub fn typed(history: &Path, mut take: impl FnMut(&str) -> ControlFlow<()>) -> Result<(), Failed> {
     let unusable = |error| Exit::Unreadable.because(format!("The terminal fails: {error}"));
@@ -41,7 +44,7 @@ pub fn piped(mut take: impl FnMut(u64, &str) -> ControlFlow<()>) -> Result<(), F
     let not_text =
         |error: NotUnicode| Exit::Unreadable.because(format!("line {}: {error}", error.line));
     let (mut input, mut decoder) = (io::stdin().lock(), Decoder::default());
-    let (mut line, mut number) = (String::new(), 1);
+    let (mut line, mut number, mut is_after_cr) = (String::new(), 1, false);
     loop {
         let bytes = input.fill_buf().map_err(|it| Exit::Unreadable.because(it.to_string()))?;
         if bytes.is_empty() {
@@ -52,12 +55,15 @@ pub fn piped(mut take: impl FnMut(u64, &str) -> ControlFlow<()>) -> Result<(), F
         let length = bytes.iter().position(|byte| *byte == b'\n').map_or(bytes.len(), |at| at + 1);
         let text = decoder.decode(&bytes[..length]).map_err(not_text)?;
         input.consume(length);
-        for piece in text.split_inclusive('\n') {
+        for piece in text.split_inclusive(ENDS) {
+            if std::mem::replace(&mut is_after_cr, piece.ends_with('\r')) && piece == "\n" {
+                continue;
+            }
             line += piece;
             if line.len() > LINE_MAX {
                 return Err(Exit::Usage.because(format!("line {number}: It is over 16 MiB long.")));
             }
-            if piece.ends_with('\n') {
+            if piece.ends_with(ENDS) {
                 if take(number, &line).is_break() {
                     return Ok(());
                 }
