@@ -340,6 +340,33 @@ fn votes_of_hashicorp_are_read_with_the_names_of_the_members() {
 }
 
 #[test]
+fn lines_in_the_compact_format_take_the_id_of_their_heading() {
+    let below = |id: u32, text: &str| format!("raft_id: {id}\n Mar 01 01:00:00.100 INFO {text}\n");
+    let leads = |id, term| below(id, &format!("became leader at term {term}, term: {term}"));
+    let votes = |id, to| {
+        let text = format!("[logterm: 0] cast vote for {to} at term 4, msg type: MsgRequestVote");
+        below(id, &text)
+    };
+    let twice = votes(2, 1) + &votes(2, 3);
+    assert_eq!(broken(&[leads(1, 4), twice.clone(), leads(3, 5)]), [Property::OneVote]);
+    // Here the second vote may be that of a process that has printed its heading earlier.
+    assert_eq!(broken(&[leads(3, 2) + &twice, leads(1, 4)]), []);
+    assert_eq!(broken(&[leads(1, 4) + &leads(3, 4), leads(2, 5)]), [Property::ElectionSafety]);
+}
+
+#[test]
+fn a_server_of_raft_rs_starts_in_its_own_term_and_not_that_of_its_last_entry() {
+    let start = "INFO newRaft, peers: [], last term: 2, last index: 9, term: 5, raft_id: 1\n";
+    let leads = |id, term| format!("INFO became leader at term {term}, raft_id: {id}\n");
+    let file = joined(&[start.to_owned() + &leads(1, 7), leads(2, 6)]);
+    let mut terms = file.runs[0]
+        .records
+        .iter()
+        .filter_map(|record| if let What::Role { term, .. } = record.what { term } else { None });
+    assert_eq!(terms.next(), Some(5));
+}
+
+#[test]
 fn lines_without_an_id_take_that_of_their_file() {
     let of_hashicorp = [
         json!({ "@message": "entering candidate state", "@timestamp": "2026-03-01T01:00:00.1Z", "node": {}, "term": 4 }),

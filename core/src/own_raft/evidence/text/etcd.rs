@@ -1,5 +1,6 @@
 //! The words of etcd's Raft, which raft-rs, TinyKV and many ports share: `3 became leader at term 2`.
 
+use super::headings::Headings;
 use super::ids::Ids;
 use super::meaning::{Event, Meaning};
 use crate::evidence::record::Role;
@@ -87,11 +88,15 @@ pub(super) struct Log {
     /// The first region of TiKV that a line names. Each region is a Raft group.
     region: Option<String>,
     has_regions: bool,
+    /// Those of the lines that were learned from, and of those that were read.
+    learned: Headings,
+    passed: Headings,
 }
 
 impl Log {
     /// Learns the servers from a line. All lines come here before any is read.
     pub(super) fn learn(&mut self, line: &str, source: &str) {
+        let line = &self.learned.complete(line, source);
         let Some(phrase) = Phrase::of(line) else { return };
         self.ids.add_speaker(if phrase.id.is_empty() { source } else { phrase.id });
         if let Some(region) = field(line, "region_id") {
@@ -101,10 +106,21 @@ impl Log {
 
     /// The meaning of a line in etcd's words.
     pub(super) fn read(&mut self, line: &str, source: &str) -> Option<Meaning> {
+        let whole = self.passed.complete(line, source);
+        let mut meaning = self.read_whole(&whole, source)?;
+        // Two victories in a term are a contradiction, whichever servers have printed them.
+        meaning.is_sure &=
+            !self.learned.are_mixed(source) || meaning.event == Some(Event::Role(Role::Leader));
+        Some(meaning)
+    }
+
+    fn read_whole(&mut self, line: &str, source: &str) -> Option<Meaning> {
         let plain = Meaning { names_group: self.has_regions, ..Meaning::default() };
         if let Some(id) = started(line).filter(|id| self.ids.speaks(id)) {
             let (event, role) = (Some(Event::Start), Some(Role::Follower));
-            let term = field(line, " term").or_else(|| field(line, "[term"));
+            // raft-rs may print the term of the last entry first.
+            let fields = line.replace("last term", "");
+            let term = [" term", "[term", "\"term"].iter().find_map(|name| field(&fields, name));
             let term = term.and_then(|term| term.parse::<u32>().ok()).map(Into::into);
             return Some(Meaning {
                 server: self.ids.number(id),

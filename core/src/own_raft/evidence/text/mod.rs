@@ -13,6 +13,7 @@ mod etcd;
 mod frame;
 mod general;
 mod hashicorp;
+mod headings;
 mod ids;
 mod joined;
 mod library;
