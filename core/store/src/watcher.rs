@@ -49,6 +49,9 @@ pub trait Watcher: Send {
     /// A call returns to its client. It may have been made before this watcher began.
     fn returned(&mut self, _ticket: u64, _result: &Result<Done, Trouble>) {}
 
+    /// The server stops, because it was removed from the cluster.
+    fn removed(&mut self) {}
+
     /// Whether it has seen enough. It is then dropped.
     fn is_over(&self) -> bool {
         false

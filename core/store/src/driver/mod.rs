@@ -151,6 +151,9 @@ impl Driver {
         let Err(stop) = self.take_turns(&mut inbox).await;
         drop(inbox);
         self.give_up_calls(&stop);
+        if stop == Stop::Removed {
+            self.watchers.removed();
+        }
         self.watchers.end_turn();
         let (snapshots, writer) = (self.snapshots, self.writer);
         let finish = move || {

@@ -47,6 +47,12 @@ impl Watchers {
         }
     }
 
+    pub fn removed(&mut self) {
+        for watcher in &mut self.all {
+            watcher.removed();
+        }
+    }
+
     pub fn end_turn(&mut self) {
         self.show_results();
         self.all.retain(|watcher| !watcher.is_over());

@@ -41,7 +41,7 @@ fn text_of(command: &Command) -> String {
 
 pub(super) fn entry(term: Term, payload: &Payload<Proposal>) -> Entry {
     let mut text = match payload {
-        Payload::Noop => String::new(),
+        Payload::Noop => "no-op".to_owned(),
         Payload::Membership(members) => format!("members {members}"),
         Payload::Command(Proposal::Addresses(member)) => format!("addresses of {}", member.id),
         Payload::Command(proposal) => proposal.command().map(text_of).unwrap_or_default(),

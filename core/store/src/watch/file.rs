@@ -79,6 +79,7 @@ fn write(out: &mut Lines, server: NodeId, told: &Told) {
         Told::Begin { .. } => out.of(server, "start", ""),
         Told::Gap | Told::Broken => out.of(server, "gap", ""),
         Told::End | Told::Down => out.of(server, "crash", ""),
+        Told::Removed => out.removed(server),
         Told::Fact(fact) => out.fact(server, fact),
         Told::Message(number, way) => out.message(server, *number, way),
         Told::Tick | Told::OtherClock | Told::Called(..) | Told::Replied(..) => {}

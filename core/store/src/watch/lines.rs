@@ -52,6 +52,12 @@ impl Lines {
         self.line(event, format_args!(r#","s":{}{members}"#, server.0));
     }
 
+    /// Writes the end of a server that was removed, which is no crash.
+    pub(super) fn removed(&mut self, server: NodeId) {
+        let text = format_args!(r#","text":"{server} is no longer a member, and has ended.""#);
+        self.of(server, "say", text);
+    }
+
     pub(super) fn fact(&mut self, server: NodeId, fact: &Fact) {
         match fact {
             Fact::State(variables, log) => {

@@ -169,6 +169,12 @@ impl Merger {
             }
             Told::Broken => self.gap(server),
             Told::End | Told::Down => self.down(server),
+            Told::Removed => {
+                let source = self.source(server);
+                (source.life, source.is_down) = (None, true);
+                self.out.removed(server);
+                self.abandon(server);
+            }
             Told::OtherClock => {
                 self.source(server).is_elsewhere = true;
                 self.history.doubt_all(&mut self.out);

@@ -48,6 +48,8 @@ pub enum Told {
     Called(u64, Operation),
     /// The call with this ticket returns. None if it has no answer that a history can hold.
     Replied(u64, Option<Outcome>),
+    /// Like `End`, of a follower that stops because it was removed from the cluster.
+    Removed,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -100,7 +102,7 @@ pub struct LogChange {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Entry {
     pub term: u64,
-    /// Its command, such as `put x=1`, shortened; empty for a no-op.
+    /// Its command, such as `put x=1` or `no-op`, shortened.
     pub text: String,
 }
 

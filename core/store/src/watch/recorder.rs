@@ -26,6 +26,8 @@ pub struct Recorder {
     has_calls: bool,
     /// None in a gap.
     shown: Option<Shown>,
+    /// The record with which it ends.
+    last: Told,
 }
 
 /// What the records since the last gap have told.
@@ -50,7 +52,7 @@ impl Recorder {
     /// A recorder of a server's Raft. `life` is another number for each start of the server.
     pub fn new(queue: Queue, life: u64) -> Self {
         queue.open().push(Told::Begin { life });
-        Self { queue, has_calls: false, shown: None }
+        Self { queue, has_calls: false, shown: None, last: Told::End }
     }
 
     /// The same, which also records the calls of clients.
@@ -106,6 +108,14 @@ impl Watcher for Recorder {
         }
     }
 
+    fn removed(&mut self) {
+        // Its last state stays in the picture, where a leader or a candidate would mislead.
+        let variables = self.shown.as_ref().and_then(|shown| shown.variables.as_ref());
+        if variables.is_some_and(|it| it.role == Role::Follower) {
+            self.last = Told::Removed;
+        }
+    }
+
     fn is_over(&self) -> bool {
         self.queue.is_abandoned()
     }
@@ -114,7 +124,7 @@ impl Watcher for Recorder {
 impl Drop for Recorder {
     fn drop(&mut self) {
         if !std::thread::panicking() {
-            self.queue.open().push(Told::End);
+            self.queue.open().push(self.last.clone());
         }
     }
 }

@@ -4,6 +4,8 @@ use super::simulated::assert_in_order;
 use crate::cluster::Cluster;
 use crate::harness::{CALM, Folder, Port, Servers, signal, wait_until};
 use crate::wire::try_ask;
+use kvraft_core::types::NodeId;
+use kvraft_store::watch::{Merger, Record, Told};
 use serde_json::Value;
 use std::fs;
 use std::process::Stdio;
@@ -161,6 +163,27 @@ fn the_traces_of_single_servers_are_joined_and_show_a_disk_that_lies() {
     }
     let (code, run) = check(&servers.folder, files);
     assert!(code == 1 && run["promises"]["durable-promises"]["broken"].is_u64(), "{run}");
+}
+
+#[test]
+fn a_server_that_is_removed_has_not_crashed() {
+    let mut servers = Servers::listed("traced-removal", 3, CALM);
+    (1..=3).for_each(|id| start_traced(&mut servers, id));
+    let leaving = servers.leader() % 3 + 1;
+    wait_for_line(&servers, leaving, r#""text":"no-op""#);
+    servers.client(&format!("members remove {leaving}")).ok();
+    assert_eq!(servers.end_of(leaving).0, Some(0));
+    let trace = servers.folder.read(&format!("{leaving}.jsonl"));
+    assert!(trace.contains("is no longer a member") && !trace.contains("crash"), "{trace}");
+    assert_clean(&servers.folder, "--join 1.jsonl 2.jsonl 3.jsonl", "state-machine-safety");
+
+    // Nor when its connection ends, and its port refuses the next.
+    let mut merger = Merger::new(0);
+    let told = [Told::Begin { life: 1 }, Told::Removed, Told::Broken, Told::Down];
+    merger.push(NodeId(1), told.map(|told| Record { time: 1, told }).into());
+    merger.merge();
+    let trace = merger.take();
+    assert!(trace.contains("is no longer a member") && !trace.contains("crash"), "{trace}");
 }
 
 #[test]
