@@ -45,7 +45,8 @@ fn a_pipe_survives_a_typo_however_it_was_saved() {
                  get none\nget a";
     let utf16 = format!("\u{feff}{input}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let windows = format!("\u{feff}{}\r\nexit\r\nput a 2", input.replace('\n', "\r\n"));
-    for input in [input.into(), windows.into_bytes(), utf16] {
+    let old_mac = input.replace('\n', "\r").into_bytes();
+    for input in [input.into(), windows.into_bytes(), utf16, old_mac] {
         let ran = piped(&servers, input);
         assert_eq!((ran.code, ran.out.as_str()), (64, "OK\nOK\n\"上\\n\\u{1b}\"\nErrNoKey\n1\n"));
         assert_eq!(
