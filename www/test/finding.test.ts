@@ -96,6 +96,17 @@ describe('a visit', { timeout: 60_000 }, () => {
     expect(visit.step).toBe(visit.steps.length - 1);
   });
 
+  test('is taken over before the ms of its finding, unless the finding has come', async () => {
+    const visit = await visitOf(clearedVote());
+    expect(visit.takeOverTime).toBe(visit.time);
+    const finding = visit.explanation?.finding.record ?? 0;
+    visit.go(finding);
+    const { time } = visit;
+    expect(visit.takeOverTime).toBe(time);
+    visit.go(finding - 1);
+    expect([visit.time, visit.takeOverTime]).toEqual([time, time - 1]);
+  });
+
   test('lights the lines that ran while the cursor moves, and reads the changes when it rests', async () => {
     const visit = await visitOf(clearedVote());
     const changes = vi.spyOn(visit.recording.core, 'changes');

@@ -239,7 +239,7 @@ export class KvraftOwnResult extends LitElement {
     this.#screen = this.#screenOf(visit);
     const next = nextCommand(evidence, recording.run, origin);
     const send = html`<kvraft-send .recording=${recording} .explanation=${explanation} .speech=${speech} .command=${next?.command}></kvraft-send>`;
-    const goOn = (): void => this.playOn?.(recording.timeOf(visit.record));
+    const goOn = (): void => this.playOn?.(visit.takeOverTime);
     const playOn =
       this.playOn && html`<button data-testid="own-play-on" @click=${goOn}>${sayLive(speech)('live.play-on')}</button>`;
     const verdict =

@@ -89,6 +89,14 @@ export class Visit {
       : Math.max(0, steps.filter(({ record }) => record <= (explanation?.moment ?? 0)).length - 1);
   }
 
+  /** When a live run takes over: after the current ms, or before it if a finding is about to come within it. */
+  get takeOverTime(): number {
+    const { recording, record } = this;
+    const [time, finding] = [recording.timeOf(record), this.explanation?.finding.record ?? record];
+    const isTooLate = record < finding && recording.timeOf(finding) <= Math.ceil(time);
+    return isTooLate ? Math.max(0, Math.ceil(time) - 1) : time;
+  }
+
   /** A subject that the run does not have is none. */
   choose(subject: number | undefined): void {
     this.subject = subject;
