@@ -24,7 +24,7 @@ export const consoleStyles = css`
   }
   .help {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(20.625rem, 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(20.625rem, 100%), 1fr));
     gap: 0 1.25rem;
     padding: 2px 0 0.375rem 1.4em;
   }

@@ -26,7 +26,7 @@ export class KvraftConsole extends LitElement {
     language: { attribute: false },
     entries: { attribute: false },
     complete: { attribute: false },
-    lists: { attribute: false },
+    listed: { attribute: false },
     ghost: { state: true },
   };
   static override styles = [shared, consoleStyles];
@@ -35,8 +35,8 @@ export class KvraftConsole extends LitElement {
   declare language: Language;
   declare entries: readonly Entry[];
   declare complete: Complete;
-  /** Limits the commands in the help. */
-  declare lists: ((command: string) => boolean) | undefined;
+  /** A command as the help lists it; undefined leaves it out. */
+  declare listed: ((command: string) => string | undefined) | undefined;
   /** The current completion: the rest of the word, shown after the caret. */
   declare ghost: string;
 
@@ -154,7 +154,7 @@ export class KvraftConsole extends LitElement {
         }
         const { COMMANDS, referenceIn } = commands;
         const all = COMMANDS.flatMap(([syntax, meaning]) => {
-          const listed = syntax.split(' · ').filter((command) => this.lists?.(command) !== false);
+          const listed = syntax.split(' · ').flatMap((command) => (this.listed ? (this.listed(command) ?? []) : command));
           return listed.length === 0 ? [] : [[listed.join(' · '), meaning] as const];
         });
         const some = all.filter(([syntax]) => syntax.includes(wanted));

@@ -59,14 +59,19 @@ export class Actor {
     return { view, loss: lossAfter(recording), quote: quoted, engine: { recording: () => recording } };
   }
 
-  /** Whether the console's help lists a command. */
-  readonly lists = (line: string): boolean => {
+  /** A command of the console's help, if it works here. A program's five servers count from 0. */
+  readonly listed = (line: string): string | undefined => {
+    if (!this.#works(line)) return undefined;
+    return / [|>] /.test(line) ? line.replace(/\d/g, (server) => String(Number(server) - 1)) : line;
+  };
+
+  #works(line: string): boolean {
     const [word] = line.split(' ');
     if (/\b(via|after|tail|at)\b/.test(line) || SIMULATED.some((kind) => kind === word)) return false;
     const { feed } = this.#stage;
     if (STEERED.some((kind) => kind === word)) return feed.steering !== undefined;
     return feed.allows(line) || /^(play|stop|step|back|rewind|goto|now|speed|clear)\b/.test(line);
-  };
+  }
 
   /** Executes one of the large buttons, at once or when there is a leader, and lets time run. */
   readonly step = (step: Step): void => {

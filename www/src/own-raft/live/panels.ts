@@ -52,7 +52,7 @@ export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): 
   if (panel === 'console') {
     const complete = (line: string): readonly string[] => feed.steering?.complete(line) ?? [];
     return {
-      view: html`<kvraft-console .t=${t} .language=${language} .entries=${actor.transcript.entries} .lists=${actor.lists} .complete=${guard([feed], () => complete)}></kvraft-console>`,
+      view: html`<kvraft-console .t=${t} .language=${language} .entries=${actor.transcript.entries} .listed=${actor.listed} .complete=${guard([feed], () => complete)}></kvraft-console>`,
     };
   }
   if (viewer === undefined) return { view: nothing };
