@@ -1,5 +1,5 @@
 /** A moment of a run that grows, in the shapes that the views of a simulated run read. Its time is in ms. No DOM. */
-import type { ServerView } from '../../engine/engine.ts';
+import type { LogsView, ServerView } from '../../engine/engine.ts';
 import { GRANTED } from '../../engine/event-codes.ts';
 import type { MomentView, SceneView } from '../../engine/evidence.ts';
 import {
@@ -27,6 +27,13 @@ export function callsAt(calls: readonly FeedCall[], now: number): readonly FeedC
   return begun.map((each) =>
     Math.floor(each.returned ?? 0) <= now ? each : { client: each.client, command: each.command, call: each.call },
   );
+}
+
+/** What a crashed server has on its disk is unknown until it starts again. */
+function withoutCrashed(logs: LogsView | undefined, { servers }: ClusterView): LogsView | undefined {
+  const known = (log: LogsView['servers'][number]): LogsView['servers'][number] =>
+    servers[log.server - 1]?.status === 'crashed' ? { ...log, commit_index: 0, last_applied: 0, entries: [] } : log;
+  return logs && { ...logs, servers: logs.servers.map(known) };
 }
 
 export class Picture {
@@ -84,7 +91,7 @@ export class Picture {
     const [recording, { view }, stores] = [this.#recording, this, this.#scene?.stores ?? []];
     const logs = recording.logs(view.eventCount, speech, this.moment && { ...this.moment, messages: [] });
     this.#shift = 1 - (logs.partial?.firstIndex ?? 1);
-    this.logs = logs;
+    this.logs = { ...logs, read: (from, to) => withoutCrashed(logs.read(from, to), view) };
     this.hasStores = stores.every(({ is_whole, values }) => is_whole || values.length > 0);
     const inspect = (id: number): ServerView =>
       serverView(view.servers[id - 1], stores[id - 1], logs.leader?.id === id ? logs.leader.peers : []);
