@@ -25,13 +25,16 @@ test('a dropped node is the five servers: a value survives its leader', async ({
   expect(lines).toEqual(['crash', 'pause', 'compact', 'isolate'].map((verb) => `${verb} ${first}`));
   await page.getByTestId('server-menu').locator(`[data-line="crash ${first}"]`).click();
   await expect(live.server(first)).toHaveAttribute('data-status', 'crashed');
+  await expect(live.screen.locator('kvraft-logs .legend .unknown')).toBeVisible();
   expect(await live.leader()).not.toBe(first);
   await live.screen.getByTestId('store-get').click();
   await expect(live.headline).toHaveText('C1 reads “hello”.');
   await expect(live.screen.locator('kvraft-so-far')).toContainText(`S${first} crashed`);
   await expect(live.screen.getByTestId('promises')).toHaveText(/All \d+ promises hold/);
 
-  await live.type('stop', 'timeout 1');
+  await live.type('stop', 'help', 'timeout 1');
+  await expect(live.screen.getByTestId('console-help')).toContainText('partition 0 1 | 2 3 4');
+  expect(await live.output.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
   await expect(live.screen.getByTestId('console-error')).toContainText('timer');
   await live.screen.getByTestId('live-earlier').click();
   await expect(live.screen.getByTestId('live-step')).toContainText('→');
@@ -135,6 +138,11 @@ test('a lesson leads to a scenario on the reader’s code, in Chinese, on a phon
   await live.type('goto 5000');
   await expect(live.screen.getByTestId('told')).toContainText('论文');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  // In a window that is wider than high, as beside the editor, the cluster is at the left of the tabs.
+  await page.setViewportSize({ width: 844, height: 390 });
+  const box = (part: string) =>
+    live.screen.locator(part).evaluate((it) => it.getBoundingClientRect().toJSON() as DOMRect);
+  expect((await box('.scene')).right).toBeLessThanOrEqual((await box('.work')).left);
   expect(troubles).toEqual([]);
 });
 

@@ -26,6 +26,7 @@ const own = css`
     }
   }
   article {
+    position: relative;
     container-type: inline-size;
   }
   /*
@@ -49,9 +50,6 @@ const own = css`
     border-radius: var(--round-3);
     font-size: var(--size-3);
     font-weight: 650;
-  }
-  .work {
-    position: relative;
   }
   .work[aria-busy='true'] > :not(progress) > * {
     opacity: 0.5;
