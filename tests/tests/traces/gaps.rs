@@ -51,6 +51,12 @@ const CASES: &[(&str, &str)] = &[
         "entries-lost",
         "gap s=2; crash s=2; start s=2; gap s=2; state s=2 term=<2|3> vote=1 from=1 log=[]",
     ),
+    // A heartbeat that has not arrived is no excuse.
+    (
+        "entries-lost",
+        r#"crash s=2; start s=2; send m=3 s=1 to=2 rpc=append term=2 prevLogIndex=1; <|gap s=2>
+        state s=2 term=2 vote=1 from=1 log=["1:z"]"#,
+    ),
     (
         "applied-first",
         r#"apply s=1 index=1 text=a; crash s=2; start s=2; state s=2 term=2 vote=1 applied=0 base=0 from=1 log=["2:a","2:b"]

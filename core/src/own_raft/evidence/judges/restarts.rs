@@ -230,14 +230,10 @@ impl Restarts {
         log: &Log,
     ) -> Option<Loss> {
         let (server, last) = (step.server, step.now.last?);
-        // A leader's request may have changed the log since the start, but never emptied it.
-        let is_touched = || {
-            let mut exchanges = (restart.at..step.now.at).filter_map(|at| case.exchange(at));
-            last > 0 && exchanges.any(|one| one.to == server && one.is_from_leader())
-        };
         let is_gone = |index, entry: Option<EntryNumber>| {
             let differs = log.get(index).zip(entry).is_some_and(|(now, old)| case.differ(now, old));
-            (last < index || differs) && !is_touched()
+            // A leader's request never empties a log.
+            (last < index || differs) && !(last > 0 && is_touched(case, restart, step))
         };
         let (word, index, had, is_certain) =
             match (restart.promises.entry, restart.before.committed) {
@@ -279,6 +275,19 @@ impl Restarts {
         Copies::are_complete(case)
             && holders.iter().filter(|server| !has_lost(server)).count() < case.majority()
     }
+}
+
+/// Whether a leader's request may have changed the server's log between its start and a step.
+fn is_touched(case: &Case<'_>, restart: &Restart, step: &Step) -> bool {
+    let (server, since) = (step.server, restart.at..step.now.at);
+    // Where arrivals are traced, a request that is only sent has changed nothing.
+    let promised = restart.promises.entry.and_then(|(_, at, _)| case.exchange(at));
+    let tells_arrivals = promised.is_some_and(|one| one.received.is_some())
+        && !since.clone().any(|at| case.gap(at) == Some(server));
+    since.filter_map(|at| case.exchange(at)).any(|one| {
+        let may_have_arrived = !tells_arrivals || one.received.is_some_and(|at| at < step.now.at);
+        one.to == server && one.is_from_leader() && may_have_arrived
+    })
 }
 
 /// A term or a vote that is lost.
