@@ -340,6 +340,21 @@ fn votes_of_hashicorp_are_read_with_the_names_of_the_members() {
 }
 
 #[test]
+fn a_life_more_in_one_file_shifts_no_run() {
+    let violations = |first: &str, second: &str| {
+        let one = format!(
+            "run unit=s; start t=9000 s=0; {first} \
+             run unit=s; gap t=9010 s=0; start s=0; {second} t=9020 s=0 term=1"
+        );
+        let two = "run unit=s; start t=9010 s=1; leader t=9020 s=1 term=1";
+        let file = joined(&[jsonl(&one), jsonl(two)]);
+        file.runs.iter().map(|run| file.review(run).violations.len()).sum::<usize>()
+    };
+    assert_eq!(violations("leader t=9001 s=0 term=1;", "follower"), 0);
+    assert_ne!(violations("", "leader"), 0);
+}
+
+#[test]
 fn lines_in_the_compact_format_take_the_id_of_their_heading() {
     let below = |id: u32, text: &str| format!("raft_id: {id}\n Mar 01 01:00:00.100 INFO {text}\n");
     let leads = |id, term| below(id, &format!("became leader at term {term}, term: {term}"));

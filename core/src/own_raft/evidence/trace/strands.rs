@@ -102,10 +102,45 @@ fn of_file<'a>(file: &'a str, trace: &'a str) -> Vec<Strand<'a>> {
     strands
 }
 
-/// The strands of each run of the cluster. The second run of a test in one file belongs to the
-/// second run of that test in the others, unless it is a restart.
+/// The strands of each run of the cluster.
 pub(super) fn runs<'a>(traces: &[(&'a str, &'a str)]) -> Vec<Vec<Strand<'a>>> {
     let all: Vec<_> = traces.iter().flat_map(|(file, trace)| of_file(file, trace)).collect();
+    let Some(periods) = periods(&all) else { return by_position(all) };
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for (strand, period) in all.into_iter().zip(periods) {
+        groups.entry(period).or_default().push(strand);
+    }
+    groups.into_values().flat_map(by_position).collect()
+}
+
+/// For each strand, the beginning of the time in which some server ran without a break. Only if
+/// positions would mislead, because one server has more lives than another, and dates can tell.
+fn periods(all: &[Strand<'_>]) -> Option<Vec<u64>> {
+    let mut lives = BTreeMap::<u128, usize>::new();
+    for strand in all {
+        *lives.entry(strand.servers).or_default() += 1;
+    }
+    if lives.values().min() == lives.values().max() || !all.iter().any(|strand| strand.goes_on) {
+        return None;
+    }
+    let spans = all.iter().map(|strand| strand.dates().filter(|_| strand.test.is_empty()));
+    let mut spans: Vec<_> = spans.collect::<Option<Vec<_>>>()?.into_iter().zip(0..).collect();
+    spans.sort_unstable();
+    let (mut periods, mut present) = (vec![0; all.len()], BTreeMap::<u64, u128>::new());
+    let (mut begin, mut end) = (0, 0);
+    for ((first, last), at) in spans {
+        (begin, end) = (if first > end { first } else { begin }, end.max(last));
+        periods[at] = begin;
+        *present.entry(begin).or_default() |= all[at].servers;
+    }
+    // The clock of a server that never seems to run beside another tells nothing.
+    let has_company = |own: &u128| present.values().any(|all| all & own != 0 && all != own);
+    lives.keys().all(has_company).then_some(periods)
+}
+
+/// The second run of a test in one file belongs to the second run of that test in the others, unless
+/// it is a restart.
+fn by_position<'a>(all: Vec<Strand<'a>>) -> Vec<Vec<Strand<'a>>> {
     // Servers are known by their bits, and clients by their files.
     let key = |strand: &Strand<'a>| {
         (strand.test.clone(), strand.servers, (strand.servers == 0).then(|| strand.lines[0].file))
