@@ -65,6 +65,16 @@ fn two_leaders_in_two_files_are_found_and_the_flag_is_named() {
 }
 
 #[test]
+fn the_command_for_all_steps_joins_the_same_files() {
+    let [one, other] = [0, 1].map(|s| {
+        jsonl(&format!("run servers=3; leader t=9 s={s} term=2; apply s={s} index=1 text=c{s}"))
+    });
+    let files = [("a.jsonl", &*one), ("b c.jsonl", &*other)];
+    let (_, words) = command("parts-steps", &files, &["--join"]);
+    assert!(words.contains(r#"check --join a.jsonl "b c.jsonl" --only "#), "{words}");
+}
+
+#[test]
 fn finished_tests_and_whole_clusters_get_no_hint() {
     for short in [
         "run; leader s=0 term=1; test ok=true; run; leader s=1 term=1; test ok=true",

@@ -230,7 +230,10 @@ fn judge_runs(name: &str, file: &Path, mut evidence: Evidence, arguments: &Argum
         say_explained(explained);
         say(&format!("{name}: {}", review::headline(&evidence, &runs)));
         say_lines(review::ids(&evidence));
-        show(review::in_words(&runs, findings.in_words(&setting, Some(name))));
+        show(review::in_words(
+            &runs,
+            findings.in_words(&setting, Some(&to_read_again(file, arguments))),
+        ));
         show(arguments.skip.in_words().map(Line::from));
     }
     if let Some(to) = &arguments.for_ta {
@@ -243,6 +246,22 @@ fn judge_runs(name: &str, file: &Path, mut evidence: Evidence, arguments: &Argum
         }
     }
     review::exit_code(&runs)
+}
+
+/// The arguments with which `check` reads the same again.
+fn to_read_again(file: &Path, arguments: &Arguments) -> String {
+    let word = |file: &Path| match file.display().to_string() {
+        name if name.contains(' ') => format!("\"{name}\""),
+        name => name,
+    };
+    let mut words = Vec::from_iter(arguments.one_cluster.then(|| "--one-cluster".to_owned()));
+    if arguments.join {
+        words.push("--join".to_owned());
+        words.extend(arguments.files.iter().map(|file| word(file)));
+    } else {
+        words.push(word(file));
+    }
+    words.join(" ")
 }
 
 /// These lines come before the verdict, so that it stays in sight after those of a long file.
