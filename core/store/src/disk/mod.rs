@@ -98,6 +98,9 @@ impl Disk {
                 (durable, Some(place.is_some()), place)
             }
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                if snapshots::exist(folder) {
+                    return Err(damaged(&path, "is missing"));
+                }
                 (Durable::default(), None, None)
             }
             Err(error) => return Err(cannot("read", &path, &error)),

@@ -82,15 +82,24 @@ impl SnapshotFile {
     }
 }
 
+/// The files of snapshots, each with its index, or with none if it is unfinished.
+fn all(folder: &Path) -> impl Iterator<Item = (PathBuf, Option<LogIndex>)> {
+    fs::read_dir(folder).into_iter().flatten().flatten().filter_map(|file| {
+        let name = file.file_name();
+        let rest = name.to_str()?.strip_prefix(PREFIX)?;
+        let index = rest.parse().ok().map(LogIndex);
+        (index.is_some() || rest.ends_with(UNFINISHED)).then(|| (file.path(), index))
+    })
+}
+
+pub fn exist(folder: &Path) -> bool {
+    all(folder).any(|(_, index)| index.is_some())
+}
+
 /// Removes files of snapshots. `is_needless` gets the index, or none if the file is unfinished. What
 /// cannot be removed only takes room.
 pub fn remove(folder: &Path, is_needless: impl Fn(Option<LogIndex>) -> bool) {
-    for file in fs::read_dir(folder).into_iter().flatten().flatten() {
-        let name = file.file_name();
-        let Some(rest) = name.to_str().and_then(|name| name.strip_prefix(PREFIX)) else { continue };
-        let index = rest.parse().ok().map(LogIndex);
-        if (index.is_some() || rest.ends_with(UNFINISHED)) && is_needless(index) {
-            let _ = fs::remove_file(file.path());
-        }
+    for (path, _) in all(folder).filter(|(_, index)| is_needless(*index)) {
+        let _ = fs::remove_file(path);
     }
 }

@@ -272,6 +272,15 @@ fn a_snapshot_is_read_and_received_whole_or_not_at_all() {
 }
 
 #[test]
+fn a_snapshot_without_its_log_is_refused_and_kept() {
+    let folder = Folder::new("only-snapshot");
+    fs::create_dir_all(&folder.0).expect("it can be made");
+    SnapshotFile::write(&folder.0, LogIndex(3), [vec![7]]).expect("it can be written");
+    assert!(folder.refusal().contains("raft.log is missing"));
+    assert!(folder.0.join("snapshot-3").exists());
+}
+
+#[test]
 fn a_full_disk_is_called_so() {
     let line = cannot("write", Path::new("data/raft.log"), &io::ErrorKind::StorageFull.into());
     assert!(line.to_string().starts_with("cannot write data/raft.log: the disk is full"), "{line}");
