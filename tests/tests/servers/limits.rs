@@ -21,7 +21,7 @@ fn too_much_is_refused_with_a_response_that_arrives() {
     assert_eq!(chunked.gist(), "413 value-too-long");
     // The body is not waited for.
     assert_eq!(ask(port, "PUT /kv/x", &["Content-Length: 99999999999"], "").status, 413);
-    assert_eq!(ask(port, "PUT /kv/x", &[&format!("Long: {}", &large[..200_000])], "").status, 431);
+    assert_eq!(ask(port, "PUT /kv/x", &[&format!("Long: {}", &large[..66_000])], "").status, 431);
     assert_eq!(ask(port, "GET /kv/x", &[], "").gist(), "404 no-key");
 }
 

@@ -102,6 +102,7 @@ async fn converse<F: Future<Output = Reply>>(
         .timer(TokioTimer::new())
         .header_read_timeout(timeout)
         .max_buf_size(HEAD_MAX)
+        .max_header_size(HEAD_MAX)
         .title_case_headers(true)
         .serve_connection(TokioIo::new(pin!(stream)), service)
         .await;
