@@ -6,7 +6,7 @@ use super::record::{Record, Told, decode, now};
 use super::recorder::Recorder;
 use kvraft_core::types::NodeId;
 use std::fs::File;
-use std::io::{self, Write};
+use std::io::{self, BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::thread::{self, JoinHandle};
 
@@ -32,7 +32,15 @@ impl TraceFile {
     /// Adds to the file.
     pub fn append(path: &Path) -> io::Result<Self> {
         let file = File::options().create(true).append(true).open(path)?;
-        Ok(Self { bytes: file.metadata()?.len(), file, path: path.into(), lines: 0 })
+        let (bytes, mut lines) = (file.metadata()?.len(), 0);
+        // A pipe has no length, and must not be read.
+        if bytes > 0 {
+            let mut earlier = BufReader::new(File::open(path)?);
+            while earlier.skip_until(b'\n')? > 0 {
+                lines += 1;
+            }
+        }
+        Ok(Self { file, path: path.into(), bytes, lines })
     }
 
     /// Writes whole lines. Returns false if the trace has ended, and tells the log why.
@@ -83,5 +91,19 @@ fn write(out: &mut Lines, server: NodeId, told: &Told) {
         Told::Fact(fact) => out.fact(server, fact),
         Told::Message(number, way) => out.message(server, *number, way),
         Told::Tick | Told::OtherClock | Told::Called(..) | Told::Replied(..) => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_lines_of_earlier_lives_count_for_the_limit() {
+        let path = std::env::temp_dir().join(format!("kvraft-trace-{}", std::process::id()));
+        std::fs::write(&path, "{}\n{}\n{").expect("it can be written");
+        let lines = TraceFile::append(&path).expect("it can be opened").lines;
+        std::fs::remove_file(path).expect("it is there");
+        assert_eq!(lines, 3);
     }
 }
