@@ -38,6 +38,26 @@ fn a_scenario_prints_its_captions_and_its_finding() {
 }
 
 #[test]
+fn a_wrong_step_is_told_and_is_the_finding_of_the_scenario_that_is_about_it() {
+    let (folder, correct) = (folder("wrong-step"), include_str!("../../../programs/raft.mjs"));
+    let stage = |(from, to): (&str, &str), options: &str| {
+        assert!(correct.contains(from));
+        fs::write(folder.join("raft.mjs"), correct.replace(from, to)).expect("it is ours");
+        node(&folder, &format!("--wait 600 --scenario {options}"), &["node", "raft.mjs"])
+    };
+    let goes_back = (
+        "if (index <= this.commit) return {};",
+        "if (index <= this.commit) return (this.commit = index), {};",
+    );
+    let (code, printed) = stage(goes_back, "late-snapshot");
+    assert!(code == 1 && printed.contains("[commit-went-back]"), "{printed}");
+    assert!(!printed.contains("what the paper says"), "{printed}");
+    let follows_back = ("Math.max(this.commit, ", "Math.max(0, ");
+    let (code, printed) = stage(follows_back, "lost-reply --seeds 0..2");
+    assert!(code == 0 && printed.contains("[commit-went-back]"), "{printed}");
+}
+
+#[test]
 fn scenarios_are_reached_with_pre_votes_and_without_batches() {
     let program = concat!(env!("CARGO_MANIFEST_DIR"), "/programs/raft.mjs");
     let program = ["node", program, "prevote", "single", "no-op", "lazy"];

@@ -83,10 +83,13 @@ export function liveLayout(screen: LiveScreen): TemplateResult {
   ${feed.steering && branches(feed.steering, screen)}`;
 }
 
-function exitButtons({ exits, said, feed, viewer, speech, shown }: LiveScreen): TemplateResult {
+function exitButtons({ exits, said, feed, viewer, player, speech, shown }: LiveScreen): TemplateResult {
   const say = sayLive(speech);
+  const outcome = feed.steering?.scenario?.outcome;
   const hasFinding =
-    said.isAlarm === true || (viewer !== undefined && feed.steering?.isGivenUp === false && feed.trouble !== undefined);
+    said.isAlarm === true ||
+    (outcome?.kind === 'finding' && outcome.at <= player.now) ||
+    (viewer !== undefined && feed.steering?.isGivenUp === false && feed.trouble !== undefined);
   const button = (name: 'finding' | 'tests' | 'hunt', isPrimary: boolean): unknown =>
     exits[name] &&
     html`<button class=${isPrimary ? 'exit primary' : 'exit'} data-testid="live-${name}" @click=${exits[name]}>${say(`live.exit.${name}`)}</button>`;

@@ -3,7 +3,7 @@
 use crate::command::findings::{Findings, Reported, Setting};
 use crate::command::skip::Skip;
 use crate::command::{FOUND, review, say, say_lines, show};
-use kvraft_core::evidence::{self, GrowingRun, Standing};
+use kvraft_core::evidence::{self, GrowingRun, Harm, Standing};
 use kvraft_core::live::{Ending, Live};
 use serde_json::{Value, json};
 use std::ops::Range;
@@ -47,8 +47,8 @@ impl Played {
         Ok(Self { live, trace, remarks })
     }
 
-    /// Judges and prints it, and returns its exit code. Of one run among many, only a finding is
-    /// told in full.
+    /// Judges and prints it, and returns its exit code. One run among many is told in full only if
+    /// it has a finding or a wrong step.
     pub fn report(&self, task: &Task<'_>, is_single: bool) -> Result<u8, String> {
         let evidence = if self.trace.is_empty() {
             Ok(evidence::Evidence::default())
@@ -83,7 +83,8 @@ impl Played {
             say(&object.to_string());
             return Ok(code);
         }
-        let is_full = is_single || code == FOUND;
+        let mut notes = reviews.iter().flat_map(|review| &review.notes);
+        let is_full = is_single || code == FOUND || notes.any(|it| it.harm() == Harm::WrongStep);
         say_lines(self.steps(is_full));
         // The judges of a whole trace see more than those of a growing one.
         let outcome =

@@ -108,12 +108,11 @@ impl Director {
                 break;
             }
             let (progress, orders) = self.play(run, has_service);
-            if matches!(progress, Progress::End(Ending::AsThePaperSays, _)) {
-                // Praise needs hindsight: a review alone may leave an objection for later.
-                run.with_hindsight();
-            }
+            // A stage that has its own finding tells it better than a wrong step does.
+            let is_mild =
+                matches!(progress, Progress::End(Ending::AsThePaperSays | Ending::NotReached, _));
             let asks_judges = progress != Progress::Wait || self.now >= self.reviewed + REVIEW;
-            if asks_judges && self.has_gone_wrong(run) {
+            if is_mild && self.has_wrong_step(run) || asks_judges && self.has_gone_wrong(run) {
                 self.end(Ending::Finding, words::FOUND);
             } else if let Progress::End(ending, word) = progress {
                 self.end(ending, word);
@@ -171,9 +170,15 @@ impl Director {
         self.has_finding || !run.review().violations.is_empty()
     }
 
+    /// Asks with hindsight, which also settles each objection that a review has left for later.
+    fn has_wrong_step(&self, run: &mut GrowingRun) -> bool {
+        let notes = &run.with_hindsight().1.notes;
+        notes.iter().any(|note| self.scenario.wrong_steps.contains(&note.headline.code))
+    }
+
     /// Ends because the run cannot go on.
     pub fn close(&mut self, run: &mut GrowingRun) {
-        if self.outcome.is_none() && self.has_gone_wrong(run) {
+        if self.outcome.is_none() && (self.has_wrong_step(run) || self.has_gone_wrong(run)) {
             self.end(Ending::Finding, words::FOUND);
         }
         self.end(Ending::NotReached, words::ENDED);

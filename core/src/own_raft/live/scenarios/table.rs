@@ -20,6 +20,8 @@ pub struct Scenario {
     stages: &'static [Stage],
     /// Its stages for a program with a key/value service; none if it uses Raft alone.
     service: Option<&'static [Stage]>,
+    /// The codes of the wrong steps that it is about. They are its finding even if no promise breaks.
+    pub(super) wrong_steps: &'static [&'static str],
 }
 
 impl Scenario {
@@ -27,12 +29,19 @@ impl Scenario {
     pub const ALL: &[Self] = &[
         Self::new("split-vote", [words::SPLIT_TITLE, words::SPLIT], 4, split_vote::STAGES),
         Self::new("figure-7", [words::SEVEN_TITLE, words::SEVEN], 7, figure_7::STAGES),
-        Self::new("figure-8", [words::EIGHT_TITLE, words::EIGHT], 5, figure_8::STAGES),
+        Self {
+            wrong_steps: &["old-term-counted"],
+            ..Self::new("figure-8", [words::EIGHT_TITLE, words::EIGHT], 5, figure_8::STAGES)
+        },
         Self {
             service: Some(lost_reply::OF_SERVICE),
+            wrong_steps: &["cut-without-conflict", "cut-matching"],
             ..Self::new("lost-reply", [words::LOST_TITLE, words::LOST], 3, lost_reply::OF_RAFT)
         },
-        Self::new("late-snapshot", [words::LATE_TITLE, words::LATE], 3, late_snapshot::STAGES),
+        Self {
+            wrong_steps: &["commit-went-back", "old-snapshot-installed"],
+            ..Self::new("late-snapshot", [words::LATE_TITLE, words::LATE], 3, late_snapshot::STAGES)
+        },
     ];
 
     const fn new(
@@ -41,7 +50,7 @@ impl Scenario {
         servers: u32,
         stages: &'static [Stage],
     ) -> Self {
-        Self { id, title, summary, servers, stages, service: None }
+        Self { id, title, summary, servers, stages, service: None, wrong_steps: &[] }
     }
 
     /// The scenario with this id.
