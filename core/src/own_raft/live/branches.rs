@@ -69,7 +69,8 @@ impl Live {
 
     /// The same, or the plan that is being repeated.
     fn whole(&self) -> Plan {
-        let is_repeating = !self.planned.is_empty() || self.abilities.is_none();
+        let is_repeating =
+            !self.planned.is_empty() || self.is_cut_short || self.abilities.is_none();
         if is_repeating { self.plan.clone() } else { self.so_far() }
     }
 }

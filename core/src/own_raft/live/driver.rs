@@ -45,6 +45,8 @@ pub struct Live {
     pub(super) now: u64,
     pub(super) abilities: Option<Abilities>,
     pub(super) has_ended: bool,
+    /// Whether it has ended before all recorded actions had their turn.
+    pub(super) is_cut_short: bool,
 }
 
 /// An action that was done, or could not be.
@@ -107,6 +109,7 @@ impl Live {
             now: 0,
             abilities: None,
             has_ended: false,
+            is_cut_short: false,
             plan,
         }
     }
@@ -319,6 +322,7 @@ impl Live {
     /// After the end of the cluster, tells of all that can no longer be done.
     fn close(&mut self, run: &mut GrowingRun) {
         let at = self.now;
+        self.is_cut_short |= !self.planned.is_empty();
         let lines = self.typed.drain(..).chain(self.planned.drain(..).map(|deed| deed.line));
         self.done.extend(lines.map(|line| Done {
             refusal: Some(LiveError::new(words::ENDED).statement),

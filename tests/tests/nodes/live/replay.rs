@@ -2,7 +2,7 @@
 
 use super::{Desk, witnesses};
 use kvraft_core::live::{Live, module_of};
-use kvraft_core::node::Witnesses;
+use kvraft_core::node::{Nodes, Witnesses};
 
 const FILE: &str = include_str!("../../../live/by-hand.live.json");
 const LINK: &str = include_str!("../../../live/by-hand.txt");
@@ -39,6 +39,17 @@ fn files_and_links_of_version_1_repeat_their_run() {
         assert!(open(text).run.text() == desk.run.text());
     }
     assert_eq!(module_of(&desk.run.text()), None);
+}
+
+#[test]
+fn a_build_that_fails_early_loses_no_action() {
+    let mut nodes = Witnesses::default();
+    let failing = move |server: u32, line: &str| {
+        if line.contains(r#""start":"#) { Ok("[".into()) } else { nodes.exchange(server, line) }
+    };
+    let desk = Desk::new(Live::open(FILE, 1).expect("it can be read"), failing);
+    assert!(desk.live.has_ended());
+    assert_eq!(desk.live.file(), FILE);
 }
 
 #[test]
