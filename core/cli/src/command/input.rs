@@ -6,6 +6,11 @@ use std::fs::File;
 use std::io::{self, Cursor, ErrorKind, Read};
 use std::path::Path;
 
+/// Whether two paths lead to one file that exists.
+pub fn is_same(one: &Path, other: &Path) -> bool {
+    one.canonicalize().is_ok_and(|one| other.canonicalize().is_ok_and(|other| one == other))
+}
+
 /// Opens a file, or standard input for `-`. A file that is packed with gzip is unpacked while it is
 /// read, so the limits of its reader apply to the unpacked bytes. Any other archive is an error.
 pub fn open(path: &Path) -> io::Result<Box<dyn Read>> {

@@ -38,7 +38,7 @@ pub fn write_for_ta(
 ) -> Result<String, String> {
     let Reported { evidence, run, report, .. } = one;
     let name = to.display();
-    if to.canonicalize().is_ok_and(|to| from.canonicalize().is_ok_and(|from| from == to)) {
+    if input::is_same(from, to) {
         return Err(format!("{name} is the trace itself; give `--for-ta` another name."));
     }
     if fs::metadata(to).is_ok_and(|old| old.len() > 0) && !is_for_ta(to) {

@@ -92,8 +92,7 @@ impl Plan {
         let module = hash_in(&file).ok_or_else(|| wrong("module"))?;
         let seed = file["seed"].as_u64().ok_or_else(|| wrong("seed"))?;
         let mut plan = Self::new(module, seed, origin(&file)?)?;
-        let actions = optional(&file["actions"], "actions", Value::as_array)?;
-        let actions = actions.map_or(&[][..], Vec::as_slice);
+        let actions = file["actions"].as_array().ok_or_else(|| wrong("actions"))?;
         ensure(actions.len() <= ACTIONS_MAX, || {
             LiveError::new(words::MANY_ACTIONS).with("most", &ACTIONS_MAX)
         })?;

@@ -26,6 +26,8 @@ fn a_file_or_a_link_gives_the_trace_of_its_run() {
     let (code, printed) = node(&folder, "--wait 600 --live b.json", &OURS);
     assert!(code == 2 && printed.contains("<- not done: S"), "{printed}");
     assert_eq!(node(&folder, "--live raft.jsonl", &OURS).0, 65);
+    let (code, printed) = node(&folder, "--live b.json --out ./b.json", &OURS);
+    assert!(code == 65 && printed.contains("give `--out` another name"), "{printed}");
     assert_eq!(node(&folder, "--live a.json --hunt", &OURS).0, 64);
 }
 

@@ -136,6 +136,7 @@ fn a_wrong_file_names_its_place() {
         (FILE.replace("00000001", "1"), "`module` is missing or wrong"),
         (FILE.replace("\"servers\":5", "\"servers\":70"), "1 to 7 servers"),
         (FILE.replace("\"servers\":5", "\"scenario\":\"nine\""), "no scenario `nine`"),
+        (FILE.replace("actions", "action"), "`actions` is missing or wrong"),
         (FILE.replace("2150", "1"), "`actions[2].at` is missing or wrong"),
         (FILE.replace("put x 1", "timeout 1"), "`actions[0].do` is no action: `timeout` cannot"),
         (FILE[..FILE.len() - 3].to_owned(), "no JSON from line 7"),

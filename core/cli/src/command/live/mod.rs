@@ -41,6 +41,11 @@ impl Wanted {
     /// Stops at the first finding. The trace is of that run, or else of the first that proves
     /// nothing, or else of the last.
     pub fn run(&self, task: &Task<'_>, player: &mut Player<'_>) -> Result<ExitCode, String> {
+        if let Some((given, out)) = self.live.as_ref().zip(task.out)
+            && input::is_same(Path::new(given), out)
+        {
+            return Err(format!("{given} has the actions; give `--out` another name."));
+        }
         let is_wanted =
             |one: &&Scenario| self.scenario.iter().any(|id| id == "all" || id == one.id);
         let staged = task.seeds.clone().take_while(|_| self.live.is_none()).flat_map(|seed| {
