@@ -181,10 +181,12 @@ test.each([
   expect([feed.isGivenUp, feed.trouble?.(ENGLISH)]).toEqual([isGivenUp, expect.stringContaining(text)]);
 });
 
-test('each line that the core reads makes a branch in the past, and no other does', async () => {
+test('each line that can be done makes a branch in the past, and no other does', async () => {
   const feed = await feedWithAction();
   await expect(feed.act(['crash banana'], 500)).rejects.toThrow('banana');
   expect([feed.branches.length, feed.end]).toEqual([1, 1100]);
+  await expect(feed.act(['restart 1'], 500)).rejects.toThrow('is running');
+  expect([feed.branches.length, feed.end, feed.actions.length]).toEqual([1, 1100, 1]);
   await feed.act(['> crash 1'], 500);
   await feed.act(['ｃｒａｓｈ ２'], 400);
   expect(feed.branches).toHaveLength(3);

@@ -172,30 +172,45 @@ export class ProgramFeed implements Feed, Steering {
   act(lines: readonly string[], past?: number): Promise<readonly string[]> {
     const seen = this.#track;
     return this.#inTurn(async () => {
-      let track = this.#track;
-      if (past !== undefined && track !== undefined && track === seen) {
-        // A line that cannot be read needs no replay. A driver that has not begun only reads it.
-        const reader = track.live.branch(past);
-        try {
-          for (const line of lines) reader.act(line, track.run);
-        } finally {
-          reader.free();
-        }
-        track = await this.#replay(track.live.branch(past), past, { origin: this.branch });
+      const [track, origin] = [this.#track, this.branch];
+      if (past === undefined || track === undefined || track !== seen) return this.#do(lines, track);
+      // A line that cannot be read needs no replay. A driver that has not begun only reads it.
+      const reader = track.live.branch(past);
+      try {
+        for (const line of lines) reader.act(line, track.run);
+      } finally {
+        reader.free();
       }
-      const done: string[] = [];
-      for (const line of lines) {
-        if (track === undefined) break;
-        track.live.act(line, track.run);
-        await track.pump();
-        const { refused, line: understood = line } = track.view.actions.at(-1) ?? {};
-        if (refused !== undefined) throw new LabError(refused, refused.text);
-        [this.remark, this.#hasActed] = [undefined, true];
-        done.push(understood);
+      const fork = await this.#replay(track.live.branch(past), past, { origin });
+      const before = this.actions.length;
+      try {
+        return await this.#do(lines, fork);
+      } catch (error) {
+        if (this.actions.length === before) await this.#abandon(origin);
+        throw error;
       }
-      if (done.length > 1) this.#sizes.set(`${this.end} ${done.at(-1)}`, done.length);
-      return done;
     });
+  }
+
+  async #do(lines: readonly string[], track: Track | undefined): Promise<readonly string[]> {
+    const done: string[] = [];
+    for (const line of lines) {
+      if (track === undefined) break;
+      track.live.act(line, track.run);
+      await track.pump();
+      const { refused, line: understood = line } = track.view.actions.at(-1) ?? {};
+      if (refused !== undefined) throw new LabError(refused, refused.text);
+      [this.remark, this.#hasActed] = [undefined, true];
+      done.push(understood);
+    }
+    if (done.length > 1) this.#sizes.set(`${this.end} ${done.at(-1)}`, done.length);
+    return done;
+  }
+
+  /** Gives up the newest branch, in which nothing was done, for the one that it has left. */
+  async #abandon(origin: number): Promise<void> {
+    await this.#switchTo(origin);
+    if (this.branch === origin) this.#branches.pop()?.live.free();
   }
 
   undo(at: number): ReturnType<Steering['undo']> {
@@ -216,10 +231,12 @@ export class ProgramFeed implements Feed, Steering {
   }
 
   switchTo(branch: number): Promise<void> {
-    return this.#surely(async () => {
-      const { live, end = 0 } = this.#branches[branch] ?? {};
-      if (live !== undefined && branch !== this.branch) await this.#replay(live.branch(end), end, { branch });
-    });
+    return this.#surely(() => this.#switchTo(branch));
+  }
+
+  async #switchTo(branch: number): Promise<void> {
+    const { live, end = 0 } = this.#branches[branch] ?? {};
+    if (live !== undefined && branch !== this.branch) await this.#replay(live.branch(end), end, { branch });
   }
 
   name(branch: number, name: string): void {
