@@ -1,10 +1,15 @@
-//! The public items of a crate, and the ways in which a later version breaks programs.
+//! The public items of a crate, read from rustdoc.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::Path;
+use std::path::PathBuf;
 
 use serde_json::Value;
+
+use crate::linked::link;
+
+/// The line of each item, with its members if it is closed.
+pub type Lines = BTreeMap<String, Option<BTreeSet<String>>>;
 
 /// The public items of a crate.
 #[derive(Default)]
@@ -25,13 +30,13 @@ struct Item {
 }
 
 impl Interface {
-    /// Reads rustdoc's JSON.
-    pub fn read(file: &Path) -> Self {
+    /// Reads rustdoc's JSON of a crate, followed by that of the crates from which it re-exports.
+    pub fn read(files: &[PathBuf]) -> Self {
+        let (json, file) = (link(files), files[0].with_extension("linked.json"));
+        fs::write(&file, json.to_string()).expect("it can be written");
         // Blanket implementations follow from the others, and from the crates of others.
         let api = public_api::Builder::from_rustdoc_json(file).omit_blanket_impls(true).build();
         let api = api.expect("public-api knows this rustdoc; after a new Rust: cargo update");
-        let json: Value = serde_json::from_slice(&fs::read(file).expect("it is there"))
-            .expect("public-api has read it");
         let index = &json["index"];
         let mut interface = Self::default();
         for item in api.items() {
@@ -43,7 +48,7 @@ impl Interface {
                 continue;
             }
             let is_type = ["struct", "enum", "trait", "type_alias"].into_iter().any(is);
-            if is_type && let Some(path) = words(&line).find(|word| word.contains("::")) {
+            if is_type && let Some(path) = own_path(&line) {
                 interface.types.insert(path.to_owned(), item.id().0);
             }
             interface.items.push(Item { line, is_type, closed: closed_members(index, own) });
@@ -51,32 +56,10 @@ impl Interface {
         interface
     }
 
-    pub fn len(&self) -> usize {
-        self.items.len()
-    }
-
-    /// One line for each change in `later` that breaks a program written for this interface.
-    pub fn broken_by(&self, later: &Self) -> Vec<String> {
-        let now = later.in_terms_of(self);
-        let mut breaks = Vec::new();
-        for (line, item) in self.in_terms_of(self) {
-            match (&item.closed, now.get(&line).map(|item| &item.closed)) {
-                (_, None) if now.keys().any(|other| serves(other, &line)) => {}
-                (_, None) => breaks.push(format!("gone or changed: {line}")),
-                (None, Some(_)) => {}
-                (Some(_), Some(None)) => breaks.push(format!("has hidden members: {line}")),
-                (Some(old), Some(Some(new))) => {
-                    breaks.extend(new.difference(old).map(|one| format!("gains `{one}`: {line}")));
-                }
-            }
-        }
-        breaks
-    }
-
-    /// The items by lines that stay the same when a type moves and keeps its public paths.
-    fn in_terms_of(&self, released: &Self) -> BTreeMap<String, &Item> {
+    /// The items by lines that stay the same when a type moves and keeps its released paths.
+    pub fn lines(&self, is_released: impl Fn(&str) -> bool) -> Lines {
         let mut names: BTreeMap<u32, &str> = BTreeMap::new();
-        for (path, id) in self.types.iter().filter(|(path, _)| released.types.contains_key(*path)) {
+        for (path, id) in self.types.iter().filter(|(path, _)| is_released(path)) {
             names.entry(*id).or_insert(path);
         }
         let renamed = |path: &str| Some(*names.get(self.types.get(path)?)?);
@@ -96,8 +79,13 @@ impl Interface {
             });
             spelt.collect::<String>()
         };
-        self.items.iter().map(|item| (line_of(item), item)).collect()
+        self.items.iter().map(|item| (line_of(item), item.closed.clone())).collect()
     }
+}
+
+/// The path of the item that a line declares.
+pub fn own_path(line: &str) -> Option<&str> {
+    words(line).find(|word| word.contains("::"))
 }
 
 /// Cuts a line into paths, and the text between them.
@@ -114,15 +102,6 @@ fn words(line: &str) -> impl Iterator<Item = &str> {
         rest = after;
         Some(word)
     })
-}
-
-/// Whether the item `later` is `earlier`, or allows programs more.
-fn serves(later: &str, earlier: &str) -> bool {
-    let is_now_const = later.replacen("pub const fn ", "pub fn ", 1) == earlier;
-    let is_now_exhaustive = earlier.strip_prefix("#[non_exhaustive] ") == Some(later);
-    // A line such as `impl !Send for …` promises nothing.
-    let is_absence = earlier.starts_with("impl") && earlier.contains(" !core::");
-    is_now_const || is_now_exhaustive || is_absence
 }
 
 /// The members that a program must know all of, if the item is closed.

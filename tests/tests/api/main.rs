@@ -1,53 +1,76 @@
 //! The promise that programs keep working, for the crates: their public items are compared with
-//! those of the last release. `npm --prefix www test -- --only=api` unpacks it, and runs this.
+//! those of the last release, in `tests/released`. `npm --prefix www test -- --only=api` runs this.
 
 mod interface;
+mod linked;
+mod released;
 
+use std::collections::BTreeMap;
 use std::env;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 use interface::Interface;
+use released::Released;
 
-/// The libraries, with each set of features that has items of its own.
-const LIBRARIES: [(&str, &str); 4] = [
-    ("kvraft-core", ""),
-    ("kvraft-core", "lab"),
-    ("kvraft-core", "json,serde"),
-    ("kvraft-lab", ""),
+/// Each set of the core's features that has items of its own, with the libraries that are compared
+/// under it, and the crates from which the core then re-exports. Each set includes the one before,
+/// so its file has only the items that it adds.
+const BUILDS: [(&str, &[&str], &[&str]); 3] = [
+    ("", &["kvraft-core"], &[]),
+    ("lab", &["kvraft-core"], &[]),
+    ("json serde", &["kvraft-core", "kvraft-lab", "kvraft-store"], &[]),
 ];
 
-/// Runs a command that ends in rustdoc, so that it writes JSON.
-fn as_json(command: &mut Command) {
-    // The format is unstable; this variable lets the stable rustdoc write it.
-    command.args(["-Zunstable-options", "--output-format=json"]).env("RUSTC_BOOTSTRAP", "1");
-    let output = command.output().expect("Rust is installed");
+const AS_JSON: [&str; 2] = ["-Zunstable-options", "--output-format=json"];
+
+fn run(command: &mut Command) {
+    // Rustdoc's JSON is unstable; this variable lets the stable rustdoc write it.
+    let output = command.env("RUSTC_BOOTSTRAP", "1").output().expect("Rust is installed");
     assert!(output.status.success(), "{command:?}\n{}", String::from_utf8_lossy(&output.stderr));
 }
 
-fn library(tree: &Path, package: &str, features: &str) -> Interface {
-    // Each tree needs its own folder: cargo would take one's results for the other's.
-    let target = tree.join("target/api");
+fn libraries(features: &str, packages: &[&str], inner: &[&str]) -> Vec<Interface> {
+    // In the usual folder, the variable above would make cargo compile other crates again.
+    let target = Path::new(env!("CARGO_TARGET_TMPDIR")).join("interfaces");
+    // All sets of features write the same files.
+    let _ = fs::remove_dir_all(target.join("doc"));
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.current_dir(tree).env("CARGO_TARGET_DIR", &target);
-    cargo.args(["rustdoc", "--locked", "--lib", "--no-default-features"]);
-    as_json(cargo.args(["--package", package, "--features", features]));
-    Interface::read(&target.join(format!("doc/{}.json", package.replace('-', "_"))))
+    cargo.env("CARGO_TARGET_DIR", &target).env("RUSTDOCFLAGS", AS_JSON.join(" "));
+    cargo.args(["doc", "--locked", "--no-deps", "--lib", "--no-default-features"]);
+    cargo.args(["--features", features]);
+    run(cargo.args(packages.iter().chain(inner).map(|one| format!("--package={one}"))));
+    let file = |package: &&str| target.join(format!("doc/{}.json", package.replace('-', "_")));
+    let files = |package| [package].into_iter().chain(inner).map(file).collect::<Vec<_>>();
+    packages.iter().map(|package| Interface::read(&files(package))).collect()
 }
 
+/// With `KVRAFT_STORE_API`, today's interfaces become the released ones.
 #[test]
-#[ignore = "needs the files of the release in KVRAFT_RELEASED"]
+#[ignore = "documents the crates three times; the group `api` runs it"]
 fn all_that_was_released_is_still_there() {
-    let released = PathBuf::from(env::var_os("KVRAFT_RELEASED").expect("it names a folder"));
-    let today = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("released");
+    let mut released: BTreeMap<&str, Released> = BTreeMap::new();
     let mut breaks = Vec::new();
-    for (package, features) in LIBRARIES {
-        let [then, now] = [&released, &today].map(|tree| library(tree, package, features));
-        println!("{package} [{features}]: {} items, {} released", now.len(), then.len());
-        assert!(then.len() > 50, "{package} [{features}] was not read");
-        let found = then.broken_by(&now).into_iter();
-        breaks.extend(found.map(|line| format!("{package} [{features}] {line}")));
+    for (features, packages, inner) in BUILDS {
+        for (package, now) in packages.iter().zip(libraries(features, packages, inner)) {
+            let name = if released.contains_key(package) {
+                format!("{package}+{}", features.replace(' ', "+"))
+            } else {
+                (*package).to_owned()
+            };
+            let file = folder.join(format!("{name}.txt"));
+            let then = released.entry(package).or_default();
+            if env::var_os("KVRAFT_STORE_API").is_some() {
+                fs::write(&file, Released::of(&now).text_beyond(then)).expect("it can be written");
+            }
+            let before = then.len();
+            then.read(&fs::read_to_string(file).expect("it is there"));
+            println!("{name}: {} items, {} released", Released::of(&now).len(), then.len());
+            assert!(then.len() > before + 50, "{name} was not read");
+            breaks.extend(then.broken_by(&now).into_iter().map(|line| format!("{name}: {line}")));
+        }
     }
     assert!(breaks.is_empty(), "these changes break programs:\n{}", breaks.join("\n"));
 }
@@ -67,27 +90,48 @@ const SAMPLE: &str = "
     pub fn step(id: place::Id) -> u32 { 0 }
 ";
 
-/// The interface of `SAMPLE` after these replacements.
-fn sample(name: &str, changes: &[(&str, &str)]) -> Interface {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("api").join(name);
-    fs::create_dir_all(&folder).expect("it can be made");
-    let source = changes.iter().fold(SAMPLE.to_owned(), |source, (old, new)| {
+/// `SAMPLE` after these replacements.
+fn changed(changes: &[(&str, &str)]) -> String {
+    changes.iter().fold(SAMPLE.to_owned(), |source, (old, new)| {
         assert!(source.contains(old), "{old}");
         source.replace(old, new)
-    });
-    fs::write(folder.join("kvraft_sample.rs"), source).expect("it can be written");
-    let mut rustdoc = Command::new("rustdoc");
-    as_json(rustdoc.current_dir(&folder).args([
-        "kvraft_sample.rs",
-        "--edition=2024",
-        "--out-dir=.",
-    ]));
-    Interface::read(&folder.join("kvraft_sample.json"))
+    })
+}
+
+/// The interface of the last of these crates, by name and source. Each may use those before it.
+fn documented(folder: &str, crates: &[(&str, &str)]) -> Interface {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("api").join(folder);
+    fs::create_dir_all(&folder).expect("it can be made");
+    let mut arguments = ["--edition=2024", "--out-dir=.", "-L."].map(str::to_owned).to_vec();
+    let mut files = Vec::new();
+    for (name, source) in crates {
+        let file = folder.join(format!("{name}.rs"));
+        fs::write(&file, source).expect("it can be written");
+        for (tool, own) in
+            [("rustdoc", AS_JSON), ("rustc", ["--crate-type=lib", "--emit=metadata"])]
+        {
+            run(Command::new(tool).current_dir(&folder).arg(&file).args(&arguments).args(own));
+        }
+        arguments.push(format!("--extern={name}"));
+        files.insert(0, file.with_extension("json"));
+    }
+    Interface::read(&files)
+}
+
+fn sample(folder: &str, changes: &[(&str, &str)]) -> Interface {
+    documented(folder, &[("kvraft_sample", &changed(changes))])
+}
+
+/// The unchanged sample, read from its stored text.
+fn stored(folder: &str) -> Released {
+    let mut released = Released::default();
+    released.read(&Released::of(&sample(folder, &[])).text_beyond(&released));
+    released
 }
 
 #[test]
 fn each_kind_of_break_is_named() {
-    let before = sample("before", &[]);
+    let before = stored("before");
     for (old, new, told) in [
         ("pub fn step", "fn step", "gone or changed: pub fn kvraft_sample::step("),
         ("-> u32", "-> u64", "gone or changed: pub fn kvraft_sample::step("),
@@ -130,5 +174,21 @@ fn additions_and_moves_break_nothing() {
             ("pub fn step(id:", "pub fn other() {} #[deprecated] pub const fn step(server:"),
         ],
     );
-    assert_eq!(sample("original", &[]).broken_by(&after), Vec::<String>::new());
+    assert_eq!(stored("original").broken_by(&after), Vec::<String>::new());
+}
+
+#[test]
+fn a_move_to_another_crate_breaks_nothing_and_hides_no_break() {
+    let inner = changed(&[("One {", "Two, One {"), ("#[derive(Clone)]", ""), ("-> u32", "-> u64")]);
+    let all_but_token = "pub use kvraft_inner::{place, twin, Other, Closed, Open, Plain, Sealed, Shared, Disk, step};";
+    let split = documented("split", &[("kvraft_inner", &inner), ("kvraft_sample", all_but_token)]);
+    assert_eq!(
+        stored("whole").broken_by(&split),
+        [
+            "gone or changed: impl core::clone::Clone for kvraft_sample::Shared",
+            "gains `Two`: pub enum kvraft_sample::Closed",
+            "gone or changed: pub fn kvraft_sample::step(kvraft_sample::place::Id) -> u32",
+            "gone or changed: pub fn kvraft_sample::token() -> Token",
+        ]
+    );
 }

@@ -1,10 +1,11 @@
 // Holds the promise that programs keep working for the two npm packages, by comparing what they declare today with what
 // they declared at the released commit.
-import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
+// After a release: node www/scripts/test/compatibility.mjs --store
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { buildBindings, hostProgram, pkg } from '../build/wasm.mjs';
-import { must, root, SetupError } from '../run.mjs';
+import { buildBindings, pkg } from '../build/wasm.mjs';
+import { must, options, root, SetupError } from '../run.mjs';
 import { RELEASED, releasedTree } from './released.mjs';
 
 /** @typedef {Promise<{ ok: boolean, output: string }>} Result */
@@ -13,10 +14,8 @@ import { RELEASED, releasedTree } from './released.mjs';
 const OPEN = ['KvraftControls', 'KvraftLoading', 'KvraftTheme'];
 /** The lists of custom-elements.json. */
 const LISTS = ['attributes', 'members', 'events', 'slots', 'cssParts', 'cssProperties'];
-/** The raw functions of the WebAssembly module are for its own JavaScript, and differ with the profile. */
-const RAW = /\bInitOutput\.(?!memory\b)/;
-const BINDINGS = 'kvraft_wasm';
-const TARGET = 'wasm32-unknown-unknown';
+const DECLARED = join(pkg, 'kvraft_wasm.d.ts');
+const STORED = join(root, 'tests', 'released', 'kvraft-wasm.txt');
 
 /**
  * The element `<kvraft-lab>`.
@@ -49,43 +48,29 @@ export async function checkBindings() {
   const { breaks } = await import('./declarations.mjs');
   if (!(await buildBindings('dev'))) return { ok: false, output: 'The bindings do not compile.\n' };
   const old = await releasedTree();
-  const found = breaks(await releasedDeclarations(old), join(pkg, `${BINDINGS}.d.ts`));
-  return verdict([...found.filter((line) => !RAW.test(line)), ...gone(entries(old, 'wasm'), entries(root, 'wasm'))]);
+  // TypeScript reads only files with its own endings.
+  const declared = join(old, 'kvraft_wasm.d.ts');
+  copyFileSync(STORED, declared);
+  return verdict([...breaks(declared, DECLARED), ...gone(entries(old, 'wasm'), entries(root, 'wasm'))]);
+}
+
+/** Stores today's interfaces of the crates and of the bindings as the released ones. */
+async function store() {
+  await must('cargo', ['test', '--test', 'api', '--', '--ignored'], { env: { KVRAFT_STORE_API: '1' } });
+  if (!(await buildBindings('dev'))) throw new SetupError('The bindings do not compile.');
+  writeFileSync(STORED, promised(readFileSync(DECLARED, 'utf8')));
 }
 
 /**
- * Builds the released bindings without optimisation, and keeps their declarations for the next run.
- * @param {string} tree
- * @returns {Promise<string>} the file
+ * The declarations of the bindings without comments, and without the raw functions of the WebAssembly module, which are
+ * for its own JavaScript and differ with the profile.
+ * @param {string} declarations
  */
-async function releasedDeclarations(tree) {
-  const file = `${tree}-bindings.d.ts`;
-  if (existsSync(file)) return file;
-  // Not the usual target folder: there cargo would take today's crates and the released ones for the same, because it
-  // knows a crate by its path within the workspace, and a change by the times of the files.
-  const target = `${tree}-bindings`;
-  const quick = ['--profile', 'serve', '--config', 'profile.serve.package.kvraft-core.opt-level=0'];
-  const settings = ['--locked', '--target-dir', target, ...quick];
-  await must('cargo', ['build', ...settings, '--package', 'kvraft-wasm', '--target', TARGET], { cwd: tree });
-
-  const args = [join(target, TARGET, 'serve', `${BINDINGS}.wasm`), target, BINDINGS];
-  if (bindgenVersion(tree) === bindgenVersion(root)) {
-    const bind = await hostProgram('kvraft-bind');
-    if (bind === undefined) throw new SetupError('kvraft-bind does not compile.');
-    await must(bind, args);
-  } else {
-    // wasm-bindgen reads only modules of its own version.
-    const program = ['--package', 'kvraft-bind', '--bin', 'kvraft-bind'];
-    await must('cargo', ['run', ...settings, ...program, '--', ...args], { cwd: tree });
-  }
-  renameSync(join(target, `${BINDINGS}.d.ts`), file);
-  rmSync(target, { recursive: true });
-  return file;
-}
-
-/** @param {string} tree */
-function bindgenVersion(tree) {
-  return /name = "wasm-bindgen"\s+version = "(.*)"/.exec(readFileSync(join(tree, 'Cargo.lock'), 'utf8'))?.[1];
+function promised(declarations) {
+  return declarations
+    .replaceAll(/\/\*.*?\*\//gs, '')
+    .replace(/(interface InitOutput \{\s+readonly memory: .*\n)[^}]*/, '$1')
+    .replaceAll(/^\s*\n/gm, '');
 }
 
 /**
@@ -123,3 +108,5 @@ function verdict(found) {
   const lines = found.length === 0 ? [] : [`These changes since ${RELEASED} can break a program:`, ...found];
   return { ok: found.length === 0, output: lines.map((line) => `${line}\n`).join('  ') };
 }
+
+if (process.argv[1] === import.meta.filename && 'store' in options({ store: { type: 'boolean' } })) await store();

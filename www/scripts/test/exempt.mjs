@@ -1,11 +1,10 @@
-// Says which scripts of the repository are checked: all but those in one list. That list holds files of the released
-// commit, and only shrinks.
+// Says which scripts of the repository are checked: all but those in one list. That list holds files of the last
+// release without these checks, and only shrinks.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { root } from '../run.mjs';
-import { RELEASED } from './released.mjs';
 
 /** The list has this name so that the formatter leaves its files alone in editors, too. */
 export const LIST = '.prettierignore';
@@ -14,7 +13,7 @@ const SCRIPTS = ['js', 'jsx', 'cjs', 'mjs', 'ts', 'tsx', 'cts', 'mts'].map((endi
 /** @typedef {{ folder: string, released: string }} Repository a clone, and the commit whose files may be exempt */
 
 /** @type {Repository} */
-export const OURS = { folder: root, released: RELEASED };
+export const OURS = { folder: root, released: 'e46bb78' };
 
 /**
  * @typedef {object} Lineage

@@ -1,17 +1,18 @@
-// The files of the last release, for the checks of the promise that programs keep working.
+// The declarations that the last release has as source files, for the checks of the promise that programs keep working.
+// Those that only a compiler knows are stored in tests/released.
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ask, must, root, SetupError } from '../run.mjs';
 
 /** The newest commit that counts as released. It kept all that the earlier ones had. */
-export const RELEASED = 'e46bb78';
+export const RELEASED = '6809d73f';
 
 /** @type {Promise<string> | undefined} */
 let unpacking;
 
 /**
- * A folder with the files of that commit. It is below `target`, and stays for the next run.
+ * A folder with those files of that commit. It is below `target`, and stays for the next run.
  * @returns {Promise<string>}
  */
 export function releasedTree() {
@@ -33,7 +34,7 @@ async function unpack(folder) {
   rmSync(partial, { recursive: true, force: true });
   mkdirSync(partial, { recursive: true });
   const archive = `${partial}.tar`;
-  await must('git', ['archive', '--output', archive, RELEASED]);
+  await must('git', ['archive', '--output', archive, RELEASED, 'www/src/embed', 'www/package', 'wasm/package']);
   await must('tar', ['-xf', archive, '-C', partial]);
   rmSync(archive);
   renameSync(partial, folder);

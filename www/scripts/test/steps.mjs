@@ -16,7 +16,6 @@ import { testTap } from './go.mjs';
 import { checkFormat, checkLints, checkTypes } from './lint.mjs';
 import { libtest, playwright, vitest } from './outcome.mjs';
 import { plain, root, run, runNode, say, SetupError, www } from '../run.mjs';
-import { releasedTree } from './released.mjs';
 import { buildSamples } from './samples.mjs';
 import { checkSize } from '../build/size.mjs';
 import { startersEnv } from './starters.mjs';
@@ -87,8 +86,7 @@ export const STEPS = [
     name: 'crates API',
     lane: 'rust',
     groups: ['api'],
-    run: async () =>
-      rustTests(['test', ...TESTED, '--test', 'api', '--', '--ignored'], { KVRAFT_RELEASED: await releasedTree() }),
+    run: () => rustTests(['test', ...TESTED, '--test', 'api', '--', '--ignored']),
   },
   {
     name: 'peers',
