@@ -1,6 +1,6 @@
 //! Why a test has failed, and the charts of a whole run.
 
-use super::review::PhraseView;
+use super::phrase::PhraseView;
 use super::{milliseconds, signed};
 use kvraft_core::evidence::{Account, Overview, Point, Share, Statement};
 use serde::Serialize;

@@ -1,8 +1,9 @@
 //! Reads a file piece by piece.
 
 use super::judged::Judged;
+use super::phrase::PhraseView;
 use super::report::ReportView;
-use super::review::{PhraseView, ReviewView};
+use super::review::ReviewView;
 use super::run::RecordedRun;
 use super::source::{self, SourceView};
 use crate::error::LabError;

@@ -9,6 +9,7 @@ mod judged;
 mod line;
 mod moment;
 mod parts;
+mod phrase;
 mod report;
 mod review;
 mod run;
@@ -19,7 +20,7 @@ mod story;
 pub use self::file::{EvidenceFile, EvidenceReader};
 pub use self::growing::GrowingRun;
 pub use self::parts::EvidenceParts;
-pub(crate) use self::review::PhraseView;
+pub(crate) use self::phrase::PhraseView;
 pub use self::run::RecordedRun;
 pub(crate) use self::story::CatchView;
 

@@ -1,7 +1,8 @@
 //! The findings of a run, explained.
 
 use super::account::AccountView;
-use super::review::{DiagnosisView, PhraseView};
+use super::phrase::PhraseView;
+use super::review::DiagnosisView;
 use super::story::CatchView;
 use kvraft_core::check::Property;
 use kvraft_core::evidence::{DUTIES, Evidence, Explanation, Opening, Report, TestRun};

@@ -1,34 +1,11 @@
 //! What the judges say of a run.
 
+use super::phrase::PhraseView;
 use super::story::{StoryView, stories};
-use crate::error::by_name;
 use kvraft_core::check::Property;
-use kvraft_core::evidence::{Evidence, Finding, Review, Standing, Statement, TestRun, What};
-use kvraft_core::sentence::{Sentence, Word};
+use kvraft_core::evidence::{Evidence, Finding, Review, Standing, TestRun, What};
 use serde::Serialize;
 use tsify::Tsify;
-
-/// An English text, with the code and the facts that translate it.
-#[derive(Debug, Serialize, Tsify)]
-pub struct PhraseView {
-    code: &'static str,
-    text: String,
-    #[serde(serialize_with = "by_name")]
-    #[tsify(type = "Record<string, string | string[]>")]
-    facts: Sentence,
-}
-
-impl From<&Statement> for PhraseView {
-    fn from(Statement { code, sentence }: &Statement) -> Self {
-        Self { code, text: sentence.to_string(), facts: sentence.clone() }
-    }
-}
-
-impl From<&Word> for PhraseView {
-    fn from(word: &Word) -> Self {
-        Self::from(&Statement { code: word.code, sentence: Sentence::plain(word.english) })
-    }
-}
 
 /// All that the judges say of one run.
 #[derive(Debug, Serialize, Tsify)]

@@ -1,6 +1,6 @@
 //! The program's source, the lines of it that ran for a record, and what they wrote.
 
-use super::review::PhraseView;
+use super::phrase::PhraseView;
 use kvraft_core::evidence::picture::{Exchanges, Picture};
 use kvraft_core::evidence::{Change, Evidence, Excerpt, Names, SourceFile, TestRun, Write};
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! The findings in a run of the hunt, with the steps that lead to them.
 
 use super::milliseconds;
-use super::review::PhraseView;
+use super::phrase::PhraseView;
 use kvraft_core::evidence::{Evidence, Review, TestRun};
 use kvraft_core::hunt::{Class, Finding, Verdict};
 use serde::Serialize;

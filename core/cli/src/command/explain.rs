@@ -1,6 +1,6 @@
 //! `kvraft-lab check --explain`: what the reader has made of each line of a file.
 
-use super::review::cut;
+use super::output::cut;
 use kvraft_core::evidence::{Doubt, Entries, Evidence, Record, RoleMark, State, Use, What};
 use kvraft_core::history::History;
 use kvraft_core::types::NodeId;

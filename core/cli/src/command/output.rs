@@ -79,3 +79,12 @@ pub fn complain(line: &str) {
 fn print(mut stream: impl Write, text: &str) {
     let _ = writeln!(stream, "{text}");
 }
+
+/// The number of characters of a line that are printed.
+const WIDTH: usize = 200;
+
+/// The beginning of a line of a file.
+pub fn cut(text: &str) -> String {
+    let text = text.trim();
+    text.char_indices().nth(WIDTH).map_or(text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}

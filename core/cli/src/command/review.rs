@@ -2,16 +2,13 @@
 
 use super::FOUND;
 use super::findings::{Reported, common};
-use super::output::Line;
+use super::output::{Line, cut};
 use super::rows::Rows;
 use kvraft_core::evidence::{Class, Clock, Evidence, Finding, Review, Standing, TestRun};
 use serde_json::{Value, json};
 
 /// The exit code if there are no grounds to call a file clean.
 pub const UNTOLD: u8 = 2;
-
-/// The number of characters of a line that are printed.
-const WIDTH: usize = 200;
 
 /// Judges each run of a file.
 pub fn reviews(evidence: &Evidence) -> Vec<Review> {
@@ -122,12 +119,6 @@ fn never_told(runs: &[Reported<'_>]) -> Vec<String> {
         .iter()
         .map(|(reason, ids)| format!("cannot be told, because {reason}: {}", ids.join(", ")))
         .collect()
-}
-
-/// The beginning of a line of a file.
-pub fn cut(text: &str) -> String {
-    let text = text.trim();
-    text.char_indices().nth(WIDTH).map_or(text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }
 
 /// The same for programs.

@@ -2,8 +2,7 @@
 
 use super::excerpt::{AROUND, Mark, remark};
 use super::{Reported, Setting, seconds};
-use crate::command::output::{Line, paint};
-use crate::command::review::cut;
+use crate::command::output::{Line, cut, paint};
 use anstyle::Style;
 use kvraft_core::evidence::{Class, Explanation, Place, Step, split_place};
 
