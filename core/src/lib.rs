@@ -17,33 +17,24 @@ that a small cluster can come to; [`nemesis`] makes random trouble, and judges h
 // On docs.rs, each item shows the feature it needs.
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
-// The library.
-pub mod kv;
-pub mod raft;
-pub mod types;
-
-// These folders are private, so that each item has one path: `kvraft_core::sim`, and `crate::sim`.
-mod support;
 #[cfg(feature = "lab")]
-pub use support::{canon, sentence};
-pub use support::{encoding, hash, rng, sorted, table, tape};
-
-#[cfg(feature = "lab")]
-mod lab;
-#[cfg(feature = "json")]
-pub use lab::{challenge, document};
-#[cfg(feature = "lab")]
-pub use lab::{check, console, event_text as trace, export, history, scenario, session, sim};
-
-#[cfg(feature = "lab")]
-mod search;
-#[cfg(feature = "lab")]
-pub use search::{model, nemesis, shrink};
-
-#[cfg(feature = "lab")]
-pub mod course;
+#[doc(inline)]
+pub use kvraft_engine::{canon, sentence};
+#[doc(inline)]
+pub use kvraft_engine::{encoding, hash, kv, raft, rng, sorted, table, tape, types};
 
 #[cfg(feature = "json")]
-mod own_raft;
+#[doc(inline)]
+pub use kvraft_sim::{challenge, document};
+#[cfg(feature = "lab")]
+#[doc(inline)]
+pub use kvraft_sim::{
+    check, console, export, history, model, nemesis, scenario, session, shrink, sim, trace,
+};
+
+#[cfg(feature = "lab")]
+#[doc(inline)]
+pub use kvraft_debugger::course;
 #[cfg(feature = "json")]
-pub use own_raft::{evidence, hunt, live, node};
+#[doc(inline)]
+pub use kvraft_debugger::{evidence, hunt, live, node};

@@ -98,11 +98,11 @@ test('the page offers the same tap as the command', async ({ request }) => {
   expect(await (await request.get('./kvraft-tap.go')).text()).toBe(readFileSync(inLab('kvraft-tap.go'), 'utf8'));
 });
 
-test('the crate runs the program of its README, without another crate', () => {
+test('the crate runs the program of its README, without a third-party crate', () => {
   const [, program = ''] = /^```rust\n(.*?)^```$/ms.exec(readFileSync(join(root, 'core', 'README.md'), 'utf8')) ?? [];
   writeFileSync(join(home, 'project', 'src', 'main.rs'), program);
   shell('project', 'cargo run');
-  expect(shell('project', 'cargo tree --prefix none').match(/^\S+/gm)).toEqual(['project', 'kvraft-core']);
+  expect(shell('project', 'cargo tree --prefix none').match(/^\S+/gm)).toEqual(['project', 'kvraft-core', 'kvraft-engine']);
 });
 
 test('the element commits a Put', async ({ notes, page }) => {

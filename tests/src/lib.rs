@@ -1,10 +1,7 @@
 //! Code that several tests use: servers driven by hand, scripts, and the data of the command.
 
+pub use kvraft_engine_tests::{hand, script};
 pub use kvraft_lab::{challenges, lab, observed};
-
-pub mod hand;
-
-pub mod script;
 
 pub mod pinned;
 

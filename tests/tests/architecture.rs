@@ -6,18 +6,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The private folders of `core/src` that group its modules, and the modules in each.
-const GROUPS: [(&str, &str); 4] = [
-    ("support", "canon encoding hash rng sentence sorted table tape"),
-    ("lab", "challenge check console document event_text export history scenario session sim"),
-    ("search", "model nemesis shrink"),
-    ("own_raft", "evidence hunt live node"),
-];
+/// The sources of the three crates that `kvraft-core` re-exports. No two have a module of one name.
+const CORE: [&str; 3] = ["core/engine/src", "core/sim/src", "core/debugger/src"];
 
 /// Each module of the core, with the modules that it may name. All arrows point up this list.
-const ARROWS: [(&str, &[&str]); 29] = [
+const ARROWS: [(&str, &[&str]); 31] = [
     ("types", &[]),
     ("sentence", &[]),
+    ("sniff", &[]),
     ("encoding", &[]),
     ("rng", &[]),
     ("hash", &[]),
@@ -32,6 +28,7 @@ const ARROWS: [(&str, &[&str]); 29] = [
         "check",
         &["types", "sentence", "hash", "tape", "table", "sorted", "canon", "raft", "kv", "sim"],
     ),
+    ("observed", &["types", "kv", "sim", "check"]),
     ("history", &["encoding", "sorted", "kv", "check"]),
     ("trace", &["types", "raft", "kv", "sim"]),
     ("console", &["types", "sentence", "kv", "sim"]),
@@ -40,10 +37,10 @@ const ARROWS: [(&str, &[&str]); 29] = [
         "evidence",
         &[
             "types", "sentence", "encoding", "hash", "table", "sorted", "raft", "kv", "sim",
-            "check", "history", "scenario",
+            "check", "history", "scenario", "sniff",
         ],
     ),
-    ("document", &["encoding", "sentence", "history", "scenario", "evidence"]),
+    ("document", &["encoding", "sentence", "history", "scenario", "sniff"]),
     (
         "session",
         &["types", "sentence", "tape", "raft", "kv", "sim", "check", "console", "scenario"],
@@ -59,7 +56,7 @@ const ARROWS: [(&str, &[&str]); 29] = [
             "session", "sorted",
         ],
     ),
-    ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check"]),
+    ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check", "observed"]),
     ("hunt", &["sentence", "check", "evidence", "course"]),
     ("node", &["types", "sentence", "rng", "raft", "kv", "evidence", "course", "hunt"]),
     ("live", &["types", "sentence", "kv", "sim", "console", "scenario", "evidence", "hunt"]),
@@ -99,24 +96,28 @@ const PAGE_ARROWS: [(&str, &str); 15] = [
 
 /// Each package of the workspace, with the packages that it may depend on. Dependencies of its
 /// tests count, too.
-const PACKAGES: [(&str, &[&str]); 7] = [
+const PACKAGES: [(&str, &str); 11] = [
+    ("core/engine", ""),
+    ("core/sim", "engine"),
+    ("core/debugger", "engine sim"),
+    ("core/store", "engine"),
     // The core depends on itself for its tests, which need another feature, and on the store for
     // its example.
-    ("core", &["kvraft-core", "kvraft-store"]),
-    ("core/cli", &["kvraft-core", "kvraft-store"]),
-    ("core/store", &["kvraft-core"]),
-    ("core/benches/peers", &["kvraft-core", "kvraft-store"]),
-    ("tests", &["kvraft-core", "kvraft-lab", "kvraft-store"]),
-    ("wasm", &["kvraft-core", "kvraft-tests"]),
-    ("wasm/bind", &[]),
+    ("core", "engine sim debugger core store"),
+    ("core/cli", "engine sim debugger store"),
+    ("core/benches/peers", "core store"),
+    ("tests/engine", "engine sim"),
+    ("tests", "core lab store engine-tests"),
+    ("wasm", "engine sim debugger core tests"),
+    ("wasm/bind", ""),
 ];
 
 /// The files that name a bug, besides the catalogue, the rules and the page's texts. None of them
 /// changes what a server does.
 const NAME_BUGS: [(&str, &str); 7] = [
-    ("core/src/search/model/bugs.rs", "has the scope in which to search for each"),
-    ("core/src/search/model/scope.rs", "a bug that treats servers differently forbids symmetry"),
-    ("core/src/search/model/state.rs", "a bug that counts old votes makes them part of a state"),
+    ("core/sim/src/model/bugs.rs", "has the scope in which to search for each"),
+    ("core/sim/src/model/scope.rs", "a bug that treats servers differently forbids symmetry"),
+    ("core/sim/src/model/state.rs", "a bug that counts old votes makes them part of a state"),
     ("www/src/dialogs/bug-catalog.ts", "sorts them into groups"),
     ("www/src/engine/past-commit.ts", "without no-ops, an entry on every disk proves no commit"),
     ("www/src/engine/settings.ts", "shows the bug `no-noop` as a setting"),
@@ -156,8 +157,10 @@ const TOP: [&str; 11] = [
 
 /// The names that the browser's binding may import from: the core, and the crates for working with
 /// JavaScript.
-const WASM_KNOWS: [&str; 11] = [
-    "kvraft_core",
+const WASM_KNOWS: [&str; 13] = [
+    "kvraft_engine",
+    "kvraft_sim",
+    "kvraft_debugger",
     "wasm_bindgen",
     "js_sys",
     "serde",
@@ -191,13 +194,11 @@ impl Source {
         first.strip_suffix(".rs").unwrap_or(first)
     }
 
-    /// For a file of the core, its module as the code names it, without the group: `raft/log.rs` is
-    /// `raft::log`, `lab/sim/mod.rs` is `sim`. Empty for a file that only declares modules.
-    fn core_path(&self) -> Vec<String> {
+    /// Its module as the code names it: `raft/log.rs` is `raft::log`, `sim/mod.rs` is `sim`. Empty
+    /// for the top of a crate.
+    fn module_path(&self) -> Vec<String> {
         let path = self.path.trim_end_matches(".rs").trim_end_matches("/mod");
-        let is_group = |part: &&str| *part == "lib" || GROUPS.iter().any(|(name, _)| name == part);
-        let parts = path.split('/').skip_while(is_group);
-        parts.map(|part| if part == "event_text" { "trace" } else { part }.to_owned()).collect()
+        path.split('/').filter(|part| *part != "lib").map(str::to_owned).collect()
     }
 
     /// The code before the unit tests, which may use anything.
@@ -279,10 +280,10 @@ fn contains_word(code: &str, word: &str) -> bool {
 
 #[test]
 fn modules_know_only_those_they_may() {
-    for source in sources("core/src") {
-        let core_path = source.core_path();
+    for source in CORE.into_iter().flat_map(sources) {
+        let module_path = source.module_path();
         // A file of unit tests may use anything.
-        let Some(module) = core_path.first().filter(|_| !source.name().ends_with("tests.rs"))
+        let Some(module) = module_path.first().filter(|_| !source.name().ends_with("tests.rs"))
         else {
             continue;
         };
@@ -290,15 +291,15 @@ fn modules_know_only_those_they_may() {
             .iter()
             .find(|(known, _)| known == module)
             .unwrap_or_else(|| panic!("module {module} is not in the table of arrows"));
-        // Only a limit of visibility names a group.
-        let code = source.without_tests().replace("pub(in crate::", "");
+        let code = source.without_tests().replace("kvraft_engine::", "crate::");
+        let code = code.replace("kvraft_sim::", "crate::");
         for named in named_modules(&code) {
             let path = &source.path;
             let ok = named == module || allowed.contains(&named);
-            assert!(ok, "core/src/{path} names `crate::{named}`; {module} may know {allowed:?}");
+            assert!(ok, "{path} names `{named}`; {module} may know {allowed:?}");
             let dice = module == "raft" && named == "rng";
             let ok = !dice || source.name() == RAFT_WITH_DICE;
-            assert!(ok, "core/src/{path} rolls dice; in raft only {RAFT_WITH_DICE} may");
+            assert!(ok, "{path} rolls dice; in raft only {RAFT_WITH_DICE} may");
         }
     }
 }
@@ -315,37 +316,36 @@ fn the_table_of_arrows_has_no_circle() {
 }
 
 #[test]
-fn modules_stand_in_their_groups() {
+fn each_module_is_in_one_crate() {
     let modules_in = |folder: &str| -> Vec<String> {
         let sources = sources(folder);
         let names: BTreeSet<&str> = sources.iter().map(Source::module).collect();
         names.into_iter().filter(|name| !["lib", "mod"].contains(name)).map(str::to_owned).collect()
     };
-    assert_eq!(
-        modules_in("core/src").join(" "),
-        "course kv lab own_raft raft search support types"
-    );
-    for (group, modules) in GROUPS {
-        assert_eq!(modules_in(&format!("core/src/{group}")).join(" "), modules);
-    }
+    assert_eq!(modules_in("core/src"), [""; 0], "kvraft-core only re-exports");
+    let mut modules = CORE.map(modules_in).concat();
+    let mut listed = ARROWS.map(|(module, _)| module);
+    modules.sort();
+    listed.sort_unstable();
+    assert_eq!(modules, listed);
 }
 
-/// A module of the core with its path, and the paths that its code names.
+/// A module with its path, and the paths that its code names.
 struct Module {
     path: Vec<String>,
     named: Vec<Vec<String>>,
 }
 
 impl Module {
-    /// All modules, without unit tests. `raft/mod.rs` is `raft`, `raft/log.rs` is `raft::log`.
-    fn all() -> Vec<Self> {
+    /// All modules of a crate, without unit tests. `raft/mod.rs` is `raft`, `raft/log.rs` is `raft::log`.
+    fn all(top: &str) -> Vec<Self> {
         let is_read = |source: &Source| {
-            !source.core_path().is_empty() && !source.name().ends_with("tests.rs")
+            !source.module_path().is_empty() && !source.name().ends_with("tests.rs")
         };
-        let sources: Vec<Source> = sources("core/src").into_iter().filter(is_read).collect();
-        let known: Vec<Vec<String>> = sources.iter().map(Source::core_path).collect();
+        let sources: Vec<Source> = sources(top).into_iter().filter(is_read).collect();
+        let known: Vec<Vec<String>> = sources.iter().map(Source::module_path).collect();
         let module = |source: &Source| {
-            let (path, code) = (source.core_path(), source.without_tests());
+            let (path, code) = (source.module_path(), source.without_tests());
             let mut named = named_paths(code, &path);
             if source.name() == "mod.rs" {
                 named.extend(known.iter().filter(|other| names_child(code, &path, other)).cloned());
@@ -435,7 +435,17 @@ fn circles<'a>(mut arrows: BTreeSet<(&'a str, &'a str)>) -> BTreeSet<(&'a str, &
 
 #[test]
 fn files_of_a_folder_do_not_know_each_other_in_circles() {
-    let modules = Module::all();
+    for top in CORE {
+        assert_no_circles_in(top, None);
+    }
+    // In these two, a `mod.rs` both calls its files and has the items that they share.
+    for top in ["core/cli/src", "wasm/src"] {
+        assert_no_circles_in(top, Some("mod"));
+    }
+}
+
+fn assert_no_circles_in(top: &str, shared: Option<&str>) {
+    let modules = Module::all(top);
     let has_children = |module: &&Module| {
         modules.iter().any(|other| other.path.split_last().is_some_and(|(_, up)| up == module.path))
     };
@@ -453,10 +463,11 @@ fn files_of_a_folder_do_not_know_each_other_in_circles() {
             let named = module.named.iter().filter(|named| named.len() > folder.len());
             named.filter_map(|named| Some((part(&module.path)?, part(named)?)))
         });
-        let arrows: Vec<(String, String)> = arrows.filter(|(from, to)| from != to).collect();
+        let arrows: Vec<(String, String)> =
+            arrows.filter(|(from, to)| from != to && shared != Some(to)).collect();
         let arrows = arrows.iter().map(|(from, to)| (from.as_str(), to.as_str())).collect();
         let circles = circles(arrows);
-        assert!(circles.is_empty(), "core/src/{} has circles: {circles:?}", folder.join("/"));
+        assert!(circles.is_empty(), "{top}/{} has circles: {circles:?}", folder.join("/"));
     }
 }
 
@@ -535,7 +546,10 @@ fn packages_depend_only_on_those_they_may() {
         let manifest = fs::read_to_string(manifest).expect("it is there");
         let named = manifest.lines().filter_map(|line| line.split_once(" = "));
         for (name, _) in named.filter(|(name, _)| name.starts_with("kvraft-")) {
-            assert!(allowed.contains(&name), "{folder} depends on {name}; it may on {allowed:?}");
+            assert!(
+                allowed.split(' ').any(|one| name == format!("kvraft-{one}")),
+                "{folder} depends on {name}; it may on {allowed:?}"
+            );
         }
     }
 }
@@ -543,17 +557,17 @@ fn packages_depend_only_on_those_they_may() {
 /// Code that asks for one bug has to name it, as a variant or by its id.
 #[test]
 fn only_rules_ask_for_bugs() {
-    let catalogue = fs::read_to_string(root().join("core/src/raft/bug.rs")).expect("it is there");
+    let catalogue =
+        fs::read_to_string(root().join("core/engine/src/raft/bug.rs")).expect("it is there");
     let bugs = catalogue.lines().filter_map(|line| line.strip_suffix("\",")?.split_once(" = \""));
     let names: Vec<String> = bugs
         .map(|(variant, id)| (variant.trim(), id))
         .flat_map(|(variant, id)| [format!("::{variant}"), format!("\"{id}\""), format!("'{id}'")])
         .collect();
     assert!(names.contains(&"::VoteTwice".to_owned()));
-    let folders =
-        [("core/src", "rs"), ("core/cli/src", "rs"), ("wasm/src", "rs"), ("www/src", "ts")];
+    let folders = CORE.into_iter().chain(["core/cli/src", "wasm/src"]).map(|folder| (folder, "rs"));
     let mut naming = BTreeSet::new();
-    for (folder, ending) in folders {
+    for (folder, ending) in folders.chain([("www/src", "ts")]) {
         for source in sources_in(folder, ending) {
             let is_free = ["rules.rs", "bug.rs", "tests.rs"].contains(&source.name());
             let code = source.without_tests();
@@ -567,25 +581,39 @@ fn only_rules_ask_for_bugs() {
 
 #[test]
 fn the_core_has_nothing_that_differs_between_runs() {
-    for source in sources("core/src") {
+    for source in CORE.into_iter().flat_map(sources) {
         for word in BANNED {
-            assert!(!contains_word(&source.code, word), "core/src/{}: `{word}`", source.path);
+            assert!(!contains_word(&source.code, word), "{}: `{word}`", source.path);
         }
     }
 }
 
+/// A package with these features alone, its dependencies, and theirs.
+fn compiled_for(package: &str, features: &str) -> BTreeSet<String> {
+    let output = Command::new(env!("CARGO"))
+        .args(["tree", "--locked", "--edges=no-dev", "--prefix=none", "--no-default-features"])
+        .args(["--package", package, "--features", features, "--depth=2"])
+        .output()
+        .expect("cargo is installed");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let tree = String::from_utf8_lossy(&output.stdout);
+    tree.lines().filter_map(|line| Some(line.split_once(' ')?.0.to_owned())).collect()
+}
+
 #[test]
 fn the_core_depends_on_nothing_but_what_is_asked_for() {
-    let manifest = fs::read_to_string(root().join("core/Cargo.toml")).expect("it is there");
-    let dependencies = manifest.split("[dependencies]").nth(1).unwrap_or_default();
-    let dependencies = dependencies.split("\n[").next().unwrap_or_default();
-    let is_dependency = |line: &&str| !line.trim().is_empty() && !line.starts_with('#');
-    for line in dependencies.lines().filter(is_dependency) {
-        let is_known = ["serde = ", "serde_core = ", "serde_json = "]
-            .iter()
-            .any(|name| line.starts_with(name));
-        assert!(is_known && line.contains("optional = true"), "core/Cargo.toml: {line}");
-    }
+    let list = |features| Vec::from_iter(compiled_for("kvraft-core", features)).join(" ");
+    let ours = "kvraft-core kvraft-debugger kvraft-engine kvraft-sim";
+    assert_eq!(list(""), "kvraft-core kvraft-engine");
+    assert_eq!(list("lab"), ours);
+    assert_eq!(list("serde"), "kvraft-core kvraft-engine serde");
+    assert_eq!(list("json"), format!("{ours} serde_core serde_json"));
+}
+
+#[test]
+fn only_the_module_of_the_tools_has_the_debugger() {
+    let has_it = |features| compiled_for("kvraft-wasm", features).contains("kvraft-debugger");
+    assert_eq!(["", "manual", "tools"].map(has_it), [false, false, true]);
 }
 
 #[test]

@@ -3,10 +3,10 @@
 use crate::frame::{from_number, number};
 use crate::session::Session;
 use js_sys::Float64Array;
-use kvraft_core::raft::Event as Raft;
-use kvraft_core::session::{BranchId, Happened, Reader, Session as Core};
-use kvraft_core::sim::{Address, Event, Loss, Summary};
-use kvraft_core::types::{NodeId, Tick};
+use kvraft_engine::raft::Event as Raft;
+use kvraft_engine::types::{NodeId, Tick};
+use kvraft_sim::session::{BranchId, Happened, Reader, Session as Core};
+use kvraft_sim::sim::{Address, Event, Loss, Summary};
 use wasm_bindgen::prelude::*;
 
 /// Numbers per event.

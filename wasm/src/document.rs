@@ -3,7 +3,7 @@
 use crate::error::LabError;
 use crate::frame::number;
 use crate::session::to_js;
-use kvraft_core::document::{self, Document, Unknown};
+use kvraft_sim::document::{self, Document, Unknown};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

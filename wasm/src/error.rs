@@ -1,10 +1,10 @@
 //! Errors as JavaScript sees them: real `Error` objects with typed facts.
 
-use kvraft_core::console::ParseError;
-use kvraft_core::scenario::{FormatError, LinkError, Problem};
-use kvraft_core::sentence::{Fact, Sentence};
-use kvraft_core::session::LineError;
-use kvraft_core::sim::ActionError;
+use kvraft_engine::sentence::{Fact, Sentence};
+use kvraft_sim::console::ParseError;
+use kvraft_sim::scenario::{FormatError, LinkError, Problem};
+use kvraft_sim::session::LineError;
+use kvraft_sim::sim::ActionError;
 use serde::ser::SerializeStruct as _;
 use serde::{Serialize, Serializer};
 use std::sync::Arc;

@@ -3,11 +3,11 @@
 #![expect(missing_docs, reason = "fields are named as in Figure 2; others have their line")]
 
 use crate::view::{VALUE_SHOWN, cut, id};
-use kvraft_core::kv::Execution;
-use kvraft_core::raft::{self, Conflict, Ignored, VoteRefusal};
-use kvraft_core::session::Happened;
-use kvraft_core::sim::{Action, Address, DiskFault, Event, Loss, MessageId, Summary};
-use kvraft_core::types::NodeId;
+use kvraft_engine::kv::Execution;
+use kvraft_engine::raft::{self, Conflict, Ignored, VoteRefusal};
+use kvraft_engine::types::NodeId;
+use kvraft_sim::session::Happened;
+use kvraft_sim::sim::{Action, Address, DiskFault, Event, Loss, MessageId, Summary};
 use serde::{Deserialize, Serialize};
 use tsify::Tsify;
 

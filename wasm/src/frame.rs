@@ -1,12 +1,12 @@
 //! The state at one moment as a flat array of numbers, which an animation reads sixty times a
 //! second. The layout is documented at [`Session::frame`](crate::session::Session::frame).
 
-use kvraft_core::hash::fingerprint;
-use kvraft_core::kv::Reply;
-use kvraft_core::raft::{Membership, Message, Role};
-use kvraft_core::session::Session;
-use kvraft_core::sim::{Address, Client, InFlight, Node, Packet, Status, World};
-use kvraft_core::types::{NodeId, Tick};
+use kvraft_engine::hash::fingerprint;
+use kvraft_engine::kv::Reply;
+use kvraft_engine::raft::{Membership, Message, Role};
+use kvraft_engine::types::{NodeId, Tick};
+use kvraft_sim::session::Session;
+use kvraft_sim::sim::{Address, Client, InFlight, Node, Packet, Status, World};
 
 /// Numbers in the header.
 pub const HEADER: usize = 10;

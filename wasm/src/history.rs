@@ -3,10 +3,10 @@
 use crate::frame::{from_number, number};
 use crate::session::{Session, list, performance};
 use crate::view::{self, OperationView};
-use kvraft_core::check::linearizability::{Counterexample, Ledger, Ruling};
-use kvraft_core::kv::Command;
-use kvraft_core::session::{BranchId, CallWindow, Place};
-use kvraft_core::sim::Operation;
+use kvraft_engine::kv::Command;
+use kvraft_sim::check::linearizability::{Counterexample, Ledger, Ruling};
+use kvraft_sim::session::{BranchId, CallWindow, Place};
+use kvraft_sim::sim::Operation;
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
@@ -211,7 +211,7 @@ pub(crate) fn what(command: &Command) -> f64 {
 
 fn outcome(operation: &Operation) -> f64 {
     match (&operation.answer, operation.returned) {
-        (Some(kvraft_core::kv::Answer::Maybe), _) | (None, Some(_)) => 2.0,
+        (Some(kvraft_engine::kv::Answer::Maybe), _) | (None, Some(_)) => 2.0,
         (Some(_), _) => 1.0,
         (None, None) => 0.0,
     }

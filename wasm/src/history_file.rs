@@ -5,12 +5,12 @@ use crate::frame::{from_number, number};
 use crate::history::what;
 use crate::session::list;
 use crate::view::{self, OperationView, OutcomeName};
-use kvraft_core::check::linearizability::{
+use kvraft_engine::kv::Answer;
+use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
+use kvraft_sim::check::linearizability::{
     Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, Semantics, judge_keys_as,
 };
-use kvraft_core::history::{History, Limits, LineError, Reader, Wrong};
-use kvraft_core::kv::Answer;
-use kvraft_core::sentence::{Fact, Facts, Sentence, Word};
+use kvraft_sim::history::{History, Limits, LineError, Reader, Wrong};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 

@@ -3,7 +3,7 @@
 use crate::error::LabError;
 use crate::evidence::CatchView;
 use crate::session::to_js;
-use kvraft_core::hunt::{Finding, Shrinker, Verdict};
+use kvraft_debugger::hunt::{Finding, Shrinker, Verdict};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 

@@ -61,11 +61,11 @@ pub fn random_seed() -> Result<String, JsValue> {
 /// its plain form: `Put(x, 1)` becomes `put x 1`.
 #[wasm_bindgen]
 pub fn typed_lines(text: &str) -> Vec<String> {
-    kvraft_core::console::typed(text)
+    kvraft_sim::console::typed(text)
 }
 
 /// A key or value as one word of the action language, with quotes if it needs them.
 #[wasm_bindgen]
 pub fn quote(word: &str) -> String {
-    kvraft_core::sim::quoted(word)
+    kvraft_sim::sim::quoted(word)
 }

@@ -5,7 +5,7 @@ use crate::evidence::{GrowingRun, PhraseView};
 use crate::frame::from_number;
 use crate::options;
 use crate::session::to_js;
-use kvraft_core::live::{self, LiveError, Scenario};
+use kvraft_debugger::live::{self, LiveError, Scenario};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -3,13 +3,13 @@
 
 #![expect(missing_docs, reason = "fields are named as in Figure 2")]
 
-use kvraft_core::kv::{self, Answer, Execution, KvEffect, Op, Reply};
-use kvraft_core::raft::{
+use kvraft_engine::kv::{self, Answer, Execution, KvEffect, Op, Reply};
+use kvraft_engine::raft::{
     self, Campaign, Conflict, Durable, Entry, Envelope, Membership, Message, Mismatch, Payload,
     ReadId, Snapshot, Write,
 };
-use kvraft_core::sim::Event;
-use kvraft_core::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term};
+use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term};
+use kvraft_sim::sim::Event;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use tsify::Tsify;

@@ -4,10 +4,10 @@ use crate::error::LabError;
 use crate::frame::from_number;
 use crate::view::SessionOptions;
 use js_sys::Reflect;
-use kvraft_core::kv::{ClerkConfig, KvConfig};
-use kvraft_core::raft::Config;
-use kvraft_core::sentence::{Fact, Facts, Sentence, Word};
-use kvraft_core::sim::Setup;
+use kvraft_engine::kv::{ClerkConfig, KvConfig};
+use kvraft_engine::raft::Config;
+use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
+use kvraft_sim::sim::Setup;
 use wasm_bindgen::{JsCast, JsValue};
 
 const SERVERS: std::ops::RangeInclusive<u32> = 1..=9;

@@ -6,11 +6,11 @@ use crate::frame::number;
 use crate::manual::{self, ClientRequest, MessageEnvelope, ServerEffect, ServerOptions};
 use crate::options;
 use crate::session::to_js;
-use kvraft_core::kv::{KvConfig, KvEffect, KvInput, KvServer};
-use kvraft_core::raft::{self, BugSet, Change, Config, Durable, Input, Membership, WriteId};
-use kvraft_core::rng::Rng;
-use kvraft_core::sentence::{Fact, Sentence};
-use kvraft_core::types::NodeId;
+use kvraft_engine::kv::{KvConfig, KvEffect, KvInput, KvServer};
+use kvraft_engine::raft::{self, BugSet, Change, Config, Durable, Input, Membership, WriteId};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::sentence::{Fact, Sentence};
+use kvraft_engine::types::NodeId;
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 

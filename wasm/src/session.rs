@@ -8,11 +8,11 @@ use crate::view::{
     self, ClientView, JudgeView, LogsView, OperationView, Outcome, ServerView, SessionOptions,
     ViolationView,
 };
-use kvraft_core::check::Property;
-use kvraft_core::console;
-use kvraft_core::session::Session as Core;
-use kvraft_core::sim::{self, Node};
-use kvraft_core::types::{ClientId, NodeId};
+use kvraft_engine::types::{ClientId, NodeId};
+use kvraft_sim::check::Property;
+use kvraft_sim::console;
+use kvraft_sim::session::Session as Core;
+use kvraft_sim::sim::{self, Node};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

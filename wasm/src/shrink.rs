@@ -3,8 +3,8 @@
 use crate::error::LabError;
 use crate::frame::number;
 use crate::session::{performance, to_js};
-use kvraft_core::scenario::Scenario;
-use kvraft_core::shrink::Shrinker as Core;
+use kvraft_sim::scenario::Scenario;
+use kvraft_sim::shrink::Shrinker as Core;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;

@@ -4,10 +4,10 @@ use crate::error::{LabError, LabErrorFacts};
 use crate::event::{self, EventView};
 use crate::frame::{from_number, number};
 use crate::session::{Session, list, to_js};
-use kvraft_core::scenario::{Deadline, Scenario, Texts, Verdict};
-use kvraft_core::sentence::{Fact, Sentence};
-use kvraft_core::session::{Branch, BranchId, Difference, Mark, MarkKind, Place, Session as Core};
-use kvraft_core::types::Tick;
+use kvraft_engine::sentence::{Fact, Sentence};
+use kvraft_engine::types::Tick;
+use kvraft_sim::scenario::{Deadline, Scenario, Texts, Verdict};
+use kvraft_sim::session::{Branch, BranchId, Difference, Mark, MarkKind, Place, Session as Core};
 use serde::{Serialize, Serializer};
 use std::sync::Arc;
 use tsify::{Ts, Tsify};
@@ -343,7 +343,7 @@ impl Session {
 #[cfg(feature = "manual")]
 #[wasm_bindgen]
 pub fn scenario_schema() -> String {
-    format!("{:#}", kvraft_core::scenario::schema())
+    format!("{:#}", kvraft_sim::scenario::schema())
 }
 
 fn scenario_view(scenario: &Scenario) -> ScenarioView {

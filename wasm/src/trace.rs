@@ -2,7 +2,7 @@
 
 use crate::error::LabError;
 use crate::session::Session;
-use kvraft_core::export::{Export, Format};
+use kvraft_sim::export::{Export, Format};
 use wasm_bindgen::prelude::*;
 
 /// An export of a run, which is read in parts because it may be long.

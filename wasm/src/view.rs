@@ -6,12 +6,12 @@
 
 use crate::error::by_name;
 use crate::frame::call_of;
-use kvraft_core::check::{self, Property, Report};
-use kvraft_core::kv::{Answer, Op, Word};
-use kvraft_core::raft::{self, Entry, Pace, Payload, Role};
-use kvraft_core::sentence::Sentence;
-use kvraft_core::sim::{Client, Node, Operation, World};
-use kvraft_core::types::{LogIndex, NodeId, RequestNumber, Tick};
+use kvraft_engine::kv::{Answer, Op, Word};
+use kvraft_engine::raft::{self, Entry, Pace, Payload, Role};
+use kvraft_engine::sentence::Sentence;
+use kvraft_engine::types::{LogIndex, NodeId, RequestNumber, Tick};
+use kvraft_sim::check::{self, Property, Report};
+use kvraft_sim::sim::{Client, Node, Operation, World};
 use serde::{Deserialize, Serialize};
 use tsify::Tsify;
 
@@ -361,11 +361,11 @@ fn write((write, due): (&raft::Write<Op>, Option<Tick>)) -> [u64; 4] {
     }
 }
 
-fn status(status: kvraft_core::sim::Status) -> Status {
+fn status(status: kvraft_sim::sim::Status) -> Status {
     match status {
-        kvraft_core::sim::Status::Up => Status::Up,
-        kvraft_core::sim::Status::Crashed => Status::Crashed,
-        kvraft_core::sim::Status::Paused => Status::Paused,
+        kvraft_sim::sim::Status::Up => Status::Up,
+        kvraft_sim::sim::Status::Crashed => Status::Crashed,
+        kvraft_sim::sim::Status::Paused => Status::Paused,
     }
 }
 
@@ -506,7 +506,7 @@ pub fn answer(answer: &Answer) -> String {
 
 /// A command as typed. It is shortened before it is printed, because its value may be a megabyte
 /// long.
-pub(crate) fn command(command: &kvraft_core::kv::Command) -> String {
+pub(crate) fn command(command: &kvraft_engine::kv::Command) -> String {
     if command.values().all(|value| value.len() <= COMMAND_SHOWN) {
         return cut(&command.to_string(), COMMAND_SHOWN);
     }

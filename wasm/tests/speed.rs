@@ -7,12 +7,12 @@
 #![cfg(target_arch = "wasm32")]
 #![expect(clippy::cast_precision_loss, reason = "figures for people to read")]
 
-use kvraft_core::check::linearizability::{Call, check_calls};
-use kvraft_core::history;
-use kvraft_core::rng::Rng;
-use kvraft_core::session::Session;
-use kvraft_core::sim::Setup;
-use kvraft_core::types::Tick;
+use kvraft_engine::rng::Rng;
+use kvraft_engine::types::Tick;
+use kvraft_sim::check::linearizability::{Call, check_calls};
+use kvraft_sim::history;
+use kvraft_sim::session::Session;
+use kvraft_sim::sim::Setup;
 use kvraft_tests::JEPSEN;
 use synthetic::synthetic;
 use wasm_bindgen::JsCast;

@@ -310,7 +310,7 @@ const filesIn = (folder: string, kind: string): readonly string[] =>
 test('every code has a text, and an example here', () => {
   const core = ['sim/action_error.rs', 'console/error.rs', 'scenario/json/error.rs', 'scenario/json/link.rs', 'challenge.rs'];
   const sources = [
-    ...core.map((path) => `core/src/lab/${path}`),
+    ...core.map((path) => `core/sim/src/${path}`),
     // The errors of traces are tested in own-raft.test.ts.
     ...filesIn('wasm/src', '.rs').filter((path) => !path.includes('/evidence/')),
     ...filesIn('www/src', '.ts').filter((path) => !path.includes('/embed/') && !path.includes('/i18n/')),
@@ -324,7 +324,7 @@ test('every code has a text, and an example here', () => {
 
 test("every word in the core's errors has a text, and no text is unused", () => {
   // The page does not run the course's tests on the simulation.
-  const sources = [...filesIn('core/src', '.rs').filter((path) => !/\/(sentence\.rs$|course\/)/.test(path)), 'wasm/src/options.rs', 'wasm/src/history_file.rs'];
+  const sources = [...['engine', 'sim', 'debugger'].flatMap((name) => filesIn(`core/${name}/src`, '.rs')).filter((path) => !/\/(sentence\.rs$|course\/)/.test(path)), 'wasm/src/options.rs', 'wasm/src/history_file.rs'];
   const words = sources.flatMap((path) => [...read(path).matchAll(/&Word::new\(\s*"([a-z-]+)"/g)].map(([, code = '']) => code));
   expect(words.length).toBeGreaterThan(60);
   expect(words.filter((word) => errors.words[word] === undefined)).toEqual([]);

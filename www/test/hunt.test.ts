@@ -99,7 +99,7 @@ test('a program that cannot be loaded ends the search', async () => {
 });
 
 test('all that the core says of a hunt has a Chinese text with the same facts', () => {
-  const sources = ['core/src/own_raft/hunt/', 'core/src/own_raft/node/'].flatMap((folder) =>
+  const sources = ['core/debugger/src/hunt/', 'core/debugger/src/node/'].flatMap((folder) =>
     readdirSync(path(folder), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.rs'))
       .map((name) => readFileSync(path(folder + name), 'utf8')),

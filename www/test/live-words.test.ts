@@ -6,7 +6,7 @@ const facts = (texts: readonly (readonly [string, string])[]) =>
   Object.fromEntries(texts.map(([code, text]) => [code, [...new Set(text.match(/\{\w+\}/g))].sort()]));
 
 test('all that the core says of a live run has a Chinese text with the same facts', () => {
-  const read = (file: string) => readFileSync(new URL(`../../core/src/own_raft/live/${file}`, import.meta.url), 'utf8');
+  const read = (file: string) => readFileSync(new URL(`../../core/debugger/src/live/${file}`, import.meta.url), 'utf8');
   const words = (read('words.rs') + read('scenarios/words.rs')).matchAll(/^ +[A-Z_]+ "([a-z\d-]+)" "(.*)"/gm);
   expect(facts(Object.entries(LIVE_WORDS))).toEqual(facts([...words].map(([, code = '', text = '']) => [code, text])));
 });

@@ -16,7 +16,7 @@ beforeAll(() => {
 
 /** The core's own list: each bug and its judge. */
 function catalogue(): ReadonlyMap<string, string> {
-  const source = readFileSync(new URL('../../core/src/raft/bug.rs', import.meta.url), 'utf8');
+  const source = readFileSync(new URL('../../core/engine/src/raft/bug.rs', import.meta.url), 'utf8');
   const inside = source.match(/^catalogue! \{$.*?^\}\n\}$/gms)?.join('\n') ?? '';
   const bugs = new Map<string, string>();
   for (const [, doc = '', id = ''] of inside.matchAll(/((?: +\/\/\/.*\n)+) +\w+ = "([a-z-]+)",/g)) {

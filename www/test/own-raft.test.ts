@@ -38,8 +38,8 @@ afterEach(() => void vi.useRealTimers());
 
 describe('texts', () => {
   test('every finding and error of the core has a Chinese text with the same facts, and none is unused', () => {
-    const files = readdirSync(path('core/src/own_raft/evidence'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.rs'));
-    const source = files.map((name) => readFileSync(path(`core/src/own_raft/evidence/${name}`), 'utf8')).join('\n');
+    const files = readdirSync(path('core/debugger/src/evidence'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.rs'));
+    const source = files.map((name) => readFileSync(path(`core/debugger/src/evidence/${name}`), 'utf8')).join('\n');
     const english = [...source.matchAll(/^ +[A-Z_]+ "([a-z-]+)"\s+"((?:[^"\\]|\\.)*)"/gms)].map(([, code = '', text = '']) => [code, text]);
     const facts = (texts: readonly string[][]) => Object.fromEntries(texts.map(([code, text]) => [code, [...new Set(text?.match(/\{\w+\}/g))].sort()]));
     expect(english.length).toBeGreaterThan(150);

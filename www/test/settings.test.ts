@@ -89,7 +89,7 @@ test('the defaults here equal those of the core', () => {
 
 test("every setting in the core's schema exists here", () => {
   const source = (name: string): string =>
-    readFileSync(new URL(`../../core/src/lab/scenario/json/${name}.rs`, import.meta.url), 'utf8');
+    readFileSync(new URL(`../../core/sim/src/scenario/json/${name}.rs`, import.meta.url), 'utf8');
   const names = (text: string, pattern: RegExp): string[] =>
     [...text.matchAll(pattern)].map(([, name]) => name ?? '');
   const part = (name: string, record: string): string[] => {

@@ -5,7 +5,8 @@ pub mod gallery;
 
 pub mod challenges;
 
-pub mod observed;
+#[doc(inline)]
+pub use kvraft_sim::observed;
 
 pub mod lab;
 

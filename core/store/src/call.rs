@@ -1,7 +1,7 @@
 //! What a client asks of the store, and what it receives.
 
-use kvraft_core::kv::{Answer, Command};
-use kvraft_core::types::LogIndex;
+use kvraft_engine::kv::{Answer, Command};
+use kvraft_engine::types::LogIndex;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -41,10 +41,10 @@ pub fn invalid(why: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> io::
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kvraft_core::kv::{Command, Op, Request};
-    use kvraft_core::raft::{Entry, Envelope, Message, Payload};
-    use kvraft_core::rng::Rng;
-    use kvraft_core::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term};
+    use kvraft_engine::kv::{Command, Op, Request};
+    use kvraft_engine::raft::{Entry, Envelope, Message, Payload};
+    use kvraft_engine::rng::Rng;
+    use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term};
 
     fn envelope() -> Envelope<Op> {
         let put = |number| Request {

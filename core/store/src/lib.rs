@@ -1,4 +1,4 @@
-//! A small replicated key/value store: the Raft of `kvraft-core` with a real clock, files and
+//! A small replicated key/value store: the Raft of `kvraft-engine` with a real clock, files and
 //! sockets. [`start`] starts a server, and its [`Handle`] takes calls.
 
 mod call;

@@ -1,6 +1,6 @@
 //! The servers of a cluster, and the changes that an operator can ask for.
 
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use serde::{Deserialize, Serialize};
 
 /// A server and its addresses. Each is `host:port`; a name is resolved for every connection.

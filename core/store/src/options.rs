@@ -1,7 +1,7 @@
 //! What a server is started with.
 
 use crate::members::Member;
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::path::PathBuf;
 use std::time::Duration;
 

@@ -2,7 +2,7 @@
 
 use crate::call::Call;
 use crate::members::Member;
-use kvraft_core::kv::{Command, Op};
+use kvraft_engine::kv::{Command, Op};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 //! A shared secret. It is never printed, and never compared in a time that depends on its content.
 
-use kvraft_core::encoding;
+use kvraft_engine::encoding;
 use std::fmt::{self, Write as _};
 use std::fs::File;
 use std::io::{self, Read};

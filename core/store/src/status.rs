@@ -1,7 +1,7 @@
 //! What a server says about itself.
 
 use crate::members::Member;
-use kvraft_core::types::{EntryId, LogIndex, NodeId, Term};
+use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 

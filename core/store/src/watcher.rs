@@ -3,8 +3,8 @@
 use crate::call::{Call, Done, Trouble};
 use crate::machine::place;
 use crate::proposal::Proposal;
-use kvraft_core::kv::Store;
-use kvraft_core::raft::{Effect, Input, Server, WriteId};
+use kvraft_engine::kv::Store;
+use kvraft_engine::raft::{Effect, Input, Server, WriteId};
 use std::sync::Arc;
 
 /// A server between two steps.

@@ -5,7 +5,7 @@ use crate::identity::Card;
 use crate::members::Change;
 use crate::proposal::{Proposal, size_of_command};
 use crate::status::Status;
-use kvraft_core::raft::Envelope;
+use kvraft_engine::raft::Envelope;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 

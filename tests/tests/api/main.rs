@@ -18,10 +18,12 @@ use released::Released;
 /// under it, and the crates from which the core then re-exports. Each set includes the one before,
 /// so its file has only the items that it adds.
 const BUILDS: [(&str, &[&str], &[&str]); 3] = [
-    ("", &["kvraft-core"], &[]),
-    ("lab", &["kvraft-core"], &[]),
-    ("json serde", &["kvraft-core", "kvraft-lab", "kvraft-store"], &[]),
+    ("", &["kvraft-core"], &["kvraft-engine"]),
+    ("lab", &["kvraft-core"], INNER),
+    ("json serde", &["kvraft-core", "kvraft-lab", "kvraft-store"], INNER),
 ];
+
+const INNER: &[&str] = &["kvraft-engine", "kvraft-sim", "kvraft-debugger"];
 
 const AS_JSON: [&str; 2] = ["-Zunstable-options", "--output-format=json"];
 

@@ -241,7 +241,7 @@ fn each_has_a_code_and_its_sentence_names_its_facts() {
 #[test]
 fn none_is_left_out_here() {
     let variants = |file: &str, name: &str| -> BTreeSet<String> {
-        let source = fs::read_to_string(folder().join("../core/src").join(file));
+        let source = fs::read_to_string(folder().join("../core/sim/src").join(file));
         let source = source.expect("it is there");
         let (_, rest) = source.split_once(&format!("pub enum {name} {{")).expect("it is an enum");
         let body = rest.split("\n}").next().unwrap_or_default();
@@ -249,8 +249,8 @@ fn none_is_left_out_here() {
         let names = lines.filter_map(|line| line.strip_suffix(" {").or(line.strip_suffix(',')));
         names.filter(|name| name.starts_with(char::is_uppercase)).map(str::to_owned).collect()
     };
-    let by_judges = variants("lab/check/breach.rs", "Breach");
-    let by_nobody = variants("search/nemesis/finding.rs", "Objection");
+    let by_judges = variants("check/breach.rs", "Breach");
+    let by_nobody = variants("nemesis/finding.rs", "Objection");
     assert!(by_judges.len() > 30 && by_nobody.len() > 10);
     let names: BTreeSet<String> = told(1).into_iter().map(|one| one.form).collect();
     assert_eq!(names, &by_judges | &by_nobody);

@@ -1,4 +1,4 @@
-//! The course's tests on our servers in the simulation; their scripts are in `core/src/course`. Each
+//! The course's tests on our servers in the simulation; their scripts are in `core/debugger/src/course`. Each
 //! runs with twenty seeds; `KVRAFT_SEEDS=a..b` selects others.
 
 use kvraft_core::course::Test;

@@ -31,7 +31,8 @@ fn a_thousand_seeds_have_their_digests() {
     let each = SEEDS_EACH as u64;
     let digest = |at: u64| format!("{:016x}", nemesis::digest(each * at..each * (at + 1)));
     let found: Vec<String> = thread::scope(|scope| {
-        let halves = [0..10, 10..20].map(|half| scope.spawn(move || half.map(digest)));
+        let halves =
+            [0..10, 10..20].map(|half| scope.spawn(move || half.map(digest).collect::<Vec<_>>()));
         let halves = halves.map(|half| half.join().expect("no seed panics"));
         halves.into_iter().flatten().collect()
     });

@@ -204,7 +204,7 @@ fn what_differs_between_two_errors_of_a_kind_is_a_fact() {
 #[test]
 fn no_error_is_left_out_here() {
     let names: BTreeSet<String> = told(1).into_iter().map(|(name, ..)| name).collect();
-    let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src/lab");
+    let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/sim/src");
     for file in [
         "sim/action_error.rs",
         "console/error.rs",
@@ -221,9 +221,9 @@ fn no_error_is_left_out_here() {
             .skip(1)
             .map(|part| part.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default())
             .collect();
-        assert!(variants.len() > 3, "core/src/lab/{file}: {variants:?}");
+        assert!(variants.len() > 3, "core/sim/src/{file}: {variants:?}");
         for variant in variants {
-            assert!(names.contains(variant), "core/src/lab/{file}: {variant} is not told here");
+            assert!(names.contains(variant), "core/sim/src/{file}: {variant} is not told here");
         }
     }
 }
@@ -233,12 +233,12 @@ fn a_word_has_one_meaning() {
     let mut meanings: BTreeMap<String, String> = BTreeMap::new();
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     for file in [
-        "core/src/lab/sim/action_error.rs",
-        "core/src/lab/check/breach_text.rs",
-        "core/src/lab/console/expected.rs",
-        "core/src/lab/scenario/json/check.rs",
-        "core/src/lab/scenario/json/read.rs",
-        "core/src/lab/scenario/json/challenge.rs",
+        "core/sim/src/sim/action_error.rs",
+        "core/sim/src/check/breach_text.rs",
+        "core/sim/src/console/expected.rs",
+        "core/sim/src/scenario/json/check.rs",
+        "core/sim/src/scenario/json/read.rs",
+        "core/sim/src/scenario/json/challenge.rs",
         "wasm/src/options.rs",
     ] {
         let source = fs::read_to_string(root.join(file)).expect("it is there");

@@ -2,7 +2,7 @@
 
 use super::phrase::PhraseView;
 use super::{milliseconds, signed};
-use kvraft_core::evidence::{Account, Overview, Point, Share, Statement};
+use kvraft_debugger::evidence::{Account, Overview, Point, Share, Statement};
 use serde::Serialize;
 use tsify::Tsify;
 

@@ -2,9 +2,9 @@
 
 use super::signed;
 use crate::frame::number;
-use kvraft_core::evidence::picture::{Exchange, Phase, PhaseChange, Replay};
-use kvraft_core::evidence::{Content, Role, Rpc, TestRun, What};
-use kvraft_core::types::NodeId;
+use kvraft_debugger::evidence::picture::{Exchange, Phase, PhaseChange, Replay};
+use kvraft_debugger::evidence::{Content, Role, Rpc, TestRun, What};
+use kvraft_engine::types::NodeId;
 use std::collections::BTreeSet;
 
 // The kinds of events, as in `Chronicle.read`.

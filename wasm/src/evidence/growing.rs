@@ -8,7 +8,7 @@ use super::run::RecordedRun;
 use super::scene::{HappeningView, SceneView};
 use crate::frame::number;
 use crate::session::{list, to_js};
-use kvraft_core::evidence::{self, Record};
+use kvraft_debugger::evidence::{self, Record};
 use serde::Serialize;
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;

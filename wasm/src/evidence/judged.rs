@@ -1,7 +1,7 @@
 //! A file with what the judges have said of its runs, so that they say it once.
 
-use kvraft_core::evidence::{Evidence, Report, Review, Statement};
-use kvraft_core::hunt;
+use kvraft_debugger::evidence::{Evidence, Report, Review, Statement};
+use kvraft_debugger::hunt;
 use std::cell::OnceCell;
 
 /// A file that was read. Its runs are counted from 0, and must exist.

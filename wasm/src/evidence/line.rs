@@ -1,8 +1,8 @@
 //! A record in a few words, by the names of the program and of Figure 2.
 
 use super::diagram::count;
-use kvraft_core::evidence::picture::{Exchange, Picture, Replay};
-use kvraft_core::evidence::{
+use kvraft_debugger::evidence::picture::{Exchange, Picture, Replay};
+use kvraft_debugger::evidence::{
     Content, Entries, Evidence, Names, Role, RoleMark, Rpc, TestRun, Variable, What,
 };
 use serde::Serialize;

@@ -3,8 +3,8 @@
 use super::diagram::{count, reply_kind, request_kind};
 use super::line::{NamesView, role_name};
 use super::signed;
-use kvraft_core::evidence::picture::{Exchange, Known, Replay, ServerPicture};
-use kvraft_core::evidence::{Entries, Log, TestRun};
+use kvraft_debugger::evidence::picture::{Exchange, Known, Replay, ServerPicture};
+use kvraft_debugger::evidence::{Entries, Log, TestRun};
 use serde::Serialize;
 use std::ops::Range;
 use tsify::Tsify;

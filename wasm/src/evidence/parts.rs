@@ -1,7 +1,7 @@
 //! The files of single servers as one text.
 
 use super::file::thrown;
-use kvraft_core::evidence::Parts;
+use kvraft_debugger::evidence::Parts;
 use wasm_bindgen::prelude::*;
 
 /// Traces or logs of one cluster, which become one text for an `EvidenceReader`.

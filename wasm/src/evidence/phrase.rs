@@ -1,8 +1,8 @@
 //! A sentence of the core for the page.
 
 use crate::error::by_name;
-use kvraft_core::evidence::Statement;
-use kvraft_core::sentence::{Sentence, Word};
+use kvraft_debugger::evidence::Statement;
+use kvraft_engine::sentence::{Sentence, Word};
 use serde::Serialize;
 use tsify::Tsify;
 

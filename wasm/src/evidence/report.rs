@@ -4,9 +4,9 @@ use super::account::AccountView;
 use super::phrase::PhraseView;
 use super::review::DiagnosisView;
 use super::story::CatchView;
-use kvraft_core::check::Property;
-use kvraft_core::evidence::{DUTIES, Evidence, Explanation, Opening, Report, TestRun};
-use kvraft_core::hunt::{Finding, Verdict};
+use kvraft_debugger::evidence::{DUTIES, Evidence, Explanation, Opening, Report, TestRun};
+use kvraft_debugger::hunt::{Finding, Verdict};
+use kvraft_sim::check::Property;
 use serde::Serialize;
 use tsify::Tsify;
 

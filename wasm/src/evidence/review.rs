@@ -2,8 +2,8 @@
 
 use super::phrase::PhraseView;
 use super::story::{StoryView, stories};
-use kvraft_core::check::Property;
-use kvraft_core::evidence::{Evidence, Finding, Review, Standing, TestRun, What};
+use kvraft_debugger::evidence::{Evidence, Finding, Review, Standing, TestRun, What};
+use kvraft_sim::check::Property;
 use serde::Serialize;
 use tsify::Tsify;
 

@@ -11,12 +11,12 @@ use super::source::{
 use super::{diagram, milliseconds};
 use crate::history_file::HistoryFile;
 use crate::session::{list, to_js};
-use kvraft_core::evidence::picture::{Picture, Replay};
-use kvraft_core::evidence::{
+use kvraft_debugger::evidence::picture::{Picture, Replay};
+use kvraft_debugger::evidence::{
     Change, Evidence, GrowingRun, Report, TestRun, Variable, same_on_correct_raft,
 };
-use kvraft_core::hunt;
-use kvraft_core::types::NodeId;
+use kvraft_debugger::hunt;
+use kvraft_engine::types::NodeId;
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use tsify::Ts;

@@ -3,9 +3,9 @@
 use super::diagram::{count, reply_kind, request_kind};
 use super::{milliseconds, signed};
 use crate::frame::number;
-use kvraft_core::evidence::picture::Flight;
-use kvraft_core::evidence::{GrowingRun, Happening, SeenCall, Store, TestRun};
-use kvraft_core::types::NodeId;
+use kvraft_debugger::evidence::picture::Flight;
+use kvraft_debugger::evidence::{GrowingRun, Happening, SeenCall, Store, TestRun};
+use kvraft_engine::types::NodeId;
 use serde::Serialize;
 use tsify::Tsify;
 

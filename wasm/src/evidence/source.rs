@@ -1,8 +1,8 @@
 //! The program's source, the lines of it that ran for a record, and what they wrote.
 
 use super::phrase::PhraseView;
-use kvraft_core::evidence::picture::{Exchanges, Picture};
-use kvraft_core::evidence::{Change, Evidence, Excerpt, Names, SourceFile, TestRun, Write};
+use kvraft_debugger::evidence::picture::{Exchanges, Picture};
+use kvraft_debugger::evidence::{Change, Evidence, Excerpt, Names, SourceFile, TestRun, Write};
 use serde::Serialize;
 use tsify::Tsify;
 use wasm_bindgen::prelude::*;

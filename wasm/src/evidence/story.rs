@@ -2,8 +2,8 @@
 
 use super::milliseconds;
 use super::phrase::PhraseView;
-use kvraft_core::evidence::{Evidence, Review, TestRun};
-use kvraft_core::hunt::{Class, Finding, Verdict};
+use kvraft_debugger::evidence::{Evidence, Review, TestRun};
+use kvraft_debugger::hunt::{Class, Finding, Verdict};
 use serde::Serialize;
 use tsify::Tsify;
 

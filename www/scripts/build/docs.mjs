@@ -17,6 +17,7 @@ import { SITE } from './site-url.mjs';
 const dist = join(www, 'dist');
 const out = join(dist, 'docs');
 const LANGUAGES = ['en', 'zh-CN'];
+const CRATES = ['kvraft_engine', 'kvraft_sim', 'kvraft_debugger', 'kvraft_core'];
 
 export async function buildGuides() {
   if (!existsSync(join(dist, 'embed', 'kvraft-lab.js'))) throw new SetupError('the guides need the page: npm --prefix www run build');
@@ -53,15 +54,16 @@ async function guides(sphinx, language) {
 }
 
 async function rustReference() {
-  await must('cargo', ['doc', '--quiet', '--no-deps', '--package', 'kvraft-core']);
+  // With the default features, the core's dependencies are the three crates that have its sources.
+  await must('cargo', ['doc', '--quiet', '--package', 'kvraft-core']);
   const { target_directory: target } = JSON.parse(ask('cargo', ['metadata', '--no-deps', '--offline', '--format-version', '1']) ?? '{}');
   const made = join(target, 'doc');
   // The folder may also contain the documentation of other crates: leave out their pages.
   for (const name of readdirSync(made)) {
-    const theirs = existsSync(join(made, name, 'all.html')) && name !== 'kvraft_core';
+    const theirs = existsSync(join(made, name, 'all.html')) && !CRATES.includes(name);
     if (!theirs && name !== 'src') cpSync(join(made, name), join(out, 'rust', name), { recursive: true });
   }
-  cpSync(join(made, 'src', 'kvraft_core'), join(out, 'rust', 'src', 'kvraft_core'), { recursive: true });
+  for (const name of CRATES) cpSync(join(made, 'src', name), join(out, 'rust', 'src', name), { recursive: true });
   for (const path of filesBelow(out).filter((each) => /^rust\/kvraft_core\/.*\.html$/.test(each))) {
     writeFileSync(join(out, path), relinked(readFileSync(join(out, path), 'utf8'), path));
   }

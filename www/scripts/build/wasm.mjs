@@ -14,7 +14,7 @@ const TARGET = 'wasm32-unknown-unknown';
  * `s`, because `z` would halve the speed of a run, and the rest at `z`. The module that explores and shrinks is fetched on
  * demand, and all of it is optimised for speed. Neither binds single servers.
  */
-const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], profile: 'release', level: 'z', levels: { 'kvraft-core': 's' } };
+const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], profile: 'release', level: 'z', levels: { 'kvraft-engine': 's', 'kvraft-sim': 's' } };
 const TOOLS = { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'], profile: 'tools', level: '3' };
 /** Packages that the profile `serve` optimises besides the core, so that fast playback works. */
 const QUICK = { 'kvraft-wasm': 2, 'serde-wasm-bindgen': 2 };
@@ -66,9 +66,7 @@ export async function buildWasmToServe() {
  * @returns {Promise<boolean>} whether it is up to date now
  */
 export async function buildBindings(profile = 'release') {
-  // The tests of the bindings have compiled the core with this feature, which adds nothing to the module.
-  const shared = profile === 'dev' ? ['kvraft-core/serde'] : [];
-  return build({ name: PAGE.name, folder: pkg, features: ['manual', 'tools', ...shared] }, profile);
+  return build({ name: PAGE.name, folder: pkg, features: ['manual', 'tools'] }, profile);
 }
 
 /**

@@ -1,26 +1,32 @@
 // node www/scripts/test/features.mjs
 // Checks that the core can be used in parts: each sensible set of features compiles without warnings, and its reference
-// has no broken links. The step functions alone pass their tests and the example in the crate's documentation.
+// has no broken links. The engine alone passes its tests.
 import { pathToFileURL } from 'node:url';
 
 import { libtest } from './outcome.mjs';
 import { plain, run } from '../run.mjs';
 
-// The steps for the whole workspace check the core with all features.
-const SETS = ['', 'serde', 'lab', 'json'];
+// Each set, with the inner crates that it changes. The steps for the whole workspace check them with all features.
+const SETS = [
+  ['', ['engine']],
+  ['serde', ['engine']],
+  ['lab', ['engine', 'sim', 'debugger']],
+  ['json', []],
+];
 
 /** The result as a step of the test command: whether everything passed, and the output of the tests. */
 export async function checkFeatures() {
-  for (const features of SETS) {
-    const set = ['--package', 'kvraft-core', '--lib', '--no-default-features', '--features', features];
+  for (const [features, inner] of SETS) {
+    const packages = ['core', ...inner].map((name) => `--package=kvraft-${name}`);
+    const set = [...packages, '--lib', '--no-default-features', '--features', features];
     const compiled = await run('cargo', ['clippy', ...set, '--', '-D', 'warnings']);
     if (!compiled.ok) return compiled;
     const documented = await run('cargo', ['doc', '--no-deps', ...set], { env: { RUSTDOCFLAGS: '-D warnings' } });
     if (!documented.ok) return documented;
   }
   // These tests run for less time than optimising them would take.
-  const quickly = ['--config', 'profile.dev.package.kvraft-core.opt-level=0'];
-  const tested = await run('cargo', ['test', ...quickly, '--package', 'kvraft-core', '--no-default-features', '--no-fail-fast']);
+  const quickly = ['--config', 'profile.dev.package.kvraft-engine.opt-level=0'];
+  const tested = await run('cargo', ['test', ...quickly, '--package', 'kvraft-engine', '--no-fail-fast']);
   return { ...tested, outcome: libtest(plain(tested.output)) };
 }
 

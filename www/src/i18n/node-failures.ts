@@ -1,4 +1,4 @@
-/** The failures of `core/src/course/failure.rs` in Chinese. A test of the core compares codes and facts. */
+/** The failures of `core/debugger/src/course/failure.rs` in Chinese. A test of the core compares codes and facts. */
 import type { Language } from './language.ts';
 
 const CHINESE: Readonly<Record<string, string>> = {

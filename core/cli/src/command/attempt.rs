@@ -4,10 +4,10 @@ use super::input::{self, DOCUMENT_MAX};
 use super::run::{read, scenario, scenario_in};
 use super::{complain, say, unreadable};
 use crate::challenges;
-use kvraft_core::challenge::{Attempt, judge};
-use kvraft_core::document::{self, Document, Unknown};
-use kvraft_core::encoding::decode;
-use kvraft_core::scenario::{Challenge, Scenario};
+use kvraft_engine::encoding::decode;
+use kvraft_sim::challenge::{Attempt, judge};
+use kvraft_sim::document::{self, Document, Unknown};
+use kvraft_sim::scenario::{Challenge, Scenario};
 use serde_json::{Value, json};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -142,7 +142,7 @@ fn in_json(name: &str, id: &str, attempt: &Attempt) -> Value {
 fn in_words(challenge: &Challenge, attempt: &Attempt) -> String {
     let Attempt { goals, spoiled, moves, end, hash } = attempt;
     let english =
-        |texts: &kvraft_core::scenario::Texts| texts.get("en").cloned().unwrap_or_default();
+        |texts: &kvraft_sim::scenario::Texts| texts.get("en").cloned().unwrap_or_default();
     if attempt.is_solution() {
         let last = goals.iter().flatten().max().copied().unwrap_or_default();
         return format!(

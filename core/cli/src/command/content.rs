@@ -1,11 +1,11 @@
 //! Reads a file for `kvraft-lab check`, whichever of the known kinds it is.
 
 use super::input;
-use kvraft_core::document::{self, Document, Unknown};
-use kvraft_core::encoding::{Binary, Decoder};
-use kvraft_core::evidence::{self, Evidence, ReadError};
-use kvraft_core::history::{self, LineError, Parsed, Wrong};
-use kvraft_core::scenario::Scenario;
+use kvraft_debugger::evidence::{self, Evidence, ReadError};
+use kvraft_engine::encoding::{Binary, Decoder};
+use kvraft_sim::document::{self, Document, Unknown};
+use kvraft_sim::history::{self, LineError, Parsed, Wrong};
+use kvraft_sim::scenario::Scenario;
 use std::io::{self, Read};
 use std::path::Path;
 

@@ -2,7 +2,7 @@
 
 use super::explore::seeds;
 use super::say;
-use kvraft_core::nemesis;
+use kvraft_sim::nemesis;
 use serde_json::json;
 use std::ops::Range;
 use std::process::ExitCode;

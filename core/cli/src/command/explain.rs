@@ -1,9 +1,9 @@
 //! `kvraft-lab check --explain`: what the reader has made of each line of a file.
 
 use super::output::cut;
-use kvraft_core::evidence::{Doubt, Entries, Evidence, Record, RoleMark, State, Use, What};
-use kvraft_core::history::History;
-use kvraft_core::types::NodeId;
+use kvraft_debugger::evidence::{Doubt, Entries, Evidence, Record, RoleMark, State, Use, What};
+use kvraft_engine::types::NodeId;
+use kvraft_sim::history::History;
 use serde_json::{Value, json};
 
 /// One line of a file.

@@ -1,11 +1,11 @@
 //! The verdict on a client history, as `kvraft-lab check` prints it.
 
-use kvraft_core::check::linearizability::{
+use kvraft_engine::kv::Text;
+use kvraft_sim::check::linearizability::{
     Call, Counterexample, Culprit, Judged, Judgement, MissingKey, Outcome, Point, Semantics,
     Verdict, check_calls, judge_calls_as,
 };
-use kvraft_core::history::{History, Parsed, answer_value};
-use kvraft_core::kv::Text;
+use kvraft_sim::history::{History, Parsed, answer_value};
 use serde_json::{Map, Value, json};
 
 const COURSE: &str = "  judged by the course's model: a Put that is answered ErrMaybe has taken effect \

@@ -1,7 +1,7 @@
 //! Opens the files that the command reads.
 
 use flate2::read::MultiGzDecoder;
-use kvraft_core::encoding::Binary;
+use kvraft_engine::encoding::Binary;
 use std::fs::File;
 use std::io::{self, Cursor, ErrorKind, Read};
 use std::path::Path;

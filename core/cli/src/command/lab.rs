@@ -3,7 +3,7 @@
 use super::explore::seeds;
 use super::{FOUND, complain, say};
 use crate::lab::{Figures, Row, TABLE};
-use kvraft_core::check::linearizability::Verdict;
+use kvraft_sim::check::linearizability::Verdict;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -2,7 +2,7 @@
 
 use super::findings::{Block, Detail, Reported, Setting};
 use super::output::Line;
-use kvraft_core::evidence::{self, Evidence, Finding, Harm, Review};
+use kvraft_debugger::evidence::{self, Evidence, Finding, Harm, Review};
 use serde_json::{Value, json};
 
 /// The first note of a kind, and the number of runs with that kind.

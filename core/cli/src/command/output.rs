@@ -6,7 +6,7 @@
 use anstyle::Style;
 use std::io::{self, Write};
 
-pub use kvraft_core::encoding::printable;
+pub use kvraft_engine::encoding::printable;
 
 /// The colours, which are those of rustc.
 pub mod paint {

@@ -2,7 +2,7 @@
 
 use super::content::Failure;
 use super::input;
-use kvraft_core::evidence::{Evidence, Limits, Parts, Reader};
+use kvraft_debugger::evidence::{Evidence, Limits, Parts, Reader};
 use std::path::{Path, PathBuf};
 
 /// The line for files that were judged one by one, though they belong together.

@@ -2,9 +2,9 @@
 
 use super::input;
 use super::skip::{self, Skip};
-use kvraft_core::encoding::decode;
-use kvraft_core::nemesis::Outcome;
-use kvraft_core::raft::BugSet;
+use kvraft_engine::encoding::decode;
+use kvraft_engine::raft::BugSet;
+use kvraft_sim::nemesis::Outcome;
 use serde_json::{Map, Value, json};
 use std::ops::Range;
 use std::path::Path;

@@ -4,7 +4,7 @@ use super::FOUND;
 use super::findings::{Reported, common};
 use super::output::{Line, cut};
 use super::rows::Rows;
-use kvraft_core::evidence::{Class, Clock, Evidence, Finding, Review, Standing, TestRun};
+use kvraft_debugger::evidence::{Class, Clock, Evidence, Finding, Review, Standing, TestRun};
 use serde_json::{Value, json};
 
 /// The exit code if there are no grounds to call a file clean.
@@ -179,7 +179,7 @@ pub fn findings_in_json(run: &TestRun, findings: &[Finding]) -> Value {
     let finding = |finding: &Finding| {
         let record = &run.records[finding.record];
         json!({
-            "property": finding.property.map(kvraft_core::check::Property::id),
+            "property": finding.property.map(kvraft_sim::check::Property::id),
             "code": finding.headline.code,
             "text": finding.headline.sentence.to_string(),
             "clue": finding.clue.as_ref().map(|clue| clue.sentence.to_string()),

@@ -2,7 +2,7 @@
 
 use super::findings::{Names, Reported};
 use super::output::{Line, paint};
-use kvraft_core::evidence::{Standing, TestRun};
+use kvraft_debugger::evidence::{Standing, TestRun};
 use std::collections::BTreeMap;
 
 /// The number of columns that a list of names may fill.

@@ -16,7 +16,7 @@ pub struct Arguments {
 
 /// Prints the schema.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    use kvraft_core::scenario;
+    use kvraft_sim::scenario;
     let schema =
         if arguments.challenge { scenario::challenge_schema() } else { scenario::schema() };
     let text = if arguments.json { schema.to_string() } else { format!("{schema:#}") };

@@ -3,7 +3,7 @@
 use super::run::{open_run, save};
 use super::{FOUND, complain, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
-use kvraft_core::shrink::Shrinker;
+use kvraft_sim::shrink::Shrinker;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;

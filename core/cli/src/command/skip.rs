@@ -1,7 +1,7 @@
 //! `--skip-judge`: lets a check or a search go past the violations of a named judge.
 
-use kvraft_core::check::Property;
-use kvraft_core::evidence::Review;
+use kvraft_debugger::evidence::Review;
+use kvraft_sim::check::Property;
 
 /// The judges whose violations do not count.
 #[derive(Clone, Debug, Default, clap::Args)]

@@ -2,7 +2,7 @@
 
 use super::findings::Reported;
 use super::{complain, input};
-use kvraft_core::evidence::{Evidence, Opening, SOURCE_MAX};
+use kvraft_debugger::evidence::{Evidence, Opening, SOURCE_MAX};
 use serde_json::Value;
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Read};

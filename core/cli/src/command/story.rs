@@ -1,7 +1,7 @@
 //! The findings in a run of the hunt, and the steps that lead to the worst.
 
-use kvraft_core::evidence::{Evidence, Review, TestRun};
-use kvraft_core::hunt::{Finding, Step, Verdict};
+use kvraft_debugger::evidence::{Evidence, Review, TestRun};
+use kvraft_debugger::hunt::{Finding, Step, Verdict};
 use serde_json::{Value, json};
 
 /// What a run of the hunt has found.

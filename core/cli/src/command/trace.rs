@@ -2,8 +2,8 @@
 
 use super::run::open_run;
 use super::{printable, unreadable};
-use kvraft_core::export::{Export, Format};
-use kvraft_core::session::Session;
+use kvraft_sim::export::{Export, Format};
+use kvraft_sim::session::Session;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};

@@ -8,7 +8,7 @@ use crate::members::{Change, Member};
 use bytes::Bytes;
 use hyper::header::{self, HeaderValue};
 use hyper::{Method, Request, Response, StatusCode};
-use kvraft_core::kv::{Answer, Command, ReadMode, Text};
+use kvraft_engine::kv::{Answer, Command, ReadMode, Text};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::json;
 use std::hash::{BuildHasher, RandomState};

@@ -1,9 +1,9 @@
 //! The commands of the client. Calls have the words of the action language.
 
 use crate::spelling;
-use kvraft_core::kv::words::{self, Misquoted, QuoteError};
-use kvraft_core::kv::{Command, ReadMode};
-use kvraft_core::types::NodeId;
+use kvraft_engine::kv::words::{self, Misquoted, QuoteError};
+use kvraft_engine::kv::{Command, ReadMode};
+use kvraft_engine::types::NodeId;
 
 /// Each command as it is typed, and what it does.
 const USAGES: [(&str, &str); 13] = [

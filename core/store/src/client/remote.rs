@@ -10,7 +10,7 @@ use hyper::client::conn::http1::{self, SendRequest};
 use hyper::header::{self, HeaderValue};
 use hyper::{HeaderMap, Request, Response};
 use hyper_util::rt::TokioIo;
-use kvraft_core::kv::VALUE_MAX;
+use kvraft_engine::kv::VALUE_MAX;
 use serde_json::Value;
 use std::io;
 use std::time::Duration;

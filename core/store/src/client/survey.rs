@@ -4,7 +4,7 @@ use super::calls::DENIED;
 use super::remote::{self, Remote};
 use crate::config::{Config, Server};
 use hyper::StatusCode;
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use serde::Deserialize;
 use std::time::Duration;
 

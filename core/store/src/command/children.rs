@@ -4,7 +4,7 @@
 use super::exit::Failed;
 use super::{folder, process};
 use crate::config::Config;
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};

@@ -1,6 +1,6 @@
 //! What the commands print, and how they end.
 
-use kvraft_core::encoding::printable;
+use kvraft_engine::encoding::printable;
 use std::io::{self, Write};
 
 /// The ways to end, the gravest last.

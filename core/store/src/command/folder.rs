@@ -4,7 +4,7 @@ use super::exit::{Exit, Failed};
 use crate::config::Config;
 use crate::secret::Secret;
 use crate::watch::{ID_MAX, TraceFile};
-use kvraft_core::kv::Word;
+use kvraft_engine::kv::Word;
 use std::fmt::Write as _;
 use std::fs::{self, File, TryLockError};
 use std::io;

@@ -1,7 +1,7 @@
 //! The runtime, the log and the signals of a process.
 
 use super::exit::{Exit, Failed};
-use kvraft_core::encoding::printable;
+use kvraft_engine::encoding::printable;
 use std::io::{self, Write};
 use tokio::runtime::{Builder, Runtime};
 

@@ -1,8 +1,8 @@
 //! The lines of the client: from a prompt with history, or from a pipe.
 
 use super::exit::{Exit, Failed};
-use kvraft_core::encoding::{Decoder, NotUnicode};
-use kvraft_core::kv::VALUE_MAX;
+use kvraft_engine::encoding::{Decoder, NotUnicode};
+use kvraft_engine::kv::VALUE_MAX;
 use rustyline::DefaultEditor;
 use rustyline::error::ReadlineError;
 use std::io::{self, BufRead};

@@ -7,7 +7,7 @@ use crate::handle::Stop;
 use crate::http;
 use crate::watch::{self, TraceFile};
 use crate::watcher::Watcher;
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::path::PathBuf;
 use std::thread::JoinHandle;
 use std::time::Duration;

@@ -1,6 +1,6 @@
 //! Refuses a write that would leave a hole in the log.
 
-use kvraft_core::raft::{Durable, Write};
+use kvraft_engine::raft::{Durable, Write};
 
 /// Applies a write to the durable state, if it fits.
 pub fn apply<C: Clone>(durable: &mut Durable<C>, write: &Write<C>) -> Result<(), String> {

@@ -4,9 +4,9 @@
 use super::durable::apply;
 use crate::codec::{from_bytes, take};
 use crate::proposal::Proposal;
-use kvraft_core::hash::fingerprint;
-use kvraft_core::kv::Op;
-use kvraft_core::raft::{Durable, Entry, Payload, Write};
+use kvraft_engine::hash::fingerprint;
+use kvraft_engine::kv::Op;
+use kvraft_engine::raft::{Durable, Entry, Payload, Write};
 
 pub const MAGIC: [u8; 8] = *b"KVRAFT-2";
 const RECORD_HEAD: usize = 12;

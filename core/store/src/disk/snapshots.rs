@@ -5,7 +5,7 @@
 //! every InstallSnapshot.
 
 use super::files::{self, UNFINISHED, cannot};
-use kvraft_core::types::LogIndex;
+use kvraft_engine::types::LogIndex;
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};

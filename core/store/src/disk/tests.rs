@@ -1,9 +1,9 @@
 use super::*;
 use crate::call::Call;
-use kvraft_core::kv::Command;
-use kvraft_core::raft::{Entry, Payload};
-use kvraft_core::rng::Rng;
-use kvraft_core::types::{EntryId, Term};
+use kvraft_engine::kv::Command;
+use kvraft_engine::raft::{Entry, Payload};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::types::{EntryId, Term};
 
 /// An empty folder for a test. It is removed at the end.
 struct Folder(PathBuf);

@@ -8,8 +8,8 @@ use crate::handle::Stop;
 use crate::members::Change;
 use crate::proposal::Proposal;
 use crate::wire::{Ask, Frame, Tell};
-use kvraft_core::raft::{Input, ReadId, ReadKind, Role};
-use kvraft_core::types::{EntryId, LogIndex, NodeId};
+use kvraft_engine::raft::{Input, ReadId, ReadKind, Role};
+use kvraft_engine::types::{EntryId, LogIndex, NodeId};
 
 impl Driver {
     /// Whether Raft accepts proposals. A leader that transfers leadership accepts none.

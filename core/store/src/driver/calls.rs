@@ -8,9 +8,9 @@ use crate::call::Trouble;
 use crate::handle::Stop;
 use crate::members::Change;
 use crate::wire::{Ask, Frame, Tell};
-use kvraft_core::kv::Command;
-use kvraft_core::raft::ReadId;
-use kvraft_core::types::{EntryId, NodeId, Term};
+use kvraft_engine::kv::Command;
+use kvraft_engine::raft::ReadId;
+use kvraft_engine::types::{EntryId, NodeId, Term};
 use std::collections::{BTreeMap, VecDeque};
 use tokio::sync::oneshot;
 

@@ -8,8 +8,8 @@ use crate::handle::Stop;
 use crate::members::{Change, Member, spell};
 use crate::proposal::Proposal;
 use crate::wire::Tell;
-use kvraft_core::raft::{self, Input, Membership, Role};
-use kvraft_core::types::{LogIndex, NodeId, Term};
+use kvraft_engine::raft::{self, Input, Membership, Role};
+use kvraft_engine::types::{LogIndex, NodeId, Term};
 use std::sync::Arc;
 
 /// The ticks for which a client waits for a change.

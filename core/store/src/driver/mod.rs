@@ -44,7 +44,7 @@ use crate::watcher::{View, Watcher};
 use calls::Calls;
 use changes::Job;
 use clock::{Clock, ticks};
-use kvraft_core::raft::{
+use kvraft_engine::raft::{
     Config, Durable, Effect, Effects, Envelope, Input, Membership, Server, WriteId,
 };
 use peers::Peers;

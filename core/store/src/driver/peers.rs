@@ -9,8 +9,8 @@ use crate::members::{Member, ids};
 use crate::net::{Link, Local};
 use crate::proposal::Proposal;
 use crate::wire::Frame;
-use kvraft_core::raft::{Durable, Entry, Envelope, Input, Membership, Message, Payload, Write};
-use kvraft_core::types::{EntryId, NodeId, Term};
+use kvraft_engine::raft::{Durable, Entry, Envelope, Input, Membership, Message, Payload, Write};
+use kvraft_engine::types::{EntryId, NodeId, Term};
 use std::collections::BTreeMap;
 use tokio::sync::oneshot;
 

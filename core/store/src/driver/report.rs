@@ -2,7 +2,7 @@
 
 use super::Driver;
 use crate::status::{Metrics, Seat, Status};
-use kvraft_core::raft::{Event, Role};
+use kvraft_engine::raft::{Event, Role};
 
 impl Driver {
     pub(super) fn report(&mut self, event: &Event) {

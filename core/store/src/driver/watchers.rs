@@ -4,7 +4,7 @@ use crate::call::Call;
 use crate::proposal::Proposal;
 use crate::watcher::{View, Watcher};
 use crate::wire::Tell;
-use kvraft_core::raft::{Effect, Input};
+use kvraft_engine::raft::{Effect, Input};
 
 #[derive(Default)]
 pub struct Watchers {

@@ -3,7 +3,7 @@
 use crate::disk::Disk;
 use crate::inbox::{Inbox, Incoming, Synced};
 use crate::proposal::Proposal;
-use kvraft_core::raft::{Write, WriteId};
+use kvraft_engine::raft::{Write, WriteId};
 use std::io;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread::{self, JoinHandle};

@@ -4,7 +4,7 @@ use super::reply::Refusal;
 use http_body_util::BodyExt;
 use hyper::body::{Body, Incoming};
 use hyper::{Request, StatusCode, header};
-use kvraft_core::kv::{Text, VALUE_MAX};
+use kvraft_engine::kv::{Text, VALUE_MAX};
 use std::time::Duration;
 use tokio::sync::{Semaphore, SemaphorePermit};
 

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use hyper::body::Incoming;
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::{HeaderMap, Method, Request, StatusCode, Uri};
-use kvraft_core::kv::{Answer, Command, KEY_MAX, Text};
+use kvraft_engine::kv::{Answer, Command, KEY_MAX, Text};
 use percent_encoding::percent_decode_str;
 use sha2::{Digest, Sha256};
 use std::sync::Arc;

@@ -8,7 +8,7 @@ use crate::members::{Change, Member};
 use crate::status::{Seat, Status};
 use hyper::body::Incoming;
 use hyper::{Method, Request, StatusCode};
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use serde::Deserialize;
 use serde_json::json;
 

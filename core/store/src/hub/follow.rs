@@ -6,7 +6,7 @@ use crate::watch::{self, Record, Told};
 use http_body_util::BodyExt;
 use hyper::StatusCode;
 use hyper::body::Incoming;
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::time::Duration;
 use tokio::sync::mpsc::Sender;
 use tokio::time::{self, Instant};

@@ -15,7 +15,7 @@ use crate::secret::Secret;
 use hyper::body::Incoming;
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::{Method, Request, StatusCode, Uri};
-use kvraft_core::kv::Answer;
+use kvraft_engine::kv::Answer;
 use serde_json::json;
 use std::io;
 use std::net::Ipv4Addr;

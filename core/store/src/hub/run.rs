@@ -4,7 +4,7 @@ use super::follow::follow;
 use crate::client::remote::Remote;
 use crate::config::Config;
 use crate::watch::{self, ID_MAX, INTERVAL, Merger, PATIENCE, Record};
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::sync::Arc;

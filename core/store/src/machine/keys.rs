@@ -2,8 +2,8 @@
 //! then copies only the small one that it changes. So a snapshot can be encoded while writes go on.
 
 use crate::call::{Condition, Done};
-use kvraft_core::kv::{Answer, Command, ReadMode, Store, Text};
-use kvraft_core::types::LogIndex;
+use kvraft_engine::kv::{Answer, Command, ReadMode, Store, Text};
+use kvraft_engine::types::LogIndex;
 use std::sync::Arc;
 
 const STORES: usize = 4096;

@@ -2,7 +2,7 @@
 //! ids of 64 bits: real clients draw theirs at random, and two with the same id would lose writes.
 
 use crate::call::{Caller, Done, Trouble};
-use kvraft_core::types::LogIndex;
+use kvraft_engine::types::LogIndex;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 use super::*;
 use crate::call::Condition;
-use kvraft_core::kv::Answer;
-use kvraft_core::rng::Rng;
+use kvraft_engine::kv::Answer;
+use kvraft_engine::rng::Rng;
 
 /// A machine and the index of its last entry.
 #[derive(Default)]

@@ -7,7 +7,7 @@
 use crate::codec::invalid;
 use crate::random;
 use hmac::{Hmac, KeyInit, Mac};
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use sha2::Sha256;
 use std::io;
 use std::time::Duration;

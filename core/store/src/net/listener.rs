@@ -6,7 +6,7 @@ use super::local::Local;
 use crate::codec::invalid;
 use crate::inbox::{Inbox, Incoming};
 use crate::wire::{Frame, Hello};
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};

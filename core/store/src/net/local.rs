@@ -1,7 +1,7 @@
 //! What every connection of a server needs.
 
 use crate::inbox::Inbox;
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::sync::Arc;
 
 /// This side of a connection.

@@ -5,7 +5,7 @@ use super::handshake::{connect, in_time};
 use crate::call::{Call, Done, Trouble};
 use crate::status::Status;
 use crate::wire::{Ask, Hello, Tell};
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::io;
 use std::sync::Arc;
 use tokio::net::TcpStream;

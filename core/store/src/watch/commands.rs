@@ -5,9 +5,9 @@ use super::record::{Contents, Entry, Extent, Operation, Outcome};
 use crate::call::Done;
 use crate::proposal::Proposal;
 use crate::watcher::View;
-use kvraft_core::kv::{Answer, Command};
-use kvraft_core::raft::Payload;
-use kvraft_core::types::Term;
+use kvraft_engine::kv::{Answer, Command};
+use kvraft_engine::raft::Payload;
+use kvraft_engine::types::Term;
 use serde_json::json;
 use std::borrow::Cow;
 

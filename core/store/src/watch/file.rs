@@ -4,7 +4,7 @@ use super::lines::{self, Lines};
 use super::queue::{INTERVAL, Queue};
 use super::record::{Record, Told, decode, now};
 use super::recorder::Recorder;
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};

@@ -6,8 +6,8 @@
 
 use super::lines::{Lines, quoted};
 use super::record::{Contents, Extent, Operation, Outcome};
-use kvraft_core::hash::fingerprint;
-use kvraft_core::types::NodeId;
+use kvraft_engine::hash::fingerprint;
+use kvraft_engine::types::NodeId;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Display};

@@ -3,7 +3,7 @@
 use super::record::{
     Contents, Entry, Extent, Fact, LogChange, Request, Response, Role, Rpc, Variables, Way,
 };
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use serde_json::Value;
 use std::fmt::{self, Display, Write};
 

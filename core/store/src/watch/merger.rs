@@ -9,7 +9,7 @@
 use super::history::History;
 use super::lines::{self, Lines};
 use super::record::{Extent, Fact, Record, Told, Way};
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 

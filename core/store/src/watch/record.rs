@@ -1,7 +1,7 @@
 //! What a server tells a watcher. Records travel in postcard's encoding, one after the other, and
 //! become text only outside the server.
 
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use serde::{Deserialize, Serialize};
 use std::time::SystemTime;
 

@@ -7,9 +7,9 @@ use super::requests::{self, Head, Requests};
 use crate::call::{Call, Done, Trouble};
 use crate::proposal::Proposal;
 use crate::watcher::{View, Watcher};
-use kvraft_core::kv::Command;
-use kvraft_core::raft::{self, Effect, Envelope, Event, Input, Membership, Server, WriteId};
-use kvraft_core::types::{LogIndex, NodeId};
+use kvraft_engine::kv::Command;
+use kvraft_engine::raft::{self, Effect, Envelope, Event, Input, Membership, Server, WriteId};
+use kvraft_engine::types::{LogIndex, NodeId};
 use std::collections::VecDeque;
 
 /// The highest id that a trace can name.

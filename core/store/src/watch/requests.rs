@@ -7,9 +7,9 @@
 use super::commands;
 use super::record::{Request, Response, Rpc};
 use crate::proposal::Proposal;
-use kvraft_core::hash::fingerprint;
-use kvraft_core::raft::{Envelope, Message};
-use kvraft_core::types::NodeId;
+use kvraft_engine::hash::fingerprint;
+use kvraft_engine::raft::{Envelope, Message};
+use kvraft_engine::types::NodeId;
 use std::collections::{BTreeMap, VecDeque};
 
 /// The number of entries of a request that are shown.

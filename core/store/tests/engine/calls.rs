@@ -1,7 +1,7 @@
 //! Calls at any server, their retries, and their limits.
 
 use crate::cluster::{Cluster, append, eventually};
-use kvraft_core::kv::{Command, VALUE_MAX};
+use kvraft_engine::kv::{Command, VALUE_MAX};
 use kvraft_store::{Call, Trouble};
 use std::time::Duration;
 use tokio::task::JoinSet;

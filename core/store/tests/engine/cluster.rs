@@ -1,7 +1,7 @@
 //! Servers in the test's own process, with real folders and ports.
 
-use kvraft_core::kv::{Answer, Command};
-use kvraft_core::types::NodeId;
+use kvraft_engine::kv::{Answer, Command};
+use kvraft_engine::types::NodeId;
 use kvraft_store::{Call, Caller, Change, Done, Handle, Member, Options, Status, Stop, Trouble};
 use std::collections::BTreeMap;
 use std::fmt::Debug;

@@ -1,7 +1,7 @@
 //! Changes of members, and servers that must not take part.
 
 use crate::cluster::{Cluster, eventually};
-use kvraft_core::types::NodeId;
+use kvraft_engine::types::NodeId;
 use kvraft_store::{Change, Member, Stop};
 use std::fs;
 

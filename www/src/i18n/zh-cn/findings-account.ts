@@ -1,4 +1,4 @@
-/** Why a test has failed, by code. The English texts are in core/src/own_raft/evidence/judges/account. */
+/** Why a test has failed, by code. The English texts are in core/debugger/src/evidence/judges/account. */
 export const accountFindings: Readonly<Record<string, string>> = {
   // Headlines without a share.
   'account-unknown': '测试失败了，但这个文件看不出原因。',

@@ -4,7 +4,7 @@ use super::block::Block;
 use super::excerpt::{Mark, remark};
 use super::{Reported, Setting};
 use crate::command::output::{Line, paint};
-use kvraft_core::evidence::{Account, Advice, Place, Share};
+use kvraft_debugger::evidence::{Account, Advice, Place, Share};
 
 /// The number of columns of a bar for the whole time.
 const BAR: u128 = 30;

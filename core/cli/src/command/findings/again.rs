@@ -1,7 +1,7 @@
 //! The command that repeats a run, as far as its trace tells how it was made.
 
 use super::Reported;
-use kvraft_core::node::Test;
+use kvraft_debugger::node::Test;
 use std::env;
 
 /// The variable in which the tap says how it was started.

@@ -4,7 +4,7 @@ use super::excerpt::{AROUND, Mark, remark};
 use super::{Reported, Setting, seconds};
 use crate::command::output::{Line, cut, paint};
 use anstyle::Style;
-use kvraft_core::evidence::{Class, Explanation, Place, Step, split_place};
+use kvraft_debugger::evidence::{Class, Explanation, Place, Step, split_place};
 
 /// The number of usual mistakes that are named; `--json` has all.
 const SUSPECTS: usize = 3;

@@ -4,7 +4,7 @@ use super::block::Block;
 use super::excerpt::Mark;
 use super::{Reported, Setting};
 use crate::command::output::{Line, paint};
-use kvraft_core::evidence::{CommonLine, Coverage};
+use kvraft_debugger::evidence::{CommonLine, Coverage};
 use serde_json::{Value, json};
 
 /// The line, and the first of those runs.

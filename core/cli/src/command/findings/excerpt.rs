@@ -5,7 +5,7 @@ use crate::command::output::{Line, paint, printable};
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 use anstream::adapter::strip_str;
 use anstyle::Style;
-use kvraft_core::evidence::{Change, Excerpt, Variable, split_place};
+use kvraft_debugger::evidence::{Change, Excerpt, Variable, split_place};
 
 /// The number of lines before and after the mark in a whole excerpt.
 pub const AROUND: u32 = 3;

@@ -2,7 +2,7 @@
 
 use super::Reported;
 use super::excerpt::AROUND;
-use kvraft_core::evidence::{
+use kvraft_debugger::evidence::{
     Account, Advice, Change, Explanation, Place, Share, Statement, Step, split_place,
 };
 use serde_json::{Value, json};

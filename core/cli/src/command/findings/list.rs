@@ -4,7 +4,7 @@ use super::again::is_plain;
 use super::block::{Detail, STEPS_MAX};
 use super::{Reported, Setting, common, seconds};
 use crate::command::output::Line;
-use kvraft_core::evidence::{Class, Explanation, Harm};
+use kvraft_debugger::evidence::{Class, Explanation, Harm};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What selects the accounts of failed tests, as the code of a class selects its findings.

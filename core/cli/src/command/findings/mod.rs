@@ -15,10 +15,10 @@ pub use folders::Folders;
 pub use list::{Findings, Names};
 
 use super::story::Story;
-use kvraft_core::evidence::{
+use kvraft_debugger::evidence::{
     Account, Class, Clock, Evidence, Explanation, Opening, Report, Review, TestRun,
 };
-use kvraft_core::hunt;
+use kvraft_debugger::hunt;
 
 /// A run with all that the core says of it.
 pub struct Reported<'a> {

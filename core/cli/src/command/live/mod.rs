@@ -5,8 +5,8 @@ mod played;
 
 use super::review::UNTOLD;
 use super::{FOUND, complain, input, say, say_lines};
-use kvraft_core::encoding;
-use kvraft_core::live::{FILE_MAX, Live, Scenario};
+use kvraft_debugger::live::{FILE_MAX, Live, Scenario};
+use kvraft_engine::encoding;
 pub use played::{Played, Task};
 use std::path::Path;
 use std::process::ExitCode;

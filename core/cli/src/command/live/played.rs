@@ -3,8 +3,8 @@
 use crate::command::findings::{Findings, Reported, Setting};
 use crate::command::skip::Skip;
 use crate::command::{FOUND, review, say, say_lines, show};
-use kvraft_core::evidence::{self, GrowingRun, Harm, Standing};
-use kvraft_core::live::{Ending, Live};
+use kvraft_debugger::evidence::{self, GrowingRun, Harm, Standing};
+use kvraft_debugger::live::{Ending, Live};
 use serde_json::{Value, json};
 use std::ops::Range;
 use std::path::Path;

@@ -1,6 +1,6 @@
 //! The running copies of a program. Each is started when it is first needed, and serves all runs.
 
-use kvraft_core::node::{AmongOurs, Failure, Nodes, Run, failure};
+use kvraft_debugger::node::{AmongOurs, Failure, Nodes, Run, failure};
 use std::fmt::Display;
 
 /// The number of bytes that are kept of a node's stderr.

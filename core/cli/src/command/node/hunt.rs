@@ -7,7 +7,7 @@ use super::report::Aftermath;
 use super::shrink::{Case, verdict};
 use crate::command::{FOUND, say, say_lines, show};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
-use kvraft_core::node::{Hunt, Nodes};
+use kvraft_debugger::node::{Hunt, Nodes};
 use std::process::ExitCode;
 use std::sync::{Mutex, MutexGuard};
 use std::thread;

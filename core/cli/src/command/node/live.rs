@@ -7,7 +7,7 @@ use crate::command::input;
 use crate::command::live::{Played, Task};
 use crate::command::wasi::MODULE_MAX;
 use crate::command::wasm::hash;
-use kvraft_core::node::{LiveNodes, Nodes};
+use kvraft_debugger::node::{LiveNodes, Nodes};
 use std::path::Path;
 use std::process::ExitCode;
 

@@ -15,9 +15,9 @@ use super::live::Wanted;
 use super::skip::Skip;
 use super::{printable, say, say_verbatim, unreadable};
 use cluster::Launcher;
-use kvraft_core::hunt::Faults;
-use kvraft_core::node::{Test, Witness};
-use kvraft_core::raft::{BugId, BugSet};
+use kvraft_debugger::hunt::Faults;
+use kvraft_debugger::node::{Test, Witness};
+use kvraft_engine::raft::{BugId, BugSet};
 use module::ModuleNode;
 use process::ProcessNode;
 use std::ffi::OsString;
@@ -188,7 +188,7 @@ fn serve(bugs: &[BugId]) -> Result<ExitCode, String> {
             1..=INPUT_LINE_MAX => {}
             _ => return Err(format!("Line {number} is longer than {} MiB.", INPUT_LINE_MAX >> 20)),
         }
-        let blame = |failure: kvraft_core::node::Failure| failure.with("server", &"The caller");
+        let blame = |failure: kvraft_debugger::node::Failure| failure.with("server", &"The caller");
         let output = witness.step(line.trim_end_matches(['\n', '\r']));
         let output = output.map_err(|failure| format!("Line {number}: {}", blame(failure)))?;
         // `say` would write a long line and its end apart, and so wake the reader twice.

@@ -3,7 +3,7 @@
 use super::cluster::{Node, Tail, ended};
 use crate::command::input;
 use crate::command::wasi::{Limits, MODULE_MAX, Process, Program, Setup, Stop};
-use kvraft_core::node::{Failure, LINE_MAX, failure};
+use kvraft_debugger::node::{Failure, LINE_MAX, failure};
 use std::path::Path;
 use std::time::Duration;
 

@@ -2,7 +2,7 @@
 //! in between would double the time of a line. Another thread wakes it if the process is stuck.
 
 use super::cluster::{Node, Tail, ended};
-use kvraft_core::node::{Failure, LINE_MAX, failure};
+use kvraft_debugger::node::{Failure, LINE_MAX, failure};
 use std::ffi::OsString;
 use std::io::{self, BufRead, BufReader, PipeReader, PipeWriter, Read, Write};
 use std::process::{Child, ChildStderr, Command, Stdio};

@@ -5,8 +5,8 @@ use crate::command::findings::{Findings, Reported, Setting};
 use crate::command::notes::Notes;
 use crate::command::skip::Skip;
 use crate::command::{Line, review};
-use kvraft_core::evidence::{self, Evidence, Review};
-use kvraft_core::node::{Failure, Run};
+use kvraft_debugger::evidence::{self, Evidence, Review};
+use kvraft_debugger::node::{Failure, Run};
 use serde_json::{Value, json};
 use std::path::Path;
 

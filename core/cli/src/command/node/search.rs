@@ -8,8 +8,8 @@ use super::shrink::{self, Case};
 use crate::command::notes::Notes;
 use crate::command::{FOUND, Line, say, show};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
-use kvraft_core::hunt::Finding;
-use kvraft_core::node::{Nodes, Run, Test, failure};
+use kvraft_debugger::hunt::Finding;
+use kvraft_debugger::node::{Nodes, Run, Test, failure};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 

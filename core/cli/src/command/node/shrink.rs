@@ -6,9 +6,9 @@ use crate::command::findings::Reported;
 use crate::command::review;
 use crate::command::skip::Skip;
 use crate::command::story::Story;
-use kvraft_core::evidence;
-use kvraft_core::hunt::{Finding, Shrinker, Verdict};
-use kvraft_core::node::{Nodes, Run};
+use kvraft_debugger::evidence;
+use kvraft_debugger::hunt::{Finding, Shrinker, Verdict};
+use kvraft_debugger::node::{Nodes, Run};
 use serde_json::{Value, json};
 use std::time::Instant;
 

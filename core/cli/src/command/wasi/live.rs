@@ -2,7 +2,7 @@
 //! `www/src/engine/live-module.ts` gives the same answers, to the byte.
 
 use super::{Limits, Process, Program, Setup, Stop};
-use kvraft_core::hunt;
+use kvraft_debugger::hunt;
 use serde_json::{Value, json};
 
 /// The export that does each order but the first.

@@ -4,7 +4,7 @@
 mod live;
 mod system;
 
-use kvraft_core::hunt;
+use kvraft_debugger::hunt;
 pub use live::{LiveModule, panic_lines};
 use std::fmt;
 use system::{System, Wait};

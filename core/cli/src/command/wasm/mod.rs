@@ -15,7 +15,7 @@ use super::wasi::{Limits, Stop};
 use super::{FOUND, USAGE, complain, printable, review, say, say_lines, show, unreadable};
 use clap::{ArgGroup, value_parser};
 use indicatif::{ProgressBar, ProgressStyle};
-use kvraft_core::hunt::{Faults, NAME as HUNT};
+use kvraft_debugger::hunt::{Faults, NAME as HUNT};
 use serde_json::{Value, json};
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Read};

@@ -4,9 +4,9 @@ use super::bar;
 use super::suite::{Suite, Trial};
 use super::ticket::Ticket;
 use crate::command::wasi::Limits;
-use kvraft_core::check::Property;
-use kvraft_core::evidence::{Finding, Record, Rpc, What};
-use kvraft_core::hunt::{self, Shrinker};
+use kvraft_debugger::evidence::{Finding, Record, Rpc, What};
+use kvraft_debugger::hunt::{self, Shrinker};
+use kvraft_sim::check::Property;
 use serde_json::Value;
 
 /// What a smaller run must still show.

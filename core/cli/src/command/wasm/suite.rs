@@ -7,8 +7,8 @@ use crate::command::review;
 use crate::command::skip::Skip;
 use crate::command::story::Story;
 use crate::command::wasi::{Limits, MODULE_MAX, Program, Setup, Stop, panic_lines};
-use kvraft_core::evidence::{self, Evidence, Finding, Review, TestRun};
-use kvraft_core::hunt::{self, Faults};
+use kvraft_debugger::evidence::{self, Evidence, Finding, Review, TestRun};
+use kvraft_debugger::hunt::{self, Faults};
 use serde_json::Value;
 use std::path::Path;
 

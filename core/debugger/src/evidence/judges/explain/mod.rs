@@ -1,0 +1,244 @@
+//! Explains findings: from the damage back to the wrong step, and from there to a line.
+//!
+//! A finding has a `subject`. The `leads` that touch it give its origin. The `mistakes` tell which
+//! `places` in the `code` of that step to show, and its `story` is told in words. Where no lead
+//! touches it, its own records may still give a `Trail`.
+
+mod applies;
+mod code;
+mod elsewhere;
+mod ends;
+mod leads;
+mod mistakes;
+mod picker;
+mod places;
+mod restarts;
+mod seen;
+mod service;
+mod story;
+mod subject;
+mod tell;
+mod timeline;
+mod words;
+
+pub use words::REPORT_WORDS;
+
+use super::case::Case;
+use super::harm::Harm;
+use super::servers::Step;
+use super::{steps, words as judged};
+use crate::evidence::file::Evidence;
+use crate::evidence::finding::{Cause, Finding, Review, Standing, Statement};
+use crate::evidence::record::What;
+use crate::evidence::report::{Class, Explanation, Report};
+use crate::evidence::run::TestRun;
+use crate::evidence::source::Section;
+use kvraft_engine::sorted::sort_few;
+use kvraft_sim::check::Property;
+use leads::{Leads, Origin};
+use picker::Picker;
+use subject::Subject;
+use timeline::Timeline;
+
+/// The clues that say more than the sentence of their wrong step.
+const FULL_CLUES: [&str; 2] = ["clue-vote-changed", judged::COUNTED_UNSAVED.code];
+
+/// The clues that are only a value, which the headline or the steps have.
+const BARE_CLUES: [&str; 2] = [judged::VALUE_WAS.code, judged::LOG_ENDED.code];
+
+/// The maximum number of usual mistakes that are offered.
+const SUSPECTS_MAX: usize = 3;
+
+/// A run whose findings are being explained.
+struct Inquiry<'a> {
+    file: &'a Evidence,
+    case: &'a Case<'a>,
+    timeline: &'a Timeline,
+    paths: &'a [Section<'a>],
+}
+
+/// How a finding has come about without a wrong step.
+struct Trail<'a> {
+    /// What its records prove.
+    cause: Option<Statement>,
+    /// The record in which it goes wrong, which may be that of the finding.
+    blamed: usize,
+    /// Those records, some with a sentence of their own.
+    steps: Vec<(usize, Option<Statement>)>,
+    picker: Picker<'a>,
+}
+
+impl Evidence {
+    /// Explains the findings of one of its runs. `review` must be that of the run.
+    pub fn report(&self, run: &TestRun, review: &Review) -> Report {
+        self.report_of(run, review, self.explain(run, review, &review.by_harm()))
+    }
+
+    /// Explains each of these findings, which include those of the review.
+    pub(crate) fn explain(
+        &self,
+        run: &TestRun,
+        review: &Review,
+        all: &[&Finding],
+    ) -> Vec<Explanation> {
+        if all.is_empty() {
+            return Vec::new();
+        }
+        let case = Case::new(run, &self.entries);
+        let (timeline, wrong) = (Timeline::new(&case), steps::wrong(&case));
+        let paths: Vec<_> = self.paths(run).collect();
+        let inquiry = Inquiry { file: self, case: &case, timeline: &timeline, paths: &paths };
+        let mut leads = Leads::new(&case, &timeline, &wrong);
+        let mut order: Vec<usize> = (0..all.len()).collect();
+        // Of two findings in one record, the lesser can only be the cause of the graver.
+        sort_few(&mut order, |one, other| (all[*one].record, other) < (all[*other].record, one));
+        let (mut earlier, mut explained) = (Vec::new(), vec![None::<Explanation>; all.len()]);
+        for position in order {
+            let found = all[position];
+            let subject = Subject::of(&case, &timeline, found, &earlier);
+            let mut new = inquiry.explain(found, &subject, leads.trace(found, &subject));
+            let same = wrong.iter().find(|step| Some(step.duty) == found.duty());
+            new.count = same.map_or_else(|| count(review, found), |step| step.count);
+            explained.iter().flatten().for_each(|other| inquiry.add_rivals(&mut new, other));
+            explained[position] = Some(new);
+            earlier.push(found);
+        }
+        explained.into_iter().flatten().collect()
+    }
+
+    /// Makes a report of explanations, the gravest first: one for each kind and place, and no wrong
+    /// step that another one tells.
+    pub(crate) fn report_of(
+        &self,
+        run: &TestRun,
+        review: &Review,
+        mut all: Vec<Explanation>,
+    ) -> Report {
+        self.restore_places(run, &mut all);
+        let account = self.account(run, review);
+        let mut explanations = Vec::<Explanation>::new();
+        for mut new in all {
+            let has_same_cause = |known: &Explanation| {
+                new.finding.duty().is_some() && known.rule == new.rule && known.has_place_of(&new)
+            };
+            if let Some(known) = explanations.iter_mut().find(|known| known.is_like(&new)) {
+                known.count += new.count;
+            } else if !explanations.iter().any(has_same_cause) {
+                new.is_separate = account.as_ref().is_some_and(|it| it.is_separate(&new.finding));
+                let is_stuck =
+                    new.finding.property.is_some_and(|it| subject::OF_PROGRESS.contains(&it));
+                if let Some(account) =
+                    account.as_ref().filter(|_| is_stuck && new.places.is_empty())
+                {
+                    new.places = picker::of_advice(self.sources(run), &account.advice);
+                }
+                explanations.push(new);
+            }
+        }
+        let is_bare = |one: &&mut Explanation| one.places.is_empty() && one.class != Class::Note;
+        for one in explanations.iter_mut().filter(is_bare).filter(|_| run.is_hunt()) {
+            one.places.extend(self.last_place(run, &one.finding));
+        }
+        Report { explanations, account }
+    }
+}
+
+/// The number of breaches of a finding. The first finding of a promise includes the unexplained ones.
+fn count(review: &Review, found: &Finding) -> u64 {
+    let standing = review.promises.iter().find(|(property, _)| Some(*property) == found.property);
+    let mut kept = review.violations.iter().filter(|other| other.property == found.property);
+    match standing {
+        Some((_, Standing::Broken(all))) if kept.next() == Some(found) => {
+            all.saturating_sub(kept.count() as u64).max(1)
+        }
+        _ => 1,
+    }
+}
+
+impl<'a> Inquiry<'a> {
+    /// The step that a record is, if it shows a state.
+    fn step_in(&self, record: usize) -> Option<&'a Step> {
+        let server = subject::actor(self.case, record)?;
+        self.timeline.of(server, record).last().filter(|step| step.now.at == record)
+    }
+
+    fn trail(&self, origin: Origin<'_>) -> Option<Trail<'a>> {
+        let Origin::Finding(found) = origin else { return None };
+        let (record, what) = (found.record, &self.case.run.records[found.record].what);
+        if found.property == Some(Property::ElectionSafety) {
+            self.vote_trail(found)
+        } else if found.look == judged::LOOK_APPLY {
+            let is_given = matches!(what, What::Applied { .. } | What::Restored { .. });
+            self.snapshot_trail(found.server.filter(|_| is_given)?, record)
+        } else if let What::Restored { server, index } = *what {
+            (found.look == judged::LOOK_SNAPSHOT).then(|| self.content_trail(server, record, index))
+        } else if let (What::Applied { index, entry, .. }, None) = (what, found.property) {
+            self.start_trail(record, *index, entry.filter(|_| found.look == judged::LOOK_COMMIT)?)
+        } else {
+            None
+        }
+    }
+
+    fn explain(&self, found: &'a Finding, subject: &Subject, origin: Origin<'a>) -> Explanation {
+        let (proven, trail, (places, blamed)) = match self.trail(origin) {
+            Some(Trail { cause, blamed, steps, picker }) => {
+                let own = Some(picker.places).filter(|places| !places.is_empty());
+                (cause, steps, (own.unwrap_or_else(|| self.places(found, origin).0), blamed))
+            }
+            None => (None, Vec::new(), self.places(found, origin)),
+        };
+        let is_full = |code: &str| FULL_CLUES.iter().any(|full| code.starts_with(full));
+        let (cause, rule, suspects) = match origin {
+            Origin::Step(wrong) => {
+                let is_proven = found.proof.iter().any(|(at, _)| *at == wrong.record);
+                let clue = found.clue.as_ref().filter(|clue| is_proven && is_full(clue.code));
+                let own = Some(&wrong.statement).filter(|own| **own != found.headline);
+                (clue.or(own), Some(wrong.duty.rule), Vec::new())
+            }
+            // The cycle of a deadlock is its cause, and its places tell it.
+            Origin::Finding(first) if !self.case.cycle(first.record).is_empty() => {
+                (None, None, Vec::new())
+            }
+            Origin::Finding(_) if proven.is_some() => (proven.as_ref(), None, Vec::new()),
+            Origin::Finding(first) => {
+                let headline = Some(&first.headline).filter(|_| first != found);
+                let clue =
+                    first.clue.as_ref().filter(|clue| headline.is_none() || is_full(clue.code));
+                let clue = clue.filter(|clue| !BARE_CLUES.contains(&clue.code));
+                (clue.or(headline), None, self.suspects(first))
+            }
+        };
+        let duty = found.duty().map(|duty| duty.code);
+        Explanation {
+            kind: found
+                .property
+                .map(Property::id)
+                .or(duty)
+                .unwrap_or(found.headline.code)
+                .to_owned(),
+            finding: found.clone(),
+            class: match (found.property, found.harm()) {
+                (Some(_), _) => Class::BrokenPromise,
+                (None, Harm::Damage) => Class::Stall,
+                (None, Harm::WrongStep) => Class::WrongStep,
+                (None, _) => Class::Note,
+            },
+            count: 1,
+            headline: found.headline.clone(),
+            steps: self.steps(found, subject, origin, blamed, &trail),
+            cause: cause.cloned(),
+            rule,
+            places,
+            suspects,
+            is_separate: false,
+        }
+    }
+
+    fn suspects(&self, found: &Finding) -> Vec<&'static Cause> {
+        let has_source = !self.case.sources().files().is_empty();
+        let open = found.causes.iter().filter(|one| one.ruled_out.is_none()).map(|one| one.cause);
+        open.take(SUSPECTS_MAX)
+            .map(|cause| if has_source { cause.without_shape() } else { cause })
+            .collect()
+    }
+}

@@ -1,0 +1,102 @@
+//! The judges of a run that was read. Each goes through the records once, and those of safety can
+//! follow a run while it grows.
+//!
+//! A false accusation is worse than a missed one. So a judge uses no guesses and nothing from a
+//! life that has ended, and it concludes from a missing record only where the trace says that it is
+//! complete.
+
+mod account;
+mod applies;
+mod bench;
+mod calls;
+mod case;
+mod causes;
+mod clusters;
+mod commits;
+mod copies;
+mod disks;
+mod docket;
+mod dossier;
+mod elections;
+mod explain;
+mod fate;
+mod faults;
+mod first_apply;
+mod habits;
+mod harm;
+mod hindsight;
+mod leaders;
+mod logs;
+mod nodes;
+mod order;
+mod places;
+mod progress;
+mod quorums;
+mod restarts;
+mod second_vote;
+mod servers;
+mod standings;
+mod steps;
+mod tester;
+mod votes;
+mod words;
+mod writers;
+
+pub use account::{ACCOUNT_WORDS, ADVICE_WORDS};
+pub(super) use bench::Bench;
+pub use causes::CAUSES;
+pub use explain::REPORT_WORDS;
+pub use harm::Harm;
+pub(super) use standings::DOUBTED;
+pub use steps::{DUTIES, Duty, STEP_WORDS};
+pub use words::FINDING_WORDS;
+
+use super::entries::Entries;
+use super::finding::{Finding, Review, Standing};
+use super::run::TestRun;
+use bench::Judges;
+use case::Case;
+use docket::Docket;
+use kvraft_engine::sorted::sort_few;
+use kvraft_sim::check::Property;
+
+/// Judges a run.
+pub fn review(run: &TestRun, entries: &Entries) -> Review {
+    let (case, mut docket) = (Case::new(run, entries), Docket::default());
+    let mut judges = Judges::default();
+    judges.resume(&case, &(0..run.records.len()), &mut docket);
+    if !case.origin.is_open {
+        judges.end(&case, &mut docket);
+        // The hunt's faults may hinder any progress. It judges progress itself, once they are over.
+        if !run.is_hunt() {
+            progress::judge(&case, &mut docket);
+        }
+    }
+    let no_order = calls::judge(&case, &mut docket);
+    steps::judge(&case, &mut docket);
+    habits::judge(&case, &mut docket);
+    tester::judge(&case, &mut docket);
+    if case.origin.is_of_nodes {
+        nodes::judge(&case, &mut docket);
+    }
+
+    let promises = standings::standings(&case, &docket, no_order);
+    let Docket { mut violations, mut notes, .. } = docket;
+    let rank = |found: &Finding| (found.harm() == Harm::Harmless, found.record);
+    for findings in [&mut violations, &mut notes] {
+        sort_few(findings, |one, other| rank(one) < rank(other));
+    }
+    Review { promises, violations, notes }
+}
+
+impl Review {
+    /// Forgets what these judges have found. Their promises then cannot be told.
+    pub fn skip(&mut self, judges: &[Property]) {
+        self.violations.retain(|found| found.property.is_none_or(|one| !judges.contains(&one)));
+        for (property, standing) in &mut self.promises {
+            if judges.contains(property) {
+                *standing = Standing::Untold(words::SKIPPED);
+            }
+        }
+    }
+}

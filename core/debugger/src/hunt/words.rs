@@ -1,0 +1,84 @@
+//! All that a hunt says of its faults, its steps and its findings.
+
+use crate::evidence::Statement;
+use kvraft_engine::sentence::{Facts, Sentence, Word};
+
+pub fn statement(word: &'static Word, facts: Facts) -> Statement {
+    Statement { code: word.code, sentence: Sentence::new(word.english, facts) }
+}
+
+words! {
+    /// The sentences of classes, steps and kinds of findings, for translations.
+    WORDS:
+
+    UNKNOWN_FAULT "faults-unknown" "Unknown fault `{found}`; expected one of: {known}."
+
+    NETWORK "class-network" "The course's network can produce this run."
+    SCHEDULE "class-schedule" "This run needs a schedule that is legal, but rare in the course's tests."
+    LATE "class-late" "This run needs a late request. The paper allows those, but the course's network delays a request by 26 ms at most."
+    DUPLICATE "class-duplicate" "This run needs a request that arrives twice. The paper allows those, but the course's network makes none."
+
+    IN_SERVICE "layer-service" "Look at your service: up to here, Raft has given it the same commands on every server."
+    IN_RAFT "layer-raft" "Look at your Raft first: it has gone wrong beneath the service."
+
+    TEXT "step-text" "{text}"
+    FIVE_SERVERS "step-five-servers" "The cluster has five servers."
+    LEADER "step-leader" "{server} becomes leader of term {term}."
+    LEADERS "step-leaders" "After {count} more elections, {server} is leader of term {term}."
+    CALM "step-calm" "The faults end: all servers are up and connected."
+    COMMAND "step-command" "{server} accepts the command `{command}` at index {index}."
+    COMMANDS "step-commands" "{server} accepts {count} commands, the last at index {index}."
+    OFFER "step-offer" "{server} is offered the command `{command}`."
+    OFFERS "step-offers" "{server} is offered {count} commands."
+    CALL "step-call" "{from} calls `{command}`."
+    LOSS "step-loss" "The {rpc} from {from} to {to} is lost."
+    RESPONSE_LOSS "step-response-loss" "The response of {to} to the {rpc} of {from} is lost."
+    HELD "step-held" "The {rpc} from {from} to {to} is delayed by {ms} ms."
+    HELD_UNTIL "step-held-until" "The {rpc} from {from} to {to} is delayed until {until} s."
+    RESPONSE_HELD "step-response-held" "The response of {to} to the {rpc} of {from} is delayed by {ms} ms."
+    RESPONSE_HELD_UNTIL "step-response-held-until" "The response of {to} to the {rpc} of {from} is delayed until {until} s."
+    TWICE "step-duplicate" "The {rpc} from {from} to {to} is duplicated."
+    TWICE_UNTIL "step-duplicate-until" "The {rpc} from {from} to {to} arrives a second time at {until} s."
+    PARTITION "step-partition" "A partition separates {side} from the others."
+    PARTITION_UNTIL "step-partition-until" "A partition separates {side} from the others until {until} s."
+    CUT "step-cut" "All requests from {from} to {to} are lost."
+    CUT_UNTIL "step-cut-until" "All requests from {from} to {to} are lost until {until} s."
+    CRASH "step-crash" "{server} crashes."
+    CRASH_UNTIL "step-crash-until" "{server} crashes, and is down until {until} s."
+    WRITE_CRASH "step-write-crash" "{server} crashes at a write to its disk."
+    WRITE_CRASH_UNTIL "step-write-crash-until" "{server} crashes at a write to its disk, and is down until {until} s."
+    SNAPSHOT "step-snapshot" "The service of {server} takes a snapshot up to index {index}."
+    SNAPSHOTS "step-snapshots" "The service is told to take a snapshot after every {every} entries."
+    SLOW_READER "step-slow-reader" "The service of {server} does not read `applyCh` for {ms} ms."
+    PAUSE "step-pause" "{server} pauses for {ms} ms before the lock at {at}."
+    STALL "step-stall" "{server} pauses for {ms} ms before the send at {at}."
+
+    CONFLICT "kind-conflict" "Two commands at one index"
+    GAP "kind-gap" "An index is skipped"
+    REPEAT "kind-repeat" "An index is applied again"
+    WRONG_INDEX "kind-wrong-index" "A command is applied at another index than it was given"
+    BAD_SNAPSHOT "kind-bad-snapshot" "A snapshot has the wrong content"
+    NO_LEADER "kind-no-leader" "No leader is elected"
+    NO_COMMIT "kind-no-commit" "A new command is never committed"
+    LEFT_BEHIND "kind-left-behind" "A server never catches up"
+    DEADLOCK "kind-deadlock" "A deadlock"
+    PANIC "kind-panic" "A panic"
+    EXIT "kind-exit" "The program ends"
+    ENDLESS_LOOP "kind-endless-loop" "The program hangs"
+    ENDLESS_OUTPUT "kind-endless-output" "Output without end"
+    EXECUTED_TWICE "kind-twice" "A write takes effect twice"
+    LOST "kind-lost" "A write is lost"
+    STALE "kind-stale" "A stale read"
+    FOREIGN "kind-foreign" "A value that does not belong there"
+    WRONG_ERROR "kind-wrong-error" "A call returns the wrong error"
+    NEVER_RETURNS "kind-never-returns" "A call never returns"
+    NO_SERVICE "kind-no-service" "The service serves nobody"
+    LOG_SIZE "kind-log-size" "The log grows beyond its bound"
+    TWO_LEADERS "kind-two-leaders" "Two leaders in one term"
+    ROLLBACK "kind-rollback" "A snapshot takes the service back"
+    NOT_REPLAYED "kind-not-replayed" "The log is not applied again after a restart"
+    STORM "kind-storm" "Requests without end"
+    STALE_TAIL "kind-stale-tail" "Entries are kept after a snapshot that contradicts them"
+    SPIN "kind-spin" "A loop without a sleep"
+    PROTOCOL "kind-protocol" "A line that the node protocol does not allow"
+}

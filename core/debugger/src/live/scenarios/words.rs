@@ -1,0 +1,87 @@
+//! All that scenarios say. `{a}` to `{g}` are the servers that have these parts.
+
+use kvraft_engine::sentence::Word;
+
+words! {
+    /// The titles, captions and outcomes of scenarios, for translations.
+    SCENARIO_WORDS:
+
+    SETTLE "staged-settle" "Your servers elect a leader, and all of them apply a first command."
+    HEAL "staged-heal" "The network heals. All servers must now apply the same commands."
+
+    SEVEN_TITLE "staged-7-title" "Figure 7: repairing the logs"
+    SEVEN "staged-7" "Seven servers get logs with missing and with extra entries. A new leader must make them all like its own."
+    SEVEN_F "staged-7-f" "The leader {f} is cut off, and accepts three commands that nobody else gets. It is follower (f) of the figure."
+    SEVEN_E "staged-7-e" "The other six elect a leader and commit a command. Then that leader is cut off with two commands of its own: follower (e)."
+    SEVEN_B "staged-7-b" "{b} is cut off too, and only misses entries: follower (b). The last four elect a leader and commit a command."
+    SEVEN_A "staged-7-a" "The leader {c} copies one more command to {d} and {g}, but not to {a}: follower (a). It keeps another one to itself: follower (c)."
+    SEVEN_D "staged-7-d" "{a}, {b}, {d} and {g} elect one of the two with the longest log. It is cut off with two commands of its own: follower (d)."
+    SEVEN_VOTE "staged-7-vote" "{a}, {b}, {e} and {g} vote. Only {g} can win, because its log is the most up-to-date of the four (§5.4.1)."
+    SEVEN_REPAIR "staged-7-repair" "{g} leads, and the logs differ as in Figure 7. It must fill those of {a} and {b}, and replace the extra entries of {e} (§5.3)."
+    SEVEN_HEAL "staged-7-heal" "{c}, {d} and {f} come back. Their extra entries were never committed, and must go."
+    SEVEN_KEPT "staged-7-kept" "Yours did what the paper says: all seven servers applied the leader's log, and none of the extra entries."
+
+    EIGHT_TITLE "staged-8-title" "Figure 8: on a majority, but not committed"
+    EIGHT "staged-8" "An entry of an earlier term reaches three of five servers. Counting its copies must not commit it."
+    EIGHT_A "staged-8-a" "(a) The leader {a} accepts `put y=1`, and copies it only to {b}."
+    EIGHT_B "staged-8-b" "(b) Both are cut off. {c}, {d} and {e} elect a leader."
+    EIGHT_RIVAL "staged-8-rival" "{e} leads, and accepts `put y=2`. It is cut off before it can copy that."
+    EIGHT_VOTE "staged-8-vote" "(c) The other four vote. Only {a} or {b} can win, because they have the longer log."
+    EIGHT_C "staged-8-c" "{a} leads, and copies `put y=1` to {c}. Three of five will have it, but it is of an earlier term."
+    EIGHT_D "staged-8-d" "(d) {c}, {d} and {e} vote. {e} wins, because its last entry has the later term."
+    EIGHT_E "staged-8-e" "(e) Your leader has copied an entry of its own term along with it. So when {c}, {d} and {e} vote, {e} cannot win."
+    EIGHT_D_COMMIT "staged-8-d-commit" "{e} replaces `put y=1`. That is safe only if nobody has committed it."
+    EIGHT_E_COMMIT "staged-8-e-commit" "{c} leads, and replaces `put y=2`."
+    EIGHT_D_KEPT "staged-8-d-kept" "Yours did what the paper says: `put y=1` was on a majority, but no server applied it, and so it could be replaced (§5.4.2)."
+    EIGHT_E_KEPT "staged-8-e-kept" "Yours did what the paper says in case (e): an entry of the leader's own term protected `put y=1`. Case (d) did not arise, because your leader sent both together."
+
+    SPLIT_TITLE "staged-split-title" "A split vote"
+    SPLIT "staged-split" "Two of four servers are candidates in one term, and each gets two votes. Nobody may lead, and a later election must succeed."
+    SPLIT_WAIT "staged-split-wait" "All requests for votes are held, until two servers are candidates in the same term."
+    SPLIT_VOTE "staged-split-vote" "The request of {a} reaches {c} first, and that of {b} reaches {d} first. Each server has one vote."
+    SPLIT_AGAIN "staged-split-again" "Two against two: nobody leads this term. Random timeouts must decide the next election (§5.2)."
+    SPLIT_KEPT "staged-split-kept" "Yours did what the paper says: each server voted once, nobody led with two of four votes, and a later term had a leader."
+
+    LOST_TITLE "staged-lost-title" "A lost reply"
+    LOST "staged-lost" "A request is carried out, but its sender never learns that, and retries. It must take effect only once."
+    LOST_SEND "staged-lost-send" "The leader {a} accepts `put y=1`. A second copy of its AppendEntries to {b} is held back."
+    LOST_DROP "staged-lost-drop" "{b} stores the entry, but all responses are lost. {a} cannot know that, so it must not commit."
+    LOST_RETRY "staged-lost-retry" "{a} retries, and responses arrive again. {b} must not append the entry a second time."
+    LOST_MORE "staged-lost-more" "All servers apply another command."
+    LOST_LATE "staged-lost-late" "Now the held AppendEntries reaches {b}. It must not remove the entry that came after it (Figure 2, rule 3)."
+    LOST_KEPT "staged-lost-kept" "Yours did what the paper says: `put y=1` was committed only after a response, and applied once. The late request removed nothing."
+    LOST_PUT "staged-lost-put" "A client puts `a` into `x`."
+    LOST_APPEND "staged-lost-append" "The client appends `b`."
+    LOST_REPLY "staged-lost-reply" "The leader has applied the call, but its reply is lost. The Clerk must retry, and the service must know the duplicate (§8)."
+    LOST_GET "staged-lost-get" "The call has returned. The client reads `x`, which must be `ab`."
+    LOST_CALL_KEPT "staged-lost-call-kept" "Yours did what the paper says: the Clerk retried, and `b` was appended only once."
+
+    LATE_TITLE "staged-late-title" "A late snapshot"
+    LATE "staged-late" "A snapshot reaches a follower that is already past it. It must not take that follower back."
+    LATE_CUT "staged-late-cut" "{c} is cut off. The other two apply more commands, and replace their logs by a snapshot."
+    LATE_SEND "staged-late-send" "{c} comes back, and needs the snapshot. A second copy of that InstallSnapshot is held back."
+    LATE_MORE "staged-late-more" "{c} has installed the snapshot. All servers apply another command."
+    LATE_ARRIVES "staged-late-arrives" "Now the held snapshot reaches {c}, which has applied more than it holds (Figure 13, rule 6)."
+    LATE_KEPT "staged-late-kept" "Yours did what the paper says: the late snapshot took {c} neither back nor out of step."
+
+    FOUND "staged-found" "Yours went wrong in this scenario. The finding tells how."
+    WRONG_WINNER "staged-wrong-winner" "A server has won the election with the vote of one whose log is more up-to-date (§5.4.1). Look at how your RequestVote compares logs."
+    UNHEARD "staged-unheard" "{a} applied `put y=1`, although no response had told it of a copy. Raise `matchIndex` only when a response arrives."
+    TWICE "staged-twice" "`put y=1` was accepted once, but applied twice. A follower must append only the entries that it lacks (Figure 2, rule 4)."
+    OWES_LEADER "staged-owes-leader" "No leader was elected within {seconds} s without a fault. Look at how you choose your timeouts (§5.2)."
+    OWES_APPLY "staged-owes-apply" "Not all servers applied a new command within {seconds} s without a fault. Look at how your leader retries, and how it moves `nextIndex` back."
+    OWES_RETURN "staged-owes-return" "The call did not return within {seconds} s after its reply was lost. Look at how your Clerk retries, and how your service replies to a duplicate."
+
+    NO_LEADER "staged-no-leader" "The situation was not reached: the servers that could talk elected no leader within {seconds} s."
+    NO_APPLY "staged-no-apply" "The situation was not reached: the servers that could talk did not all apply a command within {seconds} s."
+    NO_START "staged-no-start" "The situation was not reached: the leader did not accept a command."
+    NO_COPY "staged-no-copy" "The situation was not reached: the leader did not copy the entry to its followers within {seconds} s."
+    DEPOSED "staged-deposed" "The situation was not reached: an election came in between. Try another seed."
+    NO_SPLIT "staged-no-split" "The situation was not reached: within {seconds} s, two candidates never asked all others for votes in the same term."
+    NO_TIE "staged-no-tie" "The situation was not reached: the votes did not fall two against two."
+    NO_SNAPSHOT "staged-no-snapshot" "The situation was not reached: {c} did not catch up by an InstallSnapshot. This scenario needs snapshots."
+    NO_REPLY "staged-no-reply" "The situation was not reached: the client got no reply from a leader within {seconds} s."
+    UNTOLD "staged-untold" "The situation was not reached: the trace does not show the result that the scenario checks."
+    ENDED "staged-ended" "The situation was not reached: the run has reached a limit."
+    TAKEN_OVER "staged-taken-over" "The situation was not reached: you have taken over."
+}

@@ -1,0 +1,160 @@
+//! The [hunt](crate::hunt) on nodes.
+
+mod calm;
+
+mod parts;
+
+mod adversary;
+
+use super::decisions::{Decisions, Topic};
+use super::failure::Result;
+use super::mix::{self, Mix, one_of};
+use super::nodes::{Lent, Nodes};
+use super::run::Run;
+use super::words;
+use super::world::NodeWorld;
+use crate::evidence::Statement;
+use crate::hunt::{Fault, Faults, NAME, statement};
+use adversary::Adversary;
+use kvraft_engine::rng::Rng;
+use kvraft_engine::sentence::{Fact, Word};
+use parts::Parts;
+use serde_json::json;
+
+/// The number of clients in a run with the nodes' own service.
+const CLIENTS: u32 = 3;
+
+/// A hunt within the parts of Raft that a node has.
+///
+/// ```
+/// use kvraft_debugger::hunt::{Faults, Verdict};
+/// use kvraft_debugger::node::{Hunt, Witnesses};
+///
+/// let mut nodes = Witnesses::default();
+/// let hunt = Hunt::new(Faults::default(), &mut nodes);
+/// let run = hunt.run(7, None, &mut nodes);
+/// assert_eq!(Verdict::read(&run.trace)?.findings, []);
+/// # Ok::<(), kvraft_debugger::evidence::ReadError>(())
+/// ```
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Hunt {
+    faults: Faults,
+    parts: Parts,
+}
+
+impl Hunt {
+    /// Plays a few calm runs, to see which parts are written. A node may end in them, so start new
+    /// ones afterwards.
+    pub fn new(faults: Faults, nodes: &mut dyn Nodes) -> Self {
+        Self { faults, parts: Parts::probe(nodes) }
+    }
+
+    /// Plays the run of a seed; with `only`, without all other decisions.
+    pub fn run(&self, seed: u64, only: Option<&[u64]>, nodes: &mut dyn Nodes) -> Run {
+        let (mut world, result) = self.play(seed, only, Box::new(Lent(nodes)), None);
+        let failure = result.err();
+        world.end_calls();
+        if !self.has_persistence() {
+            world.trace.omit_writes();
+        }
+        world.trace_result(NAME, failure.as_ref());
+        world.into_run(NAME, seed, failure)
+    }
+
+    pub(super) fn has_persistence(&self) -> bool {
+        self.parts.persistence
+    }
+
+    /// Plays a run to its end, or to the time at which a person takes over.
+    pub(super) fn play<'a>(
+        &self,
+        seed: u64,
+        only: Option<&[u64]>,
+        nodes: Box<dyn Nodes + 'a>,
+        handover: Option<u64>,
+    ) -> (NodeWorld<'a>, Result) {
+        let has_clients = self.parts.service && Rng::new(seed).fork(6).chance(500);
+        let has_snapshots =
+            if has_clients { self.parts.service_snapshots } else { self.parts.snapshots };
+        let is_possible = |fault: &Fault| *fault != Fault::Snapshot || has_snapshots;
+        let mut mix = Mix::new(seed, self.in_use().of_seed(seed).filter(is_possible));
+        if !self.parts.log {
+            mix.work = 0;
+        }
+        let mut decisions = Decisions::new(seed, only);
+        let five = decisions.next(Topic::FiveServers, 0, 0);
+        let has_five = decisions.roll(five, 250).is_some();
+
+        let mut world = NodeWorld::owning(nodes, if has_five { 5 } else { 3 }, seed);
+        (world.mix, world.decisions) = (Some(mix.clone()), Some(decisions));
+        world.handover = handover;
+        if has_five {
+            world.trace.decision(0, five, "five-servers", json!({}));
+        }
+        if has_clients {
+            world.add_clients(CLIENTS);
+            // Such a service takes its snapshots by itself.
+            let chance = if mix.rate(Fault::Snapshot) > 0 { 1000 } else { 0 };
+            if let Some((number, mut dice)) = world.decide(Topic::Fault(Fault::Snapshot), 0, chance)
+            {
+                let every = *world.snapshot_every.insert(one_of(&mut dice, &[1, 3, 10]));
+                world.trace.decision(0, number, Fault::Snapshot.name(), json!({ "every": every }));
+            }
+        }
+        let result = Adversary::new(&mut world, mix)
+            .play()
+            .and_then(|()| calm::demand_progress(&mut world, self.parts.log));
+        (world, result)
+    }
+
+    /// The faults that were asked for, and that these nodes can have.
+    pub fn in_use(&self) -> Faults {
+        let Parts { persistence, snapshots, service_snapshots, .. } = self.parts;
+        self.faults.filter(|&fault| {
+            let is_crash = fault == Fault::Crash || fault == Fault::CrashAtWrite;
+            mix::applies(fault)
+                && (!is_crash || persistence)
+                && (fault != Fault::Snapshot || snapshots || service_snapshots)
+        })
+    }
+
+    /// What the hunt leaves out or adds, and why.
+    pub fn remarks(&self) -> Vec<Statement> {
+        let Parts { log, persistence, snapshots, service, service_snapshots } = self.parts;
+        let remarks = [
+            (words::NO_LOG, !log),
+            (if log { words::NO_PERSISTENCE } else { words::NO_TERMS }, !persistence),
+            (words::NO_SNAPSHOTS, log && !snapshots),
+            (words::SERVICE, service),
+            (words::NO_SERVICE_SNAPSHOTS, service && !service_snapshots),
+        ];
+        let remarks = remarks.into_iter().filter(|(_, is_due)| *is_due);
+        let mut remarks: Vec<_> = remarks.map(|(word, _)| statement(word, Vec::new())).collect();
+        let foreign = self.faults.filter(|fault| !mix::applies(*fault));
+        let names: Vec<_> = foreign.iter().map(Fault::name).collect();
+        if !names.is_empty() {
+            remarks.push(statement(words::NOT_FOR_NODES, vec![("faults", Fact::names(&names))]));
+        }
+        remarks
+    }
+
+    /// The situations that matter for the parts that are written. [`Run::reached`] has those of a run.
+    pub fn situations(&self) -> Vec<&'static Word> {
+        let Parts { log, persistence, snapshots, service_snapshots, .. } = self.parts;
+        let snapshots = snapshots || service_snapshots;
+        let situations = [
+            (words::NEW_LEADER, true),
+            (words::OLD_LEADER, true),
+            (words::OLD_REQUEST, true),
+            (words::OLD_RESPONSE, true),
+            (words::OLD_APPEND, log),
+            (words::REPLACED, log && persistence),
+            (words::RESTART, persistence),
+            (words::MAJORITY_DOWN, persistence),
+            (words::INSTALL, snapshots),
+            (words::OLD_SNAPSHOT, snapshots),
+            (words::SNAPSHOT_RESTART, snapshots && persistence),
+        ];
+        situations.into_iter().filter(|(_, matters)| *matters).map(|(word, _)| word).collect()
+    }
+}

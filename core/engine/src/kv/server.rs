@@ -1,0 +1,163 @@
+//! The KV server: a Raft server together with the service it replicates.
+
+use super::command::{ReadMode, Reply, Request};
+use super::effects::{KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
+use super::rules;
+use super::service::{Read, Relay, Service};
+use super::sessions::Sessions;
+use super::snapshot;
+use super::store::Store;
+use crate::raft::{self, Input, ReadId, ReadKind};
+use crate::types::{LogIndex, Term};
+
+/// Maximum number of reads that may wait outside the log. The server refuses more, and their
+/// clients retry.
+const READS_MAX: usize = 10_000;
+
+/// One server of the KV service.
+#[derive(Clone, Debug)]
+pub struct KvServer {
+    pub(super) raft: raft::Server<Op>,
+    pub(super) service: Service,
+    /// The term this server led when it last released waiting requests; none if it was not leader.
+    pub(super) led: Option<Term>,
+    pub(super) last_read: ReadId,
+}
+
+impl KvServer {
+    /// A server around `raft`. Its store is volatile: it starts from the latest snapshot, and Raft
+    /// then applies the rest of the log again.
+    pub fn new(raft: raft::Server<Op>, config: KvConfig) -> Self {
+        let service =
+            Service::new(config, raft.bugs(), raft.snapshot().map(|snapshot| &**snapshot));
+        Self { raft, service, led: None, last_read: ReadId(0) }
+    }
+
+    /// The only way to change the server. What follows from `input` is added to `effects`.
+    #[expect(clippy::inline_always, reason = "it only chooses a function, and the input is large")]
+    #[inline(always)]
+    pub fn step(&mut self, input: KvInput, effects: &mut impl KvSink) {
+        match input {
+            KvInput::Raft(Input::Tick { elapsed }) if self.pass_quietly(elapsed) => {}
+            KvInput::Raft(input) => self.step_raft(input, effects),
+            KvInput::Request(request) => self.handle_request(request, effects),
+            KvInput::Compact => self.compact(effects),
+        }
+    }
+
+    /// Lets time pass if that has no effects. Otherwise does nothing and returns false.
+    #[inline]
+    #[doc(hidden)]
+    pub fn pass_quietly(&mut self, elapsed: u64) -> bool {
+        self.raft.pass_quietly(elapsed)
+    }
+
+    /// The Raft server inside.
+    pub fn raft(&self) -> &raft::Server<Op> {
+        &self.raft
+    }
+
+    /// The store.
+    pub fn store(&self) -> &Store {
+        &self.service.store
+    }
+
+    /// The table of sessions, which detects duplicates.
+    pub fn sessions(&self) -> &Sessions {
+        &self.service.sessions
+    }
+
+    /// The requests that wait for their entries, by index.
+    pub fn waiting(&self) -> impl ExactSizeIterator<Item = (LogIndex, &Waiting)> {
+        self.service.waiting.iter().map(|(index, waiting)| (*index, waiting))
+    }
+
+    // A function of its own, so that `step` is small enough to be inlined. Most inputs are for
+    // Raft.
+    #[inline(never)]
+    fn handle_request(&mut self, request: Op, effects: &mut impl KvSink) {
+        let Request { client, number, .. } = *request;
+        if request.command.bypasses_log() {
+            return self.handle_read(request, effects);
+        }
+        let reply = if self.raft.is_leader() {
+            match self.service.answer_without_log(&request) {
+                Ok(()) => return self.step_raft(Input::Propose(request), effects),
+                Err(None) => return,
+                Err(Some(reply)) => reply,
+            }
+        } else {
+            Reply::WrongLeader { hint: self.raft.leader() }
+        };
+        effects.push(KvEffect::Reply { client, number, reply });
+    }
+
+    /// Handles a read that leaves no entry in the log.
+    fn handle_read(&mut self, request: Op, effects: &mut impl KvSink) {
+        let Request { client, number, ref command } = *request;
+        let Service { store, reads, .. } = &mut self.service;
+        if self.raft.is_leader() && !rules::confirms_reads(self.raft.bugs()) {
+            let reply = Reply::Executed(store.execute(command));
+            return effects.push(KvEffect::Reply { client, number, reply });
+        }
+        let kind = match command.read_mode() {
+            ReadMode::Lease => ReadKind::Lease,
+            ReadMode::Index | ReadMode::Log | ReadMode::Version => ReadKind::Index,
+        };
+        if reads.len() >= READS_MAX {
+            let reply = Reply::WrongLeader { hint: self.raft.leader() };
+            return effects.push(KvEffect::Reply { client, number, reply });
+        }
+        self.last_read.0 += 1;
+        let id = self.last_read;
+        reads.insert(id, Read { request, index: None });
+        self.step_raft(Input::Read { id, kind }, effects);
+    }
+
+    /// Steps Raft, applies what it commits, and emits everything else.
+    fn step_raft(&mut self, input: Input<Op>, effects: &mut impl KvSink) {
+        let proposed = match &input {
+            Input::Propose(request) => Some((request.client, request.number)),
+            Input::Tick { .. }
+            | Input::Receive(_)
+            | Input::ElectionTimeout
+            | Input::Heartbeat
+            | Input::TransferLeadership { .. }
+            | Input::Compact { .. }
+            | Input::ChangeMembership(_)
+            | Input::Read { .. }
+            | Input::Persisted(_) => None,
+        };
+        let service = &mut self.service;
+        self.raft.step(input, &mut Relay { service, proposed, effects });
+        if self.service.has_displaced() {
+            self.service.redirect_displaced(self.raft.leader(), effects);
+        }
+        if !self.service.reads.is_empty() {
+            self.service.answer_reads(self.raft.last_applied(), effects);
+        }
+        let Service { config, applied_bytes, .. } = &self.service;
+        if config.max_raft_state.is_some_and(|most| *applied_bytes > most) {
+            self.compact(effects);
+        }
+        let leading = self.raft.is_leader().then(|| self.raft.current_term());
+        if self.led != leading {
+            self.led = leading;
+            self.service.release_waiting(leading, self.raft.leader(), effects);
+        }
+    }
+
+    /// Takes a snapshot of the state after the last applied entry.
+    #[cold]
+    fn compact(&mut self, effects: &mut impl KvSink) {
+        self.service.applied_bytes = 0;
+        let up_to = self.raft.last_applied();
+        if up_to >= self.raft.log().first_index() {
+            let none = Sessions::default();
+            let holds_sessions = rules::snapshots_sessions(self.raft.bugs());
+            let sessions = if holds_sessions { &self.service.sessions } else { &none };
+            let data = snapshot::encode(&self.service.store, sessions);
+            self.step_raft(Input::Compact { up_to, data }, effects);
+        }
+    }
+}

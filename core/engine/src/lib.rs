@@ -1,0 +1,19 @@
+#![doc = include_str!("../README.md")]
+// On docs.rs, each item shows the feature it needs.
+#![cfg_attr(docsrs, feature(doc_cfg))]
+
+pub mod kv;
+pub mod raft;
+pub mod types;
+
+// Containers, hashes, random numbers and texts that are the same on every machine.
+#[cfg(feature = "lab")]
+pub mod canon;
+pub mod encoding;
+pub mod hash;
+pub mod rng;
+#[cfg(feature = "lab")]
+pub mod sentence;
+pub mod sorted;
+pub mod table;
+pub mod tape;

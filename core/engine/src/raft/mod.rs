@@ -1,0 +1,150 @@
+//! One Raft server, as a pure step function.
+//!
+//! A Raft cluster keeps the same log on several servers, so that it survives the crash of any
+//! minority of them (paper: Ongaro and Ousterhout, *In Search of an Understandable Consensus
+//! Algorithm*, extended version; "diss." is Ongaro's dissertation). One server is a [`Server`]. It has
+//! no socket, disk, clock or source of randomness of its own. Its driver gives it [`Input`]s through
+//! [`Server::step`] and carries out the resulting [`Effect`]s in order, either from a list
+//! ([`Effects`]) or as each one arises ([`Sink`]).
+//!
+//! The commands it replicates are opaque to it. In this example, a cluster of one server adds numbers:
+//!
+//! ```
+//! use kvraft_engine::raft::{Config, Durable, Effect, Effects, Input, Membership, Payload, Server};
+//! use kvraft_engine::types::NodeId;
+//!
+//! let members = Membership::new([NodeId(1)]);
+//! let mut server = Server::start(NodeId(1), members, Config::production(), Durable::default(), 7)?;
+//! let (mut effects, mut sum) = (Effects::new(), 0);
+//! for input in [Input::ElectionTimeout, Input::Propose(40), Input::Propose(2)] {
+//!     let mut inputs = vec![input];
+//!     while let Some(input) = inputs.pop() {
+//!         server.step(input, &mut effects);
+//!         for effect in effects.drain() {
+//!             match effect {
+//!                 Effect::Persist { id, .. } => inputs.push(Input::Persisted(id)),
+//!                 Effect::Apply { payload: Payload::Command(number), .. } => sum += number,
+//!                 _ => {} // no other server, no read, no change
+//!             }
+//!         }
+//!     }
+//! }
+//! assert_eq!(sum, 42);
+//! # Ok::<(), kvraft_engine::raft::ConfigError>(())
+//! ```
+//!
+//! # A term in the life of a cluster
+//!
+//! Time is divided into *terms*, and each term begins with an election (§5.1). A *follower* that does
+//! not hear a leader for an election timeout becomes a *candidate* in the next term and asks for votes
+//! ([`Message::RequestVote`]). Each server has one vote per term, and only votes for a candidate whose
+//! log is at least as up-to-date as its own (§5.2, §5.4.1; `rules.rs`). A candidate that wins a
+//! majority becomes *leader*. There is at most one leader per term, because any two majorities have a
+//! server in common. The new leader appends a no-op. Once that is committed, so is everything that
+//! earlier leaders left in its log (§5.4.2).
+//!
+//! The leader appends the commands of clients to its log and sends them to the followers
+//! ([`Message::AppendEntries`]), each batch with the id of the entry before it. A follower that does
+//! not have that entry refuses, and says where its log begins to differ. The leader then tries again
+//! from an earlier entry ([`Progress`]). So two logs that agree on one entry also agree on everything
+//! before it (§5.3, Log Matching). Once a majority holds an entry of the leader's own term, the entry
+//! is *committed*: it is applied, together with all entries before it, and every later leader has it
+//! (§5.4.3).
+//!
+//! # Durability
+//!
+//! `current_term`, `voted_for` and the log must survive a crash. Each change is emitted as an
+//! [`Effect::Persist`] with a number, and each [`Effect::Send`] names the write it relies on. The
+//! driver must not send the message before that write is durable: otherwise a crash could take back a
+//! vote or an acknowledgement that another server already counts. Only a leader may send entries while
+//! it is still writing them. In return, its own copy counts towards a majority only after
+//! [`Input::Persisted`] (diss. §10.2.1). A disk that takes no time may report a write immediately
+//! ([`Sink::persist`]).
+//!
+//! # Figure 2 in our names
+//!
+//! | paper | here |
+//! | --- | --- |
+//! | currentTerm, votedFor, log\[\] | [`Server::current_term`], [`Server::voted_for`], [`Server::log`] |
+//! | commitIndex, lastApplied | [`Server::commit_index`], [`Server::last_applied`] |
+//! | nextIndex\[\], matchIndex\[\] | [`Progress::next_index`], [`Progress::match_index`] |
+//! | prevLogIndex, prevLogTerm | `prev`, an [`EntryId`](crate::types::EntryId) |
+//! | lastLogIndex, lastLogTerm | `last`, an [`EntryId`](crate::types::EntryId) |
+//!
+//! # Options beyond the paper's basic form
+//!
+//! [`Config`] has switches for PreVote (diss. §9.6), CheckQuorum (§6.2), leader stickiness (§4.2.3),
+//! leases (§6.4.1), and for joint consensus (paper §6) instead of single-server membership changes
+//! (diss. §4.1). Leadership transfer (§3.10), snapshots (paper §7) and reads outside the log (§6.4)
+//! are an [`Input`] each.
+//!
+//! # Where to find what
+//!
+//! Types come first: `log`, `message`, `membership`, `progress`, `config`, `effects`, `role`. `rules`
+//! has the conditions that decide safety, one function each. [`Server`] and its `step` are in
+//! `server`. Then there is one file per subject: `receive` (what each message means), `election`,
+//! `replication`, `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `snapshot`
+//! and `durability`.
+
+pub mod log;
+
+mod message;
+
+mod membership;
+
+mod progress;
+
+mod bug;
+
+// Public for tests and tools. A driver does not need single rules.
+#[doc(hidden)]
+pub mod rules;
+
+mod config;
+
+mod effects;
+
+mod role;
+
+mod text;
+
+#[cfg(feature = "serde")]
+mod bytes;
+
+#[cfg(feature = "lab")]
+mod canonical;
+
+mod server;
+
+mod receive;
+
+mod election;
+
+mod replication;
+
+mod leadership;
+
+mod change;
+
+mod reads;
+
+mod snapshot;
+
+mod durability;
+
+mod getters;
+
+mod quiet;
+
+pub use bug::{Bug, BugId, BugSet, ExtraBug};
+pub use config::{Config, ConfigError};
+pub use effects::{
+    Change, ChangeRefused, Effect, Effects, Event, Ignored, Input, NotLeader, ReadKind, Sink,
+    VoteRefusal, Write, WriteId,
+};
+pub use log::{Conflict, Entries, Entry, Log, Payload, Snapshot};
+pub use membership::Membership;
+pub use message::{Campaign, Envelope, Message, Mismatch, ReadId};
+pub use progress::{Pace, Progress};
+pub use role::{Leader, Role};
+pub use server::{Durable, Server};

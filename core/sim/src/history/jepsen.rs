@@ -1,0 +1,332 @@
+//! Events as Jepsen records them: a process invokes an operation, and then the operation is `:ok`,
+//! has failed, or has an unknown result (`:info`). The same event is a map in EDN or JSON
+//! (`history.edn`, the logs of Porcupine's tests), or a row of columns (`history.txt`, the
+//! console).
+//!
+//! | operation | value |
+//! | --- | --- |
+//! | `:read` `:get` | nil, and in the `:ok` event the value read; nil for a missing key |
+//! | `:write` `:put` `:append` | the value written |
+//! | `:cas` | `[OLD NEW]` |
+//! | `:txn` | one of these as `[[:r KEY nil]]`, `[[:w KEY VALUE]]` or `[[:cas KEY OLD NEW]]` |
+//!
+//! The key is the member `:key`, or comes before the value, `[KEY VALUE]`; a Cas may also be flat,
+//! `[KEY OLD NEW]`. Without a key, there is a single register. A register begins as nil. An
+//! operation that has failed did not happen.
+
+use super::edn::{self, Datum, skip_blank};
+use super::error::Wrong;
+use super::events::{Events, NIL};
+use crate::check::linearizability::{Call, Outcome};
+use kvraft_engine::kv::{Answer, Command, Text};
+
+/// The key of a history with a single register.
+const REGISTER: &str = "register";
+
+const OPERATIONS: &str = "`:read`, `:write`, `:cas`, `:get`, `:put` or `:append`";
+
+const CAS: &str = "`[OLD NEW]` or `[KEY OLD NEW]`";
+
+const WRITES: [&str; 3] = ["write", "put", "w"];
+
+const KINDS: &str = "`:invoke`, `:ok`, `:fail` or `:info`";
+
+/// The members that Jepsen and Maelstrom add to an event.
+const ADDED: [&str; 6] = ["index", "time", "error", "exception", "node", "final?"];
+
+/// The kind of event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    Invoke,
+    Ok,
+    Fail,
+    Info,
+}
+
+impl Kind {
+    fn of(name: &str) -> Option<Self> {
+        match name {
+            "invoke" => Some(Self::Invoke),
+            "ok" => Some(Self::Ok),
+            "fail" => Some(Self::Fail),
+            "info" => Some(Self::Info),
+            _ => None,
+        }
+    }
+}
+
+/// The relevant members of an event.
+struct Record {
+    process: u64,
+    kind: Kind,
+    operation: String,
+    key: Option<Datum>,
+    value: Datum,
+    /// Whether the failure of a Cas means that it found another value, and not only that it did not
+    /// happen.
+    tells_refusal: bool,
+}
+
+/// Parses a map; see [`super::pieces`].
+pub(super) fn read_map(text: &str, line: u64, events: &mut Events) -> Result<(), Wrong> {
+    let (datum, rest) = edn::value(text)?;
+    if !skip_blank(rest).is_empty() {
+        return Err(Wrong::expected("the end of the line"));
+    }
+    let Datum::Map(members) = datum else { return Err(Wrong::expected("`{`")) };
+    take(members, line, events)
+}
+
+/// Adds the event that the members of a map describe.
+pub(super) fn take(
+    members: Vec<(Datum, Datum)>,
+    line: u64,
+    events: &mut Events,
+) -> Result<(), Wrong> {
+    let mut known: [Option<Datum>; 5] = Default::default();
+    let mut stranger = None;
+    for (name, value) in members {
+        let name = name.name().unwrap_or_default();
+        let at = ["process", "type", "f", "key", "value"].iter().position(|known| *known == name);
+        match at {
+            Some(at) if known[at].is_some() => {
+                return Err(Wrong::Syntax(format!("`:{name}` only once")));
+            }
+            Some(at) => known[at] = Some(value),
+            None if ADDED.contains(&name) => {}
+            None => stranger = stranger.or_else(|| Some(name.to_owned())),
+        }
+    }
+    let [process, kind, operation, key, value] = known;
+    let has_value = value.is_some();
+    // Jepsen's tests add members of all kinds. Most maps with a key come from Porcupine's tests or
+    // are written by hand, where another member is a mistake.
+    if let Some(stranger) = stranger.filter(|_| key.is_some()) {
+        return Err(Wrong::Unknown(format!(":{stranger}")));
+    }
+    let process = match process {
+        Some(Datum::Number(number)) => {
+            number.parse().map_err(|_| Wrong::Member("process", "a number"))?
+        }
+        // The nemesis injects faults; it makes no operations.
+        Some(Datum::Word(_) | Datum::Text(_)) => return Ok(()),
+        _ => return Err(Wrong::Member("process", "a number")),
+    };
+    let kind = kind.as_ref().and_then(Datum::name).and_then(Kind::of);
+    let record = Record {
+        process,
+        kind: kind.ok_or(Wrong::Member("type", KINDS))?,
+        operation: operation.as_ref().and_then(Datum::name).unwrap_or("txn").to_owned(),
+        key,
+        value: value.unwrap_or(Datum::Nil),
+        tells_refusal: false,
+    };
+    // A value that is left out is not a write of nil.
+    if !has_value && record.kind == Kind::Invoke && WRITES.contains(&&*record.operation) {
+        return Err(Wrong::Member("value", "a number or a text"));
+    }
+    happened(record, line, events)
+}
+
+/// The columns of an event and their position in the text: PROCESS, TYPE, and the rest.
+pub(super) fn columns(text: &str) -> Option<(usize, &str, &str, &str)> {
+    text.match_indices(':').find_map(|(at, _)| {
+        let (before, word) = text.split_at(at);
+        let end = word.find(char::is_whitespace)?;
+        let (word, rest) = word.split_at(end);
+        Kind::of(&word[1..])?;
+        let front = before.trim_end();
+        let process = front.rsplit(char::is_whitespace).next()?;
+        let is_apart = front.len() < before.len() && !process.is_empty();
+        is_apart.then_some((front.len() - process.len(), process, &word[1..], rest))
+    })
+}
+
+/// Parses a line of `history.txt` or of the console, where other lines may come between the events.
+pub(super) fn read_columns(text: &str, line: u64, events: &mut Events) -> Result<(), Wrong> {
+    let Some((_, process, kind, rest)) = columns(text) else { return Ok(()) };
+    if process.starts_with(':') {
+        return Ok(());
+    }
+    let process = process.parse().map_err(|_| Wrong::expected("the number of a process"))?;
+    let rest = rest.trim_start();
+    let (operation, rest) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
+    let rest = rest.trim_start_matches(' ');
+    let kind = Kind::of(kind).ok_or_else(|| Wrong::expected(KINDS))?;
+    let is_cas = operation == ":cas";
+    let (mut value, mut is_explained) = (Datum::Nil, false);
+    // A failed operation, or one with an unknown result, may have an error instead of its value.
+    if matches!(kind, Kind::Invoke | Kind::Ok) {
+        let is_write = kind == Kind::Invoke && WRITES.contains(&operation.trim_start_matches(':'));
+        let read = if rest.trim().is_empty() && !is_write {
+            Ok((Datum::Nil, ""))
+        } else {
+            edn::value(rest)
+        };
+        let (read, behind) = match read {
+            Err(_) if is_cas => return Err(Wrong::expected(CAS)),
+            read => read?,
+        };
+        if !behind.is_empty() && !behind.starts_with(char::is_whitespace) {
+            return Err(Wrong::expected("a space behind the value"));
+        }
+        value = read;
+    } else if let Ok((_, behind)) = edn::value(rest) {
+        is_explained = !behind.trim().is_empty();
+    }
+    // The oldest logs have no errors: there, a Cas fails only when it finds another value.
+    let tells_refusal = text.starts_with("INFO  jepsen.util - ") && !is_explained;
+    let operation = operation.strip_prefix(':').unwrap_or(operation).to_owned();
+    happened(Record { process, kind, operation, key: None, value, tells_refusal }, line, events)
+}
+
+fn happened(record: Record, line: u64, events: &mut Events) -> Result<(), Wrong> {
+    let Record { process, kind, tells_refusal, .. } = record;
+    match kind {
+        Kind::Invoke => {
+            let call = events.tick(line);
+            let command = command(record, events)?;
+            let outcome = Outcome::Unknown;
+            events.called(line, Call { process, command, call, returned: None, outcome })
+        }
+        Kind::Ok => {
+            let answer = answer(&events.open(process)?.command, record)?;
+            events.returned(line, process, Outcome::Answered(answer));
+            Ok(())
+        }
+        Kind::Fail => {
+            if matches!(events.open(process)?.command, Command::Cas { .. }) && tells_refusal {
+                events.returned(line, process, Outcome::Refused);
+            } else {
+                events.failed(line, process);
+            }
+            Ok(())
+        }
+        // The call stays open, but the log may continue with the same process number.
+        Kind::Info => {
+            events.gave_up(process);
+            Ok(())
+        }
+    }
+}
+
+/// The operation, its key and its value, for both positions of the key.
+fn parts(record: Record) -> Result<(String, Option<Datum>, Datum), Wrong> {
+    let Record { mut operation, mut key, mut value, .. } = record;
+    if operation == "txn" {
+        let single = "one operation, `[[:r KEY nil]]` or `[[:w KEY VALUE]]`: a transaction of several \
+                      is not a matter of linearizability";
+        let Datum::List(mut steps) = value else { return Err(Wrong::expected(single)) };
+        let (Some(Datum::List(mut step)), true) = (steps.pop(), steps.is_empty()) else {
+            return Err(Wrong::expected(single));
+        };
+        if step.len() == 4 && step[0].name() == Some("cas") {
+            let pair = step.split_off(2);
+            step.push(Datum::List(pair));
+        }
+        let Ok([name, of, with]) = <[Datum; 3]>::try_from(step) else {
+            return Err(Wrong::expected(single));
+        };
+        name.name().unwrap_or_default().clone_into(&mut operation);
+        (key, value) = (Some(of), with);
+    } else if key.is_none()
+        && operation == "cas"
+        && let Datum::List(items) = &mut value
+        && items.len() == 3
+    {
+        key = Some(items.remove(0));
+    } else if key.is_none()
+        && let Datum::List(items) = &mut value
+        && let [_, second] = &mut items[..]
+    {
+        // A Cas has two values of its own.
+        if operation != "cas" || matches!(second, Datum::List(_)) {
+            let second = std::mem::replace(second, Datum::Nil);
+            key = Some(items.swap_remove(0));
+            value = second;
+        }
+    }
+    Ok((operation, key, value))
+}
+
+fn command(record: Record, events: &mut Events) -> Result<Command, Wrong> {
+    let process = record.process;
+    let (operation, key, value) = parts(record)?;
+    let has_key = key.is_some();
+    let key: Text = match key {
+        None => REGISTER.into(),
+        Some(Datum::Nil) => return Err(Wrong::Member("key", "a text")),
+        Some(key) => key.to_string().into(),
+    };
+    // A call whose key was not recognised would be judged against the wrong writes.
+    let names_register = has_key && *key == *REGISTER;
+    if !names_register && *events.has_keys.get_or_insert(has_key) != has_key {
+        return Err(Wrong::expected("a key in every call, as in `[KEY VALUE]`, or in none"));
+    }
+    let mut written = |value: &Datum| {
+        if *value != Datum::Nil {
+            return text(value);
+        }
+        events.reset.insert(key.clone(), process);
+        Ok(NIL.into())
+    };
+    match &*operation {
+        "read" | "get" | "r" => Ok(Command::get(key)),
+        "write" | "put" | "w" => Ok(Command::Put { value: written(&value)?, key }),
+        "append" if matches!(value, Datum::Text(_)) => {
+            Ok(Command::Append { key, value: text(&value)? })
+        }
+        "append" => Err(Wrong::Member("value", "a text")),
+        "cas" => {
+            let pair = if let Datum::List(pair) = value { pair } else { Vec::new() };
+            let pair: Result<[Datum; 2], _> = pair.try_into();
+            match pair.map_err(|_| Wrong::expected(CAS))? {
+                [Datum::Nil, new] => Ok(Command::PutAt { value: written(&new)?, key, version: 0 }),
+                [expected, new] => {
+                    Ok(Command::Cas { expected: text(&expected)?, new: written(&new)?, key })
+                }
+            }
+        }
+        _ => Err(Wrong::Member("f", OPERATIONS)),
+    }
+}
+
+/// The value of a register. A set or the balances of a bank need another model, so they are not
+/// reported as a wrong value.
+fn text(value: &Datum) -> Result<Text, Wrong> {
+    match value {
+        Datum::Number(_) | Datum::Word(_) | Datum::Text(_) => Ok(value.to_string().into()),
+        Datum::Nil | Datum::List(_) | Datum::Map(_) => {
+            Err(Wrong::Member("value", "a number or a text"))
+        }
+    }
+}
+
+/// The answer to a command whose event was `:ok`.
+fn answer(command: &Command, record: Record) -> Result<Answer, Wrong> {
+    let process = record.process;
+    // If the call has no key before its value, a list in the answer is the value itself.
+    let is_register = command.key() == REGISTER && record.key.is_none();
+    let is_read = matches!(&*record.operation, "read" | "get" | "r");
+    let (operation, key, value) = if is_register && is_read {
+        (record.operation, None, record.value)
+    } else {
+        parts(record)?
+    };
+    let is_same = match command {
+        Command::Get { .. } => matches!(&*operation, "read" | "get" | "r"),
+        Command::Put { .. } => WRITES.contains(&&*operation),
+        Command::PutAt { .. } | Command::Cas { .. } => operation == "cas",
+        Command::Append { .. } | Command::Delete { .. } | Command::OpenSession => {
+            operation == command.verb()
+        }
+    };
+    if !is_same || key.is_some_and(|key| key.to_string() != command.key()) {
+        return Err(Wrong::Return { process });
+    }
+    Ok(match (command, value) {
+        (Command::Get { .. }, Datum::Nil) => Answer::NoKey,
+        (Command::Get { .. }, value) => Answer::Value(text(&value)?),
+        _ => Answer::Ok,
+    })
+}

@@ -1,0 +1,251 @@
+//! How the world runs its servers: clocks, disks, crashes.
+
+use super::disk::{Disk, Synced};
+use super::driver::Driver;
+use super::event::Event;
+use super::message::Packet;
+use super::node::{Node, Status};
+use super::world::{Due, World};
+use kvraft_engine::kv::{KvInput, KvServer};
+use kvraft_engine::raft::{self, Input, Membership};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::types::NodeId;
+
+/// The random generators of the servers. Each incarnation of each server has its own.
+const SERVER_STREAMS: u64 = 1 << 32;
+
+impl World {
+    pub(super) fn boot(&self, id: NodeId, incarnation: u64, disk: &Disk) -> KvServer {
+        let stream = SERVER_STREAMS + (u64::from(id.0) << 40) + incarnation;
+        let members = self.setup.members.unwrap_or(self.setup.servers);
+        let membership = Membership::new((1..=members).filter(|_| id.0 <= members).map(NodeId));
+        let raft = raft::Server::new(
+            id,
+            membership,
+            self.setup.deviations.get(&id).unwrap_or(&self.setup.raft).clone(),
+            self.setup.bugs,
+            disk.durable().clone(),
+            Rng::new(self.setup.seed).fork(stream),
+        );
+        KvServer::new(raft, self.setup.kv.clone())
+    }
+
+    /// Tells the server's clock the time, which may make its timer expire.
+    #[inline]
+    pub(super) fn sync_clock(&mut self, at: usize) {
+        let node = &mut self.nodes[at];
+        let elapsed = node.tick_to(self.now);
+        if node.status == Status::Crashed {
+            return;
+        }
+        if (node.disk.wants_sync() || !node.server.pass_quietly(elapsed)) && elapsed > 0 {
+            self.tick_server(at, elapsed);
+        }
+    }
+
+    #[inline(never)]
+    fn tick_server(&mut self, at: usize, elapsed: u64) {
+        self.run_server(at, KvInput::Raft(Input::Tick { elapsed }), elapsed);
+    }
+
+    #[inline(never)]
+    pub(super) fn look_at_timer(&mut self, at: usize, incarnation: u64) {
+        let node = &mut self.nodes[at];
+        // This alarm was replaced by an earlier one. Handling it would schedule one more.
+        if node.incarnation != incarnation || node.alarm != Some(self.now) {
+            return;
+        }
+        node.alarm = None;
+        if node.status == Status::Up {
+            self.sync_clock(at);
+            self.set_alarm(at);
+        }
+    }
+
+    /// Gives a running server an input at the current time and schedules its next timer.
+    #[inline(never)]
+    pub(super) fn step_server(&mut self, at: usize, input: KvInput) {
+        self.sync_clock(at);
+        self.run_server(at, input, 0);
+        self.set_alarm(at);
+    }
+
+    /// Steps a server with an input by which `elapsed` ticks pass on its clock.
+    #[inline(always)]
+    fn run_server(&mut self, at: usize, input: KvInput, elapsed: u64) {
+        // The server may have crashed when it was told the time, or during the effects before.
+        if self.nodes[at].status == Status::Crashed {
+            return;
+        }
+        // The nodes are set aside, so that the effects can change the rest of the world.
+        let mut nodes = std::mem::take(&mut self.nodes);
+        let Node { id, server, disk, outbox, effects_until_crash, timer_started, .. } =
+            &mut nodes[at];
+        let ticked = server.raft().timer().saturating_sub(elapsed);
+        let mut driver = Driver {
+            world: self,
+            server: *id,
+            disk,
+            outbox,
+            effects_until_crash,
+            has_crashed: false,
+        };
+        server.step(input, &mut driver);
+        let (has_crashed, wants_sync) = (driver.has_crashed, disk.wants_sync());
+        if server.raft().timer() != ticked {
+            *timer_started = self.now;
+        }
+        // The empty vector owns nothing, and dropping it would cost a call.
+        std::mem::forget(std::mem::replace(&mut self.nodes, nodes));
+        if has_crashed {
+            self.crash(at);
+        } else if wants_sync {
+            self.start_sync(at);
+        }
+    }
+
+    pub(super) fn start_sync(&mut self, at: usize) {
+        while self.nodes[at].disk.wants_sync() {
+            let (min, max) = self.nodes[at].disk.mode().latency;
+            let end = self.now.plus(self.disk_rng.between(min, max));
+            let node = &mut self.nodes[at];
+            node.disk.start_sync(end);
+            let incarnation = node.incarnation;
+            if end > self.now {
+                self.schedule(end, Due::Disk { server: at, incarnation });
+            } else {
+                self.finish_sync(at, incarnation);
+            }
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn finish_sync(&mut self, at: usize, incarnation: u64) {
+        let now = self.now;
+        let node = &mut self.nodes[at];
+        if node.incarnation != incarnation {
+            return;
+        }
+        let server = node.id;
+        let (first, last) = match node.disk.finish_sync(now) {
+            Synced::Nothing => return,
+            Synced::Ahead(write) => {
+                self.emit(Event::Written { server, write });
+                return self.start_sync(at);
+            }
+            Synced::Durable { first, last } => (first, last),
+        };
+        self.journal.persisted(now, server, last);
+        if node.disk.wants_sync() {
+            self.start_sync(at);
+        }
+        if self.nodes[at].status == Status::Up {
+            self.tell_persisted(at);
+            // A disk in disorder has written the first one last, and reports it last.
+            if self.nodes[at].disk.mode().disorder && first < last {
+                self.step_server(at, KvInput::Raft(Input::Persisted(first)));
+            }
+        }
+    }
+
+    /// Sends the messages that waited for the disk, then reports the write to the server.
+    pub(super) fn tell_persisted(&mut self, at: usize) {
+        let durable = self.nodes[at].disk.durable_write();
+        let from = self.nodes[at].id;
+        while let Some((_, to, parcel)) =
+            self.nodes[at].outbox.pop_front_if(|(after, ..)| *after <= durable)
+        {
+            match parcel {
+                Packet::Raft(envelope) => self.transmit_envelope(from, envelope),
+                Packet::Request(_) | Packet::Reply { .. } => self.transmit(from.into(), to, parcel),
+            }
+        }
+        self.step_server(at, KvInput::Raft(Input::Persisted(durable)));
+    }
+
+    /// Schedules a look at the server's timer, no later than it expires.
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
+    pub(super) fn set_alarm(&mut self, at: usize) {
+        let node = &mut self.nodes[at];
+        if node.status != Status::Up {
+            return;
+        }
+        let due = node.timer_due();
+        // If an alarm is too early, a new one is scheduled when it rings. That costs less than
+        // moving it at every heartbeat.
+        if node.alarm.is_none_or(|alarm| due < alarm) {
+            node.alarm = Some(due);
+            let incarnation = node.incarnation;
+            self.schedule(due, Due::Timer { server: at, incarnation });
+        }
+    }
+
+    #[cold]
+    pub(super) fn crash(&mut self, at: usize) {
+        let id = self.nodes[at].id;
+        let node = &mut self.nodes[at];
+        node.incarnation += 1;
+        let lost = node.disk.crash() as u64;
+        node.status = Status::Crashed;
+        node.effects_until_crash = None;
+        node.outbox.clear();
+        node.inbox.clear();
+        node.alarm = None;
+        let incarnation = node.incarnation;
+        let server = self.boot(id, incarnation, &self.nodes[at].disk);
+        self.nodes[at].server = server;
+        // Crashes count even without an action at this moment: a planned one, or one because of a
+        // full disk.
+        self.disturbances.0 += 1;
+        self.disturbances.1 = self.now;
+        self.emit(Event::Crashed { server: id });
+        if lost > 0 {
+            self.emit(Event::WritesLost { server: id, count: lost });
+        }
+    }
+
+    /// Gives a crashed server an empty disk. Everything it wrote is lost.
+    pub(super) fn replace_disk(&mut self, at: usize) {
+        let node = &mut self.nodes[at];
+        let (server, count) = (node.id, node.disk.wipe());
+        let incarnation = node.incarnation;
+        self.nodes[at].server = self.boot(server, incarnation, &self.nodes[at].disk);
+        self.emit(Event::WritesLost { server, count });
+    }
+
+    pub(super) fn restart(&mut self, at: usize) {
+        let node = &mut self.nodes[at];
+        node.status = Status::Up;
+        (node.clock, node.clock_rest) = (self.now, 0);
+        node.timer_started = self.now;
+        let server = node.id;
+        self.emit(Event::Restarted { server });
+        self.set_alarm(at);
+    }
+
+    pub(super) fn resume(&mut self, at: usize) {
+        let node = &mut self.nodes[at];
+        node.status = Status::Up;
+        let server = node.id;
+        let (incarnation, piled_up) = (node.incarnation, node.inbox.len());
+        self.emit(Event::Resumed { server });
+        // The process notices that its timer has expired before it reads the messages that arrived.
+        self.sync_clock(at);
+        self.tell_persisted(at);
+        for _ in 0..piled_up {
+            self.schedule(self.now, Due::Inbox { server: at, incarnation });
+        }
+        self.set_alarm(at);
+    }
+
+    #[cold]
+    pub(super) fn read_inbox(&mut self, at: usize, incarnation: u64) {
+        let node = &mut self.nodes[at];
+        if node.incarnation != incarnation || node.status != Status::Up {
+            return;
+        }
+        if let Some((from, parcel)) = node.inbox.pop_front() {
+            self.hand_to_server(at, from, parcel);
+        }
+    }
+}
