@@ -1,4 +1,4 @@
-# All groups of tests, in jobs that run side by side. Those of the page test one build, the artifact `page`;
+# All groups of `--all`, in jobs that run side by side. Those of the page test one build, the artifact `page`;
 # publish.yml calls this workflow, and publishes that artifact.
 name: CI
 
@@ -54,7 +54,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        groups: ['page,e2e', 'details', 'looks,notes', 'release,tap']
+        groups: ['page,lint,journeys,e2e', 'details', 'looks,notes', 'release,tap']
     runs-on: ubuntu-latest
     timeout-minutes: 45
     env:
@@ -77,7 +77,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        groups: ['rust,nodes,peers', 'wasm,api', 'install']
+        groups: ['unit,rust,nodes,starters,peers', 'wasm,api', 'install']
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:

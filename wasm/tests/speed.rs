@@ -1,9 +1,5 @@
 //! Measures the speed of the core in a browser, as `core/benches` does natively:
-//! `cargo test --release --target wasm32-unknown-unknown --test speed -- --include-ignored --nocapture`
-//! in `wasm/`. `cargo build --profile serve --package kvraft-bind --features runner` builds the
-//! runner. Set these environment variables: `CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER` to the
-//! absolute path of `target/serve/kvraft-wasm-test`, `CHROMEDRIVER=chromedriver`, and
-//! `WASM_BINDGEN_TEST_ONLY_WEB=1`.
+//! `wasm-pack test --headless --chrome wasm --profile fast --test speed -- --include-ignored --nocapture`.
 #![cfg(target_arch = "wasm32")]
 #![expect(clippy::cast_precision_loss, reason = "figures for people to read")]
 

@@ -1,5 +1,4 @@
 // Runs programs, finds them, and prints progress. Imports only node: modules, because it must work before `npm ci`.
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { spawn, spawnSync } from 'node:child_process';
 import { accessSync, constants, statSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -45,32 +44,8 @@ export function options(known) {
 /** Thrown when a person has to do something first; the message says what. */
 export class SetupError extends Error {}
 
-/** The delayed output of each call of `aside`. */
-const waiting = new AsyncLocalStorage();
-
-/** Returns a function that writes for the current call of `aside`, even if it runs later. */
-function writer() {
-  const texts = waiting.getStore();
-  return (text, stream = process.stdout) => void (texts === undefined ? stream.write(text) : texts.push(text));
-}
-
 export function say(line) {
-  writer()(`${line}\n`);
-}
-
-/**
- * Does work in parallel with other work, and prints its whole output at the end.
- * @template T
- * @param {() => Promise<T>} work
- * @returns {Promise<T>}
- */
-export async function aside(work) {
-  const texts = [];
-  try {
-    return await waiting.run(texts, work);
-  } finally {
-    process.stdout.write(texts.join(''));
-  }
+  process.stdout.write(`${line}\n`);
 }
 
 /** A duration in words: "4 s", "2 min 47 s". */
@@ -98,7 +73,6 @@ export function plain(text) {
  * @returns {Promise<{ ok: boolean, output: string }>}
  */
 export function run(program, args, { cwd = root, env = {}, quiet = false, terminal = false } = {}) {
-  const write = writer();
   return new Promise((resolve) => {
     let output = '';
     const child = spawn(program, args, {
@@ -114,12 +88,12 @@ export function run(program, args, { cwd = root, env = {}, quiet = false, termin
       from.setEncoding('utf8');
       from.on('data', (text) => {
         output += text;
-        if (!quiet) write(text, to);
+        if (!quiet) to.write(text);
       });
     }
     child.on('error', (error) => {
       const line = `${program}: ${error.message}\n`;
-      if (!quiet) write(line, process.stderr);
+      if (!quiet) process.stderr.write(line);
       resolve({ ok: false, output: output + line });
     });
     child.on('close', (code) => resolve({ ok: code === 0, output }));

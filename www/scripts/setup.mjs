@@ -168,7 +168,28 @@ const PIECES = {
     install: () => installBrowser(['firefox-esr'], 'It cannot be installed by itself here.'),
     without: 'The tests in Firefox are skipped. Install Firefox 143 or newer (no snap), or set FIREFOX to the program.',
   },
+
+  compilers: {
+    name: 'compilers of C++ and Java, by apt-get',
+    takes: 'under a minute',
+    present: () => missingCompilers().length === 0,
+    install: () => installPackages(missingCompilers(), 'The starters and the examples of tracing locks need g++ and a JDK.'),
+  },
+
+  jsonLibraries: {
+    name: 'JSON libraries for C++ and Java, by apt-get',
+    takes: 'a few seconds',
+    present: () => existsSync('/usr/include/nlohmann/json.hpp') && existsSync('/usr/share/java/gson.jar'),
+    install: () => installPackages(JSON_LIBRARIES, `The starters need these Debian packages: ${JSON_LIBRARIES.join(', ')}.`),
+  },
 };
+
+const JSON_LIBRARIES = ['nlohmann-json3-dev', 'libgoogle-gson-java'];
+
+/** @returns {string[]} their Debian packages */
+function missingCompilers() {
+  return Object.entries({ 'g++': 'g++', javac: 'default-jdk-headless' }).filter(([program]) => !which(program)).map(([, name]) => name);
+}
 
 const npmStamp = join(www, 'node_modules', '.kvraft-installed');
 const e2eLink = join(root, 'tests', 'e2e', 'node_modules');
@@ -200,6 +221,6 @@ function browserHelp() {
     '  Arch:            pacman -S chromium',
     '  Ubuntu, macOS:   npx @puppeteer/browsers install chrome@stable, and the same with chromedriver@stable',
     '  Any system:      set CHROMIUM and CHROMEDRIVER to the two programs',
-    '  Without them:    npm --prefix www test -- --only=rust,page',
+    '  Without them:    npm --prefix www test -- --only=unit,page',
   ].join('\n');
 }

@@ -23,7 +23,7 @@ fn a_starter_speaks_the_protocol_and_is_no_solution() {
 }
 
 #[test]
-#[ignore = "needs five more languages; the group `nodes` installs them and runs it"]
+#[ignore = "needs five more languages; the group `starters` installs them and runs it"]
 fn all_starters_make_the_same_run() {
     let folder = folder("starters");
     let expected = hello(&folder, &[RUST]);

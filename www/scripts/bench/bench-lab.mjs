@@ -11,7 +11,7 @@ import { CHROMIUM_ARGS, findChromium } from '../browser.mjs';
 import { options, root, run, say } from '../run.mjs';
 
 const TARGET = 'wasm32-unknown-unknown';
-const BUILD = ['build', '--release', '--package', 'kvraft-lab', '--example', 'lab', '--target', TARGET];
+const BUILD = ['build', '--profile=fast', '--package', 'kvraft-lab', '--example', 'lab', '--target', TARGET];
 const { module, against, rounds } = options({
   module: { type: 'string' },
   against: { type: 'string' },
@@ -19,7 +19,7 @@ const { module, against, rounds } = options({
 });
 
 if (module === undefined && !(await run('cargo', BUILD)).ok) process.exit(1);
-const files = [module ?? join(root, 'target', TARGET, 'release', 'examples', 'lab.wasm'), ...(against === undefined ? [] : [against])];
+const files = [module ?? join(root, 'target', TARGET, 'fast', 'examples', 'lab.wasm'), ...(against === undefined ? [] : [against])];
 
 const browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });
 try {

@@ -13,7 +13,7 @@ import { SITE } from './site-url.mjs';
  * @returns {Promise<string>} the path of the program
  */
 async function compile(target) {
-  const args = ['build', '--release', '--locked', '--package', 'kvraft-lab', '--target', target];
+  const args = ['build', '--profile=fast', '--locked', '--package', 'kvraft-lab', '--target', target];
   // The help names the site. On Windows the C runtime is linked in, because not every machine has it.
   const env = { KVRAFT_SITE: SITE, ...(target.endsWith('-msvc') && { RUSTFLAGS: '-Ctarget-feature=+crt-static' }) };
   const output = await must('cargo', [...args, '--message-format=json-render-diagnostics'], { env });

@@ -1,104 +1,103 @@
 // Builds wasm/pkg: the core as JavaScript modules with types.
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-import { ask, grouped, root, run, runNode, say, www } from '../run.mjs';
+import { programIn, targetFolder } from '../cargo.mjs';
+import { ask, grouped, root, run, runNode, say } from '../run.mjs';
 
-const crate = join(root, 'wasm');
-export const pkg = join(crate, 'pkg');
-const TARGET = 'wasm32-unknown-unknown';
+export const pkg = join(root, 'wasm', 'pkg');
+export const TARGET = 'wasm32-unknown-unknown';
+
+/** @typedef {{ name: string, folder: string, features: string[] }} Module */
+/** @typedef {'serve' | 'small' | 'fast'} Profile of Cargo.toml */
+
 /**
- * The page's module runs only whole sessions. Every visit waits for it, so it is optimised for size: its core at level
- * `s`, because `z` would halve the speed of a run, and the rest at `z`. The module that explores and shrinks is fetched on
- * demand, and all of it is optimised for speed. Neither binds single servers.
+ * Every visit waits for the page's module, which runs only whole sessions. The tools are fetched on demand. Only the
+ * npm package binds single servers.
+ * @type {Record<'page' | 'tools' | 'bindings', Module>}
  */
-const PAGE = { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [], profile: 'release', level: 'z', levels: { 'kvraft-engine': 's', 'kvraft-sim': 's' } };
-const TOOLS = { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'], profile: 'tools', level: '3' };
-/** Packages that the profile `serve` optimises besides the core, so that fast playback works. */
-const QUICK = { 'kvraft-wasm': 2, 'serde-wasm-bindgen': 2 };
+const MODULES = {
+  page: { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [] },
+  tools: { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'] },
+  bindings: { name: 'kvraft_wasm', folder: pkg, features: ['manual', 'tools'] },
+};
 /**
  * Options of wasm-opt: smallest download. Functions with similar names compress better side by side. Inlined functions
  * compress worse, and browsers inline the hot ones.
  */
 const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-function-size=10'];
 
-export const wasmFile = fileOf(PAGE);
-export const toolsFile = fileOf(TOOLS);
+export const wasmFile = fileOf(MODULES.page);
+export const toolsFile = fileOf(MODULES.tools);
 
+/** @param {Module} module */
 function fileOf({ name, folder }) {
   return join(folder, `${name}_bg.wasm`);
 }
 
 /**
- * Builds the optimised modules for publication.
+ * Builds the optimised modules for publication. Each has a profile of its own, so they compile side by side.
  * @returns {Promise<boolean>} whether wasm/pkg is up to date now
  */
 export async function buildWasm() {
-  for (const module of [PAGE, TOOLS]) {
-    const env = { CARGO_PROFILE_RELEASE_OPT_LEVEL: module.level };
-    if (!(await build(module, module.profile, env))) return false;
-    say(wasmSize(fileOf(module)));
-  }
+  const built = await Promise.all([build(MODULES.page, 'small'), build(MODULES.tools, 'fast')]);
+  if (built.includes(false)) return false;
+  for (const file of [wasmFile, toolsFile]) say(wasmSize(file));
   return true;
 }
 
 /**
- * Builds one module with all features, with a quick compilation for local use.
- * @returns {Promise<boolean>} whether wasm/pkg is up to date now
- */
-export async function buildWasmToServe() {
-  if (!(await build({ ...PAGE, features: TOOLS.features, levels: QUICK }, 'serve'))) return false;
-  mkdirSync(TOOLS.folder, { recursive: true });
-  const page = `'../page/${PAGE.name}.js'`;
-  const whole = `export * from ${page};\nexport { default } from ${page};\n`;
-  for (const ending of ['js', 'd.ts']) writeFileSync(join(TOOLS.folder, `${TOOLS.name}.${ending}`), whole);
-  // The explorer compiles the module once and shares it among its workers.
-  cpSync(wasmFile, toolsFile);
-  rmSync(stampOf(TOOLS.folder), { force: true });
-  return true;
-}
-
-/**
- * Builds the npm package `kvraft-wasm`, with everything that the crate binds, in wasm/pkg itself.
- * @param {'release' | 'dev'} profile
+ * Builds a module with a quick compilation, for local use.
+ * @param {keyof typeof MODULES} module
  * @returns {Promise<boolean>} whether it is up to date now
  */
-export async function buildBindings(profile = 'release') {
-  return build({ name: PAGE.name, folder: pkg, features: ['manual', 'tools'] }, profile);
+export function buildQuickly(module) {
+  return build(MODULES[module], 'serve');
 }
 
 /**
- * Cargo decides whether anything changed. The second half (bindings and wasm-opt, about 10 s) is skipped if the module
- * was made from the same output of cargo.
+ * Builds the optimised npm package `kvraft-wasm`, with everything that the crate binds, in wasm/pkg itself.
+ * @returns {Promise<boolean>} whether it is up to date now
  */
-async function build({ name, folder, features, levels = {} }, profile, env = {}) {
-  const bind = await hostProgram('kvraft-bind');
-  if (bind === undefined) return false;
-  const compiled = await run('cargo', [
-    // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
-    ...['rustc', '--lib', '--crate-type', 'cdylib', '--profile', profile, '--target', TARGET, '--package', 'kvraft-wasm'],
-    ...['--no-default-features', '--features', features.join()],
-    ...Object.entries(levels).flatMap(([name, level]) => ['--config', `profile.${profile}.package.${name}.opt-level=${JSON.stringify(level)}`]),
-  ], { env });
-  if (!compiled.ok) return false;
+export function buildBindings() {
+  return build(MODULES.bindings, 'fast');
+}
 
-  const compiledFile = join(targetFolder(), TARGET, profile === 'dev' ? 'debug' : profile, 'kvraft_wasm.wasm');
-  const wanted = fingerprint(compiledFile);
-  if (isFrom(folder, wanted)) return true;
-  rmSync(stampOf(folder), { force: true });
-  const bound = await run(bind, [compiledFile, folder, name]);
+/**
+ * @param {Module} module
+ * @param {Profile} profile
+ */
+async function build(module, profile) {
+  const { name, folder, features } = module;
+  // The stamp is written last, so it marks a complete folder.
+  const [stamp, wanted] = [join(folder, '.built-from'), fingerprint(module, profile)];
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return true;
+
+  // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
+  const library = ['--package', 'kvraft-wasm', '--lib', '--crate-type', 'cdylib'];
+  const settings = ['--profile', profile, '--target', TARGET, '--no-default-features', '--features', features.join()];
+  const [bind, compiled] = await Promise.all([
+    hostProgram('kvraft-bind'),
+    run('cargo', ['rustc', ...library, ...settings]),
+  ]);
+  if (bind === undefined || !compiled.ok) return false;
+
+  rmSync(stamp, { force: true });
+  const bound = await run(bind, [join(targetFolder(), TARGET, profile, 'kvraft_wasm.wasm'), folder, name]);
   if (!bound.ok) return false;
   // Its package.json tells Node that the files here and in the folders below are ES modules.
-  cpSync(join(crate, 'package'), pkg, { recursive: true });
-  const file = fileOf({ name, folder });
-  if (['release', 'tools'].includes(profile) && !(await optimise(file))) return false;
-  writeFileSync(stampOf(folder), wanted);
+  cpSync(join(root, 'wasm', 'package'), pkg, { recursive: true });
+  if (profile !== 'serve' && !(await optimise(fileOf(module)))) return false;
+  writeFileSync(stamp, wanted);
   return true;
 }
 
-/** Runs wasm-opt on a file in place; returns whether it succeeded. */
+/**
+ * Runs wasm-opt on a file in place; returns whether it succeeded.
+ * @param {string} file
+ */
 async function optimise(file) {
   const smaller = `${file}.smaller`;
   const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...OPTIMISE]);
@@ -107,36 +106,43 @@ async function optimise(file) {
 }
 
 /**
- * Compiles a program of the crate `wasm/bind`.
- * @param {'kvraft-bind' | 'kvraft-wasm-test'} name
+ * Compiles a program of the crate `wasm/bind`. Its own target folder lets it compile beside a module.
+ * @param {'kvraft-bind' | 'wasm-bindgen' | 'wasm-bindgen-test-runner'} name
  * @returns {Promise<string | undefined>} its path
  */
 export async function hostProgram(name) {
-  const features = name === 'kvraft-wasm-test' ? ['--features', 'runner'] : [];
-  const args = ['build', '--profile', 'serve', '--package', 'kvraft-bind', '--bin', name, ...features];
-  const { ok } = await run('cargo', args);
-  return ok ? join(targetFolder(), 'serve', process.platform === 'win32' ? `${name}.exe` : name) : undefined;
+  const target = join(targetFolder(), 'bind');
+  const program = ['--package', 'kvraft-bind', '--bin', name, '--features', name === 'kvraft-bind' ? '' : 'runner'];
+  const { ok } = await run('cargo', ['build', '--profile', 'serve', '--target-dir', target, ...program]);
+  return ok ? programIn(join(target, 'serve'), name) : undefined;
 }
 
-/** The stamp says what a folder was built from; it is written last, so it marks a complete folder. */
-function isFrom(folder, wanted) {
-  return existsSync(stampOf(folder)) && readFileSync(stampOf(folder), 'utf8') === wanted;
-}
-
-function stampOf(folder) {
-  return join(folder, '.built-from');
-}
-
-function targetFolder() {
-  const metadata = ask('cargo', ['metadata', '--no-deps', '--format-version', '1']);
-  return JSON.parse(metadata ?? '{}').target_directory ?? join(root, 'target');
-}
-
-function fingerprint(compiledFile) {
-  const hash = createHash('sha256');
-  hash.update(readFileSync(compiledFile));
-  hash.update(OPTIMISE.join());
-  hash.update(readFileSync(join(www, 'package-lock.json'))); // the version of wasm-opt
+/**
+ * A hash of all that a module is made from. Cargo cannot tell that a module is up to date: it writes all modules of a
+ * profile to one file, and so compiles each again after another.
+ * @param {Module} module
+ * @param {Profile} profile
+ */
+function fingerprint({ features }, profile) {
+  const crates = [
+    'core/engine',
+    'core/sim',
+    ...(features.includes('tools') ? ['core/debugger'] : []),
+    'wasm',
+    'wasm/bind',
+  ];
+  const sources = [...crates.flatMap((crate) => [`${crate}/Cargo.toml`, `${crate}/src`]), 'wasm/package'];
+  const settings = ['Cargo.toml', 'Cargo.lock', 'www/package-lock.json', 'www/scripts/build/wasm.mjs'];
+  const variables = Object.entries(process.env).filter(([name]) => /RUSTFLAGS$|^CARGO_PROFILE_/.test(name));
+  const hash = createHash('sha256').update(JSON.stringify([profile, ask('rustc', ['--version']), variables]));
+  /** @param {string} path */
+  const add = (path) => {
+    // An editor's temporary file can be gone, or be a link to nothing.
+    const found = statSync(path, { throwIfNoEntry: false });
+    if (found?.isFile()) hash.update(relative(root, path)).update(readFileSync(path));
+    if (found?.isDirectory()) for (const name of readdirSync(path)) add(join(path, name));
+  };
+  for (const path of [...sources, ...settings]) add(join(root, path));
   return hash.digest('hex');
 }
 

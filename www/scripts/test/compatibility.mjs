@@ -4,7 +4,7 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { buildBindings, pkg } from '../build/wasm.mjs';
+import { buildQuickly, pkg } from '../build/wasm.mjs';
 import { must, options, root, SetupError } from '../run.mjs';
 import { RELEASED, releasedTree } from './released.mjs';
 
@@ -41,12 +41,11 @@ export async function elementBreaks(old, now) {
 }
 
 /**
- * The package `kvraft-wasm`.
+ * The package `kvraft-wasm`, as it is built in wasm/pkg.
  * @returns {Result}
  */
 export async function checkBindings() {
   const { breaks } = await import('./declarations.mjs');
-  if (!(await buildBindings('dev'))) return { ok: false, output: 'The bindings do not compile.\n' };
   const old = await releasedTree();
   // TypeScript reads only files with its own endings.
   const declared = join(old, 'kvraft_wasm.d.ts');
@@ -57,7 +56,7 @@ export async function checkBindings() {
 /** Stores today's interfaces of the crates and of the bindings as the released ones. */
 async function store() {
   await must('cargo', ['test', '--test', 'api', '--', '--ignored'], { env: { KVRAFT_STORE_API: '1' } });
-  if (!(await buildBindings('dev'))) throw new SetupError('The bindings do not compile.');
+  if (!(await buildQuickly('bindings'))) throw new SetupError('The bindings do not compile.');
   writeFileSync(STORED, promised(readFileSync(DECLARED, 'utf8')));
 }
 

@@ -1,56 +1,54 @@
-// node www/scripts/test/determinism.mjs
-// Compares the digests of a thousand seeds from a native build with debug assertions, a native build without them, and
-// the WebAssembly under Node: they must be equal. (The tests of `wasm` in Chromium and the native tests compare theirs
-// with stored digests.)
+// Compares the digests of a thousand seeds from the installed command, and from the published WebAssembly under Node,
+// with the pinned ones. The tests in Rust do the same natively with debug assertions, and in Chromium.
 import { readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 
-import { builtCommand } from './go.mjs';
-import { root, run, say } from '../run.mjs';
-import { buildWasm, toolsFile } from '../build/wasm.mjs';
+import { pkg, toolsFile } from '../build/wasm.mjs';
+import { programIn, targetFolder } from '../cargo.mjs';
+import { must, root } from '../run.mjs';
 
 const SEEDS = 1000;
 const EACH = 50;
+const FIRST_SEEDS = Array.from({ length: SEEDS / EACH }, (_, at) => at * EACH);
 
-/** @returns {Promise<{ passed: number, failed: number }>} one test for each digest and build compared */
+/** @returns {import('./runners.mjs').Result} one test for each digest and build */
 export async function compareDigests() {
-  const native = await nativeDigests(await builtCommand(), []);
-  const others = [
-    ['the build without assertions', await nativeDigests('cargo', ['run', '-q', '--profile', 'serve', '-p', 'kvraft-lab', '--'])],
-    ['WebAssembly under Node', await wasmDigests()],
-  ];
-  let [passed, failed] = [0, 0];
-  for (const [name, digests] of others) {
-    for (let at = 0; at < SEEDS / EACH; at++) {
-      const equal = native[at] !== undefined && digests[at] === native[at];
-      if (equal) passed++;
-      else failed++;
-      if (!equal) say(`seeds from ${at * EACH} on: ${native[at]} natively, ${digests[at]} by ${name}`);
-    }
-    say(`${name}: ${digests.length} digests of ${EACH} seeds`);
-  }
-  return { passed, failed };
+  const pinned = pinnedDigests();
+  const builds = Object.entries({
+    'the command': await nativeDigests(),
+    'WebAssembly under Node': await wasmDigests(),
+  });
+  const failures = builds.flatMap(([name, digests]) =>
+    FIRST_SEEDS.flatMap((seed, at) => {
+      const isEqual = pinned[at] !== undefined && digests[at] === pinned[at];
+      return isEqual ? [] : [`seeds from ${seed} on: ${pinned[at]} is pinned, ${name} has ${digests[at]}`];
+    }),
+  );
+  const failed = failures.length;
+  return { ok: failed === 0, outcome: { passed: builds.length * FIRST_SEEDS.length - failed, failed, failures } };
 }
 
-async function nativeDigests(program, first) {
-  const command = ['digest', '--json', `--seeds=0..${SEEDS}`, `--each=${EACH}`];
-  const { ok, output } = await run(program, [...first, ...command], { quiet: true });
-  if (!ok) say(output);
-  return ok ? JSON.parse(output.slice(output.indexOf('['))) : [];
+function pinnedDigests() {
+  const [, list = ''] =
+    /const DIGESTS.*?= \[(.*?)\]/s.exec(readFileSync(join(root, 'tests/src/pinned.rs'), 'utf8')) ?? [];
+  return (
+    list
+      .replaceAll('_', '')
+      .toLowerCase()
+      .match(/[\da-f]{16}/g) ?? []
+  );
 }
 
+/** @returns {Promise<string[]>} */
+async function nativeDigests() {
+  const program = programIn(join(targetFolder(), 'release'), 'kvraft-lab');
+  return JSON.parse(await must(program, ['digest', '--json', `--seeds=0..${SEEDS}`, `--each=${EACH}`]));
+}
+
+/** @returns {Promise<string[]>} */
 async function wasmDigests() {
-  const module = await import(pathToFileURL(join(root, 'wasm', 'pkg', 'tools', 'kvraft_tools.js')).href);
+  const module = await import(pathToFileURL(join(pkg, 'tools', 'kvraft_tools.js')).href);
   module.initSync({ module: readFileSync(toolsFile) });
-  const digests = [];
-  for (let seed = 0; seed < SEEDS; seed += EACH) digests.push(module.digest_of_seeds(String(seed), EACH));
-  return digests;
-}
-
-if (process.argv[1] === import.meta.filename) {
-  if (!(await buildWasm())) process.exit(1);
-  const { passed, failed } = await compareDigests();
-  say(`${passed} passed, ${failed} failed`);
-  process.exitCode = failed === 0 ? 0 : 1;
+  return FIRST_SEEDS.map((seed) => module.digest_of_seeds(String(seed), EACH));
 }

@@ -1,105 +1,131 @@
-// npm --prefix www test [-- --only=rust,page,e2e] [--all] [--sudo] [--build | --built]
-// Sets up the machine and runs all tests of the project. A failing step does not stop the others; the last line is the
+// npm --prefix www test [-- --ci | --all | --extra | --only=unit,page] [--sudo] [--build | --built]
+// Sets up the machine and runs a level of the tests. A failing step stops only those that need it; the last line is the
 // sum: "N passed, N failed".
 import { allowSudo } from '../apt.mjs';
-import { ending } from './outcome.mjs';
-import { aside, options, plain, say, spoken } from '../run.mjs';
-import { FOR_PAGE, setUp, SetupError } from '../setup.mjs';
-import { GROUPS, SLOW_GROUPS, STEPS } from './steps.mjs';
+import { options, say, spoken } from '../run.mjs';
+import { setUp, SetupError } from '../setup.mjs';
+import { goEnv } from './go.mjs';
+import { chosenGroups, GROUPS, leftOut } from './levels.mjs';
+import { machineTime } from './processor-time.mjs';
+import { runQueue, withNeeded } from './queue.mjs';
+import { runInProcess } from './step-process.mjs';
+import { STEPS } from './steps.mjs';
+
+/** @typedef {import('./step-process.mjs').Row} Row */
 
 /** The number of failures repeated at the end, below the table of steps. */
 const TOLD = 5;
 
-const { only, all, sudo, build, built } = options({
+/** @type {{ only?: string } & Partial<Record<'ci' | 'all' | 'extra' | 'sudo' | 'build' | 'built', boolean>>} */
+const given = options({
+  ci: { type: 'boolean' }, // the second level
+  all: { type: 'boolean' }, // the third level
+  extra: { type: 'boolean' }, // only the groups that the third level adds
   only: { type: 'string' }, // only these groups
-  all: { type: 'boolean', default: false }, // including the slow groups
-  sudo: { type: 'boolean', default: false }, // install missing Debian packages without asking
-  build: { type: 'boolean', default: false }, // only make what is published, for other machines to test
-  built: { type: 'boolean', default: false }, // test www/dist and wasm/pkg as they are
+  sudo: { type: 'boolean' }, // install missing Debian packages without asking
+  build: { type: 'boolean' }, // only make what is published, for other machines to test
+  built: { type: 'boolean' }, // test www/dist and wasm/pkg as they are
 });
-if (sudo) allowSudo();
-const groups = build ? ['release', 'notes'] : only?.split(',') ?? [...GROUPS, ...(all ? SLOW_GROUPS : [])];
-const known = [...GROUPS, ...SLOW_GROUPS];
-const unknown = groups.filter((group) => !known.includes(group));
+if (given.sudo) allowSudo();
+const groups = given.build ? ['release', 'notes'] : chosenGroups(given);
+const unknown = groups.filter((group) => !GROUPS.includes(group));
 if (unknown.length > 0) {
-  console.error(`Unknown group of tests: ${unknown.join(', ')}. --only takes ${known.join(', ')}.`);
+  console.error(`Unknown group of tests: ${unknown.join(', ')}. --only takes ${GROUPS.join(', ')}.`);
   process.exit(2);
 }
-const chosen = (...wanted) => wanted.some((group) => groups.includes(group));
-const steps = STEPS.filter((step) => chosen(...step.groups) && (step.publishes ? !built : !build));
+const wanted = withNeeded(STEPS, ({ group = '' }) => groups.includes(group));
+const steps = wanted.filter(({ publishes }) => (publishes ? !given.built : !given.build));
 
-// A full run compiles everything only once, and incremental compilation would double that time.
-process.env.CARGO_INCREMENTAL ??= '0';
-// A panic names its line without debug information, which takes time to compile and to link.
-process.env.CARGO_PROFILE_DEV_DEBUG ??= 'false';
-
-/** Installs what the selected groups need. Three lanes run in parallel: Debian packages, npm packages, crates. */
+/** Installs what the chosen groups need. Packages of Debian, of npm and of cargo download side by side. */
 async function setUpChosen() {
-  const inBrowser = chosen('wasm', 'e2e', 'details', 'looks', 'notes', 'tap', 'install');
-  const forPage = chosen('wasm', 'api', 'page', 'e2e', 'release', 'details', 'looks', 'notes', 'tap', 'install');
-  await setUp(['rust', ...(chosen('rust', 'peers', 'api') ? ['rustChecks'] : []), ...(forPage ? ['wasmTarget'] : [])]);
-  const lanes = [
-    // First, because only this lane may ask a person.
-    [...(inBrowser ? ['browser'] : []), ...(chosen('e2e', 'details', 'looks', 'notes', 'tap', 'install') ? ['headless', 'chineseFont'] : []), ...(chosen('e2e') ? ['firefox'] : [])],
-    forPage ? FOR_PAGE : [],
-    ['crates'],
-  ];
-  await Promise.all(lanes.map((pieces) => setUp(pieces)));
+  /** @type {(names: string[], ...pieces: Parameters<typeof setUp>[0]) => Parameters<typeof setUp>[0]} */
+  const forGroups = (names, ...pieces) => (names.some((name) => groups.includes(name)) ? pieces : []);
+  const inBrowser = ['journeys', 'wasm', 'tap', 'e2e', 'details', 'release', 'install', 'notes', 'looks'];
+  const forPage = [...inBrowser, 'page', 'lint', 'api'];
+  await setUp(['rust', ...forGroups(['lint', 'api', 'peers'], 'rustChecks'), ...forGroups(forPage, 'wasmTarget')]);
+  const ofSystem = async () => {
+    await setUp([
+      ...forGroups(inBrowser, 'browser', 'headless', 'chineseFont'),
+      ...forGroups(['e2e'], 'firefox'),
+      ...forGroups(['tap', 'starters'], 'compilers'),
+      ...forGroups(['starters'], 'jsonLibraries'),
+    ]);
+    if (['tap', 'starters', 'install'].some((name) => groups.includes(name))) await goEnv();
+  };
+  // The system's packages first, because only they may ask a person.
+  await Promise.all([ofSystem(), setUp(forGroups(forPage, 'npmPackages')), setUp(['crates'])]);
 }
 
-async function runStep(step) {
-  say(`\n=== ${step.name} ===`);
-  const began = Date.now();
-  let result;
+/** @returns {Promise<Row>} */
+async function setUpRow() {
+  const [start, busy] = [Date.now(), machineTime()];
+  let failed = 0;
   try {
-    result = await step.run(groups);
+    await setUpChosen();
   } catch (error) {
-    say(error instanceof Error ? (error.stack ?? error.message) : String(error));
-    result = { ok: false, output: String(error) };
+    console.error(error instanceof SetupError ? error.message : error);
+    failed = 1;
   }
-  const { output = '', outcome } = result;
-  // A runner that failed without naming a failed test (a compile error, a crash) counts as one failure; so does one
-  // that succeeded without reporting any test.
-  const ok = result.ok && (outcome === undefined || outcome.passed + outcome.failed > 0);
-  const counts = outcome ?? { passed: Number(ok), failed: 0, failures: [] };
-  const failed = ok ? counts.failed : Math.max(counts.failed, 1);
-  const failures = failed > 0 && counts.failures.length === 0 ? [ending(step.name, plain(output))] : counts.failures;
-  return { name: step.name, lane: step.lane, passed: counts.passed, failed, failures, took: Date.now() - began };
+  return { name: 'set-up', passed: 0, failed, failures: [], took: Date.now() - start, processor: machineTime() - busy };
 }
 
-const results = new Map();
+/** @returns {Promise<Row[]>} */
+async function stepRows() {
+  /** @type {Map<string, Row>} */
+  const done = new Map();
+  // One step at a time prints while it runs.
+  let isPrinting = false;
+  await runQueue(steps, async (step) => {
+    const { name, needs = [] } = step;
+    const missing = needs.find((needed) => (done.get(needed)?.failed ?? 0) > 0);
+    if (missing !== undefined) {
+      const failures = [`${name}: not run, because it needs "${missing}"`];
+      done.set(name, { name, passed: 0, failed: 1, failures, took: 0, processor: 0 });
+      return;
+    }
+    const quiet = isPrinting;
+    isPrinting = true;
+    done.set(name, await runInProcess(step, groups, quiet));
+    if (!quiet) isPrinting = false;
+  });
+  return steps.flatMap(({ name }) => done.get(name) ?? []);
+}
 
-async function runLane(lane) {
-  for (const step of steps.filter((each) => each.lane === lane)) {
-    results.set(step, await (lane === 'page' ? aside(() => runStep(step)) : runStep(step)));
-  }
+/**
+ * @param {string} mark
+ * @param {string} name
+ * @param {(string | number)[]} cells
+ */
+function sayRow(mark, name, ...cells) {
+  say(
+    `${mark.padEnd(6)} ${name.padEnd(16)}${cells.map((cell, at) => String(cell).padStart(at < 2 ? 7 : 14)).join('')}`,
+  );
 }
 
 const began = Date.now();
-try {
-  await setUpChosen();
-  results.set('set-up', { name: 'set-up', lane: '', passed: 0, failed: 0, failures: [], took: Date.now() - began });
-  await Promise.all([runLane('rust'), runLane('page')]);
-  await runLane('browser');
-} catch (error) {
-  console.error(error instanceof SetupError ? error.message : error);
-  results.set('set-up', { name: 'set-up', lane: '', passed: 0, failed: 1, failures: [], took: Date.now() - began });
-}
+const prepared = await setUpRow();
+const rows = [prepared, ...(prepared.failed === 0 ? await stepRows() : [])];
+const sum = (/** @type {'passed' | 'failed' | 'processor'} */ key) =>
+  rows.reduce((total, row) => total + (row[key] ?? 0), 0);
 
 say('');
-const told = ['set-up', ...steps].flatMap((step) => results.get(step) ?? []);
-say(`       ${'step'.padEnd(14)} ${'lane'.padEnd(7)} passed failed ${'time'.padStart(11)}`);
-for (const { name, lane, passed, failed, took } of told) {
-  const counts = [passed, failed].map((count) => String(count).padStart(6)).join(' ');
-  say(`${failed === 0 ? 'ok    ' : 'FAILED'} ${name.padEnd(14)} ${lane.padEnd(7)} ${counts} ${spoken(took).padStart(11)}`);
+sayRow('', 'step', 'passed', 'failed', 'time', 'processor');
+for (const { name, passed, failed, took, processor } of rows) {
+  sayRow(
+    failed === 0 ? 'ok' : 'FAILED',
+    name,
+    passed,
+    failed,
+    spoken(took),
+    processor === undefined ? '?' : spoken(processor),
+  );
 }
-const left = known.filter((group) => !groups.includes(group));
-say(`in ${spoken(Date.now() - began)}${left.length === 0 ? '' : `, without ${left.join(', ')}`}`);
-const passed = told.reduce((total, result) => total + result.passed, 0);
-const failed = told.reduce((total, result) => total + result.failed, 0);
-const failures = told.flatMap((result) => result.failures);
+sayRow('', 'all', sum('passed'), sum('failed'), spoken(Date.now() - began), spoken(sum('processor')));
+say('');
+for (const line of leftOut(given.build ? [] : groups)) say(line);
+const failures = rows.flatMap((row) => row.failures);
 say('');
 for (const failure of failures.slice(0, TOLD)) say(`FAILED ${failure}\n`);
 if (failures.length > TOLD) say(`and ${failures.length - TOLD} more, above\n`);
-say(`${passed} passed, ${failed} failed`);
-process.exitCode = failed === 0 ? 0 : 1;
+say(`${sum('passed')} passed, ${sum('failed')} failed`);
+process.exitCode = sum('failed') === 0 ? 0 : 1;

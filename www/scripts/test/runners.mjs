@@ -1,0 +1,120 @@
+// Starts the test runners, and reads their reports.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { findChromedriver, findChromium } from '../browser.mjs';
+import { hostProgram, TARGET } from '../build/wasm.mjs';
+import { TESTED } from '../cargo.mjs';
+import { plain, root, run, runNode } from '../run.mjs';
+import { libtest, playwright, vitest } from './outcome.mjs';
+
+/** @typedef {import('./outcome.mjs').Outcome} Outcome */
+/** @typedef {Promise<{ ok: boolean, outcome?: Outcome | undefined }>} Result without an outcome, it counts as one check */
+
+/**
+ * @param {string[]} args
+ * @param {Record<string, string>} env
+ * @returns {Result}
+ */
+export async function rustTests(args, env = {}) {
+  const { ok, output } = await run('cargo', ['test', ...TESTED, '--no-fail-fast', ...args], { env });
+  return { ok, outcome: libtest(plain(output)) };
+}
+
+/**
+ * The tests of the bindings, in Chromium. They share the build of the quick modules.
+ * @returns {Result}
+ */
+export async function wasmTests() {
+  const runner = await hostProgram('wasm-bindgen-test-runner');
+  if (runner === undefined) return { ok: false };
+  const args = ['test', '--profile', 'serve', '--target', TARGET];
+  const cwd = join(root, 'wasm');
+  // `speed` has only measurements.
+  if (!(await run('cargo', [...args, '--test=*', '--no-run'], { cwd })).ok) return { ok: false };
+  return inFolder(async (folder) => {
+    const env = { ...webdriverEnv(folder), CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER: runner };
+    const { ok, output } = await run('cargo', [...args, '--no-fail-fast'], { cwd, env });
+    return { ok, outcome: libtest(plain(output)) };
+  });
+}
+
+/**
+ * Names the browser for wasm-bindgen's runner, because chromedriver looks for Chrome only in its own places.
+ * @param {string} folder for a file of settings
+ */
+function webdriverEnv(folder) {
+  const capabilities = JSON.parse(readFileSync(join(root, 'wasm', 'webdriver.json'), 'utf8'));
+  capabilities['goog:chromeOptions'].binary = findChromium();
+  const file = join(folder, 'webdriver.json');
+  writeFileSync(file, JSON.stringify(capabilities));
+  return {
+    CHROMEDRIVER: findChromedriver() ?? 'chromedriver',
+    WASM_BINDGEN_TEST_ONLY_WEB: '1',
+    WASM_BINDGEN_TEST_WEBDRIVER_JSON: file,
+  };
+}
+
+/**
+ * @param {string[]} args of Vitest
+ * @returns {Result}
+ */
+export function moduleTests(args) {
+  return reported(vitest, (file) =>
+    runNode('vitest/vitest.mjs', [
+      'run',
+      '--reporter=default',
+      '--reporter=json',
+      `--outputFile.json=${file}`,
+      ...args,
+    ]),
+  );
+}
+
+/**
+ * @param {string[]} args of Playwright
+ * @returns {Result}
+ */
+export async function browserTests(...args) {
+  const port = String(await freePort());
+  return reported(playwright, (file) =>
+    runNode('@playwright/test/cli.js', ['test', '--reporter=list,json', ...args], {
+      env: { KVRAFT_PORT: port, PLAYWRIGHT_JSON_OUTPUT_FILE: file },
+    }),
+  );
+}
+
+/**
+ * Runs a test runner that writes its report to a file, and reads the report.
+ * @template Report
+ * @param {(report: Report) => Outcome} read
+ * @param {(file: string) => Promise<{ ok: boolean }>} start
+ */
+function reported(read, start) {
+  return inFolder(async (folder) => {
+    const file = join(folder, 'report.json');
+    const { ok } = await start(file);
+    return { ok, outcome: read(JSON.parse(readFileSync(file, 'utf8'))) };
+  });
+}
+
+/** @param {(folder: string) => Result} work gets a temporary folder */
+function inFolder(work) {
+  const folder = mkdtempSync(join(tmpdir(), 'kvraft-runner-'));
+  return work(folder).finally(() => rmSync(folder, { recursive: true }));
+}
+
+/**
+ * A free port, so that two test runs on one machine do not collide.
+ * @returns {Promise<number>}
+ */
+function freePort() {
+  return new Promise((resolve) => {
+    const probe = createServer().listen(0, '127.0.0.1', () => {
+      const { port } = /** @type {import('node:net').AddressInfo} */ (probe.address());
+      probe.close(() => resolve(port));
+    });
+  });
+}
