@@ -4,6 +4,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
+import type { Page } from '@playwright/test';
+
 import { goEnv } from '../../www/scripts/test/go.mjs';
 import { root } from '../../www/scripts/run.mjs';
 import { expect, test } from '../embed/notes.ts';
@@ -36,13 +38,10 @@ function follow(title: string): void {
     for (const line of block.split('\n')) {
       if (line.startsWith('#')) folder = PLACES.find(([comment]) => line.startsWith(comment))?.[1];
       else if (folder === undefined) throw new Error(`The README does not say where to type: ${line}`);
-      else shell(folder, line.replace(/^cargo install/, `$& ${QUICKLY}`).replace(' -hunt ', ' -hunt -seeds 20 '));
+      else shell(folder, line.replace(' -hunt ', ' -hunt -seeds 20 '));
     }
   }
 }
-
-/** A release build of the command would take minutes. The step `determinism` has compiled it with this profile. */
-const QUICKLY = '--profile serve';
 
 test.describe.configure({ mode: 'serial' });
 test.skip(process.platform === 'win32', 'The lines are those of a POSIX shell.');
@@ -102,16 +101,34 @@ test('the crate runs the program of its README, without a third-party crate', ()
   const [, program = ''] = /^```rust\n(.*?)^```$/ms.exec(readFileSync(join(root, 'core', 'README.md'), 'utf8')) ?? [];
   writeFileSync(join(home, 'project', 'src', 'main.rs'), program);
   shell('project', 'cargo run');
-  expect(shell('project', 'cargo tree --prefix none').match(/^\S+/gm)).toEqual(['project', 'kvraft-core', 'kvraft-engine']);
+  expect(shell('project', 'cargo tree --prefix none').match(/^\S+/gm)).toEqual([
+    'project',
+    'kvraft-core',
+    'kvraft-engine',
+  ]);
 });
 
-test('the element commits a Put', async ({ notes, page }) => {
-  const html = '<script type="module" src="node_modules/kvraft-lab/kvraft-lab.js"></script><kvraft-lab id="figure">';
-  writeFileSync(join(home, 'project', 'index.html'), `<!doctype html>${html}</kvraft-lab>`);
+/** Serves the project below the notes, with this page. */
+async function serve(page: Page, html: string): Promise<void> {
+  writeFileSync(join(home, 'project', 'index.html'), `<!doctype html>${html}`);
   await page.route('**/notes/project/**', (route) =>
     route.fulfill({ path: join(home, new URL(route.request().url()).pathname.replace(/.*\/notes\//, '')) }),
   );
+}
+
+test('the element commits a Put', async ({ notes, page }) => {
+  const html = '<script type="module" src="node_modules/kvraft-lab/kvraft-lab.js"></script><kvraft-lab id="figure">';
+  await serve(page, `${html}</kvraft-lab>`);
   await notes.open('project/index.html');
   await notes.ready();
   expect(await notes.ask((figure) => figure.submit('put x 1'))).toMatchObject({ result: 'OK' });
+});
+
+test('the two lines of HTML show a figure, beside a copy of its folder', async ({ notes, page }) => {
+  const [, html = ''] = /```html\n(.*?)```/s.exec(readFileSync(join(root, 'README.md'), 'utf8')) ?? [];
+  cpSync(join(root, 'www', 'dist', 'embed'), join(home, 'project', 'kvraft'), { recursive: true });
+  await serve(page, html.replace('<kvraft-lab', '$& id="figure"'));
+  await notes.open('project/index.html');
+  await notes.ready();
+  await expect(page.locator('kvraft-lab [part~="ring"]')).toBeVisible();
 });

@@ -1,0 +1,76 @@
+/** The crates as others get them: from their archives, from git, and with wasm-pack. */
+import { mkdirSync, mkdtempSync, copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+import { expect, test } from '@playwright/test';
+
+import { hostProgram } from '../../www/scripts/build/wasm.mjs';
+import { targetFolder } from '../../www/scripts/cargo.mjs';
+import { must, root } from '../../www/scripts/run.mjs';
+import { wasmPack } from '../../www/scripts/test/programs.mjs';
+
+const PACKAGES = ['engine', 'sim', 'debugger', 'core', 'store', 'lab'].map((name) => `kvraft-${name}`);
+const PROGRAM = `
+fn main() -> std::process::ExitCode {
+    let _: Option<kvraft_core::evidence::Evidence> = None::<kvraft_debugger::evidence::Evidence>;
+    kvraft_lab::command::run()
+}`;
+
+test.skip(process.platform === 'win32', 'The lines are those of a POSIX shell.');
+
+test.describe('every package compiles and the command runs', () => {
+  // In one worker, so that other people's crates are compiled once.
+  test.describe.configure({ mode: 'default' });
+
+  let project = '';
+  test.beforeAll(() => {
+    project = mkdtempSync(join(tmpdir(), 'kvraft-crates-'));
+    mkdirSync(join(project, 'src'));
+    writeFileSync(join(project, 'src', 'main.rs'), PROGRAM);
+  });
+  test.afterAll(() => rmSync(project, { recursive: true }));
+
+  /** Plays a scenario in a program with these dependencies. */
+  function play(dependencies: string[]): Promise<string> {
+    const head = [
+      '[package]',
+      'name = "user"',
+      'edition = "2024"',
+      '[profile.dev]',
+      'debug = false',
+      'incremental = false',
+    ];
+    writeFileSync(join(project, 'Cargo.toml'), [...head, '[dependencies]', ...dependencies].join('\n'));
+    copyFileSync(join(root, 'Cargo.lock'), join(project, 'Cargo.lock'));
+    const args = ['run', '--quiet', '--target-dir=target', '--features=kvraft-core/json', '--', 'run', 'figure-8'];
+    return must('cargo', args, { cwd: project });
+  }
+
+  test('from the .crate files', async () => {
+    await must('cargo', ['package', '--no-verify', '--allow-dirty', ...PACKAGES.map((name) => `--package=${name}`)]);
+    const [, version] = /^version = "(.*)"$/m.exec(readFileSync(join(root, 'Cargo.toml'), 'utf8')) ?? [];
+    for (const name of PACKAGES) {
+      await must('tar', ['-xzf', join(targetFolder(), 'package', `${name}-${version}.crate`), '-C', project]);
+      expect(readFileSync(join(project, `${name}-${version}`, 'LICENSE-MIT'), 'utf8')).toContain('Permission');
+    }
+    const unpacked = PACKAGES.map((name) => `${name}.path = "${name}-${version}"`);
+    expect(await play([...unpacked, '[patch.crates-io]', ...unpacked])).toContain('passed');
+  });
+
+  test('from the last commit, by a git URL', async () => {
+    expect(await play(PACKAGES.map((name) => `${name}.git = "${pathToFileURL(root).href}"`))).toContain('passed');
+  });
+});
+
+test('the line of the README runs the tests of the bindings with wasm-pack', async () => {
+  const [line = ''] = /^ *wasm-pack test .*$/m.exec(readFileSync(join(root, 'README.md'), 'utf8')) ?? [];
+  // With these on the PATH, wasm-pack downloads nothing.
+  const programs = [await hostProgram('wasm-bindgen'), await hostProgram('wasm-bindgen-test-runner'), await wasmPack()];
+  const PATH = [...programs.map((program) => dirname(program ?? '')), process.env['PATH']].join(delimiter);
+  const tests = readFileSync(join(root, 'wasm', 'tests', 'web.rs'), 'utf8').match(/^#\[wasm_bindgen_test\]/gm);
+  expect(await must('sh', ['-c', line], { env: { PATH } })).toContain(
+    `test result: ok. ${tests?.length} passed; 0 failed`,
+  );
+});
