@@ -50,6 +50,15 @@ test('a message starts at its sender, is half way at half its time, and ends at 
   expect(at(90)).toEqual(at(100));
 });
 
+test('a held message stays in its place at any fraction of a tick', () => {
+  const scene = layout(aCluster(5), size);
+  const place = messageAt(aMessage({ sent: 100, due: 110 }), 104, scene);
+  for (const ticks of [0, 1, 160]) {
+    const held = aMessage({ sent: 100 + ticks, due: 110 + ticks, held: true });
+    for (const fraction of [0, 0.5, 0.99]) expect(messageAt(held, 104 + ticks + fraction, scene)).toEqual(place);
+  }
+});
+
 test('a lost message gets only half way', () => {
   const scene = layout(aCluster(5), size);
   const whole = messageAt(aMessage({ from: 1, to: 2 }), 10, scene)!;

@@ -3,13 +3,16 @@ import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 
 import type { HappeningView } from '../src/engine/evidence.ts';
+import { EMPTY_VIEW, fractionOf } from '../src/engine/frame.ts';
 import { loadLiveTools, type LiveNodes } from '../src/engine/live-tools.ts';
 import { spelled } from '../src/own-raft/line-text.ts';
 import type { Feed } from '../src/own-raft/live/feed.ts';
+import { Picture } from '../src/own-raft/live/picture.ts';
 import { Player } from '../src/own-raft/live/player.ts';
 import { ProgramFeed } from '../src/own-raft/live/program-feed.ts';
 import { FRESH } from '../src/own-raft/live/start.ts';
 import { Turns } from '../src/own-raft/live/turns.ts';
+import type { Recording } from '../src/own-raft/recording.ts';
 import { openCluster } from '../src/own-raft/sandbox/cluster.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 import { wordsIn } from '../src/simulation/values.ts';
@@ -54,6 +57,21 @@ test('the picture waits for the feed, which is asked to stay a little ahead', ()
   player.playback.pause();
   frames(1);
   expect(player.now).toBe(26);
+});
+
+test('a held message stays in its place while time runs', () => {
+  const flight = { m: 1, kind: 0, from: 0, to: 1, sent_at: 100, due_at: 110, held_at: 104 };
+  const picture = new Picture({
+    core: { moment: () => ({}) },
+    growing: { scene: () => ({ messages: [flight] }) },
+    view: () => EMPTY_VIEW,
+    words: () => undefined,
+    idOf: (server: number) => server + 1,
+  } as unknown as Recording);
+  for (const time of [104, 104.5, 105, 260.99]) {
+    picture.follow(0, time, [], speechIn('en'));
+    expect(picture.view.messages.map((message) => fractionOf(message, time))).toEqual([0.4]);
+  }
 });
 
 test('at real-time speed the lead outlasts a slow answer, and is renewed in large steps', () => {

@@ -48,7 +48,9 @@ export class MessagePool {
     this.#names.classList.toggle('named', view.messages.length <= NAMED);
     for (const message of view.messages) {
       if (flowing && !message.held) continue;
-      const place = messageAt(message, this.calm ? (message.sent + message.due) / 2 : time, scene);
+      const place = this.calm
+        ? messageAt({ ...message, held: false }, (message.sent + message.due) / 2, scene)
+        : messageAt(message, time, scene);
       if (place === undefined) continue;
       seen.add(message.id);
       let drawn = this.#drawn.get(message.id);

@@ -1,5 +1,5 @@
 /** Computes the position of everything in the picture, in pixels, from a cluster and a size. Pure: no DOM, no clock. */
-import type { ClusterView, MessageInFlight, Party, ServerNode } from '../engine/frame.ts';
+import { fractionOf, type ClusterView, type MessageInFlight, type Party, type ServerNode } from '../engine/frame.ts';
 import { detour } from './detours.ts';
 import { dialBox, dialPlace, type DialPlace } from './dial-place.ts';
 import {
@@ -140,12 +140,6 @@ function reachOf({ from, to }: MessageInFlight, lane: Curve, { links }: Scene): 
   const stop = links.find((link) => link.from.id === from && link.to.id === to)?.stop;
   if (stop === undefined) return 0.5;
   return Math.max(0, Math.min(1, (distance(lane.from, stop) - CLEARANCE) / distance(lane.from, lane.to)));
-}
-
-/** The fraction of its way that a message has covered, 0 to 1. */
-export function fractionOf(message: MessageInFlight, time: number): number {
-  const span = message.due - message.sent;
-  return span <= 0 ? 1 : Math.min(1, Math.max(0, (time - message.sent) / span));
 }
 
 /** The remaining fraction of a timer, 0 to 1; 0 if none runs. */

@@ -1,7 +1,7 @@
 /** The space-time diagram: a lane for each server and client, messages as slanted lines. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Engine, EventView } from '../engine/engine.ts';
-import { MESSAGE_KINDS } from '../engine/frame.ts';
+import { MESSAGE_KINDS, fractionOf } from '../engine/frame.ts';
 import type { TextKey } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { narrate } from '../narration/event-text.ts';
@@ -333,7 +333,7 @@ export class KvraftSpacetime extends TimePlot {
       // Messages within a break are not drawn.
       const fold = plot.ruler.folds.at(message.sent);
       if (fold !== undefined && look.now < fold.to) continue;
-      const part = Math.max(0, Math.min(1, (look.now - message.sent) / Math.max(1, message.due - message.sent)));
+      const part = fractionOf(message, look.now);
       const x1 = xOf(plot, message.sent);
       const x2 = xOf(plot, message.sent + part * (message.due - message.sent));
       const along = message.lost ? part / 2 : part;

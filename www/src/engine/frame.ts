@@ -108,12 +108,18 @@ export interface MessageInFlight {
   readonly a: number;
   readonly b: number;
   readonly duplicate: boolean;
-  /** The message was stopped by hand and stays where it is. */
+  /** The message was stopped by hand and stays where it is: `sent` and `due` advance with each whole tick. */
   readonly held: boolean;
   /** In a recorded run: its description, with only the fields that are known. */
   readonly text?: string;
   /** The value that it carries, if the picture shows values. */
   readonly value?: string | undefined;
+}
+
+/** The fraction of its way that a message has covered, 0 to 1. A held message does not move within a tick. */
+export function fractionOf({ sent, due, held }: MessageInFlight, time: number): number {
+  const elapsed = (held ? Math.floor(time) : time) - sent;
+  return due <= sent ? 1 : Math.min(1, Math.max(0, elapsed / (due - sent)));
 }
 
 /** A cut in one direction: no message from `from` reaches `to`. */

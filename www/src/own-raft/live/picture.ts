@@ -78,7 +78,7 @@ export class Picture {
     const messages = scene.messages.map((flight) => {
       const text = this.#texts.get(flight.sent) ?? recording.words(flight.sent, speech)?.whole ?? '';
       texts.set(flight.sent, text);
-      return this.#message(flight, time, `m${flight.m} · ${text}`);
+      return this.#message(flight, now, `m${flight.m} · ${text}`);
     });
     this.#texts = texts;
     const servers = known.servers.map((node) => this.#server(node, known, moment, scene));
@@ -120,7 +120,7 @@ export class Picture {
     };
   }
 
-  #message(flight: Flight, time: number, text: string): MessageInFlight {
+  #message(flight: Flight, now: number, text: string): MessageInFlight {
     const { m, kind: code, from, to, client = 0, term = 0, count = 0, prev = 0, is_response, sent_at } = flight;
     const party = (server: number | undefined): number =>
       server === undefined ? -client : this.#recording.idOf(server);
@@ -128,7 +128,7 @@ export class Picture {
     const named = MESSAGE_KINDS[code % GRANTED] ?? 'other';
     const kind = isOfClient ? (is_response ? 'client-reply' : 'client-request') : named;
     // A held message keeps its place on its way.
-    const delay = flight.held_at === undefined ? 0 : time - flight.held_at;
+    const delay = flight.held_at === undefined ? 0 : now - flight.held_at;
     const before = prev + this.#shift;
     const numbers: Partial<Record<MessageInFlight['kind'], readonly [number, number]>> = {
       'append-entries': [count, before],
