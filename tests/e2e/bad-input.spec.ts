@@ -1,12 +1,14 @@
-import { elected, expect, test } from './lab.ts';
+import { elected, expect, test, type LabPage } from './lab.ts';
 
-test.afterEach(async ({ lab }) => {
-  // The simulation goes on, whatever was typed.
+/** The simulation goes on, whatever was typed. */
+async function goesOn(lab: LabPage): Promise<void> {
   const before = await lab.ask((app) => app.time);
   await expect.poll(() => lab.ask((app) => app.time)).toBeGreaterThan(before);
-});
+}
 
-for (const [line, code] of [
+test.afterEach(({ lab }) => goesOn(lab));
+
+const BAD_LINES = [
   ['putt x 1', 'unknown-command'],
   ['put', 'missing-argument'],
   ['put x hello world', 'extra-argument'],
@@ -21,21 +23,22 @@ for (const [line, code] of [
   ['seed -1', 'bad-seed'],
   ['seed 99999999999999999999999', 'bad-seed'],
   ['speed fast', 'bad-speed'],
-] as const) {
-  test(`${line} is an error: ${code}`, async ({ lab }) => {
-    await lab.open();
-    await lab.type(line);
-    await expect(lab.errors).toHaveAttribute('data-code', code);
-    await expect(lab.errors).toContainText(/\w+.*\./);
-    // The typed line stays visible.
-    await expect(lab.page.getByTestId('console-echo').last()).toContainText(line);
-  });
-}
+] as const;
 
-test('a caret marks the wrong word', async ({ lab }) => {
+test('each bad line is an error with its code, and a caret marks the wrong word', async ({ lab, page }) => {
   await lab.open();
-  await lab.type('put x hello world');
-  const caret = lab.errors.locator('.caret');
+  for (const [i, [line, code]] of BAD_LINES.entries()) {
+    await test.step(`${line} is an error: ${code}`, async () => {
+      await lab.type(line);
+      await expect(lab.errors).toHaveCount(i + 1);
+      await expect(lab.errors.last()).toHaveAttribute('data-code', code);
+      await expect(lab.errors.last()).toContainText(/\w+.*\./);
+      // The typed line stays visible.
+      await expect(page.getByTestId('console-echo').last()).toContainText(line);
+      await goesOn(lab);
+    });
+  }
+  const caret = lab.errors.and(page.locator('[data-code=extra-argument]')).locator('.caret');
   await expect(caret.locator('div').last()).toHaveText('put x hello ^');
 });
 

@@ -48,6 +48,12 @@ async function isTold(
   expect(refused).toBe(code);
 }
 
+/** Runs a step of a test, then removes its figures and forgets their errors. */
+async function step(page: Page, title: string, body: () => Promise<void>): Promise<void> {
+  await test.step(title, body);
+  await page.evaluate("document.querySelector('#here').replaceChildren(); heard.errors.length = 0");
+}
+
 const NEWER = { format: 99, steps: [] };
 
 for (const [lang, texts] of [
@@ -95,83 +101,82 @@ for (const [lang, texts] of [
       }, lang);
     });
 
-    test('an unknown scenario: names like it are offered', async ({ notes, page }) => {
+    test('bad attributes, files and links are explained', async ({ notes, page }) => {
+      test.slow();
       await notes.open('bad/index.html');
-      const before = await hostPage(page);
-      await put(page, 'id="figure" scenario="figur-8"', 'What was meant: Figure 8.');
-      await isTold({ page, notes }, 'scenario-missing', texts.missing);
-      // What the page has for such a case stands there as well.
-      await expect(page.locator(FIGURE).getByText('What was meant')).toBeVisible();
-      expect(await hostPage(page)).toEqual(before);
-      await screenshot(page, `embed-missing-${lang}`);
-    });
 
-    test('a file that is not there, or cannot be had', async ({ notes, page }) => {
-      await notes.open('bad/index.html');
-      await put(page, 'id="figure" scenario="nowhere/case.json"');
-      await isTold({ page, notes }, 'scenario-unreachable', texts.unreachable);
-      // The network comes back: another try is enough.
-      await page.route('**/nowhere/case.json', (route) => route.fulfill({ json: { format: 1, servers: 3, steps: [] } }));
-      await message(page).getByRole('button').click();
-      await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(3);
-      await put(page, 'id="other" scenario="http://["');
-      await expect(message(page, '#other')).toContainText(texts.unreachable);
-    });
-
-    test('a file of a newer version, and one with a mistake', async ({ notes, page }) => {
-      await notes.open('bad/index.html');
-      await put(page, 'id="figure"', `<script type="application/json">${JSON.stringify(NEWER)}</script>`);
-      await isTold({ page, notes }, 'other-version', texts.newer);
-      const wrong = { format: 1, steps: [{ at: 5, do: 'crash everybody' }] };
-      await put(page, 'id="other"', `<script type="application/json">${JSON.stringify(wrong)}</script>`);
-      await expect(message(page, '#other')).toContainText(texts.mistake);
-    });
-
-    test('a link that was cut off, and one of a newer version', async ({ notes, page }) => {
-      await notes.open('bad/index.html');
-      await put(page, 'id="figure" seed="5" view="ring"');
-      await notes.ready();
-      const link = await notes.ask(async (figure) => {
-        await figure.seek(900);
-        await figure.act('crash leader');
-        return figure.export('link');
+      await step(page, 'an unknown scenario: names like it are offered', async () => {
+        const before = await hostPage(page);
+        await put(page, 'id="figure" scenario="figur-8"', 'What was meant: Figure 8.');
+        await isTold({ page, notes }, 'scenario-missing', texts.missing);
+        // What the page has for such a case stands there as well.
+        await expect(page.locator(FIGURE).getByText('What was meant')).toBeVisible();
+        expect(await hostPage(page)).toEqual(before);
+        await screenshot(page, `embed-missing-${lang}`);
       });
-      const whole = link.replace(/&at=.*/, '');
-      await put(page, `id="cut" view="ring" scenario="${whole.slice(0, -9)}"`);
-      await isTold({ page, notes }, 'link-damaged', texts.link, '#cut');
-      // Its first byte is the version.
-      const newer = whole.replace(/#r=../, '#r=Zg');
-      await put(page, `id="newer" view="ring" scenario="${newer}"`);
-      await isTold({ page, notes }, 'link-other-version', texts.newer, '#newer');
-      await put(page, `id="whole" view="ring" scenario="${whole}"`);
-      await notes.ready('#whole');
-    });
 
-    test('nonsense in an attribute: told above the figure, which runs', async ({ notes, page }) => {
-      await notes.open('bad/index.html');
-      await put(page, 'id="figure" seed="5" view="ring" servers="ninety" theme="green"');
-      await notes.ready();
-      await expect(page.locator(FIGURE).getByTestId('notice')).toContainText(texts.nonsense);
-      await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(5);
-      expect(await notes.errors()).toEqual(['attribute', 'attribute']);
-      await notes.ask((figure) => {
-        figure.servers = 3;
-        figure.theme = 'dark';
+      await step(page, 'a file that is not there, or cannot be had', async () => {
+        await put(page, 'id="figure" scenario="nowhere/case.json"');
+        await isTold({ page, notes }, 'scenario-unreachable', texts.unreachable);
+        // The network comes back: another try is enough.
+        await page.route('**/nowhere/case.json', (route) => route.fulfill({ json: { format: 1, servers: 3, steps: [] } }));
+        await message(page).getByRole('button').click();
+        await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(3);
+        await put(page, 'id="other" scenario="http://["');
+        await expect(message(page, '#other')).toContainText(texts.unreachable);
       });
-      await expect(page.locator(FIGURE).getByTestId('notice')).toHaveCount(0);
-      await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(3);
-    });
 
-    test('two figures with one session name: the second says so', async ({ notes, page }) => {
-      await notes.open('bad/index.html');
-      await put(page, 'id="first" seed="5" view="ring" session="mine"');
-      await notes.ready('#first');
-      await put(page, 'id="figure" seed="6" view="ring" session="mine"');
-      await isTold({ page, notes }, 'session-taken', texts.taken);
-      await notes.ask((figure) => (figure.session = 'other'));
-      await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(5);
-      // The first is none the worse for it.
-      expect(await notes.ask((figure) => figure.state?.seed, '#first')).toBe('5');
+      await step(page, 'a file of a newer version, and one with a mistake', async () => {
+        await put(page, 'id="figure"', `<script type="application/json">${JSON.stringify(NEWER)}</script>`);
+        await isTold({ page, notes }, 'other-version', texts.newer);
+        const wrong = { format: 1, steps: [{ at: 5, do: 'crash everybody' }] };
+        await put(page, 'id="other"', `<script type="application/json">${JSON.stringify(wrong)}</script>`);
+        await expect(message(page, '#other')).toContainText(texts.mistake);
+      });
+
+      await step(page, 'a link that was cut off, and one of a newer version', async () => {
+        await put(page, 'id="figure" seed="5" view="ring"');
+        await notes.ready();
+        const link = await notes.ask(async (figure) => {
+          await figure.seek(900);
+          await figure.act('crash leader');
+          return figure.export('link');
+        });
+        const whole = link.replace(/&at=.*/, '');
+        await put(page, `id="cut" view="ring" scenario="${whole.slice(0, -9)}"`);
+        await isTold({ page, notes }, 'link-damaged', texts.link, '#cut');
+        // Its first byte is the version.
+        const newer = whole.replace(/#r=../, '#r=Zg');
+        await put(page, `id="newer" view="ring" scenario="${newer}"`);
+        await isTold({ page, notes }, 'link-other-version', texts.newer, '#newer');
+        await put(page, `id="whole" view="ring" scenario="${whole}"`);
+        await notes.ready('#whole');
+      });
+
+      await step(page, 'nonsense in an attribute: told above the figure, which runs', async () => {
+        await put(page, 'id="figure" seed="5" view="ring" servers="ninety" theme="green"');
+        await notes.ready();
+        await expect(page.locator(FIGURE).getByTestId('notice')).toContainText(texts.nonsense);
+        await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(5);
+        expect(await notes.errors()).toEqual(['attribute', 'attribute']);
+        await notes.ask((figure) => {
+          figure.servers = 3;
+          figure.theme = 'dark';
+        });
+        await expect(page.locator(FIGURE).getByTestId('notice')).toHaveCount(0);
+        await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(3);
+      });
+
+      await step(page, 'two figures with one session name: the second says so', async () => {
+        await put(page, 'id="first" seed="5" view="ring" session="mine"');
+        await notes.ready('#first');
+        await put(page, 'id="figure" seed="6" view="ring" session="mine"');
+        await isTold({ page, notes }, 'session-taken', texts.taken);
+        await notes.ask((figure) => (figure.session = 'other'));
+        await expect(page.locator(FIGURE).locator('[data-server]')).toHaveCount(5);
+        // The first is none the worse for it.
+        expect(await notes.ask((figure) => figure.state?.seed, '#first')).toBe('5');
+      });
     });
 
     test('a part that cannot be fetched', async ({ notes, page }) => {
