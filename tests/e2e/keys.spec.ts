@@ -1,17 +1,13 @@
 import { eventful, expect, test, type LabPage } from './lab.ts';
 
-/** A run with some events; nothing has the focus. */
-async function ready(lab: LabPage): Promise<void> {
-  await eventful(lab);
-  await lab.page.locator('h1').click();
-}
-
 const now = (lab: LabPage): Promise<string> => lab.ask((app) => `${app.time} ${app.hash}`);
 const time = (lab: LabPage): Promise<number> => lab.ask((app) => app.time);
 const playing = (lab: LabPage): Promise<boolean> => lab.ask((app) => app.playing);
 
 /** What each row of keys in the help does. A row without a test, or a test without a row, is an error. */
-const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
+type Rows = Readonly<Record<string, (lab: LabPage) => Promise<void>>>;
+
+const steps: Rows = {
   'everything you can do, with search': async (lab) => {
     const palette = lab.page.getByTestId('palette');
     for (const key of ['Control+k', 'Meta+k']) {
@@ -54,6 +50,9 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
       await expect(current).toHaveText(caption);
     }
   },
+};
+
+const jumps: Rows = {
   'play backwards': async (lab) => {
     const before = await time(lab);
     await lab.page.keyboard.press('j');
@@ -92,6 +91,23 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await lab.page.keyboard.press('Meta+z');
     await expect.poll(() => time(lab)).toBe(399);
   },
+};
+
+const cluster: Rows = {
+  'from message to message': async (lab) => {
+    const title = lab.page.locator('kvraft-inspector .title');
+    await lab.ask(async (app) => {
+      while (app.view.messages.filter((each) => !each.lost).length < 2) app.step();
+      await new Promise(requestAnimationFrame);
+    });
+    await lab.page.keyboard.press('m');
+    await expect(title).toContainText('→');
+    const first = await title.textContent();
+    await lab.page.keyboard.press('m');
+    await expect(title).not.toHaveText(first!);
+    await lab.page.keyboard.press('Shift+M');
+    await expect(title).toHaveText(first!);
+  },
   'from server to server': async (lab) => {
     await lab.server(1).focus();
     for (const [key, id] of [['ArrowRight', 2], ['ArrowLeft', 1], ['End', 0], ['Home', 1]] as const) {
@@ -107,20 +123,6 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
       await lab.page.keyboard.press('Escape');
       await expect(lab.server(2)).toBeFocused();
     }
-  },
-  'from message to message': async (lab) => {
-    const title = lab.page.locator('kvraft-inspector .title');
-    await lab.ask(async (app) => {
-      while (app.view.messages.filter((each) => !each.lost).length < 2) app.step();
-      await new Promise(requestAnimationFrame);
-    });
-    await lab.page.keyboard.press('m');
-    await expect(title).toContainText('→');
-    const first = await title.textContent();
-    await lab.page.keyboard.press('m');
-    await expect(title).not.toHaveText(first!);
-    await lab.page.keyboard.press('Shift+M');
-    await expect(title).toHaveText(first!);
   },
   'show what each message is': async (lab) => {
     const option = lab.page.getByLabel('Names of messages');
@@ -162,6 +164,9 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
       await page.locator(`[data-panel=${stage}]`).click();
     }
   },
+};
+
+const lists: Rows = {
   'in the logs: from entry to entry, to the newest': async (lab) => {
     const card = lab.page.getByTestId('entry-card');
     await lab.page.getByRole('grid', { name: 'Logs' }).focus();
@@ -208,6 +213,9 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await lab.page.locator('[data-client="1"]').click({ button: 'right' });
     await expect(lab.page.getByTestId('client-menu')).toBeVisible();
   },
+};
+
+const drawing: Rows = {
   'draw across the cluster: a wall; around some servers: a wall around them': async (lab) => {
     await lab.show('console');
     const { mouse } = lab.page;
@@ -231,6 +239,9 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await mouse.up();
     await expect(lab.page.getByTestId('console-echo').last()).toContainText(/partition (2 \| 1 3 4 5|1 3 4 5 \| 2)/);
   },
+};
+
+const dragging: Rows = {
   'drag a server onto another: both are on one side; away from all: it is isolated': async (lab) => {
     await lab.show('console');
     const { mouse } = lab.page;
@@ -251,6 +262,9 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
     await mouse.up();
     await expect(lab.page.getByTestId('console-echo').last()).toContainText(/partition (2 3 \| 1 4 5|1 4 5 \| 2 3)/);
   },
+};
+
+const typing: Rows = {
   'to the console': async (lab) => {
     await lab.page.keyboard.press('/');
     await expect(lab.page.getByTestId('console-input')).toBeFocused();
@@ -310,18 +324,29 @@ const ROWS: Readonly<Record<string, (lab: LabPage) => Promise<void>>> = {
   },
 };
 
+/** The rows of a group share a page, in their order. A row that needs an unchanged run or a closed panel comes early. */
+const GROUPS = { steps, jumps, cluster, lists, drawing, dragging, typing };
+
 test('the help lists exactly the keys that are tested here', async ({ lab, page }) => {
   await lab.open();
   await page.keyboard.press('?');
   await expect(page.getByTestId('help')).toBeVisible();
   const told = await page.getByTestId('help').locator('.keys dd').allTextContents();
-  expect(told.map((text) => text.trim()).sort()).toEqual(Object.keys(ROWS).sort());
+  expect(told.map((text) => text.trim()).sort()).toEqual(Object.values(GROUPS).flatMap(Object.keys).sort());
 });
 
-for (const [row, works] of Object.entries(ROWS)) {
-  test(`the help's row of keys: ${row}`, async ({ lab }) => {
-    await ready(lab);
-    await works(lab);
-    await expect(lab.errors).toHaveCount(0);
+for (const [group, rows] of Object.entries(GROUPS)) {
+  test(`the help's rows of keys: ${group}`, async ({ lab, page }) => {
+    test.slow();
+    await eventful(lab);
+    for (const [row, works] of Object.entries(rows)) {
+      await test.step(row, async () => {
+        // Each row starts at the same moment, and nothing has the focus.
+        await lab.ask((app) => app.seek(1500));
+        await page.locator('h1').click();
+        await works(lab);
+        await expect(lab.errors).toHaveCount(0);
+      });
+    }
   });
 }
