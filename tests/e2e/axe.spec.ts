@@ -9,6 +9,8 @@ interface View {
   /** URL parameters besides language and theme. */
   readonly query?: string;
   readonly show: (lab: LabPage, page: Page) => Promise<void>;
+  /** Whether it starts from the view before it, on the same page. */
+  readonly follows?: true;
 }
 
 /** A moment with messages in flight, two entries and a waiting client. */
@@ -24,10 +26,15 @@ async function busy(lab: LabPage): Promise<void> {
   await expect(lab.page.locator('.message').first()).toBeAttached();
 }
 
+async function closeSheet(page: Page): Promise<void> {
+  await page.keyboard.press('Escape');
+  await expect(page.locator(':popover-open')).toHaveCount(0);
+}
+
 const sheet =
   (name: string, then: (page: Page) => Promise<void> = () => Promise.resolve()) =>
   async (lab: LabPage, page: Page): Promise<void> => {
-    await busy(lab);
+    await closeSheet(page);
     await lab.dialog(name);
     await expect(page.locator(`:popover-open h2`).first()).toBeVisible();
     await then(page);
@@ -58,9 +65,7 @@ const VIEWS: readonly View[] = [
     await lab.server(2).click();
     await expect(page.getByTestId('server-menu')).toBeVisible();
   } },
-  { name: 'its cuts', show: async (lab, page) => {
-    await busy(lab);
-    await lab.server(2).click();
+  { name: 'its cuts', follows: true, show: async (_, page) => {
     await page.getByTestId('server-menu').getByRole('menuitem').filter({ hasText: '…' }).click();
   } },
   { name: 'the menu of a link', show: async (lab, page) => {
@@ -75,19 +80,15 @@ const VIEWS: readonly View[] = [
     await page.locator('[data-client="2"]').click();
     await expect(page.getByTestId('client-menu')).toBeVisible();
   } },
-  { name: 'the page of a client', show: async (lab, page) => {
-    await busy(lab);
-    await page.locator('[data-client="2"]').click();
+  { name: 'the page of a client', follows: true, show: async (_, page) => {
     await page.keyboard.press('Escape');
   } },
-  { name: 'the page of a message, and its menu', show: async (lab, page) => {
-    await busy(lab);
+  { name: 'the page of a message, and its menu', follows: true, show: async (_, page) => {
     await page.locator('h1').click();
     await page.keyboard.press('m');
     await expect(page.locator('.message.selected')).toHaveCount(1);
   } },
-  { name: 'the page of an entry', show: async (lab, page) => {
-    await busy(lab);
+  { name: 'the page of an entry', follows: true, show: async (_, page) => {
     await page.locator('kvraft-logs [data-log="1"] [data-index="2"]').click();
   } },
   { name: 'expert, and why', show: async (lab, page) => {
@@ -105,8 +106,9 @@ const VIEWS: readonly View[] = [
     await page.keyboard.press('ArrowLeft');
     await page.getByTestId('legend-button').click();
   } },
-  { name: 'the history', show: async (lab, page) => {
-    await busy(lab);
+  { name: 'the history', follows: true, show: async (lab, page) => {
+    await page.locator('[data-panel=space-time]').click();
+    await expect(page.getByTestId('plot')).toHaveCount(0);
     await lab.show('history');
     await page.getByTestId('plot').focus();
     await page.keyboard.press('ArrowLeft');
@@ -140,19 +142,22 @@ const VIEWS: readonly View[] = [
     await page.getByTestId('futures-button').click();
     await expect(page.getByTestId('difference')).toBeVisible();
   } },
-  { name: 'scenarios', show: sheet('stories', async (page) => expect(page.getByTestId('gallery').first()).toBeVisible()) },
-  { name: 'share', show: sheet('share') },
-  { name: 'settings', show: sheet('settings') },
-  { name: 'the museum, something broken', query: 'bugs=vote-twice', show: sheet('museum', async (page) =>
-    expect(page.locator('[data-bug]').first()).toBeVisible()) },
-  { name: 'explore', show: sheet('explorer') },
+  { name: 'the museum, something broken', query: 'bugs=vote-twice', show: async (lab, page) => {
+    await busy(lab);
+    await sheet('museum')(lab, page);
+    await expect(page.locator('[data-bug]').first()).toBeVisible();
+  } },
   { name: 'help', show: async (lab, page) => {
     await busy(lab);
     await page.getByRole('banner').getByRole('button', { name: /Help|帮助/ }).click();
     await expect(page.getByTestId('help')).toBeVisible();
   } },
-  { name: 'everything you can do', show: async (lab, page) => {
-    await busy(lab);
+  { name: 'scenarios', follows: true, show: sheet('stories', async (page) => expect(page.getByTestId('gallery').first()).toBeVisible()) },
+  { name: 'share', follows: true, show: sheet('share') },
+  { name: 'settings', follows: true, show: sheet('settings') },
+  { name: 'explore', follows: true, show: sheet('explorer') },
+  { name: 'everything you can do', follows: true, show: async (_, page) => {
+    await closeSheet(page);
     await page.getByTestId('palette-button').click();
     await page.keyboard.type('cut');
     await expect(page.getByTestId('palette').getByRole('option').first()).toBeVisible();
@@ -178,12 +183,24 @@ const VIEWS: readonly View[] = [
   } },
 ];
 
+const VISITS: [View, ...View[]][] = [];
+for (const view of VIEWS) {
+  if (view.follows) VISITS.at(-1)!.push(view);
+  else VISITS.push([view]);
+}
+
 for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']] as const) {
-  for (const { name, query, show } of VIEWS) {
-    test(`axe finds nothing, ${theme}: ${name}`, async ({ lab, page }) => {
+  for (const views of VISITS) {
+    const [{ query }] = views;
+    test(`axe finds nothing, ${theme}: ${views.map(({ name }) => name).join('; ')}`, async ({ lab, page }) => {
+      test.slow(1 < views.length);
       await lab.open(`?${query ?? ''}${query?.startsWith('scenario') === true ? '' : '&seed=42'}&theme=${theme}&lang=${lang}`);
-      await show(lab, page);
-      expect(await problems(page)).toEqual([]);
+      for (const { name, show } of views) {
+        await test.step(name, async () => {
+          await show(lab, page);
+          expect.soft(await problems(page)).toEqual([]);
+        });
+      }
     });
   }
 }
