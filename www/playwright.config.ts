@@ -23,9 +23,15 @@ const DETAILS =
 const TAP = /(was[im]-hosts|watch)\.spec\.ts$/;
 /** The README's lines. They compile, and build the page again. */
 const INSTALL = /install\.spec\.ts$/;
+/** The tag, at the end of a title, of the main ways through the page. They need neither Go nor the command. */
+const JOURNEY = /@journey\b/;
+/** The tag of tests that measure speed or size, and so need the optimised modules. */
+const PUBLISHED = /@published\b/;
 /** Without a graphics card, Chromium would emulate one, which takes more processor time than plain drawing. */
 const args = [...CHROMIUM_ARGS, '--disable-gpu'];
 const launchOptions = executablePath === undefined ? {} : { executablePath, args };
+/** A tag moves a test from the project of its file to the project of the tag. */
+const untagged = { grepInvert: [JOURNEY, PUBLISHED], use: { launchOptions } };
 
 export default defineConfig({
   // The set-up links tests/e2e/node_modules to ours, so that imports work there, and in the other browser tests.
@@ -48,12 +54,14 @@ export default defineConfig({
     serviceWorkers: 'block', // each test would load everything once more; offline.spec.ts allows them
   },
   projects: [
-    { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, /firefox\.spec\.ts$/], use: { launchOptions } },
-    { name: 'details', testMatch: DETAILS, use: { launchOptions } },
+    { name: 'journeys', grep: JOURNEY, use: { launchOptions } },
+    { name: 'published', grep: PUBLISHED, use: { launchOptions } },
+    { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, /firefox\.spec\.ts$/], ...untagged },
+    { name: 'details', testMatch: DETAILS, ...untagged },
     // They compile first, once in each worker.
-    { name: 'tap', testMatch: TAP, timeout: 600_000, fullyParallel: false, use: { launchOptions } },
-    { name: 'install', testMatch: INSTALL, timeout: 1_200_000, use: { launchOptions, actionTimeout: 60_000 } },
-    { name: 'looks', testMatch: LOOKS, use: { launchOptions } },
+    { name: 'tap', testMatch: TAP, timeout: 600_000, fullyParallel: false, ...untagged },
+    { name: 'install', testMatch: INSTALL, timeout: 1_200_000, ...untagged, use: { launchOptions, actionTimeout: 60_000 } },
+    { name: 'looks', testMatch: LOOKS, ...untagged },
     {
       // The system's Firefox, driven by WebDriver BiDi: Playwright's own would be another download.
       name: 'firefox',

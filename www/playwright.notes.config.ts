@@ -7,5 +7,5 @@ export default defineConfig({
   ...base,
   testMatch: ['embed/tools/*.spec.ts'],
   timeout: 90_000,
-  projects: base.projects?.filter(({ name }) => name === 'chromium') ?? [],
+  projects: [{ name: 'chromium', use: base.projects?.find(({ name }) => name === 'chromium')?.use ?? {} }],
 });

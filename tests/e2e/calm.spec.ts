@@ -2,7 +2,7 @@ import { problems } from './axe.ts';
 import { DRAWN, frames } from './frames.ts';
 import { expect, overlap, still, test } from './lab.ts';
 
-test('a bare address plays the introduction, and it can be skipped', async ({ lab, page }) => {
+test('a bare address plays the introduction, and it can be skipped @journey', async ({ lab, page }) => {
   await lab.open('');
   await expect(page.getByTestId('headline')).toHaveText('S1 is the leader.', { timeout: 45_000 });
   await page.getByRole('button', { name: 'Skip intro' }).click();

@@ -43,7 +43,7 @@ async function begin(lab: LabPage): Promise<void> {
   await expect(lab.errors).toHaveCount(6);
 }
 
-test('no view contains English', async ({ lab, page }) => {
+test('no view contains English @journey', async ({ lab, page }) => {
   test.setTimeout(120_000);
   await begin(lab);
   expect(await english(lab)).toEqual([]);

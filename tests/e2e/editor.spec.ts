@@ -7,7 +7,10 @@ import { expect, test } from './lab.ts';
 
 test.slow();
 
-test('the starter is edited by keyboard, tested, saved, and there after a reload', async ({ page, troubles }) => {
+test('the starter is edited by keyboard, tested, saved, and there after a reload @journey', async ({
+  page,
+  troubles,
+}) => {
   await page.goto(`./${EDITOR}`);
   const [editor, code] = [editorOf(page), codeOf(page)];
   await expect(code).toContainText('export default class Raft');

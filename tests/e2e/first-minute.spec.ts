@@ -1,7 +1,7 @@
 import { frames, framesRequested } from './frames.ts';
 import { LEADER, expect, test } from './lab.ts';
 
-test('a stored value survives the crash of the leader', async ({ lab, page }) => {
+test('a stored value survives the crash of the leader @journey', async ({ lab, page }) => {
   await lab.open();
   const first = await lab.leader();
   await lab.type('put x 1');
@@ -81,7 +81,7 @@ test('the console says when a client gives up, according to its timeout', async 
   await expect(waiting.last()).toHaveText(/C2 keeps retrying and never gives up\./);
 });
 
-test('the address reproduces the run', async ({ lab, page }) => {
+test('the address reproduces the run @journey', async ({ lab, page }) => {
   await lab.open('?lang=en');
   await expect(page).toHaveURL(/seed=\d+/);
   const hashAt500 = () =>
@@ -113,7 +113,7 @@ test('reset goes back to the start, a new seed starts another run', async ({ lab
   await expect(page).toHaveURL(/servers=9/);
 });
 
-test('frames stay within their budget at top speed', async ({ lab }) => {
+test('frames stay within their budget at top speed @published', async ({ lab }) => {
   await lab.open('?seed=42&servers=9&speed=10');
   await lab.leader();
   for (let i = 0; i < 8; i++) await lab.ask((app) => app.run('put x 1'));

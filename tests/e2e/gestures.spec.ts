@@ -2,7 +2,7 @@ import { elected, expect, test } from './lab.ts';
 
 const RUN = '?seed=42&lang=en&speed=1/4';
 
-test('a wall drawn across the cluster partitions it, and going back removes it', async ({ lab, page }) => {
+test('a wall drawn across the cluster partitions it, and going back removes it @journey', async ({ lab, page }) => {
   await elected(lab, RUN);
   await lab.show('console');
   const ring = (await page.locator('kvraft-ring').boundingBox())!;

@@ -2,7 +2,7 @@ import { problems } from './axe.ts';
 import { expect, test } from './lab.ts';
 import { screenshot } from './screenshot.ts';
 
-test('a challenge refuses forbidden actions, and can be solved', async ({ lab, page, context }) => {
+test('a challenge refuses forbidden actions, and can be solved @journey', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.open('?challenge=two-leaders&lang=en&speed=1');
   await expect(page.getByTestId('goals').locator('li')).toHaveCount(2);

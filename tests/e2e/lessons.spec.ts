@@ -27,7 +27,7 @@ function walk(page: Page, step = Infinity): Promise<string[]> {
   }, step);
 }
 
-test('a lesson with the keyboard: answer, read why, break the rule, come back later', async ({ lab, page }) => {
+test('a lesson with the keyboard: answer, read why, break the rule, come back later @journey', async ({ lab, page }) => {
   const words = page.getByTestId('lesson-words');
   await lab.open('?lang=en');
   await lab.dialog('learn');

@@ -1,7 +1,7 @@
 import { problems } from './axe.ts';
 import { expect, overlap, still, test } from './lab.ts';
 
-test('a scenario goes from caption to caption by buttons, keys and marks, and the address follows', async ({
+test('a scenario goes from caption to caption by buttons, keys and marks, and the address follows @journey', async ({
   lab,
   page,
 }) => {

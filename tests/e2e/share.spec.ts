@@ -49,7 +49,7 @@ function momentOf(lab: LabPage): Promise<{ time: number; hash: string }> {
   return lab.ask((app) => ({ time: app.time, hash: app.hash }));
 }
 
-test('the tag shows the same run at the same moment on another page', async ({ lab, page }) => {
+test('the tag shows the same run at the same moment on another page @journey', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();

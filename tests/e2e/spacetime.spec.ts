@@ -76,7 +76,7 @@ test('the code of the diagram is fetched only when it is opened', async ({ lab, 
   expect(fetched.filter((url) => /history/.test(url))).toEqual([]);
 });
 
-test('a click on an event goes to its moment in every view', async ({ lab, page }) => {
+test('a click on an event goes to its moment in every view @journey', async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'space-time');
   const crash = await placeOf(page, CRASHED).catch(() => undefined);

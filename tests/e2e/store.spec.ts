@@ -28,7 +28,10 @@ async function choose(lab: LabPage, id: number, name: string): Promise<void> {
 }
 
 for (const [name, size] of SIZES) {
-  test(`on a ${name} a newcomer puts, appends and reads a key, and sees a server lag`, async ({ lab, page }) => {
+  test(`on a ${name} a newcomer puts, appends and reads a key, and sees a server lag @journey`, async ({
+    lab,
+    page,
+  }) => {
     await page.setViewportSize(size);
     await introduced(lab);
     await send(lab, 'Put', 'sky', 'rain');

@@ -6,7 +6,7 @@ import { elected, eventful, expect, test, type LabPage } from './lab.ts';
 
 const state = (lab: LabPage) => lab.ask((app) => `${app.time} ${app.hash} ${app.branch}`);
 
-test('going back and forth again gives the same moments', async ({ lab, page }) => {
+test('going back and forth again gives the same moments @journey', async ({ lab, page }) => {
   await eventful(lab);
   await lab.show('events');
   const now = await state(lab);
@@ -143,7 +143,7 @@ test('with the keyboard: steps, seconds, both ends, turns, and undo', async ({ l
   await expect(page.getByTestId('clock')).toHaveText('333 ms');
 });
 
-test('acting in the past starts another branch; both stay', async ({ lab, page }) => {
+test('acting in the past starts another branch; both stay @journey', async ({ lab, page }) => {
   await eventful(lab);
   const first = await state(lab);
   await expect(page.getByTestId('futures-button')).toBeHidden();
@@ -251,7 +251,7 @@ test('the list of scenarios, a scenario file, and errors in one', async ({ lab, 
   expect(await state(lab)).toBe(played);
 });
 
-test('a link restores the session, and a broken one is explained', async ({ lab, page, context }) => {
+test('a link restores the session, and a broken one is explained @journey', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await eventful(lab);
   const hash = await lab.ask((app) => app.hash);

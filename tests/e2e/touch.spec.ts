@@ -192,7 +192,7 @@ test('a server can be dragged to another side, away from all, and back', async (
   expect(await echo.count()).toBe(count);
 });
 
-test('a tap opens and closes a menu, and a tap elsewhere clears the selection', async ({ lab, page }) => {
+test('a tap opens and closes a menu, and a tap elsewhere clears the selection @journey', async ({ lab, page }) => {
   const at = await centre(lab, 2);
   await page.touchscreen.tap(at.x, at.y);
   await expect(page.getByTestId('server-menu')).toBeVisible();

@@ -8,7 +8,7 @@ import { FIGURE, expect, heardBy, test } from './notes.ts';
 const PLAIN = 'plain/course/week-3/index.html';
 const from = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
-test('one tag in a sub-folder shows a scenario, which runs and can be asked', async ({ notes, page }) => {
+test('one tag in a sub-folder shows a scenario, which runs and can be asked @journey', async ({ notes, page }) => {
   await notes.open(PLAIN);
   await notes.ready();
   await expect(page.locator(FIGURE).getByTestId('title')).toContainText('Figure 8');
