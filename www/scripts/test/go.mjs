@@ -1,4 +1,4 @@
-// Go for the tests: its set-up from PyPI, the tests of the tap, and WebAssembly modules of the small lab.
+// Go for the tests: its set-up, the tests of the tap, and WebAssembly modules of the small lab.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -8,19 +8,22 @@ import { ending } from './outcome.mjs';
 import { pythonOf } from '../python.mjs';
 import { must, root, run, which } from '../run.mjs';
 import { joinTap } from '../plugins/tap.mjs';
+import { suitable } from './programs.mjs';
 
 const sources = join(root, 'core', 'cli', 'tap');
 const tests = join(root, 'tests', 'tap');
+/** The release in tests/tap/requirements.txt. The run of a seed depends on Go's scheduler, and the format on its gofmt. */
+const OLDEST_GO = '1.27';
 
 function once(make) {
   let made;
   return () => (made ??= make());
 }
 
-/** The environment in which `go` and `gofmt` are those of tests/tap/requirements.txt. They download nothing. */
+/** The environment in which `go` and `gofmt` are suitable ones from the PATH, or else from PyPI. They download nothing. */
 export const goEnv = once(async () => {
-  const program = await pythonOf(tests);
-  const GOROOT = (await must(program('go'), ['env', 'GOROOT'])).trim();
+  const go = suitable('go', OLDEST_GO, ['version']) ?? (await pythonOf(tests))('go');
+  const GOROOT = (await must(go, ['env', 'GOROOT'])).trim();
   const PATH = [join(GOROOT, 'bin'), process.env.PATH].join(delimiter);
   return { GOROOT, PATH, GOTOOLCHAIN: 'local', GOPROXY: 'off', GOFLAGS: '-buildvcs=false' };
 });

@@ -8,14 +8,14 @@ import { pathToFileURL } from 'node:url';
 
 import { tarball } from '../build/embed.mjs';
 import { pythonOf } from '../python.mjs';
-import { must, options, root, runNpm, say, SetupError, spoken, which, www } from '../run.mjs';
+import { must, options, root, runNpm, say, SetupError, spoken, www } from '../run.mjs';
+import { mdbook } from './programs.mjs';
 
 const tools = join(root, 'tests', 'embed', 'tools');
 const built = join(tools, 'build');
 const embed = join(www, 'dist', 'embed');
 /** The path under which serve.mjs serves the results: Docusaurus needs it at build time. */
 const PLACE = '/some/samples/';
-const MDBOOK = '0.5.4';
 
 /** Each function builds its sample, or returns why it cannot. The slowest come first. */
 const SAMPLES = {
@@ -107,19 +107,6 @@ const SAMPLES = {
 /** The Python tools share one environment, because half of their packages are the same. */
 let environment;
 const python = () => (environment ??= pythonOf(join(tools, 'python')));
-
-/** The installed mdBook, or one compiled here, which takes half a minute and is cached in cargo's target folder. */
-async function mdbook() {
-  if (which('mdbook')) return 'mdbook';
-  const { target_directory: target } = JSON.parse(await must('cargo', ['metadata', '--no-deps', '--format-version', '1', '--quiet']));
-  const place = join(target, 'mdbook');
-  const program = join(place, 'bin', process.platform === 'win32' ? 'mdbook.exe' : 'mdbook');
-  if (existsSync(program)) return program;
-  say(`Set-up: mdbook ${MDBOOK}, compiled by cargo (a minute, once) …`);
-  const small = ['--locked', '--debug', '--no-default-features', '--root', place];
-  await must('cargo', ['install', 'mdbook', '--version', MDBOOK, ...small], { env: { CARGO_PROFILE_DEV_DEBUG: '0' } });
-  return program;
-}
 
 /**
  * Builds all samples, or the named ones. Throws with the last lines of a failure. Returns the skipped ones with

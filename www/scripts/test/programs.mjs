@@ -1,0 +1,44 @@
+// Other people's programs that the tests need. A suitable one on the PATH is used before one is installed.
+import { join } from 'node:path';
+
+import { ask, must, root, say, which } from '../run.mjs';
+
+/**
+ * Finds a program that runs and is new enough.
+ * @param {string} name its name on the PATH, or its path
+ * @param {string} oldest the oldest suitable version, such as `0.13`
+ * @param {string[]} [args] the arguments that make it print its version
+ * @returns {string | undefined} its path
+ */
+export function suitable(name, oldest, args = ['--version']) {
+  const path = which(name);
+  const version = path && ask(path, args)?.match(/\d+(?:\.\d+)+/)?.[0];
+  return version && version.localeCompare(oldest, 'en', { numeric: true }) >= 0 ? path : undefined;
+}
+
+/**
+ * A suitable program on the PATH, or else one that cargo compiles, unoptimised, and that stays for the next run.
+ * @param {{ name: string, oldest: string, version: string, flags?: string[] }} crate
+ * `name` is also that of its program; `version` and `flags` are for `cargo install`
+ * @param {string} [folder] where compiled programs stay
+ * @returns {Promise<string>} its path
+ */
+export async function cargoProgram({ name, oldest, version, flags = [] }, folder = join(root, 'target', 'programs')) {
+  const kept = join(folder, 'bin', process.platform === 'win32' ? `${name}.exe` : name);
+  const found = suitable(name, oldest) ?? suitable(kept, version);
+  if (found !== undefined) return found;
+  say(`Set-up: ${name} ${version}, compiled by cargo (a few minutes, once) …`);
+  const args = ['install', name, '--version', version, '--locked', '--debug', '--force', '--root', folder, ...flags];
+  await must('cargo', args, { env: { CARGO_PROFILE_DEV_DEBUG: '0' } });
+  return kept;
+}
+
+/** @returns {Promise<string>} the path of mdBook */
+export function mdbook() {
+  return cargoProgram({ name: 'mdbook', oldest: '0.5', version: '0.5.4', flags: ['--no-default-features'] });
+}
+
+/** @returns {Promise<string>} the path of wasm-pack */
+export function wasmPack() {
+  return cargoProgram({ name: 'wasm-pack', oldest: '0.13', version: '0.15.0' });
+}
