@@ -37,10 +37,10 @@ var bugs = [][3]string{
 
 // The rarest bug shows in about one run of thirty, so two thousand runs do not miss it.
 func TestEachBugIsFound(t *testing.T) {
-	buildOnce(t)
+	t.Parallel()
 	for _, each := range bugs {
 		t.Run(each[0], func(t *testing.T) {
-			t.Setenv("KVRAFT_BUG", each[0])
+			setenv(t, "KVRAFT_BUG", each[0])
 			folder := "lab/raft"
 			if strings.HasSuffix(each[1], "4A") {
 				folder = "lab/kvraft"
@@ -57,32 +57,33 @@ func TestEachBugIsFound(t *testing.T) {
 }
 
 func TestSeedsStopAtAViolationThatTheTestMisses(t *testing.T) {
-	t.Setenv("KVRAFT_BUG", "executes-twice")
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "executes-twice")
 	o := tap(t, "lab/kvraft", "-virtual -run Unreliable -seeds 500").exits(1)
 	o.says("Judged by kvraft-lab", `\d+ of 500 runs clean`, "passed with seed", "linearizability").judged().exits(1)
 }
 
 func TestSeedsWithoutTheCommand(t *testing.T) {
-	buildOnce(t)
+	t.Parallel()
 	tapAlone(t, "lab/raft", "-virtual -run 3C -seeds 10").exits(0).says("only three rules", "20 of 20 runs clean")
 	for _, each := range [][3]string{
 		{"forgotten-vote", "ReElection", `S\d voted twice in term`},
 		{"minority-elects", "ReElection", `Term \d+ has two leaders`},
 		{"log-not-persisted", "Persist", `Two commands were applied at index`},
 	} {
-		t.Setenv("KVRAFT_BUG", each[0])
+		setenv(t, "KVRAFT_BUG", each[0])
 		tapAlone(t, "lab/raft", "-virtual -seeds 2000 -run "+each[1]).exits(1).says(each[2]).judged().exits(1)
 	}
 }
 
 func TestStallsNameTheirLines(t *testing.T) {
-	buildOnce(t)
+	t.Parallel()
 	for bug, parts := range map[string][]string{
 		"apply-under-lock":   {`"why":"lock","at":"` + placeOf("raft.go", "applyCh <- message"), `"waiting":.*` + placeOf("snapshot.go", "the service waits here")},
 		"no-sleep":           {`"why":"spin","at":"` + placeOf("raft.go", "the loop of the ticker")},
 		"index-out-of-range": {`"at":"` + placeOf("raft.go", ") at(index") + `.*index out of range.*"why":"panic"`},
 	} {
-		t.Setenv("KVRAFT_BUG", bug)
+		setenv(t, "KVRAFT_BUG", bug)
 		tapAlone(t, "lab/raft", "-virtual -run Snapshot3D -seeds 500").exits(1).trace().says(parts...).says(`"ok":false.*\n$`)
 	}
 }

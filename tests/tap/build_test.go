@@ -21,6 +21,7 @@ type layout struct {
 
 // make returns the folder raft. TOP in the environment is the folder above src.
 func (l layout) make(t *testing.T) string {
+	alwaysBuild(t)
 	folder := variant(t, `"lab/`, `"`+l.imports)
 	src := filepath.Dir(folder)
 	for name, text := range l.files {
@@ -32,7 +33,7 @@ func (l layout) make(t *testing.T) string {
 	}
 	for _, setting := range strings.Fields(l.env) {
 		name, value, _ := strings.Cut(setting, "=")
-		t.Setenv(name, strings.ReplaceAll(value, "TOP", filepath.Dir(src)))
+		setenv(t, name, strings.ReplaceAll(value, "TOP", filepath.Dir(src)))
 	}
 	return folder
 }
@@ -47,6 +48,7 @@ const (
 )
 
 func TestTheTapBuildsWhatGoTestBuilds(t *testing.T) {
+	t.Parallel()
 	type files = map[string]string
 	const gopath = "GO111MODULE=off GOPATH=TOP"
 	for name, l := range map[string]layout{
@@ -86,6 +88,7 @@ func TestTheTapBuildsWhatGoTestBuilds(t *testing.T) {
 
 // go test needs GO111MODULE and GOPATH to be right; the tap does not.
 func TestLabsThatDoNotFitTheSettings(t *testing.T) {
+	t.Parallel()
 	without := map[string]string{"go.mod": "", "raft/more.go": usesMin}
 	for name, l := range map[string]layout{
 		"GOPATH":           {"", "", "", without},
@@ -100,6 +103,8 @@ func TestLabsThatDoNotFitTheSettings(t *testing.T) {
 }
 
 func TestTheFolderIsALinkOrAnImportPath(t *testing.T) {
+	t.Parallel()
+	alwaysBuild(t)
 	folder := variant(t)
 	tapAlone(t, filepath.Dir(folder), "-virtual -run Rejoin lab/raft").exits(0)
 	outside := filepath.Join(t.TempDir(), "raft")
@@ -114,6 +119,7 @@ func TestTheFolderIsALinkOrAnImportPath(t *testing.T) {
 }
 
 func TestTheFileOfTheTapRunsInTheOldestModule(t *testing.T) {
+	t.Parallel()
 	folder := variant(t, "go 1.15", "go 1.11")
 	write(folder, "kvraft-tap.go", string(must(os.ReadFile(given("KVRAFT_TAP_SOURCE")))))
 	run(t, folder, "go", "run", "kvraft-tap.go", "-virtual", "-run", "Rejoin").exits(0)

@@ -43,6 +43,7 @@ func (o outcome) hasRows(rows ...string) {
 }
 
 func TestAClassIsHuntedInShares(t *testing.T) {
+	t.Parallel()
 	folder, chosen := course(t), `os.Getenv("KVRAFT_BUG")`
 	submit(folder, "Ada Lovelace", chosen, `os.Getenv("KVRAFT_NO_BUG")`)
 	submit(folder, "broken", chosen, "undeclared")
@@ -58,7 +59,7 @@ func TestAClassIsHuntedInShares(t *testing.T) {
 		"unbuilt\t0\ttypo\t",
 		"damage\t20\t张 三\texit",
 	}
-	t.Setenv("KVRAFT_SECRET", "the teacher's")
+	setenv(t, "KVRAFT_SECRET", "the teacher's")
 	class(t, folder, "results src/raft 1/2 -seeds 20").exits(0).hasRows(rows[0], rows[2], rows[4])
 	class(t, folder, "results").exits(1).hasRows(rows[0], "missing\t0\tbroken\t", rows[2],
 		"missing\t0\tempty\t", rows[4], "missing\t0\t张 三\t")
@@ -73,13 +74,14 @@ func TestAClassIsHuntedInShares(t *testing.T) {
 		}
 	}
 	// The student has the folder of findings, and not the secret.
-	t.Setenv("KVRAFT_SECRET", "")
+	setenv(t, "KVRAFT_SECRET", "")
 	lab := filepath.Join(folder, "submissions", "张 三", "src", "raft")
 	run(t, lab, given("KVRAFT_TAP"), "-hunt", "-seeds", "1", "-shrink=false", "-o", filepath.Join(results, "张 三")).
 		exits(1).says(`Finding 1\. Damage: the process ends.* still there`)
 }
 
 func TestAClassIsRefusedWithoutAShareOrStudents(t *testing.T) {
+	t.Parallel()
 	folder := course(t)
 	for _, share := range []string{"0/8", "9/8", "8", "1/0", "-seeds"} {
 		class(t, folder, "results src/raft "+share).exits(64).says("expected a share such as 1/1")

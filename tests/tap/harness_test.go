@@ -41,6 +41,7 @@ type outcome struct {
 func run(t *testing.T, folder, program string, args ...string) outcome {
 	cmd := exec.Command(program, args...)
 	cmd.Dir = folder
+	cmd.Env = append(cmd.Environ(), variablesOf(t)...)
 	output, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil {
 		t.Fatal(err)
@@ -50,13 +51,13 @@ func run(t *testing.T, folder, program string, args ...string) outcome {
 
 // tap runs the tap in a folder, with kvraft-lab on the PATH.
 func tap(t *testing.T, folder, flags string) outcome {
-	t.Setenv("PATH", filepath.Dir(given("KVRAFT_LAB"))+string(os.PathListSeparator)+os.Getenv("PATH"))
+	setenv(t, "PATH", strings.Join([]string{goFolder(), filepath.Dir(given("KVRAFT_LAB")), os.Getenv("PATH")}, string(os.PathListSeparator)))
 	return tapAsItIs(t, folder, flags)
 }
 
 // tapAlone runs it with nothing but Go on the PATH.
 func tapAlone(t *testing.T, folder, flags string) outcome {
-	t.Setenv("PATH", filepath.Dir(must(exec.LookPath("go"))))
+	setenv(t, "PATH", goFolder())
 	return tapAsItIs(t, folder, flags)
 }
 
@@ -129,7 +130,7 @@ func filesOf(folder string) map[string]string {
 
 // variant copies the lab, replaces pairs of texts in it, and returns its folder raft.
 func variant(t *testing.T, pairs ...string) string {
-	root := filepath.Join(t.TempDir(), "my 实验", "src")
+	root := filepath.Join(reusedPath(t), "my 实验", "src")
 	check(os.CopyFS(root, os.DirFS("lab")))
 	for name, text := range filesOf(root) {
 		check(os.WriteFile(name, []byte(strings.NewReplacer(pairs...).Replace(text)), 0o644))

@@ -22,12 +22,14 @@ func edit(t *testing.T, folder, name string, pairs ...string) {
 }
 
 func TestTheCorrectLabsAreCleanUnderAllFaults(t *testing.T) {
+	t.Parallel()
 	for _, folder := range []string{"lab/raft", "lab/kvraft", "lab/kvraft1"} {
 		tap(t, folder, "-hunt -seeds 300 -faults all,duplicate").exits(0).says("No finding in 300 runs", "27 of the runs were traced").lacks("never|Nothing can be told")
 	}
 }
 
 func TestAnUnusualRaftIsNotAccused(t *testing.T) {
+	t.Parallel()
 	folder := variant(t)
 	edit(t, folder, "raft.go",
 		// It wraps the snapshot that it saves.
@@ -84,7 +86,7 @@ func (rf *Raft) watch() {
 	}()
 }
 `)
-	t.Setenv("KVRAFT_BUG", "candidacy-not-persisted")
+	setenv(t, "KVRAFT_BUG", "candidacy-not-persisted")
 	tap(t, folder, "-hunt -seeds 150").exits(0).says(`became leader: +\d\d`, `restarted with a snapshot: +\d`, `received a snapshot: +\d`)
 }
 
@@ -96,6 +98,7 @@ func applier(rf *Raft, m ApplyMsg, lastApplied int) bool {
 `
 
 func TestTheHuntForgivesWhatTheEditionsTesterForgives(t *testing.T) {
+	t.Parallel()
 	folder := variant(t)
 	// It sends each command twice, and an old snapshot that only CondInstallSnapshot refuses.
 	edit(t, folder, "raft.go", "\t\trf.lastApplied = index\n", `		if rf.lastApplied = index; message.CommandValid {
@@ -111,6 +114,7 @@ func TestTheHuntForgivesWhatTheEditionsTesterForgives(t *testing.T) {
 }
 
 func TestARaftOf2021MayGoOnWhereItWas(t *testing.T) {
+	t.Parallel()
 	folder := variant(t)
 	write(folder, "config.go", testerOf2021)
 	write(folder, "install.go", "package raft\n\nfunc (rf *Raft) CondInstallSnapshot(term, index int, data []byte) bool { return true }\n")
@@ -121,6 +125,7 @@ func TestARaftOf2021MayGoOnWhereItWas(t *testing.T) {
 
 // The tap takes a field by its name for the base of the log. Here that field never changes.
 func TestCompactionIsNoLossOfEntriesIfTheBaseIsMisread(t *testing.T) {
+	t.Parallel()
 	for name, placeholder := range map[string]string{"with its index": "index", "without": "0"} {
 		t.Run(name, func(t *testing.T) {
 			folder := variant(t, "lastIncludedIndex", "cut", "func (rf *Raft) last() Entry { return rf.log[len(rf.log)-1] }",
@@ -135,6 +140,7 @@ func TestCompactionIsNoLossOfEntriesIfTheBaseIsMisread(t *testing.T) {
 
 // Until 2020 there is no SnapshotValid.
 func TestASnapshotThatComesAsACommandIsNoMistakeOfRaft(t *testing.T) {
+	t.Parallel()
 	raft := variant(t, "SnapshotValid", "IsState")
 	service := filepath.Join(raft, "..", "kvraft")
 	edit(t, raft, "snapshot.go", "ApplyMsg{IsState: true,", "ApplyMsg{IsState: true, CommandValid: true, CommandIndex: rf.lastIncludedIndex, Command: rf.snapshot,")
@@ -159,18 +165,21 @@ func TestALockForEachPeerMayBeHeldOverItsCalls(t *testing.T) {
 }
 
 func TestALockThatServersShareGivesNoVerdictOfADeadlock(t *testing.T) {
+	t.Parallel()
 	folder := variant(t)
 	edit(t, folder, "raft.go", "// the loop of the ticker", "\n\t\tprinting.Lock()\n\t\ttime.Sleep(5 * time.Millisecond)\n\t\tprinting.Unlock()", "type durable", "var printing sync.Mutex\n\ntype durable")
 	huntIn(t, folder, "", "-seeds 20").exits(2).says("servers share a lock", "No verdict").lacks("Finding")
 }
 
 func TestWhatOneRunLeavesToTheNextIsNoFinding(t *testing.T) {
+	t.Parallel()
 	folder := variant(t)
 	edit(t, folder, "raft.go", "\trf.committed = ", "\tif lives++; lives > 100 {\n\t\tpanic(\"too many\")\n\t}\n\trf.committed = ", "type durable", "var lives int\n\ntype durable")
 	huntIn(t, folder, "", "-seeds 50 -jobs 1").exits(2).says("not repeated in a process of its own").lacks("Finding")
 }
 
 func TestAMistakeOfRaftIsNotBlamedOnTheService(t *testing.T) {
+	t.Parallel()
 	o := huntIn(t, "lab/kvraft", "log-not-persisted", "-seeds 150 -faults crash,partition -shrink=false -json").exits(1)
 	findings, _ := o.objects()
 	for _, f := range findings {
@@ -187,6 +196,7 @@ func TestAMistakeOfRaftIsNotBlamedOnTheService(t *testing.T) {
 
 // Until 2024 the tester shuffles the servers for each Clerk, and since 2025 it does not.
 func TestAClerkMayFollowAHintWhereTheTesterKeepsTheOrder(t *testing.T) {
+	t.Parallel()
 	folder := filepath.Join(variant(t), "..", "kvraft")
 	edit(t, folder, "server.go", "Done  bool", "Done bool\n\tNext int", "*reply = kv.submit(*op)", "*reply = kv.submit(*op)\n\t\treply.Next = kv.next",
 		"maxraftstate: maxraftstate,", "maxraftstate: maxraftstate, next: (me + 1) % len(servers),", "\tstore   store", "\tnext int\n\tstore store", "Reply{true, value}", "Reply{Done: true, Value: value}")

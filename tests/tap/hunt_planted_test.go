@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -17,25 +16,15 @@ func (p plant) name() string { return p.folder + ":" + p.switches }
 
 func (p plant) isBorneOutBy(f told) bool { return slices.Contains(strings.Fields(p.kinds), f.Kind) }
 
-// hunt searches until the first damage. It sets no variable of this process, so that tests can run in parallel.
+// hunt searches until the first damage.
 func (p plant) hunt(t *testing.T, flags string) (findings []told, summary told) {
-	cmd := exec.Command(given("KVRAFT_TAP"), append(strings.Fields("-hunt -json -failfast -shrink=false "+flags), "-o", t.TempDir())...)
-	cmd.Dir, cmd.Env = filepath.Join("lab", p.folder), append(os.Environ(), "KVRAFT_BUG="+p.switches)
-	output, _ := cmd.CombinedOutput()
-	findings, summary = outcome{output: string(output)}.objects()
+	setenv(t, "KVRAFT_BUG", p.switches)
+	o := tapAsItIs(t, filepath.Join("lab", p.folder), "-hunt -json -failfast -shrink=false "+flags)
+	findings, summary = o.objects()
 	if summary.Runs == 0 || summary.Verdict == "none" || len(summary.Unwritten) > 0 {
-		t.Fatalf("%s", output)
+		t.Fatal(o.output)
 	}
 	return findings, summary
-}
-
-// buildOnce leaves nothing on the PATH but a go command that builds each folder of the lab only once.
-func buildOnce(t *testing.T) {
-	folder, goCommand := t.TempDir(), must(exec.LookPath("go"))
-	run(t, "testdata/once", goCommand, "build", "-o", filepath.Join(folder, filepath.Base(goCommand))).exits(0)
-	t.Setenv("ONCE_GO", goCommand)
-	t.Setenv("ONCE_FOLDER", folder)
-	t.Setenv("PATH", folder)
 }
 
 func TestEachSwitchIsListed(t *testing.T) {
@@ -56,7 +45,8 @@ func TestEachSwitchIsListed(t *testing.T) {
 
 // With Go alone, and with one worker, so that the first damage is always the same.
 func TestTheHuntFindsThePlantedBugs(t *testing.T) {
-	buildOnce(t)
+	t.Parallel()
+	setenv(t, "PATH", goFolder())
 	for _, p := range planted {
 		if p.due == harmless {
 			continue
@@ -82,7 +72,7 @@ func TestSecondsUntilFound(t *testing.T) {
 	if os.Getenv("KVRAFT_MEASURE") == "" {
 		t.Skip("KVRAFT_MEASURE is not set")
 	}
-	t.Setenv("PATH", filepath.Dir(given("KVRAFT_LAB"))+string(os.PathListSeparator)+os.Getenv("PATH"))
+	setenv(t, "PATH", filepath.Dir(given("KVRAFT_LAB"))+string(os.PathListSeparator)+os.Getenv("PATH"))
 	fmt.Println("| bug | source | damage | broken rule | runs | Go alone |\n| --- | --- | --- | --- | ---: | --- |")
 	for _, p := range planted {
 		t.Run(p.name(), func(t *testing.T) {

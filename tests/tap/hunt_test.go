@@ -25,7 +25,7 @@ type told struct {
 
 // huntIn hunts with nothing but Go, and with these bugs of the lab.
 func huntIn(t *testing.T, folder, bugs, flags string) outcome {
-	t.Setenv("KVRAFT_BUG", bugs)
+	setenv(t, "KVRAFT_BUG", bugs)
 	return tapAlone(t, folder, "-hunt "+flags)
 }
 
@@ -73,6 +73,7 @@ func TestAFindingIsShrunkToldKeptAndGoneAfterItsFix(t *testing.T) {
 
 // A finding is told only if a fresh process repeats its run, so this compares a run from a batch with one alone, too.
 func TestASeedGivesTheSameTraceOnAnyNumberOfProcessors(t *testing.T) {
+	t.Parallel()
 	// Random numbers of every sort, select and the order of a map decide what happens.
 	folder := variant(t, "go 1.15", "go 1.22", `"math/rand"
 	"time"`, `"math/rand/v2"
@@ -119,7 +120,6 @@ func many() map[int]bool {
 }
 
 func TestAnAccidentEndsOnlyItsRun(t *testing.T) {
-	buildOnce(t)
 	for _, each := range [][3]string{
 		{"exits", "exit", placeOf("accidents.go", "os.Exit(")},
 		{"fatal", "exit", placeOf("accidents.go", "log.Fatalf(")},
@@ -143,9 +143,9 @@ func TestAnAccidentEndsOnlyItsRun(t *testing.T) {
 
 // The probe does not see this exit, so only the end of the process tells of it.
 func TestAnExitIsNoPanicInTheTrace(t *testing.T) {
+	t.Parallel()
 	folder := variant(t)
 	edit(t, folder, "accidents.go", `"os"`, `"syscall"`, "os.Exit(1)", "syscall.Exit(3)")
-	buildOnce(t)
 	traceOf := func(bug, kind string) outcome {
 		f := huntIn(t, folder, bug, "-seeds 12 -shrink=false -json").exits(1).finding(kind)
 		return outcome{t: t, file: f.Trace}.trace()
@@ -168,7 +168,7 @@ func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
 }
 
 func TestAnUnfinishedLabIsHuntedWithinWhatIsWritten(t *testing.T) {
-	buildOnce(t)
+	t.Parallel()
 	huntIn(t, "lab/raft", "no-snapshots,no-persistence", "-seeds 40").exits(0).says("so no server has crashed", "without snapshots", `restarted: +never`, `became leader: +\d`)
 	huntIn(t, "lab/raft", "elections-only", "-seeds 40").exits(0).says("only elections are hunted")
 	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says(`leader of term \d+, too`, "both said that they lead term")
@@ -176,10 +176,12 @@ func TestAnUnfinishedLabIsHuntedWithinWhatIsWritten(t *testing.T) {
 
 // The survey, a run without faults, must not take a part that fails for one that is not written.
 func TestAPartThatFailsAtOnceIsStillHunted(t *testing.T) {
+	t.Parallel()
 	huntIn(t, "lab/raft", "snapshot-drops-suffix", "-seeds 10 -shrink=false").exits(1).lacks("No snapshot was saved")
 }
 
 func TestAMajorityOwesProgressWithoutTheOthers(t *testing.T) {
+	t.Parallel()
 	huntIn(t, "lab/raft", "waits-for-all-votes", "-seeds 30 -faults partition -shrink=false").exits(1).says("while a majority was connected")
 }
 
@@ -191,6 +193,7 @@ func TestRetriesWithoutEndAreAFindingAndNoLostRun(t *testing.T) {
 
 // The hunt itself calls these, and the finding keeps its number when an edit moves its line.
 func TestAPanicInStartOrInAClerkHasItsOwnWordsAndLine(t *testing.T) {
+	t.Parallel()
 	raft := variant(t)
 	service := filepath.Join(raft, "..", "kvraft")
 	edit(t, service, "client.go", "ck.number++", `ck.number++; if ck.number > 1 { panic("the Clerk gives up") }`)
@@ -202,12 +205,14 @@ func TestAPanicInStartOrInAClerkHasItsOwnWordsAndLine(t *testing.T) {
 }
 
 func TestAFindingNamesTheFaultsThatTheCourseLacks(t *testing.T) {
+	t.Parallel()
 	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults late-request -shrink=false").exits(1).
 		says("has a request that arrives late", "Look at your service").lacks("sent twice|Look at your Raft")
 	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults duplicate -shrink=false").exits(1).says("sent twice", "has a request that arrives twice")
 }
 
 func TestATraceBeginsWithItsRunAndNumbersClerksAsTheStoryDoes(t *testing.T) {
+	t.Parallel()
 	f := huntIn(t, "lab/kvraft", "table-not-in-snapshot", "-seeds 60 -failfast -shrink=false -json").exits(1).finding("twice")
 	o := outcome{t: t, file: f.Trace}.trace().says(`^\{"t":\d+,"e":"run"`, "maxraftstate")
 	for _, call := range regexp.MustCompile(`"e":"call","client":(\d+),.*"op":"append".*"value":"(\w)`).FindAllStringSubmatch(o.says(`"op":"append"`).output, -1) {
@@ -218,10 +223,11 @@ func TestATraceBeginsWithItsRunAndNumbersClerksAsTheStoryDoes(t *testing.T) {
 }
 
 func TestASecretChoosesSeedsAndStaysHidden(t *testing.T) {
+	t.Parallel()
 	folder := variant(t, "func Make(peers", "func init() {\n\tif os.Getenv(\"KVRAFT_SECRET\") != \"\" {\n\t\tpanic(\"seen\")\n\t}\n}\n\nfunc Make(peers", `"sync/atomic"`, "\"os\"\n\t\"sync/atomic\"")
 	seeds := map[uint64]bool{}
 	for _, secret := range []string{"plum", "plum", "李子"} {
-		t.Setenv("KVRAFT_SECRET", secret)
+		setenv(t, "KVRAFT_SECRET", secret)
 		o := huntIn(t, folder, "log-not-persisted", "-seeds 30 -faults crash -shrink=false -json").exits(1).lacks(secret)
 		seeds[o.finding("conflict").Seed] = true
 	}
@@ -231,6 +237,7 @@ func TestASecretChoosesSeedsAndStaysHidden(t *testing.T) {
 }
 
 func TestWrongInputOfTheHuntIsRefused(t *testing.T) {
+	t.Parallel()
 	for flags, words := range map[string]string{
 		"-hunt -for soon":     "expected a time such as 30s",
 		"-for 5s":             "add -hunt",
@@ -258,6 +265,7 @@ func TestWrongInputOfTheHuntIsRefused(t *testing.T) {
 }
 
 func TestTheHuntForNodesHasTheSameFaults(t *testing.T) {
+	t.Parallel()
 	names := func(o outcome) []string {
 		_, list, _ := strings.Cut(o.says("expected one of: loss").output, "expected one of: ")
 		list, _, _ = strings.Cut(list, "\n")
@@ -271,6 +279,7 @@ func TestTheHuntForNodesHasTheSameFaults(t *testing.T) {
 
 // As an editor on Windows saves it.
 func TestFindingsOfVersion1Open(t *testing.T) {
+	t.Parallel()
 	kept := t.TempDir()
 	write(kept, "findings.json", "\ufeff"+strings.ReplaceAll(`{"version": 1, "findings": [
 		{"number": 7, "kind": "gap", "text": "S0 applies index 6 after index 2.", "faults": ["snapshot"],

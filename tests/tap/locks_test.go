@@ -73,6 +73,7 @@ func TestTheLockInGoAcrossProcesses(t *testing.T) {
 }
 
 func TestTheLocksInOtherLanguages(t *testing.T) {
+	t.Parallel()
 	program := filepath.Join(t.TempDir(), "lock.exe")
 	for name, commands := range map[string][][]string{
 		"C++":  {{"g++", "-std=c++17", "-Wall", "-Werror", "-o", program, "lock.cpp"}, {program}},

@@ -33,6 +33,7 @@ func (o outcome) pathLines() (lines []pathLine) {
 // in another goroutine, its base has a name that does not tell, and it has further deadlocks. As in the course, each
 // handler has a goroutine of its own.
 func TestPaths(t *testing.T) {
+	t.Parallel()
 	folder := variant(t, "	rf.log = append(rf.log, entry)", "	rf.unusual(); rf.log = append(rf.log, entry)",
 		`rf.peers[peer].Call("Raft.RequestVote", &e.args, &reply)`, "rf.sendVote(peer, &e.args, &reply)",
 		"response := (*server)[names[0]].dispatch(names[1], req)",
@@ -56,7 +57,6 @@ func (rf *Raft) hang() {
 	case bug.Is("nobody"): <-make(chan bool)
 	}
 }`)
-	buildOnce(t)
 	o := tapAlone(t, folder, "-virtual -run Snapshot3D|Rejoin").exits(0)
 	lines := o.pathLines()
 	t.Run("lines and assignments", func(t *testing.T) { checkUnusual(t, lines, unusual) })
@@ -80,7 +80,7 @@ func (rf *Raft) hang() {
 		"nobody":           "",
 	} {
 		t.Run(bug, func(t *testing.T) {
-			t.Setenv("KVRAFT_BUG", bug)
+			setenv(t, "KVRAFT_BUG", bug)
 			if o := tapAlone(t, folder, "-virtual -run Snapshot3D -seeds 500").exits(1).trace().says(`"why":"lock".*"path":\d`); cycle == "" {
 				o.lacks(`"cycle"`)
 			} else {
@@ -162,7 +162,8 @@ func checkMessages(t *testing.T, lines []pathLine) {
 }
 
 func TestAFlagLeavesTheSourceOut(t *testing.T) {
-	t.Setenv("KVRAFT_BUG", "index-out-of-range")
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "index-out-of-range")
 	tapAlone(t, "lab/raft", "-virtual -run Snapshot3D -seeds 500 -source=false").exits(1).trace().
 		says(`"e":"path"`, `"ran":.*"why":"panic"`).lacks(`"e":"source"|package raft`)
 }

@@ -27,6 +27,7 @@ func TestTheCommandOfTheGuideAddsOnlyTheTrace(t *testing.T) {
 
 // Each applied command must be where the state lines have put it, and each message must take its steps in order.
 func TestTheLinesAgreeWithEachOther(t *testing.T) {
+	t.Parallel()
 	var logs map[int][]any
 	var held map[[2]int]any
 	var steps map[int]string
@@ -67,6 +68,7 @@ func TestTheLinesAgreeWithEachOther(t *testing.T) {
 }
 
 func TestAnotherWriterCannotMixIntoTheTrace(t *testing.T) {
+	t.Parallel()
 	other := must(os.Create(filepath.Join(t.TempDir(), "raft.jsonl")))
 	defer other.Close()
 	o := tapAlone(t, "lab/raft", "-virtual -run Rejoin -o "+other.Name()).exits(0)
@@ -76,6 +78,7 @@ func TestAnotherWriterCannotMixIntoTheTrace(t *testing.T) {
 }
 
 func TestOtherWaysToWriteTheSame(t *testing.T) {
+	t.Parallel()
 	folder := variant(t, "\n", "\r\n", "mu        sync.Mutex", "sync.RWMutex", "&rf.mu", "rf", "rf.mu.", "rf.", "votedFor", "voted_for",
 		"rf.log", "rf.store.entries", "log                   []Entry", "store *struct{ entries []Entry }",
 		"log: []Entry{{}}", "store: &struct{ entries []Entry }{[]Entry{{}}}", "lastApplied", "delivered")
@@ -84,6 +87,7 @@ func TestOtherWaysToWriteTheSame(t *testing.T) {
 }
 
 func TestServerProcessesBecomeGoroutines(t *testing.T) {
+	t.Parallel()
 	folder := variant(t)
 	check(os.CopyFS(filepath.Dir(folder), os.DirFS("testdata/processes")))
 	o := tapAlone(t, folder, "-virtual -run Process").says(`heard: 1 7 \d.1>0 io: read/write on closed pipe`, "1 of 1 test passed")
@@ -94,11 +98,12 @@ func TestServerProcessesBecomeGoroutines(t *testing.T) {
 func TestTheRaceDetectorSeesOnlyTheStudentsRaces(t *testing.T) {
 	tap(t, "lab/raft", "-race -virtual -run Snapshot").lacks("DATA RACE").says("2 of 2 tests passed")
 	tap(t, "lab/raft", "-race -run Snapshot3D").lacks("DATA RACE").says("1 of 1 test passed")
-	t.Setenv("KVRAFT_BUG", "unlocked-getstate")
+	setenv(t, "KVRAFT_BUG", "unlocked-getstate")
 	tap(t, "lab/raft", "-race -virtual -run Figure8 -seeds 500").exits(1).trace().says(`"ok":false,"text":"data race at \w+\.go:\d+"`)
 }
 
 func TestWhatTheTapCannotDoIsNamed(t *testing.T) {
+	t.Parallel()
 	for _, each := range [][3]string{
 		{variant(t, "DeleteServer", "Drop", "dispatch", "serve"), "", "Network.DeleteServer, Service.dispatch. Nothing was run"},
 		{variant(t, "labrpc\n", "network\n"), "", "kvraft-lock.go"},

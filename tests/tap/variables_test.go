@@ -6,12 +6,14 @@ import (
 )
 
 func TestASecondLockThatGuardsNoVariable(t *testing.T) {
+	t.Parallel()
 	folder := variant(t, "dead      int32", "dead int32; logMu sync.Mutex; rounds int",
 		"func (rf *Raft) replicate(peer int) {", "func (rf *Raft) replicate(peer int) { rf.logMu.Lock(); rf.rounds++; rf.logMu.Unlock()")
 	tapAlone(t, folder, "-virtual -run Rejoin").exits(0).lacks("kvraft-tap:").trace().says(`"role":"leader"`, `"log":\["\d+:10\d"`)
 }
 
 func TestAVariableUnderAnotherLockIsNotShown(t *testing.T) {
+	t.Parallel()
 	folder := variant(t, "dead      int32", "dead int32; logMu sync.Mutex",
 		"func (rf *Raft) Kill()", "func (rf *Raft) Clear() { rf.logMu.Lock(); defer rf.logMu.Unlock(); rf.log = nil }; func (rf *Raft) Kill()")
 	tapAlone(t, folder, "-virtual -run Rejoin").exits(0).says(`log \(under logMu\)`, "-vars log=log\n").trace().says(`"role":"leader"`).lacks(`"keep"`)
@@ -19,6 +21,7 @@ func TestAVariableUnderAnotherLockIsNotShown(t *testing.T) {
 }
 
 func TestABooleanRole(t *testing.T) {
+	t.Parallel()
 	folder := variant(t, "rf.role == Leader", "rf.isLeader", "rf.role != Leader", "!rf.isLeader", "rf.role == Candidate", "!rf.isLeader",
 		"rf.role", "rf.isLeader", "role                  int", "isLeader bool", "-1, Follower", "-1, false", "= Follower", "= false",
 		"me, Candidate\n", "me, false\n", "= Leader\n", "= true\n")
@@ -26,6 +29,7 @@ func TestABooleanRole(t *testing.T) {
 }
 
 func TestAFlagNamesAVariable(t *testing.T) {
+	t.Parallel()
 	folder := variant(t, "lastApplied", "delivered")
 	o := tapAlone(t, folder, "-virtual -run 3C").exits(0).says(`-virtual -run 3C -vars applied=delivered\n`)
 	if strings.Count(o.output, "not traced") != 1 {
@@ -47,6 +51,7 @@ func withLastIndex(t *testing.T, pairs ...string) string {
 const replacesEntries = "rf.log = append(rf.log[:entry.Index-rf.lastIncludedIndex], args.Entries[i:]...)"
 
 func TestDeadItemsBehindTheLastIndexAreCut(t *testing.T) {
+	t.Parallel()
 	folder := withLastIndex(t, "rf.log[len(rf.log)-1]", "rf.at(rf.lastLogIndex)",
 		replacesEntries, "for _, e := range args.Entries[i:] { rf.put(e) }", "rf.log = append(rf.log, entry)", "rf.put(entry)",
 		"rf.votedFor, rf.log}", "rf.votedFor, rf.live()}", "rf.log[prev+1-end:]", "rf.live()[prev+1-end:]",
@@ -65,6 +70,7 @@ func (rf *Raft) put(e Entry) {
 }
 
 func TestAStaleLastIndexCutsNothing(t *testing.T) {
+	t.Parallel()
 	tap(t, withLastIndex(t), "-virtual -run Rejoin|Snapshot3D|Persist").exits(0).lacks("kvraft-tap:").trace().lacks(`"state".*"last"`)
 	// This one follows every append, but also late requests, which remove nothing.
 	const end = "if end := args.PrevLogIndex + len(args.Entries); end <"

@@ -7,6 +7,7 @@ import (
 )
 
 func TestATestWithoutAResultIsNotClean(t *testing.T) {
+	t.Parallel()
 	folder := variant(t)
 	write(folder, "more_test.go", `package raft
 import ("os"; "strings"; "syscall"; "testing")
@@ -23,14 +24,16 @@ func TestComplains(t *testing.T) { t.Fatal("first\x1b[2K" + strings.Repeat("\nmo
 }
 
 func TestAWrongApplyHasThePlaceOfItsSend(t *testing.T) {
-	t.Setenv("KVRAFT_BUG", "apply-out-of-order")
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "apply-out-of-order")
 	o := tap(t, "lab/raft", "-virtual -run Snapshot3D -seeds 50").exits(1)
 	o.says("--> " + placeOf("raft.go", "go func() { applyCh <- message }()"))
 }
 
 func TestABlockHasAPathFromHereTheColoursAndTheFlagsOfTheTap(t *testing.T) {
-	t.Setenv("KVRAFT_BUG", "apply-under-lock")
-	t.Setenv("NO_COLOR", "1")
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "apply-under-lock")
+	setenv(t, "NO_COLOR", "1")
 	o := tap(t, ".", "lab/raft -virtual -run Snapshot3D -seeds 500 -skip-judge one-vote -color always").exits(1).says("\x1b\\[")
 	o.output = regexp.MustCompile("\x1b\\[\\d+m").ReplaceAllString(o.output, "")
 	o.says(`--> lab.raft.`+placeOf("raft.go", "applyCh <- message"), `\| +applyCh <- message\n +\| +\^+`,
@@ -38,12 +41,12 @@ func TestABlockHasAPathFromHereTheColoursAndTheFlagsOfTheTap(t *testing.T) {
 }
 
 func TestAHuntTellsTheLineOfAFindingAndItsWrongSteps(t *testing.T) {
-	buildOnce(t)
-	t.Setenv("KVRAFT_BUG", "log-not-persisted")
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "log-not-persisted")
 	tap(t, "lab/raft", "-hunt -seeds 60 -faults crash -shrink=false -failfast").exits(1).lacks("\x1b").
 		says(`Finding 1\. Damage: .*\nbroken promise \[conflict\]`, `--> \w+\.go:\d+ in Raft\.`, `repeat: .* -o .* -hunt -seeds 1`)
 	// Without a crash this mistake does no damage, so the verdict stays.
-	t.Setenv("KVRAFT_BUG", "vote-not-persisted")
+	setenv(t, "KVRAFT_BUG", "vote-not-persisted")
 	o := tap(t, "lab/raft", "-hunt -seeds 11 -faults loss").exits(0).says(`wrong step \[`, "Seen in 1 of 1 judged run", "No finding in 11 runs")
 	o.file = regexp.MustCompile(`Trace: (.*)`).FindStringSubmatch(o.output)[1]
 	o.judged().exits(0).says(`wrong step \[`)
@@ -51,26 +54,30 @@ func TestAHuntTellsTheLineOfAFindingAndItsWrongSteps(t *testing.T) {
 }
 
 func TestASearchTellsItsNotes(t *testing.T) {
-	t.Setenv("KVRAFT_BUG", "ignores-kill")
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "ignores-kill")
 	o := tap(t, "lab/raft", "-virtual -run Persist3C|Rejoin -seeds 10").exits(0)
 	o.says(`note \[killed-sends\]: .*\n.*line \d+ of the trace`, `Seen in \d+ runs?, such as Test\w+ with seed \d`, "the run of the first finding").judged().says("note")
 }
 
 func TestASearchGoesPastASkippedJudge(t *testing.T) {
-	t.Setenv("KVRAFT_BUG", "executes-twice")
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "executes-twice")
 	tap(t, "lab/kvraft", "-virtual -run Unreliable -seeds 500").exits(1).says("-skip-judge linearizability")
 	tap(t, "lab/kvraft", "-virtual -run Unreliable -seeds 20 -skip-judge linearizability").exits(0).says("Skipped: linearizability")
 	tap(t, "lab/kvraft", "-skip-judge nobody").exits(2).says("one-vote")
 }
 
 func TestTheOwnRulesCanBeSkipped(t *testing.T) {
-	t.Setenv("KVRAFT_BUG", "forgotten-vote")
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "forgotten-vote")
 	tapAlone(t, "lab/raft", "-virtual -run ReElection -count 30 -skip-judge one-vote,election-safety").lacks(`\[one-vote\]`).
 		says("Skipped: one-vote", "With kvraft-lab on the PATH you also get")
 	tapAlone(t, "lab/raft", "-skip-judge nobody").exits(2).says("state-machine-safety")
 }
 
 func TestWritersPastTheClerkAreNotAccused(t *testing.T) {
+	t.Parallel()
 	folder := filepath.Join(variant(t, "{ ck.request(\"put\", key, value) }", "{ ck.PutAppend(key, value, \"Put\") }",
 		"{ ck.request(\"append\", key, value) }", "{ ck.PutAppend(key, value, \"Append\") }",
 		"return labrpc.MakeServer(kv,", "made[me] = kv; return labrpc.MakeServer(kv,"), "..", "kvraft")

@@ -7,6 +7,7 @@ import (
 	"testing"
 )
 
+// Not parallel, so that one test alone compiles the standard library for WebAssembly.
 func TestAModuleRepeatsAndItsFaultsCanBeSwitchedOff(t *testing.T) {
 	module := tap(t, "lab/raft", "-wasm").exits(0).file
 	play := func(seed, off string) outcome {
@@ -28,6 +29,7 @@ func TestAModuleRepeatsAndItsFaultsCanBeSwitchedOff(t *testing.T) {
 
 // As WebAssembly, because only there no run can be unlucky.
 func TestTheCorrectLabIsNotAccused(t *testing.T) {
+	t.Parallel()
 	for _, folder := range []string{"lab/raft", "lab/kvraft", "lab/kvraft1"} {
 		o, traces := tap(t, folder, "-wasm").exits(0), ""
 		module := o.trace().output
