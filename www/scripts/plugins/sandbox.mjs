@@ -17,7 +17,8 @@ export function sandbox() {
     async load(id) {
       if (id !== `\0${ID}`) return null;
       // The glue of the tools asks for its own address only if it is given no module.
-      const bundle = await rolldown({ input, platform: 'browser', transform: { define: { 'import.meta.url': '""' } } });
+      const define = { 'import.meta.url': '""', 'import.meta.hot': 'undefined' };
+      const bundle = await rolldown({ input, platform: 'browser', transform: { define } });
       try {
         // In strict mode, a stack gives the reader's script no access to our functions.
         const { output } = await bundle.generate({ format: 'iife', strict: true, codeSplitting: false, minify: true });

@@ -30,6 +30,7 @@ import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
 import { PastCommits, type PastCommit } from './past-commit.ts';
 import { LabError, toLabError } from './errors.ts';
+import { toolsGate } from './tools-gate.ts';
 
 export type {
   AttemptView,
@@ -145,6 +146,7 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
 
 /** Loads the tools, once; from `module`, if somebody has compiled it. Rejects as `loadCore` does. */
 export const loadTools = /* @__PURE__ */ once(async (module?: WebAssembly.Module): Promise<Tools> => {
+  if (import.meta.hot) await toolsGate.wait();
   const wasm = await import('../../../wasm/pkg/tools/kvraft_tools.js');
   await (module === undefined ? wasm.default() : wasm.default({ module_or_path: module }));
   return {

@@ -1,11 +1,13 @@
 /** The core with its tools, fetched and compiled once. */
 import wasm from '../../../wasm/pkg/tools/kvraft_tools_bg.wasm?url';
+import { toolsGate } from './tools-gate.ts';
 
 let fetched: Promise<ArrayBuffer> | undefined;
 let compiled: Promise<WebAssembly.Module> | undefined;
 
 /** The module's bytes, which are usually in the browser's cache already. */
-export function fetchTools(): Promise<ArrayBuffer> {
+export async function fetchTools(): Promise<ArrayBuffer> {
+  if (import.meta.hot) await toolsGate.wait();
   fetched ??= fetch(wasm).then((answer) =>
     answer.ok ? answer.arrayBuffer() : Promise.reject(new Error(answer.statusText)),
   );

@@ -5,6 +5,7 @@
  */
 import * as v from 'valibot';
 
+import { toolsGate } from '../../engine/tools-gate.ts';
 import { fetchTools } from '../../engine/tools-module.ts';
 import { exportsName } from '../../engine/wasm-sections.ts';
 import { isScript } from '../dropped.ts';
@@ -71,6 +72,7 @@ export class Sandbox {
     if (this.#frame !== undefined) return undefined;
     const { name, bytes } = this.#program;
     if (LIMITS.module * MIB < bytes.length) return trouble('large');
+    if (import.meta.hot) await toolsGate.wait();
     const parts = await Promise.all([import('virtual:sandbox-script'), fetchTools()]).catch(() => undefined);
     if (this.#signal.aborted) return { kind: 'stopped' };
     if (parts === undefined) return trouble('worker');
