@@ -58,7 +58,7 @@ export default defineConfig({
     { name: 'published', grep: PUBLISHED, use: { launchOptions } },
     { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, /firefox\.spec\.ts$/], ...untagged },
     { name: 'details', testMatch: DETAILS, ...untagged },
-    // They compile first, once in each worker.
+    // They compile first.
     { name: 'tap', testMatch: TAP, timeout: 600_000, fullyParallel: false, ...untagged },
     { name: 'install', testMatch: INSTALL, timeout: 1_200_000, ...untagged, use: { launchOptions, actionTimeout: 60_000 } },
     { name: 'looks', testMatch: LOOKS, ...untagged },

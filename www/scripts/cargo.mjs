@@ -28,3 +28,11 @@ export function testPrograms() {
 export function programIn(folder, name) {
   return join(folder, process.platform === 'win32' ? `${name}.exe` : name);
 }
+
+/**
+ * The path of the program `kvraft-lab`, once it is built.
+ * @param {'debug' | 'release'} profile
+ */
+export function commandFile(profile = 'debug') {
+  return programIn(join(targetFolder(), profile), 'kvraft-lab');
+}

@@ -1,10 +1,10 @@
 // Builds wasm/pkg: the core as JavaScript modules with types.
-import { createHash } from 'node:crypto';
-import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 import { programIn, targetFolder } from '../cargo.mjs';
+import { digestOf } from '../digest.mjs';
 import { ask, grouped, root, run, runNode, say } from '../run.mjs';
 
 export const pkg = join(root, 'wasm', 'pkg');
@@ -55,6 +55,11 @@ export async function buildWasm() {
  */
 export function buildQuickly(module) {
   return build(MODULES[module], 'serve');
+}
+
+/** Builds both modules of the page quickly. */
+export async function buildBothQuickly() {
+  return (await buildQuickly('page')) && buildQuickly('tools');
 }
 
 /**
@@ -118,7 +123,7 @@ export async function hostProgram(name) {
 }
 
 /**
- * A hash of all that a module is made from. Cargo cannot tell that a module is up to date: it writes all modules of a
+ * Describes all that a module is made from. Cargo cannot tell that a module is up to date: it writes all modules of a
  * profile to one file, and so compiles each again after another.
  * @param {Module} module
  * @param {Profile} profile
@@ -134,16 +139,8 @@ function fingerprint({ features }, profile) {
   const sources = [...crates.flatMap((crate) => [`${crate}/Cargo.toml`, `${crate}/src`]), 'wasm/package'];
   const settings = ['Cargo.toml', 'Cargo.lock', 'www/package-lock.json', 'www/scripts/build/wasm.mjs'];
   const variables = Object.entries(process.env).filter(([name]) => /RUSTFLAGS$|^CARGO_PROFILE_/.test(name));
-  const hash = createHash('sha256').update(JSON.stringify([profile, ask('rustc', ['--version']), variables]));
-  /** @param {string} path */
-  const add = (path) => {
-    // An editor's temporary file can be gone, or be a link to nothing.
-    const found = statSync(path, { throwIfNoEntry: false });
-    if (found?.isFile()) hash.update(relative(root, path)).update(readFileSync(path));
-    if (found?.isDirectory()) for (const name of readdirSync(path)) add(join(path, name));
-  };
-  for (const path of [...sources, ...settings]) add(join(root, path));
-  return hash.digest('hex');
+  const files = digestOf([...sources, ...settings].map((path) => join(root, path)));
+  return JSON.stringify([profile, ask('rustc', ['--version']), variables, files]);
 }
 
 export function wasmSize(file = wasmFile) {

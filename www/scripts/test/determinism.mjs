@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { pkg, toolsFile } from '../build/wasm.mjs';
-import { programIn, targetFolder } from '../cargo.mjs';
+import { commandFile } from '../cargo.mjs';
 import { must, root } from '../run.mjs';
 
 const SEEDS = 1000;
@@ -42,7 +42,7 @@ function pinnedDigests() {
 
 /** @returns {Promise<string[]>} */
 async function nativeDigests() {
-  const program = programIn(join(targetFolder(), 'release'), 'kvraft-lab');
+  const program = commandFile('release');
   return JSON.parse(await must(program, ['digest', '--json', `--seeds=0..${SEEDS}`, `--each=${EACH}`]));
 }
 

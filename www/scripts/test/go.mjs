@@ -4,11 +4,11 @@ import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { installPackages } from '../apt.mjs';
+import { commandFile, TESTED } from '../cargo.mjs';
 import { keptFile } from './kept-file.mjs';
 import { ending } from './outcome.mjs';
 import { pythonOf } from '../python.mjs';
-import { must, root, run, which } from '../run.mjs';
+import { must, root, run } from '../run.mjs';
 import { joinTap } from '../plugins/tap.mjs';
 import { suitable } from './programs.mjs';
 
@@ -68,22 +68,12 @@ export async function buildModule(bug = '', lab = 'raft') {
 
 /** The path of the command, built as for its other tests. */
 export async function builtCommand() {
-  // With the packages of the step "cargo test", so that nothing is compiled a second time.
-  const packages = ['--workspace', '--exclude', 'kvraft-peers', '--exclude', 'kvraft-bind'];
-  const output = await must('cargo', ['test', ...packages, '--test', 'guides', '--no-run', '--message-format=json']);
-  return JSON.parse(/"executable":("[^"]*kvraft-lab(?:\.exe)?")/.exec(output)[1]);
+  await must('cargo', ['test', ...TESTED, '--test', 'guides', '--no-run']);
+  return commandFile();
 }
 
 /** Checks the format of all Go sources, vets them, and runs their tests. */
 export async function testTap() {
-  const missing = Object.entries({ 'g++': 'g++', javac: 'default-jdk-headless' }).filter(
-    ([program]) => !which(program),
-  );
-  if (missing.length > 0)
-    await installPackages(
-      missing.map(([, name]) => name),
-      'The examples of tracing locks need g++ and a JDK.',
-    );
   const { source, program } = await builtTap();
   const env = {
     ...(await goEnv()),

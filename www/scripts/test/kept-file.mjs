@@ -1,8 +1,10 @@
 // Files that take long to build, and that several processes need.
-import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+
+import { digestOf } from '../digest.mjs';
 
 /** The ms between two renewals of a claim, and those after which its process counts as dead. */
 const [RENEWAL, EXPIRY] = [1000, 15_000];
@@ -45,18 +47,4 @@ export async function keptFile({ folder, name, inputs }, write) {
  */
 function ageOf(path) {
   return Date.now() - (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity);
-}
-
-/**
- * @param {string[]} paths files and folders
- * @returns {string} a hash of their names and contents
- */
-function digestOf(paths) {
-  const hash = createHash('sha256');
-  for (const path of paths) {
-    hash.update(`\0${path}\0`);
-    if (statSync(path).isDirectory()) hash.update(digestOf(readdirSync(path).map((name) => join(path, name))));
-    else hash.update(readFileSync(path));
-  }
-  return hash.digest('hex').slice(0, 16);
 }

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { buildQuickly, toolsFile, wasmFile } from '../build/wasm.mjs';
+import { buildBothQuickly, pkg } from '../build/wasm.mjs';
 import { options, runNode, say, www } from '../run.mjs';
 import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { checkedFiles, checkExempt, OURS } from './exempt.mjs';
@@ -96,8 +96,8 @@ async function onCheckedFiles(repository, tool, args, env = {}) {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const { write } = /** @type {{ write?: boolean }} */ (options({ write: { type: 'boolean' } }));
   await setUpOrExit(write ? ['npmPackages'] : FOR_PAGE);
-  if (!write && !existsSync(wasmFile) && !(await buildQuickly('page'))) process.exit(1);
-  if (!write && !existsSync(toolsFile) && !(await buildQuickly('tools'))) process.exit(1);
+  const hasTypes = existsSync(join(pkg, 'tools', 'kvraft_tools.d.ts'));
+  if (!write && !hasTypes && !(await buildBothQuickly())) process.exit(1);
   const checks = write
     ? { format }
     : { exempt: checkExempt, format: checkFormat, lints: checkLints, types: checkTypes };

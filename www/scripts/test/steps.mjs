@@ -6,8 +6,8 @@ import { tryBindings } from '../build/bindings.mjs';
 import { buildGuides } from '../build/docs.mjs';
 import { buildEmbed } from '../build/embed.mjs';
 import { checkSize } from '../build/size.mjs';
-import { buildQuickly, buildWasm } from '../build/wasm.mjs';
-import { programIn, targetFolder, testPrograms } from '../cargo.mjs';
+import { buildBothQuickly, buildQuickly, buildWasm } from '../build/wasm.mjs';
+import { commandFile, testPrograms } from '../cargo.mjs';
 import { run, runNode, say, www } from '../run.mjs';
 import { checkBindings, checkElement } from './compatibility.mjs';
 import { compareDigests } from './determinism.mjs';
@@ -137,7 +137,7 @@ function slowNodes(filter, env) {
  * @param {() => Result} test
  */
 function withCommand(test) {
-  process.env['KVRAFT_LAB'] ??= programIn(join(targetFolder(), 'debug'), 'kvraft-lab');
+  process.env['KVRAFT_LAB'] ??= commandFile();
   return test();
 }
 
@@ -159,8 +159,7 @@ async function checkPageTypes() {
 
 /** @param {string[]} groups */
 async function buildModules(groups) {
-  if (groups.some((group) => OPTIMISED.includes(group))) return { ok: await buildWasm() };
-  return { ok: (await buildQuickly('page')) && (await buildQuickly('tools')) };
+  return { ok: await (groups.some((group) => OPTIMISED.includes(group)) ? buildWasm() : buildBothQuickly()) };
 }
 
 async function buildPage() {
