@@ -31,6 +31,7 @@ const WORD_MULTIPLIER: u64 = 0xD6E8_FEB8_6659_FD93;
 /// again. The word goes through the same steps first, because otherwise its highest bits would
 /// cancel each other from round to round. Products of 128 bits would mix better, but WebAssembly
 /// has none.
+#[inline]
 fn mixed(state: u64, word: u64) -> u64 {
     let word = word.wrapping_mul(WORD_MULTIPLIER);
     let product = (state ^ word ^ (word >> 32)).wrapping_mul(MULTIPLIER);
@@ -38,6 +39,7 @@ fn mixed(state: u64, word: u64) -> u64 {
 }
 
 impl Fingerprint {
+    #[inline]
     fn mix(&mut self, word: u64) {
         self.0 = mixed(self.0, word);
     }
@@ -75,6 +77,7 @@ const LANES: usize = 4;
 const TURNS: [u32; LANES] = [1, 17, 33, 49];
 
 impl Hasher for Fingerprint {
+    #[inline]
     fn finish(&self) -> u64 {
         // Two rounds, so that the last word affects every bit.
         mixed(mixed(self.0, 0x5851_F42D_4C95_7F2D), 0)
@@ -92,26 +95,32 @@ impl Hasher for Fingerprint {
         self.mix(short_word(rest) ^ (bytes.len() as u64).rotate_left(56));
     }
 
+    #[inline]
     fn write_u8(&mut self, word: u8) {
         self.mix(word.into());
     }
 
+    #[inline]
     fn write_u16(&mut self, word: u16) {
         self.mix(word.into());
     }
 
+    #[inline]
     fn write_u32(&mut self, word: u32) {
         self.mix(word.into());
     }
 
+    #[inline]
     fn write_u64(&mut self, word: u64) {
         self.mix(word);
     }
 
+    #[inline]
     fn write_usize(&mut self, word: usize) {
         self.mix(word as u64);
     }
 
+    #[inline]
     fn write_isize(&mut self, word: isize) {
         self.mix(i64::try_from(word).expect("at most 64 bits").cast_unsigned());
     }

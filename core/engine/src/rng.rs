@@ -24,6 +24,7 @@ impl Rng {
     }
 
     /// The next 64 bits.
+    #[inline]
     pub fn draw(&mut self) -> u64 {
         let result = self.state[1].wrapping_mul(5).rotate_left(7).wrapping_mul(9);
         let shifted = self.state[1] << 17;
@@ -72,6 +73,7 @@ impl Rng {
     }
 
     /// True with a probability of `permille` in a thousand.
+    #[inline]
     pub fn chance(&mut self, permille: u32) -> bool {
         permille > 0 && self.below(1000) < u64::from(permille)
     }
