@@ -3,6 +3,8 @@
 //! In this reference: [`raft`] is one server's consensus, and its page an essay on how it works;
 //! [`kv`] is the service on top. Begin with [`raft::Server::start`], [`kv::KvServer::step`] and
 //! [`raft::Config`]. To replicate a state machine of your own, use [`raft::Server`] alone.
+//! The examples of a module import from the crate that defines it, such as `kvraft_engine::raft`;
+//! the same items are in `kvraft_core::raft`.
 #![cfg_attr(
     feature = "lab",
     doc = "
