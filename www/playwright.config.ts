@@ -27,11 +27,13 @@ const INSTALL = /install\.spec\.ts$/;
 const JOURNEY = /@journey\b/;
 /** The tag of tests that measure speed or size, and so need the optimised modules. */
 const PUBLISHED = /@published\b/;
+/** The tag of tests that repeat a run of a Go module in the command, in Node and in browsers. */
+const PLATFORMS = /@platforms\b/;
 /** Without a graphics card, Chromium would emulate one, which takes more processor time than plain drawing. */
 const args = [...CHROMIUM_ARGS, '--disable-gpu'];
 const launchOptions = executablePath === undefined ? {} : { executablePath, args };
 /** A tag moves a test from the project of its file to the project of the tag. */
-const untagged = { grepInvert: [JOURNEY, PUBLISHED], use: { launchOptions } };
+const untagged = { grepInvert: [JOURNEY, PUBLISHED, PLATFORMS], use: { launchOptions } };
 
 export default defineConfig({
   // The set-up links tests/e2e/node_modules to ours, so that imports work there, and in the other browser tests.
@@ -60,6 +62,7 @@ export default defineConfig({
     { name: 'details', testMatch: DETAILS, ...untagged },
     // They compile first.
     { name: 'tap', testMatch: TAP, timeout: 600_000, fullyParallel: false, ...untagged },
+    { name: 'platforms', grep: PLATFORMS, timeout: 600_000, use: { launchOptions } },
     { name: 'install', testMatch: INSTALL, timeout: 1_200_000, ...untagged, use: { launchOptions, actionTimeout: 60_000 } },
     { name: 'looks', testMatch: LOOKS, ...untagged },
     {

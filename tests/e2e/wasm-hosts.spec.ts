@@ -35,7 +35,7 @@ async function inNode(module: Buffer, name: string, seed: number): Promise<strin
   return trace;
 }
 
-test('a seed gives the same trace in every host, and another seed another', async ({ page }) => {
+test('a seed gives the same trace in every host, and another seed another @platforms', async ({ page }) => {
   const [module, name] = [readFileSync(await buildModule()), 'TestFigure8Unreliable3C'];
   await page.goto('./?lang=en#own-raft');
   const controls = await give(page, module);
@@ -53,7 +53,7 @@ test('a seed gives the same trace in every host, and another seed another', asyn
   expect(runs.size).toBe(SEEDS);
 });
 
-test('the same actions give the same live run in Chromium, in Firefox and in the command', async ({ page, baseURL }) => {
+test('the same actions give the same live run in Chromium, in Firefox and in the command @platforms', async ({ page, baseURL }) => {
   const module = readFileSync(await buildModule());
   const play = async (each: Page): Promise<LivePage> => {
     const live = new LivePage(each);
@@ -82,7 +82,7 @@ test('the same actions give the same live run in Chromium, in Firefox and in the
   }
 });
 
-test('a failure is shrunk, and its link and its trace repeat it', async ({ page }) => {
+test('a failure is shrunk, and its link and its trace repeat it @platforms', async ({ page }) => {
   const module = readFileSync(await buildModule('stale-votes'));
   const found = command(module, '--test', 'Figure8', '--seeds', '0..200', '--shrink', '--json');
   expect(found.code, found.text).toBe(1);

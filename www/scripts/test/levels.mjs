@@ -4,7 +4,7 @@
 export const LEVELS = [
   { flag: '', groups: ['unit', 'page', 'journeys'] },
   { flag: '--ci', groups: ['lint', 'rust', 'api', 'wasm', 'nodes', 'tap', 'e2e', 'details'] },
-  { flag: '--all', groups: ['release', 'install', 'starters', 'notes', 'peers', 'looks'] },
+  { flag: '--all', groups: ['release', 'platforms', 'install', 'starters', 'notes', 'peers', 'looks'] },
 ];
 
 export const GROUPS = LEVELS.flatMap(({ groups }) => groups);

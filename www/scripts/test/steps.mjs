@@ -96,6 +96,7 @@ export const STEPS = [
   inBrowser('e2e', 'e2e', ['--project=chromium', '--project=firefox']),
   inBrowser('details', 'details', ['--project=details']),
   inBrowser('wasm hosts', 'tap', ['--project=tap'], 'command'),
+  inBrowser('platforms', 'platforms', ['--project=platforms'], 'command'),
   inBrowser('frame budget', 'release', ['--project=published']),
   inBrowser('looks', 'looks', ['--project=looks']),
   { name: 'guides', needs: ['vite build'], isAlone: true, publishes: true, run: () => built(buildGuides) },
