@@ -1,7 +1,7 @@
 /** The crates as others get them: from their archives, from git, and with wasm-pack. */
-import { mkdirSync, mkdtempSync, copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, copyFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { expect, test } from '@playwright/test';
@@ -67,8 +67,16 @@ test.describe('every package compiles and the command runs', () => {
 test('the line of the README runs the tests of the bindings with wasm-pack', async () => {
   const [line = ''] = /^ *wasm-pack test .*$/m.exec(readFileSync(join(root, 'README.md'), 'utf8')) ?? [];
   // With these on the PATH, wasm-pack downloads nothing.
-  const programs = [await hostProgram('wasm-bindgen'), await hostProgram('wasm-bindgen-test-runner'), await wasmPack()];
-  const PATH = [...programs.map((program) => dirname(program ?? '')), process.env['PATH']].join(delimiter);
+  const programs = {
+    'wasm-bindgen': await hostProgram('kvraft-bindgen'),
+    'wasm-bindgen-test-runner': await hostProgram('wasm-bindgen-test-runner'),
+    'wasm-pack': await wasmPack(),
+  };
+  for (const [name, path] of Object.entries(programs)) {
+    if (path === undefined) throw new Error(`${name} does not compile.`);
+    symlinkSync(path, test.info().outputPath(name));
+  }
+  const PATH = [test.info().outputPath(), process.env['PATH']].join(delimiter);
   const tests = readFileSync(join(root, 'wasm', 'tests', 'web.rs'), 'utf8').match(/^#\[wasm_bindgen_test\]/gm);
   expect(await must('sh', ['-c', line], { env: { PATH } })).toContain(
     `test result: ok. ${tests?.length} passed; 0 failed`,

@@ -112,7 +112,7 @@ async function optimise(file) {
 
 /**
  * Compiles a program of the crate `wasm/bind`. Its own target folder lets it compile beside a module.
- * @param {'kvraft-bind' | 'wasm-bindgen' | 'wasm-bindgen-test-runner'} name
+ * @param {'kvraft-bind' | 'kvraft-bindgen' | 'wasm-bindgen-test-runner'} name
  * @returns {Promise<string | undefined>} its path
  */
 export async function hostProgram(name) {
