@@ -6,11 +6,12 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, write
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { targetFolder } from '../cargo.mjs';
 import { frame } from './guide-frame.mjs';
 import { guideSources, relinked } from './guide-sources.mjs';
 import { filesBelow, writeMaps, writeWorker } from '../plugins/offline.mjs';
 import { pythonOf } from '../python.mjs';
-import { ask, root, run, runNode, say, spoken, www } from '../run.mjs';
+import { root, run, runNode, say, spoken, www } from '../run.mjs';
 import { SetupError } from '../setup.mjs';
 import { SITE } from './site-url.mjs';
 
@@ -56,8 +57,7 @@ async function guides(sphinx, language) {
 async function rustReference() {
   // With the default features, the core's dependencies are the three crates that have its sources.
   await must('cargo', ['doc', '--quiet', '--package', 'kvraft-core']);
-  const { target_directory: target } = JSON.parse(ask('cargo', ['metadata', '--no-deps', '--offline', '--format-version', '1']) ?? '{}');
-  const made = join(target, 'doc');
+  const made = join(targetFolder(), 'doc');
   // The folder may also contain the documentation of other crates: leave out their pages.
   for (const name of readdirSync(made)) {
     const theirs = existsSync(join(made, name, 'all.html')) && !CRATES.includes(name);

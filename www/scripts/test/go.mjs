@@ -72,14 +72,14 @@ export async function builtCommand() {
   return commandFile();
 }
 
-/** Checks the format of all Go sources, vets them, and runs their tests. */
+/** Checks the format of all Go sources, vets them, and runs their tests. The command must be built. */
 export async function testTap() {
   const { source, program } = await builtTap();
   const env = {
     ...(await goEnv()),
     KVRAFT_TAP: program,
     KVRAFT_TAP_SOURCE: source,
-    KVRAFT_LAB: process.env.KVRAFT_LAB ?? (await builtCommand()),
+    KVRAFT_LAB: process.env.KVRAFT_LAB ?? commandFile(),
   };
   const files = (await must('git', ['ls-files', 'core/cli/tap/*.go', 'www/*.go', 'tests/tap/*.go'])).trim().split('\n');
   const format = await run('gofmt', ['-d', ...files], { env });

@@ -1,7 +1,8 @@
 // Other people's programs that the tests need. A suitable one on the PATH is used before one is installed.
 import { join } from 'node:path';
 
-import { ask, must, root, say, which } from '../run.mjs';
+import { programIn, targetFolder } from '../cargo.mjs';
+import { ask, must, say, which } from '../run.mjs';
 
 /**
  * Finds a program that runs and is new enough.
@@ -20,13 +21,15 @@ export function suitable(name, oldest, args = ['--version']) {
  * A suitable program on the PATH, or else one that cargo compiles, unoptimised, and that stays for the next run.
  * @param {{ name: string, oldest: string, version: string, flags?: string[] }} crate
  * `name` is also that of its program; `version` and `flags` are for `cargo install`
- * @param {string} [folder] where compiled programs stay
+ * @param {string} [folder] where compiled programs stay; by default in cargo's target folder
  * @returns {Promise<string>} its path
  */
-export async function cargoProgram({ name, oldest, version, flags = [] }, folder = join(root, 'target', 'programs')) {
-  const kept = join(folder, 'bin', process.platform === 'win32' ? `${name}.exe` : name);
-  const found = suitable(name, oldest) ?? suitable(kept, version);
-  if (found !== undefined) return found;
+export async function cargoProgram({ name, oldest, version, flags = [] }, folder) {
+  const onPath = suitable(name, oldest);
+  if (onPath !== undefined) return onPath;
+  folder ??= join(targetFolder(), 'programs');
+  const kept = programIn(join(folder, 'bin'), name);
+  if (suitable(kept, version) !== undefined) return kept;
   say(`Set-up: ${name} ${version}, compiled by cargo (a few minutes, once) …`);
   const args = ['install', name, '--version', version, '--locked', '--debug', '--force', '--root', folder, ...flags];
   await must('cargo', args, { env: { CARGO_PROFILE_DEV_DEBUG: '0' } });

@@ -7,13 +7,13 @@ import { buildGuides } from '../build/docs.mjs';
 import { buildEmbed } from '../build/embed.mjs';
 import { checkSize } from '../build/size.mjs';
 import { buildBothQuickly, buildQuickly, buildWasm } from '../build/wasm.mjs';
-import { commandFile, testPrograms } from '../cargo.mjs';
+import { testPrograms } from '../cargo.mjs';
 import { run, runNode, say, www } from '../run.mjs';
 import { checkBindings, checkElement } from './compatibility.mjs';
 import { compareDigests } from './determinism.mjs';
 import { checkExempt } from './exempt.mjs';
 import { checkFeatures } from './features.mjs';
-import { goEnv, testTap } from './go.mjs';
+import { builtCommand, goEnv, testTap } from './go.mjs';
 import { checkFormat, checkLints, checkTypes } from './lint.mjs';
 import { browserTests, moduleTests, rustTests, wasmTests } from './runners.mjs';
 import { buildSamples } from './samples.mjs';
@@ -25,7 +25,7 @@ import { buildSamples } from './samples.mjs';
  * @property {string} name
  * @property {string} [group] without one, it runs only for steps that need it
  * @property {string[]} [needs] earlier steps whose results it uses
- * @property {'native' | 'wasm' | 'release'} [locks] its folder of cargo, for whose lock a second step would only wait
+ * @property {'native' | 'wasm'} [locks] its folder of cargo, for whose lock a second step would only wait
  * @property {boolean} [isAlone] whether no other step may run beside it: its tests depend on timing, or it writes www/dist
  * @property {boolean} [publishes] whether it makes a part of what is published, in www/dist or wasm/pkg
  * @property {(groups: string[]) => Result} run receives the chosen groups
@@ -48,10 +48,10 @@ export const STEPS = [
   { name: 'rust units', group: 'unit', locks: 'native', run: () => rustTests(['--lib', ...named(FIRST_PROGRAMS)]) },
   { name: 'wasm build', locks: 'wasm', publishes: true, run: buildModules },
   { name: 'vite build', needs: ['wasm build'], publishes: true, run: buildPage },
-  { name: 'command', locks: 'native', run: () => rustTests(['--test=guides', '--no-run']) },
+  { name: 'command', locks: 'native', run: () => built(builtCommand) },
   { name: 'rust tests', group: 'rust', locks: 'native', run: otherRustTests },
   { name: 'wasm tests', group: 'wasm', locks: 'wasm', run: wasmTests },
-  { name: 'tap', group: 'tap', needs: ['command'], run: () => withCommand(testTap) },
+  { name: 'tap', group: 'tap', needs: ['command'], run: testTap },
   { name: 'rust doctests', group: 'rust', locks: 'native', run: () => rustTests(['--doc']) },
   { name: 'nodes', group: 'nodes', locks: 'native', run: () => slowNodes('--skip=starters::') },
   { name: 'crates API', group: 'api', locks: 'native', run: () => rustTests(['--test=api', '--', '--ignored']) },
@@ -60,7 +60,6 @@ export const STEPS = [
   { name: 'features', group: 'api', locks: 'native', run: checkFeatures },
   {
     name: 'release command',
-    locks: 'release',
     run: () => run('cargo', ['build', '--release', '--package=kvraft-lab']),
   },
   { name: 'starters', group: 'starters', locks: 'native', run: async () => slowNodes('starters::', await goEnv()) },
@@ -131,15 +130,6 @@ function otherRustTests() {
  */
 function slowNodes(filter, env) {
   return rustTests(['--test=nodes', '--', '--ignored', filter], env);
-}
-
-/**
- * Names the command to tests, which would otherwise ask cargo, and wait for its lock.
- * @param {() => Result} test
- */
-function withCommand(test) {
-  process.env['KVRAFT_LAB'] ??= commandFile();
-  return test();
 }
 
 /** @param {string[]} packages */
