@@ -12,6 +12,7 @@ import { must, root } from '../../www/scripts/run.mjs';
 import { wasmPack } from '../../www/scripts/test/programs.mjs';
 
 const PACKAGES = ['engine', 'sim', 'debugger', 'core', 'store', 'lab'].map((name) => `kvraft-${name}`);
+/** It names no feature: `kvraft-lab` switches on the core's `json`. */
 const PROGRAM = `
 fn main() -> std::process::ExitCode {
     let _: Option<kvraft_core::evidence::Evidence> = None::<kvraft_debugger::evidence::Evidence>;
@@ -44,8 +45,7 @@ test.describe('every package compiles and the command runs', () => {
     ];
     writeFileSync(join(project, 'Cargo.toml'), [...head, '[dependencies]', ...dependencies].join('\n'));
     copyFileSync(join(root, 'Cargo.lock'), join(project, 'Cargo.lock'));
-    const args = ['run', '--quiet', '--target-dir=target', '--features=kvraft-core/json', '--', 'run', 'figure-8'];
-    return must('cargo', args, { cwd: project });
+    return must('cargo', ['run', '--quiet', '--target-dir=target', '--', 'run', 'figure-8'], { cwd: project });
   }
 
   test('from the .crate files', async () => {

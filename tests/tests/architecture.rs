@@ -104,7 +104,7 @@ const PACKAGES: [(&str, &str); 11] = [
     // The core depends on itself for its tests, which need another feature, and on the store for
     // its example.
     ("core", "engine sim debugger core store"),
-    ("core/cli", "engine sim debugger store"),
+    ("core/cli", "engine sim debugger core store"),
     ("core/benches/peers", "core store"),
     ("tests/engine", "engine sim"),
     ("tests", "core lab store engine-tests"),
