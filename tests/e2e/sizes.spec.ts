@@ -93,6 +93,8 @@ for (const [name, size, query] of [
     await expect(page.locator('[data-bug="vote-twice"]')).toContainText('§5.2');
     await screenshot(page, `${name}-museum`);
     await page.keyboard.press('Escape');
+    // The menu closes a moment after the dialog that it has opened.
+    await expect(page.locator('#more-menu')).toBeHidden();
     await lab.dialog('settings');
     await page.locator('[data-preset=lab]').click();
     await page.locator('#network\\.loss').fill('200');
