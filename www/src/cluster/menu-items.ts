@@ -70,7 +70,7 @@ export function clientItems({ id, waiting }: ClientNode, key = 'x'): readonly Me
     action('menu.put', `put ${word} 1`),
     action('menu.get', `get ${word}`),
     ...(waiting ? [action('menu.again', 'again')] : []),
-    action('menu.work', 'work 20 50'),
+    action('menu.work', 'work 20 50 keys words'),
     action('menu.rest', 'rest'),
     action('menu.impatient', 'patience 500'),
     action('menu.patient', 'patience 8000'),

@@ -55,7 +55,7 @@ export function linesOf(step: Step, lab: Acted, key?: string): readonly string[]
     case 'lose':
       return [loss === 0 ? 'loss 20' : 'loss 0'];
     case 'work':
-      return [areWorking(recording) ? 'all rest' : 'all work 20 50'];
+      return [areWorking(recording) ? 'all rest' : 'all work 20 50 keys words'];
     case 'heal':
       return heal;
     case 'restart':

@@ -209,7 +209,7 @@ function clusterEntries(view: ClusterView, make: EntryBuilder): readonly Palette
     run(make.own('calm'), 'calm'),
     ...(view.clients.length === 0
       ? []
-      : [run(make.own('work'), 'all work 20 50'), run(make.own('rest'), 'all rest')]),
+      : [run(make.own('work'), 'all work 20 50 keys words'), run(make.own('rest'), 'all rest')]),
   ];
 }
 
@@ -265,7 +265,7 @@ function clientEntries(view: ClusterView, make: EntryBuilder): readonly PaletteE
     return [
       run('put', 'put x 1'),
       run('get', 'get x'),
-      run('client.work', 'work 20 50'),
+      run('client.work', 'work 20 50 keys words'),
       run('client.rest', 'rest'),
       ...(waiting ? [run('client.again', 'again')] : []),
     ];

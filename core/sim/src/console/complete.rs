@@ -68,6 +68,7 @@ fn expected(verb: &str, arguments: &[&str]) -> Expected {
         ("work", [_, _, ..]) if arguments.len().is_multiple_of(2) => {
             Expected::Words(&["keys", "gets", "puts", "appends", "via"])
         }
+        ("work", [.., "keys"]) => Expected::Words(&["words"]),
         ("get", [_]) => Expected::Words(&["via"]),
         ("get" | "work", [.., "via"]) => Expected::Words(&["log", "index", "lease", "version"]),
         _ => Expected::Words(&[]),

@@ -234,7 +234,7 @@ impl Reader<'_> {
         let mut work = Work { think: (self.ticks()?, self.ticks()?), ..Work::default() };
         loop {
             if self.takes("keys") {
-                work.keys = Some(self.small(expected::KEY_COUNT)?);
+                work.keys = Some(self.keys()?);
             } else if self.takes("gets") {
                 work.shares.get_or_insert_default().gets = self.permille()?;
             } else if self.takes("puts") {
@@ -247,6 +247,14 @@ impl Reader<'_> {
                 return Ok(work);
             }
         }
+    }
+
+    fn keys(&mut self) -> Result<u32, ParseError> {
+        if self.takes("words") {
+            return Ok(Work::WORDS);
+        }
+        // The largest number must stay an error.
+        Ok(self.small(expected::KEY_COUNT)?.min(Work::WORDS - 1))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::action::{DiskFault, Shares, Work};
 use super::action_error::{ActionError, quantity};
-use super::client::{Keys, Workload};
+use super::client::{Keys, Values, Workload};
 use super::disk::DiskMode;
 use super::event::Event;
 use super::link::{Link, Shape};
@@ -294,14 +294,18 @@ impl World {
             let mut workload = before.unwrap_or_else(|| Workload::any_of_five_keys(rng));
             workload.think = work.think;
             workload.until = None;
-            if let Some(keys) = work.keys {
-                workload.keys = Keys::first(keys);
+            let mut values = self.clients[at].values;
+            match work.keys {
+                Some(Work::WORDS) => (workload.keys, values) = (Keys::words(), Values::Words),
+                Some(keys) => (workload.keys, values) = (Keys::first(keys), Values::Unique),
+                None => {}
             }
             if let Some(Shares { puts, appends, .. }) = work.shares {
                 (workload.puts, workload.appends) = (puts, appends);
             }
             workload.reads = work.via.unwrap_or(workload.reads);
             self.set_workload(client, workload);
+            self.clients[at].values = values;
         }
         Ok(())
     }
@@ -375,7 +379,7 @@ fn repeated<'a>(servers: impl Iterator<Item = &'a NodeId>) -> Option<NodeId> {
 
 fn check_work(work: &Work) -> Result<(), ActionError> {
     check_range(quantity::PAUSE, work.think.0, work.think.1)?;
-    if let Some(keys) = work.keys {
+    if let Some(keys) = work.keys.filter(|&keys| keys != Work::WORDS) {
         let (what, value) = (quantity::KEYS, keys.into());
         if keys == 0 {
             return Err(ActionError::TooSmall { what, value, min: 1 });

@@ -255,12 +255,18 @@ impl Action {
 pub struct Work {
     /// Minimum and maximum pause between two calls, in ticks.
     pub think: (u64, u64),
-    /// The number of keys, starting with k1.
+    /// The number of keys, starting with k1; or [`Work::WORDS`].
     pub keys: Option<u32>,
     /// The shares of Gets, Puts and Appends; together 1000 permille.
     pub shares: Option<Shares>,
     /// How Gets are prevented from being stale.
     pub via: Option<ReadMode>,
+}
+
+impl Work {
+    /// `keys words`: keys and values are short words, which are easier to read but not unique. No
+    /// workload can have this number of keys.
+    pub const WORDS: u32 = u32::MAX;
 }
 
 /// The shares of the kinds of calls, in permille.

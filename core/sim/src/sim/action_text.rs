@@ -154,8 +154,10 @@ impl fmt::Display for WorkLine<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Work { think: (min, max), keys, shares, via } = self.0;
         write!(f, "work {min} {max}")?;
-        if let Some(keys) = keys {
-            write!(f, " keys {keys}")?;
+        match *keys {
+            Some(Work::WORDS) => f.write_str(" keys words")?,
+            Some(keys) => write!(f, " keys {keys}")?,
+            None => {}
         }
         if let Some(Shares { gets, puts, appends }) = *shares {
             let (gets, puts, appends) = (percent(gets), percent(puts), percent(appends));

@@ -83,7 +83,7 @@ impl World {
             if now < client.free_from {
                 return None;
             }
-            client.workload.as_mut()?.next_command(id, now)
+            client.workload.as_mut()?.next_with(client.values, id, now)
         });
         if let Some(command) = command {
             self.call(at, command);

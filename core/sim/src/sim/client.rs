@@ -15,6 +15,8 @@ pub struct Client {
     pub(super) queue: VecDeque<Command>,
     /// Generates more commands while the queue is empty.
     pub(super) workload: Option<Workload>,
+    /// The values that the workload writes.
+    pub(super) values: Values,
     /// When the Clerk was last told the time.
     pub(super) clock: Tick,
     /// When the world's queue will next wake this client; none if nothing is scheduled.
@@ -87,7 +89,23 @@ impl Keys {
     pub fn first(count: u32) -> Self {
         Self::AnyOf((1..=count).map(|key| format!("k{key}").into()).collect())
     }
+
+    pub(super) fn words() -> Self {
+        Self::AnyOf(["car", "hat", "sky"].map(Text::from).into())
+    }
 }
+
+/// The kinds of values that a workload can write.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Values {
+    /// `x CLIENT NUMBER y`.
+    Unique,
+    /// A Put writes a colour, and an Append adds a digit.
+    Words,
+}
+
+const COLOURS: [&str; 10] =
+    ["red", "blue", "gold", "pink", "tan", "jade", "navy", "lime", "rose", "teal"];
 
 impl Workload {
     /// A mixture without end: 40 % Appends, 20 % Puts and 40 % Gets, on the keys k1 to k5.
@@ -115,6 +133,15 @@ impl Workload {
     /// The next command of `client`, if there is one. Values contain the client and a number, so
     /// that each Append can be recognised: `x 3 0 y`, `x 3 1 y`, …
     pub fn next_command(&mut self, client: ClientId, now: Tick) -> Option<Command> {
+        self.next_with(Values::Unique, client, now)
+    }
+
+    pub(super) fn next_with(
+        &mut self,
+        values: Values,
+        client: ClientId,
+        now: Tick,
+    ) -> Option<Command> {
         if !self.has_more(now) {
             return None;
         }
@@ -128,7 +155,11 @@ impl Workload {
         if die >= appends + puts {
             return Some(Command::Get { key, via: self.reads });
         }
-        let value = value_of(client, self.written);
+        let value = match values {
+            Values::Unique => value_of(client, self.written),
+            Values::Words if die < appends => self.rng.below(10).to_string().into(),
+            Values::Words => (*self.rng.pick(&COLOURS)?).into(),
+        };
         self.written += 1;
         Some(if die < appends {
             Command::Append { key, value }

@@ -2,7 +2,7 @@
 //! of (tick, sequence number). It knows nothing about judges.
 
 use super::agenda::Agenda;
-use super::client::{Client, Operation, Workload};
+use super::client::{Client, Operation, Values, Workload};
 use super::disk::Disk;
 use super::event::Event;
 use super::journal::Journal;
@@ -117,6 +117,7 @@ impl World {
             clerk: Clerk::new(ClientId(id), servers.clone(), setup.clerk.clone()),
             queue: VecDeque::new(),
             workload: None,
+            values: Values::Unique,
             clock: Tick(0),
             alarm: None,
             free_from: Tick(0),
@@ -249,6 +250,7 @@ impl World {
     pub fn set_workload(&mut self, client: ClientId, workload: Workload) {
         let at = client_position(client);
         self.clients[at].workload = Some(workload);
+        self.clients[at].values = Values::Unique;
         self.wake_client(at, self.now);
     }
 
