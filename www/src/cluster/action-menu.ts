@@ -7,6 +7,8 @@ export interface MenuActions {
   /** Runs commands of the action language, one after the other. */
   readonly run: (lines: readonly string[]) => void;
   readonly page: (page: MenuPage) => void;
+  /** Shows the menu's owner in the inspector, if that is offered. */
+  readonly inspect: (() => void) | undefined;
   readonly close: () => void;
 }
 
@@ -25,6 +27,7 @@ export function actionMenu(
     @keydown=${(event: KeyboardEvent) => onKey(event, actions)}
     @focusout=${(event: FocusEvent) => onLeave(event, actions)}
   >
+    ${actions.inspect && html`<button role="menuitem" tabindex="-1" data-testid="menu-inspect" @click=${actions.inspect}>${t('menu.inspect')}</button>`}
     ${items.map((item) => row(item, t, actions))}
     ${0 < items.length ? nothing : html`<button role="menuitem" tabindex="-1" @click=${actions.close}>${t('menu.none')}</button>`}
   </div>`;
@@ -36,7 +39,9 @@ function testIdOf(name: string): string {
 }
 
 function row(item: MenuItem, t: Translate, actions: MenuActions): TemplateResult {
-  const choose = (): void => {
+  const choose = (event: MouseEvent): void => {
+    // The first click of the two has brought this item under the pointer.
+    if (1 < event.detail) return;
     if (item.kind === 'action') actions.run(item.lines);
     else actions.page(item.page);
   };

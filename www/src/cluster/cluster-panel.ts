@@ -13,6 +13,7 @@ export interface ClusterState {
   /** Whether messages have names beside them. */
   readonly names: boolean;
   readonly allows: Allows | undefined;
+  readonly offersInspector: boolean;
 }
 
 export interface ClusterActions {
@@ -65,6 +66,7 @@ export function clusterPanel(
           .t=${t}
           .selection=${state.selection}
           .allows=${state.allows}
+          .offersInspector=${state.offersInspector}
           .names=${state.names}
           .paintInWorker=${act.paintInWorker}
         ></kvraft-ring>

@@ -16,8 +16,13 @@ const NARROW = 640;
 /** The cost of a pixel of distance from the owner's middle. */
 const ASIDE = 6;
 
-/** The position for a menu within `room`. A menu that is too large starts at the room's upper left corner. */
-export function beside(own: Box, { width, height }: Size, room: Box, sights: readonly Sight[]): Point {
+/**
+ * The position and height for a menu within `room`. It never covers its owner, where a second click would land: if
+ * there is no room at either side, it is only as high as the room above or below, and scrolls.
+ */
+export function beside(own: Box, { width, height: whole }: Size, room: Box, sights: readonly Sight[]): Point & { readonly height: number } {
+  const fitsBeside = width <= Math.max(own.left - room.left, room.right - own.right) - EDGE;
+  const height = fitsBeside ? whole : Math.min(whole, Math.max(own.top - room.top, room.bottom - own.bottom) - EDGE);
   const inside = (at: number, size: number, least: number, most: number): number =>
     Math.max(least + EDGE, Math.min(at, most - size - EDGE));
   const middle = (own.left + own.right - width) / 2;
@@ -31,16 +36,21 @@ export function beside(own: Box, { width, height }: Size, room: Box, sights: rea
       const x = inside(left, width, room.left, room.right);
       const y = inside(top, height, room.top, room.bottom);
       let cost = ASIDE * (Math.abs(x - middle) + Math.abs(y - level));
-      for (const [box, worth] of [[own, 9] as const, ...sights]) {
+      for (const [box, worth] of [[own, Infinity] as const, ...sights]) {
         const wide = Math.min(x + width, box.right) - Math.max(x, box.left);
         const high = Math.min(y + height, box.bottom) - Math.max(y, box.top);
-        if (0 < wide && 0 < high) cost += worth * wide * high;
+        if (1 <= wide && 1 <= high) cost += worth * wide * high;
         else if (box === own) cost -= far * (Math.min(0, wide) + Math.min(0, high));
       }
       if (cost < least) [least, best] = [cost, { x, y }];
     }
   }
-  return best;
+  return { ...best, height };
+}
+
+/** The smallest box that contains both. */
+export function around(a: Box, b: Box): Box {
+  return { left: Math.min(a.left, b.left), right: Math.max(a.right, b.right), top: Math.min(a.top, b.top), bottom: Math.max(a.bottom, b.bottom) };
 }
 
 /**

@@ -6,7 +6,7 @@
 import { LitElement, html, nothing, type PropertyValues } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { EMPTY_VIEW, type ClusterView, type MessageInFlight, type Party } from '../engine/frame.ts';
-import { beside, roomFor, type Sight } from './menu-placement.ts';
+import { around, beside, roomFor, type Sight } from './menu-placement.ts';
 import { FLOWS_FROM, Flows, type Flow } from './message-flows.ts';
 import { WORDY, scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
@@ -34,7 +34,8 @@ import { actionMenu } from './action-menu.ts';
 import { serverNode, type PartyState } from './server-node.ts';
 import { signal, type Selection } from '../ui/view-events.ts';
 import { Sized } from '../ui/resize-controller.ts';
-import { allowedItems, clientItems, linkItems, menuItems, messageItems, type Allows, type MenuPage } from './menu-items.ts';
+import { allowedItems, clientItems, linkItems, menuItems, messageItems, type Allows } from './menu-items.ts';
+import { menuOf, ownerOf, type Menu } from './menu-owner.ts';
 
 /** The description of the thing under the pointer. */
 interface Tip {
@@ -43,12 +44,6 @@ interface Tip {
   readonly x: number;
   readonly y: number;
 }
-
-type Menu =
-  | { readonly server: number; readonly page: MenuPage }
-  | { readonly message: MessageInFlight; readonly x: number; readonly y: number }
-  | { readonly client: number }
-  | { readonly link: readonly [number, number]; readonly x: number; readonly y: number };
 
 /** Events that close a menu, because it does not scroll with the page. */
 const ELSEWHERE = ['pointerdown', 'scroll'];
@@ -70,6 +65,7 @@ export class KvraftRing extends LitElement {
     tally: { attribute: false, hasChanged: differs },
     acts: { attribute: false },
     allows: { attribute: false },
+    offersInspector: { attribute: false },
     menu: { state: true },
     tip: { state: true },
     gesture: { state: true },
@@ -95,6 +91,8 @@ export class KvraftRing extends LitElement {
   declare acts: boolean;
   /** Limits what menus offer. */
   declare allows: Allows | undefined;
+  /** Whether selecting is an item of the menus, because it opens a panel and so moves the picture. Otherwise a click selects. */
+  declare offersInspector: boolean | undefined;
   /** Whether messages have names beside them. */
   declare names: boolean;
   /** Passes the canvas to a worker. If it is undefined or fails, the page paints the canvas itself. */
@@ -130,6 +128,8 @@ export class KvraftRing extends LitElement {
   #arcs: readonly SVGElement[] = [];
   /** The message under the pointer. */
   #over: number | undefined;
+  /** The point that was pressed to open the menu; undefined after a key. */
+  #pressed: Point | undefined;
   #focused = 1;
   #timeJumpCount = 0;
   #waits = false;
@@ -146,7 +146,7 @@ export class KvraftRing extends LitElement {
       const wish = wishOf(gesture, this.#view, this.#scene);
       if (wish !== undefined) signal(this, 'lab-run', { lines: [lineOf(wish, this.#view)] });
     },
-    open: (target, at) => this.#openAt(target, at, true),
+    open: (target, at) => this.#open(menuOf(target, at), at, true),
     wait: (waits) => signal(this, 'lab-wait', { waits }),
   });
   /** When each server last changed visibly, in virtual time. */
@@ -166,8 +166,8 @@ export class KvraftRing extends LitElement {
       this.#zoom = magnification({ width, height });
       this.#size = { width: width / this.#zoom, height: height / this.#zoom };
       this.paint(this.#view, this.#time, this.#speed, this.#realTime);
-      // The click that opens a menu may also open the inspector, which moves the menu's owner.
-      this.#placeMenu();
+      // A menu that followed its owner would move under the pointer.
+      this.#closeMenu();
     });
     this.addEventListener('pointerdown', () => (this.#hand.spent = false), { capture: true });
     // The browser treats lifting a finger soon after a long press as a tap. That would move the focus from the menu to
@@ -469,7 +469,13 @@ export class KvraftRing extends LitElement {
           : 'link' in menu
             ? [menu.link.map(nameOf).join('–'), linkItems(this.#view, ...menu.link)]
             : [`m${menu.message.id}`, messageItems(menu.message)];
+    const selection = this.offersInspector === true ? ownerOf(menu) : undefined;
+    const inspect = (): void => {
+      this.#closeMenu();
+      signal(this, 'lab-select', { selection });
+    };
     return actionMenu(name, allowedItems(items, this.allows), this.t, {
+      inspect: selection && inspect,
       run: (lines) => {
         this.#closeMenu();
         signal(this, 'lab-run', { lines });
@@ -571,9 +577,10 @@ export class KvraftRing extends LitElement {
           ? clients[menu.client - 1]
           : servers[menu.server - 1];
     if (owner === undefined) return;
+    popup.style.maxHeight = '';
     const size = { width: popup.offsetWidth, height: popup.offsetHeight };
-    const { x, y } = beside(
-      boxOf(owner),
+    const { x, y, height } = beside(
+      around(boxOf(owner), boxOf({ ...(this.#pressed ?? owner), radius: 0 })),
       size,
       roomFor(size, { width: innerWidth, height: innerHeight }, top),
       [
@@ -584,6 +591,7 @@ export class KvraftRing extends LitElement {
         ...clients.map((place): Sight => [boxOf(place), 1]),
       ],
     );
+    if (height < size.height) popup.style.maxHeight = `${height}px`;
     popup.style.transform = `translate(${x.toFixed(0)}px, ${y.toFixed(0)}px)`;
   }
 
@@ -607,9 +615,10 @@ export class KvraftRing extends LitElement {
 
   #click(event: PointerEvent): void {
     const target = this.#targetAt(event, this.#hand.finger);
-    if (target !== undefined) return this.#openAt(target, this.#at(event));
+    const at = this.#at(event);
+    if (target !== undefined) return this.#open(menuOf(target, at), at, 1 < event.detail);
+    if (this.menu === undefined) signal(this, 'lab-select', { selection: undefined });
     this.menu = undefined;
-    signal(this, 'lab-select', { selection: undefined });
   }
 
   /** The thing under the pointer, or near a finger. */
@@ -625,37 +634,14 @@ export class KvraftRing extends LitElement {
     return link === null ? undefined : { kind: 'link', link: linkOf(link) };
   }
 
-  /** Selects a target and opens its menu. A click on the owner of an open menu closes it. */
-  #openAt(target: Target, at: Point, always = false): void {
+  /** Opens a menu. Unless `always`, the open menu of the same server or client is closed instead. */
+  #open(menu: Menu, pressed?: Point, always = false): void {
+    const selection = ownerOf(menu);
+    const isAgain = !('x' in menu) && !differs(selection, this.menu && ownerOf(this.menu));
     this.tip = undefined;
-    switch (target.kind) {
-      case 'server':
-        return this.#open(target.id, always);
-      case 'client':
-        return this.#openClient(target.id, always);
-      case 'message':
-        signal(this, 'lab-select', { selection: target });
-        if (this.acts) this.menu = { message: target.message, ...at };
-        return;
-      case 'link':
-        if (this.acts) this.menu = { link: target.link, ...at };
-        return;
-      default:
-        target satisfies never;
-    }
-  }
-
-  #open(id: number, always = false): void {
-    signal(this, 'lab-select', { selection: { kind: 'server', id } });
-    if (!this.acts) return;
-    this.menu = this.#serverOfMenu === id && !always ? undefined : { server: id, page: 'main' };
-  }
-
-  #openClient(id: number, always = false): void {
-    signal(this, 'lab-select', { selection: { kind: 'client', id } });
-    if (!this.acts) return;
-    const open = this.menu !== undefined && 'client' in this.menu && this.menu.client === id;
-    this.menu = open && !always ? undefined : { client: id };
+    this.#pressed = pressed;
+    if (selection !== undefined && !(this.acts && this.offersInspector === true)) signal(this, 'lab-select', { selection });
+    if (this.acts) this.menu = isAgain && !always ? undefined : menu;
   }
 
   #at(event: MouseEvent): Point {
@@ -722,8 +708,7 @@ export class KvraftRing extends LitElement {
     else if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
       event.stopPropagation();
-      if (0 < this.#focused) this.#open(this.#focused);
-      else this.#openClient(-this.#focused);
+      this.#open(0 < this.#focused ? { server: this.#focused, page: 'main' } : { client: -this.#focused });
     }
   }
 
@@ -757,7 +742,7 @@ export class KvraftRing extends LitElement {
         const [a, b] = linkOf(link).map((id) => this.#scene.servers[id - 1]);
         if (a === undefined || b === undefined) return false;
         event.stopPropagation();
-        this.menu = { link: linkOf(link), x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+        this.#open({ link: linkOf(link), x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
         return true;
       }
       default:

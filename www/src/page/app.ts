@@ -454,6 +454,7 @@ export class KvraftApp extends LitElement implements PageState {
       load,
       selection: this.selection,
       names: this.names,
+      offersInspector: !this.#screen.shown.has('inspect'),
       allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
     };
   }

@@ -94,6 +94,7 @@ export const page = {
   'menu.copy': 'Copy',
   'menu.drop': 'Drop',
   'menu.none': 'The challenge allows no action here',
+  'menu.inspect': 'Inspect',
   'menu.back': 'Back',
 
   'try.label': 'Try',

@@ -95,6 +95,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'menu.copy': '复制一份',
   'menu.drop': '丢弃',
   'menu.none': '这个挑战不允许在这里操作',
+  'menu.inspect': '查看详情',
   'menu.back': '返回',
 
   'try.label': '试试',
