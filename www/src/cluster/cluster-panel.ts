@@ -66,7 +66,7 @@ export function clusterPanel(
           .t=${t}
           .selection=${state.selection}
           .allows=${state.allows}
-          .offersInspector=${state.offersInspector}
+          .inspects=${state.offersInspector ? ['server', 'client', 'message'] : []}
           .names=${state.names}
           .paintInWorker=${act.paintInWorker}
         ></kvraft-ring>

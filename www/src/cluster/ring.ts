@@ -65,7 +65,7 @@ export class KvraftRing extends LitElement {
     tally: { attribute: false, hasChanged: differs },
     acts: { attribute: false },
     allows: { attribute: false },
-    offersInspector: { attribute: false },
+    inspects: { attribute: false, hasChanged: differs },
     menu: { state: true },
     tip: { state: true },
     gesture: { state: true },
@@ -91,8 +91,8 @@ export class KvraftRing extends LitElement {
   declare acts: boolean;
   /** Limits what menus offer. */
   declare allows: Allows | undefined;
-  /** Whether selecting is an item of the menus, because it opens a panel and so moves the picture. Otherwise a click selects. */
-  declare offersInspector: boolean | undefined;
+  /** The things that an item of their menu selects, because that opens a panel and moves the picture. A click selects the others. */
+  declare inspects: readonly Selection['kind'][];
   /** Whether messages have names beside them. */
   declare names: boolean;
   /** Passes the canvas to a worker. If it is undefined or fails, the page paints the canvas itself. */
@@ -158,6 +158,7 @@ export class KvraftRing extends LitElement {
     this.calls = [];
     this.accused = [];
     this.hides = [];
+    this.inspects = [];
     this.hints = false;
     this.acts = true;
     this.names = false;
@@ -469,13 +470,13 @@ export class KvraftRing extends LitElement {
           : 'link' in menu
             ? [menu.link.map(nameOf).join('–'), linkItems(this.#view, ...menu.link)]
             : [`m${menu.message.id}`, messageItems(menu.message)];
-    const selection = this.offersInspector === true ? ownerOf(menu) : undefined;
+    const selection = ownerOf(menu);
     const inspect = (): void => {
       this.#closeMenu();
       signal(this, 'lab-select', { selection });
     };
     return actionMenu(name, allowedItems(items, this.allows), this.t, {
-      inspect: selection && inspect,
+      inspect: selection && this.inspects.includes(selection.kind) ? inspect : undefined,
       run: (lines) => {
         this.#closeMenu();
         signal(this, 'lab-run', { lines });
@@ -640,7 +641,7 @@ export class KvraftRing extends LitElement {
     const isAgain = !('x' in menu) && !differs(selection, this.menu && ownerOf(this.menu));
     this.tip = undefined;
     this.#pressed = pressed;
-    if (selection !== undefined && !(this.acts && this.offersInspector === true)) signal(this, 'lab-select', { selection });
+    if (selection !== undefined && !(this.acts && this.inspects.includes(selection.kind))) signal(this, 'lab-select', { selection });
     if (this.acts) this.menu = isAgain && !always ? undefined : menu;
   }
 

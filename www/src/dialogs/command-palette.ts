@@ -3,6 +3,7 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import {
+  isGeneral,
   paletteEntries,
   recentEntries,
   type Circumstances,
@@ -174,7 +175,7 @@ export class KvraftPalette extends LitElement {
     this.entries = [
       ...paletteEntries(this.#circumstances, material, translationsOf(language), translationsOf(other)),
       ...guides.map((topic) => topicEntry(topic, language)),
-    ];
+    ].filter(this.#fits);
     // New entries must not change the selected one.
     if (0 < this.at) this.at = Math.max(0, this.#shown().findIndex(({ id }) => id === chosen));
   }
@@ -196,8 +197,10 @@ export class KvraftPalette extends LitElement {
       return [...recentEntries(entries, this.#recent).slice(0, LATELY), ...first];
     }
     const { language } = this;
-    return paletteResults(typed, { entries, library: this.#library, recent: this.#recent, verbs: this.#words, language, say: this.#say });
+    return paletteResults(typed, { entries, library: this.#library, recent: this.#recent, verbs: this.#words, language, say: this.#say }).filter(this.#fits);
   }
+
+  readonly #fits = (entry: PaletteEntry): boolean => this.#circumstances?.isOwn !== true || isGeneral(entry);
 
   override render(): TemplateResult {
     const { t, typed } = this;
@@ -219,7 +222,7 @@ export class KvraftPalette extends LitElement {
           aria-autocomplete="list"
           aria-label=${t('palette.label')}
           aria-activedescendant=${0 <= at ? `deed-${at}` : nothing}
-          placeholder=${this.#say('find')}
+          placeholder=${this.#say(this.#circumstances?.isOwn === true ? 'find.topic' : 'find')}
           autocomplete="off"
           autocapitalize="off"
           autocorrect="off"

@@ -63,6 +63,15 @@ export interface Circumstances {
   readonly bookmarks: readonly Bookmark[];
   readonly bugs: readonly string[];
   readonly language: Language;
+  /** Whether the reader's own Raft is shown in place of the simulation. */
+  readonly isOwn?: boolean;
+}
+
+/** Whether an entry is of use while the simulation is out of sight. */
+export function isGeneral({ action, group }: PaletteEntry): boolean {
+  if (action.kind === 'sheet') return ['stories', 'learn', 'museum'].includes(action.sheet);
+  if (action.kind === 'page') return action.what === 'help';
+  return group === 'group.answers' || ['story', 'lesson', 'challenge', 'theme', 'language'].includes(action.kind);
 }
 
 /** Data that are fetched for the list. */

@@ -36,7 +36,7 @@ export const accountStyles = css`
     display: grid;
     grid-template-columns: var(--chart-labels) minmax(0, 1fr);
     flex: 1;
-    min-height: 13.5rem;
+    min-height: 11.5rem;
     max-height: 16rem;
   }
   .cluster {

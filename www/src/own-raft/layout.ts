@@ -1,14 +1,15 @@
-/** The screen of one run below its headline: the panels of its subject, those that are switched on, and the time line. */
+/** A recorded run in the frame. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 
 import type { ExplanationView } from '../engine/evidence.ts';
-import { pane, switchBar, tabBar, type PaneParts, type PaneTexts } from '../ui/panes.ts';
+import { frame } from '../ui/frame.ts';
+import type { PaneParts } from '../ui/panes.ts';
 import './account.ts';
 import { findingList, judgeList } from './finding-list.ts';
+import { placesOf, type Panel } from './panels.ts';
 import './run-overview.ts';
 import type { Screen } from './screen.ts';
-import { DOCKED, LISTS, type Panel } from './shown-panels.ts';
 import { sourcePane } from './source-pane.ts';
 import { currentStep, storyList } from './story.ts';
 import { timeLine } from './time-line.ts';
@@ -16,6 +17,7 @@ import { besidePane, clusterPane, diagramPane, inspectorPane, linesPane, logs, r
 
 /** The parts that the result gives to the screen. */
 export interface Contents {
+  readonly verdict: unknown;
   /** The list of tests, and the number of runs in it that fail or break a promise. */
   readonly tests: () => unknown;
   readonly failed: number;
@@ -32,34 +34,31 @@ export function screenLayout(screen: Screen, contents: Contents): TemplateResult
     findings: say('tab.findings', { count: found.length + Number(recording.hasAccount) }),
     tests: contents.failed > 1 && say('tab.tests.failed', { count: contents.failed }),
   };
-  const texts: PaneTexts<Panel> = {
-    all: t('tab.label'),
-    name: (panel) => counted[panel] || say(`tab.${panel}`),
-    close: (name) => say('close', { name }),
-  };
-  const one = (panel: Panel): unknown => {
+  const parts = (panel: Panel): PaneParts => {
     const { view, beside } = partsOf(panel, screen, contents);
     // The list of tests leads to other runs, and must keep the focus. The other views belong to one run.
-    return pane(panel, { view: keyed(panel === 'tests' || recording, view), beside }, shown, texts);
+    return { view: keyed(panel === 'tests' || recording, view), beside };
   };
-  const panes = (panels: readonly Panel[]): unknown => panels.map((panel) => (shown.has(panel) ? one(panel) : nothing));
   if (recording.run.records + recording.run.calls === 0 && account === undefined) {
-    return html`<p>${say('run.empty')}</p>
+    return html`${contents.verdict}
+      <p>${say('run.empty')}</p>
       <div class="panel list">${contents.tests()}</div>
       <div class="foot">${contents.actions}</div>`;
   }
-  return html`${shown.isTabbed ? tabBar(shown.tabs, shown, texts) : nothing} ${explanation && currentStep(explanation, screen)}
-    <div class="work ${shown.isTabbed ? 'tabbed' : 'switched'}" .style=${`--servers: ${recording.run.servers}`}>
-      <div class="middle">
-        <div class="upper">${panes(['account', 'story', 'cluster', 'source'])}</div>
-        <div class="dock">${panes(shown.hasSide ? [] : LISTS)} ${panes(DOCKED)}</div>
-      </div>
-      <div class="side">${panes(shown.hasSide ? LISTS : [])}</div>
-    </div>
-    ${account === undefined ? html`<div class="foot">${contents.remarks} ${contents.actions}</div>` : nothing}
-    <section class="time" aria-label=${t('transport.label')} .style=${`--switches: ${Math.ceil(shown.switches.length / 2)}`}>
-      ${timeLine(screen)} ${shown.isTabbed ? nothing : switchBar(shown, texts)}
-    </section>`;
+  return frame<Panel>(
+    {
+      shown,
+      places: placesOf(shown),
+      name: (panel) => counted[panel] || say(`tab.${panel}`),
+      parts,
+      servers: recording.run.servers,
+      headline: contents.verdict,
+      before: explanation && currentStep(explanation, screen),
+      after: account === undefined ? html`<div class="foot">${contents.remarks} ${contents.actions}</div>` : nothing,
+      transport: timeLine(screen),
+    },
+    t,
+  );
 }
 
 /** The source takes the place of the cluster and the logs while the reader has asked for it. */

@@ -1,10 +1,9 @@
 import { css } from 'lit';
 
-/** The places of the screen's parts. A panel that is switched on makes the others smaller. */
+/** What a recorded run has besides the parts of the frame. */
 export const resultStyles = css`
   :host {
     --between: clamp(1rem, 2.2vw, 2.5rem);
-    --time: clamp(3.875rem, 8.5vh, 5rem);
     --large: clamp(1.375rem, min(2.4vw, 4.2vh), 2.125rem);
     display: flex;
     flex: 1 0 auto;
@@ -43,28 +42,9 @@ export const resultStyles = css`
   h2 button.place {
     min-height: 0;
   }
-  .work,
-  .middle,
-  .upper,
-  .dock,
-  .side {
-    display: flex;
-    min-width: 0;
+  .frame {
+    gap: var(--gap-2);
   }
-  .work,
-  .middle {
-    flex: 1;
-    gap: var(--gap-3) var(--between);
-  }
-  .middle,
-  .side {
-    flex-direction: column;
-  }
-  :is(.upper, .dock, .side):not(:has(.pane)) {
-    display: none;
-  }
-  /* Whatever is scrolled into view stays clear of the time line. */
-  .work *,
   .foot * {
     scroll-margin-bottom: var(--time);
   }
@@ -92,7 +72,6 @@ export const resultStyles = css`
     align-items: start;
     justify-content: end;
     gap: var(--gap-2) var(--gap-4);
-    padding-top: var(--gap-1);
   }
   .remarks {
     display: grid;
@@ -118,16 +97,9 @@ export const resultStyles = css`
   .again .command {
     min-height: 2.25rem;
   }
-  /* The time line ends the page, which has a margin below. */
-  .time {
-    margin-bottom: calc(-1 * var(--gap-4));
-  }
   .transport {
-    display: flex;
-    flex: 1;
     align-items: center;
     gap: 2px;
-    min-width: 0;
   }
   .transport button {
     padding: 0;
@@ -154,20 +126,31 @@ export const resultStyles = css`
   }
 
   /* With switches: the story, the cluster and the source, a row of panels below them, and a column at the side. */
+  .frame.switched {
+    min-height: 33rem;
+  }
+  .frame.switched .work {
+    padding: 0;
+  }
+  .frame.switched .middle {
+    display: flex;
+    flex-direction: column;
+  }
   .switched .upper {
+    display: flex;
     flex: 2 0 auto;
     gap: var(--between);
   }
   .switched .upper > .pane:not(#account) {
     flex: 8 1 0;
-    min-height: 23rem;
+    min-height: 18rem;
     contain: size;
   }
   .switched .upper > #cluster.pane {
     flex-grow: 9;
   }
   .switched .upper > #source.pane {
-    flex-grow: 15;
+    flex-grow: 17;
   }
   .switched #account {
     flex: 1;
@@ -177,13 +160,9 @@ export const resultStyles = css`
   }
   .switched .dock {
     flex: 1 0 auto;
-    flex-wrap: wrap;
-    gap: var(--gap-2) var(--between);
   }
   .switched .dock > .pane {
     flex: 1 1 19rem;
-    min-height: 14rem;
-    contain: size;
   }
   .switched .dock > :is(#whole, #history, #lines) {
     flex: 2 1 28rem;
@@ -192,17 +171,16 @@ export const resultStyles = css`
     flex: 3 1 42rem;
     min-height: clamp(14rem, 7rem + 1.75rem * var(--servers), 28rem);
   }
-  .switched .side {
-    flex: 0 0 clamp(16rem, 19vw, 26rem);
-    gap: var(--gap-2);
-  }
-  .switched .side > .pane {
-    flex: 1 1 0;
-    min-height: 10rem;
-    contain: size;
-  }
 
   /* With tabs: one panel at a time. Drawings have a height, and lists have their own. */
+  @media (min-width: 1000px) {
+    .tabs {
+      flex-wrap: wrap;
+    }
+    .tabs button {
+      flex-grow: 0;
+    }
+  }
   .tabbed .pane {
     flex: 1;
   }
@@ -228,9 +206,6 @@ export const resultStyles = css`
     overflow-wrap: anywhere;
   }
   @media (max-width: 999px), (max-height: 500px) {
-    :host {
-      --time: 3.5rem;
-    }
     .foot > *,
     .foot .again {
       flex: 1 1 20rem;
@@ -252,7 +227,7 @@ export const resultStyles = css`
       order: -1;
       flex-basis: 90%;
     }
-    :host {
+    .frame.tabbed {
       --time: 5.75rem;
     }
   }

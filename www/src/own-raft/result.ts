@@ -4,12 +4,15 @@ import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
 
 import type { DiagnosisView, Evidence, JudgedRun } from '../engine/evidence.ts';
+import { layoutStyles } from '../ui/layout.styles.ts';
 import { paneStyles } from '../ui/panes.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { ShownPanels } from '../ui/shown-panels.ts';
 import { onSignal, type Signals } from '../ui/view-events.ts';
 import { allRuns, forTeachers } from './all-runs.ts';
 import { commonStyles } from './common.styles.ts';
 import { CorrectRun } from './correct-run.ts';
+import { CurrentRows } from './current-rows.ts';
 import { findingsOf } from './finding-list.ts';
 import { inspectorStyles } from './inspector.styles.ts';
 import type { Spot } from './kept.ts';
@@ -17,12 +20,12 @@ import { screenLayout } from './layout.ts';
 import { listStyles } from './lists.styles.ts';
 import { sayLive } from './live/texts.ts';
 import { again, nextCommand, type Origin } from './next-command.ts';
+import { fixedPanels, switchedPanels, usualPanels, type Panel } from './panels.ts';
 import type { OpenPlace } from './place-link.ts';
 import { Recording } from './recording.ts';
 import { resultStyles } from './result.styles.ts';
 import type { Found, Screen } from './screen.ts';
 import './send.ts';
-import { ShownPanels } from './shown-panels.ts';
 import { sourcePaneStyles } from './source-pane.styles.ts';
 import type { Speech } from './speech.ts';
 import { stallStyles } from './stall.ts';
@@ -59,6 +62,7 @@ export class KvraftOwnResult extends LitElement {
     shared,
     commonStyles,
     paneStyles,
+    layoutStyles,
     resultStyles,
     listStyles,
     viewsStyles,
@@ -87,11 +91,12 @@ export class KvraftOwnResult extends LitElement {
   #isDragged = false;
   #failed = 0;
   #screen: Screen | undefined;
-  readonly #shown = new ShownPanels(this);
+  readonly #shown = new ShownPanels<Panel>(this, { fixed: [], switches: [] });
   readonly #player = new Player();
 
   constructor() {
     super();
+    new CurrentRows(this);
     for (const name of SIGNALS) this.addEventListener(name, (event) => event.stopPropagation());
     onSignal(this, 'lab-event', ({ event }) => this.#visit?.go(event));
     onSignal(this, 'lab-seek', ({ tick }) => this.#seek(tick));
@@ -147,7 +152,7 @@ export class KvraftOwnResult extends LitElement {
     if (run !== this.#visit?.recording.run) this.#load(run);
     this.#isDragged = false;
     if (subject !== undefined) this.#visit?.choose(subject);
-    if (this.#visit !== undefined) this.#shown.begin(this.#visit);
+    if (this.#visit !== undefined) this.#shown.begin(usualPanels(this.#visit));
     this.requestUpdate();
   };
 
@@ -201,7 +206,7 @@ export class KvraftOwnResult extends LitElement {
 
   readonly #openPlace: OpenPlace = (at, record) => {
     this.#visit?.open(at, record);
-    this.#shown.showSource();
+    this.#shown.open('source');
   };
 
   /** For a button that disappears with what is shown. */
@@ -235,7 +240,8 @@ export class KvraftOwnResult extends LitElement {
     this.#screen = undefined;
     if (visit === undefined) return allRuns({ evidence, origin, tests: this.#tests(), visit: this.#visitNote }, speech);
     const { recording, explanation, account } = visit;
-    this.#shown.follow(visit, evidence.runs, this.#found.length);
+    this.#shown.fixed = fixedPanels(visit);
+    this.#shown.switches = switchedPanels(visit, evidence.runs, this.#found.length);
     this.#screen = this.#screenOf(visit);
     const next = nextCommand(evidence, recording.run, origin);
     const send = html`<kvraft-send .recording=${recording} .explanation=${explanation} .speech=${speech} .command=${next?.command}></kvraft-send>`;
@@ -246,14 +252,14 @@ export class KvraftOwnResult extends LitElement {
       (explanation && findingVerdict(explanation, recording, this.#openPlace, speech)) ??
       (account && accountVerdict(account, this.#openPlace, speech)) ??
       balance(evidence.runs, recording.run, speech);
-    return html`${verdict}
-    ${screenLayout(this.#screen, {
+    return screenLayout(this.#screen, {
+      verdict,
       tests: () => this.#tests(),
       failed: this.#failed,
       remarks:
         explanation === undefined ? forTeachers(evidence, origin, speech) : remarks(explanation, recording, speech),
       actions: html`${playOn} ${next && again(next, speech)} ${visit.subject === undefined ? nothing : keyed(recording, send)}`,
-    })}`;
+    });
   }
 
   #screenOf(visit: Visit): Screen {
@@ -282,7 +288,7 @@ export class KvraftOwnResult extends LitElement {
       },
       goToWrite: (server, variable, upTo) => {
         visit.goToWrite(server, variable, upTo);
-        shown.showSource();
+        shown.open('source');
       },
       browse,
       play,

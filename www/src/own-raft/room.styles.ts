@@ -4,37 +4,25 @@ export const roomStyles = css`
   :host {
     display: flex;
     flex-direction: column;
-    box-sizing: border-box;
-    min-height: 100dvh;
-    padding: 0 var(--margin) var(--gap-4);
+    flex: 1;
   }
-  /* Like the header of the laboratory. */
-  header {
+  /* What is open, and the ways to something else. */
+  .status {
     display: flex;
     align-items: center;
-    gap: 2px;
-    min-height: 3.5rem;
+    gap: var(--gap-2);
   }
-  header button, h1, ::slotted(button) {
-    padding-inline: 0.625rem;
-    font-size: var(--size-3) !important;
-  }
-  header button.home {
-    padding-inline: 0 var(--gap-4);
-    border: 0;
-    color: var(--ink);
-    font-size: var(--size-4) !important;
-    font-weight: 700;
-    letter-spacing: -0.01em;
-  }
-  h1 {
-    margin: 0;
-    white-space: nowrap;
-  }
-  header p {
+  .status p {
     flex: 1;
     min-width: 0;
     overflow-wrap: anywhere;
+  }
+  @media (pointer: fine) {
+    .status {
+      --target: 1.625rem;
+      --target-small: 1.625rem;
+      margin-top: calc(-1 * var(--gap-2));
+    }
   }
   progress {
     position: fixed;
@@ -42,10 +30,7 @@ export const roomStyles = css`
     width: 100%;
     height: 0.5rem;
   }
-  kvraft-live-pill {
-    margin-inline: auto var(--gap-2);
-  }
-  header .to-live {
+  .to-live {
     border-color: var(--ink);
     border-radius: var(--round-pill);
   }
@@ -57,17 +42,19 @@ export const roomStyles = css`
     min-width: 0;
   }
   main {
-    padding-top: var(--gap-2);
+    padding-top: var(--gap-1);
   }
-  main.live {
-    margin-bottom: calc(-1 * var(--gap-4));
-    padding-top: 0;
-  }
-  /* The window decides the height of a live run, so that nothing measures it; see live/screen.styles.ts. */
-  @media (min-width: 1000px) and (min-height: 42rem) {
-    main.live, main.live .stage, kvraft-live {
+  /* The window decides the height, so that nothing measures it; see ui/layout.styles.ts. */
+  @media screen and (min-width: 1000px) and (min-height: 501px) {
+    :host, main, .stage, kvraft-live {
       flex-basis: 0px;
       min-height: 0;
+    }
+    .stage {
+      position: relative;
+      margin-inline: calc(-1 * var(--margin));
+      padding-inline: var(--margin);
+      overflow: hidden auto;
     }
   }
   .controls {
@@ -88,10 +75,10 @@ export const roomStyles = css`
       gap: var(--margin);
     }
     kvraft-editor {
-      position: sticky;
-      top: var(--gap-2);
       width: clamp(22rem, 36vw, 52rem);
-      height: calc(100dvh - 5rem);
+      height: auto;
+      margin-bottom: var(--gap-2);
+      contain: size;
     }
   }
   .problem {
@@ -293,36 +280,17 @@ export const roomStyles = css`
     color: var(--muted);
   }
   @media (max-width: 799px) {
-    header {
-      flex-wrap: wrap;
-      gap: 0;
-      min-height: 3rem;
-    }
-    header button, h1, ::slotted(button) {
-      padding-inline: 0.25rem !important;
-      font-size: var(--size-2) !important;
-    }
-    header button.home {
-      font-size: var(--size-3) !important;
-    }
-    h1 {
-      flex: 1;
-    }
-    header p, .another {
-      order: 1;
-    }
-    header p {
-      flex-basis: 45%;
+    .status p {
       font-size: var(--size-1);
     }
     /* The headline is to be in the first screenful. */
-    header p > :first-child {
+    .status p > :first-child {
       display: block;
       overflow: hidden;
       text-overflow: ellipsis;
       white-space: nowrap;
     }
-    header p button.link {
+    .status p button.link {
       min-height: 1.5rem;
       font-size: inherit !important;
     }

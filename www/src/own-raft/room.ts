@@ -37,8 +37,7 @@ export class KvraftOwnRaft extends LitElement {
 
   declare language: Language;
   declare theme: string;
-  /** They lead back to the laboratory: as it was, with a scenario at a time, or with a file that is for it. */
-  declare leave: () => void;
+  /** They lead back to the laboratory: with a scenario at a time, or with a file that is for it. */
   declare play: (scenario: string, at: number) => void;
   declare pass: Pass;
   readonly #intake = new Intake(this, (content, name) => this.pass(content, name));
@@ -242,9 +241,7 @@ export class KvraftOwnRaft extends LitElement {
     const { shown, program, reading, keeper } = intake;
     const [controls, live, editor] = [program?.controls, this.#live, this.#editor];
     const { isShown: isLive } = live;
-    return html`<header>
-        <button class="plain home" data-testid="own-leave" title=${say('leave')} @click=${this.leave}><span aria-hidden="true">←</span> ${t('title')}</button>
-        <h1>${t('header.own')}</h1>
+    return html`<section class="status" aria-label=${t('header.own')}>
         <p class="muted" ?hidden=${isLive && reading === undefined}>
           <span role="status" data-testid="own-about">${this.#about()
             .filter((part) => part !== '')
@@ -253,10 +250,9 @@ export class KvraftOwnRaft extends LitElement {
         </p>
         ${isLive ? html`<kvraft-live-pill .host=${live} .speech=${speech} .act=${this.#pill}></kvraft-live-pill>` : this.#wayToLive()}
         ${!isLive && (shown !== undefined || controls !== undefined) ? html`<button class="plain another" data-testid="own-another" @click=${this.#close}>${say('another')}</button>` : nothing}
-        <slot></slot>
         ${reading && html`<progress aria-label=${say('reading')} value=${reading.share}></progress>`}
-      </header>
-      <main class="${isLive ? 'live' : ''} ${editor === undefined ? '' : 'edits'}">
+      </section>
+      <main class=${editor === undefined ? '' : 'edits'}>
         <input type="file" multiple hidden data-testid="own-file" @change=${this.#chosen} />
         ${editor && html`<kvraft-editor .speech=${speech} .host=${this.#editorHost} .dropped=${editor.dropped}></kvraft-editor>`}
         <div class="stage">

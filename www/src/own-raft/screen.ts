@@ -1,16 +1,17 @@
 /** What every panel of a recorded run is given. */
 import type { ExplanationView, JudgedRun, MomentView, Variable } from '../engine/evidence.ts';
 import type { ClusterView } from '../engine/frame.ts';
+import type { ShownPanels } from '../ui/shown-panels.ts';
 import type { CorrectRun } from './correct-run.ts';
+import type { Panel } from './panels.ts';
 import type { OpenPlace } from './place-link.ts';
-import type { ShownPanels } from './shown-panels.ts';
 import type { Speech } from './speech.ts';
 import type { Visit } from './visit.ts';
 
 /** What the panels show, and what they can do. */
 export interface Screen {
   readonly visit: Visit;
-  readonly shown: ShownPanels;
+  readonly shown: ShownPanels<Panel>;
   readonly speech: Speech;
   readonly theme: string;
   /** The cluster at the current moment. */

@@ -22,6 +22,7 @@ export function wayOf(event: KeyboardEvent): 1 | -1 | undefined {
   const [target] = event.composedPath();
   if (defaultPrevented || altKey || ctrlKey || metaKey || shiftKey || !(target instanceof Element)) return undefined;
   if (
+    event.composedPath().some((each) => each instanceof Element && each.matches('dialog, [popover]')) ||
     target.matches('input, select, textarea') ||
     (target.matches('.scroll') && target.clientWidth < target.scrollWidth)
   )

@@ -13,20 +13,33 @@ export const appStyles = css`
     padding: 0 var(--margin);
     background: var(--paper);
   }
-  /* A lesson and the reader's own Raft take the whole page. */
-  :host(:is([own], [guided='lesson'])) {
+  main {
+    display: contents;
+  }
+  .frame {
+    padding-top: var(--gap-1);
+  }
+  @media screen and (min-width: 1000px) and (min-height: 501px) {
+    :host {
+      height: 100dvh;
+    }
+    .frame {
+      padding-top: 1.2vh;
+    }
+  }
+  /* A lesson takes the whole page. */
+  :host([guided='lesson']:not([own])) {
     display: block;
+    height: auto;
     padding: 0;
   }
-  :host([guided='lesson']) main {
-    padding: 0;
-  }
-  :host([own]) > :not(kvraft-own-raft, .drop) {
-    display: none !important;
+  :host([own]) > main {
+    display: none;
   }
   /* An enlarged laptop screen is narrow, but not a phone. */
   @media (min-width: 760px) and (pointer: fine) {
-    :host(:not([own], [guided='lesson'])) {
+    :host(:not([own], [guided='lesson'])),
+    .bar {
       --target: 2rem;
       --target-small: 1.75rem;
       --target-row: 1.5rem;

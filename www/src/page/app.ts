@@ -24,7 +24,7 @@ import { printStyles } from './print.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { tokens } from '../ui/tokens.ts';
 import { clusterPanel, type ClusterActions, type ClusterState } from '../cluster/cluster-panel.ts';
-import { brokenBar, noteBar, FIND, noticeBar, preferences } from './header.ts';
+import { brokenBar, noteBar, FIND, noticeBar } from './header.ts';
 import '../cluster/ring.ts';
 import '../panels/scrubber.ts';
 import { onSignal, type Found, type Selection } from '../ui/view-events.ts';
@@ -293,19 +293,19 @@ export class KvraftApp extends LitElement implements PageState {
     lab.language = this.language;
     const isLesson = !this.#screen.isShown;
     return html`
-      ${isLesson ? nothing : this.#header(t)}
+      ${isLesson && !this.own ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
-        ${this.#lessons.wayBack(t)}
+        ${this.own ? nothing : this.#lessons.wayBack(t)}
         ${noteBar(this.note, () => (this.note = undefined), t)}
-        ${isLesson ? nothing : brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
+        ${isLesson || this.own ? nothing : brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, t)}
       </div>
       <div class="hidden-text" role="status" data-testid="announcer"></div>
-      ${isLesson ? html`<main>${this.#lessons.render(t)}</main>` : calmLayout(this, lab, this.#screen, this.#contents(t), t)}
+      <main>${isLesson ? this.#lessons.render(t) : calmLayout(this, lab, this.#screen, this.#contents(t), t)}</main>
       <kvraft-help .t=${t}></kvraft-help>
       <kvraft-palette .t=${t} .language=${this.language} .host=${this.#actions.palette}></kvraft-palette>
       ${dialogs(this, lab, this.#dialogActions, this.#dialogs.onToggle, t)}
-      ${this.#ownRaft.render(preferences(this, this.#actions.header, t))}
+      ${this.#ownRaft.render()}
       ${this.#drop.hovers ? html`<div class="drop" aria-hidden="true">${t('story.drop-here')}</div>` : nothing}
     `;
   }
@@ -313,7 +313,7 @@ export class KvraftApp extends LitElement implements PageState {
   #header(t: Translate): TemplateResult {
     const { language, theme, names } = this;
     const state = { ...this.#lab.start, language, theme, names, isExpert: this.#presenter.level === 'expert' };
-    return topBar(state, this.#screen, this.#actions.header, t);
+    return topBar({ ...state, leave: this.own ? this.#ownRaft.back : undefined }, this.#screen, this.#actions.header, t);
   }
 
   #contents(t: Translate): Contents {
@@ -489,8 +489,9 @@ export class KvraftApp extends LitElement implements PageState {
 
   readonly #onKey = (event: KeyboardEvent): void => {
     // A lesson and the reader's own Raft have their own keys.
-    if (this.own || this.guided === 'lesson') return;
-    if (!this.#dialogs.isModalOpen) onPageKey(event, this, { ...this.#actions.runs, ...this.#screen.captionRuns });
+    if (this.#dialogs.isModalOpen || (this.guided === 'lesson' && !this.own)) return;
+    const { run, runs } = this.#actions;
+    onPageKey(event, this, this.own ? { palette: () => run('palette'), help: () => run('help') } : { ...runs, ...this.#screen.captionRuns });
   };
 }
 

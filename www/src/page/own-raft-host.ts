@@ -33,13 +33,21 @@ export class OwnRaftHost {
   #before = '';
   /** Whether the last step through the history has been followed already. */
   #isFollowed = false;
+  /** The laboratory's run at the last update, and whether the first one has begun. */
+  #engine: Lab['engine'];
+  #hasStarted = false;
 
   constructor(page: PageState, lab: Lab, opener: Opener) {
     this.#page = page;
     this.#lab = lab;
     this.#opener = opener;
     page.own = false;
+    page.addController(this);
     if (isRoom()) void this.open();
+  }
+
+  hostConnected(): void {
+    void this.#page.ready.then(() => (this.#hasStarted = true));
   }
 
   async open(files?: readonly File[], handles?: Handles): Promise<void> {
@@ -108,7 +116,7 @@ export class OwnRaftHost {
   };
 
   /** Returns to the laboratory's own entry of the history, which may know the way back to a lesson. */
-  readonly #back = (): void => (history.state === ENTRY ? history.back() : this.#leave());
+  readonly back = (): void => (history.state === ENTRY ? history.back() : this.#leave());
 
   #leave(): void {
     if (!this.#page.own) return;
@@ -128,12 +136,20 @@ export class OwnRaftHost {
     void this.#opener.open(scenario, '', true).then((error) => (error === undefined && at > 0 ? openAt(this.#lab, at) : undefined));
   };
 
-  /** The room keeps its file while it is hidden. `buttons` go into its header. */
-  render(buttons: TemplateResult): TemplateResult | typeof nothing {
+  /** A lesson, a scenario or a bug that is chosen in the header begins another run, which is to be seen. */
+  hostUpdate(): void {
+    const { engine } = this.#lab;
+    const isNew = this.#hasStarted && engine !== this.#engine;
+    this.#engine = engine;
+    if (!isNew || !this.#page.own) return;
+    this.#leave();
+    this.#opener.start();
+  }
+
+  /** The room keeps its file while it is hidden. */
+  render(): TemplateResult | typeof nothing {
     if (!this.#isFetched) return nothing;
     const { own, language, theme } = this.#page;
-    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .leave=${this.#back} .play=${this.#play} .pass=${this.#pass}>
-      ${own ? buttons : nothing}
-    </kvraft-own-raft>`;
+    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .play=${this.#play} .pass=${this.#pass}></kvraft-own-raft>`;
   }
 }

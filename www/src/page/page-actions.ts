@@ -176,6 +176,7 @@ export class PageActions {
       bookmarks: this.#lab.bookmarks.list,
       bugs: this.#lab.bugs,
       language: this.#page.language,
+      isOwn: this.#page.own,
     }),
     complete: (line, cursor) => this.#presenter.complete(line, cursor),
     run: this.run,

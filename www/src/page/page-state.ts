@@ -2,7 +2,7 @@
  * The state that the parts of the page share. The element `<kvraft-app>` implements it; changing a property updates the
  * page.
  */
-import type { ReactiveControllerHost } from 'lit';
+import type { LitElement } from 'lit';
 import type { FileHistory } from '../diagrams/run-reader.ts';
 import type { Stage } from '../diagrams/stages.ts';
 import type { Language } from '../i18n/language.ts';
@@ -13,10 +13,7 @@ import type { Trouble } from '../ui/scenario-error.ts';
 import type { Panel } from '../ui/tabs.ts';
 import type { Selection } from '../ui/view-events.ts';
 
-export interface PageState extends ReactiveControllerHost {
-  readonly ownerDocument: Document;
-  readonly shadowRoot: ShadowRoot | null;
-  readonly renderRoot: HTMLElement | DocumentFragment;
+export interface PageState extends LitElement {
   /** Resolves when the first run has begun, or loading has failed. */
   readonly ready: Promise<void>;
 

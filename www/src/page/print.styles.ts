@@ -33,13 +33,18 @@ export const printStyles = css`
     .pane:not(#stores, #logs, #space-time, #history) {
       display: none !important;
     }
-    main .upper {
-      min-height: 100mm !important;
+    main .switched .work {
+      flex: none;
+      height: 100mm;
     }
-    main.switched .scene {
-      flex-grow: 9;
+    main .switched:has(#space-time, #history) .work {
+      height: 165mm;
     }
-    main.switched #logs {
+    main .switched .middle {
+      --aside: 10fr;
+      overflow: visible;
+    }
+    main .switched #logs {
       flex-grow: 1;
     }
     .scene,

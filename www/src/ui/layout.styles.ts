@@ -1,24 +1,21 @@
 import { css } from 'lit';
 
-/** The places of the screen's parts. A panel that is switched on makes the others smaller. In the room, it is an `article`. */
+/** The places of the frame's parts. A panel that is switched on makes the others smaller, until they scroll. */
 export const layoutStyles = css`
-  :is(main, article),
-  .middle,
+  .frame,
   .aside,
   .side {
     display: flex;
     flex-direction: column;
     min-width: 0;
   }
-  :is(main, article) {
+  .frame {
     --between: clamp(1rem, 2vw, 2.5rem);
     --time: clamp(3.5rem, 8.5vh, 5rem);
     flex: 1;
-    padding-top: 1.2vh;
   }
-  :is(main, article) :is(.dock, .side):not(:has(.pane)),
-  :is(main, article).wide.switched .upper {
-    display: none;
+  .pair {
+    display: contents;
   }
   .guide {
     display: flex;
@@ -36,18 +33,20 @@ export const layoutStyles = css`
     min-width: 0;
   }
   /* With all its controls, the time line gets a row of its own where the switches leave too little room. */
-  .transport:not(:has([brief])) {
+  .transport:has(> kvraft-transport:not([brief])) {
     container-type: inline-size;
   }
-  /* Whatever is scrolled into view stays clear of the time line. */
-  .work * {
-    scroll-margin-bottom: var(--time);
-  }
 
-  /* With switches: the cluster and the panels beside it, a row of panels below them, and a column at the side. */
-  .switched :is(.work, .upper, .dock) {
-    display: flex;
-    gap: var(--between);
+  /*
+   * With switches, no box takes its size from its content. Such a box is laid out twice, and so is all that it holds:
+   * each new digit of the clock would cost 10 ms.
+   */
+  .frame.switched {
+    flex-basis: 0px;
+    min-height: 27rem;
+  }
+  .switched > * {
+    flex: none;
   }
   .switched .past {
     inset: auto 0 calc(100% + 2px) auto;
@@ -56,31 +55,44 @@ export const layoutStyles = css`
   }
   .switched .work {
     position: relative;
-    flex: 1;
+    display: flex;
+    flex: 1 1 0px;
+    gap: var(--between);
+    min-height: 0;
     padding-bottom: var(--gap-3);
+    contain: size;
   }
   .switched .middle {
-    flex: 1;
-    gap: var(--gap-2);
+    --aside: 8fr;
+    display: grid;
+    grid-template: minmax(17rem, 13fr) / minmax(0, 11fr) minmax(0, var(--aside));
+    flex: 1 1 0px;
+    gap: var(--gap-2) var(--between);
+    min-width: 0;
   }
-  .switched .upper {
-    flex: 13 1 0;
+  .switched.storeless .middle {
+    --aside: 20fr;
   }
-  .switched .scene {
-    flex: 11 1 0;
-    min-height: 22rem;
+  .switched.docked .middle {
+    grid-template-rows: minmax(22rem, 13fr) minmax(14rem, 9fr);
   }
-  /* The cluster decides the height. */
-  .switched :is(.aside, .side, .guide) {
+  .switched :is(.scene, .aside, .side, .guide) {
     contain: size;
     height: auto;
     gap: var(--gap-2);
   }
-  .switched .aside {
-    flex: 8 1 0;
+  .switched .scene .picture {
+    flex-basis: 0px;
+    min-height: 0;
   }
-  .switched.storeless .aside {
-    flex-grow: 20;
+  /* The padding is for the outline of the focus. */
+  .switched .middle {
+    margin: -4px;
+    padding: 4px;
+  }
+  .switched :is(.middle, .aside, .dock) {
+    position: relative;
+    overflow: hidden auto;
   }
   .switched #stores {
     flex: 0 1 calc(3.5rem + var(--servers) * clamp(1.25rem, 3.3vh, 1.875rem));
@@ -88,12 +100,32 @@ export const layoutStyles = css`
   }
   .switched #logs {
     flex: 0 1 calc(5.25rem + var(--servers) * clamp(1.75rem, 4.4vh, 3.5rem));
+    min-height: calc(4.75rem + min(7, var(--servers)) * 1.375rem);
   }
   .switched.storeless #logs {
     flex-grow: 20;
   }
+  /* To leave room for a diagram or for source, the stores and the logs share a row. */
+  .switched .aside {
+    container: aside / size;
+  }
+  @container aside (min-width: 38rem) or ((min-width: 32rem) and (max-height: 21.5rem)) {
+    .switched:is(.docked, :has(#step)) .pair {
+      display: flex;
+      flex: 1 0 calc(4.75rem + min(7, var(--servers)) * 1.375rem);
+      gap: var(--gap-4);
+      min-height: 0;
+    }
+    .switched:is(.docked, :has(#step)) .pair > :is(#stores, #logs) {
+      flex: 4 1 0px;
+      min-width: 15.5rem;
+    }
+    .switched:is(.docked, :has(#step)) .pair > #logs {
+      flex-grow: 6;
+    }
+  }
   .switched #so-far {
-    flex: 1 1 0;
+    flex: 1 1 0px;
     min-height: var(--target-small);
     container-type: size;
   }
@@ -107,15 +139,39 @@ export const layoutStyles = css`
     }
   }
   .switched .dock {
-    flex: 8 1 0;
+    display: flex;
+    grid-area: 2 / 1 / auto / -1;
     flex-wrap: wrap;
     gap: var(--gap-2) var(--gap-4);
   }
   .switched .dock > .pane {
     flex: 3 1 21rem;
-    min-height: 13rem;
+    min-height: 14rem;
     contain: size;
     container-type: inline-size;
+  }
+  /* A laptop has no room below the cluster, so the cluster keeps its height and the row moves beside it. */
+  @media screen and (max-height: 54rem) {
+    .switched.with-scene.docked .middle {
+      --aside: 16fr;
+      grid-template-rows: min(14rem, 47%) minmax(0, 1fr);
+      row-gap: 0;
+    }
+    .switched.with-scene .dock > .pane {
+      min-height: max(12rem, 100%);
+    }
+    .switched.docked .scene {
+      grid-row: span 2;
+    }
+    .switched.with-scene:not(.wide) .dock {
+      grid-column-start: 2;
+    }
+  }
+  .switched.wide :is(.scene, .aside) {
+    display: none;
+  }
+  .switched.wide .dock {
+    grid-row: 1 / -1;
   }
   .switched .dock > #events {
     flex: 1 1 17.5rem;
@@ -124,25 +180,22 @@ export const layoutStyles = css`
     flex: 0 0 clamp(15.5rem, 20vw, 26rem);
   }
   .switched .side > .pane {
-    flex: 1 1 0;
+    flex: 1 1 0px;
   }
   /* These views have a margin of their own. */
-  .switched .side > .pane > :not(.head) {
+  .switched .side :is(kvraft-inspector, kvraft-judges, kvraft-console) {
     margin-inline: calc(-1 * var(--gap-4));
   }
   .switched .side > #inspect {
     flex-grow: 1.5;
   }
-  /* In a window that scrolls, the console stays in sight. */
-  .switched #console {
-    position: sticky;
-    bottom: var(--time);
-    background: var(--paper);
-  }
   /* Four columns do not fit, so the panels beside the cluster give way to those at the side. */
   @media (max-width: 1299px) {
     .switched .work:has(> .guide):has(> .side > .pane) .aside {
       display: none;
+    }
+    .switched:not(.docked) .work:has(> .guide):has(> .side > .pane) .scene {
+      grid-column: span 2;
     }
   }
 
@@ -150,10 +203,13 @@ export const layoutStyles = css`
   .tabbed :is(.middle, .upper, .aside, .dock, .side) {
     display: contents;
   }
-  :is(main, article).tabbed {
+  .frame.tabbed {
     --time: 3.5rem;
     --widen: none;
-    padding-top: var(--gap-1);
+  }
+  /* Whatever is scrolled into view stays clear of the time line. */
+  .tabbed .work * {
+    scroll-margin-bottom: var(--time);
   }
   .tabbed .work {
     display: flex;
@@ -166,19 +222,19 @@ export const layoutStyles = css`
   .tabbed .scene {
     gap: var(--gap-1);
   }
-  .tabbed .picture {
+  .tabbed .scene .picture {
     flex: none;
     height: clamp(18.125rem, 100svh - 35.25rem, min(90vw, 32rem));
   }
   /* Without a store, the logs are the subject. */
-  .tabbed.storeless .picture {
+  .tabbed.storeless .scene .picture {
     height: clamp(15rem, 100svh - 38rem, min(90vw, 32rem));
   }
-  .tabbed .pane {
+  .tabbed.with-scene .pane {
     flex: 1 0 22rem;
     order: 2;
   }
-  .tabbed .pane.tab {
+  .tabbed.with-scene .pane.tab {
     order: 1;
   }
   .tabbed kvraft-store-form {
@@ -199,7 +255,7 @@ export const layoutStyles = css`
 
   /* With tabs in a window that is wider than high: the cluster stays at the left, and the panel scrolls beside it. */
   @media screen and (min-width: 600px) and (orientation: landscape) {
-    :is(main, article).tabbed {
+    .tabbed.with-scene {
       position: relative;
       display: grid;
       grid-template: auto minmax(0, 1fr) auto / 56% minmax(0, 1fr);
@@ -210,11 +266,11 @@ export const layoutStyles = css`
     .tabbed > :where(kvraft-headline, .time) {
       grid-column: 1 / -1;
     }
-    .tabbed .work {
+    .tabbed.with-scene .work {
       grid-area: 2 / 2;
       overflow: auto;
     }
-    .tabbed .work * {
+    .tabbed.with-scene .work * {
       scroll-margin: 0;
     }
     .tabbed .scene {
@@ -222,7 +278,7 @@ export const layoutStyles = css`
       inset: 0 0 var(--gap-1);
       grid-area: 2 / 1 / 3 / 2;
     }
-    :is(main, article).tabbed .scene .picture {
+    .frame.tabbed .scene .picture {
       flex: 1;
       height: auto;
       min-height: 0;

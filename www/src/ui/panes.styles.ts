@@ -111,12 +111,12 @@ export const paneStyles = css`
   }
   .switches {
     display: grid;
-    grid-template-columns: repeat(var(--switches, 3), auto);
+    grid-template-columns: repeat(var(--switches), auto);
     gap: 2px var(--gap-1);
   }
   @media (min-width: 1280px) {
     .transport:has([brief]) + .switches {
-      --switches: 6;
+      grid-auto-flow: column;
     }
   }
   .switches button {

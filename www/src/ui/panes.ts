@@ -1,19 +1,8 @@
 /** What holds the panels of a screen: the heading of each, and the switches or tabs that show them. */
 import { html, nothing, type TemplateResult } from 'lit';
 
+import type { ShownPanels } from './shown-panels.ts';
 import { chooseByArrow } from './tabs.ts';
-
-/** Which panels a screen shows. */
-export interface Shown<Panel> {
-  readonly isTabbed: boolean;
-  readonly tab: Panel;
-  /** The panels that a wide window shows only on request. */
-  readonly switches: readonly Panel[];
-  has(panel: Panel): boolean;
-  open(panel: Panel): void;
-  close(panel: Panel): void;
-  toggle(panel: Panel): void;
-}
 
 export interface PaneTexts<Panel> {
   /** The name of all panels together. */
@@ -28,14 +17,13 @@ export interface PaneParts {
   readonly beside?: unknown;
 }
 
-/** A panel with its heading; nothing if it is not shown. */
+/** A panel with its heading. */
 export function pane<Panel extends string>(
   panel: Panel,
   { view, beside }: PaneParts,
-  shown: Shown<Panel>,
+  shown: ShownPanels<Panel>,
   texts: PaneTexts<Panel>,
-): TemplateResult | typeof nothing {
-  if (!shown.has(panel)) return nothing;
+): TemplateResult {
   const name = texts.name(panel);
   const isTab = shown.isTabbed && shown.tab === panel;
   return html`<section class="pane ${isTab ? 'tab' : ''}" id=${panel} aria-label=${name}>
@@ -47,7 +35,7 @@ export function pane<Panel extends string>(
   </section>`;
 }
 
-function closeButton<Panel extends string>(panel: Panel, shown: Shown<Panel>, label: string): TemplateResult {
+function closeButton<Panel extends string>(panel: Panel, shown: ShownPanels<Panel>, label: string): TemplateResult {
   const close = (event: Event): void => {
     // The button disappears, and the focus must not.
     const opener = shown.isTabbed ? shown.tab : panel;
@@ -60,7 +48,7 @@ function closeButton<Panel extends string>(panel: Panel, shown: Shown<Panel>, la
   </button>`;
 }
 
-export function switchBar<Panel extends string>(shown: Shown<Panel>, texts: PaneTexts<Panel>): TemplateResult {
+export function switchBar<Panel extends string>(shown: ShownPanels<Panel>, texts: PaneTexts<Panel>): TemplateResult {
   return html`<div class="switches" role="group" aria-label=${texts.all}>
     ${shown.switches.map(
       (panel) =>
@@ -70,10 +58,10 @@ export function switchBar<Panel extends string>(shown: Shown<Panel>, texts: Pane
 }
 
 export function tabBar<Panel extends string>(
-  panels: readonly Panel[],
-  shown: Shown<Panel>,
+  shown: ShownPanels<Panel>,
   texts: PaneTexts<Panel>,
 ): TemplateResult {
+  const { all: panels } = shown;
   const open = (panel: Panel): void => shown.open(panel);
   const onKey = (event: KeyboardEvent): void => chooseByArrow(event, panels, shown.tab, open);
   return html`<div class="tabs" role="tablist" aria-label=${texts.all} @keydown=${onKey}>

@@ -139,6 +139,8 @@ export const calm = {
   'view.panels': 'All panels',
 
   'calm.search': 'Search or type a command',
+  'calm.find': 'Search',
+  'calm.leave': 'Back to the laboratory',
   'calm.more': 'More',
   'calm.hunt': 'Hunt for bugs',
   'calm.close': 'Close {panel}',

@@ -1,7 +1,6 @@
 /** The screen of a finding in the reader's own Raft. Words between backticks are shown as code. */
 export const ownFinding = {
   times: '{count} times',
-  close: 'Close {name}',
   'verdict.where': '{test} at {when}',
   'verdict.hunt': 'A run from the hunt',
   'verdict.function': 'in {name}',

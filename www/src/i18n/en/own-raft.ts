@@ -1,6 +1,5 @@
 /** The room for the reader's own Raft. Words between backticks are shown as code. */
 export const ownRaft = {
-  leave: 'Back to the laboratory',
   another: 'Open another run',
   private: 'not uploaded',
   reading: 'Reading…',

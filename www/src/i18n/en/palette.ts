@@ -1,6 +1,7 @@
 /** Texts of the palette; fetched with it in both languages, because a search covers both. */
 export const palette = {
   find: 'A question, a test or a command',
+  'find.topic': 'A question, a test or a lesson',
   close: 'Close',
   none: 'No results. Try a symptom (“not committed”), a test (“TestBackup3B”) or a command (“crash leader”).',
   loading: 'Searching…',

@@ -140,6 +140,8 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'view.panels': '全部面板',
 
   'calm.search': '搜索或输入命令',
+  'calm.find': '搜索',
+  'calm.leave': '返回实验室',
   'calm.more': '更多',
   'calm.hunt': '搜寻缺陷',
   'calm.close': '关闭{panel}',

@@ -2,7 +2,6 @@ import type { ownFinding as english } from '../en/own-finding.ts';
 
 export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   times: '{count} 次',
-  close: '关闭{name}',
   'verdict.where': '{test}，{when}',
   'verdict.hunt': '猎错找到的运行',
   'verdict.function': '位于 {name}',

@@ -1,7 +1,6 @@
 import type { ownRaft as english } from '../en/own-raft.ts';
 
 export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
-  leave: '返回实验室',
   another: '打开另一次运行',
   private: '未上传',
   reading: '正在读取…',

@@ -2,6 +2,7 @@ import type { palette as english } from '../en/palette.ts';
 
 export const palette: Readonly<Record<keyof typeof english, string>> = {
   find: '问题、测试名或命令',
+  'find.topic': '问题、测试名或课程',
   close: '关闭',
   none: '没有结果。试试症状（“没有提交”）、测试名或命令。',
   loading: '正在搜索……',

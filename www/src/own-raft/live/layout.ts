@@ -1,4 +1,4 @@
-/** The places of a live run's parts on the one screen. */
+/** A live run in the frame. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 
@@ -18,12 +18,11 @@ import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import '../../panels/store-form.ts';
 import '../../panels/store-key.ts';
 import { FORK, type KvraftTransport } from '../../panels/transport.ts';
-import { pane, switchBar, tabBar, type PaneTexts } from '../../ui/panes.ts';
+import { frame, type Places, type Scene } from '../../ui/frame.ts';
 import type { Selection } from '../../ui/view-events.ts';
 import type { Steering } from './feed.ts';
 import { captionAt } from './headline.ts';
-import { fillPanels, operationOf, partsOf, type Panels } from './panels.ts';
-import { PANELS, type Panel } from './shown.ts';
+import { fillPanels, operationOf, partsOf, type Panel, type Panels } from './panels.ts';
 import { sayLive } from './texts.ts';
 
 /** The ways from the live screen to the other views of the room. */
@@ -45,42 +44,36 @@ export interface LiveScreen extends Panels {
 /** A line of the kind that each large button consists of. */
 const SAMPLES: Partial<Record<Step, string>> = { crash: 'crash', write: 'put', cut: 'partition', lose: 'loss' };
 const NONE: readonly never[] = [];
+const PLACES: Places<Panel> = {
+  pair: ['stores', 'logs'],
+  aside: ['step', 'so-far'],
+  dock: ['space-time', 'events'],
+  side: ['inspect', 'judges', 'console'],
+};
 
 export function liveLayout(screen: LiveScreen): TemplateResult {
   const { shown, speech, viewer, feed, exits } = screen;
   const { t } = speech;
-  const texts: PaneTexts<Panel> = {
-    all: t('tab.label'),
-    name: (panel) => (panel === 'step' ? sayLive(speech)('live.step') : t(`tab.${panel}`)),
-    close: (panel) => calmTexts(t)('calm.close', { panel }),
-  };
-  const panes = (...panels: readonly Panel[]): unknown =>
-    panels.map((panel) =>
-      shown.has(panel) ? pane(panel, partsOf(panel, screen, exits.finding), shown, texts) : nothing,
-    );
   const progress = feed.steering?.progress;
-  return html`<article class=${shown.isTabbed ? 'tabbed' : 'switched'} .style=${`--servers: ${viewer?.recording.run.servers ?? 5}`}>
-    <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${feed.steering?.scenario !== undefined} .t=${t} .said=${screen.said} .act=${exits.scenarios}>
-      ${exitButtons(screen)}
-    </kvraft-headline>
-    <div class="hidden-text" role="status">${screen.announced}</div>
-    <div class="work" aria-busy=${progress !== undefined}>
-      ${progress === undefined ? nothing : html`<progress data-testid="live-progress" aria-label=${screen.said.title} value=${progress}></progress>`}
-      ${shown.isTabbed ? nothing : pastNotice(screen)}
-      <div class="middle">
-        <div class="upper">
-          ${scene(screen)}
-          <div class="aside">${shown.isTabbed ? [form(screen), tabBar(PANELS, shown, texts)] : nothing} ${panes('stores', 'logs', 'step', 'so-far')}</div>
-        </div>
-        <div class="dock">${panes('space-time', 'events')}</div>
-      </div>
-      <div class="side">${panes('inspect', 'judges', 'console')}</div>
-    </div>
-    <section class="time" aria-label=${t('transport.label')}>
-      ${transport(screen)} ${shown.isTabbed ? nothing : switchBar(shown, texts)}
-    </section>
-  </article>
-  ${feed.steering && branches(feed.steering, screen)}`;
+  const whole = frame<Panel>(
+    {
+      shown,
+      places: PLACES,
+      name: (panel) => (panel === 'step' ? sayLive(speech)('live.step') : t(`tab.${panel}`)),
+      parts: (panel) => partsOf(panel, screen, exits.finding),
+      servers: viewer?.recording.run.servers ?? 5,
+      isBusy: progress !== undefined,
+      headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${feed.steering?.scenario !== undefined} .t=${t} .said=${screen.said} .act=${exits.scenarios}>
+          ${exitButtons(screen)}
+        </kvraft-headline>
+        <div class="hidden-text" role="status">${screen.announced}</div>`,
+      before: progress === undefined ? nothing : html`<progress data-testid="live-progress" aria-label=${screen.said.title} value=${progress}></progress>`,
+      scene: scene(screen),
+      transport: transport(screen),
+    },
+    t,
+  );
+  return html`${whole} ${feed.steering && branches(feed.steering, screen)}`;
 }
 
 function exitButtons({ exits, said, feed, viewer, player, speech, shown }: LiveScreen): TemplateResult {
@@ -113,7 +106,7 @@ function pastNotice({ player, feed, speech, isDragged }: LiveScreen): unknown {
   </p>`;
 }
 
-function scene(screen: LiveScreen): TemplateResult {
+function scene(screen: LiveScreen): Scene {
   const { feed, actor, viewer, speech, shown } = screen;
   const { t } = speech;
   const { acted } = actor;
@@ -126,21 +119,18 @@ function scene(screen: LiveScreen): TemplateResult {
   const calls = (): readonly (Call | undefined)[] => latest.map((call) => call && operationOf(call));
   const allows = (line: string): boolean => feed.allows(line);
   const canRepair = !isOff && feed.allows('heal') && (linesOf('repair', acted) ?? []).length > 0;
-  return html`<section class="scene" id="cluster" aria-label=${t('ring.label')}>
-    <h2 class="hidden-text">${t('ring.label')}</h2>
-    <div class="picture">
-      <kvraft-ring .t=${t} .selection=${screen.selection} .acts=${feed.steering !== undefined} .allows=${guard([feed], () => allows)} .paintInWorker=${paintInWorker}
+  return {
+    picture: html`<kvraft-ring .t=${t} .selection=${screen.selection} .acts=${feed.steering !== undefined} .allows=${guard([feed], () => allows)} .paintInWorker=${paintInWorker}
         .calls=${guard([latest.map((call) => `${call?.call} ${call?.returned}`).join()], calls)} .accused=${isAccused ? [`S${broken.server}`] : NONE}
-        .hides=${picture?.hasStores === false ? ['values'] : NONE}></kvraft-ring>
-      ${shown.isTabbed ? pastNotice(screen) : nothing}
+        .hides=${picture?.hasStores === false ? ['values'] : NONE} .inspects=${shown.has('inspect') ? NONE : ['server']}></kvraft-ring>
       ${picture?.hasStores === true ? html`<kvraft-key-choice class="corner" .t=${t} .values=${picture.values} .choose=${screen.choose}></kvraft-key-choice>` : nothing}
       <div class="corner end">
         <button data-testid="act-repair" ?hidden=${!canRepair} @click=${() => actor.step('repair')}>${calmTexts(t)('step.repair')}</button>
-      </div>
-    </div>
-    ${shown.isTabbed ? nothing : form(screen)}
-    ${actionBar({ pending: actor.pending, isLossy: acted.loss > 0, has, isOff: () => isOff, act: actor.step }, t)}
-  </section>`;
+      </div>`,
+    past: pastNotice(screen),
+    form: form(screen),
+    actions: actionBar({ pending: actor.pending, isLossy: acted.loss > 0, has, isOff: () => isOff, act: actor.step }, t),
+  };
 }
 
 function form({ feed, actor, speech, choose }: LiveScreen): TemplateResult {

@@ -11,6 +11,7 @@ import '../../panels/so-far.ts';
 import type { KvraftSoFar, Past } from '../../panels/so-far.ts';
 import '../../panels/stores.ts';
 import type { PaneParts } from '../../ui/panes.ts';
+import type { ShownPanels } from '../../ui/shown-panels.ts';
 import '../diagram.ts';
 import type { KvraftRecordedDiagram } from '../diagram.ts';
 import { inspector } from '../facts.ts';
@@ -23,16 +24,21 @@ import type { Feed, FeedCall } from './feed.ts';
 import { captionAt, marksUpTo } from './headline.ts';
 import { lastStep } from './last-step.ts';
 import type { Player } from './player.ts';
-import type { Panel, ShownPanels } from './shown.ts';
 import { sayLive } from './texts.ts';
 import type { Viewer } from './viewer.ts';
+
+export const PANELS = {
+  fixed: ['stores', 'logs', 'step', 'so-far'],
+  switches: ['inspect', 'space-time', 'events', 'console', 'judges'],
+} as const;
+export type Panel = (typeof PANELS)[keyof typeof PANELS][number];
 
 /** What the panels show. */
 export interface Panels {
   readonly feed: Feed;
   readonly player: Player;
   readonly actor: Actor;
-  readonly shown: ShownPanels;
+  readonly shown: ShownPanels<Panel>;
   readonly speech: Speech;
   readonly theme: string;
   readonly viewer: Viewer | undefined;

@@ -25,23 +25,9 @@ const own = css`
       --target-row: 1.5rem;
     }
   }
-  article {
+  .frame {
     position: relative;
     container-type: inline-size;
-  }
-  /*
-   * A box whose height depends on its content is laid out twice, at two heights, and so is all that it holds: each new
-   * word in the headline would cost 10 to 100 ms. Only a row of panels below the cluster can need more than the window.
-   */
-  @media (min-width: 1000px) and (min-height: 42rem) {
-    article.switched:not(:has(.dock > .pane)) {
-      flex-basis: 0px;
-      min-height: 37rem;
-    }
-    article.switched:not(:has(.dock > .pane)) :is(.work, .upper) {
-      flex-basis: 0px;
-      min-height: 0;
-    }
   }
   .exit {
     flex: none;
@@ -60,15 +46,18 @@ const own = css`
     inset: 0 0 auto;
     width: 100%;
   }
-  .switched .aside #logs {
-    flex: 0 1 calc(5.25rem + var(--servers) * clamp(1.5rem, 4.2vh, 3rem));
+  .switched .middle {
+    --aside: 14fr;
   }
   .switched #step {
-    flex: 1 1 0;
-    min-height: 7rem;
+    flex: 12 1 0px;
+    min-height: 10rem;
   }
-  .switched .aside #so-far {
-    flex: 0 1 5.75rem;
+  .switched #so-far {
+    flex-basis: 3rem;
+  }
+  .tabbed .scene .picture {
+    height: clamp(15.5rem, 100svh - 38rem, min(90vw, 32rem));
   }
   .tabbed #step {
     flex-basis: 15rem;
@@ -112,15 +101,12 @@ const own = css`
   .none {
     padding: var(--gap-2);
   }
-  .switched .side > :is(#inspect, #judges) > :not(.head) {
-    margin-inline: 0;
-  }
   #futures {
     margin: auto;
   }
   @container (max-width: 70rem) {
     .transport:has([brief]) + .switches {
-      --switches: 3;
+      grid-auto-flow: row;
     }
   }
   @container (max-width: 47rem) {

@@ -9,6 +9,7 @@ import type { KvraftConsole } from '../../panels/console.ts';
 import type { Headline } from '../../panels/headline.ts';
 import type { Moment } from '../../simulation/playback.ts';
 import type { ActionRuns } from '../../ui/actions.ts';
+import { ShownPanels } from '../../ui/shown-panels.ts';
 import { onSignal, type Selection, type Signals } from '../../ui/view-events.ts';
 import type { Speech } from '../speech.ts';
 import { Actor, type Stage } from './actor.ts';
@@ -16,9 +17,9 @@ import { Director } from './director.ts';
 import type { Feed } from './feed.ts';
 import { headlineOf } from './headline.ts';
 import { liveLayout, paintPanels, type Exits, type LiveScreen } from './layout.ts';
+import { PANELS, type Panel } from './panels.ts';
 import { Player } from './player.ts';
 import { liveStyles } from './screen.styles.ts';
-import { ShownPanels } from './shown.ts';
 import { Viewer } from './viewer.ts';
 
 /** The real ms between updates of texts and panels while time runs, and the same at high speed. */
@@ -43,7 +44,7 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
   readonly feed: Feed;
   readonly player: Player;
   readonly actor = new Actor(this);
-  readonly shown = new ShownPanels(this);
+  readonly shown = new ShownPanels<Panel>(this, PANELS);
   viewer: Viewer | undefined;
   said: Headline = { title: '', more: '' };
   announced = '';
@@ -143,8 +144,7 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     this.selection = selection;
     if (selection?.kind !== 'server' || this.viewer === undefined) return;
     this.viewer.visit.server = selection.id + this.viewer.recording.run.first - 1;
-    // A server without a menu has nothing else to show.
-    if (this.feed.steering === undefined) this.shown.open('inspect');
+    if (!this.shown.has('inspect')) this.shown.open('inspect');
   }
 
   readonly #keydown = (event: KeyboardEvent): void => {

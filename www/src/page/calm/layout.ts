@@ -1,11 +1,12 @@
-/** The screen below its header: the headline, the cluster with its actions, the panels, and the time line. */
+/** A simulated run in the frame. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { actionBar } from '../../cluster/action-bar.ts';
 import { ringKey } from '../../cluster/ring-key.ts';
 import type { Translate } from '../../i18n/translate.ts';
 import type { Lab } from '../../simulation/lab.ts';
-import { pane, switchBar, tabBar, type PaneParts, type PaneTexts } from '../../ui/panes.ts';
-import { PANELS, type Panel } from '../../ui/tabs.ts';
+import { frame, type Places, type Scene } from '../../ui/frame.ts';
+import type { PaneParts } from '../../ui/panes.ts';
+import type { Panel } from '../../ui/tabs.ts';
 import type { PageState } from '../page-state.ts';
 import type { CalmScreen } from './screen.ts';
 import { repair } from './situation.ts';
@@ -25,6 +26,13 @@ export interface Contents {
   readonly guide: unknown;
 }
 
+const PLACES: Places<Panel> = {
+  pair: ['stores', 'logs'],
+  aside: ['so-far'],
+  dock: ['space-time', 'history', 'events'],
+  side: ['inspect', 'judges', 'console'],
+};
+
 export function calmLayout(
   page: PageState,
   lab: Lab,
@@ -33,41 +41,27 @@ export function calmLayout(
   t: Translate,
 ): TemplateResult {
   const { choices, director, shown } = screen;
-  const texts: PaneTexts<Panel> = {
-    all: t('tab.label'),
-    name: (panel) => t(`tab.${panel}`),
-    close: (panel) => calmTexts(t)('calm.close', { panel }),
-  };
-  const panes = (...panels: readonly Panel[]): unknown =>
-    panels.map((panel) => pane(panel, contents.panels[panel], shown, texts));
   const isScripted = lab.story !== undefined && page.guide === undefined;
-  const isWide = page.wide && shown.stage !== 'logs';
-  const { hasStore } = shown;
-  const tabs = PANELS.filter((panel) => hasStore || panel !== 'stores');
-  const look = `${shown.isTabbed ? 'tabbed' : 'switched'} ${hasStore ? '' : 'storeless'} ${isWide ? 'wide' : ''}`;
-  return html`<main class=${look} .style=${`--servers: ${lab.start.servers}`}>
-    <kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .t=${t} .act=${screen.act}></kvraft-headline>
-    <div class="work">
-      ${shown.isTabbed ? nothing : contents.past} ${contents.guide}
-      <div class="middle">
-        <div class="upper">
-          ${scene(lab, screen, contents, t)}
-          <div class="aside">${shown.isTabbed ? [screen.store.form(t), tabBar(tabs, shown, texts)] : nothing} ${panes('stores', 'logs', 'so-far')}</div>
-        </div>
-        <div class="dock">${panes('space-time', 'history', 'events')}</div>
-      </div>
-      <div class="side">${panes('inspect', 'judges', 'console')}</div>
-    </div>
-    ${contents.caption}
-    <section class="time" aria-label=${t('transport.label')}>
-      <div class="transport"><kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? calmTexts(t)('calm.auto') : undefined} .t=${t}>${contents.time}</kvraft-transport></div>
-      ${shown.isTabbed ? nothing : switchBar<Panel>(shown, texts)}
-    </section>
-  </main>`;
+  return frame<Panel>(
+    {
+      shown,
+      places: PLACES,
+      name: (panel) => t(`tab.${panel}`),
+      parts: (panel) => contents.panels[panel],
+      servers: lab.start.servers,
+      isWide: page.wide && shown.stage !== 'logs',
+      headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .t=${t} .act=${screen.act}></kvraft-headline>`,
+      before: contents.guide,
+      scene: scene(lab, screen, contents, t),
+      after: contents.caption,
+      transport: html`<div class="transport"><kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? calmTexts(t)('calm.auto') : undefined} .t=${t}>${contents.time}</kvraft-transport></div>`,
+    },
+    t,
+  );
 }
 
 /** The cluster, with what the reader can do to it. */
-function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): TemplateResult {
+function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): Scene {
   const say = calmTexts(t);
   const isOff = (step: Step): boolean => lab.load.kind !== 'ready' || !isPossible(step, lab) || !screen.allows(step);
   // A double click is one action.
@@ -75,20 +69,17 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
   const isWhole = repair(lab.view) === undefined && lab.loss === 0;
   const bar = { pending: screen.director.pending, isLossy: 0 < lab.loss, isOff, act: screen.act };
   const has = (step: Step): boolean => screen.allows(step) && (step !== 'write' || screen.shown.hasStore);
-  return html`<section class="scene" id="cluster" aria-label=${t('ring.label')}>
-    <h2 class="hidden-text">${t('ring.label')}</h2>
-    <div class="picture">
-      ${contents.cluster} ${screen.shown.isTabbed ? contents.past : nothing}
-      ${screen.store.keyChoice(t)}
+  return {
+    picture: html`${contents.cluster} ${screen.store.keyChoice(t)}
       <div class="corner end">
         <button class="plain" data-testid="act-work" aria-pressed=${areWorking(lab.engine?.recording() ?? '')} ?hidden=${isOff('work')} @click=${press('work')}>
           ${say('step.work')}
         </button>
         <button data-testid="act-repair" ?hidden=${isWhole || isOff('repair')} @click=${press('repair')}>${say('step.repair')}</button>
-      </div>
-    </div>
-    ${screen.choices.has('signs') ? ringKey(t) : nothing}
-    ${screen.shown.isTabbed ? nothing : screen.store.form(t)}
-    ${actionBar({ ...bar, has }, t)}
-  </section>`;
+      </div>`,
+    past: contents.past,
+    legend: screen.choices.has('signs') ? ringKey(t) : nothing,
+    form: screen.store.form(t),
+    actions: actionBar({ ...bar, has }, t),
+  };
 }

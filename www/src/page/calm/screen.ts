@@ -17,7 +17,7 @@ import type { Headline, KvraftHeadline } from '../../panels/headline.ts';
 import '../../panels/headline.ts';
 import { requestMarks } from './request-marks.ts';
 import { inScenario } from './scenario-words.ts';
-import { ShownPanels } from './shown-panels.ts';
+import { SimulatedPanels } from './shown-panels.ts';
 import { wordsOf, type Situation } from './situation.ts';
 import { samplesOf } from '../../cluster/steps.ts';
 import { StoreHost } from './store-host.ts';
@@ -37,7 +37,7 @@ interface Openers {
 
 export class CalmScreen implements ReactiveController {
   readonly choices: ViewChoices;
-  readonly shown: ShownPanels;
+  readonly shown: SimulatedPanels;
   readonly director: Director;
   readonly store: StoreHost;
   readonly diagrams: DiagramChoices;
@@ -64,7 +64,7 @@ export class CalmScreen implements ReactiveController {
     this.#presenter = presenter;
     this.#open = open;
     this.choices = new ViewChoices(() => page.requestUpdate());
-    this.shown = new ShownPanels(page, this.choices, this.refill);
+    this.shown = new SimulatedPanels(page, this.choices, this.refill);
     this.diagrams = new DiagramChoices(page, this.choices);
     this.director = new Director(lab, presenter.reader);
     this.store = new StoreHost(page, lab, this.director);

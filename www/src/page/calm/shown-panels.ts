@@ -1,45 +1,42 @@
-/** Decides which panels the screen shows: by switches in a wide window, and by tabs in a narrow or low one. */
+/** The panels of a simulated run: its switches are remembered, and a selection or a search calls its panel. */
 import { loadStage, type Stage } from '../../diagrams/stages.ts';
-import { isSwitch, SWITCHES, type Panel, type Switch } from '../../ui/tabs.ts';
+import { ShownPanels } from '../../ui/shown-panels.ts';
+import { isSwitch, SWITCHES, type Panel } from '../../ui/tabs.ts';
 import type { PageState } from '../page-state.ts';
 import type { ViewChoices } from './view-choices.ts';
 
 const DIAGRAMS = ['space-time', 'history'] as const;
 
-export class ShownPanels {
-  /** Whether the run has clients. Without them nothing is stored. */
-  hasStore = true;
-  readonly switches = SWITCHES;
-
+export class SimulatedPanels extends ShownPanels<Panel> {
   readonly #page: PageState;
-  readonly #choices: ViewChoices;
   readonly #onload: () => void;
-  readonly #tabbed = matchMedia('(max-width: 999px), (max-height: 500px)');
-  #isTabbed = this.#tabbed.matches;
-  /** The panels that the run has opened, because they have something to say. They are not remembered either. */
-  readonly #called = new Set<Switch>();
-  /** The chosen tab. Unlike a switch, it is not remembered. */
-  #tab: Panel = 'stores';
   readonly #fetched = new Set<Stage>();
 
   /** `onload` is called when the code of a diagram has arrived. */
   constructor(page: PageState, choices: ViewChoices, onload: () => void) {
+    super(
+      page,
+      { fixed: [], switches: SWITCHES },
+      {
+        get: (panel) => isSwitch(panel) && choices.has(panel),
+        set: (panel, isOn) => isSwitch(panel) && choices.set(panel, isOn),
+      },
+    );
     this.#page = page;
-    this.#choices = choices;
     this.#onload = onload;
-    this.#tabbed.addEventListener('change', () => {
-      // Paper is narrow, but it must show the panels that the window shows.
-      if (!matchMedia('print').matches) this.#isTabbed = this.#tabbed.matches;
-      page.requestUpdate();
-    });
+    this.ondismiss = (panel) => {
+      if (panel === 'inspect') page.selection = undefined;
+      if (panel === 'events') page.searching = false;
+    };
   }
 
-  get isTabbed(): boolean {
-    return this.#isTabbed;
+  /** Whether the run has clients. Without them nothing is stored. */
+  get hasStore(): boolean {
+    return this.fixed.includes('stores');
   }
 
-  get tab(): Panel {
-    return this.#tab === 'stores' && !this.hasStore ? 'logs' : this.#tab;
+  set hasStore(hasStore: boolean) {
+    this.fixed = hasStore ? ['stores', 'logs', 'so-far'] : ['logs', 'so-far'];
   }
 
   /** The first diagram that is shown, or else the logs. */
@@ -47,40 +44,11 @@ export class ShownPanels {
     return DIAGRAMS.find((each) => this.has(each)) ?? 'logs';
   }
 
-  has(panel: Panel): boolean {
-    if (panel === 'stores' && !this.hasStore) return false;
-    if (isSwitch(panel) && this.#isCalled(panel)) return true;
-    return this.isTabbed ? panel === this.tab : !isSwitch(panel) || this.#choices.has(panel);
-  }
-
-  open(panel: Panel): void {
-    if (this.isTabbed) {
-      // A tab that is chosen takes the place of everything that was open.
-      for (const each of SWITCHES) if (each !== panel) this.#dismiss(each);
-      this.#tab = panel;
-    } else if (isSwitch(panel)) this.#choices.set(panel, true);
-    this.#page.requestUpdate();
-    void this.#reveal(panel);
-  }
-
-  close(panel: Switch): void {
-    this.#dismiss(panel);
-    if (!this.isTabbed) this.#choices.set(panel, false);
-    else if (this.tab === panel) this.#tab = 'stores';
-    this.#page.requestUpdate();
-  }
-
-  toggle(panel: Switch): void {
-    if (this.has(panel)) this.close(panel);
-    else this.open(panel);
-  }
-
-  /** Shows a panel for the run's sake, until the reader closes it or it is called off. */
-  call(panel: Switch, isCalled = true): void {
-    if (isCalled === this.#called.has(panel)) return;
-    if (isCalled) this.#called.add(panel);
-    else this.#called.delete(panel);
-    this.#page.requestUpdate();
+  hostUpdate(): void {
+    const { selection, searching } = this.#page;
+    if (selection !== undefined && !this.has('inspect')) void this.reveal('inspect');
+    this.call('inspect', selection !== undefined);
+    this.call('events', searching);
   }
 
   /** Fetches the code of each diagram when it is first shown. */
@@ -89,28 +57,5 @@ export class ShownPanels {
       this.#fetched.add(each);
       void loadStage(each).then(this.#onload);
     }
-  }
-
-  toString(): string {
-    return `${this.isTabbed && this.tab} ${SWITCHES.filter((each) => this.has(each)).join(' ')}`;
-  }
-
-  /** In a small window, a panel may open below its lower edge. */
-  async #reveal(panel: Panel): Promise<void> {
-    await this.#page.updateComplete;
-    this.#page.renderRoot.querySelector(`#${panel}`)?.scrollIntoView({ block: 'nearest' });
-  }
-
-  #isCalled(panel: Switch): boolean {
-    const { selection, searching } = this.#page;
-    return (
-      (panel === 'inspect' && selection !== undefined) || (panel === 'events' && searching) || this.#called.has(panel)
-    );
-  }
-
-  #dismiss(panel: Switch): void {
-    this.#called.delete(panel);
-    if (panel === 'inspect') this.#page.selection = undefined;
-    if (panel === 'events') this.#page.searching = false;
   }
 }

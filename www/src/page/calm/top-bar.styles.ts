@@ -4,6 +4,7 @@ import { css } from 'lit';
 export const topBarStyles = css`
   .bar {
     display: flex;
+    flex: none;
     align-items: center;
     gap: 2px;
     min-height: 3.5rem;
@@ -13,6 +14,18 @@ export const topBarStyles = css`
     font-size: var(--size-4);
     letter-spacing: -0.01em;
     white-space: nowrap;
+  }
+  h1 button.plain {
+    padding: 0;
+    border: 0;
+    color: inherit;
+    font: inherit;
+    letter-spacing: inherit;
+  }
+  .bar button.plain[aria-current] {
+    color: var(--ink);
+    text-decoration: underline 2px;
+    text-underline-offset: 0.4em;
   }
   .bar label {
     display: flex;

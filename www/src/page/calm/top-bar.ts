@@ -8,11 +8,15 @@ import { calmTexts } from '../../i18n/calm-texts.ts';
 export interface BarState extends HeaderState {
   readonly names: boolean;
   readonly isExpert: boolean;
+  /** The way back from the reader's own Raft, while that is shown. Then the choices for the simulation are hidden. */
+  readonly leave: (() => void) | undefined;
 }
 
 export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, t: Translate): TemplateResult {
   const say = calmTexts(t);
   const { choices, director, diagrams } = screen;
+  const { leave } = state;
+  const search = say(leave ? 'calm.find' : 'calm.search');
   const opens = (sheet: string, text: string, look = ''): TemplateResult =>
     html`<button class="plain ${look}" popovertarget=${sheet}>${text}</button>`;
   const runs = (id: 'own-raft' | 'help') => (event: Event) => {
@@ -21,19 +25,19 @@ export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, 
   };
   const places = (look: string): TemplateResult =>
     html`${opens('stories', t('story.label'), look)} ${opens('museum', t('museum.label'), look)}
-      <button class="plain own ${look}" @click=${runs('own-raft')}>${t('header.own')}</button>`;
+      <button class="plain own ${look}" aria-current=${leave ? 'page' : nothing} @click=${runs('own-raft')}>${t('header.own')}</button>`;
   const option = (text: string, isOn: boolean, toggle: () => unknown): TemplateResult =>
     html`<label><input type="checkbox" .checked=${isOn} @change=${toggle} />${text}</label>`;
   return html`<header class="bar">
-    <h1>${t('title')}</h1>
+    <h1>${leave ? html`<button class="plain" data-testid="own-leave" title=${say('calm.leave')} @click=${leave}>${t('title')}</button>` : t('title')}</h1>
     ${opens('learn', t('learn.label'))} ${places('roomy')}
-    <button class="seek" data-testid="palette-button" aria-label=${say('calm.search')} aria-haspopup="dialog"
+    <button class="seek" data-testid="palette-button" aria-label=${search} aria-haspopup="dialog"
       aria-keyshortcuts="Control+K Meta+K" @click=${() => act.run('palette')}>
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg><span>${say('calm.search')}</span>
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg><span>${search}</span>
     </button>
-    ${opens('share', t('share.label'), 'roomy')}
+    ${leave ? nothing : opens('share', t('share.label'), 'roomy')}
     <button class="plain roomy" @click=${runs('help')}>${t('header.help')}</button>
-    <button class="plain" data-testid="view" popovertarget="view-menu">${say('view.label')}</button>
+    <button class="plain" data-testid="view" ?hidden=${leave !== undefined} popovertarget="view-menu">${say('view.label')}</button>
     <div class="choices" id="view-menu" popover role="group" aria-label=${say('view.label')}>
       ${screen.shown.isTabbed ? nothing : html`${option(say('view.panels'), choices.hasAllPanels, choices.toggleAllPanels)}<hr />`}
       ${option(say('view.names'), state.names, () => act.run('names'))}
@@ -46,11 +50,14 @@ export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, 
     </div>
     <button class="plain" data-testid="more" popovertarget="more-menu">${say('calm.more')}</button>
     <div class="choices" id="more-menu" popover role="group" aria-label=${say('calm.more')}>
-      ${places('narrow')} ${opens('share', t('share.label'), 'narrow')}
-      ${opens('settings', t('settings.label'))} ${opens('statistics', t('events.statistics'))} ${opens('explorer', say('calm.hunt'))}
+      ${places('narrow')}
+      ${
+        leave
+          ? html`<button class="plain" popovertarget="more-menu" @click=${leave}>${say('calm.leave')}</button>`
+          : [opens('share', t('share.label'), 'narrow'), opens('settings', t('settings.label')), opens('statistics', t('events.statistics')), opens('explorer', say('calm.hunt'))]
+      }
       <button class="plain narrow" @click=${runs('help')}>${t('header.help')}</button>
-      <hr />
-      <div class="row">${sizeAndSeed(state, act, t)}</div>
+      ${leave ? nothing : html`<hr /><div class="row">${sizeAndSeed(state, act, t)}</div>`}
       <hr />
       <div class="row">${preferences(state, act, t)}</div>
     </div>

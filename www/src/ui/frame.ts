@@ -1,0 +1,99 @@
+/** The screen of any run, simulated, recorded or live: the headline, the subject, the panels, and the time line. */
+import { html, nothing, type TemplateResult } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
+
+import { calmTexts } from '../i18n/calm-texts.ts';
+import type { Translate } from '../i18n/translate.ts';
+import { pane, switchBar, tabBar, type PaneParts, type PaneTexts } from './panes.ts';
+import type { ShownPanels } from './shown-panels.ts';
+
+/** A cluster that the reader can act on. With tabs, it stays above them. */
+export interface Scene {
+  readonly picture: unknown;
+  /** The notice that the reader is viewing the past. */
+  readonly past: unknown;
+  readonly legend?: unknown;
+  readonly form: unknown;
+  readonly actions: unknown;
+}
+
+/** The places of the panels on a wide screen. */
+export interface Places<Panel> {
+  /** The subject of a run without a scene, in a row. */
+  readonly upper?: readonly Panel[];
+  /** Beside the scene: two that share a row if there is room, and those below them. */
+  readonly pair?: readonly Panel[];
+  readonly aside?: readonly Panel[];
+  /** In a row below the subject; in a low window, beside the scene. */
+  readonly dock: readonly Panel[];
+  /** In a column at the edge. */
+  readonly side: readonly Panel[];
+}
+
+export interface Frame<Panel extends string> {
+  readonly shown: ShownPanels<Panel>;
+  readonly places: Places<Panel>;
+  readonly name: (panel: Panel) => string;
+  /** Called only for panels that are shown. */
+  readonly parts: (panel: Panel) => PaneParts;
+  readonly servers: number;
+  readonly headline: unknown;
+  /** What stands before the subject, and below the panels. */
+  readonly before?: unknown;
+  readonly after?: unknown;
+  readonly scene?: Scene;
+  readonly transport: unknown;
+  /** Whether the docked panels take the place of the subject. */
+  readonly isWide?: boolean;
+  readonly isBusy?: boolean;
+}
+
+export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): TemplateResult {
+  const { shown, places, name, parts, scene, isWide = false } = given;
+  const { isTabbed } = shown;
+  const texts: PaneTexts<Panel> = { all: t('tab.label'), name, close: (panel) => calmTexts(t)('calm.close', { panel }) };
+  const panes = (panels: readonly Panel[] = []): unknown =>
+    panels.map((panel) => (shown.has(panel) ? pane(panel, parts(panel), shown, texts) : nothing));
+  const some = (panels: readonly Panel[]): boolean => panels.some((panel) => shown.has(panel));
+  const tabs = isTabbed ? tabBar(shown, texts) : nothing;
+  const look = {
+    tabbed: isTabbed,
+    switched: !isTabbed,
+    'with-scene': scene !== undefined,
+    storeless: scene !== undefined && !shown.all.some((panel) => panel === 'stores'),
+    wide: isWide,
+    docked: some(places.dock),
+  };
+  return html`<div class="frame ${classMap(look)}" .style=${`--servers: ${given.servers}; --switches: ${Math.ceil(shown.switches.length / 2)}`}>
+    ${given.headline} ${scene ? nothing : tabs}
+    <div class="work" aria-busy=${given.isBusy ?? nothing}>
+      ${isTabbed ? nothing : scene?.past} ${given.before}
+      <div class="middle">
+        ${
+          scene === undefined
+            ? html`<div class="upper">${panes(places.upper)}</div>`
+            : html`${sceneOf(scene, isTabbed, t)}
+              <div class="aside">
+                ${isTabbed ? [scene.form, tabs] : nothing}
+                <div class="pair">${panes(places.pair)}</div>
+                ${panes(places.aside)}
+              </div>`
+        }
+        <div class="dock" ?hidden=${!look.docked}>${panes(places.dock)}</div>
+      </div>
+      <div class="side" ?hidden=${!some(places.side)}>${panes(places.side)}</div>
+    </div>
+    ${given.after}
+    <section class="time" aria-label=${t('transport.label')}>
+      ${given.transport} ${isTabbed ? nothing : switchBar(shown, texts)}
+    </section>
+  </div>`;
+}
+
+function sceneOf({ picture, past, legend, form, actions }: Scene, isTabbed: boolean, t: Translate): TemplateResult {
+  return html`<section class="scene" id="cluster" aria-label=${t('ring.label')}>
+    <h2 class="hidden-text">${t('ring.label')}</h2>
+    <div class="picture">${picture} ${isTabbed ? past : nothing}</div>
+    ${legend} ${isTabbed ? nothing : form} ${actions}
+  </section>`;
+}
