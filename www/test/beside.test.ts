@@ -32,3 +32,14 @@ test('a menu that does not fit below the header may use the whole window; a head
   expect(roomFor(MENU, low, -300).top).toBe(0);
   expect(roomFor(MENU, low, 80).top).toBe(80);
 });
+
+test('a menu never covers its owner, even in a window that it nearly fills', () => {
+  const room = { left: 0, right: 360, top: 0, bottom: 400 };
+  for (let x = 0; x < 280; x += 35) {
+    for (let y = 0; y < 320; y += 35) {
+      const place = beside({ left: x, right: x + 80, top: y, bottom: y + 80 }, { width: 240, height: 380 }, room, []);
+      expect(place.x < x + 80 && x < place.x + 240 && place.y < y + 80 && y < place.y + place.height).toBe(false);
+      expect(place.height).toBeGreaterThan(150);
+    }
+  }
+});

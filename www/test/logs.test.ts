@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 
 import type { LogsView } from '../src/engine/engine.ts';
 import { EMPTY_VIEW, type ServerNode } from '../src/engine/frame.ts';
-import { briefOf, differenceOf, piecesOf } from '../src/panels/log-pieces.ts';
+import { briefOf, fitted } from '../src/panels/log-command.ts';
+import { differenceOf, piecesOf } from '../src/panels/log-pieces.ts';
 import { NEWEST, planOf, ticksOf, type Wishes } from '../src/panels/log-plan.ts';
 import { LogReader } from '../src/panels/log-reader.ts';
 import { marksOf } from '../src/panels/server-marks.ts';
@@ -62,6 +63,18 @@ test.each([
   expect(names + 12 * column + notes).toBeLessThanOrEqual(width);
   expect(7 * row).toBeLessThan(height);
   expect(0 < notes).toBe(560 <= width);
+});
+
+test('columns are as wide as their commands need, and a narrow one keeps the value', () => {
+  const cell = (last: number, text: string): string =>
+    fitted(briefOf(text), planOf(logsOf([even(last)], { text }), BOX).column);
+  expect([1, 4, 6, 40].map((last) => cell(last, 'put color blue'))).toEqual(['color=blue', 'color=blue', 'c…=blue', 'color=blue']);
+  expect(shown(logsOf([even(40)], { text: `put x ${'y'.repeat(99)}` }))).toBe('38–40 command');
+});
+
+test('entries that rush by are bars, unless the reader has chosen a place', () => {
+  expect(shown(logsOf([even(300)]), { isRushing: true })).toBe('248–300 bars');
+  expect(shown(logsOf([even(300)]), { isRushing: true, place: NEWEST })).toBe('295–300 command');
 });
 
 test('the followers of Figure 7 differ from the leader as the paper says', () => {

@@ -139,6 +139,13 @@ export const besideStyles = css`
     display: grid;
     place-items: center;
   }
+  /* The window decides the height, so that all logs are in view. */
+  @media (min-width: 1000px) and (min-height: 640px) {
+    .pair {
+      grid-template-rows: minmax(0, 1fr);
+      min-height: 0;
+    }
+  }
   @media (max-width: 999px) {
     .moments {
       flex: 1 0 100%;

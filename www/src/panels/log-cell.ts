@@ -3,8 +3,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import { changesMembers, type LogView } from '../simulation/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
-import { briefOf, type Piece } from './log-pieces.ts';
-import { countOf, type Plan } from './log-plan.ts';
+import { briefOf, fitted } from './log-command.ts';
+import type { Piece } from './log-pieces.ts';
+import { LARGE, countOf, type Plan } from './log-plan.ts';
 
 /** The differences of a recorded run, whose logs are known only in part. */
 export interface PartialLogs {
@@ -42,7 +43,7 @@ export function cellOf(
     if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
   } else {
     const brief = briefOf(entry.text);
-    ({ verb, text } = brief);
+    [verb, text] = [brief.verb, fitted(brief, plan.size === 'large' ? width / LARGE : width)];
     corner = plan.label === 'command' ? String(term) : '';
     look += ` command ${brief.isIdle ? 'idle' : ''} ${verb === '' || text === '' ? 'single' : ''}`;
   }

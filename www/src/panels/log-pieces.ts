@@ -1,6 +1,5 @@
 /** Cuts one log into the pieces of its row, cells or bars, and compares it with the leader's. Pure. */
 import { entryLookOf, type EntryLook, type EntryView, type LogView } from '../simulation/entry-fate.ts';
-import { wordsIn } from '../simulation/values.ts';
 import { countOf, indexesOf } from './log-plan.ts';
 import type { LogReader, Range } from './log-reader.ts';
 
@@ -87,31 +86,4 @@ export function differenceOf(logs: LogReader, log: LogView, led: LogView): Diffe
   // As in Figure 7: it had all that the leader had when it was elected, and more.
   const isLong = leaderLast <= last && termAt(led, from) === term;
   return { kind: isLong ? 'long' : 'conflicts', from };
-}
-
-/** A command in a cell: its verb, and below it what it does. */
-export interface Brief {
-  readonly verb: string;
-  readonly text: string;
-  /** Whether it leaves the store as it is. */
-  readonly isIdle: boolean;
-}
-
-export function briefOf(line: string): Brief {
-  const [verb = '', ...rest] = wordsIn(line).map((word) => word || '""');
-  const [key = '', value = '…', next = '…'] = rest;
-  const texts: Readonly<Record<string, string>> = {
-    put: `${key}=${value}`,
-    append: `${key}+${value}`,
-    get: `${key}?`,
-    delete: `−${key}`,
-    cas: `${key}=${value}→${next}`,
-    members: rest.join(' '),
-    'no-op': '',
-    'open-session': '',
-  };
-  // The commands of a recorded run can be anything.
-  if (!Object.hasOwn(texts, verb)) return { verb: '', text: line, isIdle: false };
-  const text = texts[verb] ?? '';
-  return { verb, text, isIdle: verb === 'get' || text === '' };
 }

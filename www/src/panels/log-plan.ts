@@ -1,4 +1,5 @@
 /** Chooses what the logs show in a box: the indexes, the label of a cell, and all sizes. Pure. */
+import { briefOf, columnFor } from './log-command.ts';
 import type { LogReader, Range } from './log-reader.ts';
 
 /** What a cell says. `command-only` is for readers who do not know terms yet. */
@@ -18,6 +19,8 @@ export interface Wishes {
   readonly place?: Place | undefined;
   /** An index that the host has marked. */
   readonly marked?: number | undefined;
+  /** Whether entries arrive faster than anybody can read them. */
+  readonly isRushing?: boolean | undefined;
   /** The width of the host's notes. */
   readonly notes?: number | undefined;
 }
@@ -40,9 +43,13 @@ const COMMAND = { least: 60, usual: 78, most: 132 };
 const TERM = { least: 20, usual: 30, most: 72 };
 /** The heights of the indexes above the rows, and of a row. Below the least, the rows scroll. */
 const HEAD = 22;
-const ROW = { least: 17, verb: 39, large: 58, most: 78 };
+const ROW = { least: 20, verb: 39, large: 58, most: 78 };
 const NOTES = 84;
 const DIGIT = 8;
+/** The scale of large cells. */
+export const LARGE = 1.3;
+/** Long commands make columns wider, but leave at least this many. */
+const FEWEST = 3;
 
 export function planOf(logs: LogReader, wishes: Wishes): Plan {
   const { width, height } = wishes;
@@ -51,7 +58,7 @@ export function planOf(logs: LogReader, wishes: Wishes): Plan {
   const row = Math.max(ROW.least, Math.min(share, isLarge ? ROW.most : ROW.large - 8));
   const names = isLarge ? 72 : logs.view.servers.length < 10 ? 42 : 50;
   const room = Math.max(COMMAND.least, width - names - 6);
-  const scale = isLarge ? 1.3 : 1;
+  const scale = isLarge ? LARGE : 1;
 
   const wanted = (wishes.notes ?? 0) * scale;
   const least = wishes.range === undefined ? 3 * COMMAND.least : countOf(wishes.range) * TERM.least;
@@ -64,7 +71,7 @@ export function planOf(logs: LogReader, wishes: Wishes): Plan {
   else if (wishes.notes === undefined && label === 'term') {
     notes = count * TERM.usual <= room - NOTES * scale ? NOTES * scale : 0;
   }
-  const column = Math.min((room - notes) / count, (label === 'term' ? TERM : COMMAND).most * scale);
+  const column = Math.min((room - notes) / count, (label === 'term' ? TERM.most : Math.max(COMMAND.most, widestOf(logs))) * scale);
   const size = isLarge ? 'large' : row < ROW.verb ? 'low' : 'usual';
   return { from, to, label: isBars ? 'term' : label, isBars, size, names, column, notes, row };
 }
@@ -89,11 +96,12 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label:
   if (range !== undefined) return fitted(range);
 
   const widths = label === 'term' ? TERM : COMMAND;
-  const fits = Math.max(1, Math.floor(room / widths.usual));
+  const most = Math.max(1, Math.floor(room / widths.usual));
+  const fits = label === 'term' ? most : Math.min(most, Math.max(FEWEST, Math.floor(room / widestOf(logs))));
   // Empty columns keep the cells from shrinking with every new entry.
   const columns = label === 'term' ? Math.floor(room / TERM.most) : fits;
-  const start = last <= fits ? 1 : first;
-  if (last - start < (label === 'term' ? Math.floor(room / TERM.least) : fits)) {
+  const start = last <= most ? 1 : first;
+  if (last - start < (label === 'term' ? Math.floor(room / TERM.least) : most)) {
     return { from: start, to: Math.max(last, start + columns - 1), label };
   }
   if (place === 'whole') return fitted({ from: first, to: last });
@@ -103,6 +111,12 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label:
     return { from, to: from + fits - 1, label };
   };
   if (place !== undefined) return window(place.index, place.at);
+  if (wishes.isRushing === true) {
+    // Twice as many indexes as there is room for as cells: they become bars, which are cheap to draw.
+    const count = 2 * Math.ceil(room / TERM.least);
+    const from = Math.max(first, last - count);
+    return { from, to: from + count, label: 'term' };
+  }
   if (marked !== undefined) return window(marked, 0.5);
   if (part === undefined || last - fits < part - 1) return window(last, 1);
   const shared = Math.max(first, part - 1);
@@ -111,6 +125,12 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label:
   const committed = Math.max(first, ...logs.newest.servers.map((log) => log.commit_index));
   const from = Math.min(shared, committed);
   return fitted({ from: from - first < last - from ? first : from, to: last });
+}
+
+/** The width of a column for the longest of the newest commands. */
+function widestOf({ newest }: LogReader): number {
+  const texts = new Set(newest.servers.flatMap(({ entries }) => entries.map(({ text }) => text)));
+  return Math.max(COMMAND.usual, ...[...texts].map((text) => columnFor(briefOf(text).text)));
 }
 
 /** Terms are the subject if no entry has a command, and either no client could add one or the logs part. */

@@ -11,6 +11,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { signal, type Selection } from '../ui/view-events.ts';
 import { entryCard } from './entry-card.ts';
 import { wordsOf, type PartialLogs } from './log-cell.ts';
+import { lettersIn } from './log-command.ts';
 import { logLegend, logTools } from './log-footer.ts';
 import { differenceOf, piecesOf, type Piece } from './log-pieces.ts';
 import { NEWEST, countOf, indexesOf, planOf, ticksOf } from './log-plan.ts';
@@ -50,6 +51,7 @@ export class KvraftLogs extends LitElement {
     marks: { attribute: false },
     notes: { attribute: false },
     plain: { type: Boolean },
+    isRushing: { attribute: false },
     timeJumpCount: { attribute: false },
     selection: { attribute: false },
     place: { state: true },
@@ -74,6 +76,8 @@ export class KvraftLogs extends LitElement {
   declare notes: ReadonlyMap<number, string> | undefined;
   /** Whether it is a picture only, which compares nothing by itself, and selects nothing. */
   declare plain: boolean;
+  /** Whether entries arrive faster than anybody can read them. */
+  declare isRushing: boolean | undefined;
   /** Changes with every jump in time and every new run; these close the entry's card. */
   declare timeJumpCount: number;
   declare selection: Selection | undefined;
@@ -148,7 +152,7 @@ export class KvraftLogs extends LitElement {
     const isOver = logs.last <= 1 || (this.place === NEWEST && logs.parting() === undefined);
     if (isOver) this.place = undefined;
     const longest = Math.max(0, ...[...(notes?.values() ?? [])].map(widthOf));
-    const wishes = { ...box, range, label, place: this.place };
+    const wishes = { ...box, range, label, place: this.place, isRushing: this.isRushing };
     const marked = marks.find(({ index }) => index !== undefined)?.index;
     this.#logs = logs;
     this.#plan = planOf(logs, { ...wishes, marked, notes: notes || this.plain ? longest : undefined });
@@ -405,9 +409,9 @@ export class KvraftLogs extends LitElement {
   };
 }
 
-/** Estimates the width of a note; a Chinese character is twice as wide as a letter. */
+/** Estimates the width of a note. */
 function widthOf(note: string): number {
-  return 12 + 7 * note.replace(/[\u2e80-\uffff]/g, '..').length;
+  return 12 + 7 * lettersIn(note);
 }
 
 customElements.define('kvraft-logs', KvraftLogs);

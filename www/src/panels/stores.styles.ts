@@ -46,7 +46,7 @@ export const storesStyles = css`
     width: 3rem;
   }
   .applied {
-    width: 6.5rem;
+    width: calc(6rem + var(--digits) * 0.55rem);
     padding: 0;
   }
   .crowded th.chosen {

@@ -55,9 +55,10 @@ export class KvraftStores extends LitElement {
     const all = keysIn([...servers, ...other]);
     const count = Math.max(new Set([...all, chosen ?? all].flat()).size, ...servers.map((each) => each.store_keys));
     const keys = columnsOf(servers, other, chosen, count <= room ? room : room - 1);
+    const digits = String(Math.max(0, ...servers.map((each) => each.last_applied))).length;
     const more = count - keys.length;
     return html`<div class="scroll" tabindex=${keys.length === 0 ? 0 : nothing}>
-      <table class=${2 < keys.length ? 'crowded' : ''} aria-label=${t('tab.stores')} .style=${`--rows: ${servers.length + 1}`}>
+      <table class=${2 < keys.length ? 'crowded' : ''} aria-label=${t('tab.stores')} .style=${`--rows: ${servers.length + 1}; --digits: ${digits}`}>
         <tr>
           <th scope="col" class="name"><span class="hidden-text">${t('stores.server')}</span></th>
           ${keys.map(
