@@ -101,7 +101,30 @@ function kept(page: Page): Promise<boolean> {
 const update = (page: Page): Promise<void> =>
   page.evaluate(async () => void (await (await navigator.serviceWorker.getRegistration())?.update()));
 
-test('after one visit the whole page works without a network', async ({ page, host, address }) => {
+/** The cached files among those that wait for their first use. */
+const large = (page: Page): Promise<string[]> =>
+  page.evaluate(async () => {
+    const requests = await (await caches.open((await caches.keys()).at(-1)!)).keys();
+    return requests.flatMap(({ url }) => /tools_bg|editor|tap(?=\.go)/.exec(url)?.[0] ?? []).sort();
+  });
+
+test('large files are cached at their first use, and then by later versions too', async ({ page, host, address }) => {
+  await page.goto(address + EDITOR);
+  await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
+  await expect.poll(() => large(page)).toContain('editor');
+  expect(await large(page)).not.toContain('tap');
+  await open(page, address);
+  await page.evaluate(async () => void (await fetch('kvraft-tap.go')));
+  const used = await large(page);
+  expect(used).toContain('tap');
+  host.change('kvraft-tap.go', (text) => `${text}\n`);
+  host.publish();
+  await update(page);
+  await expect(page.getByTestId('update')).toBeVisible({ timeout: 30_000 });
+  expect(await large(page)).toEqual(used);
+});
+
+test('after one visit the simulation works without a network, and all else once it is saved', async ({ page, host, address }) => {
   await open(page, address);
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
   host.down = true;
@@ -114,6 +137,15 @@ test('after one visit the whole page works without a network', async ({ page, ho
   await expect(page.locator('.dock .cursor')).toBeVisible();
   await page.locator('[popovertarget=museum]:visible').click();
   await expect(page.locator('[data-bug="vote-twice"]')).toBeVisible();
+  expect(await large(page)).toEqual([]);
+  for (const [isDown, note] of [[true, '无法保存'], [false, '都可以离线使用']] as const) {
+    host.down = isDown;
+    await page.getByTestId('more').click();
+    await page.getByRole('button', { name: '保存以供离线使用' }).click();
+    await expect(page.getByTestId('note')).toContainText(note);
+  }
+  expect(await large(page)).toEqual(['editor', 'tap', 'tools_bg']);
+  host.down = true;
   // The editor, and the sandbox, which no service worker serves.
   await page.goto(address + EDITOR);
   await page.getByTestId('editor-tests').click();

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
+import { cachedAtOnce } from '../plugins/offline.mjs';
 import { grouped, say, www } from '../run.mjs';
 import { wasmFile } from './wasm.mjs';
 
@@ -10,7 +11,9 @@ import { wasmFile } from './wasm.mjs';
 const LIMITS = {
   // All that a first visit fetches before it takes an action, in the language that needs more.
   firstLoad: 500_000,
-  // The page's core, which is most of that.
+  // The same with all that the service worker then fetches.
+  firstVisit: 1_200_000,
+  // The page's core.
   core: 375_000,
   // The element in one file, with its core and all scenarios.
   element: 650_000,
@@ -51,8 +54,9 @@ export function checkSize() {
   const files = readdirSync(join(www, 'dist'), { recursive: true, encoding: 'utf8' })
     .map((name) => ({ name, path: join(www, 'dist', name) }))
     .filter(({ path }) => statSync(path).isFile());
-  const total = { firstLoad: 0, core: 0, element: 0, tools: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0 };
+  const total = { firstLoad: 0, firstVisit: 0, core: 0, element: 0, tools: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0 };
   total.firstLoad = Math.max(firstLoad('english'), firstLoad('zh-cn-first'));
+  for (const name of ['sw.js', ...cachedAtOnce(join(www, 'dist'))]) total.firstVisit += gzipSync(readFileSync(join(www, 'dist', name)), { level: 9 }).length;
   const entry = embedEntry();
   for (const { name, path } of files) {
     const bytes = readFileSync(path);

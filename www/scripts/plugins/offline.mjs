@@ -11,6 +11,18 @@ const source = new URL('./service-worker.js', import.meta.url);
 /** Files that the service worker does not cache: they are read online, or not by the page. */
 const ONLINE = [/^docs\//, /^embed\//, /^sw\.js$/, /^404\.html$/, /^robots\.txt$/, /^sitemap\.xml$/, /^(screenshot|og)\.png$/, /\.tgz$/];
 
+/** Large files that few visits need: the tools, the editor, the tap and the samples. They are cached at their first use. */
+const ON_DEMAND = /^assets\/(kvraft_tools_bg|editor|_virtual_sandbox-script)-|\.go$|^sample-/;
+
+/** The files that the service worker caches at a first visit. */
+export function cachedAtOnce(folder) {
+  return cached(folder).filter((path) => !ON_DEMAND.test(path));
+}
+
+function cached(folder) {
+  return filesBelow(folder).filter((path) => !ONLINE.some((pattern) => pattern.test(path)));
+}
+
 /** Files below a folder, with forward slashes, in a fixed order. */
 export function filesBelow(folder) {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -25,10 +37,10 @@ export function sha256(bytes) {
 
 /** Writes sw.js for the current files of the folder. */
 export function writeWorker(folder) {
-  const kept = filesBelow(folder).filter((path) => !ONLINE.some((pattern) => pattern.test(path)));
+  const kept = cached(folder);
   const files = Object.fromEntries(kept.map((path) => [path, sha256(readFileSync(join(folder, path)))]));
   const version = sha256(JSON.stringify(files)).slice(0, 16);
-  const head = `const VERSION = '${version}';\nconst FILES = ${JSON.stringify(files, undefined, 1)};\n`;
+  const head = `const VERSION = '${version}';\nconst FILES = ${JSON.stringify(files, undefined, 1)};\nconst ON_DEMAND = ${ON_DEMAND};\n`;
   writeFileSync(join(folder, 'sw.js'), head + readFileSync(source, 'utf8'));
 }
 

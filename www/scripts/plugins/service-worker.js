@@ -1,5 +1,6 @@
 // Caches the page on the reader's machine. offline.mjs writes it into each build, with VERSION and FILES (paths below
-// this folder, each with the SHA-256 of its content) at the top.
+// this folder, each with the SHA-256 of its content) at the top. Files that match ON_DEMAND are cached at their first
+// use, or when the page asks for them; later versions then install them with the others.
 //
 // A version is installed completely or not at all: every file must have the hash that this build expects. If a host is
 // in the middle of an update, the installation fails, and the browser tries again next time. A new version waits until
@@ -14,6 +15,13 @@ self.addEventListener('activate', (event) => event.waitUntil(removeOthers()));
 
 self.addEventListener('message', (event) => {
   if (event.data === 'take-over') void self.skipWaiting();
+  if (event.data === 'keep-all') {
+    const kept = takeAll(Object.keys(FILES)).then(() => true, () => false);
+    event.waitUntil(kept.then((isKept) => event.ports[0].postMessage(isKept)));
+  }
+  // The requests of a first visit do not pass through this worker.
+  const used = event.data?.used?.map(pathOf).filter((path) => Object.hasOwn(FILES, path));
+  if (used !== undefined) event.waitUntil(takeAll(used).catch(() => undefined));
 });
 
 self.addEventListener('fetch', (event) => {
@@ -37,6 +45,8 @@ function pathOf(url) {
 
 async function answer(path, request) {
   const cache = await caches.open(CACHE);
+  // A file that is not of this version, or that finds no space, is used without being cached.
+  if (ON_DEMAND.test(path)) await take(cache, path).catch(() => undefined);
   // The browser may have deleted the cache to free space.
   return (await cache.match(keyOf(path))) ?? fetch(request);
 }
@@ -45,32 +55,51 @@ function keyOf(path) {
   return new URL(path, self.registration.scope).href;
 }
 
+/** The name of a file in all versions: without the hash of its content. */
+function stemOf(path) {
+  return path.replace(/^(assets\/.+)-[\w-]{8}\./, '$1.');
+}
+
 async function fill() {
-  const cache = await caches.open(CACHE);
-  const paths = Object.keys(FILES);
-  // A few at a time, because the page may still be loading.
-  const workers = Array.from({ length: 6 }, async () => {
-    for (let path = paths.pop(); path !== undefined; path = paths.pop()) await take(cache, path);
-  });
+  const before = new Set();
+  for (const name of (await caches.keys()).filter((each) => each.startsWith(PREFIX))) {
+    for (const { url } of await (await caches.open(name)).keys()) before.add(stemOf(pathOf(url)));
+  }
   try {
-    await Promise.all(workers);
+    await takeAll(Object.keys(FILES).filter((path) => !ON_DEMAND.test(path) || before.has(stemOf(path))));
   } catch (error) {
     await caches.delete(CACHE);
     throw error;
   }
 }
 
+async function takeAll(paths) {
+  const cache = await caches.open(CACHE);
+  // A few at a time, because the page may still be loading.
+  const workers = Array.from({ length: 6 }, async () => {
+    for (let path = paths.pop(); path !== undefined; path = paths.pop()) await take(cache, path);
+  });
+  await Promise.all(workers);
+}
+
 async function take(cache, path) {
   if (await cache.match(keyOf(path))) return;
-  // Fetch the folder itself, because some hosts redirect `index.html` to it; and bypass the browser's own cache.
-  const url = path === PAGE ? self.registration.scope : keyOf(path);
-  const response = await fetch(url, { cache: 'no-cache' });
+  // The browser's own cache has what the page has just loaded, but it may also have an older version.
+  const response = (await checked(path, 'force-cache')) ?? (await checked(path, 'reload'));
+  if (response === undefined) throw new Error(`${path} is not the one of this version`);
+  await cache.put(keyOf(path), response);
+}
+
+/** Fetches a file; undefined if its hash is not the expected one. */
+async function checked(path, cache) {
+  // Fetch the folder itself, because some hosts redirect `index.html` to it.
+  const response = await fetch(path === PAGE ? self.registration.scope : keyOf(path), { cache });
   const body = await response.arrayBuffer();
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', body));
   const hex = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
-  if (!response.ok || hex !== FILES[path]) throw new Error(`${path} is not the one of this version`);
+  if (!response.ok || hex !== FILES[path]) return undefined;
   const type = response.headers.get('content-type');
-  await cache.put(keyOf(path), new Response(body, { headers: type === null ? {} : { 'content-type': type } }));
+  return new Response(body, { headers: type === null ? {} : { 'content-type': type } });
 }
 
 async function removeOthers() {

@@ -18,6 +18,8 @@ export interface HeaderActions {
   readonly servers: (count: number) => void;
   readonly language: () => void;
   readonly theme: () => void;
+  /** Undefined where the page cannot be saved. */
+  readonly saveOffline: (() => void) | undefined;
   /** Runs an action that also has a key or an entry in the palette. */
   readonly run: (id: ActionId) => void;
 }

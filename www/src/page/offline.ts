@@ -6,15 +6,30 @@
 /** The interval between checks for updates, in ms. Browsers also check whenever the page is opened. */
 const ASK_EVERY = 60 * 60_000;
 
-/**
- * Wait this many real ms after the first picture, because the worker fetches everything that the page may ever need.
- */
+/** Wait this many real ms after the first picture, because the worker fetches all lessons, scenarios and views. */
 const LATER = 4000;
+
+/** Not in a frame on another site, and not in browsers without service workers. */
+export function canWorkOffline(): boolean {
+  return import.meta.env.PROD && window.top === window && 'serviceWorker' in navigator;
+}
+
+/** Caches the files that otherwise wait for their first use, too. Resolves to whether all are cached. */
+export async function saveForOffline(): Promise<boolean> {
+  const registration = await navigator.serviceWorker.register('./sw.js').catch(() => undefined);
+  const worker = registration?.active ?? registration?.waiting ?? registration?.installing;
+  if (!worker) return false;
+  const { port1, port2 } = new MessageChannel();
+  worker.postMessage('keep-all', [port2]);
+  return new Promise((resolve) => {
+    port1.onmessage = ({ data }) => resolve(data === true);
+    worker.addEventListener('statechange', () => worker.state === 'redundant' && resolve(false));
+  });
+}
 
 /** Registers the service worker after the page has loaded its own parts. */
 export function keepOffline(ready: Promise<void>): void {
-  // Not in a frame on another site, and not in browsers without service workers.
-  if (!import.meta.env.PROD || window.top !== window || !('serviceWorker' in navigator)) return;
+  if (!canWorkOffline()) return;
   const start = (): void => void register().catch(() => undefined);
   void ready.then(() => setTimeout(start, LATER));
 }
@@ -28,6 +43,7 @@ async function register(): Promise<void> {
   });
   const registration = (await serviceWorker.register('./sw.js')) as ServiceWorkerRegistration | undefined;
   if (registration === undefined) return;
+  if (!controlled) void serviceWorker.ready.then(reportUse);
   const look = (): void => {
     if (registration.waiting !== null && serviceWorker.controller !== null) void offer(registration);
   };
@@ -41,6 +57,12 @@ async function register(): Promise<void> {
     asked = performance.now();
     registration.update().catch(() => undefined); // no network: try again later
   });
+}
+
+/** Names each file that the page has loaded, or loads later, to a worker that does not see its requests. */
+function reportUse({ active }: ServiceWorkerRegistration): void {
+  const observer = new PerformanceObserver((list) => active?.postMessage({ used: list.getEntries().map(({ name }) => name) }));
+  observer.observe({ type: 'resource', buffered: true });
 }
 
 async function offer(registration: ServiceWorkerRegistration): Promise<void> {

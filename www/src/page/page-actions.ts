@@ -17,6 +17,7 @@ import { parseSeed, type Theme } from '../simulation/url-options.ts';
 import type { DialogHost } from './dialog-host.ts';
 import type { HeaderActions } from './header.ts';
 import type { LessonHost } from './lesson-host.ts';
+import { canWorkOffline, saveForOffline } from './offline.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
@@ -153,8 +154,14 @@ export class PageActions {
     servers: (servers) => this.#opener.restart({ servers }),
     language: () => void this.switchLanguage(),
     theme: () => this.switchTheme(),
+    saveOffline: canWorkOffline() ? () => void this.#saveOffline() : undefined,
     run: this.run,
   };
+
+  async #saveOffline(): Promise<void> {
+    this.#page.note = 'note.saving';
+    this.#page.note = (await saveForOffline()) ? 'note.saved' : 'note.not-saved';
+  }
 
   #seedTyped(event: Event): void {
     const input = event.target as HTMLInputElement;

@@ -141,6 +141,7 @@ export const calm = {
   'calm.search': 'Search or type a command',
   'calm.find': 'Search',
   'calm.leave': 'Back to the laboratory',
+  'calm.offline': 'Save for use offline',
   'calm.more': 'More',
   'calm.hunt': 'Hunt for bugs',
   'calm.close': 'Close {panel}',

@@ -142,6 +142,7 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'calm.search': '搜索或输入命令',
   'calm.find': '搜索',
   'calm.leave': '返回实验室',
+  'calm.offline': '保存以供离线使用',
   'calm.more': '更多',
   'calm.hunt': '搜寻缺陷',
   'calm.close': '关闭{panel}',

@@ -56,6 +56,7 @@ export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, 
           ? html`<button class="plain" popovertarget="more-menu" @click=${leave}>${say('calm.leave')}</button>`
           : [opens('share', t('share.label'), 'narrow'), opens('settings', t('settings.label')), opens('statistics', t('events.statistics')), opens('explorer', say('calm.hunt'))]
       }
+      ${act.saveOffline && html`<button class="plain" popovertarget="more-menu" @click=${act.saveOffline}>${say('calm.offline')}</button>`}
       <button class="plain narrow" @click=${runs('help')}>${t('header.help')}</button>
       ${leave ? nothing : html`<hr /><div class="row">${sizeAndSeed(state, act, t)}</div>`}
       <hr />
