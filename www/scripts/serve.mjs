@@ -1,20 +1,21 @@
-// node scripts/serve.mjs [--port=4173] [--gzip]
+// node scripts/serve.mjs [--port=4173] [--gzip] [--folder=ANOTHER_BUILD]
 // Serves www/dist from a sub-folder, as a course's web site would, so that absolute URLs in the build fail here. Also
 // serves the pages of the browser tests and the bare engine.
 import { createReadStream, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { dirname, extname, join, sep } from 'node:path';
+import { dirname, extname, join, resolve, sep } from 'node:path';
 import { createGzip } from 'node:zlib';
 
 import { options, root, www } from './run.mjs';
 
-const { port, gzip } = options({
+const { port, gzip, folder } = options({
   port: { type: 'string', default: '4173' },
+  folder: { type: 'string', default: join(www, 'dist') },
   gzip: { type: 'boolean', default: false }, // compress like public hosts, to measure sizes
 });
 
 const MOUNTS = [
-  ['/some/course/', join(www, 'dist')],
+  ['/some/course/', resolve(folder)],
   ['/some/pages/', join(root, 'tests', 'e2e', 'pages')],
   ['/some/notes/', join(root, 'tests', 'embed', 'pages')],
   ['/some/samples/', join(root, 'tests', 'embed', 'tools', 'build')],

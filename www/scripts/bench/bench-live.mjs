@@ -1,15 +1,12 @@
 // node www/scripts/bench/bench-live.mjs FILE [--browser=chromium|firefox] [--seconds=600]
 // Measures a live run of a module or a node in the built page (www/dist): the time from the drop to the first leader, the
 // time between frames at real-time speed, the time until an action is answered, and the memory of the whole browser.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { basename, join } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { chromium, firefox } from '@playwright/test';
-
-import { CHROMIUM_ARGS, findChromium, findFirefox } from '../browser.mjs';
-import { say, www } from '../run.mjs';
+import { say } from '../run.mjs';
+import { launch, serve } from './browser-and-site.mjs';
 
 /** @typedef {import('../../src/own-raft/live/screen.ts').KvraftLive} KvraftLive */
 
@@ -26,19 +23,11 @@ const [file] = positionals;
 if (file === undefined) throw new Error('Name a module or a node: bench-live.mjs raft.test.wasm');
 const seconds = Number(values.seconds);
 if (!(0 < seconds)) throw new Error('--seconds needs a number above 0.');
-if (!['chromium', 'firefox'].includes(values.browser)) throw new Error('--browser is chromium or firefox.');
-const executablePath = values.browser === 'firefox' ? findFirefox() : findChromium();
-if (executablePath === undefined) throw new Error(`Install ${values.browser}: it was not found.`);
 
-const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), '--port=0'], {
-  stdio: ['ignore', 'pipe', 'inherit'],
-});
-const site = String(await once(server.stdout, 'data')).trim();
+const { server, site } = await serve();
 let browser;
 try {
-  browser = await (values.browser === 'firefox'
-    ? firefox.launch({ channel: 'moz-firefox', executablePath })
-    : chromium.launch({ executablePath, args: [...CHROMIUM_ARGS, '--disable-gpu'] }));
+  browser = await launch(values.browser);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(`${site}?lang=en#own-raft`);
   // A first visit saves the site for use offline. That is over before a person has found the file.

@@ -1,5 +1,5 @@
 // Measures the page as a person experiences it: frames under load and on a slow processor, the page thread's work per
-// frame, response times, layout shifts, memory, and the work done while paused.
+// frame, layout shifts, memory, and the work done while paused.
 const VIEWPORT = { width: 1440, height: 900 };
 /** Real ms during which frames are measured. */
 const WATCHED = 5000;
@@ -20,18 +20,14 @@ export async function pageRows(browser, site) {
   const often = await visit('speed=10', (page) => watched(page, ['c1 work 500 500']));
   const nine = await visit('servers=9&clients=9&speed=100', (page) => watched(page, ['all work 0 5']));
   const busy = ['c1 work 5 20', 'c2 work 5 20'];
-  const [once, tenfold] = [await visit('speed=1', (page) => watched(page, busy)), await visit('speed=10', (page) => watched(page, busy))];
   const slow = await visit('speed=1', (page) => watched(page, busy, 4));
   return [
-    ["frame at 1× under load: page's script p50 / p95 · distance p95", `${once.cost} · ${once.gap}`],
-    ["frame at 10× under load: page's script p50 / p95 · distance p95", `${tenfold.cost} · ${tenfold.gap}`],
     ["five servers at the speed of a first visit, all of the page's thread in a frame", first.cpu],
     ["five servers at 1×, all of the page's thread in a frame", five.cpu],
     ['a request every 500 ms at 1×: the same · distance of frames p95 · long tasks', `${now.cpu} · ${now.gap} · ${now.long}`],
     ['a request every 500 virtual ms at 10×: the same three', `${often.cpu} · ${often.gap} · ${often.long}`],
     ["nine servers under heavy load at 100×: page's script p50 / p95 · distance p95 · long tasks", `${nine.cost} · ${nine.gap} · ${nine.long}`],
     ["at 1× under load with a processor four times as slow: page's script p50 / p95 · distance p95", `${slow.cost} · ${slow.gap}`],
-    ['from an input to the next paint, p95 of forty', await visit('speed=1', answers)],
     ['layout shift from the first paint through ten seconds', await visit('speed=1', shifts)],
     ["paused; hidden: page's thread", `${await visit('speed=1', (page) => idle(page, false))}; ${await visit('speed=1', (page) => idle(page, true))}`],
     ...(await memory(browser, site)),
@@ -91,30 +87,6 @@ async function watched(page, lines, slowdown = 1) {
 async function busyMs(session) {
   const { metrics } = await session.send('Performance.getMetrics');
   return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? NaN);
-}
-
-/** Durations from Event Timing, up to the next paint; it reports none below 16 ms. */
-async function answers(page) {
-  await page.evaluate(() => {
-    document.querySelector('kvraft-app').run('all work 5 50');
-    window.inputs = new Map();
-    new PerformanceObserver((list) => {
-      for (const { interactionId, duration } of list.getEntries()) {
-        if (0 < interactionId) window.inputs.set(interactionId, Math.max(duration, window.inputs.get(interactionId) ?? 0));
-      }
-    }).observe({ type: 'event', durationThreshold: 16, buffered: true });
-  });
-  const made = 40;
-  for (let i = 0; i < made / 4; i++) {
-    await page.locator(`[data-server="${1 + (i % 5)}"]`).click({ force: true });
-    await page.keyboard.press('Escape');
-    await page.locator('[data-panel=space-time]').click({ force: true });
-    await page.keyboard.press('m');
-    await page.waitForTimeout(50);
-  }
-  const told = await page.evaluate(() => [...window.inputs.values()]);
-  const quick = Array.from({ length: Math.max(0, made - told.length) }, () => 16);
-  return `${percentile([...told, ...quick], 95).toFixed(0)} ms`;
 }
 
 async function shifts(page) {

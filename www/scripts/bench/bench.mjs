@@ -1,6 +1,6 @@
 // npm --prefix www run bench
 // Measures the page's numbers of www/docs/en/performance.md on this machine: its size, and its frames in Chromium.
-// Then runs bench-load.mjs and bench-wasm.mjs.
+// Then runs bench-frames.mjs, bench-load.mjs and bench-wasm.mjs.
 import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
@@ -34,7 +34,7 @@ try {
 }
 say('');
 for (const [name, value] of rows) say(`| ${name} | ${value} |`);
-for (const script of ['bench-load.mjs', 'bench-wasm.mjs']) {
+for (const script of ['bench-frames.mjs', 'bench-load.mjs', 'bench-wasm.mjs']) {
   if (!(await run(process.execPath, [join(www, 'scripts', 'bench', script)])).ok) process.exit(1);
 }
 

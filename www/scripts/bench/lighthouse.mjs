@@ -1,4 +1,4 @@
-// node scripts/bench/lighthouse.mjs [--path=?lang=en] [--keep=FOLDER]
+// node scripts/bench/lighthouse.mjs [--path=?lang=en] [--keep=FOLDER] [--folder=ANOTHER_BUILD]
 // Runs Lighthouse on www/dist, as a phone and as a desktop, with the compression of public hosts. Run it by hand after
 // `npm run build`: npx fetches Lighthouse, which is not a dependency. Fails if a score is below BARS.
 import { spawn } from 'node:child_process';
@@ -13,12 +13,13 @@ import { options, run, say, www } from '../run.mjs';
 const LIGHTHOUSE = 'lighthouse@12.8.2';
 const BARS = { performance: 95, accessibility: 100, 'best-practices': 100, seo: 100 };
 
-const { path, keep } = options({
+const { path, keep, folder } = options({
   path: { type: 'string', default: '' },
+  folder: { type: 'string', default: join(www, 'dist') },
   keep: { type: 'string', default: mkdtempSync(join(tmpdir(), 'kvraft-lighthouse-')) },
 });
 
-const serve = [join(www, 'scripts', 'serve.mjs'), '--port=0', '--gzip'];
+const serve = [join(www, 'scripts', 'serve.mjs'), '--port=0', '--gzip', `--folder=${folder}`];
 const server = spawn(process.execPath, serve, { stdio: ['ignore', 'pipe', 'inherit'] });
 let ok = true;
 try {

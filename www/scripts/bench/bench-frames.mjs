@@ -1,0 +1,133 @@
+// node www/scripts/bench/bench-frames.mjs [--against=FOLDER] [--browser=chromium|firefox] [--live=FILE] [--rounds=3]
+// Measures the page's thread in the built page, in turns with another build. A frame lasts from its first script to the
+// first task after its painting, so it includes style and layout. An input lasts from its event to the end of the next
+// frame. Both are real time: run nothing else. The live run is that of a module or a node, by default our own node.
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+
+import { root, say } from '../run.mjs';
+import { percentile } from './bench-page.mjs';
+import { launch, serve } from './browser-and-site.mjs';
+
+/** @typedef {import('@playwright/test').Page} Page */
+/** @typedef {import('../../src/page/app.ts').KvraftApp} KvraftApp */
+/** @typedef {import('../../src/own-raft/live/screen.ts').KvraftLive} KvraftLive */
+/** @typedef {{ frames: number[], inputs: number[] }} Times */
+
+/** The real ms for which frames are measured. */
+const WATCHED = 6000;
+
+const { values } = parseArgs({
+  options: {
+    against: { type: 'string' },
+    browser: { type: 'string', default: 'chromium' },
+    live: { type: 'string', default: join(root, 'tests', 'programs', 'raft.mjs') },
+    rounds: { type: 'string', default: '3' },
+  },
+});
+
+/** @type {[name: string, address: string, measure: (page: Page) => Promise<number[]>][]} */
+const CASES = [
+  ['a frame at 1× under load', '&speed=1', (page) => load(page).then(() => frames(page))],
+  ['a frame at 10× under load', '&speed=10', (page) => load(page).then(() => frames(page))],
+  ['a frame of a live run at 1×', '#own-raft', (page) => runLive(page).then(() => frames(page))],
+  ['an input at 1× under load', '&speed=1', (page) => load(page).then(() => inputs(page))],
+];
+
+const browser = await launch(values.browser);
+const builds = await Promise.all([serve(), ...(values.against === undefined ? [] : [serve(values.against)])]);
+try {
+  say(`| ${values.browser}, ms: p50 · p95 · p99 | this build |${builds.length > 1 ? ' the other |' : ''}`);
+  for (const [name, address, measure] of CASES) {
+    const turns = builds.map(({ site }) => ({ site, times: /** @type {number[]} */ ([]) }));
+    for (let round = 0; round < Number(values.rounds); round++) {
+      for (const { site, times } of turns) {
+        const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' });
+        await page.goto(`${site}?lang=en&seed=42${address}`);
+        times.push(...(await measure(page)));
+        await page.close();
+      }
+    }
+    const cells = turns.map(({ times }) => `${[50, 95, 99].map((p) => Number(percentile(times, p)).toFixed(1)).join(' · ')} (of ${times.length})`);
+    say(`| ${name} | ${cells.join(' | ')} |`);
+  }
+} finally {
+  await browser.close();
+  for (const { server } of builds) server.kill();
+}
+
+/** @param {Page} page */
+async function load(page) {
+  await page.locator('[data-role=leader]').first().waitFor();
+  await page.locator('kvraft-app').evaluate((/** @type {KvraftApp} */ app) => app.run('all work 5 20'));
+  await page.waitForTimeout(2500); // the closed panels are fetched meanwhile
+}
+
+/**
+ * Starts a live run with a write in each second.
+ * @param {Page} page
+ */
+async function runLive(page) {
+  await page.getByTestId('own-file').setInputFiles(values.live);
+  await page.locator('kvraft-live [data-role=leader]').first().waitFor();
+  await page.locator('kvraft-live').evaluate((/** @type {KvraftLive} */ { player, actor }) => {
+    player.setSpeed(1);
+    setInterval(() => void actor.run(['put x 1']), 1000);
+  });
+  await page.waitForTimeout(1500);
+}
+
+/** @param {Page} page */
+async function frames(page) {
+  const times = await page.evaluateHandle(record);
+  await page.waitForTimeout(WATCHED);
+  return (await times.jsonValue()).frames;
+}
+
+/**
+ * Opens and closes the menus of servers, the space-time diagram and the inspector.
+ * @param {Page} page
+ */
+async function inputs(page) {
+  const times = await page.evaluateHandle(record);
+  for (let i = 0; i < 6; i++) {
+    await page.locator(`[data-server="${1 + (i % 5)}"]`).click({ force: true, delay: 100 });
+    await page.keyboard.press('Escape', { delay: 100 });
+    await page.locator('[data-panel=space-time]').click({ force: true, delay: 100 });
+    await page.waitForTimeout(100);
+    await page.keyboard.press('m', { delay: 100 });
+  }
+  return (await times.jsonValue()).inputs;
+}
+
+/**
+ * In the page: starts to record.
+ * @returns {Times} lists that grow
+ */
+function record() {
+  /** @type {Times} */
+  const times = { frames: [], inputs: [] };
+  /** @type {number[]} */
+  const unpainted = [];
+  const request = requestAnimationFrame.bind(window);
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = (/** @type {MessageEvent<number[]>} */ { data: [start = 0, ...events] }) => {
+    times.frames.push(performance.now() - start);
+    times.inputs.push(...events.map((time) => performance.now() - time));
+  };
+  let current = 0;
+  window.requestAnimationFrame = (draw) =>
+    request((time) => {
+      if (time !== current) port2.postMessage([performance.now(), ...unpainted.splice(0)]);
+      current = time;
+      draw(time);
+    });
+  for (const name of ['click', 'keydown']) {
+    const note = (/** @type {Event} */ { timeStamp }) => {
+      unpainted.push(timeStamp);
+      requestAnimationFrame(() => {});
+    };
+    addEventListener(name, note, { capture: true });
+  }
+  return times;
+}
