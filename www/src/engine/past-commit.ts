@@ -3,7 +3,7 @@ import type { MarkView, Session } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import { KIND, RECORD } from './event-codes.ts';
 import type { ClusterView } from './frame.ts';
 
-/** A server knew that its entries up to `index` were committed. None of them had a term above `term`. */
+/** The entries of a server up to `index` were committed. None of them had a term above `term`. */
 export interface PastCommit {
   readonly server: number;
   readonly index: number;
@@ -14,13 +14,18 @@ export interface PastCommit {
 const PIECE = 2048;
 const LOOK_BACK = 32 * PIECE;
 
+/** The last index that every disk has, if its entry is of this term on all of them. */
+function onEveryDisk(session: Session, term: number): PastCommit | undefined {
+  const index = Math.min(...session.logs(1, 1).servers.map((log) => log.last_index));
+  const isEverywhere = 0 < index && session.logs(index, index).servers.every(({ entries }) => entries[0]?.term === term);
+  return isEverywhere ? { server: 1, index, term } : undefined;
+}
+
 /** A scenario may start after a commit, as Figure 8 does: every disk has the entry, and no later term has begun. */
 function givenCommit(session: Session, { servers }: ClusterView): PastCommit | undefined {
-  const index = Math.min(...servers.map(({ lastIndex }) => lastIndex));
-  const term = Math.max(...servers.map((server) => server.term));
-  const isEverywhere = 0 < index && session.logs(index, index).servers.every(({ entries }) => entries[0]?.term === term);
+  const commit = onEveryDisk(session, Math.max(...servers.map((server) => server.term)));
   // This bug shows entries that no leader ever commits.
-  return isEverywhere && session.scenario()?.bugs.includes('no-noop') !== true ? { server: 1, index, term } : undefined;
+  return commit !== undefined && session.scenario()?.bugs.includes('no-noop') !== true ? commit : undefined;
 }
 
 export class PastCommits {
@@ -44,7 +49,22 @@ export class PastCommits {
     const crash = this.#marksOf('crashed', events).at(-1);
     if (crash === undefined) return this.#given;
     if (this.#last?.crash !== crash) this.#last = { crash, commit: this.#search(crash.event) };
-    return this.#last.commit ?? this.#given;
+    // After minutes without a commit, the search ends before it finds one.
+    const commit = this.#last.commit ?? (LOOK_BACK < crash.event ? onEveryDisk(this.#session, this.#termAt(crash.event - LOOK_BACK)) : undefined) ?? this.#given;
+    return commit && this.#withHolder(commit);
+  }
+
+  /** The disk of the server that knew may have been wiped. Any log with the same last entry has all before it. */
+  #withHolder(commit: PastCommit): PastCommit {
+    const { from, servers } = this.#session.logs(commit.index, commit.index);
+    const holders = servers.filter(({ entries }) => from === commit.index && entries[0]?.term === commit.term);
+    const [longest] = holders.sort((a, b) => a.first_index - b.first_index);
+    return { ...commit, server: longest?.server ?? commit.server };
+  }
+
+  /** The term of the latest leader among the first `events` events. */
+  #termAt(events: number): number {
+    return this.#marksOf('leader', events).at(-1)?.term ?? 0;
   }
 
   #marksOf(kind: MarkView['kind'], events: number): readonly MarkView[] {
@@ -66,6 +86,6 @@ export class PastCommits {
     }
     chronicle.free();
     if (best === undefined) return undefined;
-    return { server: best.server, index: best.index, term: this.#marksOf('leader', best.event).at(-1)?.term ?? 0 };
+    return { server: best.server, index: best.index, term: this.#termAt(best.event) };
   }
 }

@@ -7,6 +7,7 @@ import type { ChangeView, Evidence, GrowingRun, GrowthView, JudgedRun, KnownServ
 import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
+import { ForgottenCommits } from './forgotten-commits.ts';
 import { lineWords, spelled, type LineWords } from './line-text.ts';
 import { variablesOf } from './source-text.ts';
 import type { Speech } from './speech.ts';
@@ -55,6 +56,7 @@ export class Recording {
   /** They take long in a long run, and are made when they are first needed. */
   #history: FileHistory | undefined;
   #changes: { readonly record: number; readonly all: readonly ChangeView[] } | undefined;
+  #forgotten = new ForgottenCommits(this);
 
   /** The recording of a run that grows. It has the new lines after each `follow`. */
   static following(growing: GrowingRun): Recording {
@@ -91,6 +93,7 @@ export class Recording {
     this.run = { ...this.run, ...this.growing.test() };
     if (isOther) {
       [this.#times, this.#changes, this.#told, this.report] = [new Float64Array(), undefined, new Map(), NO_REPORT];
+      this.#forgotten = new ForgottenCommits(this);
       this.judge();
     }
     if (isOther || before.records === 0 || before.sources !== now.sources) this.#readProgram();
@@ -278,6 +281,8 @@ export class Recording {
     const { say } = speech;
     const shift = this.shiftAt(record);
     const row = (index: number | undefined): number => (index === undefined ? 0 : Math.min(INDEX_MAX, index + shift));
+    const forgotten = this.#forgotten.at(record, moment);
+    const pastCommit = forgotten && { ...forgotten, index: row(forgotten.index) };
     const read = (from: number, to: number): LogsView => {
       const servers = this.core.logs(record, from - shift, to - from + 1).map(({ first, entries }, i) => {
         const { base, last, commit, applied } = moment.servers[i] as KnownServerView;
@@ -297,7 +302,7 @@ export class Recording {
         }
         return log;
       });
-      return { from, to, servers };
+      return { from, to, servers, pastCommit };
     };
     const view = this.view(record, speech, moment);
     const leaders = moment.servers.filter(({ role, is_down }) => role?.[0] === 'leader' && !is_down);
