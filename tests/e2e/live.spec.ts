@@ -30,7 +30,7 @@ test('a dropped node is the five servers: a value survives its leader @journey',
   await live.screen.getByTestId('store-get').click();
   await expect(live.headline).toHaveText('C1 reads “hello”.');
   await expect(live.screen.locator('kvraft-so-far')).toContainText(`S${first} crashed`);
-  await expect(live.screen.getByTestId('promises')).toHaveText(/All \d+ promises hold/);
+  await expect(live.screen.getByTestId('promises')).toHaveText('All checked promises hold');
 
   await live.type('stop', 'help', 'timeout 1');
   await expect(live.screen.getByTestId('console-help')).toContainText('partition 0 1 | 2 3 4');
@@ -45,6 +45,17 @@ test('a dropped node is the five servers: a value survives its leader @journey',
   await expect(live.screen.getByTestId('own-promises')).toContainText('Election Safety');
   expect(await problems(page)).toEqual([]);
   expect(troubles).toEqual([]);
+});
+
+test('the header says when the code has stopped', async ({ page }) => {
+  const live = new LivePage(page);
+  await live.open();
+  await live.drop(NODE.replace('step(line) {', 'step(line) { if (line.start?.includes("boom")) line.no.such;'));
+  await live.type('goto 2000', 'put x boom');
+  await expect(live.headline).toHaveText('Your code has stopped.');
+  await expect(page.getByTestId('live-pill')).toContainText('Your code has stopped');
+  await live.type('reset');
+  await expect(page.getByTestId('live-pill')).toContainText('Your code is running');
 });
 
 test('an action in the past makes a branch, and undo takes one back', async ({ page, troubles }) => {

@@ -6,6 +6,7 @@ import { mkdirSync } from 'node:fs';
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 
 import { builtCommand } from '../../www/scripts/test/go.mjs';
+import type { KvraftLive } from '../../www/src/own-raft/live/screen.ts';
 import { LEADER } from './lab.ts';
 
 interface Cluster {
@@ -95,13 +96,16 @@ test('the page shows real servers, writes to their store, and sees a kill, a res
     cluster.signal(other, 'SIGCONT');
   }
   await expect(server(page, other)).toHaveAttribute('data-status', 'up');
-  await expect(screen.getByTestId('promises')).toContainText(/All 1[12] promises hold/);
+  await expect(screen.getByTestId('promises')).toHaveText('All checked promises hold');
+  const promises = await screen.evaluate((live: KvraftLive) => live.feed.recording?.run.promises ?? []);
+  expect(promises.filter(({ standing }) => standing === 'holds').length).toBeGreaterThanOrEqual(11);
   await expect(screen.getByTestId('promises')).not.toHaveClass(/alarm/);
 
   await page.reload();
   await expect(screen.locator(LEADER)).toHaveCount(1);
   await cluster.stop();
   await expect(headline(page)).toContainText('The connection to the cluster has ended.');
+  await expect(headline(page)).toContainText('last known state');
 });
 
 test('a wrong secret and another origin are refused, and a link names no host', async ({ page, cluster }) => {

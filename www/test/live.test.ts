@@ -6,6 +6,9 @@ import type { HappeningView } from '../src/engine/evidence.ts';
 import { EMPTY_VIEW, fractionOf } from '../src/engine/frame.ts';
 import { loadLiveTools, type LiveNodes } from '../src/engine/live-tools.ts';
 import { spelled } from '../src/own-raft/line-text.ts';
+import { Actor } from '../src/own-raft/live/actor.ts';
+import { headlineOf } from '../src/own-raft/live/headline.ts';
+import { Viewer } from '../src/own-raft/live/viewer.ts';
 import type { Feed } from '../src/own-raft/live/feed.ts';
 import { Picture } from '../src/own-raft/live/picture.ts';
 import { Player } from '../src/own-raft/live/player.ts';
@@ -219,4 +222,47 @@ test('a branch runs on after a start that has failed', async () => {
   feed.reach(600, false);
   await feed.settled();
   expect([feed.trouble, feed.end]).toEqual([undefined, 600]);
+});
+
+/** The parts of the screen, without a DOM. `look` draws a frame, and returns its headline. */
+function staged(feed: Feed) {
+  const player = new Player(feed, { now: () => 0, request: () => 1, cancel: () => undefined });
+  const viewer = new Viewer(feed.recording as Recording, () => undefined);
+  const stage = { feed, player, speech: ENGLISH, view: EMPTY_VIEW, changed: () => undefined };
+  const actor = new Actor(stage);
+  const look = (): string => {
+    player.follow();
+    viewer.follow(feed, player, player.now, ENGLISH);
+    viewer.judge();
+    viewer.look(player.record);
+    stage.view = viewer.picture.view;
+    actor.follow(viewer.calls);
+    return headlineOf(feed, viewer, [], ENGLISH).title;
+  };
+  return { player, actor, look };
+}
+
+test('a refusal ends with its reason', async () => {
+  const feed = await feedOf();
+  const { actor, look } = staged(feed);
+  actor.send({ client: 1, verb: 'put', key: 'sky', value: 'rain' });
+  await expect.poll(() => actor.note).toContain('leader');
+  look();
+  expect(actor.note).toContain('leader');
+  await feed.skipTo(1000);
+  look();
+  expect(actor.note).toBeUndefined();
+});
+
+test('another run does not show the key of the one before', async () => {
+  const { actor } = staged(await feedOf());
+  actor.key = 'sky';
+  actor.forget();
+  expect(actor.key).toBeUndefined();
+});
+
+test('the headline says “No leader yet” only before the first', async () => {
+  const feed = await feedWithAction();
+  await feed.act([0, 1, 2, 3, 4].flatMap((server) => [`crash ${server}`, `restart ${server}`]));
+  expect(staged(feed).look()).toBe('There is no leader now.');
 });

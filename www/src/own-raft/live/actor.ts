@@ -2,7 +2,7 @@
 import { quoted } from '../../cluster/menu-items.ts';
 import { linesOf, type Acted } from '../../cluster/steps.ts';
 import { LabError, toLabError } from '../../engine/errors.ts';
-import type { ClusterView } from '../../engine/frame.ts';
+import { leaderOf, type ClusterView } from '../../engine/frame.ts';
 import type { Step } from '../../i18n/calm-texts.ts';
 import { grouped, timeText } from '../../i18n/translate.ts';
 import type { StoreRequest } from '../../panels/store-form.ts';
@@ -38,16 +38,28 @@ export class Actor {
   pending: readonly Step[] = [];
   /** The key that the servers show. */
   key: string | undefined;
-  /** Why the form's last request was refused. */
-  note: string | undefined;
 
   readonly #stage: Stage;
+  /** Why the form's last request was refused. It ends with the next action, or with its circumstances. */
+  #refusal: { readonly text: string; readonly circumstances: string } | undefined;
   /** The time of the first request whose reply the console still owes. */
   #owed = Number.POSITIVE_INFINITY;
   readonly #answered = new WeakSet<FeedCall>();
 
   constructor(stage: Stage) {
     this.#stage = stage;
+  }
+
+  /** The note above the form. */
+  get note(): string | undefined {
+    const { feed, player, speech } = this.#stage;
+    const queued = player.isBack || feed.hasEnded ? undefined : feed.queued.at(-1);
+    return this.#refusal?.text ?? (queued && speech.t('form.queued', { c: `C${queued.client}` }));
+  }
+
+  get #circumstances(): string {
+    const { player, view, speech } = this.#stage;
+    return [player.jumps, leaderOf(view)?.id, speech.language, this.key].join();
   }
 
   /** The run up to the picture's moment, from which the lines of the large buttons are made. */
@@ -84,14 +96,14 @@ export class Actor {
 
   readonly send = ({ client, verb, key, value }: StoreRequest): void => {
     const stage = this.#stage;
-    this.note = key === '' ? stage.speech.t('form.no-key') : undefined;
-    if (key === '') return stage.changed();
+    const show = (text: string | undefined): void => {
+      this.#refusal = text === undefined ? undefined : { text, circumstances: this.#circumstances };
+      stage.changed();
+    };
+    if (key === '') return show(stage.speech.t('form.no-key'));
     this.key = key;
     const line = [`c${client}`, verb, ...(verb === 'get' ? [key] : [key, value]).map(quoted)].join(' ');
-    void this.#act([line], true).then((error) => {
-      this.note = error?.message.replaceAll('`', '');
-      return stage.changed();
-    });
+    void this.#act([line], true).then((error) => show(error?.message.replaceAll('`', '')));
   };
 
   async type(text: string): Promise<void> {
@@ -121,6 +133,7 @@ export class Actor {
   /** Executes the actions that are due, and tells the replies that have come. `calls` are those of the picture. */
   follow(calls: readonly FeedCall[]): void {
     const { speech, view, feed } = this.#stage;
+    if (this.#refusal?.circumstances !== this.#circumstances) this.#refusal = undefined;
     for (const call of calls) {
       if (call.call < this.#owed || call.returned === undefined || this.#answered.has(call)) continue;
       this.#answered.add(call);
@@ -143,9 +156,9 @@ export class Actor {
     else void this.run(lines, true);
   }
 
-  /** Another run or branch has begun, whose earlier requests are not the console's. */
+  /** Another run has begun. It has other keys, and its earlier requests are not the console's. */
   forget(): void {
-    [this.#owed, this.pending, this.note] = [Number.POSITIVE_INFINITY, [], undefined];
+    [this.#owed, this.pending, this.key] = [Number.POSITIVE_INFINITY, [], undefined];
   }
 
   async #act(lines: readonly string[], plays: boolean): Promise<LabError | undefined> {
@@ -153,7 +166,7 @@ export class Actor {
     for (const line of lines) this.transcript.add({ kind: 'input', line });
     const [past, branch] = [feed.steering && player.past, feed.steering?.branch];
     const begun = past ?? feed.end;
-    this.note = undefined;
+    this.#refusal = undefined;
     try {
       const done = await feed.act(lines, past);
       if (feed.steering?.branch !== branch) this.#say(speech.t('console.branch', { time: timeText(begun) }));

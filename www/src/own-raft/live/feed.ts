@@ -61,6 +61,10 @@ export interface Feed {
   readonly clients: number;
   /** The requests that the reader has made, oldest first. Another array after each change. */
   readonly calls: readonly FeedCall[];
+  /** The requests that wait until their client has the reply to an earlier one, oldest first. */
+  readonly queued: readonly { readonly client: number }[];
+  /** Whether the run gets no more lines. `trouble` then says why. */
+  readonly hasEnded: boolean;
   /** Why the run does not begin or go on. */
   readonly trouble: Saying | undefined;
   /** Undefined for real servers: the screen then follows `end`, and pausing stops only the picture. */

@@ -35,7 +35,7 @@ export function headlineOf(feed: Feed, viewer: Viewer | undefined, pending: read
     return { title, more: plain(speech.tell(broken.headline)), isAlarm: true, why: 'violation' };
   }
   const isAtEnd = Math.floor(feed.end) <= now;
-  if (trouble !== undefined && steering !== undefined && isAtEnd) return { title: say('live.stopped'), more: trouble };
+  if (trouble !== undefined && feed.hasEnded && isAtEnd) return { title: say(`live.stopped.${kind}`), more: trouble };
   if (steering?.scenario !== undefined) return inScenario(steering.scenario, now, speech);
   const { name, subject, params, why } = situationOf({
     view: picture.view,

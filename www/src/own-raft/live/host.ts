@@ -214,6 +214,6 @@ export class LiveHost {
     const before = this.feed;
     if (before instanceof ProgramFeed) this.#again = before.again;
     before?.close();
-    this.screen = feed && new KvraftLive(feed);
+    this.screen = feed && new KvraftLive(feed, () => this.#host.requestUpdate());
   }
 }

@@ -4,7 +4,6 @@ import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
 
 import type { Variable } from '../../engine/evidence.ts';
-import { calmTexts } from '../../i18n/calm-texts.ts';
 import '../../panels/console.ts';
 import '../../panels/logs.ts';
 import '../../panels/so-far.ts';
@@ -150,13 +149,13 @@ function stepPane(viewer: Viewer, { speech, player }: Panels, pick: Parameters<t
   };
 }
 
-/** Whether the promises hold that can be told; the button shows their judges. */
+/** Whether the checked promises hold. Their number grows with the run, so only the judges' panel lists them. */
 function promises({ recording }: Viewer, { speech, shown }: Panels): TemplateResult {
-  const say = calmTexts(speech.t);
+  const say = sayLive(speech);
   const broken = standing(recording.run.promises, 'broken').length;
   const all = broken + standing(recording.run.promises, 'holds').length;
   return html`<button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-expanded=${shown.has('judges')} ?hidden=${all === 0}
-    @click=${() => shown.toggle('judges')}>${broken === 0 ? say('calm.promises', { all }) : say('calm.promises.broken', { broken, all })}</button>`;
+    @click=${() => shown.toggle('judges')}>${broken === 0 ? say('live.promises') : say('live.promises.broken', { broken })}</button>`;
 }
 
 export function fillPanels(root: ParentNode, { viewer, speech, feed, player }: Panels): void {

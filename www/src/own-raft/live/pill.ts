@@ -107,7 +107,7 @@ export class KvraftLivePill extends LitElement {
     if (feed === undefined) return nothing;
     const say = sayLive(this.speech);
     const program = feed instanceof ProgramFeed ? feed : undefined;
-    const state = program === undefined ? 'servers' : program.trouble === undefined ? 'program' : 'stopped';
+    const state = program === undefined ? 'servers' : feed.hasEnded ? 'stopped' : 'program';
     return html`<button class="pill" popovertarget="menu" data-testid="live-pill"><b>${say(`live.pill.${state}`)}</b> <span>${program?.program.name}</span></button>
       <div class="choices" id="menu" popover role="group" aria-label=${say(`live.pill.${state}`)} @beforetoggle=${this.#opened}>
         ${program && this.#ofProgram(program)}

@@ -1,6 +1,6 @@
 /** The reader's program as a feed: its cluster in the sandbox, and the branches of its run, each made by a replay. */
 import type { Branch } from '../../dialogs/branch-tree.ts';
-import { LabError, toLabError } from '../../engine/errors.ts';
+import { toLabError } from '../../engine/errors.ts';
 import { newGrowingRun } from '../../engine/evidence.ts';
 import { loadLiveTools, type Live } from '../../engine/live-tools.ts';
 import type { Saying } from '../joining.ts';
@@ -71,6 +71,9 @@ export class ProgramFeed implements Feed, Steering {
   get calls(): Feed['calls'] {
     return this.#track?.calls.all ?? [];
   }
+  get queued(): Feed['queued'] {
+    return this.#track?.queued ?? [];
+  }
   get isBusy(): boolean {
     return this.#waiting > 0;
   }
@@ -107,6 +110,9 @@ export class ProgramFeed implements Feed, Steering {
     if (track?.error !== undefined) return ({ error }) => error(toLabError(track.error));
     if (this.#failure !== undefined || track?.view.ended !== true) return this.#failure;
     return (speech) => sayLive(speech)(track.isGivenUp ? 'live.limit' : 'live.ended');
+  }
+  get hasEnded(): boolean {
+    return this.trouble !== undefined;
   }
   get isGivenUp(): boolean {
     return this.#cluster?.trouble === undefined && this.#track?.isGivenUp === true;
@@ -196,12 +202,8 @@ export class ProgramFeed implements Feed, Steering {
     const done: string[] = [];
     for (const line of lines) {
       if (track === undefined) break;
-      track.live.act(line, track.run);
-      await track.pump();
-      const { refused, line: understood = line } = track.view.actions.at(-1) ?? {};
-      if (refused !== undefined) throw new LabError(refused, refused.text);
+      done.push(await track.act(line));
       [this.remark, this.#hasActed] = [undefined, true];
-      done.push(understood);
     }
     if (done.length > 1) this.#sizes.set(`${this.end} ${done.at(-1)}`, done.length);
     return done;

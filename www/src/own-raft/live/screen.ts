@@ -60,7 +60,8 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
   /** The number of things that time waits for, such as the menu of a message, and whether it ran before them. */
   #waits = { count: 0, wasPlaying: false };
 
-  constructor(feed: Feed) {
+  /** `onStatus` is called when the feed has ended, and when it runs again. */
+  constructor(feed: Feed, onStatus: () => void) {
     super();
     this.feed = feed;
     this.player = new Player(feed);
@@ -68,7 +69,12 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     const { playback } = this.player;
     playback.onframe = (moment) => this.#frame(moment);
     playback.onchange = () => this.changed();
-    feed.onchange = () => playback.invalidate();
+    let { hasEnded } = feed;
+    feed.onchange = () => {
+      if (hasEnded !== feed.hasEnded) onStatus();
+      hasEnded = feed.hasEnded;
+      playback.invalidate();
+    };
     this.#listen();
   }
 
@@ -214,6 +220,7 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     player.toEnd();
     if (steering !== undefined && steering.branches.length > 1) return true;
     this.actor.forget();
+    this.selection = undefined;
     if (steering?.remark === undefined) player.playback.play();
     else player.playback.pause();
     return true;

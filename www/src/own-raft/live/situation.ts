@@ -78,7 +78,7 @@ function leaderless({ view, marks }: Facts): Situation {
   if (leader !== undefined) return { ...aboutServer(leader, view), name: 'cut-off', why: 'partitioned' };
   const elected = marks.filter(({ kind }) => kind === 'leader').at(-1)?.server;
   const lost = view.servers.find(({ id, status }) => status !== 'up' && partyName(id, view.first) === `S${elected}`);
-  if (lost === undefined) return { name: 'no-leader', why: 'start' };
+  if (lost === undefined) return { name: elected === undefined ? 'no-leader' : 'leaderless', why: 'start' };
   return { ...aboutServer(lost, view), name: lost.status === 'paused' ? 'frozen' : 'lost', why: lost.status };
 }
 

@@ -1,9 +1,13 @@
 /** One branch of a program's live run: passes the driver's orders to the cluster, and its lines to the judges. */
+import { LabError } from '../../engine/errors.ts';
 import type { GrowingRun } from '../../engine/evidence.ts';
 import type { Live, LiveView } from '../../engine/live-tools.ts';
 import { Recording } from '../recording.ts';
 import type { Cluster } from '../sandbox/cluster.ts';
 import { Calls } from './calls.ts';
+
+/** The code with which a cluster refuses a second call of a client. */
+const BUSY = 'live-busy';
 
 export class Track {
   readonly live: Live;
@@ -15,6 +19,8 @@ export class Track {
   error: unknown;
   /** Whether the run has ended with neither a failure nor a finding, as it does at a limit. */
   isGivenUp = false;
+  /** The calls that wait for their client, oldest first. Each becomes an action when it is sent. */
+  queued: readonly { readonly client: number; readonly line: string }[] = [];
   readonly #cluster: Cluster;
 
   /** The driver's first order begins the cluster again, so no other track can go on after it. */
@@ -24,8 +30,38 @@ export class Track {
     this.view = live.view();
   }
 
-  /** Executes orders until the driver has reached its goal. */
+  /** Executes or queues a line, and returns it as it was understood. Throws a `LabError` if it is refused. */
+  async act(typed: string): Promise<string> {
+    const { refused, line = typed } = (await this.#attempt(typed)) ?? {};
+    if (refused?.code === BUSY)
+      this.queued = [...this.queued, { client: Number(/^c(\d+)/.exec(line)?.[1] ?? 1), line }];
+    else if (refused !== undefined) throw new LabError(refused, refused.text);
+    else await this.#sendQueued();
+    return line;
+  }
+
+  /** Runs until the driver has reached its goal. */
   async pump(): Promise<void> {
+    await this.#executeOrders();
+    await this.#sendQueued();
+  }
+
+  async #sendQueued(): Promise<void> {
+    for (const next of this.queued) {
+      const isWaiting = this.calls.all.some(({ client, returned }) => client === next.client && returned === undefined);
+      if (isWaiting || this.view.ended) continue;
+      if ((await this.#attempt(next.line))?.refused?.code !== BUSY)
+        this.queued = this.queued.filter((each) => each !== next);
+    }
+  }
+
+  async #attempt(line: string): Promise<LiveView['actions'][number] | undefined> {
+    this.live.act(line, this.run);
+    await this.#executeOrders();
+    return this.view.actions.at(-1);
+  }
+
+  async #executeOrders(): Promise<void> {
     const { live, run } = this;
     let hasCalls = false;
     /** The last record before the last answer. */

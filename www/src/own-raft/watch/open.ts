@@ -36,6 +36,7 @@ class WatchFeed implements Feed {
   readonly clients = CLIENTS;
   recording: Recording | undefined;
   calls: readonly FeedCall[] = [];
+  queued: readonly Request[] = [];
   onchange = (): void => {};
 
   readonly #link: Link | undefined;
@@ -59,6 +60,10 @@ class WatchFeed implements Feed {
     return this.#progress.now / 1000;
   }
 
+  get hasEnded(): boolean {
+    return this.#failure !== undefined;
+  }
+
   get trouble(): Saying | undefined {
     const { silent, behind } = this.#progress;
     if (this.#failure !== undefined) return this.#failure;
@@ -71,9 +76,10 @@ class WatchFeed implements Feed {
   }
 
   async act(lines: readonly string[]): Promise<readonly string[]> {
-    const [requests, connection] = [lines.map(requestOf), this.#connection];
-    if (connection === undefined) throw notWatching();
-    for (const request of requests) void this.#call(connection, request);
+    const requests = lines.map(requestOf);
+    if (this.#connection === undefined) throw notWatching();
+    this.queued = [...this.queued, ...requests];
+    this.#sendQueued();
     return requests.map(({ client, command }) => `c${client} ${command}`);
   }
 
@@ -119,6 +125,15 @@ class WatchFeed implements Feed {
     if (lines !== '' || before !== after) this.onchange();
   }
 
+  #sendQueued(): void {
+    for (const next of this.queued) {
+      const isWaiting = this.calls.some(({ client, returned }) => client === next.client && returned === undefined);
+      if (isWaiting || this.#connection === undefined) continue;
+      this.queued = this.queued.filter((each) => each !== next);
+      void this.#call(this.#connection, next);
+    }
+  }
+
   async #call(connection: Connection, { client, words, command }: Request): Promise<void> {
     const [call, begun] = [{ client, command, call: this.end }, performance.now()];
     this.calls = [...this.calls, call].slice(-CALLS_MAX);
@@ -128,6 +143,7 @@ class WatchFeed implements Feed {
     // A run that has ended never reaches a later time.
     const returned = this.#connection === undefined ? this.end : call.call + took;
     this.calls = this.calls.map((each) => (each === call ? { ...call, returned, result } : each));
+    this.#sendQueued();
     this.onchange();
   }
 }
