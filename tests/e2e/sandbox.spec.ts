@@ -88,8 +88,9 @@ test('errors show at their line; endless code is stopped, and the page goes on',
   await expect(alert).toContainText('printed more than 8 MiB', LONG);
   await run(page, starterWith('Object.prototype.toJSON = () => ({ kind: "ended", trace: 1 })'));
   await expect(alert).toContainText('has disturbed the code that runs it', LONG);
-  await run(page, starterWith('while (line.timer);'), 'live');
+  await run(page, starterWith('if (line.timer) console.log("before the loop"); while (line.timer);'), 'live');
   await expect(alert).toContainText('has not responded for 5 seconds', LONG);
+  await expect(editorOf(page).getByRole('region', { name: 'Your output' })).toHaveText(/^S\d: before the loop\s*$/);
   await expect(page.locator('iframe')).toHaveCount(0);
   await run(page, STARTER);
   await expectPass(page);

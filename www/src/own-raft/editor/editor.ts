@@ -9,6 +9,7 @@ import { commonStyles } from '../common.styles.ts';
 import type { Program } from '../program.ts';
 import { authors } from '../sandbox/author.ts';
 import { textOf } from '../sandbox/file-text.ts';
+import { CONSOLE_MAX } from '../sandbox/limits.ts';
 import type { Fault } from '../sandbox/reports.ts';
 import { explain, type Reason } from '../sandbox/trouble.ts';
 import type { EditorHost } from '../source.ts';
@@ -22,8 +23,6 @@ import { sayIn, type Say } from './texts.ts';
 type How = Parameters<EditorHost['run']>[1];
 
 const WAYS: readonly How[] = ['live', 'tests', 'hunt'];
-/** The number of characters that are kept of the console. */
-const CONSOLE_MAX = 20_000;
 
 /** For each program that an editor has known, the id of its text, which may have changed since. */
 const draftIds = new WeakMap<Program, string>();
@@ -149,7 +148,7 @@ export class KvraftEditor extends LitElement {
       runsNewer: (again) => this.isConnected && this.#code.isNewer && (this.#run(again), true),
       begin: () => ifLast(() => this.#clear()),
       hear: ({ printed, fault }) => ifLast(() => this.#hear(printed, fault)),
-      fail: (reason) => ifLast(() => this.#hear('', reason)),
+      fail: (reason) => ifLast(() => this.#hear(reason.printed ?? '', reason)),
     });
   }
 
@@ -161,7 +160,7 @@ export class KvraftEditor extends LitElement {
 
   #hear(printed: string, problem: Fault | Reason | undefined): void {
     if (printed === '' && problem === undefined) return;
-    if (this.#printed === '' && problem === undefined) this.#pane ??= 'console';
+    if (this.#printed === '' && printed !== '' && problem?.line === undefined) this.#pane ??= 'console';
     this.#printed = (this.#printed + printed).slice(-CONSOLE_MAX);
     if (problem !== undefined) {
       this.#problem = problem;

@@ -15,4 +15,7 @@ export const LIMITS = {
   liveWait: 20,
 } as const;
 
+/** The number of characters that are kept of the console. */
+export const CONSOLE_MAX = 20_000;
+
 export const MIB = 2 ** 20;

@@ -42,6 +42,9 @@ export const report = v.variant('kind', [
   v.object({ kind: v.literal('running'), at: v.optional(position) }),
   /** Our code has its turn, so silence is no fault of the reader's. */
   v.object({ kind: v.literal('working') }),
+  /** A print, sent at once because its step may never end. `cleared` takes back those so far. */
+  v.object({ kind: v.literal('printed'), text }),
+  v.object({ kind: v.literal('cleared') }),
   /** A part of a trace. */
   v.object({ kind: v.literal('piece'), text: v.string() }),
   v.object({ kind: v.literal('trouble'), ...stop.entries }),

@@ -12,7 +12,7 @@ import { isScript } from '../dropped.ts';
 import type { Program } from '../program.ts';
 import { authors } from './author.ts';
 import { openFrame, type Frame } from './frame.ts';
-import { LIMITS, MIB } from './limits.ts';
+import { CONSOLE_MAX, LIMITS, MIB } from './limits.ts';
 import type { Job, Kind, Order, Setup } from './orders.ts';
 import { report, type Position } from './reports.ts';
 import { trouble, type Unfinished } from './trouble.ts';
@@ -50,15 +50,22 @@ export class Sandbox {
   }
 
   /** One job at a time. It never rejects. After a trouble, the next job gets a new frame. */
-  async ask<Ended extends { readonly kind: 'ended' }>(job: Job, asking: Asking<Ended>): Promise<Ended | Unfinished> {
+  async ask<Ended extends { readonly kind: 'ended'; readonly printed?: string }>(
+    job: Job,
+    asking: Asking<Ended>,
+  ): Promise<Ended | Unfinished> {
     let stuckAt: Position | undefined;
+    /** The output of the step that is stuck, which the last attempt leaves out. */
+    let printed = '';
     const note = (at: Position): void => void (stuckAt = at);
     for (let attempt = 1; ; attempt++) {
       const outcome = (await this.#open()) ?? (await this.#attempt({ ...job, stuckAt }, asking, note));
-      if (outcome.kind === 'ended') return outcome;
+      if (outcome.kind === 'ended')
+        return printed === '' ? outcome : { ...outcome, printed: (outcome.printed ?? '') + printed };
       this.close();
       const isStuck = outcome.kind === 'trouble' && outcome.why === 'stuck';
       if (!isStuck || stuckAt === undefined || job.job === 'live' || attempt === ATTEMPTS) return outcome;
+      printed = outcome.printed ?? '';
     }
   }
 
@@ -88,14 +95,18 @@ export class Sandbox {
     return undefined;
   }
 
-  #attempt<Ended>(order: Order, asking: Asking<Ended>, note: (at: Position) => void): Promise<Ended | Unfinished> {
+  #attempt<Ended extends { readonly kind: 'ended' }>(
+    order: Order,
+    asking: Asking<Ended>,
+    note: (at: Position) => void,
+  ): Promise<Ended | Unfinished> {
     const frame = this.#frame;
     if (frame === undefined) return Promise.resolve({ kind: 'stopped' });
     const { shape, wait = Infinity, onPiece } = asking;
     return new Promise((resolve) => {
       const listening = new AbortController();
       const { signal } = listening;
-      let [reports, characters] = [0, 0];
+      let [reports, characters, printed] = [0, 0, ''];
       let secondsLeft = frame.isReady ? wait : FRAME_WAIT;
       // Seconds are counted one by one, so that a page that was busy or asleep blames nobody.
       const clock = setInterval(() => {
@@ -109,7 +120,7 @@ export class Sandbox {
         clearInterval(clock);
         clearTimeout(deadline);
         listening.abort();
-        resolve(outcome);
+        resolve(outcome.kind === 'trouble' ? { ...outcome, printed } : outcome);
       };
       const hear = ({ data }: MessageEvent<unknown>): void => {
         if (typeof data !== 'string') return end(trouble('garbled'));
@@ -117,6 +128,9 @@ export class Sandbox {
         if (REPORTS_MAX < ++reports || CHARACTERS_MAX < characters) return end(trouble('output'));
         try {
           const heard = v.parse(report, JSON.parse(data), { abortEarly: true });
+          // A loop that prints is still stuck, so prints do not extend the wait.
+          if (heard.kind === 'printed') return void (printed = (printed + heard.text).slice(-CONSOLE_MAX));
+          if (heard.kind === 'cleared') return void (printed = '');
           frame.isReady = true;
           secondsLeft = heard.kind === 'running' ? wait : Infinity;
           if (heard.kind === 'running' && heard.at !== undefined) note(heard.at);

@@ -11,6 +11,8 @@ export interface Reason {
   readonly detail?: string;
   /** The line in the reader's script. */
   readonly line?: number | undefined;
+  /** The output of the order that did not end. */
+  readonly printed?: string;
 }
 
 export type Trouble = Reason & { readonly kind: 'trouble' };

@@ -11,6 +11,11 @@ const INTERVAL = 100;
 /** The number of prints that are kept, and the characters of each. */
 const PRINTS_MAX = 200;
 const PRINT_MAX = 1000;
+/** The most prints of one order that are sent at once. */
+const SENT_MAX = 5000;
+
+const labelled = (server: number | undefined, text: string): string =>
+  server === undefined ? text : `S${server}: ${text}`;
 
 export interface WatchedNodes {
   /** The nodes for a run. They are spared the line at which they are known to get stuck. */
@@ -27,12 +32,15 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
   let prints: { readonly server: number | undefined; readonly text: string }[] = [];
   let fault: Fault | undefined;
   let room = LIMITS.nodeOutput * MIB;
+  /** The prints that this step may still send at once, and those that this order has sent. */
+  let [sendable, sent] = [PRINTS_MAX, 0];
   const print = (text: string): void => {
     if (text === '' || room < 0) return;
     room -= text.length;
     if (room < 0) report({ kind: 'trouble', why: 'printed', detail: '' });
     // The end of a module's stderr matters most; it comes in one piece.
     const kept = text.length <= 2 * PRINT_MAX ? text : `${text.slice(0, PRINT_MAX)} … ${text.slice(-PRINT_MAX)}`;
+    if (0 < sendable-- && sent++ < SENT_MAX) report({ kind: 'printed', text: labelled(turn, kept) });
     if (prints.push({ server: turn, text: kept }) === 10 * PRINTS_MAX) prints = prints.slice(-5 * PRINTS_MAX);
   };
   report({ kind: 'running' });
@@ -48,7 +56,11 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
         due = performance.now() + INTERVAL;
         report({ kind: 'running', at: isRun ? { line, isExact } : undefined });
       }
-      if (text.startsWith('{"line":1,')) {
+      const begins = text.startsWith('{"line":1,');
+      if (0 < sent && (begins || isExact)) report({ kind: 'cleared' });
+      // A run that is repeated prints again, except in the step that is stuck.
+      sendable = isRun && !isExact ? 0 : PRINTS_MAX;
+      if (begins) {
         // A run begins. The hunt and the live cluster play short runs of their own before the one that is shown.
         prints = prints.filter((each) => each.server === undefined);
         fault = undefined;
@@ -64,10 +76,10 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
       const printed = prints
         .filter(({ server }) => server === undefined || server === (wanted ?? server))
         .slice(-PRINTS_MAX)
-        .map(({ server, text }) => (server === undefined ? text : `S${server}: ${text}`))
+        .map(({ server, text }) => labelled(server, text))
         .join('');
       const said = { printed, fault };
-      [prints, fault] = [[], undefined];
+      [prints, fault, sent] = [[], undefined, 0];
       return said;
     },
   };
