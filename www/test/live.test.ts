@@ -9,6 +9,7 @@ import { spelled } from '../src/own-raft/line-text.ts';
 import { Actor } from '../src/own-raft/live/actor.ts';
 import { headlineOf } from '../src/own-raft/live/headline.ts';
 import { Viewer } from '../src/own-raft/live/viewer.ts';
+import { entryNamer } from '../src/own-raft/live/entry-names.ts';
 import type { Feed } from '../src/own-raft/live/feed.ts';
 import { Picture } from '../src/own-raft/live/picture.ts';
 import { Player } from '../src/own-raft/live/player.ts';
@@ -132,6 +133,19 @@ test.each([
   ['get x', ['get', 'x']],
 ])('the command %s has its key and its value', (text, words) => {
   expect(wordsIn(spelled(text))).toEqual(words);
+});
+
+test.each([
+  ['{Put x 2 77 1}', 'put x 2'],
+  ['{x 1 Append 77 2}', 'append x 1'],
+  ['{get x  77 1}', 'get x'],
+  ['{1 {x}}', 'get x'],
+  ['{9 {sky get wet 0}}', 'put sky "get wet"'],
+  ['{9 {x 1 0}}', '{9 {x 1 0}}'],
+  ['{9 {x 12 0}}', '{9 {x 12 0}}'],
+])('the entry %s of a service is shown as %s', (text, name) => {
+  const commands = ['put x 1', 'put x 2', 'put x 2', 'append x 1', 'get x', 'put sky "get wet"'];
+  expect(entryNamer(commands.map((command) => ({ command })))(text)).toBe(name);
 });
 
 const ENGLISH = speechIn('en');

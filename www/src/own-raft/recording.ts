@@ -276,8 +276,8 @@ export class Recording {
     return Number(this.core.logs(record, 0, 1).some((log) => log.entries[0] !== undefined));
   }
 
-  /** The properties of the table of logs at a moment. */
-  logs(record: number, speech: Speech, moment = this.core.moment(record)): Pick<KvraftLogs, 'read' | 'view' | 'leader' | 'partial'> {
+  /** The properties of the table of logs at a moment. `name` gives the command of an entry. */
+  logs(record: number, speech: Speech, moment = this.core.moment(record), name = spelled): Pick<KvraftLogs, 'read' | 'view' | 'leader' | 'partial'> {
     const { say } = speech;
     const shift = this.shiftAt(record);
     const row = (index: number | undefined): number => (index === undefined ? 0 : Math.min(INDEX_MAX, index + shift));
@@ -298,7 +298,7 @@ export class Recording {
         };
         // Unknown entries stay holes in the list.
         for (const [at, entry] of entries.slice(Math.max(0, begin - from)).entries()) {
-          if (entry !== undefined) log.entries[at] = { term: entry[0], text: spelled(entry[1]), client: 0, number: 0 };
+          if (entry !== undefined) log.entries[at] = { term: entry[0], text: name(entry[1]), client: 0, number: 0 };
         }
         return log;
       });

@@ -87,9 +87,9 @@ export class Picture {
   }
 
   /** Reads the logs and the stores of the current view, which takes too long for each frame at high speed. */
-  read(key: string | undefined, speech: Speech): void {
+  read(key: string | undefined, speech: Speech, name?: (text: string) => string): void {
     const [recording, { view }, stores] = [this.#recording, this, this.#scene?.stores ?? []];
-    const logs = recording.logs(view.eventCount, speech, this.moment && { ...this.moment, messages: [] });
+    const logs = recording.logs(view.eventCount, speech, this.moment && { ...this.moment, messages: [] }, name);
     this.#shift = 1 - (logs.partial?.firstIndex ?? 1);
     this.logs = { ...logs, read: (from, to) => withoutCrashed(logs.read(from, to), view) };
     this.hasStores = stores.every(({ is_whole, values }) => is_whole || values.length > 0);

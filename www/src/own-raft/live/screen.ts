@@ -14,6 +14,7 @@ import { onSignal, type Selection, type Signals } from '../../ui/view-events.ts'
 import type { Speech } from '../speech.ts';
 import { Actor, type Stage } from './actor.ts';
 import { Director } from './director.ts';
+import { entryNamer } from './entry-names.ts';
 import type { Feed } from './feed.ts';
 import { headlineOf } from './headline.ts';
 import { liveLayout, paintPanels, type Exits, type LiveScreen } from './layout.ts';
@@ -232,7 +233,7 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     if (read === this.#read) return;
     this.#read = read;
     viewer.judge();
-    picture.read(this.actor.key, this.speech);
+    picture.read(this.actor.key, this.speech, entryNamer(calls));
   }
 
   #paint({ picture }: Viewer, time: number, speed: number, realTime: number, isDue: boolean): void {
