@@ -280,3 +280,41 @@ test('the headline says “No leader yet” only before the first', async () => 
   await feed.act([0, 1, 2, 3, 4].flatMap((server) => [`crash ${server}`, `restart ${server}`]));
   expect(staged(feed).look()).toBe('There is no leader now.');
 });
+
+test('a failover of real servers has its duration, and stays in the headline until it is read', async () => {
+  const feed = await feedWithAction();
+  await feed.act(['crash leader']);
+  await feed.skipTo(3000);
+  const happenings = feed.recording?.growing?.happenings(0) ?? [];
+  const [old, next] = happenings.filter(({ kind }) => kind === 'elected');
+  const lines = (await feed.trace().text())
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { e: string; s: number; t: number });
+  const last = lines.filter(({ e, s }) => e === 'send' && s === old?.server).at(-1);
+  const title = `S${next?.server} took over from S${old?.server} in ${Math.round((next?.time ?? 0) - (last?.t ?? 0))} ms.`;
+  const { look } = staged(Object.assign(feed as Feed, { kind: 'servers' }));
+  expect(look().replace(/\s/g, ' ')).toBe(title);
+  await feed.act([`restart ${old?.server}`]);
+  expect(look()).toContain('took over');
+  await feed.skipTo(11_000);
+  expect(look()).toContain('is the leader');
+});
+
+test('a replay has a pace for each stretch; its end or a jump brings real time back', () => {
+  const { player, state, frames } = played(false);
+  const { playback } = player;
+  const stretches = [
+    { until: 130, pace: 1 },
+    { until: 135, pace: 0.05 },
+  ];
+  state.end = 5000;
+  player.replay(100, stretches);
+  frames(5);
+  expect(player.now).toBe(132);
+  frames(9);
+  expect([player.now, playback.playing, playback.speed]).toEqual([135, false, 1]);
+  player.replay(100, stretches);
+  player.toEnd();
+  expect([player.now, playback.speed, player.isPaced]).toEqual([5000, 1, false]);
+});

@@ -37,14 +37,22 @@ export function headlineOf(feed: Feed, viewer: Viewer | undefined, pending: read
   const isAtEnd = Math.floor(feed.end) <= now;
   if (trouble !== undefined && feed.hasEnded && isAtEnd) return { title: say(`live.stopped.${kind}`), more: trouble };
   if (steering?.scenario !== undefined) return inScenario(steering.scenario, now, speech);
+  const marks = marksUpTo(viewer);
+  const elected = marks.filter((mark) => mark.kind === 'leader').at(-1)?.event;
   const { name, subject, params, why } = situationOf({
     view: picture.view,
     values: picture.values,
-    marks: marksUpTo(viewer),
+    marks,
     calls: viewer.calls,
+    // A program's failover is in slow motion already.
+    failover: kind === 'servers' ? viewer.failovers.all.find(({ record }) => record === elected) : undefined,
   });
   const s = subject === undefined ? '' : say(`live.subject.${kind}`, { s: subject });
   const title = (say as (key: string, params: Params) => string)(`live.now.${name}`, { ...params, s });
+  if (name === 'failover') {
+    const measured = say('live.failover.more', { s, old: params?.['old'] ?? '' });
+    return { title, more: `${measured} ${trouble ?? ''}`.trim(), why };
+  }
   const waits = pending.at(-1);
   const about = waits && calmTexts(speech.t)(`calm.waits.${waits === 'write' || waits === 'cut' ? waits : 'crash'}`);
   return { title, more: trouble ?? about ?? (isAtEnd ? remark : undefined) ?? say(`live.more.${kind}`), why };

@@ -19,6 +19,7 @@ import '../lines.ts';
 import { plain, type Speech } from '../speech.ts';
 import { standing } from '../summary.ts';
 import type { Actor } from './actor.ts';
+import { slowMotionOf } from './failovers.ts';
 import type { Feed, FeedCall } from './feed.ts';
 import { captionAt, marksUpTo } from './headline.ts';
 import { lastStep } from './last-step.ts';
@@ -156,6 +157,17 @@ function promises({ recording }: Viewer, { speech, shown }: Panels): TemplateRes
   const all = broken + standing(recording.run.promises, 'holds').length;
   return html`<button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-expanded=${shown.has('judges')} ?hidden=${all === 0}
     @click=${() => shown.toggle('judges')}>${broken === 0 ? say('live.promises') : say('live.promises.broken', { broken })}</button>`;
+}
+
+/** The headline's next step for real servers: the latest failover that has begun at the picture's time. */
+export function failoverButton({
+  viewer,
+  player,
+  speech,
+}: Pick<Panels, 'viewer' | 'player' | 'speech'>): TemplateResult {
+  const failover = viewer?.failovers.all.filter(({ from }) => Math.floor(from) <= player.now).at(-1);
+  if (failover === undefined) return html``;
+  return html`<button class="exit primary" data-testid="live-failover" @click=${() => player.replay(failover.from, slowMotionOf(failover))}>${sayLive(speech)('live.failover.replay')}</button>`;
 }
 
 export function fillPanels(root: ParentNode, { viewer, speech, feed, player }: Panels): void {

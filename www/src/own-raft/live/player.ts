@@ -13,6 +13,12 @@ const LEAD_MAX = 250;
 /** The ms that a step waits for an event. */
 const STEP_MAX = 5000;
 
+/** A part of a replay: its end in whole ms, and the ms of the run for each real ms. */
+export interface Stretch {
+  readonly until: number;
+  readonly pace: number;
+}
+
 export class Player {
   readonly playback: Playback;
   /** The time of the picture, in whole ms. Never after the end of the feed. */
@@ -28,13 +34,15 @@ export class Player {
   #isChosen = false;
   /** A record that was chosen among those of one ms. */
   #record: number | undefined;
+  /** The replay under way; empty if there is none. */
+  #stretches: readonly Stretch[] = [];
 
   constructor(feed: Feed, clock?: Clock) {
     this.#feed = feed;
     this.isPaced = feed.steering !== undefined;
     this.playback = new Playback(clock);
     this.playback.speed = this.isPaced ? SPEED_DEFAULT : 1;
-    this.playback.pacer = (elapsed) => (this.isPaced ? elapsed * this.pace : undefined);
+    this.playback.pacer = (elapsed) => (this.isPaced ? elapsed * (this.#stretch?.pace ?? this.pace) : undefined);
     this.playback.attach({
       advance: (ticks) => this.#advance(ticks),
       step: () => this.#step(),
@@ -70,7 +78,20 @@ export class Player {
     return this.isBack ? Math.max(this.now, Math.ceil(this.#feed.recording?.timeOf(this.record) ?? 0)) : undefined;
   }
 
+  get #stretch(): Stretch | undefined {
+    return this.#stretches.find(({ until }) => this.now < until);
+  }
+
+  /** Plays a part of the past of real servers, and pauses. Its end, or a jump, brings real-time speed back. */
+  replay(from: number, stretches: readonly Stretch[]): void {
+    this.seek(from);
+    [this.#stretches, this.isPaced] = [stretches, true];
+    this.playback.speed = SPEED_DEFAULT;
+    this.playback.play();
+  }
+
   setSpeed(speed: number): void {
+    this.#stretches = [];
     this.isPaced = false;
     this.playback.speed = speed;
   }
@@ -104,8 +125,9 @@ export class Player {
     this.seek(recording?.timeOf(recording.recordAt(this.now - 1)) ?? 0);
   }
 
-  /** Call it before each frame is drawn. */
-  follow(): void {
+  /** Call it before each frame is drawn, with the elapsed fraction of the ms. */
+  follow(fraction = 0): void {
+    if (this.#stretches.length > 0) this.#followReplay(fraction);
     const { steering, recording, trouble } = this.#feed;
     const { playback, end } = this;
     this.now = Math.min(end, Math.max(this.#begin, this.now));
@@ -129,7 +151,19 @@ export class Player {
     }
   }
 
+  #followReplay(fraction: number): void {
+    const { recording } = this.#feed;
+    if (recording === undefined || this.#stretch === undefined || !this.isBack) {
+      this.setSpeed(1);
+      return this.playback.pause();
+    }
+    // Real messages take less than a ms.
+    this.#record = recording.recordAt(this.now);
+    while (0 < this.#record && this.now + fraction < recording.timeOf(this.#record)) this.#record--;
+  }
+
   #put(time: number): void {
+    if (this.#stretches.length > 0) this.setSpeed(1);
     this.now = Math.min(this.end, Math.max(this.#begin, Math.floor(time)));
     this.#isChosen = true;
     this.#record = undefined;
@@ -139,7 +173,7 @@ export class Player {
   #advance(ticks: number): number {
     const left = this.end - this.now;
     const isReal = this.#feed.steering === undefined && !this.isBack;
-    const passed = isReal ? left : Math.min(ticks, left);
+    const passed = isReal ? left : Math.min(ticks, left, (this.#stretch?.until ?? Infinity) - this.now);
     this.now += passed;
     this.#record = undefined;
     if (passed === left) this.#isChosen = false;

@@ -188,7 +188,7 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     if (!this.isConnected) return;
     if (!this.checkVisibility()) return playback.pause();
     const isNew = this.#followRecording();
-    player.follow();
+    player.follow(fraction);
     const { viewer } = this;
     const speed = playback.playing ? playback.speed : 0;
     const isFast = FLOWS_FROM <= speed;

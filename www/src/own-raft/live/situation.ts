@@ -7,6 +7,7 @@ import { timeText, type Params } from '../../i18n/translate.ts';
 import { partyName } from '../../narration/message-text.ts';
 import { canAgree, countOf, inRole, reachOf, reachesMajority } from '../../simulation/majority.ts';
 import { commandOf, entryAt, latestWrite, shortened, wordsIn, type Values } from '../../simulation/values.ts';
+import type { Failover } from './failovers.ts';
 import type { FeedCall } from './feed.ts';
 
 export interface Situation {
@@ -24,14 +25,20 @@ export interface Facts {
   /** Both up to the moment, oldest first. */
   readonly marks: readonly MarkView[];
   readonly calls: readonly FeedCall[];
+  /** The failover in which the latest leader was elected, if it is to be reported. */
+  readonly failover?: Failover | undefined;
 }
 
 /** The ms without a leader after which the headline says how long it has been. */
 const LONG = 5000;
+/** The ms for which a failover comes before other news, except a new request of the reader. */
+const FAILOVER_STAYS = 8000;
 
 export function situationOf(facts: Facts): Situation {
   const { view, calls, marks } = facts;
   const [leader, old] = inRole(view, 'leader');
+  const failover = tookOver(leader, facts);
+  if (failover !== undefined && view.now < (facts.failover?.to ?? 0) + FAILOVER_STAYS) return failover;
   const reply = calls.reduce<FeedCall | undefined>(
     (last, call) => (call.returned !== undefined && (last?.returned ?? 0) <= call.returned ? call : last),
     undefined,
@@ -52,6 +59,7 @@ export function situationOf(facts: Facts): Situation {
     const params = { c: `C${waiting.client}`, value: commandOf(waiting.command).text };
     return { name: 'waits', params, why: 'called' };
   }
+  if (failover !== undefined && isNews(facts.failover?.to)) return failover;
   const isWhole = view.cuts.length === 0 && view.servers.every(({ status }) => status === 'up');
   return { ...about, name: isWhole ? 'leads' : 'reduced', why: 'became-leader' };
 }
@@ -59,6 +67,19 @@ export function situationOf(facts: Facts): Situation {
 function aboutServer(server: ServerNode, view: ClusterView): Pick<Situation, 'subject' | 'params'> {
   const params = { term: server.term, ...countOf(server, reachOf(server, view)) };
   return { subject: partyName(server.id, view.first), params };
+}
+
+function tookOver(leader: ServerNode | undefined, { view, calls, failover }: Facts): Situation | undefined {
+  if (failover === undefined || leader === undefined || !reachesMajority(leader, view)) return undefined;
+  const { old, successor, from, to } = failover;
+  const subject = partyName(leader.id, view.first);
+  if (subject !== `S${successor}` || calls.some(({ call }) => to < call)) return undefined;
+  return {
+    name: 'failover',
+    subject,
+    params: { old: `S${old}`, time: timeText(Math.round(to - from)) },
+    why: 'became-leader',
+  };
 }
 
 function replied({ client, command, result }: FeedCall): Situation {

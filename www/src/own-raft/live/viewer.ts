@@ -4,6 +4,7 @@ import type { DiagnosisView } from '../../engine/evidence.ts';
 import type { Recording } from '../recording.ts';
 import type { Speech } from '../speech.ts';
 import { Visit } from '../visit.ts';
+import { Failovers } from './failovers.ts';
 import type { Feed, FeedCall } from './feed.ts';
 import { stepBetween } from './last-step.ts';
 import { callsAt, Picture } from './picture.ts';
@@ -22,6 +23,7 @@ export class Viewer {
   /** The marks of the whole run, and its first broken promise. */
   marks: readonly MarkView[] = [];
   broken: DiagnosisView | undefined;
+  readonly failovers = new Failovers();
   /** The calls as they were at the picture's moment. */
   calls: readonly FeedCall[] = [];
 
@@ -59,7 +61,9 @@ export class Viewer {
     const { recording } = this;
     const records = recording.growing?.growth().records ?? 0;
     if (records === this.#read) return;
-    this.#turns.add(recording.growing?.happenings(this.#read) ?? []);
+    const happenings = recording.growing?.happenings(this.#read) ?? [];
+    this.#turns.add(happenings);
+    this.failovers.add(happenings, recording);
     this.#read = records;
     recording.judge();
     const [first] = recording.run.findings

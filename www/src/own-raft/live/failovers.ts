@@ -1,0 +1,67 @@
+/** The failovers of a run that grows: a leader crashes or freezes, and another server is elected. No DOM. */
+import type { HappeningView } from '../../engine/evidence.ts';
+import type { Recording } from '../recording.ts';
+import type { Stretch } from './player.ts';
+
+export interface Failover {
+  /** The numbers in the names of the two leaders. */
+  readonly old: number;
+  readonly successor: number;
+  /** The time of the old leader's last recorded message. The trace has only the time at which its failure was noticed. */
+  readonly from: number;
+  /** The times at which the successor became a candidate, and the leader. */
+  readonly candidacy: number;
+  readonly to: number;
+  /** The record of the election. */
+  readonly record: number;
+}
+
+/** The most records that are searched for a leader's last message. */
+const SEARCHED = 3000;
+/** The ms that a replay adds around the election, for PreVote and the first entry. */
+const AROUND = 5;
+/** The real ms that a replay gives to the wait for a timer, and to the election. */
+const REPLAY = { wait: 3000, election: 7000 };
+
+export class Failovers {
+  /** Oldest first. */
+  readonly all: Failover[] = [];
+  /** The latest leader, with the record of its failure. */
+  #leader: { readonly server: number; failure?: number | undefined } | undefined;
+  readonly #candidacies = new Map<number, number>();
+
+  add(happenings: readonly HappeningView[], recording: Recording): void {
+    for (const { kind, server = 0, time, record } of happenings) {
+      const old = this.#leader;
+      if (kind === 'election') this.#candidacies.set(server, time);
+      if (server === old?.server) {
+        if (kind === 'crashed' || kind === 'paused') old.failure ??= record;
+        if (kind === 'resumed') old.failure = undefined;
+      }
+      if (kind !== 'elected') continue;
+      this.#leader = { server };
+      if (old?.failure === undefined || old.server === server) continue;
+      const from = lastMessage(recording, old.server, old.failure);
+      if (from === undefined) continue;
+      const candidacy = Math.max(from, this.#candidacies.get(server) ?? time);
+      this.all.push({ old: old.server, successor: server, from, candidacy, to: time, record });
+    }
+  }
+}
+
+function lastMessage(recording: Recording, server: number, before: number): number | undefined {
+  for (let at = before; Math.max(0, before - SEARCHED) <= at; at--) {
+    const line = recording.core.line(at);
+    if (line?.kind === 'send' && line.server === server) return recording.timeOf(at);
+  }
+  return undefined;
+}
+
+/** The wait can be a hundred times as long as the election, so each has its own pace. */
+export function slowMotionOf({ from, candidacy, to }: Failover): readonly Stretch[] {
+  const [begin, end] = [Math.floor(candidacy - AROUND), Math.ceil(to + AROUND)];
+  return [
+    { until: begin, pace: (candidacy - from) / REPLAY.wait },
+    { until: end, pace: (end - begin) / REPLAY.election },
+  ];
+}
