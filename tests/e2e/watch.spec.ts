@@ -83,6 +83,11 @@ test('the page shows real servers, writes to their store, and sees a kill, a res
   cluster.signal(leader, 'SIGKILL');
   await expect(server(page, leader)).toHaveAttribute('data-status', 'crashed');
   await expect(screen.locator(LEADER)).toHaveCount(1);
+  await screen.getByTestId('live-failover').click();
+  await expect(screen.getByTestId('past')).toBeVisible();
+  await expect(headline(page)).not.toContainText('took over');
+  await expect(headline(page)).toContainText(new RegExp(`took over from S${leader} in \\d`), { timeout: 60_000 });
+  await screen.getByTestId('to-now').click();
   cluster.serve(leader);
   await expect(server(page, leader)).toHaveAttribute('data-status', 'up');
   await expect(values(page, leader)).toContainText('typed');

@@ -22,7 +22,7 @@ import { frame, type Places, type Scene } from '../../ui/frame.ts';
 import type { Selection } from '../../ui/view-events.ts';
 import type { Steering } from './feed.ts';
 import { captionAt } from './headline.ts';
-import { fillPanels, operationOf, partsOf, type Panel, type Panels } from './panels.ts';
+import { failoverButton, fillPanels, operationOf, partsOf, type Panel, type Panels } from './panels.ts';
 import { sayLive } from './texts.ts';
 
 /** The ways from the live screen to the other views of the room. */
@@ -87,6 +87,7 @@ function exitButtons({ exits, said, feed, viewer, player, speech, shown }: LiveS
     exits[name] &&
     html`<button class=${isPrimary ? 'exit primary' : 'exit'} data-testid="live-${name}" @click=${exits[name]}>${say(`live.exit.${name}`)}</button>`;
   if (hasFinding) return html`${button('finding', true)}`;
+  if (feed.kind === 'servers') return failoverButton({ viewer, player, speech });
   // A scenario has its own buttons; the menu in the header has these two at any time.
   const isCrowded = said.scenario !== undefined && (shown.isTabbed || said.scenario.ways?.next === true);
   return isCrowded ? html`` : html`${button('tests', false)} ${button('hunt', true)}`;
