@@ -177,3 +177,9 @@ test('the reader plays on from a step of the hunt’s finding', async ({ page })
   await live.screen.getByTestId('act-repair').click();
   await expect(live.screen.locator('[data-status=crashed]')).toHaveCount(0);
 });
+
+test('the entrance shows the way for a failed test on a laptop without scrolling', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await new LivePage(page).open();
+  await expect(page.getByTestId('own-sample')).toBeInViewport({ ratio: 1 });
+});

@@ -5,9 +5,8 @@ export const doorStyles = css`
   .door {
     display: grid;
     grid-template-columns: minmax(0, 4fr) minmax(0, 5fr);
-    grid-template-rows: auto auto 1fr;
     gap: var(--gap-5) 2rem;
-    padding-top: clamp(0.5rem, 4dvh, 3rem);
+    padding-top: clamp(0.5rem, 10dvh - 4rem, 3rem);
   }
   .welcome, .others {
     grid-column: 1 / -1;
@@ -26,7 +25,7 @@ export const doorStyles = css`
     flex-direction: column;
     gap: var(--gap-1);
   }
-  :is(.steps, form) h3, .as {
+  .steps h3, .as {
     font-size: var(--size-3);
   }
   .steps .command {
@@ -37,7 +36,7 @@ export const doorStyles = css`
   }
   textarea {
     flex: 1;
-    min-height: 9rem;
+    min-height: 4.5rem;
     padding: var(--gap-3);
     font-size: var(--size-1);
     resize: none;
@@ -47,9 +46,6 @@ export const doorStyles = css`
   }
   form:invalid button {
     display: none;
-  }
-  .zone, .card {
-    grid-row: span 2;
   }
   .zone {
     position: relative;

@@ -40,9 +40,6 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
       <h3>${say('door.run')}</h3>
       <p class="muted">${withCode(say('door.run.note'))}</p>
       ${commandLine(`${TAP} -hunt`, speech)}
-      <h3>${sayOfLive('live.door')}</h3>
-      <p class="muted">${sayOfLive('live.door.note')} <a href="./docs/${language}/live.html">${sayOfLive('live.door.guide')}</a></p>
-      ${commandLine(`${TAP} -wasm`, speech)}
     </div>
     ${
       card ??
@@ -62,12 +59,6 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
         </div>
       </div>`
     }
-    <form @submit=${submit}>
-      <h3><label for="log">${say('door.log')}</label></h3>
-      <p class="muted">${withCode(say('door.log.note'))}</p>
-      <textarea id="log" class="mono" required spellcheck="false" wrap="off" placeholder=${LOG} data-testid="own-paste"></textarea>
-      <button data-testid="own-read">${say('door.read')}</button>
-    </form>
     <div class="others">
       <div>
         <h3>${say('door.rare')}</h3>
@@ -75,6 +66,17 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
         ${commandLine(`${TAP} -run 3A`, speech)}
         <button class="link" data-testid="own-sample" @click=${() => act.sample(SAMPLES.trace)}>${say('door.rare.sample')}</button>
       </div>
+      <div>
+        <h3>${sayOfLive('live.door')}</h3>
+        <p class="muted">${sayOfLive('live.door.note')} <a href="./docs/${language}/live.html">${sayOfLive('live.door.guide')}</a></p>
+        ${commandLine(`${TAP} -wasm`, speech)}
+      </div>
+      <form @submit=${submit}>
+        <h3><label for="log">${say('door.log')}</label></h3>
+        <p class="muted">${withCode(say('door.log.note'))}</p>
+        <textarea id="log" class="mono" required spellcheck="false" wrap="off" placeholder=${LOG} data-testid="own-paste"></textarea>
+        <button data-testid="own-read">${say('door.read')}</button>
+      </form>
       <div>
         <h3>${say('door.languages')}</h3>
         <p class="muted">${say('door.languages.note')} <a href=${guide}>${say('door.examples')}</a></p>
