@@ -27,7 +27,7 @@ test('a finding opens at the line of its cause, and steps and variables move the
   await expect(page.getByTestId('own-handled')).toContainText('S1 → S0 AppendEntries');
   await expect(source).toContainText('// 已经投过票了 <img src=x onerror=alert(1)>');
   expect(await source.getByRole('group').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
-  expect(await source.locator('.line').count()).toBeLessThan(FILLER / 10);
+  expect(await source.locator('.line').count()).toBeLessThan(40);
   expect(await problems(page)).toEqual([]);
 
   await page.keyboard.press('ArrowRight');
@@ -43,6 +43,8 @@ test('a finding opens at the line of its cause, and steps and variables move the
     await expect(marked.locator('.margin')).toHaveText(values ?? '');
   }
 
+  await source.getByRole('group').evaluate((box) => box.scrollTo(0, box.scrollHeight / 2));
+  await expect(source.locator(`[data-line="${FILLER / 2 + 20}"]`)).toBeInViewport();
   await source.getByRole('group').evaluate((box) => box.scrollTo(0, 0));
   await expect(source.getByText('// filler 1', { exact: true })).toBeInViewport();
   await page

@@ -12,7 +12,7 @@ import { logMarks } from '../src/own-raft/log-marks.ts';
 import { placesIn } from '../src/own-raft/place-link.ts';
 import { Recording } from '../src/own-raft/recording.ts';
 import { sightOf } from '../src/own-raft/source-sight.ts';
-import { blocksOf, piecesOf, variablesOf } from '../src/own-raft/source-text.ts';
+import { piecesOf, rowsOf, variablesOf } from '../src/own-raft/source-text.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 import { ACCOUNT, Visit } from '../src/own-raft/visit.ts';
 
@@ -61,13 +61,13 @@ describe('the text of a source', () => {
   });
 
   test('excerpts have their gaps, and a whole file has none', () => {
-    const spans = (has: SourceView['has'], ...parts: SourceView['parts']): readonly string[] =>
-      blocksOf({ file: 'a.go', has, parts, functions: [] }).map((block) =>
-        block.kind === 'gap' ? `gap ${block.from}-${block.to ?? ''}` : `${block.from}+${block.lines.length}`,
+    const spans = (has: SourceView['has'], ...parts: SourceView['parts']): readonly unknown[] =>
+      rowsOf({ file: 'a.go', has, parts, functions: [] }).map((row) =>
+        row.kind === 'gap' ? `gap ${row.from}-${row.to ?? ''}` : row.from,
       );
     const part = (from: number, length: number) => ({ from, lines: Array<string>(length).fill('x') });
-    expect(spans('excerpts', part(10, 3), part(20, 1))).toEqual(['gap 1-9', '10+3', 'gap 13-19', '20+1', 'gap 21-']);
-    expect(spans('whole', part(1, 60))).toEqual(['1+50', '51+10']);
+    expect(spans('excerpts', part(10, 3), part(20, 1))).toEqual(['gap 1-9', 10, 11, 12, 'gap 13-19', 20, 'gap 21-']);
+    expect(spans('whole', part(1, 2))).toEqual([1, 2]);
   });
 
   test('a place is found in either language, and a time or an address is none', () => {

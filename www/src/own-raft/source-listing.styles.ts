@@ -2,40 +2,43 @@ import { css } from 'lit';
 
 export const listingStyles = css`
   :host {
-    --row: 1.5rem;
+    --row: 1.125rem;
     display: flex;
     min-height: 0;
-    container-type: inline-size;
     font-size: var(--size-1);
   }
   .listing {
     position: relative;
     flex: 1;
     min-width: 0;
+    contain: strict;
     direction: ltr;
+    line-height: var(--row);
   }
   .far {
     height: calc(var(--lines) * var(--row));
+    overflow-anchor: none;
   }
   .line {
-    display: grid;
-    grid-template-columns: calc(var(--digits) * 1ch + 1.875rem) minmax(0, 1fr) var(--margin-width);
+    --gutter: calc(var(--digits) * 1ch + 1.75rem);
+    display: flex;
+    flex-wrap: wrap;
+    padding-inline-start: var(--gutter);
     border-inline-start: 3px solid transparent;
     color: var(--muted);
-    line-height: 1.125rem;
-  }
-  .line > span {
-    padding-block: calc((var(--row) - 1.125rem) / 2);
   }
   .number {
-    position: relative;
-    padding-inline-end: 0.625rem;
+    position: absolute;
+    left: 3px;
+    width: var(--gutter);
+    padding-inline-end: var(--gap-2);
     text-align: end;
     user-select: none;
   }
   .number svg {
     position: absolute;
-    inset: 0.3125rem auto auto 0.1875rem;
+    inset: 0 auto 0 0.1875rem;
+    margin-block: auto;
   }
   /* A long line goes on below, further in than it began. */
   .code {
@@ -62,13 +65,22 @@ export const listingStyles = css`
     text-underline-offset: 0.25em;
     user-select: text;
   }
+  /* It takes room only in its own line: beside the code if it fits, or else below. */
   .margin {
-    display: grid;
-    align-content: start;
-    padding-inline: var(--gap-2) var(--gap-1);
-    border-inline-start: 1px solid var(--line);
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--gap-3);
+    margin-inline: auto var(--gap-1);
+    padding-inline: var(--gap-2);
+    border-radius: var(--round-1);
+    outline: 1px solid var(--line);
+    outline-offset: -1px;
+    background: var(--surface);
     overflow-wrap: anywhere;
     user-select: none;
+  }
+  .margin:empty {
+    display: none;
   }
   .ran {
     border-color: var(--hatch);
@@ -101,23 +113,9 @@ export const listingStyles = css`
     color: var(--muted);
     font-family: var(--font);
   }
-  @container (max-width: 27rem) {
-    .line {
-      grid-template-columns: calc(var(--digits) * 1ch + 1.875rem) minmax(0, 1fr);
-    }
-    .line > .margin {
-      grid-column: 2;
-      padding-top: 0;
-      border: 0;
-      text-align: end;
-    }
-    .margin:empty {
-      display: none;
-    }
-  }
   @media (pointer: coarse) {
     :host {
-      --row: 1.75rem;
+      --row: 1.5rem;
     }
   }
   @media (forced-colors: active) {

@@ -1,14 +1,13 @@
-/** One file of the reader's source, with its marks. Only the blocks that have been near the view are drawn. */
+/** One file of the reader's source, with its marks. Only the rows near the view are drawn. */
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { guard } from 'lit/directives/guard.js';
-import { keyed } from 'lit/directives/keyed.js';
+import { repeat } from 'lit/directives/repeat.js';
 
 import type { SourceView, Variable } from '../engine/evidence.ts';
 import { grouped } from '../i18n/translate.ts';
-import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { extentOf, renamed, type Named } from '../ui/virtual-rows.ts';
 import { listingStyles } from './source-listing.styles.ts';
-import { blocksOf, functionAt, piecesOf, type Block, type Piece } from './source-text.ts';
+import { functionAt, piecesOf, rowsOf, type Piece, type Row } from './source-text.ts';
 import type { Speech } from './speech.ts';
 
 export interface Marks {
@@ -29,6 +28,8 @@ const SIGNS = {
 };
 /** The part of the view that is above the marked line, if the beginning of its function does not fit. */
 const ABOVE = 0.6;
+/** The rows that are drawn beyond each edge of the view: after a jump to a line, and when the reader scrolls. */
+const SPARE = { jump: 2, scroll: 40 };
 
 export class KvraftSource extends LitElement {
   static override properties = {
@@ -50,50 +51,73 @@ export class KvraftSource extends LitElement {
   declare request: unknown;
   /** Hears a click on a traced variable. */
   declare pick: (variable: Variable) => void;
-  #blocks: readonly Block[] = [];
-  /** The positions of the blocks that are drawn. */
-  readonly #drawn = new Set<number>();
+  #rows: readonly Row[] = [];
+  /** The rows that are drawn, up to but not including `end`, and the keys of their elements. */
+  #drawn = { start: 0, end: 0 };
+  #keys: Named = new Map();
+  /** The heights in px of the view, and of a row that does not wrap. */
+  #size = { height: 0, row: 1 };
+  /** It reports after the browser's own layout, when measuring and scrolling force no other. */
+  readonly #laidOut = new ResizeObserver(() => this.#reveal());
 
-  constructor() {
-    super();
-    new Sized(this, () => this.#reveal());
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#laidOut.observe(this);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#laidOut.disconnect();
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('source')) {
-      this.#blocks = blocksOf(this.source);
-      this.#drawn.clear();
-    }
-    const at = this.#blocks.filter(({ from }) => from <= this.line).length - 1;
-    for (const near of [at - 1, at, at + 1]) this.#drawn.add(near);
+    if (changed.has('source')) this.#rows = rowsOf(this.source);
+    if (!changed.has('source') && !changed.has('line') && !changed.has('request')) return;
+    this.#drawNearLine();
+    // A new observation reports once, even if the size is the same.
+    this.#laidOut.disconnect();
+    this.#laidOut.observe(this);
+  }
+
+  #drawNearLine(): void {
+    const { source, line } = this;
+    const at = Math.max(
+      0,
+      this.#rows.findIndex(({ from }) => from === line),
+    );
+    const visible = Math.ceil(this.#size.height / this.#size.row);
+    const inFunction = line - (functionAt(source, line)?.first ?? Number.NEGATIVE_INFINITY);
+    const above = inFunction < visible ? inFunction : Math.ceil(ABOVE * visible);
+    const top = Math.max(0, Math.min(at - above, this.#rows.length - visible));
+    this.#draw(Math.max(0, top - SPARE.jump), Math.min(this.#rows.length, top + visible + SPARE.jump));
+  }
+
+  #draw(start: number, end: number): void {
+    const focused = this.shadowRoot?.activeElement?.closest<HTMLElement>('.line')?.dataset['line'];
+    const rows = this.#rows.slice(start, end).map(({ from }) => from);
+    if (focused !== undefined && !rows.includes(Number(focused))) this.#box?.focus({ preventScroll: true });
+    [this.#drawn, this.#keys] = [{ start, end }, renamed(this.#keys, rows)];
+    this.requestUpdate();
   }
 
   override render(): TemplateResult {
     const { source, speech } = this;
-    const last = source.parts.at(-1);
-    const digits = String((last?.from ?? 0) + (last?.lines.length ?? 0)).length;
+    const [rows, { start, end }] = [this.#rows, this.#drawn];
     return html`<div class="listing scroll mono" role="group" tabindex="0" aria-label=${speech.say('source.file', { file: source.file })}
-      .style=${`--digits: ${digits}`} @scroll=${this.#fill}>
-      ${keyed(
-        source,
-        this.#blocks.map((block, at) => this.#block(block, at)),
+      .style=${`--digits: ${String(rows.at(-1)?.from ?? 0).length}`} @scroll=${this.#fill}>
+      <div class="far" .style=${`--lines: ${start}`}></div>
+      ${repeat(
+        rows.slice(start, end),
+        ({ from }) => this.#keys.get(from),
+        (row) => (row.kind === 'gap' ? this.#gap(row.from, row.to) : this.#row(row.text, row.from)),
       )}
+      <div class="far" .style=${`--lines: ${rows.length - end}`}></div>
     </div>`;
   }
 
-  #block(block: Block, at: number): TemplateResult {
+  #gap(from: number, to: number | undefined): TemplateResult {
     const { say } = this.speech;
-    if (block.kind === 'gap') {
-      const { from, to } = block;
-      return html`<p class="gap">${to === undefined ? say('source.gap.rest') : say('source.gap', { count: to - from + 1, lines: grouped(to - from + 1) })}</p>`;
-    }
-    if (!this.#drawn.has(at))
-      return html`<div class="far" data-block=${at} .style=${`--lines: ${block.lines.length}`}></div>`;
-    const { line, ran, margin } = this.marks;
-    const numbers = block.lines.map((_, i) => block.from + i);
-    const isMarked = numbers.some((number) => number === line || ran.has(number) || margin.has(number));
-    // A live run has new marks many times a second.
-    return html`${guard([isMarked && this.marks, this.speech, this.variables], () => block.lines.map((text, i) => this.#row(text, block.from + i)))}`;
+    return html`<p class="gap">${to === undefined ? say('source.gap.rest') : say('source.gap', { count: to - from + 1, lines: grouped(to - from + 1) })}</p>`;
   }
 
   #row(text: string, number: number): TemplateResult {
@@ -121,10 +145,6 @@ export class KvraftSource extends LitElement {
     return html`<button tabindex=${isInOrder ? 0 : -1} title=${title} @click=${() => this.pick(variable)}>${text}</button>`;
   }
 
-  protected override updated(changed: PropertyValues<this>): void {
-    if (changed.has('source') || changed.has('line') || changed.has('request')) this.#reveal();
-  }
-
   get #box(): HTMLElement | null {
     return this.renderRoot.querySelector('.listing');
   }
@@ -132,24 +152,33 @@ export class KvraftSource extends LitElement {
   /** Scrolls to the line, with the beginning of its function if both fit. */
   #reveal(): void {
     const rowOf = (line?: number) => this.renderRoot.querySelector<HTMLElement>(`[data-line="${line}"]`);
-    const [box, row] = [this.#box, rowOf(this.line)];
-    if (box === null || row === null) return;
+    const box = this.#box;
+    if (box === null || box.clientHeight === 0) return;
+    if (box.clientHeight !== this.#size.height) {
+      this.#size = { height: box.clientHeight, row: Number.parseFloat(getComputedStyle(box).lineHeight) };
+      this.#drawNearLine();
+      this.performUpdate();
+    }
+    const row = rowOf(this.line);
+    if (row === null) return;
     const begin = rowOf(functionAt(this.source, this.line)?.first)?.offsetTop ?? Number.NEGATIVE_INFINITY;
     const fits = row.offsetTop + 2 * row.offsetHeight < begin + box.clientHeight;
     box.scrollTop = fits ? begin : row.offsetTop - ABOVE * Math.max(0, box.clientHeight - row.offsetHeight);
     this.#fill();
   }
 
-  /** Draws the blocks that are at most one height of the view away from it. */
+  /** Draws more rows when the view has left those that are drawn. */
   readonly #fill = (): void => {
-    const { scrollTop = 0, clientHeight = 0 } = this.#box ?? {};
-    if (clientHeight === 0) return;
-    for (const { offsetTop, offsetHeight, dataset } of this.renderRoot.querySelectorAll<HTMLElement>('.far')) {
-      if (scrollTop + 2 * clientHeight < offsetTop) break;
-      if (offsetTop + offsetHeight < scrollTop - clientHeight) continue;
-      this.#drawn.add(Number(dataset['block']));
-      this.requestUpdate();
-    }
+    const { scrollTop: top = 0, scrollHeight = 0 } = this.#box ?? {};
+    const [rows, { start, end }, { height, row }] = [this.#rows.length, this.#drawn, this.#size];
+    const wrapped = scrollHeight - rows * row;
+    const isAbove = top < start * row;
+    if (!isAbove && (end === rows || top + height <= end * row + wrapped)) return;
+    const near = extentOf({ rows, row, height, top: isAbove ? top : top - wrapped }, SPARE.scroll);
+    // Adjoining rows stay, because the view would jump if wrapped ones above it were taken away.
+    if (near.start <= end && start <= near.end) return this.#draw(Math.min(start, near.start), Math.max(end, near.end));
+    const far = extentOf({ rows, row, height, top }, SPARE.scroll);
+    this.#draw(far.start, far.end);
   };
 }
 

@@ -15,7 +15,8 @@ export const sourcePaneStyles = css`
     flex: none;
     align-items: center;
     gap: var(--gap-2);
-    min-height: 2.25rem;
+    min-height: 1.625rem;
+    font-size: var(--size-1);
     padding-inline: var(--gap-3) var(--gap-1);
     border-bottom: 1px solid var(--line);
     overflow-wrap: anywhere;
@@ -30,7 +31,7 @@ export const sourcePaneStyles = css`
   }
   .file-head select {
     max-width: 100%;
-    min-height: var(--target-small);
+    min-height: var(--target-row);
     padding: 0;
     border-color: transparent;
     font-weight: 700;
@@ -38,11 +39,15 @@ export const sourcePaneStyles = css`
   }
   .margin-head {
     width: calc(var(--margin-width) - var(--gap-3));
-    font-size: var(--size-1);
+  }
+  .source-box:has(> kvraft-source) .margin-head {
+    width: auto;
+    padding-inline-end: var(--gap-2);
   }
   .handled {
     flex: none;
-    padding: var(--gap-1) var(--gap-3);
+    padding: 2px var(--gap-3);
+    line-height: 1.25;
     border-bottom: 1px solid var(--line);
     font-size: var(--size-1);
     overflow-wrap: anywhere;
@@ -62,9 +67,12 @@ export const sourcePaneStyles = css`
   }
   .notes.scroll {
     flex: 0 1 auto;
-    max-height: 38%;
+    gap: 2px;
+    max-height: 33%;
+    padding-block: var(--gap-1);
+    font-size: var(--size-1);
   }
-  .notes:not(:has(h3, b, code)) {
+  .source-box .notes:not(:has(h3, b, code)) {
     padding: 0;
     border: 0;
   }
@@ -77,6 +85,7 @@ export const sourcePaneStyles = css`
   }
   .notes :is(h3, .rule b) {
     color: var(--muted);
+    font-size: inherit;
     font-weight: 700;
   }
   .notes :is(a, .place) {

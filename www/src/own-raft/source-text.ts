@@ -1,31 +1,27 @@
-/** A source file as blocks of lines with their gaps, and a line as its comment and its traced variables. Pure. */
+/** A source file as rows of lines and gaps, and a line as its comment and its traced variables. Pure. */
 import type { SourceView, Variable } from '../engine/evidence.ts';
 
-/** The lines that are drawn together, and only when they are near the view. */
-const BLOCK = 50;
 /** The characters of a line that are shown. */
 const LENGTH_MAX = 1000;
 /** The columns of a tab, and the most columns of an indent. A narrow pane needs them for the code. */
 const TAB = 2;
 const INDENT_MAX = 24;
 
-export type Block =
-  | { readonly kind: 'lines'; readonly from: number; readonly lines: readonly string[] }
+export type Row =
+  | { readonly kind: 'line'; readonly from: number; readonly text: string }
   /** Lines that an excerpt leaves out; without `to`, the rest of the file. */
   | { readonly kind: 'gap'; readonly from: number; readonly to: number | undefined };
 
-export function blocksOf({ parts, has }: SourceView): readonly Block[] {
-  const blocks: Block[] = [];
+export function rowsOf({ parts, has }: SourceView): readonly Row[] {
+  const rows: Row[] = [];
   let next = 1;
   for (const { from, lines } of parts) {
-    if (next < from) blocks.push({ kind: 'gap', from: next, to: from - 1 });
-    for (let at = 0; at < lines.length; at += BLOCK) {
-      blocks.push({ kind: 'lines', from: from + at, lines: lines.slice(at, at + BLOCK) });
-    }
+    if (next < from) rows.push({ kind: 'gap', from: next, to: from - 1 });
+    for (const [at, text] of lines.entries()) rows.push({ kind: 'line', from: from + at, text });
     next = from + lines.length;
   }
-  if (has !== 'whole') blocks.push({ kind: 'gap', from: next, to: undefined });
-  return blocks;
+  if (has !== 'whole') rows.push({ kind: 'gap', from: next, to: undefined });
+  return rows;
 }
 
 export const hasLine = ({ parts }: SourceView, line: number): boolean =>
