@@ -17,7 +17,7 @@ import { ProgramFeed } from '../src/own-raft/live/program-feed.ts';
 import { FRESH } from '../src/own-raft/live/start.ts';
 import { Turns } from '../src/own-raft/live/turns.ts';
 import type { Recording } from '../src/own-raft/recording.ts';
-import { openCluster } from '../src/own-raft/sandbox/cluster.ts';
+import { openCluster, type Cluster } from '../src/own-raft/sandbox/cluster.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 import { wordsIn } from '../src/simulation/values.ts';
 
@@ -317,4 +317,22 @@ test('a replay has a pace for each stretch; its end or a jump brings real time b
   player.replay(100, stretches);
   player.toEnd();
   expect([player.now, playback.speed, player.isPaced]).toEqual([5000, 1, false]);
+});
+
+test('the calls of a waiting client are sent in turn, and the note ends with the queue', async () => {
+  const feed = await feedOf();
+  // Like a Clerk, this cluster refuses a second call.
+  const cluster = (await openCluster(feed.program)) as Cluster;
+  const order = cluster.order.bind(cluster);
+  cluster.order = async (text) =>
+    text.includes('"do":"call"') && feed.calls.some(({ returned }) => returned === undefined)
+      ? `{"now":${feed.end * 1000},"refused":"busy"}\n`
+      : order(text);
+  const { actor } = staged(feed);
+  await feed.skipTo(1000);
+  await actor.type('put sky rain\nappend sky bow\nget sky');
+  expect(actor.note).toContain('waits its turn');
+  await feed.skipTo(2000);
+  expect([actor.note, ...feed.calls.map(({ result }) => result)]).toEqual([undefined, 'OK', 'OK', 'rainbow']);
+  expect(await (await feedOf(feed.again)).trace().text()).toBe(await feed.trace().text());
 });

@@ -2,7 +2,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 
 import { Connection, type Progress } from '../src/own-raft/watch/connection.ts';
 import { forgetLink, linkOf, takeLink } from '../src/own-raft/watch/link.ts';
+import { openWatch } from '../src/own-raft/watch/open.ts';
 import { requestOf } from '../src/own-raft/watch/request.ts';
+
+// No trace is read here.
+vi.mock('../src/engine/evidence.ts', () => ({ newGrowingRun: () => new Promise(() => undefined) }));
 
 const LINK = { port: 7300, secret: '0123456789abcdef' };
 
@@ -75,4 +79,17 @@ test('lines are passed on whole and without the progress, wherever the stream is
     });
     expect([ending, seen]).toEqual(['ended', { text: first + second, last: { now: 9, silent: [2], behind: [] } }]);
   }
+});
+
+test('each client sends one request at a time', async () => {
+  const replies: ((response: Response) => void)[] = [];
+  vi.stubGlobal('location', { pathname: '/', search: '' });
+  vi.stubGlobal('history', { replaceState: () => undefined });
+  vi.stubGlobal('fetch', () => new Promise((resolve) => void replies.push(resolve)));
+  const feed = openWatch(`#own-raft&watch=7300.${LINK.secret}`);
+  const sent = (): string[] => feed.calls.map(({ command }) => command);
+  await feed.act(['put x 1', 'append x 2', 'get x', 'c2 get y']);
+  expect(sent()).toEqual(['put x 1', 'get y']);
+  replies[0]?.(Response.json({ result: 'OK' }));
+  await expect.poll(sent).toEqual(['put x 1', 'get y', 'append x 2']);
 });
