@@ -22,6 +22,8 @@ const SEARCHED = 3000;
 const AROUND = 5;
 /** The real ms that a replay gives to the wait for a timer, and to the election. */
 const REPLAY = { wait: 3000, election: 7000 };
+/** The most steps into which a replay divides the election. */
+const STEPS = 30;
 
 export class Failovers {
   /** Oldest first. */
@@ -57,11 +59,15 @@ function lastMessage(recording: Recording, server: number, before: number): numb
   return undefined;
 }
 
-/** The wait can be a hundred times as long as the election, so each has its own pace. */
-export function slowMotionOf({ from, candidacy, to }: Failover): readonly Stretch[] {
-  const [begin, end] = [Math.floor(candidacy - AROUND), Math.ceil(to + AROUND)];
-  return [
-    { until: begin, pace: (candidacy - from) / REPLAY.wait },
-    { until: end, pace: (end - begin) / REPLAY.election },
-  ];
+/** A timer takes 300 ms, a disk 4 and a message 0.1. So the steps between the election's records get equal real time. */
+export function slowMotionOf({ from, candidacy, to }: Failover, recording: Recording): readonly Stretch[] {
+  const [first, last] = [recording.recordAt(candidacy - AROUND) + 1, recording.recordAt(to + AROUND)];
+  const times = Array.from({ length: STEPS }, (_, at) =>
+    recording.timeOf(first + Math.floor(((last - first) * at) / STEPS)),
+  );
+  const ends = [...new Set(times.filter((time) => from < time)), Math.floor(to + AROUND) + 1];
+  return ends.map((until, at) => ({
+    until,
+    pace: (until - (ends[at - 1] ?? Math.floor(from))) / (at === 0 ? REPLAY.wait : REPLAY.election / (ends.length - 1)),
+  }));
 }

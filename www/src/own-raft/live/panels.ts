@@ -166,8 +166,8 @@ export function failoverButton({
   speech,
 }: Pick<Panels, 'viewer' | 'player' | 'speech'>): TemplateResult {
   const failover = viewer?.failovers.all.filter(({ from }) => Math.floor(from) <= player.now).at(-1);
-  if (failover === undefined) return html``;
-  return html`<button class="exit primary" data-testid="live-failover" @click=${() => player.replay(failover.from, slowMotionOf(failover))}>${sayLive(speech)('live.failover.replay')}</button>`;
+  if (viewer === undefined || failover === undefined) return html``;
+  return html`<button class="exit primary" data-testid="live-failover" @click=${() => player.replay(failover.from, slowMotionOf(failover, viewer.recording))}>${sayLive(speech)('live.failover.replay')}</button>`;
 }
 
 export function fillPanels(root: ParentNode, { viewer, speech, feed, player }: Panels): void {

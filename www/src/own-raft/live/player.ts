@@ -13,7 +13,7 @@ const LEAD_MAX = 250;
 /** The ms that a step waits for an event. */
 const STEP_MAX = 5000;
 
-/** A part of a replay: its end in whole ms, and the ms of the run for each real ms. */
+/** A part of a replay: the time of its end, and the ms of the run for each real ms. */
 export interface Stretch {
   readonly until: number;
   readonly pace: number;
@@ -42,7 +42,7 @@ export class Player {
     this.isPaced = feed.steering !== undefined;
     this.playback = new Playback(clock);
     this.playback.speed = this.isPaced ? SPEED_DEFAULT : 1;
-    this.playback.pacer = (elapsed) => (this.isPaced ? elapsed * (this.#stretch?.pace ?? this.pace) : undefined);
+    this.playback.pacer = (elapsed, fraction) => (this.isPaced ? this.#paced(elapsed, this.now + fraction) : undefined);
     this.playback.attach({
       advance: (ticks) => this.#advance(ticks),
       step: () => this.#step(),
@@ -78,8 +78,10 @@ export class Player {
     return this.isBack ? Math.max(this.now, Math.ceil(this.#feed.recording?.timeOf(this.record) ?? 0)) : undefined;
   }
 
-  get #stretch(): Stretch | undefined {
-    return this.#stretches.find(({ until }) => this.now < until);
+  #paced(elapsed: number, time: number): number {
+    const { until = Infinity, pace = this.pace } = this.#stretches.find((each) => time < each.until) ?? {};
+    // A frame ends just after its stretch, because the next one may be far slower.
+    return Math.min(elapsed * pace, until - time + 1e-4);
   }
 
   /** Plays a part of the past of real servers, and pauses. Its end, or a jump, brings real-time speed back. */
@@ -153,7 +155,7 @@ export class Player {
 
   #followReplay(fraction: number): void {
     const { recording } = this.#feed;
-    if (recording === undefined || this.#stretch === undefined || !this.isBack) {
+    if (recording === undefined || this.#stretches.every(({ until }) => until <= this.now) || !this.isBack) {
       this.setSpeed(1);
       return this.playback.pause();
     }
@@ -173,7 +175,7 @@ export class Player {
   #advance(ticks: number): number {
     const left = this.end - this.now;
     const isReal = this.#feed.steering === undefined && !this.isBack;
-    const passed = isReal ? left : Math.min(ticks, left, (this.#stretch?.until ?? Infinity) - this.now);
+    const passed = isReal ? left : Math.min(ticks, left);
     this.now += passed;
     this.#record = undefined;
     if (passed === left) this.#isChosen = false;
