@@ -336,3 +336,9 @@ test('the calls of a waiting client are sent in turn, and the note ends with the
   expect([actor.note, ...feed.calls.map(({ result }) => result)]).toEqual([undefined, 'OK', 'OK', 'rainbow']);
   expect(await (await feedOf(feed.again)).trace().text()).toBe(await feed.trace().text());
 });
+
+test('a frozen leader is newer than the last reply', async () => {
+  const feed = await feedWithAction();
+  await feed.act(['pause leader']);
+  expect(staged(feed).look()).toContain('is frozen');
+});

@@ -45,7 +45,10 @@ export function situationOf(facts: Facts): Situation {
   );
   const waiting = calls.filter(({ returned }) => returned === undefined).at(-1);
   const isNews = (time: number | undefined): boolean => time !== undefined && (marks.at(-1)?.tick ?? 0) <= time;
-  if (reply !== undefined && isNews(reply.returned) && (waiting?.call ?? -1) < (reply.returned ?? 0))
+  // A freeze has no mark, so an old reply would hide it and the election after it.
+  const isFrozen =
+    leader === undefined && view.servers.some(({ role, status }) => role === 'leader' && status === 'paused');
+  if (reply !== undefined && !isFrozen && isNews(reply.returned) && (waiting?.call ?? -1) < (reply.returned ?? 0))
     return replied(reply);
   if (!canAgree(view)) return { name: 'no-majority', why: 'partitioned.no-majority' };
   if (leader === undefined || !reachesMajority(leader, view)) return leaderless(facts);
