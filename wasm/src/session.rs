@@ -8,7 +8,7 @@ use crate::view::{
     self, ClientView, JudgeView, LogsView, OperationView, Outcome, ServerView, SessionOptions,
     ViolationView,
 };
-use kvraft_engine::types::{ClientId, NodeId};
+use kvraft_engine::types::{ClientId, LogIndex, NodeId};
 use kvraft_sim::check::Property;
 use kvraft_sim::console;
 use kvraft_sim::session::Session as Core;
@@ -122,6 +122,12 @@ impl Session {
     /// 50.
     pub fn logs(&self, from: f64, to: f64) -> Result<Ts<LogsView>, JsValue> {
         to_js(&view::logs(self.core.world(), from_number(from), from_number(to)))
+    }
+
+    /// The term of the entry that was first committed at `index` in this run, even if every server
+    /// that knew it has crashed since; none if there is no such entry.
+    pub fn committed_term(&self, index: f64) -> Option<f64> {
+        self.core.committed_term(LogIndex(from_number(index))).map(|term| number(term.0))
     }
 
     /// One client and its last calls.

@@ -4,12 +4,14 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 
 import { initSync, Session } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { isSafe } from '../src/cluster/message-pool.ts';
 import { Engine, loadTools, type LogsView } from '../src/engine/engine.ts';
 import { newGrowingRun, readEvidence, type JudgedRun } from '../src/engine/evidence.ts';
 import { Picture } from '../src/own-raft/live/picture.ts';
 import { Recording } from '../src/own-raft/recording.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 import { rowOf } from '../src/simulation/entry-fate.ts';
+import { endsCommitted, readValues } from '../src/simulation/values.ts';
 
 const built = (name: string) => readFileSync(new URL(`../../wasm/pkg/${name}_bg.wasm`, import.meta.url));
 const speech = speechIn('en');
@@ -76,6 +78,7 @@ test('in the logs and the chips of a live run', async () => {
 test.each([
   ['the only server that knew is wiped', 0, ['wipe leader']],
   ['all crash after ten quiet minutes', 600_000, ['crash 1', 'crash 2', 'crash 3']],
+  ['the only server that knew has compacted it', 0, ['compact leader']],
 ])('in a simulation in which %s', (_, wait, lines) => {
   const engine = new Engine(new Session({ servers: 3, clients: 1, seed: '42' }));
   engine.seek(1000);
@@ -84,4 +87,19 @@ test.each([
   engine.seek(engine.now() + wait);
   for (const line of lines) engine.run(line);
   expect(committed(engine.logs(1, 3))).toBe('110');
+});
+
+test('on the message of a leader that has forgotten the commit', () => {
+  const engine = new Engine(new Session({ servers: 3, clients: 1, seed: '42' }));
+  engine.run('put x 1');
+  engine.seek(1000);
+  for (const line of ['crash 1', 'crash 2', 'crash 3', 'restart 1', 'restart 2']) engine.run(line);
+  const sent = () => engine.view().messages.find(({ kind, term }) => kind === 'append-entries' && 1 < term);
+  while (sent() === undefined) engine.step();
+  const view = engine.view();
+  const solid = [2, 3].map((last) => {
+    const message = { ...sent()!, b: 0, a: last };
+    return isSafe({ ...message, isCommitted: endsCommitted(message, readValues(engine, view)) }, view);
+  });
+  expect(solid).toEqual([true, false]);
 });

@@ -128,9 +128,9 @@ export function hueOfMessage({ from, to, term }: MessageInFlight): number {
 }
 
 /** Whether a message carries only entries that are committed already, as to a follower that catches up. */
-export function isSafe({ kind, from, term, a, b }: MessageInFlight, { servers }: ClusterView): boolean {
+export function isSafe({ kind, from, term, a, b, isCommitted }: MessageInFlight, { servers }: ClusterView): boolean {
   const sender = servers[from - 1];
-  return kind === 'append-entries' && 0 < a && sender?.term === term && b + a <= sender.commitIndex;
+  return kind === 'append-entries' && 0 < a && sender?.term === term && (b + a <= sender.commitIndex || isCommitted === true);
 }
 
 /** Entries and requests have a text, which no heartbeat on the same way may cover. */

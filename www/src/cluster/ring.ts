@@ -13,7 +13,7 @@ import { translator, type Translate } from '../i18n/translate.ts';
 import { layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
 import { tallyOf, type Tally } from '../simulation/majority.ts';
-import { carriedBy, storedOn, type Values } from '../simulation/values.ts';
+import { carriedBy, endsCommitted, storedOn, type Values } from '../simulation/values.ts';
 import { dial } from './dial.ts';
 import type { Detail, Mark } from './party-marks.ts';
 import { cutHint, wallLines } from './wall-lines.ts';
@@ -239,7 +239,7 @@ export class KvraftRing extends LitElement {
       this.requestUpdate();
     }
     const hasRoom = WORDY <= (this.#scene.servers[0]?.radius ?? 0);
-    this.#view = this.values && hasRoom && !isRacing ? labelled(view, this.values) : view;
+    this.#view = this.values && !isRacing ? labelled(view, this.values, hasRoom) : view;
     if (due) this.#look(view);
     this.#move();
   }
@@ -789,9 +789,10 @@ function sceneKeyOf(view: ClusterView, size: Size): string {
   return `${size.width}×${size.height} ${view.first} ${view.servers.length} ${view.clients.length} ${cuts}`;
 }
 
-/** The same view, with values on its messages. */
-function labelled(view: ClusterView, values: Values): ClusterView {
-  return { ...view, messages: view.messages.map((each) => ({ ...each, value: carriedBy(each, view, values) ?? each.value })) };
+/** The same view, with what the logs say about its messages. */
+function labelled(view: ClusterView, values: Values, hasRoom: boolean): ClusterView {
+  const valueOf = (each: MessageInFlight): string | undefined => (hasRoom ? carriedBy(each, view, values) : undefined) ?? each.value;
+  return { ...view, messages: view.messages.map((each) => ({ ...each, value: valueOf(each), isCommitted: endsCommitted(each, values) })) };
 }
 
 customElements.define('kvraft-ring', KvraftRing);

@@ -28,7 +28,7 @@ import type {
 import type { ExplorationView, FindingView, HistoryFile, Shrinker, ShrinkView } from '../../../wasm/pkg/tools/kvraft_tools.js';
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
-import { PastCommits, type PastCommit } from './past-commit.ts';
+import { givenCommit, termsOf, type PastCommit } from './past-commit.ts';
 import { LabError, toLabError } from './errors.ts';
 import { toolsGate } from './tools-gate.ts';
 
@@ -56,8 +56,8 @@ export type {
 };
 
 export interface LogsView extends CoreLogsView {
-  /** A commit from before the latest crash, if the window has entries that no server knows to be committed. */
-  readonly pastCommit?: PastCommit | undefined;
+  /** The term of the committed entry at each index from `from` on, whether or not a server still knows of the commit. */
+  readonly committedTerms?: readonly (number | undefined)[];
 }
 
 /** The life of an entry, read piece by piece; see `Life` in wasm/src/life.rs. */
@@ -186,11 +186,11 @@ function guard<T>(call: () => T): T {
 /** One run: a thin, typed cover over the core's session. */
 export class Engine {
   readonly #session: Session;
-  readonly #pastCommits: PastCommits;
+  readonly #given: PastCommit | undefined;
 
   constructor(session: Session) {
     this.#session = session;
-    this.#pastCommits = new PastCommits(session, this.view());
+    this.#given = givenCommit(session, this.view());
   }
 
   now(): number {
@@ -226,8 +226,7 @@ export class Engine {
   }
   logs(from: number, to: number): LogsView {
     const logs = this.#session.logs(from, to);
-    if (logs.servers.some((log) => logs.to <= log.commit_index)) return logs;
-    return { ...logs, pastCommit: this.#pastCommits.before(this.view().eventCount) };
+    return { ...logs, committedTerms: termsOf(this.#given, logs).map((given, i) => this.#session.committed_term(logs.from + i) ?? given) };
   }
   /** Every field of a message under way, as [name, value]; none once it has arrived. */
   fields(message: number): readonly (readonly [string, string])[] {

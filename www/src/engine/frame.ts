@@ -114,6 +114,8 @@ export interface MessageInFlight {
   readonly text?: string;
   /** The value that it carries, if the picture shows values. */
   readonly value?: string | undefined;
+  /** Whether its last entry is committed, even if its sender does not know. */
+  readonly isCommitted?: boolean;
 }
 
 /** The fraction of its way that a message has covered, 0 to 1. A held message does not move within a tick. */

@@ -5,6 +5,7 @@ import type { LogsView } from '../engine/engine.ts';
 import { GRANTED } from '../engine/event-codes.ts';
 import type { ChangeView, Evidence, GrowingRun, GrowthView, JudgedRun, KnownServerView, MomentView, PhraseView, RecordedRun, ReportView, SourceView, Variable } from '../engine/evidence.ts';
 import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../engine/frame.ts';
+import { termsOf } from '../engine/past-commit.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { ForgottenCommits } from './forgotten-commits.ts';
@@ -302,7 +303,7 @@ export class Recording {
         }
         return log;
       });
-      return { from, to, servers, pastCommit };
+      return { from, to, servers, committedTerms: termsOf(pastCommit, { from, to, servers }) };
     };
     const view = this.view(record, speech, moment);
     const leaders = moment.servers.filter(({ role, is_down }) => role?.[0] === 'leader' && !is_down);

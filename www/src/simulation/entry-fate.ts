@@ -78,11 +78,7 @@ export function rowOf(logs: LogsView, index: number): Row {
       settled ??= entry;
     }
   }
-  const { pastCommit } = logs;
-  if (pastCommit !== undefined && index <= pastCommit.index) {
-    const entry = entries[pastCommit.server - 1];
-    if (entry !== undefined && entry.term <= pastCommit.term) settled ??= entry;
-  }
+  settled ??= entries.find((entry) => entry !== undefined && entry.term === logs.committedTerms?.[index - logs.from]);
   return { index, entries, settled, best: settled ?? best, splits, broken };
 }
 

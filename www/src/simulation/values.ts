@@ -98,6 +98,12 @@ export function isCommitted({ window }: Values, entry: Entry): boolean {
   return isCommittedIn(window, entry);
 }
 
+/** Whether the last entry of an AppendEntries is committed. */
+export function endsCommitted({ kind, from, a, b }: MessageInFlight, values: Values): boolean {
+  const last = kind === 'append-entries' ? values.logs[from - 1]?.find(({ index }) => index === b + a) : undefined;
+  return last !== undefined && isCommitted(values, last);
+}
+
 /** A server's latest write after one index, up to and including another. */
 export function latestWrite({ logs }: Values, server: number, after: number, last: number): Entry | undefined {
   return logs[server - 1]?.filter(({ key, index }) => key !== undefined && after < index && index <= last).at(-1);

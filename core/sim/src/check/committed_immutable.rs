@@ -9,7 +9,7 @@ use super::report::Report;
 use crate::sim::World;
 use kvraft_engine::canon::{Canonical, Writer};
 use kvraft_engine::raft::Event;
-use kvraft_engine::types::{EntryId, LogIndex, NodeId};
+use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
 
 /// History variable: for each index up to the highest committed one, the entry, and the server that
 /// first knew it to be committed.
@@ -21,6 +21,11 @@ pub(super) struct CommittedImmutable {
 impl CommittedImmutable {
     pub(super) fn own_bytes(&self) -> u64 {
         self.committed.own_bytes() as u64
+    }
+
+    pub(super) fn term_at(&self, index: LogIndex) -> Option<Term> {
+        let (_, id) = self.committed.get(usize::try_from(index.0.checked_sub(1)?).ok()?)?;
+        (id != EntryId::ZERO).then_some(id.term)
     }
 
     pub(super) fn observe(

@@ -112,7 +112,7 @@ use kvraft_engine::canon::{Canonical, Writer};
 use kvraft_engine::kv::Applied;
 use kvraft_engine::raft;
 use kvraft_engine::tape::Tape;
-use kvraft_engine::types::{EntryId, NodeId};
+use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
 use leader_append_only::LeaderAppendOnly;
 use leader_completeness::LeaderCompleteness;
 use leader_elected::LeaderElected;
@@ -172,6 +172,10 @@ impl Checker {
     /// Whether the clients' history is linearizable so far.
     pub fn linearizability(&self) -> Standing {
         self.live.standing()
+    }
+
+    pub(crate) fn committed_term(&self, index: LogIndex) -> Option<Term> {
+        self.committed_immutable.term_at(index)
     }
 
     /// Approximate memory that a clone needs in addition to these judges, in bytes.

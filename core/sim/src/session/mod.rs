@@ -37,7 +37,7 @@ use crate::scenario::{Condition, Scenario, Scene, Script, Told, Trouble, Verdict
 use crate::sim::{Action, ActionError, Outcome, Setup, Workload, World};
 use keyframes::Keyframes;
 use kvraft_engine::kv::Command;
-use kvraft_engine::types::{ClientId, EntryId, NodeId, Tick};
+use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, Term, Tick};
 use run::{Limits, Run};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -293,6 +293,12 @@ impl Session {
     /// The world at this moment.
     pub fn world(&self) -> &World {
         &self.run.world
+    }
+
+    /// The term of the entry that was first committed at `index`, even if no server knows it now.
+    #[doc(hidden)]
+    pub fn committed_term(&self, index: LogIndex) -> Option<Term> {
+        self.run.checker.committed_term(index)
     }
 
     /// What the judges have found.
