@@ -146,7 +146,7 @@ export class KvraftOwnRaft extends LitElement {
 
   readonly #exits = {
     finding: () => void this.#thenEnter(() => this.#live.showFinding()),
-    scenarios: () => this.renderRoot.querySelector<KvraftLivePill>('kvraft-live-pill')?.open(),
+    scenarios: () => this.renderRoot.querySelector<KvraftLivePill>('kvraft-live-pill')?.openScenarios(),
   };
   readonly #programExits = { ...this.#exits, ...this.#toPrograms };
 

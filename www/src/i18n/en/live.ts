@@ -92,7 +92,7 @@ export const live = {
   'live.menu.result': 'Back to the last result',
   'live.menu.edit': 'Edit the code',
   'live.menu.build': 'Open another build, or actions…',
-  'live.menu.scenarios': 'A scenario on your code',
+  'live.menu.scenarios': 'Play a scenario',
   'live.menu.again': 'Start again',
   'live.menu.seed': 'Start again with another seed',
   'live.menu.link': 'Copy a link to your actions',

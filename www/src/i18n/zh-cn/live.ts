@@ -91,7 +91,7 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'live.menu.result': '回到上一个结果',
   'live.menu.edit': '编辑代码',
   'live.menu.build': '打开另一个构建或操作文件…',
-  'live.menu.scenarios': '在你的代码上演示场景',
+  'live.menu.scenarios': '演示场景',
   'live.menu.again': '重新开始',
   'live.menu.seed': '换一个种子重新开始',
   'live.menu.link': '复制操作的链接',

@@ -1,4 +1,4 @@
-/** The pill in the room's header, which says whose code runs, and its menu. */
+/** The pill that says whose code runs, with its menu, and the scenarios for that code. */
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
 
 import type { PhraseView } from '../../engine/evidence.ts';
@@ -32,6 +32,8 @@ export class KvraftLivePill extends LitElement {
     menuStyles,
     css`
       :host {
+        display: flex;
+        gap: var(--gap-2);
         min-width: 0;
       }
       .pill {
@@ -43,7 +45,7 @@ export class KvraftLivePill extends LitElement {
       .pill::before {
         content: '●' / '';
       }
-      .pill::after {
+      [popovertarget]::after {
         content: '▾' / '';
       }
       .pill span {
@@ -51,6 +53,8 @@ export class KvraftLivePill extends LitElement {
         text-overflow: ellipsis;
       }
       .choices {
+        inset: 5rem auto auto var(--margin);
+        max-height: calc(100dvh - 6rem);
         width: min(24rem, 100vw - 2 * var(--margin));
       }
       .choices[popover] > :is(button.plain, label) {
@@ -80,12 +84,8 @@ export class KvraftLivePill extends LitElement {
   #scenarios: readonly { readonly id: string; readonly title: PhraseView; readonly summary: PhraseView }[] = [];
   #isCopied: boolean | undefined;
 
-  open(): void {
-    this.#menu?.showPopover();
-  }
-
-  get #menu(): HTMLElement | null {
-    return this.renderRoot.querySelector('.choices');
+  openScenarios(): void {
+    this.renderRoot.querySelector<HTMLElement>('#scenarios')?.showPopover();
   }
 
   readonly #opened = async (): Promise<void> => {
@@ -114,7 +114,17 @@ export class KvraftLivePill extends LitElement {
         ${this.#item('trace', () => download(feed.trace(), 'raft.jsonl'), feed.recording === undefined)}
         <hr />
         ${this.#item(program === undefined ? 'leave' : 'stop', this.act.stop)}
-      </div>`;
+      </div>
+      ${program && this.#scenarioMenu()}`;
+  }
+
+  #scenarioMenu(): TemplateResult {
+    const { speech, host } = this;
+    const label = sayLive(speech)('live.menu.scenarios');
+    const scenario = ({ id, title, summary }: { id: string; title: PhraseView; summary: PhraseView }): TemplateResult =>
+      html`<button class="plain" data-scenario=${id} title=${speech.tell(summary)} @click=${this.#closing(() => host.begin({ kind: 'scenario', id }))}>${speech.tell(title)}</button>`;
+    return html`<button class="plain" popovertarget="scenarios" data-testid="live-scenarios">${label}</button>
+      <div class="choices" id="scenarios" popover role="group" aria-label=${label} @beforetoggle=${this.#opened}>${this.#scenarios.map(scenario)}</div>`;
   }
 
   #ofProgram(feed: ProgramFeed): TemplateResult {
@@ -122,17 +132,12 @@ export class KvraftLivePill extends LitElement {
     const [say, { live }, player] = [sayLive(speech), feed, host.screen?.player];
     const save = (): void => download(new Blob([live?.file() ?? '']), 'raft.live.json');
     const seed = (): string => String(crypto.getRandomValues(new Uint16Array(1))[0]);
-    const scenario = ({ id, title, summary }: { id: string; title: PhraseView; summary: PhraseView }): TemplateResult =>
-      html`<button class="plain" data-scenario=${id} title=${speech.tell(summary)} @click=${this.#closing(() => host.begin({ kind: 'scenario', id }))}>${speech.tell(title)}</button>`;
     const copied =
       this.#isCopied === undefined
         ? nothing
         : say(this.#isCopied ? 'live.copied' : 'live.uncopied', { name: feed.program.name });
     return html`${this.#item('tests', act.tests)} ${this.#item('hunt', act.hunt)} ${act.result && this.#item('result', act.result)}
       ${act.edit && this.#item('edit', act.edit)} ${this.#item('build', act.choose)}
-      <hr />
-      <p>${say('live.menu.scenarios')}</p>
-      ${this.#scenarios.map(scenario)}
       <hr />
       ${this.#item('again', () => host.begin({ kind: 'fresh', seed: feed.seed || seed() }))} ${this.#item('seed', () => host.begin({ kind: 'fresh', seed: seed() }))}
       <label><input type="checkbox" .checked=${player?.isPaced ?? true} @change=${() => player?.togglePace()} />${calmTexts(speech.t)('view.pace')}</label>
@@ -152,7 +157,7 @@ export class KvraftLivePill extends LitElement {
 
   #closing(act: () => void): () => void {
     return () => {
-      this.#menu?.hidePopover();
+      this.renderRoot.querySelector<HTMLElement>(':popover-open')?.hidePopover();
       act();
     };
   }
