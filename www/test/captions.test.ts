@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { inScenario } from '../src/page/calm/scenario-words.ts';
+import { inScenario } from '../src/controller/scenario-words.ts';
 import { placesOf } from '../src/panels/scrubber-marks.ts';
 import { firstSentence } from '../src/simulation/captions.ts';
 import { runLine } from '../src/simulation/command-runner.ts';

@@ -5,9 +5,9 @@ import { beforeAll, expect, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { ValueReader } from '../src/controller/value-reader.ts';
-import { Director } from '../src/page/calm/director.ts';
-import { OVERTURE_SEED } from '../src/page/calm/overture.ts';
-import { wordsOf } from '../src/page/calm/situation.ts';
+import { Director } from '../src/controller/director.ts';
+import { OVERTURE_SEED } from '../src/controller/overture.ts';
+import { wordsOf } from '../src/controller/situation.ts';
 import { runLines } from '../src/simulation/command-runner.ts';
 import { Lab } from '../src/simulation/lab.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { clientItems } from '../src/cluster/menu-items.ts';
-import { wordsOf } from '../src/page/calm/situation.ts';
+import { wordsOf } from '../src/controller/situation.ts';
 import { requestLine } from '../src/cluster/steps.ts';
 import { columnsOf, lagOf } from '../src/panels/store-columns.ts';
 import { undoAction } from '../src/simulation/command-runner.ts';

@@ -8,7 +8,7 @@ import { readLink } from '../simulation/run-link.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { openAt } from '../simulation/shared-run.ts';
 import { linkIn, type PageOptions } from '../simulation/url-options.ts';
-import { OVERTURE_SEED } from './calm/overture.ts';
+import { OVERTURE_SEED } from '../controller/overture.ts';
 import type { CalmScreen } from './calm/screen.ts';
 import { firstInput } from './first-input.ts';
 import { firstPictureStart } from './first-picture.ts';

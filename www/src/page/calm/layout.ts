@@ -9,7 +9,7 @@ import type { PaneParts } from '../../ui/panes.ts';
 import type { Panel } from '../../ui/tabs.ts';
 import type { PageState } from '../page-state.ts';
 import type { CalmScreen } from './screen.ts';
-import { repair } from './situation.ts';
+import { repair } from '../../controller/situation.ts';
 import { areWorking, isPossible } from '../../cluster/steps.ts';
 import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
 

@@ -1,27 +1,18 @@
 /** Connects the calm screen with the page: passes each frame to its views, and executes its steps. */
 import type { ReactiveController } from 'lit';
-import { FLOWS_FROM } from '../../cluster/message-flows.ts';
-import type { KvraftRing } from '../../cluster/ring.ts';
 import type { Presenter } from '../../controller/presenter.ts';
-import { namedIn } from '../../narration/violation-text.ts';
-import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Moment } from '../../simulation/playback.ts';
-import { NO_VALUES } from '../../simulation/values.ts';
 import type { ActionRuns } from '../../ui/actions.ts';
 import type { PageState } from '../page-state.ts';
 import { DiagramChoices } from './diagram-choices.ts';
 import type { KvraftSoFar } from '../../panels/so-far.ts';
-import { Director } from './director.ts';
-import type { Headline, KvraftHeadline } from '../../panels/headline.ts';
-import '../../panels/headline.ts';
-import { requestMarks } from './request-marks.ts';
-import { inScenario } from './scenario-words.ts';
+import type { Director } from '../../controller/director.ts';
+import { RunScreen } from '../../controller/run-screen.ts';
 import { SimulatedPanels } from './shown-panels.ts';
-import { wordsOf, type Situation } from './situation.ts';
 import { samplesOf } from '../../cluster/steps.ts';
-import { StoreHost } from './store-host.ts';
-import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
+import type { StoreHost } from '../../controller/store-host.ts';
+import type { Step } from '../../i18n/calm-texts.ts';
 import { ViewChoices } from './view-choices.ts';
 
 /** The bug that is offered to a reader who could not break the correct cluster. */
@@ -47,13 +38,11 @@ export class CalmScreen implements ReactiveController {
   readonly #page: PageState;
   readonly #lab: Lab;
   readonly #presenter: Presenter;
+  readonly #run: RunScreen;
   readonly #open: Openers;
   /** The console's latest line at the last update. */
   #answer: unknown;
-  /** The values of the last frame. */
-  #values = NO_VALUES;
   #judged = '';
-  #marked = '';
   #caption: number | undefined;
   #arrangement = '';
   #selection: PageState['selection'];
@@ -66,8 +55,13 @@ export class CalmScreen implements ReactiveController {
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new SimulatedPanels(page, this.choices, this.refill);
     this.diagrams = new DiagramChoices(page, this.choices);
-    this.director = new Director(lab, presenter.reader);
-    this.store = new StoreHost(page, lab, this.director);
+    this.#run = new RunScreen(lab, presenter, {
+      root: () => page.renderRoot,
+      challenge: () => (page.guide?.kind === 'challenge' ? page.guide : undefined),
+      adapt: (said) => (said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said),
+    });
+    this.director = this.#run.director;
+    this.store = this.#run.store;
     page.addController(this);
     page.names = this.choices.has('names');
   }
@@ -96,11 +90,8 @@ export class CalmScreen implements ReactiveController {
     return hasAddress && isInside && !playback.playing && 0 <= captions.index ? captions.index + 1 : undefined;
   }
 
-  /** The actions on captions. Without captions, and in a dialog, their keys scroll as usual. */
   get captionRuns(): ActionRuns {
-    const { captions } = this.#lab;
-    if (captions.list.length === 0 || this.#find(':popover-open') !== null) return {};
-    return { 'next-caption': () => captions.step(1), 'previous-caption': () => captions.step(-1) };
+    return this.#run.captionRuns;
   }
 
   /** Fills panels whose code has just arrived. */
@@ -110,14 +101,12 @@ export class CalmScreen implements ReactiveController {
   };
 
   readonly act = (step: Step): void => {
-    const { violation } = this.director;
     if (step === 'skip') this.director.skip();
     else if (step === 'scenarios') this.#find<HTMLElement>('#stories')?.showPopover();
     else if (step === 'diagram') this.#page.choose('space-time');
     else if (step === 'bug' || step === 'beside') this.#open.beside(this.#lab.bugs[0] ?? FIRST_BUG);
     else if (step === 'learn' || step === 'disks') this.#open.lesson(LESSONS[step]);
-    else if (step === 'moment' && violation !== undefined) this.#lab.travel.toFinding(violation.judge, violation.tick);
-    else this.director.act(step);
+    else this.#run.act(step);
   };
 
   hostConnected(): void {
@@ -152,7 +141,7 @@ export class CalmScreen implements ReactiveController {
     if (!isShown) return;
     shown.fetch();
     this.choices.set('names', names);
-    if (this.#lab.load.kind !== 'ready') this.#say({ title: this.#presenter.told().text, more: '' });
+    if (this.#lab.load.kind !== 'ready') this.#run.say({ title: this.#presenter.told().text, more: '' });
     // On a phone the inspector is below the other panel.
     if (selection !== this.#selection && selection?.kind === 'entry') this.#find('#inspect')?.scrollIntoView({ block: 'nearest' });
     this.#selection = selection;
@@ -160,63 +149,19 @@ export class CalmScreen implements ReactiveController {
 
   /** Call it before each frame is drawn. */
   prepare(moment: Moment): void {
-    this.director.follow();
-    if (!this.isShown) return;
-    this.#presenter.reader.read(moment);
-    const { values } = this.director;
-    // An entry appears in the logs in the same frame as in the picture, while the eye can follow it.
-    if (values !== this.#values && this.#lab.playback.speed < FLOWS_FROM) this.#presenter.showLogs();
-    if (values !== this.#values && this.director.isPaced) this.store.show();
-    const before = this.#values.servers;
-    const hasNews = values.servers.some(({ role, commit_index: commit }, i) => role === 'leader' && (role !== before[i]?.role || commit !== before[i].commit_index));
-    this.#values = values;
-    // So does the headline of a commit or a won election, even if a busy machine updates other texts seldom.
-    if (hasNews && this.director.isPaced) this.#presenter.refreshNow();
+    if (this.isShown) this.#run.prepare(moment);
+    else this.director.follow();
   }
 
   /** Updates the texts, and returns the sentence for screen readers. */
   readonly #tell = (moment: Moment): string => {
-    const lab = this.#lab;
-    const { director } = this;
-    const situation = director.tell(moment);
-    const { violation } = director;
-    const words = wordsOf(situation, lab.t);
-    const isAlarm = violation !== undefined;
-    const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : words.more;
-    const more = this.#aboutAction() ?? usual;
-    const next = situation.next === 'diagram' && this.shown.has('space-time') ? 'bug' : situation.next;
-    const said = inScenario({ title: words.title, more, isAlarm, why: situation.why, next }, lab, violation?.tick);
-    this.#say(said);
+    const sentence = this.#run.tell(moment);
     if (this.caption !== this.#caption) this.#page.requestUpdate();
     this.#caption = this.caption;
-    this.#mark(situation);
     this.diagrams.follow();
-    const ring = this.#find<KvraftRing>('kvraft-ring');
-    if (ring !== null) Object.assign(ring, { hints: situation.name === 'turn', accused: namedIn(violation?.facts ?? {}) });
     this.#countPromises();
-    return `${said.title} ${said.more}`;
+    return sentence;
   };
-
-  /** The reason why the latest action has had no effect, if it has not. */
-  #aboutAction(): string | undefined {
-    const { pending, isRefused } = this.director;
-    const step = pending.at(-1);
-    const say = calmTexts(this.#lab.t);
-    if (step === undefined) return isRefused ? say('calm.refused') : undefined;
-    return say(`calm.waits.${step.startsWith('write') ? 'write' : step.startsWith('cut') ? 'cut' : 'crash'}`);
-  }
-
-  /** Gives the time line its words, and the marks of requests. */
-  #mark(situation: Situation): void {
-    const lab = this.#lab;
-    const scrubber = this.#find<KvraftScrubber>('kvraft-scrubber:defined');
-    const marked = `${lab.timeJumpCount} ${lab.view.clientVersion} ${situation.name}`;
-    if (scrubber === null || (scrubber.wordOf !== undefined && marked === this.#marked)) return;
-    this.#marked = marked;
-    scrubber.wordOf ??= (kind) => calmTexts(lab.t)(`word.${kind}`);
-    const requests = requestMarks(lab, situation);
-    if (0 < requests.length + scrubber.requests.length) scrubber.requests = requests;
-  }
 
   #countPromises(): void {
     const { engine, view, timeJumpCount } = this.#lab;
@@ -229,11 +174,6 @@ export class CalmScreen implements ReactiveController {
     this.shown.call('judges', 0 < broken);
     this.promises = { all: judges.length, broken };
     this.#page.requestUpdate();
-  }
-
-  #say(said: Headline): void {
-    const headline = this.#find<KvraftHeadline>('kvraft-headline');
-    if (headline !== null) headline.said = said;
   }
 
   #find<E extends Element>(selector: string): E | null {

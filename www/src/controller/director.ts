@@ -1,21 +1,21 @@
-/** Directs the run on the calm screen: its introduction, its pace, its headline, and actions that wait. No DOM. */
-import { FLOWS_FROM } from '../../cluster/message-flows.ts';
-import type { ValueReader } from '../../controller/value-reader.ts';
-import type { Engine, ViolationView } from '../../engine/engine.ts';
-import { LabError } from '../../engine/errors.ts';
-import { leaderOf } from '../../engine/frame.ts';
-import type { Step } from '../../i18n/calm-texts.ts';
-import { glyphOf } from '../../narration/message-text.ts';
-import { runLine, runLines, type LineResult } from '../../simulation/command-runner.ts';
-import type { Lab } from '../../simulation/lab.ts';
-import { SPEED_DEFAULT, type Moment } from '../../simulation/playback.ts';
-import { canAgree, reachesMajority } from '../../simulation/majority.ts';
+/** Directs the run of the page or of a figure: its introduction, its pace, its headline, and actions that wait. No DOM. */
+import { FLOWS_FROM } from '../cluster/message-flows.ts';
+import type { ValueReader } from './value-reader.ts';
+import type { Engine, ViolationView } from '../engine/engine.ts';
+import { LabError } from '../engine/errors.ts';
+import { leaderOf } from '../engine/frame.ts';
+import type { Step } from '../i18n/calm-texts.ts';
+import { glyphOf } from '../narration/message-text.ts';
+import { runLine, runLines, type LineResult } from '../simulation/command-runner.ts';
+import type { Lab } from '../simulation/lab.ts';
+import { SPEED_DEFAULT, type Moment } from '../simulation/playback.ts';
+import { canAgree, reachesMajority } from '../simulation/majority.ts';
 import { Dare } from './dare.ts';
 import { Overture } from './overture.ts';
 import { ScenarioPace } from './scenario-pace.ts';
 import { situationOf, type Situation, type SituationName } from './situation.ts';
-import { isPossible, lastKey, linesOf } from '../../cluster/steps.ts';
-import { carriedBy, listedKey, type Values } from '../../simulation/values.ts';
+import { isPossible, lastKey, linesOf } from '../cluster/steps.ts';
+import { carriedBy, listedKey, type Values } from '../simulation/values.ts';
 
 /** The least real ms for which a headline stays while time runs, and the same for two leaders. */
 const DWELL = 1400;

@@ -1,35 +1,40 @@
-/** Connects the form, the table of stores and the choice of a key with the page's run. */
+/** Connects the form, the table of stores and the choice of a key with a run. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { LabError } from '../../engine/errors.ts';
-import { leaderOf } from '../../engine/frame.ts';
-import { errorText, type Translate } from '../../i18n/translate.ts';
-import { VERBS, type KvraftStoreForm, type StoreRequest, type Verb } from '../../panels/store-form.ts';
-import type { KvraftKeyChoice } from '../../panels/store-key.ts';
-import type { KvraftStores } from '../../panels/stores.ts';
-import '../../panels/stores.ts';
-import type { Lab } from '../../simulation/lab.ts';
-import type { PageState } from '../page-state.ts';
+import { LabError } from '../engine/errors.ts';
+import { leaderOf } from '../engine/frame.ts';
+import { errorText, type Translate } from '../i18n/translate.ts';
+import { VERBS, type KvraftStoreForm, type StoreRequest, type Verb } from '../panels/store-form.ts';
+import type { KvraftKeyChoice } from '../panels/store-key.ts';
+import type { KvraftStores } from '../panels/stores.ts';
+import '../panels/stores.ts';
+import type { Lab } from '../simulation/lab.ts';
 import type { Director } from './director.ts';
-import { requestLine } from '../../cluster/steps.ts';
+import { requestLine } from '../cluster/steps.ts';
+
+export interface StorePlace {
+  /** The element that contains the views. */
+  readonly root: () => ParentNode;
+  /** The commands that a challenge allows; undefined outside a challenge. */
+  readonly challenge?: () => { readonly allows: (line: string) => boolean } | undefined;
+}
 
 export class StoreHost {
-  readonly #page: PageState;
+  readonly #place: StorePlace;
   readonly #lab: Lab;
   readonly #director: Director;
   /** The note on the latest request, while it is true. It ends with the next action or jump in time. */
   #note: { readonly text: () => string | undefined; readonly counts: string } | undefined;
 
-  constructor(page: PageState, lab: Lab, director: Director) {
-    this.#page = page;
+  constructor(place: StorePlace, lab: Lab, director: Director) {
+    this.#place = place;
     this.#lab = lab;
     this.#director = director;
   }
 
   form(t: Translate): TemplateResult | typeof nothing {
     const { clients } = this.#lab.start;
-    const { guide } = this.#page;
-    const allows =
-      guide?.kind === 'challenge' ? (verb: Verb) => guide.allows(verb === 'get' ? 'get x' : `${verb} x 1`) : undefined;
+    const challenge = this.#place.challenge?.();
+    const allows = challenge && ((verb: Verb) => challenge.allows(verb === 'get' ? 'get x' : `${verb} x 1`));
     if (clients === 0 || (allows !== undefined && !VERBS.some(allows))) return nothing;
     return html`<kvraft-store-form .t=${t} .clients=${clients} .allows=${allows} .send=${this.#send} .choose=${this.#choose}></kvraft-store-form>`;
   }
@@ -45,7 +50,7 @@ export class StoreHost {
   /** Brings the three up to date; it takes its turn with the lists. */
   readonly show = (): void => {
     const { values, key } = this.#director;
-    const root = this.#page.renderRoot;
+    const root = this.#place.root();
     const form = root.querySelector<KvraftStoreForm>('kvraft-store-form');
     const choice = root.querySelector<KvraftKeyChoice>('kvraft-key-choice');
     const table = root.querySelector<KvraftStores>('kvraft-stores');
@@ -73,11 +78,11 @@ export class StoreHost {
   /** Sends a request if that is possible, and returns its note. */
   #attempt({ client, verb, key, value }: StoreRequest): () => string | undefined {
     const lab = this.#lab;
-    const { guide } = this.#page;
+    const challenge = this.#place.challenge?.();
     if (key === '') return () => lab.t('form.no-key');
     if (lab.engine === undefined) return () => (lab.engine === undefined ? lab.t('console.not-ready') : undefined);
     const line = requestLine(lab, client, verb, verb === 'get' ? [key] : [key, value]);
-    if (guide?.kind === 'challenge' && !guide.allows(line)) return () => lab.t('form.forbidden');
+    if (challenge?.allows(line) === false) return () => lab.t('form.forbidden');
     const branch = lab.engine.branch();
     const result = this.#director.request(line);
     if (result instanceof LabError) return () => errorText(result, lab.language);

@@ -1,6 +1,6 @@
 /** The pace of a scenario: it hurries through silence once its sentence has been read, and stops after each part. */
-import type { Lab } from '../../simulation/lab.ts';
-import { textIn } from '../../simulation/scenario.ts';
+import type { Lab } from '../simulation/lab.ts';
+import { textIn } from '../simulation/scenario.ts';
 
 /** Real ms for reading a sentence: the least, and for each character of its English text. */
 const GLANCE = 2000;

@@ -1,9 +1,9 @@
 /** The introduction: a real run in which a leader is elected, a value is written, and the leader crashes. No DOM. */
-import { leaderOf } from '../../engine/frame.ts';
-import { runLine } from '../../simulation/command-runner.ts';
-import type { Lab } from '../../simulation/lab.ts';
+import { leaderOf } from '../engine/frame.ts';
+import { runLine } from '../simulation/command-runner.ts';
+import type { Lab } from '../simulation/lab.ts';
 import type { Situation, SituationName } from './situation.ts';
-import { calmTexts, type CalmKey } from '../../i18n/calm-texts.ts';
+import { calmTexts, type CalmKey } from '../i18n/calm-texts.ts';
 
 /** With this seed each election has one candidate. A test checks the ticks below against the core. */
 export const OVERTURE_SEED = '12';

@@ -1,9 +1,9 @@
 /** What a scenario makes of the headline: a small line above it, and its caption as the large sentence. No DOM. */
-import { firstSentence } from '../../simulation/captions.ts';
-import type { Lab } from '../../simulation/lab.ts';
-import { textIn } from '../../simulation/scenario.ts';
-import type { Headline } from '../../panels/headline.ts';
-import { calmTexts } from '../../i18n/calm-texts.ts';
+import { firstSentence } from '../simulation/captions.ts';
+import type { Lab } from '../simulation/lab.ts';
+import { textIn } from '../simulation/scenario.ts';
+import type { Headline } from '../panels/headline.ts';
+import { calmTexts } from '../i18n/calm-texts.ts';
 
 /** `usual` is the headline without a scenario; `brokenAt` is the tick of the violation that it reports, if it does. */
 export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefined): Headline {

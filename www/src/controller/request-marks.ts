@@ -1,8 +1,8 @@
 /** Marks on the time line for the first requests of a run: a call that is stuck, or the reply to a write. No DOM. */
-import type { MarkView } from '../../engine/engine.ts';
-import type { Lab } from '../../simulation/lab.ts';
+import type { MarkView } from '../engine/engine.ts';
+import type { Lab } from '../simulation/lab.ts';
 import type { Situation } from './situation.ts';
-import { commandOf } from '../../simulation/values.ts';
+import { commandOf } from '../simulation/values.ts';
 
 /** With more requests than this, their marks would hide the crashes and cuts. */
 const MOST = 12;

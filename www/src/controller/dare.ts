@@ -1,7 +1,7 @@
 /** Referees the dare of the introduction: "Can you make them forget x?" It reads only the run, so time travel is safe. */
-import type { Engine, OperationView, ServerView } from '../../engine/engine.ts';
-import type { Lab } from '../../simulation/lab.ts';
-import { commandOf, isMissing, valueIn, wordsIn, type Values } from '../../simulation/values.ts';
+import type { Engine, OperationView, ServerView } from '../engine/engine.ts';
+import type { Lab } from '../simulation/lab.ts';
+import { commandOf, isMissing, valueIn, wordsIn, type Values } from '../simulation/values.ts';
 
 const KEY = 'x';
 /** The most entries of a log that are searched. A longer rest may contain the key. */

@@ -2,16 +2,16 @@
  * Chooses the headline and the next step. It reads the state of the cluster before the latest event, so it cannot
  * reassure while a promise is broken or a request hangs. Pure.
  */
-import type { ServerView, ViolationView } from '../../engine/engine.ts';
-import { traitsOf } from '../../engine/event-codes.ts';
-import { leaderOf, type ClientNode, type ClusterView, type ServerNode } from '../../engine/frame.ts';
-import type { Params, Translate } from '../../i18n/translate.ts';
-import { narrate } from '../../narration/event-text.ts';
-import { breachText, promiseName } from '../../narration/violation-text.ts';
-import type { Happening } from '../../simulation/event-feed.ts';
-import { canAgree, countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../../simulation/majority.ts';
-import { calmTexts, type CalmKey, type Named, type Step } from '../../i18n/calm-texts.ts';
-import { commandOf, isCommitted, isMissing, listedKey, quotedIfNeeded, shortened, valueIn, wordsIn, type Values } from '../../simulation/values.ts';
+import type { ServerView, ViolationView } from '../engine/engine.ts';
+import { traitsOf } from '../engine/event-codes.ts';
+import { leaderOf, type ClientNode, type ClusterView, type ServerNode } from '../engine/frame.ts';
+import type { Params, Translate } from '../i18n/translate.ts';
+import { narrate } from '../narration/event-text.ts';
+import { breachText, promiseName } from '../narration/violation-text.ts';
+import type { Happening } from '../simulation/event-feed.ts';
+import { canAgree, countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../simulation/majority.ts';
+import { calmTexts, type CalmKey, type Named, type Step } from '../i18n/calm-texts.ts';
+import { commandOf, isCommitted, isMissing, listedKey, quotedIfNeeded, shortened, valueIn, wordsIn, type Values } from '../simulation/values.ts';
 import type { Wipes } from './dare.ts';
 
 export type SituationName = Named<CalmKey, 'now.', '.more'>;
