@@ -108,6 +108,8 @@ function ownUnit() {
       // Texts for readers keep the word rem.
       if (!/[\\/]www[\\/]src[\\/](?!i18n[\\/])/.test(id)) return null;
       return code
+        // A query cannot use a variable.
+        .replace(/@container[^{]*/g, (query) => query.replace(/([\d.]+)rem/g, (_, count) => `${16 * count}px`))
         .replace(/(?<![\w.-])(-?\d*\.?\d+)rem\b/g, 'calc($1 * var(--rem))')
         .replaceAll('getComputedStyle(document.documentElement).fontSize', "'16px'");
     },
