@@ -60,12 +60,37 @@ test('the tag shows the same run at the same moment on another page @journey', a
   const moment = await momentOf(lab);
   await share(page);
   const code = page.getByTestId('code');
-  await expect(code).toHaveValue(/^<script type="module"[\s\S]*<kvraft-lab scenario="#r=[\w-]+" at="1600">/);
+  await expect(code).toHaveValue(/^<script type="module"[\s\S]*<kvraft-lab scenario="#r=[\w-]+" view="ring stores log form" at="1600">/);
   await page.getByTestId('link-at-moment').uncheck();
   await expect(code).not.toHaveValue(/at="/);
   await page.getByTestId('link-at-moment').check();
   await embedded(page, await code.inputValue());
   expect(await stateOf(page)).toEqual(moment);
+});
+
+test('tag and frame show the panels, the key and the headline that their author saw', async ({ lab, page }) => {
+  await lab.open('?seed=12&lang=en&at=300');
+  await lab.ask((app) => {
+    for (const line of ['put sea blue', 'put sky rain', 'isolate 5', 'append sky bow']) {
+      app.run(line);
+      app.seek(app.time + 150);
+    }
+  });
+  const headline = 'sky += "bow" is committed. S5 still has “rain”.';
+  await expect(page.getByTestId('headline')).toHaveText(headline);
+  await page.locator('kvraft-stores').getByRole('button', { name: 'sea' }).click();
+  await share(page);
+  const tag = await page.getByTestId('code').inputValue();
+  await page.getByTestId('form-frame').check();
+  await embedded(page, tag + (await page.getByTestId('code').inputValue()));
+  for (const figure of [page.locator('kvraft-lab'), page.frameLocator('iframe').locator('kvraft-lab')]) {
+    await figure.scrollIntoViewIfNeeded();
+    await expect(figure.getByTestId('headline')).toHaveText(headline);
+    await expect(figure.locator('[data-store="5"]')).toContainText('1 behind');
+    await expect(figure.locator('[data-values="5"]')).toContainText('blue');
+    await expect(figure.getByRole('textbox', { name: 'Key' })).toHaveValue('sea');
+    await expect(figure.locator('kvraft-logs')).toBeVisible();
+  }
 });
 
 test('Share pauses the run and names one moment; the run goes on when it closes', async ({ lab, page }) => {
@@ -140,7 +165,7 @@ test('a scenario is embedded by its name, also in a frame', async ({ lab, page }
   });
   await share(page);
   const code = page.getByTestId('code');
-  await expect(code).toHaveValue(/<kvraft-lab scenario="figure-8" at="9000">/);
+  await expect(code).toHaveValue(/<kvraft-lab scenario="figure-8" view="ring log" at="9000">/);
   await page.getByTestId('form-markdown').check();
   await expect(code).toHaveValue(/^\[图 8[\s\S]*scenario=figure-8&lang=zh-CN&at=9000>\)$/);
   await page.getByTestId('form-json').check();

@@ -26,7 +26,7 @@ for (const [name, width, theme, lang] of [
     );
     await notes.ready();
     await notes.ask((figure) => {
-      figure.view = 'ring log spacetime history inspector console';
+      figure.view = 'ring stores form log spacetime history inspector console';
       return figure.seek(9000);
     });
     await expect(page.locator(FIGURE).locator('kvraft-history')).toBeVisible();

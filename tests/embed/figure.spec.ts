@@ -365,7 +365,7 @@ test('on paper there is the figure and nothing to press', async ({ notes, page }
   const figure = page.locator(FIGURE);
   await expect(figure.locator('kvraft-ring')).toBeVisible();
   await expect(figure.locator('kvraft-transport')).toBeHidden();
-  for (const name of ['open', 'try', 'level', 'log-follow']) await expect(figure.getByTestId(name)).toBeHidden();
+  for (const name of ['open', 'try', 'next-caption', 'log-follow']) await expect(figure.getByTestId(name)).toBeHidden();
   await expect(figure.locator('.moment')).toContainText('9 000 ms');
 });
 
@@ -393,6 +393,14 @@ test('a named session outlives a reload, one without a name does not', async ({ 
 });
 
 test('ten figures cost nothing until they are seen, and share one core', async ({ notes, page }) => {
+  await page.addInitScript(() => {
+    const compiled: string[] = [];
+    Object.assign(globalThis, { compiled });
+    for (const name of ['compile', 'compileStreaming', 'instantiate', 'instantiateStreaming'] as const) {
+      const real = WebAssembly[name];
+      Object.assign(WebAssembly, { [name]: (...given: unknown[]) => (compiled.push(name), Reflect.apply(real, WebAssembly, given)) });
+    }
+  });
   await notes.open('many/index.html');
   await page.evaluate(() => customElements.whenDefined('kvraft-lab'));
   await frames(page);
@@ -404,6 +412,10 @@ test('ten figures cost nothing until they are seen, and share one core', async (
   }
   expect(parts().filter((url) => url.endsWith('.wasm'))).toHaveLength(1);
   expect(parts()).toHaveLength(2);
+  expect(await page.evaluate('compiled')).toHaveLength(1);
+  await page.evaluate(() => scrollTo(0, 0));
+  await frames(page);
+  expect(await framesRequested(page)).toBe(0);
   // Ten sessions of their own.
   const hashes = await page.evaluate(async () => {
     const figures = [...document.querySelectorAll('kvraft-lab')];
@@ -425,6 +437,19 @@ test('out of sight time stands, and no frame is asked for', async ({ notes, page
   expect(await notes.ask((figure) => figure.time, '#f1')).toBe(time);
   await page.locator('#f1').scrollIntoViewIfNeeded();
   await expect.poll(() => notes.ask((figure) => figure.time, '#f1')).toBeGreaterThan(time);
+});
+
+test('a figure that keeps the focus out of sight plays only when it is seen again', async ({ notes, page }) => {
+  await notes.open('many/index.html');
+  await page.locator('#f1').scrollIntoViewIfNeeded();
+  await page.locator('#f1').getByRole('button', { name: 'Pause' }).click();
+  await page.evaluate(() => scrollTo(0, 0));
+  await frames(page);
+  await page.keyboard.press('Space');
+  await frames(page);
+  expect(await framesRequested(page)).toBe(0);
+  await page.locator('#f1').scrollIntoViewIfNeeded();
+  await expect.poll(() => notes.ask((figure) => figure.playing, '#f1')).toBe(true);
 });
 
 test('on a slide it loads when the slide is shown, stands when it is left, and Space in it is its own', async ({ notes, page }) => {
@@ -451,7 +476,7 @@ test('under the strict policy that the manual states all views run, and nothing 
   await notes.open('strict/index.html');
   await notes.ready();
   await notes.ask((figure) => figure.seek(1500));
-  for (const view of ['ring', 'logs', 'spacetime', 'history', 'inspector', 'console']) {
+  for (const view of ['ring', 'stores', 'store-form', 'logs', 'spacetime', 'history', 'inspector', 'console']) {
     await expect(page.locator(FIGURE).locator(`kvraft-${view}`)).toBeAttached();
   }
   await page.locator(FIGURE).locator('[data-server="2"]').click();

@@ -150,7 +150,7 @@ test('as a widget of notebooks it shows what its model says, and writes the time
     // As notebooks load it: from a blob, and again for each cell.
     const load = (): Promise<{ default: { render(context: unknown): () => void } }> =>
       import(URL.createObjectURL(new Blob([text], { type: 'text/javascript' }))) as never;
-    const values: Record<string, unknown> = { seed: '42', view: 'ring', at: 500, time: 0 };
+    const values: Record<string, unknown> = { seed: '42', view: 'ring stores form', watch: 'sky', at: 500, time: 0 };
     const handlers = new Map<string, (message: unknown) => void>();
     const sent: { id: number; result?: { result: string } }[] = [];
     const model = {
@@ -178,10 +178,11 @@ test('as a widget of notebooks it shows what its model says, and writes the time
     const servers = figure?.state?.servers.length;
     const at = figure?.time;
     while (values['time'] === 0) await new Promise((resolve) => setTimeout(resolve, 20));
+    const key = figure?.shadowRoot?.querySelector('kvraft-store-form')?.shadowRoot?.querySelector('input')?.value;
     leave();
-    return { servers, at, sent, left: figure?.isConnected, listening: handlers.size, second: again.querySelector('kvraft-lab') !== null };
+    return { watch: figure?.watch, key, servers, at, sent, left: figure?.isConnected, listening: handlers.size, second: again.querySelector('kvraft-lab') !== null };
   }, source);
-  expect(told.servers).toBe(3);
+  expect([told.servers, told.watch, told.key]).toEqual([3, 'sky', expect.any(String)]);
   expect(told.at).toBeGreaterThanOrEqual(500);
   expect(told.sent.find(({ id }) => id === 1)?.result?.result).toBe('OK');
   expect(told.sent.find(({ id }) => id === 2)).toMatchObject({ error: expect.stringContaining('“remove”') });

@@ -211,6 +211,14 @@ test('Figure 8 stops at each picture of the paper, and ends with a next step', a
   ]);
 });
 
+test('in a figure, Figure 8 plays through its parts', async () => {
+  const { lab, director, watch } = await directed();
+  director.scenario.stopsAtParts = false;
+  lab.playFile(scenario('figure-8'), 'figure-8');
+  watch(300, 100);
+  expect(lab.view.now).toBe(lab.story?.until);
+});
+
 test('a sentence of Figure 8 stays long enough to be read', async () => {
   const { lab, watch, at } = await directed();
   lab.playFile(scenario('figure-8'), 'figure-8');

@@ -3,10 +3,9 @@ import { expect, test } from 'vitest';
 import { pageWords, parsePageCommand } from '../src/simulation/console-commands.ts';
 import type { ClientView } from '../src/engine/engine.ts';
 import { LabError, toLabError } from '../src/engine/errors.ts';
-import { NOTHING_TRIED, suggestions, triedAfter } from '../src/cluster/suggestions.ts';
 import { menuItems, teachingPartition } from '../src/cluster/menu-items.ts';
 import { excerpt, quotedOffer, Transcript } from '../src/simulation/console-transcript.ts';
-import { aClient, aCluster, aServer } from './views.ts';
+import { aCluster, aServer } from './views.ts';
 
 const failure = (call: () => unknown): LabError => {
   try {
@@ -156,17 +155,6 @@ test('while there is a leader, leadership can be transferred to any other runnin
   expect(lines(2, { role: 'leader' })).toContain('transfer 2');
   expect(lines(1, { role: 'leader' })).not.toContain('transfer 1');
   expect(lines(2, {})).not.toContain('transfer 2');
-});
-
-test('each suggestion is followed by one that undoes it', () => {
-  const lines = (facts: Parameters<typeof aCluster>[1], tried = NOTHING_TRIED, loss = 0) =>
-    suggestions(aCluster(3, { clients: [aClient(1)], ...facts }), tried, loss).map((each) => each.line);
-  expect(lines({})).toEqual(['crash leader', 'put x 1', 'partition 1 | 2 3', 'loss 20']);
-  expect(lines({ clients: [] })).toEqual(['crash leader', 'partition 1 | 2 3', 'loss 20']);
-  const put = triedAfter(NOTHING_TRIED, 'put x 1');
-  expect(lines({ cuts: [{ from: 1, to: 2 }] }, put, 20)).toEqual(['crash leader', 'get x', 'heal', 'loss 0']);
-  expect(lines({}, triedAfter(triedAfter(put, 'crash leader'), 'get x'))[1]).toBe('put x 2');
-  expect(lines({ servers: [aServer(1), aServer(2, { status: 'crashed' })] })[0]).toBe('restart 2');
 });
 
 test.each([

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
 import { KvraftLab } from '../src/embed/element.ts';
+import { withOfferedSteps } from '../src/embed/offered-steps.ts';
 import { heightOf } from '../src/embed/reserved-height.ts';
 import { codeOf, kindOf, say, tell } from '../src/embed/failure-texts.ts';
 import { ATTRIBUTES, VIEWS, readAttributes, sourceOf } from '../src/embed/attributes.ts';
@@ -74,6 +75,25 @@ test('more views need more height, and less when they are side by side', () => {
   }
   expect(heightOf(['ring', 'log'], 'none', 'wide')).toBe(heightOf(['ring'], 'none', 'wide'));
   expect(heightOf(['ring', 'log'], 'none', 'narrow')).toBeGreaterThan(heightOf(['ring'], 'none', 'narrow'));
+});
+
+test.each([
+  ['ring', 'full', 574, 564],
+  ['ring log', 'playback', 724, 486],
+  ['log inspector ring console', 'none', 1050, 934],
+] as const)('frames that were measured for view="%s" controls="%s" still fit', (view, controls, narrow, wide) => {
+  const views = wish({ view }).options.view;
+  expect([heightOf(views, controls, 'narrow'), heightOf(views, controls, 'wide')]).toEqual([narrow, wide]);
+});
+
+test.each([
+  ['full', 'heal', 'heal'],
+  ['full', 'scenarios', undefined],
+  ['playback', 'heal', undefined],
+  ['playback', 'beside', 'moment'],
+  ['none', 'play', undefined],
+] as const)('with controls="%s" the step %s becomes %s', (controls, next, offered) => {
+  expect(withOfferedSteps({ title: '', more: '', next }, controls).next).toBe(offered);
 });
 
 test('the error for each attribute says what is allowed', () => {

@@ -1,7 +1,6 @@
 /** The cluster's panel: the ring, or the reason why the core could not be loaded. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
-import type { Suggestion } from './suggestions.ts';
 import type { LoadState } from '../simulation/lab.ts';
 import type { Allows } from './menu-items.ts';
 import type { PaintTarget } from './painter.ts';
@@ -19,28 +18,6 @@ export interface ClusterState {
 export interface ClusterActions {
   readonly retry: () => void;
   readonly paintInWorker: (canvas: HTMLCanvasElement) => Promise<PaintTarget | undefined>;
-}
-
-/** The suggested actions of an embedded figure. A double click is one action. */
-export function tryBar(
-  suggestions: readonly Suggestion[],
-  accept: (line: string) => void,
-  t: Translate,
-): TemplateResult {
-  return html`<div class="try" data-testid="try">
-    <span class="heading">${t('try.label')}</span>
-    ${suggestions.map(
-      ({ text, label, params, line }) =>
-        html`<button
-          data-line=${line}
-          title=${label === undefined ? nothing : t(label)}
-          aria-label=${label === undefined ? nothing : t(label)}
-          @click=${(event: MouseEvent) => event.detail < 2 && accept(line)}
-        >
-          ${t(text, params)}
-        </button>`,
-    )}
-  </div>`;
 }
 
 export function clusterPanel(

@@ -11,7 +11,6 @@ import { leaderOf } from '../engine/frame.ts';
 import { Inspection } from '../panels/inspector-data.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { narrate, type Level } from '../narration/event-text.ts';
-import { textIn } from '../simulation/scenario.ts';
 import { Pace } from './refresh-pace.ts';
 import { ValueReader } from './value-reader.ts';
 import { lookAt, lookOf } from './view-handlers.ts';
@@ -24,7 +23,6 @@ import type { KvraftEvents } from '../panels/events.ts';
 import type { KvraftInspector } from '../panels/inspector.ts';
 import type { KvraftJudges } from '../panels/judges.ts';
 import type { KvraftLogs, ReadLogs } from '../panels/logs.ts';
-import type { KvraftNarrator, Narration } from '../panels/narrator.ts';
 import type { KvraftRing } from '../cluster/ring.ts';
 import type { KvraftScrubber } from '../panels/scrubber.ts';
 import type { Selection } from '../ui/view-events.ts';
@@ -64,7 +62,6 @@ export interface Parts {
   readonly 'kvraft-inspector': KvraftInspector;
   readonly 'kvraft-judges': KvraftJudges;
   readonly 'kvraft-logs': KvraftLogs;
-  readonly 'kvraft-narrator': KvraftNarrator;
   readonly 'kvraft-ring': KvraftRing;
   readonly 'kvraft-scrubber': KvraftScrubber;
   readonly 'kvraft-spacetime': KvraftSpacetime;
@@ -88,7 +85,7 @@ export class Presenter {
   historyFile: FileHistory | undefined;
   /** Called when something changes that the page shows outside these views. */
   onchange: () => void = () => {};
-  /** Replaces the narrator: called after the events have been read, it returns the sentence for screen readers. */
+  /** Writes the headline: called after the events have been read, it returns the sentence for screen readers. */
   narrator: ((moment: Moment) => string) | undefined;
   /** Updates of further views, which take their turn with the lists. */
   otherLists: readonly (() => void)[] = [];
@@ -137,7 +134,6 @@ export class Presenter {
     this.#give('kvraft-transport', { playing, backwards, speed, late, disabled });
     this.#give('kvraft-scrubber', { bookmarks: bookmarks.list, disabled });
     this.#give('kvraft-console', { complete: this.complete });
-    this.#showNarration();
     this.#showTranscript();
   }
 
@@ -198,8 +194,8 @@ export class Presenter {
     this.#showDiagrams(moment);
   }
 
-  /** The narrator's text: the latest important event, or how a run begins. */
-  told(): Narration {
+  /** A sentence about the latest important event, or how a run begins. */
+  told(): string {
     const { t, load, feed, playback, start } = this.#lab;
     if (load.kind !== 'ready') {
       const key =
@@ -208,7 +204,7 @@ export class Presenter {
           : load.stage === 'load'
             ? 'load.failed'
             : 'load.stopped';
-      return { text: t(key), why: undefined, alarm: false };
+      return t(key);
     }
     const { told } = feed;
     if (told === undefined) {
@@ -217,10 +213,9 @@ export class Presenter {
         : start.servers === 5
           ? 'narrator.start'
           : 'narrator.start.other';
-      return { text: t(key), why: 'start', alarm: false };
+      return t(key);
     }
-    const { text, why, weight } = narrate(told.event, told.context, t, this.level);
-    return { text, why, alarm: weight === 5 };
+    return narrate(told.event, told.context, t, this.level).text;
   }
 
   /** Whether the list shows all events, including messages; this applies to past events, too. */
@@ -303,13 +298,9 @@ export class Presenter {
     this.#showTime(engine);
     this.#readEvents(engine);
     this.#showJudges(moment);
-    if (feed.tell(moment.realTime, moment.playing)) this.#showNarration();
+    feed.tell(moment.realTime, moment.playing);
     this.#showStory(engine);
     this.#tellAloud(moment);
-  }
-
-  #showNarration(): void {
-    this.#give('kvraft-narrator', { told: this.told(), level: this.level });
   }
 
   /** Shows the typed commands, and the replies as they arrive. */
@@ -363,13 +354,10 @@ export class Presenter {
     scrubber.caption = captions.index;
   }
 
-  /** Shows a scenario's narration, and the state of its expectations. */
+  /** Shows the state of a scenario's expectations. */
   #showStory(engine: Engine): void {
-    const { story, language } = this.#lab;
-    const narrator = this.#part('kvraft-narrator');
+    const { story } = this.#lab;
     const judges = this.#part('kvraft-judges');
-    const said = story === undefined || narrator === null ? [] : engine.told().filter(({ say }) => 0 < say.size);
-    if (narrator !== null) narrator.story = textIn(said.at(-1)?.say ?? new Map(), language);
     if (judges === null) return;
     judges.expect = story?.expect ?? [];
     judges.verdicts = story === undefined ? [] : engine.expectations();

@@ -81,7 +81,7 @@ export class RunScreen {
     const { name, why, next } = situation;
     const words = wordsOf(situation, lab.t);
     const isAlarm = violation !== undefined;
-    const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told().text : words.more;
+    const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told() : words.more;
     const more = this.#aboutAction() ?? usual;
     const said = this.#place.adapt(inScenario({ title: words.title, more, isAlarm, why, next }, lab, violation?.tick));
     this.say(said);

@@ -9,6 +9,9 @@ const LETTER = 45;
 const HURRY = 6;
 
 export class ScenarioPace {
+  /** False in a figure, which plays until the moment that its author has chosen. */
+  stopsAtParts = true;
+
   readonly #lab: Lab;
   #sentence = '';
   #unread = 0;
@@ -29,7 +32,7 @@ export class ScenarioPace {
     this.#sentence = sentence;
     // A part ends with the caption before the next part; the last one ends with the scenario.
     const ends = list.filter((_, i) => list[i + 1]?.part !== undefined && list.slice(0, i + 1).some(({ part }) => part !== undefined));
-    this.#stop = ends.find(({ tick }) => view.now < tick)?.tick;
+    this.#stop = this.stopsAtParts ? ends.find(({ tick }) => view.now < tick)?.tick : undefined;
     const span = elapsed * playback.speed * (isSilent && this.#unread < 0 ? HURRY : 1);
     // A sentence that is known to come soon waits until this one has been read.
     const next = list.find(({ tick }) => view.now < tick)?.tick;

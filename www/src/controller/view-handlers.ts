@@ -2,7 +2,6 @@
 import type { ActionRuns } from '../ui/actions.ts';
 import type { Turn } from '../simulation/time-travel.ts';
 import type { Lab } from '../simulation/lab.ts';
-import type { Level } from '../narration/event-text.ts';
 import type { Moment } from '../simulation/playback.ts';
 import type { FileHistory } from '../diagrams/run-reader.ts';
 import { textIn } from '../simulation/scenario.ts';
@@ -14,7 +13,6 @@ import { runLines, runTyped, undoAction } from '../simulation/command-runner.ts'
 export interface ViewHandlers {
   readonly select: (selection: Selection | undefined) => void;
   readonly restart: () => void;
-  readonly level: (level: Level) => void;
   readonly widen?: () => void;
 }
 
@@ -53,7 +51,6 @@ export function followViews(root: EventTarget, lab: Lab, place: ViewHandlers): v
   });
   onSignal(root, 'lab-widen', () => place.widen?.());
   onSignal(root, 'lab-reset', () => place.restart());
-  onSignal(root, 'lab-level', ({ level }) => place.level(level));
   onSignal(root, 'lab-speed', ({ speed }) => (playback.speed = speed));
 }
 

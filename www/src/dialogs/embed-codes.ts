@@ -66,7 +66,7 @@ export function pinned(page: string, site: string, release: string): string {
 }
 
 function written(attributes: Embedding['attributes']): string {
-  return attributes.map(([name, value]) => ` ${name}="${escaped(value)}"`).join('');
+  return attributes.map(([name, value]) => ` ${name}="${escaped(value).replaceAll('\n', '&#10;')}"`).join('');
 }
 
 /** An empty line would end an HTML block or a link in Markdown. */

@@ -5,30 +5,45 @@ import type { KvraftView } from '../embed/api.ts';
 import { heightOf } from '../embed/reserved-height.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { textIn } from '../simulation/scenario.ts';
-import type { Stage } from '../diagrams/stages.ts';
+import type { Panel } from '../ui/tabs.ts';
 
 /** The published site and its newest release, inserted by the build. Each is empty if it is not known. */
 declare const KVRAFT_SITE: string;
 declare const KVRAFT_RELEASE: string;
 
-/** The views of a figure that correspond to the page's current view. */
-const VIEWS: Readonly<Record<Stage, readonly KvraftView[]>> = {
-  logs: ['ring', 'log'],
-  'space-time': ['ring', 'spacetime'],
-  history: ['ring', 'history'],
-};
+/** The page's run, as its reader sees it. */
+export interface SeenRun {
+  readonly lab: Lab;
+  /** The address of the page for other readers. */
+  readonly page: string;
+  readonly shows: (panel: Panel) => boolean;
+  /** The key that the servers show. */
+  readonly key: string | undefined;
+}
+
+/** The panels of the page that a figure has as views. */
+const VIEWS: readonly (readonly [Panel, KvraftView])[] = [
+  ['stores', 'stores'],
+  ['logs', 'log'],
+  ['inspect', 'inspector'],
+  ['space-time', 'spacetime'],
+  ['history', 'history'],
+  ['console', 'console'],
+];
 
 /** The current run as a figure for other pages. */
-export function embeddingOf(lab: Lab, page: string, stage: Stage, atMoment: boolean): Embedding {
+export function embeddingOf({ lab, page, shows, key }: SeenRun, atMoment: boolean): Embedding {
   const { language, story, view } = lab;
-  const views = VIEWS[stage];
+  const views: KvraftView[] = ['ring', ...VIEWS.flatMap(([panel, name]) => (shows(panel) ? name : []))];
+  if (0 < view.clients.length) views.push('form');
   const title = story === undefined ? '' : textIn(story.title, language);
   return {
     page,
     folder: pinned(page, KVRAFT_SITE, KVRAFT_RELEASE),
     attributes: [
       ...runAttributes(lab),
-      ...(stage === 'logs' ? [] : [['view', views.join(' ')] as const]),
+      ['view', views.join(' ')],
+      ...(key === undefined ? [] : [['watch', key] as const]),
       ...(atMoment && 0 < view.now ? [['at', String(view.now)] as const] : []),
     ],
     title: title === '' ? lab.t('title') : title,

@@ -18,8 +18,6 @@ declare const KVRAFT_VERSION: string;
 
 export interface ShareMoreActions {
   readonly now: () => number;
-  /** Describes the current run as a figure, at the current moment or from its beginning. */
-  readonly embedding: (atMoment: boolean) => Embedding;
   /** Whether this page is on the reader's own machine. */
   readonly isLocal: () => boolean;
   readonly file: () => string;

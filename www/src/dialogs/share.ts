@@ -5,6 +5,7 @@ import type { TraceFormat } from '../engine/engine.ts';
 import { grouped, timeText, withTexts, type Language, type Say } from '../i18n/translate.ts';
 import { sharing } from '../i18n/en/sharing.ts';
 import type { Embedding } from './embed-codes.ts';
+import { embeddingOf, type SeenRun } from './run-as-figure.ts';
 import type { ShareMoreActions } from './share-embed.ts';
 import { TICK_MAX } from '../simulation/url-options.ts';
 import { copyText } from '../ui/copy.ts';
@@ -14,6 +15,7 @@ import { signal } from '../ui/view-events.ts';
 const texts = withTexts(sharing);
 
 export interface ShareActions {
+  readonly seen: () => SeenRun;
   readonly link: (atMoment: boolean) => string;
   readonly file: () => string;
   readonly trace: (format: TraceFormat) => Iterable<string>;
@@ -93,7 +95,7 @@ export class KvraftShare extends Sheet {
     const { act } = this;
     const now = act.more.now();
     const atMoment = this.#atMoment && 0 < now && now <= TICK_MAX;
-    this.shared = { now, link: act.link(atMoment), embedding: act.more.embedding(atMoment) };
+    this.shared = { now, link: act.link(atMoment), embedding: embeddingOf(act.seen(), atMoment) };
     this.copied = '';
   }
 

@@ -4,7 +4,7 @@
  */
 
 /** The parts of a run that can be shown, in the order of the attribute. */
-export type KvraftView = 'ring' | 'log' | 'spacetime' | 'history' | 'inspector' | 'console';
+export type KvraftView = 'ring' | 'log' | 'spacetime' | 'history' | 'inspector' | 'console' | 'stores' | 'form';
 /** `full`: the reader can act on the run; `playback`: only move through time; `none`: only look. */
 export type KvraftControls = 'full' | 'playback' | 'none';
 export type KvraftTheme = 'auto' | 'light' | 'dark';
@@ -177,6 +177,8 @@ export interface KvraftApi {
   servers: number;
   /** Names of views, separated by spaces. */
   view: string;
+  /** The key whose value the servers show, until the reader uses another. Empty: each shows its latest write. */
+  watch: string;
   controls: KvraftControls;
   /** Whether to play while the figure is visible; ignored for readers who prefer reduced motion. */
   autoplay: boolean;

@@ -2,7 +2,7 @@
 import { parseName, parseSeed, parseServers, parseSpeed, parseTheme, parseTick } from '../simulation/url-options.ts';
 import type { KvraftControls, KvraftTheme, KvraftView } from './api.ts';
 
-export const VIEWS: readonly KvraftView[] = ['ring', 'log', 'spacetime', 'history', 'inspector', 'console'];
+export const VIEWS: readonly KvraftView[] = ['ring', 'stores', 'form', 'log', 'spacetime', 'history', 'inspector', 'console'];
 const CONTROLS: readonly KvraftControls[] = ['full', 'playback', 'none'];
 
 /** The source of a run. */
@@ -19,6 +19,8 @@ export interface FigureOptions {
   readonly servers: number;
   /** At least one view, without repetitions. */
   readonly view: readonly KvraftView[];
+  /** The key that the servers show at first. */
+  readonly watch: string | undefined;
   readonly controls: KvraftControls;
   readonly autoplay: boolean;
   readonly speed: number | undefined;
@@ -36,6 +38,7 @@ export const ATTRIBUTES = [
   'seed',
   'servers',
   'view',
+  'watch',
   'controls',
   'autoplay',
   'speed',
@@ -84,6 +87,7 @@ export function readAttributes(
     seed: read('seed', undefined as string | undefined, parseSeed),
     servers: read('servers', 5, parseServers),
     view: view.views,
+    watch: get('watch') || undefined,
     controls: read('controls', 'full', wordOf(CONTROLS)),
     autoplay: get('autoplay') !== null && get('autoplay') !== 'false',
     speed: read('speed', undefined as number | undefined, parseSpeed),

@@ -149,6 +149,12 @@ export class KvraftLab extends Base implements KvraftApi {
   set view(value: string) {
     this.#write('view', value);
   }
+  get watch(): string {
+    return this.#text('watch');
+  }
+  set watch(value: string) {
+    this.#write('watch', value);
+  }
   get controls(): KvraftControls {
     return this.#currentOptions().controls;
   }
@@ -502,6 +508,7 @@ export class KvraftLab extends Base implements KvraftApi {
     figure.complain(this.#read().problems);
     figure.show(options, this.#language, schemeOf(this, options.theme));
     if (options.speed !== before.speed) figure.setSpeed(options.speed);
+    if (options.watch !== before.watch) figure.chooseKey();
     if (options.until !== before.until) figure.setUntil(options.until);
     if (options.at !== before.at) await figure.seek(options.at ?? 0);
   }

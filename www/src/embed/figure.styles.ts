@@ -98,12 +98,16 @@ export const embedStyles = css`
   }
   .says {
     flex: none;
-    height: 100px;
-    padding: 2px 8px 4px 14px;
-    overflow: auto;
+    height: 132px;
+    padding: 2px 10px 4px 14px;
   }
-  .says kvraft-narrator {
-    gap: 2px 8px;
+  kvraft-headline {
+    height: 100%;
+    font-size: var(--base);
+    --fixed: 100%;
+    --large: clamp(var(--size-4), 2.8cqw, var(--base) * 1.8);
+    --small: var(--size-3);
+    --button: var(--target);
   }
   .notice {
     flex: none;
@@ -154,6 +158,8 @@ export const embedStyles = css`
   }
   /* Swiping up or down scrolls the page. */
   kvraft-ring {
+    flex: 1;
+    min-height: 0;
     touch-action: pan-y pinch-zoom;
   }
   kvraft-logs {
@@ -162,29 +168,43 @@ export const embedStyles = css`
   kvraft-inspector {
     overflow: auto;
   }
+  .stores {
+    padding: 4px 10px;
+  }
+  .stores > p {
+    flex: none;
+    padding: 0 4px 2px;
+    color: var(--muted);
+  }
+  .stores b {
+    margin-inline-end: 4px;
+    color: var(--ink);
+  }
+  .form {
+    grid-column: 1 / -1;
+  }
+  kvraft-store-form,
+  .corner,
+  .try {
+    margin: 4px 10px;
+  }
+  .views:has(.past) .corner {
+    top: var(--target);
+  }
   .try {
     flex: none;
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    height: 46px;
-    padding: 0 14px;
-    border-block-start: 1px solid var(--line);
-    overflow-x: auto;
-    scrollbar-width: none;
-  }
-  .try button {
-    flex: none;
-    padding: 0 10px;
-  }
-  .try .heading {
-    flex: none;
-    margin-inline-end: 2px;
   }
   .bar {
     flex: none;
-    padding: 2px 10px 6px;
+    display: flex;
+    align-items: end;
+    gap: 4px;
+    padding: 4px 4px 4px 10px;
     border-block-start: 1px solid var(--line);
+  }
+  .bar > button {
+    height: 44px;
+    padding: 0;
   }
   .stop {
     position: absolute;
@@ -216,13 +236,10 @@ export const embedStyles = css`
       width: 14px;
       height: 14px;
     }
-    .try .heading {
-      display: none;
-    }
   }
   @container (min-width: 640px) {
     .says {
-      height: 64px;
+      height: 84px;
     }
     .views {
       grid-template: var(--rows-wide) / repeat(2, minmax(0, 1fr));
@@ -230,10 +247,14 @@ export const embedStyles = css`
     .panel {
       grid-column: 1 / -1;
     }
-    .panel.half {
-      grid-column: auto;
+    .panel.left {
+      grid-column: 1;
     }
-    .panel.half + .panel.half {
+    .panel.left:has(+ .right + .right) {
+      grid-row: span 2;
+    }
+    .panel.right {
+      grid-column: 2;
       border-inline-start: 1px solid var(--line);
     }
   }
@@ -269,6 +290,8 @@ export const embedStyles = css`
     }
     .open,
     .try,
+    .form,
+    .corner.end,
     .bar,
     .stop,
     .past,

@@ -11,7 +11,10 @@ import { mistake, toLabError } from '../engine/errors.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { followViews, lookOf, timeActions } from '../controller/view-handlers.ts';
 import { loadLanguage, timeText, translator, type Language, type Translate } from '../i18n/translate.ts';
-import { NOTHING_TRIED, suggestions, triedAfter } from '../cluster/suggestions.ts';
+import { calmTexts, type Step } from '../i18n/calm-texts.ts';
+import { isPossible } from '../cluster/steps.ts';
+import { RunScreen } from '../controller/run-screen.ts';
+import { repair } from '../controller/situation.ts';
 import { isTyping, onPageKey } from '../controller/keyboard.ts';
 import { Lab } from '../simulation/lab.ts';
 import { readLink } from '../simulation/run-link.ts';
@@ -24,7 +27,8 @@ import { embedStyles } from './figure.styles.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { tokens } from '../ui/tokens.ts';
-import { tryBar } from '../cluster/cluster-panel.ts';
+import { sceneStyles } from '../ui/scene.styles.ts';
+import { actionBar } from '../cluster/action-bar.ts';
 import { KvraftRing } from '../cluster/ring.ts';
 import type { KvraftSpacetime } from '../diagrams/spacetime.ts';
 import { loadStage } from '../diagrams/stages.ts';
@@ -32,7 +36,6 @@ import type { Selection } from '../ui/view-events.ts';
 import '../panels/console.ts';
 import '../panels/inspector.ts';
 import '../panels/logs.ts';
-import '../panels/narrator.ts';
 import '../panels/scrubber.ts';
 import '../panels/transport.ts';
 import { answerTo, outcomeOf, stateOf, traceOf, verdictOf, violationOf } from './api-results.ts';
@@ -45,11 +48,11 @@ import type {
   KvraftVerdict,
   KvraftView,
 } from './api.ts';
-import { beside, inRows, isSmall, rowsOf } from './reserved-height.ts';
+import { inRows, rowsOf, sideBySide } from './reserved-height.ts';
 import { failureOf, readScenario, readSource, type ScenarioParts } from './scenario-source.ts';
 import { say, type Failure } from './failure-texts.ts';
 import type { InvalidAttribute, FigureOptions } from './attributes.ts';
-import { runLine } from '../simulation/command-runner.ts';
+import { withOfferedSteps } from './offered-steps.ts';
 import type { ActionRuns } from '../ui/actions.ts';
 
 /** The parts of a figure besides its scripts. */
@@ -83,6 +86,7 @@ export class Figure {
   readonly #mount = document.createElement('div');
   readonly #lab = new Lab();
   readonly #presenter: Presenter;
+  readonly #screen: RunScreen;
   readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
   readonly #listening = new AbortController();
   #options: FigureOptions | undefined;
@@ -90,7 +94,8 @@ export class Figure {
   #language: Language = 'en';
   #scheme: 'light' | 'dark' = 'light';
   #selection: Selection | undefined;
-  #tried = NOTHING_TRIED;
+  /** Whether the time line has only its play button. */
+  #isBrief = true;
   #running = false;
   /** Whether the run should play when it is visible. */
   #eager = false;
@@ -112,7 +117,7 @@ export class Figure {
     mount.className = 'mount';
     place.mount.append(mount);
     const shadow = host.shadowRoot;
-    const sheets = [shared, tokens, pastStyles, embedStyles].flatMap(({ styleSheet }) => styleSheet ?? []);
+    const sheets = [shared, tokens, pastStyles, sceneStyles, embedStyles].flatMap(({ styleSheet }) => styleSheet ?? []);
     if (shadow !== null) {
       const others = shadow.adoptedStyleSheets.filter((sheet) => !sheets.includes(sheet));
       shadow.adoptedStyleSheets = [...sheets, ...others];
@@ -122,13 +127,28 @@ export class Figure {
       lab,
       partsOf(() => mount),
       (text) => {
+        // A figure that has only been scrolled to must not interrupt the text around it.
+        if (!this.playing && !host.matches(':focus-within')) return;
         this.#announced = text;
         this.#update();
       },
     );
+    this.#screen = new RunScreen(lab, this.#presenter, {
+      root: () => mount,
+      adapt: (said) => withOfferedSteps(said, this.#options?.controls ?? 'none'),
+    });
+    const { director, store, tell } = this.#screen;
+    director.scenario.stopsAtParts = false;
+    lab.playback.pacer = director.span;
+    this.#presenter.narrator = tell;
+    this.#presenter.otherLists = [store.show];
     this.#presenter.onchange = () => this.#update();
     lab.onchange = () => this.#changed();
-    lab.playback.onchange = () => this.#update();
+    lab.playback.onchange = () => {
+      // Time may also be started out of sight, for example by a key.
+      if (!this.#seen) this.suspend();
+      this.#update();
+    };
     lab.onframe = (moment) => this.#frame(moment);
     followViews(mount, lab, {
       select: (selection) => {
@@ -136,15 +156,6 @@ export class Figure {
         this.#update();
       },
       restart: () => void this.reset(),
-      level: (level) => {
-        const speak = (): void => {
-          this.#update();
-          lab.playback.invalidate();
-        };
-        this.#presenter.level = level;
-        speak();
-        if (level === 'expert') void fetchNotation().then(speak);
-      },
     });
     const { signal } = this.#listening;
     root.addEventListener('keydown', (event) => this.#key(event), { signal });
@@ -173,7 +184,6 @@ export class Figure {
     this.#language = language;
     this.#scheme = scheme;
     this.#selection = undefined;
-    this.#tried = NOTHING_TRIED;
     const { source, servers, seed } = options;
     let failure: Failure | undefined;
     const begin = async (): Promise<boolean> => {
@@ -181,7 +191,7 @@ export class Figure {
         await Promise.all([loadLanguage(language), ...options.view.map(loadView)]);
         lab.language = language;
         lab.t = translator(language);
-        this.#restoreSpeed(options.speed);
+        this.setSpeed(options.speed);
         lab.present({ ...(await readSource(source)), seed, servers, clients: CLIENTS });
       } catch (error) {
         failure = await failureOf(error, source);
@@ -204,6 +214,9 @@ export class Figure {
     const back = typeof kept === 'object' && lab.resume(kept);
     const at = options.at ?? (source.kind === 'link' ? readLink(source.link).at : undefined);
     if (!back && at !== undefined) await lab.reach(at);
+    // A link has its author's actions, and the headline tells the reply to the last one first.
+    if (source.kind === 'link') lab.actedAt = lastActionAt(lab.engine?.recording() ?? '');
+    this.chooseKey();
     this.#running = true;
     this.#eager = options.autoplay && !this.#calm.matches;
     this.#objections = new Set();
@@ -240,6 +253,7 @@ export class Figure {
       this.#language = language;
       this.#lab.language = language;
       this.#lab.t = translator(language);
+      this.#presenter.refill();
       this.#update();
       this.#lab.playback.invalidate();
     });
@@ -251,7 +265,10 @@ export class Figure {
   }
 
   setSpeed(speed: number | undefined): void {
-    this.#restoreSpeed(speed ?? this.#lab.story?.pace);
+    const lab = this.#lab;
+    const usual = lab.story?.pace ?? SPEED_DEFAULT;
+    lab.ownSpeed = speed === undefined ? usual : undefined;
+    lab.playback.speed = speed ?? usual;
   }
 
   setUntil(until: number | undefined): void {
@@ -259,10 +276,12 @@ export class Figure {
     this.#lab.playback.invalidate();
   }
 
-  #restoreSpeed(speed: number | undefined): void {
-    const { playback } = this.#lab;
-    this.#lab.ownSpeed = speed === undefined ? SPEED_DEFAULT : undefined;
-    playback.speed = speed ?? SPEED_DEFAULT;
+  /** Shows the key of the attribute `watch`. */
+  chooseKey(): void {
+    const { director } = this.#screen;
+    // The director forgets the key when it notices another run, so it has to notice first.
+    director.follow();
+    director.choose(this.#options?.watch);
   }
 
   /** The figure is visible: continue playing. */
@@ -324,6 +343,7 @@ export class Figure {
     this.#selection = undefined;
     this.#lab.restart({});
     this.#lab.until = this.#options?.until;
+    this.chooseKey();
     this.#update();
   }
 
@@ -369,6 +389,7 @@ export class Figure {
 
   #frame(moment: Moment): void {
     if (!this.#running) return;
+    this.#screen.prepare(moment);
     this.#presenter.show(moment);
     this.#tellTime(moment.playing);
     this.#tellEvents();
@@ -446,7 +467,7 @@ export class Figure {
     render(this.#template(options, this.#lab.t), mount, { host: this });
     const views = mount.querySelector<HTMLElement>('.views');
     for (const width of ['narrow', 'wide'] as const) {
-      const rows = rowsOf(options.view, width).map((row) => `minmax(${LEAST}px, ${row}fr)`);
+      const rows = rowsOf(options.view, width).map(({ view, height }) => (view === 'form' ? 'auto' : `minmax(${LEAST}px, ${height}fr)`));
       views?.style.setProperty(`--rows-${width}`, rows.join(' '));
     }
     this.#presenter.fillViews();
@@ -463,7 +484,7 @@ export class Figure {
         </div>
         ${this.#problems.length === 0 ? nothing : this.#notice()} ${this.#broken(t)}
         <div class="says" part="narrator">
-          <kvraft-narrator role="group" aria-label=${t('narrator.label')} .t=${t}></kvraft-narrator>
+          <kvraft-headline role="group" aria-label=${t('narrator.label')} .t=${t} .act=${this.#screen.act} @keydown=${this.#captionKey}></kvraft-headline>
         </div>
         <div class="hidden-text" role="status">${this.#announced}</div>
         <div class="views" part="stage">
@@ -471,8 +492,8 @@ export class Figure {
           ${controls === 'full' ? this.#presenter.pastNotice() : nothing}
           ${controls === 'none' ? this.#stop(language) : nothing}
         </div>
-        ${controls === 'full' && view.includes('ring') ? this.#tries(t) : nothing}
-        ${controls === 'none' ? nothing : this.#bar(controls === 'playback', t)}
+        ${controls === 'full' && view.includes('ring') ? this.#actions(t) : nothing}
+        ${controls === 'none' ? nothing : this.#bar(t)}
         <p class="moment" aria-hidden="true">${this.#moment(t)}</p>
       </div>
     `;
@@ -543,20 +564,23 @@ export class Figure {
   }
 
   #panel(view: KvraftView, all: readonly KvraftView[], t: Translate, language: Language): TemplateResult {
-    const other = beside(all);
-    const half = other !== undefined && (view === other || view === all.find(isSmall));
+    const place = sideBySide(all).indexOf(view);
+    const side = place < 0 ? '' : place === 0 ? 'left' : 'right';
     const panel = (label: string, content: TemplateResult): TemplateResult =>
-      html`<div class="panel ${view} ${half ? 'half' : ''}" part=${view} role="group" aria-label=${label}>${content}</div>`;
+      html`<div class="panel ${view} ${side}" part=${view} role="group" aria-label=${label}>${content}</div>`;
     switch (view) {
       case 'ring':
         return panel(
           t('ring.label'),
-          html`<kvraft-ring
-            .t=${t}
-            .selection=${this.#selection}
-            .acts=${this.#options?.controls === 'full'}
-          ></kvraft-ring>`,
+          html`<div class="scene">
+            <kvraft-ring .t=${t} .selection=${this.#selection} .acts=${this.#options?.controls === 'full'}></kvraft-ring>
+            ${this.#corners(t)}
+          </div>`,
         );
+      case 'stores':
+        return panel(t('tab.stores'), html`<p><b>${t('tab.stores')}</b> ${t('stores.about')}</p>${this.#screen.store.table(t)}`);
+      case 'form':
+        return html`<div class="form" part="form">${this.#screen.store.form(t)}</div>`;
       case 'log':
         return panel(
           t('logs.label'),
@@ -603,21 +627,45 @@ export class Figure {
     }
   }
 
-  #tries(t: Translate): TemplateResult {
+  /** The choice of the key and the way to repair the cluster, in the corners of its picture. */
+  #corners(t: Translate): TemplateResult | typeof nothing {
     const { view, loss } = this.#lab;
-    const accept = (line: string): void => {
-      this.#tried = triedAfter(this.#tried, line);
-      runLine(this.#lab, line);
-    };
-    return tryBar(suggestions(view, this.#tried, loss), accept, t);
+    if (this.#options?.controls !== 'full') return nothing;
+    return html`${this.#screen.store.keyChoice(t)}
+      <div class="corner end" ?hidden=${repair(view) === undefined && loss === 0}>
+        <button data-testid="act-repair" @click=${() => this.#screen.act('repair')}>${calmTexts(t)('step.repair')}</button>
+      </div>`;
   }
 
-  #bar(simple: boolean, t: Translate): TemplateResult {
+  #actions(t: Translate): TemplateResult {
+    const lab = this.#lab;
+    const { director, act } = this.#screen;
+    const has = (step: Step): boolean => isPossible(step, lab);
+    const bar = { pending: director.pending, isLossy: 0 < lab.loss, has, isOff: () => false, act };
+    return html`<div class="scene try" data-testid="try">${actionBar(bar, t)}</div>`;
+  }
+
+  #bar(t: Translate): TemplateResult {
+    const label = calmTexts(t)('view.controls');
+    const pace = this.#screen.director.isPaced ? calmTexts(t)('calm.auto') : undefined;
+    const toggle = (): void => {
+      this.#isBrief = !this.#isBrief;
+      this.#update();
+    };
     return html`<div class="bar" part="controls">
-      <kvraft-transport .t=${t} .simple=${simple}>
+      <kvraft-transport ?brief=${this.#isBrief} .t=${t} .pace=${pace}>
         <kvraft-scrubber .t=${t}></kvraft-scrubber>
+        <button class="plain" data-testid="level" ?hidden=${this.#isBrief} aria-pressed=${this.#presenter.level === 'expert'}
+          title=${t('narrator.expert.label')} @click=${this.#switchLevel}>${t('narrator.expert')}</button>
       </kvraft-transport>
+      <button class="plain" data-testid="all-controls" aria-expanded=${!this.#isBrief} aria-label=${label} title=${label} @click=${toggle}>⋯</button>
     </div>`;
+  }
+
+  async #switchLevel(): Promise<void> {
+    this.#presenter.level = this.#presenter.level === 'expert' ? 'newcomer' : 'expert';
+    await fetchNotation();
+    this.#update();
   }
 
   /** Even a figure without controls has a button to stop its motion. */
@@ -656,6 +704,12 @@ export class Figure {
   #key(event: KeyboardEvent): void {
     if (isTyping(event)) event.stopPropagation();
     if (this.#running) onPageKey(event, this.#place.host, this.#keys);
+  }
+
+  /** Only in the headline, because the same keys turn the slides around a figure. */
+  #captionKey(event: KeyboardEvent): void {
+    onPageKey(event, this.#place.host, this.#screen.captionRuns);
+    if (event.defaultPrevented) event.stopPropagation();
   }
 
   #print(): void {
@@ -709,6 +763,11 @@ const SEEK_MAX = 3_600_000;
 async function loadView(view: KvraftView): Promise<void> {
   if (view === 'spacetime') await loadStage('space-time');
   if (view === 'history') await loadStage('history');
+}
+
+function lastActionAt(recording: string): number | undefined {
+  const tick = recording.match(/^\d+/gm)?.at(-1);
+  return tick === undefined ? undefined : Number(tick);
 }
 
 /** Identifies a stored run: it is restored only for the same request. */

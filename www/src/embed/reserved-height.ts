@@ -2,10 +2,12 @@
 import type { KvraftControls, KvraftView } from './api.ts';
 
 /** The views that fit side by side. */
-const SMALL: readonly KvraftView[] = ['ring', 'log', 'inspector'];
+const SMALL: readonly KvraftView[] = ['ring', 'stores', 'log', 'inspector'];
 
 const HEIGHTS: Readonly<Record<KvraftView, { readonly narrow: number; readonly wide: number }>> = {
   ring: { narrow: 300, wide: 330 },
+  stores: { narrow: 160, wide: 210 },
+  form: { narrow: 104, wide: 56 },
   log: { narrow: 200, wide: 330 },
   inspector: { narrow: 240, wide: 330 },
   spacetime: { narrow: 260, wide: 280 },
@@ -17,9 +19,9 @@ const BARS: Readonly<Record<KvraftControls, { readonly narrow: number; readonly 
   playback: { narrow: 84, wide: 52 },
   none: { narrow: 0, wide: 0 },
 };
-/** The height of the title and the narrator. */
+/** The height of the title and the headline. */
 const HEAD = { narrow: 140, wide: 104 };
-/** The height of the suggested actions. */
+/** The height of the four actions. */
 const TRY = 46;
 
 export function heightOf(
@@ -27,28 +29,39 @@ export function heightOf(
   controls: KvraftControls,
   width: 'narrow' | 'wide',
 ): number {
-  const views = rowsOf(view, width).reduce((sum, row) => sum + row, 0);
+  const views = rowsOf(view, width).reduce((sum, { height }) => sum + height, 0);
   const invites = controls === 'full' && view.includes('ring') ? TRY : 0;
   return HEAD[width] + views + invites + BARS[controls][width];
 }
 
-/** The heights of the rows of views. The first two small views share a row if there is room. */
-export function rowsOf(view: readonly KvraftView[], width: 'narrow' | 'wide'): readonly number[] {
+/** The rows of views, each with its last view. */
+export function rowsOf(view: readonly KvraftView[], width: 'narrow' | 'wide'): readonly Row[] {
+  const [left, ...right] = width === 'wide' ? sideBySide(view) : [];
+  const heightAt = (each: KvraftView): number => {
+    if (left === undefined || !right.includes(each)) return HEIGHTS[each][width];
+    return right.length === 1 ? Math.max(HEIGHTS[left].wide, HEIGHTS[each].wide) : HEIGHTS[each].narrow;
+  };
   return inRows(view)
-    .filter((each) => width === 'narrow' || each !== beside(view))
-    .map((each) => HEIGHTS[each][width]);
+    .filter((each) => each !== left)
+    .map((each) => ({ view: each, height: heightAt(each) }));
 }
 
-/** The views in their order on the page: small ones first. */
+interface Row {
+  readonly view: KvraftView;
+  readonly height: number;
+}
+
+/** The views in their order on the page: small ones first, then the form. */
 export function inRows(view: readonly KvraftView[]): readonly KvraftView[] {
-  return [...view.filter(isSmall), ...view.filter((each) => !isSmall(each))];
+  return [...new Set([...view.filter(isSmall), ...view.filter((each) => each === 'form'), ...view])];
 }
 
-/** The view beside the first one. */
-export function beside(view: readonly KvraftView[]): KvraftView | undefined {
-  return view.filter(isSmall)[1];
+/** The view at the left of a wide figure, and those at its right: one, or two if one of them is the low table of stores. */
+export function sideBySide(view: readonly KvraftView[]): readonly KvraftView[] {
+  const small = view.filter(isSmall);
+  return small.length < 2 ? [] : small.slice(0, small.slice(1, 3).includes('stores') ? 3 : 2);
 }
 
-export function isSmall(view: KvraftView): boolean {
+function isSmall(view: KvraftView): boolean {
   return SMALL.includes(view);
 }

@@ -141,6 +141,7 @@ export class KvraftApp extends LitElement implements PageState {
     lessons: this.#lessons,
     beside: this.#beside,
     keeper: new RunKeeper(this, this.#lab),
+    screen: () => this.#screen,
   });
   readonly #screen: CalmScreen;
   /** Removes all event listeners outside the element. */
@@ -192,7 +193,6 @@ export class KvraftApp extends LitElement implements PageState {
       select: (selection) => (this.selection = selection),
       restart: () => this.#opener.restart({}),
       widen: () => (this.wide = !this.wide),
-      level: (level) => this.#actions.speakTo(level),
     });
     onSignal(this, 'lab-found', (found) => (this.found = found));
     this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons, this.#screen);
@@ -324,7 +324,7 @@ export class KvraftApp extends LitElement implements PageState {
       past: this.#presenter.pastNotice(),
       cluster: clusterPanel(this.#clusterState(), this.#clusterActions, t),
       caption: html`<p class="figure-caption" data-testid="figure-caption">
-        ${this.#presenter.told().text} <span>${this.#figure(t)}</span>
+        ${this.#presenter.told()} <span>${this.#figure(t)}</span>
       </p>`,
       time: html`<kvraft-scrubber .t=${t}></kvraft-scrubber>
         <button

@@ -3,7 +3,6 @@ import { html, type TemplateResult } from 'lit';
 import type { FuturesActions } from '../dialogs/branches.ts';
 import type { ExploreActions } from '../dialogs/explore.ts';
 import type { MuseumActions } from '../dialogs/museum.ts';
-import { embeddingOf } from '../dialogs/run-as-figure.ts';
 import type { StoryActions } from '../dialogs/scenarios.ts';
 import type { SettingsActions } from '../dialogs/settings.ts';
 import type { ShareActions } from '../dialogs/share.ts';
@@ -17,6 +16,7 @@ import type { LearnActions } from '../lessons/lessons-dialog.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { pageAddress, scenarioAddress } from '../simulation/run-address.ts';
 import type { BesideHost } from './beside-host.ts';
+import type { CalmScreen } from './calm/screen.ts';
 import type { RunKeeper } from './keep-run.ts';
 import type { LessonHost } from './lesson-host.ts';
 import type { Opener } from './opener.ts';
@@ -42,9 +42,10 @@ export interface DialogNeeds {
   readonly lessons: LessonHost;
   readonly beside: BesideHost;
   readonly keeper: RunKeeper;
+  readonly screen: () => CalmScreen;
 }
 
-export function dialogActions({ page, lab, presenter, part, opener, lessons, beside, keeper }: DialogNeeds): DialogActions {
+export function dialogActions({ page, lab, presenter, part, opener, lessons, beside, keeper, screen }: DialogNeeds): DialogActions {
   const openText = (text: string | Uint8Array, name: string) => opener.open(text, name, false);
   return {
     stories: {
@@ -55,16 +56,16 @@ export function dialogActions({ page, lab, presenter, part, opener, lessons, bes
     },
     learn: { open: (kind, id) => lessons.open(kind, id, false) },
     share: {
+      seen: () => ({ lab, page: publicPage(pageAddress()), shows: (panel) => screen().shown.has(panel), key: screen().director.key }),
       link: (atMoment) => `${location.origin}${location.pathname}${scenarioAddress(lab, atMoment)}`,
       file: () => lab.file(),
       trace: (format) => lab.engine?.trace(format) ?? [],
       more: {
         now: () => lab.view.now,
-        embedding: (atMoment) => embeddingOf(lab, publicPage(pageAddress()), page.stage, atMoment),
         isLocal: () => isLocal(pageAddress()),
         file: () => lab.file(),
         drawing: () => part('kvraft-ring')?.drawing,
-        told: () => `${timeText(lab.view.now)} · ${presenter.told().text}`,
+        told: () => `${timeText(lab.view.now)} · ${presenter.told()}`,
         play: () => lab.playback.play(),
       },
     },

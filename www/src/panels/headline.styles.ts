@@ -1,17 +1,31 @@
 import { css } from 'lit';
 
-/** The height is fixed; a long text gets smaller letters, and then scrolls. */
+/**
+ * The height is fixed; a long text gets smaller letters, and then scrolls. The arrangement depends on the headline's own
+ * width, in em. A host with less room sets a smaller font size, the three sizes of `:host`, and `--fixed` as the height.
+ */
 export const headlineStyles = css`
   :host {
     position: relative;
+    display: block;
+    container-type: inline-size;
+    font-size: 1rem;
+    --large: clamp(1.25rem, min(2.53cqw, 4.2vh), 2.125rem);
+    --small: clamp(0.875rem, min(1.37cqw, 2.4vh), 1.125rem);
+    --button: 2.75rem;
+  }
+  /* In older browsers a container is a stacking context. */
+  :host([answers]) {
+    z-index: 5;
+  }
+  .box {
     display: grid;
     grid-template: 'scenario scenario' auto 'words steps' minmax(0, 1fr) / minmax(0, 1fr) auto;
     column-gap: var(--gap-4);
-    height: calc(1.25 * var(--large) + 3.25rem);
-    --large: clamp(1.25rem, min(2.4vw, 4.2vh), 2.125rem);
-    --small: clamp(0.875rem, min(1.3vw, 2.4vh), 1.125rem);
+    height: var(--fixed, calc(1.25 * var(--large) + 3.25rem));
+    font-size: var(--size-2);
   }
-  :host([scripted]) {
+  :host([scripted]) .box {
     height: calc(1.25 * var(--large) + 5rem);
   }
   button.scenario {
@@ -47,7 +61,7 @@ export const headlineStyles = css`
   }
   #title {
     /* The second line gets smaller first. */
-    font-size: calc(min(1, 2 * var(--fit, 1) - 0.6) * var(--large));
+    font-size: max(var(--size-1), min(1, 2 * var(--fit, 1) - 0.6) * var(--large));
     font-weight: 700;
     line-height: 1.25;
     letter-spacing: -0.02em;
@@ -68,14 +82,14 @@ export const headlineStyles = css`
     gap: var(--gap-2);
   }
   /* The words keep their width when a step appears, and the notice about the past has room below it. */
-  @media (min-width: 1000px) and (min-height: 501px) {
+  @container (58em <= width) {
     .steps {
       justify-content: end;
       min-width: 21rem;
     }
   }
   button {
-    min-height: 2.75rem;
+    min-height: var(--button);
     border-radius: var(--round-3);
     font-size: var(--size-3);
   }
@@ -97,7 +111,6 @@ export const headlineStyles = css`
   }
   .answer {
     position: absolute;
-    z-index: 5;
     inset: 3.25rem 0 auto auto;
     max-width: 27rem;
   }
@@ -112,12 +125,12 @@ export const headlineStyles = css`
   strong {
     display: block;
   }
-  @media (max-width: 759px), (max-height: 500px) {
-    :host {
+  @container (width < 45em) {
+    .box {
       grid-template: 'scenario' auto 'words' minmax(0, 1fr) 'steps' auto / minmax(0, 1fr);
-      height: 7.75rem;
+      height: var(--fixed, 7.75rem);
     }
-    :host([scripted]) {
+    :host([scripted]) .box {
       height: 10.875rem;
     }
     :host([scripted]) .second {
@@ -138,6 +151,11 @@ export const headlineStyles = css`
     }
     .answer {
       top: 100%;
+    }
+  }
+  @media print {
+    .steps {
+      display: none;
     }
   }
 `;

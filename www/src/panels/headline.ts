@@ -1,4 +1,4 @@
-/** The headline of the calm screen, with one next step, or a scenario's Back and Next. Its height never depends on its text. */
+/** The headline of a run, with one next step, or a scenario's Back and Next. Its height never depends on its text. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import { withKey } from '../ui/actions.ts';
@@ -19,7 +19,7 @@ export interface Headline {
   readonly explained?: string;
   readonly next?: Step | undefined;
   readonly scenario?: {
-    /** Its title and its description, and what follows the title in the small line. */
+    /** Its title and its description, and what follows the title in the small line. No title, no line. */
     readonly name: string;
     readonly about: string;
     readonly note: string;
@@ -77,9 +77,9 @@ export class KvraftHeadline extends LitElement {
       this.renderRoot.querySelector<HTMLElement>('.words')?.focus({ preventScroll: true });
       this.act(step);
     };
-    return html`
+    return html`<div class="box">
       ${
-        scenario &&
+        scenario?.name &&
         html`<button class="plain scenario" data-testid="story" aria-haspopup="dialog" title=${scenario.about} @click=${() => this.act('scenarios')}>
           <span>${scenario.name}</span>${scenario.note && html`<span class=${ways ? 'place' : 'note'}> · ${scenario.note}</span>`}
         </button>`
@@ -109,7 +109,11 @@ export class KvraftHeadline extends LitElement {
         ${ways && [this.#way('previous-caption', ways.back), this.#way('next-caption', ways.next)]}
       </div>
       <div class="answer" role="status">${rule && html`<p data-testid="why"><strong>${rule.title}</strong> ${rule.text}</p>`}</div>
-    `;
+    </div>`;
+  }
+
+  protected override updated(): void {
+    this.toggleAttribute('answers', this.rule !== undefined);
   }
 
   /** Back or Next. At the end of its way it keeps its place and the focus. */

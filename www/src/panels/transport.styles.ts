@@ -131,15 +131,6 @@ export const transportStyles = css`
       text-align: end;
     }
   }
-  @container (min-width: 464px) {
-    :host([simple]) ::slotted(kvraft-scrubber) {
-      order: 0;
-      flex: 1 1 180px;
-    }
-  }
-  :host([simple]) :is(.earlier, .rewind, .later, .speed) {
-    display: none;
-  }
   /* The scrubber offers the same, and its marks can be tapped. */
   @container (max-width: 463px) {
     .rewind,

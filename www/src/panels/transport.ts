@@ -25,7 +25,6 @@ export class KvraftTransport extends LitElement {
     pace: { attribute: false },
     late: { attribute: false },
     disabled: { attribute: false },
-    simple: { type: Boolean, reflect: true },
   };
   static override styles = [shared, transportStyles];
 
@@ -37,8 +36,6 @@ export class KvraftTransport extends LitElement {
   declare pace: string | undefined;
   declare late: boolean;
   declare disabled: boolean;
-  /** Whether only play, step and restart are shown. */
-  declare simple: boolean;
 
   #clock: HTMLElement | null = null;
   #shown = '';
@@ -51,7 +48,6 @@ export class KvraftTransport extends LitElement {
     this.speed = 1;
     this.late = false;
     this.disabled = true;
-    this.simple = false;
   }
 
   /** Updates the digits of the clock, if they have changed. `beckons`: an action waits for time to run. */

@@ -1,6 +1,5 @@
 /** Events from the views to the page. They bubble through shadow roots and have typed details. */
 import type { MessageInFlight } from '../engine/frame.ts';
-import type { Level } from '../narration/event-text.ts';
 
 /** The selected thing, which the inspector shows. Without a selection it shows the leader. */
 export type Selection =
@@ -46,8 +45,6 @@ export interface Signals {
   'lab-widen': null;
   'lab-reset': null;
   'lab-speed': { readonly speed: number };
-  /** Sets the audience of the narrator. */
-  'lab-level': { readonly level: Level };
 }
 
 export function signal<K extends keyof Signals>(

@@ -97,18 +97,6 @@ export const page = {
   'menu.inspect': 'Inspect',
   'menu.back': 'Back',
 
-  'try.label': 'Try',
-  'try.crash-leader': 'Crash the leader',
-  'try.put': 'Write a value',
-  'try.get': 'Read it back',
-  'try.cut': 'Cut the network',
-  'try.heal': 'Heal the network',
-  'try.restart': 'Restart {s}',
-  'try.lose': 'Lose messages',
-  'try.lose.label': 'Lose messages: 20 % of them',
-  'try.lose.stop': 'Stop losing',
-  'try.lose.stop.label': 'Stop losing messages',
-
   'logs.label': 'Logs',
   'logs.empty': "No entries yet. A leader's first entry is a no-op.",
   'logs.entry': 'entry {index}',

@@ -98,18 +98,6 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'menu.inspect': '查看详情',
   'menu.back': '返回',
 
-  'try.label': '试试',
-  'try.crash-leader': '让领导者崩溃',
-  'try.put': '写入一个值',
-  'try.get': '读回来',
-  'try.cut': '切断网络',
-  'try.heal': '恢复网络',
-  'try.restart': '重启 {s}',
-  'try.lose': '丢 20% 消息',
-  'try.lose.label': '丢 20% 消息',
-  'try.lose.stop': '不再丢消息',
-  'try.lose.stop.label': '不再丢消息',
-
   'logs.label': '日志',
   'logs.empty': '还没有日志条目。领导者的第一个条目是 no-op（空操作）。',
   'logs.entry': '条目 {index}',

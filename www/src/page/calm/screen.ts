@@ -141,7 +141,7 @@ export class CalmScreen implements ReactiveController {
     if (!isShown) return;
     shown.fetch();
     this.choices.set('names', names);
-    if (this.#lab.load.kind !== 'ready') this.#run.say({ title: this.#presenter.told().text, more: '' });
+    if (this.#lab.load.kind !== 'ready') this.#run.say({ title: this.#presenter.told(), more: '' });
     // On a phone the inspector is below the other panel.
     if (selection !== this.#selection && selection?.kind === 'entry') this.#find('#inspect')?.scrollIntoView({ block: 'nearest' });
     this.#selection = selection;
