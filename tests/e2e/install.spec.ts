@@ -131,4 +131,7 @@ test('the two lines of HTML show a figure, beside a copy of its folder', async (
   await notes.open('project/index.html');
   await notes.ready();
   await expect(page.locator('kvraft-lab [part~="ring"]')).toBeVisible();
+  await notes.ask((figure) => (figure.speed = '1'));
+  await page.getByTestId('store-put').click();
+  await expect(page.locator('[data-store="1"]')).toContainText('hello');
 });
