@@ -43,7 +43,7 @@ const COMMAND = { least: 60, usual: 78, most: 132 };
 const TERM = { least: 20, usual: 30, most: 72 };
 /** The heights of the indexes above the rows, and of a row. Below the least, the rows scroll. */
 const HEAD = 22;
-const ROW = { least: 20, verb: 39, large: 58, most: 78 };
+const ROW = { least: 17, verb: 39, large: 58, most: 78 };
 const NOTES = 84;
 const DIGIT = 8;
 /** The scale of large cells. */

@@ -45,7 +45,6 @@ export class CalmScreen implements ReactiveController {
   #judged = '';
   #caption: number | undefined;
   #arrangement = '';
-  #selection: PageState['selection'];
 
   constructor(page: PageState, lab: Lab, presenter: Presenter, open: Openers) {
     this.#page = page;
@@ -131,7 +130,7 @@ export class CalmScreen implements ReactiveController {
 
   hostUpdated(): void {
     const { isShown, shown } = this;
-    const { names, selection } = this.#page;
+    const { names } = this.#page;
     this.#lab.playback.pacer = isShown ? this.director.span : undefined;
     this.#presenter.narrator = isShown ? this.#tell : undefined;
     this.#presenter.otherLists = isShown ? [this.store.show, () => this.#find<KvraftSoFar>('kvraft-so-far:defined')?.show(this.#lab)] : [];
@@ -142,9 +141,6 @@ export class CalmScreen implements ReactiveController {
     shown.fetch();
     this.choices.set('names', names);
     if (this.#lab.load.kind !== 'ready') this.#run.say({ title: this.#presenter.told(), more: '' });
-    // On a phone the inspector is below the other panel.
-    if (selection !== this.#selection && selection?.kind === 'entry') this.#find('#inspect')?.scrollIntoView({ block: 'nearest' });
-    this.#selection = selection;
   }
 
   /** Call it before each frame is drawn. */

@@ -11,6 +11,7 @@ export class SimulatedPanels extends ShownPanels<Panel> {
   readonly #page: PageState;
   readonly #onload: () => void;
   readonly #fetched = new Set<Stage>();
+  #selection: PageState['selection'];
 
   /** `onload` is called when the code of a diagram has arrived. */
   constructor(page: PageState, choices: ViewChoices, onload: () => void) {
@@ -46,7 +47,10 @@ export class SimulatedPanels extends ShownPanels<Panel> {
 
   hostUpdate(): void {
     const { selection, searching } = this.#page;
-    if (selection !== undefined && !this.has('inspect')) void this.reveal('inspect');
+    // On a phone the inspector is below the other panel. A click in the cluster must not scroll.
+    const isAsked = selection?.kind === 'entry' || (selection !== undefined && !this.has('inspect'));
+    if (isAsked && selection !== this.#selection) void this.reveal('inspect');
+    this.#selection = selection;
     this.call('inspect', selection !== undefined);
     this.call('events', searching);
   }
