@@ -231,7 +231,7 @@ export class KvraftScrubber extends LitElement {
           }
           <line class="gone" x1="0%" x2="0%" y1="50%" y2="50%"></line>
           <svg class="at thumb" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="0%"><circle cy="20" r="7"></circle></svg>
-          ${places.map((at, i) => this.#number(at, i, signs))}
+          ${places.map((at, i) => this.#number(at, i, signs, places))}
         </svg>
         ${
           this.tip === undefined
@@ -247,12 +247,14 @@ export class KvraftScrubber extends LitElement {
   }
 
   /** The mark of a caption. Where the numbers have no room, only the current one is written. */
-  #number(at: number, i: number, signs: readonly Sign[]): TemplateResult {
+  #number(at: number, i: number, signs: readonly Sign[], places: readonly number[]): TemplateResult {
     const { captions, caption, room } = this;
     const isWritten = i === caption || this.#hasRoomForNumbers;
     const part = this.#hasRoomForNumbers ? captions[i]?.part : undefined;
-    // It may cover the sign of a violation, and then takes its colour.
-    const isBroken = i === this.cause || signs.some((sign) => sign.kind === 'violation' && room * Math.abs(sign.at - at) < NUMBER_WIDTH / 2);
+    // Numbers may cover the sign of a violation, and crowded ones move aside, so the caption of its time takes its colour.
+    const isOwn = ({ tick }: MarkView): boolean => (captions[i]?.tick ?? 0) <= tick && tick < (captions[i + 1]?.tick ?? Infinity);
+    const isCovered = (sign: Sign): boolean => places.some((place) => room * Math.abs(sign.at - place) < NUMBER_WIDTH / 2);
+    const isBroken = i === this.cause || signs.some((sign) => sign.kind === 'violation' && isCovered(sign) && sign.marks.some(isOwn));
     return svg`<svg class="at number ${i === caption ? 'current' : i < caption ? 'gone-by' : ''} ${isBroken ? 'broken' : ''}" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)} data-caption=${i + 1}>
       <circle cy="20" r=${isWritten ? 8.5 : 3}></circle>
       ${isWritten ? svg`<text y="24" text-anchor="middle">${i + 1}</text>` : nothing}
