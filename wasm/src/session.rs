@@ -172,13 +172,13 @@ impl Session {
         if self.core.events_since(since).next().is_none_or(|(first, _)| first != since) {
             return Ok(None);
         }
+        let kinds: Vec<_> = kinds.split(' ').collect();
         let mut latest = Vec::new();
         for (at, happened) in self.core.events_since(since).rev() {
             if latest.len() >= limit as usize {
                 break;
             }
-            let kind = event::kind(happened);
-            if kinds.split(' ').all(|other| other != kind) {
+            if !kinds.contains(&event::kind(happened)) {
                 latest.push(to_js(&event::event(at, happened))?);
             }
         }

@@ -1,7 +1,6 @@
 /**
  * Passes everything that changes with time to the views; language, layout and selection come from the page's templates.
- * Moving things are updated in every frame, texts a few times a second, and only if they have changed. Text updates
- * share a frame if possible, because a small change to the document takes almost as long as ten.
+ * Moving things are updated in every frame, texts a few times a second, and only if they have changed.
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Engine } from '../engine/engine.ts';
@@ -38,13 +37,13 @@ interface RefreshIntervals {
   readonly spent: number;
 }
 const REFRESH: RefreshIntervals = { clock: 125, lists: 125, spent: 8 };
-/** At high speed nobody could read more frequent changes. */
-const REFRESH_FLYING: RefreshIntervals = { clock: 250, lists: 250, spent: 8 };
 /**
- * From four times normal speed on. A little less than two intervals of the clock, so that both change in the same
- * frame. At this speed whole lists are replaced, and replacing all of them in one frame would delay it.
+ * Once messages are flows. A little less than two intervals of the clock, so that both change in the same frame. At
+ * this speed whole lists are replaced, so each gets a frame of its own.
  */
-const REFRESH_RACING: RefreshIntervals = { clock: 250, lists: 480, spent: 0 };
+const REFRESH_FLYING: RefreshIntervals = { clock: 250, lists: 480, spent: 0 };
+/** With this many new entries between two updates, the logs cannot be read. */
+const RUSHING_FROM = 4;
 const RACING_FROM = 4;
 /** Near top speed every update shows another minute. Each one leaves up to 2 MB of garbage from layout and painting. */
 const REFRESH_TOP: RefreshIntervals = { clock: 500, lists: 980, spent: 0 };
@@ -112,6 +111,8 @@ export class Presenter {
   #announced = { at: Number.NEGATIVE_INFINITY, text: '' };
   #logsVersion = '';
   #logsValues: unknown;
+  /** The last index of the longest log at the last update of the logs. */
+  #logsEnd = 0;
   #outline = '';
   #violations = '';
   /** When the judges' counts were last read. */
@@ -267,6 +268,8 @@ export class Presenter {
       this.#refreshed = realTime;
       this.#showMoment(engine, moment);
     }
+    // The ring has had its turn in this frame.
+    if (isDue && spent === 0 && moment.playing) return;
     const begun = performance.now();
     do {
       const [next, ...others] = this.#due;
@@ -409,11 +412,16 @@ export class Presenter {
     // Any event may move the leader's nextIndex or matchIndex.
     const events = !playback.playing || logs?.showsPeers === true ? view.eventCount : 0;
     const version = `${view.logsVersion} ${leader?.id} ${timeJumpCount} ${events} ${JSON.stringify(view.cuts)}`;
-    if (logs === null || engine === undefined || version === this.#logsVersion || this.#canWait(logs)) return;
+    if (logs === null || engine === undefined || this.#canWait(logs)) return;
     // At high speed the logs change together with the stores, and no more often.
     const { values } = this.reader;
-    if (playback.playing && FLOWS_FROM <= playback.speed && values === this.#logsValues) return;
+    const isFast = playback.playing && FLOWS_FROM <= playback.speed;
+    if (isFast && values === this.#logsValues) return;
+    const end = Math.max(...view.servers.map(({ lastIndex }) => lastIndex));
+    if (this.#logsValues !== undefined || !isFast) logs.isRushing = isFast && (logs.isRushing === true ? 1 : RUSHING_FROM) <= end - this.#logsEnd;
+    this.#logsEnd = end;
     this.#logsValues = values;
+    if (version === this.#logsVersion) return;
     this.#logsVersion = version;
     logs.leader = leader === undefined ? undefined : engine.inspect(leader.id);
     logs.view = view;
@@ -447,6 +455,6 @@ export class Presenter {
 }
 
 function intervalsAt(speed: number): RefreshIntervals {
-  if (RACING_FROM <= speed) return TOP_FROM <= speed ? REFRESH_TOP : REFRESH_RACING;
+  if (TOP_FROM <= speed) return REFRESH_TOP;
   return FLOWS_FROM <= speed ? REFRESH_FLYING : REFRESH;
 }

@@ -25,7 +25,7 @@ import { Viewer } from './viewer.ts';
 
 /** The real ms between updates of texts and panels while time runs, and the same at high speed. */
 const REFRESH = 125;
-const REFRESH_FAST = 400;
+const REFRESH_FAST = 480;
 /** Screen readers get at most one sentence in this many real ms. */
 const ANNOUNCE = 2000;
 
@@ -56,6 +56,8 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
   /** The real times of the last update of the texts, and of the last sentence for screen readers. */
   #refreshed = 0;
   #announcedAt = -ANNOUNCE;
+  /** The updates that wait. While time runs, the ring, the panels and the source each get a frame of their own. */
+  #turns: (() => void)[] = [];
   /** What the logs and stores were last read for. */
   #read = '';
   /** The number of things that time waits for, such as the menu of a message, and whether it ran before them. */
@@ -200,7 +202,19 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
       this.#paint(viewer, time, speed, realTime, isDue || !isFast);
       this.#director.follow(viewer, realTime);
     }
-    if (isDue) this.#refresh(realTime);
+    if (isNew || !playback.playing) {
+      this.#refresh(realTime);
+      this.#showStep();
+    } else if (0 < this.#turns.length) this.#turns.shift()?.();
+    else if (isDue) {
+      this.#refreshed = realTime;
+      this.#turns = [() => this.#refresh(realTime), () => this.#showStep()];
+    }
+  }
+
+  #showStep(): void {
+    this.viewer?.findStep();
+    this.requestUpdate();
   }
 
   /** Takes up another run or branch of the feed; returns whether there is one. */
@@ -246,7 +260,6 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
 
   #refresh(realTime: number): void {
     const { viewer, actor } = this;
-    this.#refreshed = realTime;
     viewer?.judge();
     viewer?.look(this.player.record);
     actor.follow(viewer?.calls ?? []);

@@ -79,14 +79,20 @@ export class Viewer {
       property === undefined ? marks : [...marks, { ...violation, property }].sort((a, b) => a.event - b.event);
   }
 
-  /** Brings the panels' records to that of the picture. */
+  /** Brings the panels' record to that of the picture. */
   look(record: number): void {
+    this.visit.record = record;
+  }
+
+  /** Finds the last step up to that record. */
+  findStep(): void {
+    const { record } = this.visit;
     const isOnward = this.#searched <= record;
     const earliest = isOnward ? this.#searched + 1 : 0;
     const step = earliest <= record ? stepBetween(this.recording, record, earliest) : undefined;
     this.hasStep = step !== undefined || (isOnward && this.hasStep);
     this.step.record = step ?? this.step.record;
-    this.visit.record = this.#searched = record;
+    this.#searched = record;
   }
 
   /** The step before or after the one that is shown. */
