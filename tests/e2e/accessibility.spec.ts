@@ -216,7 +216,7 @@ for (const lang of ['en', 'zh-CN'] as const) {
     await elected(lab, `?seed=42&lang=${lang}`);
     for (const width of [320, 360, 390, 430, 768, 1000, 1024, 1280, 1320, 1366, 1440, 1920]) {
       await page.setViewportSize({ width, height: 900 });
-      await expect(page.locator('main')).toHaveClass(width < 1000 ? /tabbed/ : /switched/);
+      await expect(page.locator('.frame')).toHaveClass(width < 1000 ? /tabbed/ : /switched/);
       const found = await page.locator('kvraft-app').evaluate((app) => {
         const buttons = (selector: string): readonly DOMRect[] =>
           [...app.shadowRoot!.querySelectorAll(`${selector} button`)]

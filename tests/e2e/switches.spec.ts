@@ -40,7 +40,7 @@ test('a selection, a violation and an error show their panels, which are not rem
   await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=1900');
   await expect(page.locator('#judges')).toBeVisible();
   await lab.server(1).click();
-  await page.keyboard.press('Escape');
+  await page.getByTestId('menu-inspect').click();
   await expect(page.locator('#inspect')).toContainText('S1');
   await lab.ask((app) => app.run('crsh 1'));
   await expect(lab.errors).toBeVisible();
@@ -95,14 +95,18 @@ test.describe('with all panels', () => {
       await still(lab);
       await lab.ask((app) => app.seek(700));
       await expect(page.getByTestId('past')).toBeVisible();
-      await page.evaluate(() => scrollTo(0, innerHeight));
-      const parts = await page.locator('.pane, .actions, .past, .words, .steps button').all();
-      const boxes = (await Promise.all(parts.map((each) => each.boundingBox()))).filter((box) => box !== null);
+      // Without what is scrolled out of sight.
+      const boxes = await page.locator('.pane, .actions, .past, .words, .steps button').evaluateAll(
+        (all) =>
+          new Promise<DOMRect[]>((resolve) => {
+            const observer = new IntersectionObserver((seen) => resolve(seen.map((each) => each.intersectionRect.toJSON() as DOMRect)));
+            for (const each of all) observer.observe(each);
+          }),
+      );
       const covered = boxes.flatMap((a, i) => boxes.slice(0, i).flatMap((b) => (overlap(a, b) ? [[a, b]] : [])));
       expect(covered).toEqual([]);
       const size = await page.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]');
-      // A small window scrolls down, rather than squeeze nine panels.
-      expect(size).toEqual([width, width < 1440 ? expect.any(Number) : height]);
+      expect(size).toEqual([width, height]);
     });
   }
 

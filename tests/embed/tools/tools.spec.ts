@@ -241,6 +241,11 @@ test.describe('Jupyter', () => {
     await page.locator('.jp-CodeCell .cm-content').last().click();
     await page.keyboard.press('Control+Enter');
     await expect(page.locator('.jp-OutputArea-output', { hasText: 'The kernel knows: 20000' })).toBeVisible({ timeout: 30_000 });
+    // These letters are also Jupyter's keys for adding and deleting cells.
+    const value = figure.getByRole('textbox', { name: 'Value' });
+    await value.click({ clickCount: 3 });
+    await page.keyboard.type('add\n');
+    await expect(figure.locator('kvraft-stores')).toContainText('add', { timeout: 60_000 });
     onlyOurs(notes, page);
   });
 });

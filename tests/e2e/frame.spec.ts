@@ -1,0 +1,62 @@
+/** The one frame: its subject stays in a laptop's window, and the reader's own Raft has the page's header. */
+import { expect, still, test } from './lab.ts';
+import { LivePage, NODE } from './live.ts';
+
+test.use({ viewport: { width: 1280, height: 720 } });
+const WHOLE = { ratio: 0.99 };
+
+test('Space-time has room, and pushes nothing out of the window', async ({ lab, page }) => {
+  await still(lab);
+  await lab.show('space-time');
+  for (const part of ['header.bar', 'kvraft-ring', '[data-store="5"]', '[data-log="5"]', '[data-testid=plot]', '.time'])
+    await expect(page.locator(part)).toBeInViewport(WHOLE);
+  expect((await page.getByTestId('plot').boundingBox())?.height).toBeGreaterThan(190);
+});
+
+test('the lost entry of Figure 8 is in view beside the correct run', async ({ lab, page }) => {
+  await lab.open('?beside=commit-old-terms&at=360&lang=en');
+  await expect(page.locator('dialog .cell.lost')).toBeInViewport(WHOLE);
+});
+
+test('a caption that has moved aside on the time line keeps the colour of its violation', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-8-broken&at=30000&lang=en');
+  const broken = page.locator('kvraft-scrubber .number.broken').first();
+  await expect(broken).toHaveAttribute('data-caption', '9');
+  await page.setViewportSize({ width: 420, height: 844 });
+  await expect(page.locator('.frame')).toHaveClass(/tabbed/);
+  await expect(broken).toHaveAttribute('data-caption', '9');
+});
+
+test('logs are bars while entries rush by, and cells again in a pause', async ({ lab, page }) => {
+  await lab.open('?seed=42&speed=1&lang=en');
+  await page.getByTestId('act-work').click();
+  await expect(page.locator('kvraft-logs .bars')).toBeVisible();
+  await page.getByTestId('play').click();
+  await expect(page.locator('kvraft-logs .command').first()).toHaveText(/^(car|hat|sky)/);
+});
+
+test('a live run has stores, scenarios, help and search, and survives a visit to a scenario', async ({ page, troubles }) => {
+  const live = new LivePage(page);
+  await live.open();
+  await live.drop(NODE);
+  const leader = await live.leader();
+  for (const part of ['[data-store="5"]', '[data-log="5"]', '#step'])
+    await expect(live.screen.locator(part)).toBeInViewport(WHOLE);
+  await page.getByTestId('live-scenarios').click();
+  await expect(page.locator('kvraft-live-pill [data-scenario]:visible')).toHaveCount(5);
+  await page.getByRole('button', { name: 'Help' }).click();
+  await expect(page.locator('kvraft-help dialog')).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill('crash 2');
+  await expect(page.getByTestId('palette-list')).not.toContainText('crash 2');
+  await page.getByTestId('palette-input').fill('figure-7');
+  await page.getByRole('option', { name: /^Figure 7/ }).first().click();
+  await expect(page.getByTestId('story')).toContainText('Figure 7');
+  await expect(live.screen).toBeHidden();
+  await page.goBack();
+  await expect(live.server(leader)).toBeVisible();
+  await expect(live.server(leader)).toHaveAttribute('data-role', 'leader');
+  expect(troubles).toEqual([]);
+});
