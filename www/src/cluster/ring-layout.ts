@@ -47,10 +47,12 @@ const CLEARANCE = 12;
 
 /** In pictures beyond this size the cluster is drawn larger instead of further apart, for large screens. */
 const LARGE: Size = { width: 760, height: 580 };
+const LARGE_FOR_ONE: Size = { width: 360, height: 340 };
 
 /** The scale of the cluster, including text and strokes, in a picture of this size. */
-export function magnification({ width, height }: Size): number {
-  return Math.max(1, Math.min(width / LARGE.width, height / LARGE.height));
+export function magnification({ width, height }: Size, servers: number): number {
+  const large = servers === 1 ? LARGE_FOR_ONE : LARGE;
+  return Math.max(1, Math.min(width / large.width, height / large.height));
 }
 
 /** Lays out the whole scene. Messages move in every frame, so `messageAt` places them one by one. */

@@ -106,6 +106,7 @@ export class KvraftRing extends LitElement {
 
   #view: ClusterView = EMPTY_VIEW;
   #time = 0;
+  #box: Size = { width: 0, height: 0 };
   /** The size of the picture in its own units; one unit is `#zoom` pixels on the screen. */
   #size: Size = { width: 0, height: 0 };
   #zoom = 1;
@@ -164,8 +165,7 @@ export class KvraftRing extends LitElement {
     this.names = false;
     this.paintInWorker = undefined;
     new Sized(this, ({ width, height }) => {
-      this.#zoom = magnification({ width, height });
-      this.#size = { width: width / this.#zoom, height: height / this.#zoom };
+      this.#box = { width, height };
       this.paint(this.#view, this.#time, this.#speed, this.#realTime);
       // A menu that followed its owner would move under the pointer.
       this.#closeMenu();
@@ -230,9 +230,11 @@ export class KvraftRing extends LitElement {
     this.#speed = speed;
     if (isRacing) this.#flows.see(view, realTime);
     else this.#flows.clear();
-    const sceneKey = sceneKeyOf(view, this.#size);
+    const sceneKey = sceneKeyOf(view, this.#box);
     if (sceneKey !== this.#sceneKey) {
       this.#sceneKey = sceneKey;
+      this.#zoom = magnification(this.#box, view.servers.length);
+      this.#size = { width: this.#box.width / this.#zoom, height: this.#box.height / this.#zoom };
       this.#scene = layout(view, this.#size);
       this.style.setProperty('--scale', String(scaleOf(this.#scene.servers[0]?.radius ?? 36)));
       this.#pool?.clear();

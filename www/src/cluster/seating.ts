@@ -42,8 +42,8 @@ export function roomAbove(clients: readonly Place[], { width, height }: Size): S
 
 function ringIn(count: number, { width, height }: Size, squeeze: number): Omit<Seating, 'clients'> {
   const share = Math.min(1, 5 / count);
-  const largest = Math.min(60, width / 9) * share ** 0.75;
-  const radius = Math.max(14, Math.min(largest, (share * (height - 50)) / (count < 5 ? 6.3 : 8)));
+  const largest = Math.min(60, width / (count === 1 ? 6 : 9)) * share ** 0.75;
+  const radius = Math.max(14, Math.min(largest, (share * (height - 50)) / (count === 1 ? 4.4 : count < 5 ? 6.3 : 8)));
   const room = height - 2 * radius - ABOVE - (radius < WORDY ? 10 : BELOW);
   // A regular figure with an odd number of servers reaches less far down.
   const depth = count % 2 === 0 || 5 < count ? 2 : 1 + Math.cos(Math.PI / count);

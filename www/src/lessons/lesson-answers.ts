@@ -1,4 +1,4 @@
-/** The row below the picture, in which the reader answers or acts. */
+/** The controls with which the reader answers or acts. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { own } from './learn-texts.ts';
 import { marksOf } from './lesson-file.ts';

@@ -3,7 +3,7 @@ import { css } from 'lit';
 /** The page of a lesson. Words and answers keep their room, so that the picture does not jump. */
 export const lessonStyles = css`
   :host {
-    --edge: max(2.5rem, 50vw - 46rem);
+    --edge: max(2.6vw, 50vw - 50rem);
     display: grid;
     grid-template: auto auto 1fr auto auto / minmax(0, 1fr);
     min-height: 100dvh;
@@ -46,12 +46,11 @@ export const lessonStyles = css`
     border-color: var(--ink);
   }
   .words {
-    min-height: 9rem;
     padding-top: var(--gap-2);
   }
   h2 {
     padding-block: var(--gap-1);
-    font-size: clamp(1.25rem, 2.4vw, 2.25rem);
+    font-size: clamp(1.25rem, min(2vw, 3.8vh), 2rem);
     letter-spacing: -0.02em;
     line-height: 1.2;
   }
@@ -59,7 +58,6 @@ export const lessonStyles = css`
     outline: none;
   }
   .text {
-    max-width: 68rem;
     color: var(--muted);
     font-size: var(--size-4);
   }
@@ -80,8 +78,8 @@ export const lessonStyles = css`
   }
   .reply {
     display: flex;
-    align-items: center;
-    gap: var(--gap-2) var(--gap-4);
+    flex-direction: column;
+    gap: var(--gap-2);
     min-height: 5.25rem;
     padding-block: var(--gap-2);
   }
@@ -97,11 +95,10 @@ export const lessonStyles = css`
   }
   .ways {
     justify-content: end;
-    min-width: 34%;
   }
   .reply :is(button, input) {
-    min-height: 3rem;
-    padding-inline: var(--gap-4);
+    min-height: 2.75rem;
+    padding-inline: var(--gap-3);
   }
   .reply .primary {
     min-width: 6.5rem;
@@ -187,6 +184,38 @@ export const lessonStyles = css`
     --dot: var(--ink);
     color: var(--ink);
   }
+  /* The answers follow their question, and the buttons that lead on keep their place. */
+  @media (min-width: 800px) and (min-height: 501px) {
+    :host {
+      grid-template: 'top top' auto 'words stage' auto 'reply stage' 1fr 'time time' auto / calc(var(--edge) + clamp(19rem, 31vw, 32rem)) minmax(0, 1fr);
+    }
+    .top, .time {
+      grid-column: 1 / -1;
+    }
+    :host > :is(.words, .reply) {
+      margin-inline-start: var(--edge);
+      padding: var(--gap-3) 0;
+    }
+    :host > .stage {
+      grid-area: stage;
+      padding-inline-start: 2.6vw;
+    }
+    h2 {
+      padding-block: var(--gap-2);
+    }
+    .text {
+      font-size: clamp(var(--size-3), min(1.4vw, 2.4vh), var(--size-4));
+    }
+    .answers {
+      align-content: start;
+    }
+    .answer, form, form input {
+      flex: 100%;
+    }
+    .ways, form {
+      flex-wrap: wrap;
+    }
+  }
   @media (max-width: 799px), (max-height: 500px) {
     :host {
       --edge: var(--gap-3);
@@ -224,8 +253,6 @@ export const lessonStyles = css`
     .reply {
       position: sticky;
       bottom: 0;
-      flex-direction: column;
-      align-items: stretch;
       justify-content: end;
       background: var(--paper);
       font-size: var(--size-2);

@@ -1,4 +1,4 @@
-/** A lesson on the whole page: the headline asks, the picture shows, the row below answers. Fetched on demand. */
+/** A lesson on the whole page: the question with its answers, and the picture beside them. Fetched on demand. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { KvraftRing } from '../cluster/ring.ts';
@@ -121,7 +121,7 @@ export class KvraftLesson extends readIn(own, LitElement) {
         <h2 tabindex="-1" aria-describedby="premise text">${inline(headline)}</h2>
         <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
-      <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}">
+      <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}" .style=${`--rows:${scene.shot.servers.length}`}>
         ${guard([scene.shot, scene.phase, scene.t, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
       </div>
       <div class="reply">

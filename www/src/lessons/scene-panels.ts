@@ -14,19 +14,17 @@ const COLUMNS = { least: 4, most: 12 };
 /** With more columns than this, entries show only their terms. */
 const COMMAND_COLUMNS = 7;
 const CALLS = 3;
-const BESIDE = ['logs', 'calls', 'sessions', 'members'] as const;
 
-export function sidePanels(scene: Scene): TemplateResult | typeof nothing {
+export function sidePanels(scene: Scene): TemplateResult {
   const { session, shot, t } = scene;
   const { panels } = session;
   const { violation } = shot;
   // A single store has nothing to be compared with.
   const hasStores = panels.has('stores') && 1 < shot.servers.length;
-  if (!hasStores && !BESIDE.some((panel) => panels.has(panel)) && violation === undefined) return nothing;
   const leader = shot.servers[(leaderOf(shot.view)?.id ?? 0) - 1];
-  return html`<div class="side" .style=${`--rows:${shot.servers.length}`}>
+  return html`${panels.has('logs') ? logs(scene, leader) : nothing}
+  <div class="side">
     ${hasStores ? stores(scene) : nothing}
-    ${panels.has('logs') ? logs(scene, leader) : nothing}
     ${panels.has('members') ? members(scene) : nothing}
     ${panels.has('calls') ? calls(scene) : nothing}
     ${panels.has('sessions') && leader !== undefined ? sessions(leader) : nothing}

@@ -4,11 +4,9 @@ import { css } from 'lit';
 export const sceneStyles = css`
   .stage {
     --hue: var(--muted);
-    --row: 3.875rem;
-    display: flex;
+    display: grid;
+    grid-template: minmax(min-content, 1fr) / minmax(0, 1fr);
     align-items: center;
-    justify-content: center;
-    gap: var(--gap-2) 3rem;
   }
   kvraft-ring {
     flex: 1;
@@ -25,24 +23,30 @@ export const sceneStyles = css`
   }
   .side {
     display: flex;
-    flex: 1;
+    grid-area: 1 / 2;
     flex-wrap: wrap;
-    gap: var(--gap-3) var(--gap-5);
-    min-width: 0;
+    gap: var(--gap-3);
+    width: clamp(14rem, 20vw, 20rem);
+    padding-inline-start: var(--gap-3);
+  }
+  .side:not(:has(> :not([hidden]))) {
+    display: none;
   }
   .side > * {
     flex: 100%;
+    min-width: 0;
   }
-  .side :is(.stores, .list) {
-    flex: 1 14rem;
+  /* The logs have the whole width, and the height that a legible ring leaves. */
+  .logs {
+    grid-area: 2 / 1 / 3 / 3;
   }
-  .side h3 {
+  :is(.side, .logs) h3 {
     color: var(--muted);
     font-size: var(--size-2);
     font-weight: 650;
   }
   kvraft-logs {
-    height: calc(var(--rows) * var(--row) + 3.25rem);
+    height: calc(var(--rows) * var(--row, clamp(1.5rem, (100dvh - 32rem) / var(--rows), 4rem)) + 3.5rem);
   }
   kvraft-stores {
     height: calc((var(--rows) + 1) * 1.875rem);
@@ -189,7 +193,7 @@ export const sceneStyles = css`
     outline: 2px solid var(--ink);
   }
   @media (prefers-reduced-motion: no-preference) {
-    .side > * {
+    .side > *, .logs {
       animation: arrive 0.5s ease-out;
     }
   }
@@ -199,20 +203,19 @@ export const sceneStyles = css`
       translate: 0 0.75rem;
     }
   }
-  @media (max-height: 820px) {
-    .stage {
-      --row: 2.125rem;
-    }
-  }
   @media (max-width: 799px), (max-height: 500px) {
     .stage {
       --row: 1.75rem;
+      display: flex;
       flex-direction: column;
+      justify-content: center;
+      gap: var(--gap-1);
       align-items: stretch;
       font-size: var(--size-1);
     }
     .side {
-      flex: none;
+      width: auto;
+      padding: 0;
       gap: var(--gap-1) var(--gap-3);
     }
     /* Entries to pick need room for a finger. */

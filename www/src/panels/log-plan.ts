@@ -41,6 +41,7 @@ export interface Plan extends Range {
 /** The widths of a column: the least, the one that decides how many fit, and the most. */
 const COMMAND = { least: 60, usual: 78, most: 132 };
 const TERM = { least: 20, usual: 30, most: 72 };
+const FIXED = 180;
 /** The heights of the indexes above the rows, and of a row. Below the least, the rows scroll. */
 const HEAD = 22;
 const ROW = { least: 17, verb: 39, large: 58, most: 78 };
@@ -71,7 +72,10 @@ export function planOf(logs: LogReader, wishes: Wishes): Plan {
   else if (wishes.notes === undefined && label === 'term') {
     notes = count * TERM.usual <= room - NOTES * scale ? NOTES * scale : 0;
   }
-  const column = Math.min((room - notes) / count, (label === 'term' ? TERM.most : Math.max(COMMAND.most, widestOf(logs))) * scale);
+  // A host that fixes the indexes and the label needs no room for entries to come.
+  const isFixed = wishes.range !== undefined && wishes.label !== undefined;
+  const most = label === 'term' ? TERM.most : Math.max(COMMAND.most, widestOf(logs));
+  const column = Math.min((room - notes) / count, Math.max(most, isFixed ? FIXED : 0) * scale);
   const size = isLarge ? 'large' : row < ROW.verb ? 'low' : 'usual';
   return { from, to, label: isBars ? 'term' : label, isBars, size, names, column, notes, row };
 }
