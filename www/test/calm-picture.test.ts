@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 
 import { distance, pointsOf } from '../src/cluster/geometry.ts';
-import { laneOf, layout } from '../src/cluster/ring-layout.ts';
-import { aClient, aCluster, partition } from './views.ts';
+import { laneOf, layout, messageAt } from '../src/cluster/ring-layout.ts';
+import { aClient, aCluster, aMessage, partition } from './views.ts';
 
 const IDS = [1, 2, 3, 4, 5];
 
@@ -21,6 +21,13 @@ describe.each([
     const scene = sceneOf(5, { cuts: partition(side, IDS.filter((id) => !side.includes(id))) });
     const dial = scene.dial!;
     expect(Math.min(...pointsOf(scene.walls[0]!, 300).map((at) => distance(at, dial)))).toBeGreaterThan(dial.r + 8);
+  });
+
+  test.each([4, 5, 7])('messages among %i servers pass beside the dial', (count) => {
+    const scene = sceneOf(count);
+    const messages = scene.links.map(({ from, to }) => aMessage({ from: from.id, to: to.id, sent: 0, due: 20 }));
+    const places = messages.flatMap((each) => Array.from({ length: 20 }, (_, time) => messageAt(each, time, scene)!));
+    expect(Math.min(...places.map((at) => distance(at, scene.dial!)))).toBeGreaterThan(scene.dial!.r + 12);
   });
 
   test.each([3, 5])('the messages of clients cross none of %i servers', (count) => {

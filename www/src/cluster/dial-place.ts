@@ -8,6 +8,8 @@ export interface DialPlace extends Point {
 /** The least radius with legible words, and the distance from walls and timers. */
 const SMALLEST = 26;
 const AIR = 10;
+/** The least distance of the middle of a message from the dial. */
+const BERTH = 14;
 const STEPS = Array.from({ length: 21 }, (_, i) => (i - 10) / 16);
 
 function radiusIn({ rx, ry }: Ring, server: number): number {
@@ -44,4 +46,13 @@ export function dialPlace(ring: Ring, servers: readonly Place[], walls: readonly
   );
   const cost = (place: DialPlace): number => distance(place, centre) - 4 * place.r;
   return places.filter(({ r }) => SMALLEST <= r).sort((a, b) => cost(a) - cost(b))[0];
+}
+
+/** The place of a message: on its way, or moved sideways to the rim of the dial if the way crosses that. */
+export function besideDial(at: Point & { readonly heading: number }, dial: DialPlace | undefined): Point {
+  if (dial === undefined || dial.r + BERTH <= distance(at, dial)) return at;
+  const [cos, sin, dx, dy] = [Math.cos(at.heading), Math.sin(at.heading), at.x - dial.x, at.y - dial.y];
+  const along = dx * cos + dy * sin;
+  const across = (dy * cos < dx * sin ? -1 : 1) * Math.sqrt((dial.r + BERTH) ** 2 - along ** 2);
+  return { x: dial.x + along * cos - across * sin, y: dial.y + along * sin + across * cos };
 }

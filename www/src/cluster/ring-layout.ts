@@ -1,7 +1,7 @@
 /** Computes the position of everything in the picture, in pixels, from a cluster and a size. Pure: no DOM, no clock. */
 import { fractionOf, type ClusterView, type MessageInFlight, type Party, type ServerNode } from '../engine/frame.ts';
 import { detour } from './detours.ts';
-import { dialBox, dialPlace, type DialPlace } from './dial-place.ts';
+import { besideDial, dialBox, dialPlace, type DialPlace } from './dial-place.ts';
 import {
   LANE,
   clientBox,
@@ -134,7 +134,8 @@ export function messageAt(
   const lane = laneOf(message.from, message.to, scene);
   if (lane === undefined) return undefined;
   const progress = fractionOf(message, time);
-  return { ...onCurve(lane, message.lost ? progress * reachOf(message, lane, scene) : progress), progress };
+  const at = onCurve(lane, message.lost ? progress * reachOf(message, lane, scene) : progress);
+  return { ...at, ...besideDial(at, scene.dial), progress };
 }
 
 /** The share of its lane that a lost message has covered when it is due: up to a wall, or else half. */

@@ -195,6 +195,7 @@ export const ringStyles = css`
     font-size: 11px;
   }
   .signs,
+  .dial,
   .hint {
     pointer-events: none;
   }

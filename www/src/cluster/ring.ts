@@ -230,12 +230,13 @@ export class KvraftRing extends LitElement {
     this.#speed = speed;
     if (isRacing) this.#flows.see(view, realTime);
     else this.#flows.clear();
-    const sceneKey = sceneKeyOf(view, this.#box);
+    const hasDial = !this.hides.includes('dial') && (this.tally ?? this.values) !== undefined;
+    const sceneKey = `${sceneKeyOf(view, this.#box)} ${hasDial}`;
     if (sceneKey !== this.#sceneKey) {
       this.#sceneKey = sceneKey;
       this.#zoom = magnification(this.#box, view.servers.length);
       this.#size = { width: this.#box.width / this.#zoom, height: this.#box.height / this.#zoom };
-      this.#scene = layout(view, this.#size);
+      this.#scene = { ...layout(view, this.#size), ...(hasDial ? {} : { dial: undefined }) };
       this.style.setProperty('--scale', String(scaleOf(this.#scene.servers[0]?.radius ?? 36)));
       this.#pool?.clear();
       this.requestUpdate();
@@ -405,7 +406,6 @@ export class KvraftRing extends LitElement {
     return html`
       <svg viewBox=${box} role="none">
         ${linkLines(view, scene)}
-        ${tally && scene.dial ? dial(tally, view, scene.dial, t) : nothing}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
       </svg>
@@ -429,6 +429,7 @@ export class KvraftRing extends LitElement {
         ${wallLines(scene, view.first, t)}
         <g class="flows" aria-hidden="true"></g>
         <g class="messages" aria-hidden="true"></g>
+        ${tally && scene.dial ? dial(tally, view, scene.dial, t) : nothing}
         ${view.clients.map((client, i) => clientNode(client, this.calls[i], view, scene, this.#stateOf(-client.id), t))}
         ${view.servers.map((server, i) => {
           const place = scene.servers[i];
