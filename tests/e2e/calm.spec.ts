@@ -8,7 +8,7 @@ test('a bare address plays the introduction, and it can be skipped @journey', as
   await page.getByRole('button', { name: 'Skip intro' }).click();
   await expect(page.getByTestId('headline')).toContainText('Your turn');
   await expect(page.locator('.chip.stored')).toHaveText(Array<string>(5).fill('x = 1'));
-  await expect(page.getByTestId('cut-hint')).toBeAttached();
+  await expect(page.getByTestId('cut-hint')).toHaveCSS('stroke-dasharray', '0px, 9px');
 });
 
 test('with reduced motion it opens at the end, paused; the keyboard reaches the actions and the next step', async ({ lab, page }) => {

@@ -459,15 +459,14 @@ export const ringStyles = css`
   .hint {
     fill: none;
     stroke: var(--faint);
-    stroke-width: 5;
+    stroke-width: 2.5;
     stroke-linecap: round;
-    stroke-dasharray: 1 2;
+    stroke-dasharray: 0 9;
     opacity: 0;
   }
-  .finger {
+  .scissors {
     stroke: var(--ink);
-    stroke-width: 20;
-    stroke-dasharray: 0 0.999 0.001 2;
+    stroke-dasharray: none;
   }
   @media (prefers-reduced-motion: no-preference) {
     /* Only at a pace at which single messages are shown. */
@@ -498,14 +497,11 @@ export const ringStyles = css`
     }
   }
   @keyframes draw {
-    from {
-      stroke-dashoffset: 1;
-    }
     8%, 85% {
       opacity: 1;
     }
-    60%, to {
-      stroke-dashoffset: 0;
+    85%, to {
+      offset-distance: 100%;
     }
   }
 

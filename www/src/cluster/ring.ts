@@ -80,7 +80,7 @@ export class KvraftRing extends LitElement {
   declare calls: readonly (Call | undefined)[];
   /** The names of the servers in a violation. */
   declare accused: readonly string[];
-  /** Whether a hand shows how to cut the network. */
+  /** Whether scissors show how to cut the network. */
   declare hints: boolean;
   /** A lesson's marks. Once this is set, only the parties that they offer are buttons. */
   declare marks: ReadonlyMap<Party, Mark> | undefined;

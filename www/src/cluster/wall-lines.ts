@@ -40,9 +40,11 @@ export function wallLines(
   ];
 }
 
-/** A line that draws itself once, with two of five servers on its left. */
+const SCISSORS = 'M15 -7L-8 5a5 5 0 1 0 .1 .1M15 7L-8 -5a5 5 0 1 1 .1 -.1';
+
+/** Scissors that follow a dotted line once, with two of five servers on its left. A solid line would be a wall. */
 export function cutHint({ ring: { centre, rx, ry }, size }: Scene): SVGTemplateResult {
   const d = `M${centre.x - rx * 0.62} 14Q${centre.x - rx * 0.45} ${centre.y + ry * 0.1} ${centre.x} ${size.height - 14}`;
-  return svg`<path class="hint" data-testid="cut-hint" pathLength="1" d=${d}></path>
-    <path class="hint finger" pathLength="1" d=${d}></path>`;
+  return svg`<path class="hint" data-testid="cut-hint" d=${d}></path>
+    <path class="hint scissors" d=${SCISSORS} .style=${`offset-path: path('${d}')`}></path>`;
 }
