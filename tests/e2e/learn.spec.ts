@@ -15,7 +15,7 @@ test('a challenge refuses forbidden actions, and can be solved @journey', async 
   const menu = page.getByTestId('server-menu');
   await expect(menu.locator('[data-line]')).toHaveText([/isolate 1/]);
   await page.keyboard.press('Escape');
-  await page.getByTestId('act-cut').click();
+  await lab.type('isolate leader');
   await lab.ask((app) => app.seek(app.time + 25_000));
   await expect(page.getByTestId('solved')).toBeVisible({ timeout: 20_000 });
   await expect(page.getByTestId('goals').locator('[data-reached=true]')).toHaveCount(2);

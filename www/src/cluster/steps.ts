@@ -67,13 +67,6 @@ export function linesOf(step: Step, lab: Acted, key?: string): readonly string[]
   }
 }
 
-const SAMPLES: Partial<Record<Step, string>> = { crash: 'crash 1', write: 'put x 1', cut: 'partition 1 | 2' };
-
-/** Commands of the kinds that a step consists of, even if it has to wait. */
-export function samplesOf(step: Step, lab: Acted): readonly string[] {
-  return linesOf(step, lab) ?? [SAMPLES[step] ?? ''];
-}
-
 /** Whether all clients were told to send requests by themselves. */
 export function areWorking(recording: string): boolean {
   return recording.match(/^\d+ all (work|rest)/gm)?.at(-1)?.endsWith('work') ?? false;

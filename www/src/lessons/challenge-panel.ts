@@ -82,6 +82,7 @@ export class KvraftChallenge extends readIn(own, LitElement) {
       </div>
       <div class="body" tabindex="0" role="group" aria-label=${title}>
         <h2>${title}</h2>
+        <div role="status">${this.#outcome()}</div>
         <div class="text">
           <p>${story === undefined ? '' : text(story.caption)} <span class="muted">${story?.source ?? ''}</span></p>
         </div>
@@ -96,11 +97,11 @@ export class KvraftChallenge extends readIn(own, LitElement) {
           })}
         </ol>
         ${view.never.length === 0 ? nothing : this.#never(text)}
-        <div role="status">${this.#outcome()}</div>
         <p class="lines">
           <span>${say('allowed')}</span>
           ${view.allow.length === 0 ? say('allowed.all') : view.allow.map((verb) => html`<code>${verb}</code>`)}
         </p>
+        <p class="muted">${say('allowed.how')}</p>
         <p class="muted" data-testid="moves">${moves}${session.solvedBefore && session.attempt?.verdict !== 'solved' ? html` · ${say('solved.before')}` : nothing}</p>
         ${session.attempt?.verdict === 'solved' ? nothing : this.#hints(text)}
       </div>
@@ -134,7 +135,6 @@ export class KvraftChallenge extends readIn(own, LitElement) {
     }
     const facts = { moves: attempt.moves, time: timeText(Math.max(...attempt.goals)) };
     return html`<div class="won" data-testid="solved">
-      <strong>${say('solved')}</strong>
       <span>${say('solved.note', facts)}</span>
       <div class="row">
         ${this.#next()}

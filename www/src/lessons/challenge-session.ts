@@ -94,7 +94,10 @@ export class ChallengeSession {
     if (this.reached < this.view.goals.length) this.attempt = undefined;
     else this.attempt ??= this.#judged();
     if (this.attempt?.verdict === 'solved') keepSolved(this.id);
-    if (before !== `${this.reached} ${this.spoiled} ${this.moves}`) this.onchange();
+    if (before === `${this.reached} ${this.spoiled} ${this.moves}`) return;
+    this.onchange();
+    // The headline reports the verdict, also while time is paused.
+    this.#lab.playback.invalidate();
   }
 
   #judged(): AttemptView | undefined {

@@ -133,7 +133,7 @@ export const guideStyles = css`
   .won {
     display: grid;
     gap: 0.375rem;
-    margin-top: var(--gap-3);
+    margin-block: var(--gap-3);
     padding: var(--gap-3);
     border: 2px solid var(--ink);
     border-radius: var(--round-3);
@@ -141,9 +141,6 @@ export const guideStyles = css`
   }
   .won button {
     white-space: normal;
-  }
-  .won strong {
-    font-size: var(--size-4);
   }
   .won .command {
     padding: 0.375rem 0.5rem;

@@ -10,9 +10,10 @@ import type { KvraftSoFar } from '../../panels/so-far.ts';
 import type { Director } from '../../controller/director.ts';
 import { RunScreen } from '../../controller/run-screen.ts';
 import { SimulatedPanels } from './shown-panels.ts';
-import { samplesOf } from '../../cluster/steps.ts';
+import { linesOf } from '../../cluster/steps.ts';
 import type { StoreHost } from '../../controller/store-host.ts';
-import type { Step } from '../../i18n/calm-texts.ts';
+import type { Headline } from '../../panels/headline.ts';
+import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
 import { ViewChoices } from './view-choices.ts';
 
 /** The bug that is offered to a reader who could not break the correct cluster. */
@@ -57,7 +58,7 @@ export class CalmScreen implements ReactiveController {
     this.#run = new RunScreen(lab, presenter, {
       root: () => page.renderRoot,
       challenge: () => (page.guide?.kind === 'challenge' ? page.guide : undefined),
-      adapt: (said) => (said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said),
+      adapt: (said) => this.#adapt(said),
     });
     this.director = this.#run.director;
     this.store = this.#run.store;
@@ -70,10 +71,18 @@ export class CalmScreen implements ReactiveController {
     return this.#page.guide?.kind !== 'lesson';
   }
 
-  /** Whether a step may be offered; a challenge allows only some. */
+  /** Whether a step may be offered. In a challenge, a step that chooses its servers or its value could be the solution. */
   allows(step: Step): boolean {
     const { guide } = this.#page;
-    return guide?.kind !== 'challenge' || samplesOf(step, this.#lab).every(guide.allows);
+    return guide?.kind !== 'challenge' || (step === 'repair' && linesOf(step, this.#lab)?.every(guide.allows) === true);
+  }
+
+  #adapt(said: Headline): Headline {
+    const { guide } = this.#page;
+    if (guide?.kind === 'challenge' && guide.attempt?.verdict === 'solved') {
+      return { title: calmTexts(this.#lab.t)('calm.solved'), more: said.title, why: said.why, explained: said.title };
+    }
+    return said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said;
   }
 
   /** Whether the reader has opened nothing besides what a first visit shows. */
