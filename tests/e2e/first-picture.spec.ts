@@ -119,10 +119,10 @@ test('the timers of the first picture run as those of the run do', async ({ lab,
         each.currentTime = time;
       }
     }, ms);
-  await goTo(1000);
+  await goTo(1750);
   const used = await arcs.evaluateAll((all) => all.map((each) => Number.parseFloat(getComputedStyle(each).strokeDashoffset)));
   await expect(line).toHaveText('It must survive crashes. First they need a leader.');
-  await goTo(2001);
+  await goTo(3501);
   await expect(line).toHaveText('Loading the core…');
   release();
   await lab.ask((app) => customElements.whenDefined('kvraft-app').then(() => app.ready));

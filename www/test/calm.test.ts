@@ -10,13 +10,12 @@ import { areWorking } from '../src/cluster/steps.ts';
 import { carriedBy, commandOf, isCommitted, storedOn } from '../src/simulation/values.ts';
 import { directed } from './directed.ts';
 
-test.each([16, 100])('the introduction tells its story in 23 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
+test.each([16, 100])('the introduction tells its story in 25 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
   const played = await directed();
   played.director.introduce(false);
-  played.watch(23, gap);
+  played.watch(25, gap);
   expect(played.titles).toEqual([
     'This is Raft: five servers keep one store.',
-    'S1 asks for votes.',
     'S1 is the leader.',
     'C1 writes x = 1.',
     'x = 1 is committed.',
@@ -31,6 +30,13 @@ test.each([16, 100])('the introduction tells its story in 23 s, with frames of %
   skipped.at(played.lab.view.now);
   expect(skipped.lab.engine?.hash()).toBe(played.lab.engine?.hash());
   expect([1, 2, 3, 4, 5].map((id) => storedOn(skipped.director.values, id)?.text)).toEqual(Array(5).fill('x = 1'));
+});
+
+test('the sentence that says what this is stays for six seconds', async () => {
+  const { director, titles, watch } = await directed();
+  director.introduce(false);
+  watch(6);
+  expect(titles).toEqual(['This is Raft: five servers keep one store.']);
 });
 
 test('an action ends the introduction, and waits for a leader if it needs one', async () => {

@@ -21,8 +21,8 @@ interface Beat {
 
 /** page/first-picture.css plays the first beat, too. */
 const BEATS: readonly Beat[] = [
-  { tick: 0, lasts: 2000, says: 'intro' },
-  { tick: 169, lasts: 2100, explains: 'calm.intro.term' },
+  { tick: 0, lasts: 3500, says: 'intro' },
+  { tick: 169, lasts: 2800, says: 'intro', explains: 'calm.intro.term' },
   { tick: 197, lasts: 2000, explains: 'calm.intro.no-op' },
   { tick: 225, lasts: 3800, line: 'put x 1' },
   { tick: 265, lasts: 1500 },
@@ -86,7 +86,7 @@ export class Overture {
   retell(usual: Situation): Situation {
     const { says: name, explains } = BEATS[this.#beat] ?? {};
     const more = explains && calmTexts(this.#lab.t)(explains);
-    const told = name === undefined ? { ...usual, more } : { ...usual, name, params: { s: `S${leaderOf(this.#lab.view)?.id}` } };
+    const told = name === undefined ? { ...usual, more } : { ...usual, name, more, params: { s: `S${leaderOf(this.#lab.view)?.id}` } };
     return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: 'learn' };
   }
 
