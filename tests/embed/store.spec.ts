@@ -48,3 +48,10 @@ test('a narrow figure in a wide window has captions, steps, speed and restart', 
   await figure.getByTestId('reset').click();
   await expect.poll(time).toBe(0);
 });
+
+test('a name in a caption lights up its server', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('embed.html?view=ring+log&scenario=figure-7&at=3386&lang=zh-CN');
+  await page.locator('[data-name=S1]').first().hover();
+  await expect(page.locator('[data-server="1"] .halo.lit, .lit[data-log="1"]')).toHaveCount(2);
+});

@@ -9,7 +9,7 @@ export interface DialPlace extends Point {
 const SMALLEST = 26;
 const AIR = 10;
 /** The least distance of the middle of a message from the dial. */
-const BERTH = 14;
+const BERTH = 20;
 const STEPS = Array.from({ length: 21 }, (_, i) => (i - 10) / 16);
 
 function radiusIn({ rx, ry }: Ring, server: number): number {

@@ -196,6 +196,7 @@ export const ringStyles = css`
   }
   .signs,
   .dial,
+  [data-cut],
   .hint {
     pointer-events: none;
   }
@@ -430,6 +431,14 @@ export const ringStyles = css`
   .halo.lit,
   [role='button']:hover .halo {
     fill: var(--tint);
+  }
+  .server .lit:not(.offer) {
+    stroke: var(--muted);
+    stroke-width: 1.5;
+  }
+  /* The timer is on the canvas below it. */
+  .moving .halo.lit {
+    fill-opacity: 0.4;
   }
   .halo.offer {
     stroke: var(--faint);

@@ -16,7 +16,7 @@ import { tallyOf, type Tally } from '../simulation/majority.ts';
 import { carriedBy, endsCommitted, storedOn, type Values } from '../simulation/values.ts';
 import { dial } from './dial.ts';
 import type { Detail, Mark } from './party-marks.ts';
-import { cutHint, wallLines } from './wall-lines.ts';
+import { cutHint, cutLines, wallLines } from './wall-lines.ts';
 import { ringStyles } from './ring.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import type { Drawing } from './export-picture.ts';
@@ -32,7 +32,7 @@ import { Motion } from './moving-layer.ts';
 import { Painter, type PaintTarget } from './painter.ts';
 import { actionMenu } from './action-menu.ts';
 import { serverNode, type PartyState } from './server-node.ts';
-import { signal, type Selection } from '../ui/view-events.ts';
+import { signal, type Named, type Selection } from '../ui/view-events.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { allowedItems, clientItems, linkItems, menuItems, messageItems, type Allows } from './menu-items.ts';
 import { menuOf, ownerOf, type Menu } from './menu-owner.ts';
@@ -61,6 +61,7 @@ export class KvraftRing extends LitElement {
     accused: { attribute: false, hasChanged: differs },
     hints: { attribute: false },
     marks: { attribute: false },
+    lit: { attribute: false },
     hides: { attribute: false, hasChanged: differs },
     tally: { attribute: false, hasChanged: differs },
     acts: { attribute: false },
@@ -84,6 +85,8 @@ export class KvraftRing extends LitElement {
   declare hints: boolean;
   /** A lesson's marks. Once this is set, only the parties that they offer are buttons. */
   declare marks: ReadonlyMap<Party, Mark> | undefined;
+  /** The thing whose name the reader points at. */
+  declare lit: Named | undefined;
   declare hides: readonly Detail[];
   /** What the dial counts, in place of what matters most at the moment. */
   declare tally: Tally | undefined;
@@ -430,6 +433,7 @@ export class KvraftRing extends LitElement {
         <g class="flows" aria-hidden="true"></g>
         <g class="messages" aria-hidden="true"></g>
         ${tally && scene.dial ? dial(tally, view, scene.dial, t) : nothing}
+        ${cutLines(scene, view.first)}
         ${view.clients.map((client, i) => clientNode(client, this.calls[i], view, scene, this.#stateOf(-client.id), t))}
         ${view.servers.map((server, i) => {
           const place = scene.servers[i];
@@ -496,10 +500,11 @@ export class KvraftRing extends LitElement {
   }
 
   #stateOf(party: Party): PartyState {
-    const { selection, marks } = this;
-    const mark = marks?.get(party);
+    const { selection, marks, lit } = this;
+    const own = marks?.get(party);
+    const mark: Mark | undefined = lit ? { ...own, look: lit.servers.includes(party) ? 'lit' : undefined } : own;
     const selected = selection?.kind === (party < 0 ? 'client' : 'server') && selection.id === Math.abs(party);
-    if (marks === undefined) return { selected, tabindex: this.#focused === party ? 0 : -1 };
+    if (marks === undefined) return { selected, mark, tabindex: this.#focused === party ? 0 : -1 };
     return { selected, mark, tabindex: mark?.offer === undefined ? undefined : 0 };
   }
 

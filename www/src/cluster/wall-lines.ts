@@ -21,23 +21,20 @@ export function cutLine(link: Omit<BrokenLink, 'from' | 'to'>): SVGTemplateResul
 }
 
 /** `first` is the number in the name of the first server. */
-export function wallLines(
-  { walls, broken, servers }: Scene,
-  first: number | undefined,
-  t: Translate,
-): readonly SVGTemplateResult[] {
+export function wallLines({ walls, servers }: Scene, first: number | undefined, t: Translate): SVGTemplateResult[] {
   const width = Math.max(3, Math.min(5, (servers[0]?.radius ?? 0) / 9));
   const nameOf = (id: number): string => partyName(id, first);
-  return [
-    ...walls.map(
-      (wall) => svg`<g data-wall=${wall.side.join(' ')} role="img"
-        aria-label=${t('ring.side', { servers: wall.side.map(nameOf).join(' ') })}>${wallLine(wall, width)}</g>`,
-    ),
-    ...broken.map(
-      (link) => svg`<g data-cut="${link.from} ${link.to}" role="img"
-        aria-label="${nameOf(link.from)} ${link.both ? '⇎' : '↛'} ${nameOf(link.to)}">${cutLine(link)}</g>`,
-    ),
-  ];
+  return walls.map(
+    (wall) => svg`<g data-wall=${wall.side.join(' ')} role="img"
+      aria-label=${t('ring.side', { servers: wall.side.map(nameOf).join(' ') })}>${wallLine(wall, width)}</g>`,
+  );
+}
+
+export function cutLines({ broken }: Scene, first: number | undefined): SVGTemplateResult[] {
+  return broken.map(
+    (link) => svg`<g data-cut="${link.from} ${link.to}" role="img"
+      aria-label="${partyName(link.from, first)} ${link.both ? '⇎' : '↛'} ${partyName(link.to, first)}">${cutLine(link)}</g>`,
+  );
 }
 
 const SCISSORS = 'M15 -7L-8 5a5 5 0 1 0 .1 .1M15 7L-8 -5a5 5 0 1 1 .1 -.1';

@@ -5,6 +5,8 @@ import { calmTexts, type Step } from '../i18n/calm-texts.ts';
 import { namedIn } from '../narration/violation-text.ts';
 import type { Headline, KvraftHeadline } from '../panels/headline.ts';
 import '../panels/headline.ts';
+import type { KvraftLogs } from '../panels/logs.ts';
+import { namesIn, type Pictured } from '../panels/names.ts';
 import type { KvraftScrubber } from '../panels/scrubber.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Moment } from '../simulation/playback.ts';
@@ -84,7 +86,10 @@ export class RunScreen {
     const usual = this.#presenter.level === 'expert' && !isAlarm ? this.#presenter.told() : words.more;
     const more = this.#aboutAction() ?? usual;
     const said = this.#place.adapt(inScenario({ title: words.title, more, isAlarm, why, next }, lab, violation?.tick));
-    this.say(said);
+    const names = said.isTold === true ? this.#namesOf(said) : undefined;
+    this.say({ ...said, names });
+    const logs = this.#find<KvraftLogs>('kvraft-logs');
+    if (logs !== null) logs.named = names && [...names.title, ...names.more].flatMap(({ named }) => named.indexes ?? []);
     this.#mark(situation);
     const ring = this.#find<KvraftRing>('kvraft-ring');
     if (ring !== null) Object.assign(ring, { hints: name === 'turn', accused: namedIn(violation?.facts ?? {}) });
@@ -94,6 +99,13 @@ export class RunScreen {
   say(said: Headline): void {
     const headline = this.#find<KvraftHeadline>('kvraft-headline');
     if (headline !== null) headline.said = said;
+  }
+
+  #namesOf({ title, more, isAlarm }: Headline): Headline['names'] {
+    const { view, engine } = this.#lab;
+    const pictured: Pictured = { servers: view.servers, newest: this.#values.window, read: (from, to) => engine?.logs(from, to) };
+    // The title of a broken promise keeps its one colour.
+    return { title: isAlarm ? [] : namesIn(title, pictured), more: namesIn(more, pictured) };
   }
 
   /** The reason why the latest action has had no effect, if it has not. */

@@ -17,7 +17,7 @@ export interface ViewHandlers {
 }
 
 /** Handles the signals of the views below `root`. */
-export function followViews(root: EventTarget, lab: Lab, place: ViewHandlers): void {
+export function followViews(root: Element, lab: Lab, place: ViewHandlers): void {
   const { playback, travel } = lab;
   let waiting = 0;
   /** Whether time was running before it was paused for a menu. */
@@ -27,6 +27,10 @@ export function followViews(root: EventTarget, lab: Lab, place: ViewHandlers): v
   onSignal(root, 'lab-select', ({ selection }) => {
     place.select(selection);
     playback.invalidate();
+  });
+  onSignal(root, 'lab-point', ({ named }) => {
+    const views = (root.shadowRoot ?? root).querySelectorAll('kvraft-ring, kvraft-logs, kvraft-stores');
+    for (const view of views) Object.assign(view, { lit: named });
   });
   onSignal(root, 'lab-play', ({ playing }) => (playing ? playback.play() : playback.pause()));
   onSignal(root, 'lab-rewind', () => rewind(lab));

@@ -3,15 +3,18 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { guard } from 'lit/directives/guard.js';
 import type { KvraftRing } from '../cluster/ring.ts';
 import { timeText, type Language, type Translate } from '../i18n/translate.ts';
+import { NamePointer, nameStyles } from '../panels/name-pointer.ts';
+import { namesIn } from '../panels/names.ts';
 import { readIn } from '../ui/lazy-texts.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { onSignal, type Named } from '../ui/view-events.ts';
 import { own } from './learn-texts.ts';
 import { answerRow } from './lesson-answers.ts';
 import { marksOf } from './lesson-file.ts';
 import { fetchLessons, type LessonEntry } from './lesson-list.ts';
 import { lessonStyles } from './lesson-panel.styles.ts';
 import type { LessonSession } from './lesson-session.ts';
-import { cards, wordsOf } from './lesson-words.ts';
+import { cards, picturedIn, wordsOf } from './lesson-words.ts';
 import { inline } from './markdown.ts';
 import { Projector } from './projector.ts';
 import { ballot } from './scene-ballot.ts';
@@ -34,21 +37,24 @@ export interface LessonActions extends GuideActions {
 }
 
 export class KvraftLesson extends readIn(own, LitElement) {
-  static override styles = [shared, lessonStyles, sceneStyles];
+  static override styles = [shared, nameStyles, lessonStyles, sceneStyles];
   static override properties = {
     t: { attribute: false },
     language: { attribute: false },
     session: { attribute: false },
     act: { attribute: false },
+    lit: { state: true },
     others: { state: true },
   };
 
   declare t: Translate;
   declare session: LessonSession;
   declare act: LessonActions;
+  declare lit: Named | undefined;
   declare others: readonly LessonEntry[];
 
   readonly #projector = new Projector(this);
+  readonly #names = new NamePointer(this);
   #spoken: Language = 'en';
   /** The step at the last update, and whether the reader has answered it since it was entered. */
   #step = -1;
@@ -60,6 +66,7 @@ export class KvraftLesson extends readIn(own, LitElement) {
     super();
     this.language = 'en';
     this.others = [];
+    onSignal(this, 'lab-point', ({ named }) => (this.lit = named));
     void fetchLessons().then((others) => (this.others = others));
   }
 
@@ -78,8 +85,8 @@ export class KvraftLesson extends readIn(own, LitElement) {
   }
 
   get #scene(): Scene {
-    const { session, t } = this;
-    return { session, t, phase: this.#phase, ...session.film.at(this.#projector.position) };
+    const { session, t, lit } = this;
+    return { session, t, lit, phase: this.#phase, ...session.film.at(this.#projector.position) };
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -113,16 +120,18 @@ export class KvraftLesson extends readIn(own, LitElement) {
     const { session } = this;
     const scene = this.#scene;
     const recalled = this.others.find(({ id }) => id === session.block?.from);
-    const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language]);
+    const pictured = picturedIn(scene);
+    const plain = (text: string): unknown => this.#names.mark(text, namesIn(text, pictured));
+    const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language], plain);
     return html`
       ${this.#top()}
-      <div class="words" data-testid="lesson-words" data-phase=${scene.phase}>
+      <div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
         <div id="premise" class="text">${premise}</div>
-        <h2 tabindex="-1" aria-describedby="premise text">${inline(headline)}</h2>
+        <h2 tabindex="-1" aria-describedby="premise text">${inline(headline, plain)}</h2>
         <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
       <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}" .style=${`--rows:${scene.shot.servers.length}`}>
-        ${guard([scene.shot, scene.phase, scene.t, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
+        ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
       </div>
       <div class="reply">
         <div class="answers">${answerRow(scene)}</div>

@@ -2,11 +2,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Token, Tokens } from 'marked';
 import { errorText, type Language } from '../i18n/translate.ts';
+import type { Pictured } from '../panels/names.ts';
 import { own } from './learn-texts.ts';
 import { marksOf } from './lesson-file.ts';
 import type { LessonSession } from './lesson-session.ts';
-import { inline, markdown } from './markdown.ts';
-import { asksForParty, type Scene } from './scene.ts';
+import { inline, markdown, type Plain } from './markdown.ts';
+import { asksForParty, requestIn, type Scene } from './scene.ts';
 
 const isHeading = (token: Token | undefined, depth: number): token is Tokens.Heading =>
   token?.type === 'heading' && (token as Tokens.Heading).depth === depth;
@@ -21,6 +22,18 @@ function sectionsOf({ lesson, step, block }: LessonSession): readonly (readonly 
   return sections;
 }
 
+/** The things that the words can point at. A question about an earlier lesson is not about the picture. */
+export function picturedIn({ session, shot: { view, values } }: Scene): Pictured {
+  const { block, panels } = session;
+  if (block?.from !== undefined || 0 < (block?.goroutines.length ?? 0) || 1 < sectionsOf(session).length) return { servers: [] };
+  const request = requestIn(session);
+  if (request !== undefined) {
+    const { from, to, term } = request;
+    return { servers: view.servers.flatMap((each) => (each.id === from ? { ...each, term } : each.id === to ? each : [])) };
+  }
+  return { servers: view.servers, newest: panels.has('logs') ? values.window : undefined };
+}
+
 export function cards({ session }: Scene): TemplateResult | undefined {
   const sections = sectionsOf(session).slice(1);
   if (sections.length === 0) return undefined;
@@ -31,11 +44,11 @@ export function cards({ session }: Scene): TemplateResult | undefined {
  * The headline as Markdown, what is below it, and the premise above a question. `recalled` is the title of the lesson
  * that a quiz recalls.
  */
-export function wordsOf({ session, phase }: Scene, language: Language, recalled: string | undefined): readonly [string, unknown, unknown?] {
+export function wordsOf({ session, phase }: Scene, language: Language, recalled: string | undefined, plain: Plain): readonly [string, unknown, unknown?] {
   const { block, take, lesson } = session;
   const say = own.say;
   if (session.broken !== undefined) {
-    return [say('without.title'), phase === 'told' ? html`<p>${inline(block?.broken ?? '')}</p>` : nothing];
+    return [say('without.title'), phase === 'told' ? html`<p>${inline(block?.broken ?? '', plain)}</p>` : nothing];
   }
   if (phase === 'told' && block !== undefined) {
     const found = block.answers[take.right[0] ?? -1]?.text;
@@ -46,7 +59,7 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
     const { text: answer = '', because } = block.answers[session.chosen ?? -1] ?? {};
     const headline = block.headline ?? found;
     if (headline !== undefined) {
-      return [headline, html`<p>${because === undefined ? nothing : html`<strong>${inline(say('because', { answer, because }))}</strong>`} ${inline(block.reason ?? '')}</p>`];
+      return [headline, html`<p>${because === undefined ? nothing : html`<strong>${inline(say('because', { answer, because }), plain)}</strong>`} ${inline(block.reason ?? '', plain)}</p>`];
     }
   }
   const [text = []] = sectionsOf(session);
@@ -54,8 +67,8 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
   const heading = isHeading(first, 2) ? first.text : undefined;
   const hint = phase === 'open' ? hintOf(session, language) : undefined;
   const below = hint === undefined ? nothing : html`<p><strong>${hint}</strong></p>`;
-  if (block?.question === undefined) return [heading ?? lesson.title, [markdown(heading === undefined ? text : rest), below]];
-  return [block.question, below, [recalled === undefined ? nothing : html`<p>${say('recall', { title: recalled })}</p>`, markdown(text)]];
+  if (block?.question === undefined) return [heading ?? lesson.title, [markdown(heading === undefined ? text : rest, plain), below]];
+  return [block.question, below, [recalled === undefined ? nothing : html`<p>${say('recall', { title: recalled })}</p>`, markdown(text, plain)]];
 }
 
 function hintOf(session: LessonSession, language: Language): string | undefined {

@@ -1,21 +1,22 @@
 /** Renders Markdown as templates. Nothing in it is interpreted as HTML. */
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, nothing } from 'lit';
 import { marked, type Token, type Tokens } from 'marked';
 
-type Shown = TemplateResult | string | typeof nothing;
+/** Renders a piece of plain text. */
+export type Plain = (text: string) => unknown;
 
 /** Supports the Markdown that lessons use; everything else is shown as its source text. */
-export function markdown(tokens: readonly Token[]): readonly Shown[] {
-  return tokens.map(one);
+export function markdown(tokens: readonly Token[], plain: Plain = String): readonly unknown[] {
+  return tokens.map((token) => one(token, plain));
 }
 
 /** One line of Markdown. */
-export function inline(text: string): readonly Shown[] {
-  return markdown(marked.Lexer.lexInline(text));
+export function inline(text: string, plain?: Plain): readonly unknown[] {
+  return markdown(marked.Lexer.lexInline(text), plain);
 }
 
-function one(token: Token): Shown {
-  const inner = (): readonly Shown[] => markdown((token as Tokens.Generic).tokens ?? []);
+function one(token: Token, plain: Plain): unknown {
+  const inner = (): readonly unknown[] => markdown((token as Tokens.Generic).tokens ?? [], token.type === 'link' ? String : plain);
   switch (token.type) {
     case 'space':
       return nothing;
@@ -35,14 +36,14 @@ function one(token: Token): Shown {
       return html`<code>${(token as Tokens.Codespan).text}</code>`;
     case 'list': {
       const { ordered, items } = token as Tokens.List;
-      const list = items.map((item) => html`<li>${markdown(item.tokens)}</li>`);
+      const list = items.map((item) => html`<li>${markdown(item.tokens, plain)}</li>`);
       return ordered ? html`<ol>${list}</ol>` : html`<ul>${list}</ul>`;
     }
     case 'link':
       return html`<a href=${safe((token as Tokens.Link).href)}>${inner()}</a>`;
     case 'text':
     case 'escape':
-      return (token as Tokens.Text).tokens === undefined ? (token as Tokens.Text).text : html`${inner()}`;
+      return (token as Tokens.Text).tokens === undefined ? plain((token as Tokens.Text).text) : html`${inner()}`;
     default:
       return token.raw;
   }

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { entryAt, isCommitted } from '../simulation/values.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { own } from './learn-texts.ts';
-import type { Scene } from './scene.ts';
+import { requestIn, type Scene } from './scene.ts';
 
 type Row = 'term' | 'vote' | 'log';
 
@@ -11,10 +11,10 @@ type Row = 'term' | 'vote' | 'log';
 const DECIDES: Readonly<Record<string, Row>> = { 'old-term': 'term', 'already-voted': 'vote' };
 
 /** Undefined if the step has no ballot, or no request is on its way to the voter. */
-export function ballot({ session, phase }: Scene): TemplateResult | undefined {
+export function ballot({ session, phase, lit }: Scene): TemplateResult | undefined {
   const id = session.block?.ballot ?? 0;
   const { before, after, votes } = session.broken ?? session.take;
-  const request = before.view.messages.find(({ kind, to, lost }) => kind === 'request-vote' && to === id && !lost);
+  const request = requestIn(session);
   const [was, is] = [before.view.servers[id - 1], (phase === 'told' ? after : before).view.servers[id - 1]];
   if (request === undefined || was === undefined || is === undefined) return undefined;
   const say = own.say;
@@ -39,10 +39,10 @@ export function ballot({ session, phase }: Scene): TemplateResult | undefined {
     <tr>
       <td></td>
       <th scope="col">
-        <span class="face you" data-hue=${hueOf(is.term)}>S${id}</span> ${say('ballot.you')}
+        <span class="face you" ?data-lit=${lit?.servers.includes(id)} data-hue=${hueOf(is.term)}>S${id}</span> ${say('ballot.you')}
         ${vote === undefined ? nothing : html`<span class="said">${say(vote.kind === 'vote-granted' ? 'ballot.granted' : 'ballot.refused')} →</span>`}
       </th>
-      <th scope="col"><span class="face" data-hue=${hueOf(term)}>S${from}</span> ${say('ballot.asks')}</th>
+      <th scope="col"><span class="face" ?data-lit=${lit?.servers.includes(from)} data-hue=${hueOf(term)}>S${from}</span> ${say('ballot.asks')}</th>
     </tr>
     ${row('term', change(was.term, is.term), html`<b>${term}</b>`)}
     ${row('vote', change(voteText(was.votedFor), voteText(is.votedFor)), html`<b>S${from}</b>`)}

@@ -40,7 +40,7 @@ function stores(scene: Scene): TemplateResult {
   const { shot, t } = scene;
   return html`<div class="stores">
     <h3>${t('tab.stores')}</h3>
-    <kvraft-stores .t=${t} .view=${shot.view} .servers=${shot.servers} .covered=${coveredIn(scene)}></kvraft-stores>
+    <kvraft-stores .t=${t} .view=${shot.view} .servers=${shot.servers} .lit=${scene.lit} .covered=${coveredIn(scene)}></kvraft-stores>
   </div>`;
 }
 
@@ -69,6 +69,7 @@ function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
       .leader=${leader && { id: leader.id, peers: peers.map((peer) => (hasMatch ? peer : { ...peer, match_index: 0 })) }}
       .notes=${new Map(notes)}
       .marks=${marksOf(scene)}
+      .lit=${scene.lit}
       .pick=${(_: number, index: number) => session.toggle(index)}
     ></kvraft-logs>
   </div>`;

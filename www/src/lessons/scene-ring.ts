@@ -38,6 +38,7 @@ export function ring(scene: Scene): TemplateResult {
     .accused=${shot.violation === undefined ? [] : namedIn(shot.violation.facts)}
     .marks=${new Map(parties.map((party) => [party, markOf(scene, party)]))}
     .hides=${Object.entries(shown).flatMap(([detail, isShown]) => (isShown ? [] : [detail]))}
+    .lit=${scene.lit}
     .tally=${tally}
     @lab-select=${onSelect}
   ></kvraft-ring>`;

@@ -39,6 +39,7 @@ export const sceneStyles = css`
   /* The logs have the whole width, and the height that a legible ring leaves. */
   .logs {
     grid-area: 2 / 1 / 3 / 3;
+    padding-block: var(--gap-1);
   }
   :is(.side, .logs) h3 {
     color: var(--muted);
@@ -116,6 +117,11 @@ export const sceneStyles = css`
     color: var(--ink);
     font-size: 1.4em;
     font-weight: 700;
+  }
+  .ballot [data-lit] {
+    box-shadow: 0 0 0 8px var(--tint);
+    outline: 1.5px solid var(--muted);
+    outline-offset: 8px;
   }
   .ballot .you {
     border-style: solid;
@@ -203,6 +209,21 @@ export const sceneStyles = css`
       translate: 0 0.75rem;
     }
   }
+  @media (max-width: 999px), (max-height: 500px) {
+    .side {
+      grid-area: 3 / 1;
+      gap: var(--gap-1) var(--gap-3);
+      width: auto;
+      padding: 0;
+    }
+    .side .list {
+      flex: auto;
+    }
+    /* The servers in the ring show their values. */
+    .stores {
+      display: none;
+    }
+  }
   @media (max-width: 799px), (max-height: 500px) {
     .stage {
       --row: 1.75rem;
@@ -213,11 +234,6 @@ export const sceneStyles = css`
       align-items: stretch;
       font-size: var(--size-1);
     }
-    .side {
-      width: auto;
-      padding: 0;
-      gap: var(--gap-1) var(--gap-3);
-    }
     /* Entries to pick need room for a finger. */
     .picks {
       --row: 2.75rem;
@@ -225,12 +241,8 @@ export const sceneStyles = css`
     .picks kvraft-ring {
       min-height: 12rem;
     }
-    /* The servers in the ring show their values. */
-    .stores, .logs h3 {
+    .logs h3 {
       display: none;
-    }
-    .side .list {
-      flex: auto;
     }
     .ballot :is(th, td) {
       padding: var(--gap-3) var(--gap-1);

@@ -1,5 +1,7 @@
 /** What the pictures of a lesson need to know of a moment. Pure. */
+import type { MessageInFlight } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
+import type { Named } from '../ui/view-events.ts';
 import type { Shot } from './film.ts';
 import type { LessonSession } from './lesson-session.ts';
 
@@ -10,6 +12,8 @@ export interface Scene {
   readonly time: number;
   /** `open`: the step waits for the reader. `playing`: its event happens. `told`: it is explained. */
   readonly phase: 'open' | 'playing' | 'told';
+  /** The thing whose name the reader points at. */
+  readonly lit: Named | undefined;
   readonly t: Translate;
 }
 
@@ -27,4 +31,9 @@ export function coveredIn({ session, phase }: Scene): readonly number[] {
 /** Whether all answers are servers or clients, so that the reader clicks on one. */
 export function asksForParty({ block }: LessonSession): boolean {
   return block?.kind === 'ask' && block.answers.every(({ text }) => /^[SC]\d+$/.test(text));
+}
+
+/** The request for a vote that the step shows as a ballot. */
+export function requestIn({ block, broken, take }: LessonSession): MessageInFlight | undefined {
+  return (broken ?? take).before.view.messages.find(({ kind, to, lost }) => kind === 'request-vote' && to === block?.ballot && !lost);
 }

@@ -6,11 +6,15 @@ import { FitText } from '../ui/fit-text.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
 import { headlineStyles } from './headline.styles.ts';
+import { NamePointer, nameStyles } from './name-pointer.ts';
+import type { Name } from './names.ts';
 import { calmTexts, type Step } from '../i18n/calm-texts.ts';
 
 export interface Headline {
   readonly title: string;
   readonly more: string;
+  /** The names in each of the two. */
+  readonly names?: { readonly title: readonly Name[]; readonly more: readonly Name[] } | undefined;
   /** Whether the words are those of a scenario. */
   readonly isTold?: boolean;
   readonly isAlarm?: boolean;
@@ -35,7 +39,7 @@ export class KvraftHeadline extends LitElement {
     held: { state: true },
     rule: { state: true },
   };
-  static override styles = [shared, headlineStyles];
+  static override styles = [shared, nameStyles, headlineStyles];
 
   declare t: Translate;
   declare said: Headline | undefined;
@@ -44,6 +48,8 @@ export class KvraftHeadline extends LitElement {
   declare held: Step | undefined;
   /** The open answer to "Why?". It stays while the run goes on, so that it can be read. */
   declare rule: { readonly title: string; readonly text: string } | undefined;
+
+  readonly #names = new NamePointer(this);
 
   constructor() {
     super();
@@ -66,7 +72,7 @@ export class KvraftHeadline extends LitElement {
 
   override render(): TemplateResult {
     const { t, rule } = this;
-    const { title = '', more = '', isTold = false, isAlarm = false, why, next, scenario } = this.said ?? {};
+    const { title = '', more = '', isTold = false, isAlarm = false, why, next, scenario, names } = this.said ?? {};
     const step = this.held ?? next;
     const ways = scenario?.ways;
     const choose = (event: MouseEvent): void => {
@@ -85,8 +91,8 @@ export class KvraftHeadline extends LitElement {
         </button>`
       }
       <div class="words ${isAlarm ? 'alarm' : ''}" tabindex="0" role="group" aria-labelledby="title" data-testid=${isTold ? 'told' : nothing}>
-        <p id="title" data-testid="headline">${title}</p>
-        <p class="second" data-testid="subline">${more}</p>
+        <p id="title" data-testid="headline">${this.#names.mark(title, names?.title)}</p>
+        <p class="second" data-testid="subline">${this.#names.mark(more, names?.more)}</p>
       </div>
       <div class="steps" @keydown=${(event: KeyboardEvent) => event.key === 'Escape' && (this.rule = undefined)}>
         ${

@@ -19,6 +19,8 @@ export interface Wishes {
   readonly place?: Place | undefined;
   /** An index that the host has marked. */
   readonly marked?: number | undefined;
+  /** The indexes that a caption names. */
+  readonly named?: readonly number[] | undefined;
   /** Whether entries arrive faster than anybody can read them. */
   readonly isRushing?: boolean | undefined;
   /** The width of the host's notes. */
@@ -90,7 +92,7 @@ export function indexesOf(range: Range): number[] {
 
 function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label: LogLabel } {
   const { first, last } = logs;
-  const { range, place, marked } = wishes;
+  const { range, place, marked, named = [] } = wishes;
   const part = logs.parting();
   const label = wishes.label ?? (isAboutTerms(logs, part) ? 'term' : 'command');
   const fitted = ({ from, to }: Range): Range & { label: LogLabel } => {
@@ -115,6 +117,10 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label:
     return { from, to: from + fits - 1, label };
   };
   if (place !== undefined) return window(place.index, place.at);
+  if (0 < named.length) {
+    const [from, to] = [Math.min(...named), Math.max(...named)];
+    return to - from < fits ? window(from, 0) : fitted({ from, to });
+  }
   if (wishes.isRushing === true) {
     // Twice as many indexes as there is room for as cells: they become bars, which are cheap to draw.
     const count = 2 * Math.ceil(room / TERM.least);

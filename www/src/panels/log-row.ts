@@ -4,7 +4,7 @@ import type { ServerView } from '../engine/engine.ts';
 import type { ClusterView, ServerNode } from '../engine/frame.ts';
 import type { EntryView, LogView } from '../simulation/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
-import type { Selection } from '../ui/view-events.ts';
+import type { Named, Selection } from '../ui/view-events.ts';
 import { cellOf, wordsOf, type Drawing } from './log-cell.ts';
 import type { Piece } from './log-pieces.ts';
 import { countOf } from './log-plan.ts';
@@ -135,6 +135,17 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
           </button>`
     }</span
   >`;
+}
+
+/** The marks for a named thing in one row. */
+export function litBy({ servers, term, indexes }: Named, server: number, pieces: readonly Piece[]): LogMark[] {
+  const mark = { kind: 'lit', server } as const;
+  if (term === undefined && indexes === undefined) return servers.includes(server) ? [mark] : [];
+  const held = pieces.filter(({ kind, term: own }) => kind !== 'none' && kind !== 'snapshot' && (term ?? own) === own);
+  const ends =
+    indexes?.filter((index) => held.some((piece) => includes(piece, index))) ??
+    held.flatMap(({ from, to }) => [from, to]);
+  return ends.length === 0 ? [] : [{ ...mark, index: Math.min(...ends), to: Math.max(...ends) }];
 }
 
 /** The id of the cell with the keyboard cursor. Screen readers speak when it changes. */

@@ -77,6 +77,14 @@ export const logsStyles = css`
     border-radius: var(--round-1);
     background: linear-gradient(var(--tint) calc(100% - var(--under)), transparent 0);
   }
+  .row.lit::before {
+    content: '';
+    position: absolute;
+    z-index: -1;
+    inset: -2px 0 calc(var(--under) - 2px);
+    border: 1.5px solid var(--muted);
+    border-radius: inherit;
+  }
   .row.quiet .slot {
     filter: grayscale(1);
   }
@@ -245,7 +253,7 @@ export const logsStyles = css`
   .tight [aria-pressed] b::before {
     content: none;
   }
-  [aria-pressed='false'] .cell {
+  .row:not(.has-lit) [aria-pressed='false'] .cell {
     box-shadow: 0 0 0 3px var(--tint);
   }
   .grid:focus-visible .slot[id] {

@@ -8,7 +8,7 @@ import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { fateOf } from '../simulation/entry-fate.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { signal, type Selection } from '../ui/view-events.ts';
+import { signal, type Named, type Selection } from '../ui/view-events.ts';
 import { entryCard } from './entry-card.ts';
 import { wordsOf, type PartialLogs } from './log-cell.ts';
 import { lettersIn } from './log-command.ts';
@@ -17,7 +17,7 @@ import { differenceOf, piecesOf, type Piece } from './log-pieces.ts';
 import { NEWEST, countOf, indexesOf, planOf, ticksOf } from './log-plan.ts';
 import type { LogLabel, Place, Plan } from './log-plan.ts';
 import { LogReader, type Range, type ReadLogs } from './log-reader.ts';
-import { idOf, includes, logRow } from './log-row.ts';
+import { idOf, includes, litBy, logRow } from './log-row.ts';
 import type { LogMark, LogRow, Peer, RowDrawing } from './log-row.ts';
 import { logsStyles } from './logs.styles.ts';
 
@@ -49,6 +49,8 @@ export class KvraftLogs extends LitElement {
     range: { attribute: false },
     label: { attribute: false },
     marks: { attribute: false },
+    lit: { attribute: false },
+    named: { attribute: false, hasChanged: (a?: number[], b?: number[]) => a?.join() !== b?.join() },
     notes: { attribute: false },
     plain: { type: Boolean },
     isRushing: { attribute: false },
@@ -72,6 +74,10 @@ export class KvraftLogs extends LitElement {
   declare range: Range | undefined;
   declare label: LogLabel | undefined;
   declare marks: readonly LogMark[];
+  /** The thing whose name the reader points at. */
+  declare lit: Named | undefined;
+  /** The indexes that the caption names. They stay in view. */
+  declare named: readonly number[] | undefined;
   /** A text for the end of a server's row. */
   declare notes: ReadonlyMap<number, string> | undefined;
   /** Whether it is a picture only, which compares nothing by itself, and selects nothing. */
@@ -152,7 +158,7 @@ export class KvraftLogs extends LitElement {
     const isOver = logs.last <= 1 || (this.place === NEWEST && logs.parting() === undefined);
     if (isOver) this.place = undefined;
     const longest = Math.max(0, ...[...(notes?.values() ?? [])].map(widthOf));
-    const wishes = { ...box, range, label, place: this.place, isRushing: this.isRushing };
+    const wishes = { ...box, range, label, place: this.place, named: this.named, isRushing: this.isRushing };
     const marked = marks.find(({ index }) => index !== undefined)?.index;
     this.#logs = logs;
     this.#plan = planOf(logs, { ...wishes, marked, notes: notes || this.plain ? longest : undefined });
@@ -168,7 +174,7 @@ export class KvraftLogs extends LitElement {
   }
 
   #rowsOf(logs: LogReader, plan: Plan): LogRow[] {
-    const { leader, plain, cursor, t } = this;
+    const { leader, plain, cursor, lit, t } = this;
     const { servers } = logs.newest;
     const led = plain ? undefined : servers.find(({ server }) => server === leader?.id);
     const differences = servers.map((log) => led && differenceOf(logs, log, led));
@@ -180,7 +186,8 @@ export class KvraftLogs extends LitElement {
       const [log, server] = [servers[i], node.id];
       if (log === undefined) return [];
       const difference = differences[i];
-      const marks = this.marks.filter((mark) => mark.server === server);
+      const marks = this.marks.filter((mark) => mark.server === server && !(lit && mark.kind === 'lit'));
+      if (lit) marks.push(...litBy(lit, server, pieces[i] ?? []));
       if (difference?.from !== undefined) {
         marks.unshift({ kind: 'conflict', server, index: difference.from, to: node.lastIndex });
       }

@@ -108,6 +108,12 @@ export const storesStyles = css`
   .note {
     color: var(--muted);
   }
+  [data-lit] {
+    border-radius: var(--round-2);
+    outline: 1.5px solid var(--muted);
+    outline-offset: -1px;
+  }
+  [data-lit],
   .lags > * {
     background: var(--tint);
   }

@@ -8,6 +8,7 @@ import { keysIn, valueIn, valueText } from '../simulation/values.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
+import type { Named } from '../ui/view-events.ts';
 import { MARKS, marksOf } from './server-marks.ts';
 import { columnsOf, lagOf } from './store-columns.ts';
 import { keySelect } from './store-key.ts';
@@ -26,6 +27,7 @@ export class KvraftStores extends LitElement {
     servers: { attribute: false },
     other: { attribute: false },
     covered: { attribute: false },
+    lit: { attribute: false },
     key: { attribute: false },
     room: { state: true },
   };
@@ -38,6 +40,8 @@ export class KvraftStores extends LitElement {
   declare other: readonly ServerView[] | undefined;
   /** The servers whose values are hidden. */
   declare covered: readonly number[] | undefined;
+  /** The thing whose name the reader points at. */
+  declare lit: Named | undefined;
   /** The chosen key, which always has a column. */
   declare key: string | undefined;
   declare choose: ((key: string) => void) | undefined;
@@ -98,7 +102,7 @@ export class KvraftStores extends LitElement {
     const isCovered = this.covered?.includes(id) ?? false;
     const lag = isCovered ? 0 : lagOf(server, this.servers ?? []);
     const note = isCovered ? '?' : t(disk.last_index === 0 ? 'stores.no-disk' : 'stores.lost');
-    return html`<tr data-store=${id} class=${0 < lag ? 'lags' : ''}>
+    return html`<tr data-store=${id} class=${0 < lag ? 'lags' : ''} ?data-lit=${this.lit?.servers.includes(id)}>
       <th scope="row">${partyName(id, this.view?.first)}${this.#marks(id)}</th>
       ${
         isCovered || status === 'crashed'

@@ -9,6 +9,14 @@ export type Selection =
   /** Without a term: the entry that is probably final. */
   | { readonly kind: 'entry'; readonly index: number; readonly term?: number };
 
+/** The thing that a name in a text means. Without a term and indexes, it is a server. */
+export interface Named {
+  /** The server itself, the servers in the term, or those that hold the entries. */
+  readonly servers: readonly number[];
+  readonly term?: number | undefined;
+  readonly indexes?: readonly number[];
+}
+
 /** The search hits, by their positions in the run, in order of time. */
 export interface Found {
   readonly positions: readonly number[];
@@ -21,6 +29,8 @@ export interface Signals {
   /** Commands, run one after the other as if typed, and undone together. */
   'lab-run': { readonly lines: readonly string[] };
   'lab-select': { readonly selection: Selection | undefined };
+  /** The reader points at a name in a text, or no longer. */
+  'lab-point': { readonly named: Named | undefined };
   'lab-play': { readonly playing: boolean };
   'lab-rewind': null;
   'lab-step': null;
