@@ -1,0 +1,108 @@
+// On a laptop, all that a caption or a lesson's step is about is in view. The loops run inside the page, for speed.
+import { readFileSync, readdirSync } from 'node:fs';
+
+import type { KvraftLesson } from '../../www/src/lessons/lesson-panel.ts';
+import type { KvraftApp } from '../../www/src/page/app.ts';
+import type { KvraftLogs } from '../../www/src/panels/logs.ts';
+import { expect, test } from './lab.ts';
+
+const GALLERY = '../core/cli/gallery/scenarios';
+const SCENARIOS = readdirSync(GALLERY, { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.json') && name !== 'index.json')
+  .map((name) => ({ name, file: readFileSync(`${GALLERY}/${name}`, 'utf8') }));
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** Runs in the page. It finds the entries of a text by itself, so that it notices a name that the page misses. */
+function makeChecker() {
+  const faults: string[] = [];
+  const frame = (): Promise<void> => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  const isSeen = (element: Element | null | undefined): boolean => {
+    if (!element) return false;
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+    const owner = element.closest('[data-server]') ?? element;
+    const isAt = (...at: [number, number]): boolean => owner.contains((element.getRootNode() as ShadowRoot).elementFromPoint(...at));
+    return isAt(x, y) && isAt(left + 2, y) && isAt(right - 2, y) && isAt(x, top + 2) && isAt(x, bottom - 5);
+  };
+  const hiddenIn = (root: ParentNode, words: Element): string[] => {
+    const inside = (view: string, selector: string): Element[] => [...(root.querySelector(view)?.shadowRoot?.querySelectorAll(selector) ?? [])];
+    const logs = root.querySelector<KvraftLogs>('kvraft-logs');
+    const lists = words.textContent.match(/\b(entry|entries|index|indexes) \d+((, | and | to )\d+)*/gi) ?? [];
+    const indexes = [...(lists.join().match(/\d+/g) ?? []).map(Number), ...(logs?.marks.flatMap(({ index }) => index ?? []) ?? [])];
+    const entries = indexes.flatMap((index) =>
+      (logs?.read(index, index)?.servers ?? [])
+        .filter((log) => log.first_index <= index && index <= log.last_index)
+        .map(({ server }) => `[data-log="${server}"] [data-index="${index}"]`),
+    );
+    const pictured = [...inside('kvraft-ring', '[data-server] .body'), ...root.querySelectorAll('.face, .card')];
+    const others = [words, ...inside('kvraft-logs', '.name'), ...inside('kvraft-stores', '[data-store]'), ...root.querySelectorAll('.reply button:enabled, .time')];
+    return [
+      ...(pictured.length === 0 ? ['the picture'] : []),
+      ...(words.clientHeight < words.scrollHeight ? ['the end of the text'] : []),
+      ...[...pictured, ...others].filter((each) => !isSeen(each)).map((each) => (each.cloneNode() as Element).outerHTML.slice(0, 60)),
+      ...entries.filter((entry) => !isSeen(inside('kvraft-logs', entry)[0])),
+    ];
+  };
+  let count = 0;
+  const check = async (place: string, root: ParentNode, speaker = root): Promise<void> => {
+    // One frame for the words, and one for views whose boxes have changed.
+    await frame();
+    await frame();
+    const hidden = hiddenIn(root, speaker.querySelector('.words')!);
+    if (0 < hidden.length) faults.push(`${place}: ${hidden.join(', ')}`);
+    count++;
+  };
+  return { frame, check, result: () => ({ faults, count }) };
+}
+
+// Two projects run this file, each at one size.
+test.beforeEach(async ({ page }, { project }) => {
+  test.slow();
+  await page.setViewportSize(project.name === 'looks' ? { width: 1366, height: 768 } : { width: 1280, height: 720 });
+});
+
+test('every caption of every scenario, and the broken promise of every bug', async ({ lab, page }) => {
+  await lab.open('?seed=42&lang=en');
+  const checker = await page.evaluateHandle(makeChecker);
+  const { faults, count } = await checker.evaluate(async ({ check, result }, scenarios) => {
+    const app = document.querySelector<KvraftApp>('kvraft-app')!;
+    const headline = app.renderRoot.querySelector('kvraft-headline')!.shadowRoot!;
+    const next = () => headline.querySelector<HTMLElement>('.next-caption[aria-disabled=false]');
+    for (const { name, file } of scenarios) {
+      if (await app.openScenario(file)) throw new Error(`${name} does not open`);
+      if (name.startsWith('bugs')) app.seek((JSON.parse(file) as { until: number }).until);
+      await check(name, app.renderRoot, headline);
+      while (next() !== null) {
+        next()?.click();
+        await check(`${name} at ${app.time}`, app.renderRoot, headline);
+      }
+    }
+    return result();
+  }, SCENARIOS);
+  expect(faults).toEqual([]);
+  expect(count).toBeGreaterThan(400);
+});
+
+test('every step of every lesson: asked, answered wrongly, and without its rule', async ({ lab, page }) => {
+  await lab.open('?lesson=one-server&lang=en');
+  const checker = await page.evaluateHandle(makeChecker);
+  const { faults, count } = await page.locator('kvraft-app').evaluate(async (app: KvraftApp, { frame, check, result }) => {
+    const lesson = () => app.renderRoot.querySelector<KvraftLesson>('kvraft-lesson');
+    for (;;) {
+      const { session, renderRoot: root } = lesson()!;
+      await check(`${session.id} ${session.step + 1}`, root);
+      // A wrong answer has the longest explanation.
+      if (session.block && session.chosen === undefined) session.choose(session.block.answers.findIndex(({ because }) => because));
+      else if (session.block?.without && !session.broken) session.switchRule();
+      else if (session.block) session.next();
+      else if (session.id === lesson()?.others.at(-1)?.id) return result();
+      else {
+        root.querySelector<HTMLElement>('[data-testid=lesson-next]')!.click();
+        while ((lesson()?.session ?? session) === session) await frame();
+      }
+    }
+  }, checker);
+  expect(faults).toEqual([]);
+  expect(count).toBeGreaterThan(180);
+});
