@@ -6,7 +6,10 @@ for (const [width, height] of [
   [683, 384],
   [360, 640],
 ] as const) {
-  test(`two clicks on each server, client and message change nothing at ${width} × ${height}`, async ({ lab, page }) => {
+  test(`two clicks on each server, client and message change nothing at ${width} × ${height}`, async ({
+    lab,
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
     await still(lab);
     await lab.ask((app) => {

@@ -35,7 +35,10 @@ test('logs are bars while entries rush by, and cells again in a pause', async ({
   await expect(page.locator('kvraft-logs .command').first()).toHaveText(/^(car|hat|sky)/);
 });
 
-test('a live run has stores, scenarios, help and search, and survives a visit to a scenario', async ({ page, troubles }) => {
+test('a live run has stores, scenarios, help and search, and survives a visit to a scenario', async ({
+  page,
+  troubles,
+}) => {
   const live = new LivePage(page);
   await live.open();
   await live.drop(NODE);
@@ -52,7 +55,10 @@ test('a live run has stores, scenarios, help and search, and survives a visit to
   await page.getByTestId('palette-input').fill('crash 2');
   await expect(page.getByTestId('palette-list')).not.toContainText('crash 2');
   await page.getByTestId('palette-input').fill('figure-7');
-  await page.getByRole('option', { name: /^Figure 7/ }).first().click();
+  await page
+    .getByRole('option', { name: /^Figure 7/ })
+    .first()
+    .click();
   await expect(page.getByTestId('story')).toContainText('Figure 7');
   await expect(live.screen).toBeHidden();
   await page.goBack();

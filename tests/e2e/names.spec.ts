@@ -5,7 +5,10 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, hasTouch: true, viewport
 
 const LIT = '[data-server]:has(.halo.lit)';
 
-test('a lesson has its answers at its question, a large picture, and names in the colours of their things', async ({ lab, page }) => {
+test('a lesson has its answers at its question, a large picture, and names in the colours of their things', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lesson=one-server&lang=en');
   await page.getByTestId('lesson-go').click();
   const [name, body] = [page.locator('[data-name=S1]'), lab.server(1).locator('.body')];
@@ -19,10 +22,17 @@ test('a lesson has its answers at its question, a large picture, and names in th
   await expect(page.locator(`${LIT}, .row.lit`)).toHaveCount(0);
 });
 
-test("the names in a teacher's caption point by mouse and keys, and an old entry comes into view", async ({ lab, page }) => {
+test("the names in a teacher's caption point by mouse and keys, and an old entry comes into view", async ({
+  lab,
+  page,
+}) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask(async (app) => {
-    const steps = [{ at: 0, do: ['timeout 1', 'all work 1 2'] }, { at: 3000, say: 'S2 has entry 2. S9 has entry 9999.' }, { at: 3001, say: 'S1 leads.' }];
+    const steps = [
+      { at: 0, do: ['timeout 1', 'all work 1 2'] },
+      { at: 3000, say: 'S2 has entry 2. S9 has entry 9999.' },
+      { at: 3001, say: 'S1 leads.' },
+    ];
     await app.openScenario(JSON.stringify({ format: 1, title: 'Mine', servers: 3, clients: 2, steps, until: 3100 }));
     app.seek(3000);
   });

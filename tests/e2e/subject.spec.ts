@@ -22,25 +22,38 @@ function makeChecker() {
     const { left, right, top, bottom } = element.getBoundingClientRect();
     const [x, y] = [(left + right) / 2, (top + bottom) / 2];
     const owner = element.closest('[data-server]') ?? element;
-    const isAt = (...at: [number, number]): boolean => owner.contains((element.getRootNode() as ShadowRoot).elementFromPoint(...at));
+    const isAt = (...at: [number, number]): boolean =>
+      owner.contains((element.getRootNode() as ShadowRoot).elementFromPoint(...at));
     return isAt(x, y) && isAt(left + 2, y) && isAt(right - 2, y) && isAt(x, top + 2) && isAt(x, bottom - 5);
   };
   const hiddenIn = (root: ParentNode, words: Element): string[] => {
-    const inside = (view: string, selector: string): Element[] => [...(root.querySelector(view)?.shadowRoot?.querySelectorAll(selector) ?? [])];
+    const inside = (view: string, selector: string): Element[] => [
+      ...(root.querySelector(view)?.shadowRoot?.querySelectorAll(selector) ?? []),
+    ];
     const logs = root.querySelector<KvraftLogs>('kvraft-logs');
     const lists = words.textContent.match(/\b(entry|entries|index|indexes) \d+((, | and | to )\d+)*/gi) ?? [];
-    const indexes = [...(lists.join().match(/\d+/g) ?? []).map(Number), ...(logs?.marks.flatMap(({ index }) => index ?? []) ?? [])];
+    const indexes = [
+      ...(lists.join().match(/\d+/g) ?? []).map(Number),
+      ...(logs?.marks.flatMap(({ index }) => index ?? []) ?? []),
+    ];
     const entries = indexes.flatMap((index) =>
       (logs?.read(index, index)?.servers ?? [])
         .filter((log) => log.first_index <= index && index <= log.last_index)
         .map(({ server }) => `[data-log="${server}"] [data-index="${index}"]`),
     );
     const pictured = [...inside('kvraft-ring', '[data-server] .body'), ...root.querySelectorAll('.face, .card')];
-    const others = [words, ...inside('kvraft-logs', '.name'), ...inside('kvraft-stores', '[data-store]'), ...root.querySelectorAll('.reply button:enabled, .time')];
+    const others = [
+      words,
+      ...inside('kvraft-logs', '.name'),
+      ...inside('kvraft-stores', '[data-store]'),
+      ...root.querySelectorAll('.reply button:enabled, .time'),
+    ];
     return [
       ...(pictured.length === 0 ? ['the picture'] : []),
       ...(words.clientHeight < words.scrollHeight ? ['the end of the text'] : []),
-      ...[...pictured, ...others].filter((each) => !isSeen(each)).map((each) => (each.cloneNode() as Element).outerHTML.slice(0, 60)),
+      ...[...pictured, ...others]
+        .filter((each) => !isSeen(each))
+        .map((each) => (each.cloneNode() as Element).outerHTML.slice(0, 60)),
       ...entries.filter((entry) => !isSeen(inside('kvraft-logs', entry)[0])),
     ];
   };
@@ -87,22 +100,25 @@ test('every caption of every scenario, and the broken promise of every bug', asy
 test('every step of every lesson: asked, answered wrongly, and without its rule', async ({ lab, page }) => {
   await lab.open('?lesson=one-server&lang=en');
   const checker = await page.evaluateHandle(makeChecker);
-  const { faults, count } = await page.locator('kvraft-app').evaluate(async (app: KvraftApp, { frame, check, result }) => {
-    const lesson = () => app.renderRoot.querySelector<KvraftLesson>('kvraft-lesson');
-    for (;;) {
-      const { session, renderRoot: root } = lesson()!;
-      await check(`${session.id} ${session.step + 1}`, root);
-      // A wrong answer has the longest explanation.
-      if (session.block && session.chosen === undefined) session.choose(session.block.answers.findIndex(({ because }) => because));
-      else if (session.block?.without && !session.broken) session.switchRule();
-      else if (session.block) session.next();
-      else if (session.id === lesson()?.others.at(-1)?.id) return result();
-      else {
-        root.querySelector<HTMLElement>('[data-testid=lesson-next]')!.click();
-        while ((lesson()?.session ?? session) === session) await frame();
+  const { faults, count } = await page
+    .locator('kvraft-app')
+    .evaluate(async (app: KvraftApp, { frame, check, result }) => {
+      const lesson = () => app.renderRoot.querySelector<KvraftLesson>('kvraft-lesson');
+      for (;;) {
+        const { session, renderRoot: root } = lesson()!;
+        await check(`${session.id} ${session.step + 1}`, root);
+        // A wrong answer has the longest explanation.
+        if (session.block && session.chosen === undefined)
+          session.choose(session.block.answers.findIndex(({ because }) => because));
+        else if (session.block?.without && !session.broken) session.switchRule();
+        else if (session.block) session.next();
+        else if (session.id === lesson()?.others.at(-1)?.id) return result();
+        else {
+          root.querySelector<HTMLElement>('[data-testid=lesson-next]')!.click();
+          while ((lesson()?.session ?? session) === session) await frame();
+        }
       }
-    }
-  }, checker);
+    }, checker);
   expect(faults).toEqual([]);
   expect(count).toBeGreaterThan(180);
 });

@@ -99,7 +99,9 @@ test.describe('with all panels', () => {
       const boxes = await page.locator('.pane, .actions, .past, .words, .steps button').evaluateAll(
         (all) =>
           new Promise<DOMRect[]>((resolve) => {
-            const observer = new IntersectionObserver((seen) => resolve(seen.map((each) => each.intersectionRect.toJSON() as DOMRect)));
+            const observer = new IntersectionObserver((seen) =>
+              resolve(seen.map((each) => each.intersectionRect.toJSON() as DOMRect)),
+            );
             for (const each of all) observer.observe(each);
           }),
       );

@@ -68,7 +68,12 @@ test.each([
 test('columns are as wide as their commands need, and a narrow one keeps the value', () => {
   const cell = (last: number, text: string): string =>
     fitted(briefOf(text), planOf(logsOf([even(last)], { text }), BOX).column);
-  expect([1, 4, 6, 40].map((last) => cell(last, 'put color blue'))).toEqual(['color=blue', 'color=blue', 'c…=blue', 'color=blue']);
+  expect([1, 4, 6, 40].map((last) => cell(last, 'put color blue'))).toEqual([
+    'color=blue',
+    'color=blue',
+    'c…=blue',
+    'color=blue',
+  ]);
   expect(shown(logsOf([even(40)], { text: `put x ${'y'.repeat(99)}` }))).toBe('38–40 command');
 });
 

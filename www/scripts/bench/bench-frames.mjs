@@ -48,7 +48,10 @@ try {
         await page.close();
       }
     }
-    const cells = turns.map(({ times }) => `${[50, 95, 99].map((p) => Number(percentile(times, p)).toFixed(1)).join(' · ')} (of ${times.length})`);
+    const cells = turns.map(
+      ({ times }) =>
+        `${[50, 95, 99].map((p) => Number(percentile(times, p)).toFixed(1)).join(' · ')} (of ${times.length})`,
+    );
     say(`| ${name} | ${cells.join(' | ')} |`);
   }
 } finally {

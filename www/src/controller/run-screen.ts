@@ -89,7 +89,8 @@ export class RunScreen {
     const names = said.isTold === true ? this.#namesOf(said) : undefined;
     this.say({ ...said, names });
     const logs = this.#find<KvraftLogs>('kvraft-logs');
-    if (logs !== null) logs.named = names && [...names.title, ...names.more].flatMap(({ named }) => named.indexes ?? []);
+    if (logs !== null)
+      logs.named = names && [...names.title, ...names.more].flatMap(({ named }) => named.indexes ?? []);
     this.#mark(situation);
     const ring = this.#find<KvraftRing>('kvraft-ring');
     if (ring !== null) Object.assign(ring, { hints: name === 'turn', accused: namedIn(violation?.facts ?? {}) });
@@ -103,7 +104,11 @@ export class RunScreen {
 
   #namesOf({ title, more, isAlarm }: Headline): Headline['names'] {
     const { view, engine } = this.#lab;
-    const pictured: Pictured = { servers: view.servers, newest: this.#values.window, read: (from, to) => engine?.logs(from, to) };
+    const pictured: Pictured = {
+      servers: view.servers,
+      newest: this.#values.window,
+      read: (from, to) => engine?.logs(from, to),
+    };
     // The title of a broken promise keeps its one colour.
     return { title: isAlarm ? [] : namesIn(title, pictured), more: namesIn(more, pictured) };
   }

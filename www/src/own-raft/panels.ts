@@ -16,7 +16,11 @@ export function fixedPanels({ explanation, account, asked, recording }: Visit): 
   return recording.hasSource || asked !== undefined ? ['cluster', 'source'] : ['cluster'];
 }
 
-export function switchedPanels({ account, recording }: Visit, runs: readonly JudgedRun[], findings: number): readonly Panel[] {
+export function switchedPanels(
+  { account, recording }: Visit,
+  runs: readonly JudgedRun[],
+  findings: number,
+): readonly Panel[] {
   const lacks: Partial<Record<Panel, boolean>> = {
     findings: findings === 0 && !recording.hasAccount,
     tests: runs.length === 1 && recording.run.name === HUNT,

@@ -51,7 +51,11 @@ export interface Frame<Panel extends string> {
 export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): TemplateResult {
   const { shown, places, name, parts, scene, isWide = false } = given;
   const { isTabbed } = shown;
-  const texts: PaneTexts<Panel> = { all: t('tab.label'), name, close: (panel) => calmTexts(t)('calm.close', { panel }) };
+  const texts: PaneTexts<Panel> = {
+    all: t('tab.label'),
+    name,
+    close: (panel) => calmTexts(t)('calm.close', { panel }),
+  };
   const panes = (panels: readonly Panel[] = []): unknown =>
     panels.map((panel) => (shown.has(panel) ? pane(panel, parts(panel), shown, texts) : nothing));
   const some = (panels: readonly Panel[]): boolean => panels.some((panel) => shown.has(panel));

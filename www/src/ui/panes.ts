@@ -57,10 +57,7 @@ export function switchBar<Panel extends string>(shown: ShownPanels<Panel>, texts
   </div>`;
 }
 
-export function tabBar<Panel extends string>(
-  shown: ShownPanels<Panel>,
-  texts: PaneTexts<Panel>,
-): TemplateResult {
+export function tabBar<Panel extends string>(shown: ShownPanels<Panel>, texts: PaneTexts<Panel>): TemplateResult {
   const { all: panels } = shown;
   const open = (panel: Panel): void => shown.open(panel);
   const onKey = (event: KeyboardEvent): void => chooseByArrow(event, panels, shown.tab, open);

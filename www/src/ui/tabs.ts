@@ -9,7 +9,12 @@ export type Panel = (typeof PANELS)[number];
 export const isSwitch = (name: string): name is Switch => SWITCHES.some((each) => each === name);
 
 /** Arrow keys select the next or the previous tab, wrap around at the ends, and move the focus. */
-export function chooseByArrow<T>(event: KeyboardEvent, tabs: readonly T[], shown: T | undefined, choose: (tab: T) => void): void {
+export function chooseByArrow<T>(
+  event: KeyboardEvent,
+  tabs: readonly T[],
+  shown: T | undefined,
+  choose: (tab: T) => void,
+): void {
   const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
   const at = (tabs.findIndex((each) => each === shown) + step + tabs.length) % tabs.length;
   const next = tabs[at];

@@ -67,7 +67,10 @@ export function liveLayout(screen: LiveScreen): TemplateResult {
           ${exitButtons(screen)}
         </kvraft-headline>
         <div class="hidden-text" role="status">${screen.announced}</div>`,
-      before: progress === undefined ? nothing : html`<progress data-testid="live-progress" aria-label=${screen.said.title} value=${progress}></progress>`,
+      before:
+        progress === undefined
+          ? nothing
+          : html`<progress data-testid="live-progress" aria-label=${screen.said.title} value=${progress}></progress>`,
       scene: scene(screen),
       transport: transport(screen),
     },
@@ -130,7 +133,10 @@ function scene(screen: LiveScreen): Scene {
       </div>`,
     past: pastNotice(screen),
     form: form(screen),
-    actions: actionBar({ pending: actor.pending, isLossy: acted.loss > 0, has, isOff: () => isOff, act: actor.step }, t),
+    actions: actionBar(
+      { pending: actor.pending, isLossy: acted.loss > 0, has, isOff: () => isOff, act: actor.step },
+      t,
+    ),
   };
 }
 
