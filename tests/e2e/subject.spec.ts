@@ -69,56 +69,60 @@ function makeChecker() {
   return { frame, check, result: () => ({ faults, count }) };
 }
 
-// Two projects run this file, each at one size.
-test.beforeEach(async ({ page }, { project }) => {
-  test.slow();
-  await page.setViewportSize(project.name === 'looks' ? { width: 1366, height: 768 } : { width: 1280, height: 720 });
-});
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 1280, height: 720 },
+]) {
+  test.describe(`${viewport.width} × ${viewport.height}`, () => {
+    test.use({ viewport });
+    test.slow();
 
-test('every caption of every scenario, and the broken promise of every bug', async ({ lab, page }) => {
-  await lab.open('?seed=42&lang=en');
-  const checker = await page.evaluateHandle(makeChecker);
-  const { faults, count } = await checker.evaluate(async ({ check, result }, scenarios) => {
-    const app = document.querySelector<KvraftApp>('kvraft-app')!;
-    const headline = app.renderRoot.querySelector('kvraft-headline')!.shadowRoot!;
-    const next = () => headline.querySelector<HTMLElement>('.next-caption[aria-disabled=false]');
-    for (const { name, file } of scenarios) {
-      if (await app.openScenario(file)) throw new Error(`${name} does not open`);
-      if (name.startsWith('bugs')) app.seek((JSON.parse(file) as { until: number }).until);
-      await check(name, app.renderRoot, headline);
-      while (next() !== null) {
-        next()?.click();
-        await check(`${name} at ${app.time}`, app.renderRoot, headline);
-      }
-    }
-    return result();
-  }, SCENARIOS);
-  expect(faults).toEqual([]);
-  expect(count).toBeGreaterThan(400);
-});
-
-test('every step of every lesson: asked, answered wrongly, and without its rule', async ({ lab, page }) => {
-  await lab.open('?lesson=one-server&lang=en');
-  const checker = await page.evaluateHandle(makeChecker);
-  const { faults, count } = await page
-    .locator('kvraft-app')
-    .evaluate(async (app: KvraftApp, { frame, check, result }) => {
-      const lesson = () => app.renderRoot.querySelector<KvraftLesson>('kvraft-lesson');
-      for (;;) {
-        const { session, renderRoot: root } = lesson()!;
-        await check(`${session.id} ${session.step + 1}`, root);
-        // A wrong answer has the longest explanation.
-        if (session.block && session.chosen === undefined)
-          session.choose(session.block.answers.findIndex(({ because }) => because));
-        else if (session.block?.without && !session.broken) session.switchRule();
-        else if (session.block) session.next();
-        else if (session.id === lesson()?.others.at(-1)?.id) return result();
-        else {
-          root.querySelector<HTMLElement>('[data-testid=lesson-next]')!.click();
-          while ((lesson()?.session ?? session) === session) await frame();
+    test('every caption of every scenario, and the broken promise of every bug', async ({ lab, page }) => {
+      await lab.open('?seed=42&lang=en');
+      const checker = await page.evaluateHandle(makeChecker);
+      const { faults, count } = await checker.evaluate(async ({ check, result }, scenarios) => {
+        const app = document.querySelector<KvraftApp>('kvraft-app')!;
+        const headline = app.renderRoot.querySelector('kvraft-headline')!.shadowRoot!;
+        const next = () => headline.querySelector<HTMLElement>('.next-caption[aria-disabled=false]');
+        for (const { name, file } of scenarios) {
+          if (await app.openScenario(file)) throw new Error(`${name} does not open`);
+          if (name.startsWith('bugs')) app.seek((JSON.parse(file) as { until: number }).until);
+          await check(name, app.renderRoot, headline);
+          while (next() !== null) {
+            next()?.click();
+            await check(`${name} at ${app.time}`, app.renderRoot, headline);
+          }
         }
-      }
-    }, checker);
-  expect(faults).toEqual([]);
-  expect(count).toBeGreaterThan(180);
-});
+        return result();
+      }, SCENARIOS);
+      expect(faults).toEqual([]);
+      expect(count).toBeGreaterThan(400);
+    });
+
+    test('every step of every lesson: asked, answered wrongly, and without its rule', async ({ lab, page }) => {
+      await lab.open('?lesson=one-server&lang=en');
+      const checker = await page.evaluateHandle(makeChecker);
+      const { faults, count } = await page
+        .locator('kvraft-app')
+        .evaluate(async (app: KvraftApp, { frame, check, result }) => {
+          const lesson = () => app.renderRoot.querySelector<KvraftLesson>('kvraft-lesson');
+          for (;;) {
+            const { session, renderRoot: root } = lesson()!;
+            await check(`${session.id} ${session.step + 1}`, root);
+            // A wrong answer has the longest explanation.
+            if (session.block && session.chosen === undefined)
+              session.choose(session.block.answers.findIndex(({ because }) => because));
+            else if (session.block?.without && !session.broken) session.switchRule();
+            else if (session.block) session.next();
+            else if (session.id === lesson()?.others.at(-1)?.id) return result();
+            else {
+              root.querySelector<HTMLElement>('[data-testid=lesson-next]')!.click();
+              while ((lesson()?.session ?? session) === session) await frame();
+            }
+          }
+        }, checker);
+      expect(faults).toEqual([]);
+      expect(count).toBeGreaterThan(180);
+    });
+  });
+}

@@ -43,6 +43,7 @@ export interface Plan extends Range {
 /** The widths of a column: the least, the one that decides how many fit, and the most. */
 const COMMAND = { least: 60, usual: 78, most: 132 };
 const TERM = { least: 20, usual: 30, most: 72 };
+/** The most width of a column if the host has chosen the indexes. */
 const FIXED = 180;
 /** The heights of the indexes above the rows, and of a row. Below the least, the rows scroll. */
 const HEAD = 22;
