@@ -113,8 +113,11 @@ test('large files are cached at their first use, and then by later versions too'
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
   await expect.poll(() => large(page)).toContain('editor');
   expect(await large(page)).not.toContain('tap');
-  await open(page, address);
   await page.evaluate(async () => void (await fetch('kvraft-tap.go')));
+  // Also in the tab of the first visit.
+  host.down = true;
+  expect(await page.evaluate(async () => (await fetch('kvraft-tap.go', { cache: 'no-store' })).ok)).toBe(true);
+  host.down = false;
   const used = await large(page);
   expect(used).toContain('tap');
   host.change('kvraft-tap.go', (text) => `${text}\n`);
@@ -122,6 +125,9 @@ test('large files are cached at their first use, and then by later versions too'
   await update(page);
   await expect(page.getByTestId('update')).toBeVisible({ timeout: 30_000 });
   expect(await large(page)).toEqual(used);
+  await page.getByTestId('more').click();
+  await page.getByRole('button', { name: 'Save for use offline' }).click();
+  await expect(page.getByTestId('note')).toContainText('accept an update');
 });
 
 test('after one visit the simulation works without a network, and all else once it is saved', async ({ page, host, address }) => {

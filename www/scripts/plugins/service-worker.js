@@ -11,7 +11,7 @@ const PAGE = 'index.html';
 
 self.addEventListener('install', (event) => event.waitUntil(fill()));
 
-self.addEventListener('activate', (event) => event.waitUntil(removeOthers()));
+self.addEventListener('activate', (event) => event.waitUntil(removeOthers().then(() => self.clients.claim())));
 
 self.addEventListener('message', (event) => {
   if (event.data === 'take-over') void self.skipWaiting();
@@ -19,7 +19,7 @@ self.addEventListener('message', (event) => {
     const kept = takeAll(Object.keys(FILES)).then(() => true, () => false);
     event.waitUntil(kept.then((isKept) => event.ports[0].postMessage(isKept)));
   }
-  // The requests of a first visit do not pass through this worker.
+  // The earliest requests of a first visit did not pass through this worker.
   const used = event.data?.used?.map(pathOf).filter((path) => Object.hasOwn(FILES, path));
   if (used !== undefined) event.waitUntil(takeAll(used).catch(() => undefined));
 });

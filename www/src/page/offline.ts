@@ -1,5 +1,5 @@
 /**
- * Makes the page work without a network after one visit. A new version is only offered: after the reader accepts it,
+ * Makes the page work without a network. A new version is only offered: after the reader accepts it,
  * all open tabs reload with it and continue their runs.
  */
 
@@ -17,8 +17,13 @@ export function canWorkOffline(): boolean {
 /** Caches the files that otherwise wait for their first use, too. Resolves to whether all are cached. */
 export async function saveForOffline(): Promise<boolean> {
   const registration = await navigator.serviceWorker.register('./sw.js').catch(() => undefined);
-  const worker = registration?.active ?? registration?.waiting ?? registration?.installing;
-  if (!worker) return false;
+  const [worker, newer] = [registration?.active, registration?.waiting, registration?.installing].filter((each) => each);
+  if (!registration || !worker) return false;
+  // The next version would delete what this one saves.
+  if (newer) {
+    if (registration.waiting) void offer(registration);
+    return false;
+  }
   const { port1, port2 } = new MessageChannel();
   worker.postMessage('keep-all', [port2]);
   return new Promise((resolve) => {
@@ -37,9 +42,10 @@ export function keepOffline(ready: Promise<void>): void {
 async function register(): Promise<void> {
   const { serviceWorker } = navigator;
   // All tabs reload together, so that none of them requests files that are gone.
-  const controlled = serviceWorker.controller !== null;
+  let controlled = serviceWorker.controller !== null;
   serviceWorker.addEventListener('controllerchange', () => {
     if (controlled) location.reload();
+    controlled = true;
   });
   const registration = (await serviceWorker.register('./sw.js')) as ServiceWorkerRegistration | undefined;
   if (registration === undefined) return;
@@ -59,7 +65,7 @@ async function register(): Promise<void> {
   });
 }
 
-/** Names each file that the page has loaded, or loads later, to a worker that does not see its requests. */
+/** Names the page's files to a worker that came too late to see their requests. Some may still be on their way. */
 function reportUse({ active }: ServiceWorkerRegistration): void {
   const observer = new PerformanceObserver((list) => active?.postMessage({ used: list.getEntries().map(({ name }) => name) }));
   observer.observe({ type: 'resource', buffered: true });

@@ -118,15 +118,16 @@ export class CalmScreen implements ReactiveController {
   };
 
   hostConnected(): void {
-    this.#page.renderRoot.addEventListener('toggle', this.#onToggle, { capture: true });
+    this.#page.renderRoot.addEventListener('beforetoggle', this.#onToggle, { capture: true });
   }
 
   /** The menu closes together with a dialog that was opened from it. */
   readonly #onToggle = (event: Event): void => {
     const isDialog = (event.target as Element).matches('[role=dialog]');
-    if (isDialog && (event as ToggleEvent).newState === 'closed' && this.#find('[role=dialog]:popover-open') === null) {
-      this.#find<HTMLElement>('.choices:popover-open')?.hidePopover();
-    }
+    if (!isDialog || (event as ToggleEvent).newState !== 'closed') return;
+    // Not a menu that the same click opens afterwards.
+    const menu = this.#find<HTMLElement>('.choices:popover-open');
+    setTimeout(() => this.#find('[role=dialog]:popover-open') ?? menu?.hidePopover());
   };
 
   hostUpdate(): void {
@@ -142,7 +143,9 @@ export class CalmScreen implements ReactiveController {
     const { names } = this.#page;
     this.#lab.playback.pacer = isShown ? this.director.span : undefined;
     this.#presenter.narrator = isShown ? this.#tell : undefined;
-    this.#presenter.otherLists = isShown ? [this.store.show, () => this.#find<KvraftSoFar>('kvraft-so-far:defined')?.show(this.#lab)] : [];
+    this.#presenter.otherLists = isShown
+      ? [this.store.show, () => this.#find<KvraftSoFar>('kvraft-so-far:defined')?.show(this.#lab)]
+      : [];
     const arrangement = isShown ? shown.toString() : '';
     if (arrangement !== this.#arrangement) this.#presenter.refill();
     this.#arrangement = arrangement;
