@@ -45,3 +45,16 @@ for (const [width, height] of [
     await expect(page.locator('#inspect')).toBeInViewport();
   });
 }
+
+test('a recorded cluster has only Inspect in its menu, which closes when its panel scrolls', async ({ page }) => {
+  await page.goto('./?lang=en#own-raft');
+  await page.getByTestId('own-sample').click();
+  const server = page.locator('kvraft-own-result [data-server="1"]');
+  await server.dblclick();
+  await expect(page.getByRole('menuitem')).toHaveText(['Inspect']);
+  await page.mouse.wheel(0, 20);
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await server.click();
+  await page.getByRole('menuitem').click();
+  await expect(page.locator('kvraft-own-result #inspect')).toBeVisible();
+});

@@ -12,9 +12,10 @@ export interface MenuActions {
   readonly close: () => void;
 }
 
+/** A cluster that can only be looked at has no `items`. */
 export function actionMenu(
   name: string,
-  items: readonly MenuItem[],
+  items: readonly MenuItem[] | undefined,
   t: Translate,
   actions: MenuActions,
 ): TemplateResult {
@@ -28,8 +29,8 @@ export function actionMenu(
     @focusout=${(event: FocusEvent) => onLeave(event, actions)}
   >
     ${actions.inspect && html`<button role="menuitem" tabindex="-1" data-testid="menu-inspect" @click=${actions.inspect}>${t('menu.inspect')}</button>`}
-    ${items.map((item) => row(item, t, actions))}
-    ${0 < items.length ? nothing : html`<button role="menuitem" tabindex="-1" @click=${actions.close}>${t('menu.none')}</button>`}
+    ${items?.map((item) => row(item, t, actions))}
+    ${items?.length !== 0 ? nothing : html`<button role="menuitem" tabindex="-1" @click=${actions.close}>${t('menu.none')}</button>`}
   </div>`;
 }
 

@@ -671,6 +671,12 @@ export const ringStyles = css`
     background: var(--raised);
     box-shadow: 0 8px 28px var(--shadow);
   }
+  /* A server's menu just fits below the cluster on a phone. */
+  @media (max-width: 639px) {
+    .menu {
+      padding-block: 0;
+    }
+  }
   .menu button {
     justify-content: flex-start;
     border: 0;

@@ -46,7 +46,7 @@ interface Tip {
 }
 
 /** Events that close a menu, because it does not scroll with the page. */
-const ELSEWHERE = ['pointerdown', 'scroll'];
+const ELSEWHERE = ['pointerdown', 'scroll', 'wheel'];
 
 /** Virtual ms during which a change stays highlighted. */
 const FRESH = 40;
@@ -218,7 +218,9 @@ export class KvraftRing extends LitElement {
   }
 
   readonly #outside = (event: Event): void => {
-    if (!event.composedPath().includes(this)) this.menu = undefined;
+    // The document hears nothing of a panel that scrolls, except the wheel.
+    const own = event.type === 'wheel' ? this.renderRoot.querySelector('.menu') : this;
+    if (!event.composedPath().some((each) => each === own)) this.menu = undefined;
   };
 
   /**
@@ -445,7 +447,7 @@ export class KvraftRing extends LitElement {
             {
               ...this.#stateOf(server.id),
               fresh: this.#fresh(server.id),
-              menuOpen: this.acts ? this.#serverOfMenu === server.id : undefined,
+              menuOpen: this.acts || this.inspects.includes('server') ? this.#serverOfMenu === server.id : undefined,
               accused: this.accused.includes(partyName(server.id, view.first)),
               values: hasValues ? this.values : undefined,
               hides: this.hides,
@@ -482,7 +484,7 @@ export class KvraftRing extends LitElement {
       this.#closeMenu();
       signal(this, 'lab-select', { selection });
     };
-    return actionMenu(name, allowedItems(items, this.allows), this.t, {
+    return actionMenu(name, this.acts ? allowedItems(items, this.allows) : undefined, this.t, {
       inspect: selection && this.inspects.includes(selection.kind) ? inspect : undefined,
       run: (lines) => {
         this.#closeMenu();
@@ -649,8 +651,9 @@ export class KvraftRing extends LitElement {
     const isAgain = !('x' in menu) && !differs(selection, this.menu && ownerOf(this.menu));
     this.tip = undefined;
     this.#pressed = pressed;
-    if (selection !== undefined && !(this.acts && this.inspects.includes(selection.kind))) signal(this, 'lab-select', { selection });
-    if (this.acts) this.menu = isAgain && !always ? undefined : menu;
+    const isItem = selection !== undefined && this.inspects.includes(selection.kind);
+    if (selection !== undefined && !isItem) signal(this, 'lab-select', { selection });
+    if (this.acts || isItem) this.menu = isAgain && !always ? undefined : menu;
   }
 
   #at(event: MouseEvent): Point {

@@ -32,7 +32,7 @@ export function ring({ visit, speech, shown, inspect }: Screen): TemplateResult 
   const culprit = visit.steps[visit.firstStep]?.server ?? explanation?.finding.server;
   const isAccused = explanation?.class === 'broken-promise' && culprit !== undefined && visit.firstStep <= visit.step;
   return html`<kvraft-ring class="yours" .t=${speech.t} .acts=${false} .selection=${selection} .accused=${isAccused ? [`S${culprit}`] : []}
-    @lab-select=${selected}></kvraft-ring>`;
+    .inspects=${shown.has('inspect') ? [] : ['server']} @lab-select=${selected}></kvraft-ring>`;
 }
 
 export function logs({ visit, speech }: Screen): TemplateResult {
