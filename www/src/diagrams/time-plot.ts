@@ -667,13 +667,13 @@ export abstract class TimePlot extends LitElement {
 
   protected override firstUpdated(): void {
     const stage = this.renderRoot.querySelector('.stage');
+    // It reports after this frame, so that the panel appears without waiting for its picture.
     if (stage !== null) this.#observer.observe(stage);
-    this.#measure();
   }
 
   protected override updated(changed: PropertyValues): void {
     if (changed.has('theme') || changed.has('language')) this.restyle();
-    if (changed.has('wide')) this.#measure();
+    if (changed.get('wide') !== undefined) this.#measure();
     const tip = this.pointed === undefined ? null : this.renderRoot.querySelector<HTMLElement>('.tip');
     if (tip !== null && this.pointed !== undefined) this.placeTip(tip, this.pointed.x, this.pointed.y, 8, 8);
     const { palette } = this;

@@ -26,6 +26,8 @@ import { Viewer } from './viewer.ts';
 /** The real ms between updates of texts and panels while time runs, and the same at high speed. */
 const REFRESH = 125;
 const REFRESH_FAST = 480;
+/** The same for the source at high speed: each update shows another function, which takes time to read. */
+const REFRESH_SOURCE = 1900;
 /** Screen readers get at most one sentence in this many real ms. */
 const ANNOUNCE = 2000;
 
@@ -53,8 +55,9 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
 
   readonly #director: Director;
   readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
-  /** The real times of the last update of the texts, and of the last sentence for screen readers. */
+  /** The real times of the last updates of the texts and of the source, and of the last sentence for screen readers. */
   #refreshed = 0;
+  #stepped = 0;
   #announcedAt = -ANNOUNCE;
   /** The updates that wait. While time runs, the ring, the panels and the source each get a frame of their own. */
   #turns: (() => void)[] = [];
@@ -204,15 +207,17 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     }
     if (isNew || !playback.playing) {
       this.#refresh(realTime);
-      this.#showStep();
+      this.#showStep(realTime);
     } else if (0 < this.#turns.length) this.#turns.shift()?.();
     else if (isDue) {
       this.#refreshed = realTime;
-      this.#turns = [() => this.#refresh(realTime), () => this.#showStep()];
+      this.#turns = [() => this.#refresh(realTime)];
+      if (!isFast || REFRESH_SOURCE <= realTime - this.#stepped) this.#turns.push(() => this.#showStep(realTime));
     }
   }
 
-  #showStep(): void {
+  #showStep(realTime: number): void {
+    this.#stepped = realTime;
     this.viewer?.findStep();
     this.requestUpdate();
   }
