@@ -27,6 +27,16 @@ test('a caption that has moved aside on the time line keeps the colour of its vi
   await expect(broken).toHaveAttribute('data-caption', '9');
 });
 
+test('a history that is opened from the header is shown in place of the own Raft', async ({ lab, page }) => {
+  await lab.open('?lang=en#own-raft');
+  await lab.dialog('stories');
+  await page
+    .getByTestId('paste')
+    .fill('{"client":1,"call":0,"return":9,"op":"put","key":"x","value":"a","answer":"ok"}');
+  await page.getByTestId('open-pasted').click();
+  await expect(page.getByTestId('history-file')).toBeVisible();
+});
+
 test('logs are bars while entries rush by, and cells again in a pause', async ({ lab, page }) => {
   await lab.open('?seed=42&speed=1&lang=en');
   await page.getByTestId('act-work').click();

@@ -33,8 +33,8 @@ export class OwnRaftHost {
   #before = '';
   /** Whether the last step through the history has been followed already. */
   #isFollowed = false;
-  /** The laboratory's run at the last update, and whether the first one has begun. */
-  #engine: Lab['engine'];
+  /** What the laboratory showed at the last update, and whether its first run has begun. */
+  #seen: { readonly engine?: unknown; readonly historyFile?: unknown } = {};
   #hasStarted = false;
 
   constructor(page: PageState, lab: Lab, opener: Opener) {
@@ -136,11 +136,12 @@ export class OwnRaftHost {
     void this.#opener.open(scenario, '', true).then((error) => (error === undefined && at > 0 ? openAt(this.#lab, at) : undefined));
   };
 
-  /** A lesson, a scenario or a bug that is chosen in the header begins another run, which is to be seen. */
+  /** A lesson, a scenario, a bug or a history that is opened from the header is to be seen. */
   hostUpdate(): void {
     const { engine } = this.#lab;
-    const isNew = this.#hasStarted && engine !== this.#engine;
-    this.#engine = engine;
+    const { historyFile } = this.#page;
+    const isNew = this.#hasStarted && (engine !== this.#seen.engine || historyFile !== this.#seen.historyFile);
+    this.#seen = { engine, historyFile };
     if (!isNew || !this.#page.own) return;
     this.#leave();
     this.#opener.start();

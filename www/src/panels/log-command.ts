@@ -46,7 +46,7 @@ export function columnFor(text: string): number {
 export function fitted({ verb, text }: Brief, column: number): string {
   const [, key, rest] = /^([^=+]{4,})([=+].*)$/su.exec(text) ?? [];
   if (verb === '' || key === undefined || columnFor(text) <= column) return text;
-  const letters = Array.from(key);
+  const letters = Array.from(key).slice(0, Math.ceil(column / LETTER));
   const short = (): string => `${letters.join('')}…${rest}`;
   while (letters.length > 1 && column < columnFor(short()) + LETTER) letters.pop();
   return short();

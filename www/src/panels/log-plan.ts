@@ -138,10 +138,11 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label:
   return fitted({ from: from - first < last - from ? first : from, to: last });
 }
 
-/** The width of a column for the longest of the newest commands. */
+/** The width of a column for the longest of the clients' newest commands. */
 function widestOf({ newest }: LogReader): number {
   const texts = new Set(newest.servers.flatMap(({ entries }) => entries.map(({ text }) => text)));
-  return Math.max(COMMAND.usual, ...[...texts].map((text) => columnFor(briefOf(text).text)));
+  const commands = [...texts].map(briefOf).filter(({ verb }) => verb !== 'members');
+  return Math.max(COMMAND.usual, ...commands.map(({ text }) => columnFor(text)));
 }
 
 /** Terms are the subject if no entry has a command, and either no client could add one or the logs part. */

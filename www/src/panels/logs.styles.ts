@@ -83,7 +83,7 @@ export const logsStyles = css`
     z-index: -1;
     inset: -2px 0 calc(var(--under) - 2px);
     border: 1.5px solid var(--muted);
-    border-radius: inherit;
+    border-radius: var(--round-1);
   }
   .row.quiet .slot {
     filter: grayscale(1);

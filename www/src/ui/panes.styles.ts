@@ -51,6 +51,7 @@ export const paneStyles = css`
     min-width: var(--target-small);
     min-height: var(--target-small);
     padding: 0;
+    outline-offset: -2px;
   }
   .head :is(.close, .promises, .all) {
     margin-inline-start: auto;
