@@ -75,6 +75,7 @@ for (const [name, query, width] of [
     await expect(page.getByTestId('broken')).toBeVisible();
     expect(await problems(page)).toEqual([]);
     await page.keyboard.press('Escape');
+    await expect(page.locator('#more-menu')).toBeHidden();
     await lab.dialog('settings');
     await page.locator('#network\\.loss').fill('200');
     await page.locator('#network\\.loss').press('Enter');

@@ -189,6 +189,7 @@ for (const [width, height] of [[1366, 650], [1000, 600]] as const) {
     await lab.show('events');
     await staysBeside('#events');
     await lab.server(1).click();
+    await page.getByTestId('menu-inspect').click();
     await staysBeside('#inspect');
   });
 }

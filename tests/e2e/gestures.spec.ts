@@ -52,6 +52,7 @@ test('the menu of a client, with the keyboard and by touch', async ({ lab, page 
   await page.keyboard.press('Enter');
   const menu = page.getByTestId('client-menu');
   await expect(menu.getByRole('menuitem').first()).toBeFocused();
+  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('console-echo').last()).toContainText('c2 put x 1');
   await expect(page.locator('[data-client="2"]')).toBeFocused();

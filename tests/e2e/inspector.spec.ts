@@ -103,8 +103,7 @@ test('writes wait in the queue of a slow disk', async ({ lab, page }) => {
     while (app.view.servers.every((server) => server.pendingWrites < 1)) app.seek(app.time + 1);
   });
   await lab.server(4).click();
-  await page.keyboard.press('Escape');
-  await lab.server(4).click();
+  await page.getByTestId('menu-inspect').click();
   const queue = page.getByTestId('disk-queue');
   await expect(queue).toContainText(/entry 2 done at \d+ ms/);
   await expect(page.locator('kvraft-inspector')).toContainText(/C\d · request 1/);

@@ -14,7 +14,8 @@ test('the leader can be crashed through its menu with the keyboard only', async 
   await page.keyboard.press('Enter');
   const menu = page.getByTestId('server-menu');
   await expect(menu.getByRole('menuitem').first()).toBeFocused();
-  await expect(menu.getByRole('menuitem').first()).toContainText('Crash');
+  await page.keyboard.press('ArrowDown');
+  await expect(menu.locator(':focus')).toContainText('Crash');
   await page.keyboard.press('Enter');
   await expect(lab.server(leader)).toHaveAttribute('data-status', 'crashed');
   await expect(lab.server(leader)).toBeFocused();
@@ -171,7 +172,8 @@ test('the first minute with the keyboard only: put, crash, get, go back, act aga
   for (let i = 1; i < leader; i++) await keyboard.press('ArrowRight');
   await expect(lab.server(leader)).toBeFocused();
   await keyboard.press('Enter');
-  await expect(page.getByTestId('server-menu').getByRole('menuitem').first()).toContainText('Crash');
+  await keyboard.press('ArrowDown');
+  await expect(page.getByTestId('server-menu').locator(':focus')).toContainText('Crash');
   await keyboard.press('Enter');
   await expect(lab.server(leader)).toHaveAttribute('data-status', 'crashed');
   expect(await lab.leader()).not.toBe(leader);

@@ -38,7 +38,7 @@ test('a dropped node is the five servers: a value survives its leader @journey',
   await expect(live.screen.getByTestId('console-error')).toContainText('timer');
   await live.screen.getByTestId('live-earlier').click();
   await expect(live.screen.getByTestId('live-step')).toContainText('→');
-  for (const panel of ['inspect', 'space-time', 'events', 'judges', 'stores']) {
+  for (const panel of ['inspect', 'space-time', 'events', 'judges']) {
     await live.screen.locator(`button[data-panel=${panel}]`).click();
   }
   await expect(live.screen.locator('kvraft-stores')).toContainText('hello');

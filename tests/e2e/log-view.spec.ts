@@ -312,6 +312,7 @@ test('the logs of many servers scroll, and stay high enough to be read', async (
   });
   await expect(page.locator('kvraft-ring [data-server]')).toHaveCount(31);
   await page.locator('kvraft-ring [data-server="31"]').click();
+  await page.getByTestId('menu-inspect').click();
   await expect(page.locator('kvraft-inspector .title')).toContainText('S31');
   await page.keyboard.press('Escape');
   await expect(page.locator('kvraft-logs [data-index="1"] .cell')).toHaveCount(31);

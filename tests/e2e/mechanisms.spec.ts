@@ -15,6 +15,7 @@ test('the menu of a server transfers leadership and takes a snapshot', async ({
   await expect(lab.server(next)).toHaveAttribute('data-role', 'leader', { timeout: 15_000 });
   await expect(page.getByTestId('events')).toContainText(`S${first} transfers leadership to S${next}`);
 
+  await lab.show('inspect');
   await lab.server(next).click();
   await page.getByRole('menuitem', { name: /Take snapshot/ }).click();
   await expect(page.locator(`[data-log="${next}"] .cell.snapshot`)).toBeVisible();

@@ -217,7 +217,6 @@ for (const [name, size] of [
       await lab.server(id).focus();
       await page.keyboard.press('Enter');
       await expect(menu.getByRole('menuitem').first()).toBeFocused();
-      // The inspector opens with the menu, and the picture makes room for it.
       await frames(page, DRAWN);
       const servers = await Promise.all((await bodies.all()).map(async (body) => (await body.boundingBox())!));
       const box = (await menu.boundingBox())!;

@@ -112,7 +112,7 @@ test('the answer is a sentence, a variable and a place, with its story and its r
   await room.getByTestId('own-lines').press('Home');
   await expect(room.getByTestId('own-source')).toContainText('is the leader of term 1');
 
-  for (const button of ['more', 'language', 'more']) await page.getByTestId(button).click();
+  for (const button of ['more', 'language', 'more']) await room.page().getByTestId(button).click();
   await expect(room.getByTestId('own-headline')).toHaveText('S0 在任期 4 投了两次票：先给 S2，又给 S1。');
   await expect(room.getByText('原因可能是更早的那次违反。')).toBeVisible();
   await room.locator('li[data-standing=broken] > button').last().click();

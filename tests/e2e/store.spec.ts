@@ -38,6 +38,7 @@ for (const [name, size] of SIZES) {
     expect(await lab.ask((app) => app.playing)).toBe(true);
     await settle(lab);
     await choose(lab, 5, 'Isolate');
+    await choose(lab, 5, 'Inspect');
     await expect(page.locator('kvraft-inspector')).toContainText(/Store.*sky\s*rain/s);
     await page.getByRole('button', { name: 'Close Inspector' }).click();
     for (const verb of ['Append', 'Get']) {

@@ -214,7 +214,7 @@ test('the introduction names Raft, and explains its words', async () => {
   const { lab, director, watch } = await directed();
   director.introduce(false);
   const said = new Set<string>();
-  for (let i = 0; i < 23; i++) {
+  for (let i = 0; i < 26; i++) {
     watch(1);
     said.add(Object.values(wordsOf(director.situation!, lab.t)).join(' '));
   }
