@@ -12,6 +12,7 @@ const CODE = [
   '\trf.votedFor = args.CandidateId',
   '\treply.VoteGranted = true',
   '}',
+  '',
   'func (rf *Raft) AppendEntries(args *Args, reply *Reply) {',
   '\trf.mu.Lock()',
   '\tif args.Term < rf.currentTerm {',

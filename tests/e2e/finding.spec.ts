@@ -28,6 +28,7 @@ test('a finding opens at the line of its cause, and steps and variables move the
   await expect(source).toContainText('// 已经投过票了 <img src=x onerror=alert(1)>');
   expect(await source.getByRole('group').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
   expect(await source.locator('.line').count()).toBeLessThan(40);
+  await expect(source.locator(`[data-line="${lineOf('AppendEntries') - 1}"]`), 'an empty line').toBeVisible();
   expect(await problems(page)).toEqual([]);
 
   await page.keyboard.press('ArrowRight');

@@ -23,6 +23,7 @@ export const listingStyles = css`
     --gutter: calc(var(--digits) * 1ch + 1.75rem);
     display: flex;
     flex-wrap: wrap;
+    min-height: var(--row);
     padding-inline-start: var(--gutter);
     border-inline-start: 3px solid transparent;
     color: var(--muted);
