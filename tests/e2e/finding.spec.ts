@@ -59,6 +59,7 @@ test('a finding opens at the line of its cause, and steps and variables move the
   await expect(page.getByTestId('own-story').getByRole('button').first()).toHaveAttribute('aria-current', 'step');
   await page.getByRole('slider').press('End');
   await page.getByRole('button', { name: /^S0 term 1/ }).press('Enter');
+  await page.getByRole('menuitem', { name: 'Inspect' }).press('Enter');
   await page.getByTestId('own-inspector').getByRole('button', { name: 'votedFor' }).click();
   await expect(time).toHaveText('300 ms');
   expect(troubles).toEqual([]);
@@ -89,7 +90,7 @@ test('on a phone, a place opens the tab of the source, whose excerpts show their
   await page.getByTestId('own-clue').getByRole('button').click();
   await expect(page.getByRole('tab', { name: '你的源码' })).toHaveAttribute('aria-selected', 'true');
   await expect(marked.getByRole('img')).toBeInViewport();
-  await expect(page.locator('kvraft-source .gap').first()).toHaveText(/有 5\s008 行不在摘录里/);
+  await expect(page.locator('kvraft-source .gap').first()).toHaveText(/有 5\s009 行不在摘录里/);
   // Only at the end of the page does the time line cover no button.
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   expect(await problems(page)).toEqual([]);

@@ -104,6 +104,7 @@ test('the answer is a sentence, a variable and a place, with its story and its r
   await expect(room.getByTestId('own-source')).toContainText('"VoteGranted":true');
 
   await room.getByRole('button', { name: /^S4 term 3 leader/ }).press('Enter');
+  await room.getByRole('menuitem', { name: 'Inspect' }).press('Enter');
   await expect(room.getByTestId('own-inspector').getByRole('row', { name: /votedFor/ })).toContainText(/m?s ago/);
   await room.getByTestId('plot').press('ArrowLeft');
   await expect(room.getByTestId('plot-says')).toContainText('S0 → S2 VoteGranted true');
