@@ -224,7 +224,8 @@ test.describe('Jupyter', () => {
     test.setTimeout(240_000);
     await page.goto(`http://127.0.0.1:${port}/doc/tree/raft.ipynb`);
     await expect(page.locator('.jp-Notebook')).toBeVisible({ timeout: 60_000 });
-    const idle = page.locator('[data-status=idle]').first();
+    // The toolbar is idle without a kernel too, and running a cell then opens a dialog.
+    const idle = page.getByText('Python 3 (ipykernel) | Idle');
     await expect(idle).toBeAttached({ timeout: 60_000 });
     const figure = page.locator('kvraft-lab');
     // A kernel that has just started may miss the first request; a slow one starts over at each retry.
