@@ -1,10 +1,18 @@
 /** The commits that the servers of a recorded run knew before they crashed: commitIndex is lost, but entries stay committed. */
-import type { MomentView } from '../engine/evidence.ts';
+import type { LaneState } from '../diagrams/event-store.ts';
+import type { GrowingRun, MomentView, RecordedRun } from '../engine/evidence.ts';
 import type { PastCommit } from '../engine/past-commit.ts';
-import type { Recording } from './recording.ts';
 
 /** The number of entries up to a commit whose terms are compared. Earlier entries follow by Log Matching. */
 const COMPARED = 256;
+
+/** The members of a recording that are read here. */
+interface Recording {
+  readonly core: RecordedRun;
+  readonly growing: GrowingRun | undefined;
+  readonly last: number;
+  phases(from: number): Iterable<{ id: number; record: number; doing: LaneState }>;
+}
 
 interface Commit {
   /** The last record at which the server knew it. */
