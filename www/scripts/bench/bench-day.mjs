@@ -3,16 +3,14 @@
 // space-time diagram each open for a third of each minute. In each third the leader crashes
 // and restarts. Memory is the proportional set size of all the browser's processes, so this needs Linux. It includes
 // garbage, so it is also measured after a forced collection: after the first minute, and after the last.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 
 import { chromium } from '@playwright/test';
 
 import { percentile } from './bench-page.mjs';
+import { serve } from './browser-and-site.mjs';
 import { CHROMIUM_ARGS, findChromium } from '../browser.mjs';
-import { grouped, options, say, www } from '../run.mjs';
+import { grouped, options, say } from '../run.mjs';
 
 const STAGES = ['logs', 'history', 'space-time'];
 const MINUTE = 60_000;
@@ -32,8 +30,7 @@ if (!(1 <= Number(minutes)) || process.platform !== 'linux') {
   process.exit(2);
 }
 
-const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), '--port=0']);
-const site = String(await once(server.stdout, 'data')).trim();
+const { server, site } = await serve();
 let browser;
 try {
   browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });

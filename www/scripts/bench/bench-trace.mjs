@@ -1,23 +1,21 @@
 // node www/scripts/bench/bench-trace.mjs [--file=raft.jsonl] [--visits=3]
 // Measures how long the built page (www/dist) takes from the choice of a trace to its drawn result, and the longest time
 // without a frame. Without a file it uses two traces of 50 MB: many tests of the small lab, and one long run.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 
 import { chromium } from '@playwright/test';
 
+import { serve } from './browser-and-site.mjs';
 import { CHROMIUM_ARGS, findChromium } from '../browser.mjs';
-import { options, root, say, www } from '../run.mjs';
+import { options, root, say } from '../run.mjs';
 
 const BYTES = 50e6;
 const { file, visits } = options({ file: { type: 'string' }, visits: { type: 'string', default: '3' } });
 
 const folder = mkdtempSync(join(tmpdir(), 'kvraft-bench-'));
-const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), '--port=0']);
-const site = String(await once(server.stdout, 'data')).trim();
+const { server, site } = await serve();
 let browser;
 try {
   browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });

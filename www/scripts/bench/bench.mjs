@@ -1,7 +1,6 @@
 // npm --prefix www run bench
 // Measures the page's numbers of www/docs/en/performance.md on this machine: its size, and its frames in Chromium.
 // Then runs bench-frames.mjs, bench-load.mjs and bench-wasm.mjs.
-import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -13,21 +12,19 @@ import { grouped, run, runNode, say, www } from '../run.mjs';
 import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { buildWasm } from '../build/wasm.mjs';
 
-const PORT = 4179;
-const SITE = `http://127.0.0.1:${PORT}/some/course/`;
-
 await setUpOrExit(FOR_PAGE);
 if (!(await buildWasm())) process.exit(1);
 if (!(await runNode('vite/bin/vite.js', ['build'], { quiet: true })).ok) process.exit(1);
 
 const rows = [...sizes()];
-const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), `--port=${PORT}`]);
+// Playwright may have been installed only now.
+const { serve } = await import('./browser-and-site.mjs');
+const { server, site } = await serve();
 const { chromium } = await import('@playwright/test');
 const browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });
 try {
-  await reachable();
-  rows.push(...(await pageRows(browser, SITE)));
-  rows.push(...(await plotRows(browser, SITE)));
+  rows.push(...(await pageRows(browser, site)));
+  rows.push(...(await plotRows(browser, site)));
 } finally {
   await browser.close();
   server.kill();
@@ -52,12 +49,4 @@ function sizes() {
     `bytes of all ${kind.slice(1)}, raw / gzip`,
     `${grouped(sum.raw)} / ${grouped(sum.gzip)}`,
   ]);
-}
-
-async function reachable() {
-  for (let i = 0; i < 50; i++) {
-    if (await fetch(SITE).then((answer) => answer.ok, () => false)) return;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  throw new Error(`nothing is served at ${SITE}`);
 }
