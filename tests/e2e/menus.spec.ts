@@ -143,7 +143,7 @@ test('every item in the menu of a client does what it says', async ({ lab, page 
     ['c2 put x 1', /Time is paused/],
     ['c2 again', /✓ c2 again/],
     ['c2 get x', /Time is paused/],
-    ['c2 work 20 50 keys words', /✓ c2 work 20 50/],
+    ['c2 work 20 50 keys words gets 40 puts 50 appends 10', /✓ c2 work 20 50/],
     ['c2 rest', /✓ c2 rest/],
     ['c2 patience 500', /✓ c2 patience 500/],
     ['c2 patience 8000', /✓ c2 patience 8000/],

@@ -18,6 +18,8 @@ test('random requests write short words, which a link repeats; a number of keys 
   engine.seek(3000);
   expect(new Set(commands().map((line) => line.split(' ')[0]))).toEqual(new Set(['get', 'put', 'append']));
   for (const line of commands()) expect(line).toMatch(/^\w+ (car|hat|sky)( [a-z]{3,4}| \d)?$/);
+  const count = (verb: string) => commands().filter((line) => line.startsWith(verb)).length;
+  expect(3 * count('append')).toBeLessThan(count('put'));
   expect(engine.violations()).toEqual([]);
 
   const again = core.openLink(engine.link());

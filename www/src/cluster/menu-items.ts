@@ -14,6 +14,9 @@ export type MenuItem =
 
 export type MenuPage = 'main' | 'cuts';
 
+/** It has few Appends, so that a Put replaces a value before that has grown long. */
+export const RANDOM_REQUESTS = 'work 20 50 keys words gets 40 puts 50 appends 10';
+
 /** Its ends are named as in commands. */
 function isCutFrom(view: ClusterView, from: number, to: number): boolean {
   return view.cuts.some((cut) => numberOf(cut.from, view) === from && numberOf(cut.to, view) === to);
@@ -70,7 +73,7 @@ export function clientItems({ id, waiting }: ClientNode, key = 'x'): readonly Me
     action('menu.put', `put ${word} 1`),
     action('menu.get', `get ${word}`),
     ...(waiting ? [action('menu.again', 'again')] : []),
-    action('menu.work', 'work 20 50 keys words'),
+    action('menu.work', RANDOM_REQUESTS),
     action('menu.rest', 'rest'),
     action('menu.impatient', 'patience 500'),
     action('menu.patient', 'patience 8000'),

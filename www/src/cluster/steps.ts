@@ -5,7 +5,7 @@ import type { Step } from '../i18n/calm-texts.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { canAgree, inRole, reachesMajority } from '../simulation/majority.ts';
 import { wordsIn } from '../simulation/values.ts';
-import { teachingPartition } from './menu-items.ts';
+import { RANDOM_REQUESTS, teachingPartition } from './menu-items.ts';
 
 /** The part of a run from which commands are made. */
 export interface Acted extends Pick<Lab, 'view' | 'loss' | 'quote'> {
@@ -55,7 +55,7 @@ export function linesOf(step: Step, lab: Acted, key?: string): readonly string[]
     case 'lose':
       return [loss === 0 ? 'loss 20' : 'loss 0'];
     case 'work':
-      return [areWorking(recording) ? 'all rest' : 'all work 20 50 keys words'];
+      return [areWorking(recording) ? 'all rest' : `all ${RANDOM_REQUESTS}`];
     case 'heal':
       return heal;
     case 'restart':

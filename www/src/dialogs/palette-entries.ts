@@ -6,7 +6,7 @@ import { bestFit } from '../ui/fuzzy-match.ts';
 import type { GalleryEntry } from '../simulation/scenario-files.ts';
 import { timeText, type EnglishTexts, type Filling, type Language, type Say, type TextKey, type Translate } from '../i18n/translate.ts';
 import type { palette as english } from '../i18n/en/palette.ts';
-import { linkItems, menuItems, messageItems, teachingPartition } from '../cluster/menu-items.ts';
+import { RANDOM_REQUESTS, linkItems, menuItems, messageItems, teachingPartition } from '../cluster/menu-items.ts';
 import { describe } from '../narration/message-text.ts';
 import { bugName, type Exhibit } from './bug-catalog.ts';
 import { SERVERS_MAX, parseSeed, parseSpeed, type Theme } from '../simulation/url-options.ts';
@@ -218,7 +218,7 @@ function clusterEntries(view: ClusterView, make: EntryBuilder): readonly Palette
     run(make.own('calm'), 'calm'),
     ...(view.clients.length === 0
       ? []
-      : [run(make.own('work'), 'all work 20 50 keys words'), run(make.own('rest'), 'all rest')]),
+      : [run(make.own('work'), `all ${RANDOM_REQUESTS}`), run(make.own('rest'), 'all rest')]),
   ];
 }
 
@@ -274,7 +274,7 @@ function clientEntries(view: ClusterView, make: EntryBuilder): readonly PaletteE
     return [
       run('put', 'put x 1'),
       run('get', 'get x'),
-      run('client.work', 'work 20 50 keys words'),
+      run('client.work', RANDOM_REQUESTS),
       run('client.rest', 'rest'),
       ...(waiting ? [run('client.again', 'again')] : []),
     ];

@@ -146,6 +146,7 @@ mod tests {
         "all patience forever",
         "c2 retry 100",
         "all work 0 50 keys 3 gets 40 puts 20.5 appends 39.5 via index",
+        "all work 20 50 keys words",
     ];
 
     #[test]
