@@ -31,6 +31,8 @@ export class OwnRaftHost {
   #isFetched = false;
   /** The end of the laboratory's address when the room was entered. */
   #before = '';
+  /** The room's address when a button left it. It may name the editor or real servers, which are still open. */
+  #inside = ADDRESS;
   /** Whether the last step through the history has been followed already. */
   #isFollowed = false;
   /** What the laboratory showed at the last update, and whether its first run has begun. */
@@ -56,8 +58,9 @@ export class OwnRaftHost {
     this.#lab.playback.pause();
     if (!isRoom()) {
       this.#before = location.hash;
-      history.pushState(ENTRY, '', ADDRESS);
+      history.pushState(ENTRY, '', files === undefined ? this.#inside : ADDRESS);
     }
+    this.#inside = ADDRESS;
     try {
       await Promise.all([import('../own-raft/room.ts'), loadLanguage(page.language)]);
     } catch {
@@ -116,10 +119,15 @@ export class OwnRaftHost {
   };
 
   /** Returns to the laboratory's own entry of the history, which may know the way back to a lesson. */
-  readonly back = (): void => (history.state === ENTRY ? history.back() : this.#leave());
+  readonly back = (): void => {
+    if (history.state !== ENTRY) return this.#leave();
+    this.#inside = location.hash;
+    history.back();
+  };
 
   #leave(): void {
     if (!this.#page.own) return;
+    if (isRoom()) this.#inside = location.hash;
     this.#hide();
     history.pushState(null, '', location.pathname + location.search + this.#before);
   }
