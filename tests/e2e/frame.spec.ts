@@ -76,3 +76,28 @@ test('a live run has stores, scenarios, help and search, and survives a visit to
   await expect(live.server(leader)).toHaveAttribute('data-role', 'leader');
   expect(troubles).toEqual([]);
 });
+
+test('the address names the editor again after a visit to the laboratory', async ({ lab, page }) => {
+  await lab.open('?lang=en#own-raft&editor');
+  for (let visit = 0; visit < 2; visit++) {
+    await expect(page.locator('.cm-content')).toBeVisible();
+    await page.getByTestId('own-leave').click();
+    await expect(page).not.toHaveURL(/own-raft/);
+    await page.getByRole('button', { name: 'Your own Raft' }).click();
+    await expect(page).toHaveURL(/#own-raft&editor$/);
+  }
+});
+
+test('on a phone, buttons keep apart, and a short write on a disk can be read', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await still(lab);
+  await lab.ask((app) => {
+    app.run('put sky rain');
+    app.seek(1500);
+    app.run('crash leader');
+  });
+  await expect.soft(page.locator('.chip.logged text')).toHaveText('sky=rain');
+  const headline = (await page.locator('kvraft-headline').boundingBox())!;
+  const repair = (await page.getByTestId('act-repair').boundingBox())!;
+  expect(repair.y).toBeGreaterThan(headline.y + headline.height + 4);
+});

@@ -2,7 +2,15 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ServerNode } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { isCommitted, latestWrite, storedOn, valueIn, type Stored, type Values } from '../simulation/values.ts';
+import {
+  isCommitted,
+  latestWrite,
+  storedOn,
+  valueIn,
+  type Entry,
+  type Stored,
+  type Values,
+} from '../simulation/values.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { fitted } from './message-glyphs.ts';
 
@@ -32,7 +40,7 @@ export function valueChips(
         : chip(logged === undefined ? 'stored arrived' : 'stored', briefly(stored, 1.75 * r), 0, size, 1.75 * r)
     }
     ${stored?.others && 44 <= r ? svg`<text class="word" x=${r * 0.58} y=${-r * 0.36} font-size=${SMALLEST}>+${stored.others}</text>` : nothing}
-    ${logged ? chip(isCommitted(values, logged) ? 'logged safe' : 'logged', logged, rim, size, 2.1 * r) : nothing}
+    ${logged ? chip(isCommitted(values, logged) ? 'logged safe' : 'logged', tightly(logged, 2.1 * r), rim, size, 2.1 * r) : nothing}
   </g>`;
 }
 
@@ -43,6 +51,11 @@ function cutTo(text: string, room: number): ReturnType<typeof fitted> {
 /** The value alone, if it does not fit together with its key. */
 function briefly(stored: Stored, room: number): Stored {
   return cutTo(stored.text, room).text === stored.text ? stored : { ...stored, text: stored.value };
+}
+
+/** A write without the spaces around its sign, if it does not fit with them. */
+function tightly(write: Entry, room: number): Entry {
+  return cutTo(write.text, room).text === write.text ? write : { ...write, text: write.text.replace(/ (\+?=) /, '$1') };
 }
 
 /** A value in a box at most `room` wide. A long one gets smaller letters before it is cut. */

@@ -667,7 +667,7 @@ export abstract class TimePlot extends LitElement {
 
   protected override firstUpdated(): void {
     const stage = this.renderRoot.querySelector('.stage');
-    // It reports after this frame, so that the panel appears without waiting for its picture.
+    // It reports after layout, and the picture follows in the next frame, so the panel does not wait for it.
     if (stage !== null) this.#observer.observe(stage);
   }
 

@@ -67,7 +67,8 @@ export const scrubberStyles = css`
   }
   .number.broken circle {
     stroke: var(--broken);
-    stroke-width: 3;
+    stroke-width: 5;
+    paint-order: stroke;
   }
   .current text:not(.part) {
     fill: var(--surface);

@@ -257,7 +257,7 @@ export class KvraftScrubber extends LitElement {
     const isBroken = i === this.cause || signs.some((sign) => sign.kind === 'violation' && isCovered(sign) && sign.marks.some(isOwn));
     return svg`<svg class="at number ${i === caption ? 'current' : i < caption ? 'gone-by' : ''} ${isBroken ? 'broken' : ''}" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)} data-caption=${i + 1}>
       <circle cy="20" r=${isWritten ? 8.5 : 3}></circle>
-      ${isWritten ? svg`<text y="24" text-anchor="middle">${i + 1}</text>` : nothing}
+      ${isWritten ? svg`<text y="24" text-anchor="middle" textLength=${i < 9 ? nothing : 12} lengthAdjust="spacingAndGlyphs">${i + 1}</text>` : nothing}
       ${part && svg`<text class="note part" y="8" text-anchor="middle" data-testid="story-part">${part}</text>`}
     </svg>`;
   }

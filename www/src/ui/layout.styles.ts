@@ -222,6 +222,9 @@ export const layoutStyles = css`
   .tabbed .scene {
     gap: var(--gap-1);
   }
+  .tabbed .corner {
+    margin-top: var(--gap-2);
+  }
   .tabbed .scene .picture {
     flex: none;
     height: clamp(18.125rem, 100svh - 35.25rem, min(90vw, 32rem));
