@@ -158,7 +158,7 @@ test('with motion, an event plays to its end, and the lesson goes on', async ({ 
   await expect(page.getByTestId('lesson-step')).toHaveAccessibleName(/^1 of/);
 });
 
-test('progress that an earlier version stored is kept', async ({ lab, page }) => {
+test('progress that an earlier version stored is kept @journey', async ({ lab, page }) => {
   const kept = { disks: { seed: '9', done: 5, chosen: { 1: 0 }, finished: true }, reads: { seed: '9', done: 2, chosen: {}, finished: false } };
   await page.addInitScript((json) => localStorage.setItem('kvraft-lab.lessons', json), JSON.stringify(kept));
   await lab.open('?lesson=reads&lang=en');

@@ -3,7 +3,7 @@ import { elected, expect, test, type LabPage } from './lab.ts';
 const moment = (app: { time: number; hash: string; playing: boolean }) =>
   `${app.time} ${app.hash} ${app.playing}`;
 
-test('a reload continues the run where it was left, including the actions', async ({ lab, page }) => {
+test('a reload continues the run where it was left, including the actions @journey', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/4');
   await lab.leader();
   await lab.type('crash leader');

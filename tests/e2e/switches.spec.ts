@@ -29,7 +29,7 @@ for (const [stored, panels] of [
   ['details console names space-time', ['console', 'space-time']],
   ['events judges history', ['events', 'judges', 'history']],
 ] as const) {
-  test(`the stored choice "${stored}" opens its panels`, async ({ lab, page }) => {
+  test(`the stored choice "${stored}" opens its panels @journey`, async ({ lab, page }) => {
     await page.addInitScript((words) => localStorage.setItem('kvraft-lab.view', words), stored);
     await still(lab);
     expect(await shownPanels(page)).toEqual(withPanels(panels));

@@ -3,8 +3,8 @@
 /** Each level with its flag, and with the groups that it adds to the level before. */
 export const LEVELS = [
   { flag: '', groups: ['unit', 'page', 'journeys'] },
-  { flag: '--ci', groups: ['lint', 'rust', 'api', 'wasm', 'nodes', 'tap', 'e2e', 'details'] },
-  { flag: '--all', groups: ['release', 'platforms', 'install', 'starters', 'notes', 'peers', 'looks'] },
+  { flag: '--ci', groups: ['lint', 'rust', 'api', 'wasm', 'nodes', 'tap', 'e2e'] },
+  { flag: '--all', groups: ['details', 'release', 'platforms', 'install', 'starters', 'notes', 'peers', 'looks'] },
 ];
 
 export const GROUPS = LEVELS.flatMap(({ groups }) => groups);
