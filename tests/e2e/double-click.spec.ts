@@ -31,6 +31,7 @@ for (const [width, height] of [
       await page.mouse.dblclick(x, y);
       const menu = (await page.getByRole('menu').boundingBox())!;
       expect(menu.x <= x && x <= menu.x + menu.width && menu.y <= y && y <= menu.y + menu.height).toBe(false);
+      expect(menu.x + menu.width).toBeLessThanOrEqual(width);
       expect(await places()).toEqual(before);
       // A slow second click.
       await page.mouse.click(x, y);

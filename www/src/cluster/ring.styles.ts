@@ -684,8 +684,11 @@ export const ringStyles = css`
     border-radius: var(--round-2);
   }
   .menu .line {
+    max-width: 24ch;
     margin-inline-start: auto;
     padding-inline-start: 16px;
+    overflow: hidden;
+    text-overflow: ellipsis;
     font-family: var(--mono);
     font-size: var(--size-1);
     color: var(--muted);
