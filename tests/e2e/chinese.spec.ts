@@ -27,7 +27,7 @@ const readable = (lab: LabPage): Promise<readonly string[]> =>
 const ENGLISH = /[A-Za-z’']{2,}(?: [A-Za-z’'-]{2,}){2,}/;
 
 /** Commands, and the places where a bug was found, are the same in every language. */
-const VERBATIM = /: (c\d )?(put|append|get|cas|crash|work) |put KEY VALUE$|hashicorp|Jepsen|etcd#|Students' Guide/;
+const VERBATIM = /: (c\d )?(put|append|get|cas|crash) |put KEY VALUE$|hashicorp|Jepsen|etcd#|Students' Guide/;
 
 async function english(lab: LabPage): Promise<readonly string[]> {
   const texts = await readable(lab);

@@ -57,7 +57,7 @@ test('the menu of a client, with the keyboard and by touch', async ({ lab, page 
   await expect(page.getByTestId('console-echo').last()).toContainText('c2 put x 1');
   await expect(page.locator('[data-client="2"]')).toBeFocused();
   await page.locator('[data-client="1"]').click();
-  await menu.locator('[data-line^="c1 work 20 50 keys words"]').click();
+  await menu.locator('[data-line="c1 work 20 50 keys words gets 40 puts 50 appends 10"]').click();
   await expect(lab.errors).toHaveCount(0);
 });
 

@@ -9,8 +9,9 @@ import { CHROMIUM_ARGS, findChromium, findFirefox } from '../browser.mjs';
 import { www } from '../run.mjs';
 
 /** Serves a build. The caller stops the server. */
-export async function serve(folder = join(www, 'dist')) {
-  const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), '--port=0', `--folder=${folder}`], {
+export async function serve(folder = join(www, 'dist'), { gzip = false } = {}) {
+  const flags = ['--port=0', `--folder=${folder}`, ...(gzip ? ['--gzip'] : [])];
+  const server = spawn(process.execPath, [join(www, 'scripts', 'serve.mjs'), ...flags], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   return { server, site: String(await once(server.stdout, 'data')).trim() };

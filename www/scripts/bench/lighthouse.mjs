@@ -1,14 +1,13 @@
 // node scripts/bench/lighthouse.mjs [--path=?lang=en] [--keep=FOLDER] [--folder=ANOTHER_BUILD]
 // Runs Lighthouse on www/dist, as a phone and as a desktop, with the compression of public hosts. Run it by hand after
 // `npm run build`: npx fetches Lighthouse, which is not a dependency. Fails if a score is below BARS.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { CHROMIUM_ARGS, findChromium } from '../browser.mjs';
 import { options, run, say, www } from '../run.mjs';
+import { serve } from './browser-and-site.mjs';
 
 const LIGHTHOUSE = 'lighthouse@12.8.2';
 const BARS = { performance: 95, accessibility: 100, 'best-practices': 100, seo: 100 };
@@ -19,12 +18,10 @@ const { path, keep, folder } = options({
   keep: { type: 'string', default: mkdtempSync(join(tmpdir(), 'kvraft-lighthouse-')) },
 });
 
-const serve = [join(www, 'scripts', 'serve.mjs'), '--port=0', '--gzip', `--folder=${folder}`];
-const server = spawn(process.execPath, serve, { stdio: ['ignore', 'pipe', 'inherit'] });
+const { server, site } = await serve(folder, { gzip: true });
 let ok = true;
 try {
-  const [line] = await once(server.stdout.setEncoding('utf8'), 'data');
-  for (const form of ['mobile', 'desktop']) ok = (await audit(form, line.trim() + path)) && ok;
+  for (const form of ['mobile', 'desktop']) ok = (await audit(form, site + path)) && ok;
 } finally {
   server.kill();
 }

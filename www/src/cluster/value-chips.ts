@@ -48,14 +48,18 @@ function cutTo(text: string, room: number): ReturnType<typeof fitted> {
   return fitted(text, (room / SMALLEST - 0.4) / 0.55);
 }
 
+function fits(text: string, room: number): boolean {
+  return cutTo(text, room).text === text;
+}
+
 /** The value alone, if it does not fit together with its key. */
 function briefly(stored: Stored, room: number): Stored {
-  return cutTo(stored.text, room).text === stored.text ? stored : { ...stored, text: stored.value };
+  return fits(stored.text, room) ? stored : { ...stored, text: stored.value };
 }
 
 /** A write without the spaces around its sign, if it does not fit with them. */
 function tightly(write: Entry, room: number): Entry {
-  return cutTo(write.text, room).text === write.text ? write : { ...write, text: write.text.replace(/ (\+?=) /, '$1') };
+  return fits(write.text, room) ? write : { ...write, text: write.text.replace(/ (\+?=) /, '$1') };
 }
 
 /** A value in a box at most `room` wide. A long one gets smaller letters before it is cut. */

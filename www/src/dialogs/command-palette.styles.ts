@@ -104,7 +104,7 @@ export const paletteStyles = css`
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
-    font-family: var(--mono);
+    font-weight: inherit;
     font-size: var(--size-1);
     color: var(--muted);
   }

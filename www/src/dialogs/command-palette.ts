@@ -284,7 +284,7 @@ export class KvraftPalette extends LitElement {
         ${about === undefined ? nothing : html`<span class="about">${about}</span>`}
         ${opens === undefined ? nothing : html`<span class="opens">${opens}</span>`}
       </span>
-      ${line === undefined ? nothing : html`<span class="line">${line}</span>`}
+      ${line === undefined ? nothing : html`<code class="line">${line}</code>`}
       ${tellGroup && group !== 'group.answers' ? html`<span class="where">${this.#say(group)}</span>` : nothing}
       ${keys?.map((key) => html`<kbd>${key}</kbd>`)}
     </div>`;
