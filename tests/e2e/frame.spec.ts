@@ -79,9 +79,9 @@ test('a live run has stores, scenarios, help and search, and survives a visit to
 
 test('the address names the editor again after a visit to the laboratory', async ({ lab, page }) => {
   await lab.open('?lang=en#own-raft&editor');
-  for (let visit = 0; visit < 2; visit++) {
+  for (let visit = 0; visit < 3; visit++) {
     await expect(page.locator('.cm-content')).toBeVisible();
-    await page.getByTestId('own-leave').click();
+    await (visit < 2 ? page.getByTestId('own-leave').click() : page.goBack());
     await expect(page).not.toHaveURL(/own-raft/);
     await page.getByRole('button', { name: 'Your own Raft' }).click();
     await expect(page).toHaveURL(/#own-raft&editor$/);
@@ -100,4 +100,18 @@ test('on a phone, buttons keep apart, and a short write on a disk can be read', 
   const headline = (await page.locator('kvraft-headline').boundingBox())!;
   const repair = (await page.getByTestId('act-repair').boundingBox())!;
   expect(repair.y).toBeGreaterThan(headline.y + headline.height + 4);
+});
+
+test('the number of a term keeps clear of the name of a part on the time line', async ({ lab, page }) => {
+  await lab.open('?lang=en&scenario=figure-8&caption=5');
+  const boxes = (name: string) =>
+    page.locator(`kvraft-scrubber ${name}`).evaluateAll((all) => all.map((one) => one.getBoundingClientRect()));
+  for (const width of [390, 430, 768, 1366]) {
+    await page.setViewportSize({ width, height: 844 });
+    await expect(async () => {
+      const [terms, parts] = [await boxes('.term'), await boxes('.part')];
+      expect(Math.min(terms.length, parts.length)).toBeGreaterThan(1);
+      expect(terms.filter((a) => parts.some((b) => a.left < b.right + 1 && b.left < a.right + 1))).toEqual([]);
+    }).toPass({ timeout: 3000 });
+  }
 });

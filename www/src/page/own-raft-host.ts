@@ -13,7 +13,7 @@ const ADDRESS = '#own-raft';
 /** The state of the room's entry in the browser's history, if the entry before it is the laboratory's. */
 const ENTRY = 'own-raft';
 /** A link to the run of a program has more after the room's address. */
-const isRoom = (): boolean => location.hash.split('&')[0] === ADDRESS;
+const isRoom = (hash = location.hash): boolean => hash.split('&')[0] === ADDRESS;
 /** Files that are for the room whatever they contain: the tap's trace, programs, Go, and the actions of a live run. */
 const ITS_FILES = /^raft\.jsonl$|\.(wasm|m?js|go|live\b.*\.json)$/i;
 /** The beginning of such actions, whatever their file is named. */
@@ -31,7 +31,7 @@ export class OwnRaftHost {
   #isFetched = false;
   /** The end of the laboratory's address when the room was entered. */
   #before = '';
-  /** The room's address when a button left it. It may name the editor or real servers, which are still open. */
+  /** The room's address when it was left. It may name the editor or real servers, which are still open. */
   #inside = ADDRESS;
   /** Whether the last step through the history has been followed already. */
   #isFollowed = false;
@@ -110,7 +110,9 @@ export class OwnRaftHost {
     this.#isFollowed = true;
   };
 
-  readonly followAddress = (): void => {
+  readonly followAddress = (change?: HashChangeEvent): void => {
+    const left = change === undefined ? '' : new URL(change.oldURL).hash;
+    if (isRoom(left) && !isRoom()) this.#inside = left;
     if (this.#isFollowed) return;
     if (isRoom()) return void this.open();
     const isBack = this.#page.own && location.hash === this.#before;

@@ -26,6 +26,9 @@ const HIGH = 40;
 const UNITS = `0 0 ${HIGH} ${HIGH}`;
 /** The width of a sign, in these units. */
 const SIGN_WIDTH = 15;
+/** The width of a digit, and half that of a part's name with its margin, in these units. */
+const DIGIT_WIDTH = 7;
+const PART_REACH = 11;
 /** The width of a caption's number, in signs. */
 const NUMBER_WIDTH = 1.3;
 /** The length of a scenario's line, as a multiple of the time of its last caption. */
@@ -175,7 +178,10 @@ export class KvraftScrubber extends LitElement {
     const length = this.#length;
     const reigns = reignsOf(marks, this.#seen, length);
     const places = placesOf(captions.map(({ tick }) => tick), length, NUMBER_WIDTH / room);
-    const isUnderPart = (at: number): boolean => this.#hasRoomForNumbers && captions.some(({ part }, i) => part !== undefined && room * Math.abs((places[i] ?? 0) - at) < 1);
+    const parts = places.filter((_, i) => this.#hasRoomForNumbers && captions[i]?.part !== undefined);
+    // A term's number moves to the right of each name of a part that it would touch.
+    const shift = (from: number): number =>
+      parts.map((at) => SIGN_WIDTH * room * (at - from)).reduce((x, part) => (x < part + PART_REACH && part - PART_REACH < x + DIGIT_WIDTH ? part + PART_REACH : x), 1);
     return html`
       <div
         class="line"
@@ -207,7 +213,7 @@ export class KvraftScrubber extends LitElement {
             to - from < ROOM_FOR_TERM * String(term).length && i < reigns.length - 1
               ? nothing
               : svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(from)} data-hue=${hue}
-                  ><text class="term" x=${isUnderPart(from) ? 16 : 1} y="9">${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
+                  ><text class="term" x=${shift(from)} y="9">${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
           )}
           ${signs.map(
             ({ at, kind, marks: those }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)}
