@@ -34,8 +34,13 @@ fn one_command_has_its_exit_code_and_a_script_gets_the_exact_value() {
     servers.client("members remove").fails(64, "Expected `members remove ID`.");
     assert_eq!(servers.client("get x").ok(), "3\n");
     servers.kill(1);
-    servers.client("put x 4").fails(69, "No server was reached; nothing was done.");
+    let impatient = servers.folder.run("client --config cluster.toml put x 4");
+    impatient.fails(69, "No server was reached; nothing was done.");
+    let mut patient = servers.folder.command("client --config cluster.toml --timeout 100000 get x");
+    let patient = thread::spawn(move || Ran::of(&mut patient, ""));
     servers.client("status").fails(69, "There is no leader.");
+    servers.start(1);
+    assert_eq!(patient.join().expect("it does not panic").ok(), "3\n");
 }
 
 #[test]
@@ -55,6 +60,8 @@ fn a_pipe_survives_a_typo_however_it_was_saved() {
              line 7: The quote in column 5 is never closed.\n"
         );
     }
+    let lookalikes = piped(&servers, "put e ErrNoKey\nget e\nput e OK\nget e\nput e Error\nget e");
+    assert_eq!(lookalikes.ok(), "OK\n\"ErrNoKey\"\nOK\n\"OK\"\nOK\nError\n");
     let ran = piped(&servers, b"get a\nput a \xff\n");
     ran.fails(65, "line 2: The file is not UTF-8");
     assert_eq!(ran.out, "1\n");

@@ -2,7 +2,9 @@
 
 use crate::harness::{CALM, Servers, wait_for};
 use crate::proxy::Cut;
-use crate::wire::{ask, try_ask};
+use crate::wire::{Response, ask, connect, try_ask};
+use std::io::Write;
+use std::net::Shutdown;
 
 #[test]
 fn every_server_takes_every_call() {
@@ -80,11 +82,56 @@ fn a_version_matches_only_the_value_that_it_was_given_for() {
     for method in ["GET", "PUT", "POST", "DELETE"] {
         assert_eq!(call(&format!("{method} /kv/x"), &if_first, "").gist(), "412 wrong-version");
     }
-    for header in ["If-Match: W/\"1\"", "If-Match: \"1\", \"2\"", "If-None-Match: \"1\""] {
+    for header in
+        ["If-Match: one", "If-Match: ", "If-None-Match: \"1", "Content-Range: bytes 1-1/2"]
+    {
         assert_eq!(call("PUT /kv/x", header, "4").gist(), "400 bad-header");
     }
     assert_eq!(call("POST /kv/x", "If-Match: *", "5").gist(), "204");
     assert_eq!(call("GET /kv/x", "Accept: */*", "").gist(), "200 35");
+}
+
+#[test]
+fn lists_and_weak_tags_mean_what_the_standard_says() {
+    let servers = Servers::started("tags", 1, CALM);
+    let port = servers.port(1);
+    let filled = |header: &str| {
+        header.replace("TAG", ask(port, "PUT /kv/x", &[], "a").header("etag").expect("it has one"))
+    };
+    for (method, header, status) in [
+        ("PUT", "If-Match: \"999\", TAG", 204),
+        ("PUT", "If-Match: \"999\"\r\nIf-Match: TAG", 204),
+        ("PUT", "If-Match: \"999\", \"other\"", 412),
+        ("PUT", "If-Match: W/TAG", 412),
+        ("PUT", "If-None-Match: \"999\"", 204),
+        ("DELETE", "If-None-Match: W/TAG", 412),
+        ("PUT", "If-Match: *\r\nIf-None-Match: TAG", 412),
+        ("GET", "If-Match: W/TAG", 412),
+        ("GET", "If-None-Match: W/TAG", 304),
+    ] {
+        let response = ask(port, &format!("{method} /kv/x"), &[&filled(header)], "");
+        assert_eq!(response.status, status, "{method} {header}");
+        assert!(status == 204 || response.header("cache-control") == Some("no-store"));
+    }
+    let named = [&filled("If-Match: \"999\", TAG"), "Kvraft-Client: 7", "Kvraft-Number: 1"];
+    assert_eq!([(); 2].map(|()| ask(port, "POST /kv/x", &named, "b").status), [204; 2]);
+    assert_eq!(ask(port, "GET /kv/x", &[], "").body, "ab");
+}
+
+#[test]
+fn a_client_may_close_its_side_but_must_name_one_host() {
+    let servers = Servers::started("half-closed", 1, CALM);
+    for (head, status) in [
+        ("1.1\r\nHost: localhost", 204),
+        ("1.0", 204),
+        ("1.1", 400),
+        ("1.1\r\nHost: localhost\r\nHost: localhost", 400),
+    ] {
+        let mut stream = connect(servers.port(1)).expect("it listens");
+        write!(stream, "PUT /kv/x HTTP/{head}\r\nContent-Length: 1\r\n\r\n1").expect("it reads");
+        stream.shutdown(Shutdown::Write).expect("it is open");
+        assert_eq!(Response::read(&mut stream).expect("it responds").status, status, "{head}");
+    }
 }
 
 #[test]

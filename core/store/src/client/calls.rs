@@ -3,7 +3,7 @@
 
 use super::remote::{self, Remote};
 use crate::config::Config;
-use crate::http::{kv, members};
+use crate::http::{conditions, kv, members};
 use crate::members::{Change, Member};
 use bytes::Bytes;
 use hyper::header::{self, HeaderValue};
@@ -42,6 +42,8 @@ pub struct Client {
     /// The position of the server that is asked first.
     at: usize,
     timeout: Duration,
+    /// Whether it also keeps trying while no server runs.
+    pub waits_for_start: bool,
     id: u64,
     /// The number of the latest write.
     number: u64,
@@ -51,7 +53,11 @@ impl Client {
     /// A client that gives up a call after `timeout`.
     pub fn new(config: &Config, timeout: Duration) -> Self {
         let servers = config.servers.iter().map(|it| Remote::new(config, &it.http)).collect();
-        Self { servers, at: 0, timeout, id: new_id(), number: 0 }
+        Self { servers, at: 0, timeout, waits_for_start: false, id: new_id(), number: 0 }
+    }
+
+    pub fn use_servers_of(&mut self, config: &Config) {
+        *self = Self { waits_for_start: self.waits_for_start, ..Self::new(config, self.timeout) };
     }
 
     pub async fn call(&mut self, command: &Command) -> Result<Answer, Failure> {
@@ -188,10 +194,12 @@ impl Client {
                 reasons[self.at] = format!("{}: {}", server.address, why.trim_end_matches('.'));
                 self.at = (self.at + 1) % self.servers.len();
             }
-            if !is_any_running {
+            if !is_any_running && !self.waits_for_start {
                 break;
             }
-            patience = (patience * 2).min(CHANGE_TIMEOUT);
+            if is_any_running {
+                patience = (patience * 2).min(CHANGE_TIMEOUT);
+            }
             time::sleep(PAUSE).await;
         }
         reasons.retain(|reason| !reason.is_empty());
@@ -276,7 +284,11 @@ fn on_key(method: Method, key: &str, value: &str, version: Option<u64>) -> Reque
 }
 
 fn version_of(response: &Response<Bytes>) -> u64 {
-    response.headers().get(header::ETAG).and_then(|tag| kv::version(tag.as_bytes())).unwrap_or(0)
+    response
+        .headers()
+        .get(header::ETAG)
+        .and_then(|tag| conditions::version(tag.as_bytes()))
+        .unwrap_or(0)
 }
 
 fn new_id() -> u64 {

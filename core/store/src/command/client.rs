@@ -21,10 +21,10 @@ pub struct Arguments {
     /// The configuration [default: that of `cluster`, kvraft-data/cluster.toml]
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
-    /// How long a call is retried, in milliseconds.
-    #[arg(long, value_name = "MS", default_value_t = 10_000)]
+    /// How long a call is retried, in milliseconds [default: 10000, unless no server runs]
+    #[arg(long, value_name = "MS")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..))]
-    timeout: u32,
+    timeout: Option<u32>,
     /// One command. Without it, each line of the input is one.
     #[arg(value_name = "COMMAND", allow_negative_numbers = true)]
     words: Vec<String>,
@@ -47,9 +47,10 @@ pub fn run(arguments: &Arguments, runtime: &Runtime) -> Result<Exit, Failed> {
         return Ok(Exit::Done);
     }
     let config = folder::configuration(arguments.config.as_deref())?;
-    let timeout = Duration::from_millis(arguments.timeout.into());
+    let timeout = Duration::from_millis(arguments.timeout.unwrap_or(10_000).into());
     let history = config.path.with_file_name(".kvraft-history");
     let mut session = Session { client: Client::new(&config, timeout), config, timeout, runtime };
+    session.client.waits_for_start = arguments.timeout.is_some();
     let mut gravest = Exit::Done;
     match line {
         Some(Line::Call(command)) => return session.call_alone(&command),
@@ -112,7 +113,7 @@ impl Session<'_> {
             Line::Call(command) => {
                 // Each call prints one line, so that a program can pair them.
                 let answer = self.runtime.block_on(self.client.call(&command));
-                say(&answer.as_ref().map_or_else(|it| word_of(it).to_owned(), Answer::to_string));
+                say(&answer.as_ref().map_or_else(|it| word_of(it).to_owned(), line_of));
                 return Ok(exit_of(&answer?));
             }
             Line::Status => {
@@ -154,7 +155,7 @@ impl Session<'_> {
     /// got the server while the prompt was open.
     fn newcomer(&mut self, id: NodeId) -> Result<Member, Failed> {
         self.config = folder::configuration(Some(&self.config.path))?;
-        self.client = Client::new(&self.config, self.timeout);
+        self.client.use_servers_of(&self.config);
         let first = |why| Exit::Usage.because(format!("{why} List the new server there first."));
         let server = self.config.server(id).map_err(first)?;
         if self.survey()?.report(id).is_none() {
@@ -171,6 +172,14 @@ impl Session<'_> {
 fn exit_of(answer: &Answer) -> Exit {
     let is_done = matches!(answer, Answer::Ok | Answer::Value(_) | Answer::Versioned { .. });
     if is_done { Exit::Done } else { Exit::Refused }
+}
+
+/// A value that could be taken for another answer is printed in quotes.
+fn line_of(answer: &Answer) -> String {
+    let line = answer.to_string();
+    let is_error = line.strip_prefix("Err").is_some_and(|it| it.starts_with(char::is_uppercase));
+    let is_ambiguous = matches!(answer, Answer::Value(_)) && (is_error || line == "OK");
+    if is_ambiguous { format!("\"{line}\"") } else { line }
 }
 
 fn word_of(failure: &Failure) -> &'static str {

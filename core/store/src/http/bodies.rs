@@ -32,6 +32,10 @@ impl Bodies {
             let message = "Send the value as it is, without a Content-Encoding.";
             return Err(Refusal::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, "not-text", message));
         }
+        if request.headers().contains_key(header::CONTENT_RANGE) {
+            let message = "Send the whole value, without a Content-Range; nothing was done.";
+            return Err(Refusal::bad("bad-header", message));
+        }
         let body = request.body_mut();
         let most = body.size_hint().exact().unwrap_or(VALUE_MAX as u64);
         let most = u32::try_from(most).ok().filter(|most| *most as usize <= VALUE_MAX);

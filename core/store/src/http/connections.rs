@@ -103,6 +103,7 @@ async fn converse<F: Future<Output = Reply>>(
         .header_read_timeout(timeout)
         .max_buf_size(HEAD_MAX)
         .max_header_size(HEAD_MAX)
+        .half_close(true)
         .title_case_headers(true)
         .serve_connection(TokioIo::new(pin!(stream)), service)
         .await;

@@ -1,9 +1,10 @@
 //! `/kv/KEY`: a request becomes a call, and its answer a response.
 
 use super::bodies::{self, Bodies};
+use super::conditions::Conditions;
 use super::metrics::Counters;
 use super::reply::{self, Refusal, Reply};
-use crate::call::{Call, Caller, Condition, Done};
+use crate::call::{Call, Caller, Condition, Done, Trouble};
 use crate::handle::Handle;
 use bytes::Bytes;
 use hyper::body::Incoming;
@@ -21,6 +22,9 @@ pub const PREFIX: &str = "/kv/";
 /// The headers with which a write takes effect once, however often it is retried.
 pub static CLIENT: HeaderName = HeaderName::from_static("kvraft-client");
 pub static NUMBER: HeaderName = HeaderName::from_static("kvraft-number");
+
+/// How often a write with a list of tags is tried while its key keeps changing.
+const ATTEMPTS_MAX: usize = 100;
 
 pub async fn answer(
     handle: &Handle,
@@ -43,14 +47,41 @@ pub async fn answer(
         _ => return Err(Refusal::method("GET, HEAD, PUT, POST, DELETE")),
     };
     let (headers, verb) = (request.headers(), command.verb());
-    let mut call = Call::new(command);
-    if !call.is_read() {
-        call = call.only_if(condition(headers)?).by(caller(headers)?);
-    }
+    let (call, conditions) = (Call::new(command), Conditions::of(headers));
     let began = Instant::now();
-    let done = handle.call(call).await;
+    let done = if call.is_read() {
+        handle.call(call).await
+    } else {
+        conditions.validate()?;
+        write(handle, call.by(caller(headers)?), &conditions).await
+    };
     counters.count_call(verb, began.elapsed());
-    response(done?, headers)
+    response(done?, &conditions)
+}
+
+/// Conditions that the store does not have are tested on the key's version, and the write then
+/// requires that version.
+async fn write(handle: &Handle, call: Call, conditions: &Conditions) -> Result<Done, Trouble> {
+    if conditions.are_missing() || conditions.as_one().is_some() {
+        return handle.call(call.only_if(conditions.as_one())).await;
+    }
+    let mut version = handle.call(Call::new(Command::get(call.command.key()))).await?.version;
+    // A caller's number is used up by its first attempt.
+    for _ in 0..if call.caller.is_some() { 1 } else { ATTEMPTS_MAX } {
+        let condition = match version {
+            // No key has version 0. The call is still made, so that a retry gets its first answer.
+            _ if !conditions.hold(version) => Condition::Version(0),
+            0 => Condition::Missing,
+            _ => Condition::Version(version),
+        };
+        let done = handle.call(call.clone().only_if(Some(condition))).await?;
+        if !matches!(done.answer, Answer::WrongVersion { actual } if conditions.hold(actual)) {
+            return Ok(done);
+        }
+        version = done.version;
+    }
+    let why = "the key changed while the condition was tested; nothing was done, make a new write";
+    Err(Trouble::Invalid(why.into()))
 }
 
 fn key(uri: &Uri) -> Result<Text, Refusal> {
@@ -82,25 +113,6 @@ fn number(digits: &[u8]) -> Option<u64> {
     std::str::from_utf8(digits).ok()?.parse().ok()
 }
 
-/// The version in an ETag. It may lack its quotes, which a shell easily swallows.
-pub fn version(tag: &[u8]) -> Option<u64> {
-    let tag = tag.trim_ascii();
-    number(tag.strip_prefix(b"\"").and_then(|tag| tag.strip_suffix(b"\"")).unwrap_or(tag))
-}
-
-fn condition(headers: &HeaderMap) -> Result<Option<Condition>, Refusal> {
-    let condition = match (one(headers, &header::IF_MATCH)?, one(headers, &header::IF_NONE_MATCH)?)
-    {
-        (None, None) => return Ok(None),
-        (Some(b"*"), None) => Some(Condition::Exists),
-        (None, Some(b"*")) => Some(Condition::Missing),
-        (Some(tag), None) => version(tag).map(Condition::Version),
-        (_, Some(_)) => None,
-    };
-    let expected = "A write takes one of `If-Match: \"12\"`, `If-Match: *` and `If-None-Match: *`.";
-    condition.map(Some).ok_or_else(|| Refusal::bad("bad-header", expected))
-}
-
 fn caller(headers: &HeaderMap) -> Result<Option<Caller>, Refusal> {
     match (one(headers, &CLIENT)?, one(headers, &NUMBER)?.map(number)) {
         (None, None) => Ok(None),
@@ -121,18 +133,12 @@ fn client(name: &[u8]) -> u64 {
         .unwrap_or_else(|| Sha256::digest(name).iter().fold(0, |all, it| all << 8 | u64::from(*it)))
 }
 
-fn response(done: Done, headers: &HeaderMap) -> Result<Reply, Refusal> {
+fn response(done: Done, conditions: &Conditions) -> Result<Reply, Refusal> {
     let Done { answer, version: actual, .. } = done;
-    let lists = |name: HeaderName| {
-        let list = headers.get(name)?.as_bytes();
-        Some(list == b"*" || list.split(|it| *it == b',').any(|tag| version(tag) == Some(actual)))
-    };
     let mut reply = match answer {
         Answer::Ok => reply::empty(StatusCode::NO_CONTENT),
-        Answer::Value(_) if lists(header::IF_MATCH) == Some(false) => wrong_version(actual),
-        Answer::Value(_) if lists(header::IF_NONE_MATCH) == Some(true) => {
-            reply::empty(StatusCode::NOT_MODIFIED)
-        }
+        Answer::Value(_) if !conditions.is_matched(actual) => wrong_version(actual),
+        Answer::Value(_) if conditions.is_excluded(actual) => reply::not_modified(),
         Answer::Value(value) | Answer::Versioned { value, .. } => {
             reply::content("text/plain; charset=utf-8", Bytes::from_owner(Arc::<[u8]>::from(value)))
         }

@@ -1,6 +1,7 @@
 //! The HTTP server through which clients reach a server.
 
 pub mod bodies;
+pub mod conditions;
 pub mod connections;
 pub mod guard;
 pub mod kv;
@@ -15,7 +16,7 @@ use bodies::Bodies;
 use connections::Connections;
 use guard::Guard;
 use hyper::body::Incoming;
-use hyper::{Method, Request, StatusCode};
+use hyper::{Method, Request, StatusCode, Version, header};
 use metrics::Counters;
 use reply::{Refusal, Reply};
 use std::convert::Infallible;
@@ -56,6 +57,10 @@ impl Front {
 
     async fn route(&self, request: &mut Request<Incoming>) -> Result<Reply, Refusal> {
         let Self { handle, guard, connections, bodies, counters, watchers } = self;
+        let hosts = request.headers().get_all(header::HOST).iter().count();
+        if hosts > 1 || (hosts == 0 && request.version() == Version::HTTP_11) {
+            return Err(Refusal::bad("bad-header", "A request has one `Host`."));
+        }
         guard.host(request.headers())?;
         guard.caller(request.headers())?;
         let is_read = matches!(*request.method(), Method::GET | Method::HEAD);

@@ -32,6 +32,12 @@ pub fn empty(status: StatusCode) -> Reply {
     reply
 }
 
+pub fn not_modified() -> Reply {
+    let mut reply = empty(StatusCode::NOT_MODIFIED);
+    reply.headers_mut().extend(INERT.iter().cloned());
+    reply
+}
+
 /// A response with a body of this media type.
 pub fn content(kind: &'static str, body: impl Into<Bytes>) -> Reply {
     let mut reply = Response::new(Either::Left(Full::new(body.into())));
