@@ -132,6 +132,8 @@ mod snapshot;
 
 mod durability;
 
+mod operations;
+
 mod getters;
 
 mod quiet;

@@ -266,7 +266,7 @@ impl<C: Clone> Server<C> {
 
     #[expect(clippy::inline_always, reason = "it is part of `step`")]
     #[inline(always)]
-    fn end_step(&mut self, effects: &mut impl Sink<C>) {
+    pub(super) fn end_step(&mut self, effects: &mut impl Sink<C>) {
         self.save(effects);
         // A write that was durable immediately is handled at the end of the step, as if the disk
         // had reported it in the next one.

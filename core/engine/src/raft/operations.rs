@@ -1,0 +1,43 @@
+//! What the driver of real servers needs beyond [`Input`](super::Input), which is closed.
+
+use super::effects::Sink;
+use super::log::Payload;
+use super::progress::Progress;
+use super::role::Role;
+use super::server::Server;
+use crate::types::{LogIndex, NodeId};
+
+#[doc(hidden)]
+impl<C: Clone> Server<C> {
+    /// Before the first step: the state machine has applied the committed entries up to `index`.
+    pub fn resume_after(&mut self, index: LogIndex) {
+        self.commit_index = index.clamp(self.commit_index, self.log.last_index());
+        self.last_applied = self.commit_index;
+    }
+
+    /// Restarts the election timer of a server that must not start an election.
+    pub fn postpone_election(&mut self) {
+        self.restart_election_timer();
+    }
+
+    /// A leader appends a no-op. A follower that acknowledges it has caught up, and can write.
+    pub fn append_noop(&mut self, effects: &mut impl Sink<C>) {
+        if self.is_leader() {
+            self.append_own(Payload::Noop, effects);
+            self.replicate(effects);
+            self.end_step(effects);
+        }
+    }
+
+    /// A leader forgets what a follower has acknowledged, as if it were removed and added again.
+    pub fn forget_progress(&mut self, follower: NodeId) {
+        if let Role::Leader(leader) = &mut self.role
+            && let Some(at) = leader.position(follower)
+        {
+            leader.begin_round();
+            let (since, leaves) = (leader.round, leader.progress[at].leaves);
+            let unknown = Progress::new(follower, self.log.last_index());
+            leader.progress[at] = Progress { since, leaves, ..unknown };
+        }
+    }
+}
