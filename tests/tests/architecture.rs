@@ -100,7 +100,8 @@ const PACKAGES: [(&str, &str); 11] = [
     ("core/engine", ""),
     ("core/sim", "engine"),
     ("core/debugger", "engine sim"),
-    ("core/store", "engine"),
+    // Only the store's simulation, a test, uses the judges.
+    ("core/store", "engine sim debugger"),
     // The core depends on itself for its tests, which need another feature, and on the store for
     // its example.
     ("core", "engine sim debugger core store"),

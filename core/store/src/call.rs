@@ -103,6 +103,8 @@ pub enum Trouble {
     Forgotten,
     /// The new server has not caught up in time. It remains a learner.
     NotCaughtUp,
+    /// Not done: the data would grow beyond the quota.
+    Full,
 }
 
 impl fmt::Display for Trouble {
@@ -115,6 +117,9 @@ impl fmt::Display for Trouble {
             Self::Unknown => "the outcome is unknown: it may have been done, or may be done later",
             Self::Outdated => "this client has already made a write with a higher number",
             Self::Forgotten => "the session of this client is gone; go on with a new client id",
+            Self::Full => {
+                "the store is full; nothing was done. Delete keys, or raise `quota_bytes`"
+            }
             Self::NotCaughtUp => {
                 "the new server has not caught up and remains a learner; start it and try again, \
                  or remove it"

@@ -29,7 +29,7 @@ pub struct Handle {
 }
 
 impl Handle {
-    /// Executes a call. This server passes it to the leader, and waits for one if there is none.
+    /// Executes a call. This server passes a write to the leader, and waits for one if there is none.
     pub async fn call(&self, call: Call) -> Result<Done, Trouble> {
         self.inbox.ask(Ask::Call(Arc::new(call))).await.done()
     }
@@ -49,7 +49,8 @@ impl Handle {
         self.inbox.send(Incoming::Watch(watcher));
     }
 
-    /// Asks the server to stop.
+    /// Asks the server to stop. For up to three seconds, it first finishes its calls and transfers
+    /// leadership.
     pub fn stop(&self) {
         self.inbox.send(Incoming::Stop);
     }

@@ -9,25 +9,31 @@
 //! Two servers of one cluster may each have met another folder of a third. They go on together, and
 //! admit neither of those folders.
 
-use crate::codec::{from_bytes, to_bytes};
+use crate::codec::to_bytes;
 use crate::disk::LOG;
 use crate::disk::files::{self, damaged, wrong};
+use crate::disk::folder::{Cursor, Folder};
+use crate::disk::load::Loaded;
+use crate::disk::log_file::Content;
 use crate::members::{Member, ids, spell};
 use crate::options::Options;
 use crate::proposal::Proposal;
-use crate::random;
+use crate::reader::Reader;
+use crate::sections;
 use kvraft_engine::raft::{Durable, Payload};
 use kvraft_engine::types::NodeId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::path::Path;
-use std::{fs, io};
+use std::io;
 
 const MAGIC: [u8; 8] = *b"KVSELF-3";
 const FILE: &str = "identity";
 
 /// The folder number that is kept for a server that was seen with two folders.
 const DISPUTED: u64 = 0;
+
+/// In a restored cluster, the folder number of this id is the fingerprint of the restored data.
+const RESTORED_FROM: NodeId = NodeId(0);
 
 /// What a folder knows besides the state of Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,6 +113,10 @@ impl Card {
                 )),
             };
         }
+        let origins = [own, other].map(|it| it.folders.get(&RESTORED_FROM));
+        if origins[0] != origins[1] && !founders.contains(&RESTORED_FROM) {
+            return Verdict::Refuse("the two servers were not restored from the same data".into());
+        }
         let have_met =
             [own.id, other.id].iter().all(|id| own.folders.get(id) == other.folders.get(id));
         let dispute = if have_met {
@@ -138,40 +148,49 @@ fn disputes(
 }
 
 /// Whether a server with this disk has neither voted nor received an entry.
-pub fn is_blank(durable: &Durable<Proposal>) -> bool {
-    durable.voted_for.is_none() && durable.snapshot.is_none() && durable.log.is_empty()
+pub fn is_blank(Content { durable, loss, .. }: &Content) -> bool {
+    durable.voted_for.is_none() && durable.last_index().0 == 0 && loss.is_none()
 }
 
 impl Identity {
-    /// The identity of the folder with this state, if the options agree with it. `is_current` says
-    /// whether its log has today's format; none if it has no log.
+    /// The identity in a folder, if it has one.
+    pub fn read(folder: &dyn Folder) -> io::Result<Option<Self>> {
+        let Some(file) = files::open(folder, FILE)? else { return Ok(None) };
+        let found = sections::decode(&mut Reader::new(Cursor(&*file, 0)), MAGIC, Reader::value);
+        found.map(Some).map_err(|_| damaged(&folder.path().join(FILE), "is damaged"))
+    }
+
+    /// The identity of the folder with this content, if the options agree with it. A new one gets
+    /// the number `random`.
     pub fn of(
         options: &Options,
-        durable: &Durable<Proposal>,
-        is_current: Option<bool>,
+        found: Option<Self>,
+        loaded: &Loaded,
+        random: u64,
     ) -> io::Result<Self> {
-        let (folder, path) = (&options.folder, options.folder.join(FILE));
-        let read = || files::read_checked::<Self>(&path, MAGIC, |bytes| from_bytes(bytes).ok());
-        let found = path.try_exists()?.then(read).transpose()?;
-        let identity = match (found, is_current) {
-            (Some(_), None) => return Err(damaged(&folder.join(LOG), "is missing")),
-            (None, Some(true)) if !is_blank(durable) => return Err(damaged(&path, "is missing")),
+        let (content, new) = (&loaded.content, Self::new(options, &loaded.content.durable, random));
+        let missing = |name| Err(damaged(&options.folder.join(name), "is missing"));
+        let identity = match (found, loaded.format) {
+            (Some(_), None) => return missing(LOG),
+            (None, Some((3.., _))) if !is_blank(content) => return missing(FILE),
             // Until the server has met a peer, a mistake in the list can be corrected.
-            (Some(Self { id, folders, .. }), _) if folders.len() == 1 && is_blank(durable) => {
-                Self { id, folders, ..Self::new(options, durable)? }
+            (Some(Self { id, folders, .. }), _) if folders.len() == 1 && is_blank(content) => {
+                Self { id, folders, ..new }
             }
-            (Some(found), _) => found,
-            (None, _) => Self::new(options, durable)?,
+            (found, _) => found.unwrap_or(new),
         };
-        identity.check(options, durable)?;
-        // A log of today's format that is not blank must never be without an identity.
-        if is_current == Some(false) {
-            identity.save(folder)?;
-        }
+        identity.check(options, content)?;
         Ok(identity)
     }
 
-    fn new(options: &Options, durable: &Durable<Proposal>) -> io::Result<Self> {
+    /// The identity of a server whose cluster is restored from the data with this fingerprint.
+    pub fn restored(options: &Options, fingerprint: u64, random: u64) -> Self {
+        let mut identity = Self::new(options, &Durable::default(), random);
+        identity.folders.insert(RESTORED_FROM, fingerprint);
+        identity
+    }
+
+    fn new(options: &Options, durable: &Durable<Proposal>, random: u64) -> Self {
         // A folder of format 2 knows its members only if it has a snapshot.
         let listed = match &durable.snapshot {
             Some(snapshot) => snapshot.membership.members(),
@@ -181,14 +200,14 @@ impl Identity {
             let member = options.members.iter().find(|member| member.id == id);
             member.cloned().unwrap_or_else(|| Member::new(id, "", ""))
         };
-        Ok(Self {
+        Self {
             id: options.id,
             cluster: options.cluster.clone(),
             founders: listed.iter().map(founder).collect(),
             listed,
-            folders: [(options.id, random::number()?.max(DISPUTED + 1))].into(),
+            folders: [(options.id, random.max(DISPUTED + 1))].into(),
             first_folders: BTreeMap::new(),
-        })
+        }
     }
 
     /// Notes the folders that an admitted peer knows. `is_blank` is about this server.
@@ -210,7 +229,7 @@ impl Identity {
         self.folders.get(&id) == Some(&DISPUTED)
     }
 
-    fn check(&self, options: &Options, durable: &Durable<Proposal>) -> io::Result<()> {
+    fn check(&self, options: &Options, content: &Content) -> io::Result<()> {
         let refuse = |why: String| Err(wrong(&options.folder, why));
         if self.id != options.id {
             return refuse(format!("belongs to {}, not to {}", self.id, options.id));
@@ -219,10 +238,11 @@ impl Identity {
             let (found, given) = (&self.cluster, &options.cluster);
             return refuse(format!("belongs to the cluster named {found:?}, not to {given:?}"));
         }
-        let (given, members) = (ids(&options.members), self.members(durable));
+        let (given, members) = (ids(&options.members), self.members(&content.durable));
         let named = members.iter().filter(|id| given.contains(id)).count();
         let (theirs, ours) = (spell(&given), spell(&members));
-        if given == members {
+        // Lost entries may have changed the members.
+        if given == members || content.loss.is_some() {
             Ok(())
         } else if given == self.listed || (!options.has_fixed_members && 2 * named > members.len())
         {
@@ -246,14 +266,15 @@ impl Identity {
         latest.map_or_else(|| ids(&self.founders), |membership| membership.members())
     }
 
-    pub fn save(&self, folder: &Path) -> io::Result<()> {
-        files::write_checked(&folder.join(FILE), MAGIC, [to_bytes(self)]).map(drop)
+    pub fn save(&self, folder: &dyn Folder) -> io::Result<()> {
+        let bytes = sections::to_bytes(MAGIC, to_bytes(self));
+        files::replace(folder, FILE, |draft| draft.append(&bytes)).map(drop)
     }
 }
 
 /// Empties the folder of a blank server, so that a server with another id can have it.
-pub fn give_up(folder: &Path) {
-    let _ = [FILE, LOG].into_iter().try_for_each(|name| fs::remove_file(folder.join(name)));
+pub fn give_up(folder: &dyn Folder) {
+    let _ = [FILE, LOG].into_iter().try_for_each(|name| folder.remove(name));
 }
 
 #[cfg(test)]

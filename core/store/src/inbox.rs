@@ -2,13 +2,17 @@
 //! send much more, and the driver empties the inbox in each turn, so it needs no limit of its own.
 
 use crate::call::Trouble;
+use crate::disk::Cleanup;
 use crate::disk::snapshots::SnapshotFile;
 use crate::identity::Card;
+use crate::machine::Machine;
+use crate::proposal::Proposal;
 use crate::watcher::Watcher;
-use crate::wire::{Ask, Frame, Tell};
-use kvraft_engine::raft::WriteId;
+use crate::wire::{Ask, Frame, Origin, Tell};
+use kvraft_engine::raft::{Envelope, WriteId};
 use kvraft_engine::types::{LogIndex, NodeId};
 use std::io;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 
@@ -16,37 +20,62 @@ use tokio::sync::{mpsc, oneshot};
 pub enum Incoming {
     /// A client asks something.
     Asked(Ask, oneshot::Sender<Tell>),
+    Read(Reader),
     /// A frame from a peer.
-    Frame(NodeId, Frame),
-    /// A connection needs this server's card.
-    Show(oneshot::Sender<Card>),
-    /// A peer has shown its card.
-    Met {
-        card: Box<Card>,
-        /// If the peer has opened the connection: dropping this closes it.
-        line: Option<oneshot::Sender<()>>,
-        /// Takes whether the peer is admitted.
-        reply: oneshot::Sender<bool>,
-    },
-    /// A connection to or from this peer has ended.
-    Lost(NodeId),
-    /// No process listens at this peer's address.
-    Absent(NodeId),
+    Frame(Origin, Frame),
+    Connection(Connection),
     /// The disk has synced a group of writes, or has failed.
     Synced(io::Result<Synced>),
-    /// The snapshot up to this entry is durable, or could not be written.
-    Saved(LogIndex, io::Result<SnapshotFile>),
+    /// A snapshot is durable, or could not be written.
+    Saved(io::Result<SnapshotFile>),
+    /// A snapshot no longer has what was written.
+    Unreadable(Arc<SnapshotFile>, io::Error),
+    /// An InstallSnapshot whose chunk was read.
+    Chunk(Envelope<Proposal>),
+    /// A chunk of the download with this number was written.
+    Received(u64, io::Result<Received>),
     Watch(Box<dyn Watcher>),
     Stop,
 }
 
+/// A linearizable read of the whole state, which is that after the given entry. It must be quick.
+pub type Reader = Box<dyn FnOnce(Result<(&Machine, LogIndex), Trouble>) + Send>;
+
+/// What happens to a connection. A peer is admitted if the reply to its card is true.
+pub enum Connection {
+    /// It needs this server's card.
+    Show(oneshot::Sender<Card>),
+    /// A peer that this server has dialled shows its card.
+    Dialled(Box<Card>, oneshot::Sender<bool>),
+    /// That peer has admitted this server, too.
+    Reached(Origin),
+    /// A peer has dialled this server, and shows its card.
+    Accepted(Box<Card>, oneshot::Sender<bool>),
+    /// That peer begins to send. Dropping the sender closes the connection.
+    Opened(Origin, oneshot::Sender<()>),
+    /// A connection to or from this process has ended.
+    Lost(Origin),
+    /// No process listens at this peer's address.
+    Absent(NodeId),
+}
+
+pub enum Received {
+    Chunk,
+    /// It was the last one, and the file is durable.
+    Whole(Box<(SnapshotFile, Machine)>),
+    /// It was the last one, and the file is no snapshot.
+    Damaged,
+}
+
 /// A group of writes that is durable.
 pub struct Synced {
+    pub number: u64,
     /// The last write in it.
     pub last: WriteId,
     pub took: Duration,
     /// The bytes of the log afterwards.
     pub log_bytes: u64,
+    pub cleanup: Option<Cleanup>,
 }
 
 /// The sending side of the driver's queue.
@@ -68,16 +97,32 @@ impl Inbox {
         told.await.unwrap_or(Tell::Trouble(lost))
     }
 
+    /// What `read` finds in the state, linearizably.
+    pub async fn read<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&Machine, LogIndex) -> T + Send + 'static,
+    ) -> Result<T, Trouble> {
+        let (reply, found) = oneshot::channel();
+        self.send(Incoming::Read(Box::new(move |state| {
+            let _ = reply.send(state.map(|(machine, index)| read(machine, index)));
+        })));
+        found.await.unwrap_or(Err(Trouble::Stopped))
+    }
+
+    pub fn report(&self, event: Connection) {
+        self.send(Incoming::Connection(event));
+    }
+
     pub async fn card(&self) -> io::Result<Card> {
         let (reply, card) = oneshot::channel();
-        self.send(Incoming::Show(reply));
+        self.report(Connection::Show(reply));
         card.await.map_err(|_| io::ErrorKind::ConnectionAborted.into())
     }
 
-    /// Whether the peer with this card is admitted.
-    pub async fn meet(&self, card: Box<Card>, line: Option<oneshot::Sender<()>>) -> bool {
+    /// Whether the peer of this event is admitted.
+    pub async fn admits(&self, event: impl FnOnce(oneshot::Sender<bool>) -> Connection) -> bool {
         let (reply, is_admitted) = oneshot::channel();
-        self.send(Incoming::Met { card, line, reply });
+        self.report(event(reply));
         is_admitted.await.unwrap_or(false)
     }
 }

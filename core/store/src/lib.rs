@@ -13,13 +13,21 @@ mod proposal;
 
 mod status;
 
+mod loss;
+
 mod machine;
 
 mod watcher;
 
 mod codec;
 
+mod reader;
+
+mod sections;
+
 mod random;
+
+mod clock;
 
 mod disk;
 
@@ -29,6 +37,8 @@ mod wire;
 
 mod inbox;
 
+mod host;
+
 mod net;
 
 mod handle;
@@ -36,6 +46,10 @@ mod handle;
 mod driver;
 
 mod start;
+
+mod backup;
+
+mod restore;
 
 // Public for tests, which record simulated servers.
 #[doc(hidden)]
@@ -55,6 +69,9 @@ mod hub;
 
 mod command;
 
+#[cfg(test)]
+mod simulation;
+
 pub use call::{Call, Caller, Condition, Done, Trouble};
 pub use command::Commands;
 pub use handle::{Handle, Stop};
@@ -65,3 +82,8 @@ pub use proposal::Proposal;
 pub use start::start;
 pub use status::{Metrics, Seat, Status};
 pub use watcher::{View, Watcher};
+
+/// A thread that has panicked leaves nothing half done under the locks of this crate.
+fn locked<T>(mutex: &std::sync::Mutex<T>) -> std::sync::MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
+}

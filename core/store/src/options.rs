@@ -33,6 +33,9 @@ pub struct Options {
     /// The bytes by which the log grows before the server takes a snapshot. If the last snapshot is
     /// larger, the log grows by its size.
     pub snapshot_bytes: u64,
+    /// The size of the data beyond which this server, as leader, refuses writes that add to it. A
+    /// key counts with its name, its value and 256 bytes.
+    pub quota_bytes: u64,
 }
 
 impl Options {
@@ -50,6 +53,7 @@ impl Options {
             election_timeout: Duration::from_millis(500),
             call_timeout: Duration::from_secs(5),
             snapshot_bytes: 16 << 20,
+            quota_bytes: 2 << 30,
         }
     }
 }

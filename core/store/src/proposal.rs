@@ -3,6 +3,7 @@
 use crate::call::Call;
 use crate::members::Member;
 use kvraft_engine::kv::{Command, Op};
+use kvraft_engine::raft::Payload;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -40,4 +41,9 @@ impl Proposal {
 /// Approximate size of a command in a log, in bytes.
 pub(crate) fn size_of_command(command: &Command) -> usize {
     OVERHEAD + command.key().len() + command.values().map(|value| value.len()).sum::<usize>()
+}
+
+/// The same for any entry. Raft's own count as nothing.
+pub(crate) fn size_of_payload(payload: &Payload<Proposal>) -> usize {
+    if let Payload::Command(proposal) = payload { proposal.size() } else { 0 }
 }

@@ -1,17 +1,27 @@
-//! Starts a server: its folder, its driver, and the listener for its peers.
+//! Starts a server: its folder, its driver with a clock and threads, and the listener for its peers.
 
-use crate::disk::Disk;
+use crate::clock::Clock;
+use crate::disk::system::SystemFolder;
 use crate::driver::Driver;
-use crate::handle::Handle;
-use crate::identity::Identity;
-use crate::inbox::Inbox;
+use crate::handle::{Handle, Stop};
+use crate::host::{Host, Job, Link, Worker};
+use crate::inbox::{Inbox, Incoming};
 use crate::members::ids;
-use crate::net;
+use crate::net::{self, Local, TcpLink};
 use crate::options::Options;
+use crate::random;
 use crate::watcher::Watcher;
+use kvraft_engine::types::NodeId;
+use std::convert::Infallible;
 use std::io;
+use std::sync::Arc;
+use std::sync::mpsc::{Sender, channel};
+use std::thread::{self, JoinHandle};
 use tokio::net::TcpListener;
 use tokio::sync::{mpsc, watch};
+
+/// The maximum number of inputs in one turn.
+const TURN_MAX: usize = 4096;
 
 /// Opens the folder and starts a server on the current runtime. Its peers connect to `listener`,
 /// and the watchers see it from its first step on. One thread is the fastest runtime for it.
@@ -27,22 +37,68 @@ pub fn start(
     }
     listener.set_nonblocking(true)?;
     let listener = TcpListener::from_std(listener)?;
-    let (disk, identity) = Disk::open(&options.folder, id, |durable, is_current| {
-        Identity::of(&options, durable, is_current)
-    })?;
-    identity.save(&options.folder)?;
+    let folder = Arc::new(SystemFolder::create(&options.folder)?);
     let (sender, incoming) = mpsc::unbounded_channel();
     let secret = options.secret.as_deref().unwrap_or_default().into();
-    let local = net::Local { id, secret, inbox: Inbox(sender) };
-    let driver = Driver::new(options, identity, disk, local.clone(), watchers)?;
+    let local = Local { id, incarnation: random::number()?, secret, inbox: Inbox(sender) };
+    let workers = Worker::ALL.into_iter().map(|worker| start_worker(worker, local.inbox.clone()));
+    let (workers, threads): (_, Vec<_>) = workers.collect::<io::Result<_>>()?;
+    let host = Box::new(Process { local: local.clone(), workers });
+    let mut driver = Driver::open(options, folder, host, random::number()?)?;
+    for watcher in watchers {
+        driver.add_watcher(watcher);
+    }
     let (stopped, stop) = watch::channel(None);
     let handle = Handle { inbox: local.inbox.clone(), stop };
     tokio::spawn(async move {
         let listening = tokio::spawn(net::listen(listener, local));
-        let stop = driver.run(incoming).await;
+        let Err(stop) = take_turns(&mut driver, incoming).await;
+        driver.end(&stop);
         listening.abort();
         let _ = listening.await;
+        // The last job releases the folder.
+        let finish = move || threads.into_iter().for_each(|thread| drop(thread.join()));
+        let _ = tokio::task::spawn_blocking(finish).await;
         stopped.send_replace(Some(stop));
     });
     Ok(handle)
+}
+
+async fn take_turns(
+    driver: &mut Driver,
+    mut inbox: mpsc::UnboundedReceiver<Incoming>,
+) -> Result<Infallible, Stop> {
+    let (mut clock, mut inputs) = (Clock::start(), Vec::new());
+    driver.begin()?;
+    loop {
+        tokio::select! {
+            biased;
+            _ = inbox.recv_many(&mut inputs, TURN_MAX) => {}
+            () = clock.wait_until(driver.due()) => {}
+        }
+        driver.turn(clock.now(), inputs.drain(..))?;
+    }
+}
+
+/// The thread ends when the sender is dropped and all jobs have run.
+fn start_worker(worker: Worker, inbox: Inbox) -> io::Result<(Sender<Job>, JoinHandle<()>)> {
+    let (sender, jobs) = channel::<Job>();
+    let work = move || jobs.into_iter().filter_map(|job| job()).for_each(|it| _ = inbox.send(it));
+    Ok((sender, thread::Builder::new().name(format!("{worker:?}")).spawn(work)?))
+}
+
+struct Process {
+    local: Local,
+    /// In the order of [`Worker::ALL`].
+    workers: Vec<Sender<Job>>,
+}
+
+impl Host for Process {
+    fn spawn(&self, worker: Worker, job: Job) {
+        self.workers[worker as usize].send(job).expect("no job panics");
+    }
+
+    fn link(&self, peer: NodeId, address: String) -> Box<dyn Link> {
+        Box::new(TcpLink::open(self.local.clone(), peer, address))
+    }
 }

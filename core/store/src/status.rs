@@ -34,6 +34,13 @@ pub struct Status {
     pub members: Vec<Seat>,
     /// Its counters.
     pub metrics: Metrics,
+    // A frame has no room for these: programs that use `Remote` decode exactly the fields above.
+    #[serde(skip)]
+    pub(crate) bytes: u64,
+    #[serde(skip)]
+    pub(crate) quota: u64,
+    #[serde(skip)]
+    pub(crate) problem: Option<String>,
 }
 
 /// A member's place in the cluster.

@@ -1,13 +1,29 @@
 //! What the frames between processes contain.
+//!
+//! Servers are upgraded one at a time, so no field may be added to these types. A new variant goes
+//! to the end, and only to peers that have named their incarnation.
 
 use crate::call::{Call, Done, Trouble};
 use crate::identity::Card;
+use crate::loss::Loss;
 use crate::members::Change;
-use crate::proposal::{Proposal, size_of_command};
+use crate::proposal::{Proposal, size_of_command, size_of_payload};
 use crate::status::Status;
-use kvraft_engine::raft::Envelope;
+use kvraft_engine::raft::{Entry, Envelope, Message};
+use kvraft_engine::types::{EntryId, NodeId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
+
+/// An AppendEntries is cut after this many bytes of entries, so that each part fits into a frame.
+pub const PART_BYTES: usize = 1 << 20;
+
+/// The process at the other end of a connection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Origin {
+    pub id: NodeId,
+    /// A random number for each start. A server of format 3 has none.
+    pub incarnation: Option<u64>,
+}
 
 /// The first frame of a connection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,6 +45,54 @@ pub enum Frame {
     Tell(u64, Option<Tell>),
     /// The sender's card has changed.
     Card(Box<Card>),
+    /// The sender's incarnation, before all other frames.
+    Incarnation(u64),
+    /// A vote or pre-vote of a server with this loss.
+    Vote(Envelope<Proposal>, Loss),
+    /// The receiver has acknowledged this entry, and then refused it.
+    Acknowledged(EntryId),
+}
+
+impl Frame {
+    pub fn envelope(&self) -> Option<&Envelope<Proposal>> {
+        if let Self::Message(it) | Self::Vote(it, _) = self { Some(it) } else { None }
+    }
+
+    pub fn is_of_format3(&self) -> bool {
+        matches!(self, Self::Message(_) | Self::Ask(..) | Self::Tell(..) | Self::Card(_))
+    }
+}
+
+/// Messages that together say the same as `envelope`, and of which each fits into a frame.
+pub fn parts(envelope: Envelope<Proposal>) -> impl Iterator<Item = Envelope<Proposal>> {
+    let mut rest = Some(envelope);
+    std::iter::from_fn(move || {
+        let mut first = rest.take()?;
+        let Envelope { from, to, term, ref mut message } = first;
+        if let Message::AppendEntries { prev, entries, leader_commit, round } = message
+            && let Some(count) = first_part(entries)
+        {
+            let message = Message::AppendEntries {
+                prev: EntryId::new(prev.index.plus(count), entries[count - 1].term),
+                entries: entries[count..].into(),
+                leader_commit: *leader_commit,
+                round: *round,
+            };
+            rest = Some(Envelope { from, to, term, message });
+            *entries = entries[..count].into();
+        }
+        Some(first)
+    })
+}
+
+/// The number of entries in the first part; none if they need only one.
+fn first_part(entries: &[Entry<Proposal>]) -> Option<usize> {
+    let mut bytes = 0;
+    entries.iter().position(|entry| {
+        let is_full = bytes >= PART_BYTES;
+        bytes += size_of_payload(&entry.payload);
+        is_full
+    })
 }
 
 /// What a client can ask.
@@ -70,6 +134,12 @@ pub enum Tell {
 }
 
 impl Tell {
+    /// The same for a process that may know no quota.
+    pub fn for_format3(self) -> Self {
+        let is_full = self == Self::Trouble(Trouble::Full);
+        if is_full { Self::Trouble(Trouble::Invalid(Trouble::Full.to_string())) } else { self }
+    }
+
     pub fn done(self) -> Result<Done, Trouble> {
         if let Self::Done(done) = self { Ok(done) } else { Err(self.trouble()) }
     }

@@ -147,6 +147,8 @@ fn a_named_write_takes_effect_once_also_after_a_crash() {
     servers.start(1);
     assert_eq!([append("ann", "1"), append("ann", "2")], ["204"; 2]);
     assert_eq!(append("ann", "1"), "409 outdated");
+    let used = ["Kvraft-Client: ann", "Kvraft-Number: 2"];
+    assert_eq!(ask(port, "POST /kv/x", &used, "other").gist(), "409 not-allowed");
     assert_eq!([append("ann", "0"), append("ann", "three")], ["400 bad-header"; 2]);
     assert_eq!(ask(port, "POST /kv/x", &["Kvraft-Number: 3"], "").gist(), "400 bad-header");
     assert_eq!(ask(port, "GET /kv/x", &[], "").body, "ann1 bob1 ann2 ");

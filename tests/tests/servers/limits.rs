@@ -83,8 +83,8 @@ fn silent_and_slow_clients_are_dropped() {
         stream
     };
     let _silent = [begin(""), begin("GET /kv/x HT")];
-    let _not_reading = begin(&"GET /kv/large HTTP/1.1\r\n\r\n".repeat(64));
-    let mut slow = begin("PUT /kv/x HTTP/1.1\r\nContent-Length: 5\r\n\r\nab");
+    let _not_reading = begin(&"GET /kv/large HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(64));
+    let mut slow = begin("PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 5\r\n\r\nab");
     assert_eq!(Response::read(&mut slow).expect("it responds").gist(), "408 too-slow");
     wait_until("all are dropped", || metric(port, "kvraft_http_connections") == Some(1));
     assert_eq!(servers.client("get x").code, 1);

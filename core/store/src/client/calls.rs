@@ -3,9 +3,11 @@
 
 use super::remote::{self, Remote};
 use crate::config::Config;
+use crate::http::list::{self, Page};
 use crate::http::{conditions, kv, members};
 use crate::members::{Change, Member};
 use bytes::Bytes;
+use hyper::body::Incoming;
 use hyper::header::{self, HeaderValue};
 use hyper::{Method, Request, Response, StatusCode};
 use kvraft_engine::kv::{Answer, Command, ReadMode, Text};
@@ -101,6 +103,31 @@ impl Client {
         let deadline = Instant::now() + self.timeout.max(CHANGE_TIMEOUT);
         let response = self.retry(&request, deadline, CHANGE_TIMEOUT).await?;
         if response.status().is_success() { Ok(()) } else { Err(refused(&response)) }
+    }
+
+    /// A page whose keys fit into a response, even if all their bytes are escaped.
+    pub async fn list(&mut self, prefix: &str, after: Option<&str>) -> Result<Page, Failure> {
+        let encoded = |text| utf8_percent_encode(text, NON_ALPHANUMERIC);
+        let after = after.map(|key| format!("&after={}", encoded(key))).unwrap_or_default();
+        let request = remote::get(&format!("/kv?limit=300&prefix={}{after}", encoded(prefix)));
+        let response = self.retry(&request, Instant::now() + self.timeout, PATIENCE).await?;
+        serde_json::from_slice(response.body()).map_err(|_| refused(&response))
+    }
+
+    /// The bytes of a backup, as they arrive.
+    pub async fn backup(&mut self) -> Result<Incoming, Failure> {
+        // A list finds a server whose own store is up to date.
+        self.list("-", None).await?;
+        let server = &mut self.servers[self.at];
+        let why = match server.open(&remote::get("/backup"), Instant::now() + self.timeout).await {
+            Ok(response) if response.status().is_success() => return Ok(response.into_body()),
+            Ok(response) => format!("HTTP status {}", response.status()),
+            Err(silence) => silence.why,
+        };
+        Err(Failure::Unavailable(format!(
+            "Nothing was saved; try again. {}: {why}.",
+            server.address
+        )))
     }
 
     /// The value and its version, if the key exists.
@@ -235,7 +262,8 @@ fn judge(outcome: Result<Response<Bytes>, remote::Silence>) -> Attempt {
         Err(silence) => return Attempt::Failed { why: silence.why, is_open: true },
     };
     let status = response.status();
-    if status == StatusCode::NO_CONTENT || (status.is_success() && version_of(&response) > 0) {
+    let is_ours = version_of(&response) > 0 || response.headers().contains_key(&list::INDEX);
+    if status == StatusCode::NO_CONTENT || (status.is_success() && is_ours) {
         return Attempt::Settled(response);
     }
     let Some((code, _)) = remote::refusal(&response) else {
@@ -248,6 +276,7 @@ fn judge(outcome: Result<Response<Bytes>, remote::Silence>) -> Attempt {
         "no-key" | "wrong-version" | "value-too-long" | "not-allowed" | "not-caught-up" => {
             Attempt::Settled(response)
         }
+        "over-quota" => Attempt::Rejected(response),
         "other-cluster" => Attempt::Absent("a server of another cluster".to_owned()),
         _ if status.is_server_error() || status == StatusCode::REQUEST_TIMEOUT => {
             Attempt::Failed { why: code.replace('-', " "), is_open: code == "unknown-outcome" }

@@ -2,16 +2,19 @@
 
 use crate::spelling;
 use kvraft_engine::kv::words::{self, Misquoted, QuoteError};
-use kvraft_engine::kv::{Command, ReadMode};
+use kvraft_engine::kv::{Command, KEY_MAX, ReadMode};
 use kvraft_engine::types::NodeId;
+use std::path::PathBuf;
 
 /// Each command as it is typed, and what it does.
-const USAGES: [(&str, &str); 13] = [
+const USAGES: [(&str, &str); 15] = [
     ("put KEY VALUE [at VERSION]", "sets the value; with `at`, only at that version (0: missing)"),
     ("get KEY [via version]", "reads the value, and its version"),
     ("append KEY VALUE", "appends to the value"),
     ("delete KEY", "removes the key"),
     ("cas KEY OLD NEW", "sets the value if it is OLD"),
+    ("list [PREFIX]", "lists the keys that begin with PREFIX, in order"),
+    ("backup FILE", "saves all keys and values in a new file, for `kvraft-lab restore`"),
     ("status", "shows each server with its role, term and log"),
     ("members", "lists the members"),
     ("members add ID", "adds a server of the configuration"),
@@ -22,8 +25,10 @@ const USAGES: [(&str, &str); 13] = [
     ("exit", "leaves the prompt"),
 ];
 
-const VERBS: [&str; 10] =
-    ["put", "get", "append", "delete", "cas", "status", "members", "transfer", "help", "exit"];
+const VERBS: [&str; 12] = [
+    "put", "get", "append", "delete", "cas", "list", "backup", "status", "members", "transfer",
+    "help", "exit",
+];
 
 const CHANGES: [&str; 4] = ["add", "remove", "replace", "transfer"];
 
@@ -31,6 +36,8 @@ const CHANGES: [&str; 4] = ["add", "remove", "replace", "transfer"];
 #[derive(Debug, PartialEq, Eq)]
 pub enum Line {
     Call(Command),
+    List(String),
+    Backup(PathBuf),
     Status,
     Members,
     Add { id: NodeId, replaces: Option<NodeId> },
@@ -87,6 +94,11 @@ impl Line {
             ("cas", &[key, old, new]) => {
                 call(Command::Cas { key: key.into(), expected: old.into(), new: new.into() })
             }
+            ("list", [prefix]) if prefix.len() > KEY_MAX => {
+                Err(format!("Too long: a key has at most {KEY_MAX} bytes."))
+            }
+            ("list", [] | [_]) => Ok(Self::List(rest.concat())),
+            ("backup", [file]) if !file.is_empty() => Ok(Self::Backup(file.into())),
             ("status", []) => Ok(Self::Status),
             ("members", [] | ["list"]) => Ok(Self::Members),
             ("members", ["add", id]) => Ok(Self::Add { id: server(id)?, replaces: None }),

@@ -19,6 +19,7 @@ pub struct Report {
     last: u64,
     commit: u64,
     keys: u64,
+    problem: Option<String>,
     members: Vec<Listed>,
 }
 
@@ -81,6 +82,10 @@ impl Survey {
             row
         });
         table(&heading, rows)
+    }
+
+    pub fn problems(&self) -> impl Iterator<Item = String> {
+        self.reports().filter_map(|report| Some(format!("{}.", report.problem.as_ref()?)))
     }
 
     /// A line for each member, by the server that knows most. None if no server has replied.

@@ -1,13 +1,13 @@
 //! `kvraft-lab client`: one command, a prompt, or the lines of a pipe.
 
 use super::exit::{Exit, Failed, complain, say, say_lines};
-use super::{folder, prompt};
+use super::{backup, folder, prompt};
 use crate::client::calls::{Client, DENIED, Failure};
 use crate::client::line::{self, Line};
 use crate::client::survey::Survey;
 use crate::config::Config;
 use crate::members::{Change, Member};
-use kvraft_engine::kv::{Answer, Command};
+use kvraft_engine::kv::{Answer, Command, Word};
 use kvraft_engine::types::NodeId;
 use std::io::{self, IsTerminal, Write};
 use std::ops::ControlFlow;
@@ -116,9 +116,14 @@ impl Session<'_> {
                 say(&answer.as_ref().map_or_else(|it| word_of(it).to_owned(), line_of));
                 return Ok(exit_of(&answer?));
             }
+            Line::List(prefix) => self.list(&prefix)?,
+            Line::Backup(file) => {
+                self.runtime.block_on(backup::run(&mut self.client, &file, self.timeout))?;
+            }
             Line::Status => {
                 let survey = self.survey()?;
                 say_lines(survey.status());
+                survey.problems().for_each(|problem| complain(&problem));
                 survey.leader().ok_or_else(|| Exit::Unavailable.because("There is no leader."))?;
             }
             Line::Members => {
@@ -138,6 +143,19 @@ impl Session<'_> {
             Line::Exit => {}
         }
         Ok(Exit::Done)
+    }
+
+    /// Prints each key as it is typed at the prompt.
+    fn list(&mut self, prefix: &str) -> Result<(), Failed> {
+        let mut after = None;
+        loop {
+            let page = self.runtime.block_on(self.client.list(prefix, after.as_deref()))?;
+            say_lines(page.keys.iter().map(|listed| Word(&listed.key).to_string()));
+            after = page.next;
+            if after.is_none() {
+                return Ok(());
+            }
+        }
     }
 
     fn change(&mut self, change: &Change) -> Result<(), Failed> {

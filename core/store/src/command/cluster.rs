@@ -71,7 +71,7 @@ fn configuration(Arguments { servers, data, port, .. }: &Arguments) -> Result<Co
     let file = folder::file_in(data);
     let is_new = !file.exists();
     if is_new {
-        folder::found(data, servers.unwrap_or(3), port.unwrap_or(7101))?;
+        folder::found(data, servers.unwrap_or(folder::SERVERS), port.unwrap_or(folder::PORT))?;
     }
     let config = folder::configuration(Some(&file))?;
     let (file, has) = (file.display(), config.servers.len());

@@ -57,3 +57,7 @@ pub fn say_lines(lines: impl IntoIterator<Item = impl AsRef<str>>) {
 pub fn complain(line: &str) {
     let _ = writeln!(io::stderr(), "{}", printable(line));
 }
+
+pub fn count_of_keys(count: usize) -> String {
+    if count == 1 { "1 key".to_owned() } else { format!("{count} keys") }
+}

@@ -2,6 +2,7 @@
 
 use super::exit::{Exit, Failed};
 use crate::config::Config;
+use crate::disk::system::create_private;
 use crate::secret::Secret;
 use crate::watch::{ID_MAX, TraceFile};
 use kvraft_engine::kv::Word;
@@ -12,6 +13,10 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 
 pub const USUAL: &str = "kvraft-data";
+
+/// The usual size of a new cluster, and its first port.
+pub const SERVERS: u16 = 3;
+pub const PORT: u16 = 7101;
 
 /// The distance from a server's port for peers to its port for clients.
 const TO_HTTP: u16 = 100;
@@ -37,13 +42,16 @@ pub fn command_line(verb: &str, config: &Config) -> String {
     if config.path == file_in(Path::new(USUAL)) {
         return format!("kvraft-lab {verb}");
     }
-    let path = config.path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
-    format!("kvraft-lab {verb} --config {}", Word(&path))
+    format!("kvraft-lab {verb} --config {}", as_typed(&config.path))
+}
+
+pub fn as_typed(path: &Path) -> String {
+    Word(&path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")).to_string()
 }
 
 /// Creates the folder if necessary, and keeps other clusters out until the result is dropped.
 pub fn lock(folder: &Path) -> Result<File, Failed> {
-    let file = fs::create_dir_all(folder).and_then(|()| File::create(folder.join("cluster.lock")));
+    let file = create_private(folder).and_then(|()| File::create(folder.join("cluster.lock")));
     let file = file.map_err(|error| unusable(folder, &error))?;
     match file.try_lock() {
         Ok(()) => Ok(file),

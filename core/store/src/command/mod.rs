@@ -1,5 +1,6 @@
-//! The commands `cluster`, `serve` and `client` of `kvraft-lab`.
+//! The commands `cluster`, `serve`, `client` and `restore` of `kvraft-lab`.
 
+mod backup;
 mod children;
 mod client;
 mod cluster;
@@ -8,6 +9,7 @@ mod folder;
 mod listen;
 mod process;
 mod prompt;
+mod restore;
 mod serve;
 
 use clap::Subcommand;
@@ -22,8 +24,10 @@ pub enum Commands {
     Cluster(cluster::Arguments),
     /// Start one real server of a configuration file.
     Serve(serve::Arguments),
-    /// Call real servers: put, get, append, delete, cas, status, members, transfer.
+    /// Call real servers: put, get, append, delete, cas, list, backup, status, members, transfer.
     Client(client::Arguments),
+    /// Make a new cluster from a backup, or from the folder of one server.
+    Restore(restore::Arguments),
 }
 
 impl Commands {
@@ -34,6 +38,7 @@ impl Commands {
                 Self::Cluster(arguments) => runtime.block_on(cluster::run(arguments)),
                 Self::Serve(arguments) => runtime.block_on(serve::run(arguments)),
                 Self::Client(arguments) => client::run(arguments, &runtime),
+                Self::Restore(arguments) => restore::run(arguments),
             };
             // The lookup of a name may still be waiting.
             runtime.shutdown_background();

@@ -38,12 +38,20 @@ pub fn interruption() -> Result<impl Future<Output = ()>, Failed> {
     })
 }
 
-/// A future that ends at Ctrl-C. From this call on, that no longer ends the process by itself.
+/// A future that ends at Ctrl-C or Ctrl-Break, when the console is closed, or at a shutdown.
 #[cfg(windows)]
 pub fn interruption() -> Result<impl Future<Output = ()>, Failed> {
-    let mut interrupt = tokio::signal::windows::ctrl_c().map_err(|error| lacking(&error))?;
+    use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close, ctrl_shutdown};
+    let listen = || Ok((ctrl_c()?, ctrl_break()?, ctrl_close()?, ctrl_shutdown()?));
+    let (mut interrupt, mut quit, mut close, mut shutdown) =
+        listen().map_err(|error: io::Error| lacking(&error))?;
     Ok(async move {
-        interrupt.recv().await;
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = quit.recv() => {}
+            _ = close.recv() => {}
+            _ = shutdown.recv() => {}
+        }
     })
 }
 

@@ -15,6 +15,9 @@ use std::time::Duration;
 /// The time in which the last responses are written, after the server has stopped.
 const FAREWELL: Duration = Duration::from_millis(50);
 
+/// A disk that hangs keeps the process for at most this long after it was asked to stop.
+const STOP_TIMEOUT: Duration = Duration::from_secs(20);
+
 /// The last words of a server that must not be started again.
 pub const REMOVED: &str = "was removed from the cluster, and has stopped";
 
@@ -72,7 +75,8 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
             () = async { process::end_of_input().await }, if arguments.supervised => {}
         }
         handle.stop();
-        std::future::pending().await
+        tokio::time::sleep(STOP_TIMEOUT).await;
+        Stop::Failed(format!("{id} has stopped without waiting any longer for its disk"))
     };
     let stop = tokio::select! {
         stop = handle.stopped() => stop,

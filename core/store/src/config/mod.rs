@@ -1,5 +1,6 @@
 //! The configuration file: the servers of a cluster, and what they have in common.
 
+mod memory;
 mod table;
 
 use crate::address::Address;
@@ -19,7 +20,7 @@ use toml::de::DeTable;
 /// The maximum size of the file, in bytes.
 const FILE_MAX: usize = 1 << 20;
 
-const KEYS: [&str; 8] = [
+const KEYS: [&str; 9] = [
     "servers",
     "name",
     "secret_file",
@@ -28,6 +29,7 @@ const KEYS: [&str; 8] = [
     "call_timeout_ms",
     "idle_timeout_ms",
     "snapshot_bytes",
+    "quota_bytes",
 ];
 
 const SERVER_KEYS: [&str; 6] = ["id", "raft", "http", "data", "raft_listen", "http_listen"];
@@ -47,6 +49,7 @@ pub struct Config {
     election_timeout: Duration,
     call_timeout: Duration,
     snapshot_bytes: u64,
+    quota_bytes: Option<u64>,
 }
 
 /// One server of the file.
@@ -127,6 +130,7 @@ impl Config {
             election_timeout,
             call_timeout: time("call_timeout_ms", usual.call_timeout)?,
             snapshot_bytes: snapshot_bytes.unwrap_or(usual.snapshot_bytes),
+            quota_bytes: top.number("quota_bytes", 1..=1 << 50)?,
         })
     }
 
@@ -149,6 +153,9 @@ impl Config {
         options.election_timeout = self.election_timeout;
         options.call_timeout = self.call_timeout;
         options.snapshot_bytes = self.snapshot_bytes;
+        // Besides the data, memory holds the log and the values of a snapshot under way.
+        let fitting = memory::limit().map_or(u64::MAX, |bytes| bytes / 4);
+        options.quota_bytes = self.quota_bytes.unwrap_or(options.quota_bytes.min(fitting));
         options
     }
 }

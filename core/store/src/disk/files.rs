@@ -1,87 +1,89 @@
 //! Files that are written as a whole, and errors that name their file.
 
+use super::folder::{Access, Cursor, File, Folder};
 use crate::codec::invalid;
-use std::cell::RefCell;
 use std::fmt::Display;
-use std::fs::{self, File};
-use std::io::{self, BufWriter, ErrorKind, Write};
-use std::iter::{once, once_with};
+use std::io::{self, ErrorKind};
 use std::path::Path;
 
 /// The ending of a file that is still being written.
-pub const UNFINISHED: &str = "unfinished";
+pub const UNFINISHED: &str = ".unfinished";
 
 /// A large file is synced after each piece of this size, so that a sync of the log never waits for
 /// more than one piece.
-const PIECE: usize = 2 << 20;
+const PIECE: u64 = 2 << 20;
 
-/// Writes a new file and replaces the one at `path` by it. A crash leaves one or the other.
-pub fn replace(path: &Path, parts: impl IntoIterator<Item = impl AsRef<[u8]>>) -> io::Result<File> {
-    let unfinished = path.with_added_extension(UNFINISHED);
-    let write = || {
-        let mut options = File::options();
-        let file = options.read(true).write(true).create(true).truncate(true).open(&unfinished)?;
-        let (mut buffer, mut unsynced) = (BufWriter::with_capacity(64 << 10, file), 0);
-        for part in parts {
-            for piece in part.as_ref().chunks(PIECE) {
-                buffer.write_all(piece)?;
-                unsynced += piece.len();
-                if unsynced >= PIECE {
-                    buffer.get_ref().sync_data()?;
-                    unsynced = 0;
-                }
-            }
-        }
-        let file = buffer.into_inner()?;
-        file.sync_all()?;
-        fs::rename(&unfinished, path)?;
-        sync_name(path)?;
-        Ok(file)
-    };
-    write().map_err(|error| {
+/// A file that gets its name when it is complete.
+pub struct Draft {
+    name: String,
+    pub file: Box<dyn File>,
+    pub length: u64,
+}
+
+impl Draft {
+    pub fn new(folder: &dyn Folder, name: &str) -> io::Result<Self> {
+        let name = format!("{name}{UNFINISHED}");
+        Ok(Self { file: folder.open(&name, Access::Create)?, name, length: 0 })
+    }
+
+    pub fn append(&mut self, bytes: &[u8]) -> io::Result<()> {
+        let pieces = self.length / PIECE;
+        self.file.write_at(self.length, bytes)?;
+        self.length += bytes.len() as u64;
+        if self.length / PIECE > pieces { self.file.sync() } else { Ok(()) }
+    }
+
+    /// Replaces the file with this name. A crash leaves one or the other.
+    pub fn finish(self, folder: &dyn Folder, name: &str) -> io::Result<Box<dyn File>> {
+        self.file.sync()?;
+        folder.rename(&self.name, name)?;
+        folder.sync()?;
+        Ok(self.file)
+    }
+}
+
+/// Replaces a file by one that `write` fills.
+pub fn replace<T>(
+    folder: &dyn Folder,
+    name: &str,
+    write: impl FnOnce(&mut Draft) -> io::Result<T>,
+) -> io::Result<(Box<dyn File>, T)> {
+    let outcome = Draft::new(folder, name).and_then(|mut draft| {
+        let written = write(&mut draft)?;
+        Ok((draft.finish(folder, name)?, written))
+    });
+    outcome.map_err(|error| {
         // On a full disk, it would take the room that the next start needs.
-        let _ = fs::remove_file(&unfinished);
-        cannot("write", path, &error)
+        let _ = folder.remove(&format!("{name}{UNFINISHED}"));
+        cannot("write", &folder.path().join(name), &error)
     })
 }
 
-/// Makes the name of a file or folder survive a crash. (Other systems do not sync folders.)
-pub fn sync_name(path: &Path) -> io::Result<()> {
-    match std::path::absolute(path)?.parent() {
-        Some(folder) if cfg!(unix) => File::open(folder)?.sync_all(),
-        _ => Ok(()),
+pub fn copy(folder: &dyn Folder, from: &str, to: &str) -> io::Result<()> {
+    let copied = replace(folder, to, |draft| {
+        let source = folder.open(from, Access::Read)?;
+        while let piece @ [_, ..] = &Cursor(&*source, draft.length).read_up_to(PIECE)?[..] {
+            draft.append(piece)?;
+        }
+        Ok(())
+    });
+    copied.map(drop)
+}
+
+/// Opens a file for reading; none if it is missing.
+pub fn open(folder: &dyn Folder, name: &str) -> io::Result<Option<Box<dyn File>>> {
+    match folder.open(name, Access::Read) {
+        Ok(file) => Ok(Some(file)),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(cannot("read", &folder.path().join(name), &error)),
     }
 }
 
-/// Replaces a file by one with a name of its format, these parts, and a checksum.
-pub fn write_checked(
-    path: &Path,
-    magic: [u8; 8],
-    parts: impl IntoIterator<Item = Vec<u8>>,
-) -> io::Result<File> {
-    let checksum = RefCell::new(crc32fast::Hasher::new());
-    let parts = parts.into_iter().inspect(|part| checksum.borrow_mut().update(part));
-    let end = once_with(|| checksum.take().finalize().to_le_bytes().to_vec());
-    replace(path, once(magic.to_vec()).chain(parts).chain(end))
-}
-
-/// The content in the bytes of such a file, if they are whole.
-pub fn checked(bytes: &[u8], magic: [u8; 8]) -> Option<&[u8]> {
-    let (content, checksum) = bytes.strip_prefix(&magic)?.split_last_chunk()?;
-    (crc32fast::hash(content).to_le_bytes() == *checksum).then_some(content)
-}
-
-/// Reads such a file, and decodes its content.
-pub fn read_checked<T>(
-    path: &Path,
-    magic: [u8; 8],
-    decode: impl FnOnce(&[u8]) -> Option<T>,
-) -> io::Result<T> {
-    if !path.try_exists()? {
-        return Err(damaged(path, "is missing"));
+/// Removes files by their names. What cannot be removed only takes room.
+pub fn remove(folder: &dyn Folder, is_needless: impl Fn(&str) -> bool) {
+    for name in folder.names().unwrap_or_default().iter().filter(|name| is_needless(name)) {
+        let _ = folder.remove(name);
     }
-    let bytes = fs::read(path).map_err(|error| cannot("read", path, &error))?;
-    checked(&bytes, magic).and_then(decode).ok_or_else(|| damaged(path, "is damaged"))
 }
 
 /// An error of the system, with the file that it concerns.
@@ -102,5 +104,7 @@ pub fn wrong(path: &Path, why: impl Display) -> io::Error {
 
 /// A file that may have lost votes or acknowledged entries.
 pub fn damaged(path: &Path, how: impl Display) -> io::Error {
-    wrong(path, format!("{how}. Replace this server by one with a new id and an empty folder"))
+    let advice = "Replace this server by one with a new id and an empty folder, or, if no majority \
+                  is left, use `kvraft-lab restore`";
+    wrong(path, format!("{how}. {advice}"))
 }

@@ -8,6 +8,7 @@
 //! record, and no other process was told yet that it is there. After the last record come zeros.
 
 use crate::codec::put;
+use crate::reader::Reader;
 use serde::Serialize;
 use std::io;
 
@@ -36,52 +37,54 @@ fn head_checksum(salt: u64, at: u64, length: u32) -> u32 {
     crc32fast::hash([salt, at, length.into()].map(u64::to_le_bytes).as_flattened())
 }
 
-/// What a position of a file holds.
-#[derive(Debug, PartialEq, Eq)]
-pub enum Found<'a> {
-    /// A whole record with this content, and the position after it.
-    Record(&'a [u8], usize),
-    /// Nothing but zeros, or what a crash has left of the last record.
-    End,
+/// Takes the content of the next record, if that is whole.
+pub fn take<'a>(reader: &'a mut Reader<'_>, salt: u64) -> io::Result<Option<&'a [u8]>> {
+    let first = reader.position;
+    let Some(end) = Records { bytes: reader.peek(HEAD)?, salt, first }.end_of(0) else {
+        return Ok(None);
+    };
+    if !(Records { bytes: reader.peek(end)?, salt, first }).has_content(end) {
+        return Ok(None);
+    }
+    Ok(Some(&reader.take(end)?[HEAD..end - 1]))
+}
+
+/// What follows the whole records of a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rest {
+    Zeros,
+    /// What a crash may have left of one record.
+    Torn,
     /// Something that no crash explains.
     Damage,
 }
 
-/// The bytes of a log file.
-pub struct Records<'a> {
-    bytes: &'a [u8],
-    salt: u64,
-    /// The position after the last byte that is not zero.
-    written: usize,
-}
-
-impl<'a> Records<'a> {
-    pub fn new(bytes: &'a [u8], salt: u64) -> Self {
-        let written = bytes.iter().rposition(|&byte| byte != 0).map_or(0, |last| last + 1);
-        Self { bytes, salt, written }
-    }
-
-    /// Whether anything but zeros follows `at`.
-    pub fn has_more_after(&self, at: usize) -> bool {
-        self.written > at
-    }
-
-    pub fn find(&self, at: usize) -> Found<'a> {
-        let is_torn = match self.end_of(at) {
-            Some(end) if self.has_content(at, end) => {
-                return Found::Record(&self.bytes[at + HEAD..end - 1], end);
-            }
-            Some(end) => self.written < end || (self.written == end && self.has_hole(at, end)),
+impl Rest {
+    /// Judges the bytes from position `first` to the end of the file.
+    pub fn of(bytes: &[u8], salt: u64, first: u64) -> Self {
+        let Some(last) = bytes.iter().rposition(|&byte| byte != 0) else { return Self::Zeros };
+        let (records, written) = (Records { bytes, salt, first }, last + 1);
+        let is_torn = match records.end_of(0) {
+            Some(end) => written < end || (written == end && records.has_hole(end)),
             // The head is bad. That is damage if another record follows, or if the rest of this one
             // is whole and the head's sector was written.
             None => {
-                (at + 1..self.written).all(|later| self.end_of(later).is_none())
-                    && (!self.has_content(at, self.written) || self.has_hole(at, self.written))
+                (1..written).all(|later| records.end_of(later).is_none())
+                    && (!records.has_content(written) || records.has_hole(written))
             }
         };
-        if is_torn { Found::End } else { Found::Damage }
+        if is_torn { Self::Torn } else { Self::Damage }
     }
+}
 
+/// Bytes of a log file, from the record at position `first` on.
+struct Records<'a> {
+    bytes: &'a [u8],
+    salt: u64,
+    first: u64,
+}
+
+impl Records<'_> {
     fn word(&self, at: usize) -> Option<u32> {
         self.bytes.get(at..)?.first_chunk().copied().map(u32::from_le_bytes)
     }
@@ -89,18 +92,20 @@ impl<'a> Records<'a> {
     /// The position after the record at `at`, if its head is right.
     fn end_of(&self, at: usize) -> Option<usize> {
         let length = self.word(at).filter(|&length| length > 0)?;
-        let is_right = self.word(at + 4)? == head_checksum(self.salt, at as u64, length);
+        let is_right =
+            self.word(at + 4)? == head_checksum(self.salt, self.first + at as u64, length);
         is_right.then(|| (at + HEAD).saturating_add(length as usize))
     }
 
-    fn has_content(&self, at: usize, end: usize) -> bool {
-        let content = self.bytes.get(at + HEAD..end).filter(|content| !content.is_empty());
-        content.is_some_and(|content| self.word(at + 8) == Some(crc32fast::hash(content)))
+    fn has_content(&self, end: usize) -> bool {
+        let content = self.bytes.get(HEAD..end).filter(|content| !content.is_empty());
+        content.is_some_and(|content| self.word(8) == Some(crc32fast::hash(content)))
     }
 
-    /// Whether the bytes from `at` to `end` have only zeros in some sector.
-    fn has_hole(&self, at: usize, end: usize) -> bool {
-        let (first, rest) = self.bytes[at..end].split_at((SECTOR - at % SECTOR).min(end - at));
+    /// Whether the bytes up to `end` have only zeros in some sector.
+    fn has_hole(&self, end: usize) -> bool {
+        let before = usize::try_from(self.first % SECTOR as u64).expect("a sector is small");
+        let (first, rest) = self.bytes[..end].split_at((SECTOR - before).min(end));
         let mut sectors = std::iter::once(first).chain(rest.chunks(SECTOR));
         sectors.any(|sector| sector.iter().all(|&byte| byte == 0))
     }

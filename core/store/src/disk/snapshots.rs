@@ -1,105 +1,104 @@
 //! The files of snapshots, each named after its last entry. One counts only once the log names it.
-//!
-//! Raft keeps the data of its snapshot in memory, which would double what the store needs. So it
-//! gets a stand-in with one byte for each chunk of the file, and the driver exchanges the two in
-//! every InstallSnapshot.
+//! Its data is never in memory as a whole: Raft has a snapshot without data.
 
-use super::files::{self, UNFINISHED, cannot};
+use super::files;
+use super::folder::{Access, Cursor, File, Folder};
+use crate::codec::invalid;
+use crate::machine::{Image, Machine};
+use crate::reader::Reader;
+use kvraft_engine::raft::Membership;
 use kvraft_engine::types::LogIndex;
-use std::fs::{self, File};
-use std::io::{self, Read, Seek, SeekFrom};
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::io::{self, Read};
 
-const MAGIC: [u8; 8] = *b"KVSNAP-3";
 const PREFIX: &str = "snapshot-";
 
 /// The bytes of a file that one InstallSnapshot carries.
-pub const CHUNK: u64 = 256 << 10;
+pub const CHUNK: u64 = if cfg!(test) { 1 << 10 } else { 256 << 10 };
 
-fn path(folder: &Path, index: LogIndex) -> PathBuf {
-    folder.join(format!("{PREFIX}{}", index.0))
+pub fn name(index: LogIndex) -> String {
+    format!("{PREFIX}{}", index.0)
 }
 
-/// A durable snapshot. It can be read even after its name is removed.
-#[derive(Debug)]
+fn index_of(name: &str) -> Option<LogIndex> {
+    name.strip_prefix(PREFIX)?.parse().ok().map(LogIndex)
+}
+
+/// What a snapshot's file contained when it was written or checked.
+#[derive(Debug, Default)]
 pub struct SnapshotFile {
-    file: File,
+    pub index: LogIndex,
     pub bytes: u64,
+    /// The length of the part that a server of format 3 can read.
+    pub format3_bytes: u64,
+    /// One for each chunk.
+    checksums: Vec<u32>,
 }
 
 impl SnapshotFile {
-    fn new(file: File) -> io::Result<Self> {
-        Ok(Self { bytes: file.metadata()?.len(), file })
-    }
-
     /// Writes the state after entry `index`, part by part.
-    pub fn write(
-        folder: &Path,
-        index: LogIndex,
-        parts: impl IntoIterator<Item = Vec<u8>>,
-    ) -> io::Result<Self> {
-        Self::new(files::write_checked(&path(folder, index), MAGIC, parts)?)
-    }
-
-    /// Opens a snapshot, and decodes its state.
-    pub fn open<T>(
-        folder: &Path,
-        index: LogIndex,
-        decode: impl FnOnce(&[u8]) -> Option<T>,
-    ) -> io::Result<(Self, T)> {
-        let path = path(folder, index);
-        let state = files::read_checked(&path, MAGIC, decode)?;
-        let file = File::open(&path).map_err(|error| cannot("read", &path, &error))?;
-        Ok((Self::new(file)?, state))
-    }
-
-    /// Decodes the chunks of another server's file, and keeps them.
-    pub fn receive<T>(
-        folder: &Path,
-        index: LogIndex,
-        chunks: &[u8],
-        decode: impl FnOnce(&[u8]) -> Option<T>,
-    ) -> io::Result<(Self, T)> {
-        let state = files::checked(chunks, MAGIC).and_then(decode).ok_or_else(|| {
-            io::Error::other(
-                "the leader's snapshot is damaged: restart the leader, then this server",
-            )
+    pub fn write(folder: &dyn Folder, index: LogIndex, image: Image) -> io::Result<Self> {
+        let (mut written, (state, commands)) = (Self { index, ..Self::default() }, image.encode());
+        let commands_bytes = commands.len() as u64;
+        files::replace(folder, &name(index), |draft| {
+            let mut parts = state.chain([commands]).inspect(|part| written.note(part));
+            parts.try_for_each(|part| draft.append(&part))
         })?;
-        Ok((Self::new(files::replace(&path(folder, index), [chunks])?)?, state))
+        Ok(Self { format3_bytes: written.bytes - commands_bytes, ..written })
     }
 
-    /// What Raft holds instead of the data.
-    pub fn stand_in(&self) -> Arc<[u8]> {
-        (0..self.bytes.div_ceil(CHUNK)).map(|_| 0).collect()
+    /// Checks and decodes a file.
+    pub fn read(
+        file: &dyn File,
+        index: LogIndex,
+        membership: &Membership,
+    ) -> io::Result<(Self, Machine)> {
+        let mut found = Self { index, ..Self::default() };
+        let source = Noting(Cursor(file, 0), &mut found);
+        let (machine, format3_bytes) =
+            Machine::decode(membership.members(), &mut Reader::new(source))?;
+        Ok((Self { format3_bytes, ..found }, machine))
     }
 
-    pub fn chunk(&mut self, number: u64) -> io::Result<Arc<[u8]>> {
-        let mut chunk = Vec::new();
-        self.file.seek(SeekFrom::Start(number * CHUNK))?;
-        (&self.file).take(CHUNK).read_to_end(&mut chunk)?;
-        Ok(chunk.into())
+    /// Notes the next bytes of the file.
+    fn note(&mut self, mut bytes: &[u8]) {
+        while !bytes.is_empty() {
+            let used = self.bytes % CHUNK;
+            let room = usize::try_from(CHUNK - used).expect("a chunk is small");
+            let (piece, rest) = bytes.split_at(room.min(bytes.len()));
+            let begun = self.checksums.pop_if(|_| used > 0).unwrap_or(0);
+            let mut checksum = crc32fast::Hasher::new_with_initial(begun);
+            checksum.update(piece);
+            self.checksums.push(checksum.finalize());
+            self.bytes += piece.len() as u64;
+            bytes = rest;
+        }
+    }
+
+    /// Reads a chunk, and fails if it has changed.
+    pub fn chunk(&self, folder: &dyn Folder, number: u64) -> io::Result<Vec<u8>> {
+        let file = folder.open(&name(self.index), Access::Read)?;
+        let chunk = Cursor(&*file, number * CHUNK).read_up_to(CHUNK)?;
+        let expected = usize::try_from(number).ok().and_then(|at| self.checksums.get(at));
+        if expected == Some(&crc32fast::hash(&chunk)) {
+            Ok(chunk)
+        } else {
+            Err(invalid(format!("the checksum of the bytes from {} on is wrong", number * CHUNK)))
+        }
     }
 }
 
-/// The files of snapshots, each with its index, or with none if it is unfinished.
-fn all(folder: &Path) -> impl Iterator<Item = (PathBuf, Option<LogIndex>)> {
-    fs::read_dir(folder).into_iter().flatten().flatten().filter_map(|file| {
-        let name = file.file_name();
-        let rest = name.to_str()?.strip_prefix(PREFIX)?;
-        let index = rest.parse().ok().map(LogIndex);
-        (index.is_some() || rest.ends_with(UNFINISHED)).then(|| (file.path(), index))
-    })
-}
+struct Noting<'a>(Cursor<'a>, &'a mut SnapshotFile);
 
-pub fn exist(folder: &Path) -> bool {
-    all(folder).any(|(_, index)| index.is_some())
-}
-
-/// Removes files of snapshots. `is_needless` gets the index, or none if the file is unfinished. What
-/// cannot be removed only takes room.
-pub fn remove(folder: &Path, is_needless: impl Fn(Option<LogIndex>) -> bool) {
-    for (path, _) in all(folder).filter(|(_, index)| is_needless(*index)) {
-        let _ = fs::remove_file(path);
+impl Read for Noting<'_> {
+    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
+        self.0.read(bytes).inspect(|count| self.1.note(&bytes[..*count]))
     }
+}
+
+pub fn exist(folder: &dyn Folder) -> bool {
+    folder.names().unwrap_or_default().iter().any(|name| index_of(name).is_some())
+}
+
+pub fn remove(folder: &dyn Folder, is_needless: impl Fn(LogIndex) -> bool) {
+    files::remove(folder, |name| index_of(name).is_some_and(&is_needless));
 }

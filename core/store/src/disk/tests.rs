@@ -1,53 +1,43 @@
+use super::durable::last;
+use super::load::load;
 use super::*;
 use crate::call::Call;
+use crate::machine::Machine;
+use crate::simulation::files::{MemoryFolder, SECTOR, small};
 use kvraft_engine::kv::Command;
-use kvraft_engine::raft::{Entry, Payload};
-use kvraft_engine::rng::Rng;
+use kvraft_engine::raft::{Durable, Entry, Payload, Snapshot};
 use kvraft_engine::types::{EntryId, Term};
 
-/// An empty folder for a test. It is removed at the end.
-struct Folder(PathBuf);
-
-impl Folder {
-    fn new(name: &str) -> Self {
-        let path = std::env::temp_dir().join(format!("kvraft-disk-{name}-{}", std::process::id()));
-        let _ = fs::remove_dir_all(&path);
-        Self(path)
-    }
-
-    fn open(&self) -> io::Result<Disk> {
-        Disk::open(&self.0, NodeId(1), |_, _| Ok(())).map(|(disk, ())| disk)
-    }
-
-    fn bytes(&self) -> Vec<u8> {
-        fs::read(self.0.join(LOG)).expect("it was written")
-    }
-
-    fn change(&self, name: &str, change: impl FnOnce(&mut Vec<u8>)) {
-        let mut bytes = fs::read(self.0.join(name)).expect("it was written");
-        change(&mut bytes);
-        fs::write(self.0.join(name), bytes).expect("it can be written");
-    }
-
-    /// The state after a restart.
-    fn found(&self) -> Durable<Proposal> {
-        self.open().expect("it can be read").durable().clone()
-    }
-
-    /// The state in a log with these bytes.
-    fn state_of(&self, bytes: &[u8]) -> io::Result<Durable<Proposal>> {
-        read(&self.0, bytes, NodeId(1)).map(|(durable, _)| durable)
-    }
-
-    fn refusal(&self) -> String {
-        self.open().expect_err("it is refused").to_string()
-    }
+fn loaded(folder: &MemoryFolder) -> Loaded {
+    load(folder, Vec::new()).expect("it can be read")
 }
 
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
+fn refusal(folder: &MemoryFolder) -> String {
+    load(folder, Vec::new()).err().expect("it is refused").to_string()
+}
+
+fn open(folder: &MemoryFolder) -> Disk {
+    Disk::open(Arc::new(folder.clone()), NodeId(1), &mut loaded(folder), 7).expect("it opens")
+}
+
+fn try_append(disk: Disk, writes: &[Write<Proposal>]) -> io::Result<Disk> {
+    for write in writes {
+        if let Write::Snapshot(snapshot) = write {
+            SnapshotFile::write(&*disk.folder, snapshot.last.index, Machine::default().image())?;
+        }
     }
+    let loss = disk.content.loss;
+    disk.append(writes, LogIndex::ZERO, loss).map(|(disk, _)| disk)
+}
+
+fn append(disk: Disk, writes: &[Write<Proposal>]) -> Disk {
+    try_append(disk, writes).expect("there is room")
+}
+
+fn edited(folder: &MemoryFolder, name: &str, change: impl FnOnce(&mut Vec<u8>)) -> MemoryFolder {
+    let copy = folder.copy();
+    copy.edit(name, change);
+    copy
 }
 
 fn vote(term: u64) -> Write<Proposal> {
@@ -61,12 +51,12 @@ fn entries(first: u64, terms: &[u64]) -> Write<Proposal> {
 
 fn snapshot(index: u64, term: u64) -> Write<Proposal> {
     let last = EntryId::new(LogIndex(index), Term(term));
-    let (membership, data) = (Arc::default(), Arc::new([7; 9]));
+    let (membership, data) = (Arc::default(), Arc::default());
     Write::Snapshot(Arc::new(Snapshot { last, membership, data }))
 }
 
-fn terms(durable: &Durable<Proposal>) -> Vec<u64> {
-    durable.log.iter().map(|entry| entry.term.0).collect()
+fn terms(folder: &MemoryFolder) -> Vec<u64> {
+    loaded(folder).content.durable.log.iter().map(|entry| entry.term.0).collect()
 }
 
 fn below(rng: &mut Rng, bound: usize) -> usize {
@@ -76,14 +66,14 @@ fn below(rng: &mut Rng, bound: usize) -> usize {
 /// A write that Raft could make after this state: a vote, a snapshot, or entries that may replace
 /// others.
 fn random_write(rng: &mut Rng, durable: &Durable<Proposal>) -> Write<Proposal> {
-    let (base, term) = (base(durable).unwrap_or_default(), durable.current_term);
+    let (base, term) = (base(durable).index, durable.current_term);
     match rng.below(8) {
         0 => vote(term.0 + 1),
         1 => snapshot(base.0 + 1 + rng.below(4), term.0),
         _ => {
             let first = base.plus(durable.log.len().saturating_sub(below(rng, 3))).next();
             let mut entry = |_| {
-                let value = "v".repeat(below(rng, 900)).into();
+                let value = ["v", "\0"][below(rng, 2)].repeat(below(rng, 900)).into();
                 let call = Call::new(Command::Put { key: "键".into(), value });
                 Entry { term, payload: Payload::Command(Proposal::Write(Arc::new(call))) }
             };
@@ -92,196 +82,182 @@ fn random_write(rng: &mut Rng, durable: &Durable<Proposal>) -> Write<Proposal> {
     }
 }
 
-/// Appends random groups of writes, the last of them without a snapshot. Returns the state and the
-/// end of the log before that one, and after it.
-fn random_history(folder: &Folder, rng: &mut Rng) -> [(Durable<Proposal>, usize); 2] {
-    let mut disk = folder.open().expect("it is new");
-    let mut model = disk.durable().clone();
-    let end = |disk: &Disk| usize::try_from(disk.log_bytes()).expect("it is short");
-    for round in 0.. {
-        let before = (model.clone(), end(&disk));
-        let mut writes = Vec::new();
-        for _ in 0..=rng.below(2) {
-            writes.push(random_write(rng, &model));
-            apply(&mut model, &writes[writes.len() - 1]).expect("it fits");
-        }
-        disk.append(&writes).expect("there is room");
-        if round >= 5 && base(&model) == base(&before.0) {
-            return [before, (model, end(&disk))];
-        }
-    }
-    unreachable!("most groups have no snapshot")
-}
-
-#[test]
-fn a_restart_finds_what_was_appended() {
-    let folder = Folder::new("restart");
-    let mut disk = folder.open().expect("it is new");
-    disk.append(&[vote(1), entries(1, &[1, 1, 1])]).expect("there is room");
-    disk.append(&[entries(3, &[2, 2])]).expect("there is room");
-    let written = disk.durable().clone();
-    drop(disk);
-    assert_eq!(folder.found(), written);
-    assert_eq!((written.current_term, terms(&written)), (Term(1), vec![1, 1, 2, 2]));
-    // New writes continue after the ones found.
-    folder.open().and_then(|mut disk| disk.append(&[entries(5, &[3])])).expect("there is room");
-    assert_eq!(terms(&folder.found()), [1, 1, 2, 2, 3]);
+fn random_history(folder: &MemoryFolder, rng: &mut Rng) -> Disk {
+    (0..8).fold(open(folder), |disk, _| {
+        let write = random_write(rng, &disk.content.durable);
+        append(disk, &[write])
+    })
 }
 
 #[test]
 fn a_snapshot_makes_the_file_short_and_keeps_what_follows_it() {
-    let folder = Folder::new("snapshot");
-    let mut disk = folder.open().expect("it is new");
-    disk.append(&[vote(2), entries(1, &[1; 900])]).expect("there is room");
-    let long = disk.log_bytes();
-    disk.append(&[snapshot(898, 1)]).expect("there is room");
-    disk.append(&[entries(901, &[2])]).expect("there is room");
-    assert!(disk.log_bytes() < long / 10, "{} of {long}", disk.log_bytes());
+    let folder = MemoryFolder::new(1);
+    let disk = append(open(&folder), &[vote(2), entries(1, &[1; 900])]);
+    let long = disk.log_bytes() - header::RECORDS;
+    let disk = append(append(disk, &[snapshot(898, 1)]), &[entries(901, &[2])]);
+    assert!(disk.log_bytes() - header::RECORDS < long / 10);
     drop(disk);
-    let found = folder.found();
-    assert_eq!((found.current_term, terms(&found)), (Term(2), vec![1, 1, 2]));
+    assert_eq!(terms(&folder), [1, 1, 2]);
     // If the log does not contain the last entry of a snapshot, the snapshot replaces the whole log.
-    folder.open().and_then(|mut disk| disk.append(&[snapshot(901, 3)])).expect("there is room");
-    assert_eq!(terms(&folder.found()), [0; 0]);
+    append(open(&folder), &[snapshot(901, 3)]);
+    assert_eq!(terms(&folder), [0; 0]);
 }
 
 #[test]
-fn a_crash_during_a_snapshot_leaves_the_state_before_it() {
-    let folder = Folder::new("halfway");
-    let mut disk = folder.open().expect("it is new");
-    disk.append(&[vote(1), entries(1, &[1; 9]), snapshot(3, 1)]).expect("there is room");
-    let before = disk.durable().clone();
-    drop(disk);
-    for index in [3, 7] {
-        SnapshotFile::write(&folder.0, LogIndex(index), [vec![7]]).expect("there is room");
+fn a_start_removes_what_a_crash_has_left_over() {
+    let folder = MemoryFolder::new(1);
+    append(open(&folder), &[vote(1), entries(1, &[1; 9]), snapshot(3, 1)]);
+    for name in ["snapshot-7", "snapshot-8.unfinished", "raft.log.unfinished", "notes"] {
+        folder.edit(name, |bytes| bytes.push(7));
     }
-    for name in ["snapshot-8.unfinished", "raft.log.unfinished"] {
-        fs::write(folder.0.join(name), "KV").expect("there is room");
-    }
-    assert_eq!(folder.found(), before);
-    assert!(folder.0.join("snapshot-3").exists());
-    assert!(!folder.0.join("snapshot-7").exists());
-    assert!(!folder.0.join("snapshot-8.unfinished").exists());
+    open(&folder);
+    assert_eq!(folder.names().expect("it has names"), ["notes", LOG, "snapshot-3"]);
 }
 
 #[test]
-fn a_torn_record_is_cut_off_wherever_it_is_torn() {
-    for seed in 0..12 {
-        let (folder, mut rng) = (Folder::new(&format!("torn-{seed}")), Rng::new(seed));
-        let [(before, whole), (after, end)] = random_history(&folder, &mut rng);
-        let both = &folder.bytes()[..end + 600];
-        let found = |bytes: &[u8]| folder.state_of(bytes).expect("a crash explains it");
-        assert_eq!(found(both), after, "seed {seed}");
-        let places = (whole..whole + 14).chain([end - 1]);
-        for cut in places.chain((0..20).map(|_| whole + below(&mut rng, end - whole))) {
-            assert_eq!(found(&both[..cut]), before, "seed {seed}: cut at {cut}");
-            // The room was there, but not all of the content was written.
-            let mut torn = both.to_vec();
-            torn[cut..].fill(0);
-            assert_eq!(found(&torn), before, "seed {seed}: zeros from {cut}");
-            // The disk has written the sectors in another order.
-            let (mut torn, sector) = (both.to_vec(), cut / 512 * 512);
-            torn[sector.max(whole)..sector + 512].fill(0);
-            assert_eq!(found(&torn), before, "seed {seed}: no sector at {sector}");
+fn a_power_loss_at_any_operation_leaves_the_entries_before_or_after_a_write() {
+    for seed in 0..300 {
+        let (folder, mut rng) = (MemoryFolder::new(seed), Rng::new(seed));
+        let disk = random_history(&folder, &mut rng);
+        let (before, mut after) = (disk.content.durable.clone(), disk.content.durable.clone());
+        let write = random_write(&mut rng, &before);
+        apply(&mut after, &write).expect("it fits");
+        let operations = if matches!(write, Write::Snapshot(_)) { 20 } else { 6 };
+        folder.state().operations_left = Some(seed % operations);
+        let is_done = try_append(disk, &[write]).is_ok();
+        folder.lose_power();
+        let Loaded { content, damage, .. } = loaded(&folder);
+        assert!(content.durable == after || (!is_done && content.durable == before), "seed {seed}");
+        assert!(damage.is_none() && content.loss.is_none_or(|it| !it.is_certain), "seed {seed}");
+    }
+}
+
+/// A killed process, or a failed sync, leaves a record that the next one reads and acknowledges.
+#[test]
+fn what_a_start_has_found_is_durable_and_is_missed_if_it_is_lost() {
+    for seed in 0..400 {
+        let (folder, mut rng) = (MemoryFolder::new(seed), Rng::new(seed));
+        let disk = append(open(&folder), &[vote(1), entries(1, &[1])]);
+        let (write, operations) =
+            if seed % 3 == 0 { (snapshot(5, 1), 20) } else { (entries(2, &[1; 400]), 5) };
+        folder.state().operations_left = Some(rng.below(operations));
+        folder.state().fails_next_sync = seed % 3 == 1;
+        drop(try_append(disk, &[write]));
+        folder.state().fails_next_sync = false;
+        folder.state().operations_left = rng.chance(300).then(|| rng.below(7));
+        let mut found = loaded(&folder);
+        let has_started = Disk::open(Arc::new(folder.clone()), NodeId(1), &mut found, 7).is_ok();
+        folder.lose_power();
+        assert_eq!(loaded(&folder).damage, None, "seed {seed}");
+        if has_started {
+            assert_eq!(loaded(&folder).content, found.content, "seed {seed}");
+            folder.edit(LOG, |bytes| bytes.truncate(small(header::RECORDS)));
+            let loss = Loss { last: last(&found.content.durable), is_certain: true };
+            assert_eq!(loaded(&folder).content.loss, Some(loss), "seed {seed}");
         }
-        folder.change(LOG, |bytes| bytes[end - 1] = 0);
-        folder.open().and_then(|mut disk| disk.append(&[vote(99)])).expect("there is room");
-        let expected = Durable { current_term: Term(99), voted_for: Some(NodeId(2)), ..before };
-        assert_eq!(folder.found(), expected, "seed {seed}");
     }
 }
 
 #[test]
-fn a_changed_bit_is_refused_wherever_it_is() {
+fn damage_anywhere_in_an_idle_log_is_harmless_or_known_for_certain() {
     for seed in 0..12 {
-        let (folder, mut rng) = (Folder::new(&format!("bit-{seed}")), Rng::new(seed));
-        let [(_, last), (_, end)] = random_history(&folder, &mut rng);
-        let good = &folder.bytes()[..end + 600];
-        let heads = (0..HEADER + 12).chain(last..last + 12);
-        for at in heads.chain([end - 1]).chain((0..40).map(|_| below(&mut rng, end))) {
-            let mut bytes = good.to_vec();
-            bytes[at] ^= 1 << ((seed + at as u64) % 8);
-            assert!(folder.state_of(&bytes).is_err(), "seed {seed}: byte {at} of {end}");
+        let (folder, mut rng) = (MemoryFolder::new(seed), Rng::new(seed));
+        let disk = append(random_history(&folder, &mut rng), &[]);
+        folder.lose_power();
+        let (whole, end) = (&disk.content.durable, disk.log_bytes());
+        let ends = [seed * 3, header::LATEST + seed * 3, header::RECORDS, end - 1];
+        for at in
+            ends.into_iter().chain((0..8).map(|_| rng.between(header::RECORDS, end))).map(small)
+        {
+            for damaged in [
+                edited(&folder, LOG, |it| {
+                    it.iter_mut().skip(at).take(1).for_each(|it| *it ^= 1 << (seed % 8));
+                }),
+                edited(&folder, LOG, |it| {
+                    it.chunks_mut(SECTOR).skip(at / SECTOR).take(1).for_each(|it| it.fill(0));
+                }),
+                edited(&folder, LOG, |it| it.truncate(at.max(small(header::RECORDS)))),
+            ] {
+                let (bytes, is_noticed) = (damaged.bytes(LOG), loaded(&damaged).damage.is_some());
+                // The knowledge outlasts the repair of the file.
+                open(&damaged);
+                let Content { durable, loss, .. } = loaded(&damaged).content;
+                assert!(is_noticed || durable == *whole, "seed {seed}: byte {at}");
+                assert_eq!(
+                    (durable.current_term, durable.voted_for),
+                    (whole.current_term, whole.voted_for)
+                );
+                assert_eq!(
+                    loss,
+                    Loss { last: last(whole), is_certain: true }.beyond(last(&durable))
+                );
+                assert_eq!(damaged.bytes("raft.log.damaged") == bytes, is_noticed);
+            }
         }
-        // A lost sector is no torn end if another record follows.
-        let mut bytes = good.to_vec();
-        bytes[HEADER.max(last.saturating_sub(512))..last].fill(0);
-        assert!(folder.state_of(&bytes).is_err(), "seed {seed}");
     }
 }
 
 #[test]
-fn damage_is_named_and_so_is_the_disk_of_another() {
-    let folder = Folder::new("damage");
-    let mut disk = folder.open().expect("it is new");
-    disk.append(&[snapshot(1, 1)]).expect("there is room");
-    for index in 2..9 {
-        disk.append(&[entries(index, &[1])]).expect("there is room");
+fn a_damaged_or_missing_snapshot_is_a_loss_of_all_entries() {
+    let folder = MemoryFolder::new(1);
+    append(open(&folder), &[vote(2), snapshot(3, 1), entries(4, &[2])]);
+    let (file, missing) = (loaded(&folder).snapshot.expect("it has one"), folder.copy());
+    missing.remove("snapshot-3").expect("it is there");
+    let flipped = edited(&folder, "snapshot-3", |bytes| bytes[small(file.format3_bytes) - 1] ^= 1);
+    assert!(file.chunk(&folder, 4).is_ok());
+    for damaged in [missing, flipped, edited(&folder, "snapshot-3", |bytes| bytes.truncate(99))] {
+        assert!(file.chunk(&damaged, 4).is_err());
+        let Content { durable, loss, .. } = loaded(&damaged).content;
+        assert_eq!((durable.current_term, durable.last_index()), (Term(2), LogIndex::ZERO));
+        assert_eq!(loss, Some(Loss { last: EntryId::new(LogIndex(4), Term(2)), is_certain: true }));
     }
-    assert!(folder.refusal().ends_with("in use by another process"));
-    drop(disk);
-    let other = Disk::open(&folder.0, NodeId(2), |_, _| Ok(())).expect_err("it is S1's");
-    assert!(other.to_string().ends_with("belongs to S1, not to S2"), "{other}");
-    let expect = |words: &str| assert!(folder.refusal().contains(words), "{}", folder.refusal());
-    folder.change(LOG, |bytes| bytes[80] ^= 1);
-    let damaged = folder.bytes();
-    expect("raft.log is damaged at byte");
-    assert_eq!(folder.bytes(), damaged);
+    folder.remove(LOG).expect("it is there");
+    assert!(refusal(&folder).contains("raft.log is missing"));
+}
+
+#[test]
+fn a_start_applies_the_entries_that_it_knows_to_be_committed() {
+    let folder = MemoryFolder::new(1);
+    let put = |key: &str| Call::new(Command::Put { key: key.into(), value: "".into() });
+    let entry =
+        |key| Entry { term: Term(1), payload: Payload::Command(Proposal::Write(put(key).into())) };
+    let write = Write::Log { first: LogIndex(1), entries: ["a", "b", "c"].map(entry).into() };
+    open(&folder).append(&[write], LogIndex(2), None).expect("there is room");
+    assert_eq!(
+        (loaded(&folder).content.commit, loaded(&folder).machine.key_count()),
+        (LogIndex(2), 2)
+    );
+}
+
+#[test]
+fn a_running_server_notices_that_its_log_was_replaced_or_deleted() {
+    let folder = MemoryFolder::new(1);
+    let disk = open(&folder);
+    let (old, disk) = (folder.bytes(LOG), append(disk, &[vote(1)]));
+    assert!(disk.check().is_ok());
+    folder.edit(LOG, |bytes| *bytes = old);
+    assert!(disk.check().is_err_and(|why| why.to_string().contains("was replaced")));
+    folder.remove(LOG).expect("it is there");
+    assert!(disk.check().is_err_and(|why| why.to_string().contains("was deleted")));
+}
+
+#[test]
+fn a_file_of_another_format_is_named() {
     for (magic, words) in [
         (b"?VRAFT-3", "is no log of this program"),
         (b"KVRAFT-1", "by an earlier version of this program"),
-        (b"KVRAFT-4", "by a later version of this program"),
+        (b"KVRAFT-5", "by a later version of this program"),
     ] {
-        folder.change(LOG, |bytes| bytes[..8].copy_from_slice(magic));
-        expect(words);
+        let folder = edited(&MemoryFolder::new(1), LOG, |bytes| *bytes = magic.repeat(9));
+        assert!(refusal(&folder).contains(words), "{}", refusal(&folder));
     }
-}
-
-#[test]
-fn a_log_of_format_2_is_cut_off_or_refused_in_the_same_way() {
-    let (folder, good) = (Folder::new("old"), include_bytes!("../../tests/engine/format2/S1.bin"));
-    let whole = folder.state_of(good).expect("it is whole").log.len();
-    assert_eq!(folder.state_of(&good[..good.len() - 1]).expect("it is torn").log.len(), whole - 1);
-    // That format cannot tell damage in its last record from a crash.
-    for at in 0..good.len() - 60 {
-        let mut bytes = good.to_vec();
-        bytes[at] ^= 1 << (at % 8);
-        assert!(folder.state_of(&bytes).is_err(), "byte {at}");
-    }
-}
-
-#[test]
-fn a_snapshot_is_read_and_received_whole_or_not_at_all() {
-    let (folder, index) = (Folder::new("chunks"), LogIndex(1));
-    drop(folder.open());
-    let parts = [vec![1; 300_000], vec![2; 300_000]];
-    let mut file = SnapshotFile::write(&folder.0, index, parts.clone()).expect("there is room");
-    assert_eq!(file.stand_in().len(), 3);
-    let chunks: Vec<_> = (0..3).map(|number| file.chunk(number).expect("it is there")).collect();
-    let (mut chunks, copy) = (chunks.concat(), |data: &[u8]| Some(data.to_vec()));
-    let receive = |chunks: &[u8]| SnapshotFile::receive(&folder.0, index, chunks, copy);
-    assert!(receive(&chunks).is_ok_and(|(_, data)| data == parts.concat()));
-    chunks[400_000] ^= 1;
-    assert!(receive(&chunks).is_err());
-    let open = || SnapshotFile::open(&folder.0, index, copy).map(drop).map_err(|it| it.to_string());
-    assert_eq!(open(), Ok(()));
-    folder.change("snapshot-1", |bytes| *bytes = chunks);
-    assert!(open().is_err_and(|why| why.contains("snapshot-1 is damaged")));
-    fs::remove_file(folder.0.join("snapshot-1")).expect("it is there");
-    assert!(open().is_err_and(|why| why.contains("snapshot-1 is missing")));
-}
-
-#[test]
-fn a_snapshot_without_its_log_is_refused_and_kept() {
-    let folder = Folder::new("only-snapshot");
-    fs::create_dir_all(&folder.0).expect("it can be made");
-    SnapshotFile::write(&folder.0, LogIndex(3), [vec![7]]).expect("it can be written");
-    assert!(folder.refusal().contains("raft.log is missing"));
-    assert!(folder.0.join("snapshot-3").exists());
 }
 
 #[test]
 fn a_full_disk_is_called_so() {
-    let line = cannot("write", Path::new("data/raft.log"), &io::ErrorKind::StorageFull.into());
-    assert!(line.to_string().starts_with("cannot write data/raft.log: the disk is full"), "{line}");
+    let folder = MemoryFolder::new(1);
+    let disk = open(&folder);
+    folder.state().is_full = true;
+    let line = try_append(disk, &[vote(1)]).err().expect("it fails").to_string();
+    assert!(line.starts_with("cannot write raft.log: the disk is full"), "{line}");
 }

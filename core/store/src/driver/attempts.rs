@@ -1,14 +1,11 @@
-//! One attempt of a call. A leader proposes writes and confirms reads; any other server passes them
-//! to the leader.
+//! One attempt of a call. A leader proposes writes; any other server passes them to the leader.
 
 use super::Driver;
-use super::calls::{Asker, Place, WAITING_BYTES_MAX, WAITING_MAX, Waiting};
-use crate::call::{Done, Trouble};
-use crate::handle::Stop;
-use crate::members::Change;
-use crate::proposal::Proposal;
+use super::calls::{Asker, Place, Proposed, WAITING_BYTES_MAX, WAITING_MAX, Waiting};
+use crate::call::{Call, Done, Trouble};
+use crate::proposal::{Proposal, size_of_command};
 use crate::wire::{Ask, Frame, Tell};
-use kvraft_engine::raft::{Input, ReadId, ReadKind, Role};
+use kvraft_engine::raft::Role;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId};
 
 impl Driver {
@@ -17,50 +14,65 @@ impl Driver {
         matches!(self.raft.role(), Role::Leader(it) if it.transfer_to().is_none())
     }
 
+    /// Whether this server has applied all that earlier leaders have committed.
+    pub(super) fn has_committed_in_term(&self) -> bool {
+        self.raft.log().term_at(self.raft.commit_index()) == Some(self.raft.current_term())
+    }
+
     /// Tries the calls that are ready. Those that find no leader stay queued.
-    pub(super) fn dispatch(&mut self) -> Result<(), Stop> {
+    pub(super) fn dispatch(&mut self) {
         let (mut proposals, mut reads) = (Vec::new(), Vec::new());
-        let leads = self.accepts();
-        let unsynced = self.raft.log().last_index().0.saturating_sub(self.raft.durable_index().0);
+        // A new leader does not know the size of the data yet.
+        if self.accepts() && !self.has_committed_in_term() {
+            return;
+        }
         for ticket in std::mem::take(&mut self.calls.ready) {
-            let calls = &mut self.calls;
-            let waiting = calls.waiting.get_mut(&ticket).filter(|one| one.place == Place::Queued);
+            let waiting = self.calls.waiting.get(&ticket).filter(|one| one.place == Place::Queued);
             let Some(waiting) = waiting else { continue };
-            if !leads {
-                self.forward(ticket);
-                continue;
-            }
-            waiting.place = Place::Here;
-            let is_full = calls.proposed.len().max(usize::try_from(unsynced).unwrap_or(usize::MAX))
-                >= WAITING_MAX
-                || calls.proposed_bytes >= WAITING_BYTES_MAX;
-            match &waiting.ask {
-                Ask::Call(call) if call.is_read() => reads.push(ticket),
-                Ask::Call(_) if is_full => self.finish(ticket, Some(Tell::Trouble(Trouble::Busy))),
-                Ask::Call(call) => {
-                    proposals.push(Proposal::Write(call.clone()));
-                    let index = self.raft.log().last_index().plus(proposals.len());
-                    let (id, size) =
-                        (EntryId::new(index, self.raft.current_term()), waiting.ask.size());
-                    calls.proposed.push_back((id, ticket, size));
-                    calls.proposed_bytes += size;
+            let mut place = Place::Here;
+            match waiting.ask.clone() {
+                _ if self.reads_here(waiting) => {
+                    reads.push(ticket);
+                    place = Place::Reading(self.now);
                 }
-                Ask::Change(change) => {
-                    let change = Change::clone(change);
-                    self.begin_change(change, ticket);
+                _ if !self.accepts() => {
+                    self.forward(ticket);
+                    continue;
                 }
+                Ask::Call(call) => match self.admit(&call, ticket, proposals.len()) {
+                    Ok(()) => proposals.push(Proposal::Write(call)),
+                    Err(trouble) => self.finish(ticket, Some(Tell::Trouble(trouble))),
+                },
+                Ask::Change(change) => self.begin_change(*change, ticket),
                 Ask::Status => {}
             }
+            self.calls.waiting.entry(ticket).and_modify(|waiting| waiting.place = place);
         }
         // The proposals come first, because their indexes were counted from the end of the log.
         if !proposals.is_empty() {
-            self.propose(proposals)?;
+            self.propose(proposals);
         }
         if !reads.is_empty() {
-            self.calls.last_read.0 += 1;
-            self.calls.reads.insert(self.calls.last_read, reads);
-            self.step(Input::Read { id: self.calls.last_read, kind: ReadKind::Index })?;
+            self.begin_reads(reads);
         }
+    }
+
+    /// Notes a write that will be proposed after `earlier` others, unless a limit is reached.
+    fn admit(&mut self, call: &Call, ticket: u64, earlier: usize) -> Result<(), Trouble> {
+        let (calls, last) = (&mut self.calls, self.raft.log().last_index());
+        if calls.proposed.len() >= WAITING_MAX
+            || calls.proposed_bytes >= WAITING_BYTES_MAX
+            || last >= self.raft.durable_index().plus(WAITING_MAX)
+        {
+            return Err(Trouble::Busy);
+        }
+        let growth = self.machine.growth(call);
+        let total = self.machine.bytes() + calls.proposed_growth + growth;
+        if growth > 0 && total > self.options.quota_bytes {
+            return Err(Trouble::Full);
+        }
+        let id = EntryId::new(last.plus(earlier + 1), self.raft.current_term());
+        calls.push_proposed(Proposed { id, ticket, bytes: size_of_command(&call.command), growth });
         Ok(())
     }
 
@@ -71,7 +83,7 @@ impl Driver {
         } else if let Some(leader) = self.raft.leader()
             && self.peers.send(leader, &Frame::Ask(ticket, waiting.ask.clone()))
         {
-            waiting.place = Place::Forwarded(leader, self.clock.now());
+            waiting.place = Place::Forwarded(leader, self.now);
             self.metrics.forwarded += 1;
         }
     }
@@ -94,7 +106,7 @@ impl Driver {
     /// An entry was applied, with this result.
     pub(super) fn applied(&mut self, id: EntryId, mut result: Option<Result<Done, Trouble>>) {
         // After an entry of a later term, no entry of an earlier one can be committed.
-        while let Some((own, ticket)) =
+        while let Some(Proposed { id: own, ticket, .. }) =
             self.calls.pop_proposed_if(|own| own.term < id.term || own == id)
         {
             match result.take_if(|_| own == id) {
@@ -109,12 +121,14 @@ impl Driver {
     /// A snapshot has replaced the entries up to `last`. It does not tell which of them were this
     /// server's.
     pub(super) fn doubt_proposed(&mut self, last: LogIndex) {
-        let covered = self.calls.proposed.iter().filter(|(id, ..)| id.index <= last);
-        for ticket in covered.map(|(_, ticket, _)| *ticket).collect::<Vec<u64>>() {
-            self.retry(ticket, true);
+        let all: Vec<_> = std::iter::from_fn(|| self.calls.pop_proposed_if(|_| true)).collect();
+        for proposed in all {
+            if proposed.id.index <= last {
+                self.retry(proposed.ticket, true);
+            } else {
+                self.calls.push_proposed(proposed);
+            }
         }
-        self.calls.proposed.retain(|(id, ..)| id.index > last);
-        self.calls.proposed_bytes = self.calls.proposed.iter().map(|(.., size)| size).sum();
     }
 
     /// A connection has ended, so calls that were passed to this peer may never get a reply.
@@ -122,22 +136,6 @@ impl Driver {
         let is_there = |one: &Waiting| matches!(one.place, Place::Forwarded(to, _) if to == peer);
         for ticket in self.calls.tickets(is_there) {
             self.retry(ticket, true);
-        }
-    }
-
-    pub(super) fn answer_reads(&mut self, id: ReadId, index: LogIndex) {
-        let applied = self.raft.last_applied().max(index);
-        for ticket in self.calls.reads.remove(&id).unwrap_or_default() {
-            if let Some(Waiting { ask: Ask::Call(call), .. }) = self.calls.waiting.get(&ticket) {
-                let done = self.machine.read(call, applied);
-                self.finish(ticket, Some(Tell::Done(done)));
-            }
-        }
-    }
-
-    pub(super) fn retry_reads(&mut self, id: ReadId) {
-        for ticket in self.calls.reads.remove(&id).unwrap_or_default() {
-            self.retry(ticket, false);
         }
     }
 }

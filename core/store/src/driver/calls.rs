@@ -3,13 +3,13 @@
 
 use super::Driver;
 use super::changes::CHANGE_TICKS;
-use super::clock::ticks;
-use crate::call::Trouble;
+use crate::call::{Call, Trouble};
+use crate::clock::ticks;
 use crate::handle::Stop;
+use crate::inbox::Reader;
 use crate::members::Change;
 use crate::wire::{Ask, Frame, Tell};
 use kvraft_engine::kv::Command;
-use kvraft_engine::raft::ReadId;
 use kvraft_engine::types::{EntryId, NodeId, Term};
 use std::collections::{BTreeMap, VecDeque};
 use tokio::sync::oneshot;
@@ -29,6 +29,8 @@ pub enum Asker {
     Client(oneshot::Sender<Tell>),
     /// A peer, and its ticket.
     Peer(NodeId, u64),
+    /// It sees the whole state in place of the result of its Get.
+    Reader(Reader),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -39,6 +41,8 @@ pub enum Place {
     Forwarded(NodeId, u64),
     /// This server works on it as leader.
     Here,
+    /// This server has asked for its read index at this time.
+    Reading(u64),
 }
 
 pub struct Waiting {
@@ -48,6 +52,17 @@ pub struct Waiting {
     pub place: Place,
     /// Whether an earlier attempt may have taken effect.
     is_in_doubt: bool,
+    /// Whether it is a read that this server could not answer in time.
+    pub is_late: bool,
+}
+
+/// An entry that this server has proposed.
+pub struct Proposed {
+    pub id: EntryId,
+    pub ticket: u64,
+    pub bytes: usize,
+    /// What it may add to the size of the data.
+    pub growth: u64,
 }
 
 #[derive(Default)]
@@ -58,12 +73,10 @@ pub struct Calls {
     last_ticket: u64,
     /// The tickets to try at the end of this turn.
     pub ready: Vec<u64>,
-    /// The entries that this server has proposed, in order, each with its ticket and size.
-    pub proposed: VecDeque<(EntryId, u64, usize)>,
+    /// In the order of the log, with the sums of their sizes and of their growth.
+    pub proposed: VecDeque<Proposed>,
     pub proposed_bytes: usize,
-    /// The reads that wait for a round, in groups.
-    pub reads: BTreeMap<ReadId, Vec<u64>>,
-    pub last_read: ReadId,
+    pub proposed_growth: u64,
     /// The last leader that this server knew.
     leader: Option<(NodeId, Term)>,
     next_review: u64,
@@ -87,10 +100,17 @@ impl Calls {
         self.waiting.iter().filter(|(_, one)| is_wanted(one)).map(|(ticket, _)| *ticket).collect()
     }
 
-    pub fn pop_proposed_if(&mut self, is_due: impl Fn(EntryId) -> bool) -> Option<(EntryId, u64)> {
-        let (id, ticket, size) = self.proposed.pop_front_if(|(id, ..)| is_due(*id))?;
-        self.proposed_bytes -= size;
-        Some((id, ticket))
+    pub fn push_proposed(&mut self, proposed: Proposed) {
+        self.proposed_bytes += proposed.bytes;
+        self.proposed_growth += proposed.growth;
+        self.proposed.push_back(proposed);
+    }
+
+    pub fn pop_proposed_if(&mut self, is_due: impl Fn(EntryId) -> bool) -> Option<Proposed> {
+        let proposed = self.proposed.pop_front_if(|it| is_due(it.id))?;
+        self.proposed_bytes -= proposed.bytes;
+        self.proposed_growth -= proposed.growth;
+        Some(proposed)
     }
 }
 
@@ -109,16 +129,28 @@ impl Driver {
         }
         let is_full = calls.len() >= WAITING_MAX || calls.waiting_bytes >= WAITING_BYTES_MAX;
         let refusal = refusal
+            .or(self.stopping.as_ref().map(|_| Trouble::Stopped))
             .or(is_full.then_some(Trouble::Busy))
             .or(self.peers.is_joining.then_some(Trouble::NoLeader));
-        let deadline = self.clock.now().saturating_add(patience);
+        let deadline = self.now.saturating_add(patience);
         calls.waiting_bytes += ask.size();
-        let waiting = Waiting { ask, asker, deadline, place: Place::Queued, is_in_doubt: false };
+        let waiting = Waiting {
+            ask,
+            asker,
+            deadline,
+            place: Place::Queued,
+            is_in_doubt: false,
+            is_late: false,
+        };
         calls.waiting.insert(ticket, waiting);
         match refusal {
             Some(trouble) => self.finish(ticket, Some(Tell::Trouble(trouble))),
             None => calls.ready.push(ticket),
         }
+    }
+
+    pub(super) fn asked_to_read(&mut self, reader: Reader) {
+        self.asked(Ask::Call(Call::new(Command::get("-")).into()), Asker::Reader(reader));
     }
 
     /// Ends a call. Without a result, a peer is told to find the leader.
@@ -129,11 +161,10 @@ impl Driver {
         };
         self.calls.waiting_bytes -= ask.size();
         let tell = match tell {
-            None | Some(Tell::Trouble(Trouble::Busy | Trouble::NoLeader | Trouble::Stopped))
-                if is_in_doubt =>
-            {
-                Some(Tell::Trouble(Trouble::Unknown))
-            }
+            None
+            | Some(Tell::Trouble(
+                Trouble::Busy | Trouble::NoLeader | Trouble::Stopped | Trouble::Full,
+            )) if is_in_doubt => Some(Tell::Trouble(Trouble::Unknown)),
             tell => tell,
         };
         if let (Ask::Call(_), Asker::Client(_), Some(tell)) = (&ask, &asker, &tell) {
@@ -147,7 +178,15 @@ impl Driver {
             Asker::Client(client) => {
                 let _ = client.send(tell.unwrap_or(Tell::Trouble(Trouble::NoLeader)));
             }
-            Asker::Peer(peer, ticket) => drop(self.peers.send(peer, &Frame::Tell(ticket, tell))),
+            Asker::Peer(peer, ticket) => {
+                let tell =
+                    if self.peers.is_current(peer) { tell } else { tell.map(Tell::for_format3) };
+                self.peers.send(peer, &Frame::Tell(ticket, tell));
+            }
+            Asker::Reader(reader) => {
+                let done = tell.map_or(Err(Trouble::NoLeader), Tell::done);
+                reader(done.map(|done| (&self.machine, done.index)));
+            }
         }
     }
 
@@ -173,24 +212,24 @@ impl Driver {
 
     /// The ticks until the next review is needed.
     pub(super) fn until_review(&self) -> u64 {
-        let is_idle = self.calls.waiting.is_empty();
-        if is_idle { u64::MAX } else { self.calls.next_review.saturating_sub(self.clock.now()) }
+        let is_idle = self.calls.waiting.is_empty() && self.stopping.is_none();
+        if is_idle { u64::MAX } else { self.calls.next_review.saturating_sub(self.now) }
     }
 
     /// Now and then, and when there is a new leader: ends the calls whose time is over, and makes
     /// those ready that wait for another attempt.
-    pub(super) fn review(&mut self) -> Result<(), Stop> {
-        let (now, term) = (self.clock.now(), self.raft.current_term());
+    pub(super) fn review(&mut self) {
+        let (now, term) = (self.now, self.raft.current_term());
         let leader = self.raft.leader().filter(|&it| self.calls.leader != Some((it, term)));
         if let Some(leader) = leader {
             self.calls.leader = Some((leader, term));
             self.metrics.leader_changes += 1;
             log::info!("{leader} leads in term {}", term.0);
         } else if now < self.calls.next_review {
-            return Ok(());
+            return;
         }
         self.calls.next_review = now + REVIEW_TICKS;
-        self.advance_change()?;
+        self.advance_change();
         for ticket in self.calls.tickets(|one| one.deadline <= now) {
             self.give_up(ticket, Trouble::NoLeader);
         }
@@ -200,8 +239,12 @@ impl Driver {
         for ticket in self.calls.tickets(|one| is_overdue(one) && one.ask.may_be_repeated()) {
             self.retry(ticket, true);
         }
+        for one in self.calls.waiting.values_mut() {
+            if matches!(one.place, Place::Reading(at) if now > at + patience / 2) {
+                (one.place, one.is_late) = (Place::Queued, true);
+            }
+        }
         self.calls.ready = self.calls.tickets(|one| one.place == Place::Queued);
-        Ok(())
     }
 
     /// Ends all calls, because the server stops.

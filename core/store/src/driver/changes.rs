@@ -4,11 +4,10 @@
 use super::Driver;
 use crate::address::Address;
 use crate::call::Trouble;
-use crate::handle::Stop;
 use crate::members::{Change, Member, spell};
 use crate::proposal::Proposal;
 use crate::wire::Tell;
-use kvraft_engine::raft::{self, Input, Membership, Role};
+use kvraft_engine::raft::{self, Input, Membership};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use std::sync::Arc;
 
@@ -33,6 +32,8 @@ pub struct Job {
     began: u64,
     /// The server that was asked to take over.
     successor: Option<NodeId>,
+    /// The no-op that shows which servers work, and the time at which it was appended.
+    probe: Option<(LogIndex, u64)>,
 }
 
 /// What a change needs next.
@@ -43,6 +44,8 @@ enum Move {
     CatchUp,
     /// Wait a moment for servers that may just have started; then refuse for this reason.
     Reach(String),
+    /// Append a no-op.
+    Probe,
     Announce(Member),
     Enter {
         voters: Vec<NodeId>,
@@ -67,8 +70,9 @@ impl Driver {
             }
             None => {}
         }
-        let (term, began) = (self.raft.current_term(), self.clock.now());
-        self.job = Some(Job { change, tickets: vec![ticket], term, began, successor: None });
+        let (term, began) = (self.raft.current_term(), self.now);
+        self.job =
+            Some(Job { change, tickets: vec![ticket], term, began, successor: None, probe: None });
     }
 
     fn end_change(&mut self, tell: &Tell) {
@@ -77,21 +81,28 @@ impl Driver {
         }
     }
 
-    pub(super) fn advance_change(&mut self) -> Result<(), Stop> {
-        let Some(mut job) = self.job.take() else { return Ok(()) };
+    pub(super) fn advance_change(&mut self) {
+        let Some(mut job) = self.job.take() else { return };
         job.tickets.retain(|&ticket| self.calls.contains(ticket));
         if job.tickets.is_empty() || !self.raft.is_leader() || self.raft.current_term() != job.term
         {
             for ticket in job.tickets {
                 self.retry(ticket, true);
             }
-            return Ok(());
+            return;
         }
-        let (age, patience) =
-            (self.clock.now() - job.began, self.raft.config().election_timeout_max);
-        let next = match self.next_move(&job.change) {
+        let (age, patience) = (self.now - job.began, self.raft.config().election_timeout_max);
+        let next = match self.next_move(&job) {
             Ok(Move::CatchUp) if age > CATCH_UP_TICKS => Err(Trouble::NotCaughtUp),
-            Ok(Move::Reach(why)) if age > patience => Err(Trouble::Invalid(why)),
+            Ok(Move::Reach(why))
+                if self.now > job.probe.map_or(job.began, |(_, at)| at) + patience =>
+            {
+                Err(Trouble::Invalid(why))
+            }
+            Ok(Move::Probe) => {
+                job.probe = Some((self.raft.log().last_index().next(), self.now));
+                Ok(Move::Probe)
+            }
             Ok(Move::HandOver(to)) if job.successor.replace(to) == Some(to) => {
                 Err(Trouble::Invalid(format!("{to} has not taken over in time")))
             }
@@ -102,23 +113,26 @@ impl Driver {
             Err(trouble) => self.end_change(&Tell::Trouble(trouble)),
             Ok(Move::Done) => self.end_change(&Tell::Changed),
             Ok(Move::Wait | Move::CatchUp | Move::Reach(_)) => {}
-            Ok(Move::Announce(new)) => self.propose(vec![Proposal::Addresses(Arc::new(new))])?,
-            Ok(Move::Enter { voters, learners }) => {
-                self.step(Input::ChangeMembership(raft::Change { voters, learners }))?;
+            Ok(Move::Probe) => {
+                self.raft.append_noop(&mut self.effects);
+                self.end_step(&[Input::Heartbeat]);
             }
-            Ok(Move::HandOver(to)) => self.step(Input::TransferLeadership { to })?,
+            Ok(Move::Announce(new)) => self.propose(vec![Proposal::Addresses(Arc::new(new))]),
+            Ok(Move::Enter { voters, learners }) => {
+                self.step(Input::ChangeMembership(raft::Change { voters, learners }));
+            }
+            Ok(Move::HandOver(to)) => self.step(Input::TransferLeadership { to }),
         }
-        Ok(())
     }
 
     /// The error says why the change is not allowed.
-    fn next_move(&self, change: &Change) -> Result<Move, String> {
+    fn next_move(&self, job: &Job) -> Result<Move, String> {
         let (raft, membership) = (&self.raft, self.raft.membership());
         let is_settled = self.accepts()
-            && raft.log().term_at(raft.commit_index()) == Some(raft.current_term())
+            && self.has_committed_in_term()
             && raft.membership_at(raft.commit_index()) == membership
             && !membership.is_joint();
-        let (old, new) = match change {
+        let (old, new) = match &job.change {
             _ if !is_settled => return Ok(Move::Wait),
             Change::Transfer(to) if *to == raft.id() => return Ok(Move::Done),
             Change::Transfer(to) if !membership.is_voter(*to) => {
@@ -128,7 +142,7 @@ impl Driver {
                 ));
             }
             Change::Transfer(to) if !self.is_up(*to) => {
-                return Ok(Move::Reach(format!("{to} is not connected")));
+                return Ok(Move::Reach(format!("{to} is not connected, or does not respond")));
             }
             Change::Transfer(to) => return Ok(Move::HandOver(*to)),
             Change::Add(new) => (None, Some(new)),
@@ -153,7 +167,7 @@ impl Driver {
         let voters = membership.voters().iter().copied().filter(stays).chain(new.map(|new| new.id));
         let target = Membership::new(voters)
             .with_learners(membership.learners().iter().copied().filter(stays));
-        self.move_to(&target)
+        self.move_to(&target, job)
     }
 
     /// The next move until a new server is a learner that has caught up.
@@ -167,9 +181,10 @@ impl Driver {
         }
         if membership.is_voter(id) {
             let known = self.member(id).raft;
+            let is_running = id == self.options.id || self.peers.is_connected(id);
             // A replacement gets its vote in the very change that removes the old server.
             let is_done =
-                known == new.raft && old.map_or(self.is_up(id), |old| !membership.contains(old));
+                known == new.raft && old.map_or(is_running, |old| !membership.contains(old));
             return is_done.then_some(None).ok_or_else(|| {
                 format!("{id} is already a member, at {known}; a new server needs a new id")
             });
@@ -208,7 +223,7 @@ impl Driver {
         )
     }
 
-    fn move_to(&self, target: &Membership) -> Result<Move, String> {
+    fn move_to(&self, target: &Membership, job: &Job) -> Result<Move, String> {
         let (membership, voters) = (self.raft.membership(), target.voters());
         if target == membership {
             return Ok(Move::Done);
@@ -216,11 +231,14 @@ impl Driver {
         if voters.is_empty() {
             return Err("the last voter cannot be removed".into());
         }
-        let (up, down): (Vec<NodeId>, Vec<NodeId>) = voters.iter().partition(|&&id| self.is_up(id));
+        let Some((probe, _)) = job.probe else { return Ok(Move::Probe) };
+        let works = |id: &NodeId| self.is_up(*id) && self.matched(*id) >= Some(probe);
+        let (up, down): (Vec<NodeId>, Vec<NodeId>) = voters.iter().copied().partition(works);
         if !target.is_majority(&up) {
             let down = spell(&down);
             return Ok(Move::Reach(format!(
-                "the cluster would have no majority without {down}, which the leader cannot reach"
+                "the cluster would have no majority without {down}, which the leader cannot reach \
+                 or which does not keep up"
             )));
         }
         // A leader that leaves hands over first, so that no client waits for an election.
@@ -229,17 +247,6 @@ impl Driver {
             Some(successor) if !target.is_voter(self.raft.id()) => Move::HandOver(successor),
             _ => Move::Enter { voters: voters.to_vec(), learners: target.learners().to_vec() },
         })
-    }
-
-    fn is_up(&self, id: NodeId) -> bool {
-        id == self.options.id || self.peers.is_connected(id)
-    }
-
-    /// How far a server's log is known to equal this one's, if this is the leader.
-    pub(super) fn matched(&self, id: NodeId) -> Option<LogIndex> {
-        let Role::Leader(leader) = self.raft.role() else { return None };
-        let follower = leader.progress.iter().find(|one| one.server == id);
-        Some(follower.map_or(self.raft.durable_index(), |one| one.match_index))
     }
 }
 

@@ -1,16 +1,20 @@
-//! Which servers the driver talks to, at which addresses, and which of their messages it hears.
+//! Which servers the driver talks to, at which addresses, and which of them it hears.
+//!
+//! A copy of a server's folder shows the same card. So a peer is heard only if it is the very
+//! process that this server has reached at the peer's address.
 
-use super::calls::Asker;
-use super::{Driver, start_raft};
+use super::Driver;
+use super::open::start_raft;
 use crate::handle::Stop;
+use crate::host::{Link, Worker};
 use crate::identity::{self, Card, Identity, Verdict};
+use crate::inbox::Connection;
 use crate::machine::Machine;
 use crate::members::{Member, ids};
-use crate::net::{Link, Local};
 use crate::proposal::Proposal;
-use crate::wire::Frame;
-use kvraft_engine::raft::{Durable, Entry, Envelope, Input, Membership, Message, Payload, Write};
-use kvraft_engine::types::{EntryId, NodeId, Term};
+use crate::wire::{Frame, Origin};
+use kvraft_engine::raft::{Durable, Entry, Membership, Payload, Write};
+use kvraft_engine::types::{NodeId, Term};
 use std::collections::BTreeMap;
 use tokio::sync::oneshot;
 
@@ -18,51 +22,78 @@ use tokio::sync::oneshot;
 const COMPLAINTS_MAX: usize = 100;
 
 pub struct Peers {
-    pub local: Local,
     identity: Identity,
     /// Whether this server has neither voted nor received an entry.
-    is_blank: bool,
+    pub is_blank: bool,
     /// Whether it has met a cluster to which it has not been added yet.
     pub is_joining: bool,
-    /// The addresses in the log or the snapshot, committed or not. After a restart, nothing counts
-    /// as committed until these servers have elected a leader.
+    /// The addresses in the log or the snapshot, committed or not. The next leader may need the
+    /// votes of these servers.
     pub added: BTreeMap<NodeId, Member>,
-    /// For each admitted peer, the address on its card, and what keeps its connection open. The
-    /// peer may be a new leader of which this server's log knows nothing yet.
-    heard: BTreeMap<NodeId, (String, oneshot::Sender<()>)>,
-    links: BTreeMap<NodeId, Link>,
+    /// The address on the card of each admitted peer that has dialled. The peer may be a new leader
+    /// of which this server's log knows nothing yet.
+    shown: BTreeMap<NodeId, String>,
+    /// The connections that admitted peers have opened. Dropping the sender closes one.
+    lines: BTreeMap<Origin, oneshot::Sender<()>>,
+    /// This server's connections, each with its address.
+    links: BTreeMap<NodeId, (String, Box<dyn Link>)>,
+    /// The process that each link has reached last.
+    reached: BTreeMap<NodeId, Origin>,
+    /// The links that wait until this server has durably noted their peer.
+    admitted: Vec<oneshot::Sender<bool>>,
     /// The membership and the number of removed servers for which `links` is right.
     linked_for: Option<(Membership, usize)>,
     complaints: BTreeMap<NodeId, String>,
 }
 
 impl Peers {
-    pub fn new(
-        local: Local,
-        identity: Identity,
-        is_blank: bool,
-        added: BTreeMap<NodeId, Member>,
-    ) -> Self {
+    pub fn new(identity: Identity, is_blank: bool, added: BTreeMap<NodeId, Member>) -> Self {
         Self {
-            local,
             identity,
             is_blank,
             is_joining: false,
             added,
-            heard: BTreeMap::new(),
+            shown: BTreeMap::new(),
+            lines: BTreeMap::new(),
             links: BTreeMap::new(),
+            reached: BTreeMap::new(),
+            admitted: Vec::new(),
             linked_for: None,
             complaints: BTreeMap::new(),
         }
     }
 
     pub fn is_connected(&self, peer: NodeId) -> bool {
-        self.links.get(&peer).is_some_and(Link::is_connected)
+        self.links.get(&peer).is_some_and(|(_, link)| link.is_connected())
+    }
+
+    pub fn is_any_connected(&self) -> bool {
+        self.links.values().any(|(_, link)| link.is_connected())
+    }
+
+    /// Whether a peer knows all frames, unlike a server of format 3.
+    pub fn is_current(&self, peer: NodeId) -> bool {
+        self.reached.get(&peer).is_some_and(|origin| origin.incarnation.is_some())
+    }
+
+    pub fn hears(&self, origin: Origin) -> bool {
+        self.has_reached(origin) && self.lines.contains_key(&origin)
+    }
+
+    fn has_reached(&self, origin: Origin) -> bool {
+        self.reached.get(&origin.id) == Some(&origin)
     }
 
     /// Returns false if the frame was dropped.
     pub fn send(&self, peer: NodeId, frame: &Frame) -> bool {
-        self.links.get(&peer).is_some_and(|link| link.send(frame))
+        (frame.is_of_format3() || self.is_current(peer))
+            && self.links.get(&peer).is_some_and(|(_, link)| link.send(frame))
+    }
+
+    /// Closes the connections that these peers have opened.
+    fn hang_up(&mut self, is_unwanted: impl Fn(&Identity, NodeId) -> bool) {
+        self.shown.retain(|&peer, _| !is_unwanted(&self.identity, peer));
+        self.lines.retain(|origin, _| !is_unwanted(&self.identity, origin.id));
     }
 
     pub fn note_write(&mut self, write: &Write<Proposal>) {
@@ -82,7 +113,7 @@ impl Peers {
         }
     }
 
-    fn complain(&mut self, peer: NodeId, line: String) {
+    pub fn complain(&mut self, peer: NodeId, line: String) {
         if self.complaints.len() >= COMPLAINTS_MAX {
             self.complaints.clear();
         }
@@ -94,14 +125,13 @@ impl Peers {
 }
 
 impl Driver {
-    /// The addresses of a server. Those that were replicated come first; a founder's may be changed
-    /// in the operator's list.
+    /// The addresses of a server. The operator's list comes first, so that any server can move, and
+    /// a copy of a cluster dials only its own servers.
     pub(super) fn member(&self, id: NodeId) -> Member {
-        let Peers { added, identity, heard, .. } = &self.peers;
-        let mut known = added.values().chain(&self.options.members).chain(&identity.founders);
-        known.find(|member| member.id == id).cloned().unwrap_or_else(|| {
-            Member::new(id, heard.get(&id).map_or("", |(address, _)| address), "")
-        })
+        let Peers { added, identity, shown, .. } = &self.peers;
+        let mut known = self.options.members.iter().chain(added.values()).chain(&identity.founders);
+        let known = known.find(|member| member.id == id).cloned();
+        known.unwrap_or_else(|| Member::new(id, shown.get(&id).map_or("", |it| it), ""))
     }
 
     /// Opens and closes connections after the members have changed.
@@ -116,19 +146,87 @@ impl Driver {
         }
         self.peers.linked_for = Some((membership.clone(), removed.len()));
         // A removed server dials again, and learns of its removal from this one's card.
-        self.peers.heard.retain(|peer, _| !removed.contains(peer));
+        self.peers.hang_up(|_, peer| removed.contains(&peer));
         let committed = self.raft.membership_at(self.raft.commit_index()).members();
         let all = membership.members().into_iter().chain(committed);
-        let wanted: BTreeMap<NodeId, String> = (all.chain(self.peers.heard.keys().copied()))
+        let wanted: BTreeMap<NodeId, String> = (all.chain(self.peers.shown.keys().copied()))
             .filter(|&peer| peer != self.options.id && !removed.contains(&peer))
             .map(|peer| (peer, self.member(peer).raft))
             .collect();
-        let Peers { links, local, .. } = &mut self.peers;
-        links.retain(|peer, link| wanted.get(peer) == Some(&link.address));
+        let links = &mut self.peers.links;
+        links.retain(|peer, (address, _)| wanted.get(peer) == Some(address));
         for (peer, address) in wanted {
-            links.entry(peer).or_insert_with(|| Link::open(local.clone(), peer, address));
+            links.entry(peer).or_insert_with(|| (address.clone(), self.host.link(peer, address)));
         }
         Ok(())
+    }
+
+    pub(super) fn connection(&mut self, event: Connection) -> Result<(), Stop> {
+        match event {
+            Connection::Show(reply) => drop(reply.send(self.card())),
+            Connection::Dialled(card, reply) => {
+                if self.meet(&card)? {
+                    self.peers.admitted.push(reply);
+                    self.admit_when_saved();
+                }
+            }
+            Connection::Reached(origin) => drop(self.peers.reached.insert(origin.id, origin)),
+            Connection::Accepted(card, reply) => drop(reply.send(self.accept(&card)?)),
+            Connection::Opened(origin, line) => {
+                self.peers.lines.retain(|known, line| known.id != origin.id || !line.is_closed());
+                self.peers.lines.insert(origin, line);
+                // If the peer's machine has restarted, only a frame shows that the link is broken.
+                self.peers.send(origin.id, &Frame::Card(Box::new(self.card())));
+            }
+            Connection::Lost(origin) if self.peers.has_reached(origin) => {
+                self.doubt_forwarded(origin.id);
+            }
+            Connection::Lost(_) => {}
+            Connection::Absent(peer) => self.miss(peer),
+        }
+        Ok(())
+    }
+
+    pub(super) fn admit_when_saved(&mut self) {
+        if self.writer.has_saved_identity() {
+            self.peers.admitted.drain(..).for_each(|link| _ = link.send(true));
+        }
+    }
+
+    /// Whether a peer that has dialled is admitted. It may be a copy, so a server with data learns
+    /// nothing from its card.
+    fn accept(&mut self, card: &Card) -> Result<bool, Stop> {
+        let peer = card.identity.id;
+        let is_admitted = match self.card().judge(card) {
+            _ if self.peers.is_blank => self.meet(card)?,
+            Verdict::Refuse(why) => {
+                self.peers.complain(peer, format!("{peer} is refused: {why}"));
+                false
+            }
+            Verdict::Admit => true,
+            Verdict::Join | Verdict::Wait | Verdict::Removed | Verdict::FolderLost => false,
+        };
+        if is_admitted {
+            self.peers.shown.insert(peer, card.address.clone());
+            self.peers.linked_for = None;
+            self.peers.links.get(&peer).inspect(|(_, link)| link.dial_now());
+        }
+        Ok(is_admitted)
+    }
+
+    pub(super) fn complain_of_double(&mut self, origin: Origin, frame: &Frame) {
+        let peer = origin.id;
+        if frame.envelope().is_some()
+            && self.peers.is_connected(peer)
+            && !self.peers.has_reached(origin)
+        {
+            let line = format!(
+                "a process is ignored that sends as {peer}, but is not the one at {}. It may run on \
+                 a copy of that server's folder",
+                self.member(peer).raft
+            );
+            self.peers.complain(peer, line);
+        }
     }
 
     pub(super) fn card(&self) -> Card {
@@ -142,11 +240,7 @@ impl Driver {
     }
 
     /// Judges a peer's card, and returns whether the peer is admitted.
-    pub(super) fn meet(
-        &mut self,
-        card: &Card,
-        line: Option<oneshot::Sender<()>>,
-    ) -> Result<bool, Stop> {
+    pub(super) fn meet(&mut self, card: &Card) -> Result<bool, Stop> {
         let (id, peer) = (self.options.id, card.identity.id);
         let before = self.peers.identity.clone();
         let refusal = match self.card().judge(card) {
@@ -162,7 +256,12 @@ impl Driver {
             Verdict::Refuse(why) => Some(format!("{peer} is refused: {why}")),
             Verdict::Removed => return Err(Stop::Removed),
             Verdict::FolderLost => {
-                identity::give_up(&self.options.folder);
+                let folder = self.folder.clone();
+                let give_up = move || {
+                    identity::give_up(&*folder);
+                    None
+                };
+                self.host.spawn(Worker::Log, Box::new(give_up));
                 return Err(Stop::Failed(format!(
                     "{peer} knows {id} with other data than {} has. A server that has lost its \
                      data must not return under its old id: give it a new id, and replace {id} by it",
@@ -172,22 +271,17 @@ impl Driver {
         };
         if let Some(refusal) = refusal {
             self.peers.complain(peer, refusal);
+            self.peers.hang_up(|_, known| known == peer);
             return Ok(false);
         }
-        let Peers { identity, heard, is_blank, .. } = &mut self.peers;
-        identity.learn(&card.identity, *is_blank);
-        heard.retain(|&known, _| !identity.is_disputed(known));
+        self.peers.identity.learn(&card.identity, self.peers.is_blank);
+        self.peers.hang_up(Identity::is_disputed);
         if self.peers.identity != before {
-            self.peers.identity.save(&self.options.folder)?;
+            self.writer.save(self.peers.identity.clone());
             let news = Frame::Card(Box::new(self.card()));
-            for link in self.peers.links.values() {
+            for (_, link) in self.peers.links.values() {
                 link.send(&news);
             }
-        }
-        if let Some(line) = line {
-            self.peers.heard.insert(peer, (card.address.clone(), line));
-            self.peers.linked_for = None;
-            self.peers.links.get(&peer).inspect(|link| link.dial_now());
         }
         Ok(true)
     }
@@ -198,76 +292,29 @@ impl Driver {
         peers.identity.founders.clone_from(&card.identity.founders);
         // What it has heard of other servers that wait is not the cluster's knowledge.
         peers.identity.folders.retain(|&known, _| known == id);
-        peers.heard.clear();
+        peers.hang_up(|_, _| true);
         peers.links.clear();
         (peers.is_joining, peers.linked_for) = (false, None);
         self.machine = Machine::new(ids(&peers.identity.founders));
-        self.raft = start_raft(&self.options, &peers.identity, Durable::default())?;
+        self.raft = start_raft(
+            &self.options,
+            &peers.identity,
+            &*self.host,
+            Durable::default(),
+            self.rng.draw(),
+        )?;
         log::info!("{id} joins the cluster of {}", card.identity.id);
         Ok(())
-    }
-
-    pub(super) fn receive(&mut self, peer: NodeId, frame: Frame) -> Result<(), Stop> {
-        if !self.peers.heard.contains_key(&peer) {
-            return Ok(());
-        }
-        match frame {
-            Frame::Message(mut envelope) => {
-                self.metrics.messages_received += 1;
-                if self.may_hear(&envelope) {
-                    self.unload_chunk(&mut envelope);
-                    self.step(Input::Receive(envelope))?;
-                }
-            }
-            Frame::Ask(ticket, ask) => self.asked(ask, Asker::Peer(peer, ticket)),
-            Frame::Tell(ticket, tell) => self.told(peer, ticket, tell),
-            Frame::Card(card) => {
-                if !self.meet(&card, None)? {
-                    self.peers.heard.remove(&peer);
-                }
-            }
-        }
-        Ok(())
-    }
-
-    /// A blank server votes only in the election that founds a cluster. It may have lost its disk,
-    /// and a candidate that has never met it would not notice.
-    fn may_hear(&mut self, envelope: &Envelope<Proposal>) -> bool {
-        let (Message::RequestVote { last, .. } | Message::RequestPreVote { last, .. }) =
-            envelope.message
-        else {
-            return true;
-        };
-        if self.peers.is_blank && last != EntryId::ZERO {
-            let (id, from) = (self.options.id, envelope.from);
-            let line =
-                format!("{id} has no data, so it cannot vote for {from} before it hears a leader");
-            self.peers.complain(from, line);
-            return false;
-        }
-        !self.peers.is_joining
-    }
-
-    pub(super) fn send(&mut self, mut envelope: Envelope<Proposal>) {
-        if !self.load_chunk(&mut envelope) {
-            return;
-        }
-        let link = self.peers.links.get(&envelope.to);
-        if link.is_some_and(|link| link.send_message(envelope)) {
-            self.metrics.messages_sent += 1;
-        } else {
-            self.metrics.messages_dropped += 1;
-        }
     }
 
     /// Nothing listens at a peer's address. If that is the leader and its own connection has ended,
     /// its process is gone. This server then skips the time for which it would protect the leader;
     /// only the random part of its election timeout is left.
-    pub(super) fn miss(&mut self, peer: NodeId) -> Result<(), Stop> {
-        let is_gone = self.peers.heard.get(&peer).is_some_and(|(_, line)| line.is_closed());
+    fn miss(&mut self, peer: NodeId) {
+        let line = self.peers.reached.get(&peer).and_then(|origin| self.peers.lines.get(origin));
+        let is_gone = line.is_some_and(oneshot::Sender::is_closed);
         if is_gone && self.raft.hears_leader() == Some(peer) {
-            self.step(Input::Tick { elapsed: self.raft.config().election_timeout_min })?;
+            self.tick(self.raft.config().election_timeout_min);
         }
-        Ok(())
     }
 }

@@ -1,10 +1,43 @@
 //! What a server tells about itself: lines of its log, and its status.
 
 use super::Driver;
+use crate::loss::Loss;
 use crate::status::{Metrics, Seat, Status};
 use kvraft_engine::raft::{Event, Role};
+use std::fmt;
+
+/// Why a running server is of less use to its cluster than it seems.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Problem {
+    Disk,
+    Loss(Loss),
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Disk => f.write_str("waits for its disk: a sync is overdue"),
+            Self::Loss(Loss { last, .. }) => write!(
+                f,
+                "may have lost entries up to {}, and waits until a leader refills it",
+                last.index.0
+            ),
+        }
+    }
+}
 
 impl Driver {
+    pub(super) fn report_problem(&mut self) {
+        let (id, disk) = (self.options.id, self.is_disk_overdue().then_some(Problem::Disk));
+        let problem = disk.or(self.open_loss().map(Problem::Loss));
+        match (std::mem::replace(&mut self.problem, problem), problem) {
+            (before, Some(new)) if before != problem => log::warn!("{id} {new}"),
+            (Some(Problem::Disk), None) => log::info!("the disk of {id} works again"),
+            (Some(Problem::Loss(_)), None) => log::info!("{id} is refilled"),
+            _ => {}
+        }
+    }
+
     pub(super) fn report(&mut self, event: &Event) {
         let id = self.options.id;
         if let Event::ElectionStarted { term } = event {
@@ -20,7 +53,7 @@ impl Driver {
         }
     }
 
-    pub(super) fn status(&self) -> Status {
+    pub fn status(&self) -> Status {
         let (raft, id) = (&self.raft, self.options.id);
         let membership = raft.membership();
         let role = match raft.role() {
@@ -48,6 +81,9 @@ impl Driver {
             snapshot: raft.log().base().index,
             keys: self.machine.key_count() as u64,
             members: membership.members().into_iter().map(seat).collect(),
+            bytes: self.machine.bytes(),
+            quota: self.options.quota_bytes,
+            problem: self.problem.map(|problem| format!("{id} {problem}")),
             metrics: Metrics {
                 waiting: self.calls.len() as u64,
                 snapshot_bytes: self.snapshots.bytes(),

@@ -1,165 +1,119 @@
-//! Keeps the log short. Another thread encodes and writes a copy of the state, while the server
-//! goes on. Raft hears of the snapshot when its file is durable.
+//! Keeps the log short, and the snapshot whole. A worker encodes and writes a copy of the state,
+//! while the server goes on. Raft hears of the snapshot when its file is durable.
 
 use super::Driver;
-use crate::disk::snapshots::{CHUNK, SnapshotFile};
-use crate::handle::Stop;
+use crate::disk::snapshots::{self, CHUNK, SnapshotFile};
+use crate::host::Worker;
 use crate::inbox::Incoming;
-use crate::machine::Machine;
-use crate::proposal::Proposal;
-use kvraft_engine::raft::{Envelope, Input, Message, Pace, Payload, Progress, Role, Snapshot};
-use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
-use std::collections::BTreeMap;
+use kvraft_engine::raft::{Input, Progress};
 use std::io;
-use std::path::Path;
 use std::sync::Arc;
-use std::thread::{self, JoinHandle};
 
-/// The ticks for which a leader keeps its log after a snapshot, for followers that still need it.
-const KEPT_FOR: u64 = 5_000;
+/// A leader keeps its log for a follower that has advanced within this many ticks, until the log
+/// has grown by this many bytes, or by more if the snapshot is larger.
+const KEPT_TICKS: u64 = 5_000;
+const KEPT_BYTES: u64 = 64 << 20;
+
+/// The chunks that one check reads.
+const CHECKED_CHUNKS: u64 = 4;
 
 #[derive(Default)]
 pub struct Snapshots {
-    /// The files of Raft's snapshot, and of earlier ones that followers are still receiving.
-    files: BTreeMap<LogIndex, SnapshotFile>,
-    /// The bytes of the entries that were applied since the last snapshot began.
-    applied_bytes: u64,
-    /// The thread that writes a snapshot, until Raft has heard of it.
-    thread: Option<JoinHandle<()>>,
-    /// That snapshot once it is durable, and since when.
-    saved: Option<(LogIndex, SnapshotFile, u64)>,
-    /// The last chunk that was sent to each peer, and when.
-    sent: BTreeMap<NodeId, ((EntryId, u64), u64)>,
-    /// The snapshot that the leader of some term sends, and its chunks so far.
-    incoming: ((Term, EntryId), Vec<u8>),
+    /// The file of Raft's snapshot.
+    pub file: Option<Arc<SnapshotFile>>,
+    pub is_damaged: bool,
+    /// The size of the data when the last snapshot began, and of the entries applied since.
+    pub data_bytes: u64,
+    pub applied_bytes: u64,
+    /// Whether a snapshot was begun of which Raft has not heard.
+    is_under_way: bool,
+    /// That snapshot once it is durable.
+    pub saved: Option<SnapshotFile>,
+    /// The number of chunks that were checked.
+    checked: u64,
 }
 
 impl Snapshots {
-    /// Opens the snapshot with which a server starts, and returns its state.
-    pub fn open(&mut self, folder: &Path, snapshot: &Snapshot) -> io::Result<Machine> {
-        let decode = |data: &[u8]| Machine::decode(&snapshot.membership, data);
-        let (file, machine) = SnapshotFile::open(folder, snapshot.last.index, decode)?;
-        self.files.insert(snapshot.last.index, file);
-        Ok(machine)
-    }
-
     /// The size of the latest snapshot.
     pub fn bytes(&self) -> u64 {
-        self.files.last_key_value().map_or(0, |(_, file)| file.bytes)
+        self.file.as_ref().map_or(0, |file| file.bytes)
     }
 
-    pub fn count(&mut self, payload: &Payload<Proposal>) {
-        if let Payload::Command(proposal) = payload {
-            self.applied_bytes += proposal.size() as u64;
-        }
-    }
-
-    pub fn saved(&mut self, index: LogIndex, file: SnapshotFile, now: u64) {
-        self.saved = Some((index, file, now));
-    }
-
-    /// Waits until nothing is being written.
-    pub fn finish(self) {
-        let _ = self.thread.map(JoinHandle::join);
+    pub fn replace(&mut self, file: SnapshotFile) {
+        (self.file, self.is_damaged) = (Some(Arc::new(file)), false);
     }
 }
 
 impl Driver {
-    pub(super) fn keep_log_short(&mut self) -> Result<(), Stop> {
-        let followers: &[Progress] =
-            if let Role::Leader(leader) = self.raft.role() { &leader.progress } else { &[] };
-        let is_sent = |index: LogIndex| {
-            followers.iter().any(|one| matches!(&one.pace, Pace::Snapshot { snapshot, .. } if snapshot.last.index == index))
-        };
-        let base = self.raft.log().base().index;
-        for (_, file) in self.snapshots.files.extract_if(..base, |&index, _| !is_sent(index)) {
-            // Closing frees the room of a large file, which takes a while.
-            let _ = thread::Builder::new().spawn(move || drop(file));
-        }
-        // A follower that is a little behind would otherwise need the whole snapshot.
-        let is_due = |&mut (index, _, since): &mut (LogIndex, SnapshotFile, u64)| {
-            let mut behind = followers.iter().filter(|one| one.match_index < index);
-            self.clock.now() > since + KEPT_FOR
-                || !behind.any(|one| self.peers.is_connected(one.server))
-        };
-        if let Some((up_to, file, _)) = self.snapshots.saved.take_if(is_due) {
-            let data = file.stand_in();
-            self.snapshots.files.insert(up_to, file);
-            self.snapshots.thread = None;
-            self.step(Input::Compact { up_to, data })?;
-        }
+    pub(super) fn keep_log_short(&mut self) {
         // The log may grow as large as the snapshot, so that a large store is not written again
         // and again for a few entries.
         let most = self.options.snapshot_bytes.max(self.snapshots.bytes());
-        if self.snapshots.applied_bytes > most && self.snapshots.thread.is_none() {
-            self.begin_snapshot()?;
+        let is_kept = self.is_log_needed(most.max(KEPT_BYTES.min(self.options.quota_bytes)));
+        if let Some(file) = self.snapshots.saved.take_if(|_| !is_kept) {
+            self.snapshots.is_under_way = false;
+            // A later snapshot may have come from the leader meanwhile.
+            let up_to = file.index;
+            if up_to >= self.raft.log().base().index {
+                self.snapshots.replace(file);
+                self.step(Input::Compact { up_to, data: Arc::default() });
+            }
         }
-        Ok(())
+        let Snapshots { data_bytes, applied_bytes, is_damaged, is_under_way, .. } = self.snapshots;
+        let needless = (data_bytes + applied_bytes).saturating_sub(2 * self.machine.bytes());
+        let has_shrunk =
+            self.machine.bytes() < data_bytes && needless > self.options.snapshot_bytes;
+        if (applied_bytes > most || has_shrunk || is_damaged) && !is_under_way {
+            self.begin_snapshot();
+        }
     }
 
-    fn begin_snapshot(&mut self) -> Result<(), Stop> {
-        self.snapshots.applied_bytes = 0;
-        let (index, machine) = (self.raft.last_applied(), self.machine.clone());
-        let (folder, inbox) = (self.options.folder.clone(), self.peers.local.inbox.clone());
-        let write = move || {
-            inbox.send(Incoming::Saved(
-                index,
-                SnapshotFile::write(&folder, index, machine.encode()),
-            ));
-        };
-        self.snapshots.thread = Some(thread::Builder::new().name("snapshot".into()).spawn(write)?);
-        Ok(())
-    }
-
-    /// Puts the real chunk into an InstallSnapshot. Returns false if the message is not to be sent.
-    pub(super) fn load_chunk(&mut self, envelope: &mut Envelope<Proposal>) -> bool {
-        let Message::InstallSnapshot { last, offset, ref mut chunk, .. } = envelope.message else {
-            return true;
-        };
-        // Raft repeats an unanswered chunk in every round, and reads begin many rounds.
-        let (now, pause) = (self.clock.now(), self.raft.config().heartbeat_interval / 2);
-        let sent = self.snapshots.sent.get(&envelope.to);
-        let is_repeated = sent.is_some_and(|&(one, at)| one == (last, offset) && now < at + pause);
-        let file = self.snapshots.files.get_mut(&last.index);
-        let Some(file) = file.filter(|_| !is_repeated && self.peers.is_connected(envelope.to))
+    /// Whether a follower that is catching up needs entries which the saved snapshot would replace.
+    /// It would have to begin again with that snapshot, and under load never finish.
+    fn is_log_needed(&self, growth_max: u64) -> bool {
+        let Snapshots { saved: Some(saved), is_damaged: false, applied_bytes, .. } =
+            &self.snapshots
         else {
             return false;
         };
-        self.snapshots.sent.insert(envelope.to, ((last, offset), now));
-        let loaded = file.chunk(offset).map(|bytes| *chunk = bytes);
-        loaded.inspect_err(|error| log::error!("cannot read the snapshot: {error}")).is_ok()
-    }
-
-    /// Takes the real chunk out of an InstallSnapshot. It is kept whenever Raft may keep its
-    /// stand-in: if it is the next one of the current leader.
-    pub(super) fn unload_chunk(&mut self, envelope: &mut Envelope<Proposal>) {
-        let Message::InstallSnapshot { last, offset, ref mut chunk, .. } = envelope.message else {
-            return;
+        let catches_up = |one: &Progress| {
+            let advanced = self.activity.get(&one.server).map(|it| it.advanced);
+            one.match_index < saved.index
+                && self.peers.is_connected(one.server)
+                && advanced.is_some_and(|at| self.now - at <= KEPT_TICKS)
         };
-        let (chunk, incoming) =
-            (std::mem::replace(chunk, Arc::new([0])), &mut self.snapshots.incoming);
-        if envelope.term < self.raft.current_term() {
-            return;
-        }
-        if incoming.0 != (envelope.term, last) || last.index <= self.raft.commit_index() {
-            *incoming = ((envelope.term, last), Vec::new());
-        }
-        if offset.checked_mul(CHUNK) == Some(incoming.1.len() as u64) {
-            incoming.1.extend_from_slice(&chunk);
-        }
+        *applied_bytes <= growth_max && self.followers().iter().any(catches_up)
     }
 
-    /// Replaces the state by the leader's snapshot.
-    pub(super) fn restore(&mut self, snapshot: &Snapshot) -> Result<(), Stop> {
-        let (index, (_, chunks)) =
-            (snapshot.last.index, std::mem::take(&mut self.snapshots.incoming));
-        let decode = |data: &[u8]| Machine::decode(&snapshot.membership, data);
-        let (file, machine) = SnapshotFile::receive(&self.options.folder, index, &chunks, decode)?;
-        self.machine = machine;
-        self.snapshots.files.insert(index, file);
-        self.snapshots.applied_bytes = 0;
-        self.peers.added.extend(self.machine.addresses.clone());
-        self.doubt_proposed(index);
-        Ok(())
+    fn begin_snapshot(&mut self) {
+        let snapshots = &mut self.snapshots;
+        (snapshots.data_bytes, snapshots.applied_bytes) = (self.machine.bytes(), 0);
+        snapshots.is_under_way = true;
+        let (folder, index, image) =
+            (self.folder.clone(), self.raft.last_applied(), self.machine.image());
+        let write = move || Some(Incoming::Saved(SnapshotFile::write(&*folder, index, image)));
+        self.host.spawn(Worker::Snapshot, Box::new(write));
+    }
+
+    /// Reads the next chunks of the snapshot, to find damage while the state is still in memory.
+    pub(super) fn check_snapshot(&mut self) {
+        let Some(file) = self.snapshots.file.clone() else { return };
+        let (folder, first) = (self.folder.clone(), self.snapshots.checked);
+        let count = file.bytes.div_ceil(CHUNK);
+        self.snapshots.checked += CHECKED_CHUNKS;
+        let check = move || {
+            let mut numbers = first..first + CHECKED_CHUNKS.min(count);
+            let error = numbers.find_map(|number| file.chunk(&*folder, number % count).err())?;
+            Some(Incoming::Unreadable(file, error))
+        };
+        self.host.spawn(Worker::Transfer, Box::new(check));
+    }
+
+    pub(super) fn note_unreadable(&mut self, file: &Arc<SnapshotFile>, error: &io::Error) {
+        let is_current = self.snapshots.file.as_ref().is_some_and(|it| Arc::ptr_eq(it, file));
+        if is_current && !std::mem::replace(&mut self.snapshots.is_damaged, true) {
+            let path = self.options.folder.join(snapshots::name(file.index));
+            log::error!("{} is damaged: {error}. It is written again from memory", path.display());
+        }
     }
 }

@@ -1,65 +1,128 @@
-//! The thread of the disk. Writes that arrive during a sync are synced together.
+//! Passes writes to the worker of the log. Those that arrive during a sync are synced together.
 
+use super::Driver;
 use crate::disk::Disk;
-use crate::inbox::{Inbox, Incoming, Synced};
+use crate::host::Worker;
+use crate::identity::Identity;
+use crate::inbox::{Incoming, Synced};
+use crate::locked;
+use crate::loss::Loss;
 use crate::proposal::Proposal;
 use kvraft_engine::raft::{Write, WriteId};
+use kvraft_engine::types::LogIndex;
 use std::io;
-use std::sync::mpsc::{Receiver, Sender, channel};
-use std::thread::{self, JoinHandle};
+use std::sync::{Arc, Mutex};
 use std::time::Instant;
 
-/// Writes in order, and the number of the last one.
-type Group = (Vec<Write<Proposal>>, WriteId);
+/// What one or several turns have asked of the disk.
+#[derive(Default)]
+pub struct Group {
+    /// It is saved before the writes.
+    pub identity: Option<Identity>,
+    pub writes: Vec<Write<Proposal>>,
+    /// Whether to check the log's name, and to sync its header even without writes.
+    pub is_check: bool,
+    /// These are as at the end of the last turn.
+    number: u64,
+    last: WriteId,
+    commit: LogIndex,
+    loss: Option<Loss>,
+}
+
+struct Shared {
+    waiting: Mutex<Option<Group>>,
+    /// None after an error.
+    disk: Mutex<Option<Disk>>,
+}
 
 pub struct Writer {
-    /// The writes of this turn.
-    group: Group,
-    groups: Sender<Group>,
-    thread: JoinHandle<()>,
+    /// The group of this turn.
+    pub group: Group,
+    shared: Arc<Shared>,
+    last: WriteId,
+    /// The numbers of the last groups that were passed on, and that are durable.
+    passed: u64,
+    synced: u64,
+    /// The number of the last group with an identity.
+    with_identity: u64,
+    /// The time at which the disk began its current work.
+    busy_since: u64,
 }
 
 impl Writer {
-    pub fn start(disk: Disk, inbox: Inbox) -> io::Result<Self> {
-        let (groups, to_write) = channel();
-        let work = move || write_to_disk(disk, &to_write, &inbox);
-        let thread = thread::Builder::new().name("disk".into()).spawn(work)?;
-        Ok(Self { group: Group::default(), groups, thread })
+    pub fn new(disk: Disk) -> Self {
+        let shared = Arc::new(Shared { waiting: Mutex::default(), disk: Mutex::new(Some(disk)) });
+        let (group, last) = (Group::default(), WriteId::default());
+        Self { group, shared, last, passed: 0, synced: 0, with_identity: 0, busy_since: 0 }
     }
 
     pub fn push(&mut self, id: WriteId, write: Write<Proposal>) {
-        self.group.0.push(write);
-        self.group.1 = id;
+        self.group.writes.push(write);
+        self.last = id;
     }
 
-    /// Passes the writes of this turn to the thread.
-    pub fn flush(&mut self) {
-        if !self.group.0.is_empty() {
-            // If the thread has ended, its error is in the inbox.
-            let _ = self.groups.send(std::mem::take(&mut self.group));
-        }
+    pub fn save(&mut self, identity: Identity) {
+        (self.group.identity, self.with_identity) = (Some(identity), self.passed + 1);
     }
 
-    /// Waits until the folder is released.
-    pub fn finish(self) {
-        drop(self.groups);
-        let _ = self.thread.join();
+    pub fn has_saved_identity(&self) -> bool {
+        self.with_identity <= self.synced
+    }
+
+    pub fn note_synced(&mut self, number: u64, now: u64) {
+        (self.synced, self.busy_since) = (number, now);
+    }
+
+    /// The ticks for which the disk has worked without a result.
+    pub fn busy_for(&self, now: u64) -> u64 {
+        if self.synced < self.passed { now - self.busy_since } else { 0 }
     }
 }
 
-fn write_to_disk(mut disk: Disk, to_write: &Receiver<Group>, inbox: &Inbox) {
-    while let Ok((mut writes, mut last)) = to_write.recv() {
-        for (more, id) in to_write.try_iter() {
-            writes.extend(more);
-            last = id;
-        }
-        let began = Instant::now();
-        let outcome = disk.append(&writes);
-        let has_failed = outcome.is_err();
-        let synced = Synced { last, took: began.elapsed(), log_bytes: disk.log_bytes() };
-        // After a failed sync, a later one may succeed although data is lost. So there is none.
-        if !inbox.send(Incoming::Synced(outcome.map(|()| synced))) || has_failed {
+impl Driver {
+    /// Passes the group of this turn to the worker.
+    pub(super) fn flush(&mut self) {
+        let writer = &mut self.writer;
+        let Group { identity, writes, is_check, .. } = std::mem::take(&mut writer.group);
+        if identity.is_none() && writes.is_empty() && !is_check {
             return;
         }
+        if writer.synced == writer.passed {
+            writer.busy_since = self.now;
+        }
+        writer.passed += 1;
+        let mut waiting = locked(&writer.shared.waiting);
+        let (has_job, group) = (waiting.is_some(), waiting.get_or_insert_default());
+        group.identity = identity.or(group.identity.take());
+        group.writes.extend(writes);
+        group.is_check |= is_check;
+        (group.number, group.last) = (writer.passed, writer.last);
+        (group.commit, group.loss) = (self.raft.commit_index(), self.votes.loss);
+        drop(waiting);
+        if !has_job {
+            let shared = writer.shared.clone();
+            self.host.spawn(Worker::Log, Box::new(move || shared.work().map(Incoming::Synced)));
+        }
+    }
+}
+
+impl Shared {
+    fn work(&self) -> Option<io::Result<Synced>> {
+        let (group, disk) = (locked(&self.waiting).take()?, locked(&self.disk).take()?);
+        Some(self.write(disk, &group))
+    }
+
+    fn write(&self, disk: Disk, group: &Group) -> io::Result<Synced> {
+        if group.is_check {
+            disk.check()?;
+        }
+        if let Some(identity) = &group.identity {
+            identity.save(&*disk.folder)?;
+        }
+        let began = Instant::now();
+        let (disk, cleanup) = disk.append(&group.writes, group.commit, group.loss)?;
+        let (took, log_bytes) = (began.elapsed(), disk.log_bytes());
+        *locked(&self.disk) = Some(disk);
+        Ok(Synced { number: group.number, last: group.last, took, log_bytes, cleanup })
     }
 }

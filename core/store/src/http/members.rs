@@ -41,6 +41,9 @@ pub fn status(status: &Status) -> Reply {
         "applied": status.applied,
         "snapshot": status.snapshot,
         "keys": status.keys,
+        "bytes": status.bytes,
+        "quota": status.quota,
+        "problem": status.problem,
         "members": status.members.iter().map(seat).collect::<Vec<_>>(),
     }))
 }

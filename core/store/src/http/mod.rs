@@ -1,10 +1,13 @@
 //! The HTTP server through which clients reach a server.
 
+mod backup;
 pub mod bodies;
 pub mod conditions;
 pub mod connections;
 pub mod guard;
+mod health;
 pub mod kv;
+pub mod list;
 pub mod members;
 mod metrics;
 pub mod reply;
@@ -22,6 +25,7 @@ use reply::{Refusal, Reply};
 use std::convert::Infallible;
 use std::sync::Arc;
 use tokio::net::TcpListener;
+use tokio::sync::Semaphore;
 use watch::Watchers;
 
 /// What all requests share.
@@ -32,6 +36,7 @@ struct Front {
     bodies: Bodies,
     counters: Counters,
     watchers: Watchers,
+    backups: Arc<Semaphore>,
 }
 
 /// Answers the requests of clients for as long as it is awaited.
@@ -43,6 +48,7 @@ pub async fn serve(listener: TcpListener, handle: Handle, config: &Config) -> In
         bodies: Bodies::new(config.idle_timeout),
         counters: Counters::default(),
         watchers: Watchers::new(),
+        backups: Arc::new(Semaphore::new(backup::AT_ONCE_MAX)),
     });
     let shared = front.clone();
     front.connections.serve(listener, move |request| shared.clone().answer(request)).await
@@ -56,7 +62,7 @@ impl Front {
     }
 
     async fn route(&self, request: &mut Request<Incoming>) -> Result<Reply, Refusal> {
-        let Self { handle, guard, connections, bodies, counters, watchers } = self;
+        let Self { handle, guard, connections, bodies, counters, watchers, backups } = self;
         let hosts = request.headers().get_all(header::HOST).iter().count();
         if hosts > 1 || (hosts == 0 && request.version() == Version::HTTP_11) {
             return Err(Refusal::bad("bad-header", "A request has one `Host`."));
@@ -75,11 +81,17 @@ impl Front {
                 watchers.answer(handle, path).await
             }
             "/leader" => members::make(handle, members::of_leader(bodies, request).await?).await,
-            "/status" | "/metrics" if !is_read => Err(Refusal::method("GET, HEAD")),
+            "/kv" | "/backup" | "/health" | "/status" | "/metrics" if !is_read => {
+                Err(Refusal::method("GET, HEAD"))
+            }
+            "/kv" => list::answer(handle, request.uri().query().unwrap_or_default()).await,
+            "/backup" => backup::answer(handle, backups).await,
+            "/health" => health::answer(handle).await,
             "/status" => Ok(members::status(&handle.status().await?)),
             "/metrics" => Ok(counters.reply(&handle.status().await?, connections.open())),
             _ => {
-                let message = "The paths are /kv/KEY, /status, /metrics, /members/ID and /leader.";
+                let message = "The paths are /kv/KEY, /kv?prefix=, /backup, /health, /status, \
+                               /metrics, /members/ID and /leader.";
                 Err(Refusal::new(StatusCode::NOT_FOUND, "no-path", message))
             }
         }

@@ -114,6 +114,7 @@ impl From<Trouble> for Refusal {
             Trouble::Outdated => conflict("outdated"),
             Trouble::Forgotten => conflict("no-session"),
             Trouble::NotCaughtUp => conflict("not-caught-up"),
+            Trouble::Full => Self::new(StatusCode::INSUFFICIENT_STORAGE, "over-quota", message),
             Trouble::Busy => Self::later("busy", message),
             Trouble::NoLeader => Self::later("no-leader", message),
             Trouble::Stopped => Self::later("stopped", message),

@@ -4,9 +4,29 @@
 use crate::call::{Condition, Done};
 use kvraft_engine::kv::{Answer, Command, ReadMode, Store, Text};
 use kvraft_engine::types::LogIndex;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::ops::Bound;
 use std::sync::Arc;
 
-const STORES: usize = 4096;
+pub const STORES: usize = 4096;
+
+/// The bytes that a key takes in memory besides its name and its value, roughly.
+const KEY_OVERHEAD: usize = 256;
+
+/// A key in a list.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Listed {
+    pub key: Text,
+    pub version: u64,
+    /// The length of its value.
+    pub bytes: usize,
+}
+
+/// What a key with a value of this length counts against the quota.
+fn size(key: &str, length: Option<usize>) -> u64 {
+    length.map_or(0, |length| (KEY_OVERHEAD + key.len() + length) as u64)
+}
 
 /// Which of `count` stores has this key.
 pub fn place(key: &str, count: usize) -> usize {
@@ -17,28 +37,87 @@ pub fn place(key: &str, count: usize) -> usize {
 pub struct Keys {
     /// Each key is in the store at its [`place`].
     pub stores: Vec<Arc<Store>>,
+    /// The keys of all stores, whose texts it shares.
+    order: BTreeSet<Text>,
+    /// The sum of their sizes.
+    pub bytes: u64,
 }
 
 impl Default for Keys {
     fn default() -> Self {
         let empty = Arc::new(Store::default());
-        Self { stores: vec![empty; STORES] }
+        Self { stores: vec![empty; STORES], order: BTreeSet::new(), bytes: 0 }
     }
 }
 
 impl Keys {
-    pub fn len(&self) -> usize {
-        self.stores.iter().map(|store| store.len()).sum()
+    pub fn of(stores: Vec<Arc<Store>>) -> Self {
+        let mut bytes = 0;
+        let pairs = stores.iter().filter(|store| !store.is_empty()).flat_map(|store| store.iter());
+        let pairs = pairs.inspect(|(key, value)| bytes += size(key, Some(value.len())));
+        let order = pairs.map(|(key, _)| key.clone()).collect();
+        Self { stores, order, bytes }
     }
 
-    pub fn store_of(&mut self, key: &str) -> &mut Store {
+    pub fn len(&self) -> usize {
+        self.order.len()
+    }
+
+    pub fn store(&self, key: &str) -> &Store {
+        &self.stores[place(key, STORES)]
+    }
+
+    fn store_mut(&mut self, key: &str) -> &mut Store {
         Arc::make_mut(&mut self.stores[place(key, STORES)])
+    }
+
+    /// Lets `write` change this key in its store, and no other.
+    pub fn change<T>(&mut self, key: &Text, write: impl FnOnce(&mut Store) -> T) -> T {
+        let store = self.store_mut(key);
+        let before = store.get(key).map(str::len);
+        let result = write(store);
+        let after = store.get(key).map(str::len);
+        self.bytes = self.bytes + size(key, after) - size(key, before);
+        if after.is_none() {
+            self.order.remove(key);
+        } else if before.is_none() {
+            self.order.insert(key.clone());
+        }
+        result
+    }
+
+    /// The bytes that a command adds at most.
+    pub fn growth(&self, command: &Command) -> u64 {
+        let key = command.key();
+        let before = self.store(key).get(key).map(str::len);
+        let after = match command {
+            Command::Put { value, .. }
+            | Command::PutAt { value, .. }
+            | Command::Cas { new: value, .. } => value.len(),
+            Command::Append { value, .. } => before.unwrap_or(0) + value.len(),
+            Command::Get { .. } | Command::Delete { .. } | Command::OpenSession => return 0,
+        };
+        size(key, Some(after)).saturating_sub(size(key, before))
+    }
+
+    pub fn list(&self, prefix: &str, after: Option<&str>) -> impl Iterator<Item = Listed> {
+        let first =
+            after.filter(|it| *it >= prefix).map_or(Bound::Included(prefix), Bound::Excluded);
+        let keys = self.order.range::<str, _>((first, Bound::Unbounded));
+        keys.take_while(move |key| key.starts_with(prefix)).filter_map(|key| {
+            let store = self.store(key);
+            Some(Listed {
+                version: store.version(key)?,
+                bytes: store.get(key)?.len(),
+                key: key.clone(),
+            })
+        })
     }
 
     /// The value and the version of a key.
     pub fn get(&mut self, key: &Text) -> Option<(Text, u64)> {
         let get = Command::Get { key: key.clone(), via: ReadMode::Version };
-        let Answer::Versioned { value, version } = self.store_of(key).execute(&get) else {
+        let Answer::Versioned { value, version } = self.store_mut(key).execute(&get) else {
             return None;
         };
         Some((value, version))
@@ -64,9 +143,8 @@ impl Keys {
             | Command::Delete { key }
             | Command::Cas { key, .. } => key,
         };
-        let store = self.store_of(key);
         if let Some(condition) = condition {
-            let actual = store.version(key).unwrap_or(0);
+            let actual = self.store(key).version(key).unwrap_or(0);
             let holds = match condition {
                 Condition::Version(expected) => actual > 0 && actual == expected,
                 Condition::Exists => actual > 0,
@@ -76,14 +154,16 @@ impl Keys {
                 return done(Answer::WrongVersion { actual }, actual);
             }
         }
-        if let Command::Put { value, .. } = command {
-            store.restore(key, value.clone(), index.0);
-            return done(Answer::Ok, index.0);
-        }
-        let answer = store.execute(command);
-        if answer == Answer::Ok {
-            store.set_version(key, index.0);
-        }
-        done(answer, store.version(key).unwrap_or(0))
+        self.change(key, |store| {
+            if let Command::Put { value, .. } = command {
+                store.restore(key, value.clone(), index.0);
+                return done(Answer::Ok, index.0);
+            }
+            let answer = store.execute(command);
+            if answer == Answer::Ok {
+                store.set_version(key, index.0);
+            }
+            done(answer, store.version(key).unwrap_or(0))
+        })
     }
 }

@@ -1,6 +1,8 @@
 //! The state that the servers replicate: keys, sessions, and what they know about members. Every
 //! server builds the same state from the same log.
 
+mod image;
+
 mod keys;
 
 mod sessions;
@@ -9,13 +11,13 @@ mod sessions;
 mod tests;
 
 use crate::call::{Call, Caller, Done, Trouble};
-use crate::codec::{put, take, to_bytes};
 use crate::members::Member;
 use crate::proposal::Proposal;
+pub use image::Image;
 use keys::Keys;
-pub use keys::place;
-use kvraft_engine::kv::{self, Command, Request, Store};
-use kvraft_engine::raft::{Membership, Payload};
+pub use keys::{Listed, place};
+use kvraft_engine::kv::{Command, Request, Store};
+use kvraft_engine::raft::Payload;
 use kvraft_engine::types::{LogIndex, NodeId};
 use sessions::Sessions;
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,10 +28,6 @@ const SESSIONS_MAX: usize = 100_000;
 
 /// The same for entries of format 2.
 const FORMAT2_SESSIONS_MAX: usize = 1_000;
-
-/// The beginning of a snapshot. Then come sessions, addresses and removed servers, and for each
-/// store its length and its encoding by the core.
-const MAGIC: &[u8] = b"KV3";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Machine {
@@ -59,6 +57,22 @@ impl Machine {
 
     pub fn session_count(&self) -> usize {
         self.sessions.len()
+    }
+
+    /// The size of the data, as the quota counts it.
+    pub fn bytes(&self) -> u64 {
+        self.keys.bytes
+    }
+
+    /// The bytes that a write would add now. A retry of one that is done adds none.
+    pub fn growth(&self, call: &Call) -> u64 {
+        let known = call.caller.and_then(|caller| self.sessions.look_up(caller, &call.command));
+        if known.is_some() { 0 } else { self.keys.growth(&call.command) }
+    }
+
+    /// The keys that begin with `prefix` and come after `after`, in the order of their bytes.
+    pub fn list(&self, prefix: &str, after: Option<&str>) -> impl Iterator<Item = Listed> {
+        self.keys.list(prefix, after)
     }
 
     /// Answers a Get from the state after entry `applied`.
@@ -91,7 +105,7 @@ impl Machine {
         let Some(caller) = call.caller else {
             return Ok(self.keys.execute(&call.command, call.condition, index));
         };
-        if let Some(result) = self.sessions.look_up(caller) {
+        if let Some(result) = self.sessions.look_up(caller, &call.command) {
             return result;
         }
         // Until the table is full, no session was ever removed.
@@ -101,6 +115,7 @@ impl Machine {
         }
         let done = self.keys.execute(&call.command, call.condition, index);
         self.sessions.remember(caller, done.clone(), SESSIONS_MAX);
+        self.sessions.note_command(caller, &call.command);
         Ok(done)
     }
 
@@ -111,54 +126,12 @@ impl Machine {
         let Request { client, number, command } = request;
         let caller = Caller { client: client.0.into(), number: number.0 };
         let has_session = *command == Command::OpenSession || self.sessions.contains(caller.client);
+        let mut execute = || self.keys.change(&command.key().into(), |it| it.execute(command));
         if !command.uses_session() {
-            self.keys.store_of(command.key()).execute(command);
-        } else if has_session && self.sessions.look_up(caller).is_none() {
-            let answer = self.keys.store_of(command.key()).execute(command);
-            let done = Done { answer, version: 0, index };
+            execute();
+        } else if has_session && self.sessions.look_up(caller, command).is_none() {
+            let done = Done { answer: execute(), version: 0, index };
             self.sessions.remember(caller, done, FORMAT2_SESSIONS_MAX);
         }
-    }
-
-    /// The parts of a snapshot's data. Each store is released as soon as it is encoded.
-    pub fn encode(self) -> impl Iterator<Item = Vec<u8>> {
-        let mut head = MAGIC.to_vec();
-        put(&mut head, &(self.sessions, self.addresses, self.removed));
-        std::iter::once(head).chain(self.keys.stores.into_iter().map(|store| {
-            if store.is_empty() {
-                return to_bytes(&0_usize);
-            }
-            let encoded = kv::snapshot::encode(&store, &kv::Sessions::default());
-            [&to_bytes(&encoded.len()), &*encoded].concat()
-        }))
-    }
-
-    /// The state in a snapshot with this membership; none if the data is no such state.
-    pub fn decode(membership: &Membership, data: &[u8]) -> Option<Self> {
-        let mut machine = Self::new(membership.members());
-        let Some(mut rest) = data.strip_prefix(MAGIC) else { return machine.with_format2(data) };
-        (machine.sessions, machine.addresses, machine.removed) = take(&mut rest).ok()?;
-        for store in &mut machine.keys.stores {
-            let length = take(&mut rest).ok()?;
-            let encoded = rest.split_off(..length)?;
-            if length > 0 {
-                *store = Arc::new(kv::snapshot::decode(encoded)?.0);
-            }
-        }
-        rest.is_empty().then_some(machine)
-    }
-
-    fn with_format2(mut self, data: &[u8]) -> Option<Self> {
-        let (store, sessions) = kv::snapshot::decode(data)?;
-        for (key, value, version) in store.versions() {
-            self.keys.store_of(key).restore(key, value.into(), version);
-        }
-        for (client, number, answer) in sessions.iter() {
-            let caller = Caller { client: client.0.into(), number: number.0 };
-            let done =
-                Done { answer: answer.clone(), version: 0, index: sessions.last_used(client) };
-            self.sessions.remember(caller, done, FORMAT2_SESSIONS_MAX);
-        }
-        Some(self)
     }
 }

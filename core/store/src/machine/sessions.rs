@@ -2,6 +2,8 @@
 //! ids of 64 bits: real clients draw theirs at random, and two with the same id would lose writes.
 
 use crate::call::{Caller, Done, Trouble};
+use crate::codec::to_bytes;
+use kvraft_engine::kv::Command;
 use kvraft_engine::types::LogIndex;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -12,6 +14,14 @@ pub struct Sessions {
     last: BTreeMap<u64, (u64, Done)>,
     /// The clients, by the entry of their last write.
     by_use: BTreeMap<LogIndex, u64>,
+    /// By client: the checksum of its last command, unless a server of format 3 has passed it on.
+    /// It decides only the reply, so servers that lack it still build the same state.
+    #[serde(skip)]
+    pub commands: BTreeMap<u64, u32>,
+}
+
+fn checksum(command: &Command) -> u32 {
+    crc32fast::hash(&to_bytes(command))
 }
 
 impl Sessions {
@@ -24,10 +34,15 @@ impl Sessions {
     }
 
     /// The result of a write that must not be executed again; none if it is new.
-    pub fn look_up(&self, caller: Caller) -> Option<Result<Done, Trouble>> {
+    pub fn look_up(&self, caller: Caller, command: &Command) -> Option<Result<Done, Trouble>> {
         let (number, done) = self.last.get(&caller.client)?;
+        let is_other =
+            || self.commands.get(&caller.client).is_some_and(|it| *it != checksum(command));
         match caller.number.cmp(number) {
             std::cmp::Ordering::Less => Some(Err(Trouble::Outdated)),
+            std::cmp::Ordering::Equal if is_other() => Some(Err(Trouble::Invalid(format!(
+                "this client has used the number {number} for another write; nothing was done"
+            )))),
             std::cmp::Ordering::Equal => Some(Ok(done.clone())),
             std::cmp::Ordering::Greater => None,
         }
@@ -44,6 +59,11 @@ impl Sessions {
             && let Some((_, client)) = self.by_use.pop_first()
         {
             self.last.remove(&client);
+            self.commands.remove(&client);
         }
+    }
+
+    pub fn note_command(&mut self, caller: Caller, command: &Command) {
+        self.commands.insert(caller.client, checksum(command));
     }
 }

@@ -1,6 +1,8 @@
 use super::*;
 use crate::call::Condition;
+use crate::reader::Reader;
 use kvraft_engine::kv::Answer;
+use kvraft_engine::raft::Membership;
 use kvraft_engine::rng::Rng;
 
 /// A machine and the index of its last entry.
@@ -19,11 +21,12 @@ impl Applier {
     }
 
     fn snapshot(&self) -> Vec<u8> {
-        self.0.clone().encode().flatten().collect()
+        let (state, commands) = self.0.image().encode();
+        state.flatten().chain(commands).collect()
     }
 
     fn decode(&self, data: &[u8]) -> Option<Machine> {
-        Machine::decode(&Membership::new(self.0.members.clone()), data)
+        Some(Machine::decode(self.0.members.clone(), &mut Reader::new(data)).ok()?.0)
     }
 }
 
@@ -56,7 +59,7 @@ fn an_append_seldom_copies_the_value() {
     one.write(Call::new(append("x"))).expect("it has no caller");
     for version in 1..1000 {
         assert_eq!(one.answer(append("x"), Condition::Version(version)), Answer::Ok);
-        addresses.push(one.0.keys.store_of("x").get("x").map(str::as_ptr));
+        addresses.push(one.0.keys.store("x").get("x").map(str::as_ptr));
     }
     addresses.dedup();
     assert!(addresses.len() < 20, "it was moved {} times", addresses.len());
@@ -71,6 +74,8 @@ fn a_retry_gets_the_first_result_also_after_a_snapshot() {
     assert_eq!(first, Ok(Done::new(Answer::Ok, 1, LogIndex(1))));
     one.0 = one.decode(&one.snapshot()).expect("it is whole");
     assert_eq!(one.write(call), first);
+    let other = Call { command: append("y"), ..by(u64::MAX, 5) };
+    assert!(matches!(one.write(other), Err(Trouble::Invalid(_))));
     assert_eq!(one.write(by(u64::MAX, 4)), Err(Trouble::Outdated));
     assert_eq!(one.0.keys.get(&"x".into()), Some(("a".into(), 1)));
 }

@@ -14,8 +14,12 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-/// It changes with every change of the protocol.
+/// It changes when earlier servers can no longer take part.
 const VERSION: [u8; 4] = *b"KVT3";
+
+/// The first sign of life to an admitted peer, which the sender's incarnation follows. A server of
+/// format 3 sends 0, and takes any byte for one more sign.
+pub const FIRST_SIGN: u8 = 4;
 
 /// A connection is closed if its beginning takes this long, or if it is silent for this long.
 pub const PATIENCE: Duration = Duration::from_secs(5);

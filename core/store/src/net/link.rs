@@ -2,16 +2,15 @@
 //! again, and frames are dropped.
 
 use super::frames::{self, Frames};
-use super::handshake::{connect, in_time};
+use super::handshake::{FIRST_SIGN, connect, in_time};
 use super::local::Local;
+use crate::host::Link;
 use crate::identity::Card;
-use crate::inbox::Incoming;
-use crate::proposal::Proposal;
-use crate::wire::{Frame, Hello};
-use kvraft_engine::raft::{Entry, Envelope, Message, Payload};
-use kvraft_engine::types::{EntryId, NodeId};
+use crate::inbox::Connection;
+use crate::wire::{Frame, Hello, Origin, PART_BYTES};
+use kvraft_engine::types::NodeId;
 use std::io;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
@@ -21,9 +20,6 @@ use tokio::task::AbortHandle;
 /// The maximum number of bytes that wait for one peer. Further frames are dropped.
 const QUEUE_MAX: usize = 32 << 20;
 
-/// An AppendEntries is cut after this many bytes of entries, so that each part fits into a frame.
-const PART_BYTES: usize = 1 << 20;
-
 /// The pause between two attempts to connect.
 const PAUSE: Duration = Duration::from_millis(100);
 
@@ -31,8 +27,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 const LONG_PAUSE: Duration = Duration::from_secs(1);
 
 /// The way to one peer. Dropping it closes the connection.
-pub struct Link {
-    pub address: String,
+pub struct TcpLink {
     shared: Arc<Shared>,
     task: AbortHandle,
 }
@@ -47,34 +42,34 @@ struct Shared {
 
 impl Shared {
     fn queue(&self) -> MutexGuard<'_, Option<Vec<u8>>> {
-        self.queue.lock().unwrap_or_else(PoisonError::into_inner)
+        crate::locked(&self.queue)
     }
 }
 
-impl Drop for Link {
+impl Drop for TcpLink {
     fn drop(&mut self) {
         self.task.abort();
     }
 }
 
-impl Link {
+impl TcpLink {
     pub fn open(local: Local, peer: NodeId, address: String) -> Self {
         let shared = Arc::<Shared>::default();
-        let task = tokio::spawn(keep_up(local, peer, address.clone(), shared.clone()));
-        Self { address, shared, task: task.abort_handle() }
+        let task = tokio::spawn(keep_up(local, peer, address, shared.clone()));
+        Self { shared, task: task.abort_handle() }
     }
+}
 
-    pub fn is_connected(&self) -> bool {
+impl Link for TcpLink {
+    fn is_connected(&self) -> bool {
         self.shared.queue().is_some()
     }
 
-    /// Ends the pause before the next attempt, because the peer was heard.
-    pub fn dial_now(&self) {
+    fn dial_now(&self) {
         self.shared.is_back.notify_waiters();
     }
 
-    /// Queues a frame. Returns false if it was dropped, so that the peer will never see it.
-    pub fn send(&self, frame: &Frame) -> bool {
+    fn send(&self, frame: &Frame) -> bool {
         let mut queue = self.shared.queue();
         let Some(queue) = queue.as_mut().filter(|queue| queue.len() < QUEUE_MAX) else {
             return false;
@@ -83,45 +78,6 @@ impl Link {
         self.shared.has_frames.notify_one();
         true
     }
-
-    /// Queues a message, in several parts if it is long. Returns whether all of it was queued.
-    pub fn send_message(&self, envelope: Envelope<Proposal>) -> bool {
-        parts(envelope).all(|part| self.send(&Frame::Message(part)))
-    }
-}
-
-/// Messages that together say the same as `envelope`, and of which each fits into a frame.
-pub fn parts(envelope: Envelope<Proposal>) -> impl Iterator<Item = Envelope<Proposal>> {
-    let mut rest = Some(envelope);
-    std::iter::from_fn(move || {
-        let mut first = rest.take()?;
-        let Envelope { from, to, term, ref mut message } = first;
-        if let Message::AppendEntries { prev, entries, leader_commit, round } = message
-            && let Some(count) = first_part(entries)
-        {
-            let message = Message::AppendEntries {
-                prev: EntryId::new(prev.index.plus(count), entries[count - 1].term),
-                entries: entries[count..].into(),
-                leader_commit: *leader_commit,
-                round: *round,
-            };
-            rest = Some(Envelope { from, to, term, message });
-            *entries = entries[..count].into();
-        }
-        Some(first)
-    })
-}
-
-/// The number of entries in the first part; none if they need only one.
-fn first_part(entries: &[Entry<Proposal>]) -> Option<usize> {
-    let mut bytes = 0;
-    entries.iter().position(|entry| {
-        let is_full = bytes >= PART_BYTES;
-        if let Payload::Command(proposal) = &entry.payload {
-            bytes += proposal.size();
-        }
-        is_full
-    })
 }
 
 async fn keep_up(local: Local, peer: NodeId, address: String, shared: Arc<Shared>) {
@@ -129,8 +85,9 @@ async fn keep_up(local: Local, peer: NodeId, address: String, shared: Arc<Shared
     loop {
         let began = Instant::now();
         let pause = match in_time(open(&local, peer, &address)).await {
-            Ok(Some((signs, writer))) => {
+            Ok(Some((origin, signs, writer))) => {
                 complaint.clear();
+                local.inbox.report(Connection::Reached(origin));
                 *shared.queue() = Some(Vec::new());
                 // The card may have changed since it was shown.
                 if let (Ok(card), Some(queue)) = (local.inbox.card().await, &mut *shared.queue()) {
@@ -142,13 +99,13 @@ async fn keep_up(local: Local, peer: NodeId, address: String, shared: Arc<Shared
                 };
                 *shared.queue() = None;
                 log::info!("the connection to {peer} has ended: {error}");
-                local.inbox.send(Incoming::Lost(peer));
+                local.inbox.report(Connection::Lost(origin));
                 PAUSE.saturating_sub(began.elapsed())
             }
             Ok(None) => LONG_PAUSE,
             Err(error) => {
                 if error.kind() == io::ErrorKind::ConnectionRefused {
-                    local.inbox.send(Incoming::Absent(peer));
+                    local.inbox.report(Connection::Absent(peer));
                 }
                 if complaint != error.to_string() {
                     complaint = error.to_string();
@@ -166,17 +123,23 @@ async fn open(
     local: &Local,
     peer: NodeId,
     address: &str,
-) -> io::Result<Option<(Frames<OwnedReadHalf>, OwnedWriteHalf)>> {
+) -> io::Result<Option<(Origin, Frames<OwnedReadHalf>, OwnedWriteHalf)>> {
     let stream = connect(address, local.id, Some(peer), &local.secret).await?;
     let (reader, mut writer) = stream.into_split();
     let mut reader = Frames::new(reader);
     frames::send(&mut writer, &Hello::Peer(Box::new(local.inbox.card().await?))).await?;
     let card: Box<Card> = reader.next().await?;
-    if !local.inbox.meet(card, None).await {
+    if !local.inbox.admits(|reply| Connection::Dialled(card, reply)).await {
         return Ok(None);
     }
     // The first sign of life says that the peer has admitted this server, too.
-    Ok(reader.stream.read_u8().await.is_ok().then_some((reader, writer)))
+    let Ok(sign) = reader.stream.read_u8().await else { return Ok(None) };
+    let mut origin = Origin { id: peer, incarnation: None };
+    if sign >= FIRST_SIGN {
+        origin.incarnation = Some(reader.stream.read_u64_le().await?);
+        frames::send(&mut writer, &Frame::Incarnation(local.incarnation)).await?;
+    }
+    Ok(Some((origin, reader, writer)))
 }
 
 /// Writes all frames that wait at once.

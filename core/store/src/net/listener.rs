@@ -1,12 +1,11 @@
 //! The connections that other processes open: peers, and clients that do not use HTTP.
 
 use super::frames::{self, Frames};
-use super::handshake::{answer, in_time};
+use super::handshake::{FIRST_SIGN, answer, in_time};
 use super::local::Local;
 use crate::codec::invalid;
-use crate::inbox::{Inbox, Incoming};
-use crate::wire::{Frame, Hello};
-use kvraft_engine::types::NodeId;
+use crate::inbox::{Connection, Inbox, Incoming};
+use crate::wire::{Frame, Hello, Origin};
 use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -64,42 +63,52 @@ async fn hear(mut stream: TcpStream, local: Local, clients: Arc<Semaphore>) -> i
     let Hello::Peer(card) = in_time(reader.next()).await? else {
         let _seat = clients.try_acquire().map_err(|_| invalid("there are too many clients"))?;
         loop {
-            let tell = inbox.ask(reader.next().await?).await;
+            let tell = inbox.ask(reader.next().await?).await.for_format3();
             in_time(frames::send(&mut writer, &tell)).await?;
         }
     };
-    let (peer, (line, closed)) = (card.identity.id, oneshot::channel());
-    let is_admitted = inbox.meet(card, Some(line)).await;
+    let peer = card.identity.id;
+    let is_admitted = inbox.admits(|reply| Connection::Accepted(card, reply)).await;
     // A refused peer sees the card, too: it may learn from it that it must stop.
     in_time(frames::send(&mut writer, &inbox.card().await?)).await?;
     if !is_admitted {
         return Ok(());
     }
+    let sign = [&[FIRST_SIGN][..], &local.incarnation.to_le_bytes()].concat();
+    in_time(writer.write_all(&sign)).await?;
+    let (mut origin, (line, closed)) = (None, oneshot::channel());
+    let hearing = async {
+        let first = reader.next().await?;
+        let incarnation = if let Frame::Incarnation(it) = first { Some(it) } else { None };
+        let origin = *origin.insert(Origin { id: peer, incarnation });
+        inbox.report(Connection::Opened(origin, line));
+        hear_peer(first, reader, origin, inbox).await
+    };
     let outcome = tokio::select! {
-        outcome = hear_peer(reader, peer, inbox) => outcome,
+        outcome = hearing => outcome,
         outcome = give_signs(writer) => outcome,
         _ = closed => Ok(()),
     };
-    inbox.send(Incoming::Lost(peer));
+    if let Some(origin) = origin {
+        inbox.report(Connection::Lost(origin));
+    }
     outcome
 }
 
 async fn hear_peer(
+    mut frame: Frame,
     mut reader: Frames<OwnedReadHalf>,
-    peer: NodeId,
+    origin: Origin,
     inbox: &Inbox,
 ) -> io::Result<()> {
     loop {
-        let frame = reader.next().await?;
-        let sender = match &frame {
-            Frame::Message(envelope) => envelope.from,
-            Frame::Card(card) => card.identity.id,
-            Frame::Ask(..) | Frame::Tell(..) => peer,
-        };
-        if sender != peer {
-            return Err(invalid(format!("{peer} sends in the name of {sender}")));
+        let of_card = if let Frame::Card(card) = &frame { Some(card.identity.id) } else { None };
+        let sender = of_card.or(frame.envelope().map(|envelope| envelope.from));
+        if let Some(sender) = sender.filter(|&sender| sender != origin.id) {
+            return Err(invalid(format!("{} sends in the name of {sender}", origin.id)));
         }
-        inbox.send(Incoming::Frame(peer, frame));
+        inbox.send(Incoming::Frame(origin, frame));
+        frame = reader.next().await?;
     }
 }
 

@@ -8,6 +8,7 @@ use std::sync::Arc;
 #[derive(Clone)]
 pub struct Local {
     pub id: NodeId,
+    pub incarnation: u64,
     /// Empty if the cluster has none.
     pub secret: Arc<[u8]>,
     pub inbox: Inbox,

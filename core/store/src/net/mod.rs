@@ -16,7 +16,7 @@ mod remote;
 #[cfg(test)]
 mod tests;
 
-pub use link::Link;
+pub use link::TcpLink;
 pub use listener::listen;
 pub use local::Local;
 pub use remote::Remote;

@@ -1,9 +1,8 @@
 use super::frames::{FRAME_MAX, Frames, put};
 use super::handshake::{answer, dial};
-use super::link::parts;
 use crate::call::{Call, Caller, Condition};
 use crate::proposal::Proposal;
-use crate::wire::{Ask, Frame};
+use crate::wire::{Ask, Frame, parts};
 use kvraft_engine::kv::{Command, KEY_MAX, VALUE_MAX};
 use kvraft_engine::raft::{Entry, Envelope, Message, Payload};
 use kvraft_engine::rng::Rng;

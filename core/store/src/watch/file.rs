@@ -4,6 +4,7 @@ use super::lines::{self, Lines};
 use super::queue::{INTERVAL, Queue};
 use super::record::{Record, Told, decode, now};
 use super::recorder::Recorder;
+use crate::disk::system::private;
 use kvraft_engine::types::NodeId;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
@@ -26,12 +27,17 @@ pub struct TraceFile {
 impl TraceFile {
     /// Replaces the file.
     pub fn create(path: &Path) -> io::Result<Self> {
-        Ok(Self { file: File::create(path)?, path: path.into(), bytes: 0, lines: 0 })
+        Ok(Self {
+            file: private().create(true).truncate(true).open(path)?,
+            path: path.into(),
+            bytes: 0,
+            lines: 0,
+        })
     }
 
     /// Adds to the file.
     pub fn append(path: &Path) -> io::Result<Self> {
-        let file = File::options().create(true).append(true).open(path)?;
+        let file = private().create(true).append(true).open(path)?;
         let (bytes, mut lines) = (file.metadata()?.len(), 0);
         // A pipe has no length, and must not be read.
         if bytes > 0 {

@@ -61,7 +61,7 @@ async fn folders_of_format_2_open_whole() {
     for id in 1..=3 {
         cluster.stop(id).await;
         cluster.start(id, &[1, 2, 3]);
-        // Reads come from the leader's store.
+        // A follower that is behind would pass reads on.
         cluster.change(id, kvraft_store::Change::Transfer(cluster.member(id).id)).await;
         for (key, value) in expected {
             assert_eq!(cluster.get(id, key).await.as_deref(), Some(value), "S{id}");

@@ -1,6 +1,6 @@
 //! `cluster --trace` and `serve --trace`, judged by `check`.
 
-use super::simulated::assert_in_order;
+use super::order::assert_in_order;
 use crate::cluster::Cluster;
 use crate::harness::{CALM, Folder, Port, Servers, signal, wait_until};
 use crate::wire::try_ask;

@@ -1,0 +1,61 @@
+//! The operations on files that a server uses. The simulation has its own files behind them.
+
+use std::io::{self, Read};
+use std::path::Path;
+
+/// A folder that no other server uses. A change of names is durable only after [`Folder::sync`].
+pub trait Folder: Send + Sync {
+    /// For messages.
+    fn path(&self) -> &Path;
+
+    fn names(&self) -> io::Result<Vec<String>>;
+
+    fn open(&self, name: &str, access: Access) -> io::Result<Box<dyn File>>;
+
+    fn rename(&self, from: &str, to: &str) -> io::Result<()>;
+
+    fn remove(&self, name: &str) -> io::Result<()>;
+
+    fn sync(&self) -> io::Result<()>;
+
+    /// Whether a rename may replace a file that is open.
+    fn replaces_open_files(&self) -> bool;
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Access {
+    Read,
+    Write,
+    /// For writing a file that is new, or emptied.
+    Create,
+}
+
+/// An open file. Its content and length are durable only after [`File::sync`].
+pub trait File: Send {
+    /// Returns the number of bytes read; 0 at the end.
+    fn read_at(&self, at: u64, bytes: &mut [u8]) -> io::Result<usize>;
+
+    fn write_at(&self, at: u64, bytes: &[u8]) -> io::Result<()>;
+
+    fn set_len(&self, length: u64) -> io::Result<()>;
+
+    fn sync(&self) -> io::Result<()>;
+}
+
+/// Reads a file from a position on.
+pub struct Cursor<'a>(pub &'a dyn File, pub u64);
+
+impl Cursor<'_> {
+    /// The next `count` bytes, or fewer at the end.
+    pub fn read_up_to(self, count: u64) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::new();
+        self.take(count).read_to_end(&mut bytes)?;
+        Ok(bytes)
+    }
+}
+
+impl Read for Cursor<'_> {
+    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
+        self.0.read_at(self.1, bytes).inspect(|count| self.1 += *count as u64)
+    }
+}

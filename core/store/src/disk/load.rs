@@ -1,0 +1,233 @@
+//! Reads a folder of any format, and changes nothing in it. Committed entries are applied while the
+//! log is read, so the values that they replace are freed as early as in a running server.
+
+use super::durable::{apply, base, last};
+use super::files::{self, cannot, damaged, wrong};
+use super::folder::{Cursor, File, Folder};
+use super::header::{self, Header};
+use super::log_file::Content;
+use super::records::{self, Rest};
+use super::snapshots::{self, SnapshotFile};
+use super::{LOG, format2};
+use crate::codec::from_bytes;
+use crate::loss::Loss;
+use crate::machine::Machine;
+use crate::proposal::Proposal;
+use crate::reader::Reader;
+use kvraft_engine::raft::{Durable, Snapshot, Write};
+use kvraft_engine::types::{LogIndex, NodeId};
+use std::io;
+use std::sync::Arc;
+
+const FORMAT3: [u8; 8] = *b"KVRAFT-3";
+
+/// In formats 2 and 3, the end of the format's name and of the server's id; in 3, that of the salt.
+const OWNER_END: usize = 12;
+const SALT_END: u64 = 20;
+
+/// The commit index and the writes in a record.
+type Record = (LogIndex, Vec<Write<Proposal>>);
+
+#[derive(Default)]
+pub struct Loaded {
+    /// The format of the log, and its server; none if there is no log.
+    pub format: Option<(u8, NodeId)>,
+    /// Its commit index is the last entry that `machine` has applied.
+    pub content: Content,
+    pub machine: Machine,
+    pub snapshot: Option<SnapshotFile>,
+    /// The damaged file, and how. The content is what comes before the damage.
+    pub damage: Option<(String, String)>,
+    /// The place where the log can be continued; none if it must be written again.
+    pub place: Option<Header>,
+    /// Whether the damage also hides the term, the vote, or how much is lost.
+    pub is_beyond_repair: bool,
+}
+
+pub fn load(folder: &dyn Folder, founders: Vec<NodeId>) -> io::Result<Loaded> {
+    let path = folder.path().join(LOG);
+    let mut loaded = Loaded { machine: Machine::new(founders), ..Loaded::default() };
+    let Some(file) = files::open(folder, LOG)? else {
+        return if snapshots::exist(folder) {
+            Err(damaged(&path, "is missing"))
+        } else {
+            Ok(loaded)
+        };
+    };
+    loaded.read(folder, &*file).map_err(|error| match error.raw_os_error() {
+        Some(_) => cannot("read", &path, &error),
+        None => error,
+    })?;
+    let has_lost_snapshot = loaded.has_lost_snapshot();
+    let Content { durable, loss, .. } = &mut loaded.content;
+    if has_lost_snapshot {
+        *loss = Some(Loss { last: last(durable), is_certain: true }.and(*loss));
+        let Durable { current_term, voted_for, .. } = *durable;
+        *durable = Durable { current_term, voted_for, ..Durable::default() };
+        loaded.place = None;
+    }
+    *loss = loss.and_then(|loss| loss.beyond(last(durable)));
+    Ok(loaded)
+}
+
+impl Loaded {
+    fn read(&mut self, folder: &dyn Folder, file: &dyn File) -> io::Result<()> {
+        let (path, head) = (folder.path().join(LOG), Cursor(file, 0).read_up_to(SALT_END)?);
+        if let Some((magic, rest)) = head.split_first_chunk()
+            && let Some((owner, rest)) = rest.split_first_chunk()
+            && let Some(salt) = rest.first_chunk()
+            && [format2::MAGIC, FORMAT3].contains(magic)
+        {
+            self.format = Some((magic[7] - b'0', NodeId(u32::from_le_bytes(*owner))));
+            return match *magic {
+                FORMAT3 => self.read_format3(folder, file, u64::from_le_bytes(*salt)),
+                _ => self.read_format2(folder, file),
+            };
+        }
+        let headers = [Header::read(file, header::FIRST)?, Header::read(file, header::LATEST)?];
+        match &headers {
+            [_, Some(known)] | [Some(known), None] => {
+                self.read_format4(folder, file, known, headers[1].is_some())?;
+                self.place.take_if(|_| headers.contains(&None));
+                Ok(())
+            }
+            _ if head.starts_with(b"KVRAFT-1") => Err(wrong(
+                &path,
+                "was written by an earlier version of this program, and only that one reads it: go \
+                 on with it, or start the whole cluster again with empty folders",
+            )),
+            _ if head.starts_with(b"KVRAFT-") && head.get(7) > header::MAGIC.last() => {
+                Err(wrong(&path, "was written by a later version of this program: use that one"))
+            }
+            _ => Err(damaged(&path, "is damaged at its beginning, or is no log of this program")),
+        }
+    }
+
+    fn read_format4(
+        &mut self,
+        folder: &dyn Folder,
+        file: &dyn File,
+        known: &Header,
+        is_latest: bool,
+    ) -> io::Result<()> {
+        self.format = Some((4, known.owner));
+        let (end, rest) = self.replay(folder, file, known.salt, header::RECORDS, from_bytes)?;
+        self.content.loss = known.loss;
+        let is_certain = end < known.synced || rest == Rest::Damage;
+        if end >= known.end && (is_latest || !is_certain) {
+            self.commit(known.commit);
+            self.place = Some(Header { end, ..*known });
+            return Ok(());
+        }
+        if is_certain {
+            self.note_damage(end);
+        }
+        self.is_beyond_repair = !is_latest;
+        let Content { durable, loss, .. } = &mut self.content;
+        (durable.current_term, durable.voted_for) = (known.term, known.vote);
+        *loss = Some(Loss { last: known.last, is_certain }.and(*loss));
+        Ok(())
+    }
+
+    /// The first record also has the snapshot, and none has a commit index.
+    fn read_format3(&mut self, folder: &dyn Folder, file: &dyn File, salt: u64) -> io::Result<()> {
+        let mut is_first = true;
+        let (end, rest) = self.replay(folder, file, salt, SALT_END, |bytes| {
+            let (snapshot, writes): (Option<Snapshot>, Vec<Write<Proposal>>) =
+                if is_first { from_bytes(bytes)? } else { (None, from_bytes(bytes)?) };
+            is_first = false;
+            let snapshot = snapshot.map(|it| Arc::new(Snapshot { data: Arc::default(), ..it }));
+            Ok((LogIndex::ZERO, snapshot.map(Write::Snapshot).into_iter().chain(writes).collect()))
+        })?;
+        // The first record was there before the file got its name, so no crash has torn it.
+        if end == SALT_END || rest == Rest::Damage {
+            self.note_damage(end);
+            self.is_beyond_repair = true;
+        }
+        Ok(())
+    }
+
+    fn read_format2(&mut self, folder: &dyn Folder, file: &dyn File) -> io::Result<()> {
+        let damage = |at| damaged(&folder.path().join(LOG), format!("is damaged at byte {at}"));
+        let bytes = Cursor(file, 0).read_up_to(u64::MAX)?;
+        self.content.durable = format2::replay(&bytes, OWNER_END).map_err(damage)?;
+        if let Some(snapshot) = self.content.durable.snapshot.as_mut().map(Arc::make_mut) {
+            let (members, data) =
+                (snapshot.membership.members(), std::mem::take(&mut snapshot.data));
+            self.machine =
+                Machine::decode_format2(members, &data).map_err(|_| damage(OWNER_END))?;
+            self.content.commit = snapshot.last.index;
+        }
+        Ok(())
+    }
+
+    /// Repeats the whole records from `first` on. Returns their end, and what follows.
+    fn replay(
+        &mut self,
+        folder: &dyn Folder,
+        file: &dyn File,
+        salt: u64,
+        first: u64,
+        mut decode: impl FnMut(&[u8]) -> io::Result<Record>,
+    ) -> io::Result<(u64, Rest)> {
+        let mut reader = Reader::new(Cursor(file, first));
+        reader.position = first;
+        let mut end = first;
+        while let Some(bytes) = records::take(&mut reader, salt)? {
+            let Ok((commit, writes)) = decode(bytes) else { return Ok((end, Rest::Damage)) };
+            for write in &writes {
+                if apply(&mut self.content.durable, write).is_err() {
+                    return Ok((end, Rest::Damage));
+                } else if let Write::Snapshot(snapshot) = write {
+                    self.open_snapshot(folder, snapshot)?;
+                }
+            }
+            self.commit(commit);
+            end = reader.position;
+        }
+        let rest = Rest::of(reader.peek(usize::MAX)?, salt, end);
+        if rest == Rest::Torn {
+            let path = folder.path().join(LOG);
+            log::warn!("{} ends with an incomplete record at byte {end}", path.display());
+        }
+        Ok((end, rest))
+    }
+
+    fn open_snapshot(&mut self, folder: &dyn Folder, snapshot: &Snapshot) -> io::Result<()> {
+        let (index, name) = (snapshot.last.index, snapshots::name(snapshot.last.index));
+        let Some(file) = files::open(folder, &name)? else {
+            self.damage = Some((name, "is missing".into()));
+            return Ok(());
+        };
+        match SnapshotFile::read(&*file, index, &snapshot.membership) {
+            Ok((file, machine)) => {
+                (self.snapshot, self.machine, self.content.commit) = (Some(file), machine, index);
+            }
+            Err(error) if error.kind() == io::ErrorKind::InvalidData => {
+                self.damage = Some((name, "is damaged".into()));
+            }
+            Err(error) => return Err(cannot("read", &folder.path().join(name), &error)),
+        }
+        Ok(())
+    }
+
+    fn note_damage(&mut self, at: u64) {
+        self.damage.get_or_insert((LOG.into(), format!("is damaged at byte {at}")));
+    }
+
+    fn has_lost_snapshot(&self) -> bool {
+        self.content.commit < base(&self.content.durable).index
+    }
+
+    /// Applies the entries up to `index`, as far as the log has them.
+    pub fn commit(&mut self, index: LogIndex) {
+        let Content { durable, commit, .. } = &mut self.content;
+        while *commit < index
+            && let Some(at) = commit.0.checked_sub(base(durable).index.0)
+            && let Some(entry) = usize::try_from(at).ok().and_then(|at| durable.log.get(at))
+        {
+            *commit = commit.next();
+            self.machine.apply(*commit, &entry.payload);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! Writes `raft.log`: two [`header`]s, then [`records`], then zeros. A record has a commit index
+//! and writes of Raft. The first one names the snapshot that the log continues.
+
+use super::durable::{base, last};
+use super::files::{self, wrong};
+use super::folder::{Access, Cursor, File, Folder};
+use super::header::{self, Header};
+use super::{LOG, records};
+use crate::loss::Loss;
+use crate::proposal::{Proposal, size_of_payload};
+use kvraft_engine::raft::{Durable, Write};
+use kvraft_engine::types::{LogIndex, NodeId};
+use std::io;
+
+/// The file grows by this many zeros at a time. A sync that only overwrites is faster, because the
+/// file system need not record a new length.
+const ROOM: usize = if cfg!(test) { 1 << 10 } else { 256 << 10 };
+
+/// A new log begins another record after this many bytes of entries.
+const RECORD_BYTES: usize = if cfg!(test) { 1 << 10 } else { 1 << 20 };
+
+/// What a log contains.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Content {
+    /// It shares its entries with the server's log. Its snapshot has no data: that is in a file.
+    pub durable: Durable<Proposal>,
+    /// The entries up to here are committed. It may lie beyond the last one.
+    pub commit: LogIndex,
+    pub loss: Option<Loss>,
+}
+
+impl Content {
+    /// The header for a log with this content, all of which is synced.
+    fn header(&self, owner: NodeId, salt: u64, end: u64) -> Header {
+        let Self { durable, commit, loss } = self;
+        let (term, vote, last) = (durable.current_term, durable.voted_for, last(durable));
+        let loss = loss.and_then(|loss| loss.beyond(last));
+        Header { owner, salt, synced: end, end, term, vote, last, commit: *commit, loss }
+    }
+}
+
+pub struct LogFile {
+    file: Box<dyn File>,
+    /// The latest header in the file.
+    header: Header,
+    is_header_synced: bool,
+    /// The length of the file. From `header.end` to here it has zeros.
+    length: u64,
+    /// The last record, kept for its memory.
+    record: Vec<u8>,
+}
+
+impl LogFile {
+    /// Writes a new log, and replaces the old one by it.
+    pub fn create(
+        folder: &dyn Folder,
+        owner: NodeId,
+        salt: u64,
+        content: &Content,
+    ) -> io::Result<Self> {
+        let (file, header) = files::replace(folder, LOG, |draft| {
+            let mut record = Vec::new();
+            draft.length = header::RECORDS;
+            for writes in as_writes(&content.durable) {
+                records::encode(&mut record, salt, draft.length, &(content.commit, writes))?;
+                draft.append(&record)?;
+            }
+            let header = content.header(owner, salt, draft.length);
+            header.write(&*draft.file, header::FIRST)?;
+            header.write(&*draft.file, header::LATEST)?;
+            Ok(header)
+        })?;
+        Ok(Self::synced(file, header))
+    }
+
+    /// Opens a log whose records end at `found.end`, and cuts off what follows.
+    pub fn reopen(folder: &dyn Folder, found: &Header, content: &Content) -> io::Result<Self> {
+        let file = folder.open(LOG, Access::Write)?;
+        // The last process may have ended before a sync, or its sync may have failed. After that,
+        // Linux serves the data from memory, but never writes it.
+        let unsure = Cursor(&*file, found.synced).read_up_to(found.end - found.synced)?;
+        file.write_at(found.synced, &unsure)?;
+        file.set_len(found.end)?;
+        file.sync()?;
+        folder.sync()?;
+        let header = content.header(found.owner, found.salt, found.end);
+        header.write(&*file, header::LATEST)?;
+        file.sync()?;
+        Ok(Self::synced(file, header))
+    }
+
+    fn synced(file: Box<dyn File>, header: Header) -> Self {
+        Self { file, length: header.end, header, is_header_synced: true, record: Vec::new() }
+    }
+
+    pub fn bytes(&self) -> u64 {
+        self.header.end
+    }
+
+    /// Makes these writes durable. `content` already has them.
+    pub fn append(&mut self, writes: &[Write<Proposal>], content: &Content) -> io::Result<()> {
+        let Header { owner, salt, end: at, last, loss, .. } = self.header;
+        records::encode(&mut self.record, salt, at, &(content.commit, writes))?;
+        self.file.write_at(at, &self.record)?;
+        let next = content.header(owner, salt, at + self.record.len() as u64);
+        if next.end > self.length {
+            self.file.write_at(next.end, &vec![0; ROOM])?;
+            self.length = next.end + ROOM as u64;
+            self.record = Vec::new();
+        }
+        // The header follows the record, so a process that is killed never leaves it ahead.
+        let (last, loss) = (last.max(next.last), next.loss.or(loss));
+        Header { synced: at, last, loss, ..next }.write(&*self.file, header::LATEST)?;
+        self.file.sync()?;
+        // Once this is on the disk, damage to the record no longer looks like a torn write.
+        next.write(&*self.file, header::LATEST)?;
+        (self.header, self.is_header_synced) = (next, false);
+        Ok(())
+    }
+
+    /// Makes the header durable while there are no writes.
+    pub fn settle(&mut self, content: &Content) -> io::Result<()> {
+        let next = content.header(self.header.owner, self.header.salt, self.header.end);
+        if !self.is_header_synced || next != self.header {
+            next.write(&*self.file, header::LATEST)?;
+            self.file.sync()?;
+            (self.header, self.is_header_synced) = (next, true);
+        }
+        Ok(())
+    }
+
+    /// Fails if the next start would not find this file: writes to a deleted one still succeed.
+    pub fn check_name(&self, folder: &dyn Folder) -> io::Result<()> {
+        let found =
+            folder.open(LOG, Access::Read).and_then(|it| Header::read(&*it, header::LATEST));
+        let how = match found {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => "deleted or moved",
+            Ok(header) if header.as_ref() != Some(&self.header) => "replaced or damaged",
+            // The process may only lack a file descriptor for now.
+            Ok(_) | Err(_) => return Ok(()),
+        };
+        Err(wrong(&folder.path().join(LOG), format!("was {how} while the server ran")))
+    }
+}
+
+/// The writes that lead to a state, in groups of limited size.
+fn as_writes(durable: &Durable<Proposal>) -> impl Iterator<Item = Vec<Write<Proposal>>> {
+    let Durable { current_term, voted_for, snapshot, log } = durable;
+    let mut head = vec![Write::HardState { current_term: *current_term, voted_for: *voted_for }];
+    head.extend(snapshot.clone().map(Write::Snapshot));
+    let (mut rest, mut next) = (log.iter(), base(durable).index.next());
+    std::iter::once(head).chain(std::iter::from_fn(move || {
+        let (first, mut entries, mut bytes) = (next, Vec::new(), 0);
+        while bytes < RECORD_BYTES
+            && let Some(entry) = rest.next()
+        {
+            bytes += size_of_payload(&entry.payload);
+            entries.push(entry.clone());
+        }
+        next = first.plus(entries.len());
+        (next > first).then(|| vec![Write::Log { first, entries: entries.into() }])
+    }))
+}

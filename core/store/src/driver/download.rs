@@ -1,0 +1,134 @@
+//! Receives the leader's snapshot. A worker writes the chunks to a file, checks it and decodes it.
+//! Until then Raft receives only empty chunks that are not the last, and so keeps following.
+
+use super::Driver;
+use super::uploads::with_chunk;
+use crate::disk::files::{Draft, cannot};
+use crate::disk::folder::Folder;
+use crate::disk::snapshots::{self, SnapshotFile};
+use crate::host::Worker;
+use crate::inbox::{Incoming, Received};
+use crate::locked;
+use crate::machine::Machine;
+use crate::proposal::Proposal;
+use kvraft_engine::raft::{Envelope, Input, Membership, Message};
+use kvraft_engine::types::{EntryId, LogIndex};
+use std::io;
+use std::sync::{Arc, Mutex};
+
+const DRAFT: &str = "snapshot-of-leader";
+
+pub struct Download {
+    /// Tells its results from those of earlier downloads.
+    number: u64,
+    /// The message with which Raft installs it.
+    request: Envelope<Proposal>,
+    pub last: EntryId,
+    /// The next chunk for the worker; none after the last.
+    expected: Option<u64>,
+    written: u64,
+    /// Only the worker uses it.
+    draft: Arc<Mutex<Option<Draft>>>,
+    /// The result, while Raft installs it.
+    whole: Option<Box<(SnapshotFile, Machine)>>,
+}
+
+impl Download {
+    pub fn written_of(&self, last: EntryId) -> u64 {
+        if self.last == last { self.written } else { 0 }
+    }
+}
+
+impl Driver {
+    pub(super) fn receive_chunk(&mut self, request: Envelope<Proposal>) {
+        if let Message::InstallSnapshot { last, membership, offset, chunk, done } =
+            request.message.clone()
+            && request.term >= self.raft.current_term()
+            && last.index > self.raft.commit_index()
+        {
+            // A chunk of an earlier snapshot may have been read late.
+            self.download.take_if(|it| (it.request.term, it.last) < (request.term, last));
+            let download = self.download.get_or_insert_with(|| Download {
+                number: self.rng.draw(),
+                request: with_chunk(request.clone(), 0, &[], true),
+                last,
+                expected: Some(0),
+                written: 0,
+                draft: Arc::default(),
+                whole: None,
+            });
+            if (download.last, download.expected) == (last, Some(offset)) {
+                download.expected = (!done).then_some(offset + 1);
+                let (folder, draft, number) =
+                    (self.folder.clone(), download.draft.clone(), download.number);
+                let job = move || {
+                    let end = done.then_some((last.index, &*membership));
+                    let outcome = write(&*folder, &mut locked(&draft), &chunk, end);
+                    let named = |error| cannot("write", &folder.path().join(DRAFT), &error);
+                    Some(Incoming::Received(number, outcome.map_err(named)))
+                };
+                self.host.spawn(Worker::Transfer, Box::new(job));
+            }
+        }
+        self.step(Input::Receive(with_chunk(request, 0, &[], false)));
+    }
+
+    pub(super) fn received(&mut self, number: u64, received: Received) {
+        let Some(download) = self.download.as_mut().filter(|it| it.number == number) else {
+            return;
+        };
+        let (request, last) = (download.request.clone(), download.last);
+        match received {
+            Received::Chunk => {
+                download.written += 1;
+                let message =
+                    Message::InstallSnapshotResponse { last, next_offset: download.written };
+                self.transmit(Envelope { from: request.to, to: request.from, message, ..request });
+            }
+            Received::Damaged => {
+                log::warn!("the snapshot from {} is damaged, and is fetched again", request.from);
+                self.download = None;
+            }
+            Received::Whole(whole) => {
+                download.whole = Some(whole);
+                self.step(Input::Receive(request));
+                // Raft does not install it if its leader or its log has moved on.
+                self.download.take_if(|it| it.whole.is_some());
+            }
+        }
+    }
+
+    /// Replaces the state by the leader's snapshot.
+    pub(super) fn restore(&mut self) {
+        let whole = self.download.as_mut().and_then(|download| download.whole.take());
+        let (file, machine) = *whole.expect("Raft receives the last chunk only of a whole file");
+        let old = std::mem::replace(&mut self.machine, machine);
+        self.free(Box::new(move || drop(old)));
+        self.doubt_proposed(file.index);
+        self.snapshots.replace(file);
+        (self.snapshots.data_bytes, self.snapshots.applied_bytes) = (self.machine.bytes(), 0);
+        self.peers.added.extend(self.machine.addresses.clone());
+    }
+}
+
+/// Writes a chunk. With the last one, `end` describes the snapshot.
+fn write(
+    folder: &dyn Folder,
+    begun: &mut Option<Draft>,
+    chunk: &[u8],
+    end: Option<(LogIndex, &Membership)>,
+) -> io::Result<Received> {
+    let mut draft = begun.take().map_or_else(|| Draft::new(folder, DRAFT), Ok)?;
+    draft.append(chunk)?;
+    let Some((index, membership)) = end else {
+        *begun = Some(draft);
+        return Ok(Received::Chunk);
+    };
+    match SnapshotFile::read(&*draft.file, index, membership) {
+        Ok(whole) => {
+            draft.finish(folder, &snapshots::name(index)).map(|_| Received::Whole(whole.into()))
+        }
+        Err(error) if error.kind() == io::ErrorKind::InvalidData => Ok(Received::Damaged),
+        Err(error) => Err(error),
+    }
+}

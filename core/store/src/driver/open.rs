@@ -1,0 +1,136 @@
+//! Makes a driver from the content of a folder.
+
+use super::calls::Calls;
+use super::peers::Peers;
+use super::reads::Reads;
+use super::snapshots::Snapshots;
+use super::votes::Votes;
+use super::watchers::Watchers;
+use super::writer::Writer;
+use super::{CHECK_TICKS, Driver};
+use crate::clock::ticks;
+use crate::disk::files::{damaged, wrong};
+use crate::disk::folder::Folder;
+use crate::disk::load::{Loaded, load};
+use crate::disk::{Disk, LOG};
+use crate::host::Host;
+use crate::identity::{self, Identity};
+use crate::machine::Machine;
+use crate::members::ids;
+use crate::options::Options;
+use crate::proposal::{Proposal, size_of_payload};
+use crate::status::Metrics;
+use kvraft_engine::raft::{Config, Durable, Effects, Membership, Server, WriteId};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::types::LogIndex;
+use std::collections::{BTreeMap, VecDeque};
+use std::io;
+use std::sync::Arc;
+
+impl Driver {
+    /// `seed` must differ for every server and every start.
+    pub fn open(
+        options: Options,
+        folder: Arc<dyn Folder>,
+        host: Box<dyn Host>,
+        seed: u64,
+    ) -> io::Result<Self> {
+        let mut rng = Rng::new(seed);
+        let (identity, disk, loaded) = open_folder(&options, &folder, &mut rng)?;
+        let Loaded { content, mut machine, snapshot, .. } = loaded;
+        if content.commit == LogIndex::ZERO {
+            machine = Machine::new(ids(&identity.founders));
+        }
+        let mut raft =
+            start_raft(&options, &identity, &*host, content.durable.clone(), rng.draw())?;
+        raft.resume_after(content.commit);
+        let mut peers =
+            Peers::new(identity, identity::is_blank(&content), machine.addresses.clone());
+        peers.note_addresses(&content.durable.log);
+        let (mut snapshots, mut votes) = (Snapshots::default(), Votes::default());
+        let applied = raft.log().base().index.up_to(content.commit).zip(&content.durable.log);
+        snapshots.applied_bytes = applied.map(|(_, it)| size_of_payload(&it.payload) as u64).sum();
+        snapshots.file = snapshot.map(Arc::new);
+        snapshots.data_bytes = snapshots.bytes();
+        votes.loss = content.loss;
+        Ok(Self {
+            metrics: Metrics { log_bytes: disk.log_bytes(), ..Metrics::default() },
+            calls: Calls::new(rng.draw()),
+            reads: Reads::new(rng.draw()),
+            writer: Writer::new(disk),
+            options,
+            host,
+            folder,
+            rng,
+            raft,
+            machine,
+            peers,
+            votes,
+            snapshots,
+            now: 0,
+            next_check: CHECK_TICKS,
+            effects: Effects::new(),
+            durable: WriteId::default(),
+            held_back: VecDeque::new(),
+            activity: BTreeMap::new(),
+            job: None,
+            uploads: BTreeMap::new(),
+            download: None,
+            stopping: None,
+            problem: None,
+            watchers: Watchers::default(),
+        })
+    }
+}
+
+/// A folder that is refused is left as it was.
+fn open_folder(
+    options: &Options,
+    folder: &Arc<dyn Folder>,
+    rng: &mut Rng,
+) -> io::Result<(Identity, Disk, Loaded)> {
+    let found = Identity::read(&**folder)?;
+    let founders = ids(found.as_ref().map_or(&options.members, |it| &it.founders));
+    let mut loaded = load(&**folder, founders)?;
+    if let Some((_, owner)) = loaded.format.filter(|(_, owner)| *owner != options.id) {
+        let why = format!("belongs to {owner}, not to {}", options.id);
+        return Err(wrong(&options.folder.join(LOG), why));
+    }
+    if let Some((name, how)) = &loaded.damage {
+        let path = options.folder.join(name);
+        if loaded.is_beyond_repair || options.members.len() == 1 {
+            return Err(damaged(&path, how));
+        }
+        log::error!("{} {how}; the log as it was is kept as {LOG}.damaged", path.display());
+    }
+    let identity = Identity::of(options, found, &loaded, rng.draw())?;
+    // An identity never exists without a log, nor a log with entries of a later format without one.
+    if matches!(loaded.format, Some((2, _))) {
+        identity.save(&**folder)?;
+    }
+    let disk = Disk::open(folder.clone(), options.id, &mut loaded, rng.draw())?;
+    identity.save(&**folder)?;
+    Ok((identity, disk, loaded))
+}
+
+pub fn start_raft(
+    options: &Options,
+    identity: &Identity,
+    host: &dyn Host,
+    durable: Durable<Proposal>,
+    seed: u64,
+) -> io::Result<Server<Proposal>> {
+    let config = Config {
+        election_timeout_min: ticks(options.election_timeout),
+        election_timeout_max: ticks(options.election_timeout).saturating_mul(2),
+        heartbeat_interval: ticks(options.heartbeat),
+        batch_max: 1024,
+        coalesce: true,
+        // Without leases, nothing but progress depends on a clock.
+        lease_drift: None,
+        ..Config::production()
+    };
+    config.validate().map_err(|why| io::Error::new(io::ErrorKind::InvalidInput, why))?;
+    let founders = Membership::new(ids(&identity.founders));
+    Ok(Server::new(options.id, founders, config, host.bugs(), durable, Rng::new(seed)))
+}
