@@ -65,6 +65,12 @@ impl Folder {
         fs::read_to_string(self.0.join(name)).unwrap_or_default()
     }
 
+    pub fn edit(&self, name: &str, change: impl FnOnce(&mut Vec<u8>)) {
+        let mut bytes = fs::read(self.0.join(name)).expect("it is there");
+        change(&mut bytes);
+        fs::write(self.0.join(name), bytes).expect("it can be written");
+    }
+
     /// The command in this folder, with the words of `line` as its arguments.
     pub fn command(&self, line: &str) -> Command {
         let mut command = Command::new(PROGRAM);
@@ -187,6 +193,12 @@ impl Servers {
         let raft = Port::new();
         let proxy = self.network.proxy(id, raft.number);
         self.by_id.insert(id, Server { raft, proxy, http: Port::new(), process: None });
+        self.write_configuration();
+    }
+
+    /// Changes the lines for all servers, from their next start on.
+    pub fn configure(&mut self, settings: &str) {
+        settings.clone_into(&mut self.settings);
         self.write_configuration();
     }
 

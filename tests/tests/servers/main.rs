@@ -1,4 +1,4 @@
-//! Tests `cluster`, `serve` and `client` with real processes, ports of loopback, and files.
+//! Tests `cluster`, `serve`, `client` and `restore` with real processes, ports of loopback, and files.
 
 // The tests limit the files of running processes, and keep the ports of dead ones.
 #![cfg(target_os = "linux")]
@@ -15,4 +15,7 @@ mod guard;
 mod history;
 mod http;
 mod limits;
+mod operations;
+mod recovery;
+mod upgrade;
 mod watch;

@@ -1,0 +1,142 @@
+//! Backups, restored clusters, copies and damaged folders. The simulation has many more faults.
+
+use crate::harness::{CALM, Servers, wait_until};
+use crate::wire::{ask, try_ask};
+use std::fs;
+use std::process::Command;
+
+fn version(servers: &Servers, key: &str) -> u64 {
+    let read = servers.client(&format!("get {key} via version")).ok();
+    read.trim_end().rsplit(' ').next().and_then(|it| it.parse().ok()).expect("it has a version")
+}
+
+fn cut_at(text: &'static str) -> impl Fn(&mut Vec<u8>) {
+    move |bytes| {
+        let at = bytes.windows(text.len()).position(|it| it == text.as_bytes());
+        bytes.truncate(at.expect("it was written"));
+    }
+}
+
+#[test]
+fn a_backup_becomes_a_new_cluster_and_nothing_is_overwritten() {
+    let old = Servers::started("backup", 1, CALM);
+    let once =
+        |port| ask(port, "POST /kv/键", &["Kvraft-Client: 7", "Kvraft-Number: 1"], "值").status;
+    assert_eq!(once(old.port(1)), 204);
+    assert!(old.client("backup first").ok().starts_with("Saved 1 key"));
+    old.client("put later 1").ok();
+    old.client("backup first").fails(65, "is not overwritten");
+    old.client("backup second").ok();
+    old.folder.run("restore first --config cluster.toml").fails(65, "1 is not empty");
+    old.folder.run("restore 1 --data new").fails(65, "in use by another process");
+
+    let mut new = Servers::listed("restored", 3, CALM);
+    let backup = |name| fs::read(old.folder.0.join(name)).expect("it was saved");
+    let restore = |bytes: &[u8], id| {
+        new.folder.write("backup", bytes);
+        new.folder.run(&format!("restore backup --config cluster.toml --id {id}"))
+    };
+    let (whole, mut flipped) = (backup("first"), backup("first"));
+    flipped[8] ^= 1;
+    for bytes in [&flipped, &whole[..whole.len() - 1], &whole[..9]] {
+        restore(bytes, 1).fails(65, "backup: the backup is damaged");
+    }
+    restore(b"", 1).fails(65, "it is no backup");
+    for (id, name) in [(1, "first"), (2, "first"), (3, "second")] {
+        assert!(restore(&backup(name), id).ok().contains("after the backup began are missing"));
+    }
+    (1..=3).for_each(|id| new.start(id));
+    wait_until("S3 is refused", || new.log(1).contains("not restored from the same data"));
+    assert_eq!(once(new.port(2)), 204);
+    assert_eq!(
+        (new.client("list").ok(), new.client("get 键").ok()),
+        ("键\n".into(), "值\n".into())
+    );
+    assert_eq!(version(&new, "键"), version(&old, "键"));
+    new.client("put later 2").ok();
+    assert!(version(&new, "later") > version(&old, "later") + 1_000_000);
+    new.discard(3);
+    new.list(4);
+    new.start(4);
+    new.client("members replace 3 4").ok();
+}
+
+#[test]
+fn one_folder_becomes_a_cluster_that_refuses_the_old_servers() {
+    let mut servers = Servers::started("survivor", 3, CALM);
+    servers.client("put x 1").ok();
+    wait_until("S1 has it", || servers.status(1)["keys"] == 1);
+    (1..=3).for_each(|id| servers.kill(id));
+    let log = fs::read(servers.folder.0.join("1/raft.log")).expect("it is there");
+    servers.folder.run("restore 1 --config cluster.toml").fails(65, "2 is not empty");
+    fs::remove_dir_all(servers.folder.0.join("2")).expect("it is there");
+    for id in [2, 1] {
+        let said = servers.folder.run(&format!("restore 1 --config cluster.toml --id {id}")).ok();
+        assert!(said.contains("Writes that had not reached S1 are missing"), "{said}");
+    }
+    assert_eq!(fs::read(servers.folder.0.join("1.before-restore/raft.log")).ok(), Some(log));
+    (1..=3).for_each(|id| servers.start(id));
+    assert_eq!(servers.client("get x").ok(), "1\n");
+    wait_until("S3 is refused", || servers.log(1).contains("S3 is refused"));
+}
+
+#[test]
+fn a_single_server_refuses_a_shortened_log_from_which_a_cluster_can_be_restored() {
+    let mut servers = Servers::started("single", 1, CALM);
+    servers.client("put x kept").ok();
+    servers.client("put y lost").ok();
+    servers.kill(1);
+    servers.folder.edit("1/raft.log", cut_at("lost"));
+    servers
+        .folder
+        .run("serve --config cluster.toml --id 1")
+        .fails(65, "raft.log is damaged at byte");
+    let said = servers.folder.run("restore 1 --config cluster.toml").ok();
+    assert!(said.contains("what follows is missing"), "{said}");
+    servers.start(1);
+    assert_eq!(servers.client("list").ok(), "x\n");
+}
+
+#[test]
+fn a_server_with_a_shortened_log_waits_for_the_one_that_has_the_write() {
+    let mut servers = Servers::started("shortened", 3, CALM);
+    servers.kill(3);
+    servers.client("put x acknowledged").ok();
+    (1..=2).for_each(|id| servers.kill(id));
+    servers.folder.edit("2/raft.log", cut_at("acknowledged"));
+    (2..=3).for_each(|id| servers.start(id));
+    wait_until("S3 has asked", || servers.log(2).contains("S3 needs more votes"));
+    servers.client("status").fails(69, "S2 may have lost entries");
+    let health = try_ask(servers.port(2), "GET /health", &[], b"").expect("it responds");
+    assert_eq!(health.gist(), "503 unhealthy");
+    servers.start(1);
+    assert_eq!(servers.client("get x").ok(), "acknowledged\n");
+    wait_until("S2 is refilled", || servers.log(2).contains("S2 is refilled"));
+}
+
+#[test]
+fn an_added_server_can_move_and_a_copy_of_it_is_never_heard() {
+    let mut servers = Servers::started("moved", 1, CALM);
+    servers.list(2);
+    servers.start(2);
+    servers.client("members add 2").ok();
+    (1..=2).for_each(|id| servers.kill(id));
+    let copied =
+        Command::new("cp").args(["-r", "2", "copy"]).current_dir(&servers.folder.0).status();
+    assert!(copied.is_ok_and(|it| it.success()));
+    let mut copy = Servers::listed("moved-copy", 0, "");
+    copy.list(2);
+    let of_first = servers.configuration(0);
+    copy.configure(of_first.split("[[servers]]\nid = 2").next().expect("it has a beginning"));
+    fs::rename(servers.folder.0.join("copy"), copy.folder.0.join("2")).expect("it is there");
+
+    servers.list(2);
+    (1..=2).for_each(|id| servers.start(id));
+    servers.client("put x 1").ok();
+    copy.start(2);
+    wait_until("S1 ignores it", || {
+        servers.log(1).contains("a process is ignored that sends as S2")
+    });
+    servers.client("put x 2").ok();
+    assert_eq!(copy.status(2)["keys"], 0);
+}
