@@ -198,14 +198,29 @@ fn damage_anywhere_in_an_idle_log_is_harmless_or_known_for_certain() {
 }
 
 #[test]
+fn either_header_is_enough() {
+    let folder = MemoryFolder::new(1);
+    let disk = append(open(&folder), &[vote(2), entries(1, &[2])]);
+    for at in (0..40).flat_map(|at| [header::FIRST + at, header::LATEST + at]) {
+        let found = loaded(&edited(&folder, LOG, |bytes| bytes[small(at)] ^= 1));
+        assert_eq!(
+            (found.format, &found.content),
+            (Some((4, NodeId(1))), &disk.content),
+            "byte {at}"
+        );
+    }
+}
+
+#[test]
 fn a_damaged_or_missing_snapshot_is_a_loss_of_all_entries() {
     let folder = MemoryFolder::new(1);
     append(open(&folder), &[vote(2), snapshot(3, 1), entries(4, &[2])]);
     let (file, missing) = (loaded(&folder).snapshot.expect("it has one"), folder.copy());
     missing.remove("snapshot-3").expect("it is there");
-    let flipped = edited(&folder, "snapshot-3", |bytes| bytes[small(file.format3_bytes) - 1] ^= 1);
+    let flipped = |end| edited(&folder, "snapshot-3", |bytes| bytes[small(end) - 1] ^= 1);
+    let short = edited(&folder, "snapshot-3", |bytes| bytes.truncate(99));
     assert!(file.chunk(&folder, 4).is_ok());
-    for damaged in [missing, flipped, edited(&folder, "snapshot-3", |bytes| bytes.truncate(99))] {
+    for damaged in [missing, short, flipped(file.format3_bytes), flipped(file.bytes)] {
         assert!(file.chunk(&damaged, 4).is_err());
         let Content { durable, loss, .. } = loaded(&damaged).content;
         assert_eq!((durable.current_term, durable.last_index()), (Term(2), LogIndex::ZERO));

@@ -170,8 +170,20 @@ impl World {
             self.isolate(lagging, self.now + 300);
         }
         self.run(250);
-        self.cut_power(&majority);
-        self.damage(majority.swap_remove(1));
+        if self.rng.chance(500) {
+            self.cut_power(&majority);
+            self.damage(majority.swap_remove(1));
+        } else {
+            for &at in &majority {
+                self.sites[at].loses_power = true;
+                self.crash(at);
+            }
+            // The last record was synced, and now looks torn.
+            let victim = *self.damaged.insert(majority.swap_remove(1));
+            if !self.sites[victim].folder.bytes(LOG).is_empty() {
+                self.sites[victim].folder.edit(LOG, |bytes| while bytes.pop() == Some(0) {});
+            }
+        }
         for intact in majority {
             self.sites[intact].down_until = self.sites[intact].down_until.max(self.now + 1_500);
         }

@@ -12,15 +12,14 @@ use crate::wire::{Ask, Tell};
 /// Takes the leader and a follower.
 pub type Incident = fn(&mut World, usize, usize);
 
-pub const INCIDENTS: [Incident; 8] = [
+pub const INCIDENTS: [Incident; 7] = [
     World::hang_leader,
     World::stop_leader,
     World::remove_beside_hanging_voter,
     World::put_old_folder_back,
     World::damage_snapshot_of_leader,
     World::destroy_folder,
-    World::catch_up_from_afar,
-    World::start_copy_of_leader,
+    World::start_copies,
 ];
 
 impl World {
@@ -99,15 +98,6 @@ impl World {
         self.clients.are_paused = false;
     }
 
-    fn catch_up_from_afar(&mut self, leader: usize, follower: usize) {
-        self.leave_behind(leader, follower);
-        self.sites[follower].delay = 80;
-        self.run_until("the follower is close", |world| {
-            let [own, goal] = [follower, leader].map(|at| world.status(at).map(|it| it.applied));
-            own.map(|it| it.plus(10)) >= goal
-        });
-    }
-
     /// After each of these, a server must stay out, and can be replaced.
     fn destroy_folder(&mut self, _: usize, follower: usize) {
         let (kind, folder) = (self.rng.below(3), self.sites[follower].folder.clone());
@@ -127,12 +117,15 @@ impl World {
         self.change(change);
     }
 
-    fn start_copy_of_leader(&mut self, leader: usize, _: usize) {
+    /// The copies elect a leader of their own, which dials the one original that has no copy.
+    fn start_copies(&mut self, leader: usize, follower: usize) {
         self.clients.failures.clear();
-        let term = self.status(leader).map(|it| it.term);
-        let copy = self.add_site(self.sites[leader].id, self.sites[leader].folder.copy());
-        self.run(600);
-        self.keep_down(copy);
+        let (term, first) = (self.status(leader).map(|it| it.term), self.sites.len());
+        for at in self.listed.clone().into_iter().filter(|&at| at != follower) {
+            self.add_site(self.sites[at].id, self.sites[at].folder.copy());
+        }
+        self.run(800);
+        (first..self.sites.len()).for_each(|copy| self.keep_down(copy));
         self.run(50);
         assert_eq!((self.status(leader).map(|it| it.term), self.clients.failures.len()), (term, 0));
     }

@@ -26,8 +26,9 @@ mod traces;
 
 mod formats;
 
+mod cases;
+
 use incidents::INCIDENTS;
-use judges::Promises;
 use std::ops::Range;
 use std::{env, panic, thread};
 use tracing::{Tracer, judged, sentences};
@@ -94,26 +95,4 @@ fn a_seed_repeats_its_run() {
 #[ignore = "it takes a minute"]
 fn no_fault_loses_a_write_or_stops_the_cluster() {
     for_seeds(0..1_000, |seed| drop(run(seed)));
-}
-
-/// Nobody can notice an old folder after its leader is gone.
-#[test]
-fn a_server_stops_rather_than_remove_a_committed_entry() {
-    for_seeds(0..4, |seed| {
-        let mut world = World::new(seed, 3);
-        // A snapshot does not show which entries it has replaced.
-        world.snapshot_bytes = u64::MAX;
-        world.require_progress();
-        let (leader, follower) = world.roles();
-        let old = world.sites[follower].folder.copy();
-        world.keep_down(3 - leader - follower);
-        world.require_writes(20);
-        (0..3).for_each(|at| world.keep_down(at));
-        world.run(10);
-        (world.sites[follower].folder, world.sites[follower].promises) = (old, Promises::default());
-        (0..3).filter(|&at| at != leader).for_each(|at| world.sites[at].down_until = 0);
-        world.require_writes(1 + 20 * (seed % 4));
-        (world.sites[leader].excuse, world.sites[leader].down_until) = (Some("is committed"), 0);
-        world.run_until("it stops", |world| world.sites[leader].last_words.is_some());
-    });
 }

@@ -244,6 +244,10 @@ impl World {
             let was_listed = self.sites[at].needs_old_list && !self.is_copy(site);
             self.sites[site].id != id && (was_listed || self.listed.contains(&site))
         });
+        // Copies know each other, and the originals of all other servers.
+        let last_with_id =
+            |site: usize| self.sites.iter().rposition(|it| it.id == self.sites[site].id);
+        let others = others.map(|it| last_with_id(it).filter(|_| self.is_copy(at)).unwrap_or(it));
         let members = others.chain([at]).map(|site| self.member(site)).collect();
         let options = Options {
             heartbeat: Duration::from_millis(40),

@@ -1,0 +1,89 @@
+//! Situations that random faults do not reach, or reach seldom.
+
+use super::files::small;
+use super::for_seeds;
+use super::judges::Promises;
+use super::world::World;
+use crate::call::Call;
+use crate::disk::{LOG, header, snapshots};
+use crate::members::Change;
+use crate::wire::Ask;
+use kvraft_engine::kv::Command;
+
+/// Nobody can notice an old folder after its leader is gone.
+#[test]
+fn a_server_stops_rather_than_remove_a_committed_entry() {
+    for_seeds(0..4, |seed| {
+        let mut world = World::new(seed, 3);
+        // A snapshot does not show which entries it has replaced.
+        world.snapshot_bytes = u64::MAX;
+        world.require_progress();
+        let (leader, follower) = world.roles();
+        let old = world.sites[follower].folder.copy();
+        world.keep_down(3 - leader - follower);
+        world.require_writes(20);
+        (0..3).for_each(|at| world.keep_down(at));
+        world.run(10);
+        (world.sites[follower].folder, world.sites[follower].promises) = (old, Promises::default());
+        (0..3).filter(|&at| at != leader).for_each(|at| world.sites[at].down_until = 0);
+        world.require_writes(1 + 20 * (seed % 4));
+        (world.sites[leader].excuse, world.sites[leader].down_until) = (Some("is committed"), 0);
+        world.run_until("it stops", |world| world.sites[leader].last_words.is_some());
+    });
+}
+
+#[test]
+fn a_founder_that_has_lost_its_log_does_not_take_itself_for_the_only_voter() {
+    for_seeds(0..4, |seed| {
+        let mut world = World::new(seed, 1);
+        world.require_progress();
+        let new = world.list_new_server();
+        world.change(Change::Add(new));
+        world.require_progress();
+        (0..2).for_each(|at| world.keep_down(at));
+        world.sites[0].folder.edit(LOG, |bytes| bytes.truncate(small(header::RECORDS)));
+        (world.damaged, world.sites[0].down_until) = (Some(0), 0);
+        world.run(1_000);
+        assert_eq!(world.leader(), None);
+        world.sites[1].down_until = 0;
+        world.require_progress();
+        world.judge_history();
+    });
+}
+
+#[test]
+fn a_distant_follower_catches_up_while_snapshots_follow_each_other_quickly() {
+    for_seeds(0..2, |seed| {
+        let mut world = World::new(seed, 3);
+        world.snapshot_bytes = 2_000;
+        world.require_progress();
+        let (leader, follower) = world.roles();
+        world.crash(follower);
+        (world.sites[follower].down_until, world.sites[follower].delay) = (world.now + 1_000, 80);
+        // Forty chunks, one for each round trip, would take longer than this.
+        for round in 0..100 {
+            let (key, value) = (format!("large{}", round % 4).into(), "v".repeat(10_000).into());
+            world.ask(leader, Ask::Call(Call::new(Command::Put { key, value }).into()));
+            world.run(50);
+        }
+        let [own, goal] = [follower, leader].map(|at| world.status(at).expect("it runs").applied);
+        assert!(own.plus(40) >= goal, "it is at {own} of {goal}");
+    });
+}
+
+#[test]
+fn an_idle_server_finds_damage_in_its_snapshot_and_writes_it_again() {
+    for_seeds(0..4, |seed| {
+        let mut world = World::new(seed, 1);
+        world.snapshot_bytes = 2_000;
+        world.require_writes(30);
+        world.clients.are_paused = true;
+        world.run(200);
+        let name = snapshots::name(world.status(0).expect("it runs").snapshot);
+        world.damage_file(0, &name);
+        world.run(5_000);
+        world.crash(0);
+        world.run(500);
+        world.judge_history();
+    });
+}
