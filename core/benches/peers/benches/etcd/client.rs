@@ -62,6 +62,23 @@ impl Client {
         Ok(())
     }
 
+    /// The 100 keys from this one on, without their values.
+    pub async fn list(&mut self, key: &str) -> Outcome<()> {
+        match self {
+            Self::Http(sender) => {
+                http(sender, Method::GET, &format!("/kv?limit=100&after={key}"), &Bytes::new())
+                    .await?
+            }
+            Self::Grpc(sender) => {
+                // No end of the range; `limit` is 100, and `keys_only` is true.
+                let range =
+                    [field(1, key.as_bytes()), field(2, &[0]), vec![3 << 3, 100, 8 << 3, 1]];
+                grpc(sender, RANGE, &range.concat()).await?
+            }
+        };
+        Ok(())
+    }
+
     /// A linearizable read, which is what both do by default. The key must have this value.
     pub async fn get(&mut self, key: &str, value: &Bytes) -> Outcome<()> {
         let body = match self {

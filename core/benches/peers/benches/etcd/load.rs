@@ -13,6 +13,7 @@ use tokio::time::timeout;
 pub enum Verb {
     Put,
     Get,
+    List,
 }
 
 #[derive(Clone)]
@@ -90,6 +91,7 @@ impl Load {
             let keys: Vec<String> = (number..number + self.batch).map(key).collect();
             while let Err(error) = match self.verb {
                 Verb::Put => client.put_all(&keys, &self.value).await,
+                Verb::List => client.list(&keys[0]).await,
                 Verb::Get => client.get(&keys[0], &self.value).await,
             } {
                 failed += 1;

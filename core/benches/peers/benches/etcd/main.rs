@@ -32,6 +32,9 @@ struct Arguments {
     /// The program of etcd.
     #[arg(long, default_value = "etcd")]
     etcd: PathBuf,
+    /// A `kvraft-lab` for our servers, such as that of an earlier release.
+    #[arg(long)]
+    ours: Option<PathBuf>,
     /// The parts to measure.
     #[arg(long, value_delimiter = ',', value_parser = PARTS, default_values = PARTS)]
     only: Vec<String>,
@@ -127,7 +130,8 @@ impl Arguments {
     }
 
     async fn start(&self, system: System) -> Outcome<Cluster> {
-        let program = if system == System::Ours { &std::env::current_exe()? } else { &self.etcd };
+        let ours = self.ours.as_ref().map_or_else(std::env::current_exe, std::fs::canonicalize)?;
+        let program = if system == System::Ours { &ours } else { &self.etcd };
         Cluster::start(system, program, &self.folder, Vec::new()).await
     }
 
@@ -191,6 +195,8 @@ impl Arguments {
         const KINDS: [(&str, &str); 3] =
             [("VmRSS", "resident"), ("RssAnon", "without mapped files"), ("VmHWM", "at its peak")];
         let mut rows: [[Vec<f64>; 2]; 3] = Default::default();
+        let mut lists: [[Vec<f64>; 2]; 2] = Default::default();
+        let sizes = [KEYS, self.keys.get()];
         for (at, system) in [System::Ours, System::Etcd].into_iter().enumerate() {
             let (cluster, batch) = if system == System::Ours {
                 (self.start(system).await?, 1)
@@ -203,11 +209,19 @@ impl Arguments {
                 )
             };
             let connections = if batch == 1 { 256 } else { 32 };
-            Load { connections, batch, ..self.fill(self.keys.get()) }.run(&cluster).await?;
-            tokio::time::sleep(Duration::from_secs(2)).await;
-            for ((name, _), row) in KINDS.iter().zip(&mut rows) {
-                row[at].push(cluster.memory(name)?);
+            for (keys, list) in sizes.into_iter().zip(&mut lists) {
+                Load { connections, batch, ..self.fill(keys) }.run(&cluster).await?;
+                tokio::time::sleep(Duration::from_secs(2)).await;
+                for ((name, _), row) in KINDS.iter().zip(&mut rows) {
+                    row[at] = vec![cluster.memory(name)?];
+                }
+                let time = Some(Duration::from_millis(self.milliseconds));
+                let load = Load { verb: Verb::List, connections: 1, time, ..self.fill(keys) };
+                list[at].push(load.run(&cluster).await?.per_second);
             }
+        }
+        for (keys, figures) in sizes.into_iter().zip(lists) {
+            row(&format!("{keys} keys: lists of 100 a second"), Better::More, figures);
         }
         for ((_, kind), figures) in KINDS.iter().zip(rows) {
             row(
