@@ -88,3 +88,21 @@ jobs:
       - uses: ./.github/actions/prepare
         with: { job: 'source-${{ strategy.job-index }}' }
       - run: bash .ci/run --sudo --only=${{ matrix.groups }}
+
+  # Each other system that gets a binary. publish.yml tries the binaries themselves in the same way.
+  servers:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04-arm, macos-15-intel, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: .nvmrc
+      - run: cargo build --locked --package kvraft-lab
+      - run: node www/scripts/test/real-cluster.mjs target/debug/kvraft-lab

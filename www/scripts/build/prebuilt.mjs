@@ -6,6 +6,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { must, options, root, say, SetupError, www } from '../run.mjs';
+import { tryCluster } from '../test/real-cluster.mjs';
 import { SITE } from './site-url.mjs';
 
 /**
@@ -49,7 +50,9 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const { version } = JSON.parse(readFileSync(join(www, 'package.json'), 'utf8'));
   try {
     if (target === undefined) throw new SetupError('prebuilt.mjs needs --target, such as x86_64-unknown-linux-musl');
-    say(await pack({ program: await compile(target), target, version, out: join(root, 'target', 'prebuilt') }));
+    const program = await compile(target);
+    await tryCluster(program);
+    say(await pack({ program, target, version, out: join(root, 'target', 'prebuilt') }));
   } catch (error) {
     if (!(error instanceof SetupError)) throw error;
     console.error(error.message);

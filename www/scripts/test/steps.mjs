@@ -7,7 +7,7 @@ import { buildGuides } from '../build/docs.mjs';
 import { buildEmbed } from '../build/embed.mjs';
 import { checkSize } from '../build/size.mjs';
 import { buildBothQuickly, buildQuickly, buildWasm } from '../build/wasm.mjs';
-import { testPrograms } from '../cargo.mjs';
+import { commandFile, testPrograms } from '../cargo.mjs';
 import { run, runNode, say, www } from '../run.mjs';
 import { checkBindings, checkElement } from './compatibility.mjs';
 import { compareDigests } from './determinism.mjs';
@@ -15,6 +15,7 @@ import { checkExempt } from './exempt.mjs';
 import { checkFeatures } from './features.mjs';
 import { builtCommand, goEnv, testTap } from './go.mjs';
 import { checkFormat, checkLints, checkTypes } from './lint.mjs';
+import { tryCluster } from './real-cluster.mjs';
 import { browserTests, moduleTests, rustTests, wasmTests } from './runners.mjs';
 import { buildSamples } from './samples.mjs';
 
@@ -50,6 +51,13 @@ export const STEPS = [
   { name: 'vite build', needs: ['wasm build'], publishes: true, run: buildPage },
   { name: 'command', locks: 'native', run: () => built(builtCommand) },
   { name: 'rust tests', group: 'rust', locks: 'native', run: otherRustTests },
+  {
+    name: 'server simulation',
+    group: 'rust',
+    locks: 'native',
+    run: () => rustTests(['--lib', '--', '--ignored', 'simulation::']),
+  },
+  { name: 'real cluster', group: 'rust', needs: ['command'], run: () => built(() => tryCluster(commandFile())) },
   { name: 'wasm tests', group: 'wasm', locks: 'wasm', run: wasmTests },
   { name: 'tap', group: 'tap', needs: ['command'], run: testTap },
   { name: 'rust doctests', group: 'rust', locks: 'native', run: () => rustTests(['--doc']) },
