@@ -51,7 +51,7 @@ mod backup;
 
 mod restore;
 
-// Public for tests, which record simulated servers.
+// Public, because it was released so.
 #[doc(hidden)]
 pub mod watch;
 

@@ -5,6 +5,7 @@ use crate::wire::{ask, try_ask};
 use serde_json::{Value, json};
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
+use std::process::Command;
 
 #[test]
 fn keys_are_listed_by_prefix_in_order_and_in_pages() {
@@ -63,6 +64,17 @@ fn beyond_the_quota_only_growth_is_refused() {
     assert_eq!([call("PUT /kv/a", 1000), call("PUT /kv/a", 1)], ["204"; 2]);
     assert_eq!(call("GET /kv/a", 0), "200 v");
     assert_eq!([call("DELETE /kv/b", 0), call("POST /kv/a", 1)], ["204"; 2]);
+}
+
+#[test]
+fn the_usual_quota_is_a_quarter_of_a_small_memory() {
+    let mut servers = Servers::listed("memory", 1, CALM);
+    let mut limited = Command::new("sh");
+    let line = "ulimit -d 204800; exec \"$0\" serve --config cluster.toml --id 1";
+    limited.args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]);
+    limited.current_dir(&servers.folder.0).env_remove("KVRAFT_SECRET");
+    servers.start_as(1, limited);
+    assert_eq!(servers.status(1)["quota"], 50 << 20);
 }
 
 #[test]

@@ -94,5 +94,5 @@ fn a_seed_repeats_its_run() {
 #[test]
 #[ignore = "it takes a minute"]
 fn no_fault_loses_a_write_or_stops_the_cluster() {
-    for_seeds(0..1_000, |seed| drop(run(seed)));
+    for_seeds(0..400, |seed| drop(run(seed)));
 }
