@@ -37,7 +37,7 @@ describe.each([...pages.keys()])('%s', (place) => {
 });
 
 it('contains the parts of other files that the guides include', () => {
-  expect(pages.get('docs/en/engineers.html')).toContain('async fn take_turns(');
+  expect(pages.get('docs/en/engineers.html')).toContain('pub fn turn(');
   expect(pages.get('docs/en/reference.html')).toContain('kvraft-violation');
 });
 
