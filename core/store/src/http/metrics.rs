@@ -5,7 +5,7 @@ use crate::status::Status;
 use hyper::StatusCode;
 use std::collections::BTreeMap;
 use std::fmt::{self, Display, Write};
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 
 const VERBS: [&str; 4] = ["get", "put", "append", "delete"];
@@ -36,7 +36,7 @@ struct Histogram {
 
 impl Counters {
     fn counts(&self) -> MutexGuard<'_, Counts> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        crate::locked(&self.0)
     }
 
     pub fn count_response(&self, status: StatusCode) {

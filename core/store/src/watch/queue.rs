@@ -2,7 +2,7 @@
 //! when the queue is full, it tells of a gap and records nothing until the queue has been emptied.
 
 use super::record::{Record, Told, now};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 /// The maximum number of bytes that wait for one watcher.
@@ -62,7 +62,7 @@ impl Queue {
 
     /// The queue, for records that all happen now.
     pub(super) fn open(&self) -> MutexGuard<'_, Waiting> {
-        let mut waiting = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut waiting = crate::locked(&self.0);
         let time = (waiting.clock)();
         if time < waiting.time && !std::mem::replace(&mut waiting.was_set_back, true) {
             waiting.encode(Told::OtherClock);
