@@ -102,7 +102,7 @@ fn a_follower_reads_by_itself_and_is_healthy_only_with_a_leader() {
 }
 
 #[test]
-fn a_folder_is_private_shrinks_after_deletes_and_is_missed_when_deleted() {
+fn a_folder_is_private_shrinks_after_deletes_and_is_missed_when_gone() {
     let mut servers = Servers::started("folder", 1, &format!("{CALM}snapshot_bytes = 100000\n"));
     let folder = servers.folder.0.join("1");
     let files =
@@ -114,7 +114,8 @@ fn a_folder_is_private_shrinks_after_deletes_and_is_missed_when_deleted() {
     );
     ask(servers.port(1), "DELETE /kv/x", &[], "");
     wait_until("the room is freed", || files().map(|it| it.len()).sum::<u64>() < 100_000);
-    fs::remove_dir_all(&folder).expect("it is there");
+    fs::rename(&folder, folder.with_extension("gone")).expect("it is there");
+    // Either the log or the snapshot is missed first.
     let (code, words) = servers.end_of(1);
-    assert!(code == Some(65) && words.contains("raft.log was deleted"), "{code:?}: {words}");
+    assert!(code == Some(65) && words.contains("was deleted or moved"), "{code:?}: {words}");
 }

@@ -91,6 +91,8 @@ pub fn cannot(verb: &str, path: &Path, error: &io::Error) -> io::Error {
     let full = [ErrorKind::StorageFull, ErrorKind::QuotaExceeded, ErrorKind::FileTooLarge];
     let why = if full.contains(&error.kind()) {
         format!("the disk is full: {error}. Make room, and start the server again")
+    } else if error.kind() == ErrorKind::NotFound {
+        format!("it or its folder was deleted or moved: {error}")
     } else {
         error.to_string()
     };
