@@ -2,17 +2,19 @@
 
 use super::exit::{Exit, Failed};
 use crate::config::Config;
-use crate::disk::system::create_private;
+use crate::disk::files;
+use crate::disk::system::{SystemFolder, create_private};
 use crate::secret::Secret;
 use crate::watch::{ID_MAX, TraceFile};
 use kvraft_engine::kv::Word;
 use std::fmt::Write as _;
-use std::fs::{self, File, TryLockError};
+use std::fs::{File, TryLockError};
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 
 pub const USUAL: &str = "kvraft-data";
+const FILE: &str = "cluster.toml";
 
 /// The usual size of a new cluster, and its first port.
 pub const SERVERS: u16 = 3;
@@ -22,7 +24,7 @@ pub const PORT: u16 = 7101;
 const TO_HTTP: u16 = 100;
 
 pub fn file_in(folder: &Path) -> PathBuf {
-    folder.join("cluster.toml")
+    folder.join(FILE)
 }
 
 /// The configuration that the user has named, or else that of the cluster of the current folder.
@@ -80,11 +82,9 @@ pub fn found(folder: &Path, servers: u16, port: u16) -> Result<(), Failed> {
         writeln!(text, "\n[[servers]]\nid = {id}\n{addresses}\ndata = \"{id}\"")
             .expect("a string grows");
     }
-    let (file, unfinished) = (file_in(folder), folder.join("cluster.toml.new"));
-    fs::write(&unfinished, text)
-        .and_then(|()| File::options().write(true).open(&unfinished)?.sync_all())
-        .and_then(|()| fs::rename(&unfinished, &file))
-        .map_err(|error| unusable(&file, &error))
+    files::replace(&SystemFolder::unlocked(folder), FILE, |draft| draft.append(text.as_bytes()))
+        .map(drop)
+        .map_err(|error| Exit::Unreadable.because(error.to_string()))
 }
 
 /// A port for peers and one for clients for each server. With 0, the system chooses them.

@@ -28,6 +28,11 @@ impl SystemFolder {
         Self::locked(path, fs::File::open(path.join(LOCK)).ok())
     }
 
+    /// A folder that belongs to no server.
+    pub fn unlocked(path: &Path) -> Self {
+        Self { path: path.into(), _lock: None }
+    }
+
     fn locked(path: &Path, lock: Option<fs::File>) -> io::Result<Self> {
         match lock.as_ref().map_or(Ok(()), fs::File::try_lock) {
             Ok(()) => Ok(Self { path: path.into(), _lock: lock }),
