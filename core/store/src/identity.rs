@@ -224,6 +224,11 @@ impl Identity {
         }
     }
 
+    /// The other servers that it has heard of.
+    pub fn met(&self) -> impl Iterator<Item = NodeId> {
+        self.folders.keys().copied().filter(|id| ![self.id, RESTORED_FROM].contains(id))
+    }
+
     /// Whether this server was seen with two folders.
     pub fn is_disputed(&self, id: NodeId) -> bool {
         self.folders.get(&id) == Some(&DISPUTED)

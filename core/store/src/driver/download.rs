@@ -3,7 +3,7 @@
 
 use super::Driver;
 use super::uploads::with_chunk;
-use crate::disk::files::{Draft, cannot};
+use crate::disk::files::{self, Draft, cannot};
 use crate::disk::folder::Folder;
 use crate::disk::snapshots::{self, SnapshotFile};
 use crate::host::Worker;
@@ -93,9 +93,25 @@ impl Driver {
                 download.whole = Some(whole);
                 self.step(Input::Receive(request));
                 // Raft does not install it if its leader or its log has moved on.
-                self.download.take_if(|it| it.whole.is_some());
+                if let Some(unused) = self.download.take_if(|it| it.whole.is_some()) {
+                    self.free(Box::new(move || drop(unused)));
+                }
             }
         }
+    }
+
+    /// Another leader may have sent the entries instead.
+    pub(super) fn drop_needless_download(&mut self) {
+        let commit = self.raft.commit_index();
+        let is_needless = |it: &mut Download| it.expected.is_some() && it.last.index <= commit;
+        let Some(download) = self.download.take_if(is_needless) else { return };
+        let folder = self.folder.clone();
+        let job = move || {
+            drop(download);
+            files::remove(&*folder, |name| name.starts_with(DRAFT));
+            None
+        };
+        self.host.spawn(Worker::Transfer, Box::new(job));
     }
 
     /// Replaces the state by the leader's snapshot.

@@ -213,6 +213,7 @@ impl Driver {
             self.next_check = self.now + CHECK_TICKS;
             self.writer.group.is_check = true;
             self.check_snapshot();
+            self.drop_needless_download();
         }
         self.flush();
         self.watchers.end_turn();

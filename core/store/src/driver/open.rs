@@ -98,7 +98,11 @@ fn open_folder(
     }
     if let Some((name, how)) = &loaded.damage {
         let path = options.folder.join(name);
-        if loaded.is_beyond_repair || options.members.len() == 1 {
+        // The list of a founder may lack the servers that were added later.
+        let mut met = found.iter().flat_map(Identity::met);
+        let has_peers =
+            options.members.len() > 1 || met.any(|id| !loaded.machine.removed.contains(&id));
+        if loaded.is_beyond_repair || !has_peers {
             return Err(damaged(&path, how));
         }
         log::error!("{} {how}; the log as it was is kept as {LOG}.damaged", path.display());

@@ -5,7 +5,9 @@ use super::for_seeds;
 use super::judges::Promises;
 use super::world::World;
 use crate::call::Call;
+use crate::disk::folder::Folder;
 use crate::disk::{LOG, header, snapshots};
+use crate::inbox::Incoming;
 use crate::members::Change;
 use crate::wire::Ask;
 use kvraft_engine::kv::Command;
@@ -43,6 +45,7 @@ fn a_founder_that_has_lost_its_log_does_not_take_itself_for_the_only_voter() {
         (0..2).for_each(|at| world.keep_down(at));
         world.sites[0].folder.edit(LOG, |bytes| bytes.truncate(small(header::RECORDS)));
         (world.damaged, world.sites[0].down_until) = (Some(0), 0);
+        world.sites[0].is_listed_alone = seed % 2 == 1;
         world.run(1_000);
         assert_eq!(world.leader(), None);
         world.sites[1].down_until = 0;
@@ -85,5 +88,50 @@ fn an_idle_server_finds_damage_in_its_snapshot_and_writes_it_again() {
         world.crash(0);
         world.run(500);
         world.judge_history();
+    });
+}
+
+#[test]
+fn a_leader_that_stops_passes_over_a_follower_whose_disk_has_just_begun_to_hang() {
+    for_seeds(0..16, |seed| {
+        let mut world = World::new(seed, 5);
+        world.require_progress();
+        world.clients.are_paused = seed % 2 == 0;
+        world.run(100);
+        let (leader, _) = world.roles();
+        let hanging = (0..5).rfind(|&at| at != leader).expect("there are five");
+        (world.sites[hanging].hangs_until, world.sites[leader].down_until) = (u64::MAX, u64::MAX);
+        world.send(leader, Incoming::Stop);
+        world.run_until("the leader stops", |world| world.sites[leader].process.is_none());
+        assert!(world.leader().is_some_and(|it| it != hanging), "it has left no successor");
+        world.clients.are_paused = false;
+        world.require_writes(10);
+    });
+}
+
+#[test]
+fn a_download_that_is_no_longer_needed_leaves_no_file() {
+    for_seeds(0..4, |seed| {
+        let mut world = World::new(seed, 3);
+        world.snapshot_bytes = u64::MAX;
+        world.require_progress();
+        let (leader, follower) = world.roles();
+        // Only the third server takes snapshots.
+        let third = 3 - leader - follower;
+        world.keep_down(follower);
+        world.snapshot_bytes = 2_000;
+        world.crash(third);
+        world.require_writes(100);
+        world.change(Change::Transfer(world.sites[third].id));
+        world.run_until("it leads", |world| world.request.is_none());
+        world.snapshot_bytes = u64::MAX;
+        (world.sites[follower].down_until, world.sites[follower].delay) = (0, 40);
+        let folder = world.sites[follower].folder.clone();
+        let has_draft = || folder.names().expect("it works").iter().any(|it| it.contains("leader"));
+        world.run_until("the download begins", |_| has_draft());
+        world.keep_down(third);
+        world.require_writes(10);
+        world.run_until("the file is gone", |_| !has_draft());
+        assert_eq!(world.status(follower).map(|it| it.snapshot.0), Some(0));
     });
 }

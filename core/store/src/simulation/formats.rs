@@ -107,3 +107,14 @@ fn the_log_of_another_server_is_refused() {
     let refusal = start(SAMPLES[1], &folder_of(SAMPLES[0], 0)).err().expect("it is S1's");
     assert!(refusal.to_string().ends_with("belongs to S1, not to S2"), "{refusal}");
 }
+
+#[test]
+fn zeros_amid_a_log_of_format_3_are_damage() {
+    // The last record stays whole.
+    let end = folder_of(SAMPLES[2], 0).bytes(LOG).len() - 150;
+    for at in 20..end - 16 {
+        let folder = folder_of(SAMPLES[2], 0);
+        folder.edit(LOG, |bytes| bytes[at..end].fill(0));
+        assert!(start(SAMPLES[2], &folder).is_err(), "from byte {at}");
+    }
+}

@@ -73,6 +73,8 @@ pub struct Site {
     pub loses_power: bool,
     /// Whether it has refused the list, because its log is several changes behind.
     needs_old_list: bool,
+    /// Whether it is started with a list that has no other server.
+    pub is_listed_alone: bool,
     /// Words with which its server may end, besides those of a full or failing disk.
     pub excuse: Option<&'static str>,
     /// The last line with those words.
@@ -133,6 +135,7 @@ impl World {
             delay: 0,
             loses_power: false,
             needs_old_list: false,
+            is_listed_alone: false,
             excuse: None,
             last_words: None,
         });
@@ -244,6 +247,7 @@ impl World {
             let was_listed = self.sites[at].needs_old_list && !self.is_copy(site);
             self.sites[site].id != id && (was_listed || self.listed.contains(&site))
         });
+        let others = others.filter(|_| !self.sites[at].is_listed_alone);
         // Copies know each other, and the originals of all other servers.
         let last_with_id =
             |site: usize| self.sites.iter().rposition(|it| it.id == self.sites[site].id);
