@@ -63,6 +63,9 @@ test('a held message is visible among flows', async ({ lab, page }) => {
   await lab.leader();
   await lab.type('stop');
   const id = await lab.ask((app) => {
+    // The same message each time: a heartbeat that has just left the leader.
+    app.seek(500);
+    while (0 < app.view.messages.length) app.seek(app.time + 1);
     while (app.view.messages.length === 0) app.seek(app.time + 1);
     const held = app.view.messages[0]!.id;
     app.run(`hold m${held}`);

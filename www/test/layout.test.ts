@@ -59,6 +59,14 @@ test('a held message stays in its place at any fraction of a tick', () => {
   }
 });
 
+test('a message that is held at either end of its way is clear of the server and its star', () => {
+  const scene = layout(aCluster(5), size);
+  for (const time of [100, 110]) {
+    const place = messageAt(aMessage({ from: 4, to: 5, sent: 100, due: 110, held: true }), time, scene)!;
+    for (const server of scene.servers) expect(distance(place, server) - server.radius).toBeGreaterThan(28);
+  }
+});
+
 test('a lost message gets only half way', () => {
   const scene = layout(aCluster(5), size);
   const whole = messageAt(aMessage({ from: 1, to: 2 }), 10, scene)!;

@@ -44,6 +44,8 @@ export interface Link {
 
 /** The distance from a server at which messages start and end, outside its timer. */
 const CLEARANCE = 12;
+/** A held message stays this much further away, where no star or label of a server takes its clicks. */
+const HELD_CLEARANCE = 20;
 
 /** In pictures beyond this size the cluster is drawn larger instead of further apart, for large screens. */
 const LARGE: Size = { width: 760, height: 580 };
@@ -134,7 +136,9 @@ export function messageAt(
   const lane = laneOf(message.from, message.to, scene);
   if (lane === undefined) return undefined;
   const progress = fractionOf(message, time);
-  const at = onCurve(lane, message.lost ? progress * reachOf(message, lane, scene) : progress);
+  const share = message.lost ? progress * reachOf(message, lane, scene) : progress;
+  const margin = message.held ? Math.min(0.5, HELD_CLEARANCE / distance(lane.from, lane.to)) : 0;
+  const at = onCurve(lane, Math.min(1 - margin, Math.max(margin, share)));
   return { ...at, ...besideDial(at, scene.dial), progress };
 }
 
