@@ -77,7 +77,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        groups: ['unit,rust,nodes,starters,peers', 'wasm,api', 'install']
+        groups: ['unit,rust,nodes,starters,peers', 'wasm,api,library', 'install']
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:

@@ -4,7 +4,10 @@
 export const LEVELS = [
   { flag: '', groups: ['unit', 'page', 'journeys'] },
   { flag: '--ci', groups: ['lint', 'rust', 'api', 'wasm', 'nodes', 'tap', 'e2e'] },
-  { flag: '--all', groups: ['details', 'release', 'platforms', 'install', 'starters', 'notes', 'peers', 'looks'] },
+  {
+    flag: '--all',
+    groups: ['details', 'release', 'platforms', 'install', 'library', 'starters', 'notes', 'peers', 'looks'],
+  },
 ];
 
 export const GROUPS = LEVELS.flatMap(({ groups }) => groups);

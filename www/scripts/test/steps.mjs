@@ -64,8 +64,8 @@ export const STEPS = [
   { name: 'nodes', group: 'nodes', locks: 'native', run: () => slowNodes('--skip=starters::') },
   { name: 'crates API', group: 'api', locks: 'native', run: () => rustTests(['--test=api', '--', '--ignored']) },
   { name: 'cargo clippy', group: 'lint', locks: 'native', run: () => clippy('--workspace', '--exclude=kvraft-peers') },
-  { name: 'cargo doc', group: 'lint', locks: 'native', run: checkReference },
-  { name: 'features', group: 'api', locks: 'native', run: checkFeatures },
+  { name: 'cargo doc', group: 'library', locks: 'native', run: checkReference },
+  { name: 'features', group: 'library', locks: 'native', run: checkFeatures },
   {
     name: 'release command',
     run: () => run('cargo', ['build', '--release', '--package=kvraft-lab']),
