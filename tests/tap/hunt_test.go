@@ -277,13 +277,18 @@ func TestTheHuntForNodesHasTheSameFaults(t *testing.T) {
 	}
 }
 
-// As an editor on Windows saves it.
-func TestFindingsOfVersion1Open(t *testing.T) {
+// The tap of 6809d73f has written the files in testdata/stored. Never change them.
+func TestAStoredFindingIsStillThere(t *testing.T) {
 	t.Parallel()
-	kept := t.TempDir()
-	write(kept, "findings.json", "\ufeff"+strings.ReplaceAll(`{"version": 1, "findings": [
-		{"number": 7, "kind": "gap", "text": "S0 applies index 6 after index 2.", "faults": ["snapshot"],
-		 "runs": [{"seed": 40, "number": -1, "faults": "all,duplicate", "off": "!15,8388621"}, {"seed": 40, "number": 40}],
-		 "mix": 0, "hits": 9, "searched": 10, "setting": "faults \"\", commands true"}]}`, "\n", "\r\n"))
-	huntIn(t, "lab/raft", "", "-seeds 20 -o "+kept).exits(0).says("Finding 7 is gone: S0 applies index 6", "in 9 of 10 before, and in none of 20 now")
+	for _, name := range []string{"shrunk.json", "unshrunk.json"} {
+		kept, text := t.TempDir(), string(must(os.ReadFile("testdata/stored/"+name)))
+		var stored struct{ Findings []struct{ Text string } }
+		check(json.Unmarshal([]byte(text), &stored))
+		same := regexp.QuoteMeta(stored.Findings[0].Text)
+		write(kept, "findings.json", "\ufeff"+strings.ReplaceAll(text, "\n", "\r\n")) // As an editor on Windows saves it.
+		huntIn(t, "lab/raft", "", "-seeds 5 -faults crash -o "+kept).exits(0).says("Finding 1 is gone: " + same)
+		// Without crashes, the search itself cannot find it.
+		huntIn(t, "lab/raft", "log-not-persisted", "-seeds 1 -faults delay -shrink=false -o "+kept).exits(1).
+			says(`Finding 1\. .* It is still there`, same).lacks("is gone")
+	}
 }

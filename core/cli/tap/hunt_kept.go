@@ -44,6 +44,18 @@ type keptRun struct {
 	Number int    `json:"number"`
 	Faults string `json:"faults,omitempty"`
 	Off    string `json:"off,omitempty"`
+	// The kinds of decisions beyond firstKinds that existed when it was found. The run is played without newer ones.
+	LaterKinds int `json:"laterKinds,omitempty"`
+}
+
+// As in probe/hunt/faults.go.
+const firstKinds = 16
+
+func (h *hunt) keptRunOf(o order) keptRun {
+	if o.Kinds == 0 {
+		o.Kinds = len(h.Kinds)
+	}
+	return keptRun{o.Seed, o.Number, o.Faults, o.Off, o.Kinds - firstKinds}
 }
 
 func readKept(folder string) (*keptFile, error) {
@@ -79,7 +91,7 @@ func (h *hunt) playKept(kept *keptFile) {
 	for _, f := range kept.Findings {
 		f.shownAt = map[string]bool{}
 		for _, run := range f.Runs {
-			o := order{Seed: run.Seed, Number: run.Number, Faults: run.Faults, Off: run.Off, Written: &h.Written, Detail: findingsOnly}
+			o := order{Seed: run.Seed, Number: run.Number, Faults: run.Faults, Off: run.Off, Kinds: firstKinds + run.LaterKinds, Written: &h.Written, Detail: findingsOnly}
 			play := w.play
 			if f.Judge != "" {
 				play = w.judged
@@ -117,7 +129,7 @@ func (h *hunt) keep(kept *keptFile) error {
 		f.Faults = h.faultsOf(g.best)
 		for _, o := range append([]order{g.best.order}, g.examples...) {
 			if f.Runs == nil || o.Number >= 0 {
-				f.Runs = append(f.Runs, keptRun{o.Seed, o.Number, o.Faults, o.Off})
+				f.Runs = append(f.Runs, h.keptRunOf(o))
 			}
 		}
 		if total(g.hits) > 0 {

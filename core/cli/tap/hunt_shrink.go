@@ -156,9 +156,9 @@ func (s *shrinker) reduce(run *shrunk) *shrunk {
 
 // another looks for a seed that fails in the same way, with only the kinds of faults that the best run has.
 func (s *shrinker) another(best *shrunk, seed *uint64) *shrunk {
-	o := order{Number: -1, Written: &s.Written, Faults: "-all", Off: "15"} // Decision 15 is for five servers.
+	o := order{Number: -1, Written: &s.Written, Faults: "-all", Off: fmt.Sprint(s.FiveServers)}
 	for _, d := range best.decisions {
-		if d.What == "five-servers" {
+		if *d.N == s.FiveServers {
 			o.Off = ""
 		} else if d.What != "command" && d.What != "call" {
 			o.Faults += "," + d.What

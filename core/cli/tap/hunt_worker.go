@@ -34,11 +34,11 @@ const (
 
 // An order is the one in probe/hunt/main.go.
 type order struct {
-	Seed                    uint64
-	Number, UntilMs, Detail int
-	Faults, Off             string
-	IsHasty                 bool
-	Written                 *written
+	Seed                           uint64
+	Number, Kinds, UntilMs, Detail int
+	Faults, Off                    string
+	IsHasty                        bool
+	Written                        *written
 }
 
 type written struct {
@@ -49,6 +49,7 @@ type written struct {
 type survey struct {
 	Written      written
 	NetworkFirst int
+	FiveServers  int
 	Kinds        []struct{ Name, Class string }
 	Situations   []string
 }

@@ -38,6 +38,9 @@ func compare(t *testing.T, trace string) map[string]bool {
 
 func TestTheRulesAgreeOnStoredTraces(t *testing.T) {
 	traces, _ := filepath.Glob("../../../tests/traces/*.jsonl")
+	if len(traces) == 0 {
+		t.Fatal("no stored trace was found")
+	}
 	for _, trace := range traces {
 		compare(t, trace)
 	}
@@ -47,12 +50,21 @@ func TestTheRulesAgreeOnTheBugsOfTheLab(t *testing.T) {
 	if os.Getenv("KVRAFT_TAP") == "" {
 		t.Skip("KVRAFT_TAP is not set; run: npm --prefix www test -- --only=tap")
 	}
+	seen := map[string]bool{}
 	for _, bug := range strings.Fields("none forgotten-vote cleared-vote minority-elects unlocked-round vote-not-persisted log-not-persisted") {
 		trace := filepath.Join(t.TempDir(), bug+".jsonl")
 		cmd := exec.Command(os.Getenv("KVRAFT_TAP"), "-virtual", "-count=4", "-run=ReElection|Persist|Figure8", "-o", trace)
 		cmd.Dir, cmd.Env = "../../../tests/tap/lab/raft", append(os.Environ(), "KVRAFT_BUG="+bug)
 		cmd.Run()
-		compare(t, trace)
+		for id := range compare(t, trace) {
+			seen[id] = true
+			if bug == "none" {
+				t.Error("the correct lab is accused by", id)
+			}
+		}
+	}
+	if len(seen) != 3 {
+		t.Error("the bugs must break all three rules, and break only", seen)
 	}
 }
 

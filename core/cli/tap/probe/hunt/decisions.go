@@ -71,6 +71,14 @@ type decision struct {
 	kind   kind
 }
 
+// numberOf gives each later kind a range of its own, above the first kinds and below 2^53, where JavaScript is exact.
+func numberOf(k kind, at position) int {
+	if k < firstKinds {
+		return int(at)*firstKinds + int(k)
+	}
+	return int(k)<<46 + int(at)
+}
+
 // may returns whether this run can still have decisions of a kind.
 func (w *world) may(k kind) bool { return w.on.has(k) && !w.isCalm }
 
@@ -79,7 +87,7 @@ func (w *world) decide(k kind, at position, rate float64) *decision {
 	if !w.may(k) || at.turn() == turns-1 {
 		return nil
 	}
-	number := int(at)*int(kinds) + int(k)
+	number := numberOf(k, at)
 	if d := w.diceFor(number); d.chance(rate) && !w.isOff(number) {
 		return &decision{d, number, k}
 	}

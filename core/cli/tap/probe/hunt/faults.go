@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// A kind is what a decision does. The numbers of decisions contain it, and people keep those.
+// A kind is what a decision does. The numbers of decisions contain it, and people keep those: add a kind at the end.
 type kind int
 
 const (
@@ -25,12 +25,15 @@ const (
 	crashAtWrite
 	lateRequest
 	duplicate
-	// The rest are no faults.
+	// These three are no faults.
 	command
 	clerkCall
 	fiveServers
 	kinds
 )
+
+// The kinds up to fiveServers. Stored runs depend on this number, so it stays when a kind is added.
+const firstKinds = 16
 
 // A description is the name of a kind, and for a fault its class. The hunt for nodes has the same list.
 type description struct{ Name, Class string }
@@ -43,7 +46,7 @@ var described = [kinds]description{
 	{Name: "command"}, {Name: "call"}, {Name: "five-servers"},
 }
 
-type kindSet uint
+type kindSet uint64
 
 func setOf(members ...kind) (set kindSet) {
 	for _, k := range members {
@@ -55,8 +58,8 @@ func setOf(members ...kind) (set kindSet) {
 func (set kindSet) has(k kind) bool { return set>>k&1 != 0 }
 
 func named(name string) (set kindSet) {
-	for k, each := range described[:command] {
-		if name == each.Name || name == each.Class || name == "all" && kind(k) != duplicate {
+	for k, each := range described {
+		if each.Class != "" && (name == each.Name || name == each.Class || name == "all" && kind(k) != duplicate) {
 			set |= 1 << k
 		}
 	}
@@ -84,8 +87,12 @@ func parseFaults(list string) (set kindSet, err error) {
 
 func faultNames() (names []string) {
 	classes := []string{"all"}
-	for _, each := range described[:command] {
-		if names = append(names, each.Name); each.Class != each.Name && !slices.Contains(classes, each.Class) {
+	for _, each := range described {
+		if each.Class == "" {
+			continue
+		}
+		names = append(names, each.Name)
+		if each.Class != each.Name && !slices.Contains(classes, each.Class) {
 			classes = append(classes, each.Class)
 		}
 	}

@@ -61,7 +61,7 @@ func (w *world) fateOf(l *link, message int, isResponse bool) (time.Duration, bo
 	if isResponse {
 		from, to, leg = to, from, 1
 	}
-	r, d := w.live.routes[from][to], w.diceFor(theHunt, int(kinds), message, leg)
+	r, d := w.live.routes[from][to], w.diceFor(theHunt, firstKinds, message, leg)
 	return r.shortest + d.upTo(r.longest-r.shortest), d.below(1000) < r.permille
 }
 
@@ -163,7 +163,7 @@ func (w *world) fail(x *exchange) {
 		x.failedIn, x.failures = slot, 0
 	}
 	if x.failures++; x.failures > quickFailures && (w.isCut(x.link) || !w.servers[x.to].isUp()) {
-		d := w.diceFor(theHunt, int(kinds), x.traced.Number(), 2)
+		d := w.diceFor(theHunt, firstKinds, x.traced.Number(), 2)
 		w.rest(d.upTo(longSilence), nil)
 	}
 }

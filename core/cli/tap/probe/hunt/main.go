@@ -29,6 +29,7 @@ type order struct {
 	Number  int    // of the run in its search; it chooses the classes of faults. Negative for all allowed kinds at once
 	Faults  string // as in the flag -faults
 	Off     string // as in KVRAFT_OFF
+	Kinds   int    // for a stored run, the number of kinds that existed then; 0 for all
 	UntilMs int    // the run is given up at this time; 0 for never, and negative for at once
 	IsHasty bool   // whether it waits only briefly for progress. Its finding is then a guess, for shrinking
 	Detail  probe.Detail

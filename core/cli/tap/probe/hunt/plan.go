@@ -46,13 +46,14 @@ func makePlan(d dice, allowed kindSet, isMixed bool, written traits) plan {
 	if p.on |= setOf(fiveServers); written.Commands {
 		p.on |= setOf(command, clerkCall)
 	}
-	p.rates = [kinds]float64{
+	rates := [firstKinds]float64{
 		loss: pick(&d, .03, .1, .3), delay: pick(&d, .1, .7), lateResponse: pick(&d, .03, .15, .5),
 		partition: pick(&d, .2, .6), oneWayCut: pick(&d, .2, .6), crash: pick(&d, .2, .5),
 		snapshot: pick(&d, .05, .2, .6), slowReader: pick(&d, .1, .4), pause: pick(&d, .02, .1, .4), stall: pick(&d, .05, .3),
 		crashAtWrite: pick(&d, .005, .03), lateRequest: pick(&d, .03, .15, .5), duplicate: pick(&d, .03, .15, .5),
 		command: 1, clerkCall: 1, fiveServers: .25,
 	}
+	copy(p.rates[:], rates[:])
 	for i := range p.aim {
 		p.aim[i] = pick(&d, 0, 0, .1, .5)
 	}
@@ -61,6 +62,7 @@ func makePlan(d dice, allowed kindSet, isMixed bool, written traits) plan {
 	p.pace, p.load = pick(&d, 300*ms, 700*ms, 1500*ms)*written.Tempo, pick(&d, 100*ms, 300*ms, 1000*ms)*written.Tempo
 	p.outage = pick(&d, 20*ms, 500*ms, 1500*ms) * written.Tempo
 	p.silent, p.nap = pick(&d, shortSilence, shortSilence, longSilence), pick(&d, 2*ms, 30*ms, 600*ms)
+	// A later kind draws its rate here, last, so that the plans of stored runs stay the same.
 	return p
 }
 

@@ -158,6 +158,7 @@ func (w *world) has(s situation) bool { return slices.Contains(w.reached, s) }
 type survey struct {
 	Written      traits
 	NetworkFirst int
+	FiveServers  int // the number of that decision
 	Kinds        []description
 	Situations   []situation
 }
@@ -183,7 +184,7 @@ func (w *world) writeResult() {
 	if w.isSurvey() {
 		// If the survey was cut short, commands may be written, and the hunt will find what stopped it.
 		w.seen = traits{w.seen.Commands || w.givenUp != "" || w.damage != nil || w.store != nil, max(w.seen.Tempo, 1)}
-		r.Survey = &survey{w.seen, networkFirst, described[:], situations()}
+		r.Survey = &survey{w.seen, networkFirst, numberOf(fiveServers, 0), described[:], situations()}
 	}
 	switch write(r); {
 	case w.damage != nil:

@@ -102,6 +102,9 @@ func (w *world) begin() error {
 	if err != nil {
 		return err
 	}
+	if w.Kinds > 0 {
+		allowed &= 1<<w.Kinds - 1
+	}
 	if w.UntilMs < 0 && allowed == 0 {
 		return fmt.Errorf("found %q, which leaves no fault", w.Faults)
 	} else if w.UntilMs < 0 {
