@@ -106,13 +106,13 @@ func (h *hunt) takeSurvey() error {
 	p := w.play(order{Faults: h.faults, Detail: findingsOnly, UntilMs: -1})
 	if p.result.Survey == nil {
 		return errors.New("the hunt cannot start: " + p.result.GivenUp + strings.TrimSuffix(" "+w.output.String(), " "))
-	} else if strings.HasPrefix(p.result.GivenUp, "found ") {
+	} else if p.result.GivenUp != "" {
 		return errors.New("-faults: " + p.result.GivenUp)
 	}
 	h.survey = *p.result.Survey
 	if p = w.play(order{Detail: wholeTrace}); p.result.Survey != nil {
 		h.survey = *p.result.Survey
-	} else if strings.HasPrefix(p.result.GivenUp, "-vars ") {
+	} else if p.isRefused {
 		return errors.New(p.result.GivenUp)
 	}
 	return nil
@@ -169,7 +169,7 @@ func (h *hunt) hasDamage() bool {
 func (h *hunt) count(p played) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if p.result.GivenUp == "interrupted" {
+	if p.isDropped {
 		return
 	}
 	mix := h.mixOf(p.order)

@@ -82,16 +82,16 @@ func (h *hunt) showProgress() (stop func()) {
 }
 
 type toldFinding struct {
-	Type    string      `json:"type"`
-	Number  int         `json:"number"`
-	Kind    string      `json:"kind"`
-	Damage  bool        `json:"damage"`
-	At      string      `json:"at,omitempty"`
-	Layer   string      `json:"layer,omitempty"`
-	Judge   string      `json:"judge,omitempty"`
-	Class   string      `json:"class"`
-	Faults  []string    `json:"faults"`
-	Text    string      `json:"text"`
+	Type   string   `json:"type"`
+	Number int      `json:"number"`
+	Kind   string   `json:"kind"`
+	Damage bool     `json:"damage"`
+	At     string   `json:"at,omitempty"`
+	Layer  string   `json:"layer,omitempty"`
+	Judge  string   `json:"judge,omitempty"`
+	Class  string   `json:"class"`
+	Faults []string `json:"faults"`
+	statement
 	Steps   []storyStep `json:"steps"`
 	IsKept  bool        `json:"kept"`
 	Hits    int         `json:"hits"`
@@ -129,7 +129,7 @@ func (h *hunt) faultsOf(run *shrunk) []string {
 func (h *hunt) describeGroup(g *group, v verdict) toldFinding {
 	l, faults := g.best.finding, h.faultsOf(g.best)
 	f := toldFinding{
-		"finding", g.kept.Number, l.Finding, l.Damage, l.At, l.Layer, l.Judge, classes[g.best.class], faults, l.Text, g.best.story,
+		"finding", g.kept.Number, l.Finding, l.Damage, l.At, l.Layer, l.Judge, classes[g.best.class], faults, l.statement, g.best.story,
 		!g.kept.isNew, total(g.hits), total(h.counted.seenBy(l.Judge)), float64(g.firstTime.Milliseconds()) / 1000, g.best.Seed, h.traceOf(g.kept),
 		"", "", nil,
 	}
@@ -139,18 +139,6 @@ func (h *hunt) describeGroup(g *group, v verdict) toldFinding {
 		}
 	}
 	return f
-}
-
-var headlines = map[string]string{
-	"conflict": "two commands at one index", "gap": "an index is skipped", "repeat": "an index is applied again",
-	"wrong-index": "Start has returned another index", "bad-snapshot": "a snapshot does not fit its index",
-	"no-leader": "no leader any more", "no-commit": "nothing is committed any more", "left-behind": "a server never catches up",
-	"deadlock": "a lock is never released", "panic": "a panic", "exit": "the process ends", "endless-output": "output without end",
-	"twice": "an Append takes effect twice", "lost": "a write is lost", "stale": "a stale read", "foreign": "a value that nobody wrote",
-	"wrong-error": "a wrong error", "never-returns": "a call never returns", "no-service": "no call returns any more",
-	"log-size": "the log grows beyond its bound", "two-leaders": "two leaders in one term",
-	"rollback": "a snapshot takes the service back", "not-replayed": "after a restart, the log is not applied from its beginning", "storm": "requests without end",
-	"spin": "a loop without a sleep",
 }
 
 var classTexts = map[string]string{
@@ -167,12 +155,13 @@ var layerTexts = map[string]string{
 }
 
 func (h *hunt) printFinding(f toldFinding, v verdict) {
-	rank, headline, again := "A broken rule", headlines[f.Kind], ""
+	kind, _ := kindOf(f.Kind, f.Judge)
+	rank, headline, again := "A broken rule", kind.title, ""
 	if f.Damage {
 		rank = "Damage"
 	}
-	if headline == "" {
-		headline = f.Judge
+	if headline != "" {
+		headline = strings.ToLower(headline[:1]) + headline[1:]
 	}
 	if f.At != "" {
 		headline += ", at " + f.At

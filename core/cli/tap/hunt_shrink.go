@@ -253,7 +253,7 @@ func (h *hunt) shrinkAll(limit time.Duration) {
 	h.mergeGroups()
 	sort.SliceStable(h.groups, func(i, j int) bool {
 		a, b := h.groups[i], h.groups[j]
-		return a.best != nil && (b.best == nil || harmOf(a.best.finding) < harmOf(b.best.finding))
+		return a.best != nil && (b.best == nil || a.best.finding.isWorseThan(b.best.finding))
 	})
 }
 
@@ -277,15 +277,4 @@ next:
 		merged = append(merged, g)
 	}
 	h.groups = merged
-}
-
-// harmOf is smaller for a worse finding: a wrong result, then a server that stops, then a broken rule.
-func harmOf(l huntLine) int {
-	switch {
-	case among(" conflict twice lost stale foreign wrong-error wrong-index bad-snapshot gap ", l.Finding):
-		return 0
-	case l.Damage:
-		return 1
-	}
-	return 2
 }

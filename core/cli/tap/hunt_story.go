@@ -6,8 +6,8 @@ import (
 )
 
 type storyStep struct {
-	Ms   int    `json:"ms"`
-	Text string `json:"text"`
+	Ms int `json:"ms"`
+	statement
 }
 
 func seconds(micros int) string { return fmt.Sprintf("%d.%03d s", micros/1e6, micros/1e3%1000) }
@@ -39,7 +39,7 @@ func tellStory(lines []huntLine, finding huntLine) (story []storyStep) {
 			}
 			hasFaults = true
 		}
-		story, firstOfRow, previous = append(story, storyStep{l.T / 1000, text}), l, l
+		story, firstOfRow, previous = append(story, storyStep{l.T / 1000, statement{text, l.Code, l.Facts}}), l, l
 	}
-	return append(story, storyStep{finding.T / 1000, finding.Text})
+	return append(story, storyStep{finding.T / 1000, finding.statement})
 }

@@ -56,8 +56,9 @@ type survey struct {
 
 // A huntLine is a line that the hunt has added to a trace.
 type huntLine struct {
-	T                         int
-	E, What, Step, Text       string
+	T int
+	statement
+	E, What, Step             string
 	N, Ends, S                *int
 	Requests                  int
 	Command                   interface{} // a number, or the text of a call
@@ -72,11 +73,13 @@ type huntLine struct {
 // A played is the outcome of a run.
 type played struct {
 	order
-	lines    []huntLine // steps and findings
-	result   huntLine
-	trace    []byte
-	isJudged bool
-	verdict  verdict
+	lines     []huntLine // steps and findings
+	result    huntLine
+	trace     []byte
+	isJudged  bool
+	isRefused bool // whether a flag does not fit the lab
+	isDropped bool // whether the tap has ended it; it does not count then
+	verdict   verdict
 }
 
 type worker struct {
@@ -171,8 +174,8 @@ func (p *played) add(text []byte, number int) {
 	if !lineOfHunt.Match(text) || json.Unmarshal(text, &l) != nil {
 		return
 	}
-	if strings.HasPrefix(l.Text, "kvraft-tap: -vars ") {
-		p.result.GivenUp = strings.TrimPrefix(l.Text, "kvraft-tap: ") // The process ends next.
+	if r := remarkIn(text); r != nil && r.Refused {
+		p.result.GivenUp, p.isRefused = r.text, true // The process ends next.
 	} else if l.Requests > 0 || l.Survey != nil || l.GivenUp != "" {
 		p.result = l
 	} else if l.N != nil || l.Ends != nil || l.Step != "" || l.Finding != "" {
@@ -188,12 +191,13 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	output := w.output.String()
 	last := strings.TrimSpace(output)
 	last = last[strings.LastIndexByte(last, '\n')+1:]
-	f := huntLine{Finding: "exit", Damage: true, Text: fmt.Sprintf("A server ends the process with the code %d.", w.cmd.ProcessState.ExitCode())}
-	var panicked, panicStack string
+	status := fmt.Sprint(w.cmd.ProcessState.ExitCode())
+	f := huntLine{Finding: "exit", Damage: true, statement: exited.with(map[string]string{"status": status})}
+	var message, panicStack string
 	switch all := panicLine.FindAllStringIndex(output, -1); {
 	case p.result.GivenUp != "":
 	case w.ctx.Err() != nil:
-		p.result.GivenUp = "interrupted"
+		p.result.GivenUp, p.isDropped = "interrupted", true
 	case isLate:
 		p.result.GivenUp = "it has taken more than 20 s of real time"
 	case strings.HasPrefix(last, "kvraft-tap: "):
@@ -209,10 +213,10 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 			break
 		}
 		f.Finding, f.At, f.Layer = "panic", w.lab.folderOf(in)+place, w.lab.layerOf(in, p.lines)
-		panicked, panicStack = strings.TrimPrefix(text, "panic: "), stack
-		f.Text = fmt.Sprintf("A server panics at %s: %s", f.At, panicked)
+		message, panicStack = strings.TrimPrefix(text, "panic: "), stack
+		f.statement = panicked.with(map[string]string{"at": f.At, "message": message})
 	case last != "" && p.Detail != findingsOnly:
-		f.Text += " Its last output: " + last
+		f.statement = exitedWithOutput.with(map[string]string{"status": status, "output": last})
 	}
 	if p.result.GivenUp != "" {
 		return
@@ -221,11 +225,11 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	if p.trace != nil {
 		json.Unmarshal(p.trace[bytes.LastIndex(p.trace, []byte(`{"t":`)):], &struct{ T *int }{&f.T})
 		done := result{test: "Hunt", trace: p.trace}
-		done.add(object{"e": "say", "finding": f.Finding, "damage": true, "at": f.At, "layer": f.Layer, "text": f.Text})
+		done.add(f.in(object{"e": "say", "finding": f.Finding, "damage": true, "at": f.At, "layer": f.Layer}))
 		if f.Finding == "panic" {
-			done.addPanicIn(w.lab, panicked, f.At, panicStack)
+			done.addPanicIn(w.lab, message, f.At, panicStack)
 		}
-		done.addFailure(f.Text)
+		done.add(f.in(object{"e": "test", "name": done.test, "ok": false}))
 		p.trace = done.trace
 	}
 	p.lines = append(p.lines, f)
@@ -269,7 +273,7 @@ func (w *worker) judged(o order) played {
 		if !countsInHunt(f) || f.Line < 1 || f.Line > len(lines) {
 			continue
 		}
-		l := huntLine{Finding: f.Code, Judge: f.Property, Text: f.Text, number: f.Line}
+		l := huntLine{Finding: f.Code, Judge: f.Property, statement: statement{Text: f.Text}, number: f.Line}
 		if json.Unmarshal(lines[f.Line-1], &struct{ T *int }{&l.T}); w.lab.target != w.lab.raft {
 			l.Layer = "raft"
 		}

@@ -128,10 +128,6 @@ func (done *result) explain(failure error, l *lab) {
 	} else if logged := regexp.MustCompile(`(?m)^ +(\w+\.go:\d+: .*(\n {8}.*)*)`).FindStringSubmatch(done.output); logged != nil {
 		text = strings.ReplaceAll(logged[1], "\n        ", "\n")
 	}
-	done.addFailure(text)
-}
-
-func (done *result) addFailure(text string) {
 	done.add(object{"e": "test", "name": done.test, "ok": false, "text": text})
 }
 

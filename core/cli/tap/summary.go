@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -22,15 +23,34 @@ type summary struct {
 	passed, failed int
 	open           []string // the tests without a result, each with the reason
 	hasMessages    bool
-	remarks        []string // the probe's own notes
+	remarks        []*remark // the probe's own notes
 	known          map[string]bool
 }
 
-var (
-	remarkLine = regexp.MustCompile(`"e":"say","text":("kvraft-tap: .*")\}`)
-	// The parts in which remarks on one place differ.
-	remarkDetail = regexp.MustCompile(`^S\d+ | Waiting for the lock.*`)
-)
+// A remark is what a note of the probe has beside its text.
+type remark struct {
+	Refused      bool   // whether the probe has ended the process because of a flag
+	Topic        string // the same for notes that differ only in details
+	Reason, Vars string // why it suggests the flag -vars, and the value
+	text         string
+}
+
+// remarkIn returns nil for any other line of a trace.
+func remarkIn(line []byte) *remark {
+	var said struct {
+		Text   string
+		Remark *remark
+	}
+	if !bytes.Contains(line, []byte(`"remark"`)) || json.Unmarshal(line, &said) != nil || said.Remark == nil {
+		return nil
+	}
+	r := said.Remark
+	r.text = strings.TrimPrefix(said.Text, "kvraft-tap: ")
+	if r.Topic == "" {
+		r.Topic = r.text
+	}
+	return r
+}
 
 // add returns an error if the probe has refused a flag.
 func (s *summary) add(done result) error {
@@ -43,14 +63,13 @@ func (s *summary) add(done result) error {
 		s.failed++
 	}
 	s.hasMessages = s.hasMessages || hasMessages(done.trace)
-	for _, found := range remarkLine.FindAllSubmatch(done.trace, -1) {
-		var text string
-		json.Unmarshal(found[1], &text)
-		if text = strings.TrimPrefix(text, "kvraft-tap: "); strings.HasPrefix(text, "-vars ") {
-			return errors.New(text)
-		}
-		if kind := remarkDetail.ReplaceAllString(text, ""); !s.known[kind] {
-			s.known[kind], s.remarks = true, append(s.remarks, text)
+	for _, line := range bytes.Split(done.trace, []byte("\n")) {
+		switch r := remarkIn(line); {
+		case r == nil:
+		case r.Refused:
+			return errors.New(r.text)
+		case !s.known[r.Topic]:
+			s.known[r.Topic], s.remarks = true, append(s.remarks, r)
 		}
 	}
 	return nil
@@ -58,9 +77,10 @@ func (s *summary) add(done result) error {
 
 // end prints the summary, and returns the exit code.
 func (s *summary) end(v verdict) int {
-	for _, text := range s.remarks {
-		if before, flag, found := strings.Cut(text, " add: "); found {
-			text = before + " run:\n  " + commandLine() + " " + flag
+	for _, r := range s.remarks {
+		text := r.text
+		if r.Vars != "" {
+			text = r.Reason + " run:\n  " + commandLine() + " -vars " + r.Vars
 		}
 		fmt.Println("kvraft-tap:", printable(text))
 	}

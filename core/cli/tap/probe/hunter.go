@@ -62,7 +62,7 @@ func BeginHunt(h Hunter, runSeed uint64, detail Detail) {
 	hunter, seed, untraced, muted = h, runSeed, detail < Everything, detail <= Findings
 	trace = traceState{test: "Hunt", began: time.Now(), opened: untraced, closed: detail == Silent}
 	current, clusters, messages, sent = &cluster{}, map[any]*cluster{}, map[int]*Message{}, 0
-	owners, noted, complaint, unfinished, latest = sync.Map{}, map[string]bool{}, "", "", 0
+	owners, noted, complaint, unfinished, latest = sync.Map{}, map[string]bool{}, Statement{}, "", 0
 	waiters.Lock()
 	defer waiters.Unlock()
 	waiters.locks = map[*routine]*Mutex{}
@@ -88,12 +88,12 @@ func NameClerk(clerk any, client int) {
 	}
 }
 
-// EndHunt writes the last line of a run. The damage is "" if there was none.
-func EndHunt(damage string) {
+// EndHunt writes the last line of a run. The damage is empty if there was none.
+func EndHunt(damage Statement) {
 	mu.Lock()
 	defer mu.Unlock()
 	complaint = damage
-	finish(damage == "")
+	finish(damage.Text == "")
 }
 
 // EndQuietly ends a run that has no result.
@@ -137,7 +137,7 @@ func (m *Mutex) takeInHunt(kind int) {
 }
 
 // Deadlock writes who waits for whom at the lock of this claim. The server is nil for a client.
-func (c *Claim) Deadlock(server *int, at, text string) {
+func (c *Claim) Deadlock(server *int, at string, why Statement) {
 	mu.Lock()
 	defer mu.Unlock()
 	if untraced || c.lock == nil {
@@ -148,7 +148,7 @@ func (c *Claim) Deadlock(server *int, at, text string) {
 		if server != nil {
 			l = l.number("s", *server)
 		}
-		write(j.describe(l.text("why", "lock").place("at", at).text("text", text), c.lock))
+		write(j.describe(l.text("why", "lock").place("at", at).statement(why), c.lock))
 	}
 }
 

@@ -115,7 +115,7 @@ func (f *finder) given(what string, fits func(reflect.Type) bool) (field *variab
 	text := fmt.Sprintf("-vars %s=%s: Raft has no such field of a fitting type; expected one of: %s", what, name,
 		strings.Join(append(fitting, "none"), ", "))
 	beginRun(nil)
-	note(text)
+	noteWith(text, line{}.truth("refused", true))
 	os.Exit(2)
 	return nil, false
 }
@@ -200,8 +200,8 @@ func (f *finder) chooseRole() *variable {
 // tell ends each note with the flag that is the way out; the tap makes a command of it.
 func (f *finder) tell() {
 	if f.apart != nil {
-		note("Not traced, because the tap reads under " + f.lock.name + ", and Raft changes them under another lock: " +
-			strings.Join(f.apart, ", ") + ". Only if " + f.lock.name + " is held at each change, add: -vars " + strings.Join(f.insists, ","))
+		suggestVars("Not traced, because the tap reads under "+f.lock.name+", and Raft changes them under another lock: "+
+			strings.Join(f.apart, ", ")+". Only if "+f.lock.name+" is held at each change,", strings.Join(f.insists, ","))
 	}
 	var choices, values []string
 	for _, what := range f.missing {
@@ -218,7 +218,7 @@ func (f *finder) tell() {
 		choices, values = append(choices, what+": "+strings.Join(append(free, "none"), ", ")), append(values, what+"="+field)
 	}
 	if f.missing != nil {
-		note("Not found in Raft, and so not traced: " + strings.Join(f.missing, ", ") + ". The choices for " +
-			strings.Join(choices, "; for ") + ". To name your own fields, add: -vars " + strings.Join(values, ","))
+		suggestVars("Not found in Raft, and so not traced: "+strings.Join(f.missing, ", ")+". The choices for "+
+			strings.Join(choices, "; for ")+". To name your own fields,", strings.Join(values, ","))
 	}
 }

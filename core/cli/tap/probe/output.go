@@ -38,7 +38,7 @@ func (w tee) Write(p []byte) (int, error) {
 	unfinished = clip(lines[len(lines)-1], sayLimit)
 	for _, text := range lines[:len(lines)-1] {
 		if text != "" && !untraced && !trace.isFull() {
-			say(clip(text, sayLimit))
+			say(clip(text, sayLimit), nil)
 		}
 	}
 	mu.Unlock()
@@ -52,21 +52,30 @@ func clip(text string, limit int) string {
 	return text
 }
 
-func say(text string) {
+func say(text string, fields line) {
+	l := append(event("say").text("text", text), fields...)
 	if trace.opened {
-		write(event("say").text("text", text))
+		write(l)
 	} else {
-		trace.early = append(trace.early, text)
+		trace.early = append(trace.early, l)
 	}
 }
 
 var noted = map[string]bool{}
 
 // note tells the student something about the tap, once. The tap reads it in the trace. The caller holds mu.
-func note(text string) {
+func note(text string) { noteWith(text, nil) }
+
+// suggestVars is a note that ends with a value for the flag -vars.
+func suggestVars(reason, vars string) {
+	noteWith(reason+" add: -vars "+vars, line{}.text("reason", reason).text("vars", vars))
+}
+
+// noteWith adds fields of the tap's type remark.
+func noteWith(text string, fields line) {
 	if !noted[text] {
 		noted[text] = true
-		say("kvraft-tap: " + text)
+		say("kvraft-tap: "+text, line{}.object("remark", fields))
 		if inWasm {
 			fmt.Fprintln(os.Stderr, "kvraft-tap:", text)
 		}

@@ -93,7 +93,7 @@ func watch() {
 			}
 		}
 		if Virtual && time.Since(began) > virtualLimit {
-			abort("The test has not ended after 10 minutes of virtual time.")
+			abort(neverEnds.With())
 		}
 		mu.Unlock()
 	}
@@ -122,18 +122,18 @@ func (g *guard) look() {
 			at = j.frameOf(g.lock.owner).at
 		}
 	}
-	what := "waits at " + at + " with the lock that it took at " + taken
+	what := waitsWithLock
 	if at == "" {
-		at, what = taken, "has not released the lock that it took at "+taken
+		at, what = taken, keepsLock
 	}
-	text := fmt.Sprintf("S%d %s. Waiting for the lock: %s.", g.life.server, what, strings.Join(j.placesBefore(g.lock), ", "))
+	why := what.With("server", fmt.Sprint("S", g.life.server), "at", at, "taken", taken, "waiting", strings.Join(j.placesBefore(g.lock), ", "))
 	if !stalled {
 		slowHolds[taken] = true
-		note(text)
+		noteWith(why.Text, line{}.text("topic", taken+" "+at))
 		return
 	}
-	write(j.describe(g.life.event("stall").text("why", "lock").text("at", at).text("text", text), g.lock))
-	abort(text)
+	write(j.describe(g.life.event("stall").text("why", "lock").text("at", at).statement(why), g.lock))
+	abort(why)
 }
 
 // The places of Lock that have been noted for a wait under the lock. Guarded by mu.
@@ -167,9 +167,9 @@ func (l Loop) Turn(at string) Loop {
 		if !trace.opened {
 			beginRun(nil)
 		}
-		text := "The loop at " + at + " runs without a sleep, so virtual time cannot pass."
-		write(event("stall").text("why", "spin").text("at", at).text("text", text))
-		abort(text)
+		why := stopsTime.With("at", at)
+		write(event("stall").text("why", "spin").text("at", at).statement(why))
+		abort(why)
 	}
 	return l
 }

@@ -14,7 +14,7 @@ var inBubble func(*testing.T, func(*testing.T))
 const complaintLimit = 1 << 20
 
 // The first complaint of the tester. Guarded by mu.
-var complaint string
+var complaint Statement
 
 // Test is called first in each test. It runs the test under observation and returns true; in that inner call it
 // returns false.
@@ -80,20 +80,20 @@ func finish(ok bool) {
 	if !trace.skipped {
 		l = l.truth("ok", ok)
 	}
-	if !ok && complaint != "" {
-		l = l.text("text", complaint)
+	if !ok && complaint.Text != "" {
+		l = l.statement(complaint)
 	}
 	write(l)
 	trace.closed = true
 }
 
 // abort ends a test that cannot go on. The caller holds mu.
-func abort(why string) {
-	if complaint == "" {
+func abort(why Statement) {
+	if complaint.Text == "" {
 		complaint = why
 	}
 	finish(false)
-	fmt.Fprintf(os.Stderr, "--- FAIL: %s\n    %s\n", trace.test, why)
+	fmt.Fprintf(os.Stderr, "--- FAIL: %s\n    %s\n", trace.test, why.Text)
 	os.Exit(1)
 }
 
@@ -106,8 +106,8 @@ func Complainf(format string, a ...any) string {
 	text := fmt.Sprintf(format, a...)
 	mu.Lock()
 	defer mu.Unlock()
-	if complaint == "" {
-		complaint = clip(strings.TrimSpace(text), complaintLimit)
+	if complaint.Text == "" {
+		complaint.Text = clip(strings.TrimSpace(text), complaintLimit)
 	}
 	return text
 }

@@ -32,7 +32,7 @@ type traceState struct {
 	opened  bool           // whether a run line has been written
 	skipped bool           // whether the test has called t.Skip
 	closed  bool           // whether the test line has been written
-	early   []string       // the program's output before the run line
+	early   []line         // the program's output before the run line
 	held    []line         // the hunt's lines before it
 	shown   map[*File]bool // the files whose source it has
 }
@@ -156,10 +156,7 @@ func beginRun(members line) {
 	writeAlone(append(l, members...))
 	showSources(members)
 	trace.opened = true
-	for _, text := range trace.early {
-		say(text)
-	}
-	for _, l := range trace.held {
+	for _, l := range append(trace.early, trace.held...) {
 		write(l)
 	}
 	trace.early, trace.held = nil, nil

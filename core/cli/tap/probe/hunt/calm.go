@@ -37,12 +37,12 @@ func (w *world) calmDown() {
 	case last != nil:
 		// A majority owes progress without the others.
 		w.split(last, w.victim(last))
-		w.awaitAgreement("while a majority was connected", func() {
+		w.awaitAgreement(func() {
 			w.mend()
-			w.awaitAgreement("without faults", w.end)
+			w.awaitAgreement(w.end)
 		})
 	default:
-		w.awaitAgreement("without faults", w.end)
+		w.awaitAgreement(w.end)
 	}
 }
 
@@ -69,8 +69,7 @@ func (w *world) await(done func() bool, then func(), late func() *finding) {
 		case done() && (w.splitBy != nil || !w.hasOldWait()):
 			then()
 		case w.requests > requests+stormLimit:
-			w.breaks(finding{Kind: "storm"}, "After the faults, %d requests were sent in %.1f s, and they have not brought the progress that is owed.",
-				w.requests-requests, (w.now() - began).Seconds())
+			w.breaks(found("storm", saysStorm, "count", w.requests-requests, "seconds", fmt.Sprintf("%.1f", (w.now()-began).Seconds())))
 			w.end()
 		case w.now() < began+w.patience():
 			w.after(50*ms, look)
@@ -90,7 +89,7 @@ func (w *world) await(done func() bool, then func(), late func() *finding) {
 }
 
 func (w *world) noLeader() *finding {
-	return found("no-leader", "No server has become leader in 30 s without faults.")
+	return found("no-leader", saysNoElection)
 }
 
 func (w *world) awaitLeader() {
@@ -105,9 +104,15 @@ func (w *world) awaitLeader() {
 
 // awaitAgreement gives new commands until all connected services have one of them. A leader may not commit older entries before it
 // has one of its own, so the commands go on.
-func (w *world) awaitAgreement(when string, then func()) {
+func (w *world) awaitAgreement(then func()) {
 	var next time.Duration
 	w.firstCalm, w.goal = w.given+1, 0
+	either := func(healed, partitioned sentence) sentence {
+		if w.splitBy != nil {
+			return partitioned
+		}
+		return healed
+	}
 	behind := func() *actor {
 		for _, a := range w.servers {
 			if !w.side[a.number] && (a.isDead || a.applied < w.goal) {
@@ -127,18 +132,17 @@ func (w *world) awaitAgreement(when string, then func()) {
 		}
 		return false
 	}, then, func() *finding {
-		switch {
+		switch a := behind(); {
 		case w.goal == 0 && w.ledAt < w.now()-w.patience()/2:
-			return found("no-leader", "No server has been leader for 15 s %s.", when)
+			return found("no-leader", either(saysNoLeader, saysNoLeaderInMajority))
 		case w.goal == 0:
-			return found("no-commit", "No new command was applied in 30 s %s, though a leader was given one again and again.", when)
-		}
-		a, where := behind(), "has applied nothing"
-		if a == nil {
+			return found("no-commit", either(saysNoCommit, saysNoCommitInMajority))
+		case a == nil:
 			return nil
-		} else if a.applied > 0 {
-			where = fmt.Sprint("is still at index ", a.applied)
+		case a.applied > 0:
+			return found("left-behind", either(saysLeftBehind, saysLeftBehindInMajority), "server", a, "index", a.applied, "highest", w.highest)
+		default:
+			return found("left-behind", either(saysLeftEmpty, saysLeftEmptyInMajority), "server", a, "highest", w.highest)
 		}
-		return found("left-behind", "After 30 s %s, the service of %v %s; others have reached index %d.", when, a, where, w.highest)
 	})
 }

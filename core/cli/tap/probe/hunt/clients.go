@@ -207,7 +207,7 @@ func (w *world) closeStore() {
 	w.awaitCalls(last, func() bool { return isDone }, func() {
 		w.await(func() bool { return waiting() == nil }, w.readBack, func() *finding {
 			if o := waiting(); o != nil {
-				return w.blameForDelay(found("never-returns", "The %v of %v has not returned after 30 s without faults, though another Clerk is served.", o, o.client))
+				return w.blameForDelay(found("never-returns", saysNeverReturns, "call", o, "client", o.client))
 			}
 			return nil
 		})
@@ -227,7 +227,7 @@ func (w *world) awaitCalls(c *client, isDone func() bool, then func()) {
 		if c.doing == nil || c.doing != doing {
 			return nil
 		}
-		return w.blameForDelay(found("no-service", "The %v of a new Clerk has not returned after 30 s without faults.", c.doing))
+		return w.blameForDelay(found("no-service", saysNoService, "call", c.doing))
 	})
 }
 
@@ -251,8 +251,7 @@ func (w *world) readBack() {
 		tooLong := func() *finding {
 			for _, a := range w.servers {
 				if state, _ := readDisk(a.disk); fills && len(state) > logBound && w.has(snapshotSaved) {
-					return w.blameForDelay(found("log-size", "After 80 more Puts and 30 s, the Raft state of %v has %d bytes. maxraftstate is %d, and the course allows %d.",
-						a, len(state), w.store.maxRaftState, logBound))
+					return w.blameForDelay(found("log-size", saysLogSize, "server", a, "size", len(state), "limit", w.store.maxRaftState, "bound", logBound))
 				}
 			}
 			return nil

@@ -6,6 +6,7 @@ package hunt
 // can name it. Each check is implied by linearizability.
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -40,17 +41,33 @@ func quoted(value string) string {
 	return fmt.Sprintf("%q", value)
 }
 
-// outcome is the call with its result, as the subject of a sentence.
-func (o *operation) outcome() string {
+// result returns "" for a call that has none.
+func (o *operation) result() string {
 	switch {
 	case o.kind == "Get" && o.hasVersion && o.err == "OK":
-		return fmt.Sprintf("%v of %v returned %s with version %d", o, o.client, quoted(o.value), o.version)
+		return fmt.Sprintf("(%s, version=%d)", quoted(o.value), o.version)
 	case o.hasVersion:
-		return fmt.Sprintf("%v of %v returned %s", o, o.client, o.err)
+		return cmp.Or(o.err, `""`)
 	case o.kind == "Get":
-		return fmt.Sprintf("%v of %v returned %s", o, o.client, quoted(o.value))
+		return quoted(o.value)
 	}
-	return fmt.Sprintf("%v of %v returned", o, o.client)
+	return ""
+}
+
+// facts returns those of this call, of a second one unless that is nil, and more.
+func (o *operation) facts(second *operation, more ...any) []any {
+	facts := []any{"call", o, "client", o.client, "result", o.result()}
+	if second != nil {
+		facts = append(facts, "call2", second, "client2", second.client, "result2", second.result())
+	}
+	return append(facts, more...)
+}
+
+func (o *operation) stale() *finding {
+	if o.floor.result() == "" {
+		return found("stale", saysStaleAfterWrite, o.facts(o.floor)...)
+	}
+	return found("stale", saysStale, o.facts(o.floor)...)
 }
 
 func (o *operation) read(results []reflect.Value) {
@@ -67,6 +84,7 @@ func (o *operation) read(results []reflect.Value) {
 
 // A history is what is known of one key.
 type history struct {
+	store  *store
 	writes []*operation       // in the order in which they began
 	floor  *operation         // the call that has returned the latest state; no later Get may see an earlier one
 	ranks  map[*operation]int // of the states that calls have returned: a length, an index of states, or a version
@@ -84,7 +102,7 @@ func (h *history) writer(value string) *operation {
 func (s *store) begin(o *operation) {
 	h := s.keys[o.key]
 	if h == nil {
-		h = &history{ranks: map[*operation]int{}, states: []string{""}, makers: map[int]*operation{}}
+		h = &history{store: s, ranks: map[*operation]int{}, states: []string{""}, makers: map[int]*operation{}}
 		s.keys[o.key], s.order = h, append(s.order, o.key)
 	}
 	s.clock++
@@ -103,16 +121,19 @@ func (s *store) begin(o *operation) {
 func (s *store) end(o *operation) *finding {
 	s.clock++
 	o.ended = s.clock
-	problem := s.keys[o.key].judge(o)
-	for i := 0; problem != nil && problem.Kind == "foreign" && i < len(s.order); i++ {
-		for _, write := range s.keys[s.order[i]].writes {
-			if write.key != o.key && (strings.HasPrefix(o.value, write.value) || strings.Contains(o.value, ";"+write.value)) {
-				problem.Text += fmt.Sprintf(" It is from the %v of %v.", write, write.client)
-				return problem
+	return s.keys[o.key].judge(o)
+}
+
+// foreign is the finding for a value that was not written to its key. It names the write to another key, if there is one.
+func (s *store) foreign(o *operation, value string, alone, withSource sentence) *finding {
+	for _, key := range s.order {
+		for _, write := range s.keys[key].writes {
+			if key != o.key && (strings.HasPrefix(o.value, write.value) || strings.Contains(o.value, ";"+write.value)) {
+				return found("foreign", withSource, o.facts(write, "value", quoted(value))...)
 			}
 		}
 	}
-	return problem
+	return found("foreign", alone, o.facts(nil, "value", quoted(value))...)
 }
 
 func (h *history) judge(o *operation) *finding {
@@ -130,7 +151,7 @@ func (h *history) judge(o *operation) *finding {
 // reaches notes that a call has shown a state. It must not be earlier than one that was shown before the call began.
 func (h *history) reaches(o *operation, rank int) *finding {
 	if rank < h.ranks[o.floor] {
-		return found("stale", "%s, though it began after %s.", o.outcome(), o.floor.outcome())
+		return o.stale()
 	}
 	if h.ranks[o] = rank; rank > h.ranks[h.floor] {
 		h.floor = o
@@ -142,19 +163,19 @@ func (h *history) judgeGet(o *operation) *finding {
 	parts := slices.DeleteFunc(strings.SplitAfter(o.value, ";"), func(part string) bool { return part == "" })
 	for i, part := range parts {
 		if h.writer(part) == nil {
-			return found("foreign", "%s, but nobody has written %s to that key.", o.outcome(), quoted(part))
+			return h.store.foreign(o, part, saysForeign, saysForeignFrom)
 		} else if slices.Contains(parts[:i], part) {
-			return found("twice", "%s: the %v has taken effect twice.", o.outcome(), h.writer(part))
+			return found("twice", saysTwice, o.facts(h.writer(part))...)
 		}
 	}
 	if o.key != sharedKey {
 		if rank := slices.Index(h.states, o.value); rank >= 0 {
 			return h.reaches(o, rank)
 		}
-		return found("lost", "%s, which no order of the writes to that key gives.", o.outcome())
+		return found("lost", saysNoOrder, o.facts(nil)...)
 	}
 	if seen := h.floor; seen != nil && !strings.HasPrefix(seen.value, o.value) && !strings.HasPrefix(o.value, seen.value) {
-		return found("lost", "%s, but %s; Appends cannot lead from one to the other.", o.outcome(), seen.outcome())
+		return found("lost", saysDiverged, o.facts(seen)...)
 	}
 	if problem := h.reaches(o, len(parts)); problem != nil {
 		return problem
@@ -162,11 +183,11 @@ func (h *history) judgeGet(o *operation) *finding {
 	for _, write := range h.writes {
 		at := slices.Index(parts, write.value)
 		if write.ended > 0 && write.ended < o.began && at < 0 {
-			return found("lost", "%s, without %s, though it began after %s.", o.outcome(), quoted(write.value), write.outcome())
+			return found("lost", saysLost, o.facts(write, "value", quoted(write.value))...)
 		}
 		for _, earlier := range parts[:max(at, 0)] {
 			if write.ended > 0 && h.writer(earlier).began > write.ended {
-				return found("lost", "%s, though the %v began after %s.", o.outcome(), h.writer(earlier), write.outcome())
+				return found("lost", saysReordered, o.facts(write, "later", h.writer(earlier))...)
 			}
 		}
 	}
@@ -180,28 +201,28 @@ func (h *history) judgeVersion(o *operation) *finding {
 		maker, version = nil, 0
 	case o.kind == "Get" && o.err == "OK":
 		if maker == nil || maker.version+1 != version {
-			return found("foreign", "%s, which no Put has made.", o.outcome())
+			return h.store.foreign(o, o.value, saysForeignVersion, saysForeignVersionFrom)
 		}
 	case o.kind == "Put" && o.err == "OK":
 		if version < h.ranks[o.floor] {
-			return found("stale", "%s, though it began after %s.", o.outcome(), o.floor.outcome())
+			return o.stale()
 		}
 		version++
 	case o.kind == "Put" && o.err == "ErrMaybe":
 		return nil
 	case o.kind == "Put" && o.err == "ErrVersion":
 		if h.makers[version+1] == o {
-			return found("wrong-error", "%s, but it has taken effect. A Clerk that has retried must return ErrMaybe.", o.outcome())
+			return found("wrong-error", saysTookEffect, o.facts(nil)...)
 		}
 		return nil
 	default:
-		return found("wrong-error", "%s, which is no result that this call can have.", o.outcome())
+		return found("wrong-error", saysNoResult, o.facts(nil)...)
 	}
 	if other := h.makers[version]; other != nil && other != maker {
-		return found("lost", "%s, but the %v of %v is also known to have made version %d. Only one can have.", o.outcome(), other, other.client, version)
+		return found("lost", saysVersionTwice, o.facts(other, "version", version)...)
 	}
 	if h.makers[version] = maker; maker != nil && maker.err == "ErrVersion" {
-		return found("wrong-error", "%s, but it has taken effect: %s. A Clerk that has retried must return ErrMaybe.", maker.outcome(), o.outcome())
+		return found("wrong-error", saysTookEffectSeen, maker.facts(o)...)
 	}
 	if problem := h.reaches(o, version); problem != nil {
 		return problem
@@ -209,7 +230,7 @@ func (h *history) judgeVersion(o *operation) *finding {
 	for _, put := range h.writes {
 		// A Put with the present version succeeds, so after any result the key has another.
 		if o.kind == "Get" && put.ended > 0 && put.ended < o.began && put.version == version {
-			return found("wrong-error", "%s, and later %s. One of the two is wrong.", put.outcome(), o.outcome())
+			return found("wrong-error", saysContradiction, put.facts(o)...)
 		}
 	}
 	return nil

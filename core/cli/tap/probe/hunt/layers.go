@@ -30,7 +30,7 @@ func Snapshotting(index int, data []byte) {
 func (w *world) suspect(problem *finding) {
 	if problem != nil && w.store.suspicion == nil && !w.isOver {
 		w.store.suspicion = problem
-		write(step{E: "say", Step: "raft", Text: problem.Text}) // At once, because a panic may follow.
+		write(step{E: "say", Step: "raft", Statement: problem.Statement}) // At once, because a panic may follow.
 	}
 }
 
@@ -56,7 +56,7 @@ func (w *world) Took(channel, message any) {
 		w.tookCommand(a, m)
 	} else if m.isSnapshot {
 		if at := w.store.snapshots[string(m.data)]; at != nil && !slices.Contains(at, m.index) {
-			w.suspect(found("bad-snapshot", "%v gives its service a snapshot for index %d that has the state of index %d.", a, m.index, at[0]))
+			w.suspect(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.index, "actual", at[0]))
 		}
 		if !lab.Conditional && (m.index > 0 || len(m.data) > 0) {
 			w.suspect(w.install(a, m.index))

@@ -47,7 +47,7 @@ func (w *world) leads(a *actor, term int) {
 		if !w.broken["two-leaders"] {
 			w.tell(nil, step{Step: "leader", S: a.id(), Term: term}, "%v becomes the leader of term %d, too.", a, term)
 		}
-		w.breaks(finding{Kind: "two-leaders"}, "S%d and %v have both said that they lead term %d.", first, a, term)
+		w.breaks(found("two-leaders", saysTwoLeaders, "other", w.servers[first], "server", a, "term", term))
 	}
 	if known {
 		return
@@ -88,11 +88,11 @@ func (w *world) apply(a *actor, m applied) *finding {
 	first, known := w.commands[m.index]
 	switch {
 	case known && first.command != text:
-		return found("conflict", "%v applies %s at index %d, where %v has applied %s.", a, text, m.index, first.server, first.command)
+		return found("conflict", saysConflict, "server", a, "command", text, "index", m.index, "other", first.server, "first", first.command)
 	case before >= 0 && m.index > before+1:
-		return found("gap", "%v applies index %d after index %d, so its service misses a command.", a, m.index, before)
+		return found("gap", saysGap, "server", a, "index", m.index, "before", before)
 	case before >= 0 && m.index <= before:
-		return found("repeat", "%v applies index %d again, when its service is at index %d.", a, m.index, before)
+		return found("repeat", saysRepeat, "server", a, "index", m.index, "before", before)
 	}
 	if a.applied = m.index; !known {
 		w.commands[m.index] = appliedBy{text, a}
@@ -110,7 +110,7 @@ func (w *world) apply(a *actor, m applied) *finding {
 func (w *world) install(a *actor, index int) *finding {
 	before := a.applied
 	if a.applied, a.hasNews = index, false; index < before {
-		return found("rollback", "%v gives its service a snapshot up to index %d, when the service is at index %d.", a, index, before)
+		return found("rollback", saysRollback, "server", a, "index", index, "before", before)
 	}
 	if index > before {
 		w.reach(snapshotInstalled)

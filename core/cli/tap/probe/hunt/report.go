@@ -40,7 +40,7 @@ type step struct {
 	Index   int    `json:"index,omitempty"`
 	Ms      int    `json:"ms,omitempty"`
 	At      string `json:"at,omitempty"`
-	Text    string `json:"text"`
+	probe.Statement
 }
 
 // A finding is damage that a service or a client sees, which ends the run, or a broken rule, which does not.
@@ -50,11 +50,11 @@ type finding struct {
 	Damage bool   `json:"damage"`
 	At     string `json:"at,omitempty"`
 	Layer  string `json:"layer,omitempty"` // in the key/value lab: "service", "raft", or "" if the run does not tell
-	Text   string `json:"text"`
+	probe.Statement
 }
 
-func found(kind, format string, a ...any) *finding {
-	return &finding{Kind: kind, Text: fmt.Sprintf(format, a...)}
+func found(kind string, says sentence, facts ...any) *finding {
+	return &finding{E: "say", Kind: kind, Statement: probe.Sentence(says).With(facts...)}
 }
 
 func write(object any) {
@@ -84,7 +84,7 @@ func (w *world) tellEnd(d *decision) {
 }
 
 // breaks writes a broken rule at once, because a panic may follow.
-func (w *world) breaks(f finding, format string, a ...any) {
+func (w *world) breaks(f *finding) {
 	if w.isOver || w.broken[f.Kind+f.At] {
 		return
 	}
@@ -93,9 +93,8 @@ func (w *world) breaks(f finding, format string, a ...any) {
 	}
 	if w.broken[f.Kind+f.At] = true; w.store != nil && f.Kind == "two-leaders" {
 		f.Layer = "raft"
-		defer w.suspect(&f)
+		defer w.suspect(f)
 	}
-	f.E, f.Text = "say", fmt.Sprintf(format, a...)
 	write(f)
 }
 
@@ -107,7 +106,7 @@ func (w *world) harm(f *finding) {
 	if w.isOver {
 		return
 	}
-	f.E, f.Damage, w.damage = "say", true, f
+	f.Damage, w.damage = true, f
 	write(f)
 	w.end()
 }
@@ -183,15 +182,15 @@ func (w *world) writeResult() {
 	}
 	if w.isSurvey() {
 		// If the survey was cut short, commands may be written, and the hunt will find what stopped it.
-		w.seen = traits{w.seen.Commands || w.givenUp != "" || w.damage != nil || w.store != nil, max(w.seen.Tempo, 1)}
+		w.seen = traits{w.seen.Commands || w.UntilMs < 0 || w.givenUp != "" || w.damage != nil || w.store != nil, max(w.seen.Tempo, 1)}
 		r.Survey = &survey{w.seen, networkFirst, numberOf(fiveServers, 0), described[:], situations()}
 	}
 	switch write(r); {
 	case w.damage != nil:
-		probe.EndHunt(w.damage.Text)
+		probe.EndHunt(w.damage.Statement)
 	case w.givenUp != "":
 		probe.EndQuietly()
 	default:
-		probe.EndHunt("")
+		probe.EndHunt(probe.Statement{})
 	}
 }

@@ -93,15 +93,13 @@ func (w *world) serveSnapshot(a *actor, m applied) {
 	}
 	switch {
 	case !accepts, len(m.data) == 0 && m.index <= 0:
+	case index != m.index && index < 0:
+		w.harm(found("bad-snapshot", saysForeignSnapshot, "server", a, "index", m.index))
 	case index != m.index:
-		has := "bytes that the service has not written"
-		if index >= 0 {
-			has = fmt.Sprint("the state of index ", index)
-		}
-		w.harm(found("bad-snapshot", "%v gives its service a snapshot for index %d that has %s.", a, m.index, has))
+		w.harm(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.index, "actual", index))
 	default:
 		if problem := w.install(a, index); problem != nil {
-			w.breaks(*problem, "%s", problem.Text)
+			w.breaks(problem)
 		}
 	}
 }
@@ -114,8 +112,7 @@ func (w *world) serveCommand(a *actor, m applied) {
 	}
 	// Until 2021 the tester keeps a server's commands through a crash, and reads on after Kill. So a Raft may go on where it was.
 	if lab.Forgiving && a.life > 1 && !a.hasApplied && a.applied >= 0 && m.index > a.applied+1 {
-		w.breaks(finding{Kind: "not-replayed"}, "%v restarts, and the first index that it applies is %d. A service that has lost its state needs those from index %d on.",
-			a, m.index, a.applied+1)
+		w.breaks(found("not-replayed", saysNotReplayed, "server", a, "index", m.index, "needed", a.applied+1))
 		a.applied = m.index - 1
 	}
 	a.hasApplied, a.hasNews = true, true
@@ -123,7 +120,7 @@ func (w *world) serveCommand(a *actor, m applied) {
 	if problem := w.apply(a, m); problem != nil {
 		w.harm(problem)
 	} else if index, known := w.promiseFor(m.command); known && index != m.index {
-		w.harm(found("wrong-index", "%v applies %v at index %d, but Start has returned index %d for it.", a, m.command, m.index, index))
+		w.harm(found("wrong-index", saysWrongIndex, "server", a, "command", m.command, "index", m.index, "promised", index))
 	}
 	w.stopIfDead(a)
 	if isOurs && w.firstCalm > 0 && number >= w.firstCalm && w.goal == 0 {

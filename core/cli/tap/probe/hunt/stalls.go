@@ -84,18 +84,17 @@ func (w *world) blameLock() bool {
 			waiting[each.waiter.At] = true
 		}
 	}
-	lock := "a lock"
-	if first.holder.At != "" {
-		lock = "the lock that it took at " + first.holder.At
-	}
-	problem := found("deadlock", "%v has not released %s for more than 10 s.", a, lock)
 	maps.DeleteFunc(a.sending, func(_ string, count int) bool { return count == 0 })
-	if len(a.sending) > 0 {
-		problem.Text += " Its goroutines wait to send at " + strings.Join(slices.Sorted(maps.Keys(a.sending)), ", ") + "."
+	says := saysDeadlock
+	switch {
+	case first.holder.At == "" && len(a.sending) > 0:
+		says = saysDeadlockUnplacedSending
+	case first.holder.At == "":
+		says = saysDeadlockUnplaced
+	case len(a.sending) > 0:
+		says = saysDeadlockSending
 	}
-	if len(waiting) > 0 {
-		problem.Text += " Waiting for the lock: " + strings.Join(slices.Sorted(maps.Keys(waiting)), ", ") + "."
-	}
+	problem := found("deadlock", says, "server", a, "taken", first.holder.At, "sending", listOf(a.sending), "waiting", listOf(waiting))
 	// With several locks that wait for each other, the first in time need not be the cause.
 	if problem.At = first.holder.At; !slices.ContainsFunc(waits, func(each *wait) bool { return layerOf(each.holder.At) != layerOf(problem.At) }) {
 		problem.Layer = layerOf(problem.At)
@@ -110,10 +109,14 @@ func (w *world) blameLock() bool {
 		problem.Layer = "raft"
 	}
 	if !w.isOver {
-		first.holder.Deadlock(a.id(), problem.At, problem.Text)
+		first.holder.Deadlock(a.id(), problem.At, problem.Statement)
 	}
 	w.harm(problem)
 	return true
+}
+
+func listOf[V any](places map[string]V) string {
+	return cmp.Or(strings.Join(slices.Sorted(maps.Keys(places)), ", "), "?")
 }
 
 func (w *world) Spins(at string, isSure bool) bool {
@@ -123,7 +126,9 @@ func (w *world) Spins(at string, isSure bool) bool {
 	defer mu.Unlock()
 	if isSure && a != nil {
 		w.spinning[at] = true
-		w.breaks(finding{Kind: "spin", At: at}, "The loop at %s runs without a sleep, and keeps a processor busy for as long as it waits.", at)
+		problem := found("spin", saysSpin, "at", at)
+		problem.At = at
+		w.breaks(problem)
 	}
 	return isSure || w.spinning[at]
 }
@@ -144,7 +149,7 @@ func (w *world) Printed(bytes int) {
 		w.output = output{at: w.now()}
 	}
 	if w.output.bytes += bytes; w.output.bytes > outputLimit && !w.isOver {
-		problem := found("endless-output", "A server has printed more than 2 MB at one moment.")
+		problem := found("endless-output", saysEndlessOutput)
 		problem.At = w.placeOfCaller("")
 		w.harm(problem)
 	}
@@ -152,12 +157,12 @@ func (w *world) Printed(bytes int) {
 
 func (w *world) Exits(why string) {
 	a := w.enter()
-	who := "A server"
+	says := saysExitUnnamed
 	if a != nil {
-		who = a.String()
+		says = saysExit
 	}
 	at := w.placeOfCaller("")
-	problem := found("exit", "%s ends the process at %s: %s", who, at, why)
+	problem := found("exit", says, "server", a, "at", at, "message", why)
 	problem.At, problem.Layer = at, layerOf(at)
 	if w.store != nil && w.store.suspicion != nil {
 		problem.Layer = "raft"

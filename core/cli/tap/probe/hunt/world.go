@@ -3,7 +3,6 @@
 package hunt
 
 import (
-	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -108,7 +107,8 @@ func (w *world) begin() error {
 	if w.UntilMs < 0 && allowed == 0 {
 		return fmt.Errorf("found %q, which leaves no fault", w.Faults)
 	} else if w.UntilMs < 0 {
-		return errors.New("it was only asked for the lists")
+		w.end() // The tap asks only for the lists.
+		return nil
 	}
 	if w.plan = surveyPlan(); !w.isSurvey() {
 		w.plan = makePlan(w.diceFor(), allowed.inRun(w.Number), w.Number >= 0, *w.Written)
