@@ -57,6 +57,13 @@ func (l *lab) addProbe(o *options) (probe string) {
 
 // build compiles the tests, and returns the path of the program.
 func (l *lab) build(ctx context.Context, o *options) (string, error) {
+	withoutProbe := map[string]string{}
+	for name, text := range l.added {
+		withoutProbe[name] = text
+	}
+	if o.hunt {
+		l.linkToolchain()
+	}
 	probe, program := l.addProbe(o), filepath.Join(o.scratch, "test.exe")
 	// The race detector shuffles goroutines on purpose.
 	if patched := patchedRuntime(l.settings.GOROOT); o.hunt && patched != nil && !strings.Contains(fmt.Sprint(l.flags, l.settings.GOFLAGS), "-race") {
@@ -64,7 +71,7 @@ func (l *lab) build(ctx context.Context, o *options) (string, error) {
 		for name, text := range patched {
 			l.added[name] = text
 		}
-		// This fails where the patches do not compile, and for a Go in the cache of modules, which allows no overlay.
+		// This fails where the patches do not compile.
 		if _, err := l.compile(ctx, o, program); err == nil {
 			l.isSteady = true
 			return program, nil
@@ -74,10 +81,20 @@ func (l *lab) build(ctx context.Context, o *options) (string, error) {
 		}
 	}
 	output, err := l.compile(ctx, o, program)
-	if fmt.Fprint(os.Stderr, output); err != nil {
-		return "", err
+	if !errors.As(err, new(*exec.ExitError)) {
+		fmt.Fprint(os.Stderr, output)
+		return program, err
 	}
-	return program, nil
+	why := "they compile only without the tap, so it does not fit this lab: use kvraft-lock.go"
+	l.added = withoutProbe
+	if ownOutput, err := l.compile(ctx, o, program); err != nil {
+		output, why = ownOutput, "your code does not compile"
+		if o.wasm {
+			why += " for WebAssembly"
+		}
+	}
+	fmt.Fprint(os.Stderr, output)
+	return "", errors.New("the tests were not built: " + why)
 }
 
 // compile returns the output of the go command, with the names of the student's files.
@@ -102,12 +119,9 @@ func (l *lab) compile(ctx context.Context, o *options, program string) (string, 
 		// The module may be given to others, so it does not name the student's folders.
 		args = append(args, "-trimpath")
 	}
-	cmd := exec.CommandContext(ctx, "go", append(args, l.flags...)...)
+	cmd := exec.CommandContext(ctx, l.goCommand, append(args, l.flags...)...)
 	cmd.Dir, cmd.Env = l.folder, append([]string{"GOTMPDIR=" + o.scratch}, l.env...) // An interrupted build leaves nothing.
 	output, err := cmd.CombinedOutput()
-	if err != nil {
-		err = errors.New("the tests were not built. If go test builds them with the same flags, the tap does not fit this lab: use kvraft-lock.go")
-	}
 	return strings.NewReplacer(originals...).Replace(string(output)), err
 }
 

@@ -20,8 +20,9 @@ type workspace struct {
 	folder, scratch string
 	env, flags      []string
 	added           map[string]string // texts that the go command sees instead of the disk, by their paths
-	settings        struct{ GOVERSION, GOFLAGS, GOPATH, GOROOT string }
+	settings        struct{ GOVERSION, GOFLAGS, GOPATH, GOROOT, GOMODCACHE string }
 	goMinor         int
+	goCommand       string
 }
 
 // A listed is a package as go list describes it.
@@ -54,7 +55,7 @@ func findWorkspace(o *options) (*workspace, listing, error) {
 			env = append(env, "GOOS=wasip1", "GOARCH=wasm")
 		}
 		env = append(append(os.Environ(), env...), "PWD="+folder)
-		return &workspace{folder: folder, scratch: o.scratch, env: env, flags: o.buildFlags, added: map[string]string{}}
+		return &workspace{goCommand: "go", folder: folder, scratch: o.scratch, env: env, flags: o.buildFlags, added: map[string]string{}}
 	}
 	best := in(folder)
 	if err := best.readSettings(); err != nil {
@@ -89,7 +90,7 @@ func findWorkspace(o *options) (*workspace, listing, error) {
 // ask returns the output of the go command.
 func (w *workspace) ask(args ...string) ([]byte, error) {
 	var complaint strings.Builder
-	cmd := exec.Command("go", args...)
+	cmd := exec.Command(w.goCommand, args...)
 	cmd.Dir, cmd.Env, cmd.Stderr = w.folder, w.env, &complaint
 	output, err := cmd.Output()
 	if err != nil && complaint.Len() > 0 {
@@ -100,7 +101,7 @@ func (w *workspace) ask(args ...string) ([]byte, error) {
 }
 
 func (w *workspace) readSettings() error {
-	output, err := w.ask("env", "-json", "GOVERSION", "GOFLAGS", "GOPATH", "GOROOT")
+	output, err := w.ask("env", "-json", "GOVERSION", "GOFLAGS", "GOPATH", "GOROOT", "GOMODCACHE")
 	if err == nil {
 		err = json.Unmarshal(output, &w.settings)
 	}
@@ -110,6 +111,15 @@ func (w *workspace) readSettings() error {
 	}
 	w.goMinor, _ = strconv.Atoi(minor[1])
 	return nil
+}
+
+// linkToolchain uses a Go that GOTOOLCHAIN has downloaded by way of a link, because Go allows no overlay in GOMODCACHE.
+func (w *workspace) linkToolchain() {
+	link := filepath.Join(w.scratch, "goroot")
+	if within(w.settings.GOMODCACHE, w.settings.GOROOT) && os.Symlink(w.settings.GOROOT, link) == nil {
+		w.settings.GOROOT, w.goCommand = link, filepath.Join(link, "bin", "go")
+		w.env = append(w.env, "GOROOT="+link, "GOTOOLCHAIN=local")
+	}
 }
 
 // list returns the packages that these arguments of go list name, and all that they import.

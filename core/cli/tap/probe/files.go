@@ -93,7 +93,8 @@ func appendFrame(frames []frame, function, file string, line int) []frame {
 			return frames
 		}
 	}
-	if function == "" || strings.Contains(lower, "labrpc") || strings.HasPrefix(file, "/kvrafttap/") {
+	// On Windows, Go puts the folder of the file before the name of the added functions.
+	if function == "" || strings.Contains(lower, "labrpc") || strings.HasSuffix(file, "/kvrafttap/added.go") {
 		return frames
 	}
 	f := frame{file: filesByPath[path.Base(path.Dir(file))+"/"+path.Base(file)], line: line, at: path.Base(file)}
