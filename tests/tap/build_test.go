@@ -124,3 +124,15 @@ func TestTheFileOfTheTapRunsInTheOldestModule(t *testing.T) {
 	write(folder, "kvraft-tap.go", string(must(os.ReadFile(given("KVRAFT_TAP_SOURCE")))))
 	run(t, folder, "go", "run", "kvraft-tap.go", "-virtual", "-run", "Rejoin").exits(0)
 }
+
+func TestAToolchainInTheCacheOfModulesRepeatsItsRuns(t *testing.T) {
+	t.Parallel()
+	cache := t.TempDir()
+	goroot := filepath.Join(cache, "toolchain")
+	if os.Symlink(strings.TrimSpace(run(t, ".", "go", "env", "GOROOT").output), goroot) != nil {
+		t.Skip("this account cannot make links")
+	}
+	setenv(t, "GOMODCACHE", cache)
+	setenv(t, "GOROOT", goroot)
+	huntIn(t, "lab/raft", "", "-seeds 1 -json").exits(0).says(`"repeats":true`)
+}

@@ -24,7 +24,7 @@ func edit(t *testing.T, folder, name string, pairs ...string) {
 func TestTheCorrectLabsAreCleanUnderAllFaults(t *testing.T) {
 	t.Parallel()
 	for _, folder := range []string{"lab/raft", "lab/kvraft", "lab/kvraft1"} {
-		tap(t, folder, "-hunt -seeds 300 -faults all,duplicate").exits(0).says("No finding in 300 runs", "27 of the runs were traced").lacks("never|Nothing can be told")
+		tap(t, folder, "-hunt -seeds 300 -faults all,duplicate").exits(0).says("No finding in 300 runs", "27 of the runs were traced").lacks("never|runs? could not be checked")
 	}
 }
 
@@ -159,7 +159,7 @@ func TestALockForEachPeerMayBeHeldOverItsCalls(t *testing.T) {
 				"rf.lines[peer].Lock()\n\t"+call+"\n\trf.lines[peer].Unlock()")
 			// A slow applier lets the queue grow before the majority has its command.
 			edit(t, folder, "raft.go", "\t\trf.lastApplied = index\n", "\t\trf.lastApplied = index\n\t\ttime.Sleep(100 * time.Millisecond)\n")
-			huntIn(t, folder, "", "-seeds 30 -faults partition -shrink=false").exits(0).lacks("Nothing can be told")
+			huntIn(t, folder, "", "-seeds 30 -faults partition -shrink=false").exits(0).lacks("runs? could not be checked")
 		})
 	}
 }

@@ -14,7 +14,7 @@ import (
 // A told is a line of -hunt -json.
 type told struct {
 	Type, Kind, At, Layer, Class, Trace, Verdict, Evidence, Text string
-	Judge                                                        string
+	Judge, Code, Again                                           string
 	Seconds                                                      float64
 	Number, Hits, Runs                                           int
 	Seed                                                         uint64
@@ -170,7 +170,7 @@ func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
 func TestAnUnfinishedLabIsHuntedWithinWhatIsWritten(t *testing.T) {
 	t.Parallel()
 	huntIn(t, "lab/raft", "no-snapshots,no-persistence", "-seeds 40").exits(0).says("so no server has crashed", "without snapshots", `restarted: +never`, `became leader: +\d`)
-	huntIn(t, "lab/raft", "elections-only", "-seeds 40").exits(0).says("only elections are hunted")
+	huntIn(t, "lab/raft", "elections-only,no-persistence", "-seeds 40").exits(0).says("only elections are hunted")
 	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says(`leader of term \d+, too`, "both said that they lead term")
 }
 
@@ -188,7 +188,7 @@ func TestAMajorityOwesProgressWithoutTheOthers(t *testing.T) {
 func TestRetriesWithoutEndAreAFindingAndNoLostRun(t *testing.T) {
 	folder := variant(t)
 	edit(t, folder, "replication.go", "rf.refused(peer, reply)", "go rf.replicate(peer)")
-	huntIn(t, folder, "", "-seeds 6 -faults partition -shrink=false").exits(1).says("A broken rule: requests without end").lacks("Nothing can be told")
+	huntIn(t, folder, "", "-seeds 6 -faults partition -shrink=false").exits(1).says("A broken rule: requests without end").lacks("runs? could not be checked")
 }
 
 // The hunt itself calls these, and the finding keeps its number when an edit moves its line.
@@ -224,29 +224,36 @@ func TestATraceBeginsWithItsRunAndNumbersClerksAsTheStoryDoes(t *testing.T) {
 
 func TestASecretChoosesSeedsAndStaysHidden(t *testing.T) {
 	t.Parallel()
-	folder := variant(t, "func Make(peers", "func init() {\n\tif os.Getenv(\"KVRAFT_SECRET\") != \"\" {\n\t\tpanic(\"seen\")\n\t}\n}\n\nfunc Make(peers", `"sync/atomic"`, "\"os\"\n\t\"sync/atomic\"")
+	folder := variant(t, "func Make(peers", "func init() {\n\tif os.Getenv(\"KVRAFT_SECRET\")+os.Getenv(\"KVRAFT_SEED_SECRET\") != \"\" {\n\t\tpanic(\"seen\")\n\t}\n}\n\nfunc Make(peers", `"sync/atomic"`, "\"os\"\n\t\"sync/atomic\"")
 	seeds := map[uint64]bool{}
-	for _, secret := range []string{"plum", "plum", "李子"} {
-		setenv(t, "KVRAFT_SECRET", secret)
-		o := huntIn(t, folder, "log-not-persisted", "-seeds 30 -faults crash -shrink=false -json").exits(1).lacks(secret)
+	for _, secrets := range [][2]string{{"", "plum"}, {"plum", "李子"}, {"李子", "quince"}} {
+		setenv(t, "KVRAFT_SEED_SECRET", secrets[0])
+		setenv(t, "KVRAFT_SECRET", secrets[1])
+		o := huntIn(t, folder, "log-not-persisted", "-seeds 30 -faults crash -shrink=false -json").exits(1).lacks("plum|李子|quince")
 		seeds[o.finding("conflict").Seed] = true
 	}
 	if len(seeds) != 2 {
 		t.Error(seeds)
 	}
+	tapAlone(t, folder, "-virtual -run InitialElection").exits(0)
 }
 
 func TestWrongInputOfTheHuntIsRefused(t *testing.T) {
 	t.Parallel()
 	for flags, words := range map[string]string{
-		"-hunt -for soon":     "expected a time such as 30s",
-		"-for 5s":             "add -hunt",
-		"-json":               "use go test itself",
-		"-hunt -run 3B":       "the hunt runs none",
-		"-hunt -vars term=x":  "Raft has no such field",
-		"-hunt -faults -all":  "leaves no fault",
-		"-hunt -wasm":         "leave out -hunt",
-		"-hunt -faults lossy": `-faults: found "lossy"; expected one of: loss, delay,`,
+		"-hunt -for soon":        "expected a time such as 30s",
+		"-for 5s":                "add -hunt",
+		"-json -wasm":            "make none",
+		"-hunt -seeds 5..5":      "a range such as",
+		"-hunt -require logs":    "some of: elections,",
+		"-hunt -require service": "has no key/value service",
+		"-replay raft.go":        "line 1 is not a line of a trace",
+		"-replay x -seeds 2":     "leave out -seeds",
+		"-hunt -run 3B":          "the hunt runs none",
+		"-hunt -vars term=x":     "Raft has no such field",
+		"-hunt -faults -all":     "leaves no fault",
+		"-hunt -wasm":            "leave out -hunt",
+		"-hunt -faults lossy":    `-faults: found "lossy"; expected one of: loss, delay,`,
 	} {
 		tapAlone(t, "lab/raft", flags).exits(2).says(words)
 	}

@@ -108,14 +108,14 @@ func TestWhatTheTapCannotDoIsNamed(t *testing.T) {
 		{variant(t, "DeleteServer", "Drop", "dispatch", "serve"), "", "Network.DeleteServer, Service.dispatch. Nothing was run"},
 		{variant(t, "labrpc\n", "network\n"), "", "kvraft-lock.go"},
 		{variant(t, "Make(", "New("), "", "func Make"},
-		{variant(t, "go rf.ticker()", "go rf.tick()"), "", `\b` + placeOf("raft.go", "go rf.ticker()") + `:.*tick undefined`},
+		{variant(t, "go rf.ticker()", "go rf.tick()"), "", `\b` + placeOf("raft.go", "go rf.ticker()") + `:8: .*tick undefined.*\n.*your code does not compile`},
 		{variant(t, "go rf.ticker()", "go )"), "", placeOf("raft.go", "go rf.ticker()")},
-		{"lab", "", "has no tests"},
+		{"lab/bug", "", "has no tests"},
 		{"lab/raft", "-run 2B", "no test matches.*TestRejoin3B"},
 		{"lab/raft", "-run (", "-run: error parsing"},
 		{"lab/raft", "-seeds many", "expected a number"},
 		{"lab/raft", "-seeds", "needs a value"},
-		{"lab/raft", "-json", "use go test itself"},
+		{"lab/raft", "-cover", "use go test itself"},
 		{"lab/raft", "-virtaul", "virtaul"},
 	} {
 		if _, err := os.Stat(tap(t, each[0], each[1]).exits(2).says(each[2]).file); err == nil {

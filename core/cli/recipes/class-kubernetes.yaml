@@ -29,7 +29,7 @@ spec:
             - { name: LAB, value: src/raft }
             - { name: RUNS, value: "1000" }
             - { name: SHARDS, value: "8" }
-            - name: KVRAFT_SECRET
+            - name: KVRAFT_SEED_SECRET
               valueFrom: { secretKeyRef: { name: kvraft, key: secret, optional: true } }
           command:
             - sh

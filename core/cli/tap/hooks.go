@@ -31,7 +31,7 @@ func (l *lab) instrument(o *options) error {
 		}
 		for _, f := range p.files {
 			// The checkers of histories have long loops that need no sleep.
-			f.hookStatements(o.virtual && !among(" labrpc porcupine linearizability ", p.Name))
+			f.hookStatements(o.virtual && !among(" labrpc porcupine linearizability ", p.Name), o.hunt)
 		}
 	}
 	if l.raft == nil {
@@ -137,16 +137,16 @@ func (l *lab) hookRaft(p *pkg) bool {
 		if among(" Raft.GetState Raft.Start Raft.CondInstallSnapshot Raft.Snapshot ", fn.name) {
 			fn.prepend("defer kvrafttap.Visit(" + fn.self + ")()")
 		}
-		switch fn.name + " " + fn.signature() {
-		case "Raft.GetState >int,bool":
+		switch {
+		case fn.fits("Raft.GetState", ">int,bool"):
 			fn.wrap("CALL; kvrafttap.GetState(self, RESULTS)")
-		case "Raft.Start any>int,int,bool", "Raft.CondInstallSnapshot int,int,[]byte>bool":
-			fn.wrap("CALL; kvrafttap." + fn.Name.Name + "(self, ARGS, RESULTS)")
-		case "Raft.Snapshot int,[]byte>":
-			if fn.params[0] != "nil" {
-				fn.prepend("defer kvrafttap.Snapshot(" + fn.params[0] + ")()")
-			}
-		case "Raft.Kill >":
+		case fn.fits("Raft.Start", "[^,]+>int,int,bool"):
+			fn.wrap("CALL; kvrafttap.Start(self, a0, RESULTS)")
+		case fn.fits("Raft.CondInstallSnapshot", "int,int,[^,]+>bool"):
+			fn.wrap("CALL; kvrafttap.CondInstallSnapshot(self, a1, RESULTS)")
+		case fn.isSnapshot():
+			fn.prepend("defer kvrafttap.Snapshot(" + fn.params[0] + ")()")
+		case fn.fits("Raft.Kill", ">.*"):
 			fn.prepend("kvrafttap.Kill(" + fn.self + ")")
 		}
 		if among(" Raft.RequestVote Raft.AppendEntries ", fn.name) {
@@ -161,6 +161,10 @@ func (l *lab) hookRaft(p *pkg) bool {
 		roleConstants(p), handlers, start.place(start.FuncDecl), locks > 0, l.isConditional(), lockedWrites(p), measuredSlices(p))
 	maker.wrap("done := kvrafttap.Starting(true, ARGS); life := kvrafttap.Begin(kvrafttapSource, ARGS); CALL; life.Made(r0); done(r0)")
 	return true
+}
+
+func (fn *function) isSnapshot() bool {
+	return fn.fits("Raft.Snapshot", "int,[^,]+>.*") && fn.params[0] != "nil"
 }
 
 // isConditional returns whether the tester or the service calls CondInstallSnapshot.

@@ -4,12 +4,10 @@ package main
 // themselves are in probe/hunt.
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"sort"
 	"strings"
@@ -23,12 +21,15 @@ const (
 	judgedShare = 11
 	// The failing runs of a group from which shrinking may start, and with which the next hunt begins.
 	examplesKept = 8
+	// The time that runs under way get when the search's time is over.
+	grace     = 2 * time.Second
+	unlimited = 100 * 365 * 24 * time.Hour
 )
 
 type hunt struct {
 	*runner
 	survey
-	began time.Time
+	began time.Time // The survey and the kept runs count towards the time of the search.
 
 	mu               sync.Mutex
 	groups           []*group
@@ -37,6 +38,8 @@ type hunt struct {
 	counted          tally          // the runs that have a result
 	givenUp, reached map[string]int // the runs, by the reason and by the situation
 	searched         time.Duration
+	seen             activity
+	undriven         string // what the tap cannot call or understand in this lab
 }
 
 // A group is the findings of one kind at one place.
@@ -53,24 +56,33 @@ func (l huntLine) isLike(other huntLine) bool {
 	return l.Finding == other.Finding && l.At == other.At && l.Layer == other.Layer
 }
 
-func (r *runner) hunt() (int, error) {
-	h := &hunt{runner: r, givenUp: map[string]int{}, reached: map[string]int{}}
-	kept, err := readKept(r.out)
+func (r *runner) newHunt() *hunt {
+	return &hunt{runner: r, began: time.Now(), givenUp: map[string]int{}, reached: map[string]int{}}
+}
+
+func (h *hunt) isTimeOver() bool { return h.ctx.Err() != nil || time.Since(h.began) >= h.duration }
+
+func (h *hunt) searchDeadline() time.Time { return h.began.Add(h.duration).Add(grace) }
+
+func (h *hunt) run() (int, error) {
+	kept, err := readKept(h.out)
 	if err == nil {
 		err = h.takeSurvey()
 	}
 	if err != nil {
 		return noVerdict, err
 	}
+	if h.Written.isSkeleton() {
+		return h.report(&keptFile{}, false)
+	}
 	h.announce()
-	h.began = time.Now()
 	h.playKept(kept)
 	h.search()
-	// After Ctrl-C, what was found is still told. A second one ends that, too.
-	isInterrupted, limit, stop := h.ctx.Err() != nil, shrinkTime, func() {}
+	// After Ctrl-C, what was found is still reported. A second one ends that, too.
+	isInterrupted, limit, stop := h.ctx.Err() != nil, h.shrinkTime(), func() {}
 	if isInterrupted {
 		h.ctx, stop = interruptible()
-		limit /= 5
+		limit = 4 * time.Second
 	}
 	defer stop()
 	h.shrinkAll(limit)
@@ -80,12 +92,12 @@ func (r *runner) hunt() (int, error) {
 	return h.report(kept, isInterrupted)
 }
 
-func (h *hunt) newWorker(job int) *worker {
-	return &worker{hunt: h, scratch: filepath.Join(h.options.scratch, fmt.Sprint("hunt-", job, ".jsonl"))}
+func (h *hunt) newWorker(job int, deadline time.Time) *worker {
+	return &worker{hunt: h, deadline: deadline, scratch: filepath.Join(h.options.scratch, fmt.Sprint("hunt-", job, ".jsonl"))}
 }
 
 // inParallel gives each processor a worker.
-func (h *hunt) inParallel(work func(*worker)) {
+func (h *hunt) inParallel(deadline time.Time, work func(*worker)) {
 	var all sync.WaitGroup
 	for job := 0; job < h.jobs; job++ {
 		all.Add(1)
@@ -93,55 +105,67 @@ func (h *hunt) inParallel(work func(*worker)) {
 			defer all.Done()
 			defer w.stop()
 			work(w)
-		}(h.newWorker(job))
+		}(h.newWorker(job, deadline))
 	}
 	all.Wait()
 }
 
-// takeSurvey finds out whether the lab applies commands, and how long its timeouts are.
+// takeSurvey finds out whether the lab sends requests and applies commands, and how long its timeouts are.
 func (h *hunt) takeSurvey() error {
-	w := h.newWorker(0)
+	w := h.newWorker(0, h.searchDeadline())
 	defer w.stop()
 	// This one ends before the lab runs.
 	p := w.play(order{Faults: h.faults, Detail: findingsOnly, UntilMs: -1})
-	if p.result.Survey == nil {
+	switch {
+	case p.isLate:
+		return h.surveyTimeout(p)
+	case p.result.Survey == nil:
 		return errors.New("the hunt cannot start: " + p.result.GivenUp + strings.TrimSuffix(" "+w.output.String(), " "))
-	} else if p.result.GivenUp != "" {
-		return errors.New("-faults: " + p.result.GivenUp)
+	case p.result.GivenUp != "":
+		return errors.New(flagName("faults") + ": " + p.result.GivenUp)
 	}
 	h.survey = *p.result.Survey
-	if p = w.play(order{Detail: wholeTrace}); p.result.Survey != nil {
-		h.survey = *p.result.Survey
-	} else if p.isRefused {
+	p = w.play(order{Faults: h.faults, Detail: wholeTrace})
+	switch {
+	case p.isLate:
+		return h.surveyTimeout(p)
+	case p.isRefused:
 		return errors.New(p.result.GivenUp)
+	case p.result.Undriven != "":
+		return errors.New("this lab cannot be hunted: " + p.result.Undriven)
+	case p.result.Survey != nil:
+		h.survey = *p.result.Survey
 	}
+	h.seen.add(p.result.Parts)
 	return nil
+}
+
+func (h *hunt) surveyTimeout(p played) error {
+	text := fmt.Sprintf("this lab cannot be hunted: a run without faults has not ended in %.0f s of real time", time.Since(h.began).Seconds())
+	if p.busyAt != "" {
+		return fmt.Errorf("%s. A goroutine was busy at %s, or was started there; if it loops, give it a sleep", text, p.busyAt)
+	}
+	return errors.New(text + ". A goroutine may loop without a sleep, or wait for something that TestMain or an init has made")
 }
 
 // seedOf hides the secret, if there is one: the seeds of findings tell nothing of the others.
 func (h *hunt) seedOf(number int) uint64 {
-	secret := os.Getenv(secretName)
-	if secret == "" {
+	if h.secret == "" {
 		return uint64(h.seed + number)
 	}
-	hash := sha256.Sum256([]byte(fmt.Sprint(h.seed+number, " ", secret)))
+	hash := sha256.Sum256([]byte(fmt.Sprint(h.seed+number, " ", h.secret)))
 	return binary.LittleEndian.Uint64(hash[:]) >> 16
 }
 
 func (h *hunt) search() {
-	ctx, stop := context.WithCancel(h.ctx)
-	if h.seeds == 0 || h.hasDuration {
-		ctx, stop = context.WithTimeout(h.ctx, h.duration)
-	}
-	defer stop()
-	progress, next, began := h.showProgress(), 0, time.Now()
+	progress, next, began := h.showProgress(), h.first, time.Now()
 	defer progress()
-	h.inParallel(func(w *worker) {
+	h.inParallel(h.searchDeadline(), func(w *worker) {
 		for {
 			h.mu.Lock()
-			number := next
-			next++
-			isOver := ctx.Err() != nil || h.seeds > 0 && number >= h.seeds || h.failfast && h.hasDamage()
+			number := h.nextNumber(next, time.Since(h.began))
+			next = number + 1
+			isOver := h.isTimeOver() || h.seeds > 0 && number >= h.first+h.seeds || h.failfast && h.hasDamage()
 			h.mu.Unlock()
 			if isOver {
 				return
@@ -155,6 +179,14 @@ func (h *hunt) search() {
 		}
 	})
 	h.searched = time.Since(began)
+}
+
+// nextNumber jumps to the first harsh run at half time, so that a slow program gets all faults, too.
+func (h *hunt) nextNumber(next int, passed time.Duration) int {
+	if h.seeds == 0 && passed >= h.duration/2 && next < h.NetworkFirst {
+		return h.NetworkFirst + 1
+	}
+	return next
 }
 
 func (h *hunt) hasDamage() bool {
@@ -173,9 +205,14 @@ func (h *hunt) count(p played) {
 		return
 	}
 	mix := h.mixOf(p.order)
-	if h.runs, h.requests = h.runs+1, h.requests+p.result.Requests; p.isJudged {
+	h.runs, h.requests = h.runs+1, h.requests+p.result.Requests
+	h.seen.add(p.result.Parts)
+	if p.result.Undriven != "" {
+		h.undriven = p.result.Undriven
+	}
+	if p.isJudged {
 		h.counted.judged[mix]++
-		h.noted = countNotes(h.noted, judged{result: result{test: "Hunt", trace: p.trace}, verdict: p.verdict})
+		h.noted = countNotes(h.noted, judged{result: result{test: "Hunt", trace: h.traceToKeep(p)}, verdict: p.verdict})
 	}
 	if p.result.GivenUp != "" {
 		h.givenUp[p.result.GivenUp]++

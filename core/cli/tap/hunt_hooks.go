@@ -21,7 +21,7 @@ const coursePackages = " labrpc labgob porcupine linearizability tester tester1 
 // canHunt returns why this package cannot be hunted, or nil.
 func (l *lab) canHunt() error {
 	if l.target != l.raft && (l.target.function("StartKVServer") == nil || l.target.function("MakeClerk") == nil) {
-		return errors.New("-hunt runs in the folder of Raft, or of the key/value service with StartKVServer and MakeClerk; " +
+		return errors.New("the hunt runs in the folder of Raft, or of the key/value service with StartKVServer and MakeClerk; " +
 			l.target.Dir + " is neither")
 	}
 	return nil
@@ -58,9 +58,9 @@ func (l *lab) hookHunt() {
 				fn.hunts = true
 				fn.prepend("if kvrafthunt.IsOn() { return 0 }")
 			case !among(coursePackages, p.Name) && !fn.isTest() && !strings.HasPrefix(fn.name, "Persister."):
-				if fn.name+" "+fn.signature() == "Raft.Snapshot int,[]byte>" && fn.params[0] != "nil" {
+				if fn.isSnapshot() {
 					fn.hunts = true
-					fn.prepend("kvrafthunt.Snapshotting(" + strings.Join(fn.params, ", ") + ")")
+					fn.prepend("kvrafthunt.Snapshotting(" + strings.Join(fn.params[:2], ", ") + ")")
 				}
 				fn.hookSchedule(l.folderOf(p))
 			}
@@ -183,18 +183,20 @@ func (l *lab) huntingTest(imported string) string {
 		}
 	}
 	// Until 2020 a solution may have a Snapshot of its own design, which the tester never calls.
-	asked := l.target != l.raft
+	asked, byTester := l.target != l.raft, false
 	for _, fn := range l.target.functions() {
-		asked = asked || !strings.HasPrefix(fn.name, "Raft.") && callsIn(fn.Body, "Snapshot") != nil
+		if !strings.HasPrefix(fn.name, "Raft.") && callsIn(fn.Body, "Snapshot") != nil {
+			asked, byTester = true, byTester || !fn.isStudents()
+		}
 	}
 	hasSnapshots = hasSnapshots && asked
 	return fmt.Sprintf(`
 import (kvrafttesting "testing"; kvrafthunt %q)
 func %s(t *kvrafttesting.T) { kvrafthunt.Main(t) }
 func init() {
-	kvrafthunt.Describe(kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
+	kvrafthunt.Describe(kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, AsksForSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
 }
-`, imported+"/hunt", huntTest, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, l.isConditional(), forgiving || !hasSnapshots,
+`, imported+"/hunt", huntTest, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, byTester, l.isConditional(), forgiving || !hasSnapshots,
 		l.target.function("random_handles") != nil, l.needsNumbers())
 }
 

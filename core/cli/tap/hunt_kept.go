@@ -9,7 +9,6 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"strings"
 )
 
 const keptName = "findings.json"
@@ -36,6 +35,7 @@ type keptFinding struct {
 	Setting  string `json:"setting"`
 
 	shownAt        map[string]bool // the places at which its runs now show its kind
+	played         int             // its runs that had a result in this hunt
 	isFound, isNew bool            // in this hunt
 }
 
@@ -61,7 +61,7 @@ func (h *hunt) keptRunOf(o order) keptRun {
 func readKept(folder string) (*keptFile, error) {
 	name, kept := filepath.Join(folder, keptName), &keptFile{Version: 1}
 	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
-		return nil, fmt.Errorf("%s is a file; the hunt needs a folder for its findings, which -o names", folder)
+		return nil, fmt.Errorf("%s is a file; the hunt needs a folder for its findings, which %s names", folder, flagName("o"))
 	}
 	text, err := os.ReadFile(name)
 	if os.IsNotExist(err) {
@@ -80,29 +80,52 @@ func readKept(folder string) (*keptFile, error) {
 		}
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %v. Delete the file to forget its findings, or give -o another folder", name, err)
+		return nil, fmt.Errorf("%s: %v. Delete the file to forget its findings, or give %s another folder", name, err, flagName("o"))
 	}
 	return kept, nil
 }
 
+func (h *hunt) orderOf(run keptRun) order {
+	return order{Seed: run.Seed, Number: run.Number, Faults: run.Faults, Off: run.Off, Kinds: firstKinds + run.LaterKinds, Written: &h.Written, Detail: findingsOnly}
+}
+
+// playKept plays the first run of each finding, then the second, and so on, because the time may not suffice for all.
 func (h *hunt) playKept(kept *keptFile) {
-	w := h.newWorker(0)
+	w := h.newWorker(0, h.searchDeadline())
 	defer w.stop()
+	longest := 0
 	for _, f := range kept.Findings {
 		f.shownAt = map[string]bool{}
-		for _, run := range f.Runs {
-			o := order{Seed: run.Seed, Number: run.Number, Faults: run.Faults, Off: run.Off, Kinds: firstKinds + run.LaterKinds, Written: &h.Written, Detail: findingsOnly}
-			play := w.play
-			if f.Judge != "" {
-				play = w.judged
+		if len(f.Runs) > longest {
+			longest = len(f.Runs)
+		}
+	}
+	for i := 0; i < longest; i++ {
+		for _, f := range kept.Findings {
+			if i < len(f.Runs) && !h.isTimeOver() {
+				w.playKeptRun(f, h.orderOf(f.Runs[i]))
 			}
-			// Another finding in the same run is news, too. After an edit, the same one may be at another line.
-			for _, l := range play(o).lines {
-				if l.Finding != "" && (l.Judge == "" || l.Finding == f.Kind) {
-					h.addTo(l, o)
-					f.shownAt[l.At] = f.shownAt[l.At] || l.Finding == f.Kind
-				}
-			}
+		}
+	}
+}
+
+func (w *worker) playKeptRun(f *keptFinding, o order) {
+	play := w.play
+	if f.Judge != "" {
+		play = w.judged
+	}
+	p := play(o)
+	if p.isDropped {
+		return
+	}
+	if p.result.GivenUp == "" {
+		f.played++
+	}
+	// Another finding in the same run is news, too. After an edit, the same one may be at another line.
+	for _, l := range p.lines {
+		if l.Finding != "" && (l.Judge == "" || l.Finding == f.Kind) {
+			w.addTo(l, o)
+			f.shownAt[l.At] = f.shownAt[l.At] || l.Finding == f.Kind
 		}
 	}
 }
@@ -126,7 +149,7 @@ func (h *hunt) keep(kept *keptFile) error {
 		}
 		f, l := g.kept, g.best.finding
 		f.Kind, f.At, f.Judge, f.Text, f.Runs = l.Finding, l.At, l.Judge, l.Text, nil
-		f.Faults = h.faultsOf(g.best)
+		f.Faults = h.faultsOf(g.best.decisions)
 		for _, o := range append([]order{g.best.order}, g.examples...) {
 			if f.Runs == nil || o.Number >= 0 {
 				f.Runs = append(f.Runs, h.keptRunOf(o))
@@ -138,13 +161,13 @@ func (h *hunt) keep(kept *keptFile) error {
 			}
 			f.Hits, f.Searched, f.Setting = g.hits[f.Mix], h.counted.seenBy(l.Judge)[f.Mix], h.setting(l.Judge)
 		}
-		traces[h.traceOf(f)] = g.best.trace
+		traces[h.traceOf(f)] = h.traceToKeep(g.best.played)
 	}
 	if len(traces) == 0 {
 		return nil
 	}
 	list, _ := json.MarshalIndent(kept, "", "  ")
-	err := os.MkdirAll(h.out, 0755)
+	var err error
 	for name, trace := range traces {
 		if err == nil {
 			err = replaceFile(name, trace)
@@ -181,11 +204,17 @@ func (kept *keptFile) match(groups []*group) {
 }
 
 func (h *hunt) traceOf(f *keptFinding) string {
+	if h.replayed != nil {
+		return h.replayed.traceIn(h.out)
+	}
 	return filepath.Join(h.out, fmt.Sprintf("%d-%s.jsonl", f.Number, filepath.Base(f.Kind)))
 }
 
 // replaceFile leaves the old file or the new one, whenever it is stopped.
 func replaceFile(name string, text []byte) error {
+	if err := os.MkdirAll(filepath.Dir(name), 0755); err != nil {
+		return err
+	}
 	draft := fmt.Sprint(name, ".", os.Getpid())
 	if err := os.WriteFile(draft, text, 0644); err != nil {
 		return err
@@ -216,8 +245,11 @@ func (h *hunt) evidenceFor(f *keptFinding) evidence {
 		e.Text += " For evidence, hunt with the same faults and judges as before."
 		return e
 	}
-	needs, lacks := " "+strings.Join(f.Faults, " ")+" ", " "+strings.Join(h.unwritten(), " ")+" "
-	if now == 0 || among(needs, "snapshot") && among(lacks, "snapshots") || strings.Contains(needs, "crash") && among(lacks, "persistence") {
+	lacksFault := now == 0
+	for _, fault := range f.Faults {
+		lacksFault = lacksFault || contains(h.unwritten(), partOfFault[fault])
+	}
+	if lacksFault {
 		e.Text += " That is no evidence, because no run of this search had the faults that it needs."
 		return e
 	}

@@ -5,31 +5,11 @@ package main
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 	"sort"
 	"strings"
 	"time"
 )
-
-// unwritten returns the parts that no run has seen at work.
-func (h *hunt) unwritten() []string {
-	parts := []string{}
-	for i, isWritten := range []bool{
-		h.Written.Commands, h.reached["a server wrote to its Persister"] > 0, h.reached["a server saved a snapshot"] > 0,
-	} {
-		if !isWritten {
-			parts = append(parts, []string{"commands", "persistence", "snapshots"}[i])
-		}
-	}
-	return parts
-}
-
-var unwrittenTexts = map[string]string{
-	"commands":    "No command was applied in a run without faults, so only elections are hunted.",
-	"persistence": "Nothing was written to the Persister, so no server has crashed.",
-	"snapshots":   "No snapshot was saved, so the hunt was without snapshots.",
-}
 
 func (h *hunt) announce() {
 	what, long := "your Raft", "for "+h.duration.String()
@@ -44,7 +24,7 @@ func (h *hunt) announce() {
 		fmt.Println(unwrittenTexts["commands"])
 	}
 	if !h.lab.isSteady {
-		fmt.Printf("A run may not repeat, because the tap cannot steady the scheduler of this %s. With -wasm, every run repeats.\n", h.lab.settings.GOVERSION)
+		fmt.Printf("A run may not repeat, because the tap cannot make the scheduler of this %s deterministic. In a WebAssembly module, every run repeats.\n", h.lab.settings.GOVERSION)
 	}
 }
 
@@ -99,6 +79,7 @@ type toldFinding struct {
 	Seconds float64     `json:"seconds"`
 	Seed    uint64      `json:"seed"`
 	Trace   string      `json:"trace"`
+	Again   string      `json:"again"` // the command that replays it
 	// From kvraft-lab, if it is on the PATH.
 	Cause  string      `json:"cause,omitempty"`
 	Rule   string      `json:"rule,omitempty"`
@@ -113,10 +94,10 @@ func (f toldFinding) kindInCheck() string {
 	return f.Kind
 }
 
-func (h *hunt) faultsOf(run *shrunk) []string {
+func (h *hunt) faultsOf(decisions []huntLine) []string {
 	faults := []string{}
 	for _, kind := range h.Kinds {
-		for _, d := range run.decisions {
+		for _, d := range decisions {
 			if d.What == kind.Name && kind.Class != "" {
 				faults = append(faults, kind.Name)
 				break
@@ -127,11 +108,11 @@ func (h *hunt) faultsOf(run *shrunk) []string {
 }
 
 func (h *hunt) describeGroup(g *group, v verdict) toldFinding {
-	l, faults := g.best.finding, h.faultsOf(g.best)
+	l, faults := g.best.finding, h.faultsOf(g.best.decisions)
 	f := toldFinding{
 		"finding", g.kept.Number, l.Finding, l.Damage, l.At, l.Layer, l.Judge, classes[g.best.class], faults, l.statement, g.best.story,
 		!g.kept.isNew, total(g.hits), total(h.counted.seenBy(l.Judge)), float64(g.firstTime.Milliseconds()) / 1000, g.best.Seed, h.traceOf(g.kept),
-		"", "", nil,
+		h.command("replay", h.traceOf(g.kept)), "", "", nil,
 	}
 	for _, e := range v.explained {
 		if e.Kind == f.kindInCheck() && f.Places == nil {
@@ -151,7 +132,7 @@ var classTexts = map[string]string{
 var layerTexts = map[string]string{
 	"raft":    "Look at your Raft first: it has gone wrong beneath the service. Hunt in its folder.",
 	"service": "Look at your service: up to here, Raft has given it the same commands on every server, in order.",
-	"":        "The run does not tell whether the service or the Raft beneath it is at fault. Hunt in the folder of Raft, too.",
+	"":        "The run does not show whether the service or the Raft beneath it is at fault. Hunt in the folder of Raft, too.",
 }
 
 func (h *hunt) printFinding(f toldFinding, v verdict) {
@@ -184,7 +165,7 @@ func (h *hunt) printFinding(f toldFinding, v verdict) {
 	} else {
 		fmt.Print("  Seen in a kept run.")
 	}
-	fmt.Printf(" Trace: %s\n", f.Trace)
+	fmt.Printf(" Trace: %s\n  Replay: %s\n", f.Trace, f.Again)
 	if f.Damage && f.Cause == "" {
 		printBrokenRule(v)
 	}
@@ -213,15 +194,16 @@ func printBrokenRule(v verdict) {
 }
 
 type toldSummary struct {
-	Type       string         `json:"type"`
-	Verdict    string         `json:"verdict"` // damage, rule, clean or none
-	Findings   int            `json:"findings"`
-	Runs       int            `json:"runs"`
-	Judged     int            `json:"judged"`
-	Requests   int            `json:"requests"`
-	Seconds    float64        `json:"seconds"`
-	Repeats    bool           `json:"repeats"`
-	Unwritten  []string       `json:"unwritten"`
+	Type     string  `json:"type"`
+	Verdict  string  `json:"verdict"` // damage, rule, incomplete, clean or none
+	Target   string  `json:"target"`
+	Findings int     `json:"findings"`
+	Runs     int     `json:"runs"`
+	Judged   int     `json:"judged"`
+	Requests int     `json:"requests"`
+	Seconds  float64 `json:"seconds"`
+	Repeats  bool    `json:"repeats"`
+	coverage
 	Reached    map[string]int `json:"reached"`
 	GivenUp    map[string]int `json:"givenUp"`
 	Unrepeated []string       `json:"unrepeated"`
@@ -245,10 +227,10 @@ func (h *hunt) tellWrongSteps() (told []toldStep, err error) {
 			continue
 		}
 		trace := filepath.Join(h.out, "wrong-step-"+filepath.Base(kind.first.Code)+".jsonl")
-		if err = os.MkdirAll(h.out, 0755); err == nil {
-			err = replaceFile(trace, kind.run.trace)
+		if h.replayed != nil {
+			trace = h.replayed.traceIn(h.out)
 		}
-		if err != nil {
+		if err := replaceFile(trace, kind.run.trace); err != nil {
 			return told, err
 		}
 		told = append(told, toldStep{kind.first.Code, kind.first.Text, kind.first.At, kind.runs, trace})
@@ -260,8 +242,8 @@ func (h *hunt) tellWrongSteps() (told []toldStep, err error) {
 }
 
 func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) {
-	s := toldSummary{"summary", "clean", 0, h.runs, total(h.counted.judged), h.requests, float64(h.searched.Milliseconds()) / 1000,
-		h.lab.isSteady, h.unwritten(), map[string]int{}, h.givenUp, []string{}, nil}
+	s := toldSummary{"summary", "clean", h.folder, 0, h.runs, total(h.counted.judged), h.requests, float64(h.searched.Milliseconds()) / 1000,
+		h.lab.isSteady, h.coverage(), map[string]int{}, h.givenUp, []string{}, nil}
 	for _, situation := range h.Situations {
 		s.Reached[situation] = h.reached[situation]
 	}
@@ -282,15 +264,14 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 		tell(f, func() { h.printFinding(f, v) })
 		if s.Findings++; f.Damage {
 			s.Verdict = "damage"
-			if h.Written.Commands {
-				s.Unwritten = []string{} // A part may have failed before it has done its work.
-			}
 		} else if s.Verdict == "clean" {
 			s.Verdict = "rule"
 		}
 	}
 	for _, f := range kept.Findings {
-		if !f.isFound && !isInterrupted {
+		if !f.isFound && !isInterrupted && f.played < len(f.Runs) {
+			fmt.Printf("\nFinding %d could not be checked: only %d of its %s had a result.\n", f.Number, f.played, counted(len(f.Runs), "kept run"))
+		} else if !f.isFound && !isInterrupted {
 			e := h.evidenceFor(f)
 			tell(e, func() { fmt.Printf("\nFinding %d is gone: %s\n  %s\n", f.Number, printable(f.Text), e.Text) })
 		}
@@ -301,7 +282,9 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 	switch counts := total(h.counted.all); {
 	case s.Findings > 0:
 		code = faultFound
-	case isInterrupted || len(s.Unrepeated) > 0 || counts == 0 || counts < h.runs*9/10:
+	case len(s.Missing) > 0 && !isInterrupted:
+		code, s.Verdict = faultFound, "incomplete"
+	case isInterrupted || h.undriven != "" || h.hasUntriedPart() || len(s.Unrepeated) > 0 || counts == 0 || counts < h.runs*9/10:
 		code, s.Verdict = noVerdict, "none"
 	}
 	tell(s, func() { h.printSummary(s, isInterrupted) })
@@ -312,11 +295,17 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 	fmt.Println()
 	var reasons []string
 	for why, count := range s.GivenUp {
-		reasons = append(reasons, fmt.Sprintf("Nothing can be told of %s: %s.", counted(count, "run"), printable(why)))
+		reasons = append(reasons, fmt.Sprintf("%s could not be checked: %s.", counted(count, "run"), printable(why)))
 	}
 	sort.Strings(reasons)
 	for _, text := range s.Unrepeated {
 		reasons = append(reasons, "Seen, but not repeated in a process of its own, and so no finding: "+printable(text))
+	}
+	if s.Verdict == "none" && h.hasUntriedPart() {
+		reasons = append(reasons, "Snapshots are required, but no run has asked for one.")
+	}
+	if s.Runs == 0 && !isInterrupted && !h.Written.isSkeleton() {
+		reasons = append(reasons, "No run of the search has ended in its time. Give it more, such as: "+h.command("hunt")+" "+flagName("for")+" 5m")
 	}
 	if isInterrupted {
 		reasons = append(reasons, "The hunt was interrupted.")
@@ -324,13 +313,21 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 	for _, text := range reasons {
 		fmt.Println(text)
 	}
-	for i := 0; i < len(s.Unwritten) && s.Verdict != "none"; i++ {
-		fmt.Println(unwrittenTexts[s.Unwritten[i]])
+	for i, part := range s.Unwritten {
+		if i == 0 || !h.Written.isSkeleton() {
+			fmt.Println(unwrittenTexts[part])
+		}
 	}
-	switch s.Verdict {
-	case "none":
+	defer s.coverage.print()
+	switch {
+	case s.Verdict == "incomplete":
+		fmt.Printf("No finding in %s, but required parts are missing: %s.\n", counted(s.Runs, "run"), strings.Join(s.Missing, ", "))
+	case s.Verdict == "none":
 		fmt.Printf("No verdict after %s.\n", counted(s.Runs, "run"))
-	case "clean":
+	case s.Verdict == "clean" && h.replayed != nil:
+		fmt.Printf("%s\nThe run no longer shows a finding, but any edit can change a run. Its trace is in %s.\nFor evidence of a fix, hunt: %s\n",
+			h.judge.describe(), h.replayed.traceIn(h.out), h.command("hunt"))
+	case s.Verdict == "clean":
 		fmt.Printf("No finding in %s with %s. That is no proof. The runs in which\n", counted(s.Runs, "run"), counted(s.Requests, "request"))
 		for _, situation := range h.Situations {
 			count := fmt.Sprint(s.Reached[situation])
@@ -339,7 +336,7 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 			}
 			fmt.Printf("  %-42s %6s\n", situation+":", count)
 		}
-		if h.counted.all[harsh] == 0 && h.faults == "" {
+		if h.counted.all[harsh] == 0 && len(h.Allowed[harsh]) > len(h.Allowed[gentle]) {
 			fmt.Printf("The first %d runs have only the faults of the course's network, and this hunt had no others.\n", h.NetworkFirst)
 		}
 		if len(s.WrongSteps) > 0 {
@@ -350,7 +347,9 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 		}
 	default:
 		fmt.Printf("%s in %s. Drop a trace on the page of KVRaft Lab to see its run.\n", counted(s.Findings, "finding"), counted(s.Runs, "run"))
-		fmt.Println("After a fix, hunt again: the findings are played first.")
+		if h.replayed == nil {
+			fmt.Println("After a fix, hunt again: the findings are played first.")
+		}
 		if h.judge.command == "" {
 			fmt.Println(withCommand)
 		}

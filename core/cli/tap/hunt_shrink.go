@@ -10,13 +10,21 @@ import (
 	"time"
 )
 
-const (
-	shrinkTries = 1200
-	// The time for all shrinking, however many findings there are.
-	shrinkTime = 20 * time.Second
-	// A story that is this short is not worth more tries.
-	shortEnough = 6
-)
+// A story that is this short is not worth more tries.
+const shortEnough = 6
+
+// shrinkTime returns the time for all shrinking, however many findings there are.
+func (o *options) shrinkTime() time.Duration {
+	switch {
+	case o.duration == unlimited && o.has("tries"):
+		return unlimited
+	case o.duration == unlimited:
+		return 20 * time.Second
+	case o.duration < 10*time.Second:
+		return 10 * time.Second
+	}
+	return o.duration
+}
 
 var classes = []string{"network", "schedule", "late", "duplicate"}
 
@@ -41,10 +49,10 @@ func (s *shrunk) isBetterThan(other *shrunk) bool {
 
 type shrinker struct {
 	*worker
-	goal     huntLine
-	tries    int
-	deadline time.Time
-	isHasty  bool // until a run that was shrunk in haste has not held
+	goal    huntLine
+	tries   int
+	until   time.Time // after which it begins no run
+	isHasty bool      // until a run that was shrunk in haste has not held
 }
 
 func (h *hunt) classOf(what string) int {
@@ -60,6 +68,9 @@ func (h *hunt) classOf(what string) int {
 
 // shows returns the run if it has this finding, and otherwise nil.
 func (h *hunt) shows(p played, goal huntLine) *shrunk {
+	if p.isDropped {
+		return nil
+	}
 	for _, l := range p.lines {
 		if l.Finding != goal.Finding || l.At != goal.At || l.Layer != goal.Layer && goal.Layer != "raft" {
 			continue
@@ -99,7 +110,7 @@ func (h *hunt) only(seed uint64, decisions []huntLine) order {
 }
 
 func (s *shrinker) isSpent() bool {
-	return s.tries <= 0 || s.ctx.Err() != nil || time.Now().After(s.deadline)
+	return s.tries <= 0 || s.ctx.Err() != nil || time.Now().After(s.until)
 }
 
 func (s *shrinker) try(o order) *shrunk {
@@ -177,11 +188,16 @@ func (s *shrinker) another(best *shrunk, seed *uint64) *shrunk {
 	return nil
 }
 
-func (s *shrinker) shrink(g *group) *shrunk {
-	var best *shrunk
-	for i := 0; best == nil && i < 3*len(g.examples) && s.ctx.Err() == nil; i++ {
-		best = s.confirm(g.examples[i%len(g.examples)])
+// repeat returns an example that shows its finding again. One is played however late it is, or the finding would be lost.
+func (s *shrinker) repeat(g *group) (run *shrunk) {
+	for i := 0; run == nil && i < 3*len(g.examples) && s.ctx.Err() == nil && (i == 0 || time.Now().Before(s.until)); i++ {
+		run = s.confirm(g.examples[i%len(g.examples)])
 	}
+	return run
+}
+
+func (s *shrinker) shrink(g *group) *shrunk {
+	best := g.best
 	if best == nil {
 		return nil
 	}
@@ -229,31 +245,39 @@ func (h *hunt) shrinkAll(limit time.Duration) {
 		a, b := h.groups[i], h.groups[j]
 		return a.Damage && !b.Damage || a.Damage == b.Damage && h.precedes(a.examples[0], b.examples[0])
 	})
-	if h.groups != nil {
+	if h.groups != nil && h.tries > 0 {
 		fmt.Printf("Shrinking %s …\n", counted(len(h.groups), "finding"))
 	}
-	next, end := 0, time.Now().Add(limit)
-	h.inParallel(func(w *worker) {
-		for {
-			h.mu.Lock()
-			number := next
-			next++
-			h.mu.Unlock()
-			if number >= len(h.groups) {
-				return
-			}
-			g, rounds := h.groups[number], (len(h.groups)-number+h.jobs-1)/h.jobs
-			s := &shrinker{w, g.huntLine, shrinkTries, time.Now().Add(time.Until(end) / time.Duration(rounds)), true}
-			if !h.shrinks {
-				s.tries = 0
-			}
-			g.best = s.shrink(g)
-		}
+	end := time.Now().Add(limit)
+	h.forEachGroup(time.Now().Add(unlimited), func(w *worker, g *group, _ int) {
+		g.best = (&shrinker{worker: w, goal: g.huntLine, until: end}).repeat(g)
+	})
+	h.forEachGroup(end, func(w *worker, g *group, left int) {
+		share := time.Until(end) / time.Duration((left+h.jobs-1)/h.jobs)
+		g.best = (&shrinker{w, g.huntLine, h.tries, time.Now().Add(share), true}).shrink(g)
 	})
 	h.mergeGroups()
+	h.sortGroups()
+}
+
+func (h *hunt) sortGroups() {
 	sort.SliceStable(h.groups, func(i, j int) bool {
 		a, b := h.groups[i], h.groups[j]
 		return a.best != nil && (b.best == nil || a.best.finding.isWorseThan(b.best.finding))
+	})
+}
+
+// forEachGroup works on all processors. The groups that are left include this one.
+func (h *hunt) forEachGroup(deadline time.Time, work func(w *worker, g *group, left int)) {
+	numbers := make(chan int, len(h.groups))
+	for number := range h.groups {
+		numbers <- number
+	}
+	close(numbers)
+	h.inParallel(deadline, func(w *worker) {
+		for number := range numbers {
+			work(w, h.groups[number], len(h.groups)-number)
+		}
 	})
 }
 

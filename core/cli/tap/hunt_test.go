@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestThePatchesFitThisGoAndNoOtherText(t *testing.T) {
@@ -32,6 +33,37 @@ func TestAnOlderGoIsToldWhatTheHuntNeeds(t *testing.T) {
 	o, _ := parseOptions([]string{"-hunt"})
 	if err := o.fitTo(24); err == nil || !strings.Contains(err.Error(), "Go 1.25 or newer, and this is Go 1.24") || o.fitTo(25) != nil {
 		t.Error(err)
+	}
+}
+
+func TestAGoThatCanSwitchGetsTheLineToType(t *testing.T) {
+	parent = "kvraft-lab"
+	defer func() { parent = "" }()
+	o, _ := parseOptions(strings.Fields("-hunt -for 5m -race -faults -crash src"))
+	line := withToolchain("go1.25.0", "kvraft-lab hunt src --for 5m --go-flag=-race --faults=-crash")
+	if !strings.HasSuffix(o.fitTo(21).Error(), line) || strings.Contains(o.fitTo(20).Error(), "GOTOOLCHAIN") {
+		t.Error(o.fitTo(21), o.fitTo(20))
+	}
+}
+
+func TestTheTimesOfSearchAndShrinking(t *testing.T) {
+	const s = time.Second
+	for flags, expected := range map[string]struct {
+		next      int // after 7 runs in 15 s
+		shrinking time.Duration
+	}{
+		"":                  {201, 30 * s},
+		"-for 31s":          {7, 31 * s},
+		"-for 2s -tries 5":  {201, 10 * s},
+		"-seeds 9 -for 20s": {7, 20 * s},
+		"-seeds 9":          {7, 20 * s},
+		"-seeds 9 -tries 5": {7, unlimited},
+	} {
+		o, _ := parseOptions(strings.Fields("-hunt " + flags))
+		h := &hunt{runner: &runner{options: o}, survey: survey{NetworkFirst: 200}}
+		if h.nextNumber(7, 15*s) != expected.next || h.nextNumber(200, 15*s) != 200 || o.shrinkTime() != expected.shrinking {
+			t.Error(flags, h.nextNumber(7, 15*s), o.shrinkTime())
+		}
 	}
 }
 

@@ -6,6 +6,7 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 	"regexp"
 	"sort"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -22,7 +24,6 @@ const (
 	runsInProcess = 60
 	// A run takes milliseconds. One that takes this long is given up, and accuses nobody.
 	runTimeLimit = 20 * time.Second
-	secretName   = "KVRAFT_SECRET"
 )
 
 // How much a run writes, as in probe.Detail.
@@ -42,8 +43,8 @@ type order struct {
 }
 
 type written struct {
-	Commands bool
-	Tempo    int
+	Commands, LacksElections, LacksService bool
+	Tempo                                  int
 }
 
 type survey struct {
@@ -52,6 +53,8 @@ type survey struct {
 	FiveServers  int
 	Kinds        []struct{ Name, Class string }
 	Situations   []string
+	Allowed      [2][]string // the faults, by mix
+	CanSnapshot  bool
 }
 
 // A huntLine is a line that the hunt has added to a trace.
@@ -64,7 +67,8 @@ type huntLine struct {
 	Command                   interface{} // a number, or the text of a call
 	Finding, At, Layer, Judge string
 	Damage                    bool
-	GivenUp                   string
+	GivenUp, Undriven         string
+	Parts                     *activity
 	Reached                   []string
 	Survey                    *survey
 	number                    int // in the trace
@@ -77,31 +81,29 @@ type played struct {
 	result    huntLine
 	trace     []byte
 	isJudged  bool
-	isRefused bool // whether a flag does not fit the lab
-	isDropped bool // whether the tap has ended it; it does not count then
+	isRefused bool   // whether a flag does not fit the lab
+	isDropped bool   // whether the tap has ended it; it does not count then
+	isLate    bool   // whether the watchdog has ended it
+	busyAt    string // the line of the lab that ran then, if that is known
 	verdict   verdict
 }
 
 type worker struct {
 	*hunt
-	scratch string // a file for traces
-	cmd     *exec.Cmd
-	orders  io.WriteCloser
-	lines   *bufio.Reader
-	output  *tail
-	runs    int
+	deadline time.Time // at which a run is dropped
+	scratch  string    // a file for traces
+	cmd      *exec.Cmd
+	orders   io.WriteCloser
+	lines    *bufio.Reader
+	output   *tail
+	runs     int
 }
 
 func (w *worker) start() (err error) {
 	cmd := exec.CommandContext(w.ctx, w.program, "-test.run=^"+huntTest+"$")
 	cmd.Args = append(cmd.Args, w.testFlags...)
-	for _, variable := range os.Environ() {
-		if !strings.HasPrefix(variable, secretName+"=") {
-			cmd.Env = append(cmd.Env, variable)
-		}
-	}
 	w.output, w.runs = &tail{}, 0
-	cmd.Dir, cmd.Env, cmd.Stderr = w.lab.folder, append(cmd.Env, "KVRAFT_ORDERS=1", "GOMAXPROCS=1", "GOTRACEBACK=single",
+	cmd.Dir, cmd.Env, cmd.Stderr = w.lab.folder, append(os.Environ(), "KVRAFT_ORDERS=1", "GOMAXPROCS=1", "GOTRACEBACK=single",
 		"GODEBUG=gcshrinkstackoff=1,"+os.Getenv("GODEBUG")), io.MultiWriter(w.output)
 	if w.orders, err = cmd.StdinPipe(); err != nil {
 		return err
@@ -136,13 +138,12 @@ func (w *worker) play(o order) (p played) {
 	}
 	if w.cmd == nil {
 		if err := w.start(); err != nil {
-			p.result.GivenUp = err.Error()
+			p.result.GivenUp, p.isDropped = err.Error(), w.ctx.Err() != nil
 			return p
 		}
 	}
 	w.runs++
-	process := w.cmd.Process
-	watchdog := time.AfterFunc(runTimeLimit, func() { process.Kill() })
+	watchdog := w.startWatchdog()
 	json.NewEncoder(w.orders).Encode(o)
 	for number := 1; ; {
 		text, err := w.lines.ReadBytes('\n')
@@ -155,7 +156,8 @@ func (w *worker) play(o order) (p played) {
 			p.trace = append(p.trace, text...)
 		}
 		if at := bytes.IndexByte(text, ','); at > 0 && bytes.HasPrefix(text[at:], lastOfRun) {
-			if watchdog.Stop(); p.result.GivenUp != "" && o.UntilMs == 0 {
+			isLate := !watchdog.Stop()
+			if isLate || p.result.GivenUp != "" && o.UntilMs == 0 {
 				w.stop()
 			}
 			return p
@@ -169,6 +171,22 @@ func (w *worker) play(o order) (p played) {
 	return p
 }
 
+// startWatchdog ends the process when the run's time is over. On SIGQUIT, Go first prints what each goroutine does.
+func (w *worker) startWatchdog() *time.Timer {
+	process, limit := w.cmd.Process, time.Until(w.deadline)
+	if limit > runTimeLimit {
+		limit = runTimeLimit
+	}
+	return time.AfterFunc(limit, func() {
+		if process.Signal(syscall.SIGQUIT) == nil {
+			time.Sleep(200 * time.Millisecond)
+		}
+		process.Kill()
+	})
+}
+
+var runningGoroutine = regexp.MustCompile(`(?m)^goroutine .*\[running.*(\n.+)+`)
+
 func (p *played) add(text []byte, number int) {
 	l := huntLine{number: number}
 	if !lineOfHunt.Match(text) || json.Unmarshal(text, &l) != nil {
@@ -176,7 +194,7 @@ func (p *played) add(text []byte, number int) {
 	}
 	if r := remarkIn(text); r != nil && r.Refused {
 		p.result.GivenUp, p.isRefused = r.text, true // The process ends next.
-	} else if l.Requests > 0 || l.Survey != nil || l.GivenUp != "" {
+	} else if l.Parts != nil {
 		p.result = l
 	} else if l.N != nil || l.Ends != nil || l.Step != "" || l.Finding != "" {
 		p.lines = append(p.lines, l)
@@ -200,6 +218,8 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 		p.result.GivenUp, p.isDropped = "interrupted", true
 	case isLate:
 		p.result.GivenUp = "it has taken more than 20 s of real time"
+		p.isLate, p.isDropped = true, !time.Now().Before(w.deadline)
+		p.busyAt = w.lab.firstPlace(runningGoroutine.FindString(output))
 	case strings.HasPrefix(last, "kvraft-tap: "):
 		p.result.GivenUp = strings.TrimPrefix(last, "kvraft-tap: ")
 	case w.cmd.ProcessState.ExitCode() < 0:
@@ -262,10 +282,15 @@ func countsInHunt(f finding) bool {
 func (w *worker) judged(o order) played {
 	o.Detail = wholeTrace
 	p := w.play(o)
-	if p.trace == nil || os.WriteFile(w.scratch, p.trace, 0600) != nil {
+	if p.trace == nil || p.isDropped || os.WriteFile(w.scratch, p.trace, 0600) != nil {
 		return p
 	}
-	v, err := w.judge.check(w.scratch)
+	ctx, stop := context.WithDeadline(w.ctx, w.deadline)
+	defer stop()
+	j := w.judge
+	j.ctx = ctx
+	v, err := j.check(w.scratch)
+	p.isDropped = err != nil && ctx.Err() != nil
 	p.verdict, p.isJudged = v, err == nil && !v.untold
 	lines := bytes.Split(p.trace, []byte("\n"))
 	sort.SliceStable(v.violations, func(i, j int) bool { return v.violations[i].Line < v.violations[j].Line })

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -12,9 +13,10 @@ import (
 
 // A judge checks traces.
 type judge struct {
-	command string   // the path of kvraft-lab, or "" for the rules of rules.go
-	skipped []string // the ids of the judges whose violations do not count
-	env     []string // what kvraft-lab cannot know: the colours, the folder of the source, and how the tap is started
+	ctx     context.Context // ends a check
+	command string          // the path of kvraft-lab, or "" for the rules of rules.go
+	skipped []string        // the ids of the judges whose violations do not count
+	env     []string        // what kvraft-lab cannot know: the colours, the folder of the source, and how the tap is started
 }
 
 // A verdict is what a judge says of a trace.
@@ -40,13 +42,15 @@ type toldPlace struct {
 const wrongStep = "wrong-step"
 
 func findJudge(o *options) (judge, error) {
-	j := judge{skipped: o.skipped, env: []string{"KVRAFT_TAP_FOLDER=" + o.folder, "KVRAFT_TAP_COMMAND=" + o.lastingCommand()}}
+	j := judge{ctx: context.Background(), skipped: o.skipped, env: []string{"KVRAFT_TAP_FOLDER=" + o.folder, "KVRAFT_TAP_COMMAND=" + invocation() + shellWords(o.lastingArguments(false))}}
 	if o.hasColours() {
 		j.env = append(j.env, "NO_COLOR=", "CLICOLOR_FORCE=1")
 	} else {
 		j.env = append(j.env, "NO_COLOR=1")
 	}
-	if command, err := exec.LookPath("kvraft-lab"); err == nil {
+	if parent != "" {
+		j.command, j.env = parent, append(j.env, "KVRAFT_TAP_ARGUMENTS="+strings.TrimSpace(shellWords(o.lastingArguments(true))))
+	} else if command, err := exec.LookPath("kvraft-lab"); err == nil {
 		j.command = command
 	}
 	for _, id := range j.skipped {
@@ -84,7 +88,7 @@ func (j judge) ask(args ...string) ([]byte, error) {
 	for _, id := range j.skipped {
 		args = append(args, "--skip-judge", id)
 	}
-	cmd := exec.Command(j.command, append([]string{"check"}, args...)...)
+	cmd := exec.CommandContext(j.ctx, j.command, append([]string{"check"}, args...)...)
 	cmd.Env = append(os.Environ(), j.env...)
 	output, err := cmd.CombinedOutput()
 	if code := cmd.ProcessState.ExitCode(); code < 0 || code > 2 {
@@ -139,7 +143,7 @@ func (j judge) checkAlone(trace string) (v verdict, err error) {
 	for _, f := range findings {
 		if f.Property == "" {
 			v.notes = append(v.notes, f)
-		} else if !among(" "+strings.Join(j.skipped, " ")+" ", f.Property) {
+		} else if !contains(j.skipped, f.Property) {
 			v.violations = append(v.violations, f)
 		}
 	}
@@ -159,7 +163,7 @@ func (j judge) report(trace string, v verdict) (text string, err error) {
 		}
 	}
 	if v.violations != nil {
-		text += "To go past this judge, add: -skip-judge " + v.violations[0].Property + "\n"
+		text += "To disable this check, add: " + flagName("skip-judge") + " " + v.violations[0].Property + "\n"
 	}
 	return text, nil
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -29,7 +30,7 @@ func compare(t *testing.T, trace string) map[string]bool {
 	if os.Getenv("KVRAFT_LAB") == "" {
 		t.Skip("KVRAFT_LAB is not set; run: npm --prefix www test -- --only=tap")
 	}
-	own, command := broken(t, judge{}, trace), broken(t, judge{command: os.Getenv("KVRAFT_LAB")}, trace)
+	own, command := broken(t, judge{}, trace), broken(t, judge{ctx: context.Background(), command: os.Getenv("KVRAFT_LAB")}, trace)
 	if !reflect.DeepEqual(own, command) {
 		t.Errorf("%s: the tap reports %v, and kvraft-lab %v", trace, own, command)
 	}

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"time"
 )
 
 // A runner starts a process for each test, so that a panic or log.Fatal ends only that test, and goroutines that one
@@ -85,6 +86,7 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 		done.explain(failure, r.lab)
 		err = os.WriteFile(name, done.trace, 0600)
 	}
+	done.trace = r.labelled(done.trace, nil)
 	return done, err
 }
 
@@ -158,6 +160,31 @@ func (l *lab) firstFrame(stack string) (*pkg, string) {
 	return nil, ""
 }
 
+type testSummary struct {
+	Type    string  `json:"type"`
+	Target  string  `json:"target"`
+	Verdict string  `json:"verdict"`
+	Runs    int     `json:"runs"`
+	Seconds float64 `json:"seconds"`
+	Trace   string  `json:"trace"`
+}
+
+func (r *runner) test(tests []string) (int, error) {
+	began, run := time.Now(), r.record
+	if r.seeds > 0 {
+		run = r.search
+	}
+	code, err := run(tests)
+	if err != nil {
+		return noVerdict, err
+	}
+	if code == allClean && r.replayed != nil {
+		fmt.Println("The run no longer shows a failure, but any edit can change a run, and so can Go's scheduler.")
+	}
+	verdict := []string{allClean: "clean", faultFound: "failed", noVerdict: "none"}[code]
+	return code, r.printJSON(testSummary{"summary", r.folder, verdict, r.summary.runs, float64(time.Since(began).Milliseconds()) / 1000, r.out})
+}
+
 // record runs the tests as go test would, and keeps all their traces.
 func (r *runner) record(tests []string) (code int, err error) {
 	if err := r.publish(nil); err != nil {
@@ -197,7 +224,7 @@ func (r *runner) record(tests []string) (code int, err error) {
 	if err == nil {
 		err = r.printReport(out.Name(), v)
 	}
-	code = s.end(v)
+	code = s.end(v, r.options)
 	r.pointToTrace()
 	return code, err
 }

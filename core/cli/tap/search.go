@@ -132,7 +132,7 @@ func (r *runner) endSearch(last judged, kinds []*noteKind) (int, error) {
 		if kinds != nil {
 			fmt.Println()
 		}
-		code := r.summary.end(last.verdict)
+		code := r.summary.end(last.verdict, r.options)
 		if code == allClean {
 			fmt.Printf("No test failed, and no broken promise was found. %s has %s.\n", r.out, which)
 		}
@@ -144,7 +144,8 @@ func (r *runner) endSearch(last judged, kinds []*noteKind) (int, error) {
 		err = r.printReport(trace, last.verdict)
 	}
 	defer r.pointToTrace()
-	return r.summary.end(last.verdict), err
+	fmt.Println("Replay:", r.command("replay", r.out))
+	return r.summary.end(last.verdict, r.options), err
 }
 
 func (r *runner) startWorkers(tests []string, total int) <-chan judged {

@@ -51,3 +51,23 @@ func (p *pkg) testsCall(method string) bool {
 	}
 	return false
 }
+
+// hasEmptyClerk returns whether the methods of the Clerk call nothing but each other, as in the course's skeleton.
+func (l *lab) hasEmptyClerk() bool {
+	isEmpty := l.target.function("Clerk.Get") != nil
+	for _, fn := range l.target.functions() {
+		if !strings.HasPrefix(fn.name, "Clerk.") {
+			continue
+		}
+		ast.Inspect(fn.Body, func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.SendStmt:
+				isEmpty = false
+			case *ast.CallExpr:
+				isEmpty = isEmpty && l.target.function("Clerk."+strings.TrimPrefix(fn.source(n.Fun), fn.self+".")) != nil
+			}
+			return true
+		})
+	}
+	return isEmpty
+}

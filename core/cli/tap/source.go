@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"sort"
 	"strconv"
 	"strings"
@@ -211,6 +212,13 @@ func (f *file) fields(list *ast.FieldList) (names, types []string) {
 // signature is a text such as "int,[]byte>bool".
 func (fn *function) signature() string {
 	return strings.ReplaceAll(strings.Join(fn.types, ",")+">"+strings.Join(fn.returned, ","), "interface{}", "any")
+}
+
+var optionalParameters = regexp.MustCompile(`,?\.\.\.[^>]*`)
+
+// fits compares the signature with a pattern. Optional parameters do not count, because a test leaves them out.
+func (fn *function) fits(name, pattern string) bool {
+	return fn.name == name && regexp.MustCompile("^"+pattern+"$").MatchString(optionalParameters.ReplaceAllString(fn.signature(), ""))
 }
 
 // prepend adds a first statement.

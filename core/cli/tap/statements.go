@@ -17,7 +17,7 @@ var (
 	plainName   = regexp.MustCompile(`^[\w.]+$`)
 )
 
-func (f *file) hookStatements(virtual bool) {
+func (f *file) hookStatements(virtual, hunts bool) {
 	ast.Inspect(f.tree, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.SelectorExpr:
@@ -44,7 +44,7 @@ func (f *file) hookStatements(virtual bool) {
 		case *ast.IfStmt:
 			f.hookReceive(n.Body.Lbrace+1, n.Init)
 		case *ast.ForStmt:
-			if virtual && !f.isTest() && !f.hasClauses(n) {
+			if virtual && (hunts || !f.isTest()) && !f.hasClauses(n) {
 				f.insert(n.For+token.Pos(len("for")), " kvrafttapLoop := (kvrafttap.Loop{});")
 				f.insert(n.Body.Lbrace, fmt.Sprintf("; kvrafttapLoop = kvrafttapLoop.Turn(%q) ", f.place(n)))
 			}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"regexp"
 	"strings"
 	"unicode"
 )
@@ -20,11 +19,11 @@ const (
 
 // A summary collects what is told once for all runs.
 type summary struct {
-	passed, failed int
-	open           []string // the tests without a result, each with the reason
-	hasMessages    bool
-	remarks        []*remark // the probe's own notes
-	known          map[string]bool
+	runs, passed, failed int
+	open                 []string // the tests without a result, each with the reason
+	hasMessages          bool
+	remarks              []*remark // the probe's own notes
+	known                map[string]bool
 }
 
 // A remark is what a note of the probe has beside its text.
@@ -46,6 +45,7 @@ func remarkIn(line []byte) *remark {
 	}
 	r := said.Remark
 	r.text = strings.TrimPrefix(said.Text, "kvraft-tap: ")
+	r.text = strings.ReplaceAll(r.text, "-vars ", flagName("vars")+" ")
 	if r.Topic == "" {
 		r.Topic = r.text
 	}
@@ -54,6 +54,7 @@ func remarkIn(line []byte) *remark {
 
 // add returns an error if the probe has refused a flag.
 func (s *summary) add(done result) error {
+	s.runs++
 	switch {
 	case done.open != "":
 		s.open = append(s.open, done.test+" ("+done.open+")")
@@ -76,11 +77,11 @@ func (s *summary) add(done result) error {
 }
 
 // end prints the summary, and returns the exit code.
-func (s *summary) end(v verdict) int {
+func (s *summary) end(v verdict, o *options) int {
 	for _, r := range s.remarks {
 		text := r.text
 		if r.Vars != "" {
-			text = r.Reason + " run:\n  " + commandLine() + " -vars " + r.Vars
+			text = r.Reason + " run:\n  " + withSameToolchain(o.commandLine()) + " " + flagName("vars") + " " + r.Vars
 		}
 		fmt.Println("kvraft-tap:", printable(text))
 	}
@@ -97,38 +98,6 @@ func (s *summary) end(v verdict) int {
 		return noVerdict
 	}
 	return allClean
-}
-
-// commandLine returns the command by which the tap was started.
-func commandLine() string { return startedWith(os.Args[1:]) }
-
-// lastingCommand returns the command with only those arguments that any other run of this lab needs, too.
-func (o *options) lastingCommand() string {
-	args := append([]string{}, o.buildFlags...)
-	if o.folder != "." {
-		args = append(args, o.folder)
-	}
-	if o.vars != nil {
-		args = append(args, "-vars", strings.Join(o.vars, ","))
-	}
-	if o.skipped != nil {
-		args = append(args, "-skip-judge", strings.Join(o.skipped, ","))
-	}
-	if o.hunt && among(" "+strings.Join(o.given, " ")+" ", "o") {
-		args = append(args, "-o", o.out)
-	}
-	return startedWith(args)
-}
-
-func startedWith(args []string) string {
-	words, plain := invocation(), regexp.MustCompile(`^[\w=,./:+-]+$`)
-	for _, arg := range args {
-		if !plain.MatchString(arg) {
-			arg = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
-		}
-		words += " " + arg
-	}
-	return words
 }
 
 func isOnTerminal() bool {

@@ -48,7 +48,7 @@ func findWorkspace(o *options) (*workspace, listing, error) {
 		folder = strings.TrimSpace(string(found))
 	}
 	if info, _ := os.Stat(folder); err != nil || info == nil || !info.IsDir() {
-		return nil, nil, fmt.Errorf("%s is not one folder or package; run the tap in the folder of the tests", o.folder)
+		return nil, nil, fmt.Errorf("%s is not one folder or package; give the folder of the tests", o.folder)
 	}
 	in := func(folder string, env ...string) *workspace {
 		if o.wasm {

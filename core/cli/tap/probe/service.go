@@ -29,8 +29,8 @@ func Start(raft, command any, index, term int, accepted bool) {
 	}
 }
 
-// CondInstallSnapshot is called with the arguments and the result of that method, in the editions that have it.
-func CondInstallSnapshot(raft any, term, index int, snapshot []byte, accepted bool) {
+// CondInstallSnapshot is called with the index and the result of that method, in the editions that have it.
+func CondInstallSnapshot(raft any, index int, accepted bool) {
 	if life := ownerOf(raft); life != nil && accepted && life.view.source.Conditional {
 		life.cluster.lockAndWrite(life.event("apply").number("index", index).truth("snapshot", true))
 		life.legacy.apply(index, true)
@@ -101,21 +101,12 @@ func Took(channel, message any) {
 	}
 	place := life.received()
 	write := func(l line) { life.cluster.lockAndWrite(l.place("at", place)) }
-	indexOf := func(kind string) (int, bool) {
-		valid, index := v.FieldByName(kind+"Valid"), v.FieldByName(kind+"Index")
-		if valid.Kind() == reflect.Bool && valid.Bool() && index.CanInt() {
-			return int(index.Int()), true
-		}
-		return 0, false
-	}
-	if index, valid := indexOf("Snapshot"); valid {
-		if !life.view.source.Conditional {
-			write(life.event("apply").number("index", index).truth("snapshot", true))
-			life.legacy.apply(index, true)
-		}
-	} else if index, valid := indexOf("Command"); valid && v.FieldByName("Command").IsValid() {
-		write(life.event("apply").number("index", index).command(v.FieldByName("Command").Interface()))
-		life.legacy.apply(index, false)
+	if m := ReadApplied(message); m.IsSnapshot && !life.view.source.Conditional {
+		write(life.event("apply").number("index", m.Index).truth("snapshot", true))
+		life.legacy.apply(m.Index, true)
+	} else if m.IsCommand {
+		write(life.event("apply").number("index", m.Index).command(m.Command))
+		life.legacy.apply(m.Index, false)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 	"strings"
+	"sync/atomic"
 	"time"
 )
 
@@ -146,6 +147,19 @@ type Loop struct {
 	slowed bool // by the hunt
 }
 
+// 1 while ParkBusyLoops runs.
+var parksLoops int32
+
+// ParkBusyLoops stops the goroutines that TestMain or an init has started, and that loop without a sleep. The hunt
+// preempts no goroutine, so one of them would keep its only processor.
+func ParkBusyLoops() {
+	atomic.StoreInt32(&parksLoops, 1)
+	defer atomic.StoreInt32(&parksLoops, 0)
+	for i := 0; i < 2000; i++ { // Turn looks once in 1000 turns, and a loop may yield in each.
+		runtime.Gosched()
+	}
+}
+
 // Turn is called after each turn of a loop that has no counter of its own.
 func (l Loop) Turn(at string) Loop {
 	if hunter != nil {
@@ -153,6 +167,9 @@ func (l Loop) Turn(at string) Loop {
 	}
 	if l.turns++; l.turns%1000 != 0 {
 		return l
+	}
+	if atomic.LoadInt32(&parksLoops) == 1 {
+		select {}
 	}
 	runtime.Gosched() // WebAssembly has no preemption, and the loop may wait for another goroutine.
 	if now := time.Now().UnixNano(); now != l.at {

@@ -29,7 +29,7 @@ func (w *world) calmDown() {
 	w.tell(nil, step{Step: "calm"}, "All faults so far end.")
 	switch w.mend(); {
 	case w.isSurvey():
-		w.end()
+		w.endSurvey()
 	case w.store != nil:
 		w.closeStore()
 	case !w.Written.Commands:

@@ -87,7 +87,7 @@ func (w *world) joinAs(number, asClient int, script func(*client)) *client {
 	return c
 }
 
-func (c *client) hasVersions() bool { return c.clerk.MethodByName("Put").Type().NumIn() == 3 }
+func (c *client) hasVersions() bool { return bind(c.clerk.Interface(), "Put", []any{"", "", 0}) != nil }
 
 func (c *client) isBusy() bool { return c.doing != nil || !c.clerk.IsValid() }
 
@@ -139,7 +139,8 @@ func (w *world) call(c *client, d *decision, kind, key, padding string) *operati
 	if d != nil {
 		w.tellEnd(d)
 	}
-	if problem := w.store.end(o); problem != nil {
+	// The survey goes on, to see whether any Clerk ever sends a request.
+	if problem := w.store.end(o); problem != nil && (w.activity.Service || !w.isSurvey()) {
 		w.harm(w.blame(problem))
 		w.stopIfDead(c.actor)
 	}
@@ -163,18 +164,14 @@ func (w *world) invoke(c *client, o *operation) {
 	if o.hasVersion {
 		args = append(args, o.version)
 	}
-	method := c.clerk.MethodByName(o.kind)
-	if !method.IsValid() || method.Type().NumIn() != len(args) {
-		w.giveUp("the Clerk does not have the course's " + o.kind)
+	call := bind(c.clerk.Interface(), o.kind, args)
+	if call == nil {
+		w.cannotDrive("the Clerk does not have the course's " + o.kind)
 		w.stopIfDead(c.actor)
-	}
-	in := make([]reflect.Value, len(args))
-	for i, arg := range args {
-		in[i] = reflect.ValueOf(arg).Convert(method.Type().In(i))
 	}
 	c.doing, c.tries = o, 0
 	mu.Unlock()
-	results := method.Call(in)
+	results := call()
 	w.resume(c.actor)
 	c.doing = nil
 	o.read(results)

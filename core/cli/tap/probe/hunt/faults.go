@@ -57,6 +57,15 @@ func setOf(members ...kind) (set kindSet) {
 
 func (set kindSet) has(k kind) bool { return set>>k&1 != 0 }
 
+func (set kindSet) names() (names []string) {
+	for k, each := range described {
+		if set.has(kind(k)) {
+			names = append(names, each.Name)
+		}
+	}
+	return names
+}
+
 func named(name string) (set kindSet) {
 	for k, each := range described {
 		if each.Class != "" && (name == each.Name || name == each.Class || name == "all" && kind(k) != duplicate) {

@@ -117,6 +117,7 @@ func IsOn() bool { return hunted != nil }
 // CallByName replaces the method by which a Clerk calls a server since 2025.
 func CallByName(name, method string, args, reply any) bool {
 	a := cmp.Or(hunted.enter(), hunted.guest)
+	hunted.activity.Service = true
 	mu.Unlock()
 	for s := 0; a != nil && s < len(a.ends); s++ {
 		if name == serverName(s) {

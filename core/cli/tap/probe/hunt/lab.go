@@ -10,17 +10,20 @@ import (
 	"reflect"
 	"strings"
 	"unsafe"
+
+	"kvraft-tap/probe"
 )
 
 // An Edition is what the tap has read in the source of the tester.
 type Edition struct {
-	Folder       string // the last name in the path of the hunted package
-	RaftFolder   string
-	HasSnapshots bool // whether it has the course's Snapshot and ApplyMsg, which came in 2021
-	Conditional  bool // whether it calls CondInstallSnapshot
-	Forgiving    bool // whether it ignores an index that it has applied before
-	Shuffles     bool // whether each Clerk gets the servers in another order; since 2025 a hint can name the leader
-	NeedsNumbers bool // whether Raft takes a command for an int
+	Folder           string // the last name in the path of the hunted package
+	RaftFolder       string
+	HasSnapshots     bool // whether it has the course's Snapshot and ApplyMsg, which came in 2021
+	AsksForSnapshots bool // whether the tester of Raft calls Snapshot, whatever its ApplyMsg has
+	Conditional      bool // whether it calls CondInstallSnapshot
+	Forgiving        bool // whether it ignores an index that it has applied before
+	Shuffles         bool // whether each Clerk gets the servers in another order; since 2025 a hint can name the leader
+	NeedsNumbers     bool // whether Raft takes a command for an int
 }
 
 type seam struct {
@@ -62,7 +65,10 @@ func (l *seam) prepare() error {
 	if l.disk == nil {
 		return errors.New("the hunt cannot start a server without a Persister; restore the course's parameters")
 	}
-	return nil
+	for range contents(reflect.New(l.disk)) {
+		return nil
+	}
+	return errors.New("the hunt cannot copy a Persister that has no field of type []byte; restore the course's Persister")
 }
 
 // arguments fills the parameters of a function by their types. Plain ints take the numbers in order, and a group's id is 0.
@@ -101,7 +107,7 @@ func contents(disk reflect.Value) func(func(string, *[]byte) bool) {
 	return func(yield func(string, *[]byte) bool) {
 		for i := range lab.disk.NumField() {
 			field := lab.disk.Field(i)
-			if field.Type == reflect.TypeFor[[]byte]() && !yield(field.Name, (*[]byte)(unsafe.Add(disk.UnsafePointer(), field.Offset))) {
+			if field.Type.AssignableTo(reflect.TypeFor[[]byte]()) && !yield(field.Name, (*[]byte)(unsafe.Add(disk.UnsafePointer(), field.Offset))) {
 				return
 			}
 		}
@@ -133,14 +139,6 @@ func readDisk(disk reflect.Value) (state, snapshot []byte) {
 	return state, snapshot
 }
 
-// An applied is an ApplyMsg of any edition. It is neither a command nor a snapshot if the course would ignore it.
-type applied struct {
-	isCommand, isSnapshot bool
-	index, term           int
-	command               any
-	data                  []byte
-}
-
 // The indexes of fields, by the struct and their name; nil for one that is missing. Guarded by mu.
 var fieldIndexes = map[reflect.Type]map[string][]int{}
 
@@ -164,25 +162,6 @@ func fieldOf(v reflect.Value, name string) reflect.Value {
 }
 
 func numberIn(v reflect.Value, name string) int {
-	if field := fieldOf(v, name); field.CanInt() {
-		return int(field.Int())
-	} else if field.CanUint() {
-		return int(field.Uint())
-	}
-	return 0
-}
-
-func readApplied(message reflect.Value) (m applied) {
-	is := func(name string) bool {
-		field := fieldOf(message, name)
-		return field.Kind() == reflect.Bool && field.Bool()
-	}
-	data, command := fieldOf(message, "Snapshot"), fieldOf(message, "Command")
-	if is("SnapshotValid") && data.IsValid() && data.Type() == reflect.TypeFor[[]byte]() {
-		return applied{isSnapshot: true, index: numberIn(message, "SnapshotIndex"), term: numberIn(message, "SnapshotTerm"), data: data.Bytes()}
-	}
-	if is("CommandValid") && command.IsValid() {
-		return applied{isCommand: true, index: numberIn(message, "CommandIndex"), command: command.Interface()}
-	}
-	return m
+	number, _ := probe.NumberIn(fieldOf(v, name))
+	return number
 }

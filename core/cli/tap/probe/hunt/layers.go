@@ -19,8 +19,9 @@ type layers struct {
 }
 
 // Snapshotting is called by Raft.Snapshot.
-func Snapshotting(index int, data []byte) {
-	if w := hunted; w != nil && w.store != nil {
+func Snapshotting(index int, snapshot any) {
+	data, isBytes := probe.BytesIn(reflect.ValueOf(snapshot))
+	if w := hunted; isBytes && w != nil && w.store != nil {
 		w.enter()
 		defer mu.Unlock()
 		w.store.snapshots[string(data)] = append(w.store.snapshots[string(data)], index)
@@ -46,37 +47,37 @@ func (w *world) Took(channel, message any) {
 	if v := reflect.ValueOf(channel); a == nil || v.Kind() != reflect.Chan || !a.applyCh.IsValid() || v.UnsafePointer() != a.applyCh.UnsafePointer() {
 		return
 	}
-	m := readApplied(reflect.ValueOf(message))
+	m := probe.ReadApplied(message)
 	if !lab.HasSnapshots && w.store.maxRaftState > 0 {
 		// Until 2020, each solution has its own way to hand over a snapshot, even as a command.
-		w.highest, w.store.isBlind = max(w.highest, m.index), true
-	} else if !m.isCommand && !m.isSnapshot {
+		w.highest, w.store.isBlind = max(w.highest, m.Index), true
+	} else if m.IsUnknown || !m.IsCommand && !m.IsSnapshot {
 		a.applied, w.store.isBlind = -1, w.store.isBlind || w.store.maxRaftState > 0
-	} else if m.isCommand {
+	} else if m.IsCommand {
 		w.tookCommand(a, m)
-	} else if m.isSnapshot {
-		if at := w.store.snapshots[string(m.data)]; at != nil && !slices.Contains(at, m.index) {
-			w.suspect(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.index, "actual", at[0]))
+	} else if m.IsSnapshot {
+		if at := w.store.snapshots[string(m.Data)]; at != nil && !slices.Contains(at, m.Index) {
+			w.suspect(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.Index, "actual", at[0]))
 		}
-		if !lab.Conditional && (m.index > 0 || len(m.data) > 0) {
-			w.suspect(w.install(a, m.index))
+		if !lab.Conditional && (m.Index > 0 || len(m.Data) > 0) {
+			w.suspect(w.install(a, m.Index))
 		}
 	}
-	w.dawdle(a, m.index)
+	w.dawdle(a, m.Index)
 }
 
-func (w *world) tookCommand(a *actor, m applied) {
+func (w *world) tookCommand(a *actor, m probe.Applied) {
 	if _, data := readDisk(a.disk); a.applied < 0 && lab.HasSnapshots {
 		// This is its first command after a restart, and the service has read the snapshot on the disk.
 		if at := w.store.snapshots[string(data)]; at == nil {
 			w.store.isBlind = true
-		} else if m.index > slices.Max(at)+1 {
+		} else if m.Index > slices.Max(at)+1 {
 			a.applied = slices.Max(at)
 		}
 	}
 	if problem := w.apply(a, m); problem == nil || problem.Kind != "repeat" || !lab.Conditional {
 		w.suspect(problem)
-		a.applied = m.index
+		a.applied = m.Index
 	}
 }
 

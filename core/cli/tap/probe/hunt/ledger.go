@@ -83,23 +83,24 @@ func (w *world) Started(index int) {
 }
 
 // apply notes a command that a service has received, and returns what is wrong with it, if anything is.
-func (w *world) apply(a *actor, m applied) *finding {
-	text, before := probe.TextOf(m.command), a.applied
-	first, known := w.commands[m.index]
+func (w *world) apply(a *actor, m probe.Applied) *finding {
+	text, before := probe.TextOf(m.Command), a.applied
+	first, known := w.commands[m.Index]
 	switch {
 	case known && first.command != text:
-		return found("conflict", saysConflict, "server", a, "command", text, "index", m.index, "other", first.server, "first", first.command)
-	case before >= 0 && m.index > before+1:
-		return found("gap", saysGap, "server", a, "index", m.index, "before", before)
-	case before >= 0 && m.index <= before:
-		return found("repeat", saysRepeat, "server", a, "index", m.index, "before", before)
+		return found("conflict", saysConflict, "server", a, "command", text, "index", m.Index, "other", first.server, "first", first.command)
+	case before >= 0 && m.Index > before+1:
+		return found("gap", saysGap, "server", a, "index", m.Index, "before", before)
+	case before >= 0 && m.Index <= before:
+		return found("repeat", saysRepeat, "server", a, "index", m.Index, "before", before)
 	}
-	if a.applied = m.index; !known {
-		w.commands[m.index] = appliedBy{text, a}
+	if a.applied = m.Index; !known {
+		w.commands[m.Index] = appliedBy{text, a}
 	}
-	if m.index > w.highest {
-		w.highest, w.seen.Commands = m.index, true
-		if w.strike(committed, a); w.isSurvey() {
+	if m.Index > w.highest {
+		w.highest, w.seen.Commands = m.Index, true
+		w.strike(committed, a)
+		if w.isSurvey() && (w.store == nil || w.activity.Service) {
 			w.end()
 		}
 	}

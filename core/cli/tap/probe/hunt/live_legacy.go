@@ -109,7 +109,7 @@ func (w *world) actorFor(l *probe.Legacy) *actor {
 	if a.disk = diskAmong(l.Arguments); l.IsDead {
 		a.disk = reflect.ValueOf(l.Disk)
 	}
-	a.raft, _ = l.Raft.(raft)
+	a.setRaft(l.Raft)
 	for _, service := range l.Services {
 		a.services = append(a.services, reflect.ValueOf(service))
 	}

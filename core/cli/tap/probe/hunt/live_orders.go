@@ -201,13 +201,12 @@ func (w *world) endPause(a *actor) {
 }
 
 func (w *world) canCompact() bool {
-	first := w.servers[0].raft
-	_, hasMethod := first.(snapshotter)
-	return w.store == nil && lab.HasSnapshots && (hasMethod || first == nil)
+	first := w.servers[0]
+	return w.store == nil && lab.HasSnapshots && (first.peer == nil || first.bindSnapshot(0, nil) != nil)
 }
 
 func (w *world) compact(a *actor) refusal {
-	rf, hasMethod := a.raft.(snapshotter)
+	hasMethod := a.bindSnapshot(0, nil) != nil
 	switch problem := a.canAct(); {
 	case !w.canCompact() || problem == done && !hasMethod:
 		return cannot
@@ -216,10 +215,9 @@ func (w *world) compact(a *actor) refusal {
 	case !a.hasNews:
 		return "nothing-new"
 	}
-	index := a.applied
-	data := snapshotOf(index)
+	call := a.bindSnapshot(a.applied, snapshotOf(a.applied))
 	a.hasNews = false
-	a.spawn(func() { rf.Snapshot(index, data) })
+	a.spawn(func() { call() })
 	return done
 }
 

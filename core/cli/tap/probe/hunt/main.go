@@ -58,6 +58,7 @@ func Main(t *testing.T) {
 		playOne(t, first)
 		return
 	}
+	probe.ParkBusyLoops()
 	// A collection reorders goroutines, so it happens between runs.
 	debug.SetGCPercent(-1)
 	debug.SetMemoryLimit(1 << 30)

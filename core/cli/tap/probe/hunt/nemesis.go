@@ -138,8 +138,7 @@ func (w *world) cut(d *decision) {
 }
 
 func (w *world) crash(d *decision, a *actor) {
-	// A Raft that never writes has not come to persistence yet.
-	if a.isUp() && w.has(persisted) {
+	if a.isUp() && w.hasPersistence() {
 		w.tell(d, step{S: a.id()}, "%v crashes, and is down.", a)
 		w.takeDown(a, d)
 	}

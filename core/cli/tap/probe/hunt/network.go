@@ -144,6 +144,11 @@ func (w *world) carry(x *exchange) (none reflect.Value) {
 
 func (w *world) depart(x *exchange) {
 	a := x.from
+	if a.isClient {
+		w.activity.Service = true
+	} else {
+		w.activity.Elections = true
+	}
 	if w.requests++; w.requests > requestLimit && w.live == nil {
 		w.giveUp("it has sent 40,000 requests")
 	} else if w.requests == faultyRequests {

@@ -21,7 +21,8 @@ type plan struct {
 
 // What a run has to know of the lab before it begins. Whether it persists and takes snapshots, each run sees for itself.
 type traits struct {
-	Commands bool // whether it applies any
+	Commands                     bool // whether it applies any
+	LacksElections, LacksService bool // whether no server, or no Clerk, sends a request
 	// 1, 2 or 4. A Raft with long timeouts needs longer runs, which cost it no more.
 	Tempo time.Duration
 }

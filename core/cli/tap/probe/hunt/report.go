@@ -5,6 +5,7 @@ package hunt
 // The lines that the hunt adds to a trace: its steps, its findings, and what a run has reached.
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -18,6 +19,8 @@ type report struct {
 	broken    map[string]bool
 	damage    *finding
 	givenUp   string
+	undriven  string // what the hunt cannot call or understand in this lab
+	activity  activity
 	firstCalm int // the number of the first command after the faults
 	goal      int // the index of such a command; 0 until one is applied
 }
@@ -160,6 +163,8 @@ type survey struct {
 	FiveServers  int // the number of that decision
 	Kinds        []description
 	Situations   []situation
+	Allowed      [2][]string // the faults of the first runs, and all that were asked for
+	CanSnapshot  bool        // whether this edition has a way to ask for snapshots
 }
 
 type result struct {
@@ -169,11 +174,20 @@ type result struct {
 	Reached  []situation `json:"reached"`
 	Missed   []situation `json:"missed,omitempty"`
 	GivenUp  string      `json:"givenUp,omitempty"`
+	Undriven string      `json:"undriven,omitempty"`
+	Parts    *activity   `json:"parts,omitempty"`
 	Survey   *survey     `json:"survey,omitempty"`
 }
 
 func (w *world) writeResult() {
-	r := result{E: "say", Text: "The run ends.", Requests: w.requests, Reached: append([]situation{}, w.reached...), GivenUp: w.givenUp}
+	w.concludeParts()
+	if w.damage == nil {
+		w.givenUp = cmp.Or(w.givenUp, w.undriven)
+	}
+	r := result{E: "say", Text: "The run ends.", Requests: w.requests, Reached: append([]situation{}, w.reached...), GivenUp: w.givenUp, Undriven: w.undriven}
+	if !w.isHosted && w.live == nil {
+		r.Parts = &w.activity
+	}
 	if w.isTraced() {
 		r.Missed = slices.DeleteFunc(situations(), w.has)
 	}
@@ -181,9 +195,9 @@ func (w *world) writeResult() {
 		r.Text = "The run is given up: " + w.givenUp + "."
 	}
 	if w.isSurvey() {
-		// If the survey was cut short, commands may be written, and the hunt will find what stopped it.
-		w.seen = traits{w.seen.Commands || w.UntilMs < 0 || w.givenUp != "" || w.damage != nil || w.store != nil, max(w.seen.Tempo, 1)}
-		r.Survey = &survey{w.seen, networkFirst, numberOf(fiveServers, 0), described[:], situations()}
+		asked, _ := parseFaults(w.Faults)
+		r.Survey = &survey{w.seen, networkFirst, numberOf(fiveServers, 0), described[:], situations(), [2][]string{asked.inRun(0).names(), asked.names()},
+			lab.HasSnapshots || lab.hasService()}
 	}
 	switch write(r); {
 	case w.damage != nil:

@@ -9,15 +9,10 @@ import (
 	"kvraft-tap/probe"
 )
 
-// What the hunt needs of a Raft in every edition.
-type raft interface {
-	GetState() (int, bool)
-	Start(any) (int, int, bool)
-}
-
 // A server is the part of an actor that a client does not have.
 type server struct {
 	disk       reflect.Value
+	peer       any // the result of Make
 	raft       raft
 	applyCh    reflect.Value
 	services   []reflect.Value // nil until the server has started
@@ -33,9 +28,6 @@ type server struct {
 	thawed     chan struct{} // closed when its pause ends; nil unless it is paused
 	inbox      int           // the messages that wait for that
 }
-
-// A snapshotter is a Raft of the editions since 2021.
-type snapshotter interface{ Snapshot(int, []byte) }
 
 func (a *actor) String() string {
 	if a.isClient {
@@ -92,10 +84,10 @@ func (w *world) boot(a *actor) {
 	w.resume(a)
 	defer mu.Unlock()
 	if a.raft == nil {
-		w.giveUp("the server has no Raft with the course's GetState and Start")
+		w.cannotDrive("the server has no Raft with the course's GetState and Start")
 		return
 	}
-	a.services = []reflect.Value{reflect.ValueOf(a.raft)}
+	a.services = []reflect.Value{reflect.ValueOf(a.peer)}
 	for _, result := range results {
 		for _, service := range probe.Flattened([]any{result.Interface()}) {
 			a.services = append(a.services, reflect.ValueOf(service))
@@ -121,7 +113,7 @@ func (w *world) Making(things []any) {
 
 func (w *world) Made(made any) {
 	if a := w.enter(); a != nil {
-		a.raft, _ = made.(raft)
+		a.setRaft(made)
 	}
 	mu.Unlock()
 }
@@ -149,8 +141,12 @@ func (w *world) Wrote() {
 	if a := w.enter(); a != nil && a.disk.IsValid() {
 		a.writes++
 		w.reach(persisted)
-		if _, data := readDisk(a.disk); len(data) > 0 {
+		state, data := readDisk(a.disk)
+		if len(data) > 0 {
 			w.reach(snapshotSaved)
+		}
+		if w.store != nil && w.store.maxRaftState > 0 && len(state) > w.store.maxRaftState {
+			w.activity.SnapshotWasDue = true
 		}
 		w.crashAtWrite(a, 1, "just after")
 	}

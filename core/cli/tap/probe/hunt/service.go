@@ -61,10 +61,15 @@ func (w *world) serve(a *actor) {
 
 func (w *world) serveMessage(a *actor, message reflect.Value) {
 	w.resume(a)
-	if m := readApplied(message); m.isSnapshot {
+	switch m := probe.ReadApplied(message.Interface()); {
+	case m.IsUnknown:
+		w.cannotDrive("the tap does not understand the messages on applyCh; it expects the course's ApplyMsg, with CommandValid, Command and CommandIndex, or SnapshotValid, Snapshot and SnapshotIndex")
+	case m.IsSnapshot:
 		w.serveSnapshot(a, m)
-	} else if m.isCommand {
+	case m.IsCommand:
 		w.serveCommand(a, m)
+	case m.Command != nil:
+		w.seen.Commands = true // It lacks only CommandValid, which is a mistake.
 	}
 	mu.Unlock()
 }
@@ -77,26 +82,29 @@ func (w *world) callRaft(a *actor, call func()) {
 	w.resume(a)
 }
 
-func (w *world) serveSnapshot(a *actor, m applied) {
-	w.dawdle(a, m.index)
+func (w *world) serveSnapshot(a *actor, m probe.Applied) {
+	w.dawdle(a, m.Index)
 	accepts := true
 	if lab.Conditional {
+		var call func() []reflect.Value
 		w.callRaft(a, func() {
-			if rf, ok := a.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool }); ok {
-				accepts = rf.CondInstallSnapshot(m.term, m.index, m.data)
-			}
+			call = bind(a.peer, "CondInstallSnapshot", []any{m.Term, m.Index, m.Data}, reflect.Bool)
+			accepts = call != nil && call()[0].Bool()
 		})
+		if call == nil {
+			w.cannotDrive("the tap cannot call CondInstallSnapshot; it expects (term, index int, snapshot []byte) bool")
+		}
 	}
-	index := indexIn(m.data)
-	if index < 0 && w.guest != nil && len(m.data) > 0 {
-		index = m.index // The test's service has written it.
+	index := indexIn(m.Data)
+	if index < 0 && w.guest != nil && len(m.Data) > 0 {
+		index = m.Index // The test's service has written it.
 	}
 	switch {
-	case !accepts, len(m.data) == 0 && m.index <= 0:
-	case index != m.index && index < 0:
-		w.harm(found("bad-snapshot", saysForeignSnapshot, "server", a, "index", m.index))
-	case index != m.index:
-		w.harm(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.index, "actual", index))
+	case !accepts, len(m.Data) == 0 && m.Index <= 0:
+	case index != m.Index && index < 0:
+		w.harm(found("bad-snapshot", saysForeignSnapshot, "server", a, "index", m.Index))
+	case index != m.Index:
+		w.harm(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.Index, "actual", index))
 	default:
 		if problem := w.install(a, index); problem != nil {
 			w.breaks(problem)
@@ -104,38 +112,43 @@ func (w *world) serveSnapshot(a *actor, m applied) {
 	}
 }
 
-func (w *world) serveCommand(a *actor, m applied) {
-	if lab.Forgiving && m.index <= a.applied {
-		if first, known := w.commands[m.index]; !known || first.command == probe.TextOf(m.command) {
+func (w *world) serveCommand(a *actor, m probe.Applied) {
+	if lab.Forgiving && m.Index <= a.applied {
+		if first, known := w.commands[m.Index]; !known || first.command == probe.TextOf(m.Command) {
 			return
 		}
 	}
 	// Until 2021 the tester keeps a server's commands through a crash, and reads on after Kill. So a Raft may go on where it was.
-	if lab.Forgiving && a.life > 1 && !a.hasApplied && a.applied >= 0 && m.index > a.applied+1 {
-		w.breaks(found("not-replayed", saysNotReplayed, "server", a, "index", m.index, "needed", a.applied+1))
-		a.applied = m.index - 1
+	if lab.Forgiving && a.life > 1 && !a.hasApplied && a.applied >= 0 && m.Index > a.applied+1 {
+		w.breaks(found("not-replayed", saysNotReplayed, "server", a, "index", m.Index, "needed", a.applied+1))
+		a.applied = m.Index - 1
 	}
 	a.hasApplied, a.hasNews = true, true
-	number, isOurs := m.command.(int)
+	number, isOurs := m.Command.(int)
 	if problem := w.apply(a, m); problem != nil {
 		w.harm(problem)
-	} else if index, known := w.promiseFor(m.command); known && index != m.index {
-		w.harm(found("wrong-index", saysWrongIndex, "server", a, "command", m.command, "index", m.index, "promised", index))
+	} else if index, known := w.promiseFor(m.Command); known && index != m.Index {
+		w.harm(found("wrong-index", saysWrongIndex, "server", a, "command", m.Command, "index", m.Index, "promised", index))
 	}
 	w.stopIfDead(a)
 	if isOurs && w.firstCalm > 0 && number >= w.firstCalm && w.goal == 0 {
-		w.goal = m.index
+		w.goal = m.Index
 	}
-	w.dawdle(a, m.index)
+	w.dawdle(a, m.Index)
 	if !w.may(snapshot) {
 		return
 	}
-	rf, can := a.raft.(snapshotter)
-	if d := w.decide(snapshot, w.nextPosition(snapshot, a.number, 0), w.rates[snapshot]); d != nil && can && lab.HasSnapshots {
-		w.tell(d, step{S: a.id(), Index: m.index}, "The service of %v takes a snapshot up to index %d.", a, m.index)
-		data := snapshotOf(m.index)
-		a.hasNews = false
-		w.callRaft(a, func() { rf.Snapshot(m.index, data) })
+	d := w.decide(snapshot, w.nextPosition(snapshot, a.number, 0), w.rates[snapshot])
+	switch {
+	case d == nil || a.peer == nil:
+	case lab.HasSnapshots && a.bindSnapshot(0, nil) != nil:
+		w.tell(d, step{S: a.id(), Index: m.Index}, "The service of %v takes a snapshot up to index %d.", a, m.Index)
+		call := a.bindSnapshot(m.Index, snapshotOf(m.Index))
+		a.hasNews, w.activity.SnapshotWasDue = false, true
+		w.callRaft(a, func() { call() })
+	case lab.AsksForSnapshots:
+		// The run goes on without snapshots, and may still find something.
+		w.undriven = "the tap cannot take snapshots; it expects Snapshot(index int, snapshot []byte), and an ApplyMsg with SnapshotValid and SnapshotIndex"
 	}
 }
 
@@ -197,6 +210,8 @@ func (w *world) propose(a *actor, command any) (accepted bool) {
 	w.offers[command]++
 	if w.callRaft(a, func() { index, term, accepted = a.raft.Start(command) }); accepted {
 		w.promised[command] = index
+	}
+	if accepted && term >= 0 { // The Start of the course's skeleton accepts all, in term -1.
 		w.leads(a, term)
 	}
 	return accepted

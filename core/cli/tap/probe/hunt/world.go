@@ -3,6 +3,7 @@
 package hunt
 
 import (
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -109,6 +110,11 @@ func (w *world) begin() error {
 	} else if w.UntilMs < 0 {
 		w.end() // The tap asks only for the lists.
 		return nil
+	}
+	if !w.isSurvey() && !w.opening.isLive && w.Written.LacksElections {
+		return errors.New("no server sends a request, so elections seem not written yet")
+	} else if !w.isSurvey() && !w.opening.isLive && w.Written.LacksService {
+		return errors.New("no Clerk sends a request, so the service seems not written yet")
 	}
 	if w.plan = surveyPlan(); !w.isSurvey() {
 		w.plan = makePlan(w.diceFor(), allowed.inRun(w.Number), w.Number >= 0, *w.Written)

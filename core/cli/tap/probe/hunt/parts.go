@@ -1,0 +1,55 @@
+//go:build go1.25
+
+package hunt
+
+// Which parts of the lab are written. A part of Raft counts as written if a later one is at work: it is hunted then, and
+// its absence is a finding.
+
+// An activity is the parts that a run has seen at work.
+type activity struct {
+	Elections      bool `json:"elections"` // a server has sent a request
+	Persistence    bool `json:"persistence"`
+	Snapshots      bool `json:"snapshots"`
+	Service        bool `json:"service"` // a Clerk has sent a request
+	SnapshotWasDue bool `json:"snapshotWasDue"`
+}
+
+func (w *world) hasSnapshots() bool { return w.has(snapshotSaved) || w.has(snapshotInstalled) }
+
+func (w *world) hasPersistence() bool { return w.has(persisted) || w.hasSnapshots() }
+
+// cannotDrive ends a run because the lab has a form that the hunt does not know.
+func (w *world) cannotDrive(why string) {
+	if !w.isOver {
+		w.undriven = why
+		w.giveUp(why)
+	}
+}
+
+// endSurvey is called after 10 s without faults in which no command was applied.
+func (w *world) endSurvey() {
+	if !w.hasOldWait() { // A deadlock may come before the first request.
+		w.seen.LacksElections = !w.activity.Elections && len(w.leaders) == 0 && !w.seen.Commands && !w.hasPersistence()
+		w.seen.LacksService = w.store != nil && !w.activity.Service
+	}
+	w.end()
+}
+
+// concludeParts is called when the run has ended.
+func (w *world) concludeParts() {
+	w.activity.Persistence, w.activity.Snapshots = w.hasPersistence(), w.hasSnapshots()
+	if !w.isSurvey() {
+		return
+	}
+	for _, a := range w.servers {
+		if a == nil || w.has(persisted) || w.damage != nil {
+			continue
+		}
+		if state, _ := readDisk(a.disk); len(state) > 0 {
+			w.undriven = "the tap cannot see the writes to the Persister; it expects the course's methods, whose names begin with Save"
+		}
+	}
+	// If the survey was cut short, commands may be written, and the hunt will find what stopped it.
+	w.seen.Commands = w.seen.Commands || !w.isCalm || w.hasPersistence() || w.store != nil
+	w.seen.Tempo = max(w.seen.Tempo, 1)
+}

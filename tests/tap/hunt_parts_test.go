@@ -1,0 +1,83 @@
+package tests
+
+// Labs that are unfinished, or in a form other than the course's.
+
+import (
+	"path/filepath"
+	"testing"
+)
+
+func TestAPartIsHuntedIfALaterOneIsWritten(t *testing.T) {
+	t.Parallel()
+	huntIn(t, "lab/raft", "no-persistence", "-seeds 3..4 -tries 0 -json").exits(1).finding("conflict")
+	huntIn(t, "lab/raft", "elections-only", "-seeds 2 -tries 0 -json").exits(1).lacks("two-leaders").finding("no-commit")
+}
+
+func TestTheSummaryNamesWhatWasLeftOut(t *testing.T) {
+	t.Parallel()
+	const flags = "-faults snapshot,pause "
+	huntIn(t, "lab/raft", "no-snapshots", flags+"-seeds 201..203 -require all -json").exits(1).
+		says(`"verdict":"incomplete","target":"\."`, `"missing":\["snapshots"\],"faults":\["pause"\],"leftOut":\["snapshot"\]`)
+	huntIn(t, "lab/raft", "no-snapshots", "-seeds 5 -require persistence").exits(0).
+		says(`Left out: snapshots \(not written yet\); the faults snapshot, slow-reader, .*late-request\.\n$`)
+	huntIn(t, "lab/raft", "", "-faults loss -seeds 1 -require snapshots").exits(2).says("no run has asked for one").lacks("not written")
+}
+
+func TestASkeletonIsNotWrittenYet(t *testing.T) {
+	t.Parallel()
+	raft := variant(t)
+	src := filepath.Dir(raft)
+	edit(t, raft, "raft.go", "} else if due {", `} else if bug.Is("relocks") { rf.mu.Lock() } else if due && !bug.Is("idle") {`)
+	write(src, "kvraft1/kvraft_test.go", "package kvraft\n")
+	write(src, "kvraft/client.go", `package kvraft
+import "lab/labrpc"
+type Clerk struct{}
+func MakeClerk([]*labrpc.ClientEnd) *Clerk { return &Clerk{} }
+func (ck *Clerk) Get(key string) string { return "" }
+func (ck *Clerk) Put(key, value string) {}
+func (ck *Clerk) Append(key, value string) { ck.Put(key, value) }`)
+	huntIn(t, raft, "idle,no-sleep", "-seeds 1").exits(2).says("elections seem not written yet", "Next step").lacks(`Finding|\.go:`)
+	huntIn(t, raft, "relocks", "-seeds 1 -tries 0").exits(1).says("a deadlock").lacks("elections seem")
+	huntIn(t, src, "", "kvraft -seeds 1 -json").exits(2).says(`"verdict":"none".*"unwritten":\["service"\]`)
+	const both = `(?s)"target":"src.raft".*"target":"src.kvraft"`
+	huntIn(t, filepath.Dir(src), "", "-seeds 1 -json").exits(0).says(both)
+	huntIn(t, src, "", "-seeds 1 -require service").exits(1).says("required parts are missing: service")
+	tapAlone(t, filepath.Dir(src), "-virtual -run Initial|Speed -json").exits(0).says(both, "Its tests are left out")
+}
+
+func TestTheHuntCallsWhatTheTestsCanCall(t *testing.T) {
+	t.Parallel()
+	folder := variant(t, "CommandValid, ", "", "CommandValid: true, ", "", "CommandValid", "SnapshotValid == false", "CommandIndex", "Index",
+		"Start(command interface{})", "Start(command interface{}, urgent ...bool)")
+	edit(t, folder, "snapshot.go", "func (rf *Raft) Snapshot(", `type blob []byte
+func (rf *Raft) Snapshot(index int, state blob, why ...string) error { rf.trim(index, state); return nil }
+func (rf *Raft) trim(`)
+	write(folder, "main_test.go", `package raft
+import "testing"
+var ticks int
+func TestMain(m *testing.M) { go func() { for { ticks++ } }(); m.Run() }`)
+	tap(t, folder, "-hunt -seeds 11 -require all").exits(0).says(`received a snapshot: +\d`, "1 of the runs were traced")
+	huntIn(t, folder, "snapshot-drops-suffix", "-seeds 1..2 -tries 0 -json").exits(1).finding("panic")
+}
+
+func TestWhatTheHuntCannotDriveIsNotUnwritten(t *testing.T) {
+	t.Parallel()
+	for words, pairs := range map[string][]string{
+		"does not understand the messages": {"CommandIndex", "Slot"},
+		"cannot take snapshots":            {"Snapshot(index int,", "Snapshot(_ bool, index int,", "rf.Snapshot(", "rf.Snapshot(true, "},
+		"cannot see the writes":            {"Save(", "Keep("},
+	} {
+		t.Run(words, func(t *testing.T) {
+			huntIn(t, variant(t, pairs...), "", "-seeds 3").exits(2).says(words).lacks("not written")
+		})
+	}
+}
+
+// Without the limit, the hunt would count these runs as given up after 20 s.
+func TestARunThatOutlastsTheSearchIsDropped(t *testing.T) {
+	folder := variant(t)
+	edit(t, folder, "raft.go", "var saved durable", "var saved durable; syscall.Read(syscall.Stdin, make([]byte, 1))", `"sync/atomic"`, `"sync/atomic"; "syscall"`)
+	kept := t.TempDir()
+	write(kept, "findings.json", filesOf("testdata/stored")[filepath.FromSlash("testdata/stored/shrunk.json")])
+	huntIn(t, folder, "", "-for 1s -faults crash -o "+kept).exits(2).says("Finding 1 could not be checked", "No verdict after 0 runs").lacks("is gone|20 s")
+}
