@@ -26,7 +26,7 @@ func Snapshot(index int) (done func()) {
 	if untraced {
 		return func() {}
 	}
-	if l := presentLegacy(); l != nil {
+	if l := presentIncarnation(); l != nil {
 		l.Saved = index
 	}
 	s := ownTrail()

@@ -45,7 +45,7 @@ type Life struct {
 	guard          *guard
 	sends          sends    // guarded by mu
 	reader         *routine // of its apply channel; guarded by mu
-	legacy         *Legacy
+	incarnation    *Incarnation
 }
 
 const (
@@ -180,7 +180,7 @@ func (life *Life) crash() {
 	if life.alive() {
 		atomic.StoreInt32(&life.ended, crashed)
 		life.cluster.write(life.event("crash"))
-		life.legacy.end(life)
+		life.incarnation.end(life)
 	}
 }
 
@@ -255,7 +255,7 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 		life.number = before.number + 1
 	}
 	c.servers[me] = life
-	presentLegacy().begin(life)
+	presentIncarnation().begin(life)
 	c.write(life.event("start"))
 	for _, e := range life.ends {
 		e.owner = life

@@ -29,7 +29,7 @@ type routine struct {
 // A Team is a goroutine and all that it starts. They share its routine until they need one of their own.
 type Team struct {
 	routine
-	legacy *Legacy // nil unless it is a server of a test that can be taken over
+	incarnation *Incarnation // nil unless it is a server of a test that can be taken over
 }
 
 // The runtime promises to keep these two functions for packages that link to them.

@@ -33,7 +33,7 @@ func Start(raft, command any, index, term int, accepted bool) {
 func CondInstallSnapshot(raft any, index int, accepted bool) {
 	if life := ownerOf(raft); life != nil && accepted && life.view.source.Conditional {
 		life.cluster.lockAndWrite(life.event("apply").number("index", index).truth("snapshot", true))
-		life.legacy.apply(index, true)
+		life.incarnation.apply(index, true)
 	}
 	if hunter != nil && accepted {
 		hunter.Installed(index)
@@ -103,10 +103,10 @@ func Took(channel, message any) {
 	write := func(l line) { life.cluster.lockAndWrite(l.place("at", place)) }
 	if m := ReadApplied(message); m.IsSnapshot && !life.view.source.Conditional {
 		write(life.event("apply").number("index", m.Index).truth("snapshot", true))
-		life.legacy.apply(m.Index, true)
+		life.incarnation.apply(m.Index, true)
 	} else if m.IsCommand {
 		write(life.event("apply").number("index", m.Index).command(m.Command))
-		life.legacy.apply(m.Index, false)
+		life.incarnation.apply(m.Index, false)
 	}
 }
 

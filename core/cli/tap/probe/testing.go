@@ -51,9 +51,9 @@ func observe(t *testing.T, test func(*testing.T)) {
 	mu.Lock()
 	trace.began = time.Now()
 	mu.Unlock()
-	if TheHeir != nil {
-		hasHeir = true
-		TheHeir.Expect()
+	if TheLiveRunner != nil {
+		canBeTakenOver = true
+		TheLiveRunner.Expect()
 	}
 	go watch()
 	defer func() {

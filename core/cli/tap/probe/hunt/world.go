@@ -24,7 +24,7 @@ type world struct {
 	report
 	network
 	ledger
-	inheritance
+	takenTest
 	store    *store // nil unless the key/value lab is hunted
 	isOff    func(number int) bool
 	turns    map[int]int

@@ -2,7 +2,7 @@
 
 package hunt
 
-// A live run that begins as a test of the course: see probe/legacy.go. The messages that are in the test's network at the
+// A live run that begins as a test of the course: see probe/takeover.go. The messages that are in the test's network at the
 // take-over end there, so nobody can hold them.
 
 import (
@@ -18,22 +18,22 @@ import (
 )
 
 // What a world has of the test that it has taken over.
-type inheritance struct {
+type takenTest struct {
 	links map[any]*link // by the names of the test's ends
 	guest *actor        // stands for all the test's Clerks, which finish the calls that they have begun
 }
 
-type heir struct{}
+type liveRunner struct{}
 
 func init() {
 	if runtime.GOARCH == "wasm" {
-		probe.TheHeir = heir{}
+		probe.TheLiveRunner = liveRunner{}
 	}
 }
 
-func (heir) Expect() { readOpening().setTakeOver(inherit) }
+func (liveRunner) Expect() { readOpening().setTakeOver(takeOverTest) }
 
-func (heir) CopyDisk(arguments []any) any {
+func (liveRunner) CopyDisk(arguments []any) any {
 	if disk := diskAmong(arguments); disk.IsValid() {
 		lab.disk = disk.Type().Elem()
 		return copyDisk(disk).Interface()
@@ -50,16 +50,16 @@ func diskAmong(arguments []any) reflect.Value {
 	return reflect.Value{}
 }
 
-// inherit takes the test over as soon as that can be done. If it never can, the test runs to its end.
-func inherit() {
+// takeOverTest takes the test over as soon as that can be done. If it never can, the test runs to its end.
+func takeOverTest() {
 	synctest.Wait()
 	seed, _ := strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64)
 	w := emptyWorld(order{Seed: seed, Detail: probe.Everything, Written: &traits{Commands: true, Tempo: 1}})
 	if lab.prepare() != nil {
 		refuseToBegin(cannot)
 	}
-	b := probe.Bequeath(w, serverLimit)
-	for ; b == nil; b = probe.Bequeath(w, serverLimit) {
+	b := probe.HandOver(w, serverLimit)
+	for ; b == nil; b = probe.HandOver(w, serverLimit) {
 		time.Sleep(ms)
 		synctest.Wait()
 	}
@@ -74,7 +74,7 @@ func inherit() {
 	w.handOver()
 }
 
-func (w *world) settleIn(b *probe.Bequest) {
+func (w *world) settleIn(b *probe.TestCluster) {
 	if w.servers = make([]*actor, b.Servers); lab.hasService() {
 		w.store = w.newStore()
 		w.store.isBlind = true
@@ -102,7 +102,7 @@ func (w *world) settleIn(b *probe.Bequest) {
 	}
 }
 
-func (w *world) actorFor(l *probe.Legacy) *actor {
+func (w *world) actorFor(l *probe.Incarnation) *actor {
 	a := w.actorOf(l.Team, l.Server, l.Life)
 	a.isDead, a.handlers, a.made = l.IsDead, map[string]reflect.Method{}, make(chan struct{})
 	close(a.made)

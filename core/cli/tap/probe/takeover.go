@@ -9,19 +9,19 @@ import (
 	"time"
 )
 
-// An Heir is the hunt, as a test sees it.
-type Heir interface {
+// A LiveRunner is the hunt, as a test sees it.
+type LiveRunner interface {
 	// Expect is called when the clock of a test begins.
 	Expect()
 	// CopyDisk returns a copy of the Persister among the arguments of Make.
 	CopyDisk(arguments []any) any
 }
 
-// TheHeir is nil unless the program is WebAssembly and has the hunt.
-var TheHeir Heir
+// TheLiveRunner is nil unless the program is WebAssembly and has the hunt.
+var TheLiveRunner LiveRunner
 
-// A Legacy is one life of a server in a test.
-type Legacy struct {
+// An Incarnation is a server of a test between two restarts.
+type Incarnation struct {
 	Team           *Team
 	Server, Life   int
 	IsDead         bool
@@ -33,30 +33,30 @@ type Legacy struct {
 	Applied, Saved int   // the indexes of its service, and of that service's last snapshot; 0 if they are unknown
 }
 
-// A Bequest is what a test leaves to a live run.
-type Bequest struct {
+// A TestCluster is what a test leaves to a live run.
+type TestCluster struct {
 	Began   time.Time
 	Servers int
-	Lives   []*Legacy // the earliest first
-	Ends    []LeftEnd
+	Lives   []*Incarnation // the earliest first
+	Ends    []TestEnd
 	Cuts    map[[2]int]bool
 }
 
-// A LeftEnd is a ClientEnd of the test's network.
-type LeftEnd struct {
+// A TestEnd is a ClientEnd of the test's network.
+type TestEnd struct {
 	Name  any
-	Owner *Legacy // nil for a client's
+	Owner *Incarnation // nil for a client's
 	To    int
 }
 
 // WebAssembly has one thread, so these need no lock.
 var (
-	hasHeir     bool // whether a test runs that can be taken over
-	isTakenOver bool
-	starting    int // the calls of Make and StartKVServer that have not returned
-	legacies    []*Legacy
-	teams       = map[any]*Team{} // by their Raft and their services
-	network     any               // the test's, after a take-over
+	canBeTakenOver bool // whether a test runs that can be taken over
+	isTakenOver    bool
+	starting       int // the calls of Make and StartKVServer that have not returned
+	incarnations   []*Incarnation
+	teams          = map[any]*Team{} // by their Raft and their services
+	network        any               // the test's, after a take-over
 )
 
 func nothing() {}
@@ -80,7 +80,7 @@ func (t *Team) visit() (leave func()) {
 
 // Visit is called first in the methods of Raft that a tester calls, and its result last.
 func Visit(raft any) (leave func()) {
-	if !hasHeir || PresentTeam() != nil {
+	if !canBeTakenOver || PresentTeam() != nil {
 		return nothing
 	}
 	return teamFor(reflect.ValueOf(raft)).visit()
@@ -88,16 +88,16 @@ func Visit(raft any) (leave func()) {
 
 // Starting is called with the arguments of Make or of StartKVServer, and its result with theirs.
 func Starting(isRaft bool, arguments ...any) (done func(results ...any)) {
-	if !hasHeir || isTakenOver && PresentTeam() != nil {
+	if !canBeTakenOver || isTakenOver && PresentTeam() != nil {
 		return func(...any) {}
 	}
 	team, leave := PresentTeam(), nothing
 	if team == nil {
 		team = NewTeam()
-		team.legacy, leave = &Legacy{Team: team}, team.visit()
+		team.incarnation, leave = &Incarnation{Team: team}, team.visit()
 	}
 	starting++
-	l := team.legacy
+	l := team.incarnation
 	if isRaft {
 		l.Arguments = arguments
 	} else {
@@ -133,41 +133,41 @@ func Flattened(results []any) (all []any) {
 
 // teamFor returns the team that runs a method of this service.
 func teamFor(service reflect.Value) *Team {
-	if team := PresentTeam(); team != nil || !hasHeir || service.Kind() != reflect.Ptr {
+	if team := PresentTeam(); team != nil || !canBeTakenOver || service.Kind() != reflect.Ptr {
 		return team
 	}
 	return teams[service.Interface()]
 }
 
-func presentLegacy() *Legacy {
+func presentIncarnation() *Incarnation {
 	if team := PresentTeam(); team != nil {
-		return team.legacy
+		return team.incarnation
 	}
 	return nil
 }
 
 // begin is called when a life is traced. The caller holds mu.
-func (l *Legacy) begin(life *Life) {
-	if life.legacy = l; l != nil {
+func (l *Incarnation) begin(life *Life) {
+	if life.incarnation = l; l != nil {
 		l.Server, l.Life = life.server, life.number
-		legacies = append(legacies, l)
+		incarnations = append(incarnations, l)
 	}
 }
 
 // end is called at a crash. After a take-over, the test's network must fail the calls that it has still given to this life.
-func (l *Legacy) end(life *Life) {
+func (l *Incarnation) end(life *Life) {
 	if l == nil {
 		return
 	}
 	if l.IsDead = true; !isTakenOver {
-		l.Disk = TheHeir.CopyDisk(l.Arguments)
+		l.Disk = TheLiveRunner.CopyDisk(l.Arguments)
 	} else if n, can := network.(interface{ DeleteServer(any) }); can {
 		go n.DeleteServer(life.ends[life.server].target)
 	}
 }
 
 // apply notes what a service has received. Some testers ignore an index that they have had.
-func (l *Legacy) apply(index int, isSnapshot bool) {
+func (l *Incarnation) apply(index int, isSnapshot bool) {
 	if l != nil && isSnapshot {
 		l.Applied, l.Saved = index, index
 	} else if l != nil && index > l.Applied {
@@ -175,21 +175,21 @@ func (l *Legacy) apply(index int, isSnapshot bool) {
 	}
 }
 
-// Bequeath stops the tester, and gives its servers to the hunt. It returns nil while that cannot be done: a server is
+// HandOver stops the tester, and gives its servers to the hunt. It returns nil while that cannot be done: a server is
 // starting, or the test has no single group of at most so many servers.
-func Bequeath(h Hunter, serverLimit int) *Bequest {
+func HandOver(h Hunter, serverLimit int) *TestCluster {
 	mu.Lock()
 	defer mu.Unlock()
 	c := current
 	if starting > 0 || c.servers == nil || len(c.servers) > serverLimit || c.over || c.hasGroups || len(clusters) != 1 {
 		return nil
 	}
-	b := &Bequest{Began: trace.began, Servers: len(c.servers), Lives: legacies, Cuts: c.cut}
+	b := &TestCluster{Began: trace.began, Servers: len(c.servers), Lives: incarnations, Cuts: c.cut}
 	for name, e := range c.ends {
 		if to, isKnown := c.numbers[e.target]; isKnown && e.owner != nil {
-			b.Ends = append(b.Ends, LeftEnd{name, e.owner.legacy, to})
+			b.Ends = append(b.Ends, TestEnd{name, e.owner.incarnation, to})
 		} else if isKnown {
-			b.Ends = append(b.Ends, LeftEnd{name, nil, to})
+			b.Ends = append(b.Ends, TestEnd{name, nil, to})
 		}
 	}
 	for name := range clusters {
