@@ -6,7 +6,7 @@
 #[cfg(feature = "json")]
 macro_rules! words {
     ($(#[$doc:meta])* $all:ident: $($name:ident $code:literal $english:literal)*) => {
-        $(pub(super) const $name: &Word = &Word::new($code, $english);)*
+        $(pub(crate) const $name: &Word = &Word::new($code, $english);)*
 
         $(#[$doc])*
         pub const $all: &[&Word] = &[$($name),*];

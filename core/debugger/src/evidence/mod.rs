@@ -13,6 +13,8 @@ mod asides;
 
 mod cue;
 
+mod diagnosis;
+
 mod entries;
 
 mod error;
@@ -56,13 +58,12 @@ mod usage;
 mod scenario;
 
 pub use cue::{Members, SeenCall};
+pub use diagnosis::{ACCOUNT_WORDS, ADVICE_WORDS, REPORT_WORDS};
 pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
 pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
 pub use growing::{GrowingRun, Happening, Store};
-pub use judges::REPORT_WORDS;
-pub use judges::{ACCOUNT_WORDS, ADVICE_WORDS};
 pub use judges::{CAUSES, FINDING_WORDS, Harm, review};
 pub use judges::{DUTIES, Duty, STEP_WORDS};
 #[doc(inline)]

@@ -5,7 +5,7 @@ use kvraft_engine::sentence::Word;
 
 macro_rules! causes {
     ($($name:ident $code:literal $title:literal $shape:literal)*) => {
-        $(pub(super) const $name: &Cause =
+        $(pub(crate) const $name: &Cause =
             &Cause { title: Word::new($code, $title), shape: $shape };)*
 
         /// All causes, for translations.
@@ -17,7 +17,7 @@ macro_rules! causes {
 
 impl Cause {
     /// The same cause for a program that is not written in Go.
-    pub(super) fn without_shape(&'static self) -> &'static Self {
+    pub(crate) fn without_shape(&'static self) -> &'static Self {
         TITLES.iter().find(|bare| bare.title == self.title).unwrap_or(self)
     }
 }

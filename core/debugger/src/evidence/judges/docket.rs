@@ -11,31 +11,31 @@ const KEPT: u64 = 3;
 
 /// The findings so far.
 #[derive(Clone, Default)]
-pub(super) struct Docket {
-    pub(super) checks: [u64; Property::ALL.len()],
-    pub(super) breaches: [u64; Property::ALL.len()],
-    pub(super) violations: Vec<Finding>,
-    pub(super) notes: Vec<Finding>,
+pub(crate) struct Docket {
+    pub(crate) checks: [u64; Property::ALL.len()],
+    pub(crate) breaches: [u64; Property::ALL.len()],
+    pub(crate) violations: Vec<Finding>,
+    pub(crate) notes: Vec<Finding>,
     /// Whether it keeps no findings, and so has none explained.
     is_counting: bool,
 }
 
 impl Docket {
-    pub(super) fn counting() -> Self {
+    pub(crate) fn counting() -> Self {
         Self { is_counting: true, ..Self::default() }
     }
 
     /// Counts what only hindsight can tell from a violation. With hindsight it does nothing.
-    pub(super) fn suspicion(&mut self, property: Property) {
+    pub(crate) fn suspicion(&mut self, property: Property) {
         self.breaches[property as usize] += u64::from(self.is_counting);
     }
 
-    pub(super) fn checked(&mut self, property: Property) {
+    pub(crate) fn checked(&mut self, property: Property) {
         self.checks[property as usize] += 1;
     }
 
     /// Counts a violation. Explaining one may read the whole run, so only the first are explained.
-    pub(super) fn violation(&mut self, property: Property, explain: impl FnOnce() -> Finding) {
+    pub(crate) fn violation(&mut self, property: Property, explain: impl FnOnce() -> Finding) {
         self.breaches[property as usize] += 1;
         if self.breaches[property as usize] <= KEPT && !self.is_counting {
             self.violations.push(Finding { property: Some(property), ..explain() });
@@ -43,14 +43,14 @@ impl Docket {
     }
 
     /// Keeps the first note of each kind.
-    pub(super) fn note(&mut self, note: Finding) {
+    pub(crate) fn note(&mut self, note: Finding) {
         if self.lacks(note.headline.code) {
             self.notes.push(note);
         }
     }
 
     /// The same, for a note that is costly to explain.
-    pub(super) fn note_once(&mut self, kind: &Word, explain: impl FnOnce() -> Finding) {
+    pub(crate) fn note_once(&mut self, kind: &Word, explain: impl FnOnce() -> Finding) {
         if self.lacks(kind.code) {
             self.notes.push(explain());
         }
@@ -61,13 +61,13 @@ impl Docket {
     }
 
     /// Reports a violation if it is certain, and otherwise a note.
-    pub(super) fn violation_if(&mut self, is_certain: bool, property: Property, found: Finding) {
+    pub(crate) fn violation_if(&mut self, is_certain: bool, property: Property, found: Finding) {
         if is_certain { self.violation(property, || found) } else { self.note(found) }
     }
 }
 
 /// A sentence with its facts.
-pub(super) fn say(word: &'static Word, facts: &[(&'static str, &dyn Display)]) -> Statement {
+pub(crate) fn say(word: &'static Word, facts: &[(&'static str, &dyn Display)]) -> Statement {
     let facts = facts.iter().map(|(name, value)| (*name, Fact::name(value)));
     Statement { code: word.code, sentence: Sentence::new(word.english, facts.collect()) }
 }
@@ -78,20 +78,20 @@ impl From<Breach> for Statement {
     }
 }
 
-pub(super) fn term(number: i64) -> Term {
+pub(crate) fn term(number: i64) -> Term {
     Term(number.max(0).cast_unsigned())
 }
 
-pub(super) fn index(number: i64) -> LogIndex {
+pub(crate) fn index(number: i64) -> LogIndex {
     LogIndex(number.max(0).cast_unsigned())
 }
 
-pub(super) fn entry_id(at: i64, of_term: i64) -> EntryId {
+pub(crate) fn entry_id(at: i64, of_term: i64) -> EntryId {
     EntryId::new(index(at), term(of_term))
 }
 
 impl Finding {
-    pub(super) fn new(
+    pub(crate) fn new(
         record: usize,
         server: impl Into<Option<NodeId>>,
         headline: impl Into<Statement>,
@@ -110,42 +110,42 @@ impl Finding {
         }
     }
 
-    pub(super) fn with_clue(self, clue: impl Into<Option<Statement>>) -> Self {
+    pub(crate) fn with_clue(self, clue: impl Into<Option<Statement>>) -> Self {
         Self { clue: clue.into(), ..self }
     }
 
     /// Names the place in the source, unless it is empty or one is named already.
-    pub(super) fn in_source(self, at: &str) -> Self {
+    pub(crate) fn in_source(self, at: &str) -> Self {
         Self { at: self.at.or_else(|| (!at.is_empty()).then(|| at.to_owned())), ..self }
     }
 
-    pub(super) fn shown_by(mut self, record: usize, label: &'static Word) -> Self {
+    pub(crate) fn shown_by(mut self, record: usize, label: &'static Word) -> Self {
         if let Err(position) = self.proof.binary_search_by_key(&record, |(at, _)| *at) {
             self.proof.insert(position, (record, label));
         }
         self
     }
 
-    pub(super) fn caused_by(self, causes: &[&'static Cause]) -> Self {
+    pub(crate) fn caused_by(self, causes: &[&'static Cause]) -> Self {
         causes.iter().fold(self, |finding, cause| finding.or_by(cause, None))
     }
 
     /// Adds a cause. Those that are ruled out stay last.
-    pub(super) fn or_by(mut self, cause: &'static Cause, ruled_out: Option<&'static Word>) -> Self {
+    pub(crate) fn or_by(mut self, cause: &'static Cause, ruled_out: Option<&'static Word>) -> Self {
         let is_before = |known: &Suspect| ruled_out.is_some() || known.ruled_out.is_none();
         self.causes.insert(self.causes.partition_point(is_before), Suspect { cause, ruled_out });
         self
     }
 
     /// Makes a cause the first, because the run supports it.
-    pub(super) fn mostly_by(mut self, cause: &'static Cause) -> Self {
+    pub(crate) fn mostly_by(mut self, cause: &'static Cause) -> Self {
         self.causes.retain(|known| known.cause != cause);
         self.causes.insert(0, Suspect { cause, ruled_out: None });
         self
     }
 
     /// The same, if the run does.
-    pub(super) fn mostly_by_if(self, is_supported: bool, cause: &'static Cause) -> Self {
+    pub(crate) fn mostly_by_if(self, is_supported: bool, cause: &'static Cause) -> Self {
         if is_supported { self.mostly_by(cause) } else { self }
     }
 }

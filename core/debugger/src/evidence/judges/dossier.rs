@@ -11,23 +11,23 @@ use std::collections::BTreeSet;
 
 /// A request between two servers, and the positions of the records that tell its way.
 #[derive(Clone, Debug)]
-pub(super) struct Exchange {
-    pub(super) from: NodeId,
-    pub(super) to: NodeId,
-    pub(super) request: Content,
-    pub(super) sent: usize,
-    pub(super) received: Option<usize>,
-    pub(super) answered: Option<usize>,
-    pub(super) returned: Option<usize>,
+pub(crate) struct Exchange {
+    pub(crate) from: NodeId,
+    pub(crate) to: NodeId,
+    pub(crate) request: Content,
+    pub(crate) sent: usize,
+    pub(crate) received: Option<usize>,
+    pub(crate) answered: Option<usize>,
+    pub(crate) returned: Option<usize>,
     /// The response, with the first record that shows it.
-    pub(super) response: Option<(usize, Response)>,
+    pub(crate) response: Option<(usize, Response)>,
 }
 
 /// What a response says.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Response {
-    pub(super) term: Option<i64>,
-    pub(super) is_granted: Option<bool>,
+pub(crate) struct Response {
+    pub(crate) term: Option<i64>,
+    pub(crate) is_granted: Option<bool>,
 }
 
 impl Exchange {
@@ -49,33 +49,33 @@ impl Exchange {
         (self.received, self.answered, self.returned) = (received, answered, returned);
     }
 
-    pub(super) fn is(&self, rpc: Rpc) -> bool {
+    pub(crate) fn is(&self, rpc: Rpc) -> bool {
         self.request.rpc == Some(rpc)
     }
 
-    pub(super) fn is_from_leader(&self) -> bool {
+    pub(crate) fn is_from_leader(&self) -> bool {
         self.is(Rpc::Append) || self.is(Rpc::Snapshot)
     }
 
     /// Whether the response certainly says yes. One with a later term is a no, whatever it says.
-    pub(super) fn is_granted(&self) -> bool {
+    pub(crate) fn is_granted(&self) -> bool {
         self.response.is_some_and(|(_, response)| {
             response.is_granted == Some(true) && response.term <= self.request.term
         })
     }
 
     /// Whether the response certainly says no.
-    pub(super) fn is_refused(&self) -> bool {
+    pub(crate) fn is_refused(&self) -> bool {
         self.response.is_some_and(|(_, response)| response.is_granted == Some(false))
     }
 
     /// The record that shows the response.
-    pub(super) fn shown(&self) -> usize {
+    pub(crate) fn shown(&self) -> usize {
         self.response.map_or(self.sent, |(at, _)| at)
     }
 
     /// The last index that a leader's request covers.
-    pub(super) fn end(&self) -> Option<i64> {
+    pub(crate) fn end(&self) -> Option<i64> {
         let count = if self.is(Rpc::Snapshot) { 0 } else { self.request.count? };
         Some(self.request.index? + i64::from(count))
     }
@@ -83,50 +83,50 @@ impl Exchange {
 
 /// The highest term and index that a joined run begins with. Up to them, lines may be missing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Joined {
-    pub(super) term: i64,
-    pub(super) index: i64,
+pub(crate) struct Joined {
+    pub(crate) term: i64,
+    pub(crate) index: i64,
 }
 
 /// What a trace tells anywhere. Each member changes only a few times while a run grows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is learned by itself")]
-pub(super) struct Traits {
-    pub(super) has_snapshots: bool,
+pub(crate) struct Traits {
+    pub(crate) has_snapshots: bool,
     /// Whether starts are traced. Otherwise a restart looks like a server that goes back.
-    pub(super) has_lives: bool,
-    pub(super) has_writes: bool,
-    pub(super) has_restores: bool,
-    pub(super) has_stall: bool,
+    pub(crate) has_lives: bool,
+    pub(crate) has_writes: bool,
+    pub(crate) has_restores: bool,
+    pub(crate) has_stall: bool,
     /// Whether it has a gap, or tells its members. Then only the lines of one server are counted.
-    pub(super) is_partial: bool,
+    pub(crate) is_partial: bool,
     /// Whether a log is shown; one with its indexes; one with an entry.
-    pub(super) has_logs: bool,
-    pub(super) has_indexes: bool,
-    pub(super) has_entries: bool,
+    pub(crate) has_logs: bool,
+    pub(crate) has_indexes: bool,
+    pub(crate) has_entries: bool,
     /// Whether a request has an entry without a command.
-    pub(super) has_no_ops: bool,
-    pub(super) has_exchanges: bool,
-    pub(super) has_vote_responses: bool,
+    pub(crate) has_no_ops: bool,
+    pub(crate) has_exchanges: bool,
+    pub(crate) has_vote_responses: bool,
     /// For each kind of request that occurs, whether all have their term.
-    pub(super) have_terms: [Option<bool>; 5],
-    pub(super) joined: Option<Joined>,
+    pub(crate) have_terms: [Option<bool>; 5],
+    pub(crate) joined: Option<Joined>,
 }
 
 /// The exchanges and traits of the records so far.
 #[derive(Debug, Default)]
-pub(super) struct Dossier {
-    pub(super) exchanges: Vec<Exchange>,
+pub(crate) struct Dossier {
+    pub(crate) exchanges: Vec<Exchange>,
     /// For each record, the position in `exchanges` of its message.
-    pub(super) of_record: Vec<Option<usize>>,
-    pub(super) traits: Traits,
+    pub(crate) of_record: Vec<Option<usize>>,
+    pub(crate) traits: Traits,
     /// The servers of a joined run that have told where they begin.
     introduced: BTreeSet<NodeId>,
 }
 
 impl Dossier {
     /// Takes in the records that are new. `all` must include them.
-    pub(super) fn extend(&mut self, run: &TestRun, entries: &Entries, all: &Exchanges) {
+    pub(crate) fn extend(&mut self, run: &TestRun, entries: &Entries, all: &Exchanges) {
         let known = self.of_record.len();
         if entries.asides.origin(run.first_line()).is_joined {
             self.traits.joined.get_or_insert_default();

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// Explains why these servers have heard no leader between two records.
-pub(super) fn explain(
+pub(crate) fn explain(
     case: &Case<'_>,
     (records, side): (Range<usize>, &[NodeId]),
     breach: &Breach,
@@ -60,7 +60,7 @@ fn leader(
 }
 
 /// The first vote that completes a majority, with its term.
-pub(super) fn majority<'a>(case: &Case<'_>, votes: &[&'a Exchange]) -> Option<(&'a Exchange, i64)> {
+pub(crate) fn majority<'a>(case: &Case<'_>, votes: &[&'a Exchange]) -> Option<(&'a Exchange, i64)> {
     let mut by_election = BTreeMap::<_, BTreeSet<NodeId>>::new();
     votes.iter().filter(|one| one.is_granted()).find_map(|one| {
         let term = one.request.term?;
@@ -79,10 +79,10 @@ fn needless_refusal<'a>(case: &Case<'_>, votes: &[&'a Exchange]) -> Option<&'a E
 }
 
 /// The servers that have used their vote in a term, for themselves or for another.
-pub(super) struct Ballots(BTreeSet<(NodeId, Option<i64>)>);
+pub(crate) struct Ballots(BTreeSet<(NodeId, Option<i64>)>);
 
 impl Ballots {
-    pub(super) fn new(case: &Case<'_>) -> Self {
+    pub(crate) fn new(case: &Case<'_>) -> Self {
         let requests = case.exchanges.iter().filter(|one| one.is(Rpc::Vote));
         let voters = |one: &Exchange| {
             let term = one.request.term;
@@ -91,12 +91,12 @@ impl Ballots {
         Self(requests.flat_map(voters).flatten().collect())
     }
 
-    pub(super) fn spend(&mut self, server: NodeId, term: i64) {
+    pub(crate) fn spend(&mut self, server: NodeId, term: i64) {
         self.0.insert((server, Some(term)));
     }
 
     /// Whether neither its vote nor its term keeps the receiver of a request from granting it.
-    pub(super) fn is_free(&self, one: &Exchange) -> bool {
+    pub(crate) fn is_free(&self, one: &Exchange) -> bool {
         !self.0.contains(&(one.to, one.request.term))
             && one.response.is_some_and(|(_, response)| response.term <= one.request.term)
     }

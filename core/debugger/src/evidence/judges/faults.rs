@@ -5,12 +5,12 @@ use crate::evidence::run::TestRun;
 use kvraft_engine::types::NodeId;
 
 /// Whether a record begins or ends a fault.
-pub(super) fn is_fault(what: &What) -> bool {
+pub(crate) fn is_fault(what: &What) -> bool {
     matches!(what, What::Crashed { .. } | What::Started { .. } | What::Linked { .. })
 }
 
 /// A set of servers has one bit for each, by its position in the run.
-pub(super) struct Faults<'a> {
+pub(crate) struct Faults<'a> {
     run: &'a TestRun,
     up: u64,
     /// For each server: those that it cannot send to, and those that cannot send to it.
@@ -18,12 +18,12 @@ pub(super) struct Faults<'a> {
 }
 
 impl<'a> Faults<'a> {
-    pub(super) fn new(run: &'a TestRun) -> Self {
+    pub(crate) fn new(run: &'a TestRun) -> Self {
         let none = Self { run, up: 0, cuts: vec![[0; 2]; run.servers as usize] };
         Self { up: run.ids().fold(0, |all, id| all | none.bit(id)), ..none }
     }
 
-    pub(super) fn take(&mut self, what: &What) {
+    pub(crate) fn take(&mut self, what: &What) {
         if let What::Crashed { server } = *what {
             self.up &= !self.bit(server);
         } else if let What::Started { server } = *what {
@@ -41,12 +41,12 @@ impl<'a> Faults<'a> {
         }
     }
 
-    pub(super) fn reaches(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn reaches(&self, from: NodeId, to: NodeId) -> bool {
         self.links(from)[0] & self.bit(to) != 0
     }
 
     /// The most servers that one of them reaches in both directions, if they are a majority.
-    pub(super) fn majority(&self) -> Option<Vec<NodeId>> {
+    pub(crate) fn majority(&self) -> Option<Vec<NodeId>> {
         let sides = self.run.ids().map(|id| self.links(id)).map(|[out, back]| out & back);
         let side = sides.max_by_key(|side| side.count_ones())?;
         let members = self.run.ids().filter(|id| side & self.bit(*id) != 0);
@@ -54,7 +54,7 @@ impl<'a> Faults<'a> {
     }
 
     /// A majority whose servers reach each other, and have no link with any other.
-    pub(super) fn clean_majority(&self) -> Option<Vec<NodeId>> {
+    pub(crate) fn clean_majority(&self) -> Option<Vec<NodeId>> {
         let side = self.majority()?;
         let all = side.iter().fold(0, |all, id| all | self.bit(*id));
         side.iter().all(|id| self.links(*id) == [all; 2]).then_some(side)

@@ -11,12 +11,12 @@ const RECENT: usize = 200;
 
 impl<'a> Case<'a> {
     /// The statement that assigned a variable for a record, or else the place that the record names.
-    pub(super) fn assigned(&self, at: usize, variable: Variable) -> &'a str {
+    pub(crate) fn assigned(&self, at: usize, variable: Variable) -> &'a str {
         self.written_at(at, variable).unwrap_or_else(|| self.place(at))
     }
 
     /// The request that a server is handling in a record.
-    pub(super) fn handling(&self, at: usize, server: NodeId) -> Option<&Exchange> {
+    pub(crate) fn handling(&self, at: usize, server: NodeId) -> Option<&Exchange> {
         let section = self.section(at).unwrap_or_default();
         let is_named = |record: &usize| {
             matches!(self.run.records[*record].what, What::Received { message, .. }
@@ -30,14 +30,14 @@ impl<'a> Case<'a> {
     }
 
     /// The exchange whose response a record says that it handles.
-    pub(super) fn response_in(&self, at: usize) -> Option<&Exchange> {
+    pub(crate) fn response_in(&self, at: usize) -> Option<&Exchange> {
         let named = self.section(at).filter(|section| section.is_response)?.message?;
         let is_named = |record: &usize| matches!(self.run.records[*record].what, What::Returned { message, .. } if message == named);
         self.exchange((0..at).rev().take(RECENT).find(is_named)?)
     }
 
     /// The servers after a record, and the step that it is. This reads the run up to the record.
-    pub(super) fn replay(&self, record: usize) -> (Servers, Option<Step>) {
+    pub(crate) fn replay(&self, record: usize) -> (Servers, Option<Step>) {
         let (mut servers, mut step) = (Servers::default(), None);
         for (at, what) in self.facts().take_while(|(at, _)| *at <= record) {
             step = servers.step(self, at, what).filter(|_| at == record);
@@ -47,7 +47,7 @@ impl<'a> Case<'a> {
 
     /// Whether a server has written its disk after it was last seen without the change in the record
     /// `changed`, and before `until`. None if the trace has no writes.
-    pub(super) fn has_saved(&self, server: NodeId, changed: usize, until: usize) -> Option<bool> {
+    pub(crate) fn has_saved(&self, server: NodeId, changed: usize, until: usize) -> Option<bool> {
         let what = |at: usize| &self.run.records[at].what;
         let shows =
             |at: &usize| matches!(what(*at), What::Shown { server: own, .. } if *own == server);

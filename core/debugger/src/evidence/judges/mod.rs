@@ -5,25 +5,23 @@
 //! life that has ended, and it concludes from a missing record only where the trace says that it is
 //! complete.
 
-mod account;
 mod applies;
 mod bench;
 mod calls;
-mod case;
-mod causes;
+pub(super) mod case;
+pub(super) mod causes;
 mod clusters;
 mod commits;
 mod copies;
 mod disks;
-mod docket;
+pub(super) mod docket;
 mod dossier;
-mod elections;
-mod explain;
+pub(super) mod elections;
 mod fate;
-mod faults;
+pub(super) mod faults;
 mod first_apply;
 mod habits;
-mod harm;
+pub(super) mod harm;
 mod hindsight;
 mod leaders;
 mod logs;
@@ -34,18 +32,16 @@ mod progress;
 mod quorums;
 mod restarts;
 mod second_vote;
-mod servers;
+pub(super) mod servers;
 mod standings;
-mod steps;
+pub(super) mod steps;
 mod tester;
 mod votes;
-mod words;
+pub(super) mod words;
 mod writers;
 
-pub use account::{ACCOUNT_WORDS, ADVICE_WORDS};
 pub(super) use bench::Bench;
 pub use causes::CAUSES;
-pub use explain::REPORT_WORDS;
 pub use harm::Harm;
 pub(super) use standings::DOUBTED;
 pub use steps::{DUTIES, Duty, STEP_WORDS};

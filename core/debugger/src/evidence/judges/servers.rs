@@ -9,70 +9,70 @@ use kvraft_engine::types::NodeId;
 
 /// The last known values of a server in its current life.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Variables {
-    pub(super) term: Option<i64>,
-    pub(super) vote: Option<i64>,
-    pub(super) role: Option<Role>,
-    pub(super) commit: Option<i64>,
+pub(crate) struct Variables {
+    pub(crate) term: Option<i64>,
+    pub(crate) vote: Option<i64>,
+    pub(crate) role: Option<Role>,
+    pub(crate) commit: Option<i64>,
     /// The first and the last index of its log.
-    pub(super) first: Option<i64>,
-    pub(super) last: Option<i64>,
+    pub(crate) first: Option<i64>,
+    pub(crate) last: Option<i64>,
     /// The record that has shown them.
-    pub(super) at: usize,
+    pub(crate) at: usize,
 }
 
 impl Variables {
     /// The term that the server leads.
-    pub(super) fn leads(&self) -> Option<i64> {
+    pub(crate) fn leads(&self) -> Option<i64> {
         self.term.filter(|_| self.role == Some(Role::Leader))
     }
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Server {
-    pub(super) now: Variables,
-    pub(super) log: Log,
+pub(crate) struct Server {
+    pub(crate) now: Variables,
+    pub(crate) log: Log,
 }
 
 /// The difference that a `state` line makes.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Step {
-    pub(super) server: NodeId,
-    pub(super) before: Variables,
-    pub(super) now: Variables,
+pub(crate) struct Step {
+    pub(crate) server: NodeId,
+    pub(crate) before: Variables,
+    pub(crate) now: Variables,
     /// The first index at which the log may have a new entry.
-    pub(super) changed_from: Option<i64>,
+    pub(crate) changed_from: Option<i64>,
     /// The first entry that was removed or replaced, other than by a snapshot that covers it.
-    pub(super) removed: Option<(i64, EntryNumber)>,
+    pub(crate) removed: Option<(i64, EntryNumber)>,
 }
 
 impl Step {
     /// The term that the server leads before and after the step.
-    pub(super) fn keeps_leading(&self) -> Option<i64> {
+    pub(crate) fn keeps_leading(&self) -> Option<i64> {
         self.now.leads().filter(|term| self.before.leads() == Some(*term))
     }
 
     /// The term that the server begins to lead. A leader that adopts a later term a moment before
     /// it steps down does not claim that term.
-    pub(super) fn begins_leading(&self) -> Option<i64> {
+    pub(crate) fn begins_leading(&self) -> Option<i64> {
         self.now.leads().filter(|term| *term > 0 && self.before.role != Some(Role::Leader))
     }
 }
 
 /// All servers at one moment.
 #[derive(Debug, Default)]
-pub(super) struct Servers {
+pub(crate) struct Servers {
     known: SortedMap<NodeId, Server>,
     unknown: Server,
 }
 
 impl Servers {
-    pub(super) fn get(&self, server: NodeId) -> &Server {
+    pub(crate) fn get(&self, server: NodeId) -> &Server {
         self.known.get(&server).unwrap_or(&self.unknown)
     }
 
     /// Takes in a record.
-    pub(super) fn step(&mut self, case: &Case<'_>, at: usize, what: &What) -> Option<Step> {
+    pub(crate) fn step(&mut self, case: &Case<'_>, at: usize, what: &What) -> Option<Step> {
         if let What::Started { server } = what {
             self.known.remove(server);
         } else if let Some(server) = case.gap(at) {

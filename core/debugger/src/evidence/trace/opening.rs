@@ -5,9 +5,9 @@
 
 use super::bare;
 use super::object::{Member, Object};
+use crate::evidence::diagnosis::{ACCOUNT_WORDS, REPORT_WORDS};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::Statement;
-use crate::evidence::judges::{ACCOUNT_WORDS, REPORT_WORDS};
 use crate::evidence::report::{Explanation, Place, Report};
 use crate::evidence::run::TestRun;
 use kvraft_engine::sentence::{Fact, Sentence};

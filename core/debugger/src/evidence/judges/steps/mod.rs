@@ -33,7 +33,7 @@ use found::Found;
 use scene::Scene;
 
 /// The wrong steps of a run, in its order: many of each duty, but not all.
-pub(super) fn wrong(case: &Case<'_>) -> Vec<WrongStep> {
+pub(crate) fn wrong(case: &Case<'_>) -> Vec<WrongStep> {
     let (mut scene, mut found) = (Scene::new(case), Found::default());
     let mut votes = votes::Votes::default();
     let mut commits = commits::Commits::default();
@@ -60,7 +60,7 @@ pub(super) fn wrong(case: &Case<'_>) -> Vec<WrongStep> {
 
 /// Notes the first wrong step of each duty. Must run after the judges of promises, because a step
 /// that breaks a promise at once is told as that.
-pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
+pub(crate) fn judge(case: &Case<'_>, docket: &mut Docket) {
     let mut told = Vec::new();
     for step in wrong(case) {
         if told.contains(&step.duty.code) {
@@ -79,7 +79,7 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
 
 impl WrongStep {
     /// The step as a note.
-    pub(super) fn finding(&self, case: &Case<'_>) -> Finding {
+    pub(crate) fn finding(&self, case: &Case<'_>) -> Finding {
         let names = &case.run.names;
         let handler = match self.duty.handler {
             Some(Rpc::Vote) => &*names.request_vote,

@@ -23,12 +23,12 @@ mod words;
 
 pub use words::REPORT_WORDS;
 
-use super::case::Case;
-use super::harm::Harm;
-use super::servers::Step;
-use super::{steps, words as judged};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Cause, Finding, Review, Standing, Statement};
+use crate::evidence::judges::case::Case;
+use crate::evidence::judges::harm::Harm;
+use crate::evidence::judges::servers::Step;
+use crate::evidence::judges::{steps, words as judged};
 use crate::evidence::record::What;
 use crate::evidence::report::{Class, Explanation, Report};
 use crate::evidence::run::TestRun;

@@ -33,10 +33,10 @@ mod words;
 pub use mistakes::ADVICE_WORDS;
 pub use words::ACCOUNT_WORDS;
 
-use super::case::Case;
-use super::docket::say;
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Finding, Review};
+use crate::evidence::judges::case::Case;
+use crate::evidence::judges::docket::say;
 use crate::evidence::record::What;
 use crate::evidence::report::Account;
 use crate::evidence::run::{Clock, TestRun};
