@@ -88,7 +88,7 @@ impl Part {
             stages.extend(at + 1, |stage, at| stage.advance((run, entries), exchanges, at));
             stores.see((at, &run.records[at]), entries, stages.end().calls());
         }
-        self.verdict.bench.follow(run, entries, exchanges);
+        self.verdict.judges.follow(run, entries, exchanges);
         read
     }
 

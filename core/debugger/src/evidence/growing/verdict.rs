@@ -6,7 +6,7 @@
 
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Review, Standing};
-use crate::evidence::judges::{Bench, DOUBTED};
+use crate::evidence::judges::{DOUBTED, SafetyJudges};
 use crate::evidence::trace::GrowingTrace;
 use kvraft_sim::check::Property;
 
@@ -15,7 +15,7 @@ const FEW_CALLS: usize = 300;
 
 #[derive(Debug, Default)]
 pub(super) struct Verdict {
-    pub(super) bench: Bench,
+    pub(super) judges: SafetyJudges,
     /// The review with hindsight, as far as the run went then.
     examined: Review,
     /// The number of objections to each promise at that time, and whether the run had ended.
@@ -39,9 +39,9 @@ impl Verdict {
         if calls > self.calls.0 && (is_due || is_final) {
             self.calls = (calls, records);
             trace.update_history();
-            self.bench.judge_calls(trace.run(), &trace.file().entries);
+            self.judges.judge_calls(trace.run(), &trace.file().entries);
         }
-        let standings = self.bench.standings(trace.run(), &trace.file().entries);
+        let standings = self.judges.standings(trace.run(), &trace.file().entries);
         let open: Vec<Property> =
             standings.iter().filter(|one| self.is_open(one)).map(|it| it.0).collect();
         let has_news = !open.is_empty() && (is_final || self.rest_until <= records)
@@ -64,7 +64,7 @@ impl Verdict {
 
     /// Judges all lines with hindsight. Returns them as a file, and its review.
     pub(super) fn examine(&mut self, trace: &GrowingTrace) -> (Evidence, &Review) {
-        for (property, standing) in self.bench.standings(trace.run(), &trace.file().entries) {
+        for (property, standing) in self.judges.standings(trace.run(), &trace.file().entries) {
             if let Standing::Broken(count) = standing {
                 self.objections[property as usize] = count;
             }
@@ -77,12 +77,12 @@ impl Verdict {
 
     /// Makes the judges begin again, because records have changed.
     pub(super) fn rewind(&mut self) {
-        (self.bench, self.calls) = Default::default();
+        (self.judges, self.calls) = Default::default();
         self.objections.fill(0);
     }
 
     fn has_ended(&self, trace: &GrowingTrace) -> bool {
-        self.bench.has_stall() || trace.run().result.is_some()
+        self.judges.has_stall() || trace.run().result.is_some()
     }
 
     fn standing(&self, property: Property) -> Option<Standing> {

@@ -1,8 +1,8 @@
 //! A run as the judges look at it: its facts, with each response joined to its request.
 
-pub(crate) use super::dossier::Exchange;
+pub(crate) use super::run_index::Exchange;
 
-use super::dossier::{Dossier, Traits};
+use super::run_index::{RunIndex, Traits};
 use super::words;
 use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::cue::Cue;
@@ -28,18 +28,18 @@ pub(crate) struct Case<'a> {
 
 impl<'a> Case<'a> {
     pub(crate) fn new(run: &'a TestRun, entries: &'a Entries) -> Self {
-        let mut dossier = Dossier::default();
-        dossier.extend(run, entries, &Exchanges::new(run));
-        let (exchanges, of_record) = (dossier.exchanges.into(), dossier.of_record.into());
+        let mut run_index = RunIndex::default();
+        run_index.extend(run, entries, &Exchanges::new(run));
+        let (exchanges, of_record) = (run_index.exchanges.into(), run_index.of_record.into());
         let origin = entries.asides.origin(run.first_line());
-        Self { run, entries, origin, exchanges, of_record, traits: dossier.traits }
+        Self { run, entries, origin, exchanges, of_record, traits: run_index.traits }
     }
 
-    /// The case of a run whose dossier is kept up to date. It costs nothing.
-    pub(crate) fn of(run: &'a TestRun, entries: &'a Entries, dossier: &'a Dossier) -> Self {
-        let (exchanges, of_record) = ((&dossier.exchanges).into(), (&dossier.of_record).into());
+    /// The case of a run whose run index is kept up to date. It costs nothing.
+    pub(crate) fn of(run: &'a TestRun, entries: &'a Entries, run_index: &'a RunIndex) -> Self {
+        let (exchanges, of_record) = ((&run_index.exchanges).into(), (&run_index.of_record).into());
         let origin = entries.asides.origin(run.first_line());
-        Self { run, entries, origin, exchanges, of_record, traits: dossier.traits }
+        Self { run, entries, origin, exchanges, of_record, traits: run_index.traits }
     }
 
     /// The records that may be judged, with their positions: no guesses, and no ended lives.

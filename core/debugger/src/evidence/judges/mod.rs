@@ -6,7 +6,6 @@
 //! complete.
 
 mod applies;
-mod bench;
 mod calls;
 pub(super) mod case;
 pub(super) mod causes;
@@ -15,7 +14,6 @@ mod commits;
 mod copies;
 mod disks;
 pub(super) mod docket;
-mod dossier;
 pub(super) mod elections;
 mod fate;
 pub(super) mod faults;
@@ -31,6 +29,8 @@ mod places;
 mod progress;
 mod quorums;
 mod restarts;
+mod run_index;
+mod safety;
 mod second_vote;
 pub(super) mod servers;
 mod standings;
@@ -40,9 +40,9 @@ mod votes;
 pub(super) mod words;
 mod writers;
 
-pub(super) use bench::Bench;
 pub use causes::CAUSES;
 pub use harm::Harm;
+pub(super) use safety::SafetyJudges;
 pub(super) use standings::DOUBTED;
 pub use steps::{DUTIES, Duty, STEP_WORDS};
 pub use words::FINDING_WORDS;
@@ -50,11 +50,11 @@ pub use words::FINDING_WORDS;
 use super::entries::Entries;
 use super::finding::{Finding, Review, Standing};
 use super::run::TestRun;
-use bench::Judges;
 use case::Case;
 use docket::Docket;
 use kvraft_engine::sorted::sort_few;
 use kvraft_sim::check::Property;
+use safety::Judges;
 
 /// Judges a run.
 pub fn review(run: &TestRun, entries: &Entries) -> Review {

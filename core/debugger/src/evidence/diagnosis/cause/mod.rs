@@ -6,15 +6,15 @@
 
 mod applies;
 mod code;
-mod elsewhere;
 mod ends;
+mod hunted;
 mod leads;
 mod mistakes;
 mod picker;
 mod places;
 mod restarts;
-mod seen;
 mod service;
+mod stalls_and_applies;
 mod story;
 mod subject;
 mod tell;

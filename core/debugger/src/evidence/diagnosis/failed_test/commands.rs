@@ -62,8 +62,12 @@ pub(super) fn undelivered(scene: &Scene<'_>) -> Option<Hint> {
 
 /// A server that does not lead has accepted a command.
 pub(super) fn usurped(scene: &Scene<'_>) -> Option<Hint> {
-    let led: BTreeSet<_> =
-        scene.story.reigns.iter().map(|reign| (reign.leader, reign.term)).collect();
+    let led: BTreeSet<_> = scene
+        .story
+        .leaderships
+        .iter()
+        .map(|leadership| (leadership.leader, leadership.term))
+        .collect();
     let shows_leaders = scene.case.shows(|state| state.role.is_some());
     scene.case.facts().filter(|(at, _)| shows_leaders && *at >= scene.start).find_map(
         |(at, what)| {
@@ -84,7 +88,7 @@ pub(super) fn first_index(scene: &Scene<'_>) -> Option<Hint> {
     let (at, index) = scene.case.facts().find_map(|(at, what)| {
         if let What::Proposed { index, .. } = what { Some((at, (*index)?)) } else { None }
     })?;
-    let needed = scene.story.reigns.iter().find_map(|reign| reign.needed);
+    let needed = scene.story.leaderships.iter().find_map(|leadership| leadership.needed);
     let no_op = needed.filter(|first| first.value < index && first.record < at);
     let hint = |mistake| Hint::new(mistake, at, &[("index", &index)]);
     match no_op {
@@ -95,23 +99,23 @@ pub(super) fn first_index(scene: &Scene<'_>) -> Option<Hint> {
 
 /// A leader's log has not grown in all the time, although the tester offers a command every 50 ms.
 pub(super) fn unaccepted(scene: &Scene<'_>) -> Option<Hint> {
-    let reign = scene.story.reigns.last()?;
-    let since = scene.time(reign.record).max(scene.from);
+    let leadership = scene.story.leaderships.last()?;
+    let since = scene.time(leadership.record).max(scene.from);
     let is_accepted = |(at, what): (usize, &What)| {
-        matches!(what, What::Proposed { server, .. } if *server == reign.leader)
+        matches!(what, What::Proposed { server, .. } if *server == leadership.leader)
             && scene.time(at) >= since
     };
     let has_grown =
         scene.story.writes.get(&(Variable::Log, true)).is_some_and(|at| scene.time(*at) >= since)
             || scene.case.facts().any(is_accepted);
     let shows_log = scene.story.servers.iter().all(|server| server.last.is_some());
-    let wait = Some(reign.until.saturating_sub(since))
+    let wait = Some(leadership.until.saturating_sub(since))
         .filter(|wait| *wait >= 3 * SECOND && shows_log && !has_grown)?;
     Some(
         Hint::new(
             mistake::NOT_ACCEPTED,
-            reign.record.max(scene.start),
-            &[("leader", &reign.leader), ("wait", &seconds(wait))],
+            leadership.record.max(scene.start),
+            &[("leader", &leadership.leader), ("wait", &seconds(wait))],
         )
         .at(start(scene)),
     )

@@ -1,12 +1,12 @@
 //! Why an entry that a majority has is not committed, not made known, or not applied.
 
-use super::blockades::Pair;
 use super::hint::{Hint, MS, Mistake, Spot, mean, ms, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
 use super::stages::{Gap, Stage, Stretch};
-use super::story::{Trip, is_blank};
+use super::story::{TracedRpc, is_blank};
+use super::stuck_follower::Pair;
 use crate::evidence::Variable;
 
 /// A stage that always ends within this time is slow, not stuck.
@@ -44,12 +44,12 @@ pub(super) fn uncommitted(pair: &Pair<'_>) -> Option<Hint> {
             ("name", &scene.name(Variable::Commit)),
         ])
     };
-    let is_response = |trip: &&Trip<'_>| {
-        trip.one.from == pair.leader && trip.one.is_granted() && !trip.is_heartbeat()
+    let is_response = |rpc: &&TracedRpc<'_>| {
+        rpc.one.from == pair.leader && rpc.one.is_granted() && !rpc.is_heartbeat()
     };
-    let mut responses = scene.story.trips.iter().rev().filter(is_response);
-    let call = responses.clone().find_map(|trip| scene.call(trip));
-    let handled = responses.find_map(|trip| scene.reaction(trip, Variable::Match)).or(call);
+    let mut responses = scene.story.rpcs.iter().rev().filter(is_response);
+    let call = responses.clone().find_map(|rpc| scene.call(rpc));
+    let handled = responses.find_map(|rpc| scene.reaction(rpc, Variable::Match)).or(call);
     if let Some(matched) =
         gap.matched.filter(|matched| *matched < gap.index && scene.case.run.has_all_messages)
     {
@@ -77,28 +77,28 @@ pub(super) fn uncommitted(pair: &Pair<'_>) -> Option<Hint> {
 
 pub(super) fn untold(pair: &Pair<'_>) -> Option<Hint> {
     let (scene, (gap, hint)) = (pair.scene, stuck(pair)?);
-    let since = pair.all.partition_point(|trip| trip.one.sent < pair.focus.record);
-    let (whole, pair) = (pair, Pair { trips: pair.all[since..].to_vec(), ..*pair });
-    let is_told = |trip: &Trip<'_>| {
-        trip.one.request.commit >= Some(gap.index) && !trip.is_mismatch() && !trip.is_outdated()
+    let since = pair.all.partition_point(|rpc| rpc.one.sent < pair.focus.record);
+    let (whole, pair) = (pair, Pair { rpcs: pair.all[since..].to_vec(), ..*pair });
+    let is_told = |rpc: &TracedRpc<'_>| {
+        rpc.one.request.commit >= Some(gap.index) && !rpc.is_mismatch() && !rpc.is_outdated()
     };
-    let with = |mistake, (trip, count): (&Trip<'_>, usize)| {
+    let with = |mistake, (rpc, count): (&TracedRpc<'_>, usize)| {
         let mut hint =
             hint(mistake).with(&[("count", &count), ("name", &scene.name(Variable::Commit))]);
-        hint.record = trip.one.shown();
+        hint.record = rpc.one.shown();
         hint
     };
-    if let Some(found) = pair.habit(|trip| {
-        trip.one.request.commit.is_some() && trip.one.request.commit < trip.sender.commit
-    }) {
+    if let Some(found) = pair
+        .habit(|rpc| rpc.one.request.commit.is_some() && rpc.one.request.commit < rpc.sender.commit)
+    {
         Some(
             with(mistake::COMMIT_UNSENT, found)
                 .with(&[("commit", &found.0.one.request.commit?)])
                 .at(scene.member(found.0, "leadercommit")),
         )
-    } else if let Some(found) = pair.habit(|trip| {
-        is_told(trip) && (is_blank(trip.one) || trip.one.end() >= trip.one.request.commit)
-    }) {
+    } else if let Some(found) = pair
+        .habit(|rpc| is_told(rpc) && (is_blank(rpc.one) || rpc.one.end() >= rpc.one.request.commit))
+    {
         let hint = with(mistake::COMMIT_IGNORED, found).with(&[("commit", &gap.commit?)]);
         Some(hint.at(scene.decision(found.0)).at(scene.followers_write(Variable::Commit)))
     } else if let Some(found) = pair.habit(is_told) {
@@ -108,7 +108,7 @@ pub(super) fn untold(pair: &Pair<'_>) -> Option<Hint> {
                 .at(scene.call(found.0)),
         )
     } else {
-        whole.blockade()
+        whole.why_stuck()
     }
 }
 
@@ -121,8 +121,8 @@ pub(super) fn unapplied(pair: &Pair<'_>) -> Option<Hint> {
     let raised = gap.committed.and_then(|at| scene.written(at, Variable::Commit));
     let sender = applier(scene);
     // Of a follower that shows no commit index, its requests must tell.
-    let is_told = |trip: &&Trip<'_>| {
-        trip.one.is_granted() && trip.one.request.commit.min(trip.one.end()) >= Some(gap.index)
+    let is_told = |rpc: &&TracedRpc<'_>| {
+        rpc.one.is_granted() && rpc.one.request.commit.min(rpc.one.end()) >= Some(gap.index)
     };
     if gap.commit.is_none() && !pair.all.iter().any(is_told) {
         return untold(pair);

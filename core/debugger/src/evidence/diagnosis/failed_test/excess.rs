@@ -3,7 +3,7 @@
 use super::hint::{Hint, MS, ms, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
-use super::story::{Sight, Trip, is_heartbeat};
+use super::story::{Sight, TracedRpc, is_heartbeat};
 use crate::evidence::Variable;
 use crate::evidence::log::signed;
 use crate::evidence::record::Rpc;
@@ -15,48 +15,47 @@ const HEARTBEAT: u64 = 95 * MS;
 const SHORT_LOG: i64 = 20;
 
 /// The sorts of needless requests, the most frequent first. `weight` is what one costs.
-pub(super) fn requests(scene: &Scene<'_>, weight: fn(&Trip<'_>) -> u64) -> Vec<Hint> {
+pub(super) fn requests(scene: &Scene<'_>, weight: fn(&TracedRpc<'_>) -> u64) -> Vec<Hint> {
     let (mut confirmed, mut under_way) = (Vec::new(), Vec::new());
     for link in scene.links.values() {
         let mut sent = None;
-        for trip in
-            link.iter().filter(|trip| trip.one.is(Rpc::Append) && trip.one.request.count > Some(0))
+        for rpc in
+            link.iter().filter(|rpc| rpc.one.is(Rpc::Append) && rpc.one.request.count > Some(0))
         {
-            let index = trip.one.request.index;
-            if index.is_some() && index < trip.confirmed {
-                confirmed.push(*trip);
-            } else if index.is_some() && index < sent && !trip.is_mismatch() {
-                under_way.push(*trip);
+            let index = rpc.one.request.index;
+            if index.is_some() && index < rpc.confirmed {
+                confirmed.push(*rpc);
+            } else if index.is_some() && index < sent && !rpc.is_mismatch() {
+                under_way.push(*rpc);
             }
-            sent = if trip.is_mismatch() { None } else { sent.max(trip.one.end()) };
+            sent = if rpc.is_mismatch() { None } else { sent.max(rpc.one.end()) };
         }
     }
-    let all = |fits: fn(&Trip<'_>) -> bool| {
-        scene.trips.iter().filter(|trip| fits(trip)).collect::<Vec<_>>()
+    let all = |fits: fn(&TracedRpc<'_>) -> bool| {
+        scene.rpcs.iter().filter(|rpc| fits(rpc)).collect::<Vec<_>>()
     };
-    let interval = scene.interval(|trip| is_heartbeat(trip.one));
+    let interval = scene.interval(|rpc| is_heartbeat(rpc.one));
     let heartbeats = if interval.is_some_and(|one| one < HEARTBEAT) {
-        all(|trip| is_heartbeat(trip.one))
+        all(|rpc| is_heartbeat(rpc.one))
     } else {
         Vec::new()
     };
-    let votes = all(|trip| trip.one.is(Rpc::Vote) || trip.one.is(Rpc::PreVote));
-    let total: u64 = scene.trips.iter().map(weight).sum();
+    let votes = all(|rpc| rpc.one.is(Rpc::Vote) || rpc.one.is(Rpc::PreVote));
+    let total: u64 = scene.rpcs.iter().map(weight).sum();
     let mut hints = Vec::new();
-    for (mistake, trips) in [
+    for (mistake, rpcs) in [
         (mistake::MANY_HEARTBEATS, heartbeats),
         (mistake::MANY_VOTES, votes),
         (mistake::SENT_CONFIRMED, confirmed),
         (mistake::SENT_UNDER_WAY, under_way),
     ] {
-        let cost: u64 = trips.iter().map(|trip| weight(trip)).sum();
-        let Some(last) = trips.last().filter(|_| cost * 5 >= total) else { continue };
-        let entries: u64 =
-            trips.iter().filter_map(|trip| trip.one.request.count).map(u64::from).sum();
+        let cost: u64 = rpcs.iter().map(|rpc| weight(rpc)).sum();
+        let Some(last) = rpcs.last().filter(|_| cost * 5 >= total) else { continue };
+        let entries: u64 = rpcs.iter().filter_map(|rpc| rpc.one.request.count).map(u64::from).sum();
         let hint = Hint::new(
             mistake,
             last.one.sent,
-            &[("server", &last.one.from), ("count", &trips.len()), ("all", &scene.trips.len())],
+            &[("server", &last.one.from), ("count", &rpcs.len()), ("all", &scene.rpcs.len())],
         );
         let hint = hint.with(&[
             ("entries", &entries),

@@ -1,14 +1,14 @@
 //! What a leader could know of its followers.
 
 use super::stages::Stage;
-use super::story::{Contact, Trip, is_blank};
+use super::story::{Contact, TracedRpc, is_blank};
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::record::Rpc;
 
 /// What a leader could know.
 pub(super) struct Lead {
-    /// A position in the story's reigns.
-    pub reign: usize,
+    /// A position in the story's leaderships.
+    pub leadership: usize,
     /// The last index of its log when it was elected, and now.
     pub inherited: Option<i64>,
     pub last: Option<i64>,
@@ -29,8 +29,8 @@ pub(super) struct Follower {
 }
 
 impl Follower {
-    pub fn send(&mut self, trip: usize, one: &Exchange, last: Option<i64>) {
-        self.contact.sent = Some(trip);
+    pub fn send(&mut self, rpc: usize, one: &Exchange, last: Option<i64>) {
+        self.contact.sent = Some(rpc);
         self.contact.missed += 1;
         if !is_blank(one) {
             self.complete = one.end().filter(|_| one.end() >= last);
@@ -38,18 +38,18 @@ impl Follower {
         }
     }
 
-    pub fn respond(&mut self, trip: &Trip<'_>) {
-        let one = trip.one;
+    pub fn respond(&mut self, rpc: &TracedRpc<'_>) {
+        let one = rpc.one;
         if is_blank(one) {
             return;
         }
         let is_accepted = one.is_granted() || one.is(Rpc::Snapshot) && !one.is_refused();
-        if is_accepted && !trip.is_hollow && !trip.is_outdated() {
+        if is_accepted && !rpc.is_hollow && !rpc.is_outdated() {
             self.confirmed = self.confirmed.max(one.end());
         }
         // A heartbeat may name the end of the leader's log while entries are copied far below it.
-        if !(trip.is_heartbeat() && trip.is_mismatch()) {
-            self.newest = self.newest.max((one.sent, trip.is_mismatch()));
+        if !(rpc.is_heartbeat() && rpc.is_mismatch()) {
+            self.newest = self.newest.max((one.sent, rpc.is_mismatch()));
         }
     }
 

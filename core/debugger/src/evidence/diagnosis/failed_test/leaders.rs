@@ -5,7 +5,7 @@ use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
 use super::stages::Stage;
-use super::story::{Campaign, Trip};
+use super::story::{Campaign, TracedRpc};
 use crate::evidence::record::{Role, What};
 
 /// A time without any election that uses up much of a tester's patience.
@@ -64,15 +64,15 @@ pub(super) fn idle(scene: &Scene<'_>, division: &Division) -> Option<Hint> {
 /// A leader goes on after a response with a later term.
 pub(super) fn ignored_term(scene: &Scene<'_>) -> Option<Hint> {
     scene.links.values().find_map(|link| {
-        let told = link.iter().find(|trip| trip.is_outdated() && trip.one.returned.is_some())?;
-        let is_later = |trip: &&&Trip<'_>| {
-            scene.between(told.one.shown(), trip.one.sent) > AT_ONCE
-                && Some(trip.one.sent) > told.ended
+        let told = link.iter().find(|rpc| rpc.is_outdated() && rpc.one.returned.is_some())?;
+        let is_later = |rpc: &&&TracedRpc<'_>| {
+            scene.between(told.one.shown(), rpc.one.sent) > AT_ONCE
+                && Some(rpc.one.sent) > told.ended
         };
         let count = Some(
             link.iter()
                 .filter(is_later)
-                .filter(|trip| trip.sender.leads() == trip.one.request.term)
+                .filter(|rpc| rpc.sender.leads() == rpc.one.request.term)
                 .count(),
         )
         .filter(|count| *count >= 2)?;
@@ -89,22 +89,24 @@ pub(super) fn ignored_term(scene: &Scene<'_>) -> Option<Hint> {
 /// The tester has found no leader, because one that has led for several of its rounds of asking
 /// has denied it.
 pub(super) fn denial(scene: &Scene<'_>) -> Option<Hint> {
-    let reign = scene.story.reigns.last().filter(|reign| reign.until == scene.to)?;
-    let lives = scene.story.lives.range((reign.leader, 0)..(reign.leader, reign.record));
+    let leadership =
+        scene.story.leaderships.last().filter(|leadership| leadership.until == scene.to)?;
+    let lives =
+        scene.story.lives.range((leadership.leader, 0)..(leadership.leader, leadership.record));
     // The tap writes a result only if it differs from the one before it in that life.
     let since = if scene.case.run.has_all_messages {
         lives.map(|(_, at)| *at).next_back().unwrap_or(0)
     } else {
-        reign.record
+        leadership.record
     };
     let results = scene.case.facts().filter(|(at, _)| *at >= since).filter_map(|(_, what)| {
         let What::Told { server, is_leader, .. } = *what else { return None };
-        (server == reign.leader).then_some(is_leader)
+        (server == leadership.leader).then_some(is_leader)
     });
     results.last().filter(|is_leader| !is_leader)?;
-    let at = reign.record.max(scene.start);
+    let at = leadership.record.max(scene.start);
     let wait = Some(scene.to - scene.time(at)).filter(|wait| *wait >= IDLE)?;
     let hint =
-        Hint::new(mistake::DENIES, at, &[("server", &reign.leader), ("wait", &seconds(wait))]);
+        Hint::new(mistake::DENIES, at, &[("server", &leadership.leader), ("wait", &seconds(wait))]);
     Some(hint.at(scene.function("Raft.GetState")))
 }

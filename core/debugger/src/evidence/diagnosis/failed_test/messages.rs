@@ -1,6 +1,6 @@
 //! Follows the requests between servers, and those of clients, in a sweep.
 
-use super::story::{Ask, Sight, Trip, term_at};
+use super::story::{Ask, Sight, TracedRpc, term_at};
 use super::sweep::Sweep;
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::record::{Rpc, What};
@@ -17,8 +17,7 @@ impl<'a> Sweep<'a> {
         if one.sent == at {
             return self.send(one);
         }
-        let Ok(number) = self.story.trips.binary_search_by_key(&one.sent, |trip| trip.one.sent)
-        else {
+        let Ok(number) = self.story.rpcs.binary_search_by_key(&one.sent, |rpc| rpc.one.sent) else {
             return;
         };
         if one.received == Some(at) {
@@ -26,20 +25,19 @@ impl<'a> Sweep<'a> {
         }
         if one.answered.or(one.returned) == Some(at) {
             let to = self.position(one.to);
-            (self.story.trips[number].after, self.watches[to].hung) =
-                (self.watches[to].sight, None);
+            (self.story.rpcs[number].after, self.watches[to].hung) = (self.watches[to].sight, None);
         }
         if one.returned == Some(at) {
             self.respond(number);
         }
         if matches!(what, What::Returned { .. } | What::Lost { .. }) {
-            self.story.trips[number].ended.get_or_insert(at);
+            self.story.rpcs[number].ended.get_or_insert(at);
         }
     }
 
     fn send(&mut self, one: &'a Exchange) {
         let (from, to, number) =
-            (self.position(one.from), self.position(one.to), self.story.trips.len());
+            (self.position(one.from), self.position(one.to), self.story.rpcs.len());
         if one.is(Rpc::Vote) && self.watches[from].sight.role.is_none() {
             self.campaign(one.sent, one.from, one.request.term);
         }
@@ -57,7 +55,7 @@ impl<'a> Sweep<'a> {
             term_at(&self.picture.servers[from], index, self.case.entries)
                 .or((index <= 0).then_some(0))
         };
-        self.story.trips.push(Trip {
+        self.story.rpcs.push(TracedRpc {
             one,
             is_reachable: self.faults.reaches(one.from, one.to)
                 && self.faults.reaches(one.to, one.from),
@@ -80,16 +78,16 @@ impl<'a> Sweep<'a> {
     }
 
     fn receive(&mut self, at: usize, number: usize) {
-        let one = self.story.trips[number].one;
+        let one = self.story.rpcs[number].one;
         let (from, to) = (self.position(one.from), self.position(one.to));
         let held_term = |index| term_at(&self.picture.servers[to], index, self.case.entries);
-        let (trip, watch) = (&mut self.story.trips[number], &mut self.watches[to]);
-        (trip.before, trip.held_term) = (watch.sight, one.request.index.and_then(held_term));
+        let (rpc, watch) = (&mut self.story.rpcs[number], &mut self.watches[to]);
+        (rpc.before, rpc.held_term) = (watch.sight, one.request.index.and_then(held_term));
         watch.response = None;
-        trip.is_unanswered = self.story.has_answers
+        rpc.is_unanswered = self.story.has_answers
             && !self.picture.servers[to].is_down
             && one.answered.or(one.returned).is_none();
-        if trip.is_unanswered {
+        if rpc.is_unanswered {
             watch.hung.get_or_insert(at);
         }
         let sender = &mut self.watches[from];
@@ -99,8 +97,7 @@ impl<'a> Sweep<'a> {
             .filter(|_| one.is_from_leader() && one.request.term == sender.sight.term)
         {
             let (contact, records) = (&mut lead.followers[to].contact, &self.case.run.records);
-            if let Some(before) = contact.heard.and_then(|trip| self.story.trips[trip].one.received)
-            {
+            if let Some(before) = contact.heard.and_then(|rpc| self.story.rpcs[rpc].one.received) {
                 contact.longest = contact.longest.max(records[at].time - records[before].time);
             }
             (contact.heard, contact.missed) = (Some(number), 0);
@@ -109,18 +106,17 @@ impl<'a> Sweep<'a> {
     }
 
     fn respond(&mut self, number: usize) {
-        let one = self.story.trips[number].one;
+        let one = self.story.rpcs[number].one;
         let (from, to) = (self.position(one.from), self.position(one.to));
         let is_hollow = one.is_from_leader()
             && one.end().is_some_and(|end| self.holds(from, to, end) == Some(false));
-        let (trip, watch) = (&mut self.story.trips[number], &mut self.watches[from]);
-        trip.is_awaited =
-            watch.sight.term == one.request.term && watch.sight.role == trip.sender.role;
-        trip.is_hollow = is_hollow && trip.is_awaited && !one.is_refused() && !trip.is_outdated();
+        let (rpc, watch) = (&mut self.story.rpcs[number], &mut self.watches[from]);
+        rpc.is_awaited =
+            watch.sight.term == one.request.term && watch.sight.role == rpc.sender.role;
+        rpc.is_hollow = is_hollow && rpc.is_awaited && !one.is_refused() && !rpc.is_outdated();
         watch.response = Some(number);
-        if let Some(lead) = watch.lead.as_mut().filter(|_| one.is_from_leader() && trip.is_awaited)
-        {
-            lead.followers[to].respond(trip);
+        if let Some(lead) = watch.lead.as_mut().filter(|_| one.is_from_leader() && rpc.is_awaited) {
+            lead.followers[to].respond(rpc);
         }
     }
 

@@ -5,7 +5,6 @@
 //! mistakes that students make there. An account says only what the trace shows: without a known
 //! mistake it names the share, and without shares the last things that are known.
 
-mod blockades;
 mod commands;
 mod commits;
 mod complaint;
@@ -16,6 +15,7 @@ mod lead;
 mod leaders;
 mod messages;
 mod mistakes;
+mod needless_elections;
 mod passing;
 mod replication;
 mod scene;
@@ -23,9 +23,9 @@ mod shares;
 mod spots;
 mod stages;
 mod story;
+mod stuck_follower;
 mod summary;
 mod sweep;
-mod unrest;
 mod voting;
 mod waits;
 mod words;
@@ -93,7 +93,7 @@ impl Evidence {
         // In a text log, what is missing may only not have been printed.
         let shows_roles = run.has_all_messages
             || case.shows(|state| state.role.is_some())
-            || !story.reigns.is_empty();
+            || !story.leaderships.is_empty();
         if self.reading.style != "trace" || !shows_roles {
             account.advice.push(Hint::new(mistakes::UNTRACED, account.moment, &[]).advice());
             return None;
@@ -168,12 +168,14 @@ fn counted(all: &Scene<'_>, kind: Kind, first_command: u64, calm: u64) -> Option
         Kind::IdleRequests => requests(all.to.saturating_sub(SECOND), |_| 1),
         Kind::Requests => requests(first_command.max(calm), |_| 1),
         Kind::Bytes => {
-            requests(first_command, |trip| 1 + 50 * u64::from(trip.one.request.count.unwrap_or(0)))
+            requests(first_command, |rpc| 1 + 50 * u64::from(rpc.one.request.count.unwrap_or(0)))
         }
         Kind::LargeLog => one(excess::log(all)),
         Kind::Index => {
             let own = commands::usurped(all).or(commands::first_index(all));
-            one(own.or(commands::misplaced(all)).or(unrest::find(all).map(|one| one.hint)))
+            one(own
+                .or(commands::misplaced(all))
+                .or(needless_elections::find(all).map(|one| one.hint)))
         }
         Kind::Damage(_)
         | Kind::Race

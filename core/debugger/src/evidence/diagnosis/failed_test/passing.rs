@@ -26,22 +26,22 @@ impl Sweep<'_> {
             let server = self.case.run.ids().nth(position);
             now = Stretch {
                 stage,
-                reign: Some(lead.reign),
+                leadership: Some(lead.leadership),
                 server,
                 gap: self.gap(leader, lead, position, index),
                 ..now
             };
             let shared = self.of_majority(leader, |other| self.confirmed(leader, lead, other));
             let shared = self.point(at, shared.unwrap_or(0));
-            let reign = &mut self.story.reigns[lead.reign];
-            if reign.shared.last().is_none_or(|last| last.value != shared.value) {
-                reign.shared.push(shared);
+            let leadership = &mut self.story.leaderships[lead.leadership];
+            if leadership.shared.last().is_none_or(|last| last.value != shared.value) {
+                leadership.shared.push(shared);
             }
-            reign.until = to;
+            leadership.until = to;
         } else if !self.story.side.is_empty() {
             now.stage = Stage::NoLeader;
         }
-        let key = |one: &Stretch| (one.stage, one.reign, one.server);
+        let key = |one: &Stretch| (one.stage, one.leadership, one.server);
         match self.story.stretches.last_mut().filter(|last| key(last) == key(&now)) {
             Some(last) => (last.to, last.gap) = (to, now.gap),
             None => self.story.stretches.push(now),
@@ -59,9 +59,9 @@ impl Sweep<'_> {
         let others =
             self.story.side.iter().map(|id| self.position(*id)).filter(|one| *one != leader);
         if commit < last {
-            let reign = &self.story.reigns[lead.reign];
-            let Some(needed) = reign.needed else {
-                let is_overdue = now - self.case.run.records[reign.record].time > RETRY;
+            let leadership = &self.story.leaderships[lead.leadership];
+            let Some(needed) = leadership.needed else {
+                let is_overdue = now - self.case.run.records[leadership.record].time > RETRY;
                 let lacks = |other| Some((self.lacks(leader, lead, other, last)?, other, last));
                 let slow = others
                     .filter_map(lacks)

@@ -1,7 +1,7 @@
 //! The end of a run, in which the mistakes are looked for.
 
 use super::hint::{MS, median};
-use super::story::{Campaign, Story, Trip};
+use super::story::{Campaign, Story, TracedRpc};
 use crate::evidence::Variable;
 use crate::evidence::judges::case::Case;
 
@@ -9,7 +9,7 @@ use kvraft_engine::types::NodeId;
 use std::collections::BTreeMap;
 
 /// The requests of one leader to one follower in one term, in order. Never empty.
-pub(super) type Link<'a> = Vec<&'a Trip<'a>>;
+pub(super) type Link<'a> = Vec<&'a TracedRpc<'a>>;
 
 pub(super) struct Scene<'a> {
     pub case: &'a Case<'a>,
@@ -19,7 +19,7 @@ pub(super) struct Scene<'a> {
     /// Its beginning and its end, in microseconds.
     pub from: u64,
     pub to: u64,
-    pub trips: &'a [Trip<'a>],
+    pub rpcs: &'a [TracedRpc<'a>],
     pub campaigns: &'a [Campaign],
     /// By leader, term and follower; only the requests that could arrive.
     pub links: BTreeMap<(NodeId, Option<i64>, NodeId), Link<'a>>,
@@ -30,18 +30,15 @@ impl<'a> Scene<'a> {
     pub fn since(case: &'a Case<'a>, story: &'a Story<'a>, from: u64) -> Self {
         let records = &case.run.records;
         let start = records.partition_point(|record| record.time < from);
-        let trips = &story.trips[story.trips.partition_point(|trip| trip.one.sent < start)..];
+        let rpcs = &story.rpcs[story.rpcs.partition_point(|rpc| rpc.one.sent < start)..];
         let campaigns =
             &story.campaigns[story.campaigns.partition_point(|one| one.record < start)..];
         let mut links = BTreeMap::<_, Link<'a>>::new();
-        for trip in trips.iter().filter(|trip| trip.one.is_from_leader() && trip.is_reachable) {
-            links
-                .entry((trip.one.from, trip.one.request.term, trip.one.to))
-                .or_default()
-                .push(trip);
+        for rpc in rpcs.iter().filter(|rpc| rpc.one.is_from_leader() && rpc.is_reachable) {
+            links.entry((rpc.one.from, rpc.one.request.term, rpc.one.to)).or_default().push(rpc);
         }
         let to = records.last().map_or(0, |last| last.time);
-        Self { case, story, start, from, to, trips, campaigns, links }
+        Self { case, story, start, from, to, rpcs, campaigns, links }
     }
 
     pub fn time(&self, record: usize) -> u64 {
@@ -60,7 +57,7 @@ impl<'a> Scene<'a> {
     }
 
     /// The usual time between two requests of a link that both fit.
-    pub fn interval(&self, fits: impl Fn(&Trip<'_>) -> bool) -> Option<u64> {
+    pub fn interval(&self, fits: impl Fn(&TracedRpc<'_>) -> bool) -> Option<u64> {
         let pairs = self.links.values().flat_map(|link| link.windows(2));
         let pairs = pairs.filter(|pair| fits(pair[0]) && fits(pair[1]));
         median(pairs.map(|pair| self.between(pair[0].one.sent, pair[1].one.sent)))
@@ -68,13 +65,13 @@ impl<'a> Scene<'a> {
 
     /// Whether requests that could arrive were lost, or their responses took long.
     pub fn is_unreliable(&self) -> bool {
-        let is_hindered = |trip: &&Trip<'_>| {
-            trip.ended.is_some_and(|end| {
-                trip.one.returned.is_none()
-                    || self.between(trip.one.answered.unwrap_or(end), end) > 100 * MS
+        let is_hindered = |rpc: &&TracedRpc<'_>| {
+            rpc.ended.is_some_and(|end| {
+                rpc.one.returned.is_none()
+                    || self.between(rpc.one.answered.unwrap_or(end), end) > 100 * MS
             })
         };
-        self.trips.iter().filter(|trip| trip.is_reachable).filter(is_hindered).count() > 2
+        self.rpcs.iter().filter(|rpc| rpc.is_reachable).filter(is_hindered).count() > 2
     }
 
     /// The program's name for a variable.

@@ -116,9 +116,9 @@ impl Division {
     pub fn focus(&self, stage: Stage) -> Option<&Stretch> {
         let mut times = BTreeMap::<_, u64>::new();
         for one in self.of(stage) {
-            *times.entry((one.reign, one.server)).or_default() += one.to - one.from;
+            *times.entry((one.leadership, one.server)).or_default() += one.to - one.from;
         }
-        self.of(stage).max_by_key(|one| (times[&(one.reign, one.server)], one.to - one.from))
+        self.of(stage).max_by_key(|one| (times[&(one.leadership, one.server)], one.to - one.from))
     }
 
     pub fn shares(&self, scene: &Scene<'_>, largest: Stage) -> Vec<Share> {
@@ -165,25 +165,25 @@ pub(super) fn window(scene: &Scene<'_>) -> Window {
 
 /// How far the leader of a stretch came, if a majority had something to catch up with.
 pub(super) fn curve(scene: &Scene<'_>, focus: &Stretch) -> Option<Curve> {
-    let reign = &scene.story.reigns[focus.reign?];
-    let (all, mut chart) = (&reign.shared, Chart::new(scene.to - scene.from));
+    let leadership = &scene.story.leaderships[focus.leadership?];
+    let (all, mut chart) = (&leadership.shared, Chart::new(scene.to - scene.from));
     for point in &all[all.partition_point(|point| point.micros <= scene.from).saturating_sub(1)..] {
         chart.set(scene.case.run, point.record, point.value);
     }
     let mut points = chart.points;
     let first = points.first_mut()?;
     (first.micros, first.record) = (first.micros.max(scene.from), first.record.max(scene.start));
-    let needed = reign.needed.filter(|needed| first.value < needed.value);
+    let needed = leadership.needed.filter(|needed| first.value < needed.value);
     let needed = needed.map(|mut needed| {
         needed.micros = needed.micros.max(scene.from);
         needed
     });
     let is_about_copies = (Stage::NoEntry..=Stage::Uncommitted).contains(&focus.stage);
     (is_about_copies && needed.is_some()).then_some(Curve {
-        leader: reign.leader,
-        term: reign.term,
+        leader: leadership.leader,
+        term: leadership.term,
         points,
-        to: reign.until,
+        to: leadership.until,
         needed,
     })
 }

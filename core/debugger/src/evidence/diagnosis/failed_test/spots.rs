@@ -2,7 +2,7 @@
 
 use super::hint::Spot;
 use super::scene::Scene;
-use super::story::{Campaign, Trip};
+use super::story::{Campaign, TracedRpc};
 use crate::evidence::Variable;
 use crate::evidence::record::Rpc;
 
@@ -27,29 +27,29 @@ impl Scene<'_> {
         Spot::of(record, self.case.sent_at(record))
     }
 
-    pub fn call(&self, trip: &Trip<'_>) -> Option<Spot> {
-        self.named(trip.one.sent)
+    pub fn call(&self, rpc: &TracedRpc<'_>) -> Option<Spot> {
+        self.named(rpc.one.sent)
     }
 
     /// The beginning of a request's handler.
-    pub fn handler(&self, trip: &Trip<'_>) -> Option<Spot> {
+    pub fn handler(&self, rpc: &TracedRpc<'_>) -> Option<Spot> {
         let names = &self.case.run.names;
         let handlers = [(Rpc::Vote, &names.request_vote), (Rpc::Append, &names.append_entries)];
         let first =
-            handlers.into_iter().find(|(rpc, _)| trip.one.is(*rpc)).map(|(_, at)| at.as_str());
-        let at = trip.one.answered.or(trip.one.received)?;
+            handlers.into_iter().find(|(kind, _)| rpc.one.is(*kind)).map(|(_, at)| at.as_str());
+        let at = rpc.one.answered.or(rpc.one.received)?;
         Spot::of(at, self.case.section(at).and_then(|section| section.lock).or(first))
     }
 
     /// The place where a request's handler has decided its response.
-    pub fn decision(&self, trip: &Trip<'_>) -> Option<Spot> {
+    pub fn decision(&self, rpc: &TracedRpc<'_>) -> Option<Spot> {
         let reply = |at| Spot::of(at, self.case.written_at(at, Variable::Reply));
-        trip.one.answered.and_then(reply).or(self.handler(trip))
+        rpc.one.answered.and_then(reply).or(self.handler(rpc))
     }
 
     /// The place where the sender has handled a response, if that has changed anything.
-    pub fn reaction(&self, trip: &Trip<'_>, variable: Variable) -> Option<Spot> {
-        self.written(trip.reaction?, variable)
+    pub fn reaction(&self, rpc: &TracedRpc<'_>, variable: Variable) -> Option<Spot> {
+        self.written(rpc.reaction?, variable)
     }
 
     /// The place where a server decides to start an election.
@@ -59,8 +59,8 @@ impl Scene<'_> {
     }
 
     /// The line that fills in a member of a request, such as `leadercommit`, or else its call.
-    pub fn member(&self, trip: &Trip<'_>, name: &str) -> Option<Spot> {
-        self.filling(name).or(self.call(trip))
+    pub fn member(&self, rpc: &TracedRpc<'_>, name: &str) -> Option<Spot> {
+        self.filling(name).or(self.call(rpc))
     }
 
     /// The same without a request. It searches the whole source.

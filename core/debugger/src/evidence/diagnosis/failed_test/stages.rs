@@ -44,8 +44,8 @@ pub(super) struct Stretch {
     pub from: u64,
     pub to: u64,
     pub stage: Stage,
-    /// A position in the story's reigns.
-    pub reign: Option<usize>,
+    /// A position in the story's leaderships.
+    pub leadership: Option<usize>,
     /// The server that the others wait for.
     pub server: Option<NodeId>,
     pub gap: Gap,

@@ -16,8 +16,8 @@ use std::collections::BTreeSet;
 #[derive(Default)]
 pub(super) struct Story<'a> {
     pub stretches: Vec<Stretch>,
-    pub trips: Vec<Trip<'a>>,
-    pub reigns: Vec<Reign>,
+    pub rpcs: Vec<TracedRpc<'a>>,
+    pub leaderships: Vec<Leadership>,
     pub campaigns: Vec<Campaign>,
     pub asks: Vec<Ask>,
     pub faults: Vec<usize>,
@@ -82,7 +82,7 @@ pub(super) fn term_at(server: &ServerPicture, index: i64, entries: &Entries) -> 
 
 /// A request between two servers, with what both knew.
 #[expect(clippy::struct_excessive_bools, reason = "each fact is learned by itself")]
-pub(super) struct Trip<'a> {
+pub(super) struct TracedRpc<'a> {
     pub one: &'a Exchange,
     /// Whether no crash or partition was in its way when it left.
     pub is_reachable: bool,
@@ -109,7 +109,7 @@ pub(super) struct Trip<'a> {
     pub next: Option<(i64, i64)>,
 }
 
-impl Trip<'_> {
+impl TracedRpc<'_> {
     /// Whether it is an AppendEntries that is refused for the log, not for its term.
     pub fn is_mismatch(&self) -> bool {
         self.one.is(Rpc::Append)
@@ -140,7 +140,7 @@ pub(super) fn is_blank(one: &Exchange) -> bool {
 }
 
 /// The time in which a server leads a term.
-pub(super) struct Reign {
+pub(super) struct Leadership {
     pub leader: NodeId,
     pub term: i64,
     pub record: usize,
@@ -171,16 +171,16 @@ pub(super) struct Campaign {
 /// An election although there is a leader. Times are in microseconds.
 #[derive(Clone, Copy)]
 pub(super) struct Challenge {
-    /// A position in `reigns`.
-    pub reign: usize,
+    /// A position in `leaderships`.
+    pub leadership: usize,
     pub contact: Contact,
     /// The time since the leader's last request arrived, or else since it was elected.
     pub silence: u64,
-    /// A request of the leader that is still without a response: a position in `trips`.
+    /// A request of the leader that is still without a response: a position in `rpcs`.
     pub open: Option<usize>,
 }
 
-/// The requests of a leader to one follower. Each `usize` is a position in `trips`.
+/// The requests of a leader to one follower. Each `usize` is a position in `rpcs`.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Contact {
     pub sent: Option<usize>,

@@ -37,14 +37,14 @@ pub(super) fn standstill(
     if account.window.is_none()
         && (is_of_commands || matches!(kind, Kind::NoLeader | Kind::TermChanged))
     {
-        let last = story.reigns.iter().max_by_key(|reign| reign.term);
+        let last = story.leaderships.iter().max_by_key(|leadership| leadership.term);
         let later = story
             .campaigns
             .iter()
-            .filter(|one| last.is_none_or(|reign| reign.term < one.term))
+            .filter(|one| last.is_none_or(|leadership| leadership.term < one.term))
             .count();
-        known.extend(last.map(|reign| {
-            say(words::LAST_LEADER, &[("leader", &reign.leader), ("term", &reign.term)])
+        known.extend(last.map(|leadership| {
+            say(words::LAST_LEADER, &[("leader", &leadership.leader), ("term", &leadership.term)])
         }));
         known.extend((later > 1).then(|| say(words::LATER_ELECTIONS, &[("count", &later)])));
     }

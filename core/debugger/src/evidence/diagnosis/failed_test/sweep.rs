@@ -2,7 +2,7 @@
 
 use super::lead::{Follower, Lead};
 use super::stages::Goal;
-use super::story::{Campaign, Challenge, Reign, Sight, Story, term_at};
+use super::story::{Campaign, Challenge, Leadership, Sight, Story, term_at};
 use crate::evidence::Variable;
 use crate::evidence::judges::case::{Case, Exchange};
 use crate::evidence::judges::faults::{Faults, is_fault};
@@ -51,7 +51,7 @@ pub(super) struct Watch {
     /// Its start or its last election, and that election's position in `story.campaigns`.
     timed: Option<usize>,
     campaign: Option<usize>,
-    /// The response that it may be handling: a position in `story.trips`.
+    /// The response that it may be handling: a position in `story.rpcs`.
     pub response: Option<usize>,
     next: Box<[i64]>,
     pub matched: Box<[i64]>,
@@ -159,7 +159,7 @@ impl<'a> Sweep<'a> {
             self.campaign(at, id, now.term);
         }
         if before.leads() != now.leads() {
-            self.watches[position].lead = now.leads().map(|term| self.reign(at, id, term));
+            self.watches[position].lead = now.leads().map(|term| self.leadership(at, id, term));
         }
         self.follow_log(at, position);
     }
@@ -185,8 +185,8 @@ impl<'a> Sweep<'a> {
                 self.story.writes.insert((variable, now.leads().is_some()), at);
             }
         }
-        if let Some(trip) = watch.response.take().map(|trip| &mut self.story.trips[trip]) {
-            let to = (trip.one.to.0 - self.case.run.first) as usize;
+        if let Some(rpc) = watch.response.take().map(|rpc| &mut self.story.rpcs[rpc]) {
+            let to = (rpc.one.to.0 - self.case.run.first) as usize;
             let new = state.next.as_ref().and_then(|next| next.get(to).copied());
             let is_other =
                 self.case.section(at).is_some_and(|one| one.function.is_some() && !one.is_response);
@@ -194,7 +194,7 @@ impl<'a> Sweep<'a> {
                 || differs(&watch.next, &state.next)
                 || differs(&watch.matched, &state.matched)
             {
-                (trip.reaction, trip.next) = (Some(at), watch.next.get(to).copied().zip(new));
+                (rpc.reaction, rpc.next) = (Some(at), watch.next.get(to).copied().zip(new));
             }
         }
         // A service reads the snapshot with which its server starts by itself.
@@ -223,39 +223,39 @@ impl<'a> Sweep<'a> {
             challenge,
         });
         if let Some(challenge) = challenge {
-            self.story.reigns[challenge.reign].challenge = Some(number);
+            self.story.leaderships[challenge.leadership].challenge = Some(number);
         }
         (self.watches[position].timed, self.watches[position].campaign) = (Some(at), Some(number));
     }
 
     /// What a new candidate knew of the leader of the moment before.
     fn challenge(&self, at: usize, position: usize, term: i64) -> Option<Challenge> {
-        let number = self.story.stretches.last()?.reign?;
-        let reign = Some(&self.story.reigns[number])
+        let number = self.story.stretches.last()?.leadership?;
+        let leadership = Some(&self.story.leaderships[number])
             .filter(|one| one.term < term && one.challenge.is_none())?;
-        let leader = &self.watches[self.position(reign.leader)];
-        let followers = &leader.lead.as_ref().filter(|lead| lead.reign == number)?.followers;
+        let leader = &self.watches[self.position(leadership.leader)];
+        let followers = &leader.lead.as_ref().filter(|lead| lead.leadership == number)?.followers;
         let contact = followers[position].contact;
-        let heard = contact.heard.and_then(|trip| self.story.trips[trip].one.received);
-        let since = heard.unwrap_or(reign.record);
-        let is_open = |trip: &usize| self.story.trips[*trip].ended.is_none();
+        let heard = contact.heard.and_then(|rpc| self.story.rpcs[rpc].one.received);
+        let since = heard.unwrap_or(leadership.record);
+        let is_open = |rpc: &usize| self.story.rpcs[*rpc].ended.is_none();
         let latest = followers.iter().filter_map(|other| other.contact.sent).max();
         let round = followers.iter().filter_map(|other| other.contact.sent).filter(|_| {
-            latest.is_some_and(|trip| {
-                self.between(self.story.trips[trip].one.sent, at) * 2 > self.between(since, at)
+            latest.is_some_and(|rpc| {
+                self.between(self.story.rpcs[rpc].one.sent, at) * 2 > self.between(since, at)
             })
         });
         let open = contact.sent.into_iter().chain(round).find(is_open);
         let joined = leader.joined?.max(self.watches[position].joined?);
         (joined <= since).then(|| Challenge {
-            reign: number,
+            leadership: number,
             contact,
             silence: self.between(since, at),
             open,
         })
     }
 
-    fn reign(&mut self, at: usize, leader: NodeId, term: i64) -> Lead {
+    fn leadership(&mut self, at: usize, leader: NodeId, term: i64) -> Lead {
         let (run, position) = (self.case.run, self.position(leader));
         if let Some(campaign) = self.watches[position].campaign {
             let campaign = &mut self.story.campaigns[campaign];
@@ -266,7 +266,7 @@ impl<'a> Sweep<'a> {
         let is_own = |last: &i64| term_at(server, *last, self.case.entries) == Some(term);
         let inherited = server.last.map(|last| last.value - i64::from(is_own(&last.value)));
         let (shared, until) = (Vec::new(), run.records[at].time);
-        self.story.reigns.push(Reign {
+        self.story.leaderships.push(Leadership {
             leader,
             term,
             record: at,
@@ -276,7 +276,7 @@ impl<'a> Sweep<'a> {
             challenge: None,
         });
         let followers = vec![Follower::default(); self.watches.len()];
-        Lead { reign: self.story.reigns.len() - 1, inherited, last: inherited, followers }
+        Lead { leadership: self.story.leaderships.len() - 1, inherited, last: inherited, followers }
     }
 
     /// Notes how far a leader's log reaches.
@@ -296,7 +296,7 @@ impl<'a> Sweep<'a> {
         if let Some(inherited) = lead.inherited.filter(|_| lead.inherited < lead.last) {
             let first =
                 Point { micros: self.case.run.records[at].time, record: at, value: inherited + 1 };
-            self.story.reigns[lead.reign].needed.get_or_insert(first);
+            self.story.leaderships[lead.leadership].needed.get_or_insert(first);
         }
     }
 }

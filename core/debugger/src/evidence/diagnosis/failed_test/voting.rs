@@ -1,13 +1,13 @@
 //! Why elections fail, or do not begin.
 
-use super::blockades;
 use super::hint::{AT_ONCE, Hint, MS, SECOND, Spot, median, most_frequent, ms, seconds};
 use super::leaders::{idle, ignored_term};
 use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
 use super::stages::Stage;
-use super::story::{Campaign, Trip};
+use super::story::{Campaign, TracedRpc};
+use super::stuck_follower;
 use crate::evidence::Variable;
 use crate::evidence::judges::elections::{self, Ballots};
 use crate::evidence::record::Rpc;
@@ -21,7 +21,7 @@ pub(super) const HASTY: u64 = 150 * MS;
 /// The elections of a scene.
 struct Polls<'a> {
     scene: &'a Scene<'a>,
-    requests: BTreeMap<(NodeId, i64), Vec<&'a Trip<'a>>>,
+    requests: BTreeMap<(NodeId, i64), Vec<&'a TracedRpc<'a>>>,
     ballots: Ballots,
     /// The records of each server's elections.
     starts: BTreeSet<(NodeId, usize)>,
@@ -33,8 +33,8 @@ struct Polls<'a> {
     claims: [OnceCell<Option<Spot>>; 2],
 }
 
-/// The reasons for a time without a leader. `unrest` is why the leaders before it did not last.
-pub(super) fn hints(scene: &Scene<'_>, division: &Division, unrest: Option<Hint>) -> Vec<Hint> {
+/// The reasons for a time without a leader. `needless` is why the leaders before it did not last.
+pub(super) fn hints(scene: &Scene<'_>, division: &Division, needless: Option<Hint>) -> Vec<Hint> {
     let mut seen = BTreeSet::new();
     let failed = scene.campaigns.iter().filter(|one| one.has_majority && !one.is_won);
     let failed: Vec<_> = failed.filter(|one| seen.insert((one.server, one.term))).collect();
@@ -45,7 +45,7 @@ pub(super) fn hints(scene: &Scene<'_>, division: &Division, unrest: Option<Hint>
         |hint: &Hint| [mistake::SPLIT_VOTES, mistake::STALE_CANDIDATES].contains(&hint.mistake);
     let of = |usual| most_frequent(reasons.iter().filter(|hint| is_usual(hint) == usual).cloned());
     let wrong = of(false).filter(|(_, count)| count * 4 >= failed.len());
-    let usual = of(true).filter(|(_, count)| *count >= 3 && wrong.is_none() && unrest.is_none());
+    let usual = of(true).filter(|(_, count)| *count >= 3 && wrong.is_none() && needless.is_none());
     let counted = |(hint, count): (Hint, usize)| {
         let is_timeout = [mistake::SPLIT_VOTES, mistake::HASTY_CANDIDATES].contains(&hint.mistake);
         hint.with(&[("count", &count), ("elections", &failed.len())])
@@ -54,7 +54,7 @@ pub(super) fn hints(scene: &Scene<'_>, division: &Division, unrest: Option<Hint>
     let all = [
         wrong.map(counted),
         ignored_term(scene),
-        unrest,
+        needless,
         idle(scene, division),
         usual.map(counted),
     ];
@@ -70,12 +70,12 @@ impl<'a> Polls<'a> {
             starts: BTreeSet::new(),
             rivals: BTreeMap::new(),
             has_requests: scene.story.has_requests
-                && !scene.story.trips.iter().any(|trip| trip.one.is(Rpc::PreVote)),
+                && !scene.story.rpcs.iter().any(|rpc| rpc.one.is(Rpc::PreVote)),
             claims: Default::default(),
         };
-        for trip in scene.story.trips.iter().filter(|trip| trip.one.is(Rpc::Vote)) {
-            let Some(term) = trip.one.request.term else { continue };
-            polls.requests.entry((trip.one.from, term)).or_default().push(trip);
+        for rpc in scene.story.rpcs.iter().filter(|rpc| rpc.one.is(Rpc::Vote)) {
+            let Some(term) = rpc.one.request.term else { continue };
+            polls.requests.entry((rpc.one.from, term)).or_default().push(rpc);
         }
         for one in &scene.story.campaigns {
             polls.ballots.spend(one.server, one.term);
@@ -105,9 +105,9 @@ impl<'a> Polls<'a> {
                     .at(scene.ticker(campaign)),
             );
         };
-        let refusal = || requests.iter().find_map(|trip| self.wrong_refusal(trip));
-        let hung = || requests.iter().find_map(|trip| blockades::hung(scene, trip.one.sent));
-        let stale = || requests.iter().find_map(|trip| self.stale(trip));
+        let refusal = || requests.iter().find_map(|rpc| self.wrong_refusal(rpc));
+        let hung = || requests.iter().find_map(|rpc| stuck_follower::hung(scene, rpc.one.sent));
+        let stale = || requests.iter().find_map(|rpc| self.stale(rpc));
         let wrong = self.uncounted(requests).or_else(refusal).or_else(hung);
         let wrong =
             wrong.or_else(|| self.serial(requests)).or_else(|| self.hasty(campaign, requests));
@@ -115,13 +115,16 @@ impl<'a> Polls<'a> {
     }
 
     /// The votes of a majority have reached a candidate in time.
-    fn uncounted(&self, requests: &[&Trip<'_>]) -> Option<Hint> {
+    fn uncounted(&self, requests: &[&TracedRpc<'_>]) -> Option<Hint> {
         let scene = self.scene;
         let awaited: Vec<_> =
-            requests.iter().filter(|trip| trip.is_awaited).map(|trip| trip.one).collect();
+            requests.iter().filter(|rpc| rpc.is_awaited).map(|rpc| rpc.one).collect();
         let (last, _) = elections::majority(scene.case, &awaited)?;
-        let won =
-            scene.story.reigns.last().and_then(|reign| scene.written(reign.record, Variable::Role));
+        let won = scene
+            .story
+            .leaderships
+            .last()
+            .and_then(|leadership| scene.written(leadership.record, Variable::Role));
         let hint = Hint::new(
             mistake::VOTES_UNCOUNTED,
             last.returned.filter(|at| scene.lives_on(last.from, *at) >= AT_ONCE)?,
@@ -132,8 +135,8 @@ impl<'a> Polls<'a> {
 
     /// A server refuses a candidate for its log, and has long been without a leader or an election
     /// of its own.
-    fn stale(&self, trip: &Trip<'_>) -> Option<Hint> {
-        let (one, scene) = (trip.one, self.scene);
+    fn stale(&self, rpc: &TracedRpc<'_>) -> Option<Hint> {
+        let (one, scene) = (rpc.one, self.scene);
         let own = self.starts.range((one.to, 0)..(one.to, one.shown())).next_back();
         let stretches = &scene.story.stretches;
         let stretch =
@@ -141,7 +144,7 @@ impl<'a> Polls<'a> {
         let since = own.map_or(0, |(_, at)| *at).max(stretch.record);
         let wait = Some(scene.between(since, one.shown())).filter(|wait| *wait >= SECOND)?;
         let is_stale =
-            one.is_refused() && is_behind(trip) == Some(true) && stretch.stage == Stage::NoLeader;
+            one.is_refused() && is_behind(rpc) == Some(true) && stretch.stage == Stage::NoLeader;
         let hint = || {
             Hint::new(
                 mistake::STALE_CANDIDATES,
@@ -149,31 +152,38 @@ impl<'a> Polls<'a> {
                 &[("voter", &one.to), ("wait", &seconds(wait))],
             )
         };
-        is_stale.then(|| hint().at(scene.handler(trip)))
+        is_stale.then(|| hint().at(scene.handler(rpc)))
     }
 
     /// A server refuses although its vote in this term is free, and the candidate's log is good enough.
-    fn wrong_refusal(&self, trip: &Trip<'_>) -> Option<Hint> {
-        let (one, scene) = (trip.one, self.scene);
+    fn wrong_refusal(&self, rpc: &TracedRpc<'_>) -> Option<Hint> {
+        let (one, scene) = (rpc.one, self.scene);
         let term = one.request.term?;
-        let is_free = trip.before.term <= Some(term) && self.ballots.is_free(one);
-        let has_entries =
-            || scene.story.reigns.iter().rev().take(50).any(|reign| reign.needed.is_some());
-        if !one.is_refused() || !is_free || is_behind(trip).unwrap_or_else(has_entries) {
+        let is_free = rpc.before.term <= Some(term) && self.ballots.is_free(one);
+        let has_entries = || {
+            scene
+                .story
+                .leaderships
+                .iter()
+                .rev()
+                .take(50)
+                .any(|leadership| leadership.needed.is_some())
+        };
+        if !one.is_refused() || !is_free || is_behind(rpc).unwrap_or_else(has_entries) {
             return None;
         }
-        let kept = trip
+        let kept = rpc
             .after
             .vote
             .and_then(|vote| scene.case.run.server(vote))
             .filter(|vote| *vote != one.from);
         let claim = one.request.index_term.zip(one.request.index);
-        let own = trip.sender.last_term.zip(trip.sender.last);
+        let own = rpc.sender.last_term.zip(rpc.sender.last);
         let hint = |mistake| Hint::new(mistake, one.shown(), &[("voter", &one.to)]);
         Some(if let Some(other) = kept {
             hint(mistake::VOTE_KEPT)
                 .with(&[("name", &scene.name(Variable::Vote)), ("other", &other)])
-                .at(scene.decision(trip))
+                .at(scene.decision(rpc))
         } else if let Some((claim, own)) =
             claim.zip(own).filter(|(claim, own)| claim < own && own.1 > 0)
         {
@@ -182,24 +192,24 @@ impl<'a> Polls<'a> {
             let wrong = usize::from(claim.0 != own.0);
             let line = self.claims[wrong]
                 .get_or_init(|| scene.filling(["lastlogindex", "lastlogterm"][wrong]));
-            hint(mistake::WRONG_CLAIM).with(facts).at(line.clone()).at(scene.call(trip))
+            hint(mistake::WRONG_CLAIM).with(facts).at(line.clone()).at(scene.call(rpc))
         } else {
-            hint(mistake::VOTE_REFUSED).at(scene.decision(trip))
+            hint(mistake::VOTE_REFUSED).at(scene.decision(rpc))
         })
     }
 
     /// Each request leaves only when the one before it has ended, and one of them takes long.
-    fn serial(&self, requests: &[&Trip<'_>]) -> Option<Hint> {
+    fn serial(&self, requests: &[&TracedRpc<'_>]) -> Option<Hint> {
         let scene = self.scene;
         let follows =
             requests.windows(2).all(|pair| pair[0].ended.is_some_and(|end| end < pair[1].one.sent));
-        let wait = |trip: &Trip<'_>| {
-            let life = scene.lives_on(trip.one.from, trip.one.sent);
-            trip.ended.map_or(life, |end| life.min(scene.between(trip.one.sent, end)))
+        let wait = |rpc: &TracedRpc<'_>| {
+            let life = scene.lives_on(rpc.one.from, rpc.one.sent);
+            rpc.ended.map_or(life, |end| life.min(scene.between(rpc.one.sent, end)))
         };
         let blocking =
             &requests[..requests.len().min(scene.case.run.servers.saturating_sub(2) as usize)];
-        let slow = blocking.iter().find(|trip| follows && wait(trip) > 3 * AT_ONCE)?;
+        let slow = blocking.iter().find(|rpc| follows && wait(rpc) > 3 * AT_ONCE)?;
         Some(
             Hint::new(
                 mistake::SERIAL_VOTES,
@@ -211,11 +221,11 @@ impl<'a> Polls<'a> {
     }
 
     /// The candidate has moved on before a vote could come back.
-    fn hasty(&self, campaign: &Campaign, requests: &[&Trip<'_>]) -> Option<Hint> {
+    fn hasty(&self, campaign: &Campaign, requests: &[&TracedRpc<'_>]) -> Option<Hint> {
         let pause = campaign.pause.filter(|pause| *pause < HASTY)?;
         requests
             .iter()
-            .find(|trip| trip.one.is_granted() && trip.ended.is_some() && !trip.is_awaited)?;
+            .find(|rpc| rpc.one.is_granted() && rpc.ended.is_some() && !rpc.is_awaited)?;
         Some(
             Hint::new(mistake::HASTY_CANDIDATES, campaign.record, &[("wait", &ms(pause))])
                 .at(self.scene.ticker(campaign)),
@@ -237,8 +247,8 @@ impl<'a> Polls<'a> {
 }
 
 /// Whether a candidate's log is less up to date than the voter's (paper §5.4.1).
-fn is_behind(trip: &Trip<'_>) -> Option<bool> {
+fn is_behind(rpc: &TracedRpc<'_>) -> Option<bool> {
     let end = |sight: &super::story::Sight| sight.last_term.zip(sight.last);
-    let claim = trip.one.request.index_term.zip(trip.one.request.index);
-    Some(end(&trip.sender).or(claim)? < end(&trip.before)?)
+    let claim = rpc.one.request.index_term.zip(rpc.one.request.index);
+    Some(end(&rpc.sender).or(claim)? < end(&rpc.before)?)
 }

@@ -1,13 +1,15 @@
 //! The account of a test that waited in vain, or too long: the largest share of the time, and its reasons.
 
-use super::blockades::Pair;
 use super::commits::{self, delay};
 use super::complaint::Kind;
 use super::hint::{Hint, Mistake, seconds};
 use super::scene::Scene;
 use super::shares::{self, Division};
 use super::stages::{Stage, Stretch};
-use super::{commands, leaders, mistakes as mistake, replication, unrest, voting, words};
+use super::stuck_follower::Pair;
+use super::{
+    commands, leaders, mistakes as mistake, needless_elections, replication, voting, words,
+};
 use crate::evidence::Variable;
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
@@ -30,10 +32,11 @@ const HABITS: [&Mistake; 6] = [
 
 /// Fills in an account. Returns none if no time has passed in the scene.
 pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Option<()> {
-    let unrest = unrest::find(scene);
-    let division = Division::new(scene, unrest.as_ref().map_or(&[], |unrest| &unrest.replaced));
-    let is_restless = unrest.as_ref().is_some_and(|unrest| !unrest.replaced.is_empty());
-    let unrest = unrest.map(|unrest| unrest.hint);
+    let needless = needless_elections::find(scene);
+    let division =
+        Division::new(scene, needless.as_ref().map_or(&[], |needless| &needless.replaced));
+    let is_restless = needless.as_ref().is_some_and(|needless| !needless.replaced.is_empty());
+    let needless = needless.map(|needless| needless.hint);
     let whole = scene.to - scene.from;
     // The tester's own faults and sleeps are the reason only if there is no other.
     let is_ours =
@@ -43,7 +46,7 @@ pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Opti
     let largest = *stages.first()?;
     stages.retain(|stage| *stage == largest || division.total(*stage) >= whole / NOTABLE);
 
-    let of = |stage: &Stage| reasons(scene, kind, &division, *stage, unrest.as_ref());
+    let of = |stage: &Stage| reasons(scene, kind, &division, *stage, needless.as_ref());
     let mut hints = of(&largest);
     let (part, whole) = (seconds(division.total(largest)), seconds(whole));
     let times: &[(_, &dyn std::fmt::Display)] = &[("part", &part), ("whole", &whole)];
@@ -59,7 +62,7 @@ pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Opti
         hint.mistake != mistake::NOT_ACCEPTED
             && (is_restless || hint.mistake != mistake::RARE_HEARTBEATS)
     };
-    hints.extend(stages[1..].iter().flat_map(of).chain(unrest.clone()).filter(is_telling));
+    hints.extend(stages[1..].iter().flat_map(of).chain(needless.clone()).filter(is_telling));
     account.shares = division.shares(scene, largest);
     for hint in &hints {
         if account.advice.len() < ADVICE
@@ -90,10 +93,10 @@ fn reasons(
     kind: Kind,
     division: &Division,
     stage: Stage,
-    unrest: Option<&Hint>,
+    needless: Option<&Hint>,
 ) -> Vec<Hint> {
     let Some(focus) = division.focus(stage) else { return Vec::new() };
-    let (pair, unrest) = (Pair::of(scene, focus), unrest.cloned());
+    let (pair, needless) = (Pair::of(scene, focus), needless.cloned());
     let of_pair = |find: fn(&Pair<'_>) -> Option<Hint>| pair.as_ref().and_then(find);
     let is_slow = kind == Kind::Slow;
     let slow = |mistake| delay(division, stage, mistake).filter(|_| is_slow);
@@ -107,22 +110,22 @@ fn reasons(
             return voting::hints(
                 scene,
                 division,
-                unrest.filter(|_| division.total(Stage::Replaced) > 0),
+                needless.filter(|_| division.total(Stage::Replaced) > 0),
             );
         }
-        Stage::Replaced => vec![unrest, replication::single_steps(scene)],
+        Stage::Replaced => vec![needless, replication::single_steps(scene)],
         Stage::NoEntry => vec![
             commands::unanswered(scene),
             of_tester(commands::usurped),
             of_tester(commands::unaccepted),
-            unrest,
+            needless,
         ],
         Stage::Unanswered | Stage::Probing | Stage::Snapshot | Stage::Copying => {
             return replication::hints(scene, focus);
         }
         Stage::Waiting => {
             let waits = slow(mistake::WAITS_TO_SEND).map(|hint| hint.at(commits::start(scene)));
-            vec![waits.or_else(|| pair.as_ref()?.blockade())]
+            vec![waits.or_else(|| pair.as_ref()?.why_stuck())]
         }
         Stage::Uncommitted => vec![of_pair(commits::uncommitted).or(commit(mistake::COMMITS_LATE))],
         Stage::Untold => vec![of_pair(commits::untold).or(commit(mistake::TELLS_LATE))],
@@ -140,7 +143,7 @@ fn reasons(
         Stage::Led => vec![
             leaders::denial(scene).filter(|_| kind == Kind::NoLeader),
             leaders::ignored_term(scene),
-            unrest,
+            needless,
         ],
         Stage::Done => {
             let own = [
@@ -150,7 +153,7 @@ fn reasons(
                 commands::unaccepted,
             ]
             .map(of_tester);
-            own.into_iter().chain([leaders::ignored_term(scene), unrest]).collect()
+            own.into_iter().chain([leaders::ignored_term(scene), needless]).collect()
         }
     };
     hints.into_iter().flatten().collect()
@@ -158,25 +161,29 @@ fn reasons(
 
 /// Rules out elections, if one server has led all the time.
 fn steady(scene: &Scene<'_>, largest: Stage) -> Option<Statement> {
-    let reign = scene
-        .story
-        .reigns
-        .last()
-        .filter(|reign| reign.record <= scene.start && reign.until == scene.to)?;
+    let leadership =
+        scene.story.leaderships.last().filter(|leadership| {
+            leadership.record <= scene.start && leadership.until == scene.to
+        })?;
     let is_about_entries = (Stage::Unanswered..=Stage::Unapplied).contains(&largest);
-    is_about_entries
-        .then(|| say(words::NOT_ELECTIONS, &[("leader", &reign.leader), ("term", &reign.term)]))
+    is_about_entries.then(|| {
+        say(words::NOT_ELECTIONS, &[("leader", &leadership.leader), ("term", &leadership.term)])
+    })
 }
 
 /// The last moment of the largest share under its leader.
 fn moment(scene: &Scene<'_>, division: &Division, focus: &Stretch) -> (usize, Option<Statement>) {
-    let last =
-        division.of(focus.stage).filter(|one| one.reign == focus.reign).last().unwrap_or(focus);
+    let last = division
+        .of(focus.stage)
+        .filter(|one| one.leadership == focus.leadership)
+        .last()
+        .unwrap_or(focus);
     let records = &scene.case.run.records;
     let at = records.partition_point(|record| record.time < last.to).saturating_sub(1);
-    let reign = last.reign.map(|reign| &scene.story.reigns[reign]);
-    let challenge =
-        reign.and_then(|reign| Some((reign.term, &scene.story.campaigns[reign.challenge?])));
+    let leadership = last.leadership.map(|leadership| &scene.story.leaderships[leadership]);
+    let challenge = leadership.and_then(|leadership| {
+        Some((leadership.term, &scene.story.campaigns[leadership.challenge?]))
+    });
     let note = match challenge.filter(|(_, campaign)| scene.time(campaign.record) == last.to) {
         Some((term, campaign)) => {
             Some(say(words::BEFORE_ELECTION, &[("server", &campaign.server), ("term", &term)]))

@@ -115,7 +115,7 @@ pub(crate) struct Traits {
 
 /// The exchanges and traits of the records so far.
 #[derive(Debug, Default)]
-pub(crate) struct Dossier {
+pub(crate) struct RunIndex {
     pub(crate) exchanges: Vec<Exchange>,
     /// For each record, the position in `exchanges` of its message.
     pub(crate) of_record: Vec<Option<usize>>,
@@ -124,7 +124,7 @@ pub(crate) struct Dossier {
     introduced: BTreeSet<NodeId>,
 }
 
-impl Dossier {
+impl RunIndex {
     /// Takes in the records that are new. `all` must include them.
     pub(crate) fn extend(&mut self, run: &TestRun, entries: &Entries, all: &Exchanges) {
         let known = self.of_record.len();

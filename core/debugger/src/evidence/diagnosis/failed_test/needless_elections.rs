@@ -3,7 +3,7 @@
 use super::hint::{Hint, MS, most_frequent, ms, seconds};
 use super::mistakes as mistake;
 use super::scene::Scene;
-use super::story::{Campaign, Challenge, Trip, is_heartbeat};
+use super::story::{Campaign, Challenge, TracedRpc, is_heartbeat};
 use super::voting::HASTY;
 use crate::evidence::Variable;
 use kvraft_engine::sorted::sort_by_number;
@@ -14,7 +14,7 @@ const MANY: usize = 3;
 const LASTING: u64 = 1500 * MS;
 
 /// The needless elections of a scene.
-pub(super) struct Unrest {
+pub(super) struct NeedlessElections {
     pub hint: Hint,
     /// The times of the leaders that they have ended, each until the next leader; empty if few.
     pub replaced: Vec<(u64, u64)>,
@@ -27,12 +27,12 @@ struct Timers {
     heartbeat: Option<u64>,
 }
 
-pub(super) fn find(scene: &Scene<'_>) -> Option<Unrest> {
+pub(super) fn find(scene: &Scene<'_>) -> Option<NeedlessElections> {
     let story = scene.story;
     let pauses = story.campaigns.iter().filter_map(|one| one.pause);
     let timers = Timers {
         timeout: pauses.filter(|pause| *pause >= 5 * MS).min().unwrap_or(0),
-        heartbeat: Scene::since(scene.case, story, 0).interval(|trip| is_heartbeat(trip.one)),
+        heartbeat: Scene::since(scene.case, story, 0).interval(|rpc| is_heartbeat(rpc.one)),
     };
     let all = story
         .campaigns
@@ -49,13 +49,19 @@ pub(super) fn find(scene: &Scene<'_>) -> Option<Unrest> {
     let (hint, _) = early.filter(|(_, count)| is_timer && count * 3 >= all.len()).unwrap_or(usual);
 
     let time_of = |(challenge, _): &(Challenge, Hint)| {
-        let reign = &story.reigns[challenge.reign];
-        let (from, next) = (scene.time(reign.record), story.reigns.get(challenge.reign + 1));
+        let leadership = &story.leaderships[challenge.leadership];
+        let (from, next) =
+            (scene.time(leadership.record), story.leaderships.get(challenge.leadership + 1));
         let to = next.map_or(scene.to, |next| scene.time(next.record));
-        let is_short = reign.until - from < LASTING || hint.mistake != mistake::RARE_HEARTBEATS;
+        let is_short =
+            leadership.until - from < LASTING || hint.mistake != mistake::RARE_HEARTBEATS;
         is_short.then_some((
             from,
-            if to < reign.until + LASTING { to.max(reign.until) } else { reign.until },
+            if to < leadership.until + LASTING {
+                to.max(leadership.until)
+            } else {
+                leadership.until
+            },
         ))
     };
     let mut replaced: Vec<_> = within.iter().filter_map(time_of).collect();
@@ -66,7 +72,7 @@ pub(super) fn find(scene: &Scene<'_>) -> Option<Unrest> {
     let hint = hint
         .clone()
         .instead_at((hint.mistake == mistake::SHORT_TIMEOUT).then(|| scene.dice()).flatten());
-    Some(Unrest {
+    Some(NeedlessElections {
         hint: hint.with(&[("count", &within.len()), ("whole", &seconds(scene.to - scene.from))]),
         replaced,
     })
@@ -80,17 +86,16 @@ fn reason(
     challenge: Challenge,
 ) -> Option<Hint> {
     let Challenge { contact, silence, .. } = challenge;
-    let (trips, reign) = (&scene.story.trips, &scene.story.reigns[challenge.reign]);
+    let (rpcs, leadership) = (&scene.story.rpcs, &scene.story.leaderships[challenge.leadership]);
     let hint = |mistake| {
         let facts: &[(_, &dyn std::fmt::Display)] =
-            &[("server", &campaign.server), ("leader", &reign.leader), ("wait", &ms(silence))];
+            &[("server", &campaign.server), ("leader", &leadership.leader), ("wait", &ms(silence))];
         Hint::new(mistake, campaign.record, facts)
     };
-    if campaign.server == reign.leader {
+    if campaign.server == leadership.leader {
         return Some(hint(mistake::LEADER_TIMES_OUT).at(scene.ticker(campaign)));
     }
-    let (sent, heard) =
-        (contact.sent.map(|trip| &trips[trip]), contact.heard.map(|trip| &trips[trip]));
+    let (sent, heard) = (contact.sent.map(|rpc| &rpcs[rpc]), contact.heard.map(|rpc| &rpcs[rpc]));
     let endured = timers.timeout.max(if contact.count > 2 { contact.longest } else { 0 });
     if let Some(heard) = heard.filter(|_| silence < HASTY.min(endured / 2)) {
         // Its timer may have ended while the first request of a new leader was under way.
@@ -104,21 +109,21 @@ fn reason(
     if !scene.story.has_requests || is_rival || contact.missed > 1 {
         return None;
     }
-    let pause = sent.map(|trip| scene.between(trip.one.sent, campaign.record));
+    let pause = sent.map(|rpc| scene.between(rpc.one.sent, campaign.record));
     let is_overdue =
         pause.is_none_or(|pause| timers.heartbeat.is_some_and(|usual| pause > 2 * usual));
-    let open = challenge.open.map(|trip| &trips[trip]).filter(|_| is_overdue);
-    let call = |trip: Option<&Trip<'_>>| scene.call(trip?);
+    let open = challenge.open.map(|rpc| &rpcs[rpc]).filter(|_| is_overdue);
+    let call = |rpc: Option<&TracedRpc<'_>>| scene.call(rpc?);
     Some(if let Some(open) = open {
         hint(mistake::SERIAL_HEARTBEATS).with(&[("other", &open.one.to)]).at(scene.call(open))
     } else if sent.is_none() {
-        hint(mistake::NO_HEARTBEATS).at(scene.written(reign.record, Variable::Role))
+        hint(mistake::NO_HEARTBEATS).at(scene.written(leadership.record, Variable::Role))
     } else if silence < HASTY {
         hint(mistake::SHORT_TIMEOUT).at(scene.ticker(campaign))
     } else if heard.is_some() {
         hint(mistake::RARE_HEARTBEATS)
             .at(call(sent))
-            .at(scene.written(reign.record, Variable::Role))
+            .at(scene.written(leadership.record, Variable::Role))
     } else {
         return None;
     })

@@ -3,7 +3,7 @@
 
 use super::case::Case;
 use super::docket::Docket;
-use super::dossier::Dossier;
+use super::run_index::RunIndex;
 use super::standings::standings;
 use super::{applies, calls, commits, disks, leaders, logs, order, quorums, votes, words};
 use crate::evidence::entries::Entries;
@@ -52,8 +52,8 @@ impl Judges {
 }
 
 /// The judges while they follow a growing run. They count, and explain nothing.
-pub(in crate::evidence) struct Bench {
-    dossier: Dossier,
+pub(in crate::evidence) struct SafetyJudges {
+    run_index: RunIndex,
     judges: Judges,
     docket: Docket,
     /// The number of records that they have seen.
@@ -62,29 +62,29 @@ pub(in crate::evidence) struct Bench {
     calls: (Docket, &'static Word),
 }
 
-impl Default for Bench {
+impl Default for SafetyJudges {
     fn default() -> Self {
-        let (dossier, judges) = Default::default();
+        let (run_index, judges) = Default::default();
         let calls = (Docket::counting(), words::NO_CALLS);
-        Self { dossier, judges, docket: Docket::counting(), judged: 0, calls }
+        Self { run_index, judges, docket: Docket::counting(), judged: 0, calls }
     }
 }
 
-impl fmt::Debug for Bench {
+impl fmt::Debug for SafetyJudges {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Bench").field("judged", &self.judged).finish_non_exhaustive()
+        f.debug_struct("SafetyJudges").field("judged", &self.judged).finish_non_exhaustive()
     }
 }
 
-impl Bench {
+impl SafetyJudges {
     /// Judges the records that are new. `all` must include them.
     pub fn follow(&mut self, run: &TestRun, entries: &Entries, all: &Exchanges) {
-        let before = self.dossier.traits;
-        self.dossier.extend(run, entries, all);
-        if self.dossier.traits != before {
+        let before = self.run_index.traits;
+        self.run_index.extend(run, entries, all);
+        if self.run_index.traits != before {
             (self.judges, self.docket, self.judged) = (Judges::default(), Docket::counting(), 0);
         }
-        let (case, count) = (Case::of(run, entries, &self.dossier), run.records.len());
+        let (case, count) = (Case::of(run, entries, &self.run_index), run.records.len());
         // What an arrival means depends on its response.
         let waits = |at: &usize| {
             matches!(run.records[*at].what, What::Received { .. } | What::Answered { .. })
@@ -102,7 +102,7 @@ impl Bench {
     /// Judges all calls in the run's history again.
     pub fn judge_calls(&mut self, run: &TestRun, entries: &Entries) {
         let mut docket = Docket::counting();
-        let reason = calls::judge(&Case::of(run, entries, &self.dossier), &mut docket);
+        let reason = calls::judge(&Case::of(run, entries, &self.run_index), &mut docket);
         self.calls = (docket, reason);
     }
 
@@ -111,11 +111,11 @@ impl Bench {
         let (mut docket, (calls, reason)) = (self.docket.clone(), &self.calls);
         let at = Property::Linearizability as usize;
         (docket.checks[at], docket.breaches[at]) = (calls.checks[at], calls.breaches[at]);
-        standings(&Case::of(run, entries, &self.dossier), &docket, reason)
+        standings(&Case::of(run, entries, &self.run_index), &docket, reason)
     }
 
     /// Whether the run cannot go on.
     pub fn has_stall(&self) -> bool {
-        self.dossier.traits.has_stall
+        self.run_index.traits.has_stall
     }
 }
