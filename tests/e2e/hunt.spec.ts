@@ -50,7 +50,8 @@ test('a trace shows its damage, its class and its steps, each of which goes to i
   await steps.first().press('Enter');
   await expect(page.getByTestId('own-time')).toHaveText('400 ms');
   await expect(steps.first()).toHaveAttribute('aria-current', 'step');
-  await page.getByRole('button', { name: 'Findings: 2' }).click();
+  // The third is the diagnosis, which every lack of progress has.
+  await page.getByRole('button', { name: 'Findings: 3' }).click();
   expect(await problems(page)).toEqual([]);
 
   await page.getByTestId('own-findings').getByRole('button', { name: 'S1 became leader of term 1' }).click();

@@ -33,11 +33,12 @@ const ARROWS: [(&str, &[&str]); 31] = [
     ("trace", &["types", "raft", "kv", "sim"]),
     ("console", &["types", "sentence", "kv", "sim"]),
     ("scenario", &["types", "sentence", "hash", "sorted", "raft", "kv", "sim", "check", "console"]),
+    ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check", "observed"]),
     (
         "evidence",
         &[
             "types", "sentence", "encoding", "hash", "table", "sorted", "raft", "kv", "sim",
-            "check", "history", "scenario", "sniff",
+            "check", "history", "scenario", "sniff", "course",
         ],
     ),
     ("document", &["encoding", "sentence", "history", "scenario", "sniff"]),
@@ -56,7 +57,6 @@ const ARROWS: [(&str, &[&str]); 31] = [
             "session", "sorted",
         ],
     ),
-    ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check", "observed"]),
     ("hunt", &["sentence", "check", "evidence", "course"]),
     ("node", &["types", "sentence", "rng", "raft", "kv", "evidence", "course", "hunt"]),
     ("live", &["types", "sentence", "kv", "sim", "console", "scenario", "evidence", "hunt"]),

@@ -2,14 +2,24 @@
 // On docs.rs, each item shows the feature it needs.
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
-/// Declares words as constants, and a list of them all.
+/// Declares words as constants, and a list of them all. Lists that follow its name are added to it.
 #[cfg(feature = "json")]
 macro_rules! words {
-    ($(#[$doc:meta])* $all:ident: $($name:ident $code:literal $english:literal)*) => {
+    ($(#[$doc:meta])* $all:ident $(, $more:path)*: $($name:ident $code:literal $english:literal)*) => {
         $(pub(crate) const $name: &Word = &Word::new($code, $english);)*
 
         $(#[$doc])*
-        pub const $all: &[&Word] = &[$($name),*];
+        pub const $all: &[&Word] = &{
+            const LISTS: &[&[&Word]] = &[&[$($name),*] $(, $more)*];
+            let mut all = [const { &Word::new("", "") }; LISTS[0].len() $(+ $more.len())*];
+            let (mut at, mut rest) = (0, all.as_mut_slice());
+            while at < LISTS.len() {
+                let (part, after) = rest.split_at_mut(LISTS[at].len());
+                part.copy_from_slice(LISTS[at]);
+                (at, rest) = (at + 1, after);
+            }
+            all
+        };
     };
 }
 

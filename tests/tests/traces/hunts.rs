@@ -2,6 +2,7 @@
 
 use crate::command::check;
 use crate::written::jsonl;
+use kvraft_core::evidence::Harm;
 use kvraft_core::hunt::Verdict;
 use serde_json::{Value, json};
 
@@ -82,4 +83,49 @@ fn a_long_story_is_cut_in_its_middle_unless_it_is_asked_for() {
     let (_, words) = check(&trace, &[]);
     assert!(words.contains("    …\n  34.") && words.contains("--only gap"), "{words}");
     assert_eq!(check(&trace, &["--only", "gap"]).1.matches("S1 crashes").count(), 40);
+}
+
+fn first_run(trace: &str) -> Value {
+    serde_json::from_str::<Value>(&check(trace, &["--json"]).1).expect("it is JSON")["runs"][0]
+        .take()
+}
+
+#[test]
+fn the_layout_of_json_changes_nothing() {
+    for (kind, code) in [("gap", "account-damage"), ("no-leader", "why-no-election")] {
+        let trace = jsonl(&format!(
+            "run wasm=Hunt.7.00c0ffee servers=3 first=0 messages=all test=Hunt; say t=0
+             say t=2000 step=calm; say t=9000 finding={kind} damage=true text=No.; test ok=false text=No."
+        ));
+        let run = first_run(&trace);
+        assert_eq!(run["account"]["code"], code);
+        assert_eq!(
+            run["account"]["again"],
+            "kvraft-lab wasm raft.test.wasm --replay Hunt.7.00c0ffee"
+        );
+        assert_eq!(first_run(&trace.replace("\":", "\": ").replace(",\"", ", \"")), run);
+    }
+}
+
+#[test]
+fn a_loop_without_a_sleep_is_no_broken_promise() {
+    let trace = jsonl("run servers=3 test=Hunt; say finding=spin damage=false text=Busy.");
+    assert_eq!(first_run(&trace)["explanations"][0]["class"], "stall");
+}
+
+#[test]
+fn a_verdict_has_the_sentences_the_harm_and_the_summary_of_a_go_lab() {
+    let trace = jsonl(
+        r#"run servers=3 test=Hunt; say finding=storm code=tap-storm text=Many.
+        say finding=gap damage=true code=tap-gap facts={"server":"S1","index":3,"before":"1"}
+        say finding=newer damage=true code=tap-newer text=New.
+        say requests=9 reached=["a"] missed=["b"] givenUp=late"#,
+    );
+    let Verdict { findings, summary, .. } = Verdict::read(&trace).expect("it is a trace");
+    let found: Vec<_> = findings.iter().map(|one| (one.headline.code, one.harm())).collect();
+    let expected =
+        [("tap-gap", Harm::Damage), ("step-text", Harm::Damage), ("step-text", Harm::Danger)];
+    assert_eq!(found, expected);
+    assert_eq!((summary.requests, summary.given_up.as_deref()), (9, Some("late")));
+    assert_eq!([summary.reached, summary.missed], [["a"], ["b"]]);
 }

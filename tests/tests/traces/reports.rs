@@ -242,6 +242,19 @@ fn a_vote_that_is_not_encoded_is_placed_in_persist() {
 }
 
 #[test]
+fn a_finding_of_nodes_has_the_places_that_it_has_in_go() {
+    let of_nodes = LED.replace("run ", "run nodes=true ");
+    for lines in [
+        r#"crash s=1; start s=1; state s=1 term=2 vote=-1 log=[0,"2:a"]"#,
+        "apply s=0 index=1 at=raft.go:52; apply s=0 index=1 at=raft.go:52; test ok=false",
+    ] {
+        let found = report_of(&(jsonl(&format!("{of_nodes}{lines}")) + &source())).explanations;
+        assert!(found[0].finding.look.code.starts_with("look-node"), "{found:?}");
+        assert_eq!(places(&found[0]), places(&explained(lines)[0]));
+    }
+}
+
+#[test]
 fn a_panic_in_a_helper_is_placed_at_its_call() {
     let stall = r#"stall why=panic text=oops at=raft.go:36 ran={"raft.go":[39,36]}"#;
     let found = &explained(stall)[0];

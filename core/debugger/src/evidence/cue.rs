@@ -1,13 +1,14 @@
 //! What the lines of a live run tell beyond their records: when messages are due, which are held,
 //! which servers are paused, and what the clients wait for. Times are those of the records.
 
+use super::mark::Mark;
 use kvraft_engine::types::NodeId;
 
 /// A fact of one line that has no record of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Cue {
+pub(crate) enum Cue {
     /// A request or a response leaves.
-    Leaves { due: Option<u64>, client: Option<u64> },
+    Leaves { due: Option<u64>, client: Option<u64>, is_copy: bool },
     /// It stands still.
     Holds { message: u64, is_response: bool },
     /// It goes on.
@@ -16,8 +17,8 @@ pub(super) enum Cue {
     Pauses { server: NodeId, is_paused: bool },
     /// A call begins or ends.
     Call(Box<SeenCall>),
-    /// The tester tells a finding of its own, with this sentence.
-    Found(Box<str>),
+    /// A hunt says something. Any run may have such a line.
+    Mark(Box<Mark>),
     /// Lines of a server are missing.
     Gap(NodeId),
     /// The configuration changes.

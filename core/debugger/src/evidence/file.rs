@@ -1,7 +1,10 @@
 //! A trace or a log after it was read.
 
+use super::cue::Cue;
 use super::entries::Entries;
 use super::lines::Lines;
+use super::mark::{Mark, Reported};
+use super::record::{Record, What};
 use super::run::TestRun;
 
 /// The maximum number of servers in a run.
@@ -29,6 +32,27 @@ impl Evidence {
     /// Whether a person makes the faults in one of its runs.
     pub fn is_live(&self, run: &TestRun) -> bool {
         self.entries.asides.origin(run.first_line()).is_live
+    }
+
+    pub(crate) fn cue(&self, record: &Record) -> Option<&Cue> {
+        self.entries.asides.cue(record.line)
+    }
+
+    /// What a hunt says in one of its runs, with the positions of the records.
+    pub(crate) fn marks(&self, run: &TestRun) -> impl Iterator<Item = (usize, &Mark)> {
+        run.records.iter().enumerate().filter_map(|(at, record)| {
+            let What::Said { .. } = record.what else { return None };
+            let Cue::Mark(mark) = self.cue(record)? else { return None };
+            Some((at, &**mark))
+        })
+    }
+
+    /// The findings among that.
+    pub(crate) fn reported(&self, run: &TestRun) -> impl Iterator<Item = (usize, &Reported)> {
+        self.marks(run).filter_map(|(at, mark)| {
+            let Mark::Found(found) = mark else { return None };
+            Some((at, found))
+        })
     }
 
     /// If one of its runs is a hunt's or live: the trace of that run alone, for [`hunt`](crate::hunt), and the

@@ -1,6 +1,6 @@
 //! What the judges say of a run that was read.
 
-use kvraft_engine::sentence::{Sentence, Word};
+use kvraft_engine::sentence::{Fact, Sentence, Word};
 use kvraft_engine::types::NodeId;
 use kvraft_sim::check::Property;
 
@@ -57,6 +57,23 @@ pub struct Statement {
     pub code: &'static str,
     /// The English text and its facts. Names from the source are between backticks.
     pub sentence: Sentence,
+}
+
+impl Statement {
+    /// A sentence with the facts that it names; none if one of them is unknown.
+    pub(crate) fn filled(word: &'static Word, fact: impl Fn(&str) -> Option<Fact>) -> Option<Self> {
+        let facts = names_in(word).map(|name| Some((name, fact(name)?))).collect::<Option<_>>()?;
+        Some(Self { code: word.code, sentence: Sentence::new(word.english, facts) })
+    }
+
+    pub(crate) fn is(&self, word: &Word) -> bool {
+        self.code == word.code
+    }
+}
+
+/// The names of the facts in a sentence.
+pub(super) fn names_in(word: &Word) -> impl Iterator<Item = &'static str> {
+    word.english.split(['{', '}']).skip(1).step_by(2)
 }
 
 /// A usual cause of a finding, held against the run.

@@ -11,9 +11,11 @@ mod apply_error;
 
 mod asides;
 
+pub(crate) mod catalogue;
+
 mod cue;
 
-mod diagnosis;
+pub(crate) mod diagnosis;
 
 mod entries;
 
@@ -30,6 +32,8 @@ mod judges;
 mod lines;
 
 mod log;
+
+pub(crate) mod mark;
 
 mod overview;
 
@@ -57,15 +61,16 @@ mod usage;
 
 mod scenario;
 
+pub use catalogue::{ADVICE_WORDS, CAUSES, DUTIES, Duty, Harm, STEP_WORDS};
+pub(crate) use cue::Cue;
 pub use cue::{Members, SeenCall};
-pub use diagnosis::{ACCOUNT_WORDS, ADVICE_WORDS, REPORT_WORDS};
+pub use diagnosis::{ACCOUNT_WORDS, REPORT_WORDS};
 pub use entries::{Entries, Entry, EntryNumber, TEXT_MAX};
 pub use error::{READ_ERRORS, ReadError};
 pub use file::{Evidence, Reading, SERVERS_MAX};
 pub use finding::{Cause, Finding, Review, Standing, Statement, Suspect};
 pub use growing::{GrowingRun, Happening, Store};
-pub use judges::{CAUSES, FINDING_WORDS, Harm, review};
-pub use judges::{DUTIES, Duty, STEP_WORDS};
+pub use judges::{FINDING_WORDS, review};
 #[doc(inline)]
 pub use kvraft_sim::sniff::{is_log, is_trace};
 pub use lines::{LINE_KEPT, Lines};

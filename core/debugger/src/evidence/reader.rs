@@ -123,7 +123,7 @@ impl Reader {
         if self.trace.is_source(number) {
             self.lines.push("");
         } else if self.trace.is_in_hunt() {
-            // The story of a hunt is read from its lines again.
+            // `Evidence::trace_of_hunt` returns these lines.
             self.lines.push_whole(line);
         } else if line.len() > LINE_KEPT && self.trace.has_begun() && is_trace(line) {
             self.lines.push_event(line);

@@ -25,8 +25,6 @@ mod faults;
 
 mod shrinker;
 
-mod marks;
-
 mod by_hand;
 
 mod story;
@@ -35,11 +33,17 @@ mod verdict;
 
 mod report;
 
+mod reference;
+
 pub use faults::{Class, Fault, Faults};
+#[doc(hidden)]
+pub use reference::catalogue;
 pub use report::report;
 pub use shrinker::Shrinker;
 pub use story::Step;
 pub(crate) use story::text_of_mark;
+#[doc(hidden)]
+pub use verdict::Summary;
 pub use verdict::{Finding, NAME, Verdict};
 pub use words::WORDS;
 pub(crate) use words::statement;

@@ -1,16 +1,13 @@
 //! The report of a run of the hunt: the judges' findings and the hunt's own, with its decisions.
 
-use super::marks::Mark;
-use super::story;
 use super::verdict::Finding;
-use crate::evidence::{self, Class, Evidence, Explanation, Report, Review, TestRun};
+use super::{story, words};
+use crate::evidence::catalogue::Kind;
+use crate::evidence::{self, Class, Evidence, Explanation, Report, Review, TestRun, diagnosis};
 use kvraft_engine::sentence::Fact;
 
 /// The maximum number of the hunt's own findings that are explained.
 const SAID_MAX: usize = 20;
-
-/// The kinds of findings after which a run cannot go on.
-const STALLS: [&str; 5] = ["deadlock", "panic", "exit", "endless-loop", "endless-output"];
 
 /// Explains any run of a file. Unlike [`Evidence::report`], it knows what a hunt or a live cluster writes
 /// into a run.
@@ -18,9 +15,8 @@ pub fn report(file: &Evidence, run: &TestRun, review: &Review) -> Report {
     if !run.is_hunt() && !file.is_live(run) {
         return file.report(run, review);
     }
-    let marks = Mark::in_file(file, run, &["\"finding\""]);
     let mut said = Vec::<Finding>::new();
-    for new in marks.iter().filter_map(Finding::said) {
+    for new in Finding::all_said(file, run) {
         if said.len() < SAID_MAX && said.iter().all(|known| !known.is_like(&new)) {
             said.push(new);
         }
@@ -41,8 +37,7 @@ pub fn report(file: &Evidence, run: &TestRun, review: &Review) -> Report {
         let reason = reasons.iter().find(|(said, _)| Some(*said) == account.explained_by);
         account.explained_by = reason.map(|(_, record)| *record).or(account.explained_by);
     }
-    let marks = Mark::in_file(file, run, story::MARKS);
-    report.explanations.iter_mut().for_each(|one| add_story(one, run, &marks));
+    report.explanations.iter_mut().for_each(|one| add_story(one, file, run));
     report
 }
 
@@ -57,7 +52,7 @@ impl Finding {
         let is_same = |one: &Explanation| Some(&one.finding) == self.judged.as_ref();
         let found = own.into_iter().chain(judged.into_iter().filter(is_same)).next()?;
         let mut found = file.report_of(run, &review, vec![found]).explanations.pop()?;
-        add_story(&mut found, run, &Mark::in_file(&file, run, story::MARKS));
+        add_story(&mut found, &file, run);
         Some(found)
     }
 }
@@ -77,10 +72,10 @@ fn explain(
     said: &[Finding],
 ) -> (Vec<Explanation>, Vec<Explanation>) {
     let as_finding = |said: &Finding| {
-        let record = record_of(run, said.line);
-        review.twin(run, record, &said.kind).cloned().unwrap_or_else(|| evidence::Finding {
+        let (record, kind) = (record_of(run, said.line), Kind::of_hunt(&said.kind));
+        review.twin(run, record, kind).cloned().unwrap_or_else(|| evidence::Finding {
             at: said.at.clone(),
-            ..evidence::Finding::seen(run, record, &said.kind, said.headline.clone())
+            ..evidence::Finding::hunted(run, record, kind, said.headline.clone())
         })
     };
     let own: Vec<_> = said.iter().map(as_finding).collect();
@@ -92,30 +87,31 @@ fn explain(
             same.kind.clone_from(&said.kind);
         }
         explanation.kind.clone_from(&said.kind);
-        explanation.class =
-            if STALLS.contains(&&*said.kind) { Class::Stall } else { Class::BrokenPromise };
+        explanation.class = Class::of(Kind::of_hunt(&said.kind));
     }
     (all, judged)
 }
 
 /// Merges the decisions before a finding with its steps. An election or a command is told once.
-fn add_story(explanation: &mut Explanation, run: &TestRun, marks: &[Mark]) {
+fn add_story(explanation: &mut Explanation, file: &Evidence, run: &TestRun) {
     let Some(last) = explanation.steps.last().map(|step| run.records[step.record].line) else {
         return;
     };
-    let story = story::of_marks(marks, last);
+    let story = story::before(file, run, last);
     let fact = |statement: &evidence::Statement, name: &str| {
         let (_, fact) = statement.sentence.facts.iter().find(|(own, _)| *own == name)?;
         Some(if let Fact::Number(number) = fact { Fact::name(number) } else { fact.clone() })
     };
     let is_told = |step: &evidence::Step| {
-        let (code, own, theirs) = match step.statement.code {
-            "told-leads" => ("step-leader", "term", "term"),
-            "told-adds-entry" => ("step-command", "first", "index"),
-            _ => return false,
+        let (same, own, theirs) = if step.statement.is(diagnosis::LEADS) {
+            ([words::LEADER, words::LEADERS], "term", "term")
+        } else if step.statement.is(diagnosis::ADDS_ENTRY) {
+            ([words::COMMAND, words::COMMANDS], "first", "index")
+        } else {
+            return false;
         };
         story.iter().any(|story::Step { statement, .. }| {
-            statement.code.starts_with(code)
+            same.iter().any(|word| statement.is(word))
                 && fact(statement, "server") == fact(&step.statement, "server")
                 && fact(statement, theirs) == fact(&step.statement, own)
         })

@@ -1,13 +1,16 @@
 //! The findings of a trace: those that its hunt wrote into it, and those of the judges.
 
 use super::by_hand;
-use super::faults::Class;
-use super::marks::Mark;
+use super::faults::{Class, Fault};
 use super::story::{self, Step};
-use super::words::{WORDS, statement};
-use crate::course::failure;
-use crate::evidence::{self, ReadError, Record, StallReason, Statement, TestRun, What};
-use kvraft_engine::sentence::{Fact, Word};
+use super::words;
+use crate::evidence::catalogue::{Effect, Kind};
+pub use crate::evidence::mark::Summary;
+use crate::evidence::mark::{Layer, Mark, Reported};
+use crate::evidence::{
+    self, Evidence, Harm, ReadError, Record, Review, StallReason, Statement, TestRun, What,
+};
+use kvraft_engine::sentence::Word;
 use kvraft_sim::check::Property;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,6 +26,9 @@ pub struct Verdict {
     pub findings: Vec<Finding>,
     /// The judges' notes, each with its line in the trace.
     pub notes: Vec<(u32, evidence::Finding)>,
+    /// What a Go lab says at the end of its run; empty for nodes.
+    #[doc(hidden)]
+    pub summary: Summary,
 }
 
 /// Damage, or a broken rule.
@@ -37,7 +43,8 @@ pub struct Finding {
     pub is_damage: bool,
     /// The name of its kind; none for a judge's, and for one that is unknown here.
     pub title: Option<&'static Word>,
-    /// What happened. Its code is that of a judge's sentence, of a [`failure`], or `step-text`.
+    /// What happened. Its code is that of a sentence of a judge or of the tap, of a
+    /// [`failure`](crate::course::failure), or `step-text`.
     pub headline: Statement,
     /// Its proof and its usual causes, if a judge has found it.
     pub judged: Option<evidence::Finding>,
@@ -67,29 +74,34 @@ impl Verdict {
         let Some(run) = read.runs.first() else { return Ok(Self::default()) };
         let mut review = evidence::review(run, &read.entries);
         review.skip(skipped);
-        let said = Mark::all(trace, run, &["\"finding\""]);
+        Ok(Self::of(&read, run, &review))
+    }
+
+    /// The verdict on a run that is read and judged already. Its lines are those of the file.
+    #[doc(hidden)]
+    pub fn of(file: &Evidence, run: &TestRun, review: &Review) -> Self {
         let judged = review.by_harm().into_iter().filter_map(|found| Finding::judged(run, found));
         let (damage, rules): (Vec<_>, Vec<_>) =
-            said.iter().filter_map(Finding::said).chain(judged).partition(|found| found.is_damage);
+            Finding::all_said(file, run).chain(judged).partition(|found| found.is_damage);
+        let by_hand = if file.is_live(run) { by_hand::classes(file, run) } else { Vec::new() };
 
         let mut verdict = Self::default();
-        for finding in damage.into_iter().chain(rules) {
+        for mut finding in damage.into_iter().chain(rules) {
             if verdict.like(&finding).is_none() {
+                finding.follow(file, run);
+                let before = by_hand.iter().filter(|(line, _)| *line <= finding.line);
+                finding.class = before.map(|(_, class)| *class).fold(finding.class, Class::max);
                 verdict.findings.push(finding);
             }
         }
-        if !verdict.findings.is_empty() {
-            let decisions = Mark::all(trace, run, &["\"decision\""]);
-            verdict.findings.iter_mut().for_each(|finding| finding.follow(&decisions));
-            let by_hand = if read.is_live(run) { by_hand::classes(trace, run) } else { Vec::new() };
-            for finding in &mut verdict.findings {
-                let before = by_hand.iter().filter(|(line, _)| *line <= finding.line);
-                finding.class = before.map(|(_, class)| *class).fold(finding.class, Class::max);
+        let with_line = |note: &evidence::Finding| (run.records[note.record].line, note.clone());
+        verdict.notes = review.notes.iter().map(with_line).collect();
+        for (_, mark) in file.marks(run) {
+            if let Mark::Summary(summary) = mark {
+                verdict.summary.clone_from(summary);
             }
         }
-        let with_line = |note: evidence::Finding| (run.records[note.record].line, note);
-        verdict.notes = review.notes.into_iter().map(with_line).collect();
-        Ok(verdict)
+        verdict
     }
 
     /// The finding of the same kind and place as one of another run.
@@ -106,84 +118,97 @@ impl Finding {
 
     /// The steps that lead to it, from the trace in which it was found.
     pub fn story(&self, trace: &str) -> Vec<Step> {
-        story::before(trace, self.line)
+        let file = evidence::read(trace).unwrap_or_default();
+        file.runs.first().map_or_else(Vec::new, |run| self.story_in(&file, run))
     }
 
-    fn new(kind: &str, headline: Statement, line: u32, micros: u64) -> Self {
+    /// The same for a finding of [`Verdict::of`].
+    #[doc(hidden)]
+    pub fn story_in(&self, file: &Evidence, run: &TestRun) -> Vec<Step> {
+        story::before(file, run, self.line)
+    }
+
+    /// How much harm it shows. Some damage, such as two leaders, is seen by no service: `is_damage`
+    /// is then false.
+    pub fn harm(&self) -> Harm {
+        let kind = Kind::of_hunt(&self.kind);
+        match &self.judged {
+            Some(judged) => judged.harm(),
+            None if kind.is_damage() && !self.is_damage => Harm::Danger,
+            None => kind.harm,
+        }
+    }
+
+    fn new(kind: &str, headline: Statement, record: &Record) -> Self {
         Self {
             kind: kind.to_owned(),
             at: None,
             is_damage: false,
-            title: word_for("kind-", kind),
+            title: Kind::of_hunt(kind).title(),
             headline,
             judged: None,
             layer: None,
             class: Class::Network,
             decisions: Vec::new(),
             by_topic: Vec::new(),
-            line,
-            micros,
+            line: record.line,
+            micros: record.time,
         }
     }
 
-    /// The finding of a `say` line. One of nodes has the code and the facts of its failure.
-    pub(super) fn said(Mark { line, micros, members }: &Mark) -> Option<Self> {
-        let kind = members["finding"].as_str()?;
-        let text = failure::TEXTS.iter().find(|text| members["code"] == text.code);
-        let fact = |name| Some((name, Fact::name(&members["facts"][name].as_str()?)));
-        let headline = match text {
-            Some(text) => statement(text, story::names_in(text).filter_map(fact).collect()),
-            None => story::own_text(members),
-        };
-        Some(Self {
-            at: members["at"].as_str().filter(|at| !at.is_empty()).map(str::to_owned),
-            is_damage: members["damage"] == true,
-            layer: members["layer"].as_str().and_then(|layer| word_for("layer-", layer)),
-            ..Self::new(kind, headline, *line, *micros)
-        })
+    /// The findings that a hunt has written into a run.
+    pub(super) fn all_said(file: &Evidence, run: &TestRun) -> impl Iterator<Item = Self> {
+        file.reported(run).map(|(at, found)| Self::said(found, &run.records[at]))
+    }
+
+    fn said(found: &Reported, record: &Record) -> Self {
+        let headline = found.statement.clone().unwrap_or_else(|| story::own_text(&found.text));
+        Self {
+            at: found.at.clone(),
+            is_damage: found.is_damage,
+            layer: found.layer.map(|layer| match layer {
+                Layer::Service => words::IN_SERVICE,
+                Layer::Raft => words::IN_RAFT,
+            }),
+            ..Self::new(&found.code, headline, record)
+        }
     }
 
     /// The finding of a violation, or of the note that a run cannot go on.
     fn judged(run: &TestRun, found: &evidence::Finding) -> Option<Self> {
-        let Record { line, time, what, .. } = &run.records[found.record];
-        let (kind, is_damage) = match (found.property, what) {
-            (Some(property), _) => (property.id(), property == Property::Linearizability),
-            (None, What::Stalled(stall)) if found.harm() == evidence::Harm::Damage => {
-                match stall.why {
-                    StallReason::Lock => ("deadlock", true),
-                    StallReason::Spin => ("endless-loop", true),
-                    StallReason::Panic => ("panic", true),
-                }
-            }
+        let (record, kind) = (&run.records[found.record], found.kind());
+        let code = match (found.property, &record.what) {
+            (Some(property), _) => property.id(),
+            (None, What::Stalled(stall)) if kind.effect == Effect::Halt => match stall.why {
+                StallReason::Lock => "deadlock",
+                StallReason::Spin => "endless-loop",
+                StallReason::Panic => "panic",
+            },
             (None, _) => return None,
         };
         Some(Self {
             at: found.at.clone(),
-            is_damage,
+            is_damage: kind.is_damage(),
             judged: Some(found.clone()),
-            ..Self::new(kind, found.headline.clone(), *line, *time)
+            ..Self::new(code, found.headline.clone(), record)
         })
     }
 
     /// Takes note of the decisions before it.
-    fn follow(&mut self, marks: &[Mark]) {
-        let before = marks.iter().take_while(|mark| mark.line < self.line);
-        self.class = before.clone().filter_map(Mark::class).max().unwrap_or(Class::Network);
-        // A burst of commands has one number on several lines.
-        let mut seen = BTreeSet::new();
-        let numbers = before.clone().filter_map(Mark::decision);
-        self.decisions = numbers.filter(|number| seen.insert(*number)).collect();
-        let mut topics = BTreeMap::<_, Vec<u64>>::new();
-        for mark in before {
+    fn follow(&mut self, file: &Evidence, run: &TestRun) {
+        let (mut seen, mut topics) = (BTreeSet::new(), BTreeMap::<_, Vec<u64>>::new());
+        let before = file.marks(run).take_while(|(at, _)| run.records[*at].line < self.line);
+        for event in before.filter_map(|(_, mark)| mark.event()) {
+            let Some(number) = event.decision else { continue };
+            let class = Fault::named(&event.name).map(Fault::class);
+            self.class = self.class.max(class.unwrap_or(Class::Network));
+            // A burst of commands has one number on several lines.
+            if seen.insert(number) {
+                self.decisions.push(number);
+            }
             // The kinds that are farthest from the course's network are the first to be left out.
-            let topic = (Reverse(mark.class()), mark.members["what"].as_str());
-            topics.entry(topic).or_default().extend(mark.decision());
+            topics.entry((Reverse(class), &event.name)).or_default().push(number);
         }
         self.by_topic = topics.into_values().collect();
     }
-}
-
-/// The word whose code is a name after a prefix.
-fn word_for(prefix: &str, name: &str) -> Option<&'static Word> {
-    WORDS.iter().copied().find(|word| word.code.strip_prefix(prefix) == Some(name))
 }

@@ -1,6 +1,7 @@
 //! All that a hunt says of its faults, its steps and its findings.
 
 use crate::evidence::Statement;
+use crate::evidence::catalogue::hunted;
 use kvraft_engine::sentence::{Facts, Sentence, Word};
 
 pub fn statement(word: &'static Word, facts: Facts) -> Statement {
@@ -9,7 +10,7 @@ pub fn statement(word: &'static Word, facts: Facts) -> Statement {
 
 words! {
     /// The sentences of classes, steps and kinds of findings, for translations.
-    WORDS:
+    WORDS, hunted::WORDS:
 
     UNKNOWN_FAULT "faults-unknown" "Unknown fault `{found}`; expected one of: {known}."
 
@@ -52,33 +53,4 @@ words! {
     SLOW_READER "step-slow-reader" "The service of {server} does not read `applyCh` for {ms} ms."
     PAUSE "step-pause" "{server} pauses for {ms} ms before the lock at {at}."
     STALL "step-stall" "{server} pauses for {ms} ms before the send at {at}."
-
-    CONFLICT "kind-conflict" "Two commands at one index"
-    GAP "kind-gap" "An index is skipped"
-    REPEAT "kind-repeat" "An index is applied again"
-    WRONG_INDEX "kind-wrong-index" "A command is applied at another index than it was given"
-    BAD_SNAPSHOT "kind-bad-snapshot" "A snapshot has the wrong content"
-    NO_LEADER "kind-no-leader" "No leader is elected"
-    NO_COMMIT "kind-no-commit" "A new command is never committed"
-    LEFT_BEHIND "kind-left-behind" "A server never catches up"
-    DEADLOCK "kind-deadlock" "A deadlock"
-    PANIC "kind-panic" "A panic"
-    EXIT "kind-exit" "The program ends"
-    ENDLESS_LOOP "kind-endless-loop" "The program hangs"
-    ENDLESS_OUTPUT "kind-endless-output" "Output without end"
-    EXECUTED_TWICE "kind-twice" "A write takes effect twice"
-    LOST "kind-lost" "A write is lost"
-    STALE "kind-stale" "A stale read"
-    FOREIGN "kind-foreign" "A value that does not belong there"
-    WRONG_ERROR "kind-wrong-error" "A call returns the wrong error"
-    NEVER_RETURNS "kind-never-returns" "A call never returns"
-    NO_SERVICE "kind-no-service" "The service serves nobody"
-    LOG_SIZE "kind-log-size" "The log grows beyond its bound"
-    TWO_LEADERS "kind-two-leaders" "Two leaders in one term"
-    ROLLBACK "kind-rollback" "A snapshot takes the service back"
-    NOT_REPLAYED "kind-not-replayed" "The log is not applied again after a restart"
-    STORM "kind-storm" "Requests without end"
-    STALE_TAIL "kind-stale-tail" "Entries are kept after a snapshot that contradicts them"
-    SPIN "kind-spin" "A loop without a sleep"
-    PROTOCOL "kind-protocol" "A line that the node protocol does not allow"
 }

@@ -17,7 +17,7 @@ impl Reported<'_> {
     /// None if the run is of no test that is known here.
     pub(super) fn again(&self) -> Option<String> {
         let (name, seed) = (&self.run.name, self.run.seed);
-        if let Some(ticket) = self.ticket() {
+        if let Some(ticket) = self.evidence.name_in_module(self.run).filter(|it| is_plain(it)) {
             return Some(format!("kvraft-lab wasm raft.test.wasm --replay {ticket}"));
         }
         if self.evidence.is_of_nodes(self.run) {
@@ -40,14 +40,5 @@ impl Reported<'_> {
             None if self.run.has_all_messages => format!("{tap} -run '^{name}$'"),
             None => format!("go test -run '^{name}$'"),
         })
-    }
-
-    /// The name that a module's run has in its first line, which is just before its first record.
-    fn ticket(&self) -> Option<&str> {
-        let first = self.run.records.first()?.line;
-        let mut lines = (first.saturating_sub(2)..=first).map(|line| self.evidence.lines.get(line));
-        let (ticket, _) =
-            lines.find_map(|line| line.strip_prefix("{\"wasm\":\""))?.split_once('"')?;
-        is_plain(ticket).then_some(ticket)
     }
 }

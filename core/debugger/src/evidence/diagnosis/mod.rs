@@ -5,4 +5,5 @@ mod cause;
 mod failed_test;
 
 pub use cause::REPORT_WORDS;
-pub use failed_test::{ACCOUNT_WORDS, ADVICE_WORDS};
+pub(crate) use cause::{ADDS_ENTRY, LEADS};
+pub use failed_test::ACCOUNT_WORDS;

@@ -3,6 +3,7 @@
 use super::stores::Stores;
 use crate::evidence::cue::Cue;
 use crate::evidence::entries::Entries;
+use crate::evidence::mark::Mark;
 use crate::evidence::picture::Replay;
 use crate::evidence::record::{Role, What};
 use crate::evidence::run::TestRun;
@@ -77,8 +78,8 @@ pub(super) fn at(
             Cue::Pauses { server, is_paused } => {
                 of(if is_paused { "paused" } else { "resumed" }, server)
             }
-            Cue::Found(ref text) => {
-                Happening { text: Some(text.to_string()), ..new("found", None) }
+            Cue::Mark(ref mark) if let Mark::Found(found) = &**mark => {
+                Happening { text: Some(found.text.clone()), ..new("found", None) }
             }
             Cue::Call(ref call) if call.ended.is_some() => {
                 Happening { text: call.answer.clone(), ..new("returned", None) }

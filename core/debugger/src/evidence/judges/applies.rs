@@ -2,7 +2,8 @@
 
 use super::case::{Case, Exchange};
 use super::docket::{Docket, say};
-use super::{causes, first_apply, words};
+use super::{first_apply, words};
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::entries::EntryNumber;
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Rpc, What};
@@ -64,7 +65,7 @@ impl Judge {
                 docket.violation(Property::StateMachineSafety, || {
                     let other = case.entries.get(other);
                     let headline = say(
-                        words::APPLIED_OTHER,
+                        kinds::APPLIED_OTHER,
                         &[
                             ("server", &server),
                             ("command", command),
@@ -73,7 +74,7 @@ impl Judge {
                             ("other", other),
                         ],
                     );
-                    let found = Finding::new(at, server, headline, words::LOOK_COMMIT)
+                    let found = Finding::new(at, server, headline, Topic::Commit)
                         .shown_by(first_at, words::ONE_ENTRY)
                         .shown_by(at, words::OTHER_ENTRY);
                     conflict_causes(case, found, [first_at, at])
@@ -124,7 +125,7 @@ impl Judge {
             let explain = |word: &'static Word, (last, before): (i64, usize)| {
                 let headline =
                     say(word, &[("server", &server), ("index", &index), ("last", &last)]);
-                let found = Finding::new(at, server, headline, words::LOOK_APPLY)
+                let found = Finding::new(at, server, headline, Topic::Apply)
                     .in_source(case.place_of_apply(at, server))
                     .shown_by(before, words::BEFORE)
                     .shown_by(at, words::AFTER);
@@ -133,7 +134,7 @@ impl Judge {
             if matches!(what, What::Restored { .. }) {
                 progress.snapshots.insert(index);
                 if let Some(last) = progress.last.filter(|(last, _)| index < *last && has_failed) {
-                    docket.note_once(words::OLD_SNAPSHOT, || explain(words::OLD_SNAPSHOT, last));
+                    docket.note_once(kinds::OLD_SNAPSHOT, || explain(kinds::OLD_SNAPSHOT, last));
                 }
                 continue;
             }
@@ -147,11 +148,11 @@ impl Judge {
             let has_none =
                 progress.base.is_some_and(|base| base <= last.0) && !offered.contains(&server);
             if index <= last.0 && is_complete {
-                docket.violation(Property::StateOrder, || explain(words::APPLIED_AGAIN, last));
+                docket.violation(Property::StateOrder, || explain(kinds::APPLIED_AGAIN, last));
             } else if index < last.0 && has_failed {
-                docket.note_once(words::APPLIED_AGAIN, || explain(words::APPLIED_AGAIN, last));
+                docket.note_once(kinds::APPLIED_AGAIN, || explain(kinds::APPLIED_AGAIN, last));
             } else if previous > last.0 && (shows_gaps || is_complete && has_none) {
-                docket.violation(Property::StateOrder, || explain(words::APPLIED_GAP, last));
+                docket.violation(Property::StateOrder, || explain(kinds::APPLIED_GAP, last));
             }
         }
     }
@@ -170,7 +171,7 @@ fn conflict_causes(case: &Case<'_>, found: Finding, applies: [usize; 2]) -> Find
             |index| own.log.get(index).is_some_and(|it| case.entries.get(it).text == *command);
         let is_shifted = !has(index) && (has(index - 1) || has(index + 1));
         if is_shifted && case.traits.has_snapshots {
-            return Finding { look: words::LOOK_APPLY, ..found }.caused_by(&[causes::OFFSET]);
+            return found.about(Topic::Apply).caused_by(&[causes::OFFSET]);
         }
         let held = own.log.get(index).and_then(|entry| case.term_of(entry));
         are_own &= held.is_some() && held == own.now.term;

@@ -2,7 +2,8 @@
 
 use super::case::Case;
 use super::docket::{Docket, say};
-use super::{causes, words, writers};
+use super::{words, writers};
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::record::What;
 use kvraft_engine::sentence::Word;
@@ -53,7 +54,7 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) -> &'static Word {
             docket.violation(Property::Linearizability, || found);
             break;
         };
-        let headline = say(words::CALLS_UNEXPLAINED, &[("key", &example.key)]);
+        let headline = say(kinds::CALLS_UNEXPLAINED, &[("key", &example.key)]);
         docket.note(explain(case, &places, &example, headline));
         keys.remove(&*example.key);
         doubt = doubt.or(Some(reason));
@@ -72,7 +73,7 @@ fn explain(
         let line = case.run.history.lines[places[operation]];
         case.run.records.partition_point(|record| u64::from(record.line) <= line).saturating_sub(1)
     };
-    let found = Finding::new(record_of(example.stuck), None, headline, words::LOOK_SERVICE)
+    let found = Finding::new(record_of(example.stuck), None, headline, Topic::Service)
         .caused_by(&[causes::LOCAL_READ, causes::WRONG_WAITER, causes::NO_DEDUPLICATION])
         .mostly_by_if(may_repeat(case, &example.key), causes::NO_DEDUPLICATION);
     let culprits = example.culprits.iter().take(20).map(|one| record_of(one.operation));

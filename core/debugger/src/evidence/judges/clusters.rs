@@ -3,6 +3,7 @@
 
 use super::docket::say;
 use super::{review, words};
+use crate::evidence::catalogue::kinds;
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Finding, Review, Standing};
 use crate::evidence::record::{Record, What};
@@ -47,7 +48,7 @@ impl Evidence {
 impl Finding {
     /// Whether it is the note that a promise is broken if the lines come from one cluster.
     pub fn supposes_one_cluster(&self) -> bool {
-        [words::LEADERS_IF_ONE.code, words::BROKEN_IF_ONE.code].contains(&self.headline.code)
+        [kinds::LEADERS_IF_ONE.code, kinds::BROKEN_IF_ONE.code].contains(&self.headline.code)
     }
 }
 
@@ -60,9 +61,9 @@ fn supposed(run: &TestRun, violation: &Finding) -> Finding {
         && violation.property == Some(Property::ElectionSafety)
     {
         let facts = [("first", &first as _), ("second", &second as _), ("term", &term as _)];
-        (say(words::LEADERS_IF_ONE, &facts), None)
+        (say(kinds::LEADERS_IF_ONE, &facts), None)
     } else {
-        let headline = say(words::BROKEN_IF_ONE, &[("first", &first), ("second", &second)]);
+        let headline = say(kinds::BROKEN_IF_ONE, &[("first", &first), ("second", &second)]);
         (headline, Some(violation.headline.clone()))
     };
     Finding { property: None, headline, clue, ..violation.clone() }

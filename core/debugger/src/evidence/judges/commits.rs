@@ -7,7 +7,8 @@ use super::docket::{self, Docket, entry_id, say};
 use super::fate::{self, Commit};
 use super::logs::removal;
 use super::servers::{Servers, Step};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::record::{Role, Rpc, What};
 use crate::evidence::source::Variable;
@@ -75,7 +76,7 @@ impl Judge {
         }
         if commit > last && !case.traits.has_snapshots && !case.predates(commit) {
             let headline = say(
-                words::COMMIT_BEYOND,
+                kinds::COMMIT_BEYOND,
                 &[("server", &server), ("index", &commit), ("last", &last)],
             );
             let found = wrong_commit(case, step, headline).caused_by(&[causes::TRUSTS_COMMIT]);
@@ -93,7 +94,7 @@ impl Judge {
             if case.differ(first.entry, entry) {
                 let (command, other) = (case.entries.get(entry), case.entries.get(first.entry));
                 let headline = say(
-                    words::COMMITTED_OTHER,
+                    kinds::COMMITTED_OTHER,
                     &[
                         ("server", &server),
                         ("command", command),
@@ -138,7 +139,7 @@ impl Judge {
         if holders.len() < case.majority() {
             let holders = holders.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
             let headline = say(
-                words::COMMITTED_EARLY,
+                kinds::COMMITTED_EARLY,
                 &[("server", &server), ("index", &index), ("holders", &holders)],
             );
             let follows = (step.now.role == Some(Role::Follower)).then_some(words::IT_FOLLOWED);
@@ -168,7 +169,7 @@ impl Judge {
         // Without lives, a restart looks like a removal; it may lose what was not yet persisted.
         if is_bound && (case.traits.has_lives || step.now.commit >= Some(index)) {
             let headline =
-                say(words::COMMITTED_CUT, &[("server", &step.server), ("index", &index)]);
+                say(kinds::COMMITTED_CUT, &[("server", &step.server), ("index", &index)]);
             docket.violation(Property::CommittedImmutable, || {
                 removal(case, step, headline).shown_by(commit.at, words::COMMITS)
             });
@@ -192,7 +193,7 @@ impl Judge {
             committed_in: docket::term(commit.term?),
         };
         docket.violation(Property::LeaderCompleteness, || {
-            let found = Finding::new(step.now.at, step.server, breach, words::LOOK_GRANT)
+            let found = Finding::new(step.now.at, step.server, breach, Topic::Grant)
                 .shown_by(commit.at, words::COMMITS)
                 .shown_by(step.now.at, words::LEADS);
             fate::explain(case, found, step, (index, *commit))
@@ -220,14 +221,14 @@ impl Judge {
             }
             docket.violation(Property::LeaderKnowledge, || {
                 let headline = say(
-                    words::MATCH_WRONG,
+                    kinds::MATCH_WRONG,
                     &[("leader", &leader), ("server", &server), ("index", &index)],
                 );
                 let name = format!("matchIndex[{}]", server.0);
                 let not_last = step.now.last > Some(index);
                 let response = case.response_in(step.now.at);
                 let is_old = response.is_some_and(|one| one.request.term < Some(term));
-                Finding::new(step.now.at, leader, headline, words::LOOK_RESPONSE)
+                Finding::new(step.now.at, leader, headline, Topic::Response)
                     .with_clue(say(words::VALUE_WAS, &[("name", &name), ("value", &index)]))
                     .in_source(case.assigned(step.now.at, Variable::Match))
                     .shown_by(self.servers.get(server).now.at, words::ITS_STATE)
@@ -244,7 +245,7 @@ impl Judge {
 /// Explains a step that moves the commit index too far.
 fn wrong_commit(case: &Case<'_>, step: &Step, headline: Statement) -> Finding {
     let (name, value) = (name_or(&case.run.names.commit, "commitIndex"), step.now.commit);
-    Finding::new(step.now.at, step.server, headline, words::LOOK_COMMIT)
+    Finding::new(step.now.at, step.server, headline, Topic::Commit)
         .with_clue(value.map(|value| say(words::VALUE_WAS, &[("name", &name), ("value", &value)])))
         .in_source(case.assigned(step.now.at, Variable::Commit))
         .shown_by(step.now.at, words::COMMITS)

@@ -7,7 +7,8 @@ use super::case::{Case, Exchange};
 use super::docket::{self, Docket, say};
 use super::restarts::{Promises, Restarts};
 use super::servers::{Server, Servers, Step};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Rpc, What};
 use crate::evidence::source::Variable;
@@ -148,7 +149,7 @@ impl Disk {
             && let Some((index, changed)) = self.unsaved_entry.take_if(|(first, _)| *first <= end)
         {
             (
-                say(words::ENTRIES_UNSAVED, &[("server", &server), ("index", &index)]),
+                say(kinds::ENTRIES_UNSAVED, &[("server", &server), ("index", &index)]),
                 changed,
                 Variable::Log,
             )
@@ -156,7 +157,7 @@ impl Disk {
             return;
         };
         docket.violation(Property::DurablePromises, || {
-            Finding::new(at, server, headline, words::LOOK_PERSIST)
+            Finding::new(at, server, headline, Topic::Persist)
                 .in_source(case.assigned(changed, variable))
                 .shown_by(changed, words::ITS_STATE)
                 .shown_by(at, words::PROMISE)

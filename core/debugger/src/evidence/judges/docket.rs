@@ -1,5 +1,6 @@
 //! Collects what the judges find.
 
+use crate::evidence::catalogue::Topic;
 use crate::evidence::finding::{Cause, Finding, Statement, Suspect};
 use kvraft_engine::sentence::{Fact, Sentence, Word};
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
@@ -95,7 +96,7 @@ impl Finding {
         record: usize,
         server: impl Into<Option<NodeId>>,
         headline: impl Into<Statement>,
-        look: &'static Word,
+        topic: Topic,
     ) -> Self {
         Self {
             property: None,
@@ -103,7 +104,7 @@ impl Finding {
             server: server.into(),
             headline: headline.into(),
             clue: None,
-            look,
+            look: topic.look(),
             at: None,
             proof: Vec::new(),
             causes: Vec::new(),

@@ -3,7 +3,8 @@
 use super::case::{Case, Exchange};
 use super::docket::say;
 use super::servers::Servers;
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::Rpc;
 use kvraft_engine::types::NodeId;
@@ -24,24 +25,24 @@ pub(crate) fn explain(
     let votes = case.exchanges.iter().filter(|one| one.is(Rpc::Vote)).filter(is_within);
     let votes: Vec<_> = votes.collect();
     if let Some((at, server, term)) = leader(case, &records, side) {
-        new(words::LOOK_HEARTBEAT)
+        new(Topic::Heartbeat)
             .with_clue(say(words::LED_SILENTLY, &[("server", &server), ("term", &term)]))
             .shown_by(at, words::LEADS)
             .caused_by(&[causes::NO_HEARTBEATS])
     } else if let Some((last, term)) = majority(case, &votes) {
-        new(words::LOOK_COUNT)
+        new(Topic::Count)
             .with_clue(say(words::HAD_MAJORITY, &[("server", &last.from), ("term", &term)]))
             .shown_by(last.shown(), words::A_VOTE)
             .caused_by(&[causes::VOTES_NOT_COUNTED, causes::SERIAL_CALLS, causes::NO_HEARTBEATS])
     } else if let Some(refused) = needless_refusal(case, &votes) {
-        new(words::LOOK_GRANT)
+        new(Topic::Grant)
             .with_clue(say(words::ALL_REFUSED, &[]))
             .shown_by(refused.sent, words::REQUEST)
             .shown_by(refused.shown(), words::REFUSAL)
             .caused_by(&[causes::NEVER_GRANTS, causes::VOTE_OUTLIVES_TERM])
     } else {
         let usual = [causes::TIMER_ON_REFUSAL, causes::SAME_TIMEOUT, causes::SERIAL_CALLS];
-        new(words::LOOK_TIMER).caused_by(&usual)
+        new(Topic::Timer).caused_by(&usual)
     }
 }
 

@@ -4,7 +4,8 @@ use super::case::{Case, name_or};
 use super::docket::say;
 use super::logs::{log_end, removal_causes};
 use super::servers::{Servers, Step};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes};
 use crate::evidence::entries::EntryNumber;
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Rpc, What};
@@ -104,15 +105,16 @@ pub(super) fn explain(
     let no_loss = lost.is_empty().then_some(words::NO_LOSS);
     let found = found.or_by(causes::ALWAYS_CUT, no_loss).or_by(causes::NO_PERSIST, no_loss);
     let at_commit = |found: Finding| {
-        Finding { look: words::LOOK_COMMIT, ..found }
-            .in_source(case.assigned(commit.at, Variable::Commit))
+        found.about(Topic::Commit).in_source(case.assigned(commit.at, Variable::Commit))
     };
     if is_on_few && lost.is_empty() {
         at_commit(found.mostly_by(causes::MATCH_FROM_LOG).mostly_by(causes::HALF))
     } else if is_figure_8 {
         at_commit(found.mostly_by(causes::COUNTS_OLD))
     } else if no_voter.is_some() {
-        Finding { look: words::LOOK_COUNT, ..found.mostly_by(causes::OLD_VOTES) }
+        found
+            .mostly_by(causes::OLD_VOTES)
+            .about(Topic::Count)
             .in_source(case.assigned(step.now.at, Variable::Role))
     } else {
         found.in_source(&case.run.names.request_vote)
@@ -128,7 +130,7 @@ fn lost_copy(case: &Case<'_>, found: Finding, loss: &Loss, index: i64, commit: C
         cut = found.causes.iter().fold(cut, |cut, one| cut.or_by(one.cause, one.ruled_out));
         return cut.with_clue(clue(words::COPY_REMOVED));
     };
-    let found = Finding { look: words::LOOK_PERSIST, ..found.shown_by(restart, words::RESTART) };
+    let found = found.shown_by(restart, words::RESTART).about(Topic::Persist);
     let is_saved = case.has_saved(step.server, gained, restart);
     if is_saved == Some(true) {
         let found = found.or_by(causes::NO_PERSIST, Some(words::IT_PERSISTED));

@@ -3,7 +3,8 @@
 use super::case::Case;
 use super::docket::{Docket, say};
 use super::servers::Servers;
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::entries::EntryNumber;
 use crate::evidence::finding::Finding;
 use crate::evidence::log::Log;
@@ -97,12 +98,12 @@ impl Judge {
             }
             let headline = match service.snapshot {
                 Some(last) => say(
-                    words::APPLIED_LATE,
+                    kinds::APPLIED_LATE,
                     &[("server", &server), ("index", &index), ("last", &last)],
                 ),
-                None => say(words::APPLIED_FIRST, &[("server", &server), ("index", &index)]),
+                None => say(kinds::APPLIED_FIRST, &[("server", &server), ("index", &index)]),
             };
-            let found = Finding::new(at, server, headline, words::LOOK_APPLY)
+            let found = Finding::new(at, server, headline, Topic::Apply)
                 .in_source(case.place_of_apply(at, server))
                 .shown_by(start, words::START)
                 .shown_by(at, words::HERE)

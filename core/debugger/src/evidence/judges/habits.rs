@@ -2,7 +2,8 @@
 
 use super::case::{Case, Exchange};
 use super::docket::{Docket, say};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Rpc, Stall, StallReason, What};
 use kvraft_engine::sentence::Fact;
@@ -33,21 +34,21 @@ fn stalled(case: &Case<'_>, at: usize, stall: &Stall) -> Finding {
     let new = |headline, look| Finding::new(at, stall.server, headline, look);
     let found = match stall.why {
         StallReason::Lock => {
-            let mut headline = say(words::LOCK_HELD, &[]);
+            let mut headline = say(kinds::LOCK_HELD, &[]);
             let server = stall.server.map_or(words::A_SERVER.into(), |server| Fact::name(&server));
             headline.sentence.facts.push(("server", server));
             let clue = say(words::OTHERS_WAIT, &[("places", &stall.waiting.join(", "))]);
-            new(headline, words::LOOK_LOCK)
+            new(headline, Topic::Lock)
                 .with_clue(Some(clue).filter(|_| !stall.waiting.is_empty()))
                 .caused_by(&[causes::APPLY_LOCKED, causes::CALL_LOCKED])
         }
         StallReason::Spin => {
-            new(say(words::SPINS, &[]), words::LOOK_LOOPS).caused_by(&[causes::NO_SLEEP])
+            new(say(kinds::SPINS, &[]), Topic::Loops).caused_by(&[causes::NO_SLEEP])
         }
         StallReason::Panic => {
             let found = new(
-                say(words::PANICKED, &[("text", &stall.text.trim_start_matches("panic: "))]),
-                words::LOOK_PANIC,
+                say(kinds::PANICKED, &[("text", &stall.text.trim_start_matches("panic: "))]),
+                Topic::Panic,
             );
             let is_open = |one: &&Exchange| one.received.is_some() && one.answered.is_none();
             let open = case.exchanges.iter().rev().filter(is_open).take(3);
@@ -81,8 +82,8 @@ fn killed_sends(case: &Case<'_>) -> Option<Finding> {
     let (server, &(count, crash, at)) = late.iter().max_by_key(|(_, (count, ..))| *count)?;
     // A last round or two, after a long sleep, are harmless.
     (count >= 4 * case.run.servers).then(|| {
-        let headline = say(words::KILLED_SENDS, &[("server", server), ("count", &count)]);
-        Finding::new(at, *server, headline, words::LOOK_LOOPS)
+        let headline = say(kinds::KILLED_SENDS, &[("server", server), ("count", &count)]);
+        Finding::new(at, *server, headline, Topic::Loops)
             .shown_by(crash, words::KILLED)
             .shown_by(at, words::REQUEST)
             .caused_by(&[causes::NEVER_ENDS])
@@ -115,10 +116,10 @@ fn round_differs(case: &Case<'_>) -> Option<Finding> {
         (is_round && differs).then_some((one, other))
     })?;
     let headline = say(
-        words::ROUND_DIFFERS,
+        kinds::ROUND_DIFFERS,
         &[("server", &one.from), ("first", &one.to), ("second", &other.to)],
     );
-    let found = Finding::new(other.sent, one.from, headline, words::LOOK_SEND);
+    let found = Finding::new(other.sent, one.from, headline, Topic::Send);
     let found = found.shown_by(one.sent, words::REQUEST).shown_by(other.sent, words::REQUEST);
     Some(found.caused_by(&[causes::LATE_ARGUMENTS]))
 }
@@ -138,8 +139,8 @@ fn never_replies(case: &Case<'_>) -> Option<Finding> {
     }
     let (end, (at, server)) = (case.run.records.len().checked_sub(1)?, *open.values().min()?);
     let wait = Some(case.ms(end) - case.ms(at)).filter(|wait| *wait >= FORGOTTEN)?;
-    let headline = say(words::NEVER_REPLIES, &[("server", &server), ("wait", &wait)]);
-    let found = Finding::new(end, server, headline, words::LOOK_SERVICE);
+    let headline = say(kinds::NEVER_REPLIES, &[("server", &server), ("wait", &wait)]);
+    let found = Finding::new(end, server, headline, Topic::Service);
     Some(found.shown_by(at, words::REQUEST).caused_by(&[causes::WAITS_FOR_EVER]))
 }
 
@@ -160,8 +161,7 @@ fn slow_start(case: &Case<'_>) -> Option<Finding> {
     }
     let &(wait, proposed, at) =
         waits.iter().nth(waits.len() / 2).filter(|median| median.0 >= SLOW)?;
-    let found =
-        Finding::new(at, None, say(words::SLOW_START, &[("wait", &wait)]), words::LOOK_START);
+    let found = Finding::new(at, None, say(kinds::SLOW_START, &[("wait", &wait)]), Topic::Start);
     let found = found.shown_by(proposed, words::BEFORE).shown_by(at, words::REQUEST);
     Some(found.caused_by(&[causes::WAITS_FOR_HEARTBEAT]))
 }

@@ -3,7 +3,8 @@
 use super::case::{Case, Exchange};
 use super::docket::{self, Docket, say};
 use super::servers::{Servers, Step};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::record::{Role, Rpc, What};
 use crate::evidence::source::Variable;
@@ -136,15 +137,15 @@ fn finding(case: &Case<'_>, claim: Claim, headline: Statement) -> Finding {
             });
             let has_old = has_old_vote(case, claim);
             let no_old = (case.has_all(Rpc::Vote) && !has_old).then_some(words::NO_OLD_VOTE);
-            new(words::LOOK_COUNT)
+            new(Topic::Count)
                 .or_by(causes::OLD_VOTES, no_old)
                 .caused_by(&[causes::HALF, causes::MISCOUNTED])
                 .or_by(causes::TWO_STEPS, has_asked.then_some(words::IT_ASKED))
         }
-        Sign::Request => new(words::LOOK_SEND)
-            .or_by(causes::LATE_ARGUMENTS, leads)
-            .or_by(causes::TWO_STEPS, follows),
-        Sign::GetState => new(words::LOOK_GET_STATE)
+        Sign::Request => {
+            new(Topic::Send).or_by(causes::LATE_ARGUMENTS, leads).or_by(causes::TWO_STEPS, follows)
+        }
+        Sign::GetState => new(Topic::GetState)
             .or_by(causes::UNLOCKED_READ, leads)
             .or_by(causes::TWO_STEPS, follows),
     }
@@ -170,8 +171,8 @@ fn unelected(case: &Case<'_>, claim: Claim, voters: &Voters, shown: Option<usize
             let voters = voters.keys().copied().collect();
             Breach::ElectedByTooFew { leader: server, term: docket::term(term), voters }.into()
         }
-        Sign::Request => say(words::SENT_UNELECTED, &[("server", &server), ("term", &term)]),
-        Sign::GetState => say(words::TOLD_UNELECTED, &[("server", &server), ("term", &term)]),
+        Sign::Request => say(kinds::SENT_UNELECTED, &[("server", &server), ("term", &term)]),
+        Sign::GetState => say(kinds::TOLD_UNELECTED, &[("server", &server), ("term", &term)]),
     };
     let clue = say(words::VOTES_WERE, &[("count", &voters.len()), ("needed", &case.majority())]);
     let found = finding(case, claim, headline)
@@ -186,7 +187,7 @@ fn two_leaders(case: &Case<'_>, one: Claim, other: Claim) -> Finding {
     let headline = if (one.by, other.by) == (Sign::Role, Sign::Role) {
         Breach::TwoLeaders { term: docket::term(term), first, second }.into()
     } else {
-        say(words::SENT_AS_SECOND, &[("first", &first), ("second", &second), ("term", &term)])
+        say(kinds::SENT_AS_SECOND, &[("first", &first), ("second", &second), ("term", &term)])
     };
     let has_majority = |claim: &Claim| {
         let is_for = |one: &&Exchange| {
@@ -199,7 +200,7 @@ fn two_leaders(case: &Case<'_>, one: Claim, other: Claim) -> Finding {
         voters.len() + 1 >= case.majority()
     };
     let found = match [one, other].iter().find(|claim| !has_majority(claim)) {
-        None => Finding::new(other.at, second, headline, words::LOOK_VOTE_WRITE)
+        None => Finding::new(other.at, second, headline, Topic::VoteWrite)
             .with_clue(say(words::BOTH_WON, &[]))
             .in_source(case.assigned(other.at, Variable::Role))
             .caused_by(&[causes::VOTE_CLEARED, causes::VOTE_NOT_STORED, causes::VOTE_NOT_CHECKED]),

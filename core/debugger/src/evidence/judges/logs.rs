@@ -3,7 +3,8 @@
 use super::case::{Case, name_or};
 use super::docket::{self, Docket, entry_id, say};
 use super::servers::{Servers, Step};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes};
 use crate::evidence::entries::EntryNumber;
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::record::Rpc;
@@ -84,7 +85,7 @@ impl Matching {
             };
             if !std::mem::replace(&mut seen.is_reported, true) {
                 docket.violation(Property::LogMatching, || {
-                    let found = Finding::new(at, server, breach, words::LOOK_APPEND)
+                    let found = Finding::new(at, server, breach, Topic::Append)
                         .in_source(case.assigned(at, Variable::Log))
                         .in_source(&case.run.names.append_entries)
                         .shown_by(seen.at, words::ONE_ENTRY)
@@ -103,8 +104,7 @@ fn mismatch_causes(case: &Case<'_>, found: Finding, server: NodeId, index: i64) 
     let log = &servers.get(server).log;
     if step.is_some_and(|step| step.keeps_leading().is_some()) {
         let found = found.caused_by(&[causes::TWO_STEPS, causes::OLD_VOTES, causes::NO_PERSIST]);
-        return Finding { look: words::LOOK_START, ..found }
-            .or_by(causes::NO_PREV_CHECK, Some(words::IT_LED));
+        return found.about(Topic::Start).or_by(causes::NO_PREV_CHECK, Some(words::IT_LED));
     }
     let request = case.handling(found.record, server).filter(|one| one.is(Rpc::Append));
     let request = request.map(|one| &one.request);
@@ -140,7 +140,7 @@ fn check_removal(case: &Case<'_>, step: &Step, docket: &mut Docket) {
 
 /// Explains a step that removes entries which had to stay.
 pub(super) fn removal(case: &Case<'_>, step: &Step, headline: Statement) -> Finding {
-    let found = Finding::new(step.now.at, step.server, headline, words::LOOK_APPEND)
+    let found = Finding::new(step.now.at, step.server, headline, Topic::Append)
         .with_clue(log_end(case, step))
         .shown_by(step.before.at, words::BEFORE)
         .shown_by(step.now.at, words::AFTER);
@@ -150,16 +150,15 @@ pub(super) fn removal(case: &Case<'_>, step: &Step, headline: Statement) -> Find
 /// Adds the place, the request and the causes of a step that removes entries.
 pub(super) fn removal_causes(case: &Case<'_>, step: &Step, found: Finding) -> Finding {
     let request = case.handling(step.now.at, step.server).filter(|one| one.is_from_leader());
-    let found = Finding { look: words::LOOK_APPEND, ..found }
-        .in_source(case.assigned(step.now.at, Variable::Log));
+    let found = found.about(Topic::Append).in_source(case.assigned(step.now.at, Variable::Log));
     let found = request.iter().fold(found, |found, one| found.shown_by(one.sent, words::REQUEST));
     let is_compacted = step.before.first.is_some() && step.before.first < step.now.first;
     let is_late = step.now.first.is_some() && step.now.first < step.before.first;
     if request.map_or(is_compacted || is_late, |one| one.is(Rpc::Snapshot)) {
-        let look =
-            if request.is_some() || is_late { words::LOOK_SNAPSHOT } else { words::LOOK_COMPACT };
+        let look = if request.is_some() || is_late { Topic::Snapshot } else { Topic::Compact };
         let is_old = is_late || request.is_some_and(|one| one.end() <= step.before.commit);
-        return Finding { look, ..found }
+        return found
+            .about(look)
             .caused_by(&[causes::SUFFIX_DROPPED, causes::OFFSET])
             .or_by(causes::ALWAYS_CUT, Some(words::IT_COMPACTED))
             .mostly_by_if(is_old, causes::SNAPSHOT_CUTS);

@@ -8,7 +8,6 @@
 mod applies;
 mod calls;
 pub(super) mod case;
-pub(super) mod causes;
 mod clusters;
 mod commits;
 mod copies;
@@ -19,7 +18,6 @@ mod fate;
 pub(super) mod faults;
 mod first_apply;
 mod habits;
-pub(super) mod harm;
 mod hindsight;
 mod leaders;
 mod logs;
@@ -40,16 +38,14 @@ mod votes;
 pub(super) mod words;
 mod writers;
 
-pub use causes::CAUSES;
-pub use harm::Harm;
 pub(super) use safety::SafetyJudges;
 pub(super) use standings::DOUBTED;
-pub use steps::{DUTIES, Duty, STEP_WORDS};
 pub use words::FINDING_WORDS;
 
 use super::entries::Entries;
 use super::finding::{Finding, Review, Standing};
 use super::run::TestRun;
+use crate::evidence::catalogue::Harm;
 use case::Case;
 use docket::Docket;
 use kvraft_engine::sorted::sort_few;

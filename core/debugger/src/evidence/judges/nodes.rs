@@ -4,10 +4,10 @@
 use super::case::Case;
 use super::docket::{Docket, say};
 use super::servers::Servers;
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::{Cause, Finding, Suspect};
 use crate::evidence::record::What;
-use kvraft_engine::sentence::Word;
 use kvraft_sim::check::Property;
 
 /// The promises that a log breaks, or seems to break, if it is not saved.
@@ -35,13 +35,6 @@ const OF_THREADS: [&Cause; 10] = [
     causes::CALL_LOCKED,
 ];
 
-/// The places that have a name of the course's Go code, each with its name in the protocol.
-const PLACES: [(&Word, &Word); 3] = [
-    (words::LOOK_APPLY, words::LOOK_NODE_APPLY),
-    (words::LOOK_PERSIST, words::LOOK_NODE_SAVE),
-    (words::LOOK_START, words::LOOK_NODE_START),
-];
-
 /// Must run after all judges, whose findings it rewords.
 pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
     if let Some(unsaved) = unsaved_entry(case) {
@@ -57,8 +50,8 @@ fn unsaved_entry(case: &Case<'_>) -> Option<Finding> {
         servers.step(case, at, what);
         let What::Applied { server, index, .. } = *what else { return None };
         (servers.get(server).now.last < Some(index)).then(|| {
-            let headline = say(words::APPLIED_UNSAVED, &[("server", &server), ("index", &index)]);
-            Finding::new(at, server, headline, words::LOOK_NODE_SAVE)
+            let headline = say(kinds::APPLIED_UNSAVED, &[("server", &server), ("index", &index)]);
+            Finding::new(at, server, headline, Topic::Persist)
                 .shown_by(at, words::NOT_SAVED)
                 .caused_by(&[causes::LOG_NOT_SAVED])
         })
@@ -89,17 +82,9 @@ fn blame(case: &Case<'_>, unsaved: Finding, docket: &mut Docket) {
 }
 
 fn reword(found: &mut Finding) {
-    if let Some((_, own)) = PLACES.iter().find(|(in_go, _)| *in_go == found.look) {
-        found.look = own;
-    }
+    found.look = found.topic().look_in_node();
     found.causes.retain(|suspect| !OF_THREADS.contains(&suspect.cause));
     for Suspect { cause, .. } in &mut found.causes {
-        *cause = if *cause == causes::NO_PERSIST {
-            causes::NO_SAVE
-        } else if *cause == causes::NOT_RESTORED {
-            causes::NOT_READ
-        } else {
-            cause.without_shape()
-        };
+        *cause = cause.in_node();
     }
 }

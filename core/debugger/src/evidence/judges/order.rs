@@ -3,7 +3,8 @@
 use super::case::Case;
 use super::docket::{Docket, say};
 use super::servers::{Servers, Step};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::Finding;
 use crate::evidence::source::Variable;
 use kvraft_sim::check::Property;
@@ -30,11 +31,11 @@ impl Judge {
                 docket.checked(Property::StateOrder);
                 if term < before && before > 0 {
                     let headline = say(
-                        words::TERM_BACK,
+                        kinds::TERM_BACK,
                         &[("server", &server), ("before", &before), ("term", &term)],
                     );
                     docket.violation(Property::StateOrder, || {
-                        explain(headline, words::LOOK_TERM, Variable::Term)
+                        explain(headline, Topic::Term, Variable::Term)
                             .caused_by(&[causes::ANY_TERM])
                     });
                 }

@@ -6,7 +6,8 @@
 use super::case::Case;
 use super::docket::{Docket, say};
 use super::faults::{Faults, is_fault};
-use super::{causes, elections, words};
+use super::{elections, words};
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::Rpc;
 use crate::evidence::run::Clock;
@@ -81,7 +82,7 @@ fn check_stretch(
         let found = if property == Property::LeaderElected {
             elections::explain(case, (start..end, &side), &breach)
         } else {
-            let found = Finding::new(end, None, breach.clone(), words::LOOK_TIMER);
+            let found = Finding::new(end, None, breach.clone(), Topic::Timer);
             found.caused_by(&[causes::TIMER_NOT_RESET, causes::SERIAL_CALLS])
         };
         found.shown_by(start, words::CALM).shown_by(end, words::HERE)
@@ -128,10 +129,10 @@ fn refusals(case: &Case<'_>, docket: &mut Docket) -> Option<()> {
     let Streak { count, span } = longest.filter(|streak| streak.count >= REFUSALS.0)?;
     let (first, last) = (case.exchange(span.0)?, case.exchange(span.1)?);
     let headline = say(
-        words::SAME_REFUSAL,
+        kinds::SAME_REFUSAL,
         &[("server", &last.to), ("leader", &last.from), ("count", &count)],
     );
-    let found = Finding::new(span.1, last.from, headline, words::LOOK_RESPONSE)
+    let found = Finding::new(span.1, last.from, headline, Topic::Response)
         .with_clue(say(
             words::VALUE_WAS,
             &[("name", &"PrevLogIndex"), ("value", &last.request.index?)],

@@ -8,7 +8,8 @@
 use super::case::Case;
 use super::docket::{self, Docket, say};
 use super::servers::{Servers, Step};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::cue::{Cue, Members};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Rpc, What};
@@ -94,7 +95,7 @@ impl Count {
                 let clue = say(words::VOTES_WERE, &[("count", &voters.len()), ("needed", &needed)]);
                 let breach =
                     Breach::ElectedByTooFew { leader: server, term: docket::term(term), voters };
-                let found = Finding::new(now.at, server, breach, words::LOOK_COUNT)
+                let found = Finding::new(now.at, server, breach, Topic::Count)
                     .with_clue(clue)
                     .shown_by(now.at, words::LEADS)
                     .caused_by(&[causes::HALF, causes::MISCOUNTED, causes::OLD_VOTES]);
@@ -109,11 +110,11 @@ impl Count {
         if let Some((holders, _)) = self.too_few(|id| id == server || self.has(id, index)) {
             let holders = holders.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
             let headline = say(
-                words::COMMITTED_UNCONFIRMED,
+                kinds::COMMITTED_UNCONFIRMED,
                 &[("server", &server), ("index", &index), ("holders", &holders)],
             );
             docket.violation(Property::CommittedOnQuorum, || {
-                Finding::new(now.at, server, headline, words::LOOK_COMMIT)
+                Finding::new(now.at, server, headline, Topic::Commit)
                     .in_source(case.place(now.at))
                     .shown_by(now.at, words::COMMITS)
                     .caused_by(&[causes::HALF, causes::MATCH_FROM_LOG, causes::OLD_RESPONSE])
@@ -136,8 +137,8 @@ impl Count {
                     Finding::new(
                         now.at,
                         leader,
-                        say(words::MATCH_UNCONFIRMED, facts),
-                        words::LOOK_RESPONSE,
+                        say(kinds::MATCH_UNCONFIRMED, facts),
+                        Topic::Response,
                     )
                     .shown_by(now.at, words::HERE)
                     .caused_by(&[causes::MATCH_FROM_LOG, causes::OLD_RESPONSE])

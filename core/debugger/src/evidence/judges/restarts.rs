@@ -9,7 +9,8 @@ use super::copies::Copies;
 use super::docket::{Docket, say};
 use super::logs::log_end;
 use super::servers::{Servers, Step, Variables};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::entries::EntryNumber;
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::log::Log;
@@ -208,7 +209,7 @@ impl Restarts {
             let is_unsaved = case.traits.has_writes
                 && arrival.is_some_and(|since| !(since..restart.at).any(wrote));
             let label = if case.exchange(had).is_some() { words::PROMISE } else { words::BEFORE };
-            let found = Finding::new(step.now.at, server, headline, words::LOOK_PERSIST)
+            let found = Finding::new(step.now.at, server, headline, Topic::Persist)
                 .with_clue(clue)
                 .shown_by(had, label)
                 .shown_by(restart.at, words::RESTART)
@@ -240,12 +241,12 @@ impl Restarts {
                 (Some((index, at, entry)), _)
                     if is_gone(index, entry) && restart.promises.bind(case, step) =>
                 {
-                    (words::ENTRIES_LOST, index, at, true)
+                    (kinds::ENTRIES_LOST, index, at, true)
                 }
                 (_, Some(old)) if is_gone(old.index, old.entry) => {
                     self.servers.get_or_default(server).has_lost_entries = true;
                     (
-                        words::COMMITTED_LOST,
+                        kinds::COMMITTED_LOST,
                         old.index,
                         old.at,
                         self.is_on_too_few(case, old, servers),
@@ -300,12 +301,12 @@ fn lost_term(case: &Case<'_>, restart: &Restart, step: &Step) -> Option<Loss> {
         Some(Loss { headline, clue: None, had, is_certain })
     };
     if let Some((before, at)) = promises.term.filter(|(before, _)| term < *before) {
-        return lower(words::TERM_LOST, before, at, true);
+        return lower(kinds::TERM_LOST, before, at, true);
     }
     let promised = promises.vote.filter(|vote| vote.0 == term);
     if let Some(before) = last.term.filter(|before| term < *before && promised.is_none()) {
         let has_led = led > Some(term) && case.run.servers > 1;
-        return lower(words::TERM_LOWER, before, last.at, has_led);
+        return lower(kinds::TERM_LOWER, before, last.at, has_led);
     }
     let value = step.now.vote.filter(|vote| case.run.server(*vote).is_none())?;
     let (candidate, had) = match promised {
@@ -315,7 +316,7 @@ fn lost_term(case: &Case<'_>, restart: &Restart, step: &Step) -> Option<Loss> {
     let name = name_or(&case.run.names.vote, "votedFor");
     Some(Loss {
         headline: say(
-            words::VOTE_LOST,
+            kinds::VOTE_LOST,
             &[("server", &server), ("candidate", &candidate), ("term", &term)],
         ),
         clue: Some(say(words::VALUE_WAS, &[("name", &name), ("value", &value)])),

@@ -3,7 +3,8 @@
 use super::case::{Case, Exchange, name_or};
 use super::docket::say;
 use super::servers::{Servers, Variables};
-use super::{causes, words};
+use super::words;
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::{Cause, Finding};
 use crate::evidence::record::{Role, Rpc, What};
 use crate::evidence::source::Variable;
@@ -91,10 +92,10 @@ pub(super) fn explain(case: &Case<'_>, first: Vote, second: Vote) -> Finding {
     let (Vote { server, term, candidate: one, .. }, other) = (first, second.candidate);
     let headline = if [one, other].contains(&server) {
         let other = if one == server { other } else { one };
-        say(words::ASKED_AND_VOTED, &[("server", &server), ("term", &term), ("other", &other)])
+        say(kinds::ASKED_AND_VOTED, &[("server", &server), ("term", &term), ("other", &other)])
     } else {
         say(
-            words::VOTED_TWICE,
+            kinds::VOTED_TWICE,
             &[("server", &server), ("term", &term), ("first", &one), ("second", &other)],
         )
     };
@@ -107,16 +108,16 @@ pub(super) fn explain(case: &Case<'_>, first: Vote, second: Vote) -> Finding {
         (name_or(&case.run.names.vote, "votedFor"), &*case.run.names.request_vote);
     let value = gone.or(stored).and_then(|shown| shown.vote).unwrap_or_default();
     let (clue, look, place) = match (stored, gone) {
-        _ if restart.is_some() => (Some(words::RESTARTED_BETWEEN), words::LOOK_PERSIST, ""),
+        _ if restart.is_some() => (Some(words::RESTARTED_BETWEEN), Topic::Persist, ""),
         (Some(_), Some(gone)) => {
             let clue = occasion.map_or(words::VOTE_CHANGED, |(clue, _)| clue);
-            (Some(clue), words::LOOK_VOTE_WRITE, case.assigned(gone.at, Variable::Vote))
+            (Some(clue), Topic::VoteWrite, case.assigned(gone.at, Variable::Vote))
         }
-        (Some(_), None) if other == server => (Some(words::VOTE_IGNORED), words::LOOK_SEND, ""),
-        (Some(_), None) => (Some(words::VOTE_IGNORED), words::LOOK_GRANT, handler),
-        (None, Some(_)) if one == server => (Some(words::VALUE_WAS), words::LOOK_SEND, ""),
-        (None, Some(_)) => (Some(words::VOTE_STILL), words::LOOK_GRANT, handler),
-        (None, None) => (None, words::LOOK_GRANT, handler),
+        (Some(_), None) if other == server => (Some(words::VOTE_IGNORED), Topic::Send, ""),
+        (Some(_), None) => (Some(words::VOTE_IGNORED), Topic::Grant, handler),
+        (None, Some(_)) if one == server => (Some(words::VALUE_WAS), Topic::Send, ""),
+        (None, Some(_)) => (Some(words::VOTE_STILL), Topic::Grant, handler),
+        (None, None) => (None, Topic::Grant, handler),
     };
     let clue = clue.map(|clue| {
         say(clue, &[("name", &name), ("first", &one), ("before", &one.0), ("value", &value)])

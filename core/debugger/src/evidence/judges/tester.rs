@@ -3,8 +3,9 @@
 
 use super::case::Case;
 use super::docket::{Docket, say};
-use super::{causes, words};
+use super::words;
 use crate::evidence::apply_error::{ApplyError, Fault};
+use crate::evidence::catalogue::{Topic, causes, kinds};
 use crate::evidence::finding::Finding;
 use crate::evidence::record::What;
 use kvraft_sim::check::Property;
@@ -23,7 +24,7 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
     let (property, found) = match fault {
         Fault::Differs { command, first, other } => {
             let headline = say(
-                words::APPLIED_OTHER,
+                kinds::APPLIED_OTHER,
                 &[
                     ("server", &name),
                     ("command", &command),
@@ -33,19 +34,19 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
                 ],
             );
             let usual = [causes::TRUSTS_COMMIT, causes::COUNTS_OLD, causes::LOG_COMPARED];
-            let found = Finding::new(at, id, headline, words::LOOK_COMMIT).caused_by(&usual);
+            let found = Finding::new(at, id, headline, Topic::Commit).caused_by(&usual);
             (Property::StateMachineSafety, found)
         }
         Fault::OutOfOrder { expected } => {
             let word = match expected {
-                Some(expected) if index < expected => words::APPLIED_AGAIN,
-                Some(2..) => words::APPLIED_GAP,
-                Some(_) | None => words::APPLIED_EARLY,
+                Some(expected) if index < expected => kinds::APPLIED_AGAIN,
+                Some(2..) => kinds::APPLIED_GAP,
+                Some(_) | None => kinds::APPLIED_EARLY,
             };
-            let last = expected.filter(|_| word != words::APPLIED_EARLY).unwrap_or(index) - 1;
+            let last = expected.filter(|_| word != kinds::APPLIED_EARLY).unwrap_or(index) - 1;
             let headline = say(word, &[("server", &name), ("index", &index), ("last", &last)]);
             let usual = [causes::TWO_APPLIERS, causes::APPLIED_STALE];
-            let found = Finding::new(at, id, headline, words::LOOK_APPLY).caused_by(&usual);
+            let found = Finding::new(at, id, headline, Topic::Apply).caused_by(&usual);
             (Property::StateOrder, found)
         }
     };

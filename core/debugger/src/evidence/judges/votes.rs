@@ -5,6 +5,7 @@ use super::docket::{Docket, say};
 use super::second_vote::{Vote, explain};
 use super::servers::{Servers, Step};
 use super::{leaders, words};
+use crate::evidence::catalogue::kinds;
 use crate::evidence::finding::Finding;
 use crate::evidence::record::{Role, Rpc, What};
 use kvraft_engine::sorted::SortedMap;
@@ -44,7 +45,7 @@ impl Judge {
             if first.candidate == vote.candidate {
                 first.is_promised |= vote.is_promised;
             } else if let Some(leads) = elected_before(case, leaders, vote, at, shown.is_some()) {
-                docket.note_once(words::VOTED_FOR_LEADER, || for_leader(case, *first, vote, leads));
+                docket.note_once(kinds::VOTED_FOR_LEADER, || for_leader(case, *first, vote, leads));
             } else if reported.insert((vote.server, vote.term)) {
                 docket.violation(Property::OneVote, || explain(case, *first, vote));
             }
@@ -72,7 +73,7 @@ fn elected_before(
 fn for_leader(case: &Case<'_>, first: Vote, second: Vote, leads: usize) -> Finding {
     let Vote { server, term, candidate, .. } = second;
     let headline = say(
-        words::VOTED_FOR_LEADER,
+        kinds::VOTED_FOR_LEADER,
         &[("server", &server), ("term", &term), ("leader", &candidate)],
     );
     Finding { headline, causes: Vec::new(), ..explain(case, first, second) }

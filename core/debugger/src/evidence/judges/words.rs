@@ -1,53 +1,12 @@
-//! All that the judges say, except the sentences of `Breach` and the names of causes.
+//! What the judges say beside the headlines and causes, which are in the catalogue.
 
+use crate::evidence::catalogue::{kinds, topic};
 use kvraft_engine::sentence::Word;
 
 words! {
     /// The sentences and labels of all findings, for translations.
-    FINDING_WORDS:
+    FINDING_WORDS, kinds::WORDS, topic::WORDS:
 
-    // Broken promises.
-    VOTED_TWICE "voted-twice" "{server} voted twice in term {term}: for {first}, then for {second}."
-    ASKED_AND_VOTED "asked-and-voted" "{server} asked for votes in term {term}, and also voted for {other}."
-    SENT_AS_SECOND "sent-as-second" "{first} and {second} both acted as leader of term {term}."
-    SENT_UNELECTED "sent-unelected" "{server} sent a leader's request in term {term}, which it has not won."
-    TOLD_UNELECTED "told-unelected" "{server} told the tester that it leads term {term}, which it has not won."
-    APPLIED_OTHER "applied-other" "{server} applied `{command}` at index {index}, where {first} applied `{other}`."
-    APPLIED_AGAIN "applied-again" "{server} applied index {index} after it had already applied index {last}."
-    APPLIED_GAP "applied-gap" "{server} applied index {index} right after index {last}."
-    APPLIED_FIRST "applied-first" "{server} applied index {index} first, without a snapshot."
-    APPLIED_LATE "applied-first-after-snapshot" "{server} applied index {index} first, but its snapshot ends at index {last}."
-    APPLIED_EARLY "applied-early" "{server} applied index {index} before index {last}."
-    COMMITTED_OTHER "committed-other" "{server} committed `{command}` at index {index}, where {first} committed `{other}`."
-    COMMITTED_EARLY "committed-early" "{server} committed index {index} when only {holders} had the entry: no majority."
-    COMMITTED_UNCONFIRMED "committed-unconfirmed" "{server} committed index {index} when it knew only of {holders} that they had the entry: no majority."
-    COMMITTED_CUT "committed-cut" "{server} removed the entry at index {index}, which was committed."
-    COMMIT_BEYOND "commit-beyond-log" "{server} committed index {index}, but its log ends at {last}."
-    TERM_BACK "term-went-back" "{server} went back from term {before} to term {term}."
-    MATCH_WRONG "match-wrong" "{leader} believes that {server} has its log up to index {index}, but {server} does not."
-    MATCH_UNCONFIRMED "match-unconfirmed" "{leader} believes that {server} has its log up to index {index}, but {server} has not said so."
-    ENTRIES_UNSAVED "entries-unsaved" "{server} acknowledged index {index} before it had persisted the entry."
-    TERM_LOST "term-lost" "{server} restarted in term {term}; before its crash it had accepted a request of term {before}."
-    TERM_LOWER "term-lower" "{server} restarted in term {term}; before its crash it was in term {before}."
-    COMMITTED_LOST "committed-lost" "{server} restarted without the entry at index {index}, which it had shown as committed."
-    VOTE_LOST "vote-lost" "{server} restarted without its vote for {candidate} in term {term}."
-    ENTRIES_LOST "entries-lost" "{server} restarted without the entry at index {index}, which it had acknowledged."
-
-    // Notes.
-    SAME_REFUSAL "same-refusal" "{leader} kept sending, and {server} refused the same AppendEntries {count} times in a row."
-    VOTED_FOR_LEADER "voted-for-leader" "{server} voted a second time in term {term}, for {leader}, which was already the leader. This breaks the rule of one vote, but can do no harm."
-    CALLS_UNEXPLAINED "calls-unexplained" "The traced calls on `{key}` do not explain their replies, but the test may have written the key in another way."
-    KILLED_SENDS "killed-sends" "{server} sent {count} requests more than a second after the tester had killed it."
-    ROUND_DIFFERS "round-differs" "The requests of one round differ: {server} told {first} something else than {second}."
-    OLD_SNAPSHOT "old-snapshot" "{server} applied a snapshot up to index {index} after it had applied index {last}."
-    SLOW_START "slow-start" "Half of the new commands waited {wait} ms or more before the leader sent anything."
-    NEVER_REPLIES "never-replies" "{server} had not replied to a client after {wait} ms."
-    APPLIED_UNSAVED "applied-unsaved" "{server} applied index {index}, but had not put it into `save.log`."
-    LOCK_HELD "stall-lock" "Time stands still: {server} waits with its lock held."
-    SPINS "stall-spin" "Time stands still: a loop never sleeps."
-    PANICKED "stall-panic" "The program panicked: {text}"
-    LEADERS_IF_ONE "leaders-if-one-cluster" "Lines {first} and {second} show two leaders of term {term}. If this is one cluster, a promise is broken."
-    BROKEN_IF_ONE "broken-if-one-cluster" "Lines {first} and {second} contradict each other. If this is one cluster, a promise is broken."
     A_SERVER "a-server" "a server"
 
     // Clues.
@@ -70,33 +29,6 @@ words! {
     HAD_MAJORITY "clue-had-majority" "{server} had the votes of a majority in term {term}."
     LED_SILENTLY "clue-led-silently" "{server} became leader of term {term}, but sent no heartbeat."
     OTHERS_WAIT "clue-waiting" "The lock is awaited at {places}."
-
-    // Where to look.
-    LOOK_GRANT "look-grant" "Look where your `RequestVote` grants the vote."
-    LOOK_VOTE_WRITE "look-vote-write" "Look at each place that changes the vote."
-    LOOK_COUNT "look-count" "Look where a candidate counts its votes."
-    LOOK_SEND "look-send" "Look where the arguments of a request are filled in."
-    LOOK_GET_STATE "look-get-state" "Look at `GetState`, and where a leader steps down."
-    LOOK_APPEND "look-append" "Look where your `AppendEntries` changes the log."
-    LOOK_COMMIT "look-commit" "Look where the commit index moves."
-    LOOK_RESPONSE "look-response" "Look where the leader handles a response to `AppendEntries`."
-    LOOK_APPLY "look-apply" "Look where messages are sent on `applyCh`."
-    LOOK_PERSIST "look-persist" "Look at `persist`, `readPersist` and their callers."
-    LOOK_TERM "look-term" "Look at each place that changes the term."
-    LOOK_TIMER "look-timer" "Look where the election timer restarts."
-    LOOK_HEARTBEAT "look-heartbeat" "Look at what a server does when it becomes leader."
-    LOOK_LOOPS "look-loops" "Look at the loops of your goroutines."
-    LOOK_LOCK "look-lock" "Look for a send, a call or a sleep between `Lock` and `Unlock`."
-    LOOK_SNAPSHOT "look-snapshot" "Look where your `InstallSnapshot` accepts a snapshot."
-    LOOK_COMPACT "look-compact" "Look where a snapshot shortens the log."
-    LOOK_START "look-start" "Look at what `Start` does after it appends the entry."
-    LOOK_PANIC "look-panic" "Look at the last requests before the panic."
-    LOOK_EXIT "look-exit" "Look for a call that ends the program, such as `os.Exit` or `log.Fatal`."
-    LOOK_SERVICE "look-service" "Look where your service executes a request and replies to it."
-    LOOK_PROTOCOL "look-protocol" "Look at what your node prints for that line."
-    LOOK_NODE_APPLY "look-node-apply" "Look where entries are put into `apply`."
-    LOOK_NODE_SAVE "look-node-save" "Look at what goes into `save`, and what is read from `init.saved`."
-    LOOK_NODE_START "look-node-start" "Look at what a leader sends when it gets `start`."
 
     // What a line of a proof shows.
     FIRST_VOTE "proof-first-vote" "first vote"

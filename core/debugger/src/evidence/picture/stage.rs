@@ -93,7 +93,7 @@ impl Stage {
             What::Sent { message, .. } | What::Answered { message, .. } => {
                 let Some(exchange) = exchanges.of(at) else { return };
                 let told = |at| match cue(at) {
-                    Some(Cue::Leaves { due, client }) => (*due, *client),
+                    Some(Cue::Leaves { due, client, .. }) => (*due, *client),
                     _ => (None, None),
                 };
                 let (request, is_response) = (exchange.sent, exchange.sent != at);
@@ -148,7 +148,7 @@ impl Stage {
             Cue::Pauses { server, is_paused: false } => _ = self.paused.remove(&server),
             Cue::Call(ref call) => self.call(call),
             Cue::Members(ref members) => self.members = Some((**members).clone()),
-            Cue::Leaves { .. } | Cue::Found(_) | Cue::Gap(_) | Cue::Store { .. } => {}
+            Cue::Leaves { .. } | Cue::Mark(_) | Cue::Gap(_) | Cue::Store { .. } => {}
         }
     }
 

@@ -7,6 +7,7 @@ mod coverage;
 pub use account::{Account, Advice, Curve, Share, Span, Window};
 pub use coverage::{CommonLine, Coverage};
 
+use super::catalogue::{Effect, Family, Harm, Kind};
 use super::finding::{Cause, Finding, Statement};
 use kvraft_engine::sentence::Word;
 use kvraft_engine::types::NodeId;
@@ -131,9 +132,23 @@ impl Explanation {
 }
 
 impl Class {
+    pub(crate) fn of(kind: &Kind) -> Self {
+        match kind.family {
+            _ if kind.effect == Effect::Halt => Self::Stall,
+            Family::Violation | Family::Hunted => Self::BrokenPromise,
+            Family::Step if kind.harm == Harm::WrongStep => Self::WrongStep,
+            Family::Step | Family::Note => Self::Note,
+        }
+    }
+
     /// Its stable name, such as `wrong-step`.
     pub fn code(self) -> &'static str {
-        self.word().code.trim_start_matches("report-")
+        match self {
+            Self::BrokenPromise => "broken-promise",
+            Self::Stall => "stall",
+            Self::WrongStep => "wrong-step",
+            Self::Note => "note",
+        }
     }
 
     /// Its label.

@@ -17,10 +17,12 @@ pub(super) fn read(
     let message = || line.required(&["m"])?.id();
     let truth = |name| line.read(&[name], Member::truth);
     Ok(Some(match kind {
-        "send" | "answer" => match (time("due")?, line.read(&["client"], Member::id)?) {
-            (None, None) => return Ok(None),
-            (due, client) => Cue::Leaves { due, client },
-        },
+        "send" | "answer" => {
+            let (due, client) = (time("due")?, line.read(&["client"], Member::id)?);
+            let is_copy = kind == "send" && line.get(&["copy"]).is_some_and(Member::is_whole);
+            let says_more = due.is_some() || client.is_some() || is_copy;
+            return Ok(says_more.then_some(Cue::Leaves { due, client, is_copy }));
+        }
         "hold" => Cue::Holds { message: message()?, is_response: truth("response")? == Some(true) },
         "release" => Cue::Releases {
             message: message()?,
@@ -41,7 +43,6 @@ pub(super) fn read(
             answer: line.get(&["answer"]).map(answer),
             line: number,
         })),
-        "say" if line.get(&["finding"]).is_some() => Cue::Found(line.text(&["text"])?.into()),
         "gap" => Cue::Gap(header.server(line.required(&["s"])?)?),
         "members" => {
             let mut servers = |list: Member<'_>| -> Result<Vec<_>, ReadError> {

@@ -7,7 +7,7 @@ use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
 use super::paths::Paths;
-use super::{cues, fields};
+use super::{cues, fields, marks};
 use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::cue::Cue;
 use crate::evidence::entries::Entries;
@@ -106,6 +106,9 @@ impl OpenRun {
         }
         if kind == "path" && self.paths.define(line, &mut entries.asides.places) {
             return Ok(true);
+        }
+        if let Some(mark) = marks::read(kind, line) {
+            entries.asides.add_cue(number, Cue::Mark(Box::new(mark)));
         }
         // After the result, the tester no longer says what it does to the servers.
         if self.has_result() && !matches!(kind, "call" | "stall" | "unseen") {

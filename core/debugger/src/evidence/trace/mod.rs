@@ -24,6 +24,8 @@ mod lives;
 
 mod logs;
 
+mod marks;
+
 mod object;
 
 mod opening;

@@ -3,14 +3,13 @@
 //!
 //! Both name a line by `after`, its distance from the `run` line.
 
-use super::bare;
 use super::object::{Member, Object};
+use super::{bare, marks};
 use crate::evidence::diagnosis::{ACCOUNT_WORDS, REPORT_WORDS};
 use crate::evidence::file::Evidence;
-use crate::evidence::finding::Statement;
 use crate::evidence::report::{Explanation, Place, Report};
 use crate::evidence::run::TestRun;
-use kvraft_engine::sentence::{Fact, Sentence};
+use kvraft_engine::sentence::Fact;
 use serde_json::{Map, Value, json};
 
 /// The `kind` in `opens` that means the account.
@@ -105,22 +104,29 @@ impl Evidence {
         let text = |name| Some(place.get(&[name])?.text().ok()?.into_owned());
         let (code, facts) = (text("code")?, place.get(&["facts"])?.object().ok()?);
         let word = REPORT_WORDS.iter().chain(ACCOUNT_WORDS).find(|word| word.code == code)?;
-        let fact = |rest: &'static str| {
-            let (name, _) = rest.split_once('}')?;
-            Some((name, Fact::name(&facts.members().find(|one| one.name == name)?.printed())))
-        };
-        let facts = word.english.split('{').skip(1).map(fact).collect::<Option<_>>()?;
         Some(Place {
             at: text("at")?,
             function: text("in"),
             record: self.record_in(run, &place)?,
-            why: Statement { code: word.code, sentence: Sentence::new(word.english, facts) },
+            why: marks::statement(word, &facts)?,
             is_missing: place.get(&["missing"]).is_some_and(|missing| missing.json == "true"),
         })
     }
 
+    /// The name with which a module repeats one of the runs.
+    #[doc(hidden)]
+    pub fn name_in_module(&self, run: &TestRun) -> Option<String> {
+        let first = self.entries.asides.origin(run.first_line()).first;
+        let name = self.member(first, "wasm").or_else(|| self.run_member(run, "wasm"))?;
+        Some(name.text().ok()?.into_owned())
+    }
+
     fn run_member(&self, run: &TestRun, name: &str) -> Option<Member<'_>> {
-        let line = self.lines.whole(self.entries.asides.origin(run.first_line()).header)?;
+        self.member(self.entries.asides.origin(run.first_line()).header, name)
+    }
+
+    fn member(&self, line: u32, name: &str) -> Option<Member<'_>> {
+        let line = self.lines.whole(line)?;
         Object::parse(bare(line).trim_end_matches(',')).ok()?.get(&[name])
     }
 

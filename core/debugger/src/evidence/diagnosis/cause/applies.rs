@@ -1,10 +1,10 @@
 //! Follows a snapshot from its request to the service, where it and the commands are out of order.
 
 use super::code::{Code, Line, mentions};
-use super::mistakes::{self, Pick};
 use super::picker::Picker;
 use super::timeline::changes;
 use super::{Inquiry, Trail, words as why};
+use crate::evidence::catalogue::{Pick, picks};
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::docket::say;
@@ -116,7 +116,7 @@ impl<'a> Inquiry<'a> {
         let mut picker = self.picker(install.map_or(record, |it| it.record), Variable::Log);
         let is_old = cause.code == why::SNAPSHOT_OLD.code;
         if is_old {
-            picker.pick(Pick::Check(mistakes::SNAPSHOT_INDEX));
+            picker.pick(Pick::Check(picks::SNAPSHOT_INDEX));
         }
         self.add_senders(&mut picker, server, pair);
         picker.pick(Pick::Written);

@@ -3,10 +3,10 @@
 use super::code::{Line, mentions};
 use super::picker::{PLACES_MAX, Picker};
 use super::{Inquiry, words as why};
+use crate::evidence::catalogue::Topic;
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::Finding;
 use crate::evidence::judges::docket::say;
-use crate::evidence::judges::words as judged;
 use crate::evidence::record::What;
 use crate::evidence::report::{Explanation, Place, Step};
 use crate::evidence::run::TestRun;
@@ -46,11 +46,11 @@ impl<'a> Inquiry<'a> {
     /// A program that gives up while a term has two leaders gets their steps and their first places.
     /// That one has led to the other is likely, but not proven, so they are not its cause.
     pub(super) fn add_rivals(&self, end: &mut Explanation, rivals: &Explanation) {
-        let (record, look) = (end.finding.record, end.finding.look);
+        let record = end.finding.record;
         let term = self.step_in(rivals.finding.record).and_then(|step| step.now.leads());
         let leaders = self.timeline.latest(record).filter(|step| step.now.leads() == term);
         if rivals.finding.property != Some(Property::ElectionSafety)
-            || ![judged::LOOK_PANIC, judged::LOOK_EXIT].contains(&look)
+            || !matches!(end.finding.topic(), Topic::Panic | Topic::Exit)
             || end.finding.headline.sentence.to_string().contains("runtime error")
             || end.cause.is_some()
             || term.is_none()
@@ -73,7 +73,7 @@ impl<'a> Inquiry<'a> {
 impl Evidence {
     /// The last step of Raft before a finding about Raft.
     pub(super) fn last_place(&self, run: &TestRun, found: &Finding) -> Option<Place> {
-        if found.look == judged::LOOK_SERVICE || found.property == Some(Property::Linearizability) {
+        if found.topic() == Topic::Service || found.property == Some(Property::Linearizability) {
             return None;
         }
         let is_own = |record: &usize| {

@@ -1,10 +1,10 @@
 //! Links a finding to the step that has led to it. A wrong step or an earlier finding is a *lead*;
 //! it is the cause only if it touches the same entry, term or message as the finding.
 
-use super::subject::{OF_PROGRESS, Subject, index_of, is_of_order, number_in};
+use super::subject::{Subject, index_of, is_of_order, number_in};
 use super::timeline::{Timeline, commits, removes};
+use crate::evidence::catalogue::{Harm, Kind, OF_PROGRESS, Reach, Topic};
 use crate::evidence::finding::Finding;
-use crate::evidence::judges::Harm;
 use crate::evidence::judges::case::{Case, Exchange};
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::steps::WrongStep;
@@ -15,71 +15,13 @@ use kvraft_engine::types::NodeId;
 use kvraft_sim::check::Property;
 use std::collections::BTreeSet;
 
-/// How a mistake reaches a later finding. Within one handler, an earlier one explains a later one.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Reach {
-    /// The server is in a term that is over.
-    Lowered,
-    /// It acts in the wrong term.
-    Term,
-    /// It can vote again in the term.
-    Vote,
-    /// The term gets a leader that it must not have.
-    Election,
-    /// A leader takes its log for a copy of its own.
-    Confirmation,
-    Snapshot,
-    Removal,
-    /// A crash loses what is not on disk.
-    Unsaved,
-    /// A restart has lost entries.
-    Forgotten,
-    Match,
-    LeaderCommit,
-    FollowerCommit,
-    /// It only costs time.
-    Delay,
-}
-
-/// Each reach, with the codes of its duties and of its findings.
-const REACHES: [(Reach, &str); 12] = [
-    (Reach::Lowered, "term-went-back"),
-    (Reach::Term, "term-not-adopted old-request-accepted no-step-down appended-unelected"),
-    (
-        Reach::Vote,
-        "vote-not-recorded vote-changed voted-twice asked-and-voted two-leaders sent-as-second \
-         vote-lost term-lost term-lower",
-    ),
-    (
-        Reach::Election,
-        "stale-candidate last-entry-misstated led-without-votes elected-by-too-few sent-unelected \
-         committed-missing",
-    ),
-    (
-        Reach::Confirmation,
-        "success-without-match success-without-storing prev-misstated logs-differ entries-differ \
-         conflict-kept snapshot-keeps-conflict",
-    ),
-    (Reach::Snapshot, "old-snapshot-installed"),
-    (Reach::Removal, "cut-without-conflict snapshot-drops-suffix committed-cut leader-removed"),
-    (
-        Reach::Unsaved,
-        "answered-before-persist led-before-persist commit-before-persist vote-not-durable \
-         entries-unsaved",
-    ),
-    (Reach::Forgotten, "entries-lost committed-lost"),
-    (Reach::Match, "match-unproven match-not-reset old-response-used match-wrong"),
-    (Reach::LeaderCommit, "commit-without-majority old-term-counted committed-early"),
-    (Reach::FollowerCommit, "commit-unchecked committed-other commit-beyond-log"),
-];
-
 impl Reach {
     /// Whether a finding of this kind can follow from it at all.
     fn can_cause(self, found: &Finding) -> bool {
         let is_of_votes = matches!(self, Self::Lowered | Self::Term | Self::Vote | Self::Unsaved);
         let is_of_commits = matches!(self, Self::Match | Self::LeaderCommit | Self::FollowerCommit);
         match found.property {
-            _ if found.look == judged::LOOK_TERM => false,
+            _ if found.topic() == Topic::Term => false,
             Some(Property::OneVote) => is_of_votes,
             Some(Property::ElectionSafety) => is_of_votes || self == Self::Election,
             Some(Property::MajorityElects) => self == Self::Term,
@@ -88,15 +30,10 @@ impl Reach {
                 is_of_commits || self == Self::Confirmation
             }
             Some(Property::LogMatching) => !is_of_commits,
-            None if found.look == judged::LOOK_PERSIST => self == Self::Unsaved,
+            None if found.topic() == Topic::Persist => self == Self::Unsaved,
             None if found.harm() == Harm::Harmless => is_of_votes,
             _ => true,
         }
-    }
-
-    fn of(code: &str) -> Self {
-        let has = |(_, codes): &&(Self, &str)| codes.split(' ').any(|one| one == code);
-        REACHES.iter().find(has).map_or(Self::Delay, |(reach, _)| *reach)
     }
 }
 
@@ -121,8 +58,7 @@ impl<'a> Origin<'a> {
 struct Lead<'a> {
     /// Itself, or its own cause.
     origin: Origin<'a>,
-    /// The code of its duty or of its headline.
-    code: &'static str,
+    kind: &'static Kind,
     reach: Reach,
     record: usize,
     server: NodeId,
@@ -148,8 +84,8 @@ impl<'a> Leads<'a> {
             let handled = || is_vote.then(|| case.handling(wrong.record, wrong.server))?;
             Lead {
                 origin: Origin::Step(wrong),
-                code: wrong.duty.code,
-                reach: Reach::of(wrong.duty.code),
+                kind: wrong.kind,
+                reach: wrong.kind.reach,
                 record: wrong.record,
                 server: wrong.server,
                 term: wrong.term,
@@ -181,13 +117,13 @@ impl<'a> Leads<'a> {
             }),
         };
         let origin = lead.map_or(Origin::Finding(found), |lead| self.upstream(lead).origin);
-        let reach = Reach::of(found.headline.code);
+        let reach = found.kind().reach;
         if let Some(server) =
             found.server.filter(|_| found.duty().is_none() && reach != Reach::Delay)
         {
             self.all.push(Lead {
                 origin,
-                code: found.headline.code,
+                kind: found.kind(),
                 reach,
                 record: found.record,
                 server,
@@ -229,7 +165,9 @@ impl<'a> Leads<'a> {
             lead.request.filter(|one| Some(one.to) == found.server && one.to == lead.server);
         let begins =
             arrival.and_then(|one| one.received).map_or(lead.record, |at| at.min(lead.record));
-        if begins > found.record || lead.code == found.headline.code || !lead.reach.can_cause(found)
+        if begins > found.record
+            || lead.kind.code == found.headline.code
+            || !lead.reach.can_cause(found)
         {
             return false;
         }
@@ -295,7 +233,7 @@ impl<'a> Leads<'a> {
     fn delays(&self, lead: &Lead<'_>, found: &Finding, subject: &Subject) -> bool {
         let Origin::Step(wrong) = lead.origin else { return false };
         let lacks = found.property.filter(|property| OF_PROGRESS.contains(property));
-        lacks.is_some_and(|property| wrong.duty.endangers.first() == Some(&property))
+        lacks.is_some_and(|property| wrong.kind.promises.first() == Some(&property))
             && self.case.ms(wrong.certain()) >= self.case.ms(subject.since)
     }
 }
@@ -322,13 +260,13 @@ impl Lead<'_> {
         let endangered = if self.reach == Reach::Unsaved { 1 } else { usize::MAX };
         let is_near = |property| {
             self.reach != Reach::Delay
-                && wrong.duty.endangers.iter().take(endangered).any(|it| *it == property)
+                && wrong.kind.promises.iter().take(endangered).any(|it| *it == property)
         };
         let is_commit = wrong.variable == Some(Variable::Commit);
         self.record == wrong.record
             && is_shown
             && found.property.is_some_and(is_near)
-            && (!is_commit || found.look != judged::LOOK_APPEND)
+            && (!is_commit || found.topic() != Topic::Append)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Explains findings: from the damage back to the wrong step, and from there to a line.
 //!
-//! A finding has a `subject`. The `leads` that touch it give its origin. The `mistakes` tell which
+//! A finding has a `subject`. The `leads` that touch it give its origin. The catalogue says which
 //! `places` in the `code` of that step to show, and its `story` is told in words. Where no lead
 //! touches it, its own records may still give a `Trail`.
 
@@ -9,7 +9,6 @@ mod code;
 mod ends;
 mod hunted;
 mod leads;
-mod mistakes;
 mod picker;
 mod places;
 mod restarts;
@@ -22,17 +21,19 @@ mod timeline;
 mod words;
 
 pub use words::REPORT_WORDS;
+pub(crate) use words::{ADDS_ENTRY, LEADS};
 
+use crate::evidence::catalogue::{OF_PROGRESS, Topic};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Cause, Finding, Review, Standing, Statement};
 use crate::evidence::judges::case::Case;
-use crate::evidence::judges::harm::Harm;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::{steps, words as judged};
 use crate::evidence::record::What;
 use crate::evidence::report::{Class, Explanation, Report};
 use crate::evidence::run::TestRun;
 use crate::evidence::source::Section;
+use kvraft_engine::sentence::Word;
 use kvraft_engine::sorted::sort_few;
 use kvraft_sim::check::Property;
 use leads::{Leads, Origin};
@@ -41,10 +42,17 @@ use subject::Subject;
 use timeline::Timeline;
 
 /// The clues that say more than the sentence of their wrong step.
-const FULL_CLUES: [&str; 2] = ["clue-vote-changed", judged::COUNTED_UNSAVED.code];
+const FULL_CLUES: [&Word; 6] = [
+    judged::VOTE_CHANGED,
+    judged::VOTE_CHANGED_WINNING,
+    judged::VOTE_CHANGED_STEPPING_DOWN,
+    judged::VOTE_CHANGED_FOLLOWING,
+    judged::VOTE_CHANGED_ASKED,
+    judged::COUNTED_UNSAVED,
+];
 
 /// The clues that are only a value, which the headline or the steps have.
-const BARE_CLUES: [&str; 2] = [judged::VALUE_WAS.code, judged::LOG_ENDED.code];
+const BARE_CLUES: [&Word; 2] = [judged::VALUE_WAS, judged::LOG_ENDED];
 
 /// The maximum number of usual mistakes that are offered.
 const SUSPECTS_MAX: usize = 3;
@@ -97,7 +105,8 @@ impl Evidence {
             let found = all[position];
             let subject = Subject::of(&case, &timeline, found, &earlier);
             let mut new = inquiry.explain(found, &subject, leads.trace(found, &subject));
-            let same = wrong.iter().find(|step| Some(step.duty) == found.duty());
+            let kind = found.kind();
+            let same = wrong.iter().find(|step| step.kind.code == kind.code);
             new.count = same.map_or_else(|| count(review, found), |step| step.count);
             explained.iter().flatten().for_each(|other| inquiry.add_rivals(&mut new, other));
             explained[position] = Some(new);
@@ -125,8 +134,7 @@ impl Evidence {
                 known.count += new.count;
             } else if !explanations.iter().any(has_same_cause) {
                 new.is_separate = account.as_ref().is_some_and(|it| it.is_separate(&new.finding));
-                let is_stuck =
-                    new.finding.property.is_some_and(|it| subject::OF_PROGRESS.contains(&it));
+                let is_stuck = new.finding.property.is_some_and(|it| OF_PROGRESS.contains(&it));
                 if let Some(account) =
                     account.as_ref().filter(|_| is_stuck && new.places.is_empty())
                 {
@@ -167,13 +175,13 @@ impl<'a> Inquiry<'a> {
         let (record, what) = (found.record, &self.case.run.records[found.record].what);
         if found.property == Some(Property::ElectionSafety) {
             self.vote_trail(found)
-        } else if found.look == judged::LOOK_APPLY {
+        } else if found.topic() == Topic::Apply {
             let is_given = matches!(what, What::Applied { .. } | What::Restored { .. });
             self.snapshot_trail(found.server.filter(|_| is_given)?, record)
         } else if let What::Restored { server, index } = *what {
-            (found.look == judged::LOOK_SNAPSHOT).then(|| self.content_trail(server, record, index))
+            (found.topic() == Topic::Snapshot).then(|| self.content_trail(server, record, index))
         } else if let (What::Applied { index, entry, .. }, None) = (what, found.property) {
-            self.start_trail(record, *index, entry.filter(|_| found.look == judged::LOOK_COMMIT)?)
+            self.start_trail(record, *index, entry.filter(|_| found.topic() == Topic::Commit)?)
         } else {
             None
         }
@@ -187,13 +195,13 @@ impl<'a> Inquiry<'a> {
             }
             None => (None, Vec::new(), self.places(found, origin)),
         };
-        let is_full = |code: &str| FULL_CLUES.iter().any(|full| code.starts_with(full));
+        let is_full = |clue: &Statement| FULL_CLUES.iter().any(|full| clue.is(full));
         let (cause, rule, suspects) = match origin {
             Origin::Step(wrong) => {
                 let is_proven = found.proof.iter().any(|(at, _)| *at == wrong.record);
-                let clue = found.clue.as_ref().filter(|clue| is_proven && is_full(clue.code));
+                let clue = found.clue.as_ref().filter(|clue| is_proven && is_full(clue));
                 let own = Some(&wrong.statement).filter(|own| **own != found.headline);
-                (clue.or(own), Some(wrong.duty.rule), Vec::new())
+                (clue.or(own), wrong.kind.rule, Vec::new())
             }
             // The cycle of a deadlock is its cause, and its places tell it.
             Origin::Finding(first) if !self.case.cycle(first.record).is_empty() => {
@@ -202,27 +210,16 @@ impl<'a> Inquiry<'a> {
             Origin::Finding(_) if proven.is_some() => (proven.as_ref(), None, Vec::new()),
             Origin::Finding(first) => {
                 let headline = Some(&first.headline).filter(|_| first != found);
-                let clue =
-                    first.clue.as_ref().filter(|clue| headline.is_none() || is_full(clue.code));
-                let clue = clue.filter(|clue| !BARE_CLUES.contains(&clue.code));
+                let clue = first.clue.as_ref().filter(|clue| headline.is_none() || is_full(clue));
+                let clue = clue.filter(|clue| !BARE_CLUES.iter().any(|bare| clue.is(bare)));
                 (clue.or(headline), None, self.suspects(first))
             }
         };
         let duty = found.duty().map(|duty| duty.code);
         Explanation {
-            kind: found
-                .property
-                .map(Property::id)
-                .or(duty)
-                .unwrap_or(found.headline.code)
-                .to_owned(),
+            kind: found.property.map(Property::id).or(duty).unwrap_or(found.headline.code).into(),
             finding: found.clone(),
-            class: match (found.property, found.harm()) {
-                (Some(_), _) => Class::BrokenPromise,
-                (None, Harm::Damage) => Class::Stall,
-                (None, Harm::WrongStep) => Class::WrongStep,
-                (None, _) => Class::Note,
-            },
+            class: if found.is_doubted() { Class::Note } else { Class::of(found.kind()) },
             count: 1,
             headline: found.headline.clone(),
             steps: self.steps(found, subject, origin, blamed, &trail),

@@ -1,9 +1,9 @@
 //! Chooses lines of one step, by the picks of its mistake.
 
 use super::code::{Code, Line, mentions};
-use super::mistakes::Pick;
 use super::words as why;
-use crate::evidence::finding::Statement;
+use crate::evidence::catalogue::{Pick, missing};
+use crate::evidence::finding::{Statement, names_in};
 use crate::evidence::judges::docket::say;
 use crate::evidence::report::{Advice, Place};
 use crate::evidence::run::Names;
@@ -16,22 +16,6 @@ pub(super) const PLACES_MAX: usize = 3;
 
 /// The words of a line that writes the disk.
 const PERSIST: &str = "persist&(|save&(";
-
-/// The reasons that say that something is missing next to a line.
-const OMISSIONS: [&Word; 12] = [
-    why::NEEDS_CHECK,
-    why::NEEDS_TERM,
-    why::NEEDS_ROLE,
-    why::NEEDS_VOTE,
-    why::NEEDS_NO_VOTE,
-    why::NEEDS_MATCH,
-    why::NEEDS_PERSIST,
-    why::NEEDS_APPLIED,
-    why::NEEDS_UNLOCK,
-    why::NEEDS_ENCODING,
-    why::NEEDS_RESTORING,
-    why::RELIES,
-];
 
 /// The places of a finding so far.
 pub(super) struct Picker<'a> {
@@ -70,7 +54,7 @@ impl<'a> Picker<'a> {
                 function: line.function.map(|function| function.name.clone()),
                 record,
                 why: say_of(word, variable, self.names),
-                is_missing: OMISSIONS.contains(&word),
+                is_missing: missing::WORDS.contains(&word),
             });
         }
     }
@@ -218,8 +202,11 @@ impl<'a> Picker<'a> {
             Pick::Seek(words) => drop(self.seek(self.on_the_way(), words)),
             Pick::Check(words) => {
                 if !self.seek(self.on_the_way(), words) {
-                    let word =
-                        if self.places.is_empty() { why::NEEDS_CHECK } else { why::LETS_THROUGH };
+                    let word = if self.places.is_empty() {
+                        missing::NEEDS_CHECK
+                    } else {
+                        why::LETS_THROUGH
+                    };
                     self.add_all(self.next_guard(), word);
                 }
             }
@@ -233,19 +220,24 @@ impl<'a> Picker<'a> {
                 self.seek(self.guards(), "term");
                 self.pick(Pick::Call);
             }
-            Pick::Entry => self.add_all(self.first_conditions().first().copied(), why::NEEDS_CHECK),
+            Pick::Entry => {
+                self.add_all(self.first_conditions().first().copied(), missing::NEEDS_CHECK)
+            }
             Pick::Exit => {
                 let is_new = |line: &Line<'a>| self.code.exits(line) && !self.has(line);
                 self.add_all(self.first_conditions().into_iter().find(is_new), why::LETS_THROUGH);
             }
             Pick::Lacks(variable, word) => {
-                let of = if word == why::RELIES { self.variable } else { variable };
+                let of = if word == missing::RELIES { self.variable } else { variable };
                 self.add(self.outer(self.write(variable)?, variable), word, of);
             }
             Pick::Unsaved => {
                 let write =
                     self.write(self.variable).map(|line| self.outer(line, self.variable))?;
-                self.add_all([self.persisting_caller(write).unwrap_or(write)], why::NEEDS_PERSIST);
+                self.add_all(
+                    [self.persisting_caller(write).unwrap_or(write)],
+                    missing::NEEDS_PERSIST,
+                );
             }
             Pick::Persist => self.add_all(self.last_persist(anchor), why::PERSISTS_EARLY),
             Pick::Fills(words) => self.add_all(self.fills(anchor, words), why::FILLS),
@@ -330,7 +322,7 @@ fn say_of(word: &'static Word, variable: Variable, names: &Names) -> Statement {
     ];
     let mut statement = say(word, &[]);
     for (fact, variable) in facts {
-        if word.english.contains(&format!("{{{fact}}}")) {
+        if names_in(word).any(|name| name == fact) {
             statement.sentence.facts.push((fact, Fact::name(&variable.name(names))));
         }
     }

@@ -2,13 +2,13 @@
 
 use super::code::Code;
 use super::leads::Origin;
-use super::mistakes::{self, Pick};
 use super::picker::Picker;
 use super::{Inquiry, words as why};
-use crate::evidence::finding::Finding;
+use crate::evidence::catalogue::{Pick, Topic, causes, lines_of, picks, steps};
+use crate::evidence::finding::{Cause, Finding};
 use crate::evidence::judges::docket::say;
-use crate::evidence::judges::steps::{WrongStep, duties};
-use crate::evidence::judges::{causes, words as judged};
+use crate::evidence::judges::steps::WrongStep;
+use crate::evidence::judges::words as judged;
 use crate::evidence::record::{Rpc, StallReason, What};
 use crate::evidence::report::Place;
 use crate::evidence::source::Variable;
@@ -80,21 +80,22 @@ impl<'a> Inquiry<'a> {
                 && step.now.vote == Some(request.from.0.into())
                 && step.before.vote.and_then(|vote| self.case.run.server(vote)).is_some()
                 && self.case.section(record)?.wrote(Variable::Vote).len() == 1;
-            return is_second.then_some(mistakes::SECOND_VOTE);
+            return is_second.then_some(picks::SECOND_VOTE);
         }
         let is_counted = matches!(variable, Variable::Role | Variable::Match);
         let response = self.case.response_in(record).filter(|_| is_counted)?;
         if response.request.term < step.before.term {
-            Some(mistakes::OLD_RESPONSE)
+            Some(picks::OLD_RESPONSE)
         } else {
-            response.is_refused().then_some(mistakes::REFUSAL_COUNTED)
+            response.is_refused().then_some(picks::REFUSAL_COUNTED)
         }
     }
 
     fn of_step(&self, wrong: &WrongStep) -> Picker<'a> {
-        let (usual, picks) = mistakes::picks_for(&[wrong.statement.code, wrong.duty.code]);
+        let (usual, picks) = lines_of(wrong.statement.code).unzip();
+        let picks = picks.unwrap_or(picks::USUAL);
         let varies =
-            matches!(picks, [Pick::Unsaved, ..]) || wrong.duty == duties::OLD_RESPONSE_USED;
+            matches!(picks, [Pick::Unsaved, ..]) || wrong.kind.has(steps::OLD_RESPONSE_USED);
         let variable = usual.filter(|_| !varies).or(wrong.variable);
         self.picked(wrong.record, variable.unwrap_or(Variable::Reply), picks)
     }
@@ -104,31 +105,34 @@ impl<'a> Inquiry<'a> {
         let cause = found.causes.iter().find(|one| one.ruled_out.is_none()).map(|one| one.cause);
         if let What::Stalled(stall) = what {
             return self.of_stall(found.record, stall);
-        } else if found.look == judged::LOOK_EXIT {
+        } else if found.topic() == Topic::Exit {
             return self.of_exit(found);
         }
         if let (What::Applied { server, .. } | What::Restored { server, .. }, true) =
-            (what, found.look == judged::LOOK_APPLY)
+            (what, found.topic() == Topic::Apply)
         {
             return self.of_apply(found, *server);
         }
-        let mut code = cause.map_or("", |cause| cause.title.code);
-        if cause == Some(causes::HALF) && found.look == judged::LOOK_COMMIT {
-            code = duties::COMMIT_WITHOUT_MAJORITY.code;
-        }
-        let (mut usual, picks) = mistakes::picks_for(&[code]);
-        if found.look == judged::LOOK_PERSIST {
-            let durable = durable_in(found);
+        let is = |usual| cause.is_some_and(|cause| cause.is(usual));
+        let lines = if is(causes::HALF) && found.topic() == Topic::Commit {
+            lines_of(steps::COMMIT_WITHOUT_MAJORITY.code)
+        } else {
+            cause.and_then(Cause::lines)
+        };
+        let (mut usual, picks) = lines.unzip();
+        let picks = picks.unwrap_or(picks::USUAL);
+        if found.topic() == Topic::Persist {
+            let durable = found.kind().focus.unwrap_or(Variable::Log);
             if let Some(change) = self.unsaved_change(found, durable) {
-                return self.picked(change, durable, mistakes::UNSAVED);
-            } else if cause != Some(causes::NO_PERSIST) {
+                return self.picked(change, durable, picks::UNSAVED);
+            } else if !is(causes::NO_PERSIST) && !is(causes::LOG_NOT_SAVED) {
                 return self.of_restart(found.record, durable);
             }
             usual = Some(durable);
         }
         match self.blamed(found, usual) {
             Some((at, variable)) if Some(variable) == usual => self.picked(at, variable, picks),
-            Some((at, variable)) => self.picked(at, variable, mistakes::USUAL),
+            Some((at, variable)) => self.picked(at, variable, picks::USUAL),
             None => (found.property == Some(Property::LeaderCompleteness))
                 .then(|| self.of_lost_entry(found))
                 .flatten()
@@ -160,8 +164,8 @@ impl<'a> Inquiry<'a> {
         let is_sent = matches!(case.run.records[found.record].what, What::Sent { .. });
         let wrote = |at: &usize| case.written_at(*at, variable).is_some();
         // Of two votes, it is the second that is not checked, and the first that is not stored.
-        let is_first = found.clue.as_ref().is_some_and(|clue| clue.code == judged::VOTE_STILL.code)
-            || found.look == judged::LOOK_PERSIST;
+        let is_first = found.clue.as_ref().is_some_and(|clue| clue.is(judged::VOTE_STILL))
+            || found.topic() == Topic::Persist;
         let own = if is_first { records().find(wrote) } else { records().rfind(wrote) };
         let own = records().rfind(|at| is_named(*at, variable)).or(own);
         let sent = (is_sent && variable == Variable::Reply).then_some(found.record);
@@ -194,14 +198,5 @@ impl<'a> Inquiry<'a> {
         let code = Code { sources: case.sources(), ran: Vec::new() };
         let function = code.at(&at).and_then(|line| Some(line.function?.name.clone()));
         Place { at, function, record: unlocks.unwrap_or(record), why, is_missing: false }
-    }
-}
-
-/// The durable variable that a finding is about.
-fn durable_in(found: &Finding) -> Variable {
-    match found.headline.code.split('-').next() {
-        Some("term") => Variable::Term,
-        Some("vote" | "voted" | "asked") => Variable::Vote,
-        _ => Variable::Log,
     }
 }

@@ -3,11 +3,11 @@
 use super::code::{Line, mentions};
 use super::picker::Picker;
 use super::subject::number_in;
-use super::{Inquiry, Trail, mistakes, words as why};
+use super::{Inquiry, Trail, words as why};
+use crate::evidence::catalogue::{kinds, missing, picks};
 use crate::evidence::finding::Finding;
 use crate::evidence::judges::docket::say;
 use crate::evidence::judges::servers::Step;
-use crate::evidence::judges::words as judged;
 use crate::evidence::source::Variable;
 use kvraft_engine::sentence::Word;
 use kvraft_engine::types::NodeId;
@@ -35,7 +35,7 @@ impl<'a> Inquiry<'a> {
             let candidate = vote(first).filter(|_| is_lost && kept.now.at < restart)?;
 
             let picker = if self.is_vote_saved(server, restart, (term, candidate)) == Some(false) {
-                self.picked(first.now.at, Variable::Vote, mistakes::UNSAVED)
+                self.picked(first.now.at, Variable::Vote, picks::UNSAVED)
             } else {
                 self.of_restart(restart, Variable::Vote)
             };
@@ -53,7 +53,7 @@ impl<'a> Inquiry<'a> {
                 (restart, Some(say(why::RESTARTS, &[("server", &server)]))),
                 (second.now.at, votes(vote(second)?)),
             ];
-            let lost = Some(about(judged::VOTE_LOST, candidate));
+            let lost = Some(about(kinds::VOTE_LOST, candidate));
             Some(Trail { cause: lost, blamed: restart, steps, picker })
         })
     }
@@ -105,8 +105,8 @@ impl<'a> Inquiry<'a> {
         let missing =
             |find: &dyn Fn(&str) -> Option<Line<'a>>| find(&any).filter(|_| find(&own).is_none());
         let lines: [(_, &'static Word); 5] = [
-            (missing(&encodes), why::NEEDS_ENCODING),
-            (missing(&restores), why::NEEDS_RESTORING),
+            (missing(&encodes), missing::NEEDS_ENCODING),
+            (missing(&restores), missing::NEEDS_RESTORING),
             (reset, why::RESETS),
             (restores(&own), why::RESTORES),
             (encodes(&own), why::ENCODES),

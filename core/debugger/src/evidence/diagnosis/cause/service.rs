@@ -1,10 +1,10 @@
 //! Trails for what a service is told wrongly: the index of a command, and the content of a snapshot.
 
 use super::code::{Line, mentions};
-use super::mistakes::{self, Pick};
 use super::picker::Picker;
 use super::timeline::{changes, creates};
 use super::{Inquiry, Trail, words as why};
+use crate::evidence::catalogue::{Pick, picks};
 use crate::evidence::entries::EntryNumber;
 use crate::evidence::judges::docket::say;
 use crate::evidence::judges::servers::Step;
@@ -76,7 +76,7 @@ impl<'a> Inquiry<'a> {
         if install.is_some() {
             let mut request = self.picker(until, Variable::Reply);
             request.places = std::mem::take(&mut picker.places);
-            request.pick(Pick::Fills(mistakes::SNAPSHOT_INDEX));
+            request.pick(Pick::Fills(picks::SNAPSHOT_INDEX));
             picker.places = request.places;
         }
         picker.pick(Pick::Written);

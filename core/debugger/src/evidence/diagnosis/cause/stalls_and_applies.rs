@@ -1,14 +1,13 @@
 //! Places for findings that no single locked section explains: stalls, applies, and lost entries.
 
 use super::code::{Line, mentions};
-use super::mistakes::{self, Pick};
+use crate::evidence::catalogue::{Pick, causes, missing, picks};
 
 use super::picker::{PLACES_MAX, Picker};
 use super::subject::index_of;
 use super::timeline::changes;
 use super::{Inquiry, words as why};
 use crate::evidence::finding::Finding;
-use crate::evidence::judges::causes;
 use crate::evidence::judges::docket::say;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::record::{Rpc, Stall, StallReason, What};
@@ -73,7 +72,7 @@ impl<'a> Inquiry<'a> {
         let is_outer =
             |line: &Line<'_>| line.function.map(|it| &*it.name) == picker.section.function;
         if let Some(last) = last.filter(|last| stall.why == StallReason::Lock && is_outer(last)) {
-            picker.add(last, why::NEEDS_UNLOCK, Variable::Reply);
+            picker.add(last, missing::NEEDS_UNLOCK, Variable::Reply);
         }
         let stray = self.stray_next(record).filter(|_| stall.text.contains("out of range"));
         let write =
@@ -108,7 +107,7 @@ impl<'a> Inquiry<'a> {
                 && self.case.handling(step.now.at, step.server).is_some_and(|it| it.is(Rpc::Append))
         };
         let all = self.timeline.all(found.record).filter(drops).take(200).filter(is_told);
-        Some(self.picked(all.map(|step| step.now.at).max()?, Variable::Log, mistakes::USUAL))
+        Some(self.picked(all.map(|step| step.now.at).max()?, Variable::Log, picks::USUAL))
     }
 
     /// Whether the code applies entries, and leaves snapshots to another function.
@@ -129,7 +128,7 @@ impl<'a> Inquiry<'a> {
                 [Variable::Commit, Variable::Base, Variable::Log].into_iter().find_map(line);
             let missing = installed
                 .filter(|_| installs && only_applies)
-                .map(|line| (line, why::NEEDS_APPLIED));
+                .map(|line| (line, missing::NEEDS_APPLIED));
             let (line, word) =
                 line(Variable::Applied).map(|line| (line, why::WRITES)).or(missing)?;
             (!picker.code.ran.contains(&line)).then_some((step.now.at, line, word))
@@ -152,7 +151,7 @@ impl<'a> Inquiry<'a> {
         });
         self.add_applied(&mut picker, server, found.proof.first().map_or(0, |(at, _)| *at));
         let is_overtaken =
-            found.causes.first().is_some_and(|first| first.cause == causes::TWO_APPLIERS);
+            found.causes.first().is_some_and(|first| first.cause.is(causes::TWO_APPLIERS));
         if is_overtaken || own.is_empty() {
             picker.pick(Pick::Write);
         }

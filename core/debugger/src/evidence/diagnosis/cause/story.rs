@@ -4,6 +4,7 @@ use super::Inquiry;
 use super::leads::Origin;
 use super::subject::{Subject, actor};
 use super::timeline::{commits, creates};
+use crate::evidence::catalogue::Reach;
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::judges::words as label;
 use crate::evidence::report::Step;
@@ -60,7 +61,7 @@ impl Inquiry<'_> {
         let proofs = origin.proof().iter().chain(&found.proof).filter(|(at, _)| !is_told(*at));
         let proofs = proofs.flat_map(|(at, shows)| self.behind(*at, shows, focus));
         let crash = cause.filter(
-            |_| matches!(origin, Origin::Step(wrong) if wrong.duty.code.ends_with("persist")),
+            |_| matches!(origin, Origin::Step(wrong) if wrong.kind.reach == Reach::Unsaved),
         );
         let restart =
             crash.and_then(|(at, _)| self.timeline.unsaved_restart(actor(self.case, at)?, at));
@@ -148,17 +149,10 @@ impl Inquiry<'_> {
 
 /// The variable whose changes the steps tell.
 fn focus(found: &Finding, of_cause: Option<Variable>) -> Variable {
-    let code = found.headline.code;
-    let is_about = |words: &[&str]| words.iter().any(|word| code.contains(word));
-    match of_cause {
-        _ if is_about(&["entr", "appl", "committed", "log"]) => Variable::Log,
-        _ if is_about(&["commit-went"]) => Variable::Commit,
-        Some(Variable::Vote) => Variable::Vote,
-        Some(Variable::Term | Variable::Role) => Variable::Term,
-        _ if is_about(&["vote"]) => Variable::Vote,
-        _ if is_about(&["term-", "elected", "old-request"]) && !is_about(&["counted"]) => {
-            Variable::Term
-        }
-        _ => Variable::Log,
+    match (found.kind().focus, of_cause) {
+        (Some(own @ (Variable::Log | Variable::Commit)), _) => own,
+        (_, Some(Variable::Vote)) => Variable::Vote,
+        (_, Some(Variable::Term | Variable::Role)) => Variable::Term,
+        (own, _) => own.unwrap_or(Variable::Log),
     }
 }

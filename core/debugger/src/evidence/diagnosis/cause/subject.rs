@@ -1,10 +1,10 @@
 //! What a finding is about: an entry, terms and servers. A cause must be about the same.
 
 use super::timeline::{Timeline, commits, creates, removes};
+use crate::evidence::catalogue::{Harm, OF_PROGRESS, Topic};
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::servers::Step;
-use crate::evidence::judges::{Harm, words as judged};
 use crate::evidence::record::{Role, What};
 use kvraft_engine::sentence::Fact;
 use kvraft_engine::types::NodeId;
@@ -18,10 +18,6 @@ const OF_VOTES: [Property; 4] = [
     Property::MajorityElects,
     Property::DurablePromises,
 ];
-
-/// The promises that are about progress.
-pub(super) const OF_PROGRESS: [Property; 3] =
-    [Property::LeaderElected, Property::QuietTerms, Property::FollowersCatchUp];
 
 /// What a finding is about.
 #[derive(Default)]
@@ -56,7 +52,7 @@ pub(super) fn index_of(found: &Finding) -> Option<i64> {
 
 /// Whether a finding is about the order of applies, and not about what an entry is.
 pub(super) fn is_of_order(found: &Finding) -> bool {
-    [judged::LOOK_APPLY, judged::LOOK_NODE_APPLY].contains(&found.look)
+    found.topic() == Topic::Apply
 }
 
 /// The server that acts in a record.

@@ -2,10 +2,10 @@
 
 use super::commits::{applier, start};
 use super::hint::{Hint, SECOND, Spot, seconds};
-use super::mistakes as mistake;
 use super::scene::Scene;
 use super::story::Ask;
 use crate::evidence::Variable;
+use crate::evidence::catalogue::advice as mistake;
 use crate::evidence::record::{Role, What};
 use std::collections::{BTreeMap, BTreeSet};
 

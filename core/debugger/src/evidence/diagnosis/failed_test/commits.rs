@@ -1,13 +1,13 @@
 //! Why an entry that a majority has is not committed, not made known, or not applied.
 
-use super::hint::{Hint, MS, Mistake, Spot, mean, ms, seconds};
-use super::mistakes as mistake;
+use super::hint::{Hint, MS, Spot, mean, ms, seconds};
 use super::scene::Scene;
 use super::shares::Division;
 use super::stages::{Gap, Stage, Stretch};
 use super::story::{TracedRpc, is_blank};
 use super::stuck_follower::Pair;
 use crate::evidence::Variable;
+use crate::evidence::catalogue::{Mistake, advice as mistake};
 
 /// A stage that always ends within this time is slow, not stuck.
 const STUCK: u64 = 700 * MS;

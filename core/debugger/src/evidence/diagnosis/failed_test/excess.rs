@@ -1,10 +1,10 @@
 //! Where too many requests, too many bytes or too long a log come from.
 
 use super::hint::{Hint, MS, ms, seconds};
-use super::mistakes as mistake;
 use super::scene::Scene;
 use super::story::{Sight, TracedRpc, is_heartbeat};
 use crate::evidence::Variable;
+use crate::evidence::catalogue::advice as mistake;
 use crate::evidence::log::signed;
 use crate::evidence::record::Rpc;
 use kvraft_engine::sorted::sort_few;

@@ -1,27 +1,20 @@
 //! Failures whose reason is a finding: damage that the tester has seen, a deadlock or a panic.
 
-use super::complaint::Kind;
 use super::hint::{Hint, SECOND, Spot};
-use super::mistakes as mistake;
 use crate::evidence::Wait;
+use crate::evidence::catalogue::{Complaint, Harm, OF_PROGRESS, Reach, advice as mistake};
 use crate::evidence::finding::{Finding, Review};
 use crate::evidence::judges::case::Case;
-use crate::evidence::judges::harm::Harm;
-use crate::evidence::judges::words::TERM_BACK;
 use crate::evidence::record::{Record, StallReason, What};
 use kvraft_sim::check::Property;
 
-/// The promises of progress. An account tells the same as their findings, and more.
-const PROGRESS: [Property; 3] =
-    [Property::LeaderElected, Property::QuietTerms, Property::FollowersCatchUp];
-
 pub(super) fn is_of_safety(found: &Finding) -> bool {
-    found.property.is_some_and(|one| !PROGRESS.contains(&one))
+    found.property.is_some_and(|one| !OF_PROGRESS.contains(&one))
 }
 
 /// Whether a finding can leave logs or indexes in a state from which a correct Raft does not recover.
 pub(super) fn may_last(found: &Finding) -> bool {
-    found.property != Some(Property::OneVote) && found.headline.code != TERM_BACK.code
+    found.property != Some(Property::OneVote) && found.kind().reach != Reach::Lowered
 }
 
 /// The note that the run cannot go on.
@@ -34,10 +27,18 @@ pub(super) fn stall<'a>(case: &Case<'_>, review: &'a Review) -> Option<&'a Findi
 
 /// The broken promise that the tester complains of. If its words are not known, that is damage
 /// which the test has not outlived.
-pub(super) fn damage<'a>(case: &Case<'_>, kind: Kind, review: &'a Review) -> Option<&'a Finding> {
-    let Kind::Damage(properties) = kind else {
-        let end =
-            case.run.records.last().filter(|_| kind == Kind::Unknown && !case.run.is_hunt())?.time;
+pub(super) fn damage<'a>(
+    case: &Case<'_>,
+    kind: Complaint,
+    review: &'a Review,
+) -> Option<&'a Finding> {
+    let Complaint::Damage(properties) = kind else {
+        let end = case
+            .run
+            .records
+            .last()
+            .filter(|_| kind == Complaint::Unknown && !case.run.is_hunt())?
+            .time;
         let is_last =
             |at| case.run.records.get(at).is_some_and(|one: &Record| end - one.time < SECOND);
         let damage = review

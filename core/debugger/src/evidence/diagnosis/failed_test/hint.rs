@@ -1,6 +1,7 @@
 //! A mistake that a run shows, with its facts.
 
-use crate::evidence::finding::Statement;
+use crate::evidence::catalogue::Mistake;
+use crate::evidence::finding::{Statement, names_in};
 use crate::evidence::report::Advice;
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
 use kvraft_engine::sorted::sort_by_number;
@@ -24,14 +25,6 @@ impl Spot {
     pub fn of(record: usize, at: Option<&str>) -> Option<Self> {
         Some(Self { at: at.filter(|at| !at.is_empty())?.to_owned(), record: Some(record) })
     }
-}
-
-/// The sentences of a mistake.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) struct Mistake {
-    pub headline: Word,
-    pub title: Word,
-    pub evidence: Word,
 }
 
 #[derive(Clone, Debug)]
@@ -69,8 +62,7 @@ impl Hint {
 
     /// A sentence with those of its facts that it names.
     pub fn say(&self, word: &'static Word) -> Statement {
-        let is_named =
-            |name: &str| word.english.split(['{', '}']).skip(1).step_by(2).any(|one| one == name);
+        let is_named = |name: &str| names_in(word).any(|one| one == name);
         let facts = self.facts.iter().filter(|(name, _)| is_named(name)).cloned();
         Statement { code: word.code, sentence: Sentence::new(word.english, facts.collect()) }
     }

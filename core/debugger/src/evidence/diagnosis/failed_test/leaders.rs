@@ -1,11 +1,11 @@
 //! Why no election begins, and how a leader fails to act as one or to stop.
 
 use super::hint::{AT_ONCE, Hint, MS, SECOND, seconds};
-use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
 use super::stages::Stage;
 use super::story::{Campaign, TracedRpc};
+use crate::evidence::catalogue::advice as mistake;
 use crate::evidence::record::{Role, What};
 
 /// A time without any election that uses up much of a tester's patience.

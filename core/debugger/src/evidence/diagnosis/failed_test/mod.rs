@@ -14,7 +14,6 @@ mod hint;
 mod lead;
 mod leaders;
 mod messages;
-mod mistakes;
 mod needless_elections;
 mod passing;
 mod replication;
@@ -30,9 +29,9 @@ mod voting;
 mod waits;
 mod words;
 
-pub use mistakes::ADVICE_WORDS;
 pub use words::ACCOUNT_WORDS;
 
+use crate::evidence::catalogue::{Complaint, Effect, advice};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Finding, Review};
 use crate::evidence::judges::case::Case;
@@ -40,7 +39,6 @@ use crate::evidence::judges::docket::say;
 use crate::evidence::record::What;
 use crate::evidence::report::Account;
 use crate::evidence::run::{Clock, TestRun};
-use complaint::Kind;
 use hint::{Hint, SECOND};
 use scene::Scene;
 use stages::Goal;
@@ -52,7 +50,9 @@ impl Evidence {
         if !run.has_failed() {
             return None;
         }
-        let (case, (kind, complaint)) = (Case::new(run, &self.entries), complaint::of(run));
+        let case = Case::new(run, &self.entries);
+        let damage = self.reported(run).find(|(_, found)| found.is_damage);
+        let (kind, complaint) = complaint::of(run, damage.map(|(_, found)| found));
         let mut account = Account {
             headline: say(kind.headline(), &[]),
             summary: vec![summary::failure(run, &complaint)],
@@ -72,9 +72,10 @@ impl Evidence {
             account.take(halts::deadlock(&case, found.record));
             return Some(account);
         }
-        let is_damage =
-            |at: &usize| !complaint::is_of_progress(self.lines.get(run.records[*at].line));
-        if let Some(at) = self.mark(run, "\"damage\":true").filter(is_damage) {
+        if let Some((at, damage)) = damage
+            && run.is_hunt()
+            && !matches!(damage.kind.effect, Effect::Unmet(_))
+        {
             account.headline = say(words::DAMAGE, &[("complaint", &account.complaint)]);
             (account.moment, account.explained_by) = (at, Some(at));
             account.summary.clear();
@@ -88,14 +89,14 @@ impl Evidence {
     }
 
     /// Looks for the reason in the whole of a run.
-    fn search(&self, all: &Scene<'_>, kind: Kind, account: &mut Account) -> Option<()> {
+    fn search(&self, all: &Scene<'_>, kind: Complaint, account: &mut Account) -> Option<()> {
         let (case, story, run) = (all.case, all.story, all.case.run);
         // In a text log, what is missing may only not have been printed.
         let shows_roles = run.has_all_messages
             || case.shows(|state| state.role.is_some())
             || !story.leaderships.is_empty();
         if self.reading.style != "trace" || !shows_roles {
-            account.advice.push(Hint::new(mistakes::UNTRACED, account.moment, &[]).advice());
+            account.advice.push(Hint::new(advice::UNTRACED, account.moment, &[]).advice());
             return None;
         }
         let since = |from| Scene::since(case, story, from);
@@ -104,34 +105,30 @@ impl Evidence {
             .find(|(_, what)| matches!(what, What::Proposed { .. }))
             .map_or(0, |(at, _)| all.time(at));
         let patience = if run.is_hunt() { 30 * SECOND } else { 10 * SECOND };
-        let beginning =
-            shares::beginning(case, story, patience, self.mark(run, "\"step\":\"calm\""));
+        let calm = self.marks(run).find(|(_, mark)| run.is_hunt() && mark.is_calm());
+        let beginning = shares::beginning(case, story, patience, calm.map(|(at, _)| at));
         let is_stuck = shares::stuck_since(story).is_some();
         let is_moving = story.applied.is_some_and(|last| all.to - last.micros < 3 * SECOND)
             && !is_stuck
             && commands::unanswered(all).is_none();
         // Requests without end that are neither heartbeats nor repeated entries come from a standstill.
-        let is_told = |hints: &Vec<Hint>| !hints.is_empty() || kind != Kind::Requests;
+        let is_told = |hints: &Vec<Hint>| !hints.is_empty() || kind != Complaint::Requests;
         if let Some(hints) = counted(all, kind, first_command, beginning).filter(is_told) {
             return account.take(hints);
         }
         let is_repeated = || commands::clerks(&since(beginning), false).is_some();
-        let is_slow =
-            kind == Kind::Slow && !is_stuck || kind == Kind::Endless && is_moving && !is_repeated();
-        if matches!(kind, Kind::Damage(_) | Kind::Race) || kind == Kind::Unknown && !is_stuck {
+        let is_slow = kind == Complaint::Slow && !is_stuck
+            || kind == Complaint::Endless && is_moving && !is_repeated();
+        if matches!(kind, Complaint::Damage(_) | Complaint::Race)
+            || kind == Complaint::Unknown && !is_stuck
+        {
             return None;
         }
-        let (kind, from) = if is_slow { (Kind::Slow, first_command) } else { (kind, beginning) };
+        let (kind, from) =
+            if is_slow { (Complaint::Slow, first_command) } else { (kind, beginning) };
         let from = from.max(story.stretches.first()?.from);
         (run.clock != Clock::Lines).then_some(())?;
         waits::tell(&since(from), kind, account)
-    }
-
-    /// The first line of a hunt's own that has this member.
-    fn mark(&self, run: &TestRun, member: &str) -> Option<usize> {
-        run.records.iter().take_while(|_| run.is_hunt()).position(|record| {
-            matches!(record.what, What::Said { .. }) && self.lines.get(record.line).contains(member)
-        })
     }
 }
 
@@ -160,40 +157,40 @@ impl Account {
 }
 
 /// The reasons for a complaint about a number, not about time; none for another complaint.
-fn counted(all: &Scene<'_>, kind: Kind, first_command: u64, calm: u64) -> Option<Vec<Hint>> {
+fn counted(all: &Scene<'_>, kind: Complaint, first_command: u64, calm: u64) -> Option<Vec<Hint>> {
     let requests =
         |from, weight| excess::requests(&Scene::since(all.case, all.story, from), weight);
     let one = |hint: Option<Hint>| hint.into_iter().collect();
     Some(match kind {
-        Kind::IdleRequests => requests(all.to.saturating_sub(SECOND), |_| 1),
-        Kind::Requests => requests(first_command.max(calm), |_| 1),
-        Kind::Bytes => {
+        Complaint::IdleRequests => requests(all.to.saturating_sub(SECOND), |_| 1),
+        Complaint::Requests => requests(first_command.max(calm), |_| 1),
+        Complaint::Bytes => {
             requests(first_command, |rpc| 1 + 50 * u64::from(rpc.one.request.count.unwrap_or(0)))
         }
-        Kind::LargeLog => one(excess::log(all)),
-        Kind::Index => {
+        Complaint::LargeLog => one(excess::log(all)),
+        Complaint::Index => {
             let own = commands::usurped(all).or(commands::first_index(all));
             one(own
                 .or(commands::misplaced(all))
                 .or(needless_elections::find(all).map(|one| one.hint)))
         }
-        Kind::Damage(_)
-        | Kind::Race
-        | Kind::NoLeader
-        | Kind::TermChanged
-        | Kind::NoAgreement
-        | Kind::NoReply
-        | Kind::Endless
-        | Kind::Slow
-        | Kind::Unknown => return None,
+        Complaint::Damage(_)
+        | Complaint::Race
+        | Complaint::NoLeader
+        | Complaint::TermChanged
+        | Complaint::NoAgreement
+        | Complaint::NoReply
+        | Complaint::Endless
+        | Complaint::Slow
+        | Complaint::Unknown => return None,
     })
 }
 
-fn goal(case: &Case<'_>, kind: Kind) -> Goal {
+fn goal(case: &Case<'_>, kind: Complaint) -> Goal {
     let is_request = |what: &What| matches!(what, What::Sent { from: None, .. });
-    if matches!(kind, Kind::NoLeader | Kind::TermChanged) {
+    if matches!(kind, Complaint::NoLeader | Complaint::TermChanged) {
         Goal::Leader
-    } else if kind != Kind::NoAgreement && case.tells(is_request) {
+    } else if kind != Complaint::NoAgreement && case.tells(is_request) {
         Goal::Service
     } else {
         Goal::Agreement

@@ -1,11 +1,11 @@
 //! Why servers start elections although they can reach a leader.
 
 use super::hint::{Hint, MS, most_frequent, ms, seconds};
-use super::mistakes as mistake;
 use super::scene::Scene;
 use super::story::{Campaign, Challenge, TracedRpc, is_heartbeat};
 use super::voting::HASTY;
 use crate::evidence::Variable;
+use crate::evidence::catalogue::advice as mistake;
 use kvraft_engine::sorted::sort_by_number;
 
 /// The number of leaders that are replaced for one reason before their time is counted apart.

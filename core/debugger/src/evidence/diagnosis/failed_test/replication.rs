@@ -1,13 +1,13 @@
 //! Why a follower is slow to get the leader's entries.
 
 use super::hint::{Hint, MS, mean, ms, seconds};
-use super::mistakes as mistake;
 use super::scene::{Link, Scene};
 use super::stages::{Stage, Stretch};
 use super::story::{TracedRpc, is_blank};
 use super::stuck_follower::{OFTEN, Pair, STEPS};
 use super::words;
 use crate::evidence::Variable;
+use crate::evidence::catalogue::advice as mistake;
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
 

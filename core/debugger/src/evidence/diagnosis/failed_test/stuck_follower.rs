@@ -1,11 +1,11 @@
 //! Why a follower makes no progress at all.
 
-use super::hint::{Hint, Mistake, SECOND, seconds};
-use super::mistakes as mistake;
+use super::hint::{Hint, SECOND, seconds};
 use super::scene::{Link, Scene};
 use super::stages::Stretch;
 use super::story::{TracedRpc, is_blank};
 use crate::evidence::Variable;
+use crate::evidence::catalogue::{Mistake, advice as mistake};
 use crate::evidence::record::Rpc;
 use kvraft_engine::types::NodeId;
 

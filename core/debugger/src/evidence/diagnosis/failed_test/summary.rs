@@ -1,10 +1,10 @@
 //! The sentences below the headline.
 
-use super::complaint::Kind;
 use super::halts::is_of_safety;
 use super::hint::{SECOND, seconds};
 use super::story::Story;
 use super::words;
+use crate::evidence::catalogue::Complaint;
 use crate::evidence::finding::{Review, Standing, Statement};
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::docket::say;
@@ -26,16 +26,18 @@ pub(super) fn standstill(
     case: &Case<'_>,
     story: &Story<'_>,
     account: &Account,
-    kind: Kind,
+    kind: Complaint,
 ) -> Vec<Statement> {
     let end = case.run.records.last().map_or(0, |last| last.time);
-    let is_of_commands =
-        matches!(kind, Kind::NoAgreement | Kind::NoReply | Kind::Endless | Kind::Unknown);
+    let is_of_commands = matches!(
+        kind,
+        Complaint::NoAgreement | Complaint::NoReply | Complaint::Endless | Complaint::Unknown
+    );
     let is_timed = case.run.clock != Clock::Lines;
     let long = account.window.as_ref().map_or(0, |window| (end - window.from) / 2).max(SECOND);
     let mut known = Vec::new();
     if account.window.is_none()
-        && (is_of_commands || matches!(kind, Kind::NoLeader | Kind::TermChanged))
+        && (is_of_commands || matches!(kind, Complaint::NoLeader | Complaint::TermChanged))
     {
         let last = story.leaderships.iter().max_by_key(|leadership| leadership.term);
         let later = story

@@ -2,13 +2,13 @@
 
 use super::hint::{AT_ONCE, Hint, MS, SECOND, Spot, median, most_frequent, ms, seconds};
 use super::leaders::{idle, ignored_term};
-use super::mistakes as mistake;
 use super::scene::Scene;
 use super::shares::Division;
 use super::stages::Stage;
 use super::story::{Campaign, TracedRpc};
 use super::stuck_follower;
 use crate::evidence::Variable;
+use crate::evidence::catalogue::advice as mistake;
 use crate::evidence::judges::elections::{self, Ballots};
 use crate::evidence::record::Rpc;
 use kvraft_engine::types::NodeId;

@@ -1,16 +1,14 @@
 //! The account of a test that waited in vain, or too long: the largest share of the time, and its reasons.
 
 use super::commits::{self, delay};
-use super::complaint::Kind;
-use super::hint::{Hint, Mistake, seconds};
+use super::hint::{Hint, seconds};
 use super::scene::Scene;
 use super::shares::{self, Division};
 use super::stages::{Stage, Stretch};
 use super::stuck_follower::Pair;
-use super::{
-    commands, leaders, mistakes as mistake, needless_elections, replication, voting, words,
-};
+use super::{commands, leaders, needless_elections, replication, voting, words};
 use crate::evidence::Variable;
+use crate::evidence::catalogue::{Complaint, Mistake, advice as mistake};
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
 use crate::evidence::report::Account;
@@ -31,7 +29,7 @@ const HABITS: [&Mistake; 6] = [
 ];
 
 /// Fills in an account. Returns none if no time has passed in the scene.
-pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Option<()> {
+pub(super) fn tell(scene: &Scene<'_>, kind: Complaint, account: &mut Account) -> Option<()> {
     let needless = needless_elections::find(scene);
     let division =
         Division::new(scene, needless.as_ref().map_or(&[], |needless| &needless.replaced));
@@ -40,7 +38,7 @@ pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Opti
     let whole = scene.to - scene.from;
     // The tester's own faults and sleeps are the reason only if there is no other.
     let is_ours =
-        |stage: Stage| stage != Stage::NoMajority && !(kind == Kind::Slow && stage.is_idle());
+        |stage: Stage| stage != Stage::NoMajority && !(kind == Complaint::Slow && stage.is_idle());
     let mut stages =
         division.ranked(|stage| is_ours(stage) || division.total(stage) >= whole - whole / 20);
     let largest = *stages.first()?;
@@ -90,7 +88,7 @@ pub(super) fn tell(scene: &Scene<'_>, kind: Kind, account: &mut Account) -> Opti
 /// The mistakes that a stage's time shows, the most certain first.
 fn reasons(
     scene: &Scene<'_>,
-    kind: Kind,
+    kind: Complaint,
     division: &Division,
     stage: Stage,
     needless: Option<&Hint>,
@@ -98,11 +96,12 @@ fn reasons(
     let Some(focus) = division.focus(stage) else { return Vec::new() };
     let (pair, needless) = (Pair::of(scene, focus), needless.cloned());
     let of_pair = |find: fn(&Pair<'_>) -> Option<Hint>| pair.as_ref().and_then(find);
-    let is_slow = kind == Kind::Slow;
+    let is_slow = kind == Complaint::Slow;
     let slow = |mistake| delay(division, stage, mistake).filter(|_| is_slow);
     let commit = |mistake| slow(mistake).map(|hint| hint.at(scene.leaders_write(Variable::Commit)));
-    let of_tester =
-        |find: fn(&Scene<'_>) -> Option<Hint>| find(scene).filter(|_| kind == Kind::NoAgreement);
+    let of_tester = |find: fn(&Scene<'_>) -> Option<Hint>| {
+        find(scene).filter(|_| kind == Complaint::NoAgreement)
+    };
     let clerks = || commands::clerks(scene, is_slow).map(|hint| hint.at(commands::clerk(scene)));
     let hints = match stage {
         Stage::NoMajority => Vec::new(),
@@ -141,7 +140,7 @@ fn reasons(
             vec![clerks(), slow(mistake::CLERK_SLEEPS).map(|hint| hint.at(commands::clerk(scene)))]
         }
         Stage::Led => vec![
-            leaders::denial(scene).filter(|_| kind == Kind::NoLeader),
+            leaders::denial(scene).filter(|_| kind == Complaint::NoLeader),
             leaders::ignored_term(scene),
             needless,
         ],

@@ -1,10 +1,11 @@
 //! All that an account says, except of mistakes.
 
+use crate::evidence::catalogue::complaint;
 use kvraft_engine::sentence::Word;
 
 words! {
     /// The sentences and labels of accounts, for translations.
-    ACCOUNT_WORDS:
+    ACCOUNT_WORDS, complaint::WORDS:
 
     // Headlines without a share.
     UNKNOWN "account-unknown" "The test failed, and this file does not show why."

@@ -3,7 +3,7 @@
 use super::found::{Found, WrongStep};
 use super::handlers::Held;
 use super::scene::{Change, Event, Scene};
-use super::words;
+use crate::evidence::catalogue::steps as words;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::words as label;
 use crate::evidence::record::Rpc;

@@ -1,6 +1,6 @@
 //! Collects wrong steps.
 
-use super::duties::Duty;
+use crate::evidence::catalogue::{Harm, Kind};
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::case::{Case, Exchange};
 use crate::evidence::judges::docket::say;
@@ -12,15 +12,15 @@ use kvraft_engine::sorted::{SortedMap, sort_by_number};
 use kvraft_engine::types::NodeId;
 use std::fmt::Display;
 
-/// The number of wrong steps of one duty that are kept. The rest are only counted.
+/// The number of wrong steps of one kind that are kept. The rest are only counted.
 const KEPT: u64 = 2000;
 /// How often a hint must show before it is told.
 const HINT_MIN: u64 = 3;
 
-/// A step of a server that does not meet a duty.
+/// A step of a server that breaks a rule.
 #[derive(Clone, Debug)]
 pub(crate) struct WrongStep {
-    pub(crate) duty: &'static Duty,
+    pub(crate) kind: &'static Kind,
     /// The record whose code is to blame: a `state`, an `answer`, a `send` or a `back`.
     pub(crate) record: usize,
     pub(crate) server: NodeId,
@@ -35,7 +35,7 @@ pub(crate) struct WrongStep {
     pub(crate) statement: Statement,
     /// The records that prove it, in order. `record` is among them.
     pub(crate) proof: Vec<(usize, &'static Word)>,
-    /// How often the duty is not met in the run.
+    /// How often its kind occurs in the run.
     pub(crate) count: u64,
 }
 
@@ -45,20 +45,20 @@ impl WrongStep {
         self.proof.last().map_or(self.record, |(at, _)| *at)
     }
 
-    /// A step with a sentence of a duty, which names the server as `{server}`.
+    /// A step with a sentence of the catalogue, which names the server as `{server}`.
     pub(super) fn new(
         (record, server): (usize, NodeId),
         word: &'static Word,
         facts: &[(&'static str, &dyn Display)],
     ) -> Self {
-        let duty = Duty::of(word.code).expect("each sentence of a step belongs to a duty");
+        let kind = Kind::of_sentence(word.code).expect("each sentence of a step has a row");
         let facts = [&[("server", &server as &dyn Display)], facts].concat();
         Self {
-            duty,
+            kind,
             record,
             server,
             message: None,
-            variable: duty.variable,
+            variable: kind.variable,
             term: None,
             index: None,
             statement: say(word, &facts),
@@ -104,13 +104,14 @@ pub(super) struct Found {
 }
 
 impl Found {
-    pub(super) fn has(&self, duty: &Duty) -> bool {
-        self.counts.contains_key(&duty.code)
+    /// Whether it has a step of the kind whose first sentence this is.
+    pub(super) fn has(&self, first: &Word) -> bool {
+        self.counts.contains_key(&first.code)
     }
 
     pub(super) fn add(&mut self, step: Option<WrongStep>) {
         let Some(step) = step else { return };
-        let count = self.counts.get_or_default(step.duty.code);
+        let count = self.counts.get_or_default(step.kind.code);
         *count += 1;
         if *count <= KEPT {
             self.steps.push(step);
@@ -120,9 +121,9 @@ impl Found {
     pub(super) fn in_order(self, case: &Case<'_>) -> Vec<WrongStep> {
         let (Self { mut steps, counts }, has_failed) = (self, case.run.has_failed());
         steps.retain_mut(|step| {
-            step.count = counts[&step.duty.code];
+            step.count = counts[&step.kind.code];
             !case.predates_term(step.term)
-                && (!step.duty.is_hint || has_failed && step.count >= HINT_MIN)
+                && (step.kind.harm != Harm::Hint || has_failed && step.count >= HINT_MIN)
         });
         sort_by_number(&mut steps, |step| step.record as u64);
         steps

@@ -9,7 +9,6 @@
 mod appends;
 mod commits;
 mod disks;
-pub(crate) mod duties;
 mod found;
 mod handlers;
 mod responses;
@@ -19,14 +18,12 @@ mod terms;
 mod timers;
 mod trust;
 mod votes;
-mod words;
 
-pub use duties::{DUTIES, Duty};
 pub(crate) use found::WrongStep;
-pub use words::STEP_WORDS;
 
 use super::case::Case;
 use super::docket::Docket;
+use crate::evidence::catalogue::steps;
 use crate::evidence::finding::Finding;
 use crate::evidence::record::Rpc;
 use found::Found;
@@ -52,7 +49,7 @@ pub(crate) fn wrong(case: &Case<'_>) -> Vec<WrongStep> {
         snapshots.see(&scene, &event, &mut found);
         timers.see(&scene, &event, &mut found);
         // From now on, the saved log of a node is not the one that it works with.
-        scene.trust.logs &= !(scene.trust.is_of_nodes && found.has(duties::ANSWER_UNSAVED));
+        scene.trust.logs &= !(scene.trust.is_of_nodes && found.has(steps::ENTRY_UNSAVED));
     }
     timers.end(&scene, &mut found);
     found.in_order(case)
@@ -63,13 +60,13 @@ pub(crate) fn wrong(case: &Case<'_>) -> Vec<WrongStep> {
 pub(crate) fn judge(case: &Case<'_>, docket: &mut Docket) {
     let mut told = Vec::new();
     for step in wrong(case) {
-        if told.contains(&step.duty.code) {
+        if told.contains(&step.kind.code) {
             continue;
         }
-        told.push(step.duty.code);
+        told.push(step.kind.code);
         let is_same = |found: &Finding| {
             (found.record, found.server) == (step.certain(), Some(step.server))
-                && found.property.is_some_and(|one| step.duty.endangers.contains(&one))
+                && found.property.is_some_and(|one| step.kind.promises.contains(&one))
         };
         if !docket.violations.iter().any(is_same) {
             docket.note(step.finding(case));
@@ -81,24 +78,17 @@ impl WrongStep {
     /// The step as a note.
     pub(crate) fn finding(&self, case: &Case<'_>) -> Finding {
         let names = &case.run.names;
-        let handler = match self.duty.handler {
+        let handler = match self.kind.handler {
             Some(Rpc::Vote) => &*names.request_vote,
             Some(Rpc::Append) => &*names.append_entries,
             Some(Rpc::PreVote | Rpc::Snapshot | Rpc::Other) | None => "",
         };
         let written = self.variable.and_then(|variable| case.written_at(self.record, variable));
         let found =
-            Finding::new(self.certain(), self.server, self.statement.clone(), self.duty.look);
+            Finding::new(self.certain(), self.server, self.statement.clone(), self.kind.topic);
         Finding { proof: self.proof.clone(), ..found }
             .in_source(written.or(case.sent_at(self.record)).unwrap_or_default())
             .in_source(case.place(self.record))
             .in_source(handler)
-    }
-}
-
-impl Finding {
-    /// The duty of Figure 2 or 13 that was not met, if it is a wrong step.
-    pub fn duty(&self) -> Option<&'static Duty> {
-        Duty::of(self.headline.code).filter(|_| self.property.is_none())
     }
 }

@@ -3,7 +3,7 @@
 
 use super::found::{Found, WrongStep};
 use super::scene::{Event, Scene};
-use super::words;
+use crate::evidence::catalogue::steps as words;
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::words as label;
 use crate::evidence::record::Rpc;

@@ -1,16 +1,25 @@
 //! The mistakes that make a test fail without breaking a promise. Each has a headline, what to try,
 //! and what the run shows of it. A headline may name its share: `part` of `whole` seconds.
 
-use super::hint::Mistake;
 use kvraft_engine::sentence::Word;
+
+/// The sentences of a mistake.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Mistake {
+    pub headline: Word,
+    pub title: Word,
+    pub evidence: Word,
+}
 
 macro_rules! mistakes {
     ($($name:ident: SAYS $says:literal $headline:literal TRY $try:literal $title:literal SEEN $seen:literal $evidence:literal)*) => {
-        $(pub(super) const $name: &Mistake = &Mistake {
+        $(pub(crate) const $name: &Mistake = &Mistake {
             headline: Word::new($says, $headline),
             title: Word::new($try, $title),
             evidence: Word::new($seen, $evidence),
         };)*
+
+        pub(crate) const ALL: &[&Mistake] = &[$($name),*];
 
         /// The sentences of all advice, for translations.
         pub const ADVICE_WORDS: &[&Word] = &[$(&$name.headline, &$name.title, &$name.evidence),*];

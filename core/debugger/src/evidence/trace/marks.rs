@@ -1,0 +1,113 @@
+//! Reads the lines that a hunt adds. A field of another type counts as missing, because any program
+//! may write a `say` line.
+
+use super::object::{Member, Object};
+use crate::course::failure;
+use crate::evidence::catalogue::{Kind, hunted};
+use crate::evidence::finding::Statement;
+use crate::evidence::mark::{Event, Layer, Mark, Reported, Summary};
+use kvraft_engine::sentence::{Fact, Word};
+
+pub(super) fn read(kind: &str, line: &Object<'_>) -> Option<Mark> {
+    if kind == "decision" {
+        return Some(Mark::Event(Event { decision: number(line, "n"), ..event(line) }));
+    }
+    if kind != "say" {
+        None
+    } else if let Some(code) = text(line, "finding") {
+        Some(Mark::Found(reported(code, line)))
+    } else if let Some(decision) = number(line, "ends") {
+        Some(Mark::Ends(decision))
+    } else if line.get(&["step"]).is_some() {
+        Some(Mark::Event(event(line)))
+    } else {
+        summary(line).map(Mark::Summary)
+    }
+}
+
+impl Event {
+    /// The event with the fields of this object.
+    pub(crate) fn read(json: &str) -> Self {
+        event(&Object::parse(json).unwrap_or_default())
+    }
+}
+
+/// A sentence with the facts in an object; none if one is missing.
+pub(super) fn statement(word: &'static Word, facts: &Object<'_>) -> Option<Statement> {
+    Statement::filled(word, |name| Some(Fact::name(&facts.get(&[name])?.printed())))
+}
+
+fn text(line: &Object<'_>, name: &str) -> Option<String> {
+    Some(line.get(&[name])?.text().ok()?.into_owned())
+}
+
+fn number(line: &Object<'_>, name: &str) -> Option<u64> {
+    line.get(&[name])?.id().ok()
+}
+
+fn is_true(line: &Object<'_>, name: &str) -> bool {
+    line.read(&[name], Member::truth) == Ok(Some(true))
+}
+
+fn reported(code: String, line: &Object<'_>) -> Reported {
+    let (kind, sentence) = (Kind::of_hunt(&code), text(line, "code").unwrap_or_default());
+    let word = hunted::WORDS.iter().chain(failure::TEXTS).find(|word| word.code == sentence);
+    let facts = line.get(&["facts"]).and_then(|facts| facts.object().ok()).unwrap_or_default();
+    let layers = [("service", Layer::Service), ("raft", Layer::Raft)];
+    Reported {
+        code,
+        kind,
+        is_damage: kind.is_damage() && is_true(line, "damage"),
+        at: text(line, "at").filter(|at| !at.is_empty()),
+        layer: line.get(&["layer"]).and_then(|layer| layer.one_of(&layers).ok()),
+        statement: word.and_then(|word| statement(word, &facts)),
+        text: text(line, "text").unwrap_or_default(),
+    }
+}
+
+fn summary(line: &Object<'_>) -> Option<Summary> {
+    let texts = |name| line.get(&[name])?.list(|one| Ok(one.printed().into_owned())).ok();
+    Some(Summary {
+        reached: texts("reached")?,
+        missed: texts("missed").unwrap_or_default(),
+        requests: number(line, "requests").unwrap_or(0),
+        given_up: text(line, "givenup"),
+    })
+}
+
+fn event(line: &Object<'_>) -> Event {
+    let server = |name| number(line, name).map(|server| format!("S{server}"));
+    let client = number(line, "client").map(|client| format!("C{client}"));
+    let side = line.read(&["side"], |side| side.list(|one| Ok(format!("S{}", one.id()?))));
+    let side = side.ok().flatten().filter(|side| !side.is_empty());
+    let names = [
+        ("server", server("s")),
+        ("from", server("s").or(client)),
+        ("to", server("to")),
+        ("side", side.map(|side| side.join(", "))),
+        ("rpc", text(line, "rpc").map(|rpc| rpc_name(&rpc).to_owned())),
+        ("command", line.get(&["command"]).map(|command| command.printed().into_owned())),
+        ("at", text(line, "at")),
+    ];
+    let names = names.into_iter().filter_map(|(name, fact)| Some((name, Fact::Name(fact?))));
+    let numbers = ["term", "index", "ms", "every"].into_iter();
+    let numbers = numbers.filter_map(|name| Some((name, Fact::Number(number(line, name)?))));
+    Event {
+        name: text(line, "what").or_else(|| text(line, "step")).unwrap_or_default(),
+        decision: None,
+        is_response: is_true(line, "reply"),
+        facts: names.chain(numbers).collect(),
+        text: text(line, "text"),
+    }
+}
+
+/// The paper's name of a request, or else that of its handler.
+fn rpc_name(rpc: &str) -> &str {
+    match rpc {
+        "vote" => "RequestVote",
+        "prevote" => "PreVote",
+        "append" => "AppendEntries",
+        "snapshot" => "InstallSnapshot",
+        _ => rpc.rsplit('.').next().unwrap_or(rpc),
+    }
+}

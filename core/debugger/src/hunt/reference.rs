@@ -1,0 +1,63 @@
+//! The catalogue of findings as data, for the manual and for the tests of translations.
+
+use super::words::WORDS;
+use crate::evidence::catalogue::{Family, Kind, Mistake, advice, hunted, kinds, steps};
+use crate::evidence::{self, Class};
+use kvraft_engine::sentence::Word;
+use serde_json::{Value, json};
+
+/// An object with the `kinds`, the `advice`, and the English texts `of_traces` and `of_hunts` by
+/// their codes.
+#[doc(hidden)]
+pub fn catalogue() -> Value {
+    let causes: Vec<_> = evidence::CAUSES.iter().map(|cause| &cause.title).collect();
+    let of_traces = [
+        evidence::READ_ERRORS,
+        evidence::FINDING_WORDS,
+        evidence::STEP_WORDS,
+        evidence::REPORT_WORDS,
+        evidence::REPORT_LABELS,
+        evidence::ACCOUNT_WORDS,
+        evidence::ADVICE_WORDS,
+        evidence::SOURCE_WORDS,
+        evidence::SENDING_WORDS,
+        &causes,
+    ];
+    let kinds = [kinds::KINDS, steps::KINDS, hunted::KINDS].into_iter().flatten();
+    json!({
+        "kinds": kinds.map(kind).collect::<Value>(),
+        "advice": advice::ALL.iter().copied().map(mistake).collect::<Value>(),
+        "of_traces": texts(&of_traces.concat()),
+        "of_hunts": texts(WORDS),
+    })
+}
+
+fn texts(words: &[&Word]) -> Value {
+    words.iter().map(|word| (word.code, word.english)).collect()
+}
+
+fn kind(kind: &Kind) -> Value {
+    let family = match kind.family {
+        Family::Violation => "violation",
+        Family::Step => "step",
+        Family::Note => "note",
+        Family::Hunted => "hunted",
+    };
+    let sentences = kind.words.iter().filter(|word| Some(**word) != kind.title());
+    json!({
+        "code": kind.code,
+        "family": family,
+        "class": Class::of(kind).word().code,
+        "harm": format!("{:?}", kind.harm),
+        "damage": kind.is_damage(),
+        "title": kind.title().map(|title| title.code),
+        "sentences": sentences.map(|word| word.code).collect::<Value>(),
+        "failures": kind.failures.iter().map(|word| word.code).collect::<Value>(),
+        "rule": kind.rule.map(|rule| rule.code),
+        "promise": kind.promises.first().map(|promise| promise.id()),
+    })
+}
+
+fn mistake(Mistake { headline, title, .. }: &Mistake) -> Value {
+    json!({ "code": title.code, "headline": headline.code })
+}
