@@ -51,6 +51,8 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'live-long-file': '实时运行的文件最多 {most} 字节。',
   'live-no-json': '实时运行的文件从第 {line} 行第 {column} 列起不是 JSON。',
   'live-bad-member': '实时运行中的 `{place}` 缺失或有误。',
+  'live-out-of-order': '实时运行中的 `{place}` 早于上一个操作（{before} ms）。请按时间排列操作。',
+  'live-unknown-field': '实时运行中的未知字段 `{place}` 已被忽略；应为以下之一：{known}。',
   'live-bad-action': '实时运行中的 `{place}` 不是操作：{reason}',
   'live-other-version': '这次实时运行的格式是 {found}，而本程序只能读取 {version}。请使用更新的版本。',
 

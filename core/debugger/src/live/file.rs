@@ -24,6 +24,29 @@ const VERSION: u64 = 1;
 const MARK: &str = "live=";
 /// The maximum size of the file or link of a live run, in bytes.
 pub const FILE_MAX: usize = 32 << 20;
+/// The time for which a run without `end` goes on after its last action, in ms.
+const AFTER_LAST: u64 = 3000;
+
+const FIELDS: &[&str] = &[
+    "live", "module", "seed", "servers", "scenario", "test", "only", "faults", "from", "end",
+    "actions",
+];
+const ACTION_FIELDS: &[&str] = &["at", "do", "leader", "message"];
+
+/// A warning about the first field of a file that means nothing. The file opens all the same.
+#[doc(hidden)]
+pub fn unknown_field(text: &str) -> Option<LiveError> {
+    let among = |object: &Value, known: &[&str], path: &str| {
+        let name = object.as_object()?.keys().find(|name| !known.contains(&name.as_str()))?;
+        let warning = LiveError::new(words::UNKNOWN_FIELD).with("known", &known.join(", "));
+        Some(warning.with("place", &format_args!("{path}{name:.40}")))
+    };
+    let file = unpacked(text).ok()?;
+    among(&file, FIELDS, "").or_else(|| {
+        let mut actions = file["actions"].as_array()?.iter().enumerate();
+        actions.find_map(|(at, action)| among(action, ACTION_FIELDS, &format!("actions[{at}].")))
+    })
+}
 
 /// The hash of the program that a file or link was made with; none if it is no live run.
 pub fn module_of(text: &str) -> Option<u32> {
@@ -100,8 +123,10 @@ impl Plan {
             let earliest = plan.deeds.last().map_or(0, |deed| deed.at);
             plan.deeds.push(deed(action, position, earliest)?);
         }
-        let ends = [optional(&file["end"], "end", time)?, plan.deeds.last().map(|deed| deed.at)];
-        plan.end = ends.into_iter().flatten().fold(plan.end, u64::max);
+        let last = plan.deeds.last().map(|deed| deed.at);
+        let usual = last.map(|last| TIME_MAX.min(last + AFTER_LAST));
+        let end = optional(&file["end"], "end", time)?.or(usual);
+        plan.end = [end, last].into_iter().flatten().fold(plan.end, u64::max);
         Ok(plan)
     }
 }
@@ -155,7 +180,10 @@ fn origin(file: &Value) -> Result<Origin> {
 
 fn deed(action: &Value, position: usize, earliest: u64) -> Result<Deed> {
     let place = |name: &str| format!("actions[{position}].{name}");
-    let at = time(&action["at"]).filter(|at| *at >= earliest).ok_or_else(|| wrong(&place("at")))?;
+    let at = time(&action["at"]).ok_or_else(|| wrong(&place("at")))?;
+    ensure(at >= earliest, || {
+        LiveError::new(words::OUT_OF_ORDER).with("place", &place("at")).with("before", &earliest)
+    })?;
     let line = action["do"].as_str().ok_or_else(|| wrong(&place("do")))?;
     offer::check_line(line).map_err(|reason| {
         let mut error = LiveError::new(words::BAD_ACTION).with("place", &place("do"));

@@ -49,6 +49,8 @@ mod branches;
 pub use answer::Abilities;
 pub use driver::{Done, Live};
 pub use error::LiveError;
+#[doc(hidden)]
+pub use file::unknown_field;
 pub use file::{FILE_MAX, module_of};
 pub use scenarios::{Caption, Ending, Outcome, SCENARIO_WORDS, Scenario};
 pub use words::WORDS;

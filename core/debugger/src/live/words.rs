@@ -54,6 +54,8 @@ words! {
     LONG_FILE "live-long-file" "The file of a live run has at most {most} bytes."
     NO_JSON "live-no-json" "The file of the live run is no JSON from line {line}, column {column} on."
     BAD_MEMBER "live-bad-member" "In the live run, `{place}` is missing or wrong."
+    OUT_OF_ORDER "live-out-of-order" "In the live run, `{place}` is before the previous action, at {before} ms. Sort the actions by time."
+    UNKNOWN_FIELD "live-unknown-field" "In the live run, the unknown field `{place}` is ignored; expected one of: {known}."
     BAD_ACTION "live-bad-action" "In the live run, `{place}` is no action: {reason}"
     OTHER_VERSION "live-other-version" "This live run has the format {found}, and this program reads only {version}. Get a newer one."
 }

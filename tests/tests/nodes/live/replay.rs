@@ -130,6 +130,16 @@ fn a_run_that_was_taken_over_keeps_its_beginning() {
 }
 
 #[test]
+fn a_misspelt_field_is_named_and_a_run_without_an_end_outlasts_its_last_action() {
+    let warning = |file: &str| kvraft_core::live::unknown_field(file).map(|it| it.to_string());
+    assert_eq!([warning(FILE), warning(&open(FILE).live.link())], [None, None]);
+    assert!(warning(&FILE.replace("message", "msg")).is_some_and(|it| it.contains("[1].msg`")));
+    let file = FILE.replace("\"end\"", "\"until\"");
+    assert!(warning(&file).is_some_and(|it| it.contains("`until`")));
+    assert_eq!(open(&file).live.now(), 4300 + 3000);
+}
+
+#[test]
 fn a_wrong_file_names_its_place() {
     for (wrong, expected) in [
         (FILE.replace("\"live\":1", "\"live\":2"), "has the format 2"),
@@ -137,7 +147,7 @@ fn a_wrong_file_names_its_place() {
         (FILE.replace("\"servers\":5", "\"servers\":70"), "1 to 7 servers"),
         (FILE.replace("\"servers\":5", "\"scenario\":\"nine\""), "no scenario `nine`"),
         (FILE.replace("actions", "action"), "`actions` is missing or wrong"),
-        (FILE.replace("2150", "1"), "`actions[2].at` is missing or wrong"),
+        (FILE.replace("2150", "1"), "`actions[2].at` is before the previous action"),
         (FILE.replace("put x 1", "timeout 1"), "`actions[0].do` is no action: `timeout` cannot"),
         (FILE[..FILE.len() - 3].to_owned(), "no JSON from line 7"),
         (LINK[..40].to_owned(), "link"),
