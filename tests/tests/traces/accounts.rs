@@ -21,7 +21,7 @@ fn told(trace: &str) -> Option<Account> {
     Some(account)
 }
 
-fn account(trace: &str) -> Account {
+pub fn account(trace: &str) -> Account {
     told(trace).expect("the test has failed")
 }
 

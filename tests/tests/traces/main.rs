@@ -12,6 +12,7 @@ mod joining;
 mod live;
 mod logs;
 mod parts;
+mod printed;
 mod reading;
 mod reports;
 mod sending;

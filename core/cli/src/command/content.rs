@@ -103,7 +103,8 @@ fn seeming(found: &Result<Document, Unknown>, text: &str) -> String {
         Ok(_) | Err(Unknown::Link(_) | Unknown::Links(_)) => format!("This is a link; {played}"),
         Err(error @ Unknown::Trace) => error.to_string(),
         Err(_) if text.trim_start().starts_with('<') => {
-            "This seems to be a web page, but not one of Porcupine.".to_owned()
+            "This seems to be a web page, but not one of Porcupine. If it shows a log, give the text \
+             log that it was made from.".to_owned()
         }
         Err(_) if text.lines().any(|line| line.starts_with("package ")) => {
             "This seems to be source code; run its tests through `kvraft-lab tap`.".to_owned()

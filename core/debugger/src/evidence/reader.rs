@@ -164,6 +164,9 @@ impl Reader {
             }
             return Ok(Evidence { lines, ..evidence });
         }
+        if is_web_page(&lines) {
+            return Err(ReadError::new(error::WEB_PAGE).in_line(1));
+        }
         let log = text::read(lines, cluster);
         match stray.filter(|_| log.reading.understood == 0 && !is_log(&log.lines)) {
             Some(stray) => Err(in_encoding(stray)),
@@ -177,6 +180,17 @@ fn is_log(lines: &Lines) -> bool {
     let others = || lines.iter().map(|(_, line)| line).filter(|line| !is_trace(line));
     let first: Vec<&str> = others().take(1000).collect();
     sniff::is_log(&first.join("\n")) || others().any(sniff::is_test_output)
+}
+
+/// Whether a text begins with a tag of HTML. A line of a log may begin with `<S1>`.
+fn is_web_page(lines: &Lines) -> bool {
+    const TAGS: [&str; 12] = [
+        "!doctype", "!--", "?xml", "html", "head", "meta", "style", "body", "div", "span", "table",
+        "pre",
+    ];
+    let first = lines.iter().map(|(_, line)| sniff::bare(line)).find(|line| !line.is_empty());
+    let tag = first.and_then(|line| line.strip_prefix('<')?.split([' ', '>']).next());
+    tag.is_some_and(|tag| TAGS.iter().any(|known| tag.eq_ignore_ascii_case(known)))
 }
 
 fn not_text(binary: Binary) -> ReadError {

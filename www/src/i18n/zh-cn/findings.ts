@@ -17,6 +17,7 @@ export const findings: Readonly<Record<string, string>> = {
   'trace-empty': '文件是空的。',
   'trace-encoding': '文件不是 UTF-8；请另存为 UTF-8。',
   'trace-code-page': '文件不是 UTF-8，看起来是 {found}；请另存为 UTF-8。',
+  'trace-web-page': '这个文件是网页；请提供生成它的文本日志。',
   'trace-archive': '文件是 {archive} 压缩包；请先解压。',
   'trace-binary': '文件是 {format} 格式；应为文本。',
   'trace-too-long': '文件超过 {lines} 行或 {bytes} 字节；请一次少跟踪几个测试。',

@@ -361,6 +361,40 @@ mistakes! {
         TRY "try-lock-kept" "Release the lock on every path, and before each send on a channel, call or sleep."
         SEEN "seen-lock-kept" "The lock is awaited at {places}."
 
+    // What Go or the tester has printed.
+    COMPILE_ERROR:
+        SAYS "why-compile-error" "The code does not compile, so no test ran."
+        TRY "try-compile-error" "Fix the line that the compiler names."
+        SEEN "seen-compile-error" "{at}: {error}"
+    NOT_BUILT:
+        SAYS "why-not-built" "Go could not build the tests, so none ran."
+        TRY "try-not-built" "Run `go vet` in the lab’s folder, and fix what it reports."
+        SEEN "seen-not-built" "Go reports a failed build or set-up, without a line of the source."
+    UNKNOWN_RPC:
+        SAYS "why-unknown-rpc" "`Call` names `{name}`, which is no handler."
+        TRY "try-unknown-rpc" "Give `Call` the exact name of a handler: an exported method with two parameters, the second a pointer, and no result."
+        SEEN "seen-unknown-rpc" "labrpc ended the test at `{name}`. It knows only: {known}."
+    LOWER_CASE:
+        SAYS "why-lower-case" "The test failed, perhaps because `{field}` is never sent or saved."
+        TRY "try-lower-case" "Begin each field of a message or of the saved state with a capital letter."
+        SEEN "seen-lower-case" "labgob warns of the lower-case field `{field}` of `{type}`."
+    RACE:
+        SAYS "why-race" "The test failed, and Go found a data race, which may be the reason."
+        TRY "try-race" "Hold the same lock at both lines, or copy the data while you hold it."
+        SEEN "seen-race" "Two goroutines use the same memory at {first} and at {second}."
+    HISTORY_PAGE:
+        SAYS "why-history-page" "The tester saw a wrong result, and wrote a page with the clients’ calls."
+        TRY "try-history-page" "Run `kvraft-lab check` on the tester’s page, to see which calls contradict each other."
+        SEEN "seen-history-page" "The tester wrote {path}."
+    APPENDED_TWICE:
+        SAYS "why-appended-twice" "`{value}` is in a value twice: probably an Append took effect twice."
+        TRY "try-appended-twice" "Detect a retried request when its entry is applied. Keep the table of duplicates in each snapshot, and move it with a shard."
+        SEEN "seen-appended-twice" "The value that was read has `{value}` more often than the tester expected."
+    APPEND_MISSING:
+        SAYS "why-append-missing" "`{value}` is missing from a value: probably a write was lost, or the read was stale."
+        TRY "try-append-missing" "Reply only when the request’s own entry is applied, also to a Get, and take no new request for a duplicate. Apply no write to a shard that has moved."
+        SEEN "seen-append-missing" "The tester expected `{value}`, and the value that was read lacks it."
+
     // A file that tells too little.
     UNTRACED:
         SAYS "why-untraced" "This file shows too little."

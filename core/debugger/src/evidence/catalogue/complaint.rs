@@ -44,7 +44,7 @@ const APPLIES: Complaint = Complaint::Damage(&[
 const ORDER: Complaint = Complaint::Damage(&[StateOrder, StateMachineSafety]);
 const MINORITY: Complaint =
     Complaint::Damage(&[CommittedOnQuorum, MajorityElects, Linearizability]);
-const VALUES: Complaint = Complaint::Damage(&[
+pub(crate) const VALUES: Complaint = Complaint::Damage(&[
     Linearizability,
     StateMachineSafety,
     CommittedImmutable,

@@ -5,13 +5,20 @@ use super::printed::Printed;
 use super::stacks;
 use super::tokens::span;
 use crate::evidence::apply_error::{self, ApplyError};
+use kvraft_sim::sniff::time_position;
+use std::ops::Range;
 
 /// The number of messages that are kept. A test may print many with `t.Log` before it fails.
 const MESSAGES_KEPT: usize = 8;
 /// The number of different races that are kept.
 const RACES_KEPT: usize = 3;
-/// The maximum number of lines between `Fatal:` and the places below it.
+/// The maximum number of lines in a message that ends a test.
 const FATAL_MAX: u32 = 12;
+
+/// The words with which labrpc ends the process if a call names no service or no method.
+pub(in crate::evidence) const UNKNOWN_RPC: &str = ".dispatch(): unknown ";
+/// The first line of the complaint about a failed build.
+pub(in crate::evidence) const NOT_BUILT: &str = "the tests were not built";
 
 /// All complaints about one test.
 #[derive(Debug, Default)]
@@ -72,6 +79,9 @@ impl Message {
         if text.starts_with("Fatal: ") {
             return Some(Self::fatal(printed, number, text));
         }
+        if text.contains("labrpc.") && text.contains(UNKNOWN_RPC) {
+            return Some(Self { text: text.to_owned(), end: number, is_fatal: true });
+        }
         if text.contains(apply_error::MARK) {
             let (before, _) = text.split_once(apply_error::MARK)?;
             if !before.contains(char::is_alphabetic) || ApplyError::of(text).is_some() {
@@ -119,8 +129,34 @@ impl Message {
     }
 }
 
+/// The last message in these lines, before the process ends. Only the first line of a `log.Fatal`
+/// has a time, unless the program has switched that off.
+pub(super) fn last_words(printed: &Printed<'_>, lines: Range<u32>) -> Vec<String> {
+    let begins = |number: &u32| {
+        let line = printed.get(*number);
+        time_position(&line).is_some() || line.ends_with(':')
+    };
+    let mut near = lines.clone().rev().take(FATAL_MAX as usize);
+    let first = near.clone().find(begins).or(near.next()).unwrap_or(lines.end);
+    (first..lines.end).map(|number| printed.get(number).into_owned()).collect()
+}
+
+/// The lines of the message with which a test has failed: that with `Fatal:`, or else the last. The
+/// others in its complaint may come from `t.Log`.
+pub(in crate::evidence) fn decisive(complaint: &str) -> Vec<&str> {
+    let is_fatal = |line: &str| line.starts_with("Fatal: ");
+    let begins = |line: &str| {
+        let is_of_test = file_of(line).is_some() && line.contains(": ") && !is_compile_error(line);
+        is_of_test || is_fatal(line) || stacks::is_crash(line) || time_position(line).is_some()
+    };
+    let lines: Vec<_> = complaint.lines().collect();
+    let messages = || lines.chunk_by(|_, next| !begins(next.trim_start()));
+    let fatal = messages().find(|message| is_fatal(message[0]));
+    fatal.or(messages().next_back()).unwrap_or_default().to_vec()
+}
+
 /// Whether a line is an error of the compiler: `./raft.go:12:2: undefined: leader`.
-pub(super) fn is_compile_error(text: &str) -> bool {
+pub(in crate::evidence) fn is_compile_error(text: &str) -> bool {
     let mut parts = text.split_once(".go:").map_or("", |(_, rest)| rest).splitn(3, ':');
     let mut is_number = || parts.next().is_some_and(|part| part.parse::<u32>().is_ok());
     is_number() && is_number()

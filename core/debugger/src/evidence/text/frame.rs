@@ -3,7 +3,7 @@
 //! No failure may get lost. One that belongs to no test, such as a failed build, gets a section of
 //! its own.
 
-use super::complaint::{Complaint, Message, is_compile_error};
+use super::complaint::{Complaint, Message, NOT_BUILT, is_compile_error, last_words};
 use super::marks::{self, Mark, starts};
 use super::printed::Printed;
 use super::stacks::{self, Dump};
@@ -14,6 +14,8 @@ use crate::evidence::run::TestResult;
 const PROCESS: &str = "go test";
 /// The maximum number of lines between two titles of one test: those of servers that start.
 const TITLES_APART: u32 = 50;
+/// The words with which the tester names the page that it has written of a test.
+const PAGE: &str = "info: wrote visualization";
 /// The number of errors of the compiler that are kept.
 const ERRORS_KEPT: usize = 10;
 
@@ -244,12 +246,17 @@ impl Frame {
         if std::mem::replace(&mut self.is_explained, true) && !is_new {
             return;
         }
+        // Since 2025 the tester catches Ctrl-C, writes its page, and exits without a complaint.
+        let is_open = self.current.end.is_none() && self.current.is_passed.is_none();
+        if is_open && !is_unbuilt && printed.get(self.last).contains(PAGE) {
+            self.open_test();
+            return;
+        }
         let message = if is_unbuilt {
-            [vec!["the tests were not built".to_owned()], errors].concat().join("\n")
-        } else if self.last + 1 < number {
-            format!("{}\n{line}", printed.get(number - 1)).trim().to_owned()
+            [vec![NOT_BUILT.to_owned()], errors].concat().join("\n")
         } else {
-            line.trim().to_owned()
+            let words = last_words(printed, self.last + 1..number).join("\n");
+            format!("{words}\n{line}").trim().to_owned()
         };
         let section = self.open_test();
         section.complaint.add(message);
@@ -287,8 +294,8 @@ impl Frame {
             return Some(number);
         }
         self.current.complaint.overhear(line);
-        let others = ["info: wrote visualization", "labgob ", "warning: term changed"];
-        (text == stacks::RULE || starts(text, &others)).then_some(number)
+        let others = [PAGE, "labgob ", "warning: term changed"];
+        (text == stacks::RULE || starts(text.trim_start_matches("^C"), &others)).then_some(number)
     }
 
     fn crash(&mut self, number: u32, text: &str, dump: &Dump) -> u32 {

@@ -29,7 +29,9 @@ mod trust;
 mod wrapped;
 
 pub(super) use beside::add_results;
+pub(super) use complaint::{NOT_BUILT, UNKNOWN_RPC, decisive, is_compile_error};
 pub(super) use joined::{join, place_of};
+pub(super) use stacks::RACE;
 pub(super) use trust::Cluster;
 pub(super) use wrapped::Unwrapper;
 

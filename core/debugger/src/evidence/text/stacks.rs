@@ -134,7 +134,7 @@ impl Dump {
 /// The line above and below the report of a race.
 pub(super) const RULE: &str = "==================";
 /// The first line of the report of a race.
-pub(super) const RACE: &str = "WARNING: DATA RACE";
+pub(in crate::evidence) const RACE: &str = "WARNING: DATA RACE";
 
 /// Whether the process ends with this line, and with the stacks after it.
 pub(super) fn is_crash(text: &str) -> bool {

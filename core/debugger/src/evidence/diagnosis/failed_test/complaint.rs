@@ -4,6 +4,7 @@ use super::words;
 use crate::evidence::catalogue::{Complaint, Effect};
 use crate::evidence::mark::Reported;
 use crate::evidence::run::TestRun;
+use crate::evidence::text::decisive;
 use kvraft_engine::sentence::Word;
 
 /// The maximum number of characters of a complaint that are quoted.
@@ -33,10 +34,11 @@ pub(super) fn of(run: &TestRun, damage: Option<&Reported>) -> (Complaint, String
     if let Some(complaint) = Complaint::of_ours(text).or(of_hunt) {
         return (complaint, quoted(first));
     }
-    // A test may print much with `t.Log` before the line with which it fails.
-    let known = text.lines().rev().find_map(|line| Some((Complaint::of_lab(line)?, line)));
-    let (complaint, line) = known.unwrap_or((Complaint::Unknown, first));
-    (complaint, quoted(line))
+    let lines = decisive(text);
+    let known = (0..lines.len()).rev().find_map(|at| Some((Complaint::of_lab(lines[at])?, at)));
+    let (complaint, at) = known.unwrap_or((Complaint::Unknown, 0));
+    let line = lines.get(at).copied().unwrap_or_default();
+    (complaint, if line.ends_with(':') { quoted(&lines[at..].join(" ")) } else { quoted(line) })
 }
 
 /// A line without the tester's own place, and without the tables that some testers add.

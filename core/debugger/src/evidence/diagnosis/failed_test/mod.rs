@@ -16,6 +16,7 @@ mod leaders;
 mod messages;
 mod needless_elections;
 mod passing;
+mod printed;
 mod replication;
 mod scene;
 mod shares;
@@ -25,6 +26,7 @@ mod story;
 mod stuck_follower;
 mod summary;
 mod sweep;
+mod values;
 mod voting;
 mod waits;
 mod words;
@@ -82,7 +84,18 @@ impl Evidence {
             return Some(account);
         }
         let story = Sweep::story(&case, goal(&case, kind));
-        self.search(&Scene::since(&case, &story, 0), kind, &mut account);
+        if account.take(printed::reason(run)).is_none() {
+            self.search(&Scene::since(&case, &story, 0), kind, &mut account);
+        }
+        let warnings = printed::warnings(self, run, kind);
+        if let Some(first) = warnings.first() {
+            // The tap can hide a race, and the other warnings need no trace.
+            account.advice.retain(|one| !one.title.is(&advice::UNTRACED.title));
+            account.advice.extend(warnings.iter().map(Hint::advice));
+            if account.headline.is(words::UNKNOWN) {
+                account.headline = first.say(&first.mistake.headline);
+            }
+        }
         account.summary.extend(summary::standstill(&case, &story, &account, kind));
         account.summary.extend(summary::promises(&case, review, &account));
         Some(account)
