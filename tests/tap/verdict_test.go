@@ -105,7 +105,7 @@ func TestPastCall(t *testing.T) { past(func(ck *Clerk, op *Op) { ck.servers[ck.l
 func TestPastHandler(t *testing.T) { past(func(ck *Clerk, op *Op) { go made[ck.leader].Request(op, &Reply{}) }) }
 func TestPastStart(t *testing.T) { past(func(ck *Clerk, op *Op) { made[ck.leader].rf.Start(*op) }) }
 func TestPastCluster(t *testing.T) { one, other := begin(), begin(); one.Append("x", "b"); other.Get("x") }`)
-	tap(t, folder, "-virtual -run Seen|Unreliable4A").exits(0).lacks("cannot be told.*linearizability").trace().says(`"op":"append","key":"x","value":"b"`).lacks("unseen")
+	tap(t, folder, "-virtual -run Seen|Unreliable4A").exits(0).lacks("could not be checked.*linearizability").trace().says(`"op":"append","key":"x","value":"b"`).lacks("unseen")
 	for _, way := range []string{"Helper", "Call", "Handler", "Start", "Cluster"} {
 		t.Run(way, func(t *testing.T) {
 			o := tap(t, folder, "-virtual -run Past"+way)

@@ -58,7 +58,7 @@ describe('texts', () => {
 
   test('an error names its line in both languages', async () => {
     const error = toLabError(await read('{"e":"run"}\n{"e":"commit","s":1}\n').catch((thrown: unknown) => thrown));
-    expect([en.error(error), zh.error(error)]).toEqual(['Line 2: The member `index` is missing.', '第 2 行：缺少成员 `index`。']);
+    expect([en.error(error), zh.error(error)]).toEqual(['Line 2: The field `index` is missing.', '第 2 行：缺少字段 `index`。']);
   });
 
   test('every promise has a rule, whose lesson and scenario exist', async () => {

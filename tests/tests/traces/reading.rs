@@ -76,7 +76,7 @@ fn logs_get_their_indexes_however_a_program_counts() {
 #[test]
 fn an_error_names_its_line_and_its_member() {
     for (short, expected) in [
-        ("say; state term=1", "line 2: The member `s` is missing."),
+        ("say; state term=1", "line 2: The field `s` is missing."),
         ("state s=0 term=two", "line 1: `term` must be a whole number, not `\"two\"`."),
         ("run servers=3 first=0; crash s=3", "line 2: `s` must be a number from 0 to 2, not `3`."),
         ("say t=-1", "line 1: `t` must be a number of at least 0, not `-1`."),

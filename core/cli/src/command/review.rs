@@ -117,7 +117,7 @@ fn never_told(runs: &[Reported<'_>]) -> Vec<String> {
     }
     reasons
         .iter()
-        .map(|(reason, ids)| format!("cannot be told, because {reason}: {}", ids.join(", ")))
+        .map(|(reason, ids)| format!("could not be checked, because {reason}: {}", ids.join(", ")))
         .collect()
 }
 

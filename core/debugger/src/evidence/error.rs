@@ -25,7 +25,7 @@ words! {
     LINE_TOO_LONG "trace-line-too-long" "The line is longer than 16 MiB; write one event on each line."
     SYNTAX "trace-syntax" "The JSON is invalid at column {column}; write one whole object on each line."
     VERSION "trace-version" "The trace has version {found}; this program reads version 1. Use a newer one."
-    MISSING "trace-missing" "The member `{member}` is missing."
+    MISSING "trace-missing" "The field `{member}` is missing."
     NOT_NUMBER "trace-not-number" "`{member}` must be a whole number, not `{found}`."
     NOT_COUNT "trace-not-count" "`{member}` must be a number of at least 0, not `{found}`."
     TOO_LARGE "trace-too-large" "`{member}` is `{found}`, but the largest number here is {max}."

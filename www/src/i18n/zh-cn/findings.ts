@@ -24,7 +24,7 @@ export const findings: Readonly<Record<string, string>> = {
   'trace-line-too-long': '这一行超过 16 MiB；请每行只写一个事件。',
   'trace-syntax': '第 {column} 列的 JSON 无效；请每行写一个完整的对象。',
   'trace-version': '轨迹的版本是 {found}，本程序只读取版本 1。请使用更新的程序。',
-  'trace-missing': '缺少成员 `{member}`。',
+  'trace-missing': '缺少字段 `{member}`。',
   'trace-not-number': '`{member}` 必须是整数，而不是 `{found}`。',
   'trace-not-count': '`{member}` 必须是不小于 0 的数，而不是 `{found}`。',
   'trace-too-large': '`{member}` 是 `{found}`，但这里最大的数是 {max}。',
