@@ -152,7 +152,10 @@ pub(in crate::evidence) fn decisive(complaint: &str) -> Vec<&str> {
     let lines: Vec<_> = complaint.lines().collect();
     let messages = || lines.chunk_by(|_, next| !begins(next.trim_start()));
     let fatal = messages().find(|message| is_fatal(message[0]));
-    fatal.or(messages().next_back()).unwrap_or_default().to_vec()
+    let mut message = fatal.or(messages().next_back()).unwrap_or_default().to_vec();
+    let is_text = |line: &&str| marks::of(line).is_none() && stacks::place(line).is_none();
+    message.truncate(message.iter().rposition(is_text).map_or(1, |last| last + 1));
+    message
 }
 
 /// Whether a line is an error of the compiler: `./raft.go:12:2: undefined: leader`.

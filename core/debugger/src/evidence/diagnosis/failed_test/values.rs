@@ -13,12 +13,9 @@ const QUOTED: usize = 60;
 pub(super) fn wrong(lines: &[&str], at: usize) -> Option<Hint> {
     let (mistake, part) = lines.iter().find_map(|line| named(line)).or_else(|| {
         let middle = lines.iter().position(|line| ["received:", ", got"].contains(&line.trim()))?;
-        // An empty value may have no line, and then a line of Go follows.
-        let is_value = |line: &&str| {
-            !line.ends_with(':') && !line.contains(".go:") && !line.starts_with("exit status")
-        };
-        let value = |at: usize| lines.get(at).copied().filter(is_value).unwrap_or_default().trim();
-        compared(value(middle.checked_sub(1)?), value(middle + 1))
+        // An empty value may have no line.
+        let expected = lines[..middle].last().filter(|line| !line.ends_with(':'))?;
+        compared(expected.trim(), lines.get(middle + 1).unwrap_or(&"").trim())
     })?;
     Some(Hint::new(mistake, at, &[("value", &clipped(part, QUOTED))]))
 }
