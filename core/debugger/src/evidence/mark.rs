@@ -1,6 +1,5 @@
 //! The lines that a hunt adds to a trace.
 
-use super::catalogue::Kind;
 use super::finding::Statement;
 use kvraft_engine::sentence::{Fact, Facts};
 
@@ -32,8 +31,7 @@ pub(crate) struct Event {
 pub(crate) struct Reported {
     /// The code of its kind, also if the catalogue does not have it.
     pub code: String,
-    pub kind: &'static Kind,
-    /// Whether its kind is damage, and its line confirms that.
+    /// What its line says, or else its kind.
     pub is_damage: bool,
     pub at: Option<String>,
     pub layer: Option<Layer>,

@@ -134,7 +134,8 @@ impl Finding {
         let kind = Kind::of_hunt(&self.kind);
         match &self.judged {
             Some(judged) => judged.harm(),
-            None if kind.is_damage() && !self.is_damage => Harm::Danger,
+            None if self.is_damage => Harm::Damage,
+            None if kind.is_damage() => Harm::Danger,
             None => kind.harm,
         }
     }

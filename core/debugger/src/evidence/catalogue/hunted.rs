@@ -132,4 +132,4 @@ kinds! {
 }
 
 /// Any other kind: that of a newer tap, or a failed demand of a test.
-pub(crate) const OTHER: &Kind = &Kind::hunted("", Topic::Service);
+pub(crate) const OTHER: &Kind = &Kind::hunted("", Topic::Service).harm(Harm::Danger);

@@ -1,9 +1,10 @@
-//! The members that a program adds to its messages, such as `ConflictIndex`. Records do not keep
-//! them, so they are read from the line again.
+//! The fields that a program adds to its lines, such as `ConflictIndex`. Records do not keep them,
+//! so they are read from the line again.
 
 use super::object::{Member, Object};
-use super::{bare, fields};
+use super::{bare, fields, marks};
 use crate::evidence::file::Evidence;
+use crate::evidence::finding::Statement;
 use crate::evidence::record::What;
 use crate::evidence::run::TestRun;
 
@@ -14,6 +15,24 @@ const FIELDS_MAX: usize = 12;
 const TEXT_MAX: usize = 40;
 
 impl Evidence {
+    pub(super) fn object(&self, line: u32) -> Option<Object<'_>> {
+        Object::parse(bare(self.lines.whole(line)?).trim_end_matches(',')).ok()
+    }
+
+    /// The name with which a module repeats one of the runs.
+    #[doc(hidden)]
+    pub fn name_in_module(&self, run: &TestRun) -> Option<String> {
+        let origin = self.entries.asides.origin(run.first_line());
+        let name = |line| Some(self.object(line)?.get(&["wasm"])?.printed().into_owned());
+        name(origin.first).or_else(|| name(origin.header))
+    }
+
+    /// The complaint about one of the runs, if it is a sentence of the catalogue.
+    #[doc(hidden)]
+    pub fn coded_complaint(&self, run: &TestRun) -> Option<Statement> {
+        marks::coded(&self.object(self.entries.asides.origin(run.first_line()).result)?)
+    }
+
     /// The numbers, truths and texts in the `args` or the `reply` of a record that are no fields of
     /// Figure 2, each with its name.
     pub fn other_fields(&self, run: &TestRun, record: usize) -> Vec<(String, String)> {
@@ -24,8 +43,7 @@ impl Evidence {
             } else {
                 ("reply", vec![fields::TERM, fields::GRANTED])
             };
-            let line = Object::parse(bare(self.lines.whole(record.line)?).trim_end_matches(','));
-            let all = line.ok()?.get(&[member])?.object().ok()?;
+            let all = self.object(record.line)?.get(&[member])?.object().ok()?;
             let known: Vec<_> = known.iter().filter_map(|names| all.get(names)).collect();
             let is_other = |one: &Member<'_>| {
                 !one.json.starts_with(['[', '{', 'n']) && known.iter().all(|it| it.name != one.name)

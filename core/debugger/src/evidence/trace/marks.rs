@@ -1,9 +1,9 @@
 //! Reads the lines that a hunt adds. A field of another type counts as missing, because any program
 //! may write a `say` line.
 
-use super::object::{Member, Object};
+use super::object::Object;
 use crate::course::failure;
-use crate::evidence::catalogue::{Kind, hunted};
+use crate::evidence::catalogue::{Kind, complaint, hunted};
 use crate::evidence::finding::Statement;
 use crate::evidence::mark::{Event, Layer, Mark, Reported, Summary};
 use kvraft_engine::sentence::{Fact, Word};
@@ -37,6 +37,14 @@ pub(super) fn statement(word: &'static Word, facts: &Object<'_>) -> Option<State
     Statement::filled(word, |name| Some(Fact::name(&facts.get(&[name])?.printed())))
 }
 
+/// The sentence that a line has in its `code` and `facts`.
+pub(super) fn coded(line: &Object<'_>) -> Option<Statement> {
+    let code = text(line, "code")?;
+    let mut words = hunted::WORDS.iter().chain(complaint::WORDS).chain(failure::TEXTS);
+    let facts = line.get(&["facts"]).and_then(|facts| facts.object().ok()).unwrap_or_default();
+    statement(words.find(|word| word.code == code)?, &facts)
+}
+
 fn text(line: &Object<'_>, name: &str) -> Option<String> {
     Some(line.get(&[name])?.text().ok()?.into_owned())
 }
@@ -45,22 +53,19 @@ fn number(line: &Object<'_>, name: &str) -> Option<u64> {
     line.get(&[name])?.id().ok()
 }
 
-fn is_true(line: &Object<'_>, name: &str) -> bool {
-    line.read(&[name], Member::truth) == Ok(Some(true))
+fn truth(line: &Object<'_>, name: &str) -> Option<bool> {
+    line.get(&[name])?.truth().ok()
 }
 
 fn reported(code: String, line: &Object<'_>) -> Reported {
-    let (kind, sentence) = (Kind::of_hunt(&code), text(line, "code").unwrap_or_default());
-    let word = hunted::WORDS.iter().chain(failure::TEXTS).find(|word| word.code == sentence);
-    let facts = line.get(&["facts"]).and_then(|facts| facts.object().ok()).unwrap_or_default();
+    let kind = Kind::of_hunt(&code);
     let layers = [("service", Layer::Service), ("raft", Layer::Raft)];
     Reported {
         code,
-        kind,
-        is_damage: kind.is_damage() && is_true(line, "damage"),
+        is_damage: truth(line, "damage").unwrap_or(kind.is_damage()),
         at: text(line, "at").filter(|at| !at.is_empty()),
         layer: line.get(&["layer"]).and_then(|layer| layer.one_of(&layers).ok()),
-        statement: word.and_then(|word| statement(word, &facts)),
+        statement: coded(line),
         text: text(line, "text").unwrap_or_default(),
     }
 }
@@ -95,7 +100,7 @@ fn event(line: &Object<'_>) -> Event {
     Event {
         name: text(line, "what").or_else(|| text(line, "step")).unwrap_or_default(),
         decision: None,
-        is_response: is_true(line, "reply"),
+        is_response: truth(line, "reply") == Some(true),
         facts: names.chain(numbers).collect(),
         text: text(line, "text"),
     }

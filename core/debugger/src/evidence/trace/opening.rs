@@ -3,8 +3,8 @@
 //!
 //! Both name a line by `after`, its distance from the `run` line.
 
+use super::marks;
 use super::object::{Member, Object};
-use super::{bare, marks};
 use crate::evidence::diagnosis::{ACCOUNT_WORDS, REPORT_WORDS};
 use crate::evidence::file::Evidence;
 use crate::evidence::report::{Explanation, Place, Report};
@@ -113,21 +113,8 @@ impl Evidence {
         })
     }
 
-    /// The name with which a module repeats one of the runs.
-    #[doc(hidden)]
-    pub fn name_in_module(&self, run: &TestRun) -> Option<String> {
-        let first = self.entries.asides.origin(run.first_line()).first;
-        let name = self.member(first, "wasm").or_else(|| self.run_member(run, "wasm"))?;
-        Some(name.text().ok()?.into_owned())
-    }
-
     fn run_member(&self, run: &TestRun, name: &str) -> Option<Member<'_>> {
-        self.member(self.entries.asides.origin(run.first_line()).header, name)
-    }
-
-    fn member(&self, line: u32, name: &str) -> Option<Member<'_>> {
-        let line = self.lines.whole(line)?;
-        Object::parse(bare(line).trim_end_matches(',')).ok()?.get(&[name])
+        self.object(self.entries.asides.origin(run.first_line()).header)?.get(&[name])
     }
 
     /// The last record up to the line that an object names.

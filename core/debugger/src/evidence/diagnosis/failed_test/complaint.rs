@@ -1,7 +1,7 @@
 //! Finds the complaint with which a run has failed.
 
 use super::words;
-use crate::evidence::catalogue::{Complaint, Effect};
+use crate::evidence::catalogue::{Complaint, Effect, Kind};
 use crate::evidence::mark::Reported;
 use crate::evidence::run::TestRun;
 use crate::evidence::text::decisive;
@@ -27,7 +27,7 @@ impl Complaint {
 pub(super) fn of(run: &TestRun, damage: Option<&Reported>) -> (Complaint, String) {
     let text = run.result.as_ref().map_or("", |result| result.text.as_str());
     let first = text.lines().next().unwrap_or_default();
-    let of_hunt = damage.map(|damage| match damage.kind.effect {
+    let of_hunt = damage.map(|damage| match Kind::of_hunt(&damage.code).effect {
         Effect::Unmet(complaint) => complaint,
         Effect::Wrong | Effect::Halt => Complaint::Unknown,
     });

@@ -33,7 +33,7 @@ mod words;
 
 pub use words::ACCOUNT_WORDS;
 
-use crate::evidence::catalogue::{Complaint, Effect, advice};
+use crate::evidence::catalogue::{Complaint, Effect, Kind, advice};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Finding, Review};
 use crate::evidence::judges::case::Case;
@@ -76,7 +76,7 @@ impl Evidence {
         }
         if let Some((at, damage)) = damage
             && run.is_hunt()
-            && !matches!(damage.kind.effect, Effect::Unmet(_))
+            && !matches!(Kind::of_hunt(&damage.code).effect, Effect::Unmet(_))
         {
             account.headline = say(words::DAMAGE, &[("complaint", &account.complaint)]);
             (account.moment, account.explained_by) = (at, Some(at));
