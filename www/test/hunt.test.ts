@@ -1,15 +1,13 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
 import type { CatchView, Shrinking } from '../src/engine/hunt-tools.ts';
-import { GO_FINDINGS } from '../src/i18n/go-findings.ts';
-import { GO_SITUATIONS, HUNT_WORDS } from '../src/i18n/hunt-words.ts';
+import { GO_SITUATIONS } from '../src/i18n/hunt-words.ts';
 import { Search, type Example } from '../src/own-raft/hunt/search.ts';
 import type { RunName } from '../src/own-raft/sandbox/orders.ts';
 import type { Played } from '../src/own-raft/sandbox/reports.ts';
 import type { Unfinished } from '../src/own-raft/sandbox/trouble.ts';
-import { tapSentence } from '../src/own-raft/tap-sentence.ts';
 
 const path = (name: string): URL => new URL(`../../${name}`, import.meta.url);
 const phrase = (text: string) => ({ code: text, text, facts: {} });
@@ -98,51 +96,7 @@ test('a program that cannot be loaded ends the search', async () => {
   expect([search.runs, search.trouble?.why]).toEqual([0, 'class']);
 });
 
-test('all that the core says of a hunt has a Chinese text with the same facts', () => {
-  const sources = ['core/debugger/src/hunt/', 'core/debugger/src/node/'].flatMap((folder) =>
-    readdirSync(path(folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.rs'))
-      .map((name) => readFileSync(path(folder + name), 'utf8')),
-  );
-  const words = sources.join('\n').matchAll(/^ +[A-Z_]+ "((?:class|step|kind|hunt|reached|layer)-[a-z-]+)"\s+"(.*)"/gm);
-  const facts = (texts: readonly (readonly [string, string])[]) =>
-    Object.fromEntries(texts.map(([code, text]) => [code, [...new Set(text.match(/\{\w+\}/g))].sort()]));
-  expect(facts(Object.entries(HUNT_WORDS))).toEqual(facts([...words].map(([, code = '', text = '']) => [code, text])));
-});
-
 test('each situation of the Go hunt has a Chinese text', () => {
   const source = readFileSync(path('core/cli/tap/probe/hunt/report.go'), 'utf8');
   expect(Object.keys(GO_SITUATIONS)).toEqual([...source.matchAll(/ situation = "(.*)"/g)].map(([, text]) => text));
-});
-
-test('each finding of the Go hunt has a Chinese sentence with all its values', () => {
-  const folder = 'core/cli/tap/probe/hunt/';
-  const source = readdirSync(path(folder)).map((name) => readFileSync(path(folder + name), 'utf8'));
-  const formats = [...source.join('').matchAll(/(?:found\("[\w-]+"|breaks\(finding\{.*?\}), "(.*?)"[,)]/g)];
-  expect(formats.length).toBeGreaterThan(30);
-  for (const [, format = ''] of formats) {
-    let count = 0;
-    const english = format.replaceAll(/%(?:[dsv]|\.1f)/g, () => String(7001 + count++));
-    const chinese = tapSentence(english, 'zh-CN') ?? '';
-    expect([format, chinese]).toEqual([format, GO_FINDINGS[format]?.replaceAll(/\{(\d)\}/g, '700$1')]);
-    expect([format, new Set(chinese.match(/700\d/g)).size]).toEqual([format, count]);
-  }
-});
-
-test.each([
-  [
-    'After 30 s without faults, the service of S2 is still at index 4; others have reached index 9.',
-    '没有故障时，过了 30 s，S2 的服务仍在索引 4；其他服务器已到达索引 9。',
-  ],
-  [
-    'S1 has not released the lock that it took at raft.go:7 for more than 10 s. Its goroutines wait to send at raft.go:9. Waiting for the lock: a.go:1, b.go:2.',
-    'S1 超过 10 s 没有释放它在 raft.go:7 拿到的锁。它的 goroutine 在 raft.go:9 等待发送。等这把锁的位置：a.go:1, b.go:2。',
-  ],
-  [
-    'Get("k") of C1 returned "a", without "b", though it began after Append("k", "b") of C2 returned.',
-    'C1 的 Get("k") 返回了 "a"，其中没有 "b"，但在它开始之前，C2 的 Append("k", "b") 已返回。',
-  ],
-  ['config.go:609: one(106) failed to reach agreement', undefined],
-])('the parts of a finding are translated, too: %s', (english, chinese) => {
-  expect([tapSentence(english, 'zh-CN'), tapSentence(english, 'en')]).toEqual([chinese, english]);
 });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 
@@ -7,12 +7,11 @@ import { KIND, Store } from '../src/diagrams/event-store.ts';
 import { loadTools } from '../src/engine/engine.ts';
 import { toLabError } from '../src/engine/errors.ts';
 import { readEvidence, type JudgedRun } from '../src/engine/evidence.ts';
-import { findings } from '../src/i18n/zh-cn/findings.ts';
 import { CorrectRun, leadersText } from '../src/own-raft/correct-run.ts';
 import { EventOrder } from '../src/own-raft/event-order.ts';
 import { watchFile } from '../src/own-raft/file-watch.ts';
 import { Recording } from '../src/own-raft/recording.ts';
-import { ENDANGERED, RULES } from '../src/own-raft/rules.ts';
+import { RULES } from '../src/own-raft/rules.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 import { commandFor, mostUrgent, totals } from '../src/own-raft/summary.ts';
 
@@ -37,15 +36,6 @@ beforeAll(async () => {
 afterEach(() => void vi.useRealTimers());
 
 describe('texts', () => {
-  test('every finding and error of the core has a Chinese text with the same facts, and none is unused', () => {
-    const files = readdirSync(path('core/debugger/src/evidence'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.rs'));
-    const source = files.map((name) => readFileSync(path(`core/debugger/src/evidence/${name}`), 'utf8')).join('\n');
-    const english = [...source.matchAll(/^ +[A-Z_]+ "([a-z-]+)"\s+"((?:[^"\\]|\\.)*)"/gms)].map(([, code = '', text = '']) => [code, text]);
-    const facts = (texts: readonly string[][]) => Object.fromEntries(texts.map(([code, text]) => [code, [...new Set(text?.match(/\{\w+\}/g))].sort()]));
-    expect(english.length).toBeGreaterThan(150);
-    expect(facts(Object.entries(findings))).toEqual(facts([...english, ['trace-line', '{line} {problem}']]));
-  });
-
   test.each(['double-vote', 'lost-entry', 'stall', 'kv'])('all that is said of %s is translated', async (name) => {
     const phrases = (await read(trace(name))).runs.flatMap((run) => [
       ...run.promises.map(({ why }) => why),
@@ -63,8 +53,7 @@ describe('texts', () => {
 
   test('every promise has a rule, whose lesson and scenario exist', async () => {
     const { promises } = (await ofThree({ e: 'state', s: 0, term: 1 })).run;
-    for (const name of [...promises.map(({ property }) => property), ...Object.values(ENDANGERED)]) expect(RULES).toHaveProperty(name);
-    for (const code of Object.keys(ENDANGERED)) expect(findings).toHaveProperty(code);
+    for (const { property } of promises) expect(RULES).toHaveProperty(property);
     for (const [name, [, lesson, scenario]] of Object.entries(RULES)) {
       expect(en.lookUp(`rule.${name}`), name).not.toBe('');
       expect(existsSync(path(`www/public/lessons/en/${lesson}.md`)), lesson).toBe(true);

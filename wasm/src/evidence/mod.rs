@@ -2,6 +2,7 @@
 //! the numbers of the source unless a comment says otherwise, and times are in ms.
 
 mod account;
+mod catalogue;
 mod diagram;
 mod file;
 mod growing;
@@ -17,6 +18,7 @@ mod scene;
 mod source;
 mod story;
 
+pub use self::catalogue::catalogue_of_findings;
 pub use self::file::{EvidenceFile, EvidenceReader};
 pub use self::growing::GrowingRun;
 pub use self::parts::EvidenceParts;

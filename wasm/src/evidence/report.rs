@@ -87,15 +87,15 @@ pub(super) fn opening(number: i32) -> Opening {
 
 impl ReportView {
     pub(super) fn new(file: &Evidence, run: &TestRun, report: &Report) -> Self {
-        let hunted = file.trace_of_hunt(run).filter(|_| !report.explanations.is_empty());
-        let (trace, skipped) = hunted.unwrap_or_default();
-        let caught = Verdict::read(&trace).unwrap_or_default().findings;
+        let is_hunted = !report.explanations.is_empty() && (run.is_hunt() || file.is_live(run));
+        let caught =
+            if is_hunted { Verdict::of(file, run, &file.review(run)).findings } else { Vec::new() };
         let view = |one: &Explanation| {
             let line = run.records.get(one.finding.record).map_or(0, |record| record.line);
             let same = caught.iter().filter(|found| {
                 found.kind == one.kind || found.judged.as_ref() == Some(&one.finding)
             });
-            explanation(file, run, one, same.min_by_key(|it| line.abs_diff(it.line + skipped)))
+            explanation(file, run, one, same.min_by_key(|it| line.abs_diff(it.line)))
         };
         Self {
             explanations: report.explanations.iter().map(view).collect(),
@@ -128,17 +128,14 @@ fn explanation(
         is_missing: place.is_missing,
     });
     let endangered = || {
-        let duty = one
-            .finding
-            .duty()
-            .or_else(|| DUTIES.iter().copied().find(|duty| Some(duty.rule) == one.rule));
+        let duty = DUTIES.iter().find(|duty| Some(duty.rule) == one.rule);
         duty?.endangers.first().copied()
     };
     let suspects = one.suspects.iter();
     ExplanationView {
         kind: one.kind.clone(),
         finding: DiagnosisView::new(file, run, &one.finding),
-        promise: one.finding.property.or_else(endangered).map(Property::id),
+        promise: one.finding.promise().or_else(endangered).map(Property::id),
         class: one.class.code(),
         label: one.class.word().into(),
         count: one.count,

@@ -17,6 +17,8 @@ pub struct ReviewView {
     stories: Vec<StoryView>,
     /// Whether its servers are nodes.
     is_of_nodes: bool,
+    /// The tester's complaint, if it can be translated.
+    coded_complaint: Option<PhraseView>,
 }
 
 /// The answer of one judge.
@@ -94,6 +96,7 @@ impl ReviewView {
             findings: findings.map(|finding| DiagnosisView::new(file, run, finding)).collect(),
             stories: Vec::new(),
             is_of_nodes: file.is_of_nodes(run),
+            coded_complaint: file.coded_complaint(run).as_ref().map(PhraseView::from),
         }
     }
 }

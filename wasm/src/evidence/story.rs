@@ -20,6 +20,8 @@ pub struct CatchView {
     /// The name of its kind, unless that is a judge's.
     title: Option<PhraseView>,
     headline: PhraseView,
+    /// In a run of a service: the sentence that blames it, or the Raft beneath it.
+    layer: Option<PhraseView>,
     /// Whether the course's network can produce it.
     class: PhraseView,
     /// The position of its class: 0 if the course's network can produce it.
@@ -37,6 +39,7 @@ impl From<&Finding> for CatchView {
             is_judged: finding.judged.is_some(),
             title: finding.title.map(PhraseView::from),
             headline: (&finding.headline).into(),
+            layer: finding.layer.map(PhraseView::from),
             class: finding.class.word().into(),
             rarity: Class::ALL.iter().filter(|milder| **milder < finding.class).count(),
             decisions: finding.decisions.clone(),
@@ -64,17 +67,19 @@ pub struct StoryStepView {
 
 /// The findings of a run, the worst first; none unless it is one of the hunt.
 pub(super) fn stories(file: &Evidence, run: &TestRun, review: &Review) -> Vec<StoryView> {
-    let Some((trace, skipped)) = file.trace_of_hunt(run) else { return Vec::new() };
-    let record = |line| run.records.partition_point(|record| record.line < line + skipped);
+    if !run.is_hunt() && !file.is_live(run) {
+        return Vec::new();
+    }
+    let record = |line| run.records.partition_point(|record| record.line < line);
     let story = |finding: &Finding| StoryView {
         found: finding.into(),
         record: record(finding.line),
         time: milliseconds(finding.micros),
         judged: (review.violations.iter().chain(&review.notes))
             .position(|judged| finding.judged.as_ref() == Some(judged)),
-        steps: (finding.story(&trace).iter())
+        steps: (finding.story_in(file, run).iter())
             .map(|step| StoryStepView { record: record(step.line), text: (&step.statement).into() })
             .collect(),
     };
-    Verdict::read(&trace).unwrap_or_default().findings.iter().map(story).collect()
+    Verdict::of(file, run, review).findings.iter().map(story).collect()
 }

@@ -58,6 +58,6 @@ interface Failure {
 }
 
 export function failureText(language: Language, { code, message, facts }: Failure): string {
-  const text = language === 'en' ? undefined : CHINESE[code];
+  const text = language === 'en' || !Object.hasOwn(CHINESE, code) ? undefined : CHINESE[code];
   return text?.replace(/\{(\w+)\}/g, (_, name: string) => String(facts[name] ?? '')) ?? message;
 }

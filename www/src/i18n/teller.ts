@@ -56,7 +56,7 @@ export function teller({ sentences, words, comma, or, inLine }: ErrorTexts): Tel
   /** Returns undefined if a fact is missing. */
   const filled = (text: string, told: Told): string | undefined => {
     let all = '';
-    for (const [i, part] of text.split(/\{([a-z]+)\}/).entries()) {
+    for (const [i, part] of text.split(/\{([a-z]+\d?)\}/).entries()) {
       const piece = i % 2 === 0 ? part : value(part, told);
       if (piece === undefined) return undefined;
       all = beside(all, piece);

@@ -5,7 +5,7 @@ import type { ExplanationView } from '../engine/evidence.ts';
 import { stakesText } from '../narration/why-it-matters.ts';
 import { addressOfNamed } from '../ui/copy.ts';
 import type { Recording } from './recording.ts';
-import { ENDANGERED, RULES, WITHOUT_GO } from './rules.ts';
+import { RULES, WITHOUT_GO } from './rules.ts';
 import { withCode, type Speech } from './speech.ts';
 
 /** The shape of a mistake is invented code, so it is shown only where the reader's own is missing. */
@@ -34,7 +34,7 @@ function codeLine(line: string): TemplateResult {
 export function rule(explanation: ExplanationView, { run, hasSource }: Recording, speech: Speech): unknown {
   const { say, tell, lookUp, t, language } = speech;
   const { kind, finding, rule: broken } = explanation;
-  const name = explanation.promise ?? ENDANGERED[kind] ?? kind;
+  const name = explanation.promise ?? kind;
   const [section = '', lesson = '', scenario = ''] = (Object.hasOwn(RULES, name) ? RULES[name] : undefined) ?? [];
   const text = broken === undefined ? lookUp(`rule.${name}`) : tell(broken);
   if (text === '') return nothing;

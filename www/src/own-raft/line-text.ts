@@ -2,7 +2,6 @@
 import type { ChangeView, LineView, PhraseView } from '../engine/evidence.ts';
 import { HUNT } from './hunt/name.ts';
 import { plain, type Speech } from './speech.ts';
-import { tapSentence } from './tap-sentence.ts';
 
 export interface LineWords {
   readonly line: LineView;
@@ -23,7 +22,7 @@ export function lineWords(line: LineView, isText: boolean, speech: Speech, step?
   const parts = [
     line.is_after_death ? speech.say('line.dead') : '',
     speech.lookUp(`e.${kind}`),
-    ...fields.map((field) => fieldText(field, kind, speech)),
+    ...fields.map((field) => fieldText(field, line, speech)),
   ];
   const what = kind === 'say' ? printed(text, speech, step) : parts.filter((part) => part !== '').join(' · ');
   return { line, who, what, whole: `${who} ${what}`.trim() };
@@ -43,24 +42,35 @@ export function changeText({ variable, before = '', after }: ChangeView, { say, 
 }
 
 /** The names of the program and of Figure 2 stay; the core's own words are translated. */
-function fieldText(field: string, kind: string, { say, t, language }: Speech): string {
+function fieldText(field: string, { kind, text }: LineView, speech: Speech): string {
+  const { say, t } = speech;
   const role = ROLES.find((each) => each === field);
   if (role !== undefined) return t(`role.${role}`);
   const [name = '', ...rest] = field.split(' ');
   const value = rest.join(' ');
-  if (kind === 'stall') return `${name} ${tapSentence(value, language) ?? value}`;
+  if (kind === 'stall') return `${name} ${coded(fieldsOf(text), value, speech)}`;
   const isOurs = name === 'index' ? kind !== 'state' : name === 'term' && kind === 'told';
   return isOurs && /^-?\d+$/.test(value) ? say(name === 'index' ? 'line.index' : 'line.term', { value }) : field;
 }
 
+/** The fields of a line; none if it is no JSON. */
+function fieldsOf(line: string): Readonly<Record<string, unknown>> {
+  try {
+    return { ...(JSON.parse(line) as object) };
+  } catch {
+    return {};
+  }
+}
+
+/** The `text` of a line in the reader's language, if the line has its `code` and `facts`. */
+function coded({ code, facts }: Readonly<Record<string, unknown>>, text: string, { tell }: Speech): string {
+  const known = Object.entries(facts ?? {}).filter((fact): fact is [string, string] => typeof fact[1] === 'string');
+  return typeof code === 'string' ? tell({ code, text, facts: Object.fromEntries(known) }) : text;
+}
+
 /** The program's output, a sentence of the hunt, a client's call or the result of a test; any other line as it is. */
 function printed(line: string, speech: Speech, step: PhraseView | undefined): string {
-  let members: Readonly<Record<string, unknown>>;
-  try {
-    members = { ...(JSON.parse(line) as object) };
-  } catch {
-    return line;
-  }
+  const members = fieldsOf(line);
   const { e, text, ok, name, op, key, value, answer } = members;
   const joined = (...parts: unknown[]): string => parts.filter((part) => typeof part === 'string').join(' ');
   const told = typeof text === 'string' ? (ofTap(members, text, speech, step) ?? text) : undefined;
@@ -81,7 +91,7 @@ function ofTap(
   const { say, language } = speech;
   const has = (name: string): boolean => members[name] !== undefined;
   if (language === 'en') return undefined;
-  if (has('finding') || members['e'] === 'test') return tapSentence(text, language);
+  if (has('finding') || members['e'] === 'test') return coded(members, text, speech);
   if (has('ends')) return say('line.ends', { number: String(members['ends']) });
   if (has('reached') || has('requests')) return say('line.end');
   if (!has('step') && !has('what')) return undefined;

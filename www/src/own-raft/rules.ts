@@ -27,16 +27,5 @@ export const WITHOUT_GO: Readonly<Record<string, string>> = {
   'lab-snapshot': 'snapshots',
 };
 
-/** The promise that a note endangers, by the note's code. */
-export const ENDANGERED: Readonly<Record<string, string>> = {
-  'same-refusal': 'followers-catch-up',
-  'old-term-counted': 'committed-on-quorum',
-  'stale-candidate': 'leader-completeness',
-  'cut-without-conflict': 'committed-immutable',
-  'commit-went-back': 'state-order',
-  'old-snapshot': 'state-order',
-  'applied-unsaved': 'durable-promises',
-};
-
 /** The promises that decide who wins a term. */
 export const OF_ELECTIONS: readonly string[] = ['one-vote', 'election-safety', 'majority-elects'];

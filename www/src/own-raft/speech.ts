@@ -16,7 +16,6 @@ import { ownAccount as accountZh } from '../i18n/zh-cn/own-account.ts';
 import { ownFinding as findingZh } from '../i18n/zh-cn/own-finding.ts';
 import { ownRaft as roomZh } from '../i18n/zh-cn/own-raft.ts';
 import { promiseName } from '../narration/violation-text.ts';
-import { tapSentence } from './tap-sentence.ts';
 
 const en = { ...roomEn, ...accountEn, ...findingEn };
 const zhCN = { ...roomZh, ...accountZh, ...findingZh };
@@ -53,7 +52,6 @@ export function speechIn(language: Language): Speech {
 /** A sentence of the judges, of the hunt, of the tap, of a live run, or of the tests for nodes. */
 function inChinese(phrase: PhraseView): string {
   const { code, text, facts } = phrase;
-  if (code === 'step-text') return tapSentence(text, 'zh-CN') ?? text;
   return tellFinding(phrase) ?? tellHunt(phrase) ?? tellLive(phrase) ?? failureText('zh-CN', { code, message: text, facts });
 }
 

@@ -4,7 +4,6 @@ import type { JudgedRun, PromiseView } from '../engine/evidence.ts';
 import { withPlaces, type OpenPlace } from './place-link.ts';
 import { withCode, type Speech } from './speech.ts';
 import { groups, hasFailed, isBroken, mostUrgent, standing } from './summary.ts';
-import { tapSentence } from './tap-sentence.ts';
 import { testName } from './verdict.ts';
 
 const SIGNS = { broken: '✗', holds: '✓', untold: '?' } as const;
@@ -23,6 +22,8 @@ function result(runs: readonly JudgedRun[], { say }: Speech): string {
   return some.length === 0 || runs.length === 1 ? word : `${some.length} ${word}`;
 }
 
+const complaintOf = ({ complaint, coded_complaint: coded }: JudgedRun, { tell }: Speech): string => (coded === undefined ? complaint : tell(coded));
+
 export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefined, open: (run?: JudgedRun) => void, speech: Speech, openPlace: OpenPlace): TemplateResult {
   const { say } = speech;
   const failed = runs.filter(hasFailed).length;
@@ -37,7 +38,7 @@ export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefi
       ${groups(runs, ({ name }) => name).map((same) => {
         const isOpen = current !== undefined && same.includes(current);
         const missed = isOpen && current.passed === true ? standing(current.promises, 'broken').length : 0;
-        const complaint = isOpen ? (tapSentence(current.complaint, speech.language) ?? current.complaint) : '';
+        const complaint = isOpen ? complaintOf(current, speech) : '';
         return html`<li class=${isOpen ? 'open' : ''}>
           <button aria-current=${isOpen} @click=${() => open(mostUrgent(same) ?? same[0])}>
             <span class="name">${testName(same[0], speech)}</span>

@@ -8,7 +8,6 @@ import { placeLink, placesIn, withPlaces, type OpenPlace } from './place-link.ts
 import type { Recording } from './recording.ts';
 import { withCode, type Speech } from './speech.ts';
 import { entryOf, standing, supposesOneCluster, totals } from './summary.ts';
-import { tapSentence } from './tap-sentence.ts';
 
 /** A headline with more letters is set smaller. A Chinese character counts as two. */
 const LONG = 64;
@@ -18,9 +17,7 @@ export const testName = ({ name, at }: JudgedRun, { say }: Speech): string =>
 
 /** Whether the trace says it only in English, and the reader is better served by the name of its kind. */
 function isForeign({ headline, caught }: ExplanationView, { language }: Speech): boolean {
-  return (
-    headline.code === 'step-text' && caught?.title !== undefined && tapSentence(headline.text, language) === undefined
-  );
+  return headline.code === 'step-text' && caught?.title !== undefined && language !== 'en';
 }
 
 export function headlineOf(explanation: ExplanationView, speech: Speech): string {
@@ -133,13 +130,10 @@ export function remarks(explanation: ExplanationView, recording: Recording, spee
   const { say, tell } = speech;
   const { caught, finding } = explanation;
   const { index, term } = entryOf(finding) ?? {};
-  const line = recording.core.line(finding.record)?.text ?? '';
-  // A finding of the key/value lab blames the service or the Raft beneath it.
-  const layer = caught && (['service', 'raft'] as const).find((each) => line.includes(`"layer":"${each}"`));
   return html`<p class="remarks" data-testid="own-class">
     <b>${caught?.rarity === 0 ? html`<span aria-hidden="true">✓</span> ` : nothing}${caught === undefined ? meaning(explanation, recording, speech) : tell(caught.class)}</b>
     <span class="muted">
-      ${layer && say(`story.layer.${layer}`)} ${index === undefined || term === undefined ? nothing : say('verdict.entry', { index, term })}
+      ${caught?.layer && tell(caught.layer)} ${index === undefined || term === undefined ? nothing : say('verdict.entry', { index, term })}
     </span>
   </p>`;
 }

@@ -24,8 +24,6 @@ export const ownFinding = {
 
   'story.cause': 'Here it goes wrong',
   'story.count': 'Step {step} of {steps}',
-  'story.layer.service': 'Look at your service: up to here, Raft has given it the same commands on every server.',
-  'story.layer.raft': 'Look at your Raft first: it has gone wrong beneath the service.',
   'cluster.step': 'after step {step}',
   'logs.removed': 'removed',
   'go.back.step': 'Previous step',

@@ -1,6 +1,7 @@
-/** Why a test has failed, by code. The English texts are in core/debugger/src/evidence/judges/account. */
+/** Why a test has failed, by code. The English texts are in core/debugger/src/evidence. */
 export const accountFindings: Readonly<Record<string, string>> = {
   // Headlines without a share.
+  'tap-never-ends': '过了 10 分钟虚拟时间，测试仍未结束。',
   'account-unknown': '测试失败了，但这个文件看不出原因。',
   'account-unconfirmed': '测试程序看到了错误的结果，但没有裁判能从这个文件里证实它。',
   'account-race': 'Go 发现了数据竞争：两个 goroutine 没有用同一把锁就访问了同一个变量。',
@@ -355,7 +356,8 @@ export const accountFindings: Readonly<Record<string, string>> = {
   'try-appended-twice': '在应用条目时识别重试的请求。去重表要放进每个快照，并随分片一起迁移。',
   'seen-appended-twice': '读到的值里，`{value}` 出现的次数多于测试程序的预期。',
   'why-append-missing': '值里缺少 `{value}`：很可能有写入丢失，或者发生了陈旧读。',
-  'try-append-missing': '只在请求自己的条目被应用后才回复（Get 也一样），不要把新请求当成重复请求。不要向已迁走的分片应用写入。',
+  'try-append-missing':
+    '只在请求自己的条目被应用后才回复（Get 也一样），不要把新请求当成重复请求。不要向已迁走的分片应用写入。',
   'seen-append-missing': '测试程序预期有 `{value}`，但读到的值里没有。',
   'why-untraced': '这个文件提供的信息太少。',
   'try-untraced': '用探针（tap）记录这个测试。',

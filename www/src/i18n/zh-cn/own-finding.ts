@@ -25,8 +25,6 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
 
   'story.cause': '错在这一步',
   'story.count': '第 {step} / {steps} 步',
-  'story.layer.service': '请看你的服务：到这里为止，Raft 在每台服务器上交给它的命令都相同。',
-  'story.layer.raft': '请先看你的 Raft：它在服务之下已经出了错。',
   'cluster.step': '第 {step} 步之后',
   'logs.removed': '被删除',
   'go.back.step': '上一步',
