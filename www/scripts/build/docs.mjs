@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { targetFolder } from '../cargo.mjs';
+import { tableFiller } from './catalogue.mjs';
 import { frame } from './guide-frame.mjs';
 import { guideSources, relinked } from './guide-sources.mjs';
 import { filesBelow, writeMaps, writeWorker } from '../plugins/offline.mjs';
@@ -43,7 +44,8 @@ export async function buildGuides() {
 async function guides(sphinx, language) {
   const source = join(www, 'docs');
   const texts = join(source, '.venv', `sources-${language}.json`);
-  const sources = guideSources(language);
+  const fill = await tableFiller();
+  const sources = new Map([...guideSources(language)].map(([name, text]) => [name, fill(text, language)]));
   const build = { element: '../../embed/kvraft-lab.js', hasSearch: true };
   const frames = [...sources.keys(), 'search'].map((name) => [name, frame(language, name, build)]);
   writeFileSync(texts, JSON.stringify({ texts: Object.fromEntries(sources), frames: Object.fromEntries(frames) }));

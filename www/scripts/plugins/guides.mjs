@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 import { Marked } from 'marked';
 
+import { tableFiller } from '../build/catalogue.mjs';
 import { frame, groupList, groupOf } from '../build/guide-frame.mjs';
 import { guideSources } from '../build/guide-sources.mjs';
 import { ADDRESSES } from '../build/site-url.mjs';
@@ -20,12 +21,12 @@ const BUNDLED = 'virtual:kvraft-scenarios';
 /** The address of the guides, whatever the folder of the page. */
 const PLACE = /\/(docs\/(?:[\w-]+\/)?[\w-]+\.html)$/;
 
-/** All pages: their paths below the page's folder, and their HTML. */
-export function guidePages(element = BUILT, addresses = ADDRESSES) {
+/** All pages: their paths below the page's folder, and their HTML. `fill` adds the rows of the catalogue. */
+export function guidePages(element = BUILT, addresses = ADDRESSES, fill = (text, _language) => text) {
   const pages = new Map([['docs/index.html', '<!doctype html><meta http-equiv="refresh" content="0; url=en/index.html">\n']]);
   for (const language of ['en', 'zh-CN']) {
     for (const [name, text] of guideSources(language, addresses)) {
-      const main = markdownFor(language, addresses.site).parse(plain(text, language));
+      const main = markdownFor(language, addresses.site).parse(plain(fill(text, language), language));
       pages.set(`docs/${language}/${name}.html`, page(language, name, element, main));
     }
   }
@@ -94,16 +95,21 @@ export function guides() {
     name: 'guides',
     resolveId: (id) => (id === BUNDLED ? `\0${id}` : undefined),
     load: (id) => (id === `\0${BUNDLED}` ? 'export const scenarios = {};' : undefined),
-    generateBundle() {
-      for (const [fileName, source] of guidePages()) this.emitFile({ type: 'asset', fileName, source });
+    async generateBundle() {
+      for (const [fileName, source] of guidePages(BUILT, ADDRESSES, await tableFiller())) this.emitFile({ type: 'asset', fileName, source });
     },
     configureServer(server) {
       server.middlewares.use((request, response, next) => {
         const { pathname } = new URL(request.url ?? '/', 'http://localhost');
         const place = PLACE.exec(pathname)?.[1];
-        const text = place && guidePages(SOURCE).get(place);
-        if (text === undefined) next();
-        else response.setHeader('content-type', 'text/html').end(text);
+        const serve = (fill) => {
+          const text = place && guidePages(SOURCE, ADDRESSES, fill).get(place);
+          if (text === undefined) next();
+          else response.setHeader('content-type', 'text/html').end(text);
+        };
+        // The other guides do not wait for the module of the tools.
+        if (place?.endsWith('/catalogue.html')) tableFiller().then(serve).catch(next);
+        else serve(undefined);
       });
     },
   };

@@ -1,0 +1,73 @@
+// The tables of the guide `catalogue`, from the core's catalogue of findings and the page's translations.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { www } from '../run.mjs';
+
+/**
+ * @typedef {Record<string, string>} Texts
+ * @typedef {Record<'code' | 'family' | 'class', string> & Record<'title' | 'rule' | 'promise', string | null>
+ *   & { damage: boolean, sentences: string[] }} Kind
+ * @typedef {{ kinds: Kind[], advice: { code: string, headline: string }[], of_traces: Texts, of_hunts: Texts }} Catalogue
+ */
+
+/** In a guide, the place of a table's rows: those of a family of kinds, or `advice`. */
+const MARK = /^<!-- catalogue: (\w+) -->\n/gm;
+
+/**
+ * What `core/debugger/src/hunt/reference.rs` returns. The module of the tools must be built.
+ * @returns {Promise<Catalogue>}
+ */
+export async function catalogue() {
+  const folder = new URL('../../../wasm/pkg/tools/', import.meta.url);
+  const tools = await import(new URL('kvraft_tools.js', folder).href);
+  tools.initSync({ module: readFileSync(new URL('kvraft_tools_bg.wasm', folder)) });
+  return JSON.parse(tools.catalogue_of_findings());
+}
+
+/** @returns {Promise<Texts>} */
+async function chinese() {
+  const { runnerImport } = await import('vite');
+  /** @type {Texts} */
+  const texts = {};
+  const files = { breaches: 'zh-cn/breaches.ts', findings: 'zh-cn/findings.ts', HUNT_WORDS: 'hunt-words.ts' };
+  for (const [name, file] of Object.entries(files)) {
+    /** @type {{ module: Record<string, Texts> }} */
+    const { module } = await runnerImport(join(www, 'src', 'i18n', file));
+    Object.assign(texts, module[name]);
+  }
+  return texts;
+}
+
+/** @type {(name: string | null) => string} */
+const code = (name) => (name === null ? '' : `\`${name}\``);
+
+/**
+ * The cells of a table.
+ * @param {Catalogue} all
+ * @param {string} table
+ * @param {Texts} texts
+ */
+function rows({ kinds, advice }, table, texts) {
+  /** @type {(name: string | null) => string} A fact is shown by its name in capitals. */
+  const text = (name) => (texts[name ?? ''] ?? '').replaceAll(/\{(\w+)\}/g, (_, fact) => fact.toUpperCase());
+  if (table === 'advice') return advice.map((one) => [code(one.code), text(one.headline), text(one.code)]);
+  /** @param {Kind} kind */
+  const cells = (kind) => {
+    const sentences = kind.sentences.map(text).join('<br>');
+    if (table === 'violation') return [code(kind.promise), sentences];
+    if (table === 'hunted') return [text(kind.class), text(kind.title), kind.damage ? '✓' : ''];
+    return [text(kind.class), sentences, ...(kind.rule === null ? [] : [text(kind.rule)])];
+  };
+  return kinds.filter(({ family }) => family === table).map((kind) => [code(kind.code), ...cells(kind)]);
+}
+
+/** @returns {Promise<(guide: string, language: string) => string>} a function that fills the tables of a guide */
+export async function tableFiller() {
+  const [all, translated] = [await catalogue(), await chinese()];
+  return (guide, language) => {
+    const texts = language === 'en' ? { ...all.of_traces, ...all.of_hunts } : translated;
+    const lines = (/** @type {string} */ table) => rows(all, table, texts).map((cells) => `| ${cells.join(' | ')} |\n`);
+    return guide.replace(MARK, (_, table) => lines(table).join(''));
+  };
+}
