@@ -42,7 +42,7 @@ fn without(trace: &str, parts: &[&str]) -> String {
 }
 
 /// Each mistake, how its run begins, its largest share, its headline, and the place to look at.
-const PLANTED: [(&str, Start, &str, &str, &str); 19] = [
+pub const PLANTED: [(&str, Start, &str, &str, &str); 19] = [
     ("same-timeout", Start::Equal, "no-leader", "split-votes", "ticker.go:1"),
     ("long-timeout", Start::Equal, "no-leader", "no-election", ""),
     ("vote-kept", Start::Equal, "no-leader", "vote-kept", ""),
@@ -127,7 +127,7 @@ fn a_text_log_gets_no_shares() {
 }
 
 /// A trace of three servers that S0 leads, and the complaint with which it ends at a time.
-fn led(lines: &str, end: u64, complaint: &str) -> String {
+pub fn led(lines: &str, end: u64, complaint: &str) -> String {
     let start = "run servers=3 first=0 messages=all test=TestLed
         state t=0 s=0 term=1 role=leader commit=0 applied=0 from=1 log=[]
         state s=1 term=1 role=follower commit=0 applied=0 from=1 log=[]
@@ -280,12 +280,12 @@ fn the_other_complaints_of_the_labs_have_their_reasons() {
     }
 }
 
-fn advises(trace: &str, mistake: &str) -> bool {
+pub fn advises(trace: &str, mistake: &str) -> bool {
     account(trace).advice.iter().any(|one| one.title.code == format!("try-{mistake}"))
 }
 
-const NO_LEADER: &str = "expected one leader, got none";
-const NO_AGREEMENT: &str = "one(a) failed to reach agreement";
+pub const NO_LEADER: &str = "expected one leader, got none";
+pub const NO_AGREEMENT: &str = "one(a) failed to reach agreement";
 
 /// Lines that show a mistake, and a change after which they no longer do.
 fn assert_needs(mistake: &str, complaint: &str, lines: &str, (old, new): (&str, &str)) {

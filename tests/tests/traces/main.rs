@@ -2,6 +2,7 @@
 
 mod accounts;
 mod advice;
+mod catalogue;
 mod command;
 mod findings;
 mod flawed;
@@ -11,6 +12,7 @@ mod hunts;
 mod joining;
 mod live;
 mod logs;
+mod mistakes;
 mod parts;
 mod printed;
 mod reading;

@@ -1,7 +1,7 @@
 //! Each wrong step beside its innocent twin, and each freedom that a correct Raft may use.
 
 use crate::written::{codes, jsonl, judged};
-use kvraft_core::evidence::{Finding, Harm, Review, STEP_WORDS};
+use kvraft_core::evidence::{Finding, Harm, Review};
 
 /// S0 leads term 2 with the log `[1, 2]`. S1 has voted for it and has both entries; S2 is in term 1
 /// and has the first.
@@ -215,6 +215,12 @@ fn twins(lines: &str) -> [String; 2] {
     [guilty, innocent].map(|one| format!("{before}{one}{rest}"))
 }
 
+/// The runs with a wrong step.
+pub fn guilty() -> impl Iterator<Item = String> {
+    let short = WRONG.iter().map(|(_, lines)| twins(lines)[0].clone()).chain([refusing(500)]);
+    short.map(|lines| written_out(&format!("{LED}{lines}"))).chain([unsaved_by_node()])
+}
+
 #[test]
 fn each_wrong_step_is_found_and_its_innocent_twin_is_not() {
     let mut wrong = Vec::new();
@@ -233,12 +239,6 @@ fn each_wrong_step_is_found_and_its_innocent_twin_is_not() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-
-    let elsewhere = ["answered-before-save", "timer-not-restarted", "timer-on-refusal"];
-    for word in STEP_WORDS.iter().filter(|word| !word.code.starts_with("duty-")) {
-        let is_tested = WRONG.iter().any(|(code, _)| *code == word.code);
-        assert!(is_tested || elsewhere.contains(&word.code), "{}", word.code);
-    }
 }
 
 #[test]
@@ -305,15 +305,18 @@ fn states_that_are_shown_after_the_response_accuse_nobody() {
     assert!(codes(&after(late)).is_empty());
 }
 
+fn unsaved_by_node() -> String {
+    let unsaved = "append 0-2 2 1@1 entries=[2]; saved s=2 term=2; yes 2; append 0-2 2 2@2; yes 2";
+    written_out(&format!("{}{unsaved}", LED.replace("run ", "run nodes=true ")))
+}
+
 #[test]
 fn the_log_of_a_node_is_the_one_that_it_has_saved() {
-    let unsaved = "append 0-2 2 1@1 entries=[2]; saved s=2 term=2; yes 2; append 0-2 2 2@2; yes 2";
-    let text = written_out(&format!("{}{unsaved}", LED.replace("run ", "run nodes=true ")));
-    assert_eq!(step_codes(&judged(&text)), ["answered-before-save"]);
+    assert_eq!(step_codes(&judged(&unsaved_by_node())), ["answered-before-save"]);
 }
 
 /// S1 starts an election in each term from 3 on, each after a wait in ms, and some lines at its middle.
-fn elections(waits: &[(u64, &str)]) -> Vec<&'static str> {
+fn elections(waits: &[(u64, &str)]) -> String {
     let (mut time, mut lines) = (0, Vec::new());
     for ((wait, middle), term) in waits.iter().zip(3..) {
         let middle = middle.replace('T', &(term - 1).to_string());
@@ -321,21 +324,24 @@ fn elections(waits: &[(u64, &str)]) -> Vec<&'static str> {
         lines.push(format!("saved s=1 term={term} vote=1 role=candidate; vote 1-0 {term} 2@2;"));
         time += wait;
     }
-    step_codes(&after(&(lines.join(";") + "FAILS")))
+    lines.join(";") + "FAILS"
+}
+
+/// Many elections after 300 ms, and then three after this wait, in which S1 refuses a vote.
+fn refusing(wait: u64) -> String {
+    elections(&[&[(300, ""); 40][..], &[(wait, "vote 2-1 1 1@1; no T"); 3]].concat())
 }
 
 #[test]
 fn an_election_soon_after_a_heartbeat_hints_at_the_timer() {
     let heartbeat = "send m=1 s=2 to=1 rpc=append term=T; receive m=1; state s=1 role=follower
         answer m=1 term=T ok=true";
-    assert_eq!(elections(&[(40, heartbeat); 4]), ["timer-not-restarted"]);
-    assert!(elections(&[(150, heartbeat); 4]).is_empty());
+    assert_eq!(step_codes(&after(&elections(&[(40, heartbeat); 4]))), ["timer-not-restarted"]);
+    assert!(step_codes(&after(&elections(&[(150, heartbeat); 4]))).is_empty());
 }
 
 #[test]
 fn long_waits_with_refusals_hint_at_the_timer() {
-    let refusal = "vote 2-1 1 1@1; no T";
-    let after_plain = |wait| elections(&[&[(300, ""); 40][..], &[(wait, refusal); 3]].concat());
-    assert_eq!(after_plain(500), ["timer-on-refusal"]);
-    assert!(after_plain(320).is_empty());
+    assert_eq!(step_codes(&after(&refusing(500))), ["timer-on-refusal"]);
+    assert!(step_codes(&after(&refusing(320))).is_empty());
 }
