@@ -7,8 +7,8 @@ use std::io::{self, Read};
 use std::path::Path;
 use subtle::ConstantTimeEq;
 
-/// The variable of the environment that may hold the secret of a cluster.
-pub const VARIABLE: &str = "KVRAFT_SECRET";
+/// The variables of the environment that may hold the secret of a cluster, the first before the second.
+pub const VARIABLES: [&str; 2] = ["KVRAFT_STORE_SECRET", "KVRAFT_SECRET"];
 
 /// The lengths that a secret may have, in characters.
 const LENGTHS: std::ops::RangeInclusive<usize> = 16..=1024;

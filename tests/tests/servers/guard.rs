@@ -81,6 +81,8 @@ fn the_secret_admits_clients_and_peers_and_is_never_shown() {
         let mut client = servers.folder.command(&format!("client --config plain.toml {line}"));
         Ran::of(&mut client, "").fails(77, "The secret is missing or wrong");
         Ran::of(client.env("KVRAFT_SECRET", SECRET), "").ok();
+        client.env("KVRAFT_STORE_SECRET", SECRET).env("KVRAFT_SECRET", "a teacher's seeds");
+        Ran::of(&mut client, "").ok();
     }
 
     // A server with another secret is refused by its peers.

@@ -294,7 +294,7 @@ fn refused(response: &Response<Bytes>) -> Failure {
 }
 
 pub const DENIED: &str =
-    "The secret is missing or wrong. Name its file as `secret_file`, or set KVRAFT_SECRET.";
+    "The secret is missing or wrong. Name its file as `secret_file`, or set KVRAFT_STORE_SECRET.";
 
 fn request(method: Method, path: &str, body: &str) -> Request<Bytes> {
     let body = Bytes::copy_from_slice(body.as_bytes());

@@ -35,7 +35,7 @@ fn admit(
         let meaning = if is_name { format!(" ({})", open.ip()) } else { String::new() };
         return Err(Exit::Denied.because(format!(
             "{address}{meaning} is not on loopback, so other machines could read and write. Give \
-             servers and clients a secret (`secret_file` or KVRAFT_SECRET), or add --insecure."
+             servers and clients a secret (`secret_file` or KVRAFT_STORE_SECRET), or add --insecure."
         )));
     }
     // All clients try IPv4 for a name, but not all try IPv6.

@@ -87,9 +87,10 @@ impl Config {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let mut config = Self::parse(&text, path)
             .map_err(|Mistake { at, words }| format!("{name}:{}: {words}", line_of(&text, at)))?;
-        if let (None, Some(value)) = (&config.secret, std::env::var_os(secret::VARIABLE)) {
+        let set = secret::VARIABLES.iter().find_map(|name| Some((name, std::env::var_os(name)?)));
+        if let (None, Some((name, value))) = (&config.secret, set) {
             let secret = Secret::new(&value.to_string_lossy());
-            config.secret = Some(secret.map_err(|why| format!("{}: {why}", secret::VARIABLE))?);
+            config.secret = Some(secret.map_err(|why| format!("{name}: {why}"))?);
         }
         Ok(config)
     }
@@ -254,7 +255,7 @@ fn cluster_name(name: &str) -> Result<String, String> {
 }
 
 fn secret_in_file(key: &str) -> Option<String> {
-    let variable = secret::VARIABLE;
+    let variable = secret::VARIABLES[0];
     let words = format!("Keep the secret in a file that `secret_file` names, or in {variable}.");
     ["secret", "password", "token"].contains(&key).then_some(words)
 }
