@@ -58,7 +58,7 @@ const ARROWS: [(&str, &[&str]); 31] = [
         ],
     ),
     ("hunt", &["sentence", "check", "evidence", "course"]),
-    ("node", &["types", "sentence", "rng", "raft", "kv", "evidence", "course", "hunt"]),
+    ("node", &["types", "hash", "sentence", "rng", "raft", "kv", "evidence", "course", "hunt"]),
     ("live", &["types", "sentence", "kv", "sim", "console", "scenario", "evidence", "hunt"]),
 ];
 

@@ -232,3 +232,94 @@ fn a_test_without_its_cuts_accuses_nobody() {
         assert!(!run.trace.contains(r#""e":"test""#) && !run.trace.contains(r#""e":"cut""#));
     }
 }
+
+#[test]
+fn a_node_that_saves_snapshots_must_save_its_log() {
+    let mut nodes = changed(|_, output| {
+        if let Some(save) = output["save"].as_object_mut() {
+            save.retain(|field, _| ["term", "vote", "snapshot"].contains(&&**field));
+        }
+    });
+    let hunt = Hunt::new(faults("crash"), &mut nodes);
+    assert!(hunt.in_use().contains(Fault::Crash));
+    assert!(findings(&hunt, 0..50, &mut nodes).next().is_some());
+}
+
+/// Correct nodes, except that they answer some responses with a request of their own.
+fn retrying(retry: fn(&Value, &Value) -> Option<Value>) -> impl Nodes {
+    let mut inner = Witnesses::default();
+    move |server, line: &str| {
+        let input = parse(line);
+        let is_current =
+            input["sent"].is_object() && input["response"]["term"] == input["sent"]["term"];
+        match is_current.then(|| retry(&input["sent"], &input["response"])).flatten() {
+            Some(request) => Ok(json!({ "line": input["line"], "send": [request] }).to_string()),
+            None => inner.exchange(server, line),
+        }
+    }
+}
+
+#[test]
+fn an_exchange_that_repeats_at_once_ends_its_run_early() {
+    type Retry = fn(&Value, &Value) -> Option<Value>;
+    let retries: [Retry; 4] = [
+        |sent, response| (response["success"] == false).then(|| sent.clone()),
+        |sent, _| sent["entries"].get(0).map(|_| sent.clone()),
+        |sent, _| (sent["kind"] == "snapshot").then(|| sent.clone()),
+        // A loop of three requests.
+        |sent, response| {
+            let mut next = sent.clone();
+            next["prevLogIndex"] = (900 + (sent["prevLogIndex"].as_u64()? + 1) % 3).into();
+            (response["success"] == false).then_some(next)
+        },
+    ];
+    let hunt = Hunt::new(faults("partition,snapshot"), &mut Witnesses::default());
+    for (at, retry) in retries.into_iter().enumerate() {
+        let mut runs = (0..40).map(|seed| hunt.run(seed, None, &mut retrying(retry)));
+        let run = runs.find(|run| run.failure.is_some()).expect("one fails");
+        assert_eq!((at, run.failure.as_ref().map(|it| it.code)), (at, Some("storm")));
+        assert!(run.lines < 50_000 && verdict(&run).findings.iter().any(|it| it.kind == "storm"));
+    }
+}
+
+#[test]
+fn stepping_back_through_a_long_log_and_polling_for_votes_are_no_storm() {
+    let hunt = Hunt::new(faults("-all"), &mut Witnesses::default());
+    for kind in ["append", "vote"] {
+        // S1 begins with one chain of requests to S0, which are all refused.
+        let (mut inner, mut left) = (Witnesses::default(), 190);
+        let mut nodes = |server, line: &str| {
+            let input = parse(line);
+            let is_response = input["sent"]["term"] == 0;
+            let mut output = json!({ "line": input["line"] });
+            if input["message"]["term"] == 0 {
+                output["response"] = json!({ "term": 0, "success": false, "voteGranted": false });
+            } else if !is_response {
+                output = parse(&inner.exchange(server, line)?);
+            }
+            if left > 0 && (is_response || input["init"]["me"] == 1) {
+                left -= 1;
+                let index = if kind == "append" { left } else { 0 };
+                output["send"] = json!([{
+                    "to": 0, "kind": kind, "term": 0, "entries": [], "leaderCommit": 0,
+                    "prevLogIndex": index, "prevLogTerm": 0, "lastLogIndex": 0, "lastLogTerm": 0,
+                }]);
+            }
+            Ok(output.to_string())
+        };
+        assert_eq!((hunt.run(0, Some(&[]), &mut nodes).failure, left), (None, 0));
+    }
+}
+
+#[test]
+fn a_storm_comes_after_a_violation_of_its_run() {
+    let trace = r#"{"e":"run","test":"Hunt","servers":3,"first":0}
+{"e":"leader","s":0,"term":1}
+{"e":"leader","s":1,"term":1}
+{"e":"say","finding":"storm","damage":false,"text":"A storm."}"#;
+    let findings = Verdict::read(trace).expect("it is valid").findings;
+    assert_eq!(
+        findings.iter().map(|it| &it.kind).collect::<Vec<_>>(),
+        ["election-safety", "storm"]
+    );
+}

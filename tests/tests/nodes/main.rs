@@ -6,6 +6,7 @@ mod hunt;
 mod hunt_command;
 mod live;
 mod protocol;
+mod search;
 mod service;
 #[cfg(unix)]
 mod starters;

@@ -25,7 +25,7 @@ fn sentence(run: &Run) -> String {
 fn a_wrong_member_is_named_with_its_server() {
     for (member, value, expected) in [
         ("line", json!(0), "did not repeat `\"line\":2`"),
-        ("sned", json!([]), "unknown member `sned`"),
+        ("sned", json!([]), "unknown field `sned`"),
         ("timer", json!(1.5), "`timer` must be a whole number"),
         ("timer", json!(u64::MAX), "`timer` must be a whole number"),
         ("send", json!({}), "`send` must be a list"),
@@ -40,7 +40,7 @@ fn a_wrong_member_is_named_with_its_server() {
         ("say", json!("x".repeat(5 << 20)), "a line of more than 4194304 bytes"),
         ("state", json!({ "role": "king" }), "`state.role` must be one of follower"),
         ("at", json!(12), "`at` must be a string"),
-        ("wrote", json!({ "votedFor": "a.py:1" }), "unknown member `wrote.votedFor`"),
+        ("wrote", json!({ "votedFor": "a.py:1" }), "unknown field `wrote.votedFor`"),
         ("wrote", json!({ "vote": [7] }), "`wrote.vote[0]` must be a string"),
         ("response", json!({}), "its input had no `message`"),
         ("index", json!(1), "its input had no `start`"),

@@ -48,6 +48,7 @@ const CHINESE: Readonly<Record<string, string>> = {
   'moved': '{server} 在索引 {index} 应用了 `{command}`，但这条命令被接受时的索引是 {expected}。',
   'no-commit': '领导者接受了新命令，但在没有故障的 {seconds} 秒内，没有服务器应用其中任何一条。',
   'left-behind': '索引 {index} 已被应用，但在没有故障的 {seconds} 秒之后，{server} 仍停在索引 {applied}。',
+  'storm': '{server} 向 S{to} 发送了 {count} 次相同的 `{kind}` 请求，每次都是立即重发，却没有任何进展。响应是 `{response}`。',
   'slow': '每次操作平均用时 {count} ms；最多应为 {most} ms。新条目应立即发送，不要等下一次心跳。',
 };
 

@@ -101,7 +101,7 @@ texts! {
     LONG_LINE = "long-line", "{server} printed a line of more than {most} bytes.";
     NO_JSON = "no-json", "{server} printed a line that is no JSON object. Use `say` or stderr for your own output.";
     OUT_OF_STEP = "out-of-step", "{server} did not repeat `\"line\":{line}`. Print exactly one line for each line that you read, with its number.";
-    UNKNOWN = "unknown", "{server} printed the unknown member `{member}`; expected one of {known}.";
+    UNKNOWN = "unknown", "{server} printed the unknown field `{member}`; expected one of {known}.";
     MISSING = "missing", "{server}: `{member}` is missing or null. Check its spelling.";
     NUMBER = "number", "{server}: `{member}` must be a whole number from {least} to {most}.";
     STRING = "string", "{server}: `{member}` must be a string.";
@@ -141,5 +141,6 @@ texts! {
     MOVED = "moved", "{server} applied `{command}` at index {index}, but it was accepted at index {expected}.";
     NO_COMMIT = "no-commit", "A leader accepted new commands, but no server applied one within {seconds} s without a fault.";
     LEFT_BEHIND = "left-behind", "Index {index} was applied, but {seconds} s without a fault later, {server} is still at index {applied}.";
+    STORM = "storm", "{server} sent the same `{kind}` request to S{to} {count} times, each at once and without progress. The response was `{response}`.";
     SLOW = "slow", "An operation took {count} ms on average; expected at most {most}. Send new entries at once, not with the next heartbeat.";
 }

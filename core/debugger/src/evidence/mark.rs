@@ -56,6 +56,9 @@ pub struct Summary {
     /// The situations that it has reached, and the others.
     pub reached: Vec<String>,
     pub missed: Vec<String>,
+    /// The parts of the lab that it has seen at work, and those that had their chance and did nothing.
+    pub written: Vec<String>,
+    pub unwritten: Vec<String>,
     /// Why it has no result.
     pub given_up: Option<String>,
 }

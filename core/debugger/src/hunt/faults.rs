@@ -97,6 +97,14 @@ impl Fault {
     }
 }
 
+/// The seeds below this one have only the faults of the course's network.
+pub(super) const GENTLE_SEEDS: u64 = 200;
+
+/// Whether the run of a seed may have faults of all classes.
+pub(super) fn is_harsh(seed: u64) -> bool {
+    seed >= GENTLE_SEEDS && !seed.is_multiple_of(2)
+}
+
 /// A set of kinds of faults. The default is `all`: every kind but duplicates.
 ///
 /// Its text is a list of kinds, classes and `all`, separated by commas. `-name` takes one away,
@@ -123,8 +131,7 @@ impl Faults {
     /// Those of the set that the run of a seed may have. Nobody can dispute a finding of the class
     /// `network`, so the first 200 seeds and every second one after them have no others.
     pub fn of_seed(self, seed: u64) -> Self {
-        let is_gentle = seed < 200 || seed.is_multiple_of(2);
-        self.filter(|fault| !is_gentle || fault.class() == Class::Network)
+        self.filter(|fault| is_harsh(seed) || fault.class() == Class::Network)
     }
 
     fn named(name: &str) -> Result<Self, Statement> {

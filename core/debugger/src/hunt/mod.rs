@@ -35,6 +35,9 @@ mod report;
 
 mod reference;
 
+#[doc(hidden)]
+pub mod search;
+
 pub use faults::{Class, Fault, Faults};
 #[doc(hidden)]
 pub use reference::catalogue;

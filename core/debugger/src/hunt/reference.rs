@@ -1,5 +1,6 @@
 //! The catalogue of findings as data, for the manual and for the tests of translations.
 
+use super::search::GONE_WORDS;
 use super::words::WORDS;
 use crate::evidence::catalogue::{Family, Kind, Mistake, advice, hunted, kinds, steps};
 use crate::evidence::{self, Class};
@@ -28,7 +29,7 @@ pub fn catalogue() -> Value {
         "kinds": kinds.map(kind).collect::<Value>(),
         "advice": advice::ALL.iter().copied().map(mistake).collect::<Value>(),
         "of_traces": texts(&of_traces.concat()),
-        "of_hunts": texts(WORDS),
+        "of_hunts": texts(&[WORDS, GONE_WORDS].concat()),
     })
 }
 

@@ -36,8 +36,12 @@ impl Shrinker {
 
     /// The same for a finding. It first tries to do without each kind of fault, which saves many tries.
     pub fn of(finding: &Finding, tries: u32) -> Self {
-        let topics = finding.by_topic.iter().rev().cloned().collect();
-        Self { topics, ..Self::new(finding.decisions.clone(), tries) }
+        Self::by_topics(&finding.decisions, &finding.by_topic, tries)
+    }
+
+    pub(super) fn by_topics(decisions: &[u64], topics: &[Vec<u64>], tries: u32) -> Self {
+        let topics = topics.iter().rev().cloned().collect();
+        Self { topics, ..Self::new(decisions.to_vec(), tries) }
     }
 
     /// The decisions that stay on in the next run; none when the search is over.

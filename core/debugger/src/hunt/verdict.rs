@@ -1,7 +1,7 @@
 //! The findings of a trace: those that its hunt wrote into it, and those of the judges.
 
 use super::by_hand;
-use super::faults::{Class, Fault};
+use super::faults::{Class, Fault, Faults};
 use super::story::{self, Step};
 use super::words;
 use crate::evidence::catalogue::{Effect, Kind};
@@ -56,6 +56,8 @@ pub struct Finding {
     pub decisions: Vec<u64>,
     /// The same numbers, divided by what they decide.
     pub(super) by_topic: Vec<Vec<u64>>,
+    /// The kinds of faults among them.
+    pub(super) faults: Faults,
     /// Its line in the trace, counted from 1.
     pub line: u32,
     /// Its time since the run began.
@@ -81,8 +83,10 @@ impl Verdict {
     #[doc(hidden)]
     pub fn of(file: &Evidence, run: &TestRun, review: &Review) -> Self {
         let judged = review.by_harm().into_iter().filter_map(|found| Finding::judged(run, found));
-        let (damage, rules): (Vec<_>, Vec<_>) =
+        let (damage, mut rules): (Vec<_>, Vec<_>) =
             Finding::all_said(file, run).chain(judged).partition(|found| found.is_damage);
+        // A storm of retries is often only the consequence of another broken rule.
+        rules.sort_by_key(|found| matches!(Kind::of_hunt(&found.kind).effect, Effect::Unmet(_)));
         let by_hand = if file.is_live(run) { by_hand::classes(file, run) } else { Vec::new() };
 
         let mut verdict = Self::default();
@@ -140,18 +144,25 @@ impl Finding {
         }
     }
 
+    /// The title of a kind, as in the field `title`.
+    #[doc(hidden)]
+    pub fn title_of(kind: &str) -> Option<&'static Word> {
+        Kind::of_hunt(kind).title()
+    }
+
     fn new(kind: &str, headline: Statement, record: &Record) -> Self {
         Self {
             kind: kind.to_owned(),
             at: None,
             is_damage: false,
-            title: Kind::of_hunt(kind).title(),
+            title: Self::title_of(kind),
             headline,
             judged: None,
             layer: None,
             class: Class::Network,
             decisions: Vec::new(),
             by_topic: Vec::new(),
+            faults: Faults::from_iter([]),
             line: record.line,
             micros: record.time,
         }
@@ -210,6 +221,7 @@ impl Finding {
             // The kinds that are farthest from the course's network are the first to be left out.
             topics.entry((Reverse(class), &event.name)).or_default().push(number);
         }
+        self.faults = topics.keys().filter_map(|(_, name)| Fault::named(name)).collect();
         self.by_topic = topics.into_values().collect();
     }
 }

@@ -1,5 +1,6 @@
 //! Gives a node a line, and carries out the line that it prints.
 
+use super::chain::Chain;
 use super::decisions::Topic;
 use super::failure::{self, Failure, Result, at_most, clipped, ensure, text_of};
 use super::json::{OrNull, Quoted};
@@ -28,7 +29,7 @@ const SHOWN: usize = 1000;
 enum Occasion<'a> {
     Init { offers_service: bool },
     Message(u64, &'a RpcCall),
-    Response(u64),
+    Response(u64, &'a RpcCall),
     Start(&'a str, Option<&'a Op>),
     Other,
 }
@@ -39,7 +40,7 @@ impl Occasion<'_> {
         match self {
             _ if places.is_empty() => String::new(),
             Self::Message(id, _) => format!(r#"{places},"m":{id}"#),
-            Self::Response(id) => format!(r#"{places},"m":{id},"response":true"#),
+            Self::Response(id, _) => format!(r#"{places},"m":{id},"response":true"#),
             Self::Init { .. } | Self::Start(..) | Self::Other => places.to_owned(),
         }
     }
@@ -79,9 +80,10 @@ impl NodeWorld<'_> {
     pub fn deliver_response(&mut self, id: u64, call: &RpcCall, response: &str) -> Result {
         self.traffic.responses += 1;
         self.see_response(call);
+        self.check_storm(call, response)?;
         let input =
             format_args!(r#""from":{},"response":{response},"sent":{}"#, call.to, call.json);
-        self.converse(call.from, input, Occasion::Response(id)).map(drop)
+        self.converse(call.from, input, Occasion::Response(id, call)).map(drop)
     }
 
     /// The lab's `Start`. Returns the index of the command, if the server accepts it.
@@ -155,7 +157,7 @@ impl NodeWorld<'_> {
         let number = match occasion {
             Occasion::Init { .. } => decisions.next(Topic::Random, server, 0),
             Occasion::Message(..) => decisions.next(Topic::Random, 8 + server, self.now),
-            Occasion::Response(_) | Occasion::Start(..) | Occasion::Other => {
+            Occasion::Response(..) | Occasion::Start(..) | Occasion::Other => {
                 decisions.next(Topic::Random, 16 + server, self.now)
             }
         };
@@ -210,7 +212,7 @@ impl NodeWorld<'_> {
             (Occasion::Start(command, request), Some(index)) => {
                 self.accept(server, index, command, request);
             }
-            (Occasion::Response(_) | Occasion::Start(..) | Occasion::Other, _) => {}
+            (Occasion::Response(..) | Occasion::Start(..) | Occasion::Other, _) => {}
         }
         output.apply.into_iter().try_for_each(|application| self.apply(server, application))?;
         if let Some(snapshot) = self.machine(server).saved.snapshot.as_ref().filter(|_| has_written)
@@ -223,7 +225,7 @@ impl NodeWorld<'_> {
             self.crashed_at_write.push((server, number, dice));
             return Ok(output.index);
         }
-        output.send.into_iter().try_for_each(|message| self.send(server, message))?;
+        output.send.into_iter().try_for_each(|message| self.send(server, message, occasion))?;
         if self.ledger.is_foreign {
             output.replies.into_iter().for_each(|reply| self.reply(server, reply));
         }
@@ -295,13 +297,24 @@ impl NodeWorld<'_> {
         self.network.check_load()
     }
 
-    fn send(&mut self, from: u32, Outgoing { to, request, json }: Outgoing<'_>) -> Result {
+    fn send(
+        &mut self,
+        from: u32,
+        Outgoing { to, request, json }: Outgoing<'_>,
+        occasion: Occasion<'_>,
+    ) -> Result {
         let id = self.trace.send(self.now, Some(from), to, request.as_ref());
         self.traffic.requests += 1;
         self.traffic.bytes += json.len();
         let (life, kind) = (self.machine(from).life, request.as_ref().map(|request| request.kind));
         let (term, last) = request.as_ref().map_or((0, 0), |one| (one.term, one.entry.index.0));
-        let call = RpcCall { from, life, to, kind, sent: id, term, last, json: json.into() };
+        let has_entries = request.as_ref().is_some_and(|one| !one.entries.is_empty());
+        let (json, chain) = (json.into(), Chain::default());
+        let mut call =
+            RpcCall { from, life, to, kind, sent: id, term, last, has_entries, json, chain };
+        if let Occasion::Message(_, cause) | Occasion::Response(_, cause) = occasion {
+            call.follow(cause.chain);
+        }
         self.post(id, Cargo::Message(call.clone()));
         if let Some(fate) = self.duplicate(&call) {
             let id = self.trace.send(self.now, Some(from), to, request.as_ref());

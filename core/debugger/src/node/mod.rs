@@ -44,6 +44,8 @@ mod trace;
 
 mod links;
 
+mod chain;
+
 mod network;
 
 mod ledger;
@@ -51,6 +53,8 @@ mod ledger;
 mod world;
 
 mod watch;
+
+mod storm;
 
 mod fates;
 

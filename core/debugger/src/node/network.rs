@@ -1,5 +1,6 @@
 //! The course's network: the messages under way, their delays and their losses.
 
+use super::chain::Chain;
 use super::failure::{self, Failure, Result, ensure};
 use super::links::Links;
 use super::message::RpcKind;
@@ -32,7 +33,10 @@ pub struct RpcCall {
     pub term: u64,
     /// The index of the entry that it refers to; 0 for a kind of the node's own.
     pub last: u64,
+    pub has_entries: bool,
     pub json: Rc<str>,
+    /// The requests that have led to it, and itself.
+    pub chain: Chain,
 }
 
 impl RpcCall {

@@ -3,7 +3,7 @@
 use super::decisions::Decisions;
 use super::failure::{self, Result, text_of};
 use super::nodes::Nodes;
-use super::run::{Run, kind_of};
+use super::run::{Run, is_always_wrong};
 use super::world::NodeWorld;
 use crate::course::Test;
 use crate::course::cluster::{Cluster, Limits, Reliability, Snapshots, Storage, Traffic};
@@ -47,7 +47,7 @@ impl Test {
 
     fn run_in(&self, mut world: NodeWorld<'_>, seed: u64) -> Run {
         let failure = self.play_in(&mut world, seed).err();
-        let failure = failure.filter(|failure| !world.is_off_script || kind_of(failure).is_some());
+        let failure = failure.filter(|failure| !world.is_off_script || is_always_wrong(failure));
         world.end_calls();
         // Persistence is a later part of the lab, also for a node among servers that have it.
         if world.nodes.are_mixed() && !world.machine(0).saved.is_written {

@@ -2,6 +2,7 @@
 
 use super::failure::{self, Failure};
 use super::world::NodeWorld;
+use crate::evidence::catalogue::{Effect, Kind, hunted};
 use kvraft_engine::sentence::Word;
 use serde_json::{Value, json};
 
@@ -23,63 +24,24 @@ pub struct Run {
     pub reached: Vec<&'static Word>,
 }
 
-/// The failures that are wrong whatever the faults were, by their kinds of findings. Those that
-/// `kind_of` tells apart by their facts are missing.
-const KINDS: [(&str, &[&Word]); 9] = [
-    ("conflict", &[failure::APPLY_DIFFERS, failure::INVENTED]),
-    ("wrong-index", &[failure::MOVED]),
-    ("bad-snapshot", &[failure::WRONG_SNAPSHOT]),
-    ("two-leaders", &[failure::TWO_LEADERS]),
-    ("rollback", &[failure::SNAPSHOT_BACK]),
-    ("exit", &[failure::ENDED]),
-    ("endless-loop", &[failure::WAITS]),
-    (
-        "endless-output",
-        &[failure::LONG_LINE, failure::NETWORK_FULL, failure::STORAGE_FULL, failure::RUN_TOO_LONG],
-    ),
-    (
-        "protocol",
-        &[
-            failure::NO_LINE,
-            failure::NO_JSON,
-            failure::OUT_OF_STEP,
-            failure::UNKNOWN,
-            failure::MISSING,
-            failure::NUMBER,
-            failure::STRING,
-            failure::LIST,
-            failure::OBJECT,
-            failure::CHOICE,
-            failure::UNASKED,
-            failure::TO_ITSELF,
-        ],
-    ),
-];
-
-/// The failures of a demand for progress, by their kinds of findings.
-const DEMANDS: [(&str, &[&Word]); 4] = [
-    ("no-leader", &[failure::NO_LEADER]),
-    ("no-commit", &[failure::NO_COMMIT, failure::REFUSED]),
-    ("left-behind", &[failure::LEFT_BEHIND]),
-    ("never-returns", &[failure::NO_REPLY]),
-];
-
-fn look_up(table: &[(&'static str, &[&Word])], failure: &Failure) -> Option<&'static str> {
-    let has_it = |texts: &[&Word]| texts.iter().any(|text| text.code == failure.code);
-    table.iter().find(|(_, texts)| has_it(texts)).map(|(kind, _)| *kind)
-}
-
-/// The kind of finding of a failure; none if only a test's demand is not met.
-pub fn kind_of(failure: &Failure) -> Option<&'static str> {
+/// The kind of finding of a failure; none for a demand that only a test makes.
+fn kind_of(failure: &Failure) -> Option<&'static Kind> {
     if failure.code != failure::APPLY_ORDER.code {
-        return look_up(&KINDS, failure);
+        let has_it = |kind: &&Kind| kind.failures.iter().any(|text| text.code == failure.code);
+        return hunted::KINDS.iter().find(has_it);
     }
     let number = |wanted| failure.names().find(|(name, _)| *name == wanted)?.1.parse::<u64>().ok();
-    Some(match number("snapshot") {
-        Some(_) => "rollback",
-        None if number("index") > number("applied") => "gap",
-        None => "repeat",
-    })
+    let title = match number("snapshot") {
+        Some(_) => hunted::ROLLBACK,
+        None if number("index") > number("applied") => hunted::GAP,
+        None => hunted::REPEAT,
+    };
+    hunted::KINDS.iter().find(|kind| kind.has(title))
+}
+
+/// Whether a failure is wrong whatever the faults were, unlike a lack of progress.
+pub fn is_always_wrong(failure: &Failure) -> bool {
+    kind_of(failure).is_some_and(|kind| !matches!(kind.effect, Effect::Unmet(_)))
 }
 
 impl NodeWorld<'_> {
@@ -87,9 +49,9 @@ impl NodeWorld<'_> {
     pub fn trace_result(&mut self, name: &str, failure: Option<&Failure>) {
         let text = failure.map(ToString::to_string).unwrap_or_default();
         if let Some(failure) = failure.filter(|_| self.decisions.is_some() || self.is_live()) {
-            let kind = kind_of(failure).or(look_up(&DEMANDS, failure));
-            let is_damage = kind.is_some_and(|kind| kind != "rollback" && kind != "two-leaders");
-            self.trace.finding(self.now, kind.unwrap_or(failure.code), is_damage, failure);
+            let kind = kind_of(failure);
+            let code = kind.map_or(failure.code, |kind| kind.code);
+            self.trace.finding(self.now, code, kind.is_some_and(Kind::is_damage), failure);
         }
         let result = json!({ "name": name, "ok": failure.is_none(), "text": text });
         self.trace.object(self.now, "test", &result);

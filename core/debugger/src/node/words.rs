@@ -7,6 +7,7 @@ words! {
     HUNT_WORDS:
 
     NOT_FOR_NODES "hunt-not-for-nodes" "A node has no threads, locks or channels, so these faults do not apply: {faults}."
+    NO_ELECTIONS "hunt-no-elections" "No server has sent a message, so elections are not written yet. Begin with a `timer`, and `send` requests for votes when it expires."
     NO_LOG "hunt-no-log" "In a calm run, the leader accepted no command. So the hunt tests only elections."
     NO_PERSISTENCE "hunt-no-persistence" "In a calm run, your node saved no log. So no server crashes."
     NO_TERMS "hunt-no-terms" "In a calm run, your node saved no term. So no server crashes."

@@ -18,7 +18,7 @@ use kvraft_engine::sentence::Word;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// Ends a test or a hunt at [`NodeWorld::handover`]. No reader sees it.
+/// Ends a test or a hunt at [`NodeWorld::handover`] or [`NodeWorld::trace_max`]. No reader sees it.
 pub const HANDED_OVER: &Word = &Word::new("handed-over", "The run goes on live.");
 
 /// What the world knows of one server.
@@ -113,6 +113,8 @@ pub struct NodeWorld<'a> {
     pub commands: u64,
     /// The time after which a test or a hunt stops, because a person takes over.
     pub handover: Option<u64>,
+    /// The length of the trace at which a hunt stops, because its search has seen enough.
+    pub trace_max: Option<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -157,6 +159,7 @@ impl<'a> NodeWorld<'a> {
             elections: 0,
             commands: 0,
             handover: None,
+            trace_max: None,
         }
     }
 
@@ -255,6 +258,9 @@ impl<'a> NodeWorld<'a> {
 
     /// Handles the next event. Without one until `end`, goes there and returns false.
     pub fn handle_next(&mut self, end: u64) -> Result<bool> {
+        if self.trace_max.is_some_and(|most| self.trace.text.len() > most) {
+            return Err(Failure::new(HANDED_OVER));
+        }
         let awake = self.all().filter(|server| !self.memory(*server).is_paused);
         let timers =
             awake.filter_map(|server| Some((self.memory(server).timer?, Due::Timer(server))));

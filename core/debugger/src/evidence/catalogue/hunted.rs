@@ -126,7 +126,7 @@ kinds! {
     STORM "kind-storm" "Requests without end"
     TAP_STORM "tap-storm" "After the faults, {count} requests were sent in {seconds} s, and they have not brought the progress that is owed."
         => Kind::hunted("storm", Topic::Response).harm(Harm::Danger).endangers(&[FollowersCatchUp])
-            .unmet(Complaint::Requests);
+            .unmet(Complaint::Requests).in_nodes(&[failure::STORM]);
     STALE_TAIL "kind-stale-tail" "Entries are kept after a snapshot that contradicts them"
         => Kind::hunted("stale-tail", Topic::Snapshot).harm(Harm::Danger).in_nodes(&[failure::STALE_TAIL]);
 }

@@ -97,7 +97,7 @@ impl Kind {
         lines_for: None,
     };
 
-    pub const fn violation(promises: &'static [Property; 1]) -> Self {
+    pub const fn violation(promises: &'static [Property]) -> Self {
         let harm = Harm::of_breaking(promises[0]);
         Self { family: Family::Violation, harm, promises, ..Self::NOTE }
     }

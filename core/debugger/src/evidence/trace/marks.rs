@@ -75,6 +75,8 @@ fn summary(line: &Object<'_>) -> Option<Summary> {
     Some(Summary {
         reached: texts("reached")?,
         missed: texts("missed").unwrap_or_default(),
+        written: texts("written").unwrap_or_default(),
+        unwritten: texts("unwritten").unwrap_or_default(),
         requests: number(line, "requests").unwrap_or(0),
         given_up: text(line, "givenup"),
     })

@@ -12,8 +12,9 @@ use super::mix::{self, Mix, one_of};
 use super::nodes::{Lent, Nodes};
 use super::run::Run;
 use super::words;
-use super::world::NodeWorld;
+use super::world::{HANDED_OVER, NodeWorld};
 use crate::evidence::Statement;
+use crate::hunt::search::{self, Part, Scope};
 use crate::hunt::{Fault, Faults, NAME, statement};
 use adversary::Adversary;
 use kvraft_engine::rng::Rng;
@@ -51,13 +52,31 @@ impl Hunt {
 
     /// Plays the run of a seed; with `only`, without all other decisions.
     pub fn run(&self, seed: u64, only: Option<&[u64]>, nodes: &mut dyn Nodes) -> Run {
-        let (mut world, result) = self.play(seed, only, Box::new(Lent(nodes)), None);
-        let failure = result.err();
+        let only = only.map(<[u64]>::to_vec);
+        self.run_until(&search::Run { seed, only, faults: self.faults }, None, nodes)
+    }
+
+    /// The same for a search. A run whose trace reaches `bytes_max` ends without a result.
+    #[doc(hidden)]
+    pub fn run_until(
+        &self,
+        run: &search::Run,
+        bytes_max: Option<usize>,
+        nodes: &mut dyn Nodes,
+    ) -> Run {
+        let (hunt, seed) = (Self { faults: run.faults, ..*self }, run.seed);
+        let limit = |world: &mut NodeWorld<'_>| world.trace_max = bytes_max;
+        let (mut world, result) =
+            hunt.play(seed, run.only.as_deref(), Box::new(Lent(nodes)), limit);
+        let mut failure = result.err();
+        let is_cut = failure.take_if(|failure| failure.code == HANDED_OVER.code).is_some();
         world.end_calls();
         if !self.has_persistence() {
             world.trace.omit_writes();
         }
-        world.trace_result(NAME, failure.as_ref());
+        if !is_cut {
+            world.trace_result(NAME, failure.as_ref());
+        }
         world.into_run(NAME, seed, failure)
     }
 
@@ -65,13 +84,13 @@ impl Hunt {
         self.parts.persistence
     }
 
-    /// Plays a run to its end, or to the time at which a person takes over.
+    /// Plays a run to its end, or to the limit that `limit` sets.
     pub(super) fn play<'a>(
         &self,
         seed: u64,
         only: Option<&[u64]>,
         nodes: Box<dyn Nodes + 'a>,
-        handover: Option<u64>,
+        limit: impl FnOnce(&mut NodeWorld<'_>),
     ) -> (NodeWorld<'a>, Result) {
         let has_clients = self.parts.service && Rng::new(seed).fork(6).chance(500);
         let has_snapshots =
@@ -87,7 +106,7 @@ impl Hunt {
 
         let mut world = NodeWorld::owning(nodes, if has_five { 5 } else { 3 }, seed);
         (world.mix, world.decisions) = (Some(mix.clone()), Some(decisions));
-        world.handover = handover;
+        limit(&mut world);
         if has_five {
             world.trace.decision(0, five, "five-servers", json!({}));
         }
@@ -118,9 +137,26 @@ impl Hunt {
         })
     }
 
+    #[doc(hidden)]
+    pub fn scope(&self) -> Scope {
+        let Parts { elections, log, persistence, snapshots, service, service_snapshots } =
+            self.parts;
+        let written =
+            [elections, elections && log, persistence, snapshots || service_snapshots, service];
+        Scope {
+            faults: Fault::ALL.iter().copied().filter(|fault| mix::applies(*fault)).collect(),
+            unwritten: Part::ALL.into_iter().filter(|part| !written[*part as usize]).collect(),
+            untried: Vec::new(),
+        }
+    }
+
     /// What the hunt leaves out or adds, and why.
     pub fn remarks(&self) -> Vec<Statement> {
-        let Parts { log, persistence, snapshots, service, service_snapshots } = self.parts;
+        let Parts { elections, log, persistence, snapshots, service, service_snapshots } =
+            self.parts;
+        if !elections {
+            return vec![statement(words::NO_ELECTIONS, Vec::new())];
+        }
         let remarks = [
             (words::NO_LOG, !log),
             (if log { words::NO_PERSISTENCE } else { words::NO_TERMS }, !persistence),

@@ -14,9 +14,12 @@ const EVERY: u64 = 2;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "people write the parts in any order")]
 pub struct Parts {
+    /// False only if nothing at all happens.
+    pub elections: bool,
     /// False only if a leader refuses all commands.
     pub log: bool,
-    /// Whether it saves its log; without a log, its term.
+    /// Whether it saves its log; without a log, its term. A node that saves snapshots, which come
+    /// later in the lab, must do that too.
     pub persistence: bool,
     pub snapshots: bool,
     /// Whether it has a key/value service of its own.
@@ -27,7 +30,9 @@ pub struct Parts {
 impl Parts {
     pub fn probe(nodes: &mut dyn Nodes) -> Self {
         let (world, result) = calm_run(nodes, 0, None);
-        let log = result.err().is_none_or(|failure| failure.code != failure::REFUSED.code);
+        let code = result.err().map(|failure| failure.code);
+        let elections = world.traffic.requests > 0 || code != Some(failure::NO_LEADER.code);
+        let log = code != Some(failure::REFUSED.code);
         let has_entries = |saved: &Saved| !saved.entries().is_empty() || saved.snapshot.is_some();
         let persistence =
             saves(&world, |saved| if log { has_entries(saved) } else { saved.term > 0 });
@@ -40,7 +45,8 @@ impl Parts {
         drop(world);
         // This one is last, because a node may end at an input that it does not know.
         let snapshots = log && saves(&calm_run(nodes, 0, Some(EVERY)).0, has_snapshot);
-        Self { log, persistence, snapshots, service, service_snapshots }
+        let persistence = persistence || snapshots || service_snapshots;
+        Self { elections, log, persistence, snapshots, service, service_snapshots }
     }
 }
 

@@ -11,7 +11,7 @@ use crate::node::hunt::Hunt;
 use crate::node::links::Links;
 use crate::node::member::Member;
 use crate::node::nodes::Nodes;
-use crate::node::run::kind_of;
+use crate::node::run::is_always_wrong;
 use crate::node::world::{HANDED_OVER, NodeWorld};
 use serde_json::json;
 
@@ -98,7 +98,7 @@ impl Beginning {
             Origin::Hunt { faults, only, from } => {
                 let hunt = Hunt::new(*faults, &mut *nodes);
                 omits_writes = !hunt.has_persistence();
-                hunt.play(seed, only.as_deref(), nodes, Some(*from))
+                hunt.play(seed, only.as_deref(), nodes, |world| world.handover = Some(*from))
             }
             Origin::Test { test, only, from } => {
                 let mut world = NodeWorld::owning(nodes, test.servers, seed);
@@ -111,7 +111,7 @@ impl Beginning {
         world.trace.has_own_kinds |= has_own_kinds;
         // After a demand of the tester that was not met, the servers still live.
         let result = result.or_else(|failure| {
-            let is_alive = failure.code == HANDED_OVER.code || kind_of(&failure).is_none();
+            let is_alive = failure.code == HANDED_OVER.code || !is_always_wrong(&failure);
             if is_alive { Ok(()) } else { Err(failure) }
         });
         if !world.is_live() {

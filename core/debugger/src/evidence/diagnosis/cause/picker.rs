@@ -221,7 +221,7 @@ impl<'a> Picker<'a> {
                 self.pick(Pick::Call);
             }
             Pick::Entry => {
-                self.add_all(self.first_conditions().first().copied(), missing::NEEDS_CHECK)
+                self.add_all(self.first_conditions().first().copied(), missing::NEEDS_CHECK);
             }
             Pick::Exit => {
                 let is_new = |line: &Line<'a>| self.code.exits(line) && !self.has(line);

@@ -1,0 +1,116 @@
+//! "Is it fixed?" How much it means that a kept finding has not shown.
+
+use super::kept::KeptFinding;
+use super::tally::Tally;
+use crate::evidence::Statement;
+use crate::hunt::{Faults, statement};
+use kvraft_engine::sentence::{Fact, Word};
+
+words! {
+    /// The sentences about findings that no longer show, for translations.
+    GONE_WORDS:
+
+    SAME_KIND "hunt-gone-same-kind" "This hunt has another finding of the same kind, which may be the same."
+    UNPLAYED "hunt-gone-unplayed" "None of its kept runs came to an end, so it is unknown whether it is fixed."
+    OTHER_SETTING "hunt-gone-other-setting" "Its kept runs no longer show it, but any edit can change a run. For evidence, hunt with the same faults and judges as before."
+    NO_FAULTS "hunt-gone-no-faults" "Its kept runs no longer show it. That is no evidence, because no run of this search had the faults that it needs."
+    WEAK "hunt-gone-weak" "It showed in {hits} of {before} comparable runs before, and in none of {now} now. That is weak evidence: it may be luck. Fair evidence needs {needed} such runs."
+    FAIR "hunt-gone-fair" "It showed in {hits} of {before} comparable runs before, and in none of {now} now. That is fair evidence of a fix: luck would do it in fewer than 1 of 20 hunts."
+    STRONG "hunt-gone-strong" "It showed in {hits} of {before} comparable runs before, and in none of {now} now. That is strong evidence of a fix: luck would do it in fewer than 1 of 1,000 hunts."
+}
+
+/// The chance 1. Chances are whole numbers, so that they are the same on every machine.
+pub const CERTAIN: u64 = 1 << 62;
+const FAIR_CHANCE: u64 = CERTAIN / 20;
+const STRONG_CHANCE: u64 = CERTAIN / 1000;
+
+/// The chance that all hits fall into the runs before, if each is as likely in any run of the two searches.
+fn chance(hits: u64, before: u64, now: u64) -> u64 {
+    let [one, before, now] = [CERTAIN, before, now].map(u128::from);
+    let (mut power, mut all) = (before * one / (before + now), one);
+    for bit in 0..u64::BITS {
+        if hits >> bit & 1 == 1 {
+            all = all * power / one;
+        }
+        power = power * power / one;
+    }
+    u64::try_from(all).expect("no chance is above 1")
+}
+
+/// The fewest runs without a hit that are fair evidence.
+fn runs_needed(hits: u64, before: u64) -> u64 {
+    let mut too_few = 0;
+    for bit in (0..u64::BITS - 1).rev() {
+        if chance(hits, before, too_few | 1 << bit) >= FAIR_CHANCE {
+            too_few |= 1 << bit;
+        }
+    }
+    too_few + 1
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Strength {
+    None,
+    Weak,
+    Fair,
+    Strong,
+}
+
+impl Strength {
+    pub fn name(self) -> &'static str {
+        ["none", "weak", "fair", "strong"][self as usize]
+    }
+}
+
+/// A kept finding that this hunt has not found.
+#[derive(Debug)]
+pub struct Gone {
+    pub number: u64,
+    pub kind: String,
+    pub judge: Option<String>,
+    /// What it was.
+    pub text: String,
+    pub strength: Strength,
+    /// The chance of this result if the finding were as frequent as before, out of [`CERTAIN`].
+    pub chance: u64,
+    pub statement: Statement,
+}
+
+impl Gone {
+    /// `faults` are those that the search has had.
+    pub(super) fn new(
+        kept: &KeptFinding,
+        has_same_kind: bool,
+        (tally, faults): (&Tally, Faults),
+        setting: &str,
+    ) -> Self {
+        let gone = |strength, chance, statement| {
+            let (kind, text) = (kept.text("kind").to_owned(), kept.text("text").to_owned());
+            let judge = Some(kept.text("judge").to_owned()).filter(|judge| !judge.is_empty());
+            Self { number: kept.number, kind, judge, text, strength, chance, statement }
+        };
+        let (hits, before) = (kept.count("hits"), kept.count("searched"));
+        let now = tally.ended[usize::from(kept.count("mix") > 0)];
+        let obstacles = [
+            (SAME_KIND, has_same_kind || !kept.shown_at.is_empty()),
+            (UNPLAYED, !kept.is_played),
+            (OTHER_SETTING, !(1..=before).contains(&hits) || kept.text("setting") != setting),
+            (NO_FAULTS, now == 0 || !kept.faults().iter().all(|fault| faults.contains(fault))),
+        ];
+        if let Some((word, _)) = obstacles.into_iter().find(|(_, applies)| *applies) {
+            return gone(Strength::None, CERTAIN, statement(word, Vec::new()));
+        }
+        let counts = [("hits", hits), ("before", before), ("now", now)];
+        let mut facts = counts.map(|(name, count)| (name, Fact::Number(count))).to_vec();
+        let chance = chance(hits, before, now);
+        let (strength, word) = match chance {
+            ..STRONG_CHANCE => (Strength::Strong, STRONG),
+            STRONG_CHANCE..FAIR_CHANCE => (Strength::Fair, FAIR),
+            _ => {
+                facts.push(("needed", Fact::Number(runs_needed(hits, before))));
+                (Strength::Weak, WEAK)
+            }
+        };
+        gone(strength, chance, statement(word, facts))
+    }
+}

@@ -1,0 +1,164 @@
+//! The findings of earlier hunts: `findings.json`, version 1, which the tap also reads and writes.
+
+use super::group::Group;
+use super::order::{Outcome, Run, Sighting};
+use super::tally::Tally;
+use crate::hunt::{Fault, Faults};
+use serde_json::{Value, json};
+use std::fmt;
+
+#[derive(Debug, Default)]
+pub struct Kept {
+    pub(super) findings: Vec<KeptFinding>,
+}
+
+#[derive(Debug, Default)]
+pub struct KeptFinding {
+    /// As in the file, so that no field of another writer is lost.
+    fields: Value,
+    pub number: u64,
+    /// The shrunk run, then some that were not shrunk.
+    runs: Vec<Run>,
+    /// Whether one of them was played in this hunt, and the places at which they show its kind.
+    pub is_played: bool,
+    pub shown_at: Vec<Option<String>>,
+}
+
+impl Kept {
+    /// Reads the file. An error names the finding and its field.
+    pub fn read(text: &str) -> Result<Self, String> {
+        let file: Value = serde_json::from_str(text).map_err(|error| error.to_string())?;
+        if file["version"] != 1 {
+            return Err(format!("found version {}; expected 1", file["version"]));
+        }
+        let findings = file["findings"].as_array().ok_or("`findings` is no list")?;
+        let read = |(fields, at): (&Value, u64)| {
+            let wrong = |field| format!("`{field}` of finding {at} is missing or wrong");
+            KeptFinding::read(fields).map_err(wrong)
+        };
+        Ok(Self { findings: findings.iter().zip(1..).map(read).collect::<Result<_, _>>()? })
+    }
+
+    /// Each run with the position of its finding, the shrunk ones first.
+    pub(super) fn runs(&self) -> Vec<(usize, Run)> {
+        let findings = self.findings.iter().enumerate();
+        let all = findings.flat_map(|(at, one)| one.runs.iter().map(move |run| (at, run.clone())));
+        let mut all: Vec<_> = all.collect();
+        all.sort_by_key(|(_, run)| run.only.is_none());
+        all
+    }
+
+    /// Gives each finding the position of an entry of its own: one at its place, else one whose runs
+    /// now show it there, because an edit has moved the line, else a new one.
+    pub(super) fn place(&mut self, findings: &[&Sighting]) -> Vec<usize> {
+        let mut places = vec![None; findings.len()];
+        for has_moved in [false, true] {
+            for (at, found) in findings.iter().enumerate() {
+                let fits = |(place, kept): (usize, &KeptFinding)| {
+                    let is_there = kept.text("at") == found.at.as_deref().unwrap_or_default()
+                        || (has_moved && kept.shown_at.contains(&found.at));
+                    kept.has_kind_of(found) && is_there && !places.contains(&Some(place))
+                };
+                places[at] = places[at].or(self.findings.iter().enumerate().position(fits));
+            }
+        }
+        let mut add = || {
+            let highest = self.findings.iter().map(|kept| kept.number).max().unwrap_or(0);
+            self.findings.push(KeptFinding::new(highest.saturating_add(1)));
+            self.findings.len() - 1
+        };
+        places.into_iter().map(|place| place.unwrap_or_else(&mut add)).collect()
+    }
+}
+
+impl fmt::Display for Kept {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let findings: Value = self.findings.iter().map(|kept| kept.fields.clone()).collect();
+        writeln!(f, "{:#}", json!({ "version": 1, "findings": findings }))
+    }
+}
+
+impl KeptFinding {
+    fn new(number: u64) -> Self {
+        let fields = json!({ "number": number, "mix": 0, "hits": 0, "searched": 0, "setting": "" });
+        Self { fields, number, ..Self::default() }
+    }
+
+    fn read(fields: &Value) -> Result<Self, &'static str> {
+        let number = fields["number"].as_u64().filter(|number| *number > 0).ok_or("number")?;
+        fields["kind"].as_str().filter(|kind| !kind.is_empty()).ok_or("kind")?;
+        fields["mix"].as_u64().filter(|mix| *mix <= 1).ok_or("mix")?;
+        let runs = fields["runs"].as_array().and_then(|runs| runs.iter().map(read_run).collect());
+        Ok(Self { fields: fields.clone(), number, runs: runs.ok_or("runs")?, ..Self::default() })
+    }
+
+    pub fn text(&self, field: &str) -> &str {
+        self.fields[field].as_str().unwrap_or_default()
+    }
+
+    pub fn count(&self, field: &str) -> u64 {
+        self.fields[field].as_u64().unwrap_or_default()
+    }
+
+    /// The faults of its shrunk run.
+    pub fn faults(&self) -> Faults {
+        let names = self.fields["faults"].as_array().into_iter().flatten();
+        names.filter_map(|name| Fault::named(name.as_str()?)).collect()
+    }
+
+    pub fn has_kind_of(&self, found: &Sighting) -> bool {
+        found.kind == self.text(if found.code.is_some() { "judge" } else { "kind" })
+    }
+
+    /// Takes the outcome of one of its runs.
+    pub fn note(&mut self, outcome: &Outcome) {
+        let Outcome::Ended { findings, .. } = outcome else { return };
+        self.is_played = true;
+        for found in findings {
+            self.shown_at.extend(self.has_kind_of(found).then(|| found.at.clone()));
+        }
+    }
+
+    /// Replaces it by what this search has found. Only the runs of one mix count for its frequency:
+    /// those with the course's faults, if it showed in any of them.
+    pub fn update<T>(&mut self, group: &Group<T>, tally: &Tally, setting: &str) {
+        let (found, fields) = (&group.best.found, &mut self.fields);
+        fields["kind"] = json!(found.code.as_ref().unwrap_or(&found.kind));
+        fields["judge"] = json!(found.code.as_ref().map_or("", |_| &found.kind));
+        fields["at"] = json!(found.at.as_deref().unwrap_or_default());
+        fields["text"] = json!(found.text);
+        fields["faults"] = found.faults.iter().map(Fault::name).collect();
+        let whole = group.examples.iter().filter(|example| example.run.only.is_none());
+        fields["runs"] =
+            [&group.best].into_iter().chain(whole).map(|it| in_json(&it.run)).collect();
+        if let Some(mix) = group.hits.iter().position(|hits| *hits > 0) {
+            fields["mix"] = mix.into();
+            fields["hits"] = group.hits[mix].into();
+            fields["searched"] = tally.ended[mix].into();
+            fields["setting"] = setting.into();
+        }
+    }
+}
+
+fn read_run(run: &Value) -> Option<Run> {
+    let text = |field: &str| run[field].as_str().filter(|text| !text.is_empty());
+    let only = match text("off").and_then(|off| off.strip_prefix('!')) {
+        Some(list) => {
+            Some(list.split_terminator(',').map(|it| it.parse().ok()).collect::<Option<_>>()?)
+        }
+        None => None,
+    };
+    let faults = text("faults").map(str::parse).transpose().ok()?.unwrap_or_default();
+    Some(Run { seed: run["seed"].as_u64()?, only, faults })
+}
+
+/// The tap chooses the classes of faults by `number`, which is -1 for a shrunk run.
+fn in_json(Run { seed, only, faults }: &Run) -> Value {
+    let mut run = json!({ "seed": seed, "number": seed, "faults": faults.to_string() });
+    if let Some(only) = only {
+        let list: Vec<_> = only.iter().map(u64::to_string).collect();
+        run["number"] = (-1).into();
+        run["off"] = format!("!{}", list.join(",")).into();
+    }
+    run
+}

@@ -1,0 +1,105 @@
+//! The end of a search: its verdict, what it has left out, and what the next one begins with.
+
+use super::Search;
+use super::evidence::Gone;
+use super::kept::Kept;
+use super::scope::{Part, Scope};
+use crate::hunt::{Class, Fault, Faults};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Conclusion {
+    Damage,
+    /// A rule is broken, without damage.
+    Rule,
+    /// Nothing was found, but a required part is not written.
+    Incomplete,
+    Clean,
+    /// There are no grounds for any of these.
+    None,
+}
+
+impl Conclusion {
+    pub fn name(self) -> &'static str {
+        ["damage", "rule", "incomplete", "clean", "none"][self as usize]
+    }
+}
+
+#[derive(Debug)]
+pub struct Summary {
+    pub conclusion: Conclusion,
+    pub is_interrupted: bool,
+    /// For each of [`Search::groups`], its number, and whether an earlier hunt has had it.
+    pub numbers: Vec<(u64, bool)>,
+    pub gone: Vec<Gone>,
+    /// The parts of Raft that are not written, and the required parts that are not.
+    pub unwritten: Vec<Part>,
+    pub missing: Vec<Part>,
+    /// The required parts that no run has tried.
+    pub untried: Vec<Part>,
+    /// Of the faults that were asked for: those that some run could have, and the others.
+    pub faults: Faults,
+    pub left_out: Faults,
+    /// With the findings of this hunt.
+    pub kept: Kept,
+}
+
+impl<T> Search<T> {
+    /// Ends the search. Its counts are compared only with those of the same `setting`, which names
+    /// whatever else decides the runs and their judges.
+    pub fn conclude(&mut self, scope: &Scope, required: &[Part], setting: &str) -> Summary {
+        let is_unwritten = |part: &Part| scope.unwritten.contains(part);
+        let asked = self.plan.faults.filter(|fault| scope.faults.contains(*fault));
+        let faults = asked.filter(|fault| {
+            self.has_runs_with(*fault) && !Part::needed_for(*fault).iter().any(is_unwritten)
+        });
+        let setting =
+            format!("faults {asked}, commands {}, {setting}", !is_unwritten(&Part::Commands));
+
+        let mut kept = std::mem::take(&mut self.kept);
+        let (groups, known) = (self.groups(), kept.findings.len());
+        let findings: Vec<_> = groups.iter().map(|group| &group.best.found).collect();
+        let places = kept.place(&findings);
+        for (group, place) in groups.iter().zip(&places) {
+            kept.findings[*place].update(group, &self.tally, &setting);
+        }
+        let unseen = (0..known).filter(|place| !places.contains(place) && !self.is_interrupted);
+        let gone = unseen.map(|place| &kept.findings[place]).map(|old| {
+            let mut new = findings.iter().zip(&places).filter(|(_, place)| **place >= known);
+            let has_same_kind = new.any(|(found, _)| old.has_kind_of(found));
+            Gone::new(old, has_same_kind, (&self.tally, faults), &setting)
+        });
+
+        let missing: Vec<_> = required.iter().copied().filter(is_unwritten).collect();
+        let untried: Vec<_> =
+            required.iter().copied().filter(|it| scope.untried.contains(it)).collect();
+        let conclusion = match findings.first() {
+            Some(worst) if worst.is_damage => Conclusion::Damage,
+            Some(_) => Conclusion::Rule,
+            None if !missing.is_empty() => Conclusion::Incomplete,
+            None if untried.is_empty() && self.has_grounds() => Conclusion::Clean,
+            None => Conclusion::None,
+        };
+        Summary {
+            conclusion,
+            is_interrupted: self.is_interrupted,
+            numbers: places.iter().map(|at| (kept.findings[*at].number, *at < known)).collect(),
+            gone: gone.collect(),
+            unwritten: scope.unwritten.iter().copied().filter(|it| *it != Part::Service).collect(),
+            missing,
+            untried,
+            faults,
+            left_out: asked.filter(|fault| !faults.contains(*fault)),
+            kept,
+        }
+    }
+
+    fn has_runs_with(&self, fault: Fault) -> bool {
+        let [gentle, harsh] = self.tally.ended;
+        harsh > 0 || (gentle > 0 && fault.class() == Class::Network)
+    }
+
+    /// Whether the search has come to its end, and nine of ten runs to theirs.
+    fn has_grounds(&self) -> bool {
+        !self.is_interrupted && self.tally.runs() >= (9 * self.tally.runs_given_up()).max(1)
+    }
+}
