@@ -127,9 +127,9 @@ test('a hunt shrinks its finding, which the page repeats and tells in the same s
 test('a hunt without a finding says what it has reached, and an older module how to get one', () => {
   const run = (last: string) => hunting(`{"e":"run","servers":3,"test":"Hunt"}\n{"e":"say","reached":["a restart"]}\n${last}\n`);
   const clean = command(run('{"e":"test","ok":true}'), '--hunt', '--seeds', '0..5');
-  expect([clean.code, clean.text]).toEqual([0, expect.stringMatching(/hunted 5 runs.*\n.*\n +5  a restart\nNothing was found/)]);
+  expect([clean.code, clean.text]).toEqual([0, expect.stringMatching(/5 runs in .* no finding.*\n +5 runs  a restart\n/)]);
   const givenUp = command(run('{"e":"test"}'), '--hunt', '--seeds', '0..5');
-  expect([givenUp.code, givenUp.text]).toEqual([2, expect.stringContaining('gave up 5')]);
+  expect([givenUp.code, givenUp.text]).toEqual([2, expect.stringContaining('No result in 5 runs')]);
   const older = command(PASSING, '--hunt');
   expect([older.code, older.text]).toEqual([65, expect.stringContaining('The module has no hunt.')]);
 });
@@ -146,7 +146,7 @@ test('the command explains bad modules and wrong arguments', () => {
   for (const [module, words, code] of BAD) expect(command(module, '--test', 'One')).toMatchObject(says(code, words));
   expect(command(ENDLESS, '--fuel', '1')).toMatchObject(says(2, /stopped after 1 million instructions/));
   expect(command(Buffer.from('package raft'))).toMatchObject(says(65, /not WebAssembly/));
-  expect(command(PASSING, '--seeds', '0..3')).toMatchObject(says(0, /clean runs: 6 of 6/));
+  expect(command(PASSING, '--seeds', '0..3')).toMatchObject(says(0, /6 passed, 0 failed/));
   expect(command(PASSING, '--list')).toMatchObject(says(0, /^TestOne\nTestTwo\n$/));
   expect(command(PASSING, '--test', '3B')).toMatchObject(says(64, /has TestOne, TestTwo/));
   expect(command(PASSING, '--replay', 'TestOne.1')).toMatchObject(says(64, /names no run/));

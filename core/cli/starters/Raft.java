@@ -1,5 +1,5 @@
 // Needs Gson (Debian: libgoogle-gson-java). Build it: javac -cp /usr/share/java/gson.jar Raft.java
-// Run it: kvraft-lab node --test Hello -- java -cp /usr/share/java/gson.jar:. Raft
+// Run it: kvraft-lab test --test Hello -- java -cp /usr/share/java/gson.jar:. Raft
 import com.google.gson.*;
 import java.util.*;
 import java.util.stream.IntStream;

@@ -1,5 +1,5 @@
 // Needs nlohmann/json (Debian: nlohmann-json3-dev). Build it: c++ -std=c++17 -o raft raft.cpp
-// Run it: kvraft-lab node ./raft --test Hello
+// Run it: kvraft-lab test --test Hello -- ./raft
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>

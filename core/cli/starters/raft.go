@@ -1,4 +1,4 @@
-// Run it: go build raft.go && kvraft-lab node ./raft --test Hello
+// Run it: go build raft.go && kvraft-lab test --test Hello -- ./raft
 // As a module (Go 1.24): GOOS=wasip1 GOARCH=wasm go build -buildmode=c-shared -o raft.wasm raft.go
 package main
 

@@ -1,4 +1,4 @@
-// Drop this file on the page, or run it: kvraft-lab node node raft.mjs --test Hello
+// Drop this file on the page, or run it: kvraft-lab test --test Hello -- node raft.mjs
 
 /** One life of a server. Keep all variables here: a crash must clear them. */
 export default class Raft {

@@ -1,4 +1,4 @@
-# Run it: kvraft-lab node python3 raft.py --test Hello
+# Run it: kvraft-lab test --test Hello -- python3 raft.py
 import json
 import sys
 

@@ -1,5 +1,5 @@
 //! Make this the `src/main.rs` of `cargo new raft`, then: `cargo add serde_json && cargo build`
-//! Run it: `kvraft-lab node target/debug/raft --test Hello`
+//! Run it: `kvraft-lab test --test Hello -- target/debug/raft`
 use serde_json::{Value, json};
 
 /// One life of a server. Keep all variables here: a crash must clear them.

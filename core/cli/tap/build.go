@@ -140,7 +140,7 @@ func (l *lab) writeModule(program, out string, tests []string) error {
 	if err := os.WriteFile(out, module, 0644); err != nil {
 		return err
 	}
-	fmt.Printf("Wrote %s with %s. Drop it on the page, or run:\n  kvraft-lab wasm %[1]s --test %[3]s --seeds 0..20\n",
+	fmt.Printf("Wrote %s with %s. Drop it on the page, or run:\n  kvraft-lab test %[1]s --test %[3]s --seeds 0..20\n",
 		out, counted(len(tests), "test"), tests[0])
 	return nil
 }

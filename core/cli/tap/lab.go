@@ -36,7 +36,7 @@ func readLab(o *options) (*lab, error) {
 	}
 	target, network := all.in(w.folder), all.named("labrpc")
 	if target == nil || len(target.TestGoFiles)+len(target.XTestGoFiles) == 0 {
-		return nil, fmt.Errorf("%s has no tests, and no lab was found beneath it; give their folder, such as src/raft or src/raft1", w.folder)
+		return nil, fmt.Errorf("%s has no tests, and no lab was found beneath it; give their folder, such as src/raft or src/raft1. For another language, add your program: kvraft-lab hunt -- PROGRAM", w.folder)
 	}
 	if problem := all.problem(); problem != "" {
 		return nil, errors.New("go test cannot build the tests: " + problem)

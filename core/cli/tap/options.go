@@ -140,7 +140,7 @@ func parseOptions(args []string) (*options, error) {
 		return nil, err
 	}
 	if o.wasm && o.seeds > 0 {
-		return nil, errors.New("-wasm only builds the module; give the seeds to kvraft-lab wasm, or choose them in the page")
+		return nil, errors.New("-wasm only builds the module; give the seeds to kvraft-lab test, or choose them in the page")
 	}
 	if o.cpus != nil {
 		o.count *= len(o.cpus)
@@ -193,7 +193,7 @@ func (o *options) checkHunt() error {
 		case among(" for faults shrink tries require ", name) && !o.hunt:
 			return fmt.Errorf("-%s is a flag of the hunt; add -hunt", name)
 		case name == "wasm" && o.wasm && o.hunt:
-			return errors.New("-wasm builds a module that has the hunt in it; leave out -hunt, and hunt in the page or by kvraft-lab wasm --hunt")
+			return errors.New("-wasm builds a module that has the hunt in it; leave out -hunt, and hunt in the page or by kvraft-lab hunt")
 		case among(" run skip list count cpu timeout ", name) && o.hunt:
 			return fmt.Errorf("-%s is a flag for tests, and the hunt runs none; -for and -seeds say how long it searches", name)
 		}

@@ -142,7 +142,7 @@ fn a_finding_has_its_steps_its_line_and_its_command() {
         "  15 |         rf.votedFor = -1\n     |         ^^^^^^^^^^^^^^^^ votedFor: 0 → -1\n",
         text(&place["why"]),
         "= lines that ran: 13-15, 17\n",
-        "= repeat: go run kvraft-tap.go -run '^TestVote3A$' -virtual -seed 7",
+        "= repeat: kvraft-lab test --test '^TestVote3A$' --seeds 7..107",
     ];
     assert_in_order(&folder.check("t"), &parts);
 }
@@ -193,7 +193,7 @@ fn an_account_that_knows_nothing_does_not_hide_a_broken_promise() {
     let failed = |leaders| led_by("TestOdd", leaders).replace(r#""ok":true"#, r#""ok":false"#);
     let folder = Folder::with("odd", &[("one", &failed(&[0])), ("two", &failed(&[0, 1]))]);
     assert_in_order(&folder.check("one"), &["FAIL  TestOdd", "failed test [TestOdd]"]);
-    assert_in_order(&folder.check("two"), &["be told)\n\nbroken promise [", "   1. "]);
+    assert_in_order(&folder.check("two"), &["unknown)\n\nbroken promise [", "   1. "]);
 }
 
 #[test]

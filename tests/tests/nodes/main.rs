@@ -11,6 +11,7 @@ mod service;
 #[cfg(unix)]
 mod starters;
 mod story;
+mod verbs;
 mod witness;
 
 use kvraft_core::evidence;

@@ -99,10 +99,7 @@ fn the_layout_of_json_changes_nothing() {
         ));
         let run = first_run(&trace);
         assert_eq!(run["account"]["code"], code);
-        assert_eq!(
-            run["account"]["again"],
-            "kvraft-lab wasm raft.test.wasm --replay Hunt.7.00c0ffee"
-        );
+        assert_eq!(run["account"]["again"], "kvraft-lab replay Hunt.7.00c0ffee raft.test.wasm");
         assert_eq!(first_run(&trace.replace("\":", "\": ").replace(",\"", ", \"")), run);
     }
 }

@@ -187,7 +187,7 @@ fn a_file_of_another_kind_is_told_as_what_it_seems_to_be() {
         (b"package raft\n", "source code"),
         (b"<html></html>", "a web page"),
         (b"\x89PNG\r\n", "PNG"),
-        (b"\0asm\x01", "kvraft-lab wasm"),
+        (b"\0asm\x01", "kvraft-lab hunt"),
         (b"hello", "No line tells"),
     ] {
         expect(file, 65, &[seems, "a trace", "`go test`", "a history"]);

@@ -59,7 +59,7 @@ pub fn read(file: &Path, mut of_runs: evidence::Reader) -> Result<Content, Failu
     let other = |seems: &str| Failure::File(format!("{seems} {KINDS}"));
     match Binary::of(&piece) {
         Some(Binary::WEBASSEMBLY) => {
-            return Err(other("This is a module; `kvraft-lab wasm` or `kvraft-lab node` runs it."));
+            return Err(other("This is a module; `kvraft-lab hunt` or `kvraft-lab test` runs it."));
         }
         Some(binary) => return Err(other(&binary.to_string())),
         None => {}

@@ -59,8 +59,8 @@ const BETWEEN_WRITES: Duration = Duration::from_secs(30);
 
 /// Parses seeds written as `A..B`.
 pub fn seeds(text: &str) -> Result<Range<u64>, String> {
-    let wrong = || format!("{text:?} is no range of seeds such as 0..1000");
-    let (start, end) = text.split_once("..").ok_or_else(wrong)?;
+    let wrong = || format!("{text:?} is no range of seeds such as 0..1000, and no number of them");
+    let (start, end) = text.split_once("..").unwrap_or(("0", text));
     let (start, end) = (start.trim().parse().ok(), end.trim().parse().ok());
     let (Some(start), Some(end)) = (start, end) else { return Err(wrong()) };
     if start < end { Ok(start..end) } else { Err(format!("there is no seed in {text}")) }

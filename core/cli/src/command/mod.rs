@@ -12,14 +12,17 @@ mod explain;
 mod explore;
 mod findings;
 mod gallery;
+mod help;
 mod history;
 mod input;
 mod lab;
 mod live;
 mod merge;
 mod node;
+mod node_json;
 mod notes;
 mod output;
+mod own;
 mod parts;
 mod replay;
 mod results;
@@ -32,18 +35,19 @@ mod skip;
 mod source;
 mod story;
 mod tap;
+mod target;
 mod trace;
 mod wasi;
 mod wasm;
 
-use clap::{ColorChoice, Parser, Subcommand};
+use clap::{ColorChoice, CommandFactory, Parser, Subcommand};
 use output::{Line, complain, printable, say, say_lines, say_verbatim, show};
 use std::env;
 use std::process::ExitCode;
 
-/// A fault-tolerant key/value store to experiment with.
+/// Learn Raft, find the bugs in your own, or run a replicated key/value store.
 #[derive(Parser)]
-#[command(name = "kvraft-lab", version, after_help = page_and_manual())]
+#[command(name = "kvraft-lab", version, help_template = help::template(), after_help = page_and_manual())]
 struct Arguments {
     #[command(subcommand)]
     command: Subcommands,
@@ -54,6 +58,8 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Subcommands {
+    Hunt(own::hunt::Arguments),
+    Test(own::test::Arguments),
     Run(run::Arguments),
     Lab(lab::Arguments),
     Node(node::Arguments),
@@ -69,6 +75,7 @@ enum Subcommands {
     Digest(digest::Arguments),
     Schema(schema::Arguments),
     Gallery(gallery::Arguments),
+    Completions(help::Completions),
     #[command(flatten)]
     Servers(kvraft_store::Commands),
 }
@@ -101,6 +108,9 @@ fn page_and_manual() -> String {
 pub fn run() -> ExitCode {
     match Arguments::try_parse().inspect(Arguments::choose_colours) {
         Ok(arguments) => match arguments.command {
+            Subcommands::Hunt(arguments) => own::hunt::run(&arguments),
+            Subcommands::Test(arguments) => own::test::run(&arguments),
+            Subcommands::Completions(arguments) => help::complete(&arguments, Arguments::command()),
             Subcommands::Run(arguments) => run::run(&arguments),
             Subcommands::Lab(arguments) => lab::run(&arguments),
             Subcommands::Node(arguments) => node::run(&arguments),

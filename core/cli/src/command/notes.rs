@@ -4,23 +4,23 @@ use super::findings::{Block, Detail, Reported, Setting};
 use super::output::Line;
 use kvraft_debugger::evidence::{self, Evidence, Finding, Harm, Review};
 use serde_json::{Value, json};
+use std::path::Path;
 
 /// The first note of a kind, and the number of runs with that kind.
 struct Kind {
     test: String,
     seed: u64,
+    trace: String,
     first: Finding,
     line: u32,
     runs: u64,
     block: Option<Block>,
 }
 
-/// Each kind of note so far.
+/// Each kind of note so far, the most serious first.
 #[derive(Default)]
 pub struct Notes {
     kinds: Vec<Kind>,
-    /// The first run with the most serious note: that note's harm, the run's name, and its trace.
-    kept: Option<(Harm, String, String)>,
 }
 
 impl Notes {
@@ -41,16 +41,28 @@ impl Notes {
             return;
         }
         let (first, block) = (note.clone(), block_of(note, trace));
-        self.kinds.push(Kind { test: test.to_owned(), seed, first, line, runs: 1, block });
-        if self.kept.as_ref().is_none_or(|(harm, ..)| note.harm() < *harm) {
-            self.kept = Some((note.harm(), format!("{test}, seed {seed}"), trace.into()));
-        }
+        let (test, trace) = (test.to_owned(), trace.to_owned());
+        self.kinds.push(Kind { test, seed, trace, first, line, runs: 1, block });
         self.kinds.sort_by_key(|kind| kind.first.harm());
     }
 
-    /// The name and the trace of the first run with the most serious note.
-    pub fn kept(&self) -> Option<(&str, &str)> {
-        self.kept.as_ref().map(|(_, name, trace)| (&**name, &**trace))
+    /// The trace of the first run with the most serious note.
+    pub fn kept(&self) -> Option<&str> {
+        self.kinds.first().map(|kind| &*kind.trace)
+    }
+
+    /// The sentence for a file with that trace, or else with that of the last run.
+    pub fn say_where(&self, file: &Path) -> String {
+        let noted =
+            |it: &Kind| format!("The trace of {}, seed {}, with its note,", it.test, it.seed);
+        let trace = self.kinds.first().map_or("The last run's trace".to_owned(), noted);
+        format!("{trace} is in {}.", file.display())
+    }
+
+    /// The first wrong step of each kind, the number of runs with that kind, and its trace.
+    pub fn wrong_steps(&self) -> impl Iterator<Item = (&Finding, u64, &str)> {
+        let wrong = self.kinds.iter().filter(|kind| kind.first.harm() == Harm::WrongStep);
+        wrong.map(|kind| (&kind.first, kind.runs, &*kind.trace))
     }
 
     /// A block for each kind, between empty lines.

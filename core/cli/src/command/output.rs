@@ -55,6 +55,15 @@ pub fn show(lines: impl IntoIterator<Item = Line>) {
     lines.into_iter().for_each(|line| print(&mut stream, &line.0));
 }
 
+/// The value of `--color`.
+pub fn colour_choice() -> &'static str {
+    match anstream::ColorChoice::global() {
+        anstream::ColorChoice::Auto => "auto",
+        anstream::ColorChoice::Never => "never",
+        anstream::ColorChoice::Always | anstream::ColorChoice::AlwaysAnsi => "always",
+    }
+}
+
 /// Prints one line.
 pub fn say(line: &str) {
     print(io::stdout(), &printable(line));

@@ -1,6 +1,8 @@
 //! `kvraft-lab replay`: repeats the run of a seed, to examine it.
 
 use super::explore::bug;
+use super::own::replay::Recorded;
+use super::own::{self, Subject};
 use super::run::{open, play, print_trace, save};
 use super::skip::Skip;
 use super::{FOUND, USAGE, complain, say, unreadable};
@@ -11,32 +13,54 @@ use serde_json::json;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// Run a seed of `explore` again, or a file that was exported from one.
+const SIMULATOR: &str = "For the simulator";
+
+/// Play a run again: a finding or a failed test on your Raft as it is now, or a seed of `explore`.
 ///
-/// Exits with 0 if no problem is found, else with 1; 64 for wrong arguments, 65 for a file that
-/// cannot be read or written.
+/// Exits with 0 if no problem is found, 1 if one is, 2 without a verdict, 64 for wrong arguments, 65
+/// for a scenario that cannot be read or written.
 #[derive(clap::Args)]
+#[command(after_help = "Examples:\n  \
+    kvraft-lab replay kvraft-hunt/1-conflict.jsonl\n  \
+    kvraft-lab replay raft.jsonl -- python3 raft.py\n  \
+    kvraft-lab replay 42 --bug vote-twice")]
 pub struct Arguments {
-    /// A seed, a scenario file, a name from the gallery, a link or `-`.
+    /// Of your Raft: a trace, or the link or the saved actions of a run in the page. Of the
+    /// simulator: a seed, a scenario file, a name from the gallery, a link or `-`.
+    #[arg(value_name = "RUN")]
     what: String,
+    /// The folder for the new trace of your Raft; by default kvraft-hunt.
+    #[arg(long, value_name = "FOLDER")]
+    out: Option<PathBuf>,
     /// Switch on this bug, as `explore --bug` did. Only for a seed.
-    #[arg(long, value_name = "NAME", value_parser = bug)]
+    #[arg(long, value_name = "NAME", value_parser = bug, help_heading = SIMULATOR)]
     bug: Option<BugSet>,
     #[command(flatten)]
     skip: Skip,
     /// Write the run as a scenario. It has the same trace hash, in the page as well.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = SIMULATOR)]
     export: Option<PathBuf>,
     /// Print every event.
-    #[arg(long)]
+    #[arg(long, help_heading = SIMULATOR)]
     trace: bool,
     /// Print an object instead of text; with --trace also one for each event.
     #[arg(long)]
     json: bool,
+    #[command(flatten)]
+    subject: Subject,
 }
 
 /// Repeats the run.
 pub fn run(arguments: &Arguments) -> ExitCode {
+    let Arguments { what, subject, skip, json, .. } = arguments;
+    let recorded = Recorded::find(what);
+    if recorded.is_ok() || subject.is_given() || arguments.out.is_some() {
+        if arguments.bug.is_some() || arguments.export.is_some() || arguments.trace {
+            complain("--bug, --export and --trace are only for runs of the simulator.");
+            return ExitCode::from(USAGE);
+        }
+        return own::replay::run(what, recorded, subject, skip, arguments.out.as_deref(), *json);
+    }
     let Ok(seed) = arguments.what.parse::<u64>() else {
         if arguments.bug.is_some() {
             complain("--bug is only for a seed; a scenario names its own bugs.");

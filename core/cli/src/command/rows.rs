@@ -114,7 +114,7 @@ impl Row<'_> {
         let has_passed = !run.is_hunt() && run.result.as_ref().is_some_and(|it| it.is_passed);
         let passed = if has_passed && self.outcome == Outcome::Found { "passed; " } else { "" };
         let name = self.first.name();
-        format!("{name} ({passed}promises: {broken}{kept} kept, {untold} cannot be told)")
+        format!("{name} ({passed}promises: {broken}{kept} kept, {untold} unknown)")
     }
 }
 

@@ -16,13 +16,11 @@ impl Story {
     /// None for a run without a finding, and for that of a test. Judges that the review has skipped
     /// stay silent.
     pub fn of(evidence: &Evidence, run: &TestRun, review: &Review) -> Option<Self> {
-        let (trace, _) = evidence.trace_of_hunt(run)?;
-        let mut findings = Verdict::read(&trace).ok()?.findings;
-        findings.retain(|finding| {
-            let violation = finding.judged.as_ref().filter(|judged| judged.property.is_some());
-            violation.is_none_or(|violation| review.violations.contains(violation))
-        });
-        Some(Self { steps: findings.first()?.story(&trace), findings })
+        if !run.is_hunt() && !evidence.is_live(run) {
+            return None;
+        }
+        let findings = Verdict::of(evidence, run, review).findings;
+        Some(Self { steps: findings.first()?.story_in(evidence, run), findings })
     }
 
     /// The story of one finding, from the trace in which it was found.

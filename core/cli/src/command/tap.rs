@@ -6,12 +6,12 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 /// Joined by `tap/join.rs`.
-const TAP: &str = include_str!(concat!(env!("OUT_DIR"), "/kvraft-tap.go"));
+pub const TAP: &str = include_str!(concat!(env!("OUT_DIR"), "/kvraft-tap.go"));
 
 /// Print the tap, which traces the Go tests of your 6.824 or 6.5840 lab.
 ///
-/// In the folder of your tests, run `kvraft-lab tap > kvraft-tap.go`, then `go run kvraft-tap.go
-/// -run 3B`, then `kvraft-lab check raft.jsonl`. It needs Go 1.18 or later.
+/// `kvraft-lab hunt` and `test` start it by themselves. For a machine that has only Go, or to build a
+/// module, run `kvraft-lab tap > kvraft-tap.go`, then `go run kvraft-tap.go -help`.
 ///
 /// Exits with 65 if the file of `--out` cannot be written.
 #[derive(clap::Args)]

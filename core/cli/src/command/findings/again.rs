@@ -6,6 +6,8 @@ use std::env;
 
 /// The variable in which the tap says how it was started.
 const TAP_COMMAND: &str = "KVRAFT_TAP_COMMAND";
+/// If this program has started the tap: the arguments that name the lab.
+const TAP_ARGUMENTS: &str = "KVRAFT_TAP_ARGUMENTS";
 
 /// Whether a text from a file may be part of a command that somebody pastes into a shell.
 pub fn is_plain(word: &str) -> bool {
@@ -18,27 +20,40 @@ impl Reported<'_> {
     pub(super) fn again(&self) -> Option<String> {
         let (name, seed) = (&self.run.name, self.run.seed);
         if let Some(ticket) = self.evidence.name_in_module(self.run).filter(|it| is_plain(it)) {
-            return Some(format!("kvraft-lab wasm raft.test.wasm --replay {ticket}"));
+            return Some(format!("kvraft-lab replay {ticket} raft.test.wasm"));
         }
         if self.evidence.is_of_nodes(self.run) {
             let task = match Test::ALL.iter().find(|test| test.name == name) {
-                Some(test) => format!("--test {}", test.name),
-                None => self.run.is_hunt().then(|| "--hunt".to_owned())?,
+                Some(test) => format!("test --test {}", test.name),
+                None => self.run.is_hunt().then(|| "hunt".to_owned())?,
             };
             let seeds = format!("{}..{}", seed?, seed?.saturating_add(1));
-            return Some(format!("kvraft-lab node {task} --seeds {seeds} -- PROGRAM"));
+            return Some(format!("kvraft-lab {task} --seeds {seeds} -- PROGRAM"));
         }
-        let tap = env::var(TAP_COMMAND).unwrap_or_else(|_| "go run kvraft-tap.go".to_owned());
-        if self.run.is_hunt() {
+        let is_test = name.starts_with("Test") && is_plain(name);
+        if is_test && seed.is_none() && !self.run.has_all_messages {
+            return Some(format!("go test -run '^{name}$'"));
+        }
+        let (of_tap, own) = match seed {
             // A hunt first plays the runs that it has kept, which are those with a finding.
-            let only_kept = if self.story.is_some() { " -seeds 1 -shrink=false" } else { "" };
-            return Some(format!("{tap} -hunt{only_kept}"));
-        }
-        (name.starts_with("Test") && is_plain(name)).then(|| match seed {
+            _ if self.run.is_hunt() && self.story.is_some() => {
+                ("-hunt -seeds 1 -shrink=false".into(), "hunt --seeds 1 --tries 0".into())
+            }
+            _ if self.run.is_hunt() => ("-hunt".into(), "hunt".into()),
+            _ if !is_test => return None,
             // Go's scheduler is not seeded, so one run may not be enough.
-            Some(seed) => format!("{tap} -run '^{name}$' -virtual -seed {seed} -seeds 100"),
-            None if self.run.has_all_messages => format!("{tap} -run '^{name}$'"),
-            None => format!("go test -run '^{name}$'"),
+            Some(seed) => (
+                format!("-run '^{name}$' -virtual -seed {seed} -seeds 100"),
+                format!("test --test '^{name}$' --seeds {seed}..{}", seed.saturating_add(100)),
+            ),
+            None => (format!("-run '^{name}$'"), format!("test --test '^{name}$' --real-time")),
+        };
+        Some(match (env::var(TAP_ARGUMENTS), env::var(TAP_COMMAND)) {
+            // The tap prints the command that replays its finding.
+            (Ok(_), _) if self.story.is_some() => return None,
+            (Ok(lab), _) => format!("kvraft-lab {own} {lab}"),
+            (_, Ok(tap)) => format!("{tap} {of_tap}"),
+            _ => format!("kvraft-lab {own}"),
         })
     }
 }

@@ -5,11 +5,10 @@ mod played;
 
 use super::review::UNTOLD;
 use super::{FOUND, complain, input, say, say_lines};
-use kvraft_debugger::live::{FILE_MAX, Live, Scenario};
+use kvraft_debugger::live::{FILE_MAX, Live, Scenario, unknown_field};
 use kvraft_engine::encoding;
-pub use played::{Played, Task};
+pub use played::{Format, Played, Task};
 use std::path::Path;
-use std::process::ExitCode;
 
 /// The live runs to make.
 #[derive(clap::Args)]
@@ -18,17 +17,17 @@ pub struct Wanted {
     /// Repeat a live run of the page, also on a later build: its file or its link. Exits with 2 if
     /// an action no longer fits.
     #[arg(long, value_name = "RUN", conflicts_with = "seeds")]
-    live: Option<String>,
+    pub live: Option<String>,
     /// Stage a scenario on your code: split-vote, figure-7, figure-8, lost-reply, late-snapshot, or
     /// all. Exits with 2 if its situation is not reached.
     #[arg(long, value_name = "ID", value_parser = scenario, value_delimiter = ',', conflicts_with = "judges")]
-    scenario: Vec<String>,
+    pub scenario: Vec<String>,
 }
 
 /// Plays a run to its end on a new cluster.
 pub type Player<'a> = dyn FnMut(Live) -> Result<Played, String> + 'a;
 
-fn scenario(id: &str) -> Result<String, String> {
+pub fn scenario(id: &str) -> Result<String, String> {
     let known = if id == "all" { Ok(()) } else { Scenario::named(id).map(drop) };
     known.map(|()| id.to_owned()).map_err(|error| error.to_string())
 }
@@ -38,9 +37,13 @@ impl Wanted {
         self.live.is_some() || !self.scenario.is_empty()
     }
 
-    /// Stops at the first finding. The trace is of that run, or else of the first that proves
-    /// nothing, or else of the last.
-    pub fn run(&self, task: &Task<'_>, player: &mut Player<'_>) -> Result<ExitCode, String> {
+    /// Stops at the first finding. Returns the exit code, the number of runs, and the run whose trace
+    /// is kept: that one, or else the first that proves nothing, or else the last.
+    pub fn run(
+        &self,
+        task: &Task<'_>,
+        player: &mut Player<'_>,
+    ) -> Result<(u8, u64, Played), String> {
         if let Some((given, out)) = self.live.as_ref().zip(task.out)
             && input::is_same(Path::new(given), out)
         {
@@ -57,28 +60,30 @@ impl Wanted {
         let is_single = self.live.is_some()
             || task.seeds.end - task.seeds.start == 1
                 && Scenario::ALL.iter().filter(is_wanted).count() == 1;
-        if !task.is_json {
+        if task.format == Format::Words {
             say_lines(task.skip.in_words());
         }
-        let mut kept: Option<(u8, String)> = None;
+        let (mut kept, mut runs): (Option<(u8, Played)>, _) = (None, 0);
         for live in opened.chain(staged) {
-            let run = player(live?)?;
+            let mut run = player(live?)?;
+            runs += 1;
             let code = run.report(task, is_single)?;
             if code == FOUND || kept.as_ref().is_none_or(|(worst, _)| *worst != UNTOLD) {
-                kept = Some((code, run.trace));
+                kept = Some((code, run));
             }
             if code == FOUND {
                 break;
             }
         }
-        let (code, trace) = kept.unwrap_or_default();
+        let (code, kept) = kept.expect("there is a live run, or a scenario and a seed");
         if let Some(out) = task.out {
-            std::fs::write(out, trace).map_err(|error| format!("{}: {error}", out.display()))?;
-            if !task.is_json && code != FOUND {
+            std::fs::write(out, &kept.trace)
+                .map_err(|error| format!("{}: {error}", out.display()))?;
+            if task.format == Format::Words && code != FOUND {
                 say(&format!("The trace is in {}.", out.display()));
             }
         }
-        Ok(ExitCode::from(code))
+        Ok((code, runs, kept))
     }
 }
 
@@ -90,6 +95,9 @@ fn open(given: &str, module: u32) -> Result<Live, String> {
         let wrong = |error: &dyn std::fmt::Display| format!("{given}: {error}");
         let bytes = input::read(Path::new(given), FILE_MAX).map_err(|error| wrong(&error))?;
         let text = encoding::decode(&bytes).map_err(|error| wrong(&error))?;
+        if let Some(warning) = unknown_field(&text) {
+            complain(&wrong(&warning));
+        }
         Live::open(&text, module).map_err(|error| wrong(&error))?
     };
     if let Some(other) = live.made_with() {

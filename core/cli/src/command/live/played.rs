@@ -12,14 +12,29 @@ use std::path::Path;
 /// The size of a trace at which its run is stopped.
 const TRACE_MAX: usize = 128 << 20;
 
-/// What both commands know of the program and of the output.
+/// What is known of the program and of the output.
 pub struct Task<'a> {
     /// The hash of the program.
     pub module: u32,
     pub seeds: Range<u64>,
     pub skip: &'a Skip,
     pub out: Option<&'a Path>,
-    pub is_json: bool,
+    pub format: Format,
+}
+
+/// What is printed of each run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Format {
+    Words,
+    /// The JSON of `node` and `wasm`.
+    Json,
+    Nothing,
+}
+
+impl Format {
+    pub fn of(is_json: bool) -> Self {
+        if is_json { Self::Json } else { Self::Words }
+    }
 }
 
 pub struct Played {
@@ -27,6 +42,8 @@ pub struct Played {
     pub trace: String,
     /// What the host knows of an early end: the limit, or the lines that a node has failed at.
     pub remarks: Vec<String>,
+    /// Why a node has failed.
+    pub failure: Option<String>,
 }
 
 impl Played {
@@ -44,18 +61,25 @@ impl Played {
             run.push(lines).map_err(|error| format!("The trace of the run: {error}"))?;
             trace += lines;
         }
-        Ok(Self { live, trace, remarks })
+        Ok(Self { live, trace, remarks, failure: None })
+    }
+
+    pub fn link(&self) -> String {
+        self.live.link()
     }
 
     /// Judges and prints it, and returns its exit code. One run among many is told in full only if
     /// it has a finding or a wrong step.
-    pub fn report(&self, task: &Task<'_>, is_single: bool) -> Result<u8, String> {
+    pub fn report(&mut self, task: &Task<'_>, is_single: bool) -> Result<u8, String> {
         let evidence = if self.trace.is_empty() {
             Ok(evidence::Evidence::default())
         } else {
             evidence::read(&self.trace)
         };
         let evidence = evidence.map_err(|error| format!("The trace of the run: {error}"))?;
+        // The failure of a run with a result is told as a finding.
+        let lacks_result = evidence.runs.iter().all(|run| run.result.is_none());
+        self.remarks.splice(..0, self.failure.take().filter(|_| lacks_result));
         let mut reviews = review::reviews(&evidence);
         task.skip.apply(&mut reviews);
         let runs = Reported::all(&evidence, &reviews);
@@ -73,7 +97,7 @@ impl Played {
         } else {
             0
         };
-        if task.is_json {
+        if task.format == Format::Json {
             let mut object = review::in_json(&self.name(), &evidence, &runs);
             if !has_gone_wrong {
                 object["verdict"] = ["clean", "failed", "unknown"][usize::from(code)].into();
@@ -81,6 +105,8 @@ impl Played {
             object["skipped"] = json!(task.skip.ids());
             self.add_to(&mut object);
             say(&object.to_string());
+        }
+        if task.format != Format::Words {
             return Ok(code);
         }
         let mut notes = reviews.iter().flat_map(|review| &review.notes);

@@ -8,9 +8,14 @@ use kvraft_debugger::hunt;
 pub use live::{LiveModule, panic_lines};
 use std::fmt;
 use system::{System, Wait};
-use wasmi::{CompilationMode, Config, Engine, Instance, Linker, Module, Store, TrapCode};
+use wasmi::{
+    CompilationMode, Config, Engine, Instance, Linker, Module, Store, TrapCode, TypedResumableCall,
+};
 
 const WASI: &str = "wasi_snapshot_preview1";
+
+/// The instructions between two looks at the time: about a tenth of a second.
+const SLICE: u64 = 20_000_000;
 
 /// The maximum size of a module, in bytes.
 pub const MODULE_MAX: usize = 64 << 20;
@@ -149,14 +154,45 @@ pub struct Process {
 impl Process {
     /// Adds `input` to the standard input, and calls an export that has no parameters.
     pub fn call(&mut self, name: &str, input: &[u8]) -> Result<(), Stop> {
-        let function = self.instance.get_typed_func::<(), ()>(&self.store, name);
-        let function = function.map_err(|_| invalid(format!("it exports no function `{name}`")))?;
+        self.call_until(name, input, &|| false).expect("it is never abandoned")
+    }
+
+    /// The same; none if the call was abandoned, because `is_over` held after a slice of its fuel.
+    pub fn call_until(
+        &mut self,
+        name: &str,
+        input: &[u8],
+        is_over: &dyn Fn() -> bool,
+    ) -> Option<Result<(), Stop>> {
+        let Ok(function) = self.instance.get_typed_func::<(), ()>(&self.store, name) else {
+            return Some(Err(invalid(format!("it exports no function `{name}`"))));
+        };
         self.store.data_mut().input.extend(input);
-        self.store.set_fuel(self.store.data().setup.limits.fuel).map_err(invalid)?;
-        match function.call(&mut self.store, ()) {
-            Err(error) if error.downcast_ref::<Wait>().is_none() => Err(self.explain(&error)),
-            _ => Ok(()),
+        let mut fuel = self.store.data().setup.limits.fuel;
+        let mut refuel = |store: &mut Store<System>, unused: u64| {
+            let slice = fuel.min(SLICE);
+            fuel -= slice;
+            store.set_fuel(unused + slice).is_ok() && slice > 0
+        };
+        refuel(&mut self.store, 0);
+        let mut call = function.call_resumable(&mut self.store, ());
+        while let Ok(TypedResumableCall::OutOfFuel(paused)) = call {
+            let unused = self.store.get_fuel().unwrap_or(0);
+            if is_over() {
+                return None;
+            }
+            call = if refuel(&mut self.store, unused) {
+                paused.resume(&mut self.store)
+            } else {
+                Err(TrapCode::OutOfFuel.into())
+            };
         }
+        let error = match &call {
+            Ok(TypedResumableCall::HostTrap(trap)) => Some(trap.host_error()),
+            other => other.as_ref().err(),
+        };
+        let error = error.filter(|error| error.downcast_ref::<Wait>().is_none());
+        Some(error.map_or(Ok(()), |error| Err(self.explain(error))))
     }
 
     /// Takes what was written to the standard output, and to the standard error.

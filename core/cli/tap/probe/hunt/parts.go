@@ -53,3 +53,25 @@ func (w *world) concludeParts() {
 	w.seen.Commands = w.seen.Commands || !w.isCalm || w.hasPersistence() || w.store != nil
 	w.seen.Tempo = max(w.seen.Tempo, 1)
 }
+
+// A host of WebAssembly sees no survey, so each run names the parts that were at work, and those that had their chance.
+type hostedParts struct {
+	Written   []string `json:"written,omitempty"`
+	Unwritten []string `json:"unwritten,omitempty"`
+}
+
+func (w *world) partsForHost() (parts hostedParts) {
+	add := func(name string, wasAtWork, hadChance bool) {
+		if wasAtWork {
+			parts.Written = append(parts.Written, name)
+		} else if hadChance {
+			parts.Unwritten = append(parts.Unwritten, name)
+		}
+	}
+	add("elections", w.activity.Elections, false)
+	add("commands", w.Written.Commands, true)
+	add("persistence", w.activity.Persistence, true)
+	add("snapshots", w.activity.Snapshots, w.activity.SnapshotWasDue || !w.activity.Persistence)
+	add("service", w.activity.Service, false)
+	return parts
+}

@@ -177,6 +177,7 @@ type result struct {
 	Undriven string      `json:"undriven,omitempty"`
 	Parts    *activity   `json:"parts,omitempty"`
 	Survey   *survey     `json:"survey,omitempty"`
+	hostedParts
 }
 
 func (w *world) writeResult() {
@@ -187,6 +188,8 @@ func (w *world) writeResult() {
 	r := result{E: "say", Text: "The run ends.", Requests: w.requests, Reached: append([]situation{}, w.reached...), GivenUp: w.givenUp, Undriven: w.undriven}
 	if !w.isHosted && w.live == nil {
 		r.Parts = &w.activity
+	} else if w.live == nil && !w.isSurvey() {
+		r.hostedParts = w.partsForHost()
 	}
 	if w.isTraced() {
 		r.Missed = slices.DeleteFunc(situations(), w.has)

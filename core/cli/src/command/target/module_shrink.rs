@@ -1,9 +1,8 @@
 //! Switches off the faults that a failure does not need, and tells those that are left.
 
-use super::bar;
-use super::suite::{Suite, Trial};
+use super::played::{Shrunk, Trial};
 use super::ticket::Ticket;
-use crate::command::wasi::Limits;
+use indicatif::ProgressBar;
 use kvraft_debugger::evidence::{Finding, Record, Rpc, What};
 use kvraft_debugger::hunt::{self, Shrinker};
 use kvraft_sim::check::Property;
@@ -36,21 +35,25 @@ impl Goal {
         let count = match self {
             Self::Broken(_) => self.violation(trial)?.1.line as usize,
             Self::Complaint(words) => (gist(trial.complaint()?) == *words).then_some(usize::MAX)?,
-            Self::Found(goal) => trial.found().filter(|found| found.is_like(goal))?.line as usize,
+            Self::Found(goal) => {
+                trial.found.as_ref().filter(|found| found.is_like(goal))?.line as usize
+            }
         };
-        Some(trial.trace.lines().take(count))
+        Some(trial.played.trace.lines().take(count))
     }
 
     /// The tester's decisions before the failure.
     fn faults(&self, trial: &Trial) -> Option<Vec<Value>> {
-        let lines = self.lines(trial)?.filter(|line| line.contains("\"e\":\"decision\""));
-        Some(lines.filter_map(|line| serde_json::from_str(line).ok()).collect())
+        let lines = self.lines(trial)?.filter_map(|line| serde_json::from_str(line).ok());
+        Some(lines.filter(|line: &Value| line["e"] == "decision").collect())
     }
 
     /// The numbers of those that may be switched off.
     fn numbers(&self, trial: &Trial) -> Option<Vec<u64>> {
         if let Self::Found(goal) = self {
-            return Some(trial.found().filter(|found| found.is_like(goal))?.decisions.clone());
+            return Some(
+                trial.found.as_ref().filter(|found| found.is_like(goal))?.decisions.clone(),
+            );
         }
         let is_free = |fault: &&Value| {
             matches!(self, Self::Broken(_)) || fault["what"] == "loss" || fault["what"] == "delay"
@@ -60,16 +63,14 @@ impl Goal {
     }
 }
 
-/// The smallest run that was found in a number of tries, and the lines that tell of it. A run of the
-/// hunt has a story of its own.
+/// The smallest run that was found in a number of tries. `play` takes the most bytes of a trace.
 pub fn shrink(
-    suite: &Suite,
     failed: Trial,
-    limits: Limits,
     tries: u32,
-) -> Result<(Trial, Vec<String>), String> {
-    let bar = bar(tries.into());
-    let goal = match (failed.found(), failed.violations().first()) {
+    play: impl Fn(Ticket, Option<usize>) -> Result<Trial, String>,
+) -> Result<Trial, String> {
+    let bar = ProgressBar::new(tries.into());
+    let goal = match (failed.found.as_ref(), failed.violations().first()) {
         (Some(found), _) => Goal::Found(Box::new(found.clone())),
         (None, Some(finding)) => Goal::Broken(finding.property),
         (None, None) => Goal::Complaint(gist(failed.complaint().unwrap_or_default())),
@@ -77,7 +78,7 @@ pub fn shrink(
     let before = goal.faults(&failed).unwrap_or_default().len();
     // A try that has not failed long after the original did is given up.
     let length: usize = goal.lines(&failed).into_iter().flatten().map(str::len).sum();
-    let short = Limits { output: limits.output.min(2 * length + (32 << 10)), ..limits };
+    let short = Some(2 * length + (32 << 10));
     let mut best = None;
     let mut shrinker = match &goal {
         Goal::Found(found) => Shrinker::of(found, tries),
@@ -86,26 +87,26 @@ pub fn shrink(
         }
     };
     while let Some(faults) = shrinker.next_try() {
-        bar.set_message(format!("shrinking, {} faults", faults.len()));
         bar.inc(1);
         let pinned = matches!(goal, Goal::Complaint(_)).then(|| "tester".to_owned());
         let only = Some(pinned.into_iter().chain(faults.iter().map(u64::to_string)).collect());
-        let trial = suite.run(Ticket { only, ..failed.ticket.clone() }, short).ok();
+        let trial = play(Ticket { only, ..failed.played.ticket.clone() }, short).ok();
         shrinker.tell(trial.and_then(|trial| {
             let used = goal.numbers(&trial)?;
-            best = Some(trial.ticket);
+            best = Some(trial.played.ticket);
             Some(used)
         }));
     }
     bar.finish_and_clear();
-    let best = best.map_or(Ok(failed), |ticket| suite.run(ticket, limits))?;
+    let best = best.map_or(Ok(failed), |ticket| play(ticket, None))?;
     let faults = goal.faults(&best).unwrap_or_default();
-    let more = if shrinker.is_minimal() { "" } else { " More `--tries` may find fewer." };
-    let counts = format!("{before} at first, {} after shrinking.{more}", faults.len());
+    let (decisions, is_minimal) = ([before, faults.len()], shrinker.is_minimal());
+    let shrunk = |steps| Shrunk { decisions, is_minimal, steps };
+    let mut story = Vec::new();
+    // A run of the hunt has a story of its own.
     if matches!(goal, Goal::Found(_)) {
-        return Ok((best, vec![format!("Faults and commands before the finding: {counts}")]));
+        return Ok(Trial { shrunk: Some(shrunk(story)), ..best });
     }
-    let mut story = vec![format!("Faults before the failure: {counts}")];
     let line = |micros: u64, text: &str| format!("{:>8} ms  {text}", micros / 1000);
     story.extend(
         faults.iter().map(|fault| line(fault["t"].as_u64().unwrap_or(0), &in_words(fault, &best))),
@@ -117,7 +118,7 @@ pub fn shrink(
             .and_then(|run| run.records.last())
             .map(|last| line(last.time, "The test fails.")),
     });
-    Ok((best, story))
+    Ok(Trial { shrunk: Some(shrunk(story)), ..best })
 }
 
 /// A fault of a course's test. Unlike those of the hunt, it names its request only by a number.

@@ -1,50 +1,45 @@
-//! `kvraft-lab node`: the course's tests and the hunt, for a Raft in any language.
-
-mod bag;
-mod cluster;
-mod hunt;
-mod live;
-mod module;
-mod process;
-mod report;
-mod search;
-mod shrink;
+//! `kvraft-lab node`: starters for nodes, and our Raft as one. Its hidden flags are the earlier
+//! spelling of `hunt`, `test` and `replay` for a program.
 
 use super::explore::{bug_id, duration, seeds};
-use super::live::Wanted;
+use super::live::{self, Format, Wanted};
+use super::own::hunting::{self, faults};
+use super::own::testing::{self, write};
+use super::own::{Saved, print_hunt};
 use super::skip::Skip;
-use super::{printable, say, say_verbatim, unreadable};
-use cluster::Launcher;
+use super::target::{NodeProgram, Target, Ticket, WAIT};
+use super::{USAGE, complain, node_json, printable, say, say_verbatim, unreadable};
 use kvraft_debugger::hunt::Faults;
+use kvraft_debugger::hunt::search::{Plan, USUAL_TRIES};
 use kvraft_debugger::node::{Test, Witness};
 use kvraft_engine::raft::{BugId, BugSet};
-use module::ModuleNode;
-use process::ProcessNode;
 use std::ffi::OsString;
 use std::io::{BufRead, Read, Write};
 use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Test your own Raft, in any language, in virtual time.
+/// Print a program to start from, for your own Raft in any language.
 ///
-/// Your program reads a line of JSON and prints a line of JSON; `--starter` shows how. The command
-/// stops at the first run that fails its test or in which a judge reports a violation. With
-/// `--hunt` it searches harsher runs than the tests have, and tells each finding step by step.
-///
-/// Exits with 0 if all runs are clean, else with 1; 64 for wrong arguments; 65 if the program cannot
-/// be started or the trace cannot be written.
+/// Such a program is a node: it reads a line of JSON and prints a line of JSON, and has no threads,
+/// clock or network. `kvraft-lab test` and `kvraft-lab hunt` run it in virtual time.
 #[derive(clap::Args)]
 #[command(group = clap::ArgGroup::new("task").required(true))]
 #[command(mut_group("by-hand", |group| group.conflicts_with_all(["test", "hunt", "shrink", "only", "among_ours", "starter", "list", "serve"])))]
+#[command(
+    mut_args(hide_if_earlier),
+    override_usage = "kvraft-lab node <--starter <LANGUAGE>|--serve>"
+)]
+#[command(after_help = "Example:\n  kvraft-lab node --starter python > raft.py\n  \
+    kvraft-lab test --test Hello -- python3 raft.py")]
 #[expect(clippy::struct_excessive_bools, reason = "they are flags")]
 pub struct Arguments {
     /// Your program with its arguments, or a `.wasm` module. Put `--` before it if it has options.
     #[arg(group = "task")]
     program: Vec<OsString>,
     /// The tests: `raft`, `kv`, `all`, a part such as `3A`, a name, or a part of one. May be repeated.
-    #[arg(long, value_parser = known_tests, default_value = "raft", value_delimiter = ',')]
+    #[arg(long, value_delimiter = ',')]
     test: Vec<String>,
     /// The seeds, without the last one. By default 0..1; in a hunt, as many as the time allows.
     #[arg(long, value_name = "A..B", value_parser = seeds)]
@@ -65,7 +60,7 @@ pub struct Arguments {
     #[arg(long)]
     shrink: bool,
     /// The maximum number of runs for shrinking one.
-    #[arg(long, value_name = "N", default_value = "500")]
+    #[arg(long, value_name = "N", default_value_t = USUAL_TRIES)]
     tries: u32,
     /// Repeat a shrunk run: the numbers of the decisions that stay on, or `none`.
     #[arg(long, value_name = "LIST", value_parser = decisions, requires = "seeds")]
@@ -81,7 +76,7 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE", default_value = "raft.jsonl")]
     out: PathBuf,
     /// The time for one line. The first line of a process may take six times as long.
-    #[arg(long, value_name = "SECONDS", default_value = "5", value_parser = clap::value_parser!(u64).range(1..=86_400))]
+    #[arg(long, value_name = "SECONDS", default_value_t = WAIT, value_parser = clap::value_parser!(u64).range(1..=86_400))]
     wait: u64,
     /// Print an object for each run instead of the table; in a hunt, for each finding and the summary.
     #[arg(long)]
@@ -100,10 +95,9 @@ pub struct Arguments {
     bug: Vec<BugId>,
 }
 
-impl Arguments {
-    fn only(&self) -> Option<&[u64]> {
-        self.only.as_deref()
-    }
+fn hide_if_earlier(flag: clap::Arg) -> clap::Arg {
+    let is_earlier = !["starter", "serve", "bug"].contains(&flag.get_id().as_str());
+    flag.hide(is_earlier)
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
@@ -121,29 +115,14 @@ enum Language {
 impl Language {
     fn starter(self) -> &'static str {
         match self {
-            Self::Python => include_str!("../../../starters/raft.py"),
-            Self::Javascript => include_str!("../../../starters/raft.mjs"),
-            Self::Rust => include_str!("../../../starters/raft.rs"),
-            Self::Cpp => include_str!("../../../starters/raft.cpp"),
-            Self::Java => include_str!("../../../starters/Raft.java"),
-            Self::Go => include_str!("../../../starters/raft.go"),
+            Self::Python => include_str!("../../starters/raft.py"),
+            Self::Javascript => include_str!("../../starters/raft.mjs"),
+            Self::Rust => include_str!("../../starters/raft.rs"),
+            Self::Cpp => include_str!("../../starters/raft.cpp"),
+            Self::Java => include_str!("../../starters/Raft.java"),
+            Self::Go => include_str!("../../starters/raft.go"),
         }
     }
-}
-
-fn known_tests(name: &str) -> Result<String, String> {
-    if Test::named(name).is_empty() {
-        Err(format!(
-            "no test has this name; expected {}, or a name from --list",
-            Test::GROUPS.join(", ")
-        ))
-    } else {
-        Ok(name.to_owned())
-    }
-}
-
-fn faults(list: &str) -> Result<Faults, String> {
-    list.parse::<Faults>().map_err(|wrong| wrong.sentence.to_string())
 }
 
 fn decisions(list: &str) -> Result<Box<[u64]>, String> {
@@ -162,14 +141,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     } else if arguments.serve {
         serve(&arguments.bug)
     } else {
-        let run = if arguments.by_hand.is_given() {
-            live::run
-        } else if arguments.hunt {
-            hunt::run
-        } else {
-            search::run
-        };
-        launcher(arguments).and_then(|launch| run(arguments, &*launch))
+        arguments.play().map(ExitCode::from)
     };
     result.unwrap_or_else(|error| unreadable(&error))
 }
@@ -197,22 +169,85 @@ fn serve(bugs: &[BugId]) -> Result<ExitCode, String> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn launcher(arguments: &Arguments) -> Result<Box<Launcher>, String> {
-    let (words, wait) = (arguments.program.clone(), Duration::from_secs(arguments.wait));
-    let path = Path::new(&words[0]);
-    let name = path.display().to_string();
-    if path.extension().is_some_and(|extension| extension == "wasm") {
-        let program = module::load(path).map_err(|error| format!("{name}: {error}"))?;
-        let words: Vec<String> = words.iter().map(|word| word.display().to_string()).collect();
-        return Ok(Box::new(move || match ModuleNode::start(&program, words.clone(), wait) {
-            Ok(node) => Ok(Box::new(node)),
-            Err(stop) => Err(format!("{name}: {stop}")),
-        }));
+impl Arguments {
+    fn play(&self) -> Result<u8, String> {
+        let mut program = NodeProgram::new(&self.program, self.wait, self.among_ours)?;
+        let (seeds, skip) = (self.seeds.clone().unwrap_or(0..1), &self.skip);
+        if self.hunt {
+            return self.hunt(&mut program);
+        } else if self.by_hand.is_given() {
+            let (module, format, mut player) =
+                (program.hash(), Format::of(self.json), program.player()?);
+            let task = live::Task { module, seeds, skip, out: Some(&self.out), format };
+            return Ok(self.by_hand.run(&task, &mut |live| player.live(live))?.0);
+        }
+        let Ok(tests) = program.tests(&self.test).inspect_err(|why| complain(why)) else {
+            return Ok(USAGE);
+        };
+        let (only, tries) = (
+            Ticket::default().with_only(self.only.as_deref()).only,
+            self.shrink.then_some(self.tries),
+        );
+        let task = testing::Task { tests, seeds, only, jobs: 1, tries, skip, is_json: self.json };
+        let tested = task.run(&program, |clean| {
+            if self.json {
+                node_json::print_test(clean, skip);
+            }
+        })?;
+        if !self.json {
+            let ticket = &tested.last.played.ticket;
+            let again = format!("--test {} {}", ticket.test, self.flags(ticket));
+            tested.print(&Saved { trace: Some(self.out.clone()), again });
+        } else if !tested.last.is_clean() {
+            node_json::print_test(&tested.last, skip);
+        }
+        write(&self.out, tested.trace()).map(|()| tested.exit_code())
     }
-    Ok(Box::new(move || match ProcessNode::start(&words[0], &words[1..], wait) {
-        Ok(node) => Ok(Box::new(node)),
-        Err(error) => Err(format!(
-            "{name} cannot be started: {error}. Name it as in a shell: `./raft`, or `python3 raft.py`."
-        )),
-    }))
+
+    fn hunt(&self, program: &mut NodeProgram) -> Result<u8, String> {
+        let plan = Plan {
+            faults: self.faults.unwrap_or_default(),
+            seeds: self.seeds.clone(),
+            time: self.time,
+            tries: Some(if self.only.is_some() { 0 } else { self.tries }),
+            only: self.only.as_deref().map(<[u64]>::to_vec),
+            ..Plan::default()
+        };
+        let (skip, jobs, is_json) = (self.skip.clone(), self.jobs, self.json);
+        let hunted = hunting::run(
+            program,
+            hunting::Task { plan, skip, jobs, is_json, ..hunting::Task::default() },
+        )?;
+        let faults = self.faults.map(|faults| format!(" --faults={faults}")).unwrap_or_default();
+        let mut saved = Vec::new();
+        for (group, trial) in hunted.findings() {
+            let beside = self.out.with_extension(format!("{}.jsonl", group.best.found.kind));
+            let file = if saved.is_empty() { self.out.clone() } else { beside };
+            write(&file, &trial.played.trace)?;
+            let again = format!("--hunt{faults} {}", self.flags(&trial.played.ticket));
+            saved.push(Saved { trace: Some(file), again });
+        }
+        let (notes, mut places) = (&hunted.sums.notes, None);
+        if saved.is_empty() && !hunted.sums.last.is_empty() {
+            write(&self.out, notes.kept().unwrap_or(&hunted.sums.last))?;
+            places = Some(notes.say_where(&self.out));
+        }
+        if is_json {
+            node_json::print_hunt(&hunted, program.hunt(), &saved, &self.skip);
+        } else {
+            print_hunt(&hunted, &saved, places.as_slice());
+        }
+        Ok(hunted.exit_code())
+    }
+
+    /// The flags that repeat a run, besides its test or `--hunt`.
+    fn flags(&self, Ticket { seed, only, .. }: &Ticket) -> String {
+        let only = match only.as_deref() {
+            None => String::new(),
+            Some([]) => " --only none".to_owned(),
+            Some(only) => format!(" --only {}", only.join(",")),
+        };
+        let company = if self.among_ours { " --among-ours" } else { "" };
+        format!("--seeds {seed}..{}{only}{company}{}", seed + 1, self.skip.flag())
+    }
 }

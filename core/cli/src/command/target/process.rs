@@ -2,6 +2,7 @@
 //! in between would double the time of a line. Another thread wakes it if the process is stuck.
 
 use super::cluster::{Node, Tail, ended};
+use super::player::SECRET_VARIABLES;
 use kvraft_debugger::node::{Failure, LINE_MAX, failure};
 use std::ffi::OsString;
 use std::io::{self, BufRead, BufReader, PipeReader, PipeWriter, Read, Write};
@@ -18,6 +19,9 @@ const GRACE: Duration = Duration::from_secs(5);
 const LOOK: Duration = Duration::from_millis(100);
 /// The interval at which a thread looks for the end of a process that is about to end.
 const LOOK_SOON: Duration = Duration::from_millis(2);
+
+#[cfg(windows)]
+const NEW_PROCESS_GROUP: u32 = 0x200;
 
 pub struct ProcessNode {
     /// Its stdin and stdout; none once it can print no more lines.
@@ -45,10 +49,22 @@ fn lock(shared: &Mutex<Shared>) -> MutexGuard<'_, Shared> {
 }
 
 impl ProcessNode {
-    pub fn start(program: &OsString, arguments: &[OsString], wait: Duration) -> io::Result<Self> {
+    /// A hunt goes on after Ctrl-C to print its findings, and must not take the end of a node for
+    /// one. So its nodes are shielded from that signal.
+    pub fn start(words: &[OsString], wait: Duration, is_shielded: bool) -> io::Result<Self> {
         let ((its_stdin, stdin), (stdout, its_stdout)) = (io::pipe()?, io::pipe()?);
-        let mut child = Command::new(program)
-            .args(arguments)
+        let mut command = Command::new(&words[0]);
+        for name in SECRET_VARIABLES {
+            command.env_remove(name);
+        }
+        if is_shielded {
+            #[cfg(unix)]
+            std::os::unix::process::CommandExt::process_group(&mut command, 0);
+            #[cfg(windows)]
+            std::os::windows::process::CommandExt::creation_flags(&mut command, NEW_PROCESS_GROUP);
+        }
+        let mut child = command
+            .args(&words[1..])
             .stdin(its_stdin.try_clone()?)
             .stdout(its_stdout.try_clone()?)
             .stderr(Stdio::piped())

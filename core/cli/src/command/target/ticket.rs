@@ -1,13 +1,15 @@
 //! The name of one run of a module, as links and traces carry it: `TEST.SEED.MODULE[.FAULTS]`.
 //! `www/src/own-raft/wasm/ticket.ts` reads the same.
 
+use kvraft_debugger::hunt::NAME;
+use kvraft_debugger::hunt::search::Run;
 use std::fmt;
 
 /// The highest seed: JavaScript's numbers are exact up to here.
 pub const SEED_MAX: u64 = (1 << 53) - 1;
 
 /// All that is needed to repeat a run, besides the module itself.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ticket {
     pub test: String,
     pub seed: u64,
@@ -29,6 +31,20 @@ pub fn is_test(name: &str) -> bool {
 }
 
 impl Ticket {
+    pub fn of_hunt(run: &Run, module: u32) -> Self {
+        let whole = Self { test: NAME.to_owned(), seed: run.seed, module, only: None };
+        whole.with_only(run.only.as_deref())
+    }
+
+    pub fn with_only(&self, only: Option<&[u64]>) -> Self {
+        Self { only: only.map(|only| only.iter().map(u64::to_string).collect()), ..self.clone() }
+    }
+
+    /// The numbers in `only`.
+    pub fn decisions(&self) -> Option<Vec<u64>> {
+        Some(self.only.as_ref()?.iter().filter_map(|number| number.parse().ok()).collect())
+    }
+
     /// Finds a ticket by itself, in a link, or in the first line of a trace.
     pub fn find(text: &str) -> Option<Self> {
         let marked = ["wasm=", "\"wasm\":\""].iter().find_map(|mark| text.split_once(mark));

@@ -1,0 +1,199 @@
+//! `kvraft-lab hunt`.
+
+use super::hunt_report::{self, Saved};
+use super::hunting::{self, Hunted, Task, faults};
+use super::schema;
+use super::subject::{Opened, Refusal, Subject};
+use crate::command::explore::{duration, seeds};
+use crate::command::input;
+use crate::command::skip::Skip;
+use crate::command::target::go::Tap;
+use crate::command::target::{SECRET_VARIABLES, Target};
+use clap::builder::PossibleValuesParser;
+use kvraft_debugger::hunt::Faults;
+use kvraft_debugger::hunt::search::{Kept, Part, Plan};
+use kvraft_engine::encoding;
+use serde_json::json;
+use sha2::{Digest, Sha256};
+use std::io::{self, ErrorKind};
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+use std::process::{ExitCode, Stdio};
+use std::time::Duration;
+use std::{env, fs};
+
+pub const FOLDER: &str = "kvraft-hunt";
+const KEPT: &str = "findings.json";
+
+/// Search for the run that breaks your Raft, with faults that the course's tests do not have.
+///
+/// Each finding is shrunk to a few steps, and kept. The next hunt plays it first, and reports whether
+/// it is fixed. If KVRAFT_SEED_SECRET is set, the seeds are derived from it.
+///
+/// Exits with 0 if nothing was found, 1 after a finding, 2 without a verdict, 64 for wrong arguments.
+#[derive(clap::Args)]
+#[command(after_help = "Examples:\n  \
+    kvraft-lab hunt                        your Go lab, in its folder or at the top of its repository\n  \
+    kvraft-lab hunt src/kvraft1 --for 5m\n  \
+    kvraft-lab hunt -- python3 raft.py     a Raft in any language")]
+pub struct Arguments {
+    /// The time of the search, such as 90s or 5m; by default 30s. Shrinking may take as long again.
+    #[arg(long = "for", value_name = "TIME", value_parser = duration)]
+    time: Option<Duration>,
+    /// Instead, play N seeds, or those from A to before B.
+    #[arg(long, value_name = "N|A..B", value_parser = seeds)]
+    seeds: Option<Range<u64>>,
+    /// Kinds or classes of faults, such as `network,late` or `all,duplicate,-crash`.
+    #[arg(long, value_name = "LIST", value_parser = faults, allow_hyphen_values = true)]
+    faults: Option<Faults>,
+    /// Fail if one of these parts is not written, instead of leaving it out.
+    #[arg(long, value_name = "PARTS", value_delimiter = ',', value_parser = parts())]
+    require: Vec<String>,
+    /// Stop the search at the first damage.
+    #[arg(long)]
+    failfast: bool,
+    /// The maximum number of runs for shrinking one finding; by default 1200.
+    #[arg(long, value_name = "N")]
+    tries: Option<u32>,
+    /// The number of runs at one time; by default one for each core.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256))]
+    jobs: Option<u16>,
+    /// The folder for the findings and their traces; by default kvraft-hunt.
+    #[arg(long, value_name = "FOLDER")]
+    out: Option<PathBuf>,
+    #[command(flatten)]
+    skip: Skip,
+    /// Print a line of JSON for each finding, and a summary.
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    subject: Subject,
+}
+
+fn parts() -> PossibleValuesParser {
+    PossibleValuesParser::new(Part::ALL.map(Part::name).into_iter().chain(["all"]))
+}
+
+pub fn run(arguments: &Arguments) -> ExitCode {
+    let result = arguments.subject.open(&arguments.skip).and_then(|opened| match opened {
+        Opened::Go(mut tap) => Ok(arguments.by_tap(&mut tap)?),
+        Opened::Other(mut target) => arguments.hunt(&mut *target).map_err(Refusal::from),
+    });
+    arguments.subject.exit(result, arguments.json)
+}
+
+impl Arguments {
+    fn by_tap(&self, tap: &mut Tap) -> Result<u8, String> {
+        tap.switch("-hunt", true).switch("-failfast", self.failfast).switch("-json", self.json);
+        tap.flag("-for", self.time.map(|time| format!("{}s", time.as_secs())));
+        tap.flag("-seeds", self.seeds.as_ref().map(|seeds| format!("{seeds:?}")));
+        tap.flag("-faults", self.faults.map(|faults| faults.to_string()));
+        tap.flag("-require", Some(self.require.join(",")).filter(|parts| !parts.is_empty()));
+        tap.flag("-tries", self.tries.map(|tries| tries.to_string()));
+        tap.flag("-jobs", self.jobs.map(|jobs| jobs.to_string())).flag("-o", self.out.as_ref());
+        Ok(tap.run(Stdio::inherit())?.0)
+    }
+
+    fn hunt(&self, target: &mut dyn Target) -> Result<u8, String> {
+        let folder = self.out.as_deref().unwrap_or(Path::new(FOLDER));
+        let is_meant = |part: Part, name: &str| {
+            name == part.name() || (name == "all" && part != Part::Service)
+        };
+        let required =
+            Part::ALL.into_iter().filter(|part| self.require.iter().any(|it| is_meant(*part, it)));
+        let plan = Plan {
+            faults: self.faults.unwrap_or_default(),
+            seeds: self.seeds.clone(),
+            time: self.time,
+            tries: self.tries,
+            stops_at_damage: self.failfast,
+            secret: secret(),
+            ..Plan::default()
+        };
+        let task = Task {
+            plan,
+            kept: read_kept(&folder.join(KEPT))?,
+            required: required.collect(),
+            skip: self.skip.clone(),
+            setting: format!("among ours {}", self.subject.among_ours),
+            jobs: self.jobs,
+            is_json: self.json,
+        };
+        let hunted = hunting::run(target, task)?;
+        self.report(&hunted, folder).map(|()| hunted.exit_code())
+    }
+
+    /// The findings are printed even if their files cannot be written.
+    fn report(&self, hunted: &Hunted, folder: &Path) -> Result<(), String> {
+        let (mut files, mut saved) = (Vec::new(), Vec::new());
+        for ((group, trial), (number, _)) in hunted.findings().zip(&hunted.summary.numbers) {
+            let found = &group.best.found;
+            let path = file_in(
+                folder,
+                &format!("{number}-{}", found.code.as_ref().unwrap_or(&found.kind)),
+            );
+            saved.push(Saved {
+                again: self.subject.replay(&path, &self.skip),
+                trace: Some(path.clone()),
+            });
+            files.push((path, &*trial.played.trace));
+        }
+        let kept = hunted.summary.kept.to_string();
+        files.extend((!saved.is_empty()).then(|| (folder.join(KEPT), &*kept)));
+        let (mut wrong_steps, mut places) = (Vec::new(), Vec::new());
+        for (note, runs, trace) in hunted.sums.notes.wrong_steps() {
+            let (code, text) = (note.headline.code, note.headline.sentence.to_string());
+            let path = file_in(folder, &format!("wrong-step-{code}"));
+            let name = path.display().to_string();
+            places.push(format!("A trace with the wrong step `{code}` is in {name}."));
+            wrong_steps.push(
+                json!({ "code": code, "text": text, "at": note.at, "hits": runs, "trace": name }),
+            );
+            files.push((path, trace));
+        }
+        let written = files.iter().try_for_each(|(path, text)| replace(path, text));
+        if self.json {
+            schema::print_hunt(hunted, &self.subject.name(), &saved, &wrong_steps);
+        } else {
+            hunt_report::print(hunted, &saved, &places);
+        }
+        written
+    }
+}
+
+/// A module names its kinds of findings itself, so they must not lead out of the folder.
+fn file_in(folder: &Path, name: &str) -> PathBuf {
+    let is_plain = |c: &char| c.is_ascii_alphanumeric() || *c == '-';
+    folder.join(name.chars().filter(is_plain).take(100).collect::<String>() + ".jsonl")
+}
+
+/// Leaves the old file or the new one, whenever it is stopped.
+pub fn replace(path: &Path, text: &str) -> Result<(), String> {
+    let draft = path.with_added_extension(std::process::id().to_string());
+    let write = || -> io::Result<()> {
+        path.parent().map(fs::create_dir_all).transpose()?;
+        fs::write(&draft, text)?;
+        fs::rename(&draft, path)
+    };
+    write().map_err(|error| format!("{}: {error}", path.display()))
+}
+
+fn read_kept(path: &Path) -> Result<Kept, String> {
+    let kept = match input::read(path, input::DOCUMENT_MAX) {
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Kept::default()),
+        Err(error) => Err(error.to_string()),
+        Ok(bytes) => {
+            encoding::decode(&bytes).map_err(|it| it.to_string()).and_then(|it| Kept::read(&it))
+        }
+    };
+    let advice = "Delete the file to forget its findings, or give --out another folder.";
+    kept.map_err(|why| format!("{}: {}. {advice}", path.display(), why.trim_end_matches('.')))
+}
+
+fn secret() -> Option<Box<dyn Fn(u64) -> u64 + Send>> {
+    let secret = SECRET_VARIABLES.iter().filter_map(env::var_os).find(|text| !text.is_empty())?;
+    Some(Box::new(move |number| {
+        let hash = Sha256::digest(format!("{number} {}", secret.display()));
+        u64::from_le_bytes(*hash.first_chunk().expect("it has 32 bytes"))
+    }))
+}

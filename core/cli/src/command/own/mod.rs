@@ -1,0 +1,13 @@
+//! `kvraft-lab hunt`, `test` and `replay`, for somebody's own Raft in any form.
+
+pub mod hunt;
+mod hunt_report;
+pub mod hunting;
+pub mod replay;
+mod schema;
+mod subject;
+pub mod test;
+pub mod testing;
+
+pub use hunt_report::{Saved, print as print_hunt};
+pub use subject::Subject;
