@@ -1,4 +1,4 @@
-//! What a hunt in Web Workers needs, whether it drives nodes or a module of tests.
+//! Single steps of a hunt, for programs with a search of their own.
 
 use crate::error::LabError;
 use crate::evidence::CatchView;

@@ -19,7 +19,7 @@ mod frame;
 pub mod history;
 #[cfg(feature = "tools")]
 pub mod history_file;
-#[cfg(feature = "tools")]
+#[cfg(all(feature = "tools", feature = "manual"))]
 pub mod hunt;
 pub mod life;
 #[cfg(feature = "tools")]
@@ -29,6 +29,8 @@ pub mod manual;
 #[cfg(feature = "tools")]
 pub mod node;
 mod options;
+#[cfg(feature = "tools")]
+pub mod search;
 #[cfg(feature = "manual")]
 pub mod server;
 pub mod session;

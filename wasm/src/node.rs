@@ -3,10 +3,11 @@
 use crate::error::{LabError, by_name};
 use crate::evidence::PhraseView;
 use crate::options;
+use crate::search::HuntScopeView;
 use crate::session::to_js;
 use js_sys::{Function, Reflect};
 use kvraft_debugger::evidence;
-use kvraft_debugger::hunt::Faults;
+use kvraft_debugger::hunt::{Faults, search};
 use kvraft_debugger::node::{self, AmongOurs, Failure, Hunt, Nodes, Test, failure};
 use kvraft_engine::sentence::Sentence;
 use serde::Serialize;
@@ -97,6 +98,7 @@ pub struct NodeHuntView {
     missed: Vec<PhraseView>,
     /// What the hunt leaves out or adds for these nodes, and why.
     remarks: Vec<PhraseView>,
+    scope: HuntScopeView,
 }
 
 /// A hunt within the parts of Raft that a node has.
@@ -112,15 +114,17 @@ impl NodeHunt {
         Self(Hunt::new(Faults::default(), &mut nodes_of(exchange)))
     }
 
-    /// Plays the run of a seed; with `only`, without all other decisions.
-    #[expect(clippy::needless_pass_by_value, reason = "JavaScript can lend no optional list")]
+    /// Plays the run of a seed; with `only`, without all other decisions. It ends without a
+    /// result when its trace has `bytes_max`.
     pub fn run(
         &self,
         seed: &str,
         #[wasm_bindgen(unchecked_param_type = "NodeExchange")] exchange: &Function,
         only: Option<Vec<u64>>,
+        bytes_max: Option<usize>,
     ) -> Result<Ts<NodeHuntView>, JsValue> {
-        let run = self.0.run(options::seed(seed)?, only.as_deref(), &mut nodes_of(exchange));
+        let run = search::Run { seed: options::seed(seed)?, only, faults: Faults::default() };
+        let run = self.0.run_until(&run, bytes_max, &mut nodes_of(exchange));
         let (reached, missed): (Vec<_>, Vec<_>) =
             self.0.situations().into_iter().partition(|word| run.reached.contains(word));
         to_js(&NodeHuntView {
@@ -128,6 +132,7 @@ impl NodeHunt {
             failure: run.failure.map(NodeFailureView::from),
             reached: reached.into_iter().map(PhraseView::from).collect(),
             missed: missed.into_iter().map(PhraseView::from).collect(),
+            scope: self.0.scope().into(),
             remarks: self.0.remarks().iter().map(PhraseView::from).collect(),
         })
     }

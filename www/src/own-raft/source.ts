@@ -25,7 +25,7 @@ export interface SourceControls extends HTMLElement {
   /** Runs the test that is chosen. */
   test(): void;
   /** The program for a hunt; `none` if it has no hunt, and undefined if the controls show why it cannot run at all. */
-  quarry(): Program | 'none' | undefined;
+  program(): Program | 'none' | undefined;
   /** Makes a run of the hunt the one that the views show, and that the controls save. */
   showHunted(example: Example): void;
 }

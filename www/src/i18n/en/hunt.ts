@@ -10,12 +10,15 @@ export const hunt = {
     '{kinds, plural, one {{kinds} kind of finding} other {{kinds} kinds of findings}} in {count, plural, one {{runs} run} other {{runs} runs}}.',
   'hunt.nothing':
     'Nothing found in {count, plural, one {{runs} run} other {{runs} runs}}. That is no proof; another hunt tries new seeds.',
-  'hunt.no-run': 'No run came to its end, so nothing can be said.',
+  'hunt.no-verdict': 'No verdict after {count, plural, one {{runs} run} other {{runs} runs}}.',
   'hunt.stopped': 'You stopped the hunt.',
   'hunt.findings': 'Findings of the hunt',
   'hunt.times': '{count, plural, one {{count} run} other {{count} runs}}',
   'hunt.state.found': 'not shrunk',
   'hunt.state.shrinking': 'shrinking …',
+  'hunt.kept': 'still there',
+  'hunt.gone': 'Not seen again: {title}.',
+  'hunt.left-out': 'Faults left out:',
   'hunt.reached': 'Reached:',
   'hunt.missed': 'Never reached:',
   'hunt.unfinished':

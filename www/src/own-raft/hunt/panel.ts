@@ -18,15 +18,17 @@ import { explain, trouble, type Reason } from '../sandbox/trouble.ts';
 import type { SourceControls } from '../source.ts';
 import { withCode, type Speech } from '../speech.ts';
 import { panelStyles } from './panel.styles.ts';
-import { Search, type Example, type Group } from './search.ts';
+import { Search, type Group } from './search.ts';
 
 /** The length of a search, in seconds. */
 const SECONDS = 30;
-/** The maximum number of runs for shrinking one finding. */
-const TRIES = 300;
 
-/** Such a run is not shrunk, because each try would take many seconds. */
+/** Such a run is shown before it is shrunk, because each try takes many seconds. */
 const isStuck = ({ failure }: Played): boolean => failure?.code === 'waits';
+const isSame = (one: Group, other: Group | undefined): boolean => one.kind === other?.kind && one.at === other.at;
+
+/** The findings of earlier hunts, by the name of their program. They stay when its next version arrives. */
+const kept = new Map<string, string>();
 
 export class HuntPanel extends LitElement {
   static override properties = { speech: { attribute: false } };
@@ -40,12 +42,11 @@ export class HuntPanel extends LitElement {
   #search: Search | undefined;
   /** The first seed of the next hunt, which repeats no run of an earlier one. */
   #seed = 0;
-  #secondsLeft = 0;
   #isStopped = false;
   #lacksHunt = false;
   #hasFailed = false;
   /** The finding in the views, and whether the reader has chosen it. */
-  #shown: { readonly group: Group; readonly example: Example; readonly isChosen: boolean } | undefined;
+  #shown: { readonly group: Group; readonly isChosen: boolean } | undefined;
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -58,7 +59,7 @@ export class HuntPanel extends LitElement {
   }
 
   readonly #toggle = (): void => {
-    const program = this.controls.quarry();
+    const program = this.controls.program();
     if (this.#running !== undefined) this.#running.abort();
     else if (typeof program !== 'object' || authors.get(program)?.runsNewer('hunt') !== true) this.start();
   };
@@ -74,9 +75,9 @@ export class HuntPanel extends LitElement {
     this.#hasFailed = false;
     this.requestUpdate();
     try {
-      const quarry = this.controls.quarry();
-      this.#lacksHunt = quarry === 'none';
-      if (typeof quarry === 'object') await this.#searchIn(quarry, running.signal);
+      const program = this.controls.program();
+      this.#lacksHunt = program === 'none';
+      if (typeof program === 'object') await this.#searchIn(program, running.signal);
     } catch {
       this.#hasFailed = true;
     }
@@ -92,24 +93,18 @@ export class HuntPanel extends LitElement {
     const asking = { shape, wait: kindOf(program) === 'node' ? LIMITS.wait : undefined };
     const players = sandboxes.map((sandbox) => ({
       ask: (run: RunName) => sandbox.ask({ job: 'hunt', ...run }, asking),
+      abandon: () => sandbox.close(),
     }));
     authors.get(program)?.begin();
-    const shrinking = ({ played }: Example) => tools.shrinking(played.trace, isStuck(played) ? 0 : TRIES);
-    const search = new Search(shrinking, this.#changed);
-    [this.#search, this.#secondsLeft] = [search, SECONDS];
-    search.seed = this.#seed;
-    const end = performance.now() + SECONDS * 1000;
-    const clock = setInterval(() => {
-      this.#secondsLeft = Math.max(0, Math.ceil((end - performance.now()) / 1000));
-      if (this.#secondsLeft <= SECONDS / 2) search.widen();
-      if (this.#secondsLeft === 0) search.finish();
-      this.requestUpdate();
-    }, 250);
+    const search = new Search(new tools.HuntSearch(this.#seed, kept.get(program.name)), this.#changed);
+    this.#search = search;
+    const clock = setInterval(() => this.requestUpdate(), 250);
     try {
-      await search.run(players);
+      const summary = await search.run(players, signal);
+      this.#seed = summary.next_seed;
+      kept.set(program.name, summary.kept);
       if (search.trouble !== undefined) authors.get(program)?.fail(search.trouble);
     } finally {
-      this.#seed = search.seed;
       clearInterval(clock);
       for (const sandbox of sandboxes) sandbox.close();
     }
@@ -117,16 +112,17 @@ export class HuntPanel extends LitElement {
 
   /** Shows the worst finding that is shrunk, unless the reader has chosen one. */
   readonly #changed = (): void => {
-    const isReady = ({ state }: Group): boolean => state === 'shrunk' || this.#running === undefined;
+    const isReady = ({ state, example }: Group): boolean =>
+      state === 'shrunk' || this.#running === undefined || (this.#shown === undefined && isStuck(example.played));
     const isChosen = this.#shown?.isChosen === true;
-    const group = isChosen ? this.#shown?.group : this.#search?.groups.find(isReady);
-    if (group !== undefined && isReady(group) && group.example !== this.#shown?.example)
+    const group = this.#search?.groups.find((each) => (isChosen ? isSame(each, this.#shown?.group) : isReady(each)));
+    if (group !== undefined && isReady(group) && group.example !== this.#shown?.group.example)
       this.#show(group, { isChosen });
     this.requestUpdate();
   };
 
   #show(group: Group, { isChosen }: { isChosen: boolean }): void {
-    this.#shown = { group, example: group.example, isChosen };
+    this.#shown = { group, isChosen };
     this.controls.showHunted(group.example);
     this.requestUpdate();
   }
@@ -134,16 +130,17 @@ export class HuntPanel extends LitElement {
   protected override render(): TemplateResult {
     const [say, search, isRunning] = [this.#say, this.#search, this.#running !== undefined];
     const runs = search?.runs ?? 0;
+    const seconds = Math.max(0, Math.ceil(SECONDS - (search?.now ?? 0) / 1000));
     // The progress changes too often to be read aloud, so it is outside the status.
     return html`<button class="primary hunt" @click=${this.#toggle}>${say(isRunning ? 'hunt.stop' : 'hunt.start')}</button>
       <p role="status">${this.#status()}</p>
       ${
         isRunning && search?.isOver === false
-          ? html`<progress aria-label=${say('hunt.running')} max=${SECONDS} value=${SECONDS - this.#secondsLeft}></progress>
-              <p class="muted">${say('hunt.progress', { count: runs, runs: grouped(runs), seconds: this.#secondsLeft })}</p>`
+          ? html`<progress aria-label=${say('hunt.running')} max=${SECONDS} value=${SECONDS - seconds}></progress>
+              <p class="muted">${say('hunt.progress', { count: runs, runs: grouped(runs), seconds })}</p>`
           : nothing
       }
-      ${search?.groups.length ? html`<ul aria-label=${say('hunt.findings')}>${search.groups.map((group) => this.#finding(group))}</ul>` : nothing}
+      ${search?.groups.length ? html`<ul aria-label=${say('hunt.findings')}>${search.groups.map((group, at) => this.#finding(group, at))}</ul>` : nothing}
       ${search === undefined || isRunning ? nothing : this.#reach(search)} ${this.#warning()}`;
   }
 
@@ -153,45 +150,57 @@ export class HuntPanel extends LitElement {
       return say(search?.isOver === true && search.groups.length > 0 ? 'hunt.shrinking' : 'hunt.running');
     if (search === undefined) return say('hunt.invite', { seconds: SECONDS });
     const facts = { count: search.runs, runs: grouped(search.runs), kinds: search.groups.length };
-    const result = facts.kinds > 0 ? 'hunt.found' : facts.count > 0 ? 'hunt.nothing' : 'hunt.no-run';
+    const withoutFinding = search.summary?.verdict === 'clean' ? 'hunt.nothing' : 'hunt.no-verdict';
+    const result = facts.kinds > 0 ? 'hunt.found' : withoutFinding;
     return `${this.#isStopped ? say('hunt.stopped') : ''} ${say(result, facts)}`.trim();
   }
 
-  #finding(group: Group): TemplateResult {
-    const [say, { example, runs }] = [this.#say, group];
-    const state = isStuck(example.played) ? 'found' : group.state;
-    const { found } = example;
+  #title({ kind, title }: Pick<Group, 'kind' | 'title'>): string {
+    return title === undefined ? this.speech.judge(kind) : this.speech.tell(title);
+  }
+
+  #finding(group: Group, at: number): TemplateResult {
+    const [say, { state, runs }] = [this.#say, group];
     const details = [
-      found.at,
-      say('hunt.times', { count: runs }),
+      group.at,
+      runs === 0 ? undefined : say('hunt.times', { count: runs }),
+      runs === 0 || this.#search?.summary?.are_kept[at] === true ? say('hunt.kept') : undefined,
       state === 'shrunk' ? undefined : say(`hunt.state.${state}`),
     ];
     return html`<li>
-      <button aria-pressed=${group === this.#shown?.group} @click=${() => this.#show(group, { isChosen: true })}>
-        <b class=${found.is_damage ? 'alarm' : ''}>${found.title === undefined ? this.speech.judge(found.kind) : this.speech.tell(found.title)}</b>
+      <button aria-pressed=${isSame(group, this.#shown?.group)} @click=${() => this.#show(group, { isChosen: true })}>
+        <b class=${group.is_damage ? 'alarm' : ''}>${this.#title(group)}</b>
         <span class="muted">${details.filter((detail) => detail !== undefined).join(' · ')}</span>
       </button>
     </li>`;
   }
 
-  /** What a hunt without a finding is worth. */
-  #reach({ groups, situations, remarks }: Search): TemplateResult | typeof nothing {
-    if (groups.length > 0 || situations.size + remarks.length === 0) return nothing;
-    const [say, { speech }, all] = [this.#say, this, [...situations.values()]];
+  /** Whether earlier findings are fixed, and what a hunt without a finding is worth. */
+  #reach({ groups, runs: all, phrases, remarks, summary }: Search): TemplateResult | typeof nothing {
+    if (summary === undefined) return nothing;
+    const [say, { speech }] = [this.#say, this];
     const list = (title: string, names: readonly string[]) =>
-      names.length === 0 ? nothing : html`<p><b>${title}</b> ${names.join(' · ')}</p>`;
-    const reached = all
-      .filter(({ runs }) => runs > 0)
-      .map(({ phrase, runs }) => `${speech.tell(phrase)} (${grouped(runs)})`);
-    const missed = all.filter(({ runs }) => runs === 0).map(({ phrase }) => speech.tell(phrase));
-    return html`<div class="reach" data-testid="hunt-reach">
-      ${list(say('hunt.reached'), reached)} ${list(say('hunt.missed'), missed)}
-      ${remarks.map((remark) => html`<p class="muted">${withCode(speech.tell(remark))}</p>`)}
-    </div>`;
+      names.length === 0 ? [] : [html`<p><b>${title}</b> ${names.join(' · ')}</p>`];
+    const situations = summary.situations.map(([text, runs]) => {
+      return { name: speech.tell(phrases.get(text) ?? { code: text, text, facts: {} }), runs };
+    });
+    const reached = situations.filter(({ runs }) => runs > 0).map(({ name, runs }) => `${name} (${grouped(runs)})`);
+    const missed = situations.filter(({ runs }) => runs === 0).map(({ name }) => name);
+    const worth = [
+      ...list(say('hunt.reached'), reached),
+      ...list(say('hunt.missed'), missed),
+      ...list(say('hunt.left-out'), all === 0 ? [] : summary.left_out),
+      ...remarks.map((remark) => html`<p class="muted">${withCode(speech.tell(remark))}</p>`),
+    ];
+    const gone = summary.gone.flatMap((one) =>
+      list(say('hunt.gone', { title: this.#title(one) }), [speech.tell(one.evidence)]),
+    );
+    const lines = groups.length > 0 ? gone : [...gone, ...worth];
+    return lines.length === 0 ? nothing : html`<div class="reach" data-testid="hunt-reach">${lines}</div>`;
   }
 
   #warning(): TemplateResult | typeof nothing {
-    const [say, program, search] = [this.#say, this.controls.quarry(), this.#search];
+    const [say, program, search] = [this.#say, this.controls.program(), this.#search];
     const tell = (why: Reason): string =>
       explain(why, typeof program === 'object' ? program.name : '', this.speech.language);
     if (this.#lacksHunt) {
@@ -201,8 +210,8 @@ export class HuntPanel extends LitElement {
     if (failure !== undefined) return html`<p role="alert">${tell(failure)}</p>`;
     const [first] = search?.unfinished ?? [];
     if (search === undefined || first === undefined || this.#running !== undefined) return nothing;
-    const facts = { count: search.unfinished.length, seed: String(first.seed) };
-    return html`<p role="alert">${say('hunt.unfinished', facts)} ${tell(first.why)}</p>`;
+    const facts = { count: search.unfinished.size, seed: String(first[0]) };
+    return html`<p role="alert">${say('hunt.unfinished', facts)} ${tell(first[1])}</p>`;
   }
 }
 

@@ -1,5 +1,11 @@
-/** The search of a hunt: it plays seeds on several players, keeps one run for each kind of finding, and shrinks it. */
-import type { CatchView, PhraseView, Shrinking } from '../../engine/hunt-tools.ts';
+/** Plays the orders of the core's search on several players, and keeps its time. */
+import type {
+  HuntGroupView,
+  HuntOutcomeView,
+  HuntSearch,
+  HuntSummaryView,
+  PhraseView,
+} from '../../engine/hunt-tools.ts';
 import type { RunName } from '../sandbox/orders.ts';
 import type { Played } from '../sandbox/reports.ts';
 import type { Reason, Trouble, Unfinished } from '../sandbox/trouble.ts';
@@ -7,141 +13,110 @@ import type { Reason, Trouble, Unfinished } from '../sandbox/trouble.ts';
 /** Plays one run at a time. */
 export interface Player {
   ask(run: RunName): Promise<Played | Unfinished>;
+  /** Stops the run that is under way. */
+  abandon(): void;
 }
 
-/** A run with its finding. */
+/** A run with a finding. */
 export interface Example extends RunName {
   readonly played: Played;
-  readonly found: CatchView;
 }
 
-/** The findings of one kind at one place. */
-export interface Group {
-  /** The number of seeds that have it. */
-  runs: number;
-  /** The plainest run so far. */
-  example: Example;
-  state: 'found' | 'shrinking' | 'shrunk';
-}
-
-/** The seeds below this one have only the faults of the course's network. */
-const GENTLE_SEEDS = 200;
+export type Group = HuntGroupView & { readonly example: Example };
 
 /** The troubles after which another seed may still have a result. */
 const OF_ONE_RUN: readonly Reason['why'][] = ['stuck', 'time', 'output', 'printed'];
 
-const isAlike = (one: CatchView, other: CatchView): boolean => one.kind === other.kind && one.at === other.at;
-
-/** Nobody can dispute a finding with milder faults, and one with fewer decisions is shrunk sooner. */
-const isPlainer = (one: CatchView, other: CatchView): boolean =>
-  (one.rarity - other.rarity || one.decisions.length - other.decisions.length) < 0;
-
 export class Search {
-  /** The next seed. */
-  seed = 0;
   /** The number of seeds whose runs have ended with a result or a finding. */
   runs = 0;
-  /** Damage first; otherwise in the order of their discovery. */
-  readonly groups: Group[] = [];
-  /** Each situation by its text, with the number of runs that have reached it. */
-  readonly situations = new Map<string, { readonly phrase: PhraseView; runs: number }>();
+  /** Whether only shrinking is left. */
+  isOver = false;
+  /** The worst first. */
+  groups: readonly Group[] = [];
+  /** Undefined until the end. */
+  summary: HuntSummaryView | undefined;
+  /** The situations by their English texts. */
+  readonly phrases = new Map<string, PhraseView>();
   remarks: readonly PhraseView[] = [];
-  /** The runs without a result. They say nothing for or against the program. */
-  readonly unfinished: { readonly seed: number; readonly why: Reason }[] = [];
+  /** The seeds without a result. They say nothing for or against the program. */
+  readonly unfinished = new Map<number, Reason>();
   /** Why no run can be played. It ends the search. */
   trouble: Trouble | undefined;
-  #isOver = false;
-  #isStopped = false;
-  readonly #shrinking: (example: Example) => Shrinking;
+  #scope: Played['scope'];
+  /** The players that wait for an outcome. */
+  readonly #waiting: (() => void)[] = [];
+  readonly #began = performance.now();
+  readonly #core: HuntSearch;
   readonly #changed: () => void;
 
-  constructor(shrinking: (example: Example) => Shrinking, changed: () => void) {
-    this.#shrinking = shrinking;
+  constructor(core: HuntSearch, changed: () => void) {
+    this.#core = core;
     this.#changed = changed;
   }
 
-  /** Whether no more seeds are begun. */
-  get isOver(): boolean {
-    return this.#isOver || this.#isStopped;
+  /** The time since it began, in ms. */
+  get now(): number {
+    return performance.now() - this.#began;
   }
 
-  /** Goes on with seeds that have all faults, which a slow program would not come to otherwise. */
-  widen(): void {
-    this.seed = Math.max(this.seed, GENTLE_SEEDS);
+  async run(players: readonly Player[], signal: AbortSignal): Promise<HuntSummaryView> {
+    await Promise.all(players.map((player, at) => this.#work(player, at, signal)));
+    this.#update();
+    this.summary = this.#core.conclude(this.#scope);
+    this.#core.free();
+    return this.summary;
   }
 
-  /** Begins no more seeds. `run` ends when the findings are shrunk. */
-  finish(): void {
-    this.#isOver = true;
-  }
-
-  /** Until the search is over, only the first player shrinks, so that one finding cannot hide the others. */
-  async run(players: readonly Player[]): Promise<void> {
-    await Promise.all(players.map((player, at) => this.#work(player, at === 0 && players.length > 1)));
-  }
-
-  async #work(player: Player, shrinksAtOnce: boolean): Promise<void> {
-    while (!this.#isStopped) {
-      const group = this.groups.find(({ state }) => state === 'found');
-      if (group !== undefined && (shrinksAtOnce || this.isOver)) await this.#shrink(group, player);
-      else if (this.isOver) return;
-      else await this.#trySeed(this.seed++, player);
-      this.#changed();
+  async #work(player: Player, at: number, signal: AbortSignal): Promise<void> {
+    for (let order = this.#core.order(at, this.now); order.kind !== 'done'; order = this.#core.order(at, this.now)) {
+      this.#update();
+      if (order.kind === 'wait') {
+        await new Promise<void>((wake) => this.#waiting.push(wake));
+        continue;
+      }
+      const run = { seed: order.seed, only: order.only, bytesMax: order.bytes_max };
+      const timer = order.deadline && setTimeout(() => player.abandon(), order.deadline - this.now);
+      const played = await player.ask(run);
+      clearTimeout(timer);
+      const outcome = this.#outcomeOf(run, played);
+      if (signal.aborted || this.trouble !== undefined || this.#isUnwritten) this.#core.interrupt();
+      this.#core.take(at, this.now, { ...run, played }, outcome);
+      for (const wake of this.#waiting.splice(0)) wake();
     }
   }
 
-  async #play(run: RunName, player: Player): Promise<Played | Trouble | undefined> {
-    const outcome = await player.ask(run);
-    if (outcome.kind === 'ended' || (outcome.kind === 'trouble' && OF_ONE_RUN.includes(outcome.why))) return outcome;
-    this.#isStopped = true;
-    if (outcome.kind === 'trouble') this.trouble = outcome;
-    return undefined;
+  get #isUnwritten(): boolean {
+    return this.#scope?.unwritten.includes('elections') === true;
   }
 
-  async #trySeed(seed: number, player: Player): Promise<void> {
-    const played = await this.#play({ seed }, player);
-    if (played === undefined) return;
-    const why = played.kind === 'trouble' ? played : played.found === undefined ? played.stop : undefined;
-    if (why !== undefined) this.unfinished.push({ seed, why });
-    else if (played.kind === 'ended') this.#count(seed, played);
-  }
-
-  #count(seed: number, played: Played): void {
-    const { found, reached, missed, remarks } = played;
-    this.runs++;
-    if (remarks.length > 0) this.remarks = remarks;
-    for (const phrase of [...reached, ...missed]) {
-      const runs = (this.situations.get(phrase.text)?.runs ?? 0) + Number(reached.includes(phrase));
-      this.situations.set(phrase.text, { phrase, runs });
-    }
-    if (found === undefined) return;
-    const example = { seed, played, found };
-    const group = this.groups.find((known) => isAlike(known.example.found, found));
-    if (group === undefined) {
-      this.groups.push({ runs: 1, example, state: 'found' });
-      this.groups.sort((one, other) => Number(other.example.found.is_damage) - Number(one.example.found.is_damage));
-      return;
-    }
-    group.runs++;
-    const known = group.example.found;
-    if (group.state === 'found' ? isPlainer(found, known) : group.state === 'shrunk' && found.rarity < known.rarity) {
-      Object.assign(group, { example, state: 'found' });
-    }
-  }
-
-  async #shrink(group: Group, player: Player): Promise<void> {
-    const { seed, found: goal } = group.example;
-    group.state = 'shrinking';
+  #update(): void {
+    const progress = this.#core.progress();
+    [this.runs, this.isOver, this.groups] = [progress.runs, progress.has_searched, progress.groups as Group[]];
     this.#changed();
-    const shrinking = this.#shrinking(group.example);
-    for (let only = shrinking.next(); only !== undefined && !this.#isStopped; only = shrinking.next()) {
-      const played = await this.#play({ seed, only }, player);
-      const found = played?.kind === 'ended' ? played.found : undefined;
-      const isKept = played?.kind === 'ended' && found !== undefined && isAlike(found, goal);
-      if (isKept) group.example = { seed, only, played, found };
-      shrinking.tell(isKept ? found.decisions : undefined);
+  }
+
+  /** Undefined for a run that does not count. */
+  #outcomeOf({ seed, only }: RunName, played: Played | Unfinished): HuntOutcomeView | undefined {
+    if (played.kind === 'stopped') return undefined;
+    if (played.kind === 'trouble' && !OF_ONE_RUN.includes(played.why)) {
+      this.trouble = played;
+      return undefined;
     }
-    shrinking.free();
-    group.state = this.#isStopped ? 'found' : 'shrunk';
+    const {
+      findings = [],
+      reached = [],
+      missed = [],
+      written = [],
+      unwritten = [],
+      stop,
+    } = played.kind === 'ended' ? played : { stop: played };
+    if (stop !== undefined && findings.length === 0 && only === undefined) this.unfinished.set(seed, stop);
+    if (played.kind === 'ended') [this.remarks, this.#scope] = [played.remarks, played.scope];
+    if (this.#isUnwritten) return undefined;
+    for (const phrase of [...reached, ...missed]) this.phrases.set(phrase.text, phrase);
+    return { findings, reached: textsOf(reached), missed: textsOf(missed), written, unwritten, given_up: stop?.why };
   }
 }
+
+const textsOf = (phrases: readonly PhraseView[]): string[] => phrases.map(({ text }) => text);

@@ -53,7 +53,7 @@ class NodeControls extends LitElement {
     this.#running?.abort();
   }
 
-  quarry(): Program {
+  program(): Program {
     return this.#program;
   }
 

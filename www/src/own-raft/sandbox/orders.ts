@@ -20,6 +20,8 @@ export interface Setup {
 export interface RunName {
   readonly seed: number;
   readonly only?: readonly number[] | undefined;
+  /** The length of the trace at which the run of a node ends. */
+  readonly bytesMax?: number | undefined;
 }
 
 export interface NodeTest {

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const size = v.pipe(count, v.maxValue(2 ** 31));
 /** Any text but a trace. The longest is a line of a node. */
 const text = v.pipe(v.string(), v.maxLength(2 ** 23));
 const list = <T extends v.GenericSchema>(item: T) => v.pipe(v.array(item), v.maxLength(1000));
@@ -74,25 +75,31 @@ export type ModuleTested = v.InferOutput<typeof moduleTested>;
 const found = v.object({
   kind: text,
   at: maybe(text),
+  code: maybe(text),
+  text,
   is_damage: v.boolean(),
-  is_judged: v.boolean(),
-  title: maybe(phrase),
-  headline: phrase,
-  class: phrase,
-  rarity: count,
+  severity: v.pipe(count, v.maxValue(255)),
+  class: size,
   decisions: v.array(count),
+  topics: list(v.array(count)),
+  faults: text,
+  bytes: size,
 });
 
 /** A run of the hunt. */
 export const played = v.object({
   ...nodeRun,
-  /** The worst finding. Without one, the trace is left out. */
-  found: v.optional(found),
+  /** The worst first. Without one, the trace is left out. */
+  findings: list(found),
   /** The situations that the run has reached, and those that it could have. */
   reached: list(phrase),
   missed: list(phrase),
   /** What the hunt leaves out for this program. */
   remarks: list(phrase),
+  /** The parts that a module has shown in this run, and those that a node has shown before its first. */
+  written: v.optional(list(text)),
+  unwritten: v.optional(list(text)),
+  scope: v.optional(v.object({ faults: text, unwritten: list(text) })),
   /** Why the run of a module has no result. */
   stop: v.optional(stop),
 });

@@ -73,7 +73,7 @@ class WasmControls extends LitElement {
     this.#running = undefined;
   }
 
-  quarry(): Program | 'none' | undefined {
+  program(): Program | 'none' | undefined {
     return this.#suite && (this.#suite.tests.includes(HUNT) ? this.#program : 'none');
   }
 

@@ -14,10 +14,10 @@ let hash: string | undefined;
 
 export async function hunt(loaded: Loaded, name: RunName, stuckAt: Position | undefined): Promise<Played> {
   const tools = await loadHuntTools(await loaded.tools());
-  const run = await (loaded.setup.kind === 'node' ? onNodes(loaded, name, stuckAt, tools) : inModule(loaded, name));
-  report({ kind: 'working' });
-  const found = run.trace === '' ? undefined : tools.worstFinding(run.trace);
-  return found === undefined ? { ...run, trace: '', printed: '' } : { ...run, found };
+  const run = await (loaded.setup.kind === 'node'
+    ? onNodes(loaded, name, stuckAt, tools)
+    : inModule(loaded, name, tools));
+  return run.findings.length === 0 ? { ...run, trace: '', printed: '' } : run;
 }
 
 async function onNodes(
@@ -27,20 +27,24 @@ async function onNodes(
   tools: HuntTools,
 ): Promise<Played> {
   const nodes = await loaded.nodes();
-  nodeHunt ??= tools.huntNodes(nodes.outsideRun());
-  const run = nodeHunt.run(String(name.seed), nodes.inRun(stuckAt), name.only && wide(name.only));
-  return { kind: 'ended', ...run, ...nodes.said(run.failure?.server) };
+  nodeHunt ??= new tools.NodeHunt(nodes.outsideRun());
+  const run = nodeHunt.run(String(name.seed), nodes.inRun(stuckAt), name.only && wide(name.only), name.bytesMax);
+  report({ kind: 'working' });
+  const { findings } = tools.outcomeOf(run.trace);
+  return { kind: 'ended', ...run, findings, ...nodes.said(run.failure?.server) };
 }
 
-async function inModule(loaded: Loaded, { seed, only }: RunName): Promise<Played> {
+async function inModule(loaded: Loaded, { seed, only }: RunName, tools: HuntTools): Promise<Played> {
   let trace = '';
   hash ??= hashOf(loaded.setup.bytes);
   const ticket = { test: HUNT, seed, module: hash, ...(only && { only: only.map(String) }) };
   const stop = runTest(await loaded.module(), ticket, (piece) => (trace += piece));
-  const { reached, missed, givenUp } = summaryOf(trace);
+  report({ kind: 'working' });
+  const { reached, missed, given_up: givenUp, ...outcome } = tools.outcomeOf(trace);
   return {
     kind: 'ended',
     trace,
+    ...outcome,
     reached: phrases(reached),
     missed: phrases(missed),
     remarks: [],
@@ -49,16 +53,5 @@ async function inModule(loaded: Loaded, { seed, only }: RunName): Promise<Played
   };
 }
 
-/** The line in which a module sums up its run. */
-function summaryOf(trace: string): Readonly<Record<string, unknown>> {
-  const at = trace.lastIndexOf('"reached":');
-  try {
-    return at < 0 ? {} : JSON.parse(trace.slice(trace.lastIndexOf('\n', at) + 1, trace.indexOf('\n', at)));
-  } catch {
-    return {};
-  }
-}
-
 /** A module names its situations in English, which is also the key of their translation. */
-const phrases = (texts: unknown): PhraseView[] =>
-  (Array.isArray(texts) ? texts.map(String) : []).map((text) => ({ code: text, text, facts: {} }));
+const phrases = (texts: readonly string[]): PhraseView[] => texts.map((text) => ({ code: text, text, facts: {} }));
