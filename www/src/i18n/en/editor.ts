@@ -55,6 +55,6 @@ export const editor = {
   'protocol.out.apply': 'A list of committed entries in order, each with `index` and `command`.',
   'protocol.out.save':
     'Any of `term`, `vote`, `snapshot` and `log`, whose entries have `term` and `command`. Only this survives a crash.',
-  'protocol.kinds': 'Each `kind` of request, with its members and those of its response:',
+  'protocol.kinds': 'Each `kind` of request, with its fields and those of its response:',
   'protocol.guide': 'The whole protocol, in a new tab',
 } as const;

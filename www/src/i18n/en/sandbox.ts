@@ -24,7 +24,7 @@ export const sandbox = {
   'sandbox.garbled':
     '{name} has disturbed the code that runs it, and was stopped. Do not change JavaScript’s built-in objects.',
   'sandbox.blocked':
-    'The sandbox for {name} has not started, so none of it was run. This site’s Content-Security-Policy may forbid it: tell its owner, or use the command.',
+    'The sandbox for {name} has not started, so none of it was run. This site’s Content-Security-Policy may forbid it: tell its owner, or use kvraft-lab in a terminal.',
   'sandbox.worker':
     'The part of the page that runs your code could not be loaded. Check the connection, then run again. {detail}',
   'sandbox.not-live': '{name} cannot run live. Get the tap again, and build it with “go run kvraft-tap.go -wasm”.',
