@@ -38,7 +38,7 @@ function follow(title: string): void {
     for (const line of block.split('\n')) {
       if (line.startsWith('#')) folder = PLACES.find(([comment]) => line.startsWith(comment))?.[1];
       else if (folder === undefined) throw new Error(`The README does not say where to type: ${line}`);
-      else shell(folder, line.replace(' -hunt ', ' -hunt -seeds 20 '));
+      else shell(folder, line.replace(' hunt ', ' hunt --seeds 20 '));
     }
   }
 }
@@ -75,22 +75,21 @@ test.afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 const inLab = (name: string): string => join(home, 'lab', 'raft', name);
 
-test('Go alone installs the tap, and the page opens its trace', async ({ lab, page }) => {
+test('kvraft-lab hunts and tests a lab, and the page opens the trace', async ({ lab, page }) => {
   follow('Check your own Raft');
-  expect(shell('lab/raft', '~/go/bin/kvraft-tap -h')).toContain(`${home}/go/bin/kvraft-tap [flags]`);
   await lab.open('?seed=42&lang=en#own-raft');
   await page.getByTestId('own-file').setInputFiles(inLab('raft.jsonl'));
   await expect(page.getByTestId('own-headline')).toContainText('No promise broken');
-  rmSync(inLab('raft.jsonl'));
 });
 
 test('the lines for the other parts succeed', () => follow('Install a part of it'));
 
-test('the command plays a scenario, and judges the trace of the tap that it has printed', () => {
+test('kvraft-lab plays a scenario and judges the trace, and both forms of the tap run', () => {
   expect(shell('project', 'command -v kvraft-lab')).toBe(`${home}/.cargo/bin/kvraft-lab\n`);
   expect(shell('project', 'kvraft-lab run figure-8')).toContain('passed');
   expect(shell('lab/raft', 'kvraft-lab check raft.jsonl')).toContain('TestRejoin3B');
   expect(shell('lab/raft', 'go run kvraft-tap.go -h')).toContain('go run kvraft-tap.go [flags]');
+  expect(shell('lab/raft', '~/go/bin/kvraft-tap -h')).toContain(`${home}/go/bin/kvraft-tap [flags]`);
 });
 
 test('the page offers the same tap as the command', async ({ request }) => {

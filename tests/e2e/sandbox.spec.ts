@@ -98,7 +98,7 @@ test('errors show at their line; endless code is stopped, and the page goes on',
 
 test('the policy that the guides give to hosts is enough', async ({ page, serve, baseURL }) => {
   const [policy = '', chinese] = ['en', 'zh-CN'].map((language) => {
-    const guide = readFileSync(new URL(`../../www/docs/${language}/live.md`, import.meta.url), 'utf8');
+    const guide = readFileSync(new URL(`../../www/docs/${language}/embed.md`, import.meta.url), 'utf8');
     return /^script-src .*$/m.exec(guide)?.[0];
   });
   expect([policy, policy]).toEqual([expect.stringContaining('sha256-'), chinese]);

@@ -120,7 +120,7 @@ export { answer };
 });
 
 test('the archive beside the page becomes the folder as the teachers’ guide says', () => {
-  const guide = readFileSync(join(www, 'docs', 'en', 'teachers.md'), 'utf8');
+  const guide = readFileSync(join(www, 'docs', 'en', 'embed.md'), 'utf8');
   const [, commands = ''] = /^```sh\n(tar [\s\S]*?)^```$/m.exec(guide) ?? [];
   const place = mkdtempSync(join(tmpdir(), 'kvraft-archive-'));
   try {

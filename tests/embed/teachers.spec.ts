@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 
 import { FIGURE, expect, test, type Page } from './notes.ts';
 
-const guide = (language: string): string => readFileSync(new URL(`../../www/docs/${language}/teachers.md`, import.meta.url), 'utf8');
+const guide = (language: string, name = 'teachers'): string => readFileSync(new URL(`../../www/docs/${language}/${name}.md`, import.meta.url), 'utf8');
 
 /** Blocks of HTML, with the page under test in the place of the reader's files and host. */
 function codes(language: string, page: Page): readonly string[] {
   const ours = new URL('./', page.url()).href;
-  return [...guide(language).matchAll(/^```html\n([\s\S]*?)^```$/gm)].map(([, code = '']) =>
+  return [...guide(language, 'embed').matchAll(/^```html\n([\s\S]*?)^```$/gm)].map(([, code = '']) =>
     code.replace('src="kvraft/', `src="${ours}embed/`).replace('https://example.edu/lab/', ours),
   );
 }
@@ -84,7 +84,7 @@ for (const [language, why, expert] of [
     const room = await inside.locator('html').evaluate((html) => [html.scrollHeight, innerHeight]);
     expect(room[0]).toBeLessThanOrEqual(room[1] ?? 0);
     // A story inside of the tag, as the guide has it.
-    const [, story = ''] = /```json\n([\s\S]*?)```/.exec(guide(language)) ?? [];
+    const [, story = ''] = /```json\n([\s\S]*?)```/.exec(guide(language, 'scenarios')) ?? [];
     const script = tag.split('\n')[0] ?? '';
     await write(page, language, `${script}<kvraft-lab id="figure"><script type="application/json">${story}</script></kvraft-lab>`);
     await notes.ready();

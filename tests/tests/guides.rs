@@ -14,7 +14,7 @@ use std::process::{Command, Output};
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 
 /// The pages for users, which exist in both languages.
-const PAGES: [&str; 20] = [
+const PAGES: [&str; 26] = [
     "index.md",
     "page.md",
     "actions.md",
@@ -28,7 +28,13 @@ const PAGES: [&str; 20] = [
     "findings.md",
     "tracing-locks.md",
     "text-logs.md",
-    "seeds.md",
+    "install.md",
+    "glossary.md",
+    "embed.md",
+    "grading.md",
+    "tap.md",
+    "trace-format.md",
+    "catalogue.md",
     "teachers.md",
     "students.md",
     "nodes.md",
@@ -61,7 +67,7 @@ fn lab(verb: &str, file: &Path) -> Output {
 #[test]
 fn the_story_of_the_teachers_comes_out_as_told() {
     for language in LANGUAGES {
-        let guide = guide(language, "teachers.md");
+        let guide = guide(language, "scenarios.md");
         let stories = blocks(&guide, "json");
         assert_eq!(stories.len(), 1);
         let output = lab("run", &file(&format!("guide-{language}.json"), stories[0]));
@@ -73,7 +79,7 @@ fn the_story_of_the_teachers_comes_out_as_told() {
 #[test]
 fn the_history_of_the_students_is_judged() {
     for language in LANGUAGES {
-        let guide = guide(language, "students.md");
+        let guide = guide(language, "histories.md");
         let histories = blocks(&guide, "json");
         assert_eq!(histories.len(), 1);
         let output = lab("check", &file(&format!("guide-{language}.jsonl"), histories[0]));
@@ -140,7 +146,7 @@ fn texts_for_people() -> Vec<(PathBuf, String)> {
 fn each_text_says_how_the_command_is_installed() {
     let line = "\ncargo install --locked --path core/cli";
     // A reader who starts with one of these pages needs no other page first.
-    let first = ["README.md", "command.md", "teachers.md", "students.md", "engineers.md"];
+    let first = ["README.md", "install.md"];
     for (path, text) in texts_for_people() {
         let says_it = text.contains(line);
         assert!(says_it || !first.iter().any(|name| path.ends_with(name)), "{}", path.display());

@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 
+import { MOVED, redirects } from '../scripts/build/moved-guides.mjs';
 import { galleryFiles } from '../scripts/plugins/exhibits.mjs';
 import { guidePages } from '../scripts/plugins/guides.mjs';
 
@@ -41,15 +43,30 @@ it('contains the parts of other files that the guides include', () => {
   expect(pages.get('docs/en/reference.html')).toContain('kvraft-violation');
 });
 
-it.each(['en', 'zh-CN'])('every guide lists all guides by reader, and leads back to the page: %s', (language) => {
-  const names = [...pages.keys()].flatMap((place) => /^docs\/en\/(?!index)(.*)/.exec(place)?.[1] ?? []);
-  for (const [place, page] of pages) {
+it.each(['en', 'zh-CN'])('every guide lists all guides by task, and leads back to the page: %s', (language) => {
+  const guides = [...pages].filter(([place]) => !redirects().has(place));
+  const names = guides.flatMap(([place]) => /^docs\/en\/(?!index)(.*)/.exec(place)?.[1] ?? []);
+  for (const [place, page] of guides) {
     if (!place.startsWith(`docs/${language}/`)) continue;
     const list = /<nav class="guides".*?<\/nav>/s.exec(page)?.[0] ?? '';
     const listed = [...list.matchAll(/href="(?:\.\.\/en\/)?(.*?)"/g)].map(([, name]) => name);
     expect([place, listed.sort()]).toEqual([place, names.sort()]);
-    expect(list.match(/class="caption"/g)).toHaveLength(5);
+    expect(list.match(/class="caption"/g)).toHaveLength(6);
     expect(page).toMatch(/<header>\s*<a class="home" href="\.\.\/\.\.\/index\.html/);
     expect(page).toMatch(/:root \{ color-scheme: light dark; --paper: /);
+  }
+});
+
+it.each(['en', 'zh-CN'])('each earlier address leads to a guide and its chapter: %s', (language) => {
+  const pageOf = (name = '') => pages.get(posix.join('docs', language, name)) ?? '';
+  const earlier = Object.keys(MOVED[language] ?? {});
+  expect(earlier.length).toBeGreaterThan(10);
+  for (const old of earlier) {
+    const [name, chapter] = old.split('#');
+    let now = '';
+    const location = { hash: encodeURI(chapter === undefined ? '' : `#${chapter}`), replace: (address: string) => (now = address) };
+    runInNewContext(/<script>(\{ const moved.*?)<\/script>/.exec(pageOf(`${name}.html`))?.[1] ?? '', { location });
+    const [file, id] = now.split('#');
+    expect([old, pageOf(file).includes(id === undefined ? '<main' : ` id="${id}"`)]).toEqual([old, true]);
   }
 });

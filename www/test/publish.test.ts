@@ -108,7 +108,7 @@ describe.skipIf(process.platform === 'win32')('the archive of a compiled command
     const archive = await packed('echo kvraft-lab 1.2.3');
     const addresses = { site: '', repository: 'https://example.edu/lab', release: 'v1.2.3' };
     for (const language of ['en', 'zh-CN']) {
-      const guide = guideSources(language, addresses).get('command') ?? '';
+      const guide = guideSources(language, addresses).get('install') ?? '';
       const line = guide.replace('{ name }', 'kvraft-lab').replace('{ target }', target);
       expect(line).toContain(`--pkg-url "https://example.edu/lab/releases/download/v1.2.3/${basename(archive)}"`);
     }

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 // The instructions for each tool in the teachers' guide match its sample, which is built and opened in a browser.
 
 const here = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const GUIDES = ['www/docs/en/teachers.md', 'www/docs/zh-CN/teachers.md'];
+const GUIDES = ['www/docs/en/embed.md', 'www/docs/zh-CN/embed.md'];
 
 /** The headings in the guide, and the folders of their samples below tests/embed/tools. */
 const SAMPLES: readonly (readonly [RegExp, readonly string[]])[] = [

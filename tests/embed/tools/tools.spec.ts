@@ -62,7 +62,7 @@ test.beforeEach(async ({ context }) => {
 for (const language of ['en', 'zh-CN'] as const) {
   test(`the guides, ${language}`, async ({ lab, notes, page }) => {
     await lab.open(`?seed=42&lang=${language}`);
-    for (const name of ['teachers', 'students', 'engineers', 'reference']) {
+    for (const name of ['embed', 'teachers', 'students', 'engineers', 'reference']) {
       await lab.open(`?seed=42&lang=${language}`);
       await page.keyboard.press('?');
       await page.getByTestId(`guide-${name}`).click();

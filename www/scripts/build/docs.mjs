@@ -10,6 +10,7 @@ import { targetFolder } from '../cargo.mjs';
 import { tableFiller } from './catalogue.mjs';
 import { frame } from './guide-frame.mjs';
 import { guideSources, relinked } from './guide-sources.mjs';
+import { redirects } from './moved-guides.mjs';
 import { filesBelow, writeMaps, writeWorker } from '../plugins/offline.mjs';
 import { pythonOf } from '../python.mjs';
 import { root, run, runNode, say, spoken, www } from '../run.mjs';
@@ -34,6 +35,7 @@ export async function buildGuides() {
   writeFileSync(join(out, 'index.html'), '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>KVRaft Lab guides</title>'
     + '<meta http-equiv="refresh" content="0; url=en/index.html"></head><body><a href="en/index.html">English</a> '
     + '<a href="zh-CN/index.html" lang="zh-CN">简体中文</a></body></html>\n');
+  for (const [path, page] of redirects()) writeFileSync(join(dist, path), page);
   const broken = brokenLinks();
   if (broken.length > 0) throw new SetupError(`These links lead nowhere:\n${broken.join('\n')}`);
   writeMaps(dist);

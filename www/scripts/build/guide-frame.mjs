@@ -1,9 +1,10 @@
-// The frame around each guide: the page's colours and header, and the list of guides by reader. The plain pages and
+// The frame around each guide: the page's colours and header, and the list of guides by task. The plain pages and
 // Sphinx both put their texts into it.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { www } from '../run.mjs';
+import { forwarding } from './moved-guides.mjs';
 
 /** @typedef {'en' | 'zh-CN'} Language */
 /** @typedef {{ caption: string, names: string[] }} Group */
@@ -29,7 +30,7 @@ const WORDS = {
   },
 };
 /** The caption of the guides that exist only in English. */
-const UNTRANSLATED = '贡献者（英文）';
+const UNTRANSLATED = '项目（英文）';
 
 /** The reader's choice of light or dark in the page also holds here. */
 const THEME = `try { document.documentElement.setAttribute('theme', localStorage['kvraft-lab.theme'] ?? 'auto'); } catch {}`;
@@ -107,7 +108,7 @@ export function frame(language, name, { element, hasSearch }) {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title}${words.site}</title>
 <link rel="icon" href="../../icon.svg" type="image/svg+xml">
-<script>${THEME}</script>
+<script>${THEME}</script>${forwarding(language, name)}
 <style>${styles()}</style>
 <script type="module" src="${element}"></script>
 `,

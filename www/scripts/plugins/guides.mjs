@@ -10,6 +10,7 @@ import { Marked } from 'marked';
 import { tableFiller } from '../build/catalogue.mjs';
 import { frame, groupList, groupOf } from '../build/guide-frame.mjs';
 import { guideSources } from '../build/guide-sources.mjs';
+import { redirects } from '../build/moved-guides.mjs';
 import { ADDRESSES } from '../build/site-url.mjs';
 
 const docs = fileURLToPath(new URL('../../docs/', import.meta.url));
@@ -23,7 +24,7 @@ const PLACE = /\/(docs\/(?:[\w-]+\/)?[\w-]+\.html)$/;
 
 /** All pages: their paths below the page's folder, and their HTML. `fill` adds the rows of the catalogue. */
 export function guidePages(element = BUILT, addresses = ADDRESSES, fill = (text, _language) => text) {
-  const pages = new Map([['docs/index.html', '<!doctype html><meta http-equiv="refresh" content="0; url=en/index.html">\n']]);
+  const pages = new Map([['docs/index.html', '<!doctype html><meta http-equiv="refresh" content="0; url=en/index.html">\n'], ...redirects()]);
   for (const language of ['en', 'zh-CN']) {
     for (const [name, text] of guideSources(language, addresses)) {
       const main = markdownFor(language, addresses.site).parse(plain(fill(text, language), language));

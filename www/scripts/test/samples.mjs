@@ -134,11 +134,11 @@ export async function buildSamples(names = Object.keys(SAMPLES)) {
   return skipped;
 }
 
-/** The scenario in the teachers' guide, word for word, so that the guide is tested, too. */
+/** The scenario in the guide, word for word, so that the guide is tested, too. */
 function story(folder) {
-  const guide = readFileSync(join(www, 'docs', 'en', 'teachers.md'), 'utf8');
+  const guide = readFileSync(join(www, 'docs', 'en', 'scenarios.md'), 'utf8');
   const [, text] = /```json\n([\s\S]*?)```/.exec(guide) ?? [];
-  if (text === undefined) throw new SetupError('the guide for teachers has no story any more');
+  if (text === undefined) throw new SetupError('the guide to scenarios has no example');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'my-story.json'), text);
 }

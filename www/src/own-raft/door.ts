@@ -21,7 +21,6 @@ const STATE = '{"e":"state","s":1,"term":2,"vote":4}';
 export function door(card: TemplateResult | undefined, kept: TemplateResult | undefined, act: DoorActions, speech: Speech, wish?: string): TemplateResult {
   const { say, language } = speech;
   const tap = new URL('kvraft-tap.go', location.href).href;
-  const guide = `./docs/${language}/own-raft.html`;
   const linked = wish ?? linkNotice(language);
   const sayOfLive = sayLive(speech);
   const submit = (event: Event): void => {
@@ -62,7 +61,7 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
     <div class="others">
       <div>
         <h3>${say('door.rare')}</h3>
-        <p class="muted">${withCode(say('door.rare.note'))} <a href=${guide}>${say('door.guide')}</a></p>
+        <p class="muted">${withCode(say('door.rare.note'))} <a href="./docs/${language}/tap.html">${say('door.guide')}</a></p>
         ${commandLine(`${TAP} -run 3A`, speech)}
         <button class="link" data-testid="own-sample" @click=${() => act.sample(SAMPLES.trace)}>${say('door.rare.sample')}</button>
       </div>
@@ -79,7 +78,7 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
       </form>
       <div>
         <h3>${say('door.languages')}</h3>
-        <p class="muted">${say('door.languages.note')} <a href=${guide}>${say('door.examples')}</a></p>
+        <p class="muted">${say('door.languages.note')} <a href="./docs/${language}/tracing-locks.html">${say('door.examples')}</a></p>
         <p class="mono">${STATE}</p>
         <p class="muted">${say('door.node')} <a href="./docs/${language}/nodes.html">${say('door.node.link')}</a></p>
       </div>

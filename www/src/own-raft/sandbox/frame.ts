@@ -8,7 +8,7 @@
 
 const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; worker-src blob:";
 
-/** The frame also inherits the policy of the page's host. `live.md` gives hosts the hash of this script. */
+/** The frame also inherits the policy of the page's host. `embed.md` gives hosts the hash of this script. */
 const START = `onmessage = ({ source, data, ports: [port, pulse] }) => {
   if (source !== parent) return;
   pulse.onmessage = () => pulse.postMessage(0);
