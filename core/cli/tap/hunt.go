@@ -1,6 +1,6 @@
 package main
 
-// The hunt: it plays the kept findings, searches on all processors, shrinks what it has found, and tells it. The runs
+// The hunt: it plays the kept findings, searches on all processors, shrinks what it has found, and reports it. The runs
 // themselves are in probe/hunt.
 
 import (
@@ -142,6 +142,9 @@ func (h *hunt) takeSurvey() error {
 
 func (h *hunt) surveyTimeout(p played) error {
 	text := fmt.Sprintf("this lab cannot be hunted: a run without faults has not ended in %.0f s of real time", time.Since(h.began).Seconds())
+	if p.isDropped {
+		text += ", which is all that " + flagName("for") + " allows"
+	}
 	if p.busyAt != "" {
 		return fmt.Errorf("%s. A goroutine was busy at %s, or was started there; if it loops, give it a sleep", text, p.busyAt)
 	}

@@ -108,7 +108,7 @@ func (v *view) liveLength(before, keep int) int {
 			end.isLazy, v.ending.cuts, result = true, true, least(result, live)
 		case isKnown && fell && live < length, !isKnown && (end.isLazy || end.isNamed || fell && isTrusted):
 			v.ending.givenUp = true
-			suggestVars("The log is not traced to the end, because the tap cannot tell whether "+end.name+" ends it. If it does, and counts"+
+			suggestVars("The log is not traced to the end, because the tap does not know whether "+end.name+" ends it. If it does, and counts"+
 				" like an index or a length, give -vars last="+end.name+". If the whole slice is the log,", "last=none")
 		}
 	}
