@@ -36,6 +36,18 @@ function settingsOf(order: string): Pick<Setup, 'seed' | 'arguments' | 'environm
   return { seed, arguments: ['raft.test', `-test.run=^${test === 'Hunt' ? 'TestKvrafttapHunt' : test}$`], environment };
 }
 
+const isTime = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 0;
+const lastLine = (lines: string): string => lines.slice(lines.lastIndexOf('\n', lines.length - 2) + 1);
+
+/** A line that is no JSON has none. */
+function fieldsOf(line: string): Partial<Record<'t' | 'e' | 'now' | 'refused', unknown>> {
+  try {
+    return { ...(JSON.parse(line) as object) };
+  } catch {
+    return {};
+  }
+}
+
 /** One live run. The module runs only during an order. */
 export class LiveModule {
   /** Why the run has ended, if its trace does not tell. */
@@ -76,19 +88,19 @@ export class LiveModule {
       return this.#end('');
     }
     const answer = this.#call(this.#process, '_start', text);
-    const [, refusal] = /\{"now":0,"refused":"([a-z-]+)"\}\n$/.exec(answer.slice(-64)) ?? [];
-    if (refusal !== undefined) return this.#refuse(refusal);
+    const [first, last] = [fieldsOf(answer.slice(0, answer.indexOf('\n'))), fieldsOf(lastLine(answer))];
+    if (last.now === 0 && typeof last.refused === 'string') return this.#refuse(last.refused);
     // Go finds no test of that name, and is content.
-    if (this.stop?.why === 'exited' && this.stop.detail === '0' && answer.startsWith('{"now":'))
+    if (this.stop?.why === 'exited' && this.stop.detail === '0' && isTime(first.now))
       return this.#refuse('no-such-run');
     // The module cannot write this itself: a run that is taken over must do just what it did when it was found.
-    return answer.startsWith('{"t":') ? `{"live":true,${answer.slice(1)}` : answer;
+    return isTime(first.t) ? `{"live":true,${answer.slice(1)}` : answer;
   }
 
   /** Another first order may follow. */
   #refuse(why: string): string {
     [this.#process, this.#now, this.#hasEnded, this.stop] = [undefined, 0, false, undefined];
-    return `{"now":0,"refused":"${why}"}\n`;
+    return `${JSON.stringify({ now: 0, refused: why })}\n`;
   }
 
   #call(process: Process, name: string, order: string): string {
@@ -96,10 +108,10 @@ export class LiveModule {
     // The limit of the output can cut a line.
     const lines = this.#output.slice(0, this.#output.lastIndexOf('\n') + 1);
     this.#output = '';
-    const last = lines.slice(lines.lastIndexOf('\n', lines.length - 2) + 1);
-    this.#now = Math.max(this.#now, Number(/^\{"(?:now|t)":(\d+)/.exec(last)?.[1] ?? 0));
-    if (stop === undefined && last.startsWith('{"now":')) return lines;
-    const isTold = last.includes('"e":"test"');
+    const last = fieldsOf(lastLine(lines));
+    this.#now = Math.max(this.#now, [last.now, last.t].find(isTime) ?? 0);
+    if (stop === undefined && isTime(last.now)) return lines;
+    const isTold = last.e === 'test';
     const panic = !isTold && stop?.why === 'exited' ? panicLines(process.errors) : '';
     if (!isTold && panic === '') this.stop = stop ?? { why: 'exited', detail: '0' };
     return this.#end(lines + panic);

@@ -58,15 +58,16 @@ impl<'a> LiveModule<'a> {
         };
         process.store.data_mut().waits_for_input = true;
         let mut answer = self.call(process, "_start", text);
-        let last = answer.lines().next_back().unwrap_or_default();
-        if let Some(rest) = last.strip_prefix("{\"now\":0,\"refused\":\"") {
-            return self.refuse(rest.trim_end_matches(['"', '}']));
+        let (first, last) =
+            (fields_of(answer.lines().next()), fields_of(answer.lines().next_back()));
+        if let Some(why) = last["refused"].as_str().filter(|_| last["now"] == 0) {
+            return self.refuse(why);
         }
         // Go finds no test of that name, and is content.
-        if self.stop == Some(Stop::Exited(0)) && answer.starts_with("{\"now\":") {
+        if self.stop == Some(Stop::Exited(0)) && first["now"].is_u64() {
             return self.refuse("no-such-run");
         }
-        if answer.starts_with("{\"t\":") {
+        if first["t"].is_u64() {
             // The module cannot write this itself: a run that is taken over must do just what it
             // did when it was found.
             answer.insert_str(1, "\"live\":true,");
@@ -77,7 +78,7 @@ impl<'a> LiveModule<'a> {
     /// Another first order may follow.
     fn refuse(&mut self, why: &str) -> String {
         (self.process, self.now, self.has_ended, self.stop) = (None, 0, false, None);
-        format!("{{\"now\":0,\"refused\":\"{why}\"}}\n")
+        format!("{}\n", json!({ "now": 0, "refused": why }))
     }
 
     fn call(&mut self, mut process: Process, name: &str, order: &str) -> String {
@@ -86,13 +87,13 @@ impl<'a> LiveModule<'a> {
         let mut lines = String::from_utf8_lossy(&output).into_owned();
         // The limit of the output can cut a line.
         lines.truncate(lines.rfind('\n').map_or(0, |end| end + 1));
-        let last = lines.lines().next_back().unwrap_or_default();
-        self.now = self.now.max(time_of(last).unwrap_or_default());
-        if stop.is_none() && last.starts_with("{\"now\":") {
+        let last = fields_of(lines.lines().next_back());
+        self.now = self.now.max(last["now"].as_u64().or(last["t"].as_u64()).unwrap_or_default());
+        if stop.is_none() && last["now"].is_u64() {
             self.process = Some(process);
             return lines;
         }
-        if !last.contains("\"e\":\"test\"") {
+        if last["e"] != "test" {
             let has_exited = matches!(stop, Some(Stop::Exited(_)));
             match panic_lines(&String::from_utf8_lossy(&errors)).filter(|_| has_exited) {
                 Some(panic) => lines += &panic,
@@ -112,9 +113,9 @@ fn is_name(test: &str) -> bool {
     !test.is_empty() && test.chars().all(|c| c.is_alphanumeric() || c == '_')
 }
 
-fn time_of(line: &str) -> Option<u64> {
-    let rest = line.strip_prefix("{\"now\":").or(line.strip_prefix("{\"t\":"))?;
-    rest.split([',', '}']).next()?.parse().ok()
+/// Null for a line that is no JSON.
+fn fields_of(line: Option<&str>) -> Value {
+    serde_json::from_str(line.unwrap_or_default()).unwrap_or_default()
 }
 
 /// The setup for a first order, which is that of a run of its test; or else why it is refused.

@@ -25,7 +25,8 @@ async function onNodes(loaded: Loaded, order: string, begins: boolean): Promise<
   let text = order === '' ? '' : ofNodes.order(order, nodes.outsideRun());
   const { name, bytes, tracesWrites } = loaded.setup;
   const afterRun = text.indexOf('\n') + 1;
-  if (begins && tracesWrites && !text.startsWith('{"now":')) {
+  // A refusal is a single line.
+  if (begins && tracesWrites && text.trimEnd().includes('\n')) {
     const source = JSON.stringify({ e: 'source', file: name, text: textOf(bytes) });
     text = `${text.slice(0, afterRun)}${source}\n${text.slice(afterRun)}`;
   }
