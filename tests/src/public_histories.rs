@@ -7,23 +7,16 @@ use std::path::{Path, PathBuf};
 /// The variable that names their folder.
 pub const VARIABLE: &str = "KVRAFT_HISTORIES";
 
-/// Their folder: the one that [`VARIABLE`] names, which must exist, or `../shared/histories` beside
-/// the checkout. If there is none, says that they are skipped.
+/// The folder that [`VARIABLE`] names, which must exist. Without one, says that they are skipped.
 pub fn folder(checkout: &Path) -> Option<PathBuf> {
-    if let Some(named) = std::env::var_os(VARIABLE).filter(|named| !named.is_empty()) {
-        let folder = checkout.join(named);
-        assert!(folder.is_dir(), "{VARIABLE} names {}, which is no folder", folder.display());
-        return Some(folder);
-    }
-    let beside = checkout.join("../shared/histories");
-    if !beside.is_dir() {
+    let Some(named) = std::env::var_os(VARIABLE).filter(|named| !named.is_empty()) else {
         // Unlike `eprintln!`, this is also shown for a test that passes.
-        let _ = writeln!(
-            std::io::stderr(),
-            "skipped the public histories: there is no ../shared/histories, and {VARIABLE} is not set"
-        );
-    }
-    beside.is_dir().then_some(beside)
+        let _ = writeln!(std::io::stderr(), "skipped the public histories: {VARIABLE} is not set");
+        return None;
+    };
+    let folder = checkout.join(named);
+    assert!(folder.is_dir(), "{VARIABLE} names {}, which is no folder", folder.display());
+    Some(folder)
 }
 
 /// The texts in one of its folders, sorted by name.
