@@ -119,3 +119,12 @@ fn a_folder_is_private_shrinks_after_deletes_and_is_missed_when_gone() {
     let (code, words) = servers.end_of(1);
     assert!(code == Some(65) && words.contains("was deleted or moved"), "{code:?}: {words}");
 }
+
+#[test]
+fn a_server_whose_folder_is_deleted_stops() {
+    let mut servers = Servers::started("deleted", 1, CALM);
+    ask(servers.port(1), "PUT /kv/x", &[], "1");
+    fs::remove_dir_all(servers.folder.0.join("1")).expect("it is there");
+    let (code, words) = servers.end_of(1);
+    assert!(code == Some(65) && words.contains("was deleted or moved"), "{code:?}: {words}");
+}
