@@ -93,6 +93,25 @@ test('a node is hunted, and its finding is shrunk', async ({ page, troubles }) =
   expect(troubles).toEqual([]);
 });
 
+test('after a reload, a hunt says whether a finding is still there', async ({ page }) => {
+  const found = traceOf({ t: 5, e: 'say', finding: 'gap', damage: true, text: 'A gap.' }, { e: 'test', ok: false });
+  await page.clock.install();
+  await page.goto('./?lang=en#own-raft');
+  const hunt = page.locator('kvraft-hunt');
+  for (const [trace, words] of [
+    [found, '1 kind of finding'],
+    [found, 'still there'],
+    [traceOf({ e: 'test', ok: true }), 'Not seen again'],
+  ] as const) {
+    await give(page, hunting(trace));
+    await hunt.getByRole('button', { name: 'Hunt' }).click();
+    await expect(hunt).toContainText(/[1-9]\d* runs, /);
+    await page.clock.fastForward(30_000);
+    await expect(hunt).toContainText(words);
+    await page.reload();
+  }
+});
+
 test('a hunt says why a program cannot be hunted', async ({ page }) => {
   const hunt = await open(page, 'en', 'raft.mjs', 'class Raft {}');
   await examine(page, 'hunt');

@@ -95,7 +95,7 @@ function isKeptRun(value: unknown): value is KeptRun {
 
 /** Deletes everything stored. */
 export function forgetAll(): void {
-  for (const key of ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', RUN]) forget(key);
+  for (const key of ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', 'hunts', RUN]) forget(key);
   try {
     indexedDB.deleteDatabase(DATABASE);
   } catch {

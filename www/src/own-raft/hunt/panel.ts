@@ -17,6 +17,7 @@ import { kindOf, Sandbox } from '../sandbox/sandbox.ts';
 import { explain, trouble, type Reason } from '../sandbox/trouble.ts';
 import type { SourceControls } from '../source.ts';
 import { withCode, type Speech } from '../speech.ts';
+import { keepFindings, keptFindings } from './kept.ts';
 import { panelStyles } from './panel.styles.ts';
 import { Search, type Group } from './search.ts';
 
@@ -26,9 +27,6 @@ const SECONDS = 30;
 /** Such a run is shown before it is shrunk, because each try takes many seconds. */
 const isStuck = ({ failure }: Played): boolean => failure?.code === 'waits';
 const isSame = (one: Group, other: Group | undefined): boolean => one.kind === other?.kind && one.at === other.at;
-
-/** The findings of earlier hunts, by the name of their program. They stay when its next version arrives. */
-const kept = new Map<string, string>();
 
 export class HuntPanel extends LitElement {
   static override properties = { speech: { attribute: false } };
@@ -96,13 +94,13 @@ export class HuntPanel extends LitElement {
       abandon: () => sandbox.close(),
     }));
     authors.get(program)?.begin();
-    const search = new Search(new tools.HuntSearch(this.#seed, kept.get(program.name)), this.#changed);
+    const search = new Search(new tools.HuntSearch(this.#seed, keptFindings(program.name)), this.#changed);
     this.#search = search;
     const clock = setInterval(() => this.requestUpdate(), 250);
     try {
       const summary = await search.run(players, signal);
       this.#seed = summary.next_seed;
-      kept.set(program.name, summary.kept);
+      keepFindings(program.name, summary.kept);
       if (search.trouble !== undefined) authors.get(program)?.fail(search.trouble);
     } finally {
       clearInterval(clock);
