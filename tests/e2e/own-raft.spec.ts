@@ -200,7 +200,7 @@ test('a log says how it was read, and keeps its lines', async ({ lab, page }) =>
   await room.getByTestId('own-read').click();
   await expect(room.getByTestId('own-reading')).toContainText(/No run was found.*Dear diary/s);
   await choose(room, lines({ e: 'run' }, { e: 'commit', s: 1 }));
-  await expect(room.getByRole('alert')).toHaveText('raft.jsonl Line 2: The member index is missing.');
+  await expect(room.getByRole('alert')).toHaveText('raft.jsonl Line 2: The field index is missing.');
 });
 
 test('the headline of a log claims no more than its lines show', async ({ lab }) => {

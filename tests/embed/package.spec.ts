@@ -79,6 +79,8 @@ test('in Node it can be imported, and is nothing', () => {
     const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], {
       cwd: place,
       encoding: 'utf8',
+      // Playwright sets it, and Node warns if the user has set NO_COLOR, too.
+      env: { ...process.env, FORCE_COLOR: undefined },
     });
     expect([stdout.trim(), stderr]).toEqual(['function undefined', '']);
   });
