@@ -41,9 +41,10 @@ func (l *lab) nameFiles() {
 }
 
 func (l *lab) describeFiles(withSource bool) {
+	names := newNamer(l)
 	for _, f := range l.own {
 		if withSource && len(f.text) <= sourceLimit {
-			f.sourceLine = f.asTraceLine()
+			f.sourceLine = f.asTraceLine(names.flowOf(f))
 		}
 		f.tail += fmt.Sprintf("var _ = kvrafttap.Describe(&kvrafttap.File{Name: %q, Path: %q, Source: %q,\nFunctions: []kvrafttap.Function{%s},\n"+
 			"Waits: []kvrafttap.Wait{%s},\nPoints: []kvrafttap.Point{%s}})\n",
@@ -57,7 +58,7 @@ func (f *file) shortPath() string {
 }
 
 // asTraceLine returns the line `source`.
-func (f *file) asTraceLine() string {
+func (f *file) asTraceLine(flow [][]interface{}) string {
 	functions := [][]interface{}{}
 	for _, fn := range f.functions() {
 		functions = append(functions, []interface{}{fn.name, f.line(fn.Pos()), f.line(fn.End())})
@@ -70,7 +71,8 @@ func (f *file) asTraceLine() string {
 		File      string          `json:"file"`
 		Text      string          `json:"text"`
 		Functions [][]interface{} `json:"functions"`
-	}{"source", f.name, strings.ReplaceAll(strings.TrimPrefix(f.text, "\ufeff"), "\r\n", "\n"), functions})
+		Flow      [][]interface{} `json:"flow,omitempty"`
+	}{"source", f.name, strings.ReplaceAll(strings.TrimPrefix(f.text, "\ufeff"), "\r\n", "\n"), functions, flow})
 	return strings.TrimSpace(text.String())
 }
 

@@ -19,9 +19,13 @@ func (l *lab) instrument(o *options) error {
 		return err
 	}
 	l.nameFiles()
+	points := &marker{}
 	for _, p := range l.packages {
-		if l.raft == nil && l.hookRaft(p) {
-			l.raft = p
+		if l.raft == nil {
+			points.markPoints(p) // Its edits come first, so that they are outside any block that others add.
+			if l.hookRaft(p) {
+				l.raft = p
+			}
 		}
 		if o.hunt && p.Name == "labgob" {
 			continue // Each write of Raft takes its lock several times, and nothing waits with it.
@@ -131,7 +135,6 @@ func (l *lab) hookRaft(p *pkg) bool {
 	if maker == nil || !strings.HasPrefix(maker.signature(), "[]*labrpc.ClientEnd,int,") || len(maker.returned) != 1 || start == nil {
 		return false
 	}
-	markPoints(p) // Its edits come first, so that they are outside any block that others add.
 	handlers, locks := "", 0
 	for _, fn := range p.functions() {
 		if among(" Raft.GetState Raft.Start Raft.CondInstallSnapshot Raft.Snapshot ", fn.name) {

@@ -1,6 +1,6 @@
 package main
 
-// The calls by which Raft tells the probe which of its lines run: see probe/trail.go.
+// The calls by which Raft and its service tell the probe which of their lines run: see probe/trail.go.
 
 import (
 	"fmt"
@@ -13,15 +13,15 @@ import (
 // As in probe/trail.go. Lines beyond that many points are not recorded.
 const pointLimit = 4096
 
-// A marker adds the points to the files of one package.
+// A marker adds the points to the student's files.
 type marker struct {
 	*file
 	*assignments
 	count int
 }
 
-func markPoints(p *pkg) {
-	m := &marker{assignments: assignmentsOf(p)}
+func (m *marker) markPoints(p *pkg) {
+	m.assignments = assignmentsOf(p)
 	for _, m.file = range p.files {
 		if m.name != "" {
 			ast.Inspect(m.tree, m.visit)

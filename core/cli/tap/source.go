@@ -17,7 +17,6 @@ import (
 // A file is a source file with the edits to it. No edit adds or removes a line break, so every line keeps its number.
 type file struct {
 	path, text string
-	positions  *token.FileSet
 	tree       *ast.File
 	edits      []edit
 	tail       string // declarations to add at the end
@@ -28,6 +27,9 @@ type file struct {
 	points     string // a list of probe.Point
 	sourceLine string // "" if its source is left out
 }
+
+// The positions of all files. The type checker needs them in one set.
+var positions = token.NewFileSet()
 
 type edit struct {
 	from, to int
@@ -43,17 +45,17 @@ func (w *workspace) parseFile(name string) (*file, error) {
 		}
 		text = string(bytes)
 	}
-	f := &file{path: name, text: text, positions: token.NewFileSet()}
+	f := &file{path: name, text: text}
 	var err error
-	f.tree, err = parser.ParseFile(f.positions, name, text, 0)
+	f.tree, err = parser.ParseFile(positions, name, text, 0)
 	return f, err
 }
 
-func (f *file) offset(at token.Pos) int { return f.positions.Position(at).Offset }
+func (f *file) offset(at token.Pos) int { return positions.Position(at).Offset }
 
 func (f *file) source(n ast.Node) string { return f.text[f.offset(n.Pos()):f.offset(n.End())] }
 
-func (f *file) line(at token.Pos) int { return f.positions.Position(at).Line }
+func (f *file) line(at token.Pos) int { return positions.Position(at).Line }
 
 func (f *file) place(n ast.Node) string {
 	if f.name != "" {

@@ -19,6 +19,7 @@ type cluster struct {
 	calls       []*call
 	clerks      map[any]*call // the latest call of each
 	clients     int
+	tasks       []*task         // that have not ended
 	paths       map[pathKey]int // their numbers; 0 for one that cannot be told
 	pathNumbers map[string]int  // by the members of their lines
 	learned     learned
@@ -45,6 +46,7 @@ type Life struct {
 	guard          *guard
 	sends          sends    // guarded by mu
 	reader         *routine // of its apply channel; guarded by mu
+	applying       *task    // of that reader
 	incarnation    *Incarnation
 }
 
@@ -179,6 +181,7 @@ func Kill(raft any) {
 func (life *Life) crash() {
 	if life.alive() {
 		atomic.StoreInt32(&life.ended, crashed)
+		life.applying.end()
 		life.cluster.write(life.event("crash"))
 		life.incarnation.end(life)
 	}
@@ -194,7 +197,7 @@ func Cleanup() {
 func StopTracing() {
 	mu.Lock()
 	defer mu.Unlock()
-	current.over = true
+	current.endTracing()
 }
 
 // Source is what the tap has read in the source of the Raft package.
@@ -257,6 +260,7 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 	c.servers[me] = life
 	presentIncarnation().begin(life)
 	c.write(life.event("start"))
+	c.beginTask(nil, nil).end() // The first state has the lines from here on.
 	for _, e := range life.ends {
 		e.owner = life
 		c.showLink(e)

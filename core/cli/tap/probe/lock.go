@@ -32,9 +32,11 @@ func (life *Life) bindLock() {
 	life.guard = g
 	mu.Unlock()
 	m.guard.Store(g)
-	if m.TryLock() {
+	if made := ownTrail().fork(); m.TryLock() {
 		if members := g.change(nil); members != nil {
-			g.show(members, site{}, nil)
+			mu.Lock()
+			life.cluster.write(made.lines(append(life.event("state"), members...), life.cluster))
+			mu.Unlock()
 		}
 		m.Unlock()
 	}

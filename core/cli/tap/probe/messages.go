@@ -10,17 +10,18 @@ import (
 
 // A Message is a request and its response.
 type Message struct {
-	cluster  *cluster
-	number   int
-	sender   *Life // nil for a client
-	end      any   // the name of its ClientEnd
-	to       int
-	method   string
-	handler  *routine // guarded by mu
-	position int      // its link, and its number on that link
-	answered line     // the response as the handler left it
-	isLost   bool     // whether nobody waits for its response, and the trace needs no more word of that
-	isOfTest bool     // whether the course's network carries it
+	cluster   *cluster
+	number    int
+	sender    *Life // nil for a client
+	end       any   // the name of its ClientEnd
+	to        int
+	method    string
+	handler   *routine // guarded by mu
+	position  int      // its link, and its number on that link
+	answered  line     // the response as the handler left it
+	isLost    bool     // whether nobody waits for its response, and the trace needs no more word of that
+	isGranted bool     // whether its response has a field that is true
+	isOfTest  bool     // whether the course's network carries it
 	// In a live run: when the request is due, and later the response.
 	Due time.Duration
 }
@@ -70,6 +71,10 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	l := m.event(kind, m.sender)
 	if ok {
 		m.cluster.replies.set(reply, m)
+		m.isGranted = hasTrueField(reflect.Indirect(reflect.ValueOf(reply)))
+		if r.operation != nil {
+			r.operation.subject = line{}.number("m", m.number)
+		}
 	}
 	if ok && !bytes.Equal(fields, m.answered) {
 		l = l.object("reply", fields) // gob leaves old values in a reply that is used twice
@@ -81,6 +86,15 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 		delete(messages, m.number)
 	}
 	return ok
+}
+
+func hasTrueField(v reflect.Value) bool {
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		if field := v.Field(i); field.Kind() == reflect.Bool && field.Bool() {
+			return true
+		}
+	}
+	return false
 }
 
 //go:norace
@@ -130,7 +144,7 @@ func send(clientEnd any, method string, args, reply any, caller site) (m *Messag
 	}
 	c.replies.set(reply, nil)
 	c.showLink(e)
-	c.write(m.sendLine(fields, count).place("at", above(caller.frames(), "send").at))
+	c.write(ownTrail().lines(m.sendLine(fields, count).place("at", above(caller.frames(), "send").at), c))
 	return m, e.owner == nil
 }
 
@@ -169,6 +183,10 @@ func (m *Message) Handle(handler func([]reflect.Value) []reflect.Value, in []ref
 	mu.Lock()
 	m.handler = r
 	m.cluster.write(m.event("receive", life))
+	var serving *task
+	if life == nil {
+		serving = m.cluster.beginTask(nil, line{}.number("m", m.number))
+	}
 	mu.Unlock()
 	results := handler(in)
 	if schedule != nil {
@@ -180,7 +198,10 @@ func (m *Message) Handle(handler func([]reflect.Value) []reflect.Value, in []ref
 	m.answered, m.handler = fields, nil
 	l := m.scheduled(m.event("answer", life).object("reply", fields), true)
 	if life != nil {
-		l = r.trail.path(l, life, 0, r.trail.firstLock, true)
+		l = r.trail.path(l, life.cluster, 0, pathKey{layout: life.view.layout, lock: r.trail.firstLock, isHandler: true})
+	} else {
+		l, serving.subject = r.trail.lines(l, m.cluster), nil
+		serving.end()
 	}
 	m.cluster.write(l)
 	return results

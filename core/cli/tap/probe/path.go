@@ -1,6 +1,6 @@
 package probe
 
-// A path is what one locked section or one handler did. It is written once in a run, and then named by its number.
+// A path is the lines that ran for one line of the trace. It is written once in a run, and then named by its number.
 
 import (
 	"strconv"
@@ -11,7 +11,7 @@ import (
 //
 //go:norace
 func (s *Trail) section(l line, life *Life, lock site) line {
-	l = s.path(l, life, s.from, lock, false)
+	l = s.path(l, life.cluster, s.from, pathKey{layout: life.view.layout, lock: lock})
 	if m := s.handled; m != nil && m.sender == life {
 		return l.number("m", m.number).truth("response", true)
 	} else if m == nil && s.request != nil && s.request.to == life.server {
@@ -20,8 +20,16 @@ func (s *Trail) section(l line, life *Life, lock site) line {
 	return l
 }
 
+// lines adds a path with all points of the trail, which says nothing of variables. The caller holds mu.
+func (s *Trail) lines(l line, c *cluster) line {
+	if s == nil || c.paths == nil {
+		return l
+	}
+	return s.fork().path(l, c, 0, pathKey{}) // The race detector does not see this copy.
+}
+
 type pathKey struct {
-	layout    *layout
+	layout    *layout // nil for a path without variables
 	lock      site
 	isHandler bool
 	points    string
@@ -30,19 +38,20 @@ type pathKey struct {
 // path adds the number of the path that begins at a place in the trail, and writes that path if it is new. The caller holds mu.
 //
 //go:norace
-func (s *Trail) path(l line, life *Life, from int, lock site, isHandler bool) line {
-	c, count := life.cluster, s.count
+func (s *Trail) path(l line, c *cluster, from int, key pathKey) line {
+	count := s.count
 	if count > len(s.ran) || from >= count {
 		return l
 	}
 	ran := s.ran[from:count]
 	bytes := (*[2 * len(s.ran)]byte)(unsafe.Pointer(&s.ran))[2*from : 2*count]
-	number, isKnown := c.paths[pathKey{life.view.layout, lock, isHandler, string(bytes)}]
+	number, isKnown := c.paths[pathKey{key.layout, key.lock, key.isHandler, string(bytes)}]
 	if !isKnown {
-		if members := life.view.describePath(ran, above(lock.frames(), "lock"), isHandler); members != nil {
+		if members := key.layout.describePath(ran, above(key.lock.frames(), "lock"), key.isHandler); members != nil {
 			number = c.numberPath(members)
 		}
-		c.paths[pathKey{life.view.layout, lock, isHandler, string(bytes)}] = number
+		key.points = string(bytes)
+		c.paths[key] = number
 	}
 	if number == 0 {
 		return l
@@ -61,7 +70,7 @@ func (c *cluster) numberPath(members line) int {
 }
 
 // describePath returns the members of a path line, or nil if a point is unknown.
-func (v *view) describePath(ran []uint16, lock frame, isHandler bool) (l line) {
+func (v *layout) describePath(ran []uint16, lock frame, isHandler bool) (l line) {
 	var lines, writes grouped
 	if !isHandler && lock.file != nil {
 		lines.add(lock.file.Name, strconv.Itoa(lock.line))
@@ -73,6 +82,9 @@ func (v *view) describePath(ran []uint16, lock frame, isHandler bool) (l line) {
 		}
 		for _, each := range p.Lines {
 			lines.add(p.file.Name, strconv.Itoa(each))
+		}
+		if v == nil {
+			continue
 		}
 		for _, name := range v.assignedBy(p.Writes) {
 			writes.addLast(name, string(quote(nil, p.file.Name+":"+strconv.Itoa(p.Lines[0]))))

@@ -15,12 +15,13 @@ import (
 
 // A routine is what the probe knows of one goroutine.
 type routine struct {
-	labels [4]uintptr // zero, except while stacksOf takes a profile
-	self   uintptr    // tells a routine from labels that the lab has set
-	team   *Team
-	parent *routine // during the go statement that starts it
-	trail  *Trail
-	calls  *Message // the request whose response it waits for
+	labels    [4]uintptr // zero, except while stacksOf takes a profile
+	self      uintptr    // tells a routine from labels that the lab has set
+	team      *Team
+	parent    *routine // during the go statement that starts it
+	trail     *Trail
+	operation *task    // of the Clerk for which it works
+	calls     *Message // the request whose response it waits for
 	// The server on whose apply channel it has last begun to send, and where.
 	applies   *Life
 	appliesAt string
@@ -69,8 +70,11 @@ func ownRoutine() *routine {
 //
 //go:norace
 func Fork() {
-	if !untraced {
-		(&routine{team: PresentTeam(), parent: present()}).enter()
+	if untraced {
+		return
+	}
+	if child := (&routine{team: PresentTeam(), parent: present()}).enter(); child.parent != nil {
+		child.trail, child.operation = child.parent.trail.fork(), child.parent.operation
 	}
 }
 

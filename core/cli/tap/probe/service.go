@@ -21,7 +21,10 @@ func GetState(raft any, term int, leader bool) {
 // Start is called with the argument and the results of Raft.Start.
 func Start(raft, command any, index, term int, accepted bool) {
 	if life := ownerOf(raft); life != nil && accepted {
-		life.cluster.lockAndWrite(life.event("propose").number("index", index).number("term", term).command(command).place("at", life.view.source.Start))
+		l := life.event("propose").number("index", index).number("term", term).command(command).place("at", life.view.source.Start)
+		mu.Lock()
+		life.cluster.write(ownTrail().lines(l, life.cluster))
+		mu.Unlock()
 		MayWrite("Start")
 	}
 	if hunter != nil && accepted {
@@ -63,6 +66,7 @@ func Persist(persister any) {
 type sends struct {
 	count int
 	place string // their place in the source; "" if they have different ones
+	trail *Trail // of the latest
 }
 
 // Sending is called before a value is sent on something that may be an apply channel.
@@ -74,19 +78,24 @@ func Sending(channel any, place string) {
 		if r.applies, r.appliesAt = life, place; life.sends.count > 0 && life.sends.place != place {
 			place = ""
 		}
-		life.sends = sends{life.sends.count + 1, place}
+		life.sends = sends{life.sends.count + 1, place, r.trail.fork()}
 	}
 }
 
-// received returns the place of the send that was just received, or "" if that is not certain.
-func (life *Life) received() string {
+// received begins the reader's task for an index. It returns the place and the path of the send, if they are certain.
+func (life *Life) received(index int) line {
 	mu.Lock()
 	defer mu.Unlock()
-	if life.reader = ownRoutine(); life.sends.count == 0 {
-		return ""
+	var send sends
+	if life.reader = ownRoutine(); life.sends.count > 0 {
+		if life.sends.count--; life.sends.place != "" {
+			send = life.sends
+		}
 	}
-	life.sends.count--
-	return life.sends.place
+	if life.applying.end(); life.alive() {
+		life.applying = life.cluster.beginTask(send.trail, line{}.number("s", life.server).number("index", index))
+	}
+	return send.trail.lines(line{}.place("at", send.place), life.cluster)
 }
 
 // Took is called when a value was received from something that may be an apply channel. A channel of the tap's own in
@@ -99,9 +108,10 @@ func Took(channel, message any) {
 	if life == nil || v.Kind() != reflect.Struct {
 		return
 	}
-	place := life.received()
-	write := func(l line) { life.cluster.lockAndWrite(l.place("at", place)) }
-	if m := ReadApplied(message); m.IsSnapshot && !life.view.source.Conditional {
+	m := ReadApplied(message)
+	origin := life.received(m.Index)
+	write := func(l line) { life.cluster.lockAndWrite(append(l, origin...)) }
+	if m.IsSnapshot && !life.view.source.Conditional {
 		write(life.event("apply").number("index", m.Index).truth("snapshot", true))
 		life.incarnation.apply(m.Index, true)
 	} else if m.IsCommand {
@@ -175,11 +185,13 @@ func Operation(clerk any, method string, args ...any) func(results ...any) {
 	} else {
 		c.calls = append(c.calls, this)
 	}
+	r := ownRoutine()
+	r.operation = c.beginTask(nil, nil)
 	return func(results ...any) {
 		answer := answerOf(op, results)
 		mu.Lock()
 		defer mu.Unlock()
-		if c.over {
+		if r.operation.end(); c.over {
 			return
 		}
 		this.returned, this.members = true, append(this.members.number("return", now()), answer...)
@@ -211,7 +223,7 @@ func answerOf(op string, results []any) (l line) {
 
 // writeCalls writes the whole history at once: a part of it, cut off by a panic, could show a read without its write.
 func (c *cluster) writeCalls() {
-	c.over = true
+	c.endTracing()
 	if len(c.calls) > 0 && c.servers == nil {
 		beginRun(nil)
 	}

@@ -51,6 +51,11 @@ func (g *guard) endSection() {
 		var unlock site
 		unlock.take(3, 3)
 		g.show(members, unlock, trail)
+	} else if trail != nil && trail.handled != nil && trail.handled.sender == g.life && !trail.handled.isGranted {
+		// A refusal that changes nothing may be why a run stalls.
+		mu.Lock()
+		g.life.cluster.write(trail.section(event("ran"), g.life, g.hold.site))
+		mu.Unlock()
 	}
 	if trail != nil {
 		trail.unlock()

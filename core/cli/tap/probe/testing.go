@@ -115,6 +115,11 @@ func Complainf(format string, a ...any) string {
 // Exiting ends the trace before log.Fatal ends the process.
 func Exiting(text string) string {
 	if hunter != nil {
+		if !untraced {
+			mu.Lock()
+			current.write(ownTrail().lines(event("say").text("text", text), current))
+			mu.Unlock()
+		}
 		hunter.Exits(text)
 	}
 	mu.Lock()

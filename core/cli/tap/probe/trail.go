@@ -3,9 +3,11 @@ package probe
 // Each goroutine collects the lines that it runs by itself, so the lines of others cannot mix in,
 // and recording needs no lock that would hide the student's races from the race detector.
 
+import "sort"
+
 const pointLimit = 4096
 
-// A Point is lines of Raft that run together, or one statement that assigns.
+// A Point is lines that run together, or one statement that assigns.
 type Point struct {
 	Number int
 	Lines  []int
@@ -21,13 +23,14 @@ type filePoint struct {
 
 var points [pointLimit]filePoint
 
-// A Trail is the points that a goroutine has passed in its handler, or else since it took the lock.
+// A Trail is the points that a goroutine has passed in its handler or its task, or else since it last took the lock.
 type Trail struct {
 	seen              [pointLimit / 64]uint64 // since it took or released the lock, or had a response
 	ran               [256]uint16
 	count             int // more than fit into ran if the path is too long to be known
 	from              int // where the locked section begins
 	isLocked          bool
+	task              *task
 	snapshot          int      // the index with which it is in Raft.Snapshot, or 0
 	firstLock         site     // of the handler
 	request, response *Message // that it handles, and that it has just received
@@ -35,15 +38,30 @@ type Trail struct {
 	hasRead           bool     // whether only its reply has told that
 }
 
-// The trail of all goroutines while nothing is traced. It has seen every point, so it never changes.
-var idle = func() (s Trail) {
-	for i := range s.seen {
-		s.seen[i] = ^uint64(0)
-	}
-	return s
-}()
+// The trail of all goroutines while nothing is traced. It has seen the points that any goroutine of this process has passed.
+var idle Trail
 
-// Here is called first in each function of Raft.
+// Unreached returns the lines of each file that this process has not run, in order.
+func Unreached() map[string][]int {
+	unreached := map[string][]int{}
+	for name, f := range filesByName {
+		hasRun := map[int]bool{}
+		for _, p := range f.Points {
+			for _, each := range p.Lines {
+				hasRun[each] = hasRun[each] || idle.seen[p.Number/64]&(1<<uint(p.Number%64)) != 0
+			}
+		}
+		for each := range hasRun {
+			if !hasRun[each] {
+				unreached[name] = append(unreached[name], each)
+			}
+		}
+		sort.Ints(unreached[name])
+	}
+	return unreached
+}
+
+// Here is called first in each function that has points.
 func Here() *Trail {
 	if untraced {
 		return &idle
@@ -72,13 +90,20 @@ func (s *Trail) At(point uint) int {
 
 //go:norace
 func (s *Trail) reach(point uint) {
+	idle.seen[point/64] |= 1 << (point % 64)
+	if s == &idle {
+		return
+	}
 	s.seen[point/64] |= 1 << (point % 64)
 	if p := points[point].Point; p == nil || p.Pauses {
 		s.response = nil
 	}
-	if s.isLocked || s.request != nil {
-		s.add(uint16(point))
+	for i := 0; !s.isLocked && i < s.count && i < len(s.ran); i++ {
+		if s.ran[i] == uint16(point) {
+			return
+		}
 	}
+	s.add(uint16(point))
 }
 
 //go:norace
@@ -117,7 +142,7 @@ func (s *Trail) forget() { s.seen = [len(s.seen)]uint64{} }
 //
 //go:norace
 func (s *Trail) lock(at site) {
-	if s.forget(); s.request == nil {
+	if s.forget(); s.request == nil && s.task == nil {
 		s.count = 0
 	} else if s.firstLock == (site{}) {
 		s.firstLock = at
@@ -128,7 +153,19 @@ func (s *Trail) lock(at site) {
 //go:norace
 func (s *Trail) unlock() {
 	s.forget()
-	s.isLocked = false
+	if s.isLocked = false; s.task != nil {
+		s.count = s.from // A service may call Raft again and again.
+	}
+}
+
+// fork returns the points so far, as a new trail.
+//
+//go:norace
+func (s *Trail) fork() *Trail {
+	if s == nil {
+		return nil
+	}
+	return &Trail{ran: s.ran, count: s.count}
 }
 
 //go:norace

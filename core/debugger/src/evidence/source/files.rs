@@ -1,7 +1,7 @@
 //! The source files that a trace carries. Traces can be joined end to end, so a file may come in
 //! several versions, and each run has its own.
 
-use super::split_place;
+use super::{Item, split_place};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -25,6 +25,8 @@ pub struct SourceFile {
     /// Whether it has all of its lines.
     pub is_whole: bool,
     lines: BTreeMap<u32, Box<str>>,
+    /// Empty if the trace does not have it.
+    pub(in crate::evidence) flow: Vec<Item>,
 }
 
 /// A function in a source file.
@@ -70,7 +72,7 @@ impl SourceFile {
     pub(in crate::evidence) fn new(name: &str, text: &str, from: Option<u32>) -> Self {
         let lines = text.trim_start_matches('\u{feff}').lines().map(Box::from);
         let lines = (from.unwrap_or(1)..=u32::MAX).zip(lines).take(LINES_MAX + 1).collect();
-        Self { name: name.to_owned(), functions: Vec::new(), is_whole: from.is_none(), lines }
+        Self { name: name.to_owned(), is_whole: from.is_none(), lines, ..Self::default() }
     }
 
     /// The text of a line, counted from 1, without its line break.

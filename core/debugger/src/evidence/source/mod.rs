@@ -4,6 +4,8 @@
 
 mod files;
 
+mod flow;
+
 mod places;
 
 mod section;
@@ -12,6 +14,7 @@ mod variable;
 
 pub use files::{Excerpt, Function, SourceFile, Sources};
 pub(super) use files::{FUNCTIONS_MAX, Shelf};
+pub(super) use flow::{Form, Item};
 pub(super) use places::{Places, Written};
 pub(super) use section::{Handled, Path};
 pub use section::{Persisted, Section, Wait};

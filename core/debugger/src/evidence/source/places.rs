@@ -47,6 +47,14 @@ impl Places {
         self.handled.extend(handled.map(|handled| (line, handled)));
     }
 
+    /// Gives an earlier line a path, instead of the one that it had.
+    pub fn replace_path(&mut self, line: u32, path: usize) {
+        match self.taken.binary_search_by_key(&line, |(line, _)| *line) {
+            Ok(at) => self.taken[at].1 = path,
+            Err(at) => self.taken.insert(at, (line, path)),
+        }
+    }
+
     pub fn add_written(&mut self, line: u32, written: Written) {
         self.written.push((line, written));
     }

@@ -104,7 +104,10 @@ impl OpenRun {
         if self.place.first == 0 {
             self.place.first = number;
         }
-        if kind == "path" && self.paths.define(line, &mut entries.asides.places) {
+        let places = &mut entries.asides.places;
+        if kind == "path" && self.paths.define(line, places)
+            || kind == "ran" && self.paths.attach(number, line, &self.run.records, places)
+        {
             return Ok(true);
         }
         if let Some(mark) = marks::read(kind, line) {

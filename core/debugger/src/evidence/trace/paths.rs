@@ -3,14 +3,18 @@
 
 use super::fields;
 use super::object::{Member, Object};
+use crate::evidence::record::{Record, What};
 use crate::evidence::source::{
-    FUNCTIONS_MAX, Function, Handled, Path, Places, SourceFile, Variable, Wait, Written,
-    split_place,
+    FUNCTIONS_MAX, Form, Function, Handled, Item, Path, Places, SourceFile, Variable, Wait,
+    Written, split_place,
 };
 use std::collections::BTreeMap;
 
 /// The maximum number of items in a list. The rest is left out.
 const ITEMS_MAX: usize = FUNCTIONS_MAX;
+
+/// The maximum number of records between a `ran` line and the one that it belongs to.
+const DISTANCE_MAX: usize = 20_000;
 
 /// The members that describe a path.
 const OF_PATH: [&str; 4] = ["in", "lock", "ran", "wrote"];
@@ -31,6 +35,31 @@ impl Paths {
         let Some((number, path)) = number.zip(path(line)) else { return false };
         self.numbered.insert(number, places.add_path(path));
         self.count += 1;
+        true
+    }
+
+    /// Reads a `ran` line, which has the path of an earlier record. Returns whether it is one.
+    pub(super) fn attach(
+        &mut self,
+        number: u32,
+        line: &Object<'_>,
+        records: &[Record],
+        places: &mut Places,
+    ) -> bool {
+        self.read((number, "ran"), line, places);
+        let Some((_, path)) = places.taken.pop_if(|(at, _)| *at == number) else { return false };
+        let [m, s, at] = ["m", "s", "index"].map(|name| line.get(&[name])?.id().ok());
+        #[expect(clippy::wildcard_enum_match_arm, reason = "no code runs for the others")]
+        let is_meant = |record: &&Record| match record.what {
+            What::Received { message, .. } | What::Returned { message, .. } => m == Some(message),
+            What::Applied { server, index, .. } | What::Restored { server, index } => {
+                (s, at) == (Some(server.0.into()), index.try_into().ok())
+            }
+            _ => false,
+        };
+        if let Some(record) = records.iter().rev().take(DISTANCE_MAX).find(is_meant) {
+            places.replace_path(record.line, path);
+        }
         true
     }
 
@@ -161,5 +190,22 @@ pub(super) fn source(line: &Object<'_>) -> Option<SourceFile> {
     let functions = line.get(&["functions"]).filter(|_| name.len() <= SourceFile::NAME_MAX);
     let mut file = SourceFile::new(&name, &text, from);
     file.functions = functions.map(|list| items(list, function)).unwrap_or_default();
+    file.flow = line.get(&["flow"]).and_then(flow).unwrap_or_default();
     Some(file)
+}
+
+/// Items name each other by their positions, so one of another shape spoils all.
+fn flow(list: Member<'_>) -> Option<Vec<Item>> {
+    let item = |(position, item): (usize, Member<'_>)| {
+        let [line, form, parent, sets, uses, ..] = item.list(Ok).ok()?[..] else { return None };
+        let parent = Some(parent.count().ok()? as usize).filter(|parent| *parent <= position)?;
+        Some(Item {
+            line: line.count().ok()?,
+            form: Form::named(&form.text().ok()?),
+            parent: parent.checked_sub(1),
+            sets: sets.text().ok()?.into(),
+            uses: uses.text().ok()?.into(),
+        })
+    };
+    list.list(Ok).ok()?.into_iter().take(ITEMS_MAX).enumerate().map(item).collect()
 }
