@@ -24,7 +24,11 @@ impl Tap {
         let program = scratch.path().join(format!("kvraft-tap{EXE_SUFFIX}"));
         fs::write(scratch.path().join("kvraft-tap.go"), TAP).map_err(failed)?;
         let mut go = Command::new("go");
-        go.current_dir(&scratch).args(["build", "-o"]).arg(&program).arg("kvraft-tap.go");
+        // Without its folder in the program, Go finds it in its cache.
+        go.current_dir(&scratch)
+            .args(["build", "-trimpath", "-o"])
+            .arg(&program)
+            .arg("kvraft-tap.go");
         // These settings are meant for the lab.
         match go.env_remove("GOFLAGS").env("GOWORK", "off").stdout(io::stderr()).status() {
             Ok(status) if status.success() => {}
