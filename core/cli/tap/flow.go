@@ -179,7 +179,8 @@ func (w *flow) writes(item *flowItem, targets ...ast.Expr) {
 		case *ast.SelectorExpr:
 			w.writes(item, e.Sel, e.X)
 		case *ast.IndexExpr:
-			w.writes(w.reads(item, e.Index), e.X)
+			w.reads(w.add(item, "part", e.Index), e.Index).set("[]")
+			w.writes(item, e.X)
 		case *ast.SliceExpr:
 			w.writes(item, e.X)
 		case *ast.StarExpr:

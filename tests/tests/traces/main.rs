@@ -18,6 +18,7 @@ mod printed;
 mod reading;
 mod reports;
 mod sending;
+mod slices;
 mod source;
 mod steps;
 mod tracer;

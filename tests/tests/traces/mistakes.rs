@@ -52,6 +52,7 @@ pub const RUNS: &[(&str, &str, &str)] = &[
     ("leader-times-out", TERMS, "ELECTED @900 RUNS state s=0 role=leader"),
 
     ("refuses-match", NO_AGREEMENT, "BEHIND | APPEND=0 count=8 NO"),
+    ("below-snapshot", NO_AGREEMENT, "BEHIND state s=0 commit=2; state s=1 base=2 from=3 log=[] | APPEND=0 count=8 NO"),
     ("snapshot-edge", NO_AGREEMENT, "BEHIND state s=0 commit=2; state s=1 base=2 from=3 log=[] | APPEND=2 count=6 NO"),
     ("snapshot-ignored", NO_AGREEMENT, "BEHIND | APPEND=4 NO send m=1# s=0 to=1 rpc=snapshot term=1 lastIncludedIndex=4; GOT"),
     ("silent-leader", NO_AGREEMENT, "BEHIND"),

@@ -1,83 +1,83 @@
 //! From a finding to its cause, its steps and its lines.
 
-use crate::written::jsonl;
+use crate::written::{jsonl, source_of};
 use kvraft_core::evidence::{self, Class, Coverage, Explanation, Report};
 use kvraft_core::hunt;
 use serde_json::json;
 
 const SOURCE: &str = "func (rf *Raft) RequestVote(args *Args, reply *Reply) {
-	if args.Term < rf.currentTerm {
+	if args.Term < rf.currentTerm { // 2: = < Args.Term Raft.currentTerm
 		return
 	}
-	if rf.votedFor == -1 && rf.isUpToDate(args) {
-		rf.votedFor = args.From
-		reply.Granted = true
+	if rf.votedFor == -1 && rf.isUpToDate(args) { // 5: = == Raft.votedFor Raft.isUpToDate()
+		rf.votedFor = args.From // 6: Raft.votedFor = Args.From
+		reply.Granted = true // 7: Reply.Granted =
 	}
 }
 func (rf *Raft) isUpToDate(args *Args) bool {
-	return args.Index >= len(rf.log)-1 // line 11
+	return args.LastLogIndex >= len(rf.log)-1 // 11: Raft.isUpToDate() = < Args.LastLogIndex Raft.log
 }
 func (rf *Raft) AppendEntries(args *Args, reply *Reply) {
-	if len(args.Entries) > 0 {
-		rf.log = append(rf.log[:args.Prev+1], args.Entries...) // line 15
+	if len(args.Entries) > 0 { // 14: = < Args.Entries
+		rf.log = append(rf.log[:args.Prev+1], args.Entries...) // 15: Raft.log = Raft.log Args.Entries
 	}
-	reply.Success = true
+	reply.Success = true // 17: Reply.Success =
 }
 func (rf *Raft) acknowledged(peer int) {
-	end := len(rf.log) - 1 // line 20
-	rf.matchIndex[peer] = end
-	needed := len(rf.peers) / 2
-	if rf.copies(end) >= needed {
-		rf.commitIndex = end
+	end := len(rf.log) - 1 // 20: end#1 = Raft.log
+	rf.matchIndex[peer] = end // 21: Raft.matchIndex = end#1
+	needed := len(rf.peers) / 2 // 22: needed#2 = Raft.peers
+	if rf.copies(end) >= needed { // 23: = < end#1 needed#2
+		rf.commitIndex = end // 24: Raft.commitIndex = end#1
 	}
 }
 func (rf *Raft) persist() {
-	e.Encode(rf.currentTerm)
-	e.Encode(rf.log) // line 29
+	e.Encode(rf.currentTerm) // 28: = Encode() Raft.currentTerm
+	e.Encode(rf.log) // 29: = Encode() Raft.log
 }
 func (rf *Raft) readPersist() {
-	d.Decode(&rf.currentTerm)
-	d.Decode(&rf.log)
+	d.Decode(&rf.currentTerm) // 32: Raft.currentTerm = Decode()
+	d.Decode(&rf.log) // 33: Raft.log = Decode()
 }
 func (rf *Raft) termAt(index int) int {
-	return rf.log[index].Term // line 36
+	return rf.log[index].Term // 36: Raft.termAt() = Raft.log index#3
 }
 func (rf *Raft) send(peer int) {
-	term := rf.termAt(rf.nextIndex[peer] - 1)
-	last := rf.termAt(len(rf.log) - 1) // line 40
+	term := rf.termAt(rf.nextIndex[peer] - 1) // 39: term#4 = Raft.termAt() Raft.nextIndex
+	last := rf.termAt(len(rf.log) - 1) // 40: last#5 = Raft.termAt() Raft.log
 }
 func (rf *Raft) InstallSnapshot(args *Args) {
-	if args.LastIncludedIndex > rf.base {
-		rf.log = rf.after(args.LastIncludedIndex)
-		rf.lastApplied = args.LastIncludedIndex // line 45
-		rf.applyCh <- ApplyMsg{
-			SnapshotValid: true,
+	if args.LastIncludedIndex > rf.base { // 43: = < Args.LastIncludedIndex Raft.base
+		rf.log = rf.after(args.LastIncludedIndex) // 44: Raft.log = Args.LastIncludedIndex
+		rf.lastApplied = args.LastIncludedIndex // 45: Raft.lastApplied = Args.LastIncludedIndex
+		rf.applyCh <- ApplyMsg{ // 46: <-ApplyMsg = Raft.applyCh
+			SnapshotValid: true, // 47: ApplyMsg.SnapshotValid =
 		}
 	}
 }
 func (rf *Raft) applier() {
-	rf.applyCh <- ApplyMsg{CommandValid: true}
+	rf.applyCh <- ApplyMsg{CommandValid: true} // 52: <-ApplyMsg = Raft.applyCh
 }
 func (rf *Raft) Start(command any) (int, bool) {
-	rf.log = append(rf.log, command) // line 55
-	return rf.lastIndex(), true
+	rf.log = append(rf.log, command) // 55: Raft.log = Raft.log command#6
+	return rf.lastIndex(), true // 56: Raft.Start() = Raft.log
 }
 func (rf *Raft) Snapshot(index int, data []byte) {
 	rf.persister.SaveSnapshot(data)
-	rf.log = rf.after(index) // line 60
-	rf.persister.SaveRaftState(rf.state())
+	rf.log = rf.after(index) // 60: Raft.log = Raft.log
+	rf.persister.SaveRaftState(rf.state()) // 61: = SaveRaftState()
 }
 func (rf *Raft) campaign() {
-	rf.persist()
-	rf.votedFor = rf.me // line 65
-	rf.lead()
+	rf.persist() // 64: = Raft.persist()
+	rf.votedFor = rf.me // 65: Raft.votedFor = Raft.me
+	rf.lead() // 66: = Raft.lead()
 }
 func (rf *Raft) lead() {
-	must(rf.isCandidate, \"server %d is no candidate\", rf.me)
+	must(rf.isCandidate, \"server %d is no candidate\", rf.me) // 69: = must()
 }";
 
 /// S0 leads term 2 with the vote of S1, which has acknowledged its entry.
-const LED: &str = r#"run servers=3 first=0 messages=all; start s=0 t=0; start s=1; start s=2
+pub const LED: &str = r#"run servers=3 first=0 messages=all; start s=0 t=0; start s=1; start s=2
     state s=0 term=0 vote=-1 role=follower commit=0 log=[0]
     state s=1 term=0 vote=-1 role=follower commit=0 log=[0]
     state s=2 term=0 vote=-1 role=follower commit=0 log=[0]
@@ -90,7 +90,7 @@ const LED: &str = r#"run servers=3 first=0 messages=all; start s=0 t=0; start s=
     state s=0 commit=1 match=[0,1,0];"#;
 
 /// The members of a line for which these lines of [`SOURCE`] ran, and wrote these variables.
-fn path(ran: &[u32], wrote: &[(&str, u32)]) -> String {
+pub fn path(ran: &[u32], wrote: &[(&str, u32)]) -> String {
     let wrote = wrote.iter().map(|(name, line)| (*name, format!("raft.go:{line}")));
     format!("ran={} wrote={}", json!({ "raft.go": ran }), wrote.collect::<serde_json::Value>())
 }
@@ -99,18 +99,7 @@ fn source() -> String {
     source_of(SOURCE)
 }
 
-fn source_of(text: &str) -> String {
-    let lines = || (1..).zip(text.lines());
-    let functions = lines().filter_map(|(first, line)| {
-        let name = line.strip_prefix("func (rf *Raft) ")?.split('(').next()?;
-        let (last, _) = lines().find(|(number, line)| *number > first && *line == "}")?;
-        Some(json!([format!("Raft.{name}"), first, last]))
-    });
-    let functions: Vec<_> = functions.collect();
-    json!({"e": "source", "file": "raft.go", "text": text, "functions": functions}).to_string()
-}
-
-fn report_of(trace: &str) -> Report {
+pub fn report_of(trace: &str) -> Report {
     let file = evidence::read(trace).unwrap_or_else(|error| panic!("{error}"));
     hunt::report(&file, &file.runs[0], &file.review(&file.runs[0]))
 }
@@ -120,7 +109,7 @@ fn explained(lines: &str) -> Vec<Explanation> {
     report_of(&(jsonl(&format!("{LED}{lines}")) + &source())).explanations
 }
 
-fn places(found: &Explanation) -> Vec<(&str, &str)> {
+pub fn places(found: &Explanation) -> Vec<(&str, &str)> {
     found
         .places
         .iter()
@@ -128,11 +117,11 @@ fn places(found: &Explanation) -> Vec<(&str, &str)> {
         .collect()
 }
 
-fn steps(found: &Explanation) -> Vec<String> {
+pub fn steps(found: &Explanation) -> Vec<String> {
     found.steps.iter().map(|step| step.statement.sentence.to_string()).collect()
 }
 
-fn cause(found: &Explanation) -> &'static str {
+pub fn cause(found: &Explanation) -> &'static str {
     found.cause.as_ref().map_or("", |cause| cause.code)
 }
 
@@ -155,7 +144,7 @@ fn stale_election() -> String {
 fn the_wrong_step_is_the_cause_and_is_not_told_again() {
     let [found] = &explained(&stale_election())[..] else { panic!("not one explanation") };
     assert_eq!((&*found.kind, cause(found)), ("leader-completeness", "stale-candidate"));
-    assert_eq!(places(found)[..2], [("11", "why-decides"), ("5", "why-decides")]);
+    assert_eq!(places(found)[..2], [("11", "why-decides"), ("5", "why-lets-through")]);
     assert_eq!(found.places[0].function.as_deref(), Some("Raft.isUpToDate"));
     let steps = steps(found);
     for told in [
@@ -211,7 +200,7 @@ fn a_missing_persist_is_placed_after_its_write() {
         r#"send m=3 s=0 to=2 rpc=append term=2 prevLogIndex=0 prevLogTerm=0 entries=["2:a"]
         receive m=3; state s=2 term=2 log=[0,"2:a"] {path}; answer m=3 term=2 ok=true"#
     ))[0];
-    assert_eq!(places(found)[..2], [("15", "why-needs-persist"), ("17", "why-relies")]);
+    assert_eq!(places(found)[..2], [("15", "why-needs-persist"), ("14", "why-lets-through")]);
     assert!(found.places[0].is_missing);
 }
 
@@ -219,8 +208,8 @@ fn a_missing_persist_is_placed_after_its_write() {
 fn a_commit_without_a_majority_is_blamed_on_the_count_or_on_what_misled_it() {
     let path = path(&[20, 21, 22, 23, 24], &[("match", 21), ("commit", 24)]);
     for (matched, expected, lines) in [
-        ("[0,1,0]", "commit-without-majority", ["22", "24"]),
-        ("[0,2,0]", "match-unproven", ["21", "20"]),
+        ("[0,1,0]", "commit-without-majority", ["23", "24"]),
+        ("[0,2,0]", "match-unproven", ["20", "21"]),
     ] {
         let all = explained(&format!(
             r#"persist s=0; state s=0 keep=2 log=["2:b"]; state s=0 commit=2 match={matched} {path}"#
@@ -266,9 +255,12 @@ fn a_panic_in_a_helper_is_placed_at_its_call() {
 fn a_next_index_outside_the_log_is_the_place_of_its_panic() {
     let (path, panic) = (path(&[20, 21], &[("next", 21)]), r#""text":"index out of range""#);
     let trace = jsonl(&format!("{LED} state s=0 next=[1,9,1] {path}"))
-        + &format!(r#"{{"e":"stall","why":"panic","at":"raft.go:36",{panic}}}"#);
+        + &format!(
+            r#"{{"e":"stall","why":"panic","at":"raft.go:36","ran":["raft.go:39"],{panic}}}"#
+        );
     let report = report_of(&format!("{trace}\n{}", source()));
-    assert_eq!(places(&report.explanations[0])[..2], [("21", "why-strays"), ("36", "why-panics")]);
+    let all = places(&report.explanations[0]);
+    assert_eq!([all[0], all[2]], [("21", "why-writes"), ("39", "why-calls")]);
 }
 
 #[test]
@@ -410,10 +402,15 @@ fn install() -> String {
 
 #[test]
 fn a_snapshot_and_a_command_out_of_order_are_placed_at_their_sends() {
-    let (snapshot, command) = ("apply s=2 index=1 snapshot=true", "apply s=2 index=2 text=b");
+    let (snapshot, command) =
+        ("apply s=2 index=1 snapshot=true", "apply s=2 index=2 text=b at=raft.go:52");
     for (lines, kind, expected) in [
         (command.to_owned(), "gap", "trail-snapshot-skipped"),
-        (format!("{snapshot}; apply s=2 index=1 text=a"), "repeat", "trail-snapshot-early"),
+        (
+            format!("{snapshot}; apply s=2 index=1 text=a at=raft.go:52"),
+            "repeat",
+            "trail-snapshot-early",
+        ),
         (format!("{command}; {snapshot}"), "rollback", "trail-snapshot-late"),
     ] {
         let found = &hunted(&format!("{}; {lines}", install()), kind)[0];
@@ -442,7 +439,7 @@ fn a_snapshot_behind_the_service_is_placed_at_its_check() {
 fn a_wrong_index_is_placed_where_start_returns_it() {
     let path = path(&[55], &[("log", 55)]);
     let lines = format!(
-        r#"persist s=0; state s=0 keep=2 log=["2:b"] {path}; propose s=0 index=3 term=2 text=b
+        r#"persist s=0; state s=0 keep=2 log=["2:b"] {path}; propose s=0 index=3 term=2 text=b ran=["raft.go:56"]
         apply s=0 index=2 text=b"#
     );
     let found = &hunted(&lines, "wrong-index")[0];
@@ -454,11 +451,11 @@ fn a_wrong_index_is_placed_where_start_returns_it() {
 fn a_bad_snapshot_after_a_restart_is_placed_at_the_writes_and_has_no_cause() {
     let (path, state) = (path(&[59, 60, 61], &[("log", 60)]), "state s=0 base=1 from=2 log=[]");
     let lines = format!(
-        "persist s=0; {state} {path}; crash s=0; start s=0; {state} term=2 vote=0 role=follower
+        "persist s=0 at=raft.go:61; {state} {path}; crash s=0; start s=0; {state} term=2 vote=0 role=follower
          apply s=0 index=1 snapshot=true"
     );
     let found = &hunted(&lines, "bad-snapshot")[0];
-    assert_eq!(places(found)[..2], [("59", "why-saves-apart"), ("61", "why-saves-apart")]);
+    assert_eq!(places(found)[..2], [("61", "why-saves-last"), ("60", "why-writes")]);
     assert!(found.cause.is_none() && found.steps.iter().all(|step| !step.is_cause));
     assert!(steps(found).iter().any(|step| step == "S0 restarts after a crash."));
 }
@@ -482,7 +479,7 @@ fn two_leaders() -> String {
 fn two_leaders_are_traced_to_a_vote_that_a_restart_has_lost() {
     let found = &explained(&two_leaders())[0];
     assert_eq!((found.headline.code, cause(found)), ("two-leaders", "vote-lost"));
-    assert_eq!(places(found)[..2], [("65", "why-needs-persist"), ("64", "why-persists-early")]);
+    assert_eq!(places(found), [("65", "why-needs-persist")]);
 }
 
 #[test]
@@ -501,17 +498,18 @@ fn a_panic_between_two_leaders_has_their_places_but_not_their_cause() {
 }
 
 #[test]
-fn a_vote_within_a_saved_struct_is_placed_at_the_call_that_overwrites_it() {
+fn a_vote_that_is_overwritten_at_a_restart_is_placed_at_its_last_write() {
     let source = source_of(
-        "func (rf *Raft) set(vote int) {\nrf.hard.votedFor = vote\n}
-func (rf *Raft) persist() {\ne.Encode(rf.hard)\ne.Encode(rf.log)\n}
-func (rf *Raft) read() {\nd.Decode(&rf.hard)\nd.Decode(&rf.log)\n}
-func (rf *Raft) boot() {\nrf.read()\nrf.set(-1)\n}",
+        "func (rf *Raft) boot() {
+	d.Decode(&rf.votedFor) // 2: Raft.votedFor = Decode()
+	rf.votedFor = -1 // 3: Raft.votedFor =
+}",
     );
-    let lines = r#"crash s=1; start s=1; state s=1 term=2 vote=-1 log=[0,"2:a"]"#;
-    let run = LED.replacen("run ", r#"run names={"vote":"hard.votedFor"} "#, 1);
-    let report = report_of(&(jsonl(&format!("{run}{lines}")) + &source));
-    assert_eq!(places(&report.explanations[0])[0], ("14", "why-resets"));
+    let path = path(&[2, 3], &[]);
+    let lines =
+        format!(r#"{LED} crash s=1; start s=1; state s=1 term=2 vote=-1 log=[0,"2:a"] {path}"#);
+    let report = report_of(&(jsonl(&lines) + &source));
+    assert_eq!(places(&report.explanations[0])[0], ("3", "why-writes"));
 }
 
 #[test]
@@ -527,11 +525,9 @@ fn an_entry_that_is_no_longer_shown_is_placed_at_the_request_after_which_it_is_g
 }
 
 #[test]
-fn an_exit_is_placed_at_its_message_and_not_in_the_helper_that_prints_it() {
-    let exit = json!({"e": "say", "finding": "exit", "damage": true, "at": "util.go:9",
-        "text": "S0 ends the process at util.go:9: server 0 is no candidate"});
-    let report = report_of(&format!("{}{exit}\n{}", jsonl("run servers=3 test=Hunt"), source()));
-    assert_eq!(places(&report.explanations[0]), [("66", "why-calls"), ("69", "why-gives-up")]);
+fn an_exit_in_a_helper_is_placed_at_its_call() {
+    let found = &hunted(&format!("say {}", path(&[40, 36], &[])), "exit at=raft.go:36")[0];
+    assert_eq!(places(found), [("40", "why-calls"), ("36", "why-gives-up")]);
 }
 
 #[test]

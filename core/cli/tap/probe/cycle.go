@@ -194,6 +194,8 @@ func (j *jam) describe(l line, m *Mutex) line {
 	if g := m.guarded(); g != nil && holder != nil && holder.trail != nil && holder.trail.isLocked {
 		trail := *holder.trail // The race detector does not see this copy.
 		l = trail.path(l, g.life.cluster, trail.from, pathKey{layout: g.life.view.layout, lock: g.hold.site})
+	} else if holder != nil {
+		l = holder.trail.lines(l, current)
 	}
 	cycle := j.cycleFrom(holder, []need{{of: holder}}, map[*routine]bool{})
 	if cycle == nil {

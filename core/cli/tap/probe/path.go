@@ -25,7 +25,8 @@ func (s *Trail) lines(l line, c *cluster) line {
 	if s == nil || c.paths == nil {
 		return l
 	}
-	return s.fork().path(l, c, 0, pathKey{}) // The race detector does not see this copy.
+	s = s.fork() // The race detector does not see this copy.
+	return s.path(l, c, 0, pathKey{lock: s.firstLock})
 }
 
 type pathKey struct {

@@ -32,7 +32,7 @@ type Trail struct {
 	isLocked          bool
 	task              *task
 	snapshot          int      // the index with which it is in Raft.Snapshot, or 0
-	firstLock         site     // of the handler
+	firstLock         site     // of the handler, or else the one with which the trail begins
 	request, response *Message // that it handles, and that it has just received
 	handled           *Message // the response that the locked section is for
 	hasRead           bool     // whether only its reply has told that
@@ -143,8 +143,8 @@ func (s *Trail) forget() { s.seen = [len(s.seen)]uint64{} }
 //go:norace
 func (s *Trail) lock(at site) {
 	if s.forget(); s.request == nil && s.task == nil {
-		s.count = 0
-	} else if s.firstLock == (site{}) {
+		s.count, s.firstLock = 0, at
+	} else if s.firstLock == (site{}) && s.task == nil {
 		s.firstLock = at
 	}
 	s.from, s.isLocked, s.handled, s.hasRead = s.count, true, s.response, false
@@ -165,7 +165,7 @@ func (s *Trail) fork() *Trail {
 	if s == nil {
 		return nil
 	}
-	return &Trail{ran: s.ran, count: s.count}
+	return &Trail{ran: s.ran, count: s.count, firstLock: s.firstLock}
 }
 
 //go:norace

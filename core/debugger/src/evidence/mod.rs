@@ -53,6 +53,8 @@ mod run;
 
 mod source;
 
+mod spellings;
+
 mod text;
 
 mod trace;

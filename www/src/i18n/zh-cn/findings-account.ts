@@ -149,6 +149,10 @@ export const accountFindings: Readonly<Record<string, string>> = {
   'try-refuses-match': '只要 `prevLogIndex` 处的条目相符就响应成功，在日志开头和对心跳也一样。',
   'seen-refuses-match':
     '{server} 拒绝了 {leader} 的 {count} 个请求，可它的日志在 `prevLogIndex` 处是相符的，最后一次是 {index}。',
+  'why-below-snapshot': '有 {part} 秒，跟随者拒绝了从它的快照内部开始的请求。',
+  'try-below-snapshot': '接受跟随者的快照已经包含的部分，或者让领导者前进到快照的末尾。',
+  'seen-below-snapshot':
+    '{server} 的快照止于索引 {base}。它拒绝了 {leader} 的 {count} 个请求，最后一个的 `prevLogIndex` 是 {index}。',
   'why-snapshot-edge': '有 {part} 秒，跟随者拒绝了紧接在它的快照之后的条目。',
   'try-snapshot-edge': '保存快照最后一个条目的任期，双方都用它作为 `prevLogTerm`。',
   'seen-snapshot-edge': '{server} 的快照止于索引 {index}。它拒绝了 {leader} 以此为 `prevLogIndex` 的 {count} 个请求。',

@@ -128,6 +128,10 @@ mistakes! {
         SAYS "why-refuses-match" "For {part} s, a follower refused requests that match its log."
         TRY "try-refuses-match" "Respond with success whenever the entry at `prevLogIndex` matches, also at the log’s beginning and to a heartbeat."
         SEEN "seen-refuses-match" "{server} refused {count} requests of {leader}, although its log agrees with them at `prevLogIndex`, last at {index}."
+    BELOW_SNAPSHOT:
+        SAYS "why-below-snapshot" "For {part} s, a follower refused requests that begin inside its snapshot."
+        TRY "try-below-snapshot" "Accept what the follower’s snapshot covers, or send the leader forward to its end."
+        SEEN "seen-below-snapshot" "The snapshot of {server} ends at index {base}. It refused {count} requests of {leader}, the last with `prevLogIndex` {index}."
     SNAPSHOT_EDGE:
         SAYS "why-snapshot-edge" "For {part} s, a follower refused the entries right after its snapshot."
         TRY "try-snapshot-edge" "Keep the term of the snapshot’s last entry, and use it for `prevLogTerm` on both sides."

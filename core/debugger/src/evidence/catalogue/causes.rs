@@ -1,11 +1,10 @@
 //! The mistakes that students make most, each with its shape in Go.
 
+use super::criterion::Operand::{SentTerm, Term};
+use super::criterion::{Criterion, OUTDATED, SECOND_VOTE, check};
 use super::lookup::lines_of;
-use super::picks::Pick::{Call, Check, Entry, Fills, Seek, Write};
-use super::picks::{self, Lines};
 use super::steps;
 use crate::evidence::finding::Cause;
-use crate::evidence::source::Variable::{Reply, Term};
 use kvraft_engine::sentence::Word;
 
 /// A cause may end with the lines to show for it.
@@ -20,7 +19,7 @@ macro_rules! causes {
         const TITLES: &[Cause] = &[$(Cause { title: Word::new($code, $title), shape: "" }),*];
 
         impl Cause {
-            pub(crate) fn lines(&self) -> Option<Lines> {
+            pub(crate) fn lines(&self) -> Option<Criterion> {
                 $($(if self.is($name) {
                     return $lines;
                 })?)*
@@ -52,7 +51,7 @@ impl Cause {
 }
 
 /// The lines of the wrong step with this sentence.
-fn like(step: &Word) -> Option<Lines> {
+fn like(step: &Word) -> Option<Criterion> {
     lines_of(step.code)
 }
 
@@ -76,7 +75,7 @@ causes! {
         "rf.role = Candidate\nrf.votedFor = rf.me"
     VOTE_NOT_CHECKED "cause-vote-not-checked" "The stored vote is not checked, or is cleared just before"
         "if args.Term >= rf.currentTerm && logOK {\n    reply.VoteGranted = true\n}"
-        => Some((Reply, picks::SECOND_VOTE));
+        => Some(SECOND_VOTE);
     CRASH_FORGETS "cause-crash-forgets" "A crash loses the vote"
         "e.Encode(rf.currentTerm)\ne.Encode(rf.log)"
     OLD_VOTES "cause-old-votes" "Votes of an earlier election are counted"
@@ -90,7 +89,7 @@ causes! {
         => like(steps::LED_WITHOUT_VOTES);
     LATE_ARGUMENTS "cause-late-arguments" "The arguments are read after the lock was released"
         "go func() {\n    rf.mu.Lock()\n    args.Term = rf.currentTerm"
-        => Some((Reply, &[Seek(picks::LEADER), Entry, Fills(picks::TERM), Write]));
+        => Some(OUTDATED);
     TWO_STEPS "cause-two-steps" "Term and role change in two steps"
         "rf.currentTerm = args.Term\nrf.mu.Unlock()\nrf.stepDown()"
         => like(steps::LEADS_ON);
@@ -144,7 +143,7 @@ causes! {
         "rf.readPersist(state)\nrf.votedFor = -1"
     ANY_TERM "cause-any-term" "The term of a message is adopted even if it is lower"
         "if reply.Term != args.Term {\n    rf.currentTerm = reply.Term\n}"
-        => Some((Term, &[Check(picks::TERM), Write, Call]));
+        => Some(check(&[Term], &[Term, SentTerm]));
     BACKUP "cause-backup" "A refusal does not lower `nextIndex`"
         "reply.ConflictIndex = args.PrevLogIndex + 1"
     TIMER_ON_REFUSAL "cause-timer-on-refusal" "Every request restarts the election timer"

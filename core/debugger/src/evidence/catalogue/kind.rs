@@ -1,8 +1,8 @@
 //! One row of the catalogue.
 
 use super::complaint::Complaint;
+use super::criterion::Criterion;
 use super::harm::Harm;
-use super::picks::{Lines, Pick};
 use super::reach::Reach;
 use super::topic::Topic;
 use crate::evidence::record::Rpc;
@@ -38,9 +38,9 @@ pub(crate) struct Kind {
     /// The variable whose changes its story shows.
     pub focus: Option<Variable>,
     pub reach: Reach,
-    /// The lines to show, and those for one of its sentences.
-    pub(super) lines: Option<Lines>,
-    pub(super) lines_for: Option<(&'static Word, Lines)>,
+    /// How its lines are found, and those for one of its sentences.
+    pub(super) lines: Option<Criterion>,
+    pub(super) lines_for: Option<(&'static Word, Criterion)>,
 }
 
 /// Who finds a kind, and as what.
@@ -159,16 +159,11 @@ impl Kind {
         Self { reach, ..self }
     }
 
-    pub const fn lines(self, of: Variable, picks: &'static [Pick]) -> Self {
-        Self { lines: Some((of, picks)), ..self }
+    pub const fn lines(self, criterion: Criterion) -> Self {
+        Self { lines: Some(criterion), ..self }
     }
 
-    pub const fn lines_for(
-        self,
-        word: &'static Word,
-        of: Variable,
-        picks: &'static [Pick],
-    ) -> Self {
-        Self { lines_for: Some((word, (of, picks))), ..self }
+    pub const fn lines_for(self, word: &'static Word, criterion: Criterion) -> Self {
+        Self { lines_for: Some((word, criterion)), ..self }
     }
 }

@@ -1,8 +1,8 @@
 //! Finds the row of a finding.
 
+use super::criterion::Criterion;
 use super::harm::Harm;
 use super::kind::{Family, Kind};
-use super::picks::Lines;
 use super::{hunted, kinds, steps};
 use crate::evidence::finding::{Finding, Review};
 use kvraft_engine::sorted::sort_few;
@@ -21,8 +21,8 @@ impl Kind {
     }
 }
 
-/// The lines to show for a wrong step whose sentence has this code.
-pub(crate) fn lines_of(code: &str) -> Option<Lines> {
+/// How to find the lines of a wrong step whose sentence has this code.
+pub(crate) fn lines_of(code: &str) -> Option<Criterion> {
     let kind = Kind::of_sentence(code)?;
     kind.lines_for.filter(|(word, _)| word.code == code).map(|(_, lines)| lines).or(kind.lines)
 }

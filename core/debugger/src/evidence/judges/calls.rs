@@ -8,10 +8,11 @@ use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::record::What;
 use kvraft_engine::sentence::Word;
 use kvraft_sim::check::linearizability::{
-    Call, Counterexample, Judgement, MissingKey, Semantics, judge_calls_as,
+    Call, Counterexample, Judgement, MissingKey, Outcome, Semantics, judge_calls_as,
 };
 use kvraft_sim::check::{Breach, Property};
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
 
 /// The maximum number of operations that the search looks at.
 const BUDGET: u64 = 10_000_000;
@@ -34,6 +35,9 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) -> &'static Word {
     let count = keys.len();
     keys.retain(|key| !writers::is_declared(case, key));
     let mut doubt = (keys.len() < count).then_some(words::UNSEEN_WRITERS);
+    if let Some(named) = key_of_complaint(case).filter(|key| keys.contains(key)) {
+        keys = BTreeSet::from([named]);
+    }
     for _ in 0..DOUBTED {
         let places: Vec<usize> =
             (0..all.len()).filter(|at| keys.contains(all[*at].command.key())).collect();
@@ -62,6 +66,54 @@ pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) -> &'static Word {
     doubt.unwrap_or(words::NO_BUDGET)
 }
 
+/// The key that the tester complains of, if its calls alone prove a violation.
+fn key_of_complaint<'a>(case: &Case<'a>) -> Option<&'a str> {
+    let mut words = case.run.result.as_ref()?.text.split(|c: char| !c.is_alphanumeric());
+    words.find(|word| ["key", "get"].iter().any(|it| word.eq_ignore_ascii_case(it)))?;
+    let all = &case.run.history.calls;
+    let key = words.take(8).find(|word| all.iter().any(|call| call.command.key() == *word))?;
+    let calls: Vec<Call> = all.iter().filter(|call| call.command.key() == key).cloned().collect();
+    let verdict = judge_calls_as(&calls, BUDGET, Semantics::InTurn(MissingKey::AsShown));
+    let is_illegal = matches!(verdict.judgement, Judgement::Illegal(_));
+    (is_illegal && writers::doubt(case, key).is_none()).then_some(key)
+}
+
+/// A command or a reply, without the middle of a long one.
+pub(crate) fn short(value: &impl ToString) -> String {
+    let text = value.to_string();
+    match (text.char_indices().nth(40), text.char_indices().nth_back(40)) {
+        (Some((head, _)), Some((tail, _))) if head < tail => {
+            format!("{}…{}", &text[..head], &text[tail..])
+        }
+        _ => text,
+    }
+}
+
+pub(crate) fn result_of(call: &Call) -> Option<String> {
+    match &call.outcome {
+        Outcome::Answered(answer) => Some(short(answer)),
+        Outcome::Refused => Some("ErrVersion".to_owned()),
+        Outcome::Unknown => None,
+    }
+}
+
+/// The wrong reply, and the last of the calls that it contradicts and that had returned before.
+fn contradiction<'a>(wrong: &Call, others: impl Iterator<Item = &'a Call>) -> Option<Statement> {
+    let earlier =
+        others.filter(|other| *other != wrong && other.returned.is_some_and(|it| it <= wrong.call));
+    let earlier = earlier.max_by_key(|other| other.returned);
+    let facts = |call: &Call| {
+        let ms = call.returned? / 1000;
+        let time = format!("{}.{:03}", ms / 1000, ms % 1000);
+        Some([format!("C{}", call.process), short(&call.command), result_of(call)?, time])
+    };
+    let names = ["client", "command", "reply", "time", "client2", "command2", "reply2", "time2"];
+    let (own, other) = (facts(wrong)?, earlier.and_then(facts));
+    let values = own.iter().chain(other.iter().flatten());
+    let facts: Vec<_> = names.into_iter().zip(values.map(|it| it as &dyn Display)).collect();
+    Some(say(if other.is_some() { words::CONTRADICTS } else { words::UNEXPLAINED_REPLY }, &facts))
+}
+
 /// `places` has the position in the run's history of each call that was judged.
 fn explain(
     case: &Case<'_>,
@@ -73,9 +125,12 @@ fn explain(
         let line = case.run.history.lines[places[operation]];
         case.run.records.partition_point(|record| u64::from(record.line) <= line).saturating_sub(1)
     };
-    let found = Finding::new(record_of(example.stuck), None, headline, Topic::Service)
+    let call = |operation: usize| &case.run.history.calls[places[operation]];
+    let mut found = Finding::new(record_of(example.stuck), None, headline, Topic::Service)
         .caused_by(&[causes::LOCAL_READ, causes::WRONG_WAITER, causes::NO_DEDUPLICATION])
         .mostly_by_if(may_repeat(case, &example.key), causes::NO_DEDUPLICATION);
+    found.clue =
+        contradiction(call(example.stuck), example.culprits.iter().map(|it| call(it.operation)));
     let culprits = example.culprits.iter().take(20).map(|one| record_of(one.operation));
     culprits.fold(found, |found, at| found.shown_by(at, words::OPERATION))
 }

@@ -6,7 +6,7 @@
 //! complete.
 
 mod applies;
-mod calls;
+pub(crate) mod calls;
 pub(super) mod case;
 mod clusters;
 mod commits;

@@ -18,6 +18,8 @@ words! {
     VOTE_CHANGED_ASKED "clue-vote-changed-asked" "In between, `{name}` changed from {before} to {value} in the same term, when it handled a RequestVote."
     VOTE_IGNORED "clue-vote-ignored" "Before the second vote, `{name}` was already {value}."
     RESTARTED_BETWEEN "clue-restarted" "It restarted in between, so `{name}` had to come from its disk."
+    CONTRADICTS "clue-contradicts" "`{command}` of {client} returned `{reply}` at {time} s, although `{command2}` of {client2} had returned `{reply2}` at {time2} s, before it began."
+    UNEXPLAINED_REPLY "clue-unexplained-reply" "`{command}` of {client} returned `{reply}` at {time} s, which the other calls do not explain."
     VALUE_WAS "clue-value" "`{name}` was {value}."
     LOG_ENDED "clue-log-ended" "`{name}` then ended at index {last}."
     VOTES_WERE "clue-votes" "It had {count} of the {needed} votes that it needed."

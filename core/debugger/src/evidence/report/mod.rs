@@ -9,6 +9,7 @@ pub use coverage::{CommonLine, Coverage};
 
 use super::catalogue::{Effect, Family, Harm, Kind};
 use super::finding::{Cause, Finding, Statement};
+use super::source::Sources;
 use kvraft_engine::sentence::Word;
 use kvraft_engine::types::NodeId;
 
@@ -128,6 +129,13 @@ impl Explanation {
     pub fn moment(&self) -> usize {
         let cause = self.steps.iter().find(|step| step.is_cause);
         cause.map_or(self.finding.record, |step| step.record)
+    }
+}
+
+impl Place {
+    pub(super) fn new(sources: Sources<'_>, record: usize, at: String, why: Statement) -> Self {
+        let function = sources.function_at(&at).map(|function| function.name.clone());
+        Self { at, function, record, why, is_missing: false }
     }
 }
 

@@ -14,6 +14,7 @@ use crate::evidence::entries::Entries;
 use crate::evidence::error::ReadError;
 use crate::evidence::record::{Record, Role, Stall, StallReason, State, What};
 use crate::evidence::run::{Clock, TestResult, TestRun};
+use crate::evidence::spellings;
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::NodeId;
@@ -224,7 +225,7 @@ impl OpenRun {
     ) -> Result<(), ReadError> {
         let server = self.header.server(line.required(&["s"])?)?;
         let is_dead = self.is_dead(server, line)?;
-        let term = line.number(fields::TERM)?;
+        let term = line.number(spellings::TERM)?;
         let index = || line.required(&["index"])?.number();
         let what = match kind {
             "state" | "entries" => {
@@ -257,7 +258,7 @@ impl OpenRun {
             "snapshot" => What::Compacted { server, index: index()? },
             "told" => What::Told {
                 server,
-                term: line.required(fields::TERM)?.number()?,
+                term: line.required(spellings::TERM)?.number()?,
                 is_leader: line.required(&["leader"])?.truth()?,
             },
             "propose" => {

@@ -2,11 +2,12 @@
 //! so they are read from the line again.
 
 use super::object::{Member, Object};
-use super::{bare, fields, marks};
+use super::{bare, marks};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::Statement;
 use crate::evidence::record::What;
 use crate::evidence::run::TestRun;
+use crate::evidence::spellings;
 
 /// The maximum number of such members of a message.
 const FIELDS_MAX: usize = 12;
@@ -33,15 +34,21 @@ impl Evidence {
         marks::coded(&self.object(self.entries.asides.origin(run.first_line()).result)?)
     }
 
+    /// Whether the `args` of a record have a text as one of their values, at any depth.
+    pub(in crate::evidence) fn carries(&self, run: &TestRun, record: usize, text: &str) -> bool {
+        let args = self.object(run.records[record].line).and_then(|line| line.get(&["args"]));
+        args.is_some_and(|args| args.json.contains(&serde_json::Value::from(text).to_string()))
+    }
+
     /// The numbers, truths and texts in the `args` or the `reply` of a record that are no fields of
     /// Figure 2, each with its name.
     pub fn other_fields(&self, run: &TestRun, record: usize) -> Vec<(String, String)> {
         let read = || {
             let record = run.records.get(record)?;
             let (member, known) = if let What::Sent { content, .. } = &record.what {
-                ("args", fields::of_request(content.rpc?).to_vec())
+                ("args", spellings::of_request(content.rpc?).to_vec())
             } else {
-                ("reply", vec![fields::TERM, fields::GRANTED])
+                ("reply", vec![spellings::TERM, spellings::GRANTED])
             };
             let all = self.object(record.line)?.get(&[member])?.object().ok()?;
             let known: Vec<_> = known.iter().filter_map(|names| all.get(names)).collect();

@@ -6,41 +6,10 @@ use crate::evidence::entries::{Entries, EntryNumber};
 use crate::evidence::error::{self, ReadError};
 use crate::evidence::record::{Content, Role, RoleMark, Rpc, State};
 use crate::evidence::source::Variable;
+use crate::evidence::spellings::{
+    APPLIED, BASE_INDEX, COMMIT, ENTRIES, GRANTED, TERM, VOTE, of_request, of_variable,
+};
 use kvraft_engine::hash::fingerprint;
-
-pub(super) const TERM: &[&str] = &["term", "currentterm", "curterm", "currterm"];
-pub(super) const VOTE: &[&str] = &["vote", "votedfor", "votefor"];
-pub(super) const COMMIT: &[&str] = &["commit", "commitindex", "commitidx"];
-pub(super) const APPLIED: &[&str] = &["applied", "lastapplied"];
-pub(super) const LOG: &[&str] = &["log", "logs"];
-
-const SENDERS_TERM: &[&str] = &["term", "leaderterm", "candidateterm", "currentterm", "curterm"];
-pub(super) const GRANTED: &[&str] =
-    &["votegranted", "success", "granted", "succeed", "issuccess", "ok"];
-const SENDER: &[&str] = &["candidateid", "leaderid"];
-const PREV_INDEX: &[&str] = &["prevlogindex", "prelogindex", "prevlogidx", "previndex"];
-const PREV_TERM: &[&str] = &["prevlogterm", "prelogterm", "prevterm"];
-const LAST_INDEX: &[&str] = &["lastlogindex", "lastlogidx", "lastindex"];
-pub(super) const LAST_TERM: &[&str] = &["lastlogterm", "lastterm"];
-const BASE_INDEX: &[&str] = &["base", "lastincludedindex", "lastincludeindex", "snapshotindex"];
-const BASE_TERM: &[&str] = &["lastincludedterm", "lastincludeterm", "snapshotterm"];
-const LEADER_COMMIT: &[&str] = &["leadercommit", "leadercommitindex", "commitindex", "commit"];
-
-/// The names of a variable in a line.
-pub(super) fn spellings(variable: Variable) -> &'static [&'static str] {
-    match variable {
-        Variable::Term => TERM,
-        Variable::Vote => VOTE,
-        Variable::Role => &["role", "state", "status"],
-        Variable::Commit => COMMIT,
-        Variable::Applied => APPLIED,
-        Variable::Log => LOG,
-        Variable::Base => BASE_INDEX,
-        Variable::Next => &["next", "nextindex"],
-        Variable::Match => &["match", "matchindex"],
-        Variable::Reply => &["reply"],
-    }
-}
 
 /// Some programs write the largest signed number for "nobody" and for "no limit".
 fn is_largest(member: Member<'_>) -> bool {
@@ -61,14 +30,14 @@ pub(super) fn state(line: &Object<'_>) -> Result<State, ReadError> {
     Ok(State {
         term: line.number(TERM)?,
         vote: line.nullable(VOTE).map(vote).transpose()?,
-        role: line.read(spellings(Variable::Role), role)?,
+        role: line.read(of_variable(Variable::Role), role)?,
         commit: line.number(COMMIT)?,
         applied: line.number(APPLIED)?,
         last: line.number(&["last"])?,
         base: line.number(BASE_INDEX)?,
         log: None,
-        next: numbers(spellings(Variable::Next))?,
-        matched: numbers(spellings(Variable::Match))?,
+        next: numbers(of_variable(Variable::Next))?,
+        matched: numbers(of_variable(Variable::Match))?,
         at: line.read(&["at"], Member::text)?.map(Into::into),
     })
 }
@@ -138,16 +107,6 @@ fn field(fields: &Object<'_>, names: &[&str]) -> Result<Option<i64>, ReadError> 
     fields.get(names).filter(|field| field.is_whole()).map(Member::number).transpose()
 }
 
-/// The names of each number of Figure 2 in a request. Those of an entry's index and term come last.
-pub(super) fn of_request(rpc: Rpc) -> [&'static [&'static str]; 5] {
-    let (index, index_term) = match rpc {
-        Rpc::Vote | Rpc::PreVote => (LAST_INDEX, LAST_TERM),
-        Rpc::Append | Rpc::Other => (PREV_INDEX, PREV_TERM),
-        Rpc::Snapshot => (BASE_INDEX, BASE_TERM),
-    };
-    [SENDERS_TERM, SENDER, LEADER_COMMIT, index, index_term]
-}
-
 /// The fields of a request.
 pub(super) fn request(
     rpc: Rpc,
@@ -157,8 +116,8 @@ pub(super) fn request(
     let asks_first =
         |field: Member<'_>| field.json == "true" && field.name.to_ascii_lowercase().contains("pre");
     let rpc = if rpc == Rpc::Vote && fields.members().any(asks_first) { Rpc::PreVote } else { rpc };
-    let [_, _, _, index, index_term] = of_request(rpc);
-    let list = fields.nullable(&["entries", "logentries", "logs", "log"]).map(|list| {
+    let [term, sender, commit, index, index_term] = of_request(rpc);
+    let list = fields.nullable(ENTRIES).map(|list| {
         if list.is_null() { Ok(Vec::new()) } else { list.list(|item| entry(item, entries)) }
     });
     // Entries of another shape are unknown, too.
@@ -167,12 +126,12 @@ pub(super) fn request(
     let list = list.transpose()?;
     Ok(Content {
         rpc: Some(rpc),
-        term: field(fields, SENDERS_TERM)?,
+        term: field(fields, term)?,
         is_granted: None,
-        sender: field(fields, SENDER).unwrap_or_default(),
+        sender: field(fields, sender).unwrap_or_default(),
         index: field(fields, index)?,
         index_term: field(fields, index_term)?,
-        commit: field(fields, LEADER_COMMIT)?,
+        commit: field(fields, commit)?,
         count: list.as_ref().and_then(|list| u32::try_from(list.len()).ok()),
         entries: list.map(Into::into),
         print: print(fields),

@@ -5,6 +5,7 @@ use super::object::{Member, Object};
 use crate::evidence::entries::{Entries, EntryNumber};
 use crate::evidence::error::ReadError;
 use crate::evidence::log::LogChange;
+use crate::evidence::spellings;
 
 /// The list that a server has shown last in its life.
 #[derive(Debug, Default)]
@@ -20,7 +21,8 @@ impl ShownLog {
         line: &Object<'_>,
         entries: &mut Entries,
     ) -> Result<Option<LogChange>, ReadError> {
-        let list = line.read(fields::LOG, |log| log.list(|item| fields::entry(item, entries)))?;
+        let list =
+            line.read(spellings::LOG, |log| log.list(|item| fields::entry(item, entries)))?;
         let (keep, from) = (line.read(&["keep"], Member::count)?, line.number(&["from"])?);
         if list.is_none() && keep.is_none() {
             return Ok(None);

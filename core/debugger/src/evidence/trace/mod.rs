@@ -8,7 +8,7 @@ mod events;
 
 mod extras;
 
-mod fields;
+pub(super) mod fields;
 
 mod growing;
 

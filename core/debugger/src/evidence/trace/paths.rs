@@ -8,6 +8,7 @@ use crate::evidence::source::{
     FUNCTIONS_MAX, Form, Function, Handled, Item, Path, Places, SourceFile, Variable, Wait,
     Written, split_place,
 };
+use crate::evidence::spellings;
 use std::collections::BTreeMap;
 
 /// The maximum number of items in a list. The rest is left out.
@@ -127,7 +128,7 @@ fn path(line: &Object<'_>) -> Option<Path> {
     let [function, lock, lines, wrote] = OF_PATH.map(|name| line.get(&[name]));
     let wrote = wrote.and_then(|wrote| wrote.object().ok()).unwrap_or_default();
     let of_variable = |&variable: &Variable| {
-        let places = wrote.get(fields::spellings(variable))?;
+        let places = wrote.get(spellings::of_variable(variable))?;
         Some((variable, items(places, |place| text(Some(place)))))
     };
     let path = Path {
@@ -158,9 +159,9 @@ fn ran(member: Member<'_>) -> Vec<(String, Vec<u32>)> {
 
 fn written(line: &Object<'_>) -> Option<Written> {
     let number = |names| line.get(names)?.number().ok();
-    let vote = line.nullable(fields::VOTE).and_then(|vote| fields::vote(vote).ok());
-    let (last, last_term) = (number(&["last"]), number(fields::LAST_TERM));
-    let written = [number(fields::TERM), vote, last, last_term, number(&["length"])];
+    let vote = line.nullable(spellings::VOTE).and_then(|vote| fields::vote(vote).ok());
+    let (last, last_term) = (number(&["last"]), number(spellings::LAST_TERM));
+    let written = [number(spellings::TERM), vote, last, last_term, number(&["length"])];
     written.iter().any(Option::is_some).then_some(written)
 }
 

@@ -1,24 +1,21 @@
 //! Follows a snapshot from its request to the service, where it and the commands are out of order.
 
-use super::code::{Code, Line, mentions};
-use super::picker::Picker;
 use super::timeline::changes;
 use super::{Inquiry, Trail, words as why};
-use crate::evidence::catalogue::{Pick, picks};
-use crate::evidence::finding::Statement;
+use crate::evidence::catalogue::Operand;
+use crate::evidence::catalogue::criterion::{OLD_SNAPSHOT, USUAL};
+use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::docket::say;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::record::{Rpc, What};
+use crate::evidence::report::Place;
 use crate::evidence::source::Variable;
 use kvraft_engine::sentence::Word;
 use kvraft_engine::types::NodeId;
 
 /// The maximum number of a server's snapshots that are looked at.
 const SNAPSHOTS_MAX: usize = 50;
-
-const OF_SNAPSHOT: &str = "snapshotvalid:true|snapshotvalid=true";
-const OF_COMMAND: &str = "commandvalid:true|commandvalid=true";
 
 /// What a server gives its service.
 #[derive(Clone, Copy)]
@@ -30,15 +27,15 @@ struct Given {
 
 /// A step that takes over the snapshot of a request.
 #[derive(Clone, Copy)]
-pub(super) struct Install<'a> {
-    pub(super) record: usize,
-    pub(super) index: i64,
-    pub(super) request: &'a Exchange,
+struct Install<'a> {
+    record: usize,
+    index: i64,
+    request: &'a Exchange,
 }
 
 impl<'a> Inquiry<'a> {
     /// The installs of a server in its life up to a record, the last first.
-    pub(super) fn installs(&self, server: NodeId, record: usize) -> Vec<Install<'a>> {
+    fn installs(&self, server: NodeId, record: usize) -> Vec<Install<'a>> {
         let (case, start) = (self.case, self.timeline.start(server, record));
         let steps = self.timeline.of(server, record).iter().rev();
         let moves = |step: &&Step| {
@@ -52,7 +49,7 @@ impl<'a> Inquiry<'a> {
         in_life.filter(moves).take(SNAPSHOTS_MAX).filter_map(install).collect()
     }
 
-    pub(super) fn tell_install(&self, install: &Install<'_>) -> Statement {
+    fn tell_install(&self, install: &Install<'_>) -> Statement {
         let (server, index) = (&install.request.to, &install.index);
         let name = Variable::Applied.name(&self.case.run.names);
         let What::Shown { state, .. } = &self.case.run.records[install.record].what else {
@@ -82,7 +79,7 @@ impl<'a> Inquiry<'a> {
     }
 
     /// The trail of an apply that is out of order, if a snapshot has a part in it.
-    pub(super) fn snapshot_trail(&self, server: NodeId, record: usize) -> Option<Trail<'a>> {
+    pub(super) fn snapshot_trail(&self, server: NodeId, record: usize) -> Option<Trail> {
         let given: Vec<_> = self.given(server, record).take(3).collect();
         let (now, before) = (*given.first()?, given.get(1).copied());
         let installs = self.installs(server, record);
@@ -113,98 +110,59 @@ impl<'a> Inquiry<'a> {
             (cause(word, snapshot.index, newer.index), Some(install), (Some(snapshot), newer))
         };
 
-        let mut picker = self.picker(install.map_or(record, |it| it.record), Variable::Log);
-        let is_old = cause.code == why::SNAPSHOT_OLD.code;
-        if is_old {
-            picker.pick(Pick::Check(picks::SNAPSHOT_INDEX));
-        }
-        self.add_senders(&mut picker, server, pair);
-        picker.pick(Pick::Written);
+        let old = install.filter(|_| cause.is(why::SNAPSHOT_OLD)).map(|it| it.record);
+        let places = match old {
+            Some(at) => self.sliced(at, OLD_SNAPSHOT),
+            None => self.of_senders(install.map_or(record, |it| it.record), pair),
+        };
         let installed = install.into_iter().flat_map(|install| {
             [(install.record, Some(self.tell_install(&install))), (install.request.sent, None)]
         });
         let steps = installed.chain(given.iter().map(|one| (one.record, None))).collect();
-        let blamed = if is_old { picker.record } else { record };
-        Some(Trail { cause: Some(cause), blamed, steps, picker })
+        Some(Trail { cause: Some(cause), blamed: old.unwrap_or(record), steps, places })
     }
 
-    /// Adds the sends of a snapshot and of a command, and the writes of `lastApplied` between them.
-    fn add_senders(
-        &self,
-        picker: &mut Picker<'a>,
-        server: NodeId,
-        (snapshot, other): (Option<Given>, Given),
-    ) {
-        let (case, install) = (self.case, picker.record);
-        let of_snapshot = self.sender(&picker.code, snapshot.map(|it| it.record), true);
-        let of_command = self.sender(&picker.code, Some(other.record), other.is_snapshot);
-        let write =
-            |at: usize| Some((at, picker.code.at(case.written_at(at, Variable::Applied)?)?));
-        // Where one function sends both, they cannot overtake each other, and it has lost count.
-        let own = of_snapshot.zip(of_command).filter(|(one, two)| one.is_beside(two));
-        let moved = own.and_then(|(send, _)| {
-            let steps = self.timeline.of(server, other.record).iter().rev().take(SNAPSHOTS_MAX);
-            steps.filter_map(|step| write(step.now.at)).find(|(_, line)| line.is_beside(&send))
-        });
-        let handed = snapshot.map_or(install, |it| it.record);
-        let word = if other.is_snapshot { why::GIVES_SNAPSHOT } else { why::APPLIES };
-        let all = [
-            (of_snapshot.map(|line| (handed, line)), why::GIVES_SNAPSHOT),
-            (moved, why::MOVES),
-            (write(install), why::WRITES),
-            (of_command.map(|line| (other.record, line)), word),
-        ];
-        for (place, word) in all {
-            if let Some((record, line)) = place {
-                picker.add_in(record, line, word, Variable::Applied);
-            }
-        }
-    }
-
-    /// The line that gives the service a snapshot, or a command. A send that had to wait has no
-    /// place in its record; then it is one in the step's own code, or that of other records.
-    pub(super) fn sender(
-        &self,
-        code: &Code<'a>,
-        record: Option<usize>,
-        is_snapshot: bool,
-    ) -> Option<Line<'a>> {
-        let named = |at: usize| code.at(self.case.sent_at(at)?);
-        let is_alike = |what: &What| {
-            matches!(
-                (what, is_snapshot),
-                (What::Restored { .. }, true) | (What::Applied { .. }, false)
-            )
+    /// The sends of a snapshot and of a command, and the write of `lastApplied` between them.
+    fn of_senders(&self, install: usize, (snapshot, other): (Option<Given>, Given)) -> Vec<Place> {
+        let mut slice = self.slice(USUAL);
+        slice = match snapshot.filter(|it| self.case.sent_at(it.record).is_some()) {
+            Some(snapshot) => slice.step(snapshot.record),
+            None => slice.nodes(install, self.snapshot_send(install), why::GIVES_SNAPSHOT),
         };
-        record.and_then(named).or_else(|| {
-            let all: Vec<_> =
-                code.functions().flat_map(|it| sends(&code.body(it), is_snapshot)).collect();
-            let own = all.iter().find(|send| code.ran.iter().any(|line| line.is_beside(send)));
-            let mut alike = self.case.facts().filter(|(_, what)| is_alike(what));
-            own.copied().or_else(|| alike.find_map(|(at, _)| named(at))).or(all.first().copied())
-        })
+        slice
+            .writes(install, Operand::Applied)
+            .step(other.record)
+            .writes(install, Operand::Log)
+            .places()
     }
-}
 
-/// The sends on `applyCh` in a function that have a snapshot, or those that have none.
-fn sends<'a>(body: &[Line<'a>], is_snapshot: bool) -> Vec<Line<'a>> {
-    let is_send = |line: &Line<'_>| {
-        let channel = line.text.split_once("<-").and_then(|it| it.0.split_whitespace().next_back());
-        channel.is_some_and(|channel| mentions(channel, "apply"))
-    };
-    let tells =
-        |line: &&Line<'a>| mentions(line.text, OF_SNAPSHOT) || mentions(line.text, OF_COMMAND);
-    let has_snapshot = |at: usize, send: &Line<'a>| {
-        let message = if send.text.ends_with('{') {
-            body[at..].iter().find(tells)
-        } else {
-            body[..=at].iter().rfind(tells)
+    /// The send in the handler that has installed a snapshot, or else one after the making of a
+    /// snapshot's message. A send that had to wait has no place in the trace.
+    fn snapshot_send(&self, install: usize) -> Option<usize> {
+        let program = self.program;
+        let send = |at: usize| {
+            let mut rest =
+                program.nodes[at].statement..program.nodes[program.around(at).last()?].end;
+            rest.find(|it| program.nodes[*it].sets.contains(&"<-ApplyMsg"))
         };
-        message.map_or_else(
-            || send.function.is_some_and(|function| mentions(&function.name, "snapshot")),
-            |line| mentions(line.text, OF_SNAPSHOT),
-        )
-    };
-    let all = body.iter().enumerate().filter(|(_, line)| is_send(line)).take(8);
-    all.filter(|(at, line)| has_snapshot(*at, line) == is_snapshot).map(|(_, line)| *line).collect()
+        let own = self.statements(install).first().copied();
+        own.into_iter().chain(program.writers(Operand::Snapshot).take(20)).find_map(send)
+    }
+
+    /// The places for entries that are applied out of order: the send, and any other function that
+    /// has moved `lastApplied` since the apply before.
+    pub(super) fn of_apply(&self, found: &Finding, server: NodeId) -> Vec<Place> {
+        let (case, since) = (self.case, found.proof.first().map_or(0, |(at, _)| *at));
+        let function = |at: Option<&str>| case.sources().function_at(at?);
+        let is_foreign = |at: &usize| {
+            let write = case.written_at(*at, Variable::Applied);
+            write.is_some() && function(write) != function(case.sent_at(found.record))
+        };
+        let steps = self.timeline.of(server, found.record).iter().rev().map(|step| step.now.at);
+        let moved = steps.take_while(|at| *at > since).take(2000).find(is_foreign);
+        let slice = moved
+            .into_iter()
+            .fold(self.slice(USUAL), |slice, at| slice.writes(at, Operand::Applied));
+        slice.step(found.record).writes(found.record, Operand::Applied).places()
+    }
 }

@@ -1,19 +1,21 @@
 //! Explains findings: from the damage back to the wrong step, and from there to a line.
 //!
-//! A finding has a `subject`. The `leads` that touch it give its origin. The catalogue says which
-//! `places` in the `code` of that step to show, and its `story` is told in words. Where no lead
+//! A finding has a `subject`. The `leads` that touch it give its origin. The catalogue says where
+//! the `slice` for its `places` begins, and its `story` is told in words. Where no lead
 //! touches it, its own records may still give a `Trail`.
 
 mod applies;
-mod code;
+mod calls;
 mod ends;
+mod halts;
 mod hunted;
+mod journey;
 mod leads;
-mod picker;
 mod places;
 mod restarts;
 mod service;
-mod stalls_and_applies;
+mod slice;
+mod stalls;
 mod story;
 mod subject;
 mod tell;
@@ -23,21 +25,23 @@ mod words;
 pub use words::REPORT_WORDS;
 pub(crate) use words::{ADDS_ENTRY, LEADS};
 
-use crate::evidence::catalogue::{OF_PROGRESS, Topic};
+use crate::evidence::catalogue::{Harm, OF_PROGRESS, Topic};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Cause, Finding, Review, Standing, Statement};
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::{steps, words as judged};
+use crate::evidence::picture::Exchanges;
 use crate::evidence::record::What;
-use crate::evidence::report::{Class, Explanation, Report};
+use crate::evidence::report::{Class, Explanation, Place, Report};
 use crate::evidence::run::TestRun;
-use crate::evidence::source::Section;
+use crate::evidence::source::Variable;
 use kvraft_engine::sentence::Word;
 use kvraft_engine::sorted::sort_few;
+use kvraft_engine::types::NodeId;
 use kvraft_sim::check::Property;
 use leads::{Leads, Origin};
-use picker::Picker;
+use slice::{PLACES_MAX, Program};
 use subject::Subject;
 use timeline::Timeline;
 
@@ -62,18 +66,21 @@ struct Inquiry<'a> {
     file: &'a Evidence,
     case: &'a Case<'a>,
     timeline: &'a Timeline,
-    paths: &'a [Section<'a>],
+    wrong: &'a [steps::WrongStep],
+    program: &'a Program<'a>,
+    /// Unlike those of the case, these include the clients'.
+    exchanges: &'a Exchanges,
 }
 
 /// How a finding has come about without a wrong step.
-struct Trail<'a> {
+struct Trail {
     /// What its records prove.
     cause: Option<Statement>,
     /// The record in which it goes wrong, which may be that of the finding.
     blamed: usize,
     /// Those records, some with a sentence of their own.
     steps: Vec<(usize, Option<Statement>)>,
-    picker: Picker<'a>,
+    places: Vec<Place>,
 }
 
 impl Evidence {
@@ -94,17 +101,37 @@ impl Evidence {
         }
         let case = Case::new(run, &self.entries);
         let (timeline, wrong) = (Timeline::new(&case), steps::wrong(&case));
-        let paths: Vec<_> = self.paths(run).collect();
-        let inquiry = Inquiry { file: self, case: &case, timeline: &timeline, paths: &paths };
+        let (program, exchanges) =
+            (&Program::new(case.sources(), self.paths(run)), &Exchanges::new(run));
+        let inquiry = Inquiry {
+            file: self,
+            case: &case,
+            timeline: &timeline,
+            wrong: &wrong,
+            program,
+            exchanges,
+        };
         let mut leads = Leads::new(&case, &timeline, &wrong);
         let mut order: Vec<usize> = (0..all.len()).collect();
         // Of two findings in one record, the lesser can only be the cause of the graver.
         sort_few(&mut order, |one, other| (all[*one].record, other) < (all[*other].record, one));
         let (mut earlier, mut explained) = (Vec::new(), vec![None::<Explanation>; all.len()]);
+        // No service can be right on a Raft that has lost or mixed up commands.
+        let mut of_raft = None;
         for position in order {
             let found = all[position];
             let subject = Subject::of(&case, &timeline, found, &earlier);
-            let mut new = inquiry.explain(found, &subject, leads.trace(found, &subject));
+            let mut origin = leads.trace(found, &subject);
+            if found.topic() == Topic::Service {
+                origin = of_raft.unwrap_or(origin);
+            } else if found.property == Some(Property::FollowersCatchUp)
+                && inquiry.stall_trail(found.record).is_some_and(|(_, is_enough)| is_enough)
+            {
+                origin = Origin::Finding(found);
+            } else if found.harm() == Harm::Damage {
+                of_raft.get_or_insert(origin);
+            }
+            let mut new = inquiry.explain(found, &subject, origin);
             let kind = found.kind();
             let same = wrong.iter().find(|step| step.kind.code == kind.code);
             new.count = same.map_or_else(|| count(review, found), |step| step.count);
@@ -138,7 +165,15 @@ impl Evidence {
                 if let Some(account) =
                     account.as_ref().filter(|_| is_stuck && new.places.is_empty())
                 {
-                    new.places = picker::of_advice(self.sources(run), &account.advice);
+                    let places = account.advice.iter().filter_map(|it| {
+                        Some(Place::new(
+                            self.sources(run),
+                            it.record,
+                            it.at.clone()?,
+                            it.evidence.clone(),
+                        ))
+                    });
+                    new.places = places.take(PLACES_MAX).collect();
                 }
                 explanations.push(new);
             }
@@ -170,11 +205,28 @@ impl<'a> Inquiry<'a> {
         self.timeline.of(server, record).last().filter(|step| step.now.at == record)
     }
 
-    fn trail(&self, origin: Origin<'_>) -> Option<Trail<'a>> {
-        let Origin::Finding(found) = origin else { return None };
+    /// The server that acts in a record.
+    fn actor(&self, record: usize) -> Option<NodeId> {
+        subject::actor(self.case, record)
+    }
+
+    fn trail(&self, origin: Origin<'_>) -> Option<Trail> {
+        let found = match origin {
+            Origin::Step(wrong)
+                if wrong.kind.topic == Topic::Send && wrong.variable == Some(Variable::Next) =>
+            {
+                return Some(self.stall_trail(wrong.record)?.0);
+            }
+            Origin::Step(_) => return None,
+            Origin::Finding(found) => found,
+        };
         let (record, what) = (found.record, &self.case.run.records[found.record].what);
         if found.property == Some(Property::ElectionSafety) {
             self.vote_trail(found)
+        } else if found.property == Some(Property::FollowersCatchUp) {
+            Some(self.stall_trail(record)?.0)
+        } else if found.topic() == Topic::Service {
+            self.call_trail(found)
         } else if found.topic() == Topic::Apply {
             let is_given = matches!(what, What::Applied { .. } | What::Restored { .. });
             self.snapshot_trail(found.server.filter(|_| is_given)?, record)
@@ -189,8 +241,8 @@ impl<'a> Inquiry<'a> {
 
     fn explain(&self, found: &'a Finding, subject: &Subject, origin: Origin<'a>) -> Explanation {
         let (proven, trail, (places, blamed)) = match self.trail(origin) {
-            Some(Trail { cause, blamed, steps, picker }) => {
-                let own = Some(picker.places).filter(|places| !places.is_empty());
+            Some(Trail { cause, blamed, steps, places }) => {
+                let own = Some(places).filter(|places| !places.is_empty());
                 (cause, steps, (own.unwrap_or_else(|| self.places(found, origin).0), blamed))
             }
             None => (None, Vec::new(), self.places(found, origin)),

@@ -1,77 +1,56 @@
-//! Ranks the places in the source for the origin of a finding.
+//! Chooses the step and the criterion from which the slice of a finding begins.
 
-use super::code::Code;
 use super::leads::Origin;
-use super::picker::Picker;
+use super::subject::index_of;
 use super::{Inquiry, words as why};
-use crate::evidence::catalogue::{Pick, Topic, causes, lines_of, picks, steps};
+use crate::evidence::catalogue::criterion::{
+    OUTDATED, REFUSAL_COUNTED, SECOND_VOTE, UNSAVED, USUAL,
+};
+use crate::evidence::catalogue::{Criterion, Topic, causes, lines_of, steps};
 use crate::evidence::finding::{Cause, Finding};
 use crate::evidence::judges::docket::say;
+use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::steps::WrongStep;
 use crate::evidence::judges::words as judged;
-use crate::evidence::record::{Rpc, StallReason, What};
+use crate::evidence::record::{Rpc, What};
 use crate::evidence::report::Place;
 use crate::evidence::source::Variable;
 use kvraft_sim::check::Property;
-use std::cell::OnceCell;
 
-impl<'a> Inquiry<'a> {
+impl Inquiry<'_> {
     /// The places, and the record whose code they are in.
-    pub(super) fn places(&self, found: &Finding, origin: Origin<'a>) -> (Vec<Place>, usize) {
-        let (mut picker, at) = match origin {
-            Origin::Step(wrong) => (self.of_step(wrong), wrong.finding(self.case).at),
+    pub(super) fn places(&self, found: &Finding, origin: Origin<'_>) -> (Vec<Place>, usize) {
+        let ((mut places, record), at) = match origin {
+            Origin::Step(wrong) => (self.of_wrong_step(wrong), wrong.finding(self.case).at),
             Origin::Finding(first) => (self.of_finding(first), first.at.clone()),
         };
-        if picker.places.is_empty() {
-            let at = at.or_else(|| self.handler_of(picker.record)).or_else(|| found.at.clone());
-            picker.places.extend(at.map(|at| self.as_named(at, picker.record, origin)));
+        if places.is_empty() {
+            let at = at.or_else(|| self.handler_of(record)).or_else(|| found.at.clone());
+            places.extend(at.map(|at| self.as_named(at, record, origin)));
         }
-        (picker.places, picker.record)
+        (places, record)
     }
 
-    pub(super) fn picker(&self, record: usize, variable: Variable) -> Picker<'a> {
-        let (case, what) = (self.case, &self.case.run.records[record].what);
-        let section = case.section(record).unwrap_or_default();
-        #[expect(clippy::wildcard_enum_match_arm, reason = "the others name no statement")]
-        let word = match what {
-            What::Sent { .. } => Some(why::SENDS),
-            What::Applied { .. } | What::Restored { .. } => Some(why::APPLIES),
-            What::Stalled(stall) if stall.why == StallReason::Panic => Some(why::PANICS),
-            What::Stalled(_) => Some(why::STANDS),
-            _ => None,
-        };
-        let named = word.and(case.sent_at(record));
-        let mut code = Code::of(case.sources(), &section);
-        // Of a send, an apply or a panic, only a line is known, and perhaps the calls that led there.
-        if let Some(place) = named.filter(|_| section.function.is_none()) {
-            code.widen(place);
-        }
-        let step = self.step_in(record);
-        Picker {
-            named: named.and_then(|place| code.at(place)).zip(word),
-            code,
-            section,
-            record,
-            variable,
-            names: &case.run.names,
-            paths: self.paths,
-            removes: step.is_some_and(|step| step.removed.is_some()),
-            anchor: OnceCell::new(),
-            places: Vec::new(),
-        }
+    pub(super) fn of_wrong_step(&self, wrong: &WrongStep) -> (Vec<Place>, usize) {
+        let criterion = lines_of(wrong.statement.code).unwrap_or(USUAL);
+        self.of_step(wrong.record, wrong.variable.unwrap_or(Variable::Reply), criterion)
     }
 
-    pub(super) fn picked(&self, record: usize, variable: Variable, picks: &[Pick]) -> Picker<'a> {
-        let mut picker = self.picker(record, variable);
-        for pick in self.by_message(record, variable).unwrap_or(picks).iter().chain(&[Pick::Write])
-        {
-            picker.pick(*pick);
+    pub(super) fn of_step(
+        &self,
+        record: usize,
+        variable: Variable,
+        usual: Criterion,
+    ) -> (Vec<Place>, usize) {
+        let mut criterion = self.by_message(record, variable).unwrap_or(usual);
+        if criterion.from.is_empty() {
+            criterion.from = variable.operands();
         }
-        picker
+        (self.sliced(record, criterion), record)
     }
 
-    /// The picks for a write that the message of its step explains.
-    fn by_message(&self, record: usize, variable: Variable) -> Option<&'static [Pick]> {
+    /// The criterion for a write that the message of its step explains.
+    fn by_message(&self, record: usize, variable: Variable) -> Option<Criterion> {
         let step = self.step_in(record)?;
         if variable == Variable::Vote {
             let request =
@@ -80,64 +59,69 @@ impl<'a> Inquiry<'a> {
                 && step.now.vote == Some(request.from.0.into())
                 && step.before.vote.and_then(|vote| self.case.run.server(vote)).is_some()
                 && self.case.section(record)?.wrote(Variable::Vote).len() == 1;
-            return is_second.then_some(picks::SECOND_VOTE);
+            return is_second.then_some(SECOND_VOTE);
         }
-        let is_counted = matches!(variable, Variable::Role | Variable::Match);
+        let is_counted = matches!(variable, Variable::Role | Variable::Match | Variable::Next);
         let response = self.case.response_in(record).filter(|_| is_counted)?;
         if response.request.term < step.before.term {
-            Some(picks::OLD_RESPONSE)
+            Some(OUTDATED)
         } else {
-            response.is_refused().then_some(picks::REFUSAL_COUNTED)
+            (response.is_refused() && variable != Variable::Next).then_some(REFUSAL_COUNTED)
         }
     }
 
-    fn of_step(&self, wrong: &WrongStep) -> Picker<'a> {
-        let (usual, picks) = lines_of(wrong.statement.code).unzip();
-        let picks = picks.unwrap_or(picks::USUAL);
-        let varies =
-            matches!(picks, [Pick::Unsaved, ..]) || wrong.kind.has(steps::OLD_RESPONSE_USED);
-        let variable = usual.filter(|_| !varies).or(wrong.variable);
-        self.picked(wrong.record, variable.unwrap_or(Variable::Reply), picks)
-    }
-
-    fn of_finding(&self, found: &Finding) -> Picker<'a> {
-        let what = &self.case.run.records[found.record].what;
+    fn of_finding(&self, found: &Finding) -> (Vec<Place>, usize) {
+        let (record, topic) = (found.record, found.topic());
+        #[expect(clippy::wildcard_enum_match_arm, reason = "the others are sliced below")]
+        match &self.case.run.records[record].what {
+            What::Stalled(stall) => return (self.of_halt(record, stall), record),
+            _ if topic == Topic::Exit => return (self.of_exit(found), record),
+            What::Applied { server, .. } | What::Restored { server, .. }
+                if topic == Topic::Apply =>
+            {
+                return (self.of_apply(found, *server), record);
+            }
+            _ => {}
+        }
         let cause = found.causes.iter().find(|one| one.ruled_out.is_none()).map(|one| one.cause);
-        if let What::Stalled(stall) = what {
-            return self.of_stall(found.record, stall);
-        } else if found.topic() == Topic::Exit {
-            return self.of_exit(found);
-        }
-        if let (What::Applied { server, .. } | What::Restored { server, .. }, true) =
-            (what, found.topic() == Topic::Apply)
-        {
-            return self.of_apply(found, *server);
-        }
         let is = |usual| cause.is_some_and(|cause| cause.is(usual));
-        let lines = if is(causes::HALF) && found.topic() == Topic::Commit {
+        let criterion = if is(causes::HALF) && topic == Topic::Commit {
             lines_of(steps::COMMIT_WITHOUT_MAJORITY.code)
         } else {
             cause.and_then(Cause::lines)
         };
-        let (mut usual, picks) = lines.unzip();
-        let picks = picks.unwrap_or(picks::USUAL);
-        if found.topic() == Topic::Persist {
+        let mut usual = criterion
+            .map(|it| it.from.first().and_then(|it| Variable::of(*it)).unwrap_or(Variable::Reply));
+        if topic == Topic::Persist {
             let durable = found.kind().focus.unwrap_or(Variable::Log);
             if let Some(change) = self.unsaved_change(found, durable) {
-                return self.picked(change, durable, picks::UNSAVED);
+                return self.of_step(change, durable, UNSAVED);
             } else if !is(causes::NO_PERSIST) && !is(causes::LOG_NOT_SAVED) {
-                return self.of_restart(found.record, durable);
+                return (self.of_restart(record, durable), record);
             }
             usual = Some(durable);
         }
-        match self.blamed(found, usual) {
-            Some((at, variable)) if Some(variable) == usual => self.picked(at, variable, picks),
-            Some((at, variable)) => self.picked(at, variable, picks::USUAL),
-            None => (found.property == Some(Property::LeaderCompleteness))
-                .then(|| self.of_lost_entry(found))
-                .flatten()
-                .unwrap_or_else(|| self.picker(found.record, Variable::Reply)),
-        }
+        let blamed = self.blamed(found, usual).or_else(|| Some((self.loss(found)?, Variable::Log)));
+        blamed.map_or((Vec::new(), record), |(at, variable)| {
+            self.of_step(
+                at,
+                variable,
+                criterion.filter(|_| Some(variable) == usual).unwrap_or(USUAL),
+            )
+        })
+    }
+
+    /// The last AppendEntries after which a log no longer shows the entry that a leader lacks.
+    fn loss(&self, found: &Finding) -> Option<usize> {
+        let index =
+            Some(index_of(found).filter(|_| found.property == Some(Property::LeaderCompleteness))?);
+        let drops = |step: &&Step| step.before.last >= index && step.now.last < index;
+        let is_told = |step: &&Step| {
+            self.case.written_at(step.now.at, Variable::Log).is_some()
+                && self.case.handling(step.now.at, step.server).is_some_and(|it| it.is(Rpc::Append))
+        };
+        let all = self.timeline.all(found.record).filter(drops).take(200).filter(is_told);
+        all.map(|step| step.now.at).max()
     }
 
     /// The last change of a variable before the restart in a proof, if no write has followed it.
@@ -195,8 +179,6 @@ impl<'a> Inquiry<'a> {
             _ if at == names.request_vote || at == names.append_entries => say(why::HANDLER, &[]),
             _ => say(why::NAMED, &[]),
         };
-        let code = Code { sources: case.sources(), ran: Vec::new() };
-        let function = code.at(&at).and_then(|line| Some(line.function?.name.clone()));
-        Place { at, function, record: unlocks.unwrap_or(record), why, is_missing: false }
+        Place::new(case.sources(), unlocks.unwrap_or(record), at, why)
     }
 }

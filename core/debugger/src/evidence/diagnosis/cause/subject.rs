@@ -72,7 +72,9 @@ pub(super) fn actor(case: &Case<'_>, at: usize) -> Option<NodeId> {
         | What::Started { server } => Some(server),
         What::Stalled(ref stall) => stall.server,
         What::Sent { from, .. } => from,
-        What::Received { .. } | What::Answered { .. } => case.exchange(at).map(|one| one.to),
+        What::Received { server, .. } | What::Answered { server, .. } => {
+            case.exchange(at).map(|one| one.to).or(server)
+        }
         What::Returned { .. } | What::Lost { .. } => case.exchange(at).map(|one| one.from),
         What::Said { server } => server,
         What::Linked { .. } => None,

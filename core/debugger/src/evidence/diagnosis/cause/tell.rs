@@ -3,6 +3,7 @@
 use super::timeline::changes;
 use super::{Inquiry, words as told};
 use crate::evidence::finding::Statement;
+use crate::evidence::judges::calls::{result_of, short};
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::docket::say;
 use crate::evidence::judges::servers::Step;
@@ -11,7 +12,7 @@ use crate::evidence::record::{Role, Rpc, What};
 use crate::evidence::source::Variable;
 use kvraft_engine::sentence::{Fact, Word};
 use kvraft_engine::types::NodeId;
-use kvraft_sim::check::linearizability::Outcome;
+use kvraft_sim::check::linearizability::Call;
 use std::fmt::Display;
 
 /// The fields that are known, as in "`prevLogIndex` 3, `leaderCommit` 2".
@@ -50,7 +51,10 @@ impl Inquiry<'_> {
         if shows == label::CALM {
             return Some(say(told::CALM, &[]));
         } else if shows == label::OPERATION {
-            return self.tell_call(record);
+            let (history, line) = (&case.run.history, u64::from(case.run.records[record].line));
+            return Some(Self::tell_call(
+                &history.calls[history.lines.iter().position(|it| *it == line)?],
+            ));
         }
         let of = |word, server: &NodeId, name, number: i64| {
             say(word, &[("server", server), (name, &number)])
@@ -93,28 +97,25 @@ impl Inquiry<'_> {
                 let wait = case.ms(record) - case.ms(one.sent);
                 say(told::OVERTAKEN, &[("from", &one.from), ("to", &one.to), ("wait", &wait)])
             }
+            What::Answered { server: Some(server), .. } if case.exchange(record).is_none() => {
+                let all = self.file.other_fields(case.run, record).into_iter();
+                let fields = fields(all.map(|(name, value)| (name, Some(value))));
+                with_fields(say(told::REPLIES, &[("server", server)]), told::REPLIES, fields)
+            }
             What::Answered { .. } | What::Returned { .. } => self.tell_response(record)?,
             _ => return None,
         })
     }
 
-    fn tell_call(&self, record: usize) -> Option<Statement> {
-        let (history, line) = (&self.case.run.history, self.case.run.records[record].line);
-        let call = &history.calls[history.lines.iter().position(|own| *own == u64::from(line))?];
-        let short = |text: String| match text.char_indices().nth(80) {
-            Some((end, _)) => format!("{}…", &text[..end]),
-            None => text,
-        };
-        let (client, command) = (format!("C{}", call.process), short(call.command.to_string()));
-        Some(if let Outcome::Answered(answer) = &call.outcome {
-            let reply = short(answer.to_string());
-            say(
+    pub(super) fn tell_call(call: &Call) -> Statement {
+        let (client, command) = (format!("C{}", call.process), short(&call.command));
+        match result_of(call) {
+            Some(reply) => say(
                 told::CALL_RETURNS,
                 &[("client", &client), ("command", &command), ("reply", &reply)],
-            )
-        } else {
-            say(told::CALL, &[("client", &client), ("command", &command)])
-        })
+            ),
+            None => say(told::CALL, &[("client", &client), ("command", &command)]),
+        }
     }
 
     fn tell_request(exchange: &Exchange) -> Option<Statement> {

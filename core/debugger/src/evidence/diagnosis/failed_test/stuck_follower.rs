@@ -56,6 +56,7 @@ impl<'a> Pair<'a> {
         let finders = [
             Self::hung,
             Self::wrong_previous,
+            Self::below_snapshot,
             Self::refused_match,
             Self::snapshot_again,
             Self::no_snapshot,
@@ -90,6 +91,19 @@ impl<'a> Pair<'a> {
                 ("actual", &actual),
             ])
             .at(self.scene.member(rpc, "prevlogterm")),
+        )
+    }
+
+    fn below_snapshot(&self) -> Option<Hint> {
+        let is_covered = |rpc: &TracedRpc<'_>| {
+            rpc.before.base > Some(0) && rpc.one.request.index < rpc.before.base
+        };
+        let (rpc, count) = self.habit(|rpc| rpc.is_mismatch() && is_covered(rpc))?;
+        let hint = self.hint(mistake::BELOW_SNAPSHOT, rpc.one.shown());
+        let (index, base) = (rpc.one.request.index?, rpc.before.base?);
+        Some(
+            hint.with(&[("count", &count), ("index", &index), ("base", &base)])
+                .at(self.scene.decision(rpc)),
         )
     }
 
@@ -131,6 +145,8 @@ impl<'a> Pair<'a> {
                 .with(&[("last", &end)])
                 .at(self.scene.handler(last))
                 .at(self.scene.function("Raft.InstallSnapshot")),
+            // The leader has moved past the snapshot, and a refusal has sent it back.
+            None if is_followed => return None,
             None => hint(mistake::SNAPSHOT_AGAIN)
                 .at(self.scene.reaction(last, Variable::Next))
                 .at(self.scene.call(last)),
@@ -217,7 +233,9 @@ impl<'a> Pair<'a> {
         let is_below = |rpc: &&TracedRpc<'_>| {
             rpc.one.request.index < lowest.one.request.index && !rpc.is_heartbeat()
         };
-        let is_stuck = in_vain >= STEPS && !self.rpcs[since..].iter().any(is_below);
+        let is_stuck = in_vain >= STEPS
+            && lowest.one.request.index > Some(0)
+            && !self.rpcs[since..].iter().any(is_below);
         let hint = self
             .hint(mistake::NO_STEP_BACK, last_back)
             .with(&[("count", &refused.count()), ("index", &lowest.one.request.index?)]);

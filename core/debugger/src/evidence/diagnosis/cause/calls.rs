@@ -1,0 +1,281 @@
+//! Finds the call on whose way a service has gone wrong, and the step in which it has.
+
+use super::journey::Journey;
+use super::{Inquiry, Trail, words as why};
+use crate::evidence::catalogue::Operand::{
+    Channel, Error, Identity, Snapshot, Start, Store, Table, Value,
+};
+use crate::evidence::catalogue::criterion::{check, lacks, value};
+use crate::evidence::catalogue::{hunted, missing};
+use crate::evidence::finding::{Finding, Statement};
+use crate::evidence::judges::calls::short;
+use crate::evidence::judges::docket::say;
+use crate::evidence::record::What;
+use crate::evidence::report::Place;
+use crate::evidence::source::Form;
+use kvraft_engine::kv::Answer;
+use kvraft_engine::sentence::{Fact, Word};
+use kvraft_engine::sorted::sort_by_number;
+use kvraft_sim::check::linearizability::{Call, Outcome};
+
+/// The maximum number of calls that are followed, from the wrong one back.
+const CALLS_MAX: usize = 25;
+
+impl Journey<'_> {
+    fn is_write(&self) -> bool {
+        self.call.command.values().next().is_some()
+    }
+
+    /// Whether its client was told what has become of it.
+    fn is_settled(&self) -> bool {
+        !matches!(self.call.outcome, Outcome::Unknown | Outcome::Answered(Answer::Maybe))
+    }
+}
+
+impl Inquiry<'_> {
+    /// The trail of a finding of the service.
+    pub(super) fn call_trail(&self, found: &Finding) -> Option<Trail> {
+        let (run, calls) = (self.case.run, &self.case.run.history.calls);
+        if found.headline.is(hunted::TAP_LOG_SIZE) {
+            return self.never_compacted(found.record);
+        } else if [hunted::TAP_NEVER_RETURNS, hunted::TAP_NO_SERVICE]
+            .iter()
+            .any(|it| found.headline.is(it))
+        {
+            let open = calls.iter().filter(|call| call.returned.is_none());
+            return self.unanswered(&self.journey(open.min_by_key(|call| call.call)?));
+        }
+        // A hunt ends with the wrong call.
+        let judged = run
+            .history
+            .lines
+            .iter()
+            .position(|it| *it == u64::from(run.records[found.record].line));
+        let is_named = |call: &Call| {
+            found
+                .headline
+                .sentence
+                .facts
+                .contains(&("client", Fact::Name(format!("C{}", call.process))))
+        };
+        let last = || {
+            calls
+                .iter()
+                .max_by_key(|call| (call.returned, is_named(call)))
+                .filter(|_| run.is_hunt())
+        };
+        let wrong = judged.map(|at| &calls[at]).or_else(last)?;
+        let is_earlier_write = |call: &&Call| {
+            let is_write = call.command.values().next().is_some();
+            is_write
+                && call.command.key() == wrong.command.key()
+                && Some(call.call) <= wrong.returned
+        };
+        let mut writes: Vec<_> = calls.iter().filter(is_earlier_write).collect();
+        sort_by_number(&mut writes, |call| u64::MAX - call.call);
+        let all: Vec<_> =
+            [wrong].into_iter().chain(writes).take(CALLS_MAX).map(|it| self.journey(it)).collect();
+        let faults =
+            [Self::displaced, Self::executed_twice, Self::denied, Self::skipped, Self::unlogged];
+        let fault = faults.iter().find_map(|find| all.iter().find_map(|one| find(self, one)));
+        let mut trail = fault.or_else(|| self.misread(&all[0]))?;
+        trail.steps.extend(Self::end_of_call(&all[0]).filter(|_| judged.is_some()));
+        Some(trail)
+    }
+
+    fn end_of_call(journey: &Journey<'_>) -> Option<(usize, Option<Statement>)> {
+        let back = journey.requests.last()?.returned.filter(|_| journey.call.returned.is_some())?;
+        Some((back, Some(Self::tell_call(journey.call))))
+    }
+
+    /// A trail with the proposals of a call, more records, and its result.
+    fn told(
+        &self,
+        journey: &Journey<'_>,
+        word: Option<&'static Word>,
+        more: &[usize],
+        places: Vec<Place>,
+    ) -> Option<Trail> {
+        let (call, blamed) = (journey.call, *more.last()?);
+        let (client, command) = (format!("C{}", call.process), short(&call.command));
+        let about = |word, at: usize| {
+            let (server, index) = (self.actor(at)?, self.command(at).map_or(0, |it| it.1));
+            Some(say(
+                word,
+                &[
+                    ("server", &server),
+                    ("client", &client),
+                    ("command", &command),
+                    ("index", &index),
+                ],
+            ))
+        };
+        let proposals =
+            journey.proposals.iter().rev().take(2).map(|at| (*at, about(why::PROPOSES, *at)));
+        let steps =
+            more.iter().map(|at| (*at, None)).chain(proposals).chain(Self::end_of_call(journey));
+        Some(Trail {
+            cause: word.and_then(|word| about(word, blamed)),
+            blamed,
+            steps: steps.collect(),
+            places,
+        })
+    }
+
+    /// The statements with which an apply has put the value of its command into the store.
+    fn stores(&self, record: usize) -> Vec<usize> {
+        self.program.writers(Store).filter(|at| self.has_run(record, *at)).collect()
+    }
+
+    /// Whether it may have: a value can also be changed in place.
+    fn may_store(&self, record: usize) -> bool {
+        let changes = |at: usize| {
+            let node = &self.program.nodes[at];
+            node.form == Form::Other && node.reads.has(Value) && self.has_run(record, at)
+        };
+        !self.stores(record).is_empty() || self.program.writers(Value).any(changes)
+    }
+
+    /// Its server has replied before the command was applied, and after another one was at its index.
+    fn displaced(&self, journey: &Journey<'_>) -> Option<Trail> {
+        let (request, proposal) = (journey.requests.last()?, *journey.proposals.last()?);
+        let answer = request
+            .answered
+            .filter(|at| journey.is_settled() && (request.sent..*at).contains(&proposal))?;
+        let (server, index, text) = self.command(proposal)?;
+        let is_there = |at: &usize| matches!(self.case.run.records[*at].what, What::Applied { server: own, index: there, .. } if (own, there) == (server, index));
+        let other = (proposal..answer)
+            .find(is_there)
+            .filter(|at| self.command(*at).is_some_and(|it| it.2 != text))?;
+        journey.applies.iter().all(|at| *at > answer).then_some(())?;
+        let wakes = self
+            .statements(other)
+            .into_iter()
+            .rfind(|at| self.program.nodes[*at].writes.has(Channel));
+        let slice = self.slice(check(&[Value, Error], &[Identity])).nodes(other, wakes, why::WAKES);
+        self.told(journey, Some(why::DISPLACED), &[answer, other], slice.step(answer).places())
+    }
+
+    fn executed_twice(&self, journey: &Journey<'_>) -> Option<Trail> {
+        let index = |at: usize| self.command(at).map(|it| it.1);
+        let mut executed = journey
+            .applies
+            .iter()
+            .copied()
+            .filter(|at| journey.is_write() && !self.stores(*at).is_empty());
+        let first = executed.next()?;
+        let second = executed.find(|at| index(*at) != index(first))?;
+        // A server that has the first copy only from a snapshot needs the table of requests from there.
+        let (server, nodes) = (self.actor(second)?, &self.program.nodes);
+        let is_own = |at: &usize| {
+            self.actor(*at) == Some(server)
+                && self.timeline.start(server, second) < Some(*at)
+                && *at < second
+        };
+        let saves = (0..nodes.len()).filter(|at| {
+            let body = &nodes[nodes[*at].function..nodes[nodes[*at].function].end];
+            nodes[*at].reads.has(Store)
+                && body.iter().all(|it| !it.reads.has(Table))
+                && body.iter().any(|it| it.uses.contains(&"Encode()"))
+        });
+        let save = saves.take(usize::from(!journey.applies.iter().any(is_own)));
+        let slice = self.slice(check(&[], &[Table])).nodes(second, save, missing::NEEDS_TABLE);
+        let slice = slice.nodes(second, self.stores(second), why::EXECUTES);
+        self.told(journey, Some(why::EXECUTED_TWICE), &[first, second], slice.places())
+    }
+
+    /// An earlier request has taken effect, and the Clerk reports the refusal of a later one.
+    fn denied(&self, journey: &Journey<'_>) -> Option<Trail> {
+        let last = journey.requests.last()?;
+        let is_refused = journey.is_write()
+            && journey.is_settled()
+            && journey.call.outcome != Outcome::Answered(Answer::Ok);
+        let first = *journey.applies.iter().find(|at| is_refused && self.may_store(**at))?;
+        let (back, answer) =
+            (last.returned?, last.answered.filter(|_| journey.proposals.len() > 1)?);
+        let slice = self.slice(check(&[], &[Error])).nodes(back, self.end_of(back), why::RETURNS);
+        self.told(journey, Some(why::DENIED), &[first, answer], slice.places())
+    }
+
+    /// A write was acknowledged, and a server has left it out the first time that it was applied.
+    fn skipped(&self, journey: &Journey<'_>) -> Option<Trail> {
+        let index = |at: usize| self.command(at).map(|it| it.1);
+        let first = index(
+            *journey
+                .applies
+                .first()
+                .filter(|_| journey.call.outcome == Outcome::Answered(Answer::Ok))?,
+        );
+        let mut all =
+            journey.applies.iter().filter(|at| index(**at) == first && !self.may_store(**at));
+        let (at, skips) =
+            all.find_map(|at| Some((*at, self.skips(*at, Store))).filter(|it| !it.1.is_empty()))?;
+        self.told(
+            journey,
+            Some(why::SKIPPED),
+            &[at],
+            self.slice(check(&[], &[])).nodes(at, skips, why::SKIPS).places(),
+        )
+    }
+
+    fn unlogged(&self, journey: &Journey<'_>) -> Option<Trail> {
+        let request = journey
+            .requests
+            .last()
+            .filter(|_| journey.is_settled() && journey.applies.is_empty())?;
+        let answer =
+            request.answered.filter(|_| self.proposals_during(request).next().is_none())?;
+        self.case.tells(|what| matches!(what, What::Proposed { .. })).then_some(())?;
+        let slice = self.slice(check(&[Value, Error], &[])).nodes(
+            answer,
+            self.skips(answer, Start),
+            why::SKIPS,
+        );
+        self.told(journey, Some(why::UNLOGGED), &[answer], slice.step(answer).places())
+    }
+
+    /// Nothing is known but that a reply is wrong.
+    fn misread(&self, journey: &Journey<'_>) -> Option<Trail> {
+        let answer = journey.requests.last()?.answered?;
+        let own = journey.applies.iter().copied().rfind(|at| self.actor(*at) == self.actor(answer));
+        let more: Vec<_> = own.into_iter().chain([answer]).collect();
+        self.told(journey, None, &more, self.sliced(answer, value(&[Value, Error], &[])))
+    }
+
+    fn unanswered(&self, journey: &Journey<'_>) -> Option<Trail> {
+        let (last, nodes) = (journey.requests.last()?, &self.program.nodes);
+        let own = |at: &usize| {
+            journey.proposals.last().and_then(|it| self.command(*it)) == self.command(*at)
+        };
+        let apply = journey.applies.iter().copied().rfind(own);
+        let mut slice = self.slice(lacks(&[], Channel, missing::NEEDS_WRITE));
+        if let Some(at) = apply {
+            slice = slice.nodes(at, self.skips(at, Channel), why::SKIPS);
+        }
+        let record = last.answered.or(last.received)?;
+        let waits = |at: &usize| {
+            let mut all =
+                self.program.children(*at).filter(|_| nodes[*at].form == Form::Other).chain([*at]);
+            all.any(|at| nodes[at].reads.has(Channel))
+        };
+        let wait =
+            self.statements(record).into_iter().rfind(waits).filter(|_| last.answered.is_none());
+        let more: Vec<_> = apply.into_iter().chain([record]).collect();
+        slice = if wait.is_some() {
+            slice.nodes(record, wait, why::STANDS)
+        } else {
+            slice.step(record)
+        };
+        self.told(journey, None, &more, slice.places())
+    }
+
+    /// The last apply of the server with the longest log.
+    fn never_compacted(&self, record: usize) -> Option<Trail> {
+        let server = self.timeline.latest(record).min_by_key(|step| step.now.first)?.server;
+        let is_own = |at: &usize| matches!(self.case.run.records[*at].what, What::Applied { server: own, .. } if own == server);
+        let at = (0..record).rfind(is_own)?;
+        let slice = self.slice(check(&[], &[]));
+        let places = slice.nodes(at, self.skips(at, Snapshot), why::SKIPS).places();
+        Some(Trail { cause: None, blamed: at, steps: vec![(at, None)], places })
+    }
+}

@@ -1,0 +1,153 @@
+//! Slices that leave their step: through a response, and along the call of a client.
+
+use crate::reports::{LED, cause, path, places, report_of, steps};
+use crate::written::{jsonl, source_of};
+use kvraft_core::evidence::Explanation;
+use serde_json::{Value, json};
+
+const RAFT: &str = "func (rf *Raft) AppendEntries(args *Args, reply *Reply) {
+	if args.PrevLogIndex < rf.base { // 2: = < Args.PrevLogIndex Raft.base
+		reply.Hint = 1 // 3: Reply.Hint =
+		return
+	}
+	reply.Hint = len(rf.log) // 6: Reply.Hint = Raft.log
+}
+func (rf *Raft) replicate(peer int) {
+	rf.mu.Lock()
+	if reply.Hint > rf.matchIndex[peer] { // 10: = < Reply.Hint Raft.matchIndex
+		rf.nextIndex[peer] = reply.Hint // 11: Raft.nextIndex = Reply.Hint
+	}
+}";
+
+/// S2 refuses the same request again and again. The lists have the lines of both ends.
+fn stall(before: &str, follower: &[u32], leader: &[u32]) -> String {
+    let turn = format!(
+        r#"send m=# s=0 to=2 rpc=append term=2 prevLogIndex=0 prevLogTerm=0 entries=[2]
+        answer m=# reply={{"Term":2,"Success":false,"Hint":1}} {}; back m=#; ran m=# {};"#,
+        path(follower, &[("reply", follower[1])]),
+        path(leader, &[])
+    );
+    let turns: String = (10..20).map(|number| turn.replace('#', &number.to_string())).collect();
+    let run = LED.replacen("run ", "run test=Hunt ", 1);
+    jsonl(&format!("{run}{before};{turns} say finding=left-behind damage=true text=Behind."))
+}
+
+fn first(trace: &str, source: &str) -> Explanation {
+    report_of(&format!("{trace}{source}")).explanations.remove(0)
+}
+
+#[test]
+fn a_stall_is_one_turn_and_is_placed_at_the_end_that_could_move() {
+    for (before, follower, leader, expected) in [
+        ("state s=2 base=1 from=2 log=[]", &[2, 3, 4][..], &[10, 11][..], ("3", "why-responds")),
+        ("", &[2, 6], &[10, 11], ("11", "why-writes")),
+        ("", &[2, 6], &[10], ("10", "why-skips")),
+    ] {
+        let found = first(&stall(before, follower, leader), &source_of(RAFT));
+        assert_eq!((cause(&found), places(&found)[0]), ("trail-repeats", expected));
+        assert_eq!(steps(&found)[1..], ["S2 refuses the request of S0 (`Hint` 1).", "Behind."]);
+        let lines: Vec<u32> = places(&found).iter().flat_map(|(line, _)| line.parse()).collect();
+        assert!(lines.contains(&follower[1]), "{lines:?} lacks the hint");
+        assert!(lines.iter().all(|line| follower.contains(line) || leader.contains(line)));
+    }
+}
+
+#[test]
+fn a_trace_without_usable_facts_keeps_the_place_of_its_write() {
+    let deep: Value = (0..10_000).map(|at| json!([900, "if", at, "a#1", "a#1 f()"])).collect();
+    for flow in [json!(null), json!([[3, "do", 1, "", ""]]), json!([[3, "do"]]), json!("x"), deep] {
+        let source = json!({ "e": "source", "file": "raft.go", "text": RAFT, "flow": flow });
+        let found =
+            first(&stall("state s=2 base=1 from=2 log=[]", &[2, 3], &[]), &source.to_string());
+        assert_eq!(places(&found), [("3", "why-responds")]);
+    }
+}
+
+#[test]
+fn a_response_of_an_old_term_is_placed_at_the_lock_if_nothing_checks_the_term() {
+    let trace = jsonl(&format!(
+        "{LED} state s=0 next=[2,2,2]; send m=3 s=0 to=2 rpc=append term=1; back m=3
+         state s=0 next=[2,2,1] m=3 response=true lock=raft.go:9 {}",
+        path(&[9, 10, 11], &[("next", 11)])
+    ));
+    let all = report_of(&(trace + &source_of(RAFT))).explanations;
+    let found = all.iter().find(|one| one.kind == "old-response-used").expect("it is found");
+    assert_eq!(places(found)[0], ("9", "why-needs-recheck"));
+}
+
+const SERVICE: &str = "func (rf *Raft) apply(op Op) {
+	if op.Number != kv.latest[op.Client] { // 2: = == Op.Number KV.latest
+		kv.data[ // 3: KV.data = Op.Key Op.Value
+			op.Key, // 4: [] = Op.Key
+	}
+	if waiter.id == op.Id { // 6: = == waiter.id Op.Id
+		waiter.done <- true // 7: <-bool = waiter.done
+	}
+}
+func (rf *Raft) Request(op Op, reply *Reply) {
+	if !kv.leads { // 11: = KV.leads
+		kv.rf.Start(op) // 12: = Start()
+	}
+	reply.Err = OK // 14: Reply.Err =
+}
+func (rf *Raft) Put() Err {
+	if reply.Err == ErrVersion && isLost { // 17: = == Reply.Err isLost#1
+		return ErrMaybe
+	}
+	return reply.Err // 20: Raft.Put() = Reply.Err
+}";
+
+#[test]
+fn a_finding_of_the_service_follows_its_call() {
+    let asks = |m| format!(r#"send m={m} to=0 args={{"Key":"k","Value":"a"}}; receive m={m}"#);
+    let logs = |at: u32, text, lines: &[u32]| {
+        let applies =
+            format!("apply s=0 index={at} text={text}; ran s=0 index={at} {}", path(lines, &[]));
+        format!("{}; propose s=0 index={at} text=k=a; {applies}; answer m={at};", asks(at))
+    };
+    let (done, back) = (&[2, 3, 6, 7], format!("back m=2; ran m=2 {}", path(&[17, 20], &[])));
+    let unlogged = format!("propose s=1 text=b; {}; answer m=2 {};", asks(2), path(&[11, 14], &[]));
+    for (lines, call, read, expected) in [
+        (logs(2, "b", done), "op=append answer=OK", "", ("trail-displaced", "6")),
+        (
+            logs(1, "k=a", done) + &logs(2, "k=a", done),
+            "op=append answer=OK",
+            "aa",
+            ("trail-executed-twice", "2"),
+        ),
+        (logs(2, "k=a", &[2, 6, 7]), "op=append answer=OK", "", ("trail-skipped", "2")),
+        (unlogged, "op=append answer=OK", "", ("trail-unlogged", "11")),
+        (
+            logs(1, "k=a", done) + &logs(2, "k=a", &[2]),
+            "op=put version=0 answer=ErrVersion",
+            "a",
+            ("trail-denied", "17"),
+        ),
+    ] {
+        let trace = jsonl(&format!(
+            r#"run servers=3 first=0 test=Hunt; say t=1; {lines} {back}
+            say t=9 finding=lost damage=true text=Lost.; call client=1 call=0 return=2 key=k value=a {call}
+            call client=2 call=8 return=9 op=get key=k answer={{"value":"{read}"}}"#
+        ));
+        let found = first(&trace, &source_of(SERVICE));
+        assert_eq!((cause(&found), places(&found)[0].0), expected);
+        assert!(
+            steps(&found).iter().any(|step| step.starts_with("C1 calls")),
+            "{:?}",
+            steps(&found)
+        );
+    }
+}
+
+#[test]
+fn a_wrong_read_is_shown_with_the_write_that_it_contradicts_on_the_key_that_the_test_names() {
+    let calls = r#"call client=1# call=0 return=1000 op=put key=k# value=a answer=OK
+        call client=1# call=2000 return=3000 op=put key=k# value=b answer=OK
+        call client=2# call=4000 return=5000 op=get key=k# answer={"value":"a"};"#;
+    for key in ["3", "4"] {
+        let both = calls.replace('#', "3") + &calls.replace('#', "4");
+        let found = first(&jsonl(&format!("run; {both} test ok=false text=Get(k{key})")), "");
+        let expected = "`get k#` of C2# returned `a` at 5.000 s, although `put k# b` of C1# had returned `OK` at 3.000 s, before it began.";
+        assert_eq!(found.cause.map(|it| it.sentence.to_string()), Some(expected.replace('#', key)));
+    }
+}
