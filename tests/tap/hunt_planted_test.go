@@ -48,7 +48,7 @@ func TestTheHuntFindsThePlantedBugs(t *testing.T) {
 	t.Parallel()
 	setenv(t, "PATH", goFolder())
 	for _, p := range planted {
-		if p.due == harmless {
+		if p.due == step || p.due == harmless {
 			continue
 		}
 		t.Run(p.name(), func(t *testing.T) {

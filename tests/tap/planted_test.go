@@ -1,6 +1,7 @@
 package tests
 
 // The bugs of the lab, and what the hunt owes for each. The tests are in hunt_planted_test.go.
+// www/scripts/bench/lines/go.mjs reads the rows of both tables.
 
 // A plant is a bug of the lab. None needs the fault "duplicate": where a report has a message twice, a retry does the same.
 type plant struct {
@@ -16,6 +17,7 @@ type due int
 const (
 	damage   due = iota // what a service or a client sees
 	rule                // a broken rule; damage is rare or impossible
+	step                // a wrong step without damage in this lab; Go alone does not see it
 	harmless            // In this lab the bug costs only time or messages, and the hunt finds nothing.
 )
 
@@ -72,6 +74,12 @@ var planted = []plant{
 	{"old-snapshot", "raft", "trial", damage, lostCommit + "committed-cut"},
 	{"install-drops-suffix", "raft", "trial", damage, lostCommit + "committed-cut"},
 	{"snapshot-drops-suffix", "raft", "trial", damage, lostCommit + "wrong-index committed-cut"},
+	{"install-cuts-by-index", "raft", "trial, in seven solutions", step, ""},
+	{"useless-hint-below-snapshot", "raft", "trial, in five solutions", damage, stuck},
+	{"match-from-next", "raft", "trial", damage, lostCommit + "match-wrong"},
+	{"install-keeps-vote", "raft", "trial", step, ""},
+	{"install-response-term-ignored", "raft", "trial", step, ""},
+	{"candidate-stays", "raft", "trial", step, ""},
 	{"table-not-in-snapshot", "kvraft", "trial", damage, "twice stale"},
 	{"no-check-at-apply", "kvraft", "trial", damage, "twice stale"},
 
@@ -111,6 +119,7 @@ var neededFaults = map[string]string{
 	"leads-before-setup":         "pause",
 	"commit-falls":               "snapshot,partition,crash",
 	"snapshot-overtakes-applier": "snapshot,loss,slow-reader,stall",
+	"install-cuts-by-index":      "snapshot,partition,loss",
 	"old-term-response":          "late-response,partition",
 	"duplicates-by-equality":     "late-request",
 	"blocking-reply":             "stall",
@@ -118,5 +127,6 @@ var neededFaults = map[string]string{
 
 // The switches that are not in the table.
 const otherSwitches = "no-persistence no-snapshots elections-only " + // unfinished labs
+	"snapshot-cut-short " + // what needs a large snapshot
 	"exits fatal endless-loop endless-output endless-recursion " + // what must end a run, and not the hunt
 	"too-many-heartbeats waits-for-heartbeat ignores-kill unlocked-getstate" // what only the course's tests look for

@@ -73,9 +73,11 @@ func (kv *KVServer) apply(message raft.ApplyMsg) {
 		return
 	}
 	index, op := message.CommandIndex, message.Command.(Op)
-	answers := !bug.Is("duplicate-unanswered") || !kv.store.hasExecuted(op) || op.Kind == "get"
+	if bug.Is("duplicate-unanswered") && op.Kind != "get" && kv.store.hasExecuted(op) {
+		return
+	}
 	kv.store.execute(index, op)
-	if done := kv.waiting[ticketOf(index, op)]; done != nil && answers {
+	if done := kv.waiting[ticketOf(index, op)]; done != nil {
 		done <- kv.store.Values[op.Key]
 		delete(kv.waiting, ticketOf(index, op))
 	}
@@ -117,9 +119,6 @@ func (kv *KVServer) submit(op Op) (reply Reply) {
 	if bug.Is("blocking-reply") {
 		done = make(chan string)
 	}
-	if bug.Is("never-replies") {
-		timeout = nil
-	}
 	// The lock is held until the ticket is there, so that the entry cannot be applied before.
 	kv.mu.Lock()
 	defer kv.mu.Unlock()
@@ -132,10 +131,14 @@ func (kv *KVServer) submit(op Op) (reply Reply) {
 	}
 	kv.waiting[ticketOf(index, op)] = done
 	kv.mu.Unlock()
-	select {
-	case reply.Value = <-done:
-		reply.Done = true
-	case <-timeout:
+	if bug.Is("never-replies") {
+		reply.Value, reply.Done = <-done, true
+	} else {
+		select {
+		case reply.Value = <-done:
+			reply.Done = true
+		case <-timeout:
+		}
 	}
 	kv.mu.Lock()
 	delete(kv.waiting, ticketOf(index, op))

@@ -21,11 +21,10 @@ func restore(snapshot []byte) store {
 }
 
 func (s *store) snapshot() []byte {
-	saved := *s
 	if bug.Is("table-not-in-snapshot") {
-		saved.Latest = nil
+		return labrpc.Encode(store{Values: s.Values, Applied: s.Applied})
 	}
-	return labrpc.Encode(saved)
+	return labrpc.Encode(*s)
 }
 
 // hasExecuted is also true of a request that arrives after its client's next one.

@@ -101,7 +101,10 @@ func (rf *Raft) askForVote(peer int, e *election) bool {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	e.unsettled--
-	counts := ok && (rf.observe(reply.Term) || bug.Is("stale-votes")) && reply.VoteGranted && rf.role == Candidate
+	if ok {
+		rf.observe(reply.Term)
+	}
+	counts := ok && (reply.Term == rf.currentTerm || bug.Is("stale-votes")) && reply.VoteGranted && rf.role == Candidate
 	if counts {
 		e.votes++
 	}

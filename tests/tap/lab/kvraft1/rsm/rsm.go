@@ -92,7 +92,7 @@ func (rsm *RSM) wantsSnapshot() bool {
 func (rsm *RSM) Submit(request interface{}) (interface{}, bool) {
 	w := waiter{rand.Int63(), make(chan interface{}, 1)}
 	if bug.Is("blocking-reply") {
-		w.done = make(chan interface{})
+		w = waiter{rand.Int63(), make(chan interface{})}
 	}
 	// The lock is held until the waiter is there, so that the entry cannot be applied before.
 	rsm.mu.Lock()
