@@ -235,3 +235,10 @@ fn thousands_of_calls_at_one_time_are_judged() {
     let standing = review(&(0..3000).map(call).collect::<String>()).promises.pop();
     assert_eq!(standing, Some((Property::Linearizability, Standing::Holds(6000))));
 }
+
+#[test]
+fn a_snapshot_that_removes_only_the_placeholder_moves_no_entry() {
+    let before = r#"start s=0; state s=0 term=1 commit=0 log=[0,"1:a"]; state s=0 log=[0,"1:a","1:b"]
+        send m=1 s=0 to=1 rpc=append term=1 prevLogIndex=0 prevLogTerm=0 entries=["1:a","1:b"]"#;
+    expect(before, &[(r#"state s=0 log=["1:a","1:b"]"#, "")]);
+}

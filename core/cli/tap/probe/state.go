@@ -228,14 +228,14 @@ func (v *view) logChange(base int) (l line) {
 	if v.isHidden {
 		keep = 0
 	}
-	// The variable that was taken for the base does not follow the snapshot, and no entry tells where the log begins.
+	// No variable is known to follow the snapshot, and no entry tells where the log begins.
 	// Some persist only after they have unlocked, so a log that becomes empty counts as a snapshot, too.
 	hasSnapshot := v.snapshot.slice(v.disk).length > 0 || v.live == 0 && before > 0
 	if base == -1 {
 		atomic.StoreInt32(&baseBeginsBelowZero, 1)
 	}
 	// Where the base begins at -1, a base of 0 is a snapshot, which the judges would take for none.
-	isCompacted := v.live <= 1 && (base == 0 || base == -1) && hasSnapshot || base == 0 && atomic.LoadInt32(&baseBeginsBelowZero) == 1
+	isCompacted := v.live <= 1 && (base == 0 || base == -1 || base == unknown && from == 0) && hasSnapshot || base == 0 && atomic.LoadInt32(&baseBeginsBelowZero) == 1
 	if v.isHidden = from <= 0 && isCompacted; v.isHidden {
 		return l.number("keep", before+1)
 	}

@@ -49,3 +49,22 @@ func TestAPersistTellsNoDeadItem(t *testing.T) {
 		t.Error(l)
 	}
 }
+
+type indexedItem struct {
+	Term, Index int
+	Command     any
+}
+
+type raftWithoutBase struct {
+	mu  Mutex
+	log []indexedItem
+}
+
+func TestALonePlaceholderIsUnknownAfterASnapshot(t *testing.T) {
+	type Persister struct{ snapshot []byte }
+	rf, disk := &raftWithoutBase{log: []indexedItem{{}}}, &Persister{[]byte("x")}
+	v := &view{layout: layoutOf(Source{Raft: rf, Locks: true}), raft: unsafe.Pointer(rf)}
+	if v.watchDisk(disk); strings.Contains(string(v.change()), `"from"`) {
+		t.Error("it is taken for an empty log")
+	}
+}

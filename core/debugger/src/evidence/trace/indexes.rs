@@ -143,8 +143,11 @@ impl Indexes {
         // Without `base`, a snapshot shows only as a list that loses its first entries.
         let has_new_front =
             change.keep < list.items.len().min(1 + usize::from(self.uses_placeholder));
+        let drops_placeholder = self.uses_placeholder
+            && change.entries.first().is_some_and(|it| list.items.get(1) == Some(it))
+            && change.keep == 0;
         self.has_compacted |= has_new_front
-            && list.commit.is_none_or(|commit| commit > 0)
+            && (drops_placeholder || list.commit.is_none_or(|commit| commit > 0))
             && change.keep + change.entries.len() < list.items.len();
         list.items.truncate(change.keep);
         list.items.extend_from_slice(&change.entries);
