@@ -167,3 +167,20 @@ func TestAFlagLeavesTheSourceOut(t *testing.T) {
 	tapAlone(t, "lab/raft", "-virtual -run Snapshot3D -seeds 500 -source=false").exits(1).trace().
 		says(`"e":"path"`, `"ran":.*"why":"panic"`).lacks(`"e":"source"|package raft`)
 }
+
+// From the paths of a service, of a Clerk and of a refusal that changes nothing, to the line.
+func TestTheFirstPlace(t *testing.T) {
+	t.Parallel()
+	for _, each := range [][4]string{
+		{"kvraft1", "waits-by-index", "trail-displaced", filepath.Base(placeOf("../kvraft1/rsm/rsm.go", "w.id == op.Id"))},
+		{"kvraft1", "no-maybe", "trail-denied", filepath.Base(placeOf("../kvraft1/client.go", "&& retried"))},
+		{"raft", "stuck-backup", "trail-repeats", placeOf("replication.go", `"stuck-backup"`)},
+	} {
+		t.Run(each[1], func(t *testing.T) {
+			setenv(t, "KVRAFT_BUG", each[1])
+			o := tapAlone(t, "lab/"+each[0], "-hunt -failfast -shrink=false -jobs 1 -seeds 500").exits(1)
+			trace := must(filepath.Glob(filepath.Join(o.file, "1-*")))[0]
+			run(t, ".", given("KVRAFT_LAB"), "check", "--json", trace).says(each[2], `"places":\[\{"at":"`+each[3]+`"`)
+		})
+	}
+}
