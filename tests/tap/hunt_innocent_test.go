@@ -24,7 +24,7 @@ func edit(t *testing.T, folder, name string, pairs ...string) {
 func TestTheCorrectLabsAreCleanUnderAllFaults(t *testing.T) {
 	t.Parallel()
 	for _, folder := range []string{"lab/raft", "lab/kvraft", "lab/kvraft1"} {
-		tap(t, folder, "-hunt -seeds 300 -faults all,duplicate").exits(0).says("No finding in 300 runs", "27 of the runs were traced").lacks("never|runs? could not be checked")
+		tap(t, folder, "-hunt -seeds 300 -faults all,duplicate").exits(0).says("No finding in 300 runs", "27 of the runs were traced").lacks(": +never|runs? could not be checked")
 	}
 }
 

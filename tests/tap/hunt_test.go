@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -67,8 +68,9 @@ func TestAFindingIsShrunkToldKeptAndGoneAfterItsFix(t *testing.T) {
 	again := "-o " + o.file + " -shrink=false -faults crash "
 	huntIn(t, folder, "log-not-persisted", again+"-seed 1000 -seeds 1").exits(1).
 		says(`Finding \d\. Damage: two commands at one index\. It is still there\.`, `1\. +0\.\d+ s  S\d becomes the leader`, "course's network can produce")
-	huntIn(t, folder, "", again+"-seeds 2").exits(0).says(`Finding \d is gone`, "weak evidence")
-	huntIn(t, folder, "", again+"-seeds 200").exits(0).says(`in none of 200 now\. That is strong evidence`, `a server restarted: +\d+`, `arrived late: +never`)
+	huntIn(t, folder, "", again+"-seeds 2").exits(0).says(`Finding \d was not seen`, "with seed 60", "weak evidence")
+	huntIn(t, folder, "", again+"-seeds 200").exits(0).says(`in none of 171 now\. That is strong evidence`, `a server restarted: +\d+`, `arrived late: +never`,
+		"has had 262 runs", `never ran.*\n  accidents.go: \d`)
 }
 
 // A finding is told only if a fresh process repeats its run, so this compares a run from a batch with one alone, too.
@@ -293,9 +295,24 @@ func TestAStoredFindingIsStillThere(t *testing.T) {
 		check(json.Unmarshal([]byte(text), &stored))
 		same := regexp.QuoteMeta(stored.Findings[0].Text)
 		write(kept, "findings.json", "\ufeff"+strings.ReplaceAll(text, "\n", "\r\n")) // As an editor on Windows saves it.
-		huntIn(t, "lab/raft", "", "-seeds 5 -faults crash -o "+kept).exits(0).says("Finding 1 is gone: " + same)
+		huntIn(t, "lab/raft", "", "-seeds 5 -faults crash -o "+kept).exits(0).says("Finding 1 (was not seen|is gone): " + same)
+		// Its commands now read as letters.
+		same = regexp.MustCompile(`(applies|applied) \d+`).ReplaceAllStringFunc(same, func(text string) string {
+			return text[:8] + string(rune('a'-1+must(strconv.Atoi(text[8:]))))
+		})
 		// Without crashes, the search itself cannot find it.
 		huntIn(t, "lab/raft", "log-not-persisted", "-seeds 1 -faults delay -shrink=false -o "+kept).exits(1).
 			says(`Finding 1\. .* It is still there`, same).lacks("is gone")
 	}
+}
+
+func TestFindingsWithOneCauseAreOneReport(t *testing.T) {
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "log-not-persisted")
+	tap(t, "lab/raft", "-hunt -faults crash -seeds 40 -shrink=false").exits(1).says(`Finding 1\..*\ncause: `, "The same cause also shows as").lacks(`wrong step \[`)
+}
+
+func TestEveryByteOfALargeSnapshotIsChecked(t *testing.T) {
+	t.Parallel()
+	huntIn(t, "lab/raft", "snapshot-cut-short", "-seeds 60 -faults snapshot,partition -shrink=false").exits(1).says("whose 256 bytes differ")
 }

@@ -75,7 +75,7 @@ func (s subject) behave() map[any][]string {
 
 	names := map[any][]string{}
 	for name, object := range map[string]fields{"finding": found, "gone": gone, "summary": summary, "test": s.play("test --test Initial --seeds 2", false, 0)[0]} {
-		for _, optional := range strings.Fields("at layer judge cause rule places code facts") {
+		for _, optional := range strings.Fields("at layer judge cause rule places code facts unreached") {
 			delete(object, optional)
 		}
 		names[name] = slices.Sorted(maps.Keys(object))

@@ -57,7 +57,7 @@ const ARROWS: [(&str, &[&str]); 31] = [
             "session", "sorted",
         ],
     ),
-    ("hunt", &["sentence", "check", "evidence", "course"]),
+    ("hunt", &["hash", "sorted", "sentence", "check", "evidence", "course"]),
     ("node", &["types", "hash", "sentence", "rng", "raft", "kv", "evidence", "course", "hunt"]),
     ("live", &["types", "sentence", "kv", "sim", "console", "scenario", "evidence", "hunt"]),
 ];

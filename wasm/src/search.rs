@@ -3,6 +3,7 @@
 use crate::error::LabError;
 use crate::evidence::PhraseView;
 use crate::session::to_js;
+use kvraft_debugger::evidence::{CauseKeys, Duty};
 use kvraft_debugger::hunt::search::{
     Coverage, Gone, Group, Kept, Next, Order, Outcome, Part, Plan, Scope, Search, Sighting,
 };
@@ -69,14 +70,25 @@ pub struct HuntOutcomeView {
     /// The parts of a module.
     written: Vec<String>,
     unwritten: Vec<String>,
+    #[serde(default)]
+    wrong_steps: Vec<String>,
     /// Why it has no result, unless it has a finding.
     given_up: Option<String>,
 }
 
 impl From<HuntOutcomeView> for Outcome {
     fn from(view: HuntOutcomeView) -> Self {
-        let HuntOutcomeView { findings, reached, missed, written, unwritten, given_up } = view;
-        let coverage = Coverage { requests: 0, reached, missed, written, unwritten, given_up };
+        let HuntOutcomeView {
+            findings,
+            reached,
+            missed,
+            written,
+            unwritten,
+            wrong_steps,
+            given_up,
+        } = view;
+        let coverage =
+            Coverage { requests: 0, reached, missed, written, unwritten, wrong_steps, given_up };
         Self::new(findings.into_iter().map(Sighting::from).collect(), coverage)
     }
 }
@@ -93,6 +105,7 @@ pub fn hunt_outcome(trace: &str) -> Result<Ts<HuntOutcomeView>, JsValue> {
         missed: summary.missed,
         written: summary.written,
         unwritten: summary.unwritten,
+        wrong_steps: summary.wrong_steps,
         given_up: summary.given_up,
     })
 }
@@ -184,6 +197,12 @@ pub struct HuntSummaryView {
     verdict: &'static str,
     /// For each group, whether an earlier hunt has had it.
     are_kept: Vec<bool>,
+    /// For each group, the position of the first with its cause.
+    reports: Vec<usize>,
+    /// The rules that runs without a finding break, each with the number of those runs.
+    wrong_steps: Vec<(PhraseView, u64)>,
+    /// With the runs of earlier hunts on the same code.
+    total_runs: u64,
     gone: Vec<HuntGoneView>,
     /// Each situation, with the number of runs that have reached it.
     situations: Vec<(String, u64)>,
@@ -204,12 +223,22 @@ pub struct HuntSearch {
 
 #[wasm_bindgen]
 impl HuntSearch {
-    /// `kept` and `first_seed` come from the summary of an earlier search.
+    /// `kept` and `first_seed` come from the summary of an earlier search. `code` is a fingerprint of the program.
     #[wasm_bindgen(constructor)]
-    pub fn new(first_seed: u32, kept: Option<String>) -> Result<Self, JsValue> {
+    pub fn new(
+        first_seed: u32,
+        kept: Option<String>,
+        code: Option<String>,
+    ) -> Result<Self, JsValue> {
         let kept = kept.map(|text| Kept::read(&text)).transpose();
         let kept = kept.map_err(|why| LabError::invalid("kept", &why))?.unwrap_or_default();
-        let plan = Plan { first_seed: first_seed.into(), shrinks_early: true, ..Plan::default() };
+        let plan = Plan {
+            first_seed: first_seed.into(),
+            continues: code.is_some(),
+            code,
+            shrinks_early: true,
+            ..Plan::default()
+        };
         Ok(Self { search: Search::new(plan, kept), orders: BTreeMap::new() })
     }
 
@@ -257,6 +286,11 @@ impl HuntSearch {
         to_js(&HuntProgressView { runs, has_searched, groups })
     }
 
+    /// Takes the trace of a group before the end, and returns the trace to show.
+    pub fn explain(&mut self, group: usize, trace: &str) -> String {
+        self.search.explain(group, trace)
+    }
+
     /// Ends it. A module has no `scope`.
     pub fn conclude(
         &mut self,
@@ -279,7 +313,13 @@ impl HuntSearch {
                 .map(PhraseView::from),
             evidence: (&gone.statement).into(),
         };
+        let wrong_steps = self.search.tally().wrong_steps.iter();
         to_js(&HuntSummaryView {
+            reports: CauseKeys::reports(self.search.groups().iter().map(|group| &group.cause)),
+            wrong_steps: wrong_steps
+                .filter_map(|(code, runs)| Some((Duty::of(code)?.rule.into(), *runs)))
+                .collect(),
+            total_runs: summary.total_runs,
             verdict: summary.conclusion.name(),
             are_kept: summary.numbers.iter().map(|(_, is_kept)| *is_kept).collect(),
             gone: summary.gone.iter().map(gone).collect(),

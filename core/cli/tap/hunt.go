@@ -35,8 +35,12 @@ type hunt struct {
 	groups           []*group
 	noted            []*noteKind // the wrong steps and notes of the judged runs
 	runs, requests   int
-	counted          tally          // the runs that have a result
-	givenUp, reached map[string]int // the runs, by the reason and by the situation
+	counted          tally            // the runs that have a result
+	givenUp, reached map[string]int   // the runs, by the reason and by the situation
+	next             int              // the number of the search's next run
+	clean            int              // the judged runs without a finding
+	inClean          map[string]int   // those of them with each kind of wrong step
+	unreached        map[string][]int // by file, ascending; nil until a worker has reported
 	searched         time.Duration
 	seen             activity
 	undriven         string // what the tap cannot call or understand in this lab
@@ -50,6 +54,9 @@ type group struct {
 	firstTime time.Duration
 	best      *shrunk // nil unless a process of its own has repeated it
 	kept      *keptFinding
+	trace     []byte // of best, as it is kept
+	verdict   verdict
+	explained explanation
 }
 
 func (l huntLine) isLike(other huntLine) bool {
@@ -57,7 +64,7 @@ func (l huntLine) isLike(other huntLine) bool {
 }
 
 func (r *runner) newHunt() *hunt {
-	return &hunt{runner: r, began: time.Now(), givenUp: map[string]int{}, reached: map[string]int{}}
+	return &hunt{runner: r, began: time.Now(), givenUp: map[string]int{}, reached: map[string]int{}, inClean: map[string]int{}}
 }
 
 func (h *hunt) isTimeOver() bool { return h.ctx.Err() != nil || time.Since(h.began) >= h.duration }
@@ -75,6 +82,9 @@ func (h *hunt) run() (int, error) {
 	if h.Written.isSkeleton() {
 		return h.report(&keptFile{}, false)
 	}
+	if h.next = h.first; h.continues() {
+		h.next = int(kept.NextSeed)
+	}
 	h.announce()
 	h.playKept(kept)
 	h.search()
@@ -86,6 +96,7 @@ func (h *hunt) run() (int, error) {
 	}
 	defer stop()
 	h.shrinkAll(limit)
+	h.explainAll()
 	if err := h.keep(kept); err != nil {
 		return noVerdict, err
 	}
@@ -136,6 +147,7 @@ func (h *hunt) takeSurvey() error {
 	case p.result.Survey != nil:
 		h.survey = *p.result.Survey
 	}
+	h.summary.note(p.remarks...)
 	h.seen.add(p.result.Parts)
 	return nil
 }
@@ -161,14 +173,16 @@ func (h *hunt) seedOf(number int) uint64 {
 }
 
 func (h *hunt) search() {
-	progress, next, began := h.showProgress(), h.first, time.Now()
+	progress, end, began := h.showProgress(), h.next+h.seeds, time.Now()
 	defer progress()
 	h.inParallel(h.searchDeadline(), func(w *worker) {
 		for {
 			h.mu.Lock()
-			number := h.nextNumber(next, time.Since(h.began))
-			next = number + 1
-			isOver := h.isTimeOver() || h.seeds > 0 && number >= h.first+h.seeds || h.failfast && h.hasDamage()
+			number := h.nextNumber(h.next, time.Since(h.began))
+			isOver := h.isTimeOver() || h.seeds > 0 && number >= end || h.failfast && h.hasDamage()
+			if !isOver {
+				h.next = number + 1
+			}
 			h.mu.Unlock()
 			if isOver {
 				return
@@ -210,6 +224,7 @@ func (h *hunt) count(p played) {
 	mix := h.mixOf(p.order)
 	h.runs, h.requests = h.runs+1, h.requests+p.result.Requests
 	h.seen.add(p.result.Parts)
+	h.summary.note(p.remarks...)
 	if p.result.Undriven != "" {
 		h.undriven = p.result.Undriven
 	}
@@ -235,6 +250,9 @@ func (h *hunt) count(p played) {
 			counted[g] = true
 			g.hits[mix]++
 		}
+	}
+	if p.isJudged && len(counted) == 0 {
+		h.countClean(p.verdict)
 	}
 }
 

@@ -16,6 +16,7 @@ const keptName = "findings.json"
 type keptFile struct {
 	Version  int            `json:"version"`
 	Findings []*keptFinding `json:"findings"`
+	series
 }
 
 type keptFinding struct {
@@ -33,6 +34,10 @@ type keptFinding struct {
 	Hits     int    `json:"hits"`
 	Searched int    `json:"searched"`
 	Setting  string `json:"setting"`
+	Code     string `json:"code,omitempty"` // of the series in which it was counted
+	// The runs of that mix without it, on the present code of the series.
+	Unseen    int       `json:"unseen,omitempty"`
+	CauseKeys causeKeys `json:"causeKeys,omitempty"`
 
 	shownAt        map[string]bool // the places at which its runs now show its kind
 	played         int             // its runs that had a result in this hunt
@@ -59,7 +64,7 @@ func (h *hunt) keptRunOf(o order) keptRun {
 }
 
 func readKept(folder string) (*keptFile, error) {
-	name, kept := filepath.Join(folder, keptName), &keptFile{Version: 1}
+	name, kept := filepath.Join(folder, keptName), &keptFile{Version: 1, Findings: []*keptFinding{}}
 	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
 		return nil, fmt.Errorf("%s is a file; the hunt needs a folder for its findings, which %s names", folder, flagName("o"))
 	}
@@ -141,7 +146,7 @@ func (h *hunt) setting(judge string) string {
 
 // keep gives each finding its number, and writes the traces and the list.
 func (h *hunt) keep(kept *keptFile) error {
-	traces := map[string][]byte{}
+	traces, code := map[string][]byte{}, h.extend(kept)
 	kept.match(h.groups)
 	for _, g := range h.groups {
 		if g.best == nil {
@@ -149,24 +154,30 @@ func (h *hunt) keep(kept *keptFile) error {
 		}
 		f, l := g.kept, g.best.finding
 		f.Kind, f.At, f.Judge, f.Text, f.Runs = l.Finding, l.At, l.Judge, l.Text, nil
-		f.Faults = h.faultsOf(g.best.decisions)
+		f.Faults, f.CauseKeys, f.Unseen = h.faultsOf(g.best.decisions), g.explained.CauseKeys, 0
 		for _, o := range append([]order{g.best.order}, g.examples...) {
 			if f.Runs == nil || o.Number >= 0 {
 				f.Runs = append(f.Runs, h.keptRunOf(o))
 			}
 		}
-		if total(g.hits) > 0 {
+		if code != "" && f.Code == code {
+			f.Hits, f.Searched = f.Hits+g.hits[f.Mix], f.Searched+h.counted.seenBy(l.Judge)[f.Mix]
+		} else if total(g.hits) > 0 {
+			f.Code = code
 			if f.Mix = gentle; g.hits[gentle] == 0 {
 				f.Mix = harsh
 			}
 			f.Hits, f.Searched, f.Setting = g.hits[f.Mix], h.counted.seenBy(l.Judge)[f.Mix], h.setting(l.Judge)
 		}
-		traces[h.traceOf(f)] = h.traceToKeep(g.best.played)
-	}
-	if len(traces) == 0 {
-		return nil
+		traces[h.traceOf(f)] = g.trace
 	}
 	list, _ := json.MarshalIndent(kept, "", "  ")
+	if len(traces) == 0 {
+		if code != "" {
+			replaceFile(filepath.Join(h.out, keptName), append(list, '\n')) // A clean hunt has its verdict in a read-only folder, too.
+		}
+		return nil
+	}
 	var err error
 	for name, trace := range traces {
 		if err == nil {
@@ -180,12 +191,13 @@ func (h *hunt) keep(kept *keptFile) error {
 }
 
 // match gives each group an entry of its own: one at its place, else one whose run shows it at another line, else a new one.
+// An entry with another cause is not its own.
 func (kept *keptFile) match(groups []*group) {
 	highest := 0
 	for _, moved := range []bool{false, true} {
 		for _, f := range kept.Findings {
 			for _, g := range groups {
-				if g.best != nil && g.kept == nil && !f.isFound && f.Kind == g.Finding && (f.At == g.At || moved && f.shownAt[g.At]) {
+				if g.best != nil && g.kept == nil && !f.isFound && f.Kind == g.Finding && (f.At == g.At || moved && f.shownAt[g.At]) && !f.CauseKeys.differ(g.explained.CauseKeys) {
 					g.kept, f.isFound = f, true
 				}
 			}
@@ -232,10 +244,25 @@ type evidence struct {
 	Text     string  `json:"text"`
 }
 
+func (e evidence) print(f *keptFinding) {
+	result := "was not seen"
+	if e.Strength == "fair" || e.Strength == "strong" {
+		result = "is gone"
+	}
+	fmt.Printf("\nFinding %d %s: %s\n  %s\n", f.Number, result, printable(f.Text), e.Text)
+}
+
 func (h *hunt) evidenceFor(f *keptFinding) evidence {
 	e, now := evidence{Type: "gone", Number: f.Number, Kind: f.Kind, Strength: "none", Chance: 1}, h.counted.seenBy(f.Judge)[f.Mix]
+	if h.continues() && f.Unseen > now {
+		now = f.Unseen
+	}
 	e.Text = "Its kept runs no longer show it, but any edit can change a run."
 	for _, g := range h.groups {
+		if f.CauseKeys.meet(g.explained.CauseKeys) {
+			e.Text = "This hunt has another finding with the same cause."
+			return e
+		}
 		if g.Finding == f.Kind && (g.kept == nil || g.kept.isNew || g.At == f.At || f.shownAt[g.At]) {
 			e.Text = "This hunt has another finding of the same kind, which may be the same."
 			return e

@@ -20,6 +20,9 @@ func (h *hunt) announce() {
 		long = "in " + counted(h.seeds, "run")
 	}
 	fmt.Printf("Hunting %s %s, on %s.\n", what, long, counted(h.jobs, "processor"))
+	if h.next > h.first {
+		fmt.Printf("It goes on after the last hunt, with seed %d.\n", h.next)
+	}
 	if !h.Written.Commands {
 		fmt.Println(unwrittenTexts["commands"])
 	}
@@ -84,14 +87,15 @@ type toldFinding struct {
 	Cause  string      `json:"cause,omitempty"`
 	Rule   string      `json:"rule,omitempty"`
 	Places []toldPlace `json:"places,omitempty"`
+	Report int         `json:"report"` // the number of the first finding with its cause
 }
 
-// kindInCheck returns the name that kvraft-lab check has for it.
-func (f toldFinding) kindInCheck() string {
-	if f.Judge != "" {
-		return f.Judge
+// kindInCheck returns the name that kvraft-lab check has for a finding.
+func kindInCheck(kind, judge string) string {
+	if judge != "" {
+		return judge
 	}
-	return f.Kind
+	return kind
 }
 
 func (h *hunt) faultsOf(decisions []huntLine) []string {
@@ -107,16 +111,16 @@ func (h *hunt) faultsOf(decisions []huntLine) []string {
 	return faults
 }
 
-func (h *hunt) describeGroup(g *group, v verdict) toldFinding {
+func (h *hunt) describeGroup(g *group) toldFinding {
 	l, faults := g.best.finding, h.faultsOf(g.best.decisions)
 	f := toldFinding{
 		"finding", g.kept.Number, l.Finding, l.Damage, l.At, l.Layer, l.Judge, classes[g.best.class], faults, l.statement, g.best.story,
 		!g.kept.isNew, total(g.hits), total(h.counted.seenBy(l.Judge)), float64(g.firstTime.Milliseconds()) / 1000, g.best.Seed, h.traceOf(g.kept),
-		h.command("replay", h.traceOf(g.kept)), "", "", nil,
+		h.command("replay", h.traceOf(g.kept)), g.explained.Cause, g.explained.Rule, g.explained.Places, 0,
 	}
-	for _, e := range v.explained {
-		if e.Kind == f.kindInCheck() && f.Places == nil {
-			f.Cause, f.Rule, f.Places = e.Cause, e.Rule, e.Places
+	for _, broken := range g.verdict.violations {
+		if h.lab.target != h.lab.raft && f.Damage && countsInHunt(broken) && broken.Line <= l.number {
+			f.Layer = "raft"
 		}
 	}
 	return f
@@ -151,7 +155,7 @@ func (h *hunt) printFinding(f toldFinding, v verdict) {
 		again = " It is still there."
 	}
 	fmt.Printf("\nFinding %d. %s: %s.%s\n", f.Number, rank, printable(headline), again)
-	block := h.judge.block(f.Trace, f.kindInCheck())
+	block := h.judge.block(f.Trace, kindInCheck(f.Kind, f.Judge))
 	if fmt.Print(block); block == "" {
 		printStory(f)
 	}
@@ -204,23 +208,26 @@ type toldSummary struct {
 	Seconds  float64 `json:"seconds"`
 	Repeats  bool    `json:"repeats"`
 	coverage
-	Reached    map[string]int `json:"reached"`
-	GivenUp    map[string]int `json:"givenUp"`
-	Unrepeated []string       `json:"unrepeated"`
-	WrongSteps []toldStep     `json:"wrongSteps"`
+	Reached    map[string]int   `json:"reached"`
+	GivenUp    map[string]int   `json:"givenUp"`
+	Unrepeated []string         `json:"unrepeated"`
+	WrongSteps []toldStep       `json:"wrongSteps"`
+	TotalRuns  int              `json:"totalRuns"` // with those of earlier hunts of the same code
+	Unreached  map[string][]int `json:"unreached,omitempty"`
 }
 
 // A toldStep is a kind of wrong step in the judged runs. It changes no verdict.
 type toldStep struct {
-	Code  string `json:"code"`
-	Text  string `json:"text"`
-	At    string `json:"at,omitempty"`
-	Hits  int    `json:"hits"`
-	Trace string `json:"trace"`
+	Code   string `json:"code"`
+	Text   string `json:"text"`
+	At     string `json:"at,omitempty"`
+	Hits   int    `json:"hits"`
+	Trace  string `json:"trace"`
+	Report int    `json:"report,omitempty"` // the number of the first finding with its cause
 }
 
-// tellWrongSteps keeps a trace for each kind of wrong step, and prints them unless -json is given.
-func (h *hunt) tellWrongSteps() (told []toldStep, err error) {
+// tellWrongSteps keeps a trace for each kind of wrong step, and adds it to the reports.
+func (h *hunt) tellWrongSteps(all *reports) (told []toldStep, err error) {
 	told = []toldStep{}
 	for _, kind := range h.noted {
 		if kind.first.class != wrongStep {
@@ -233,17 +240,19 @@ func (h *hunt) tellWrongSteps() (told []toldStep, err error) {
 		if err := replaceFile(trace, kind.run.trace); err != nil {
 			return told, err
 		}
-		told = append(told, toldStep{kind.first.Code, kind.first.Text, kind.first.At, kind.runs, trace})
-		if h.json == nil {
-			h.judge.tellNote(kind, trace, fmt.Sprintf("%d of %s. Trace: %s", kind.runs, counted(total(h.counted.judged), "judged run"), trace))
-		}
+		kind, seen := kind, fmt.Sprintf("%d of %s. Trace: %s", kind.runs, counted(total(h.counted.judged), "judged run"), trace)
+		report := all.add(symptom{name: kind.first.Code + " (wrong step)", keys: kind.first.keys, print: func() { h.judge.tellNote(kind, trace, seen) }})
+		told = append(told, toldStep{kind.first.Code, kind.first.Text, kind.first.At, kind.runs, trace, report})
 	}
 	return told, nil
 }
 
 func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) {
 	s := toldSummary{"summary", "clean", h.folder, 0, h.runs, total(h.counted.judged), h.requests, float64(h.searched.Milliseconds()) / 1000,
-		h.lab.isSteady, h.coverage(), map[string]int{}, h.givenUp, []string{}, nil}
+		h.lab.isSteady, h.coverage(), map[string]int{}, h.givenUp, []string{}, nil, total(h.counted.all), h.unreached}
+	if h.continues() {
+		s.TotalRuns = kept.TotalRuns
+	}
 	for _, situation := range h.Situations {
 		s.Reached[situation] = h.reached[situation]
 	}
@@ -254,30 +263,35 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 			err = json.NewEncoder(h.json).Encode(object)
 		}
 	}
+	var all reports
 	for _, g := range h.groups {
 		if g.best == nil {
 			s.Unrepeated = append(s.Unrepeated, g.Text)
 			continue
 		}
-		v, _ := h.judge.check(h.traceOf(g.kept))
-		f := h.describeGroup(g, v)
-		tell(f, func() { h.printFinding(f, v) })
+		f, v := h.describeGroup(g), g.verdict
+		f.Report = all.add(symptom{f.Number, fmt.Sprintf("%s (finding %d)", f.Kind, f.Number), g.explained.CauseKeys, func() { h.printFinding(f, v) }, nil})
+		tell(f, func() {})
 		if s.Findings++; f.Damage {
 			s.Verdict = "damage"
 		} else if s.Verdict == "clean" {
 			s.Verdict = "rule"
 		}
 	}
+	causes := len(all)
+	if err == nil {
+		s.WrongSteps, err = h.tellWrongSteps(&all)
+	}
+	if h.json == nil {
+		all.print()
+	}
 	for _, f := range kept.Findings {
 		if !f.isFound && !isInterrupted && f.played < len(f.Runs) {
 			fmt.Printf("\nFinding %d could not be checked: only %d of its %s had a result.\n", f.Number, f.played, counted(len(f.Runs), "kept run"))
 		} else if !f.isFound && !isInterrupted {
 			e := h.evidenceFor(f)
-			tell(e, func() { fmt.Printf("\nFinding %d is gone: %s\n  %s\n", f.Number, printable(f.Text), e.Text) })
+			tell(e, func() { e.print(f) })
 		}
-	}
-	if err == nil {
-		s.WrongSteps, err = h.tellWrongSteps()
 	}
 	switch counts := total(h.counted.all); {
 	case s.Findings > 0:
@@ -287,12 +301,13 @@ func (h *hunt) report(kept *keptFile, isInterrupted bool) (code int, err error) 
 	case isInterrupted || h.undriven != "" || h.hasUntriedPart() || len(s.Unrepeated) > 0 || counts == 0 || counts < h.runs*9/10:
 		code, s.Verdict = noVerdict, "none"
 	}
-	tell(s, func() { h.printSummary(s, isInterrupted) })
+	tell(s, func() { h.printSummary(s, causes, isInterrupted) })
 	return code, err
 }
 
-func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
+func (h *hunt) printSummary(s toldSummary, causes int, isInterrupted bool) {
 	fmt.Println()
+	h.summary.printRemarks(h.options)
 	var reasons []string
 	for why, count := range s.GivenUp {
 		reasons = append(reasons, fmt.Sprintf("%s could not be checked: %s.", counted(count, "run"), printable(why)))
@@ -336,6 +351,10 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 			}
 			fmt.Printf("  %-42s %6s\n", situation+":", count)
 		}
+		if s.TotalRuns > s.Runs {
+			fmt.Printf("With the earlier hunts, this code has had %d runs.\n", s.TotalRuns)
+		}
+		h.printUnreached()
 		if h.counted.all[harsh] == 0 && len(h.Allowed[harsh]) > len(h.Allowed[gentle]) {
 			fmt.Printf("The first %d runs have only the faults of the course's network, and this hunt had no others.\n", h.NetworkFirst)
 		}
@@ -346,7 +365,7 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 			fmt.Printf("%d of the runs were traced. %s\n", s.Judged, h.judge.describe())
 		}
 	default:
-		fmt.Printf("%s in %s. Drop a trace on the page of KVRaft Lab to see its run.\n", counted(s.Findings, "finding"), counted(s.Runs, "run"))
+		fmt.Printf("%s in %s. Drop a trace on the page of KVRaft Lab to see its run.\n", counted(causes, "finding"), counted(s.Runs, "run"))
 		if h.replayed == nil {
 			fmt.Println("After a fix, hunt again: the findings are played first.")
 		}

@@ -167,12 +167,10 @@ func (s *shrinker) reduce(run *shrunk) *shrunk {
 
 // another looks for a seed that fails in the same way, with only the kinds of faults that the best run has.
 func (s *shrinker) another(best *shrunk, seed *uint64) *shrunk {
-	o := order{Number: -1, Written: &s.Written, Faults: "-all", Off: fmt.Sprint(s.FiveServers)}
+	o := order{Number: -1, Written: &s.Written, Faults: "-all," + strings.Join(s.faultsOf(best.decisions), ","), Off: fmt.Sprint(s.FiveServers)}
 	for _, d := range best.decisions {
 		if *d.N == s.FiveServers {
 			o.Off = ""
-		} else if d.What != "command" && d.What != "call" {
-			o.Faults += "," + d.What
 		}
 	}
 	for !s.isSpent() {

@@ -28,7 +28,7 @@ func tellStory(lines []huntLine, finding huntLine) (story []storyStep) {
 		case l.Ends != nil, l.Step == "calm" && !hasFaults:
 			continue
 		case isCommands && *previous.S == *l.S:
-			text = fmt.Sprintf("S%d is given the commands %v to %v.", *l.S, firstOfRow.Command, l.Command)
+			text = fmt.Sprintf("S%d is given the commands %v to %v.", *l.S, firstOfRow.Name, l.Name)
 			story[len(story)-1].Text, previous = text, l
 			continue
 		case l.N != nil:

@@ -64,7 +64,7 @@ type huntLine struct {
 	E, What, Step             string
 	N, Ends, S                *int
 	Requests                  int
-	Command                   interface{} // a number, or the text of a call
+	Name                      string // of a command
 	Finding, At, Layer, Judge string
 	Damage                    bool
 	GivenUp, Undriven         string
@@ -86,6 +86,7 @@ type played struct {
 	isLate    bool   // whether the watchdog has ended it
 	busyAt    string // the line of the lab that ran then, if that is known
 	verdict   verdict
+	remarks   []*remark
 }
 
 type worker struct {
@@ -151,6 +152,8 @@ func (w *worker) play(o order) (p played) {
 			break
 		} else if !bytes.HasPrefix(text, []byte(`{"t":`)) {
 			continue // The lab has printed it before the probe took its place.
+		} else if w.takeUnreached(text) {
+			continue
 		}
 		if o.Detail == wholeTrace {
 			p.trace = append(p.trace, text...)
@@ -194,6 +197,8 @@ func (p *played) add(text []byte, number int) {
 	}
 	if r := remarkIn(text); r != nil && r.Refused {
 		p.result.GivenUp, p.isRefused = r.text, true // The process ends next.
+	} else if r != nil {
+		p.remarks = append(p.remarks, r)
 	} else if l.Parts != nil {
 		p.result = l
 	} else if l.N != nil || l.Ends != nil || l.Step != "" || l.Finding != "" {

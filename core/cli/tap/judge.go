@@ -31,6 +31,7 @@ type explanation struct {
 	Class, Kind, Headline, Cause, Rule string
 	Line                               int
 	Places                             []toldPlace
+	CauseKeys                          causeKeys
 }
 
 type toldPlace struct {
@@ -43,6 +44,9 @@ const wrongStep = "wrong-step"
 
 func findJudge(o *options) (judge, error) {
 	j := judge{ctx: context.Background(), skipped: o.skipped, env: []string{"KVRAFT_TAP_FOLDER=" + o.folder, "KVRAFT_TAP_COMMAND=" + invocation() + shellWords(o.lastingArguments(false))}}
+	if o.hunt {
+		j.env = append(j.env, "KVRAFT_TAP_BRIEF=1")
+	}
 	if o.hasColours() {
 		j.env = append(j.env, "NO_COLOR=", "CLICOLOR_FORCE=1")
 	} else {
@@ -119,7 +123,7 @@ func (j judge) check(trace string) (v verdict, err error) {
 		}
 	}
 	for _, e := range v.explained {
-		if note := (finding{Code: e.Kind, Text: e.Headline, Line: e.Line, class: e.Class}); e.Class == wrongStep || e.Class == "note" {
+		if note := (finding{Code: e.Kind, Text: e.Headline, Line: e.Line, class: e.Class, keys: e.CauseKeys}); e.Class == wrongStep || e.Class == "note" {
 			if len(e.Places) > 0 {
 				note.At = e.Places[0].At
 			}

@@ -20,7 +20,7 @@ None of your files changes.
 With -hunt, it drives your Raft or your key/value service through faults of its own, and reports
 the runs that break it (Go 1.25 or newer). It keeps them in kvraft-hunt, and plays them first the next time.
 
-  -for 30s    the time of the search; or -seeds N for N runs, or -seeds A..B for the runs from A to before B
+  -for 30s    the time of the search; or -seeds N for N new runs, or -seeds A..B for the runs from A to before B
   -faults LIST        network, schedule, late, duplicate, or single kinds; -NAME takes one away
   -require LIST       fails if one of these is not written: elections, commands, persistence, snapshots, service, or all
   -failfast   stops the search at the first damage

@@ -169,6 +169,7 @@ func (h *hunt) replay() (int, error) {
 		g.best = h.shows(p, g.huntLine)
 	}
 	h.sortGroups()
+	h.explainAll()
 	kept := &keptFile{}
 	kept.match(h.groups)
 	if err := replaceFile(run.traceIn(h.out), h.traceToKeep(p)); err != nil {

@@ -21,6 +21,7 @@ type finding struct {
 	class                    string   // of a note that kvraft-lab has explained
 	times                    int      // how often the tap's own rules have seen it
 	tests                    []string // and in which tests
+	keys                     causeKeys
 }
 
 type fact struct {

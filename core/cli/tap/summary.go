@@ -69,15 +69,22 @@ func (s *summary) add(done result) error {
 		case r == nil:
 		case r.Refused:
 			return errors.New(r.text)
-		case !s.known[r.Topic]:
-			s.known[r.Topic], s.remarks = true, append(s.remarks, r)
+		default:
+			s.note(r)
 		}
 	}
 	return nil
 }
 
-// end prints the summary, and returns the exit code.
-func (s *summary) end(v verdict, o *options) int {
+func (s *summary) note(remarks ...*remark) {
+	for _, r := range remarks {
+		if !s.known[r.Topic] {
+			s.known[r.Topic], s.remarks = true, append(s.remarks, r)
+		}
+	}
+}
+
+func (s *summary) printRemarks(o *options) {
 	for _, r := range s.remarks {
 		text := r.text
 		if r.Vars != "" {
@@ -85,6 +92,11 @@ func (s *summary) end(v verdict, o *options) int {
 		}
 		fmt.Println("kvraft-tap:", printable(text))
 	}
+}
+
+// end prints the summary, and returns the exit code.
+func (s *summary) end(v verdict, o *options) int {
+	s.printRemarks(o)
 	if s.open != nil {
 		fmt.Printf("Without a result: %s.\n", strings.Join(s.open, ", "))
 	}

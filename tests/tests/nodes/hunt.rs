@@ -68,7 +68,9 @@ fn our_node_is_clean_under_every_fault_and_in_every_situation() {
     let (mut reached, mut seen) = (BTreeSet::new(), BTreeSet::new());
     for seed in 180..480 {
         let run = hunt.run(seed, None, &mut nodes);
-        assert_eq!((seed, verdict(&run).findings, &run.failure), (seed, Vec::new(), &None));
+        let Verdict { findings, summary, .. } = verdict(&run);
+        assert_eq!((seed, findings, &run.failure), (seed, Vec::new(), &None));
+        assert!(summary.wrong_steps.is_empty(), "{seed}");
         let used: Vec<_> = topics(&run).iter().filter_map(|name| Fault::named(name)).collect();
         let is_gentle = used.iter().all(|fault| fault.class() == Class::Network);
         assert!(is_gentle || seed > 200 && seed % 2 == 1, "{seed}");
@@ -322,4 +324,21 @@ fn a_storm_comes_after_a_violation_of_its_run() {
         findings.iter().map(|it| &it.kind).collect::<Vec<_>>(),
         ["election-safety", "storm"]
     );
+}
+
+#[test]
+fn high_seeds_have_long_logs_and_large_snapshots_whose_bytes_are_checked() {
+    let (mut nodes, seeds) = (Witnesses::default(), 7 << 48..(7 << 48) + 20);
+    let (hunt, mut seen) = (Hunt::new(Faults::default(), &mut nodes), BTreeSet::new());
+    for run in seeds.clone().map(|seed| hunt.run(seed, None, &mut nodes)) {
+        assert_eq!((verdict(&run).findings, verdict(&run).summary.wrong_steps), (vec![], vec![]));
+        seen.extend(topics(&run));
+    }
+    assert!(seen.contains("long-log"));
+    let mut cuts = changed(|_, output| {
+        if let Some(Value::String(data)) = output.pointer_mut("/save/snapshot/data") {
+            data.truncate(256);
+        }
+    });
+    assert!(findings(&hunt, seeds, &mut cuts).any(|(_, found)| found.kind == "bad-snapshot"));
 }

@@ -172,3 +172,44 @@ fn a_part_of_a_module_is_unwritten_only_if_it_had_its_chance_and_never_worked() 
     let conclusions = parts.map(|part| search.conclude(&scope, &[part], "").conclusion);
     assert_eq!(conclusions, [Conclusion::Clean, Conclusion::Incomplete, Conclusion::None]);
 }
+
+#[test]
+fn hunts_go_on_with_new_seeds_and_add_up_on_the_same_code() {
+    let on = |code: Option<&str>| Plan { continues: true, code: code.map(Into::into), ..seeds(40) };
+    let rare = |run: &Run| found("gap", "a:1", run).filter(|_| [1, 2, 3, 4].contains(&run.seed));
+    let kept = hunt(on(Some("a")), "", rare).kept.to_string();
+    for (first, second, runs, strength) in [
+        (Some("b"), Some("b"), 80, Strength::Fair),
+        (Some("b"), Some("c"), 40, Strength::Weak),
+        (None, None, 40, Strength::Weak),
+    ] {
+        let kept = hunt(on(first), &kept, |_| None).kept.to_string();
+        let last = hunt(on(second), &kept, |run| {
+            assert!(!(5..80).contains(&run.seed));
+            None
+        });
+        assert_eq!((last.total_runs, last.gone[0].strength), (runs, strength));
+    }
+}
+
+#[test]
+fn a_finding_with_another_cause_is_new_and_a_rare_one_names_the_usual_wrong_steps() {
+    let trace = include_str!("../../../www/public/sample-hunt.jsonl");
+    let hunt = |kept: &str| {
+        let (mut search, _) =
+            play(seeds(20), Kept::read(kept).unwrap_or_default(), |Order { run, .. }| {
+                let found = found("conflict", "", run)
+                    .filter(|_| run.seed == 0)
+                    .map(|it| Sighting { at: None, ..it });
+                Outcome::new(
+                    found.into_iter().collect(),
+                    Coverage { wrong_steps: vec!["x".into()], ..Coverage::default() },
+                )
+            });
+        assert!(search.explain(0, trace).contains(r#""usual":["x"]"#));
+        conclude(&mut search, &[], &[])
+    };
+    let moved = hunt("").kept.to_string().replace("follower.go:", "follower.go:1");
+    assert_eq!(hunt(&moved).numbers, [(1, true)]);
+    assert_eq!(hunt(&moved.replace("Raft.AppendEntries", "Raft.Start")).numbers, [(2, false)]);
+}

@@ -76,12 +76,12 @@ fn the_layer_that_a_finding_blames_is_told() {
 }
 
 #[test]
-fn a_long_story_is_cut_in_its_middle_unless_it_is_asked_for() {
+fn a_long_story_is_cut_unless_it_is_asked_for() {
     let crashes = (1..=40).map(|n| format!("decision t={n} n={n} what=crash s=1;"));
     let end = "say t=50 finding=gap damage=true text=Gap.; test ok=false";
     let trace = jsonl(&format!("run servers=3 test=Hunt; {} {end}", crashes.collect::<String>()));
     let (_, words) = check(&trace, &[]);
-    assert!(words.contains("    …\n  34.") && words.contains("--only gap"), "{words}");
+    assert!(words.matches("S1 crashes").count() <= 9 && words.contains("--only gap"), "{words}");
     assert_eq!(check(&trace, &["--only", "gap"]).1.matches("S1 crashes").count(), 40);
 }
 
@@ -125,4 +125,29 @@ fn a_verdict_has_the_sentences_the_harm_and_the_summary_of_a_go_lab() {
     assert_eq!(found, expected);
     assert_eq!((summary.requests, summary.given_up.as_deref()), (9, Some("late")));
     assert_eq!([summary.reached, summary.missed], [["a"], ["b"]]);
+}
+
+#[test]
+fn a_report_begins_with_its_cause_and_has_its_other_symptoms_in_a_line() {
+    let trace = include_str!("../../../www/public/sample-hunt.jsonl");
+    let (_, words) = check(trace, &[]);
+    let report = words.split("\n\n").nth(1).expect("it has a report");
+    assert!(report.starts_with("cause: S2 removed") && report.lines().count() <= 30, "{words}");
+    for part in ["to S2 is delayed", "repeat: kvraft-lab replay ", "shows as: broken promise [comm"]
+    {
+        assert!(report.contains(part), "{words}");
+    }
+    assert_eq!(first_run(trace)["explanations"][2]["report"], 0);
+}
+
+#[test]
+fn the_service_is_not_blamed_after_raft_has_broken_a_promise() {
+    let (_, words) = check(jsonl(&DAMAGED.replace("left-behind", "stale layer=service")), &[]);
+    assert!(words.contains("Look at your Raft") && !words.contains("your service"), "{words}");
+}
+
+#[test]
+fn a_storm_is_not_called_harmless() {
+    let trace = jsonl("run servers=3 test=Hunt; say finding=storm damage=false text=Many.");
+    assert!(!check(trace, &[]).1.contains("has suffered"));
 }

@@ -218,7 +218,10 @@ fn twins(lines: &str) -> [String; 2] {
 /// The runs with a wrong step.
 pub fn guilty() -> impl Iterator<Item = String> {
     let short = WRONG.iter().map(|(_, lines)| twins(lines)[0].clone()).chain([refusing(500)]);
-    short.map(|lines| written_out(&format!("{LED}{lines}"))).chain([unsaved_by_node()])
+    short
+        .map(|lines| written_out(&format!("{LED}{lines}")))
+        .chain([unsaved_by_node()])
+        .chain(OF_NODES.map(|(_, lines)| by_node(&twins(lines)[0])))
 }
 
 #[test]
@@ -307,7 +310,7 @@ fn states_that_are_shown_after_the_response_accuse_nobody() {
 
 fn unsaved_by_node() -> String {
     let unsaved = "append 0-2 2 1@1 entries=[2]; saved s=2 term=2; yes 2; append 0-2 2 2@2; yes 2";
-    written_out(&format!("{}{unsaved}", LED.replace("run ", "run nodes=true ")))
+    by_node(unsaved)
 }
 
 #[test]
@@ -344,4 +347,51 @@ fn an_election_soon_after_a_heartbeat_hints_at_the_timer() {
 fn long_waits_with_refusals_hint_at_the_timer() {
     assert_eq!(step_codes(&after(&refusing(500))), ["timer-on-refusal"]);
     assert!(step_codes(&after(&refusing(320))).is_empty());
+}
+
+/// Steps that only the trace of a node shows to be wrong.
+#[rustfmt::skip]
+const OF_NODES: [(&str, &str); 2] = [
+    ("response-term-unread", "SHORT append 0-2 2 2@2; no 3; back; <|saved s=0 term=3 vote=-1 role=follower>; state s=0 t=9"),
+    ("stays-candidate", "saved s=2 term=2 vote=2 role=candidate; append 0-2 2 0@0; <|state s=2 role=follower>; yes 2"),
+];
+
+fn by_node(lines: &str) -> String {
+    written_out(&format!("{}{lines}", LED.replace("run ", "run nodes=true ")))
+}
+
+#[test]
+fn a_node_must_read_the_term_of_a_response_and_follow_a_leader() {
+    for (code, lines) in OF_NODES {
+        let [guilty, innocent] = twins(lines).map(|lines| judged(&by_node(&lines)).notes);
+        assert_eq!((guilty[0].headline.code, guilty[0].harm()), (code, Harm::WrongStep));
+        assert_eq!(innocent, []);
+    }
+}
+
+#[test]
+fn a_copy_that_is_dropped_before_the_commit_does_not_count() {
+    let dropped = format!("{LED} append 0-1 2 1@1; saved s=1 log=[0,1]; yes 2;");
+    let broken = |more| review_of(&format!("{dropped} {more} state s=0 commit=2")).violations;
+    assert_eq!(
+        broken("")[0].property.map(kvraft_core::check::Property::id),
+        Some("committed-on-quorum")
+    );
+    assert_eq!(broken("append 0-1 2 1@1 entries=[2]; saved s=1 log=[0,1,2]; yes 2;"), []);
+}
+
+#[test]
+fn a_wrong_step_of_nearly_all_clean_runs_is_left_out() {
+    let run = format!(
+        "{LED} SHORT append 0-2 2 2@2; no 3; back; saved s=0 role=follower; state s=0 t=90"
+    );
+    assert_eq!(review_of(&run).notes.len(), 1);
+    assert_eq!(
+        review_of(&run.replace("first=0", r#"first=0 usual=["response-term-ignored"]"#)).notes,
+        []
+    );
+}
+
+fn review_of(short: &str) -> Review {
+    judged(&written_out(short))
 }

@@ -5,7 +5,7 @@ use super::phrase::PhraseView;
 use super::review::DiagnosisView;
 use super::story::CatchView;
 use kvraft_debugger::evidence::{DUTIES, Evidence, Explanation, Opening, Report, TestRun};
-use kvraft_debugger::hunt::{Finding, Verdict};
+use kvraft_debugger::hunt::{Finding, Verdict, needed_steps};
 use kvraft_sim::check::Property;
 use serde::Serialize;
 use tsify::Tsify;
@@ -36,6 +36,12 @@ pub struct ExplanationView {
     headline: PhraseView,
     steps: Vec<ExplainedStepView>,
     cause: Option<PhraseView>,
+    /// Whether that is an earlier step.
+    has_earlier_cause: bool,
+    /// Two findings have the same cause if they share one of these.
+    cause_keys: Vec<String>,
+    /// The part of the code to look at, unless the cause may be in another.
+    look: Option<PhraseView>,
     /// The sentence of Figure 2 or 13 that the cause breaks.
     rule: Option<PhraseView>,
     /// The most likely first.
@@ -58,6 +64,8 @@ pub struct ExplainedStepView {
     server: Option<u32>,
     text: PhraseView,
     is_cause: bool,
+    /// False for a decision of the hunt that is shown only on request.
+    is_needed: bool,
 }
 
 /// A line of the source to look at.
@@ -114,7 +122,9 @@ fn explanation(
     one: &Explanation,
     caught: Option<&Finding>,
 ) -> ExplanationView {
-    let steps = one.steps.iter().map(|step| ExplainedStepView {
+    let steps = one.steps.iter().zip(needed_steps(file, run, &one.steps));
+    let steps = steps.map(|(step, is_needed)| ExplainedStepView {
+        is_needed,
         record: step.record,
         server: step.server.map(|server| server.0),
         text: (&step.statement).into(),
@@ -142,6 +152,9 @@ fn explanation(
         headline: (&one.headline).into(),
         steps: steps.collect(),
         cause: one.cause.as_ref().map(PhraseView::from),
+        has_earlier_cause: one.earlier_cause().is_some(),
+        cause_keys: one.cause_keys().0,
+        look: one.look().map(PhraseView::from),
         rule: one.rule.map(PhraseView::from),
         places: places.collect(),
         suspects: suspects

@@ -9,6 +9,7 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'layer-raft': '请先看你的 Raft：它在服务之下已经出了错。',
 
   'step-text': '{text}',
+  'step-large-snapshots': '每个快照都超过 {bytes} 字节。',
   'step-five-servers': '集群有五台服务器。',
   'step-leader': '{server} 成为任期 {term} 的领导者。',
   'step-leaders': '又经过 {count} 次选举，{server} 成为任期 {term} 的领导者。',
@@ -50,6 +51,7 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'tap-wrong-index': '{server} 在索引 {index} 应用 {command}，但 Start 为它返回的索引是 {promised}。',
   'kind-bad-snapshot': '快照的内容不对',
   'tap-bad-snapshot': '{server} 交给服务的索引 {index} 的快照里是索引 {actual} 的状态。',
+  'tap-changed-snapshot': '{server} 交给服务的索引 {index} 的快照有 {size} 字节，内容与服务写入的 {written} 字节不同。',
   'tap-foreign-snapshot': '{server} 交给服务的索引 {index} 的快照里是服务从未写过的字节。',
   'kind-no-leader': '选不出领导者',
   'tap-no-election': '在没有故障的 30 s 里，没有服务器成为领导者。',
@@ -132,6 +134,7 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'kind-protocol': '输出了节点协议不允许的行',
 
   'hunt-not-for-nodes': '节点没有线程、锁和通道，所以这些故障不适用：{faults}。',
+  'hunt-gone-same-cause': '这次猎错有另一个原因相同的发现。',
   'hunt-gone-same-kind': '这次猎错有另一个同类的发现，可能是同一个问题。',
   'hunt-gone-unplayed': '它保留的运行都没有运行完，所以不知道它是否已修复。',
   'hunt-gone-other-setting':

@@ -92,6 +92,9 @@ impl From<Missing> for MissingKey {
     }
 }
 
+/// The variable by which the tap asks `--only` for the short report of a hunt.
+const TAP_BRIEF: &str = "KVRAFT_TAP_BRIEF";
+
 const YES: u8 = 0;
 const NO: u8 = 1;
 const RAN_OUT: u8 = 2;
@@ -211,7 +214,10 @@ fn judge_runs(name: &str, file: &Path, mut evidence: Evidence, arguments: &Argum
     }
     let mut reviews = review::reviews(&evidence);
     arguments.skip.apply(&mut reviews);
-    let runs = Reported::all(&evidence, &reviews);
+    let mut runs = Reported::all(&evidence, &reviews);
+    if let [only] = &mut *runs {
+        only.file = file.to_str().filter(|_| file.extension().is_some_and(|it| it == "jsonl"));
+    }
     let explained = arguments.explain.then(|| explain::lines(&evidence));
     let files = arguments.source.iter().map(PathBuf::as_path).chain([file]);
     let setting = Setting { folders: Folders::around(files), tells_command: true };
@@ -225,7 +231,11 @@ fn judge_runs(name: &str, file: &Path, mut evidence: Evidence, arguments: &Argum
             complain(&format!("{name}: {words}"));
             return USAGE;
         }
-        show(findings.in_whole(&setting).into_iter().skip(1));
+        let blocks = match std::env::var_os(TAP_BRIEF) {
+            Some(_) => findings.first_in_words(&setting, &to_read_again(file, arguments)),
+            None => findings.in_whole(&setting),
+        };
+        show(blocks.into_iter().skip(1));
     } else {
         say_explained(explained);
         say(&format!("{name}: {}", review::headline(&evidence, &runs)));

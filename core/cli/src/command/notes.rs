@@ -1,8 +1,8 @@
 //! The wrong steps and notes in all runs of a search. They stop no search, so they are told at its end.
 
-use super::findings::{Block, Detail, Reported, Setting};
+use super::findings::{Block, Detail, Reported, Setting, same_cause};
 use super::output::Line;
-use kvraft_debugger::evidence::{self, Evidence, Finding, Harm, Review};
+use kvraft_debugger::evidence::{self, CauseKeys, Evidence, Finding, Harm, Review};
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -15,6 +15,7 @@ struct Kind {
     line: u32,
     runs: u64,
     block: Option<Block>,
+    cause: CauseKeys,
 }
 
 /// Each kind of note so far, the most serious first.
@@ -40,9 +41,10 @@ impl Notes {
             kind.runs += 1;
             return;
         }
-        let (first, block) = (note.clone(), block_of(note, trace));
+        let (block, cause) = block_of(note, trace).unzip();
+        let (first, cause) = (note.clone(), cause.unwrap_or_default());
         let (test, trace) = (test.to_owned(), trace.to_owned());
-        self.kinds.push(Kind { test, seed, trace, first, line, runs: 1, block });
+        self.kinds.push(Kind { test, seed, trace, first, line, runs: 1, block, cause });
         self.kinds.sort_by_key(|kind| kind.first.harm());
     }
 
@@ -59,21 +61,42 @@ impl Notes {
         format!("{trace} is in {}.", file.display())
     }
 
-    /// The first wrong step of each kind, the number of runs with that kind, and its trace.
-    pub fn wrong_steps(&self) -> impl Iterator<Item = (&Finding, u64, &str)> {
+    /// The first wrong step of each kind, the number of runs with that kind, its trace, and its cause.
+    pub fn wrong_steps(&self) -> impl Iterator<Item = (&Finding, u64, &str, &CauseKeys)> {
         let wrong = self.kinds.iter().filter(|kind| kind.first.harm() == Harm::WrongStep);
-        wrong.map(|kind| (&kind.first, kind.runs, &*kind.trace))
+        wrong.map(|kind| (&kind.first, kind.runs, &*kind.trace, &kind.cause))
     }
 
-    /// A block for each kind, between empty lines.
+    /// A block for each cause, between empty lines.
     pub fn in_words(&self) -> Vec<Line> {
-        let lines = |Kind { test, seed, line, runs, block, .. }: &Kind| {
+        self.beside(&[])
+    }
+
+    /// The same without the wrong steps that have one of these causes, which are reported already.
+    pub fn beside(&self, reported: &[&CauseKeys]) -> Vec<Line> {
+        let is_new = |kind: &&Kind| {
+            kind.first.harm() != Harm::WrongStep || !reported.iter().any(|it| it.meet(&kind.cause))
+        };
+        let kinds: Vec<_> = self.kinds.iter().filter(is_new).collect();
+        let reports = CauseKeys::reports(kinds.iter().map(|kind| &kind.cause));
+        let lines = |at: usize| {
+            let Kind { test, seed, line, runs, block, .. } = kinds[at];
+            let others = (at + 1..kinds.len()).filter(|other| reports[*other] == at);
+            let others =
+                same_cause(others.map(|other| kinds[other].first.headline.code.to_owned()));
             let runs = if *runs == 1 { "1 run".to_owned() } else { format!("{runs} runs") };
             let seen = format!("in {runs}, first in {test}, seed {seed}, line {line} of its trace");
-            block.as_ref().map(|block| block.lines([seen]))
+            Some(
+                block
+                    .as_ref()
+                    .filter(|_| reports[at] == at)?
+                    .lines([seen])
+                    .into_iter()
+                    .chain(others),
+            )
         };
         let gap = self.kinds.first().map(|_| Line::default());
-        self.kinds.iter().filter_map(lines).flatten().chain(gap).collect()
+        (0..kinds.len()).filter_map(lines).flatten().chain(gap).collect()
     }
 
     /// An object for each kind.
@@ -89,12 +112,13 @@ impl Notes {
 }
 
 /// The block of a note in the first run of a trace. A search keeps no run, so this reads it again.
-fn block_of(note: &Finding, trace: &str) -> Option<Block> {
+fn block_of(note: &Finding, trace: &str) -> Option<(Block, CauseKeys)> {
     let evidence = evidence::read(trace).ok()?;
     let review = Review { notes: vec![note.clone()], ..Review::default() };
     let reported = Reported::new(&evidence, evidence.runs.first()?, &review);
     let mut explanations = reported.report.explanations.iter();
     let position = explanations.position(|one| one.finding.headline.code == note.headline.code)?;
-    let detail = if note.harm() < Harm::Hint { Detail::Whole } else { Detail::Short };
-    Some(reported.block(position, detail, &Setting::of_own_run()))
+    let detail = if note.harm() < Harm::Hint { Detail::Usual } else { Detail::Short };
+    let cause = reported.report.explanations[position].cause_keys();
+    Some((reported.block(position, detail, &Setting::of_own_run()), cause))
 }

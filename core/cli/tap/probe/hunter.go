@@ -4,6 +4,7 @@ package probe
 // the same trace as a test.
 
 import (
+	"math/bits"
 	"sync"
 	"time"
 )
@@ -45,6 +46,24 @@ var hunter Hunter
 // Whether the hooks write no lines, and whether the lab's output is dropped. Neither changes what the lab does.
 var untraced, muted bool
 
+// Whether the commands are the hunt's numbers. The trace has letters for them, which look like no index or term.
+var lettered bool
+
+// UseLetters holds for the rest of the run.
+func UseLetters() { lettered = true }
+
+// lettersOf returns a to z, and then aa to zz; "" for any other command.
+func lettersOf(command any) string {
+	switch n, _ := command.(int); {
+	case !lettered || n < 1 || n > 27*26:
+		return ""
+	case n <= 26:
+		return string(rune('a' + n - 1))
+	default:
+		return lettersOf((n-1)/26) + lettersOf((n-1)%26+1)
+	}
+}
+
 // A Detail is how much a run of the hunt writes.
 type Detail int
 
@@ -59,7 +78,7 @@ const (
 func BeginHunt(h Hunter, runSeed uint64, detail Detail) {
 	mu.Lock()
 	defer mu.Unlock()
-	hunter, seed, untraced, muted = h, runSeed, detail < Everything, detail <= Findings
+	hunter, seed, untraced, muted, lettered = h, runSeed, detail < Everything, detail <= Findings, false
 	trace = traceState{test: "Hunt", began: time.Now(), opened: untraced, closed: detail == Silent}
 	current, clusters, messages, sent = &cluster{}, map[any]*cluster{}, map[int]*Message{}, 0
 	owners, noted, complaint, unfinished, latest = sync.Map{}, map[string]bool{}, Statement{}, "", 0
@@ -116,6 +135,14 @@ func (m *Message) Again() *Message {
 
 // TextOf gives a command the text that it has in the trace.
 func TextOf(command any) string { return textOf(command) }
+
+// PointsReached changes whenever Unreached does, and is cheaper.
+func PointsReached() (count int) {
+	for _, word := range idle.seen {
+		count += bits.OnesCount64(word)
+	}
+	return count
+}
 
 // Mix is the hash from which all dice are made.
 func Mix(z uint64) uint64 { return mix(z) }

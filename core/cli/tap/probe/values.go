@@ -70,7 +70,12 @@ func (l line) command(command any) line {
 }
 
 // textOf gives a command the same text before and after gob has copied it.
-func textOf(command any) string { return shorten(describe(reflect.ValueOf(command), depthLimit)) }
+func textOf(command any) string {
+	if letters := lettersOf(command); letters != "" {
+		return letters
+	}
+	return shorten(describe(reflect.ValueOf(command), depthLimit))
+}
 
 func shorten(text string) string {
 	if len(text) <= textLimit {

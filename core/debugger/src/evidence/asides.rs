@@ -34,6 +34,8 @@ pub(super) struct Origin {
     pub(super) is_of_nodes: bool,
     /// Whether a person makes the faults, and each call is traced when it begins.
     pub(super) is_live: bool,
+    /// The kinds of wrong steps that nearly all clean runs of its hunt have.
+    pub(super) usual: Vec<String>,
     /// Whether the run goes on after its last line.
     pub(super) is_open: bool,
     /// Whether it has begun before its first line.

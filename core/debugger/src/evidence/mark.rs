@@ -59,6 +59,8 @@ pub struct Summary {
     /// The parts of the lab that it has seen at work, and those that had their chance and did nothing.
     pub written: Vec<String>,
     pub unwritten: Vec<String>,
+    /// The kinds of wrong steps that the judges see in it.
+    pub wrong_steps: Vec<String>,
     /// Why it has no result.
     pub given_up: Option<String>,
 }

@@ -82,6 +82,8 @@ pub use parts::{Parts, Speakers};
 pub use program::{Change, SOURCE_MAX, SOURCE_WORDS, Value, Write};
 pub use reader::{Limits, Reader, read};
 pub use record::{Content, Record, Role, RoleMark, Rpc, Stall, StallReason, State, What};
+#[doc(hidden)]
+pub use report::CauseKeys;
 pub use report::{Account, Advice, Curve, Share, Span, Window};
 pub use report::{Class, CommonLine, Coverage, Explanation, Place, REPORT_LABELS, Report, Step};
 pub use run::{Clock, Names, TestResult, TestRun};

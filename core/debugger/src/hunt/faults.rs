@@ -100,6 +100,21 @@ impl Fault {
 /// The seeds below this one have only the faults of the course's network.
 pub(super) const GENTLE_SEEDS: u64 = 200;
 
+/// A search gives a long log or large snapshots to one run of this many, because they take time.
+const BULKY_SHARE: u64 = 7;
+/// Only seeds from here on have them, so that the seeds which people have stored keep their runs.
+pub const FIRST_BULKY_SEED: u64 = BULKY_SHARE << 48;
+
+/// The seed that a search plays instead of this one. Both have the same classes of faults.
+pub(super) fn with_bulk(seed: u64) -> u64 {
+    let bulky = seed + FIRST_BULKY_SEED;
+    if seed % BULKY_SHARE == BULKY_SHARE - 1 && is_harsh(seed) == is_harsh(bulky) {
+        bulky
+    } else {
+        seed
+    }
+}
+
 /// Whether the run of a seed may have faults of all classes.
 pub(super) fn is_harsh(seed: u64) -> bool {
     seed >= GENTLE_SEEDS && !seed.is_multiple_of(2)

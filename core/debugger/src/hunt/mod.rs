@@ -33,12 +33,17 @@ mod verdict;
 
 mod report;
 
+mod needed;
+
 mod reference;
 
 #[doc(hidden)]
 pub mod search;
 
+pub(crate) use faults::FIRST_BULKY_SEED;
 pub use faults::{Class, Fault, Faults};
+#[doc(hidden)]
+pub use needed::needed_steps;
 #[doc(hidden)]
 pub use reference::catalogue;
 pub use report::report;

@@ -70,6 +70,8 @@ fn are_one_row(one: &Event, next: &Event) -> bool {
 fn tell(event: &Event, until: Option<u64>) -> Statement {
     let sentences: &[&Word] = match (&*event.name, event.is_response) {
         ("five-servers", _) => &[words::FIVE_SERVERS],
+        ("long-log", _) => &[words::OFFERS],
+        ("large-snapshots", _) => &[words::LARGE_SNAPSHOTS],
         ("leader", _) => &[words::LEADER],
         ("calm", _) => &[words::CALM],
         ("command", _) => &[words::COMMAND, words::OFFER],

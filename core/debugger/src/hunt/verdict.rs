@@ -26,7 +26,7 @@ pub struct Verdict {
     pub findings: Vec<Finding>,
     /// The judges' notes, each with its line in the trace.
     pub notes: Vec<(u32, evidence::Finding)>,
-    /// What a Go lab says at the end of its run; empty for nodes.
+    /// What a Go lab says at the end of its run. For nodes it has only the wrong steps.
     #[doc(hidden)]
     pub summary: Summary,
 }
@@ -64,6 +64,16 @@ pub struct Finding {
     pub micros: u64,
 }
 
+/// Whether a violation is one of Raft that no service can make up for. The tap has the same list.
+fn is_of_raft(found: &evidence::Finding) -> bool {
+    let others = [Property::Linearizability, Property::StateOrder];
+    found.property.is_some_and(|it| !others.contains(&it))
+}
+
+fn has_clients(file: &Evidence, run: &TestRun) -> bool {
+    file.marks(run).filter_map(|(_, mark)| mark.event()).any(|event| event.name == "call")
+}
+
 impl Verdict {
     /// Judges the first run of a trace.
     pub fn read(trace: &str) -> Result<Self, ReadError> {
@@ -93,6 +103,15 @@ impl Verdict {
         for mut finding in damage.into_iter().chain(rules) {
             if verdict.like(&finding).is_none() {
                 finding.follow(file, run);
+                let is_earlier = |broken: &evidence::Finding| {
+                    is_of_raft(broken) && run.records[broken.record].line <= finding.line
+                };
+                if finding.is_damage
+                    && (finding.layer.is_some() || has_clients(file, run))
+                    && review.violations.iter().any(is_earlier)
+                {
+                    finding.layer = Some(words::IN_RAFT);
+                }
                 let before = by_hand.iter().filter(|(line, _)| *line <= finding.line);
                 finding.class = before.map(|(_, class)| *class).fold(finding.class, Class::max);
                 verdict.findings.push(finding);
@@ -105,6 +124,9 @@ impl Verdict {
                 verdict.summary.clone_from(summary);
             }
         }
+        let wrong = review.notes.iter().filter(|note| note.harm() == Harm::WrongStep);
+        verdict.summary.wrong_steps =
+            wrong.filter_map(|note| Some(note.duty()?.code.to_owned())).collect();
         verdict
     }
 

@@ -24,6 +24,7 @@ words! {
 
     TEXT "step-text" "{text}"
     FIVE_SERVERS "step-five-servers" "The cluster has five servers."
+    LARGE_SNAPSHOTS "step-large-snapshots" "Each snapshot has more than {bytes} bytes."
     LEADER "step-leader" "{server} becomes leader of term {term}."
     LEADERS "step-leaders" "After {count} more elections, {server} is leader of term {term}."
     CALM "step-calm" "The faults end: all servers are up and connected."

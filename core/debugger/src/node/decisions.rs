@@ -14,6 +14,8 @@ pub enum Topic {
     /// A command, or the call of a client.
     Work,
     FiveServers,
+    LongLog,
+    LargeSnapshots,
     /// The `random` of a line. It is no decision, but has dice of its own.
     Random,
 }
@@ -38,6 +40,8 @@ impl Decisions {
     pub fn next(&mut self, topic: Topic, place: u32, now: u64) -> u64 {
         let topic = match topic {
             Topic::Fault(fault) => fault as u64,
+            Topic::LongLog => 27,
+            Topic::LargeSnapshots => 28,
             Topic::Work => 29,
             Topic::FiveServers => 30,
             Topic::Random => 31,

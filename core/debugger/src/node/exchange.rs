@@ -4,7 +4,6 @@ use super::chain::Chain;
 use super::decisions::Topic;
 use super::failure::{self, Failure, Result, at_most, clipped, ensure, text_of};
 use super::json::{OrNull, Quoted};
-use super::ledger::snapshot_input;
 use super::member::{self, Member};
 use super::message::RpcResponse;
 use super::network::{Cargo, Flight, RpcCall};
@@ -114,7 +113,8 @@ impl NodeWorld<'_> {
     ) -> Result<Option<u64>> {
         let accepted = self.exchange(server, input, occasion)?;
         while let Some(index) = self.memory_mut(server).snapshot_due.take() {
-            self.exchange(server, format_args!("{}", snapshot_input(index)), Occasion::Other)?;
+            let input = self.ledger.snapshot_input(index);
+            self.exchange(server, format_args!("{input}"), Occasion::Other)?;
         }
         Ok(accepted)
     }

@@ -4,6 +4,7 @@
 use super::disk::{STORAGE_MAX, size_of_entry};
 use super::failure::{self, Failure, Result, at_most, ensure, text_of};
 use kvraft_engine::kv::{Answer, Op, Request, Seen, Sessions, Store};
+use kvraft_engine::rng::Rng;
 use kvraft_engine::types::LogIndex;
 use std::collections::BTreeMap;
 
@@ -19,21 +20,34 @@ pub struct Ledger {
     commands: Vec<Option<String>>,
     /// The size of `commands`. Never above [`STORAGE_MAX`] while the run goes on.
     bytes: usize,
+    padding: String,
     store: Store,
     sessions: Sessions,
 }
 
-/// The data of the service's snapshot.
-fn snapshot_data(index: u64) -> String {
-    format!("state after {index}")
-}
-
-/// The input that gives a node that snapshot, as JSON without its braces.
-pub fn snapshot_input(index: u64) -> String {
-    format!(r#""snapshot":{}"#, serde_json::json!({ "index": index, "data": snapshot_data(index) }))
-}
-
 impl Ledger {
+    /// Gives each snapshot this many bytes more.
+    pub fn pad_snapshots(&mut self, bytes: usize, dice: &mut Rng) {
+        self.padding = (0..bytes)
+            .filter_map(|_| dice.pick(b"0123456789abcdef").copied().map(char::from))
+            .collect();
+    }
+
+    /// The data of the service's snapshot. Its padding differs by index, so that parts of two make no third.
+    fn snapshot_data(&self, index: u64) -> String {
+        let shift = usize::try_from(index).unwrap_or(0).min(self.padding.len());
+        let (end, start) = self.padding.split_at(shift);
+        format!("{start}{end}state after {index}")
+    }
+
+    /// The input that gives a node that snapshot, as JSON without its braces.
+    pub fn snapshot_input(&self, index: u64) -> String {
+        format!(
+            r#""snapshot":{}"#,
+            serde_json::json!({ "index": index, "data": self.snapshot_data(index) })
+        )
+    }
+
     pub fn accept(&mut self, command: &str, request: Option<&Op>) {
         self.accepted.insert(command.to_owned(), request.cloned());
     }
@@ -89,7 +103,8 @@ impl Ledger {
     }
 
     pub fn check_snapshot(&self, index: u64, data: &str) -> Result {
-        let is_made = index <= self.last() && (self.is_foreign || data == snapshot_data(index));
+        let is_made =
+            index <= self.last() && (self.is_foreign || data == self.snapshot_data(index));
         ensure(is_made, || Failure::new(failure::WRONG_SNAPSHOT).with("index", &index))
     }
 

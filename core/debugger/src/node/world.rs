@@ -111,6 +111,8 @@ pub struct NodeWorld<'a> {
     pub elections: u64,
     /// The number of commands that the hunt has made.
     pub commands: u64,
+    /// Those of them that have come at once, for a long log.
+    pub burst: u64,
     /// The time after which a test or a hunt stops, because a person takes over.
     pub handover: Option<u64>,
     /// The length of the trace at which a hunt stops, because its search has seen enough.
@@ -158,6 +160,7 @@ impl<'a> NodeWorld<'a> {
             reached: Vec::new(),
             elections: 0,
             commands: 0,
+            burst: 0,
             handover: None,
             trace_max: None,
         }

@@ -5,6 +5,8 @@ export const stepFindings: Readonly<Record<string, string>> = {
   'response-term-ignored': '{server} 根据 {sender} 的任期 {term} 的响应采取了行动，却仍停留在任期 {own}。',
   'old-request-accepted': '{server} 已在任期 {own}，却接受了 {sender} 发来的任期 {term} 的请求。',
   'term-hidden': '{server} 已在任期 {own}，但它对任期 {term} 的请求的响应里写的是任期 {told}。',
+  'response-term-unread': '{server} 收到了 {sender} 的任期 {term} 的响应，却仍停留在任期 {own}。',
+  'stays-candidate': '{server} 收到了任期 {term} 的领导者 {sender} 的请求，却仍是候选人。',
   'no-step-down': '{server} 收到了任期 {term} 的领导者 {sender} 的请求，却没有变为跟随者。',
   'leads-on': '{server} 从任期 {own} 进入任期 {term} 后仍是领导者。',
 

@@ -63,9 +63,18 @@ export class Search {
   async run(players: readonly Player[], signal: AbortSignal): Promise<HuntSummaryView> {
     await Promise.all(players.map((player, at) => this.#work(player, at, signal)));
     this.#update();
+    this.groups = this.groups.map((group, at) => this.#explained(group, at));
     this.summary = this.#core.conclude(this.#scope);
     this.#core.free();
     return this.summary;
+  }
+
+  #explained(group: Group, at: number): Group {
+    const { example } = group;
+    const trace = this.#core.explain(at, example.played.trace);
+    return trace === example.played.trace
+      ? group
+      : { ...group, example: { ...example, played: { ...example.played, trace } } };
   }
 
   async #work(player: Player, at: number, signal: AbortSignal): Promise<void> {
@@ -109,13 +118,22 @@ export class Search {
       missed = [],
       written = [],
       unwritten = [],
+      wrong_steps = [],
       stop,
     } = played.kind === 'ended' ? played : { stop: played };
     if (stop !== undefined && findings.length === 0 && only === undefined) this.unfinished.set(seed, stop);
     if (played.kind === 'ended') [this.remarks, this.#scope] = [played.remarks, played.scope];
     if (this.#isUnwritten) return undefined;
     for (const phrase of [...reached, ...missed]) this.phrases.set(phrase.text, phrase);
-    return { findings, reached: textsOf(reached), missed: textsOf(missed), written, unwritten, given_up: stop?.why };
+    return {
+      findings,
+      reached: textsOf(reached),
+      missed: textsOf(missed),
+      written,
+      unwritten,
+      wrong_steps,
+      given_up: stop?.why,
+    };
   }
 }
 

@@ -100,6 +100,7 @@ export const played = v.object({
   written: v.optional(list(text)),
   unwritten: v.optional(list(text)),
   scope: v.optional(v.object({ faults: text, unwritten: list(text) })),
+  wrong_steps: v.optional(list(text)),
   /** Why the run of a module has no result. */
   stop: v.optional(stop),
 });

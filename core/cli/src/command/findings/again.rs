@@ -22,24 +22,23 @@ impl Reported<'_> {
         if let Some(ticket) = self.evidence.name_in_module(self.run).filter(|it| is_plain(it)) {
             return Some(format!("kvraft-lab replay {ticket} raft.test.wasm"));
         }
+        if self.run.is_hunt() {
+            // The tap prints the command that replays its finding.
+            seed.filter(|_| env::var_os(TAP_COMMAND).is_none())?;
+            let trace = shlex::try_quote(self.file.unwrap_or("TRACE")).ok()?;
+            let program = if self.evidence.is_of_nodes(self.run) { " -- PROGRAM" } else { "" };
+            return Some(format!("kvraft-lab replay {trace}{program}"));
+        }
         if self.evidence.is_of_nodes(self.run) {
-            let task = match Test::ALL.iter().find(|test| test.name == name) {
-                Some(test) => format!("test --test {}", test.name),
-                None => self.run.is_hunt().then(|| "hunt".to_owned())?,
-            };
+            let test = Test::ALL.iter().find(|test| test.name == name)?.name;
             let seeds = format!("{}..{}", seed?, seed?.saturating_add(1));
-            return Some(format!("kvraft-lab {task} --seeds {seeds} -- PROGRAM"));
+            return Some(format!("kvraft-lab test --test {test} --seeds {seeds} -- PROGRAM"));
         }
         let is_test = name.starts_with("Test") && is_plain(name);
         if is_test && seed.is_none() && !self.run.has_all_messages {
             return Some(format!("go test -run '^{name}$'"));
         }
         let (of_tap, own) = match seed {
-            // A hunt first plays the runs that it has kept, which are those with a finding.
-            _ if self.run.is_hunt() && self.story.is_some() => {
-                ("-hunt -seeds 1 -shrink=false".into(), "hunt --seeds 1 --tries 0".into())
-            }
-            _ if self.run.is_hunt() => ("-hunt".into(), "hunt".into()),
             _ if !is_test => return None,
             // Go's scheduler is not seeded, so one run may not be enough.
             Some(seed) => (
@@ -49,8 +48,6 @@ impl Reported<'_> {
             None => (format!("-run '^{name}$'"), format!("test --test '^{name}$' --real-time")),
         };
         Some(match (env::var(TAP_ARGUMENTS), env::var(TAP_COMMAND)) {
-            // The tap prints the command that replays its finding.
-            (Ok(_), _) if self.story.is_some() => return None,
             (Ok(lab), _) => format!("kvraft-lab {own} {lab}"),
             (_, Ok(tap)) => format!("{tap} {of_tap}"),
             _ => format!("kvraft-lab {own}"),

@@ -1,31 +1,30 @@
 //! The block of one finding: its headline, its steps, its places, and its rule.
 
+use super::again::is_plain;
 use super::excerpt::{AROUND, Mark, remark};
 use super::{Reported, Setting, seconds};
 use crate::command::output::{Line, cut, paint};
 use anstyle::Style;
 use kvraft_debugger::evidence::{Class, Explanation, Place, Step, split_place};
+use kvraft_debugger::hunt::{Finding, needed_steps};
 
 /// The number of usual mistakes that are named; `--json` has all.
 const SUSPECTS: usize = 3;
-
-/// The number of steps above which a story is long.
-pub const STEPS_MAX: usize = 24;
 
 /// How much a block tells.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Detail {
     Whole,
-    /// Of a long story only the beginning, the cause and the end.
+    /// Of a hunt, only the steps that the finding depends on, and less of the source.
     Usual,
     /// No steps, and one line of source.
     Short,
-    /// Only its place, because an earlier block has shown that line.
-    Mention,
 }
 
 /// A finding or a failed test, in words.
 pub struct Block {
+    /// In a hunt, the cause comes before the heading.
+    cause: Option<Line>,
     heading: Line,
     pub(super) body: Vec<Line>,
 }
@@ -33,15 +32,28 @@ pub struct Block {
 impl Block {
     pub(super) fn new(style: Style, class: &str, kind: &str, headline: &str) -> Self {
         let heading = Line::default().with(style, &format!("{class} [{kind}]"));
-        Self { heading: heading.with(paint::STRONG, &format!(": {headline}")), body: Vec::new() }
+        Self {
+            cause: None,
+            heading: heading.with(paint::STRONG, &format!(": {headline}")),
+            body: Vec::new(),
+        }
     }
 
     /// Its lines after an empty one. Those of `seen` say where and how often it happened.
     pub fn lines(&self, seen: impl IntoIterator<Item = String>) -> Vec<Line> {
         let seen = seen.into_iter().map(|text| Line::from("  ").with(paint::FAINT, &text));
-        let top = [Line::default(), self.heading.clone()].into_iter().chain(seen);
+        let top = [Some(Line::default()), self.cause.clone(), Some(self.heading.clone())]
+            .into_iter()
+            .flatten()
+            .chain(seen);
         top.chain(self.body.iter().cloned()).collect()
     }
+}
+
+/// The line with the other symptoms of a report; none without any.
+pub fn same_cause(symptoms: impl Iterator<Item = String>) -> Option<Line> {
+    let symptoms = symptoms.collect::<Vec<_>>().join(", ");
+    (!symptoms.is_empty()).then(|| format!("  The same cause also shows as: {symptoms}.").into())
 }
 
 fn style_of(class: Class) -> Style {
@@ -60,18 +72,23 @@ impl Reported<'_> {
         let (style, is_whole) = (style_of(*class), matches!(detail, Detail::Whole | Detail::Usual));
         let mut block =
             Block::new(style, class.word().english, kind, &headline.sentence.to_string());
-        if detail == Detail::Mention {
-            let origin = |it: &Place| self.origin(&it.at, it.function.as_deref(), &setting.folders);
-            block.body.extend(places.first().map(|place| origin(place).and(", as above")));
-            block.body.extend(self.why_it_failed(position));
-            return block;
-        }
+        let first = explanation.earlier_cause().filter(|_| self.story.is_some());
+        block.cause = first.map(|cause| {
+            Line::default()
+                .with(style, "cause")
+                .with(paint::STRONG, &format!(": {}", cause.sentence))
+        });
+        let is_brief = detail == Detail::Usual && self.run.is_hunt();
         let has_steps = is_whole && steps.iter().any(|step| step.statement != *headline);
         if has_steps {
             block.body.extend(self.steps(steps, detail, style));
         }
         for (rank, place) in places.iter().enumerate().take(if is_whole { usize::MAX } else { 1 }) {
-            let around = if is_whole && rank == 0 { AROUND } else { 0 };
+            if is_brief && rank > 0 {
+                block.body.push(self.in_one_line(place, setting));
+                continue;
+            }
+            let around = if is_whole && rank == 0 { AROUND - u32::from(is_brief) } else { 0 };
             let mut changes = self.evidence.changes(self.run, place.record);
             changes.retain(|change| rank == 0 || change.at == Some(&place.at));
             let (at, function) = (&place.at, place.function.as_deref());
@@ -79,16 +96,23 @@ impl Reported<'_> {
             let style = if rank == 0 { style } else { paint::FRAME };
             let mark = Mark { at, function, why, changes, around, style };
             block.body.extend(self.draw(&mark, &setting.folders));
-            block.body.extend((around > 0).then(|| self.lines_that_ran(place)).flatten());
+            block.body.extend((around == AROUND).then(|| self.lines_that_ran(place)).flatten());
         }
         let is_told = |cause: &&_| {
-            *cause == headline || has_steps && steps.iter().any(|step| step.statement == **cause)
+            first.is_some()
+                || *cause == headline
+                || has_steps && steps.iter().any(|step| step.statement == **cause)
         };
         let cause = explanation.cause.iter().filter(|cause| !is_told(cause));
         block.body.extend(cause.map(|cause| remark("cause", &cause.sentence.to_string())));
         block.body.extend(explanation.rule.map(|rule| remark("rule", rule.english)));
         if places.is_empty() && (is_whole || explanation.rule.is_none()) {
-            block.body.push(remark("help", explanation.finding.look.english));
+            let is_beneath = self
+                .hunted(explanation)
+                .and_then(|found| found.layer)
+                .is_some_and(|layer| layer.code == "layer-raft");
+            let look = explanation.look().filter(|_| !is_beneath);
+            block.body.extend(look.map(|look| remark("help", look.english)));
         }
         if is_whole {
             let suspects = explanation.suspects.iter().take(SUSPECTS);
@@ -103,15 +127,38 @@ impl Reported<'_> {
         block
     }
 
+    fn in_one_line(&self, place: &Place, setting: &Setting) -> Line {
+        let source = split_place(&place.at)
+            .and_then(|(file, line)| self.evidence.sources(self.run).line(file, line));
+        let source = source.map(|text| format!(" `{}`", cut(text.trim()))).unwrap_or_default();
+        self.origin(&place.at, None, &setting.folders)
+            .and(&format!(":{source} {}", place.why.sentence))
+    }
+
+    fn hunted(&self, explanation: &Explanation) -> Option<&Finding> {
+        self.story.as_ref()?.findings.iter().find(|found| found.kind == explanation.kind)
+    }
+
+    /// How to see all steps of an explanation, if its block leaves some out.
+    pub fn all_steps(&self, position: usize, detail: Detail, trace: &str) -> Option<Line> {
+        let Explanation { kind, steps, .. } = &self.report.explanations[position];
+        let is_cut = detail == Detail::Short && steps.len() > 1
+            || needed_steps(self.evidence, self.run, steps).contains(&false);
+        (is_cut && is_plain(kind)).then(|| {
+            format!("  For all steps of a finding: kvraft-lab check {trace} --only {kind}").into()
+        })
+    }
+
     /// What a finding means for its test or its hunt, and how to get it again.
     fn context(&self, position: usize, setting: &Setting) -> Vec<Line> {
         let mut lines = Vec::new();
         let explanation = &self.report.explanations[position];
-        let mut hunted = self.story.iter().flat_map(|story| &story.findings);
-        if let Some(found) = hunted.find(|found| found.kind == explanation.kind) {
+        if let Some(found) = self.hunted(explanation) {
             lines.push(remark("note", found.class.word().english));
             lines.extend(found.layer.map(|layer| remark("help", layer.english)));
-            if self.story.iter().flat_map(|story| &story.findings).all(|any| !any.is_damage) {
+            // A storm ends its run before the progress that is owed.
+            let is_harmless = |any: &Finding| !any.is_damage && any.kind != "storm";
+            if self.story.iter().flat_map(|story| &story.findings).all(is_harmless) {
                 lines
                     .push(remark("note", "No service or client has suffered from it in this run."));
             }
@@ -119,7 +166,9 @@ impl Reported<'_> {
         lines.extend(self.why_it_failed(position));
         let is_reason = self.reason() == Some(position)
             || self.reason().is_none() && self.story.is_some() && position == 0;
-        if let Some(account) = self.report.account.as_ref().filter(|_| is_reason) {
+        // The advice of an account is a guess, which a known cause may contradict.
+        let is_known = self.story.is_some() && explanation.earlier_cause().is_some();
+        if let Some(account) = self.report.account.as_ref().filter(|_| is_reason && !is_known) {
             lines.extend(self.shares_and_advice(account, &explanation.places, setting));
         }
         lines.extend(self.command(setting));
@@ -136,20 +185,9 @@ impl Reported<'_> {
     }
 
     fn steps(&self, steps: &[Step], detail: Detail, style: Style) -> Vec<Line> {
-        let cause = steps.iter().position(|step| step.is_cause).unwrap_or(0);
-        let is_told = |at: usize| {
-            let is_near = at < 3 || (at..at + 5).contains(&cause) || steps.len() <= at + 8;
-            is_near || detail == Detail::Whole || steps.len() <= STEPS_MAX
-        };
-        let mut lines = Vec::new();
-        for (at, step) in steps.iter().enumerate() {
-            if is_told(at) {
-                lines.extend(self.step(at + 1, step, style));
-            } else if is_told(at - 1) {
-                lines.push(Line::default().with(paint::FAINT, "    …"));
-            }
-        }
-        lines
+        let numbered = (1..).zip(steps).zip(needed_steps(self.evidence, self.run, steps));
+        let shown = numbered.filter(|(_, is_needed)| *is_needed || detail == Detail::Whole);
+        shown.flat_map(|((number, step), _)| self.step(number, step, style)).collect()
     }
 
     /// A step of a trace has its time. One of a log has its line, and quotes it.

@@ -3,7 +3,7 @@
 use super::Reported;
 use super::excerpt::AROUND;
 use kvraft_debugger::evidence::{
-    Account, Advice, Change, Explanation, Place, Share, Statement, Step, split_place,
+    Account, Advice, CauseKeys, Change, Explanation, Place, Share, Statement, Step, split_place,
 };
 use serde_json::{Value, json};
 
@@ -14,13 +14,16 @@ fn text(statement: &Statement) -> String {
 impl Reported<'_> {
     /// Gives an object the members `explanations` and `account`.
     pub fn add_to(&self, object: &mut Value) {
-        let explanations = self.report.explanations.iter();
-        object["explanations"] = explanations.map(|one| self.explanation_in_json(one)).collect();
+        let explanations = &self.report.explanations;
+        let keys: Vec<_> = explanations.iter().map(Explanation::cause_keys).collect();
+        let reports = explanations.iter().zip(CauseKeys::reports(&keys));
+        object["explanations"] =
+            reports.map(|(one, report)| self.explanation_in_json(one, report)).collect();
         object["account"] =
             self.report.account.as_ref().map(|account| self.account_in_json(account)).into();
     }
 
-    fn explanation_in_json(&self, explanation: &Explanation) -> Value {
+    fn explanation_in_json(&self, explanation: &Explanation, report: usize) -> Value {
         let step = |step: &Step| {
             let (line, micros) = self.line_and_time(step.record);
             json!({
@@ -44,7 +47,7 @@ impl Reported<'_> {
             "look": finding.look.english, "suspects": suspects.collect::<Value>(),
             "places": places.iter().map(|place| self.place_in_json(place)).collect::<Value>(),
             "excerpt": places.first().map(|place| self.excerpt_in_json(&place.at)),
-            "again": self.again(),
+            "again": self.again(), "causeKeys": explanation.cause_keys().0, "report": report,
         })
     }
 

@@ -1,10 +1,9 @@
-//! One block for each finding, however many runs have it; the gravest first.
+//! One block for each cause, however many runs have it; the gravest first.
 
-use super::again::is_plain;
-use super::block::{Detail, STEPS_MAX};
+use super::block::{Detail, same_cause};
 use super::{Reported, Setting, common, seconds};
 use crate::command::output::Line;
-use kvraft_debugger::evidence::{Class, Explanation, Harm};
+use kvraft_debugger::evidence::{CauseKeys, Class, Explanation, Harm};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What selects the accounts of failed tests, as the code of a class selects its findings.
@@ -74,6 +73,19 @@ impl<'a> Example<'a> {
         // Without advice, nothing shows that two tests have failed for one reason.
         let kind = account.advice.first().map_or(self.0.test(), |advice| advice.title.code);
         (account.headline.code, kind, account.at())
+    }
+
+    fn cause_keys(self) -> CauseKeys {
+        let of_account = || CauseKeys(self.key().2.into_iter().map(str::to_owned).collect());
+        self.explanation().map_or_else(of_account, Explanation::cause_keys)
+    }
+
+    /// Its name in the report of another finding.
+    fn symptom(self) -> Option<String> {
+        let Explanation { class, kind, .. } = self.explanation()?;
+        let is_reason = self.1 == self.0.reason() && self.0.story.is_none();
+        let reason = is_reason.then(|| format!(" (why {} failed)", self.0.test()));
+        Some(format!("{} [{kind}]{}", class.word().english, reason.unwrap_or_default()))
     }
 
     /// Whether its run has an account that says more of the failure.
@@ -176,24 +188,31 @@ impl<'a> Findings<'a> {
 
     /// The blocks, and how to see all of a short one. `trace` is the file that has the runs.
     pub fn in_words(&self, setting: &Setting, trace: Option<&str>) -> Vec<Line> {
-        let (mut lines, mut shown, mut short) = (Vec::new(), BTreeSet::new(), None);
-        for group in &self.groups {
-            let example = group.example;
-            let is_new = example.key().2.is_none_or(|place| shown.insert(place));
-            let detail = if is_new { example.detail() } else { Detail::Mention };
-            lines.extend(self.block(group, detail, setting));
-            let steps = example.explanation().map_or(0, |explanation| explanation.steps.len());
-            if steps > if detail == Detail::Usual { STEPS_MAX } else { 1 } {
-                short.get_or_insert(example);
+        let (mut lines, mut help) = (Vec::new(), None);
+        let keys: Vec<_> = self.groups.iter().map(|group| group.example.cause_keys()).collect();
+        let reports = CauseKeys::reports(&keys);
+        for (at, group) in self.groups.iter().enumerate() {
+            let example @ Example(run, position) = group.example;
+            // The account of a failed test says more than its place.
+            if reports[at] != at && position.is_some() {
+                continue;
             }
+            lines.extend(self.block(group, example.detail(), setting));
+            let others =
+                self.groups.iter().zip(&reports).skip(at + 1).filter(|(_, first)| **first == at);
+            lines.extend(same_cause(others.filter_map(|(other, _)| other.example.symptom())));
+            help = help.or_else(|| run.all_steps(position?, example.detail(), trace?));
         }
         lines.extend(common::in_words(self.runs, setting));
-        if let Some((short, trace)) = short.filter(|short| is_plain(short.kind())).zip(trace) {
-            let kind = short.kind();
-            let help =
-                format!("For all steps of a finding: kvraft-lab check {trace} --only {kind}");
-            lines.extend([Line::default(), help.into()]);
-        }
+        lines.extend(help.into_iter().flat_map(|help| [Line::default(), help]));
+        lines
+    }
+
+    /// The same for only the first finding.
+    pub fn first_in_words(&self, setting: &Setting, trace: &str) -> Vec<Line> {
+        let Some((run, Some(position))) = self.first() else { return Vec::new() };
+        let mut lines = run.block(position, Detail::Usual, setting).lines([]);
+        lines.extend(run.all_steps(position, Detail::Usual, trace));
         lines
     }
 

@@ -10,7 +10,7 @@ mod folders;
 mod json;
 mod list;
 
-pub use block::{Block, Detail};
+pub use block::{Block, Detail, same_cause};
 pub use folders::Folders;
 pub use list::{Findings, Names};
 
@@ -28,6 +28,8 @@ pub struct Reported<'a> {
     pub report: Report,
     /// The findings of a hunt's run.
     pub story: Option<Story>,
+    /// The name of the file, if it is not packed and has only this run.
+    pub file: Option<&'a str>,
 }
 
 /// What a block needs besides its run.
@@ -54,7 +56,7 @@ impl<'a> Reported<'a> {
         if let Some(Opening::Explanation(position)) = evidence.opening(run, &report) {
             report.explanations[..=position].rotate_right(1);
         }
-        Self { evidence, run, review, report, story }
+        Self { evidence, run, review, report, story, file: None }
     }
 
     /// Each run of a file.

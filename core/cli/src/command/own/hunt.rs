@@ -40,9 +40,9 @@ pub struct Arguments {
     /// The time of the search, such as 90s or 5m; by default 30s. Shrinking may take as long again.
     #[arg(long = "for", value_name = "TIME", value_parser = duration)]
     time: Option<Duration>,
-    /// Instead, play N seeds, or those from A to before B.
-    #[arg(long, value_name = "N|A..B", value_parser = seeds)]
-    seeds: Option<Range<u64>>,
+    /// Instead, play N new seeds, or those from A to before B.
+    #[arg(long, value_name = "N|A..B", value_parser = Seeds::parse)]
+    seeds: Option<Seeds>,
     /// Kinds or classes of faults, such as `network,late` or `all,duplicate,-crash`.
     #[arg(long, value_name = "LIST", value_parser = faults, allow_hyphen_values = true)]
     faults: Option<Faults>,
@@ -70,6 +70,23 @@ pub struct Arguments {
     subject: Subject,
 }
 
+#[derive(Clone)]
+struct Seeds {
+    range: Range<u64>,
+    /// Whether only their number is given.
+    are_new: bool,
+}
+
+impl Seeds {
+    fn parse(text: &str) -> Result<Self, String> {
+        Ok(Self { range: seeds(text)?, are_new: !text.contains("..") })
+    }
+
+    fn text(&self) -> String {
+        if self.are_new { self.range.end.to_string() } else { format!("{:?}", self.range) }
+    }
+}
+
 fn parts() -> PossibleValuesParser {
     PossibleValuesParser::new(Part::ALL.map(Part::name).into_iter().chain(["all"]))
 }
@@ -83,10 +100,14 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 }
 
 impl Arguments {
+    fn continues(&self) -> bool {
+        self.seeds.as_ref().is_none_or(|seeds| seeds.are_new) && secret().is_none()
+    }
+
     fn by_tap(&self, tap: &mut Tap) -> Result<u8, String> {
         tap.switch("-hunt", true).switch("-failfast", self.failfast).switch("-json", self.json);
         tap.flag("-for", self.time.map(|time| format!("{}s", time.as_secs())));
-        tap.flag("-seeds", self.seeds.as_ref().map(|seeds| format!("{seeds:?}")));
+        tap.flag("-seeds", self.seeds.as_ref().map(Seeds::text));
         tap.flag("-faults", self.faults.map(|faults| faults.to_string()));
         tap.flag("-require", Some(self.require.join(",")).filter(|parts| !parts.is_empty()));
         tap.flag("-tries", self.tries.map(|tries| tries.to_string()));
@@ -103,7 +124,9 @@ impl Arguments {
             Part::ALL.into_iter().filter(|part| self.require.iter().any(|it| is_meant(*part, it)));
         let plan = Plan {
             faults: self.faults.unwrap_or_default(),
-            seeds: self.seeds.clone(),
+            seeds: self.seeds.clone().map(|seeds| seeds.range),
+            continues: self.continues(),
+            code: self.subject.is_module().then(|| target.hash().to_string()),
             time: self.time,
             tries: self.tries,
             stops_at_damage: self.failfast,
@@ -140,15 +163,22 @@ impl Arguments {
         }
         let kept = hunted.summary.kept.to_string();
         files.extend((!saved.is_empty()).then(|| (folder.join(KEPT), &*kept)));
+        if saved.is_empty() && self.continues() && hunted.search.tally().runs() > 0 {
+            // A clean hunt has its verdict in a read-only folder, too.
+            let _ = replace(&folder.join(KEPT), &kept);
+        }
         let (mut wrong_steps, mut places) = (Vec::new(), Vec::new());
-        for (note, runs, trace) in hunted.sums.notes.wrong_steps() {
+        for (note, runs, trace, cause) in hunted.sums.notes.wrong_steps() {
             let (code, text) = (note.headline.code, note.headline.sentence.to_string());
             let path = file_in(folder, &format!("wrong-step-{code}"));
             let name = path.display().to_string();
             places.push(format!("A trace with the wrong step `{code}` is in {name}."));
-            wrong_steps.push(
-                json!({ "code": code, "text": text, "at": note.at, "hits": runs, "trace": name }),
-            );
+            let mut step =
+                json!({ "code": code, "text": text, "at": note.at, "hits": runs, "trace": name });
+            if let Some(report) = hunted.report_of(cause) {
+                step["report"] = report.into();
+            }
+            wrong_steps.push(step);
             files.push((path, trace));
         }
         let written = files.iter().try_for_each(|(path, text)| replace(path, text));

@@ -1,10 +1,11 @@
 //! The result of a hunt in words.
 
 use super::hunting::Hunted;
-use crate::command::findings::{Detail, Setting};
+use super::subject::quoted;
+use crate::command::findings::{Detail, Setting, same_cause};
 use crate::command::target::Trial;
 use crate::command::{say, say_lines, show};
-use kvraft_debugger::hunt::search::{Conclusion, Part, Summary};
+use kvraft_debugger::hunt::search::{Conclusion, Part, Strength, Summary};
 use kvraft_debugger::hunt::{Class, Fault};
 use std::path::PathBuf;
 
@@ -32,9 +33,14 @@ fn counted(count: u64, noun: &str) -> String {
 /// `saved` has an item for each finding, and `places` says where the traces with notes are.
 pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String]) {
     let (summary, tally) = (&hunted.summary, hunted.search.tally());
+    let mut causes = Vec::new();
     for (((group, trial), (number, is_kept)), saved) in
         hunted.findings().zip(&summary.numbers).zip(saved)
     {
+        if hunted.report_of(&group.cause).is_some_and(|report| report != *number) {
+            continue;
+        }
+        causes.push(&group.cause);
         say_lines([
             "",
             &format!("Finding {number}.{}", if *is_kept { " It is still there." } else { "" }),
@@ -43,15 +49,18 @@ pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String]) {
             (0, _) => "in a kept run".to_owned(),
             (runs, first) => format!("in {}, first after {first:.1} s", counted(runs, "run")),
         };
-        print_finding(trial, seen);
+        print_finding(trial, seen, saved);
+        show(same_cause(symptoms(hunted, *number)));
         say_lines(trial.shrunk.iter().flat_map(|shrunk| shrunk.in_words("Decisions")));
         saved.print();
     }
     for gone in &summary.gone {
-        say_lines(["", &format!("Finding {} was not seen: {}", gone.number, gone.text)]);
+        let is_fair = matches!(gone.strength, Strength::Fair | Strength::Strong);
+        let result = if is_fair { "is gone" } else { "was not seen" };
+        say_lines(["", &format!("Finding {} {result}: {}", gone.number, gone.text)]);
         say(&format!("  {}", gone.statement.sentence));
     }
-    let notes = hunted.sums.notes.in_words();
+    let notes = hunted.sums.notes.beside(&causes);
     show(if notes.is_empty() { vec!["".into()] } else { notes });
     say_lines(places);
     say_lines(
@@ -67,7 +76,7 @@ pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String]) {
     let runs = format!("{} in {:.1} s", counted(tally.runs(), "run"), tally.time.as_secs_f64());
     match summary.conclusion {
         Conclusion::Damage | Conclusion::Rule => {
-            say(&format!("{runs}, and {}.", counted(saved.len() as u64, "finding")));
+            say(&format!("{runs}, and {}.", counted(causes.len() as u64, "finding")));
         }
         Conclusion::None => return say(&format!("No verdict after {runs}.")),
         Conclusion::Incomplete => {
@@ -82,15 +91,46 @@ pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String]) {
                 let count = if *runs == 0 { "never".to_owned() } else { counted(*runs, "run") };
                 say(&format!("{count:>14}  {situation}"));
             }
+            if summary.total_runs > tally.runs() {
+                say(&format!(
+                    "With the earlier hunts, this code has had {} runs.",
+                    summary.total_runs
+                ));
+            }
         }
     }
     say_lines(left_out(summary));
 }
 
-fn print_finding(trial: &Trial, seen: String) {
+/// The other findings and the wrong steps that are reported under a finding.
+fn symptoms(hunted: &Hunted, report: u64) -> impl Iterator<Item = String> {
+    let others =
+        hunted.findings().zip(&hunted.summary.numbers).filter(move |(_, it)| it.0 != report);
+    let findings = others.map(|((group, _), (number, _))| {
+        (&group.cause, format!("{} (finding {number})", group.best.found.kind))
+    });
+    let steps = hunted
+        .sums
+        .notes
+        .wrong_steps()
+        .map(|(note, .., cause)| (cause, format!("{} (wrong step)", note.headline.code)));
+    findings
+        .chain(steps)
+        .filter(move |(cause, _)| hunted.report_of(cause) == Some(report))
+        .map(|(_, name)| name)
+}
+
+fn print_finding(trial: &Trial, seen: String, saved: &Saved) {
     match trial.reported().first().filter(|it| !it.report.explanations.is_empty()) {
         Some(reported) => {
-            show(reported.block(0, Detail::Whole, &Setting::of_own_run()).lines([seen]));
+            let detail = if saved.trace.is_some() { Detail::Usual } else { Detail::Whole };
+            show(reported.block(0, detail, &Setting::of_own_run()).lines([seen]));
+            show(
+                saved
+                    .trace
+                    .as_ref()
+                    .and_then(|trace| reported.all_steps(0, detail, &quoted(trace))),
+            );
         }
         None => say_lines(trial.found.iter().map(|found| found.headline.sentence.to_string())),
     }

@@ -6,6 +6,7 @@ use crate::command::skip::Skip;
 use crate::command::target::{Played, Player, Shrunk, Target, Trial};
 use crate::command::{FOUND, printable, say_lines};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
+use kvraft_debugger::evidence::CauseKeys;
 use kvraft_debugger::hunt::search::{
     Conclusion, Coverage, Group, Kept, Next, Order, Outcome, Part, Plan, Search, Sighting, Summary,
     Tally, USUAL_TIME,
@@ -59,6 +60,13 @@ impl Hunted {
         self.search.groups().into_iter().zip(&self.trials)
     }
 
+    /// The number of the finding under which this cause is reported.
+    pub fn report_of(&self, cause: &CauseKeys) -> Option<u64> {
+        let groups = self.search.groups();
+        let reports = CauseKeys::reports(groups.iter().map(|group| &group.cause).chain([cause]));
+        Some(self.summary.numbers.get(*reports.last()?)?.0)
+    }
+
     pub fn exit_code(&self) -> u8 {
         match self.summary.conclusion {
             Conclusion::Damage | Conclusion::Rule | Conclusion::Incomplete => FOUND,
@@ -98,15 +106,19 @@ pub fn run(target: &mut dyn Target, task: Task) -> Result<Hunted, String> {
     }
     let (mut search, sums) = shared.state.into_inner().expect("no holder panics");
     let setting = format!("{setting}, skipped {:?}", skip.ids());
+    let traces: Vec<_> = search.groups().iter().map(|group| group.payload.trace.clone()).collect();
+    let traces: Vec<_> = (0..).zip(traces).map(|(at, trace)| search.explain(at, &trace)).collect();
     let summary = search.conclude(&target.scope(search.tally()), &required, &setting);
-    let trials = search.groups().into_iter().map(|group| trial_of(group, &skip));
+    let trials =
+        search.groups().into_iter().zip(traces).map(|(group, trace)| trial_of(group, trace, &skip));
     Ok(Hunted { trials: trials.collect::<Result<_, _>>()?, search, summary, sums })
 }
 
-fn trial_of(group: &Group<Played>, skip: &Skip) -> Result<Trial, String> {
-    let (best, played) = (&group.best, Played { repeats: group.repeats, ..group.payload.clone() });
+fn trial_of(group: &Group<Played>, trace: String, skip: &Skip) -> Result<Trial, String> {
+    let (best, played) =
+        (&group.best, Played { trace, repeats: group.repeats, ..group.payload.clone() });
     let mut findings = played.verdict(skip)?.findings.into_iter();
-    let found = findings.find(|it| Sighting::new(it, &played.trace) == best.found);
+    let found = findings.find(|it| best.found.is(it));
     let decisions = [best.decisions_at_first, best.found.decisions.len()];
     let shrunk = Shrunk { decisions, is_minimal: group.is_minimal(), steps: Vec::new() };
     Ok(Trial { found, shrunk: Some(shrunk), ..played.judge(skip)? })
@@ -197,7 +209,7 @@ fn outcome_of(played: &Played, Verdict { findings, summary, .. }: &Verdict) -> O
         played.coverage.clone().unwrap_or_else(|| Coverage { given_up, ..summary.clone() });
     Outcome::new(
         findings.iter().map(|found| Sighting::new(found, &played.trace)).collect(),
-        coverage,
+        Coverage { wrong_steps: summary.wrong_steps.clone(), ..coverage },
     )
 }
 

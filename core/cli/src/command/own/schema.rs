@@ -72,6 +72,7 @@ pub fn print_hunt(hunted: &Hunted, target: &str, saved: &[Saved], wrong_steps: &
             "layer": story["findings"][0]["layer"], "steps": story["steps"],
             "class": found.class.name(), "faults": names(found.faults), "kept": is_kept,
             "hits": group.runs(), "runs": tally.runs(), "seconds": group.first.as_secs_f64(),
+            "report": hunted.report_of(&group.cause).unwrap_or(*number),
         });
         print(finding(*number, &trial.reported()[0], saved), of_hunt);
     }
@@ -86,7 +87,7 @@ pub fn print_hunt(hunted: &Hunted, target: &str, saved: &[Saved], wrong_steps: &
     }
     let parts = |parts: &[Part]| parts.iter().map(|part| part.name()).collect::<Value>();
     let of_hunt = json!({
-        "judged": tally.runs(), "requests": tally.requests,
+        "judged": tally.runs(), "requests": tally.requests, "totalRuns": summary.total_runs,
         "repeats": hunted.findings().all(|(group, _)| group.repeats != Some(false)),
         "unwritten": parts(&summary.unwritten), "missing": parts(&summary.missing),
         "faults": names(summary.faults), "leftOut": names(summary.left_out),

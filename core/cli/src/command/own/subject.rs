@@ -62,6 +62,11 @@ impl Subject {
         self.target.is_some() || !self.program.is_empty()
     }
 
+    /// Whether it is one file. A program may read any others.
+    pub fn is_module(&self) -> bool {
+        self.program.is_empty() && !self.is_folder()
+    }
+
     pub fn is_folder(&self) -> bool {
         self.program.is_empty() && self.path().is_dir()
     }
@@ -166,7 +171,7 @@ impl Subject {
 }
 
 /// A word for a shell.
-fn quoted(word: impl AsRef<OsStr>) -> String {
+pub fn quoted(word: impl AsRef<OsStr>) -> String {
     let word = word.as_ref().to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
     shlex::try_quote(&word).unwrap_or_default().into_owned()
 }

@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// The course allows 10 s for an agreement. The hunt accuses only after three times as long.
+// The course allows 10 s for an agreement. The hunt accuses only after three times as long, and later for a long log.
 func (w *world) patience() time.Duration {
 	if w.IsHasty {
 		return 5 * time.Second * w.Written.Tempo
 	}
-	return 30 * time.Second
+	return 30 * time.Second * time.Duration(commandLimit+w.extra) / commandLimit
 }
 
 // Retries without a sleep and without an effect would take a hundred runs' time to wait out. They prove no damage.
@@ -68,6 +68,8 @@ func (w *world) await(done func() bool, then func(), late func() *finding) {
 		// A goroutine may keep a lock for one peer for as long as that peer is cut off.
 		case done() && (w.splitBy != nil || !w.hasOldWait()):
 			then()
+		case w.requests > requests+stormLimit && w.extra > 0:
+			w.giveUp("its long log takes too many requests")
 		case w.requests > requests+stormLimit:
 			w.breaks(found("storm", saysStorm, "count", w.requests-requests, "seconds", fmt.Sprintf("%.1f", (w.now()-began).Seconds())))
 			w.end()

@@ -25,10 +25,12 @@ const (
 	crashAtWrite
 	lateRequest
 	duplicate
-	// These three are no faults.
+	// The rest are no faults.
 	command
 	clerkCall
 	fiveServers
+	longLog
+	largeSnapshots
 	kinds
 )
 
@@ -43,7 +45,7 @@ var described = [kinds]description{
 	{"one-way-cut", "network"}, {"crash", "network"}, {"snapshot", "network"},
 	{"slow-reader", "schedule"}, {"pause", "schedule"}, {"stall", "schedule"}, {"crash-at-write", "schedule"},
 	{"late-request", "late"}, {"duplicate", "duplicate"},
-	{Name: "command"}, {Name: "call"}, {Name: "five-servers"},
+	{Name: "command"}, {Name: "call"}, {Name: "five-servers"}, {Name: "long-log"}, {Name: "large-snapshots"},
 }
 
 type kindSet uint64

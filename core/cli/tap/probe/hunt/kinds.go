@@ -15,6 +15,7 @@ var (
 	saysTwoLeaders      = sentence{"tap-two-leaders", "{other} and {server} have both said that they lead term {term}."}
 	saysBadSnapshot     = sentence{"tap-bad-snapshot", "{server} gives its service a snapshot for index {index} that has the state of index {actual}."}
 	saysForeignSnapshot = sentence{"tap-foreign-snapshot", "{server} gives its service a snapshot for index {index} that has bytes that the service has not written."}
+	saysChangedSnapshot = sentence{"tap-changed-snapshot", "{server} gives its service a snapshot for index {index} whose {size} bytes differ from the {written} that the service has written."}
 	saysNotReplayed     = sentence{"tap-not-replayed", "{server} restarts, and the first index that it applies is {index}. A service that has lost its state needs those from index {needed} on."}
 	saysWrongIndex      = sentence{"tap-wrong-index", "{server} applies {command} at index {index}, but Start has returned index {promised} for it."}
 

@@ -215,7 +215,7 @@ func (w *world) compact(a *actor) refusal {
 	case !a.hasNews:
 		return "nothing-new"
 	}
-	call := a.bindSnapshot(a.applied, snapshotOf(a.applied))
+	call := a.bindSnapshot(a.applied, w.snapshotOf(a.applied))
 	a.hasNews = false
 	a.spawn(func() { call() })
 	return done

@@ -74,7 +74,9 @@ func Main(t *testing.T) {
 func playOne(t *testing.T, first opening) {
 	o := order{Faults: os.Getenv("KVRAFT_FAULTS"), Off: os.Getenv("KVRAFT_OFF"), Detail: probe.Everything, Number: -1}
 	if o.Seed, _ = strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64); !strings.HasPrefix(o.Off, "!") {
-		o.Number = int(o.Seed % (1 << 62))
+		if o.Number = int(o.Seed % (1 << 62)); o.Seed < firstBulkySeed {
+			o.Kinds = firstKinds
+		}
 	} else if o.Faults == "" {
 		o.Faults = "all,duplicate" // The list says which faults happen.
 	}

@@ -40,6 +40,9 @@ type step struct {
 	Term    int    `json:"term,omitempty"`
 	Client  int    `json:"client,omitempty"`
 	Command any    `json:"command,omitempty"` // the number of a command, or a call
+	Name    string `json:"name,omitempty"`    // of a command, as the other lines have it
+	Count   int    `json:"count,omitempty"`
+	Bytes   int    `json:"bytes,omitempty"`
 	Index   int    `json:"index,omitempty"`
 	Ms      int    `json:"ms,omitempty"`
 	At      string `json:"at,omitempty"`
@@ -180,6 +183,17 @@ type result struct {
 	hostedParts
 }
 
+// The number of points that had run at the last report of this process.
+var reported = -1
+
+// writeUnreached writes a line for the tap, which takes it out of the trace.
+func writeUnreached() {
+	if now := probe.PointsReached(); now != reported {
+		reported = now
+		write(map[string]any{"unreached": probe.Unreached()})
+	}
+}
+
 func (w *world) writeResult() {
 	w.concludeParts()
 	if w.damage == nil {
@@ -188,6 +202,7 @@ func (w *world) writeResult() {
 	r := result{E: "say", Text: "The run ends.", Requests: w.requests, Reached: append([]situation{}, w.reached...), GivenUp: w.givenUp, Undriven: w.undriven}
 	if !w.isHosted && w.live == nil {
 		r.Parts = &w.activity
+		writeUnreached()
 	} else if w.live == nil && !w.isSurvey() {
 		r.hostedParts = w.partsForHost()
 	}

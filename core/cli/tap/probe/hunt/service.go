@@ -15,24 +15,25 @@ import (
 )
 
 const (
-	// A longer log could take a Raft that backs up by one entry at a time longer than the calm phase.
+	// A Raft that backs up by one entry at a time needs a longer calm phase for a longer log.
 	commandLimit = 80
 	mark         = "state up to index "
 )
 
-// The snapshots by their index. Guarded by mu.
-var snapshots = map[int][]byte{}
+// The snapshots by their index and their padding. Guarded by mu.
+var snapshots = map[[2]int][]byte{}
 
 // snapshotOf has the form of the course's snapshots, because some solutions read them.
-func snapshotOf(index int) []byte {
-	if snapshots[index] == nil {
+func (w *world) snapshotOf(index int) []byte {
+	key := [2]int{index, w.padding}
+	if snapshots[key] == nil {
 		var data bytes.Buffer
 		encoder := gob.NewEncoder(&data)
 		encoder.Encode(index)
-		encoder.Encode([]any{fmt.Sprint(mark, index, ";")})
-		snapshots[index] = data.Bytes()
+		encoder.Encode([]any{fmt.Sprint(mark, index, ";") + w.paddingOf(index)})
+		snapshots[key] = data.Bytes()
 	}
-	return bytes.Clone(snapshots[index])
+	return bytes.Clone(snapshots[key])
 }
 
 // indexIn returns -1 for bytes that have no snapshot of this service in them.
@@ -105,6 +106,8 @@ func (w *world) serveSnapshot(a *actor, m probe.Applied) {
 		w.harm(found("bad-snapshot", saysForeignSnapshot, "server", a, "index", m.Index))
 	case index != m.Index:
 		w.harm(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.Index, "actual", index))
+	case w.padding > 0 && !bytes.HasPrefix(m.Data, w.snapshotOf(index)): // The course's tester ignores bytes after its own.
+		w.harm(found("bad-snapshot", saysChangedSnapshot, "server", a, "index", index, "size", len(m.Data), "written", len(w.snapshotOf(index))))
 	default:
 		if problem := w.install(a, index); problem != nil {
 			w.breaks(problem)
@@ -128,7 +131,7 @@ func (w *world) serveCommand(a *actor, m probe.Applied) {
 	if problem := w.apply(a, m); problem != nil {
 		w.harm(problem)
 	} else if index, known := w.promiseFor(m.Command); known && index != m.Index {
-		w.harm(found("wrong-index", saysWrongIndex, "server", a, "command", m.Command, "index", m.Index, "promised", index))
+		w.harm(found("wrong-index", saysWrongIndex, "server", a, "command", probe.TextOf(m.Command), "index", m.Index, "promised", index))
 	}
 	w.stopIfDead(a)
 	if isOurs && w.firstCalm > 0 && number >= w.firstCalm && w.goal == 0 {
@@ -143,7 +146,7 @@ func (w *world) serveCommand(a *actor, m probe.Applied) {
 	case d == nil || a.peer == nil:
 	case lab.HasSnapshots && a.bindSnapshot(0, nil) != nil:
 		w.tell(d, step{S: a.id(), Index: m.Index}, "The service of %v takes a snapshot up to index %d.", a, m.Index)
-		call := a.bindSnapshot(m.Index, snapshotOf(m.Index))
+		call := a.bindSnapshot(m.Index, w.snapshotOf(m.Index))
 		a.hasNews, w.activity.SnapshotWasDue = false, true
 		w.callRaft(a, func() { call() })
 	case lab.AsksForSnapshots:
@@ -188,12 +191,14 @@ func (w *world) offer(a *actor, d *decision) {
 		return
 	}
 	w.ask(a, func() {
+		w.giveBurst(a)
 		count := d.dice
 		for range pick(&count, 1, 1, 1, 2, 5) {
-			if w.isCalm || w.live != nil || w.given >= commandLimit {
+			if w.isCalm || w.live != nil || w.given >= commandLimit+w.extra {
 				return
 			}
-			w.tell(d, step{S: a.id(), Command: w.given + 1}, "%v is given command %d.", a, w.given+1)
+			name := probe.TextOf(w.given + 1)
+			w.tell(d, step{S: a.id(), Command: w.given + 1, Name: name}, "%v is given command %s.", a, name)
 			w.give(a)
 		}
 	})

@@ -21,6 +21,7 @@ var hunted *world
 type world struct {
 	order
 	plan
+	bulk
 	report
 	network
 	ledger
@@ -125,6 +126,8 @@ func (w *world) begin() error {
 	}
 	if lab.hasService() {
 		w.store = w.newStore()
+	} else {
+		probe.UseLetters()
 	}
 	for s := range w.servers {
 		w.after(time.Duration(s)*13*us, func() { w.start(s) })
@@ -136,6 +139,7 @@ func (w *world) begin() error {
 		if w.store != nil {
 			w.openStore()
 		} else {
+			w.planBulk()
 			w.offerCommands(w.diceFor(theHunt, int(command)))
 		}
 		w.disturb(w.diceFor(theHunt, int(partition)))

@@ -24,6 +24,7 @@ kinds! {
         => Kind::hunted("wrong-index", Topic::Commit).in_nodes(&[failure::MOVED]);
     BAD_SNAPSHOT "kind-bad-snapshot" "A snapshot has the wrong content"
     TAP_BAD_SNAPSHOT "tap-bad-snapshot" "{server} gives its service a snapshot for index {index} that has the state of index {actual}."
+    TAP_CHANGED_SNAPSHOT "tap-changed-snapshot" "{server} gives its service a snapshot for index {index} whose {size} bytes differ from the {written} that the service has written."
     TAP_FOREIGN_SNAPSHOT "tap-foreign-snapshot" "{server} gives its service a snapshot for index {index} that has bytes that the service has not written."
         => Kind::hunted("bad-snapshot", Topic::Snapshot).in_nodes(&[failure::WRONG_SNAPSHOT]);
     NO_LEADER "kind-no-leader" "No leader is elected"

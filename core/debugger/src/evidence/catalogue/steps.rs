@@ -26,6 +26,7 @@ kinds! {
             .reach(Reach::Term).focus(Term)
             .lines(STAYS_IN_TERM);
     RESPONSE_TERM_IGNORED "response-term-ignored" "{server} acted on a response of term {term} from {sender}, but stayed in term {own}."
+    RESPONSE_TERM_UNREAD "response-term-unread" "{server} received a response of term {term} from {sender}, but stayed in term {own}."
         => Kind::step(rules::ADOPT, Topic::Term).endangers(&[LeaderElected, FollowersCatchUp]).about(Term).focus(Term)
             .lines(STAYS_IN_TERM);
     OLD_REQUEST_ACCEPTED "old-request-accepted" "{server} was in term {own}, but accepted a request of term {term} from {sender}."
@@ -39,6 +40,9 @@ kinds! {
     LEADS_ON "leads-on" "{server} moved from term {own} to term {term}, and stayed leader."
         => Kind::step(rules::FOLLOW, Topic::Term).endangers(&[QuietTerms, MajorityElects, ElectionSafety]).about(Role)
             .harm(Harm::Hint).reach(Reach::Term)
+            .lines(lacks(&[O::Term], O::Role, missing::NEEDS_ROLE));
+    STAYS_CANDIDATE "stays-candidate" "{server} stayed a candidate when it heard from {sender}, the leader of term {term}."
+        => Kind::step(rules::FOLLOW, Topic::Term).endangers(&[QuietTerms]).about(Role)
             .lines(lacks(&[O::Term], O::Role, missing::NEEDS_ROLE));
 
     // Votes.

@@ -16,6 +16,8 @@ pub(super) struct Copies {
     /// For a server and a term, the highest index in a request that it has sent or may have
     /// accepted.
     accepted: BTreeMap<(NodeId, Option<i64>), i64>,
+    /// For a server and a term, the first index that it has cut off its log since a request last had it.
+    dropped: BTreeMap<(NodeId, Option<i64>), i64>,
 }
 
 impl Copies {
@@ -32,12 +34,27 @@ impl Copies {
                 let highest = self.accepted.entry((server, exchange.request.term)).or_default();
                 *highest = exchange.end().unwrap_or(i64::MAX).max(*highest);
             }
+            let key = (exchange.to, exchange.request.term);
+            if self
+                .dropped
+                .get(&key)
+                .is_some_and(|first| exchange.end().is_none_or(|end| *first <= end))
+            {
+                self.dropped.remove(&key);
+            }
         }
     }
 
     pub(super) fn see_step(&mut self, case: &Case<'_>, step: &Step, servers: &Servers) {
         let new = servers.get(step.server).log.since(step.changed_from.unwrap_or(i64::MAX));
         self.held.extend(new.map(|(index, entry)| (step.server, index, case.term_of(entry))));
+        if let Some((index, _)) = step.removed
+            && case.traits.has_lives
+            && case.has_all(Rpc::Append)
+            && step.now.last < Some(index)
+        {
+            self.dropped.insert((step.server, step.now.term), index);
+        }
     }
 
     /// Whether a server may have an entry of the leader of `term`.
@@ -54,7 +71,7 @@ impl Copies {
             || case.predates(index)
     }
 
-    /// The servers that may have it.
+    /// The servers that may have it, and have not dropped it again.
     pub(super) fn holders(
         &self,
         case: &Case<'_>,
@@ -62,6 +79,13 @@ impl Copies {
         term: i64,
         entry: (i64, EntryNumber),
     ) -> Vec<NodeId> {
-        case.run.ids().filter(|id| self.may_hold(case, servers, (*id, term), entry)).collect()
+        let has_dropped = |id: NodeId| {
+            self.dropped.get(&(id, Some(term))).is_some_and(|first| *first <= entry.0)
+                && servers.get(id).log.last().is_some_and(|last| last < entry.0)
+        };
+        case.run
+            .ids()
+            .filter(|id| !has_dropped(*id) && self.may_hold(case, servers, (*id, term), entry))
+            .collect()
     }
 }

@@ -2,9 +2,11 @@
 //! places in the source to look at. The terminal, `--json` and the page all show a [`Report`].
 
 mod account;
+mod cause;
 mod coverage;
 
 pub use account::{Account, Advice, Curve, Share, Span, Window};
+pub use cause::CauseKeys;
 pub use coverage::{CommonLine, Coverage};
 
 use super::catalogue::{Effect, Family, Harm, Kind};

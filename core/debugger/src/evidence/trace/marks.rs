@@ -70,8 +70,12 @@ fn reported(code: String, line: &Object<'_>) -> Reported {
     }
 }
 
+pub(super) fn texts(line: &Object<'_>, name: &str) -> Option<Vec<String>> {
+    line.get(&[name])?.list(|one| Ok(one.printed().into_owned())).ok()
+}
+
 fn summary(line: &Object<'_>) -> Option<Summary> {
-    let texts = |name| line.get(&[name])?.list(|one| Ok(one.printed().into_owned())).ok();
+    let texts = |name| texts(line, name);
     Some(Summary {
         reached: texts("reached")?,
         missed: texts("missed").unwrap_or_default(),
@@ -79,6 +83,7 @@ fn summary(line: &Object<'_>) -> Option<Summary> {
         unwritten: texts("unwritten").unwrap_or_default(),
         requests: number(line, "requests").unwrap_or(0),
         given_up: text(line, "givenup"),
+        wrong_steps: Vec::new(),
     })
 }
 
@@ -93,11 +98,16 @@ fn event(line: &Object<'_>) -> Event {
         ("to", server("to")),
         ("side", side.map(|side| side.join(", "))),
         ("rpc", text(line, "rpc").map(|rpc| rpc_name(&rpc).to_owned())),
-        ("command", line.get(&["command"]).map(|command| command.printed().into_owned())),
+        (
+            "command",
+            line.get(&["name"])
+                .or(line.get(&["command"]))
+                .map(|command| command.printed().into_owned()),
+        ),
         ("at", text(line, "at")),
     ];
     let names = names.into_iter().filter_map(|(name, fact)| Some((name, Fact::Name(fact?))));
-    let numbers = ["term", "index", "ms", "every"].into_iter();
+    let numbers = ["term", "index", "ms", "every", "count", "bytes"].into_iter();
     let numbers = numbers.filter_map(|name| Some((name, Fact::Number(number(line, name)?))));
     Event {
         name: text(line, "what").or_else(|| text(line, "step")).unwrap_or_default(),

@@ -1,7 +1,6 @@
 //! "Is it fixed?" How much it means that a kept finding has not shown.
 
 use super::kept::KeptFinding;
-use super::tally::Tally;
 use crate::evidence::Statement;
 use crate::hunt::{Faults, statement};
 use kvraft_engine::sentence::{Fact, Word};
@@ -10,6 +9,7 @@ words! {
     /// The sentences about findings that no longer show, for translations.
     GONE_WORDS:
 
+    SAME_CAUSE "hunt-gone-same-cause" "This hunt has another finding with the same cause."
     SAME_KIND "hunt-gone-same-kind" "This hunt has another finding of the same kind, which may be the same."
     UNPLAYED "hunt-gone-unplayed" "None of its kept runs came to an end, so it is unknown whether it is fixed."
     OTHER_SETTING "hunt-gone-other-setting" "Its kept runs no longer show it, but any edit can change a run. For evidence, hunt with the same faults and judges as before."
@@ -77,11 +77,11 @@ pub struct Gone {
 }
 
 impl Gone {
-    /// `faults` are those that the search has had.
+    /// `now` is the number of comparable runs without it, and `faults` are those that the search has had.
     pub(super) fn new(
         kept: &KeptFinding,
-        has_same_kind: bool,
-        (tally, faults): (&Tally, Faults),
+        (has_same_cause, has_same_kind): (bool, bool),
+        (now, faults): (u64, Faults),
         setting: &str,
     ) -> Self {
         let gone = |strength, chance, statement| {
@@ -90,8 +90,8 @@ impl Gone {
             Self { number: kept.number, kind, judge, text, strength, chance, statement }
         };
         let (hits, before) = (kept.count("hits"), kept.count("searched"));
-        let now = tally.ended[usize::from(kept.count("mix") > 0)];
         let obstacles = [
+            (SAME_CAUSE, has_same_cause),
             (SAME_KIND, has_same_kind || !kept.shown_at.is_empty()),
             (UNPLAYED, !kept.is_played),
             (OTHER_SETTING, !(1..=before).contains(&hits) || kept.text("setting") != setting),

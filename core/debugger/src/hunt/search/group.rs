@@ -2,6 +2,7 @@
 
 use super::order::{Order, Outcome, Purpose, Run, Sighting};
 use super::tally::ByMix;
+use crate::evidence::CauseKeys;
 use crate::hunt::Shrinker;
 use crate::hunt::faults::is_harsh;
 use std::time::Duration;
@@ -54,6 +55,8 @@ pub struct Group<T> {
     pub payload: T,
     /// Whether new processes have repeated it; none if that was not tried.
     pub repeats: Option<bool>,
+    /// Empty until the search has explained it.
+    pub cause: CauseKeys,
     /// The time of its first run.
     pub first: Duration,
     pub(super) hits: ByMix,
@@ -77,6 +80,7 @@ impl<T> Group<T> {
             best: best.clone(),
             payload,
             repeats: None,
+            cause: CauseKeys::default(),
             first: now,
             hits: [0; 2],
             examples: Vec::new(),

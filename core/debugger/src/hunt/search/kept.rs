@@ -3,6 +3,7 @@
 use super::group::Group;
 use super::order::{Outcome, Run, Sighting};
 use super::tally::Tally;
+use crate::evidence::CauseKeys;
 use crate::hunt::{Fault, Faults};
 use serde_json::{Value, json};
 use std::fmt;
@@ -10,6 +11,11 @@ use std::fmt;
 #[derive(Debug, Default)]
 pub struct Kept {
     pub(super) findings: Vec<KeptFinding>,
+    /// Where the last hunt that chose its seeds has stopped.
+    pub(super) next_seed: u64,
+    /// The fingerprint of its code and its setting, and all runs with those; empty if the code was unknown.
+    code: String,
+    pub(super) total_runs: u64,
 }
 
 #[derive(Debug, Default)]
@@ -36,7 +42,23 @@ impl Kept {
             let wrong = |field| format!("`{field}` of finding {at} is missing or wrong");
             KeptFinding::read(fields).map_err(wrong)
         };
-        Ok(Self { findings: findings.iter().zip(1..).map(read).collect::<Result<_, _>>()? })
+        Ok(Self {
+            findings: findings.iter().zip(1..).map(read).collect::<Result<_, _>>()?,
+            next_seed: file["nextSeed"].as_u64().filter(|seed| *seed < 1 << 32).unwrap_or(0),
+            code: file["code"].as_str().unwrap_or_default().to_owned(),
+            total_runs: file["totalRuns"].as_u64().unwrap_or(0),
+        })
+    }
+
+    /// Adds the runs of a hunt to those of the last, if both have the same code.
+    pub(super) fn extend(&mut self, code: &str, tally: &Tally, next_seed: u64) {
+        let is_same = !code.is_empty() && code == self.code;
+        let sum = |before: u64, now| if is_same { before.saturating_add(now) } else { now };
+        for kept in &mut self.findings {
+            kept.fields["unseen"] = sum(kept.count("unseen"), tally.ended[kept.mix()]).into();
+        }
+        (self.code, self.next_seed, self.total_runs) =
+            (code.to_owned(), next_seed, sum(self.total_runs, tally.runs()));
     }
 
     /// Each run with the position of its finding, the shrunk ones first.
@@ -49,15 +71,20 @@ impl Kept {
     }
 
     /// Gives each finding the position of an entry of its own: one at its place, else one whose runs
-    /// now show it there, because an edit has moved the line, else a new one.
-    pub(super) fn place(&mut self, findings: &[&Sighting]) -> Vec<usize> {
-        let mut places = vec![None; findings.len()];
+    /// now show it there, because an edit has moved the line, else a new one. An entry with another cause
+    /// is not its own.
+    pub(super) fn place<T>(&mut self, groups: &[&Group<T>]) -> Vec<usize> {
+        let mut places = vec![None; groups.len()];
         for has_moved in [false, true] {
-            for (at, found) in findings.iter().enumerate() {
+            for (at, group) in groups.iter().enumerate() {
+                let found = &group.best.found;
                 let fits = |(place, kept): (usize, &KeptFinding)| {
                     let is_there = kept.text("at") == found.at.as_deref().unwrap_or_default()
                         || (has_moved && kept.shown_at.contains(&found.at));
-                    kept.has_kind_of(found) && is_there && !places.contains(&Some(place))
+                    kept.has_kind_of(found)
+                        && is_there
+                        && !kept.cause().differ(&group.cause)
+                        && !places.contains(&Some(place))
                 };
                 places[at] = places[at].or(self.findings.iter().enumerate().position(fits));
             }
@@ -74,7 +101,11 @@ impl Kept {
 impl fmt::Display for Kept {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let findings: Value = self.findings.iter().map(|kept| kept.fields.clone()).collect();
-        writeln!(f, "{:#}", json!({ "version": 1, "findings": findings }))
+        let file = json!({
+            "version": 1, "findings": findings,
+            "nextSeed": self.next_seed, "code": self.code, "totalRuns": self.total_runs,
+        });
+        writeln!(f, "{file:#}")
     }
 }
 
@@ -100,6 +131,15 @@ impl KeptFinding {
         self.fields[field].as_u64().unwrap_or_default()
     }
 
+    pub fn mix(&self) -> usize {
+        usize::from(self.count("mix") > 0)
+    }
+
+    pub fn cause(&self) -> CauseKeys {
+        let keys = self.fields["causeKeys"].as_array().into_iter().flatten();
+        CauseKeys(keys.filter_map(|key| Some(key.as_str()?.to_owned())).collect())
+    }
+
     /// The faults of its shrunk run.
     pub fn faults(&self) -> Faults {
         let names = self.fields["faults"].as_array().into_iter().flatten();
@@ -120,8 +160,9 @@ impl KeptFinding {
     }
 
     /// Replaces it by what this search has found. Only the runs of one mix count for its frequency:
-    /// those with the course's faults, if it showed in any of them.
-    pub fn update<T>(&mut self, group: &Group<T>, tally: &Tally, setting: &str) {
+    /// those with the course's faults, if it showed in any of them. Counts of the same `code` add up.
+    pub fn update<T>(&mut self, group: &Group<T>, tally: &Tally, setting: &str, code: &str) {
+        let (mix, hits, searched) = (self.mix(), self.count("hits"), self.count("searched"));
         let (found, fields) = (&group.best.found, &mut self.fields);
         fields["kind"] = json!(found.code.as_ref().unwrap_or(&found.kind));
         fields["judge"] = json!(found.code.as_ref().map_or("", |_| &found.kind));
@@ -131,7 +172,13 @@ impl KeptFinding {
         let whole = group.examples.iter().filter(|example| example.run.only.is_none());
         fields["runs"] =
             [&group.best].into_iter().chain(whole).map(|it| in_json(&it.run)).collect();
-        if let Some(mix) = group.hits.iter().position(|hits| *hits > 0) {
+        fields["causeKeys"] = json!(group.cause.0);
+        fields["unseen"] = 0.into();
+        if !code.is_empty() && fields["code"] == code {
+            fields["hits"] = hits.saturating_add(group.hits[mix]).into();
+            fields["searched"] = searched.saturating_add(tally.ended[mix]).into();
+        } else if let Some(mix) = group.hits.iter().position(|hits| *hits > 0) {
+            fields["code"] = code.into();
             fields["mix"] = mix.into();
             fields["hits"] = group.hits[mix].into();
             fields["searched"] = tally.ended[mix].into();

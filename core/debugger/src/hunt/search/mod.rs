@@ -16,6 +16,8 @@ mod kept;
 
 mod evidence;
 
+mod causes;
+
 mod summary;
 
 pub(super) use evidence::GONE_WORDS;
@@ -27,7 +29,7 @@ pub use scope::{Part, Scope};
 pub use summary::{Conclusion, Summary};
 pub use tally::Tally;
 
-use super::faults::{Faults, GENTLE_SEEDS, is_harsh};
+use super::faults::{Faults, GENTLE_SEEDS, is_harsh, with_bulk};
 use order::Purpose;
 use std::ops::Range;
 use std::time::Duration;
@@ -51,6 +53,10 @@ pub struct Plan {
     /// Without them, the search begins at `first_seed`, and goes on until its time is over.
     pub seeds: Option<Range<u64>>,
     pub first_seed: u64,
+    /// Whether the search chooses its seeds: they count from where the last hunt has stopped.
+    pub continues: bool,
+    /// A fingerprint of the program, if all of it is known. The runs of hunts that continue on it add up.
+    pub code: Option<String>,
     pub time: Option<Duration>,
     /// With these and with seeds but no time, the result does not depend on the machine.
     pub tries: Option<u32>,
@@ -76,8 +82,10 @@ impl Plan {
 
     /// A secret seed has the same classes of faults as its number, and is exact in JavaScript.
     fn seed(&self, number: u64) -> u64 {
-        let Some(hash) = &self.secret else { return number };
-        GENTLE_SEEDS + 2 * (hash(number) >> 17) + u64::from(is_harsh(number))
+        let Some(hash) = &self.secret else {
+            return if self.continues { with_bulk(number) } else { number };
+        };
+        with_bulk(GENTLE_SEEDS + 2 * (hash(number) >> 17) + u64::from(is_harsh(number)))
     }
 }
 
@@ -101,9 +109,11 @@ pub struct Search<T> {
 
 impl<T> Search<T> {
     pub fn new(plan: Plan, kept: Kept) -> Self {
+        let first = if plan.continues { kept.next_seed } else { 0 };
+        let seeds = plan.seeds.as_ref().map(|it| it.start + first..it.end.saturating_add(first));
         Self {
             unplayed: kept.runs().into_iter().rev().collect(),
-            numbers: plan.seeds.clone().unwrap_or(plan.first_seed..u64::MAX),
+            numbers: seeds.unwrap_or(plan.first_seed.max(first)..u64::MAX),
             plan,
             kept,
             under_way: 0,

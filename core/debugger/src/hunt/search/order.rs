@@ -125,6 +125,11 @@ impl Sighting {
         }
     }
 
+    /// Whether this is that finding of its run.
+    pub fn is(&self, finding: &Finding) -> bool {
+        (&self.kind, &self.at) == (&finding.kind, &finding.at)
+    }
+
     pub(super) fn is_like(&self, other: &Self) -> bool {
         (&self.kind, &self.at) == (&other.kind, &other.at)
     }

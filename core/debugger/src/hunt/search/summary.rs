@@ -5,6 +5,7 @@ use super::evidence::Gone;
 use super::kept::Kept;
 use super::scope::{Part, Scope};
 use crate::hunt::{Class, Fault, Faults};
+use kvraft_engine::hash::fingerprint;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Conclusion {
@@ -30,6 +31,8 @@ pub struct Summary {
     pub is_interrupted: bool,
     /// For each of [`Search::groups`], its number, and whether an earlier hunt has had it.
     pub numbers: Vec<(u64, bool)>,
+    /// The runs of this hunt, and of earlier ones on the same code.
+    pub total_runs: u64,
     pub gone: Vec<Gone>,
     /// The parts of Raft that are not written, and the required parts that are not.
     pub unwritten: Vec<Part>,
@@ -56,17 +59,26 @@ impl<T> Search<T> {
             format!("faults {asked}, commands {}, {setting}", !is_unwritten(&Part::Commands));
 
         let mut kept = std::mem::take(&mut self.kept);
+        let continues = self.plan.continues;
+        let code = self.plan.code.as_ref().filter(|_| continues);
+        let code =
+            code.map(|code| format!("{:016x}", fingerprint(&(code, &setting)))).unwrap_or_default();
+        if continues {
+            kept.extend(&code, &self.tally, self.next_seed());
+        }
         let (groups, known) = (self.groups(), kept.findings.len());
         let findings: Vec<_> = groups.iter().map(|group| &group.best.found).collect();
-        let places = kept.place(&findings);
+        let places = kept.place(&groups);
         for (group, place) in groups.iter().zip(&places) {
-            kept.findings[*place].update(group, &self.tally, &setting);
+            kept.findings[*place].update(group, &self.tally, &setting, &code);
         }
         let unseen = (0..known).filter(|place| !places.contains(place) && !self.is_interrupted);
         let gone = unseen.map(|place| &kept.findings[place]).map(|old| {
             let mut new = findings.iter().zip(&places).filter(|(_, place)| **place >= known);
             let has_same_kind = new.any(|(found, _)| old.has_kind_of(found));
-            Gone::new(old, has_same_kind, (&self.tally, faults), &setting)
+            let has_same_cause = groups.iter().any(|group| group.cause.meet(&old.cause()));
+            let now = if continues { old.count("unseen") } else { self.tally.ended[old.mix()] };
+            Gone::new(old, (has_same_cause, has_same_kind), (now, faults), &setting)
         });
 
         let missing: Vec<_> = required.iter().copied().filter(is_unwritten).collect();
@@ -83,6 +95,7 @@ impl<T> Search<T> {
             conclusion,
             is_interrupted: self.is_interrupted,
             numbers: places.iter().map(|at| (kept.findings[*at].number, *at < known)).collect(),
+            total_runs: if continues { kept.total_runs } else { self.tally.runs() },
             gone: gone.collect(),
             unwritten: scope.unwritten.iter().copied().filter(|it| *it != Part::Service).collect(),
             missing,

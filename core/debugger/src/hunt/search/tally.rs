@@ -18,6 +18,9 @@ pub struct Tally {
     pub situations: BTreeMap<String, u64>,
     /// Each part of a module that has had its chance, and whether a run has seen it at work.
     pub(super) parts: BTreeMap<String, bool>,
+    /// The runs without a finding, and those of them with each kind of wrong step.
+    pub(super) clean: u64,
+    pub wrong_steps: BTreeMap<String, u64>,
     pub requests: u64,
     /// The time at which the last run ended.
     pub time: Duration,
@@ -43,6 +46,10 @@ impl Tally {
                 for name in reached.iter().chain(missed) {
                     *self.situations.entry(name.clone()).or_default() +=
                         u64::from(reached.contains(name));
+                }
+                self.clean += u64::from(findings.is_empty());
+                for code in coverage.wrong_steps.iter().filter(|_| findings.is_empty()) {
+                    *self.wrong_steps.entry(code.clone()).or_default() += 1;
                 }
                 // A part may have failed before it could do its work.
                 for name in written.iter().chain(unwritten.iter().filter(|_| findings.is_empty())) {

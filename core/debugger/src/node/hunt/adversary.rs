@@ -1,7 +1,7 @@
 //! The first phase of a run: commands or calls, cuts and crashes. The faults of single messages are
 //! in `fates.rs`.
 
-use super::calm::KEYS;
+use super::calm::{KEYS, WORK_MAX};
 use crate::course::cluster::Cluster;
 use crate::hunt::Fault;
 use crate::node::decisions::{SLOT, Topic};
@@ -16,8 +16,8 @@ use std::collections::BTreeMap;
 
 /// The faults that last for a while.
 const OUTAGES: [Fault; 3] = [Fault::Partition, Fault::OneWayCut, Fault::Crash];
-/// The maximum number of commands or calls. It bounds the work that is left for the calm.
-const WORK_MAX: u64 = 80;
+/// The number of further commands in a run with a long log.
+const BURST: u64 = 110;
 /// The longest time that an outage waits for an election, in ms.
 const ELECTION_MAX: u64 = 3000;
 
@@ -39,11 +39,33 @@ pub struct Adversary<'a, 'b> {
     after_election: Vec<((u64, u64), u64)>,
     /// The number of elections that it has seen.
     elections: u64,
+    /// The number and the time of the decision on a long log, until a leader has got its commands.
+    burst: Option<(u64, u64)>,
 }
 
 impl<'a, 'b> Adversary<'a, 'b> {
     pub fn new(world: &'a mut NodeWorld<'b>, mix: Mix) -> Self {
-        Self { world, mix, repairs: BTreeMap::new(), after_election: Vec::new(), elections: 0 }
+        Self {
+            world,
+            mix,
+            repairs: BTreeMap::new(),
+            after_election: Vec::new(),
+            elections: 0,
+            burst: None,
+        }
+    }
+
+    /// Decides on a long log and on large snapshots, for the code that sends them in parts.
+    pub fn plan_bulk(&mut self) {
+        let burst = self.world.decide(Topic::LongLog, 0, 100);
+        self.burst = burst.map(|(number, mut dice)| (number, dice.below(self.mix.length / 2)));
+        if self.mix.rate(Fault::Snapshot) > 0
+            && let Some((number, mut dice)) = self.world.decide(Topic::LargeSnapshots, 0, 1000)
+        {
+            let bytes = one_of(&mut dice, &[1500, 1500, 10_000]);
+            self.world.ledger.pad_snapshots(bytes, &mut dice);
+            self.world.trace.decision(0, number, "large-snapshots", json!({ "bytes": bytes }));
+        }
     }
 
     /// Starts the servers, plays the faults, repairs all, and lets the late messages arrive.
@@ -207,6 +229,7 @@ impl<'a, 'b> Adversary<'a, 'b> {
         }
         if self.world.callers.is_empty() {
             for (rank, leader) in (0..).zip(self.world.leaders()) {
+                self.give_burst(leader)?;
                 // Two in a row make requests that overlap.
                 for rate in [self.mix.work, self.mix.work / 3] {
                     if let Some((number, _)) = self.roll_work(rank, rate)
@@ -220,8 +243,21 @@ impl<'a, 'b> Adversary<'a, 'b> {
         Ok(())
     }
 
+    fn give_burst(&mut self, leader: u32) -> Result {
+        let world = &mut *self.world;
+        let Some((number, _)) = self.burst.take_if(|(_, due)| *due <= world.now) else {
+            return Ok(());
+        };
+        world.trace.decision(world.now, number, "long-log", json!({ "s": leader, "count": BURST }));
+        world.burst = BURST;
+        (0..BURST).try_for_each(|_| {
+            let command = world.new_command();
+            world.offer(leader, &command, None).map(drop)
+        })
+    }
+
     fn roll_work(&mut self, place: u32, rate: u32) -> Option<(u64, Rng)> {
-        (self.world.commands < WORK_MAX).then_some(())?;
+        (self.world.commands < WORK_MAX + self.world.burst).then_some(())?;
         self.world.decide(Topic::Work, place, rate)
     }
 

@@ -9,6 +9,8 @@ use kvraft_engine::sentence::Word;
 /// The time for each demand, in ms: three times the course's. It is enough for a leader that backs
 /// up by one entry with each heartbeat.
 const PATIENCE: u64 = 30_000;
+/// The maximum number of commands or calls for which that holds. A long log gets more time.
+pub const WORK_MAX: u64 = 80;
 /// The time after which another command is offered, as in the course, in ms.
 const RETRY: u64 = 2000;
 /// The time after which a command is offered again if no server has accepted it, in ms.
@@ -85,7 +87,7 @@ impl Offers {
         world: &mut NodeWorld<'_>,
         holds: impl Fn(&NodeWorld<'_>, &Self) -> bool,
     ) -> Result<bool> {
-        let end = world.now + PATIENCE;
+        let end = world.now + PATIENCE * (WORK_MAX + world.burst) / WORK_MAX;
         while !wait(world, self.due.saturating_sub(world.now), |world| holds(world, self))? {
             if world.now >= end {
                 return Ok(false);

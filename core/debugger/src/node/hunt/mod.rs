@@ -15,7 +15,7 @@ use super::words;
 use super::world::{HANDED_OVER, NodeWorld};
 use crate::evidence::Statement;
 use crate::hunt::search::{self, Part, Scope};
-use crate::hunt::{Fault, Faults, NAME, statement};
+use crate::hunt::{FIRST_BULKY_SEED, Fault, Faults, NAME, statement};
 use adversary::Adversary;
 use kvraft_engine::rng::Rng;
 use kvraft_engine::sentence::{Fact, Word};
@@ -120,9 +120,12 @@ impl Hunt {
                 world.trace.decision(0, number, Fault::Snapshot.name(), json!({ "every": every }));
             }
         }
-        let result = Adversary::new(&mut world, mix)
-            .play()
-            .and_then(|()| calm::demand_progress(&mut world, self.parts.log));
+        let mut adversary = Adversary::new(&mut world, mix);
+        if seed >= FIRST_BULKY_SEED && self.parts.log && !has_clients {
+            adversary.plan_bulk();
+        }
+        let result =
+            adversary.play().and_then(|()| calm::demand_progress(&mut world, self.parts.log));
         (world, result)
     }
 

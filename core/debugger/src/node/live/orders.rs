@@ -2,7 +2,6 @@
 
 use super::refusal::{BAD_ORDER, Done, NotDone, refuse_if, server, valid};
 use crate::course::cluster::Cluster;
-use crate::node::ledger::snapshot_input;
 use crate::node::links::Link;
 use crate::node::member::{self, Member};
 use crate::node::message::RpcRequest;
@@ -55,7 +54,8 @@ fn at_server(world: &mut NodeWorld<'_>, verb: &str, order: Order<'_>) -> Done {
             refuse_if(world.ledger.is_foreign, "cannot")?;
             let index = world.applied(server);
             refuse_if(index <= world.machine(server).saved.base(), "nothing-new")?;
-            return Ok(world.tell(server, format_args!("{}", snapshot_input(index)))?);
+            let input = world.ledger.snapshot_input(index);
+            return Ok(world.tell(server, format_args!("{input}"))?);
         }
         _ => {
             refuse_if(verb == "pause" && is_paused, "paused")?;

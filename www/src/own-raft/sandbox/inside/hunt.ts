@@ -30,8 +30,8 @@ async function onNodes(
   nodeHunt ??= new tools.NodeHunt(nodes.outsideRun());
   const run = nodeHunt.run(String(name.seed), nodes.inRun(stuckAt), name.only && wide(name.only), name.bytesMax);
   report({ kind: 'working' });
-  const { findings } = tools.outcomeOf(run.trace);
-  return { kind: 'ended', ...run, findings, ...nodes.said(run.failure?.server) };
+  const { findings, wrong_steps } = tools.outcomeOf(run.trace);
+  return { kind: 'ended', ...run, findings, wrong_steps, ...nodes.said(run.failure?.server) };
 }
 
 async function inModule(loaded: Loaded, { seed, only }: RunName, tools: HuntTools): Promise<Played> {

@@ -26,6 +26,7 @@ impl Reach {
             Some(Property::ElectionSafety) => is_of_votes || self == Self::Election,
             Some(Property::MajorityElects) => self == Self::Term,
             Some(Property::DurablePromises) => self == Self::Unsaved,
+            Some(Property::CommittedOnQuorum) if self == Self::Removal => true,
             Some(Property::LeaderKnowledge | Property::CommittedOnQuorum) => {
                 is_of_commits || self == Self::Confirmation
             }

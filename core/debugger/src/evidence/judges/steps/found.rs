@@ -1,6 +1,6 @@
 //! Collects wrong steps.
 
-use crate::evidence::catalogue::{Harm, Kind};
+use crate::evidence::catalogue::{Harm, Kind, Reach};
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::case::{Case, Exchange};
 use crate::evidence::judges::docket::say;
@@ -122,7 +122,11 @@ impl Found {
         let (Self { mut steps, counts }, has_failed) = (self, case.run.has_failed());
         steps.retain_mut(|step| {
             step.count = counts[&step.kind.code];
-            !case.predates_term(step.term)
+            // A write that is never saved does harm only with a crash at the right moment, which is rare.
+            let is_usual = step.kind.reach != Reach::Unsaved
+                && case.origin.usual.iter().any(|code| code == step.kind.code);
+            !is_usual
+                && !case.predates_term(step.term)
                 && (step.kind.harm != Harm::Hint || has_failed && step.count >= HINT_MIN)
         });
         sort_by_number(&mut steps, |step| step.record as u64);

@@ -1,6 +1,7 @@
 //! What a server makes of responses (Figure 2, leaders and all servers).
 //!
-//! Any response may be ignored, as if it were lost. Only a server that acts on one has duties.
+//! Any response may be ignored, as if it were lost. Only a server that acts on one has duties, and
+//! a node, whose every step is known.
 
 use super::found::{Found, WrongStep};
 use super::scene::{Change, Event, Scene};
@@ -8,8 +9,9 @@ use crate::evidence::catalogue::steps as words;
 use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::words as label;
-use crate::evidence::record::{Role, What};
+use crate::evidence::record::{Role, Rpc, What};
 use crate::evidence::source::Variable;
+use kvraft_engine::sentence::Word;
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::NodeId;
 use std::collections::VecDeque;
@@ -70,7 +72,14 @@ impl<'a> Responses<'a> {
                 sender.responses.pop_front();
             }
             let term = reply.and_then(|reply| reply.term);
-            sender.responses.push_back(Response { exchange, term, at: scene.at });
+            let response = Response { exchange, term, at: scene.at };
+            sender.responses.push_back(response);
+            if scene.trust.is_of_nodes
+                && term > exchange.request.term
+                && is_awaited(scene, exchange)
+            {
+                sender.doubt(scene, words::RESPONSE_TERM_UNREAD, &response);
+            }
         }
     }
 }
@@ -103,7 +112,7 @@ impl<'a> Sender<'a> {
         {
             let (responses, _) = self.at_hand(scene, None);
             if let Some(response) = responses.iter().find(|response| response.term > now.term) {
-                self.doubt(scene, &change.step, response);
+                self.doubt(scene, words::RESPONSE_TERM_IGNORED, response);
             }
         }
         (self.next, self.matched) = (next, matched);
@@ -130,17 +139,21 @@ impl<'a> Sender<'a> {
         )
     }
 
-    fn doubt(&mut self, scene: &Scene<'_>, step: &Step, response: &Response<'_>) {
-        let Some((term, own)) = response.term.zip(step.now.term) else { return };
+    fn doubt(&mut self, scene: &Scene<'_>, word: &'static Word, response: &Response<'_>) {
+        let server = response.exchange.from;
+        let Some((term, own)) = response.term.zip(scene.servers.get(server).now.term) else {
+            return;
+        };
         let found = WrongStep::new(
-            (scene.at, step.server),
-            words::RESPONSE_TERM_IGNORED,
+            (scene.at, server),
+            word,
             &[("term", &term), ("sender", &response.exchange.to), ("own", &own)],
         );
         let found = found.in_term(term).of(scene.case, response.exchange);
         if scene.trust.handlers {
             let found = found.shown_by(response.at, label::REFUSAL);
-            self.doubted.get_or_insert((scene.time().saturating_add(SETTLED), found));
+            let wait = if scene.trust.is_of_nodes { 0 } else { SETTLED };
+            self.doubted.get_or_insert((scene.time().saturating_add(wait), found));
         }
     }
 
@@ -159,7 +172,7 @@ impl<'a> Sender<'a> {
             responses.last().filter(|_| is_told && step.before.first == step.now.first)?;
         let (term, old) = (step.now.term?, response.exchange.request.term?);
         if responses.iter().all(|one| one.term > Some(term)) {
-            self.doubt(scene, step, response);
+            self.doubt(scene, words::RESPONSE_TERM_IGNORED, response);
         }
         responses.iter().all(|one| one.exchange.request.term < Some(term)).then(|| {
             WrongStep::new(
@@ -194,6 +207,13 @@ impl<'a> Sender<'a> {
             found.in_term(term).at_index(*index)
         })
     }
+}
+
+/// Whether the sender of a request still has the term and the role in which it has sent it.
+fn is_awaited(scene: &Scene<'_>, exchange: &Exchange) -> bool {
+    let now = scene.servers.get(exchange.from).now;
+    let role = if exchange.is(Rpc::Vote) { Role::Candidate } else { Role::Leader };
+    (now.term, now.role) == (exchange.request.term, Some(role))
 }
 
 /// A wrong belief about committed entries does no harm.

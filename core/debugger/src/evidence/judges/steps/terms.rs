@@ -73,10 +73,14 @@ fn no_step_down(scene: &Scene<'_>, handled: &Handled<'_>) -> Option<WrongStep> {
     let Handled { exchange, term, last, .. } = handled;
     let stays = last.now.term == Some(*term)
         && handled.all(|view| view.now.role.is_some_and(|role| role != Role::Follower));
+    // A node has no other thread that could step down a moment later.
+    let is_sure = scene.trust.is_of_nodes
+        && last.now.role == Some(Role::Candidate)
+        && handled.reply.is_some();
     (stays && exchange.is_from_leader()).then(|| {
         WrongStep::new(
             (scene.at, exchange.to),
-            words::NO_STEP_DOWN,
+            if is_sure { words::STAYS_CANDIDATE } else { words::NO_STEP_DOWN },
             &[("sender", &exchange.from), ("term", term)],
         )
     })

@@ -1,0 +1,110 @@
+package main
+
+// One report for each cause. Only kvraft-lab knows causes; without it, each finding is a report.
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"sort"
+	"strings"
+	"time"
+)
+
+// Two findings have the same cause if they share a key.
+type causeKeys []string
+
+func (keys causeKeys) meet(others causeKeys) bool {
+	for _, key := range keys {
+		if contains(others, key) {
+			return true
+		}
+	}
+	return false
+}
+
+// isNamed is false for a cause that is known at most by its place, which an edit may have moved.
+func (keys causeKeys) isNamed() bool {
+	return len(keys) > 0 && !strings.Contains(keys[len(keys)-1], ":")
+}
+
+func (keys causeKeys) differ(others causeKeys) bool {
+	return keys.isNamed() && others.isNamed() && !keys.meet(others)
+}
+
+// countClean counts the wrong steps of a judged run without a finding. The caller holds mu.
+func (h *hunt) countClean(v verdict) {
+	seen := map[string]bool{}
+	for _, note := range v.notes {
+		if note.class == wrongStep && !seen[note.Code] {
+			seen[note.Code] = true
+			h.inClean[note.Code]++
+		}
+	}
+	h.clean++
+}
+
+// markUsual names in the trace of a rare finding the wrong steps of nearly all clean runs, which cannot explain it.
+func (h *hunt) markUsual(g *group, trace []byte) []byte {
+	var usual []string
+	for code, runs := range h.inClean {
+		if h.clean >= 10 && 10*runs >= 9*h.clean && 10*total(g.hits) <= total(h.counted.seenBy(g.Judge)) {
+			usual = append(usual, code)
+		}
+	}
+	if sort.Strings(usual); usual == nil {
+		return trace
+	}
+	list, _ := json.Marshal(usual)
+	return bytes.Replace(trace, []byte(`"e":"run"`), append([]byte(`"e":"run","usual":`), list...), 1)
+}
+
+// explainAll gives each group the trace to keep, and the judge's verdict on that.
+func (h *hunt) explainAll() {
+	h.forEachGroup(time.Time{}, func(w *worker, g *group, _ int) {
+		if g.best == nil {
+			return
+		}
+		if g.trace = h.markUsual(g, h.traceToKeep(g.best.played)); os.WriteFile(w.scratch, g.trace, 0600) == nil {
+			g.verdict, _ = h.judge.check(w.scratch)
+		}
+		for _, e := range g.verdict.explained {
+			if e.Kind == kindInCheck(g.Finding, g.Judge) && g.explained.Places == nil {
+				g.explained = e
+			}
+		}
+	})
+}
+
+// A symptom is a finding or a kind of wrong step.
+type symptom struct {
+	number int // 0 for a wrong step
+	name   string
+	keys   causeKeys
+	print  func()
+	others []string // the names of the later ones with its cause
+}
+
+// reports has the first symptom of each cause.
+type reports []*symptom
+
+// add returns the number of the finding under which a symptom is reported.
+func (all *reports) add(s symptom) int {
+	for _, first := range *all {
+		if first.keys.meet(s.keys) {
+			first.others = append(first.others, s.name)
+			return first.number
+		}
+	}
+	*all = append(*all, &s)
+	return s.number
+}
+
+func (all reports) print() {
+	for _, s := range all {
+		if s.print(); s.others != nil {
+			fmt.Printf("  The same cause also shows as: %s.\n", printable(strings.Join(s.others, ", ")))
+		}
+	}
+}
