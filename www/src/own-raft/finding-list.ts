@@ -28,6 +28,19 @@ export function findingsOf({ runs, file }: Evidence, { run: open, report }: Reco
   );
 }
 
+/** The findings by their causes. The first of each is the gravest. */
+export function reportsOf(found: readonly Found[]): readonly (readonly [Found, ...Found[]])[] {
+  const reports: [Found, ...Found[]][] = [];
+  for (const one of found) {
+    const same = reports.find(([first]) =>
+      first.explanation.cause_keys.some((key) => one.explanation.cause_keys.includes(key)),
+    );
+    if (same === undefined) reports.push([one]);
+    else same.push(one);
+  }
+  return reports;
+}
+
 export function findingList({ visit, speech, found, choose }: Screen): TemplateResult {
   const { say, tell } = speech;
   const { run, report, hasAccount } = visit.recording;
@@ -48,13 +61,28 @@ export function findingList({ visit, speech, found, choose }: Screen): TemplateR
     ];
     return row(of, subject, headlineOf(explanation, speech), details);
   };
+  const symptom = ({
+    run: of,
+    subject,
+    explanation: {
+      caught,
+      finding: { property },
+      label,
+    },
+  }: Found): TemplateResult =>
+    html`<button aria-current=${of === run && subject === visit.subject} @click=${() => choose(of, subject)}>
+      ${caught?.title === undefined && property !== undefined ? speech.judge(property) : tell(caught?.title ?? label)}
+    </button>`;
+  const ofCause = ([first, ...others]: readonly [Found, ...Found[]]): TemplateResult =>
+    html`${finding(first)}${others.length === 0 ? nothing : html`<li class="symptoms muted">${say('findings.also')} ${others.map(symptom)}</li>`}`;
+  const reports = reportsOf(found);
   const section = (name: (typeof CLASSES)[number] | 'account', rows: readonly TemplateResult[]): unknown =>
     rows.length === 0
       ? nothing
       : html`<section class=${name}><h3>${say(`findings.${name}`)}</h3><ul>${rows}</ul></section>`;
   return html`<div class="list scroll" data-testid="own-findings">
     ${hasAccount && report.account ? section('account', [row(run, ACCOUNT, tell(report.account.headline))]) : nothing}
-    ${CLASSES.map((name) => section(name, found.filter(({ explanation }) => explanation.class === name).map(finding)))}
+    ${CLASSES.map((name) => section(name, reports.filter(([{ explanation }]) => explanation.class === name).map(ofCause)))}
   </div>`;
 }
 

@@ -6,7 +6,7 @@ import type { ExplanationView } from '../engine/evidence.ts';
 import { frame } from '../ui/frame.ts';
 import type { PaneParts } from '../ui/panes.ts';
 import './account.ts';
-import { findingList, judgeList } from './finding-list.ts';
+import { findingList, judgeList, reportsOf } from './finding-list.ts';
 import { placesOf, type Panel } from './panels.ts';
 import './run-overview.ts';
 import type { Screen } from './screen.ts';
@@ -31,7 +31,7 @@ export function screenLayout(screen: Screen, contents: Contents): TemplateResult
   const { say, t } = speech;
   const { explanation, account, recording } = visit;
   const counted: Partial<Record<Panel, string | false>> = {
-    findings: say('tab.findings', { count: found.length + Number(recording.hasAccount) }),
+    findings: say('tab.findings', { count: reportsOf(found).length + Number(recording.hasAccount) }),
     tests: contents.failed > 1 && say('tab.tests.failed', { count: contents.failed }),
   };
   const parts = (panel: Panel): PaneParts => {

@@ -42,6 +42,16 @@ export const listStyles = css`
   .list li > button {
     min-height: var(--target-small);
   }
+  .list .symptoms {
+    padding: 0 0.375rem 0.25rem;
+    font-size: smaller;
+  }
+  .list .symptoms > button {
+    display: inline;
+    width: auto;
+    font-size: inherit;
+    text-decoration: underline;
+  }
   .open {
     border-radius: var(--round-2);
     background: var(--tint);

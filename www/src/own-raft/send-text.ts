@@ -62,7 +62,7 @@ export function findingText(
     [
       tell(cause),
       rule && say('send.rule', { rule: tell(rule) ?? '' }),
-      places.length === 0 ? [tell(finding.look), finding.at].join(' ') : undefined,
+      places.length === 0 ? [explanation.look && tell(explanation.look), finding.at].join(' ') : undefined,
     ],
     ...places.map(({ at, function: name, why }, i) => [
       `${at}${name === undefined ? '' : ` (${name})`}: ${tell(why)}`,

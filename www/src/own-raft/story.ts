@@ -16,7 +16,8 @@ function stepText(explanation: ExplanationView, { text }: ExplainedStepView, spe
 
 export function storyList(explanation: ExplanationView, { visit, speech }: Screen): TemplateResult {
   const { recording, step: current, firstStep } = visit;
-  const row = (step: ExplainedStepView, at: number): TemplateResult => {
+  const row = (step: ExplainedStepView, at: number): TemplateResult | typeof nothing => {
+    if (visit.isHidden(at) && at !== current) return nothing;
     const words = recording.words(step.record, speech);
     const hasFields = explanation.caught === undefined && OF_MESSAGES.has(words?.line.kind ?? '');
     const evidence = recording.isText || hasFields ? words?.whole : undefined;
@@ -32,7 +33,9 @@ export function storyList(explanation: ExplanationView, { visit, speech }: Scree
       </button>
     </li>`;
   };
-  return html`<ol class="story scroll" data-testid="own-story">${explanation.steps.map(row)}</ol>`;
+  const { steps } = explanation;
+  const all = html`<li><button class="muted" @click=${() => visit.showAllSteps()}>${speech.say('story.all', { steps: steps.length })}</button></li>`;
+  return html`<ol class="story scroll" data-testid="own-story">${steps.map(row)}${steps.some((_, at) => visit.isHidden(at)) ? all : nothing}</ol>`;
 }
 
 /** The current step for a screen reader, and for a phone whose tab does not show the story. */

@@ -99,7 +99,7 @@ export function findingVerdict(
   speech: Speech,
 ): TemplateResult {
   const { say, tell } = speech;
-  const { finding, caught, cause, count, label, places } = explanation;
+  const { finding, caught, cause, count, label, look, places } = explanation;
   const { run } = recording;
   const [text, isBroken, [place]] = [headlineOf(explanation, speech), explanation.class === 'broken-promise', places];
   const shown = (part: string): unknown => withPlaces(part, open);
@@ -114,13 +114,17 @@ export function findingVerdict(
   ];
   const why = cause === undefined || cause.text === explanation.headline.text ? '' : tell(cause);
   const at = place?.at ?? finding.at;
+  const effect = isBroken ? stressed(text, speech, shown) : shown(text);
+  // In a hunt, the damage is far from its cause.
+  const isCauseFirst = caught !== undefined && explanation.has_earlier_cause;
+  const looks = place === undefined && look !== undefined && caught?.layer?.code !== 'layer-raft';
   return verdictOf({
-    text,
-    title: isBroken ? stressed(text, speech, shown) : shown(text),
+    text: isCauseFirst ? why : text,
+    title: isCauseFirst ? shown(why) : effect,
     above: html`<p class="kind muted" data-testid="own-kind">
       <b class=${isBroken ? 'alarm' : ''}>${tell(label)}</b>${facts.map((fact) => fact && html` · ${fact}`)}
     </p>`,
-    second: html`${shown(why)} ${place === undefined ? shown(tell(finding.look)) : nothing}
+    second: html`${isCauseFirst ? html`${say('verdict.then')} ${effect}` : shown(why)} ${looks ? shown(tell(look)) : nothing}
       ${at === undefined || placesIn(text + why).includes(at) ? nothing : placeLink(at, open)} ${place?.function === undefined ? nothing : say('verdict.function', { name: place.function })}`,
   });
 }

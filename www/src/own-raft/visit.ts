@@ -44,6 +44,7 @@ export class Visit {
   asked: Asked | undefined;
   /** The step that the reader went to. Several steps may share a record. */
   #chosen: number | undefined;
+  #showsAll = false;
   #order: EventOrder | undefined;
   readonly #changed: () => void;
 
@@ -68,6 +69,16 @@ export class Visit {
 
   get steps(): ExplanationView['steps'] {
     return this.explanation?.steps ?? [];
+  }
+
+  /** Whether the story leaves out this step, because the finding is not known to depend on it. */
+  isHidden(position: number): boolean {
+    return !this.#showsAll && this.steps[position]?.is_needed === false;
+  }
+
+  showAllSteps(): void {
+    this.#showsAll = true;
+    this.#changed();
   }
 
   /** The position of the last step up to the current moment; -1 before the first. */
@@ -100,6 +111,7 @@ export class Visit {
   /** A subject that the run does not have is none. */
   choose(subject: number | undefined): void {
     this.subject = subject;
+    this.#showsAll = false;
     const { explanation, account, recording } = this;
     if (explanation === undefined && account === undefined) this.subject = undefined;
     this.server = this.steps[this.firstStep]?.server ?? explanation?.finding.server ?? recording.run.first;
@@ -142,8 +154,10 @@ export class Visit {
 
   /** Goes to the next or the previous step of the story; without a story, by one line. */
   move(way: 1 | -1): void {
+    let position = this.step + (way < 0 && !this.isAtStep ? 0 : way);
+    while (this.isHidden(position)) position += way;
     if (this.explanation === undefined) this.go(this.record + way);
-    else this.goToStep(this.step + (way < 0 && !this.isAtStep ? 0 : way));
+    else this.goToStep(position);
   }
 
   /** A place of the finding is shown at the moment at which it ran, unless another record is given. */

@@ -3,6 +3,7 @@ export const ownFinding = {
   times: '{count} times',
   'verdict.where': '{test} at {when}',
   'verdict.hunt': 'A run from the hunt',
+  'verdict.then': 'Then:',
   'verdict.function': 'in {name}',
   'verdict.wrong-step': 'Figure 2 or 13 asks for another step here. No broken promise is known to follow from it.',
   'verdict.stall': 'No promise was judged after this moment.',
@@ -23,6 +24,7 @@ export const ownFinding = {
   'tab.beside': 'Correct Raft',
 
   'story.cause': 'Here it goes wrong',
+  'story.all': 'Show all {steps} steps',
   'story.count': 'Step {step} of {steps}',
   'cluster.step': 'after step {step}',
   'logs.removed': 'removed',
@@ -37,6 +39,7 @@ export const ownFinding = {
   'findings.stall': 'Why the run stops',
   'findings.wrong-step': 'Wrong steps',
   'findings.note': 'Also noticed',
+  'findings.also': 'The same cause also shows as:',
   'findings.separate': 'not why the test failed',
 
   'source.file': 'The source of {file}',

@@ -49,7 +49,8 @@ export const reportFindings: Readonly<Record<string, string>> = {
   'trail-unlogged': '{server} 回复了 {client} 的 `{command}`，却没有把它写入日志。',
   'told-proposes': '{server} 在索引 {index} 提议 {client} 的 `{command}`。',
   'told-replies': '{server} 回复客户端',
-  'clue-contradicts': '{client} 的 `{command}` 在 {time} 秒返回了 `{reply}`，而在它开始之前，{client2} 的 `{command2}` 已在 {time2} 秒返回了 `{reply2}`。',
+  'clue-contradicts':
+    '{client} 的 `{command}` 在 {time} 秒返回了 `{reply}`，而在它开始之前，{client2} 的 `{command2}` 已在 {time2} 秒返回了 `{reply2}`。',
   'clue-unexplained-reply': '{client} 的 `{command}` 在 {time} 秒返回了 `{reply}`，其他调用无法解释这个结果。',
   'told-plain': '{what}。',
   'told-with-fields': '{what}（{fields}）。',

@@ -4,6 +4,7 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   times: '{count} 次',
   'verdict.where': '{test}，{when}',
   'verdict.hunt': '猎错找到的运行',
+  'verdict.then': '随后：',
   'verdict.function': '位于 {name}',
   'verdict.wrong-step': '论文图 2 或图 13 对这一步另有要求。没有发现它导致任何保证被违反。',
   'verdict.stall': '此后的保证都没有检查。',
@@ -24,6 +25,7 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   'tab.beside': '正确的 Raft',
 
   'story.cause': '错在这一步',
+  'story.all': '显示全部 {steps} 步',
   'story.count': '第 {step} / {steps} 步',
   'cluster.step': '第 {step} 步之后',
   'logs.removed': '被删除',
@@ -38,6 +40,7 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   'findings.stall': '运行为什么停下',
   'findings.wrong-step': '错误的一步',
   'findings.note': '另外发现',
+  'findings.also': '同一原因还表现为：',
   'findings.separate': '不是测试失败的原因',
 
   'source.file': '{file} 的源码',

@@ -17,6 +17,7 @@ import { kindOf, Sandbox } from '../sandbox/sandbox.ts';
 import { explain, trouble, type Reason } from '../sandbox/trouble.ts';
 import type { SourceControls } from '../source.ts';
 import { withCode, type Speech } from '../speech.ts';
+import { hashOf } from '../wasm/ticket.ts';
 import { keepFindings, keptFindings } from './kept.ts';
 import { panelStyles } from './panel.styles.ts';
 import { Search, type Group } from './search.ts';
@@ -38,8 +39,6 @@ export class HuntPanel extends LitElement {
   /** Stops the hunt that is under way; undefined between hunts. */
   #running: AbortController | undefined;
   #search: Search | undefined;
-  /** The first seed of the next hunt, which repeats no run of an earlier one. */
-  #seed = 0;
   #isStopped = false;
   #lacksHunt = false;
   #hasFailed = false;
@@ -94,12 +93,14 @@ export class HuntPanel extends LitElement {
       abandon: () => sandbox.close(),
     }));
     authors.get(program)?.begin();
-    const search = new Search(new tools.HuntSearch(this.#seed, keptFindings(program.name)), this.#changed);
+    const search = new Search(
+      new tools.HuntSearch(0, keptFindings(program.name), hashOf(program.bytes)),
+      this.#changed,
+    );
     this.#search = search;
     const clock = setInterval(() => this.requestUpdate(), 250);
     try {
       const summary = await search.run(players, signal);
-      this.#seed = summary.next_seed;
       keepFindings(program.name, summary.kept);
       if (search.trouble !== undefined) authors.get(program)?.fail(search.trouble);
     } finally {
@@ -147,7 +148,11 @@ export class HuntPanel extends LitElement {
     if (this.#running !== undefined)
       return say(search?.isOver === true && search.groups.length > 0 ? 'hunt.shrinking' : 'hunt.running');
     if (search === undefined) return say('hunt.invite', { seconds: SECONDS });
-    const facts = { count: search.runs, runs: grouped(search.runs), kinds: search.groups.length };
+    const facts = {
+      count: search.runs,
+      runs: grouped(search.runs),
+      kinds: new Set(search.summary?.reports ?? search.groups.keys()).size,
+    };
     const withoutFinding = search.summary?.verdict === 'clean' ? 'hunt.nothing' : 'hunt.no-verdict';
     const result = facts.kinds > 0 ? 'hunt.found' : withoutFinding;
     return `${this.#isStopped ? say('hunt.stopped') : ''} ${say(result, facts)}`.trim();
@@ -157,13 +162,18 @@ export class HuntPanel extends LitElement {
     return title === undefined ? this.speech.judge(kind) : this.speech.tell(title);
   }
 
-  #finding(group: Group, at: number): TemplateResult {
+  #finding(group: Group, at: number): TemplateResult | typeof nothing {
+    const { groups = [], summary } = this.#search ?? {};
+    if ((summary?.reports[at] ?? at) !== at) return nothing;
+    const others = groups.filter((_, other) => other !== at && summary?.reports[other] === at);
+    const titles = others.map((other) => this.#title(other)).join(this.speech.t('list.comma'));
     const [say, { state, runs }] = [this.#say, group];
     const details = [
       group.at,
       runs === 0 ? undefined : say('hunt.times', { count: runs }),
-      runs === 0 || this.#search?.summary?.are_kept[at] === true ? say('hunt.kept') : undefined,
+      runs === 0 || summary?.are_kept[at] === true ? say('hunt.kept') : undefined,
       state === 'shrunk' ? undefined : say(`hunt.state.${state}`),
+      titles === '' ? undefined : say('hunt.also', { titles }),
     ];
     return html`<li>
       <button aria-pressed=${isSame(group, this.#shown?.group)} @click=${() => this.#show(group, { isChosen: true })}>
@@ -178,13 +188,16 @@ export class HuntPanel extends LitElement {
     if (summary === undefined) return nothing;
     const [say, { speech }] = [this.#say, this];
     const list = (title: string, names: readonly string[]) =>
-      names.length === 0 ? [] : [html`<p><b>${title}</b> ${names.join(' · ')}</p>`];
+      names.length === 0 ? [] : [html`<p><b>${title}</b> ${withCode(names.join(' · '))}</p>`];
     const situations = summary.situations.map(([text, runs]) => {
       return { name: speech.tell(phrases.get(text) ?? { code: text, text, facts: {} }), runs };
     });
     const reached = situations.filter(({ runs }) => runs > 0).map(({ name, runs }) => `${name} (${grouped(runs)})`);
     const missed = situations.filter(({ runs }) => runs === 0).map(({ name }) => name);
+    const rules = summary.wrong_steps.map(([rule, runs]) => `${speech.tell(rule)} (${grouped(runs)})`);
     const worth = [
+      ...list(say('hunt.wrong-steps'), rules),
+      ...(summary.total_runs > all ? [html`<p>${say('hunt.total', { runs: grouped(summary.total_runs) })}</p>`] : []),
       ...list(say('hunt.reached'), reached),
       ...list(say('hunt.missed'), missed),
       ...list(say('hunt.left-out'), all === 0 ? [] : summary.left_out),
