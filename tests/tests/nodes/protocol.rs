@@ -41,6 +41,7 @@ fn a_wrong_member_is_named_with_its_server() {
         ("state", json!({ "role": "king" }), "`state.role` must be one of follower"),
         ("at", json!(12), "`at` must be a string"),
         ("wrote", json!({ "votedFor": "a.py:1" }), "unknown field `wrote.votedFor`"),
+        ("ran", json!({ "a.py": [0] }), "`ran.a.py[0]` must be a whole number from 1"),
         ("wrote", json!({ "vote": [7] }), "`wrote.vote[0]` must be a string"),
         ("response", json!({}), "its input had no `message`"),
         ("index", json!(1), "its input had no `start`"),
@@ -88,6 +89,18 @@ fn the_places_that_a_node_names_reach_the_trace_and_change_nothing_else() {
     assert!(handled.contains(&true) && handled.contains(&false));
     let plain = run("InitialElection", 0, &mut Witnesses::default()).trace;
     assert!(plain.lines().count() == trace.lines().count() && !plain.contains("wrote"));
+}
+
+#[test]
+fn the_lines_that_ran_are_written_once_and_named_by_all_that_a_step_does() {
+    let mut nodes = changed(|_, output| output["ran"] = json!({ "a.py": [4, 3] }));
+    let trace = run("BasicAgree", 0, &mut nodes).trace;
+    assert_eq!(trace.matches(r#""n":1,"ran":{"a.py":[4,3]}"#).count(), 1);
+    for event in ["state", "answer", "send", "apply", "ran"] {
+        let event = format!(r#""e":"{event}""#);
+        let lines: Vec<_> = trace.lines().filter(|line| line.contains(&event)).collect();
+        assert!(!lines.is_empty() && lines.iter().all(|it| it.contains(r#""path":1"#)), "{event}");
+    }
 }
 
 #[test]

@@ -192,8 +192,9 @@ impl NodeWorld<'_> {
             self.memory_mut(server).timer = Some(now + timer);
         }
         let is_init = matches!(occasion, Occasion::Init { .. });
+        let places = self.trace.begin_output(now, output.places);
         let has_written =
-            self.save_and_show(server, line.get("save"), output.state, &output.places, occasion)?;
+            self.save_and_show(server, line.get("save"), output.state, &places, occasion)?;
         // The write is durable before the messages leave, so a crash can come between them.
         let crash = (has_written && !is_init).then(|| self.roll_next(Fault::CrashAtWrite, server));
         let crash = crash.flatten();
@@ -207,7 +208,7 @@ impl NodeWorld<'_> {
             }
             (Occasion::Message(id, _), _) if crash.is_some() => self.trace.message(now, "lost", id),
             (Occasion::Message(id, call), _) => {
-                self.respond(id, call, line.get("response"), &output.places)?;
+                self.respond(id, call, line.get("response"), &places)?;
             }
             (Occasion::Start(command, request), Some(index)) => {
                 self.accept(server, index, command, request);
@@ -253,6 +254,11 @@ impl NodeWorld<'_> {
         let changed = changed.map(|shown| &*memory.state.insert(shown));
         let is_elected = changed.and_then(led).is_some_and(|term| Some(term) != before);
         self.trace.state(self.now, server, changed, saved, kept, &occasion.with(places));
+        if let (Occasion::Response(id, _), None, None, Some(path)) =
+            (occasion, changed, kept, self.trace.path)
+        {
+            self.trace.line(self.now, "ran", format_args!(r#""m":{id},"path":{path}"#));
+        }
         let has_voted = saved.vote.is_some() && vote != (saved.term, saved.vote);
         let kept = written.flatten().filter(|_| base == saved.base());
         if has_voted || kept.is_some_and(|kept| kept < saved.entries().len()) {
@@ -304,6 +310,7 @@ impl NodeWorld<'_> {
         occasion: Occasion<'_>,
     ) -> Result {
         let id = self.trace.send(self.now, Some(from), to, request.as_ref());
+        self.trace.add_path();
         self.traffic.requests += 1;
         self.traffic.bytes += json.len();
         let (life, kind) = (self.machine(from).life, request.as_ref().map(|request| request.kind));
@@ -318,6 +325,7 @@ impl NodeWorld<'_> {
         self.post(id, Cargo::Message(call.clone()));
         if let Some(fate) = self.duplicate(&call) {
             let id = self.trace.send(self.now, Some(from), to, request.as_ref());
+            self.trace.add_path();
             self.network.send(self.now, Flight { id, cargo: Cargo::Message(call), fate });
         }
         self.network.check_load()
@@ -353,6 +361,7 @@ impl NodeWorld<'_> {
             "apply",
             &json!({ "s": server, "index": index, "snapshot": true }),
         );
+        self.trace.add_path();
     }
 
     fn apply(&mut self, server: u32, application: Application<'_>) -> Result {
@@ -368,6 +377,7 @@ impl NodeWorld<'_> {
                     "apply",
                     format_args!(r#""s":{server},"index":{index},"text":{}"#, Quoted(&text)),
                 );
+                self.trace.add_path();
                 ensure(index == applied + 1, || disorder(index))?;
                 self.ledger.apply(index, command.as_deref())?;
                 self.memory_mut(server).applied = index;

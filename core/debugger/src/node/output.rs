@@ -4,15 +4,15 @@ use super::failure::{self, Failure, Result, ensure};
 use super::json::{List, OrNull};
 use super::member::{Member, NUMBER_MAX};
 use super::message::{RpcKind, RpcRequest};
-use super::places;
+use super::places::Places;
 use kvraft_engine::kv::{Answer, Reply};
 use kvraft_engine::types::NodeId;
 use std::borrow::Cow;
 use std::fmt;
 
-const MEMBERS: [&str; 14] = [
+const MEMBERS: [&str; 15] = [
     "line", "timer", "save", "send", "response", "index", "apply", "state", "say", "service",
-    "reply", "at", "in", "wrote",
+    "reply", "at", "in", "wrote", "ran",
 ];
 
 /// What an output must fit.
@@ -31,8 +31,7 @@ pub struct Output<'a> {
     pub apply: Vec<Application<'a>>,
     pub state: Option<Shown>,
     pub say: Option<Cow<'a, str>>,
-    /// The members that name places in the source, for the trace.
-    pub places: String,
+    pub places: Places,
     pub has_service: bool,
     pub replies: Vec<ClientReply>,
 }
@@ -97,7 +96,7 @@ impl<'a> Output<'a> {
             apply: line.get("apply").list(application)?,
             state: line.get("state").optional(|shown| state(shown, servers))?,
             say: line.get("say").optional(Member::text)?,
-            places: places::read(line)?,
+            places: Places::read(line)?,
             has_service: line.get("service").optional(Member::flag)?.unwrap_or_default(),
             replies: line.get("reply").list(|one| reply(one, servers))?,
         })

@@ -2,11 +2,13 @@
 
 use super::disk::Saved;
 use super::failure::{Failure, text_of};
-use super::json::{Escaped, List};
+use super::json::{Escaped, List, Quoted};
 use super::message::{LogEntry, RpcKind, RpcRequest};
 use super::output::Shown;
+use super::places::{Places, Ran};
 use crate::hunt::text_of_mark;
 use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
 /// The number of entries that the trace shows of one request.
@@ -20,6 +22,10 @@ pub struct Trace {
     requests: u64,
     /// Whether a message had a kind of the node's own. The judges cannot read it, so it may be a vote.
     pub has_own_kinds: bool,
+    /// The numbers of the `path` lines.
+    paths: BTreeMap<(String, Ran), usize>,
+    /// That of the latest output, if it has `ran`.
+    pub path: Option<usize>,
 }
 
 impl Trace {
@@ -32,6 +38,39 @@ impl Trace {
     pub fn add(&mut self, members: fmt::Arguments<'_>) {
         self.text.truncate(self.text.len() - "}\n".len());
         let _ = writeln!(self.text, ",{members}}}");
+    }
+
+    /// Returns the members that name the places of an output, each after a comma. The lines that
+    /// ran are many and repeat, so they get a `path` line.
+    pub fn begin_output(&mut self, now: u64, Places { at, path, ran }: Places) -> String {
+        self.path = None;
+        if ran.is_empty() {
+            return at + &path;
+        }
+        let key = (path, ran);
+        let number = self.paths.get(&key).copied().unwrap_or_else(|| {
+            let (number, (path, ran)) = (self.paths.len() + 1, &key);
+            let files: Vec<_> = ran
+                .iter()
+                .map(|(file, lines)| format!("{}:{}", Quoted(file), List(lines)))
+                .collect();
+            self.line(
+                now,
+                "path",
+                format_args!(r#""n":{number}{path},"ran":{{{}}}"#, files.join(",")),
+            );
+            self.paths.insert(key, number);
+            number
+        });
+        self.path = Some(number);
+        format!(r#"{at},"path":{number}"#)
+    }
+
+    /// Adds the path of the latest output to the last line.
+    pub fn add_path(&mut self) {
+        if let Some(number) = self.path {
+            self.add(format_args!(r#""path":{number}"#));
+        }
     }
 
     /// Writes a line with the members of an object, which has at least one.
