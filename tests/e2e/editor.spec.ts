@@ -69,3 +69,21 @@ test('a finding shows the line that caused it', async ({ page }) => {
   await run(page, starterWith('if (line.response) this.vote = line.from'));
   await expect(page.locator('kvraft-own-result')).toContainText('raft.mjs:12', { timeout: 45_000 });
 });
+
+test('a hunt shows the line that cut the log, and its trace has the facts of the source', async ({ page }) => {
+  const cut = 'this.log.length = prevLogIndex; this.log.push(...entries); this.out.save.log = this.log;';
+  const correct = readFileSync(new URL('../programs/raft.mjs', import.meta.url), 'utf8');
+  const text = correct.replace('if (first >= 0)', `if (this.snapshot.index === 0) { ${cut} } else $&`);
+  const line = text.split('\n').findIndex((each) => each.includes(cut)) + 1;
+  await page.goto(`./${EDITOR}`);
+  await run(page, text, 'hunt');
+  const hunt = page.locator('kvraft-hunt');
+  await expect(hunt.getByRole('listitem').first()).toBeVisible({ timeout: 45_000 });
+  await hunt.getByRole('button', { name: 'Stop' }).click();
+  await expect(page.locator('kvraft-own-result')).toContainText(`raft.mjs:${line}`);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save trace' }).click(),
+  ]);
+  expect(readFileSync(await file.path(), 'utf8')).toContain('"flow":[[');
+});

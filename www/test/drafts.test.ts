@@ -3,7 +3,6 @@ import { afterEach, expect, test, vi } from 'vitest';
 
 import { draftOf, drafts, KEPT_MAX, lastDraft, OpenDraft } from '../src/own-raft/editor/drafts.ts';
 import { textOf } from '../src/own-raft/sandbox/file-text.ts';
-import { watchWrites } from '../src/own-raft/sandbox/inside/writes.ts';
 
 const texts = (): string[] =>
   drafts()
@@ -74,14 +73,4 @@ test('a script is read in the encodings and line ends of all systems', () => {
   for (const bytes of [Buffer.from('\ufeff// 中\r\na'), little, Buffer.from(little).swap16(), gbk]) {
     expect(textOf(bytes)).toBe('// 中\na');
   }
-});
-
-test('a write has a place only if the step reports the value of that field', () => {
-  const node = { currentTerm: 1, vote: 0, role: 0, commit: 0, commitIndex: 0 };
-  let line = 0;
-  const writes = watchWrites(node, () => `raft.mjs:${++line}`);
-  Object.assign(node, { currentTerm: 2, vote: 0, role: 1, commit: 1 });
-  expect(writes({ term: 2, vote: 0, role: 'candidate', commit: 1 })).toEqual({ term: ['raft.mjs:1'] });
-  expect(writes({ term: 2 })).toBeUndefined();
-  expect(JSON.stringify(node)).toBe('{"currentTerm":2,"vote":0,"role":1,"commit":1,"commitIndex":0}');
 });

@@ -22,6 +22,7 @@ import {
   type Unread,
 } from './opened.ts';
 import type { Program } from './program.ts';
+import { authors } from './sandbox/author.ts';
 import { hasRun } from './reading-card.ts';
 import type { RunOfProgram, SourceControls, SourceHost } from './source.ts';
 import { SOURCES } from './sources.ts';
@@ -222,7 +223,8 @@ export class Intake {
 
   async #run(program: Program, signal: AbortSignal): Promise<void> {
     const own = newFile(program.name, new Blob());
-    const itself = isScript(own.name) ? [new File([program.bytes], own.name)] : [];
+    // The traces of the editor have their source already.
+    const itself = isScript(own.name) && !authors.has(program) ? [new File([program.bytes], own.name)] : [];
     const show = async (blob: Blob, run?: RunOfProgram): Promise<void> => {
       const sources = withNewer(this.opened?.id === own.id ? this.opened.sources : [], itself);
       if (this.program?.id !== own.id) return;

@@ -10,8 +10,8 @@ export interface Setup {
   readonly kind: Kind;
   readonly name: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
-  /** Whether the trace gets the lines at which a script changes its variables. The command would not add them. */
-  readonly tracesWrites: boolean;
+  /** Whether the trace gets the source of a script, and its lines that run. The command would not add them. */
+  readonly recordsLines: boolean;
   /** The core with its tools. Browsers pass no compiled module to another origin. */
   readonly tools: ArrayBuffer;
 }

@@ -90,8 +90,8 @@ export class Sandbox {
     } catch {
       return trouble('blocked'); // by Trusted Types
     }
-    const [kind, tracesWrites] = [kindOf(this.#program), authors.has(this.#program)];
-    this.#frame.port.postMessage({ kind, name, bytes, tracesWrites, tools } satisfies Setup);
+    const [kind, recordsLines] = [kindOf(this.#program), authors.has(this.#program)];
+    this.#frame.port.postMessage({ kind, name, bytes, recordsLines, tools } satisfies Setup);
     return undefined;
   }
 

@@ -1,7 +1,6 @@
 /** The live cluster of nodes or of a module. `begin` makes a new one; the empty order only loads the program. */
 import { hasLiveCluster, LiveModule } from '../../../engine/live-module.ts';
 import { loadLiveTools, type LiveNodes } from '../../../engine/live-tools.ts';
-import { textOf } from '../file-text.ts';
 import { LIMITS, MIB } from '../limits.ts';
 import type { Answered } from '../reports.ts';
 import { report } from './channel.ts';
@@ -23,13 +22,9 @@ async function onNodes(loaded: Loaded, order: string, begins: boolean): Promise<
     ofNodes = new LiveNodes();
   }
   let text = order === '' ? '' : ofNodes.order(order, nodes.outsideRun());
-  const { name, bytes, tracesWrites } = loaded.setup;
   const afterRun = text.indexOf('\n') + 1;
   // A refusal is a single line.
-  if (begins && tracesWrites && text.trimEnd().includes('\n')) {
-    const source = JSON.stringify({ e: 'source', file: name, text: textOf(bytes) });
-    text = `${text.slice(0, afterRun)}${source}\n${text.slice(afterRun)}`;
-  }
+  if (begins && text.trimEnd().includes('\n')) text = text.slice(0, afterRun) + nodes.source + text.slice(afterRun);
   return { kind: 'ended', text, ...nodes.said() };
 }
 

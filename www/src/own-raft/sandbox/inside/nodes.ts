@@ -1,12 +1,13 @@
 /** Makes the nodes of a cluster from a program: objects of its class, or instances of its module. */
 import type { NodeExchange } from '../../../engine/node-tools.ts';
 import { compile, Process } from '../../../engine/wasi.ts';
+import { textOf } from '../file-text.ts';
 import { LIMITS, MIB } from '../limits.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault } from '../reports.ts';
+import type { Recorder } from './lines/recorder.ts';
 import { Refusal } from './refusal.ts';
 import { loadScript, type NodeObject } from './script.ts';
-import { watchWrites, type Writes } from './writes.ts';
 
 /** Takes what the running node writes to its console or its stderr, and what it throws. */
 export interface Listener {
@@ -14,24 +15,25 @@ export interface Listener {
   readonly threw: (fault: Fault) => void;
 }
 
-export function loadNodes(setup: Setup, listener: Listener): Promise<NodeExchange> {
-  return /\.wasm$/i.test(setup.name) ? loadModule(setup, listener) : loadClass(setup, listener);
+export function loadNodes(setup: Setup, listener: Listener, recorder?: Recorder): Promise<NodeExchange> {
+  return /\.wasm$/i.test(setup.name) ? loadModule(setup, listener) : loadClass(setup, listener, recorder);
 }
 
-async function loadClass(setup: Setup, { print, threw }: Listener): Promise<NodeExchange> {
-  const script = await loadScript(setup, print);
-  const lives: { readonly node: NodeObject; readonly writes: Writes | undefined }[] = [];
+async function loadClass(
+  { name, bytes }: Setup,
+  { print, threw }: Listener,
+  recorder?: Recorder,
+): Promise<NodeExchange> {
+  const script = await loadScript(name, recorder?.code ?? textOf(bytes), print);
+  const lives: NodeObject[] = [];
   return (server, text) => {
     try {
       const input = JSON.parse(text) as { line: number; init?: unknown };
-      if (input.init !== undefined) {
-        const node = new script.Raft(input.init);
-        lives[server] = { node, writes: setup.tracesWrites ? watchWrites(node, script.here) : undefined };
-      }
-      const output = lives[server]?.node.step(input);
+      recorder?.begin();
+      if (input.init !== undefined) lives[server] = new script.Raft(input.init);
+      const output = lives[server]?.step(input);
       if (typeof output !== 'object' || output instanceof Promise) return undefined;
-      const wrote = lives[server]?.writes?.(Reflect.get(output ?? {}, 'state'));
-      return JSON.stringify({ line: input.line, wrote, ...output });
+      return JSON.stringify({ line: input.line, ...recorder?.places(), ...output });
     } catch (error) {
       const { frames, ...fault } = script.describe(error);
       print(frames);

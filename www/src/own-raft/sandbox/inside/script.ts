@@ -1,6 +1,4 @@
 /** Loads the reader's JavaScript class, and finds the lines of its errors. */
-import { textOf } from '../file-text.ts';
-import type { Setup } from '../orders.ts';
 import type { Fault } from '../reports.ts';
 import { Refusal } from './refusal.ts';
 
@@ -12,8 +10,6 @@ export interface Script {
   readonly Raft: new (init: unknown) => NodeObject;
   /** What was thrown, and the frames of its stack that are in the script, one on each line. */
   describe(thrown: unknown): Fault & { readonly frames: string };
-  /** The place in the script that is running, such as `raft.mjs:12`. */
-  readonly here: () => string | undefined;
 }
 
 function shown(value: unknown): string {
@@ -43,15 +39,11 @@ function reportedLine(thrown: unknown, url: string): number | undefined {
   return line;
 }
 
-export async function loadScript({ name, bytes }: Setup, print: (text: string) => void): Promise<Script> {
+export async function loadScript(name: string, code: string, print: (text: string) => void): Promise<Script> {
   captureConsole(print);
-  const url = URL.createObjectURL(new Blob([textOf(bytes)], { type: 'text/javascript' }));
+  const url = URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
   const firstLine = (stack = ''): number | undefined =>
     Number.parseInt(stack.split(`${url}:`, 2)[1] ?? '') || undefined;
-  const here = (): string | undefined => {
-    const line = firstLine(new Error().stack);
-    return line === undefined ? undefined : `${name}:${line}`;
-  };
   const describe: Script['describe'] = (thrown) => {
     const stack = thrown instanceof Error ? String(thrown.stack).split('\n') : [];
     const own = stack.filter((frame) => frame.includes(`${url}:`)).slice(0, 20);
@@ -65,5 +57,5 @@ export async function loadScript({ name, bytes }: Setup, print: (text: string) =
   });
   const { default: Raft } = exports as { default?: Script['Raft'] };
   if (typeof Raft !== 'function') throw new Refusal({ why: 'class', detail: '' });
-  return { Raft, describe, here };
+  return { Raft, describe };
 }

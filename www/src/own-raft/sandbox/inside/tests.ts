@@ -14,7 +14,7 @@ export async function testNodes(loaded: Loaded, wanted: NodeTest, stuckAt: Posit
   report({ kind: 'working' });
   const notes = failure === undefined ? tools.notesIfClean(trace) : undefined;
   const isOfUse = wanted.wantsTrace || notes === undefined || notes.some((code) => !wanted.noted.includes(code));
-  return { kind: 'ended', trace: isOfUse ? trace : '', failure, notes, ...nodes.said(failure?.server) };
+  return { kind: 'ended', trace: isOfUse ? trace + nodes.source : '', failure, notes, ...nodes.said(failure?.server) };
 }
 
 export async function testModule(loaded: Loaded, ticket: Ticket): Promise<ModuleTested> {

@@ -1,9 +1,11 @@
 /** The reader's nodes: they tell the page how far they are, and keep what they print. */
 import type { NodeExchange } from '../../../engine/node-tools.ts';
+import { textOf } from '../file-text.ts';
 import { LIMITS, MIB } from '../limits.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault, Position, Said } from '../reports.ts';
 import { report } from './channel.ts';
+import { record } from './lines/recorder.ts';
 import { loadNodes } from './nodes.ts';
 
 /** The interval between two reports of the position, in ms. */
@@ -18,6 +20,8 @@ const labelled = (server: number | undefined, text: string): string =>
   server === undefined ? text : `S${server}: ${text}`;
 
 export interface WatchedNodes {
+  /** The `source` line for their traces. Empty unless their lines are recorded. */
+  readonly source: string;
   /** The nodes for a run. They are spared the line at which they are known to get stuck. */
   inRun(stuckAt: Position | undefined): NodeExchange;
   /** The nodes for something that is not repeated. They report only that they go on. */
@@ -43,8 +47,9 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
     if (0 < sendable-- && sent++ < SENT_MAX) report({ kind: 'printed', text: labelled(turn, kept) });
     if (prints.push({ server: turn, text: kept }) === 10 * PRINTS_MAX) prints = prints.slice(-5 * PRINTS_MAX);
   };
+  const recorder = setup.recordsLines ? record(setup.name, textOf(setup.bytes)) : undefined;
   report({ kind: 'running' });
-  const nodes = await loadNodes(setup, { print, threw: (thrown) => void (fault ??= thrown) });
+  const nodes = await loadNodes(setup, { print, threw: (thrown) => void (fault ??= thrown) }, recorder);
 
   const watched = (isRun: boolean, stuckAt?: Position): NodeExchange => {
     let [line, due] = [0, 0];
@@ -70,6 +75,7 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
     };
   };
   return {
+    source: recorder?.source ?? '',
     inRun: (stuckAt) => watched(true, stuckAt),
     outsideRun: () => watched(false),
     said(wanted) {

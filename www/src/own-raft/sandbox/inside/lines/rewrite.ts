@@ -1,0 +1,84 @@
+/** Inserts the calls by which a script tells its lines and writes. It removes nothing, and adds no line. */
+import type { AnyNode } from 'acorn';
+
+import { allOf, childrenOf, isFunction, keyOf, lineOf, targetsOf } from './syntax.ts';
+
+/** The global functions `RAN(line)`, and `WROTE(line, variable, value)`, which returns the value. */
+export const RAN = 'kvraft$ran';
+export const WROTE = 'kvraft$wrote';
+
+/** Each variable is the first of these fields that the node's class writes. */
+const FIELDS = {
+  term: ['currentTerm', 'term'],
+  vote: ['votedFor', 'vote'],
+  role: ['role', 'state'],
+  commit: ['commitIndex', 'commit'],
+  applied: ['lastApplied', 'applied'],
+  log: ['log', 'entries'],
+  base: ['lastIncludedIndex', 'base', 'snapshot'],
+  next: ['nextIndex', 'next'],
+  match: ['matchIndex', 'match'],
+};
+const OF_REPLY = new Set(['response', 'success', 'voteGranted', 'conflictIndex']);
+
+/** The `x` of `this.x`, `this.x[i]` and `this.x.length`. Empty for all else. */
+function ownField(target: AnyNode): string {
+  if (target.type !== 'MemberExpression') return '';
+  if (target.object.type === 'ThisExpression') return keyOf(target);
+  return target.computed || keyOf(target) === 'length' ? ownField(target.object) : '';
+}
+
+/** The expressions that write each variable. The node's class is the one with `step`. */
+function writersOf(program: AnyNode): [variable: string, writers: Set<AnyNode>][] {
+  const all = allOf(program);
+  const own = all.filter((node) => node.type === 'ClassBody' && node.body.map(keyOf).includes('step')).flatMap(allOf);
+  const writing = (field: string): AnyNode[] => own.filter((node) => targetsOf(node).map(ownField).includes(field));
+  const replies = all.filter((node) =>
+    (node.type === 'ObjectExpression' ? node.properties : targetsOf(node)).some((part) => OF_REPLY.has(keyOf(part))),
+  );
+  const fields = Object.entries(FIELDS).map(([variable, names]): [string, Set<AnyNode>] => [
+    variable,
+    new Set(names.map(writing).find((nodes) => 0 < nodes.length)),
+  ]);
+  return [...fields, ['reply', new Set(replies)]];
+}
+
+/** The texts before and after a node that tell its line. Undefined if it is only a part of a statement. */
+function markOf(node: AnyNode, parent: AnyNode): [string, string] | undefined {
+  const call = `${RAN}(${lineOf(node)})`;
+  if (
+    (isFunction(parent) && parent.expression && parent.body === node) ||
+    (parent.type === 'SwitchCase' && parent.test === node)
+  )
+    return [`(${call},`, ')'];
+  if (/^(Block|Function)/.test(node.type)) return undefined;
+  if (/^(Program|BlockStatement|StaticBlock|SwitchCase)$/.test(parent.type)) return [`${call};`, ''];
+  // A label must stay directly before its loop.
+  return node.type.endsWith('Statement') && parent.type !== 'LabeledStatement' ? [`{${call};`, '}'] : undefined;
+}
+
+export function rewrite(text: string, program: AnyNode): string {
+  const writers = writersOf(program);
+  let [result, copied] = ['', 0];
+  const insert = (at: number, addition: string): void => {
+    if (addition !== '') [result, copied] = [result + text.slice(copied, at) + addition, at];
+  };
+  const visit = (node: AnyNode, parent: AnyNode, outerLine: number): void => {
+    const mark = markOf(node, parent);
+    const line = mark !== undefined || node.type === 'PropertyDefinition' ? lineOf(node) : outerLine;
+    // A call around a part of `a?.b().c` would end its short circuit.
+    const isInChain =
+      node.type === 'CallExpression' &&
+      parent.type !== 'ChainExpression' &&
+      text.slice(node.start, node.callee.end + 2).includes('?.');
+    const calls = writers
+      .filter(([, nodes]) => nodes.has(node) && !isInChain)
+      .map(([variable]) => ` ${WROTE}(${line},'${variable}',`);
+    insert(node.start, (mark?.[0] ?? '') + calls.join(''));
+    if (node.type === 'BlockStatement' && isFunction(parent)) insert(node.start + 1, `${RAN}(${lineOf(parent)});`);
+    for (const child of childrenOf(node)) visit(child, node, line);
+    insert(node.end, ')'.repeat(calls.length) + (mark?.[1] ?? ''));
+  };
+  for (const statement of childrenOf(program)) visit(statement, program, 1);
+  return result + text.slice(copied);
+}
