@@ -271,6 +271,12 @@ fn a_step_that_breaks_a_promise_at_once_is_told_once() {
 }
 
 #[test]
+fn a_match_index_that_is_reset_and_then_raised_is_not_called_stale() {
+    let review = after("AGAIN append 0-1 4 2@2; state s=0 match=[0,0,2]; yes 4; back");
+    assert_eq!(codes(&review), ["match-wrong"]);
+}
+
+#[test]
 fn a_follower_is_not_blamed_for_a_second_leader() {
     let review = after("append 2-1 2 0@0; saved s=1 vote=2; yes 2");
     assert_eq!(codes(&review), ["sent-unelected", "sent-as-second"]);

@@ -37,7 +37,7 @@ struct Sender<'a> {
     responses: VecDeque<Response<'a>>,
     next: &'a [i64],
     matched: &'a [i64],
-    /// The record in which it became leader, until it has the first response of that term.
+    /// The record in which it became leader, until it has a response or raises a `matchIndex`.
     elected: Option<usize>,
     /// A step that is wrong unless the server reaches its term by this time.
     doubted: Option<(u64, WrongStep)>,
@@ -101,6 +101,7 @@ impl<'a> Sender<'a> {
                 let moved = rise.map(|rise| (Variable::Match, rise));
                 let moved = moved.or(fall.map(|fall| (Variable::Next, fall)));
                 if let Some(moved) = moved.filter(|_| peer != change.step.server) {
+                    self.elected.take_if(|_| rise.is_some());
                     let old = self.acts_on(scene, &change.step, peer, moved);
                     found.add(old.or_else(|| unproven(scene, change, (peer, term), rise?.1)));
                 }
