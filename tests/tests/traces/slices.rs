@@ -2,7 +2,8 @@
 
 use crate::reports::{LED, cause, path, places, report_of, steps};
 use crate::written::{jsonl, source_of};
-use kvraft_core::evidence::Explanation;
+use kvraft_core::evidence::{self, Explanation};
+use kvraft_core::hunt;
 use serde_json::{Value, json};
 
 const RAFT: &str = "func (rf *Raft) AppendEntries(args *Args, reply *Reply) {
@@ -73,6 +74,52 @@ fn a_response_of_an_old_term_is_placed_at_the_lock_if_nothing_checks_the_term() 
     let all = report_of(&(trace + &source_of(RAFT))).explanations;
     let found = all.iter().find(|one| one.kind == "old-response-used").expect("it is found");
     assert_eq!(places(found)[0], ("9", "why-needs-recheck"));
+}
+
+#[test]
+fn a_joined_source_file_keeps_the_facts_of_the_trace() {
+    let trace = stall("", &[2, 6], &[10]) + &source_of(RAFT);
+    let mut file = evidence::read(&trace).expect("it is a trace");
+    file.add_source("raft.go", RAFT.as_bytes()).expect("it is the same file");
+    let report = hunt::report(&file, &file.runs[0], &file.review(&file.runs[0]));
+    assert_eq!(places(&report.explanations[0]), places(&first(&trace, "")));
+}
+
+/// The lines for a vote of a node for a shorter log, if these lines of a function `f` ran.
+fn lines_of_vote(flow: &Value, ran: &[u32]) -> Vec<String> {
+    let trace = jsonl(&format!(
+        "{} send m=9 s=2 to=1 rpc=vote term=3 lastLogIndex=0 lastLogTerm=0; receive m=9
+         persist s=1; state s=1 term=3 vote=2; answer m=9 term=3 ok=true {}",
+        LED.replacen("run ", "run nodes=true ", 1),
+        path(ran, &[])
+    ));
+    let source = json!({ "e": "source", "file": "raft.go", "text": RAFT, "flow": flow });
+    let all = report_of(&format!("{trace}{source}")).explanations;
+    let found = all.iter().find(|one| one.kind == "stale-candidate").expect("it is found");
+    places(found).iter().map(|(line, _)| (*line).to_owned()).collect()
+}
+
+#[test]
+fn the_only_caller_in_a_node_is_not_shown_unless_it_ran() {
+    let flow = json!([
+        [1, "func", 0, "f()", ""],
+        [2, "do", 1, "Reply.VoteGranted", ""],
+        [8, "func", 0, "main()", ""],
+        [9, "do", 3, "", "f()"]
+    ]);
+    assert_eq!(lines_of_vote(&flow, &[2]), ["2"]);
+}
+
+#[test]
+fn an_exit_in_the_line_of_its_condition_is_not_taken_if_the_function_goes_on() {
+    let flow = json!([
+        [1, "func", 0, "f()", ""],
+        [2, "if", 1, "", ""],
+        [2, "exit", 2, "Reply.VoteGranted", ""],
+        [3, "exit", 1, "Reply.VoteGranted", ""]
+    ]);
+    assert_eq!(lines_of_vote(&flow, &[2]), ["2"]);
+    assert_eq!(lines_of_vote(&flow, &[2, 3]), ["3"]);
 }
 
 const SERVICE: &str = "func (rf *Raft) apply(op Op) {

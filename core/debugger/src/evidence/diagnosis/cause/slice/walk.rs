@@ -44,9 +44,20 @@ impl Inquiry<'_> {
     }
 
     pub(in super::super) fn has_run(&self, record: usize, at: usize) -> bool {
-        let node = &self.program.nodes[self.program.nodes[at].statement];
+        let nodes = &self.program.nodes;
+        let node = &nodes[nodes[at].statement];
         let mut files = self.case.section(record).unwrap_or_default().ran.iter();
-        files.any(|(file, lines)| file == node.file && lines.contains(&node.line))
+        let Some((_, lines)) = files.find(|(file, _)| file == node.file) else { return false };
+        // The line of `if (…) return` runs either way, so the statement after it tells.
+        let is_passed = |outer: usize| {
+            let (outer, next) = (&nodes[outer], nodes.get(nodes[outer].end));
+            let next = next.filter(|next| next.parent == outer.parent && next.line > node.line);
+            outer.is_branch()
+                && outer.line == node.line
+                && next.is_some_and(|next| lines.contains(&next.line))
+        };
+        lines.contains(&node.line)
+            && !(node.form == Form::Exit && node.parent.is_some_and(is_passed))
     }
 
     /// Whether a node is known to have run before that of a visit.
@@ -69,10 +80,9 @@ impl Inquiry<'_> {
             && (self.has_run(visit.record, visit.node) || self.case.sent_at(visit.record).is_some())
         {
             let callers = self.program.callers(visit.node);
-            let own = callers
-                .iter()
-                .rev()
-                .filter(|at| callers.len() == 1 || self.has_run(visit.record, **at));
+            // The tap's paths lack the lines outside of locks, but those of a node are complete.
+            let is_sure = callers.len() == 1 && !self.file.is_of_nodes(self.case.run);
+            let own = callers.iter().rev().filter(|at| is_sure || self.has_run(visit.record, **at));
             let passed = all.iter().take(3).map(|_| FURTHER).sum::<u32>();
             all.extend(visit.leads_to(own.copied(), Link::Call, NEAREST + passed));
         }
