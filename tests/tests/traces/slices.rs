@@ -122,6 +122,31 @@ fn an_exit_in_the_line_of_its_condition_is_not_taken_if_the_function_goes_on() {
     assert_eq!(lines_of_vote(&flow, &[2, 3]), ["3"]);
 }
 
+#[test]
+fn a_write_of_another_function_counts_only_if_it_ran_before_the_read() {
+    let flow = json!([
+        [1, "func", 0, "f()", ""],
+        [2, "do", 1, "Reply.VoteGranted", "Raft.x"],
+        [8, "func", 0, "g()", ""],
+        [9, "do", 3, "Raft.x", ""]
+    ]);
+    assert!(lines_of_vote(&flow, &[9, 2]).contains(&"9".into()));
+    assert_eq!(lines_of_vote(&flow, &[2, 9]), ["2"]);
+}
+
+#[test]
+fn the_last_reply_to_a_call_that_never_returns_is_not_called_its_cause() {
+    let trace = jsonl(&format!(
+        r#"run servers=3 first=0 test=Hunt; send t=1 m=2 to=0 args={{"Key":"k","Value":"a"}}; receive m=2
+        answer m=2 {}; back m=2; call client=1 call=0 op=put key=k value=a
+        say t=9 finding=never-returns damage=true text=Never. code=tap-never-returns facts={{"call":"x","client":"C2"}}"#,
+        path(&[11, 14], &[])
+    ));
+    let found = first(&trace, &source_of(SERVICE));
+    assert_eq!(places(&found)[0].0, "14");
+    assert!(found.steps.iter().all(|step| !step.is_cause), "{:?}", steps(&found));
+}
+
 const SERVICE: &str = "func (rf *Raft) apply(op Op) {
 	if op.Number != kv.latest[op.Client] { // 2: = == Op.Number KV.latest
 		kv.data[ // 3: KV.data = Op.Key Op.Value

@@ -268,13 +268,20 @@ impl<'a> Inquiry<'a> {
             }
         };
         let duty = found.duty().map(|duty| duty.code);
+        let mut steps = self.steps(found, subject, origin, blamed, &trail);
+        // Any reply may be right, and the fault that of the Clerk.
+        if found.topic() == Topic::Service && cause.is_none() {
+            for step in &mut steps {
+                step.is_cause = false;
+            }
+        }
         Explanation {
             kind: found.property.map(Property::id).or(duty).unwrap_or(found.headline.code).into(),
             finding: found.clone(),
             class: if found.is_doubted() { Class::Note } else { Class::of(found.kind()) },
             count: 1,
             headline: found.headline.clone(),
-            steps: self.steps(found, subject, origin, blamed, &trail),
+            steps,
             cause: cause.cloned(),
             rule,
             places,

@@ -73,6 +73,19 @@ impl Inquiry<'_> {
         }
     }
 
+    /// Whether the path has a node of another function only after that of a visit.
+    fn follows(&self, at: usize, visit: Visit) -> bool {
+        let nodes = &self.program.nodes;
+        let [own, read] = [at, visit.node].map(|at| &nodes[nodes[at].statement]);
+        let mut files = self.case.section(visit.record).unwrap_or_default().ran.iter();
+        own.function != read.function
+            && own.file == read.file
+            && files.any(|(file, lines)| {
+                file == own.file
+                    && lines.iter().take_while(|it| **it != own.line).any(|it| *it == read.line)
+            })
+    }
+
     fn control(&self, visit: Visit) -> Vec<Visit> {
         let guards = self.program.guards(visit.node).filter(|at| self.precedes(*at, visit));
         let mut all: Vec<_> = visit.leads_to(guards, Link::Guard, NEAREST).collect();
@@ -96,7 +109,8 @@ impl Inquiry<'_> {
             let setters = program.setters(name);
             let is_only = setters.len() == 1 && (is_function(name) || is_local(name));
             let own = setters.iter().rev().copied().filter(|at| {
-                self.precedes(*at, visit) || is_only && program.nodes[*at].form == Form::Part
+                self.precedes(*at, visit) && !(is_field(name) && self.follows(*at, visit))
+                    || is_only && program.nodes[*at].form == Form::Part
             });
             // A flag or a counter also has its value because an assignment was skipped.
             let skipped = setters.iter().filter(|at| {
