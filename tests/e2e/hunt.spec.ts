@@ -71,7 +71,7 @@ test('the door’s sample leads from its cause to its line, in few steps', async
   await steps.getByText('Show all 17 steps').click();
   await expect(steps).toHaveCount(17);
   await page.getByRole('button', { name: 'Findings: 1' }).click();
-  await expect(page.getByTestId('own-findings')).toContainText('The same cause also shows as');
+  await expect(page.getByTestId('own-findings')).toContainText('The same cause probably also shows as');
 });
 
 test('the story is told in Chinese', async ({ page }) => {

@@ -104,7 +104,7 @@ func (all *reports) add(s symptom) int {
 func (all reports) print() {
 	for _, s := range all {
 		if s.print(); s.others != nil {
-			fmt.Printf("  The same cause also shows as: %s.\n", printable(strings.Join(s.others, ", ")))
+			fmt.Printf("  The same cause probably also shows as: %s.\n", printable(strings.Join(s.others, ", ")))
 		}
 	}
 }

@@ -39,7 +39,7 @@ export const ownFinding = {
   'findings.stall': 'Why the run stops',
   'findings.wrong-step': 'Wrong steps',
   'findings.note': 'Also noticed',
-  'findings.also': 'The same cause also shows as:',
+  'findings.also': 'The same cause probably also shows as:',
   'findings.separate': 'not why the test failed',
 
   'source.file': 'The source of {file}',

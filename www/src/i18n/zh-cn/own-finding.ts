@@ -40,7 +40,7 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   'findings.stall': '运行为什么停下',
   'findings.wrong-step': '错误的一步',
   'findings.note': '另外发现',
-  'findings.also': '同一原因还表现为：',
+  'findings.also': '同一原因很可能还表现为：',
   'findings.separate': '不是测试失败的原因',
 
   'source.file': '{file} 的源码',

@@ -53,7 +53,8 @@ impl Block {
 /// The line with the other symptoms of a report; none without any.
 pub fn same_cause(symptoms: impl Iterator<Item = String>) -> Option<Line> {
     let symptoms = symptoms.collect::<Vec<_>>().join(", ");
-    (!symptoms.is_empty()).then(|| format!("  The same cause also shows as: {symptoms}.").into())
+    (!symptoms.is_empty())
+        .then(|| format!("  The same cause probably also shows as: {symptoms}.").into())
 }
 
 fn style_of(class: Class) -> Style {
