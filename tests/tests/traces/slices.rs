@@ -203,6 +203,9 @@ fn a_finding_of_the_service_follows_its_call() {
         ));
         let found = first(&trace, &source_of(SERVICE));
         assert_eq!((cause(&found), places(&found)[0].0), expected);
+        let mut placeless = found.clone();
+        placeless.places.clear();
+        assert_eq!(placeless.cause_keys().0, [expected.0]);
         assert!(
             steps(&found).iter().any(|step| step.starts_with("C1 calls")),
             "{:?}",

@@ -43,7 +43,8 @@ impl Explanation {
             .filter(|kind| kind.effect != Effect::Halt)
             .map(|kind| kind.code);
         let Some(place) = self.places.first() else {
-            return CauseKeys(judged.into_iter().map(str::to_owned).collect());
+            let code = judged.or(self.earlier_cause().map(|cause| cause.code));
+            return CauseKeys(code.into_iter().map(str::to_owned).collect());
         };
         let code = judged.or(self.cause.as_ref().map(|cause| cause.code)).unwrap_or(&self.kind);
         // Two panics in one function have nothing else in common.
