@@ -11,7 +11,9 @@ mod halts;
 mod hunted;
 mod journey;
 mod leads;
+mod operands;
 mod places;
+mod program;
 mod restarts;
 mod service;
 mod slice;
@@ -41,7 +43,7 @@ use kvraft_engine::sorted::sort_few;
 use kvraft_engine::types::NodeId;
 use kvraft_sim::check::Property;
 use leads::{Leads, Origin};
-use slice::{PLACES_MAX, Program};
+use program::Program;
 use subject::Subject;
 use timeline::Timeline;
 
@@ -57,6 +59,9 @@ const FULL_CLUES: [&Word; 6] = [
 
 /// The clues that are only a value, which the headline or the steps have.
 const BARE_CLUES: [&Word; 2] = [judged::VALUE_WAS, judged::LOG_ENDED];
+
+/// The maximum number of places of a finding.
+const PLACES_MAX: usize = 3;
 
 /// The maximum number of usual mistakes that are offered.
 const SUSPECTS_MAX: usize = 3;

@@ -4,14 +4,11 @@
 //!
 //! A trace without the facts of its program gets only the places at which the slice would begin.
 
-mod operands;
-mod program;
 mod rank;
 mod walk;
 
-pub(super) use program::Program;
-
-use super::{Inquiry, words as why};
+use super::operands::Operands;
+use super::{Inquiry, PLACES_MAX, words as why};
 use crate::evidence::catalogue::criterion::Fault;
 use crate::evidence::catalogue::{Criterion, Operand, missing};
 use crate::evidence::finding::Statement;
@@ -21,10 +18,6 @@ use crate::evidence::report::Place;
 use crate::evidence::source::Variable;
 use kvraft_engine::sentence::{Fact, Word};
 use kvraft_engine::sorted::sort_by_number;
-use operands::Operands;
-
-/// The maximum number of places of a finding.
-pub(super) const PLACES_MAX: usize = 3;
 
 /// The distance of a seed for each seed before it.
 const LATER_SEED: usize = 5;

@@ -1,9 +1,9 @@
 //! Ranks the statements of a slice. Each weight names a case of `bench-lines.mjs` that needs it.
 
-use super::operands::{is_function, is_local};
 use super::{Link, Slice, Visit};
 use crate::evidence::catalogue::criterion::Fault;
 use crate::evidence::catalogue::{Criterion, Operand, missing};
+use crate::evidence::diagnosis::cause::operands::{is_function, is_local};
 use crate::evidence::report::Place;
 use crate::evidence::source::Form;
 

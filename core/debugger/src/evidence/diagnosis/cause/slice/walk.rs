@@ -1,8 +1,8 @@
 //! Follows what a statement depends on in one run: conditions, callers, last writers, and messages.
 
-use super::operands::{is_field, is_function, is_local, is_sent};
 use super::{Inquiry, Link, Visit};
 use crate::evidence::catalogue::Operand;
+use crate::evidence::diagnosis::cause::operands::{is_field, is_function, is_local, is_sent};
 use crate::evidence::record::What;
 use crate::evidence::source::Form;
 use std::collections::BTreeSet;
