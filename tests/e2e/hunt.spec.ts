@@ -64,12 +64,13 @@ test('the door’s sample leads from its cause to its line, in few steps', async
   await page.goto('./?lang=en#own-raft');
   await page.getByTestId('own-hunt-sample').click();
   await expect(page.getByTestId('own-headline')).toContainText('S2 removed the entry at index 2');
-  await expect(page.getByTestId('own-clue')).toContainText(/Then: S1 applied 3 at index 2.*follower\.go:\d+/s);
+  await expect(page.getByTestId('own-clue')).toContainText(/Then: S1 applied c at index 2.*follower\.go:\d+/s);
   await expect(page.locator('kvraft-source .marked')).toContainText(/rf\.log = append.*\[1@1 2@1\] → \[1@1\]/s);
   await expect(page.getByTestId('own-again')).toContainText('kvraft-tap.go -hunt');
   const steps = page.getByTestId('own-story').getByRole('button');
   await steps.getByText('Show all 17 steps').click();
   await expect(steps).toHaveCount(17);
+  await expect(steps.nth(2)).toBeFocused();
   await page.getByRole('button', { name: 'Findings: 1' }).click();
   await expect(page.getByTestId('own-findings')).toContainText('The same cause probably also shows as');
 });
@@ -80,7 +81,7 @@ test('the story is told in Chinese', async ({ page }) => {
   await expect(page.getByTestId('own-story')).toContainText('S1 崩溃，宕机到 0.650 s。');
   await page.getByTestId('own-another').click();
   await page.getByTestId('own-hunt-sample').click();
-  await expect(page.getByTestId('own-clue')).toContainText('S1 在索引 2 应用了 3，而 S0 应用的是 2。');
+  await expect(page.getByTestId('own-clue')).toContainText('S1 在索引 2 应用了 c，而 S0 应用的是 b。');
   await expect(page.getByTestId('own-story')).not.toContainText(/\b(the|is|to)\b/);
 });
 

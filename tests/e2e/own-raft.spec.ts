@@ -32,7 +32,7 @@ async function sample(lab: LabPage, query?: string): Promise<Locator> {
 /** Goes from the two leaders of the sample to the second vote. */
 async function secondVote(room: Locator): Promise<void> {
   await show(room, 'findings');
-  await room.getByTestId('own-findings').getByRole('button', { name: TWICE }).click();
+  await room.getByTestId('own-findings').getByTitle(TWICE).click();
   await expect(room.getByTestId('own-headline')).toBeFocused();
   await room.getByTestId('own-story').getByRole('button').last().click();
 }

@@ -61,18 +61,12 @@ export function findingList({ visit, speech, found, choose }: Screen): TemplateR
     ];
     return row(of, subject, headlineOf(explanation, speech), details);
   };
-  const symptom = ({
-    run: of,
-    subject,
-    explanation: {
-      caught,
-      finding: { property },
-      label,
-    },
-  }: Found): TemplateResult =>
-    html`<button aria-current=${of === run && subject === visit.subject} @click=${() => choose(of, subject)}>
-      ${caught?.title === undefined && property !== undefined ? speech.judge(property) : tell(caught?.title ?? label)}
+  const symptom = ({ run: of, subject, explanation }: Found): TemplateResult => {
+    const [title, { property }] = [explanation.caught?.title, explanation.finding];
+    return html`<button title=${headlineOf(explanation, speech)} aria-current=${of === run && subject === visit.subject} @click=${() => choose(of, subject)}>
+      ${title === undefined && property !== undefined ? speech.judge(property) : tell(title ?? explanation.label)}
     </button>`;
+  };
   const ofCause = ([first, ...others]: readonly [Found, ...Found[]]): TemplateResult =>
     html`${finding(first)}${others.length === 0 ? nothing : html`<li class="symptoms muted">${say('findings.also')} ${others.map(symptom)}</li>`}`;
   const reports = reportsOf(found);

@@ -34,7 +34,12 @@ export function storyList(explanation: ExplanationView, { visit, speech }: Scree
     </li>`;
   };
   const { steps } = explanation;
-  const all = html`<li><button class="muted" @click=${() => visit.showAllSteps()}>${speech.say('story.all', { steps: steps.length })}</button></li>`;
+  // The button disappears, so it hands the focus to the story.
+  const showAll = ({ currentTarget }: Event): void => {
+    if (currentTarget instanceof Element) currentTarget.closest('ol')?.querySelector('button')?.focus();
+    visit.showAllSteps();
+  };
+  const all = html`<li><button class="muted" @click=${showAll}>${speech.say('story.all', { steps: steps.length })}</button></li>`;
   return html`<ol class="story scroll" data-testid="own-story">${steps.map(row)}${steps.some((_, at) => visit.isHidden(at)) ? all : nothing}</ol>`;
 }
 
