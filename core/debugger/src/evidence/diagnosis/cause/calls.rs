@@ -21,11 +21,11 @@ use kvraft_sim::check::linearizability::{Call, Outcome};
 /// The maximum number of calls that are followed, from the wrong one back.
 const CALLS_MAX: usize = 25;
 
-impl Journey<'_> {
-    fn is_write(&self) -> bool {
-        self.call.command.values().next().is_some()
-    }
+fn is_write(call: &Call) -> bool {
+    call.command.values().next().is_some()
+}
 
+impl Journey<'_> {
     /// Whether its client was told what has become of it.
     fn is_settled(&self) -> bool {
         !matches!(self.call.outcome, Outcome::Unknown | Outcome::Answered(Answer::Maybe))
@@ -66,8 +66,7 @@ impl Inquiry<'_> {
         };
         let wrong = judged.map(|at| &calls[at]).or_else(last)?;
         let is_earlier_write = |call: &&Call| {
-            let is_write = call.command.values().next().is_some();
-            is_write
+            is_write(call)
                 && call.command.key() == wrong.command.key()
                 && Some(call.call) <= wrong.returned
         };
@@ -162,7 +161,7 @@ impl Inquiry<'_> {
             .applies
             .iter()
             .copied()
-            .filter(|at| journey.is_write() && !self.stores(*at).is_empty());
+            .filter(|at| is_write(journey.call) && !self.stores(*at).is_empty());
         let first = executed.next()?;
         let second = executed.find(|at| index(*at) != index(first))?;
         // A server that has the first copy only from a snapshot needs the table of requests from there.
@@ -187,7 +186,7 @@ impl Inquiry<'_> {
     /// An earlier request has taken effect, and the Clerk reports the refusal of a later one.
     fn denied(&self, journey: &Journey<'_>) -> Option<Trail> {
         let last = journey.requests.last()?;
-        let is_refused = journey.is_write()
+        let is_refused = is_write(journey.call)
             && journey.is_settled()
             && journey.call.outcome != Outcome::Answered(Answer::Ok);
         let first = *journey.applies.iter().find(|at| is_refused && self.may_store(**at))?;
