@@ -316,3 +316,10 @@ func TestEveryByteOfALargeSnapshotIsChecked(t *testing.T) {
 	t.Parallel()
 	huntIn(t, "lab/raft", "snapshot-cut-short", "-seeds 60 -faults snapshot,partition -shrink=false").exits(1).says("whose 256 bytes differ")
 }
+
+func TestAServiceGetsLargeSnapshotsToo(t *testing.T) {
+	t.Parallel()
+	folder := filepath.Join(variant(t, "len(rf.snapshot), 256)", "len(rf.snapshot), 1400)"), "..", "kvraft")
+	huntIn(t, folder, "snapshot-cut-short", "-seeds 60 -faults snapshot,partition -failfast -tries 20").exits(1).
+		says("writes a value of more than", "Look at your Raft first")
+}

@@ -5,6 +5,7 @@ package hunt
 // Long logs and large snapshots, for the code that sends them in parts. They take time, so few runs have them.
 
 import (
+	"fmt"
 	"sync"
 	"time"
 )
@@ -12,28 +13,37 @@ import (
 const (
 	// One seed of this many may have them.
 	bulkyShare = 7
-	// A host does not say which kinds a stored run knows, so its seeds have them only from here on. As in hunt/faults.rs.
+	// A host does not say which kinds a stored run knows, so its seeds have them only from here on, and with clients
+	// from twice that. As in hunt/faults.rs.
 	firstBulkySeed = bulkyShare << 48
 	burstLength    = 110
 	paddingLimit   = 40000
 )
 
 type bulk struct {
-	burst   *decision // nil unless a leader is still to get burstLength commands at once
-	burstAt time.Duration
-	extra   int // the commands of the burst, once it has begun
-	padding int // the bytes that each snapshot has beside its index
+	burst     *decision // nil unless a leader is still to get burstLength commands at once, or a client to make as many calls
+	burstAt   time.Duration
+	extra     int       // the commands of the burst, once it has begun
+	callsLeft int       // of the burst of a client
+	padding   int       // the bytes that each snapshot has beside its index
+	value     *decision // nil unless a client is still to write a long value
 }
 
 func (w *world) planBulk() {
-	if w.Seed%bulkyShare != bulkyShare-1 || w.Kinds == firstKinds || !w.may(command) {
+	long, large := longLog, largeSnapshots
+	if w.store != nil {
+		long, large = manyCalls, longValue
+	}
+	if w.Seed%bulkyShare != bulkyShare-1 || w.Kinds > 0 && w.Kinds <= int(long) || !w.may(command) {
 		return
 	}
-	w.on |= setOf(longLog, largeSnapshots)
-	if w.burst = w.decide(longLog, 0, .05); w.burst != nil {
+	w.on |= setOf(long, large)
+	if w.burst = w.decide(long, 0, .05); w.burst != nil {
 		w.burstAt = w.burst.upTo(w.length / 2)
 	}
-	if d := w.decide(largeSnapshots, 0, 1); d != nil && w.may(snapshot) && lab.HasSnapshots {
+	if w.store != nil && w.store.maxRaftState > 0 {
+		w.value = w.decide(longValue, 0, .5)
+	} else if d := w.decide(largeSnapshots, 0, 1); d != nil && w.may(snapshot) && lab.HasSnapshots {
 		w.padding = pick(&d.dice, 1500, 1500, 10000, 10000, paddingLimit)
 		w.tell(d, step{Bytes: w.padding}, "Each snapshot has more than %d bytes.", w.padding)
 	}
@@ -48,6 +58,31 @@ func (w *world) giveBurst(a *actor) {
 	w.burst, w.extra = nil, burstLength
 	for i := 0; i < burstLength && !w.isCalm && w.live == nil; i++ {
 		w.give(a)
+	}
+}
+
+// callInBulk makes the calls that are due. The long value has a key of its own, so it stays in all snapshots until it is read back.
+func (w *world) callInBulk(c *client) {
+	if d := w.value; d != nil && !w.isCalm && w.live == nil {
+		w.value, w.padding = nil, pick(&d.dice, 1500, 1500, 10000)
+		w.tell(d, step{Client: c.client(), Bytes: w.padding}, "%v writes a value of more than %d bytes.", c, w.padding)
+		w.call(c, nil, "Put", "long", fmt.Sprintf("%x", noise()[:w.padding/2]))
+	}
+	if d := w.burst; d != nil && w.now() >= w.burstAt && !w.isCalm && w.live == nil {
+		w.burst, w.extra = nil, burstLength
+		w.tell(d, step{Client: c.client(), Count: burstLength}, "%v makes up to %d calls in a row.", c, burstLength)
+		for w.callsLeft = burstLength; w.callsLeft > 0 && !w.isCalm; w.callsLeft-- {
+			w.call(c, nil, "Put", c.ownKey(), "")
+		}
+	}
+}
+
+// endFaults lets them go on for a while if that client is not done, because its calls come one at a time.
+func (w *world) endFaults() {
+	if w.callsLeft > 0 && w.now() < w.length+10*time.Second {
+		w.after(100*ms, w.endFaults)
+	} else {
+		w.calmDown()
 	}
 }
 

@@ -100,6 +100,7 @@ func (w *world) work(c *client) {
 		at += times.upTo(max(w.load, w.length/10) * 2 * time.Duration(times.below(2)))
 		w.rest(max(0, at-w.now()), nil)
 		w.stopIfDead(c.actor)
+		w.callInBulk(c)
 		d := w.decide(clerkCall, positionAt(0, c.number, i), 1)
 		if d == nil {
 			continue
@@ -231,7 +232,7 @@ func (w *world) awaitCalls(c *client, isDone func() bool, then func()) {
 // readBack reads every key. Some runs then write enough to hold the log against its bound.
 func (w *world) readBack() {
 	d, isDone := w.diceFor(theHunt, int(snapshot)), false
-	fills := w.store.maxRaftState > 0 && d.chance(.1)
+	fills := w.store.maxRaftState > 0 && d.chance(.1) && w.padding == 0 // The bound is for short values.
 	reader := w.join(func(c *client) {
 		for _, key := range w.store.order {
 			w.call(c, nil, "Get", key, "")

@@ -31,6 +31,8 @@ const (
 	fiveServers
 	longLog
 	largeSnapshots
+	manyCalls
+	longValue
 	kinds
 )
 
@@ -46,6 +48,7 @@ var described = [kinds]description{
 	{"slow-reader", "schedule"}, {"pause", "schedule"}, {"stall", "schedule"}, {"crash-at-write", "schedule"},
 	{"late-request", "late"}, {"duplicate", "duplicate"},
 	{Name: "command"}, {Name: "call"}, {Name: "five-servers"}, {Name: "long-log"}, {Name: "large-snapshots"},
+	{Name: "many-calls"}, {Name: "long-value"},
 }
 
 type kindSet uint64

@@ -8,6 +8,7 @@ package hunt
 import (
 	"reflect"
 	"slices"
+	"strings"
 
 	"kvraft-tap/probe"
 )
@@ -16,6 +17,7 @@ type layers struct {
 	suspicion *finding         // the first wrong thing that Raft has done
 	isBlind   bool             // whether a service has received something that the hunt cannot follow
 	snapshots map[string][]int // the indexes at which services have taken each snapshot
+	taken     []string         // its keys: to range over a map would use the runtime's dice, and change stored runs
 }
 
 // Snapshotting is called by Raft.Snapshot.
@@ -24,7 +26,8 @@ func Snapshotting(index int, snapshot any) {
 	if w := hunted; isBytes && w != nil && w.store != nil {
 		w.enter()
 		defer mu.Unlock()
-		w.store.snapshots[string(data)] = append(w.store.snapshots[string(data)], index)
+		s, text := w.store, string(data)
+		s.snapshots[text], s.taken = append(s.snapshots[text], index), append(s.taken, text)
 	}
 }
 
@@ -58,12 +61,26 @@ func (w *world) Took(channel, message any) {
 	} else if m.IsSnapshot {
 		if at := w.store.snapshots[string(m.Data)]; at != nil && !slices.Contains(at, m.Index) {
 			w.suspect(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.Index, "actual", at[0]))
+		} else if at == nil {
+			w.suspect(w.store.changed(a, m))
 		}
 		if !lab.Conditional && (m.Index > 0 || len(m.Data) > 0) {
 			w.suspect(w.install(a, m.Index))
 		}
 	}
 	w.dawdle(a, m.Index)
+}
+
+// changed is the finding for a snapshot that contains none of those that services have taken, though one has its index.
+func (l *layers) changed(a *actor, m probe.Applied) (problem *finding) {
+	for _, data := range l.taken {
+		if strings.Contains(string(m.Data), data) {
+			return nil
+		} else if slices.Contains(l.snapshots[data], m.Index) && len(m.Data) > 0 {
+			problem = found("bad-snapshot", saysForeignSnapshot, "server", a, "index", m.Index)
+		}
+	}
+	return problem
 }
 
 func (w *world) tookCommand(a *actor, m probe.Applied) {

@@ -76,6 +76,8 @@ func playOne(t *testing.T, first opening) {
 	if o.Seed, _ = strconv.ParseUint(os.Getenv("KVRAFT_SEED"), 10, 64); !strings.HasPrefix(o.Off, "!") {
 		if o.Number = int(o.Seed % (1 << 62)); o.Seed < firstBulkySeed {
 			o.Kinds = firstKinds
+		} else if o.Seed < 2*firstBulkySeed {
+			o.Kinds = int(manyCalls)
 		}
 	} else if o.Faults == "" {
 		o.Faults = "all,duplicate" // The list says which faults happen.

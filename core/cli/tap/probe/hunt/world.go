@@ -136,15 +136,14 @@ func (w *world) begin() error {
 		if five != nil {
 			w.tell(five, step{}, "The cluster has five servers.")
 		}
-		if w.store != nil {
+		if w.planBulk(); w.store != nil {
 			w.openStore()
 		} else {
-			w.planBulk()
 			w.offerCommands(w.diceFor(theHunt, int(command)))
 		}
 		w.disturb(w.diceFor(theHunt, int(partition)))
 	})
-	w.after(w.length, w.calmDown)
+	w.after(w.length, w.endFaults)
 	if w.UntilMs > 0 {
 		w.after(time.Duration(w.UntilMs)*ms, func() { w.giveUp("its time is over") })
 	}
