@@ -10,6 +10,8 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
 
   'step-text': '{text}',
   'step-large-snapshots': '每个快照都超过 {bytes} 字节。',
+  'step-calls': '{from} 连续发起最多 {count} 次调用。',
+  'step-long-value': '{from} 写入一个超过 {bytes} 字节的值。',
   'step-five-servers': '集群有五台服务器。',
   'step-leader': '{server} 成为任期 {term} 的领导者。',
   'step-leaders': '又经过 {count} 次选举，{server} 成为任期 {term} 的领导者。',

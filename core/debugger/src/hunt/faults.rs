@@ -103,11 +103,12 @@ pub(super) const GENTLE_SEEDS: u64 = 200;
 /// A search gives a long log or large snapshots to one run of this many, because they take time.
 const BULKY_SHARE: u64 = 7;
 /// Only seeds from here on have them, so that the seeds which people have stored keep their runs.
+/// Runs with clients have them from twice this seed on.
 pub const FIRST_BULKY_SEED: u64 = BULKY_SHARE << 48;
 
 /// The seed that a search plays instead of this one. Both have the same classes of faults.
 pub(super) fn with_bulk(seed: u64) -> u64 {
-    let bulky = seed + FIRST_BULKY_SEED;
+    let bulky = seed + 2 * FIRST_BULKY_SEED;
     if seed % BULKY_SHARE == BULKY_SHARE - 1 && is_harsh(seed) == is_harsh(bulky) {
         bulky
     } else {

@@ -36,7 +36,7 @@ pub fn needed_steps(file: &Evidence, run: &TestRun, steps: &[Step]) -> Vec<bool>
             own.len() == 1 || end.is_none_or(|end| own.iter().any(|own| time(own.record) <= end));
         touched().next()?;
         match &*event.name {
-            "large-snapshots" | "long-log" | "raft" => Some(0),
+            "large-snapshots" | "long-log" | "long-value" | "many-calls" | "raft" => Some(0),
             _ if end.is_some_and(is_at) => Some(0),
             "crash" | "crash-at-write" | "partition" | "one-way-cut" if is_meanwhile => Some(1),
             "leader" | "calm" | "snapshot" | "five-servers" => Some(2),

@@ -72,6 +72,8 @@ fn tell(event: &Event, until: Option<u64>) -> Statement {
         ("five-servers", _) => &[words::FIVE_SERVERS],
         ("long-log", _) => &[words::OFFERS],
         ("large-snapshots", _) => &[words::LARGE_SNAPSHOTS],
+        ("many-calls", _) => &[words::CALLS],
+        ("long-value", _) => &[words::LONG_VALUE],
         ("leader", _) => &[words::LEADER],
         ("calm", _) => &[words::CALM],
         ("command", _) => &[words::COMMAND, words::OFFER],

@@ -33,6 +33,8 @@ words! {
     OFFER "step-offer" "{server} is offered the command `{command}`."
     OFFERS "step-offers" "{server} is offered {count} commands."
     CALL "step-call" "{from} calls `{command}`."
+    CALLS "step-calls" "{from} makes up to {count} calls in a row."
+    LONG_VALUE "step-long-value" "{from} writes a value of more than {bytes} bytes."
     LOSS "step-loss" "The {rpc} from {from} to {to} is lost."
     RESPONSE_LOSS "step-response-loss" "The response of {to} to the {rpc} of {from} is lost."
     HELD "step-held" "The {rpc} from {from} to {to} is delayed by {ms} ms."

@@ -20,7 +20,8 @@ pub struct Ledger {
     commands: Vec<Option<String>>,
     /// The size of `commands`. Never above [`STORAGE_MAX`] while the run goes on.
     bytes: usize,
-    padding: String,
+    /// What each snapshot has beside its index. A service of the nodes gets it as a value.
+    pub padding: String,
     store: Store,
     sessions: Sessions,
 }

@@ -1,7 +1,7 @@
 //! The first phase of a run: commands or calls, cuts and crashes. The faults of single messages are
 //! in `fates.rs`.
 
-use super::calm::{KEYS, WORK_MAX};
+use super::calm::{KEYS, LONG_KEY, WORK_MAX};
 use crate::course::cluster::Cluster;
 use crate::hunt::Fault;
 use crate::node::decisions::{SLOT, Topic};
@@ -41,6 +41,8 @@ pub struct Adversary<'a, 'b> {
     elections: u64,
     /// The number and the time of the decision on a long log, until a leader has got its commands.
     burst: Option<(u64, u64)>,
+    /// The calls that the first client still has to make for it, in a run with clients.
+    calls_left: u64,
 }
 
 impl<'a, 'b> Adversary<'a, 'b> {
@@ -52,6 +54,7 @@ impl<'a, 'b> Adversary<'a, 'b> {
             after_election: Vec::new(),
             elections: 0,
             burst: None,
+            calls_left: 0,
         }
     }
 
@@ -64,7 +67,19 @@ impl<'a, 'b> Adversary<'a, 'b> {
         {
             let bytes = one_of(&mut dice, &[1500, 1500, 10_000]);
             self.world.ledger.pad_snapshots(bytes, &mut dice);
-            self.world.trace.decision(0, number, "large-snapshots", json!({ "bytes": bytes }));
+            let world = &mut *self.world;
+            if world.callers.is_empty() {
+                world.trace.decision(0, number, "large-snapshots", json!({ "bytes": bytes }));
+            } else {
+                world.trace.decision(
+                    0,
+                    number,
+                    "long-value",
+                    json!({ "client": 1, "bytes": bytes }),
+                );
+                let value = format!("{};", world.ledger.padding).into();
+                world.call(1, Command::Put { key: LONG_KEY.into(), value });
+            }
         }
     }
 
@@ -95,6 +110,7 @@ impl<'a, 'b> Adversary<'a, 'b> {
         loop {
             self.follow_election()?;
             self.react();
+            self.call_in_burst();
             let due = self.repairs.keys().next().map(|(time, _)| *time).filter(|time| *time <= end);
             if self.world.handle_next(due.unwrap_or(end))? {
                 continue;
@@ -254,6 +270,22 @@ impl<'a, 'b> Adversary<'a, 'b> {
             let command = world.new_command();
             world.offer(leader, &command, None).map(drop)
         })
+    }
+
+    fn call_in_burst(&mut self) {
+        let world = &mut *self.world;
+        if !world.callers.is_empty()
+            && let Some((number, _)) = self.burst.take_if(|(_, due)| *due <= world.now)
+        {
+            let members = json!({ "client": 0, "count": BURST });
+            world.trace.decision(world.now, number, "many-calls", members);
+            (world.burst, self.calls_left) = (BURST, BURST);
+        }
+        if self.calls_left > 0 && !world.is_calling(0) {
+            self.calls_left -= 1;
+            let value = format!("{};", world.new_command()).into();
+            world.call(0, Command::Put { key: KEYS[1].into(), value });
+        }
     }
 
     fn roll_work(&mut self, place: u32, rate: u32) -> Option<(u64, Rng)> {

@@ -18,6 +18,8 @@ const POLL: u64 = 50;
 
 /// The keys that clients use.
 pub const KEYS: [&str; 2] = ["x", "y"];
+/// The key of a long value. Nothing overwrites it, so it stays in all snapshots.
+pub const LONG_KEY: &str = "long";
 
 /// Demands a leader; with a log, also that all servers apply a new command, or that all clients are served.
 pub fn demand_progress(world: &mut NodeWorld<'_>, has_log: bool) -> Result {
@@ -59,6 +61,10 @@ fn agree(world: &mut NodeWorld<'_>) -> Result {
     })
 }
 
+fn patience(world: &NodeWorld<'_>) -> u64 {
+    PATIENCE * (WORK_MAX + world.burst) / WORK_MAX
+}
+
 fn in_time(text: &'static Word) -> Failure {
     Failure::new(text).with("seconds", &(PATIENCE / 1000))
 }
@@ -87,7 +93,7 @@ impl Offers {
         world: &mut NodeWorld<'_>,
         holds: impl Fn(&NodeWorld<'_>, &Self) -> bool,
     ) -> Result<bool> {
-        let end = world.now + PATIENCE * (WORK_MAX + world.burst) / WORK_MAX;
+        let end = world.now + patience(world);
         while !wait(world, self.due.saturating_sub(world.now), |world| holds(world, self))? {
             if world.now >= end {
                 return Ok(false);
@@ -114,7 +120,7 @@ fn serve(world: &mut NodeWorld<'_>) -> Result {
         let clients = (0..).take(world.callers.len());
         let waits =
             |world: &NodeWorld<'_>| clients.clone().find(|client| world.is_calling(*client));
-        wait(world, PATIENCE, |world| waits(world).is_none())?;
+        wait(world, patience(world), |world| waits(world).is_none())?;
         if let Some(client) = waits(world) {
             return Err(in_time(failure::NO_REPLY).with("client", &client));
         }
@@ -124,7 +130,8 @@ fn serve(world: &mut NodeWorld<'_>) -> Result {
     finish(world)?;
     let write =
         Command::Append { key: KEYS[0].into(), value: format!("{};", world.new_command()).into() };
-    for command in [write].into_iter().chain(KEYS.map(Command::get)) {
+    let long = (!world.ledger.padding.is_empty()).then(|| Command::get(LONG_KEY));
+    for command in [write].into_iter().chain(KEYS.map(Command::get)).chain(long) {
         world.call(0, command);
         finish(world)?;
     }

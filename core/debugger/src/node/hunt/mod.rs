@@ -121,7 +121,7 @@ impl Hunt {
             }
         }
         let mut adversary = Adversary::new(&mut world, mix);
-        if seed >= FIRST_BULKY_SEED && self.parts.log && !has_clients {
+        if seed >= FIRST_BULKY_SEED * (1 + u64::from(has_clients)) && self.parts.log {
             adversary.plan_bulk();
         }
         let result =
