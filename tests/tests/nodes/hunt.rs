@@ -342,3 +342,16 @@ fn high_seeds_have_long_logs_and_large_snapshots_whose_bytes_are_checked() {
     });
     assert!(findings(&hunt, seeds, &mut cuts).any(|(_, found)| found.kind == "bad-snapshot"));
 }
+
+#[test]
+fn commands_read_as_letters() {
+    let mut nodes = changed(|_, output| {
+        if output.pointer("/apply/0/command").is_some_and(|command| command == "c1") {
+            output["apply"][0]["command"] = "c28".into();
+        }
+    });
+    let run = Hunt::new(faults("-all"), &mut Witnesses::default()).run(0, None, &mut nodes);
+    for text in ["the command `a`", r#""1:a""#, r#""text":"ab""#, "applied `ab`"] {
+        assert!(run.trace.contains(text), "{text}");
+    }
+}

@@ -2,7 +2,7 @@
 
 use super::chain::Chain;
 use super::decisions::Topic;
-use super::failure::{self, Failure, Result, at_most, clipped, ensure, text_of};
+use super::failure::{self, Failure, Result, at_most, clipped, ensure};
 use super::json::{OrNull, Quoted};
 use super::member::{self, Member};
 use super::message::RpcResponse;
@@ -336,7 +336,8 @@ impl NodeWorld<'_> {
         if self.mix.is_some() {
             self.ledger.promise(command, index);
         }
-        let mut line = json!({ "s": server, "index": index, "text": text_of(Some(command)) });
+        let text = self.trace.naming.text_of(Some(command));
+        let mut line = json!({ "s": server, "index": index, "text": text });
         let memory = self.memory_mut(server);
         if let Some(shown) = &memory.state {
             line["term"] = shown.term.into();
@@ -371,7 +372,7 @@ impl NodeWorld<'_> {
         };
         match application {
             Application::Entry { index, command } => {
-                let text = text_of(command.as_deref());
+                let text = self.trace.naming.text_of(command.as_deref());
                 self.trace.line(
                     self.now,
                     "apply",
@@ -379,7 +380,7 @@ impl NodeWorld<'_> {
                 );
                 self.trace.add_path();
                 ensure(index == applied + 1, || disorder(index))?;
-                self.ledger.apply(index, command.as_deref())?;
+                self.ledger.apply(index, command.as_deref(), self.trace.naming)?;
                 self.memory_mut(server).applied = index;
                 if !self.ledger.is_foreign && self.takes_snapshot(server, index) {
                     self.memory_mut(server).snapshot_due = Some(index);

@@ -2,7 +2,8 @@
 //! must apply the same, so one copy of the service is enough: a server's state is its index.
 
 use super::disk::{STORAGE_MAX, size_of_entry};
-use super::failure::{self, Failure, Result, at_most, ensure, text_of};
+use super::failure::{self, Failure, Result, at_most, ensure};
+use super::naming::Naming;
 use kvraft_engine::kv::{Answer, Op, Request, Seen, Sessions, Store};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::LogIndex;
@@ -69,20 +70,20 @@ impl Ledger {
     }
 
     /// Notes that a server has applied an entry. Its index is at most one after the last.
-    pub fn apply(&mut self, index: u64, command: Option<&str>) -> Result {
-        let wrong = |text| Failure::new(text).with("found", &text_of(command));
+    pub fn apply(&mut self, index: u64, command: Option<&str>, naming: Naming) -> Result {
+        let wrong = |text| Failure::new(text).with("found", &naming.text_of(command));
         if index <= self.last() {
             let expected = self.command(index);
             return ensure(expected == command, || {
                 wrong(failure::APPLY_DIFFERS)
                     .with("index", &index)
-                    .with("expected", &text_of(expected))
+                    .with("expected", &naming.text_of(expected))
             });
         }
-        if let Some((command, expected)) = command.and_then(|one| self.promised.get_key_value(one))
+        if let Some(expected) = command.and_then(|one| self.promised.get(one))
             && *expected != index
         {
-            let moved = Failure::new(failure::MOVED).with("command", command);
+            let moved = Failure::new(failure::MOVED).with("command", &naming.text_of(command));
             return Err(moved.with("index", &index).with("expected", expected));
         }
         if let Some(command) = command.filter(|_| !self.is_foreign)

@@ -48,6 +48,8 @@ mod chain;
 
 mod network;
 
+mod naming;
+
 mod ledger;
 
 mod world;

@@ -1,9 +1,10 @@
 //! Writes the lines of `raft.jsonl`.
 
 use super::disk::Saved;
-use super::failure::{Failure, text_of};
+use super::failure::Failure;
 use super::json::{Escaped, List, Quoted};
 use super::message::{LogEntry, RpcKind, RpcRequest};
+use super::naming::Naming;
 use super::output::Shown;
 use super::places::{Places, Ran};
 use crate::hunt::text_of_mark;
@@ -18,6 +19,7 @@ const ENTRIES_SHOWN: usize = 16;
 pub struct Trace {
     /// All lines after the run's first.
     pub text: String,
+    pub naming: Naming,
     /// The number of the last request.
     requests: u64,
     /// Whether a message had a kind of the node's own. The judges cannot read it, so it may be a vote.
@@ -139,10 +141,11 @@ impl Trace {
         self.requests += 1;
         self.has_own_kinds |= from.is_some() && request.is_none();
         let (id, rpc) = (self.requests, request.map_or("request", |request| request.kind.name()));
+        let naming = self.naming;
         let members = fmt::from_fn(|f| {
             from.iter().try_for_each(|from| write!(f, r#","s":{from}"#))?;
             write!(f, r#","to":{to},"rpc":"{rpc}""#)?;
-            request.iter().try_for_each(|request| write_args(f, request))
+            request.iter().try_for_each(|request| write_args(f, request, naming))
         });
         self.line(now, "send", format_args!(r#""m":{id}{members}"#));
         id
@@ -158,11 +161,12 @@ impl Trace {
         kept: Option<usize>,
         places: &str,
     ) {
-        let log = saved.log.as_ref().zip(kept);
+        let (log, naming) = (saved.log.as_ref().zip(kept), self.naming);
         let members = fmt::from_fn(|f| {
             shown.iter().try_for_each(|shown| write!(f, ",{shown}"))?;
             log.iter().try_for_each(|&(log, kept)| {
-                let (base, from, log) = (saved.base(), saved.base() + 1, entries(&log[kept..]));
+                let (base, from, log) =
+                    (saved.base(), saved.base() + 1, entries(&log[kept..], naming));
                 write!(f, r#","base":{base},"from":{from},"keep":{kept},"log":{log}"#)
             })
         });
@@ -172,19 +176,23 @@ impl Trace {
     }
 }
 
-fn write_args(f: &mut fmt::Formatter<'_>, request: &RpcRequest<'_>) -> fmt::Result {
+fn write_args(f: &mut fmt::Formatter<'_>, request: &RpcRequest<'_>, naming: Naming) -> fmt::Result {
     let count = request.entries.len();
     write!(f, r#","args":{{{}"#, request.numbers())?;
     if request.kind == RpcKind::Append {
-        write!(f, r#","entries":{}"#, entries(&request.entries[..count.min(ENTRIES_SHOWN)]))?;
+        write!(
+            f,
+            r#","entries":{}"#,
+            entries(&request.entries[..count.min(ENTRIES_SHOWN)], naming)
+        )?;
     }
     if count > ENTRIES_SHOWN { write!(f, r#"}},"count":{count}"#) } else { f.write_str("}") }
 }
 
-fn entries(entries: &[LogEntry<'_>]) -> impl fmt::Display {
-    List(entries.iter().map(|entry| {
-        fmt::from_fn(|f| {
-            let text = text_of(entry.command.as_deref());
+fn entries(entries: &[LogEntry<'_>], naming: Naming) -> impl fmt::Display {
+    List(entries.iter().map(move |entry| {
+        fmt::from_fn(move |f| {
+            let text = naming.text_of(entry.command.as_deref());
             write!(f, r#""{}:{}""#, entry.term, Escaped(&text))
         })
     }))

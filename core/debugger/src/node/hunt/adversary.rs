@@ -299,7 +299,8 @@ impl<'a, 'b> Adversary<'a, 'b> {
         let index = world.offer(server, &command, None);
         // The decision comes before all that it causes, even if the node fails at it.
         let effects = world.trace.text.split_off(start);
-        let mut members = json!({ "s": server, "command": command });
+        let name = world.trace.naming.text_of(Some(&command));
+        let mut members = json!({ "s": server, "command": command, "name": name });
         if let Ok(Some(index)) = index {
             members["index"] = index.into();
         }

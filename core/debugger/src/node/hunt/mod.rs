@@ -9,6 +9,7 @@ mod adversary;
 use super::decisions::{Decisions, Topic};
 use super::failure::Result;
 use super::mix::{self, Mix, one_of};
+use super::naming::Naming;
 use super::nodes::{Lent, Nodes};
 use super::run::Run;
 use super::words;
@@ -106,6 +107,7 @@ impl Hunt {
 
         let mut world = NodeWorld::owning(nodes, if has_five { 5 } else { 3 }, seed);
         (world.mix, world.decisions) = (Some(mix.clone()), Some(decisions));
+        world.trace.naming = Naming::Letters;
         limit(&mut world);
         if has_five {
             world.trace.decision(0, five, "five-servers", json!({}));
