@@ -96,7 +96,7 @@ impl Verdict {
         let (damage, mut rules): (Vec<_>, Vec<_>) =
             Finding::all_said(file, run).chain(judged).partition(|found| found.is_damage);
         // A storm of retries is often only the consequence of another broken rule.
-        rules.sort_by_key(|found| matches!(Kind::of_hunt(&found.kind).effect, Effect::Unmet(_)));
+        rules.sort_by_key(Finding::is_unmet_demand);
         let by_hand = if file.is_live(run) { by_hand::classes(file, run) } else { Vec::new() };
 
         let mut verdict = Self::default();
@@ -164,6 +164,18 @@ impl Finding {
             None if kind.is_damage() => Harm::Danger,
             None => kind.harm,
         }
+    }
+
+    /// Whether its run has ended without something that was owed, such as progress.
+    #[doc(hidden)]
+    pub fn is_unmet_demand(&self) -> bool {
+        matches!(Kind::of_hunt(&self.kind).effect, Effect::Unmet(_))
+    }
+
+    /// Whether Raft has gone wrong beneath the service that shows it.
+    #[doc(hidden)]
+    pub fn is_beneath_service(&self) -> bool {
+        self.layer == Some(words::IN_RAFT)
     }
 
     /// The title of a kind, as in the field `title`.

@@ -108,10 +108,7 @@ impl Reported<'_> {
         block.body.extend(cause.map(|cause| remark("cause", &cause.sentence.to_string())));
         block.body.extend(explanation.rule.map(|rule| remark("rule", rule.english)));
         if places.is_empty() && (is_whole || explanation.rule.is_none()) {
-            let is_beneath = self
-                .hunted(explanation)
-                .and_then(|found| found.layer)
-                .is_some_and(|layer| layer.code == "layer-raft");
+            let is_beneath = self.hunted(explanation).is_some_and(Finding::is_beneath_service);
             let look = explanation.look().filter(|_| !is_beneath);
             block.body.extend(look.map(|look| remark("help", look.english)));
         }
@@ -157,8 +154,7 @@ impl Reported<'_> {
         if let Some(found) = self.hunted(explanation) {
             lines.push(remark("note", found.class.word().english));
             lines.extend(found.layer.map(|layer| remark("help", layer.english)));
-            // A storm ends its run before the progress that is owed.
-            let is_harmless = |any: &Finding| !any.is_damage && any.kind != "storm";
+            let is_harmless = |any: &Finding| !any.is_damage && !any.is_unmet_demand();
             if self.story.iter().flat_map(|story| &story.findings).all(is_harmless) {
                 lines
                     .push(remark("note", "No service or client has suffered from it in this run."));
