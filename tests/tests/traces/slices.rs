@@ -54,6 +54,49 @@ fn a_stall_is_one_turn_and_is_placed_at_the_end_that_could_move() {
 }
 
 #[test]
+fn a_stall_may_go_on_through_many_terms() {
+    let trace = (10..20).fold(stall("", &[2, 6], &[10, 11]), |trace, term| {
+        trace.replacen(r#""Term":2"#, &format!(r#""Term":{term}"#), 1).replacen(
+            &format!(r#""m":{term},"s":0,"to":2,"rpc":"append","term":2"#),
+            &format!(r#""m":{term},"s":0,"to":2,"rpc":"append","term":{term}"#),
+            1,
+        )
+    });
+    let all = report_of(&(trace + &source_of(RAFT))).explanations;
+    assert_eq!(all.iter().find(|it| it.kind == "left-behind").map(cause), Some("trail-repeats"));
+}
+
+#[test]
+fn a_call_that_was_never_committed_is_explained_by_the_stall_of_raft() {
+    let call = r#"send m=5 to=0 args={"Key":"k","Value":"a"}; receive m=5; propose s=0 index=2 text=k=a
+        call client=1 call=0 op=put key=k value=a"#;
+    let trace = stall(call, &[2, 6], &[10, 11]).replace(
+        r#""left-behind""#,
+        r#""never-returns","code":"tap-never-returns","facts":{"call":"x","client":"C1"}"#,
+    );
+    let found = first(&trace, &source_of(RAFT));
+    assert_eq!((cause(&found), places(&found)[0].0), ("trail-repeats", "11"));
+}
+
+#[test]
+fn damage_of_raft_explains_a_wrong_value_only_if_it_was_applied() {
+    for (applies, is_of_raft) in
+        [("", false), ("apply s=0 index=1 text=a; apply s=1 index=1 text=b;", true)]
+    {
+        let run = LED.replacen("run ", "run test=Hunt ", 1);
+        let trace = jsonl(&format!(
+            "{run}; state s=0 commit=1; state s=1 commit=1; state s=1 log=[0,1]; {applies} say finding=twice damage=true text=Twice."
+        ));
+        let all = report_of(&trace).explanations;
+        assert!(all.iter().any(|one| one.kind == "committed-immutable"), "{all:?}");
+        assert_eq!(
+            all.iter().find(|it| it.kind == "twice").map(|it| it.cause.is_some()),
+            Some(is_of_raft)
+        );
+    }
+}
+
+#[test]
 fn a_trace_without_usable_facts_keeps_the_place_of_its_write() {
     let deep: Value = (0..10_000).map(|at| json!([900, "if", at, "a#1", "a#1 f()"])).collect();
     for flow in [json!(null), json!([[3, "do", 1, "", ""]]), json!([[3, "do"]]), json!("x"), deep] {

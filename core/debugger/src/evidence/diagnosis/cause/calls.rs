@@ -21,6 +21,11 @@ use kvraft_sim::check::linearizability::{Call, Outcome};
 /// The maximum number of calls that are followed, from the wrong one back.
 const CALLS_MAX: usize = 25;
 
+/// Whether a finding of the service is that a call does not return.
+pub(super) fn is_stall(found: &Finding) -> bool {
+    [hunted::TAP_NEVER_RETURNS, hunted::TAP_NO_SERVICE].iter().any(|it| found.headline.is(it))
+}
+
 fn is_write(call: &Call) -> bool {
     call.command.values().next().is_some()
 }
@@ -38,12 +43,12 @@ impl Inquiry<'_> {
         let (run, calls) = (self.case.run, &self.case.run.history.calls);
         if found.headline.is(hunted::TAP_LOG_SIZE) {
             return self.never_compacted(found.record);
-        } else if [hunted::TAP_NEVER_RETURNS, hunted::TAP_NO_SERVICE]
-            .iter()
-            .any(|it| found.headline.is(it))
-        {
+        } else if is_stall(found) {
             let open = calls.iter().filter(|call| call.returned.is_none());
-            return self.unanswered(&self.journey(open.min_by_key(|call| call.call)?));
+            let journey = self.journey(open.min_by_key(|call| call.call)?);
+            let is_uncommitted = !journey.proposals.is_empty() && journey.applies.is_empty();
+            let of_raft = self.stall_trail(found.record).filter(|_| is_uncommitted);
+            return of_raft.or_else(|| self.unanswered(&journey));
         }
         // A hunt ends with the wrong call.
         let judged = run

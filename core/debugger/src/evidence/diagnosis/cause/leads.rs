@@ -100,7 +100,9 @@ impl<'a> Leads<'a> {
 
     /// Finds the origin of a finding, which becomes a lead for the later ones.
     pub(super) fn trace(&mut self, found: &'a Finding, subject: &Subject) -> Origin<'a> {
-        let own = || self.all.iter().filter(|lead| lead.is_in_proof(found));
+        let own = || {
+            self.all.iter().filter(|lead| lead.is_in_proof(found) || self.is_at_once(lead, found))
+        };
         let others = || self.all.iter().filter(|lead| self.leads_to(lead, found, subject));
         let lead = match found.duty() {
             Some(_) => self.all.iter().find(|lead| lead.is(found)),
@@ -135,6 +137,14 @@ impl<'a> Leads<'a> {
             });
         }
         origin
+    }
+
+    /// Whether a hunt, which gives no proof, speaks of the same topic in the instant of a wrong step.
+    fn is_at_once(&self, lead: &Lead<'_>, found: &Finding) -> bool {
+        let time = |at: usize| self.case.run.records[at].time;
+        found.proof.is_empty()
+            && lead.kind.rule.is_some()
+            && (lead.kind.topic, time(lead.record)) == (found.topic(), time(found.record))
     }
 
     /// The lead that has made another one inevitable, or else that one.

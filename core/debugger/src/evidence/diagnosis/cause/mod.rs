@@ -24,6 +24,7 @@ mod tell;
 mod timeline;
 mod words;
 
+pub(super) use program::{Node, Program};
 pub use words::REPORT_WORDS;
 pub(crate) use words::{ADDS_ENTRY, LEADS};
 
@@ -43,7 +44,6 @@ use kvraft_engine::sorted::sort_few;
 use kvraft_engine::types::NodeId;
 use kvraft_sim::check::Property;
 use leads::{Leads, Origin};
-use program::Program;
 use subject::Subject;
 use timeline::Timeline;
 
@@ -122,19 +122,26 @@ impl Evidence {
         sort_few(&mut order, |one, other| (all[*one].record, other) < (all[*other].record, one));
         let (mut earlier, mut explained) = (Vec::new(), vec![None::<Explanation>; all.len()]);
         // No service can be right on a Raft that has lost or mixed up commands.
-        let mut of_raft = None;
+        // Other damage does not reach it, but can stall it.
+        let (mut of_raft, mut of_apply) = (None, None);
         for position in order {
             let found = all[position];
             let subject = Subject::of(&case, &timeline, found, &earlier);
             let mut origin = leads.trace(found, &subject);
             if found.topic() == Topic::Service {
-                origin = of_raft.unwrap_or(origin);
+                let is_stall = calls::is_stall(found);
+                origin =
+                    of_apply.or(of_raft.filter(|_| is_stall)).unwrap_or(Origin::Finding(found));
             } else if found.property == Some(Property::FollowersCatchUp)
-                && inquiry.stall_trail(found.record).is_some_and(|(_, is_enough)| is_enough)
+                && inquiry.stalls_below_snapshot(found.record)
             {
                 origin = Origin::Finding(found);
             } else if found.harm() == Harm::Damage {
                 of_raft.get_or_insert(origin);
+                if let What::Applied { .. } | What::Restored { .. } = run.records[found.record].what
+                {
+                    of_apply.get_or_insert(origin);
+                }
             }
             let mut new = inquiry.explain(found, &subject, origin);
             let kind = found.kind();
@@ -220,7 +227,7 @@ impl<'a> Inquiry<'a> {
             Origin::Step(wrong)
                 if wrong.kind.topic == Topic::Send && wrong.variable == Some(Variable::Next) =>
             {
-                return Some(self.stall_trail(wrong.record)?.0);
+                return self.stall_trail(wrong.record);
             }
             Origin::Step(_) => return None,
             Origin::Finding(found) => found,
@@ -229,7 +236,7 @@ impl<'a> Inquiry<'a> {
         if found.property == Some(Property::ElectionSafety) {
             self.vote_trail(found)
         } else if found.property == Some(Property::FollowersCatchUp) {
-            Some(self.stall_trail(record)?.0)
+            self.stall_trail(record)
         } else if found.topic() == Topic::Service {
             self.call_trail(found)
         } else if found.topic() == Topic::Apply {
@@ -275,7 +282,10 @@ impl<'a> Inquiry<'a> {
         let duty = found.duty().map(|duty| duty.code);
         let mut steps = self.steps(found, subject, origin, blamed, &trail);
         // Any reply may be right, and the fault that of the Clerk.
-        if found.topic() == Topic::Service && cause.is_none() {
+        // Nor is an apply the cause of itself: its entry has gone wrong earlier.
+        let is_symptom =
+            found.topic() == Topic::Service || found.property == Some(Property::StateMachineSafety);
+        if is_symptom && cause.is_none() {
             for step in &mut steps {
                 step.is_cause = false;
             }

@@ -17,35 +17,49 @@ const REPEATS_MIN: usize = 5;
 const TURN_MAX: usize = 3;
 
 impl<'a> Inquiry<'a> {
-    /// The trail of the refusals and snapshots that repeat until a record, and whether they need no
-    /// earlier damage to explain them.
-    pub(super) fn stall_trail(&self, record: usize) -> Option<(Trail, bool)> {
-        let is_over =
-            |one: &&Exchange| one.is_from_leader() && one.returned.is_some_and(|at| at <= record);
-        let all = || self.case.exchanges.iter().rev().filter(is_over);
-        let term = all().take(RECENT).map(|one| one.request.term).max()?;
-        let turns = self.case.run.ids().filter_map(|server| {
-            let own = all().filter(|one| (one.to, one.request.term) == (server, term));
-            self.turn(&own.take(RECENT).collect::<Vec<_>>())
-        });
-        let (count, turn) = turns.max_by_key(|(count, _)| *count)?;
-        // The refusal that sends the leader furthest back is the one that it cannot get past.
-        let stuck = turn.iter().min_by_key(|one| (!one.is_refused(), one.request.index))?;
+    /// The trail of the refusals and snapshots that repeat until a record.
+    pub(super) fn stall_trail(&self, record: usize) -> Option<Trail> {
+        let (count, turn, stuck) = self.stall(record)?;
         let cause =
             say(why::REPEATS, &[("from", &stuck.from), ("to", &stuck.to), ("count", &count)]);
         let steps = turn.iter().flat_map(|one| [(one.sent, None), (one.shown(), None)]).collect();
-        let places = self.of_stall(stuck);
-        Some((
-            Trail { cause: Some(cause), blamed: stuck.shown(), steps, places },
-            self.is_covered(stuck),
-        ))
+        Some(Trail {
+            cause: Some(cause),
+            blamed: stuck.shown(),
+            steps,
+            places: self.of_stall(stuck),
+        })
+    }
+
+    /// Such a stall needs no earlier damage to explain it.
+    pub(super) fn stalls_below_snapshot(&self, record: usize) -> bool {
+        self.stall(record).is_some_and(|(.., stuck)| self.is_covered(stuck))
+    }
+
+    /// How often a turn of the last leader repeats, in any of its terms; the turn; and the refusal that
+    /// sends the leader furthest back, which is the one that it cannot get past.
+    fn stall(&self, record: usize) -> Option<(usize, Vec<&'a Exchange>, &'a Exchange)> {
+        // A run may end before its very last response is handled.
+        let is_over = |one: &&Exchange| {
+            one.is_from_leader()
+                && one.returned.is_some_and(|at| at + 1 < record)
+                && self.case.reply(one).is_none_or(|reply| reply.term <= one.request.term)
+        };
+        let all = || self.case.exchanges.iter().rev().filter(is_over);
+        let latest = all().take(RECENT).max_by_key(|one| one.request.term)?;
+        let turns = self.case.run.ids().filter_map(|server| {
+            let own = all().filter(|one| (one.from, one.to) == (latest.from, server));
+            let own: Vec<_> = own.take(RECENT).collect();
+            self.turn(&own).filter(|(_, turn)| turn[0].request.term == latest.request.term)
+        });
+        let (count, turn) = turns.max_by_key(|(count, _)| *count)?;
+        let stuck = *turn.iter().min_by_key(|one| (!one.is_refused(), one.request.index))?;
+        Some((count, turn, stuck))
     }
 
     /// The last of each exchange that repeats in vain, and how often the rarest does. `recent` has the last first.
     fn turn(&self, recent: &[&'a Exchange]) -> Option<(usize, Vec<&'a Exchange>)> {
-        let key = |one: &Exchange| {
-            (one.request.rpc, one.request.index, self.case.reply(one).map(|it| it.print))
-        };
+        let key = |one: &Exchange| (one.request.rpc, one.request.index, one.is_refused());
         let count = |one: &Exchange| recent.iter().filter(|other| key(other) == key(one)).count();
         let mut turn = Vec::<&Exchange>::new();
         for one in

@@ -4,7 +4,24 @@ use super::hint::Spot;
 use super::scene::Scene;
 use super::story::{Campaign, TracedRpc};
 use crate::evidence::Variable;
+use crate::evidence::diagnosis::cause::{Node, Program};
 use crate::evidence::record::Rpc;
+
+/// The functions of Go's `math/rand` that give a number.
+const DRAWS: [&str; 12] = [
+    "Int()",
+    "Intn()",
+    "IntN()",
+    "Int31()",
+    "Int31n()",
+    "Int63()",
+    "Int63n()",
+    "Int64N()",
+    "Uint32()",
+    "Uint64()",
+    "Float32()",
+    "Float64()",
+];
 
 impl Scene<'_> {
     /// The statement that has assigned a variable in a record, or else the record's own place.
@@ -63,44 +80,33 @@ impl Scene<'_> {
         self.filling(name).or(self.call(rpc))
     }
 
-    /// The same without a request. It searches the whole source.
+    /// The same without a request. It searches the whole program.
     pub fn filling(&self, name: &str) -> Option<Spot> {
-        let fills = |line: &str| {
-            let rest = line.split_once(name).map_or("", |(_, rest)| rest.trim_start());
-            rest.starts_with([':', '=']) && !rest.starts_with("==") && !line.contains('"')
-        };
-        self.only_line(fills)
+        self.only_line(|node| has_field(&node.sets, name))
     }
 
     /// The line that draws the election timeout.
     pub fn dice(&self) -> Option<Spot> {
-        self.only_line(|line| {
-            line.contains("rand.") && !line.contains("seed") && !line.contains("rand.new")
-        })
+        self.only_line(|node| node.uses.iter().any(|name| DRAWS.contains(name)))
     }
 
-    /// The line that compares two variables by size.
+    /// The line that compares two variables.
     pub fn comparison(&self, variables: [Variable; 2]) -> Option<Spot> {
-        let names = variables.map(|variable| self.name(variable).to_ascii_lowercase());
-        self.only_line(|line| {
-            line.contains(['<', '>'])
-                && !line.contains('"')
-                && names.iter().all(|name| line.contains(name))
+        self.only_line(|node| {
+            node.compares() && variables.iter().all(|it| has_field(&node.uses, self.name(*it)))
         })
     }
 
-    /// The line of the source that fits, in lower case and without its comment, if no other does.
-    fn only_line(&self, fits: impl Fn(&str) -> bool) -> Option<Spot> {
-        let files = self.case.sources().files();
-        let own = files
-            .iter()
-            .filter(|file| file.functions.iter().any(|one| one.name.starts_with("Raft.")));
-        let lines =
-            own.flat_map(|file| file.lines().map(move |(number, text)| (&file.name, number, text)));
-        let code = |text: &str| text.split("//").next().unwrap_or(text).to_ascii_lowercase();
-        let mut found = lines.filter(|(.., text)| fits(&code(text)));
-        let (file, number, _) = found.next()?;
-        found.next().is_none().then(|| Spot { at: format!("{file}:{number}"), record: None })
+    /// The line of Raft's files that fits, if no other does.
+    fn only_line(&self, fits: impl Fn(&Node<'_>) -> bool) -> Option<Spot> {
+        let sources = self.case.sources();
+        let functions = || sources.files().into_iter().flat_map(|file| &file.functions);
+        let is_of_raft =
+            |file| functions().any(|it| it.file == file && it.name.starts_with("Raft."));
+        let nodes = Program::new(sources, std::iter::empty()).nodes;
+        let mut found = nodes.iter().filter(|it| fits(it) && is_of_raft(it.file)).map(Node::place);
+        let at = found.next()?;
+        found.all(|other| other == at).then_some(Spot { at, record: None })
     }
 
     /// The first line of a function that the lab prescribes, such as `Raft.Start`.
@@ -108,4 +114,8 @@ impl Scene<'_> {
         let function = self.case.sources().function_named(name)?;
         Some(Spot { at: format!("{}:{}", function.file, function.first), record: None })
     }
+}
+
+fn has_field(names: &[&str], field: &str) -> bool {
+    names.iter().filter_map(|it| it.split_once('.')).any(|(_, it)| it.eq_ignore_ascii_case(field))
 }

@@ -15,7 +15,7 @@ use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
 use crate::evidence::record::{StallReason, What};
 use crate::evidence::report::Place;
-use crate::evidence::source::Variable;
+use crate::evidence::source::{Form, Variable};
 use kvraft_engine::sentence::{Fact, Word};
 use kvraft_engine::sorted::sort_by_number;
 
@@ -113,8 +113,13 @@ impl<'a> Slice<'_, 'a> {
             .map_or(&[][..], |(it, section)| section.wrote(it));
         let is_field = self.variable == Variable::Reply && self.criterion.fault != Fault::Value;
         if traced.is_empty() || is_field && !inquiry.program.nodes.is_empty() {
-            let all = inquiry.program.writers(operand).rev();
-            return self.nodes(record, all.filter(|at| inquiry.has_run(record, *at)), word);
+            // A literal can fill in a message, but only copies the variables of a server.
+            let is_sent = self.variable == Variable::Reply;
+            let all = inquiry.program.writers(operand).rev().filter(|at| {
+                inquiry.has_run(record, *at)
+                    && (is_sent || inquiry.program.nodes[*at].form != Form::Part)
+            });
+            return self.nodes(record, all, word);
         }
         let mut places: Vec<_> = traced.iter().take(20).collect();
         if operand != Operand::Log {
@@ -151,7 +156,13 @@ impl<'a> Slice<'_, 'a> {
             What::Stalled(stall) if stall.why == StallReason::Panic => why::PANICS,
             What::Stalled(_) => why::STANDS,
             // A response may be filled in before the checks that could have changed it.
-            what if is_written && !matches!(what, What::Answered { .. }) => return self,
+            // The outermost function of a node only passes it on.
+            what if is_written
+                && (!matches!(what, What::Answered { .. })
+                    || inquiry.file.is_of_nodes(inquiry.case.run)) =>
+            {
+                return self;
+            }
             _ => return self.nodes(record, inquiry.end_of(record), why::ENDS),
         };
         self.at(record, inquiry.case.sent_at(record).filter(|_| !is_written), word)
@@ -189,7 +200,12 @@ impl<'a> Slice<'_, 'a> {
         let unknown = self.seeds.iter().filter(|(_, node)| node.is_none()).map(|it| it.0.clone());
         let mut ranked: Vec<_> =
             self.recheck(&visits).into_iter().chain(unknown).map(|it| (0, it)).collect();
-        ranked.extend(visits.iter().filter_map(|it| Some((self.rank(*it)?, self.place_of(*it)))));
+        let best =
+            visits.iter().filter_map(|it| Some((self.rank(*it)?, it.node))).min_by_key(|it| it.0);
+        let is_best = |visit: &Visit| best.is_some_and(|(_, node)| node == visit.node);
+        ranked.extend(
+            visits.iter().filter_map(|it| Some((self.rank(*it)?, self.place_of(*it, is_best(it))))),
+        );
         sort_by_number(&mut ranked, |(rank, _)| (*rank).into());
         let mut places = Vec::<Place>::new();
         for (_, place) in ranked {
@@ -200,9 +216,10 @@ impl<'a> Slice<'_, 'a> {
         places
     }
 
-    fn place_of(&self, visit: Visit) -> Place {
+    fn place_of(&self, visit: Visit, is_best: bool) -> Place {
         let node = &self.inquiry.program.nodes[visit.node];
-        let is_sought = matches!(self.criterion.fault, Fault::Check | Fault::Recheck)
+        let is_sought = is_best
+            && matches!(self.criterion.fault, Fault::Check | Fault::Recheck)
             && self.criterion.about.iter().any(|it| node.reads.has(*it));
         let word = match visit.link {
             Link::Seed(at) => return self.seeds[at].0.clone(),

@@ -125,7 +125,9 @@ impl Inquiry<'_> {
                 0,
             ));
             let count = all.len();
-            all.extend(visit.leads_to(own, Link::Value, NEAREST));
+            // A value that is only passed on is hardly further away (`match-from-next`).
+            let is_passed_on = program.nodes[visit.node].uses.len() == 1 && !is_field(name);
+            all.extend(visit.leads_to(own, Link::Value, if is_passed_on { 1 } else { NEAREST }));
             if (all.len() == count && is_field(name) || name.starts_with("<-"))
                 && !setters.is_empty()
             {
