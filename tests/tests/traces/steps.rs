@@ -111,6 +111,11 @@ const FREE: &[(&str, &str)] = &[
     ("a write without facts counts for all", "RUNS vote 1-2 3 2@2; persist s=2; state s=2 term=3 vote=1; yes 3"),
     ("a lone placeholder has no index", "start s=2; state s=2 term=1 log=[0,1]
         state s=0 commit=2; snapshot 0-2 2 2@2; saved s=2 term=2 commit=2 log=[2]; yes 2; append 0-2 2 2@2; yes 2"),
+    ("a placeholder keeps its index after a snapshot", "start s=2; state s=2 term=1 commit=0 from=0 log=[0]
+        state s=0 commit=2; snapshot 0-2 2 2@2; saved s=2 term=2 commit=2; yes 2; append 0-2 2 2@2; yes 2"),
+    ("a list keeps the last entry of its snapshot", "start s=2; state s=2 term=1 commit=1 from=0 log=[0,1,1,1]
+        COMPACT snapshot 0-2 2 2@2; saved s=2 term=2 from=1 log=[0,2]; yes 2"),
+    ("a heartbeat that matches is answered with no", "state s=0 commit=2; append 0-2 2 1@1 commit=2; saved s=2 term=2 commit=1; no 2"),
     ("a response is ignored", "SHORT append 0-2 2 2@2; no 3; back; state s=0 t=900"),
     ("a request is ignored", "append 0-2 2 0@0; no 0"),
     ("a snapshot's response does not move nextIndex", "COMPACT snapshot 0-1 2 2@2; yes 2; back; say t=2000; snapshot 0-1 2 2@2"),
@@ -400,4 +405,39 @@ fn a_wrong_step_of_nearly_all_clean_runs_is_left_out() {
 
 fn review_of(short: &str) -> Review {
     judged(&written_out(short))
+}
+
+#[test]
+fn the_logs_of_nodes_are_judged_after_a_heartbeat_from_an_empty_one() {
+    let review = judged(&written_out(
+        "run servers=3 first=0 messages=all nodes=true; start s=0 t=0; start s=1; state s=1 term=0
+        saved s=0 term=1 vote=0 role=candidate; vote 0-1 1 0@0; saved s=1 term=1 vote=0; yes 1; back
+        state s=0 role=leader; append 0-1 1 0@0; yes 1; saved s=0 from=1 log=[1,1,1]
+        append 0-1 1 0@0 entries=[1]; saved s=1 from=1 log=[1]; yes 1
+        append 0-1 1 1@1 entries=[1]; saved s=1 from=1 log=[1,1]; yes 1; append 0-1 1 3@1; yes 1",
+    ));
+    assert_eq!(step_codes(&review), ["success-beyond-log"]);
+}
+
+#[test]
+fn a_node_whose_writes_are_traced_is_told_whether_it_has_not_stored_or_not_saved() {
+    let wrote = r#"wrote={"log":"raft.js:1"}"#;
+    for (own, code) in [(wrote, "answered-before-save"), ("", "success-without-storing")] {
+        let lines = format!(
+            "state s=0 {wrote}; append 0-2 2 1@1 entries=[2]; saved s=2 term=2; answer m=# term=2 ok=true {own}"
+        );
+        assert_eq!(step_codes(&judged(&by_node(&lines))), [code]);
+    }
+}
+
+#[test]
+fn a_stale_tail_has_the_wrong_step_of_its_instant_as_its_cause() {
+    let (_, lines) =
+        WRONG.iter().find(|it| it.0 == "snapshot-keeps-conflict").expect("it is there");
+    let run = LED.replace("run ", "run test=Hunt ") + &twins(lines)[0];
+    for (time, expected) in [(0, Some("snapshot-keeps-conflict")), (900, None)] {
+        let trace = written_out(&format!("{run}; say t={time} finding=stale-tail text=Stale."));
+        let found = crate::reports::report_of(&trace).explanations.remove(0);
+        assert_eq!((&*found.kind, found.cause.map(|it| it.code)), ("stale-tail", expected));
+    }
 }

@@ -8,6 +8,7 @@ use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::judges::words as label;
 use crate::evidence::record::{Record, Role, Rpc, What};
+use crate::evidence::source::Variable;
 
 /// The number of records after a new entry in which the result of its `Start` is looked for.
 const PROPOSAL: usize = 8;
@@ -74,7 +75,9 @@ fn without_storing(scene: &Scene<'_>, handled: &Handled<'_>) -> Option<WrongStep
         return None;
     }
     let here = (scene.at, exchange.to);
-    let found = if scene.trust.is_of_nodes {
+    let may_hold =
+        !scene.trust.log_writes || scene.case.written_at(scene.at, Variable::Log).is_some();
+    let found = if scene.trust.is_of_nodes && may_hold {
         WrongStep::new(here, words::NOT_IN_SAVE, &[("index", &index)])
     } else if let (Held::Term(own), Some(term)) = (last.at_end, term) {
         let facts = &[("term", &term as _), ("index", &index as _), ("own", &own as _)];

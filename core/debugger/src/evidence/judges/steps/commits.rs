@@ -80,9 +80,17 @@ fn as_follower(scene: &Scene<'_>, step: &Step, learned: Learned, index: i64) -> 
     }
     let accepted = |term: Option<i64>| scene.accepted.get(&(server, term?)).copied();
     let (checked, here) = (accepted(before.term).max(accepted(now.term)), (now.at, server));
+    // Some programs answer every heartbeat with no, whatever their check has shown.
+    let matches = scene.open(server).any(|one| {
+        (one.is(Rpc::Append) && one.request.term == now.term && one.request.index >= Some(index))
+            && one.request.index_term.map(Held::Term) == Some(scene.held(server, one.request.index))
+    });
     let found = if index > learned.told {
         WrongStep::new(here, words::COMMIT_UNTOLD, &[("index", &index), ("told", &learned.told)])
-    } else if checked >= Some(index) || scene.held(server, Some(index)) == Held::Term(term) {
+    } else if checked >= Some(index)
+        || matches
+        || scene.held(server, Some(index)) == Held::Term(term)
+    {
         return None;
     } else if let Some(checked) = accepted(now.term) {
         let facts = &[("index", &index as _), ("term", &term as _), ("checked", &checked as _)];

@@ -198,18 +198,19 @@ impl<'a> Scene<'a> {
     }
 
     /// The indexes of a list are partly guessed. After a snapshot they are wrong if the list begins
-    /// inside the snapshot, if it moves down without an InstallSnapshot, or if a new life has
-    /// committed more than it has.
+    /// inside the snapshot, if it moves down without an InstallSnapshot, or if a new life or an
+    /// InstallSnapshot has committed more than it has.
     fn without_misplaced(&mut self, mut step: Step, state: &State) -> Step {
         let Step { server, before, now, .. } = step;
-        let moves_down =
-            now.first < before.first && !self.open(server).any(|one| one.is(Rpc::Snapshot));
+        let installs = self.open(server).any(|one| one.is(Rpc::Snapshot));
+        let moves_down = now.first < before.first && !installs;
         let is_misplaced = self.misplaced.get_or_default(server);
         if *is_misplaced {
             (step.before.first, step.before.last, step.removed) = (None, None, None);
         }
-        if before.first != now.first {
-            let is_short = before.first.is_none() && now.commit > now.last;
+        let is_short =
+            now.commit > now.last && (before.first.is_none() || installs && state.base.is_none());
+        if before.first != now.first || is_short {
             let is_wrong = is_short || now.first < state.base;
             *is_misplaced = moves_down || self.case.traits.has_snapshots && is_wrong;
         }

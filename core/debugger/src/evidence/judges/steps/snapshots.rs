@@ -86,6 +86,12 @@ impl<'a> Snapshots<'a> {
             return None;
         }
         let request = self.offered.get(&(server, base));
+        // A list may keep entries of the snapshot that it installs, so that `base` is not its end.
+        let is_beyond =
+            |one: &Exchange| one.is(Rpc::Snapshot) && one.request.index.is_none_or(|it| it > base);
+        if change.state.base.is_none() && scene.open(server).any(is_beyond) {
+            return None;
+        }
         let falls = base < old_base || now.commit < before.commit && now.commit == Some(base);
         let found = if falls {
             let index = before.commit.filter(|_| request.is_some() && scene.trust.commits)?;

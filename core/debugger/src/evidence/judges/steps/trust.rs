@@ -6,6 +6,7 @@
 use crate::evidence::judges::case::{Case, Exchange};
 use crate::evidence::judges::servers::{Servers, Step};
 use crate::evidence::record::{Rpc, What};
+use crate::evidence::source::Variable;
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::NodeId;
 
@@ -14,6 +15,8 @@ use kvraft_engine::types::NodeId;
 pub(super) struct Trust {
     /// Whether the servers are nodes, which show the log that they have saved.
     pub(super) is_of_nodes: bool,
+    /// Whether the statements that write the log of a node are traced.
+    pub(super) log_writes: bool,
     /// Whether its states come from the program's variables, and restarts are known.
     pub(super) states: bool,
     /// Whether each request is traced, and what a handler changes is shown before its response.
@@ -86,6 +89,8 @@ impl Trust {
         };
         Self {
             is_of_nodes,
+            log_writes: is_of_nodes
+                && case.facts().any(|(at, _)| case.written_at(at, Variable::Log).is_some()),
             states: is_whole || case.traits.has_lives && case.traits.has_logs,
             handlers,
             logs: handlers
@@ -144,7 +149,7 @@ impl Habits {
         } else if let What::Sent { .. } = what {
             see_vote();
             if exchange.is(Rpc::Append) && now.term == request.term {
-                self.sends_unshown_entries |= exchange.end() > now.last;
+                self.sends_unshown_entries |= exchange.end() > now.last.or(Some(0));
                 if now.first > Some(1) && now.commit.is_some() {
                     self.commits.add(request.commit <= now.commit);
                 }
