@@ -309,7 +309,7 @@ func TestAStoredFindingIsStillThere(t *testing.T) {
 func TestFindingsWithOneCauseAreOneReport(t *testing.T) {
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "log-not-persisted")
-	tap(t, "lab/raft", "-hunt -faults crash -seeds 40 -shrink=false").exits(1).says(`Finding 1\..*\ncause: `, "The same cause probably also shows as").lacks(`wrong step \[`)
+	tap(t, "lab/raft", "-hunt -faults crash -seeds 40 -shrink=false").exits(1).says(`Finding 1\..*\nprobable cause: `, "The same cause probably also shows as").lacks(`wrong step \[`)
 }
 
 func TestEveryByteOfALargeSnapshotIsChecked(t *testing.T) {

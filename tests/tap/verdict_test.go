@@ -44,7 +44,7 @@ func TestAHuntTellsTheLineOfAFindingAndItsWrongSteps(t *testing.T) {
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "log-not-persisted")
 	tap(t, "lab/raft", "-hunt -seeds 60 -faults crash -shrink=false -failfast").exits(1).lacks("\x1b").
-		says(`Finding 1\. Damage: .*\ncause: .*\nbroken promise \[conflict\]`, `--> \w+\.go:\d+ in Raft\.`, `Replay: .* -replay .* -o `)
+		says(`Finding 1\. Damage: .*\nprobable cause: .*\nbroken promise \[conflict\]`, `--> \w+\.go:\d+ in Raft\.`, `Replay: .* -replay .* -o `)
 	// Without a crash this mistake does no damage, so the verdict stays.
 	setenv(t, "KVRAFT_BUG", "vote-not-persisted")
 	o := tap(t, "lab/raft", "-hunt -seeds 11 -faults loss").exits(0).says(`wrong step \[`, "Seen in 1 of 1 judged run", "No finding in 11 runs")

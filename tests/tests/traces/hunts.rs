@@ -132,7 +132,10 @@ fn a_report_begins_with_its_cause_and_has_its_other_symptoms_in_a_line() {
     let trace = include_str!("../../../www/public/sample-hunt.jsonl");
     let (_, words) = check(trace, &[]);
     let report = words.split("\n\n").nth(1).expect("it has a report");
-    assert!(report.starts_with("cause: S2 removed") && report.lines().count() <= 30, "{words}");
+    assert!(
+        report.starts_with("probable cause: S2 removed") && report.lines().count() <= 30,
+        "{words}"
+    );
     for part in ["to S2 is delayed", "repeat: kvraft-lab replay ", "shows as: broken promise [comm"]
     {
         assert!(report.contains(part), "{words}");

@@ -76,7 +76,7 @@ impl Reported<'_> {
         let first = explanation.earlier_cause().filter(|_| self.story.is_some());
         block.cause = first.map(|cause| {
             Line::default()
-                .with(style, "cause")
+                .with(style, "probable cause")
                 .with(paint::STRONG, &format!(": {}", cause.sentence))
         });
         let is_brief = detail == Detail::Usual && self.run.is_hunt();
