@@ -10,6 +10,7 @@ import { Actor } from '../src/own-raft/live/actor.ts';
 import { headlineOf } from '../src/own-raft/live/headline.ts';
 import { Viewer } from '../src/own-raft/live/viewer.ts';
 import { entryNamer } from '../src/own-raft/live/entry-names.ts';
+import { Failovers } from '../src/own-raft/live/failovers.ts';
 import type { Feed } from '../src/own-raft/live/feed.ts';
 import { Picture } from '../src/own-raft/live/picture.ts';
 import { Player } from '../src/own-raft/live/player.ts';
@@ -299,6 +300,23 @@ test('a failover of real servers has its duration, and stays in the headline unt
   expect(look()).toContain('took over');
   await feed.skipTo(11_000);
   expect(look()).toContain('is the leader');
+});
+
+test.each([
+  ['crashed 1, elected 2', [1]],
+  ['elected 2, crashed 1', [1]],
+  ['elected 2, paused 1, crashed 1', [1]],
+  ['elected 2, stepped-down 1, crashed 1', []],
+  ['paused 1, resumed 1, elected 2', []],
+])('the failure of a leader may be noticed after the election: %s', (events, expected) => {
+  const happenings = `elected 1, ${events}`.split(', ').map((event, record) => {
+    const [kind, server] = event.split(' ');
+    return { kind, server: Number(server), record, time: record } as HappeningView;
+  });
+  const core = { line: (at: number) => (at === 0 ? { kind: 'send', server: 1 } : undefined) };
+  const failovers = new Failovers();
+  failovers.add(happenings, { core, timeOf: (at: number) => at } as unknown as Recording);
+  expect(failovers.all.map(({ old }) => old)).toEqual(expected);
 });
 
 test('a replay has a pace for each stretch; its end or a jump brings real time back', () => {

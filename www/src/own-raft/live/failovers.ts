@@ -16,6 +16,12 @@ export interface Failover {
   readonly record: number;
 }
 
+/** A leader with its election, and the record of its failure. */
+interface Leader extends Pick<Failover, 'candidacy' | 'to' | 'record'> {
+  readonly server: number;
+  failure?: number | undefined;
+}
+
 /** The most records that are searched for a leader's last message. */
 const SEARCHED = 3000;
 /** The ms that a replay adds around the election, for PreVote and the first entry. */
@@ -28,26 +34,34 @@ const STEPS = 30;
 export class Failovers {
   /** Oldest first. */
   readonly all: Failover[] = [];
-  /** The latest leader, with the record of its failure. */
-  #leader: { readonly server: number; failure?: number | undefined } | undefined;
+  #leader: Leader | undefined;
+  /** The leader before it, until that fails or steps down: a failure may be noticed only after the election. */
+  #old: Leader | undefined;
   readonly #candidacies = new Map<number, number>();
 
   add(happenings: readonly HappeningView[], recording: Recording): void {
     for (const { kind, server = 0, time, record } of happenings) {
-      const old = this.#leader;
+      const own = [this.#leader, this.#old].find((one) => one?.server === server);
       if (kind === 'election') this.#candidacies.set(server, time);
-      if (server === old?.server) {
-        if (kind === 'crashed' || kind === 'paused') old.failure ??= record;
-        if (kind === 'resumed') old.failure = undefined;
+      if (own && (kind === 'crashed' || kind === 'paused')) own.failure ??= record;
+      if (own && kind === 'resumed') own.failure = undefined;
+      if (own === this.#old && kind === 'stepped-down') this.#old = undefined;
+      if (kind === 'elected') {
+        this.#old = this.#leader;
+        this.#leader = { server, candidacy: this.#candidacies.get(server) ?? time, to: time, record };
       }
-      if (kind !== 'elected') continue;
-      this.#leader = { server };
-      if (old?.failure === undefined || old.server === server) continue;
-      const from = lastMessage(recording, old.server, old.failure);
-      if (from === undefined) continue;
-      const candidacy = Math.max(from, this.#candidacies.get(server) ?? time);
-      this.all.push({ old: old.server, successor: server, from, candidacy, to: time, record });
+      this.#complete(recording);
     }
+  }
+
+  #complete(recording: Recording): void {
+    const old = this.#old;
+    if (old?.failure === undefined || this.#leader === undefined) return;
+    this.#old = undefined;
+    const { server: successor, candidacy, to, record } = this.#leader;
+    const from = lastMessage(recording, old.server, old.failure);
+    if (from === undefined || to < from || old.server === successor) return;
+    this.all.push({ old: old.server, successor, from, candidacy: Math.max(from, candidacy), to, record });
   }
 }
 
