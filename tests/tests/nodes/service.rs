@@ -98,3 +98,13 @@ fn the_hunt_tells_a_correct_service_from_a_flawed_one() {
     assert_eq!(kinds(Some(Flaw::ExecutesDuplicates)), ["linearizability"]);
     assert_eq!(kinds(Some(Flaw::ReadsLocally)), ["linearizability"]);
 }
+
+#[test]
+fn a_client_makes_a_long_log_for_some_high_seeds() {
+    let mut nodes = services(None);
+    let hunt = Hunt::new("-all".parse().expect("it exists"), &mut nodes);
+    let mut runs = (0..60).map(|seed| hunt.run((14 << 48) + seed, None, &mut nodes));
+    let run = runs.find(|run| run.trace.contains("many-calls")).expect("one in 20 has them");
+    assert!(run.trace.contains(r#""index":110"#));
+    assert_eq!(complaints(&run), [""; 0]);
+}

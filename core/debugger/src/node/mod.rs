@@ -40,6 +40,8 @@ mod decisions;
 
 mod mix;
 
+mod naming;
+
 mod trace;
 
 mod links;
@@ -47,8 +49,6 @@ mod links;
 mod chain;
 
 mod network;
-
-mod naming;
 
 mod ledger;
 
