@@ -8,7 +8,9 @@ use super::run::RecordedRun;
 use super::source::{self, SourceView};
 use crate::error::LabError;
 use crate::session::{list, to_js};
-use kvraft_debugger::evidence::{Clock, Evidence, ReadError, Reader, TestRun};
+use kvraft_debugger::evidence::{
+    CauseKeys, Clock, Evidence, Explanation, ReadError, Reader, TestRun,
+};
 use kvraft_engine::sentence::{Fact, Sentence};
 use serde::Serialize;
 use std::cell::{Ref, RefCell};
@@ -152,6 +154,16 @@ impl EvidenceFile {
     pub fn report(&self, run: usize) -> Result<Ts<ReportView>, JsValue> {
         let judged = self.with_run(run)?;
         to_js(&ReportView::new(&judged.file, &judged.file.runs[run], judged.report(run)))
+    }
+
+    /// For each explanation of these runs, in order, the position of the first with its cause.
+    pub fn causes(&self, runs: &[usize]) -> Result<Vec<usize>, JsValue> {
+        let mut keys = Vec::new();
+        for &run in runs {
+            let judged = self.with_run(run)?;
+            keys.extend(judged.report(run).explanations.iter().map(Explanation::cause_keys));
+        }
+        Ok(CauseKeys::reports(&keys))
     }
 
     /// The source files that a run names or carries.

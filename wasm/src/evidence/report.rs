@@ -38,8 +38,6 @@ pub struct ExplanationView {
     cause: Option<PhraseView>,
     /// Whether that is an earlier step.
     has_earlier_cause: bool,
-    /// Two findings have the same cause if they share one of these.
-    cause_keys: Vec<String>,
     /// The part of the code to look at, unless the cause may be in another.
     look: Option<PhraseView>,
     /// The sentence of Figure 2 or 13 that the cause breaks.
@@ -153,7 +151,6 @@ fn explanation(
         steps: steps.collect(),
         cause: one.cause.as_ref().map(PhraseView::from),
         has_earlier_cause: one.earlier_cause().is_some(),
-        cause_keys: one.cause_keys().0,
         look: one.look().map(PhraseView::from),
         rule: one.rule.map(PhraseView::from),
         places: places.collect(),

@@ -43,7 +43,7 @@ export type JudgedRun = TestView & ReviewView & { readonly at: number };
 
 export interface Evidence extends Omit<ReadingView, 'runs'> {
   readonly runs: readonly JudgedRun[];
-  readonly file: Pick<EvidenceFile, 'line' | 'open' | 'report' | 'sources' | 'addSource' | 'free'>;
+  readonly file: Pick<EvidenceFile, 'line' | 'open' | 'report' | 'causes' | 'sources' | 'addSource' | 'free'>;
 }
 
 /** The bytes that are fetched at a time, and those that are read without a pause. */

@@ -19,27 +19,20 @@ const RUNS_MAX = 50;
 /** The findings of a run. The trace of a hunt has a run for each of its findings, so those are all listed. */
 export function findingsOf({ runs, file }: Evidence, { run: open, report }: Recording): readonly Found[] {
   const hunted = runs.filter(({ stories }) => stories.length > 0).slice(0, RUNS_MAX);
-  return (hunted.includes(open) ? hunted : [open]).flatMap((run) =>
+  const listed = hunted.includes(open) ? hunted : [open];
+  const causes = file.causes(Uint32Array.from(listed, ({ at }) => at)).values();
+  return listed.flatMap((run) =>
     (run === open ? report : file.report(run.at)).explanations.map((explanation, subject) => ({
       run,
       subject,
       explanation,
+      cause: causes.next().value,
     })),
   );
 }
 
 /** The findings by their causes. The first of each is the gravest. */
-export function reportsOf(found: readonly Found[]): readonly (readonly [Found, ...Found[]])[] {
-  const reports: [Found, ...Found[]][] = [];
-  for (const one of found) {
-    const same = reports.find(([first]) =>
-      first.explanation.cause_keys.some((key) => one.explanation.cause_keys.includes(key)),
-    );
-    if (same === undefined) reports.push([one]);
-    else same.push(one);
-  }
-  return reports;
-}
+export const reportsOf = (found: readonly Found[]) => groups(found, ({ cause }) => cause);
 
 export function findingList({ visit, speech, found, choose }: Screen): TemplateResult {
   const { say, tell } = speech;

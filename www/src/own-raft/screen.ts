@@ -42,4 +42,6 @@ export interface Found {
   readonly run: JudgedRun;
   readonly subject: number;
   readonly explanation: ExplanationView;
+  /** The same number for findings with one cause. */
+  readonly cause: number | undefined;
 }
