@@ -68,9 +68,12 @@ test('the door’s sample leads from its cause to its line, in few steps', async
   await expect(page.locator('kvraft-source .marked')).toContainText(/rf\.log = append.*\[1@1 2@1\] → \[1@1\]/s);
   await expect(page.getByTestId('own-again')).toContainText('kvraft-tap.go -hunt');
   const steps = page.getByTestId('own-story').getByRole('button');
+  await expect(page.getByTestId('own-count')).toContainText(`of ${(await steps.count()) - 1}`);
   await steps.getByText('Show all 17 steps').click();
+  await expect(page.getByTestId('own-count')).toContainText('of 17');
+  await expect(steps.and(page.locator('[aria-current=step]'))).toContainText('S2 removed');
   await expect(steps).toHaveCount(17);
-  await expect(steps.nth(2)).toBeFocused();
+  await expect(steps.first()).toBeFocused();
   await page.getByRole('button', { name: 'Findings: 1' }).click();
   await expect(page.getByTestId('own-findings')).toContainText('The same cause probably also shows as');
 });

@@ -54,6 +54,7 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
   declare speech: Speech;
   override readonly store = new RecordedStore();
   #explanation: ExplanationView | undefined;
+  #steps: ExplanationView['steps'] = [];
   /** The parts around the steps, until the reader switches folding. */
   #scenes: readonly Span[] = [];
   /** The number of the order's pieces that are in the store. */
@@ -63,12 +64,12 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
     lengthOf: ({ from, to }) => this.recording.between(this.order.recordAt(from), this.order.recordAt(to), this.speech),
   };
 
-  /** Shows the moment of a view. The picture is framed again when `explanation` changes. */
-  showMoment(view: ClusterView, explanation: ExplanationView | undefined): void {
+  /** Shows the moment of a view. The picture is framed again when the story changes. */
+  showMoment(view: ClusterView, explanation: ExplanationView | undefined, steps: ExplanationView['steps'] = []): void {
     const { order, recording, speech } = this;
-    if (explanation !== this.#explanation) {
-      this.#explanation = explanation;
-      this.#scenes = order.scenes(explanation?.steps ?? []);
+    if (explanation !== this.#explanation || steps.length !== this.#steps.length) {
+      [this.#explanation, this.#steps] = [explanation, steps];
+      this.#scenes = order.scenes(steps);
       this.folded = 1 < this.#scenes.length;
       this.folding.turn(this.folded);
       this.span = { from: 0, to: 0 };
@@ -133,7 +134,7 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
   protected override annotate(pen: Pen, { plot, palette: { colors } }: Picture): void {
     const { recording, store, speech } = this;
     if (this.#explanation === undefined) return;
-    const { finding, steps } = this.#explanation;
+    const { finding } = this.#explanation;
     const high = heights(plot);
     const color = this.#explanation.class === 'broken-promise' ? colors.broken : colors.ink;
     const band = finding.server === undefined ? undefined : high(recording.idOf(finding.server));
@@ -141,7 +142,7 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
     if (band !== undefined) pen.rect(plot.left - 6, band - tall / 2, plot.right - plot.left + 12, tall, colors.ink, 0.05);
     const spots: { x: number; y: number; number: number; words: string }[] = [];
     // From the last step on: of two marks at one place, the earlier one moves to the left.
-    for (const [i, { record, server }] of [...steps.entries()].reverse()) {
+    for (const [i, { record, server }] of [...this.#steps.entries()].reverse()) {
       const shows = finding.proof.find(([at]) => at === record)?.[1];
       const line = recording.core.line(record);
       const sent = store.sending(line?.message ?? 0);

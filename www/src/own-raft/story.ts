@@ -16,8 +16,7 @@ function stepText(explanation: ExplanationView, { text }: ExplainedStepView, spe
 
 export function storyList(explanation: ExplanationView, { visit, speech }: Screen): TemplateResult {
   const { recording, step: current, firstStep } = visit;
-  const row = (step: ExplainedStepView, at: number): TemplateResult | typeof nothing => {
-    if (visit.isHidden(at) && at !== current) return nothing;
+  const row = (step: ExplainedStepView, at: number): TemplateResult => {
     const words = recording.words(step.record, speech);
     const hasFields = explanation.caught === undefined && OF_MESSAGES.has(words?.line.kind ?? '');
     const evidence = recording.isText || hasFields ? words?.whole : undefined;
@@ -40,12 +39,12 @@ export function storyList(explanation: ExplanationView, { visit, speech }: Scree
     visit.showAllSteps();
   };
   const all = html`<li><button class="muted" @click=${showAll}>${speech.say('story.all', { steps: steps.length })}</button></li>`;
-  return html`<ol class="story scroll" data-testid="own-story">${steps.map(row)}${steps.some((_, at) => visit.isHidden(at)) ? all : nothing}</ol>`;
+  return html`<ol class="story scroll" data-testid="own-story">${visit.steps.map(row)}${visit.steps.length < steps.length ? all : nothing}</ol>`;
 }
 
 /** The current step for a screen reader, and for a phone whose tab does not show the story. */
 export function currentStep(explanation: ExplanationView, { visit, speech, shown }: Screen): TemplateResult {
-  const step = explanation.steps[visit.step];
+  const step = visit.steps[visit.step];
   const isSeen = shown.isTabbed && (shown.tab === 'source' || shown.tab === 'cluster');
   return html`<p class=${isSeen ? 'current-step' : 'hidden-text'} aria-live="polite" data-testid="own-step">
     ${step && html`<b>${visit.step + 1}.</b> ${withCode(stepText(explanation, step, speech))}`}

@@ -74,7 +74,7 @@ export function timeLine({ visit, speech, end, isPlaying, togglePlay }: Screen):
       ${step < 0 ? html`<b>${clock}</b>` : html`<b data-testid="own-count">${say('story.count', { step: step + 1, steps: steps.length })}</b> ${clock}`}
     </p>
     <kvraft-scrubber .t=${t} .timeText=${text} .marks=${guard([recording, explanation], marks)} .cause=${explanation?.class === 'broken-promise' ? visit.firstStep : undefined}
-      .captions=${guard([explanation], captions)} .caption=${step}
+      .captions=${guard([steps], captions)} .caption=${step}
       .end=${end} .until=${end} .disabled=${false}></kvraft-scrubber>
   </div>`;
 }

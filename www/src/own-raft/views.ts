@@ -116,7 +116,9 @@ export function paintViews(root: ParentNode, { visit, view, correct, speech, end
   const correctView = other && correct?.viewAt(visit.time, speech);
   if (correctView) paint(other, correctView, correctView.now + 0.5);
   root.querySelector<KvraftScrubber>('kvraft-scrubber')?.paint(Math.floor(visit.time), end, isPlaying);
-  root.querySelector<KvraftRecordedDiagram>('kvraft-recorded-diagram')?.showMoment(view, visit.explanation);
+  root
+    .querySelector<KvraftRecordedDiagram>('kvraft-recorded-diagram')
+    ?.showMoment(view, visit.explanation, visit.steps);
   const history = root.querySelector<KvraftHistory>('kvraft-history');
   if (history === null) return;
   const file = recording.history;

@@ -35,6 +35,8 @@ export class Visit {
   readonly recording: Recording;
   /** The position of an explanation in the report, or `ACCOUNT`. */
   subject: number | undefined;
+  /** The steps that are shown: at first only those on which the finding is known to depend. */
+  steps: ExplanationView['steps'] = [];
   /** The current moment, and the clock, which may be later than that record. */
   record = 0;
   time = 0;
@@ -44,7 +46,6 @@ export class Visit {
   asked: Asked | undefined;
   /** The step that the reader went to. Several steps may share a record. */
   #chosen: number | undefined;
-  #showsAll = false;
   #order: EventOrder | undefined;
   readonly #changed: () => void;
 
@@ -67,17 +68,10 @@ export class Visit {
     return this.subject === ACCOUNT ? this.recording.report.account : undefined;
   }
 
-  get steps(): ExplanationView['steps'] {
-    return this.explanation?.steps ?? [];
-  }
-
-  /** Whether the story leaves out this step, because the finding is not known to depend on it. */
-  isHidden(position: number): boolean {
-    return !this.#showsAll && this.steps[position]?.is_needed === false;
-  }
-
   showAllSteps(): void {
-    this.#showsAll = true;
+    const chosen = this.steps[this.#chosen ?? -1];
+    this.steps = this.explanation?.steps ?? [];
+    this.#chosen = chosen && this.steps.indexOf(chosen);
     this.#changed();
   }
 
@@ -111,7 +105,7 @@ export class Visit {
   /** A subject that the run does not have is none. */
   choose(subject: number | undefined): void {
     this.subject = subject;
-    this.#showsAll = false;
+    this.steps = this.explanation?.steps.filter((step) => step.is_needed) ?? [];
     const { explanation, account, recording } = this;
     if (explanation === undefined && account === undefined) this.subject = undefined;
     this.server = this.steps[this.firstStep]?.server ?? explanation?.finding.server ?? recording.run.first;
@@ -154,10 +148,8 @@ export class Visit {
 
   /** Goes to the next or the previous step of the story; without a story, by one line. */
   move(way: 1 | -1): void {
-    let position = this.step + (way < 0 && !this.isAtStep ? 0 : way);
-    while (this.isHidden(position)) position += way;
     if (this.explanation === undefined) this.go(this.record + way);
-    else this.goToStep(position);
+    else this.goToStep(this.step + (way < 0 && !this.isAtStep ? 0 : way));
   }
 
   /** A place of the finding is shown at the moment at which it ran, unless another record is given. */
