@@ -71,3 +71,9 @@ test('the source line says what each statement sets and uses', () => {
     [4, 'exit', 9, 'func#161()', '== line#162'],
   ]);
 });
+
+test('the statements that never ran are known, also before the first step', () => {
+  const recorder = record('a', classWith('if (!line) {\n// Why.\nthis.term = 1;\n}\nreturn 1;'));
+  step(recorder.code);
+  expect(recorder.unreached()).toEqual([4]);
+});

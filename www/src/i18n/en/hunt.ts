@@ -23,6 +23,7 @@ export const hunt = {
   'hunt.gone': 'Not seen again: {title}.',
   'hunt.left-out': 'Faults left out:',
   'hunt.reached': 'Reached:',
+  'hunt.unreached': 'These lines never ran, so this hunt has not tested them:',
   'hunt.missed': 'Never reached:',
   'hunt.unfinished':
     '{count, plural, one {{count} run has} other {{count} runs have}} no result, the first with seed {seed}.',

@@ -22,6 +22,7 @@ export const hunt: Readonly<Record<keyof typeof english, string>> = {
   'hunt.gone': '没有再出现：{title}。',
   'hunt.left-out': '未包含的故障：',
   'hunt.reached': '到达过：',
+  'hunt.unreached': '这些代码行从未执行，所以这次没有测到：',
   'hunt.missed': '从未到达：',
   'hunt.unfinished': '有 {count} 次运行没有结果，第一次的种子是 {seed}。',
   'hunt.old': '这个模块不含猎错。请重新下载探针，再用 `go run kvraft-tap.go -wasm` 构建模块。',

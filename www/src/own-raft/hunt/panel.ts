@@ -29,6 +29,13 @@ const SECONDS = 30;
 const isStuck = ({ failure }: Played): boolean => failure?.code === 'waits';
 const isSame = (one: Group, other: Group | undefined): boolean => one.kind === other?.kind && one.at === other.at;
 
+/** Ascending numbers as `3–5` and `8`. */
+function rangesOf(lines: readonly number[]): string[] {
+  const lasts = lines.filter((line, at) => lines[at + 1] !== line + 1);
+  const firsts = lines.filter((line, at) => lines[at - 1] !== line - 1);
+  return firsts.map((first, at) => (first === lasts[at] ? `${first}` : `${first}–${lasts[at]}`));
+}
+
 export class HuntPanel extends LitElement {
   static override properties = { speech: { attribute: false } };
   static override styles = [shared, commonStyles, panelStyles];
@@ -184,7 +191,7 @@ export class HuntPanel extends LitElement {
   }
 
   /** Whether earlier findings are fixed, and what a hunt without a finding is worth. */
-  #reach({ groups, runs: all, phrases, remarks, summary }: Search): TemplateResult | typeof nothing {
+  #reach({ groups, runs: all, phrases, remarks, summary, unreached = [] }: Search): TemplateResult | typeof nothing {
     if (summary === undefined) return nothing;
     const [say, { speech }] = [this.#say, this];
     const list = (title: string, names: readonly string[]) =>
@@ -200,6 +207,7 @@ export class HuntPanel extends LitElement {
       ...(summary.total_runs > all ? [html`<p>${say('hunt.total', { runs: grouped(summary.total_runs) })}</p>`] : []),
       ...list(say('hunt.reached'), reached),
       ...list(say('hunt.missed'), missed),
+      ...list(say('hunt.unreached'), all === 0 ? [] : rangesOf(unreached)),
       ...list(say('hunt.left-out'), all === 0 ? [] : summary.left_out),
       ...remarks.map((remark) => html`<p class="muted">${withCode(speech.tell(remark))}</p>`),
     ];

@@ -39,6 +39,8 @@ export class Search {
   /** The situations by their English texts. */
   readonly phrases = new Map<string, PhraseView>();
   remarks: readonly PhraseView[] = [];
+  /** The lines that no player has run, in order; undefined unless they are recorded. */
+  unreached: readonly number[] | undefined;
   /** The seeds without a result. They say nothing for or against the program. */
   readonly unfinished = new Map<number, Reason>();
   /** Why no run can be played. It ends the search. */
@@ -122,7 +124,11 @@ export class Search {
       stop,
     } = played.kind === 'ended' ? played : { stop: played };
     if (stop !== undefined && findings.length === 0 && only === undefined) this.unfinished.set(seed, stop);
-    if (played.kind === 'ended') [this.remarks, this.#scope] = [played.remarks, played.scope];
+    if (played.kind === 'ended') {
+      [this.remarks, this.#scope] = [played.remarks, played.scope];
+      const lines = new Set(played.unreached);
+      this.unreached = this.unreached?.filter((line) => lines.has(line)) ?? played.unreached;
+    }
     if (this.#isUnwritten) return undefined;
     for (const phrase of [...reached, ...missed]) this.phrases.set(phrase.text, phrase);
     return {

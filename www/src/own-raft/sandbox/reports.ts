@@ -101,6 +101,8 @@ export const played = v.object({
   unwritten: v.optional(list(text)),
   scope: v.optional(v.object({ faults: text, unwritten: list(text) })),
   wrong_steps: v.optional(list(text)),
+  /** The lines of the editor's script that no run in this sandbox has reached, in order. */
+  unreached: v.optional(v.pipe(v.array(size), v.maxLength(2 ** 20))),
   /** Why the run of a module has no result. */
   stop: v.optional(stop),
 });

@@ -31,8 +31,8 @@ async function onNodes(
   const run = nodeHunt.run(String(name.seed), nodes.inRun(stuckAt), name.only && wide(name.only), name.bytesMax);
   report({ kind: 'working' });
   const { findings, wrong_steps } = tools.outcomeOf(run.trace);
-  const trace = run.trace + nodes.source;
-  return { kind: 'ended', ...run, trace, findings, wrong_steps, ...nodes.said(run.failure?.server) };
+  const [trace, unreached] = [run.trace + nodes.source, nodes.unreached()];
+  return { kind: 'ended', ...run, trace, findings, wrong_steps, unreached, ...nodes.said(run.failure?.server) };
 }
 
 async function inModule(loaded: Loaded, { seed, only }: RunName, tools: HuntTools): Promise<Played> {

@@ -22,6 +22,8 @@ const labelled = (server: number | undefined, text: string): string =>
 export interface WatchedNodes {
   /** The `source` line for their traces. Empty unless their lines are recorded. */
   readonly source: string;
+  /** Their lines that have not run in this sandbox, if those are recorded. */
+  unreached(): number[] | undefined;
   /** The nodes for a run. They are spared the line at which they are known to get stuck. */
   inRun(stuckAt: Position | undefined): NodeExchange;
   /** The nodes for something that is not repeated. They report only that they go on. */
@@ -76,6 +78,7 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
   };
   return {
     source: recorder?.source ?? '',
+    unreached: () => recorder?.unreached(),
     inRun: (stuckAt) => watched(true, stuckAt),
     outsideRun: () => watched(false),
     said(wanted) {

@@ -2,7 +2,7 @@
 import { parse } from 'acorn';
 
 import { Outline } from './flow.ts';
-import { RAN, rewrite, WROTE } from './rewrite.ts';
+import { markedLines, RAN, rewrite, WROTE } from './rewrite.ts';
 
 export interface Recorder {
   /** The script that runs in place of the reader's. */
@@ -13,6 +13,8 @@ export interface Recorder {
   begin(): void;
   /** The members `in`, `ran` and `wrote` of its output. */
   places(): object | undefined;
+  /** The lines that have not run so far, in order. */
+  unreached(): number[];
 }
 
 /** A script that cannot be parsed runs as it is, so that the browser tells its error. */
@@ -29,8 +31,9 @@ function analysed(text: string): { code: string } & Partial<Pick<Outline, 'funct
 export function record(file: string, text: string): Recorder {
   const { code, functions, flow } = analysed(text);
   const names = new Map(functions?.map(([name, first]) => [first, name]));
-  /** For each line, the last step in which it ran. */
-  const ranIn = Array.from({ length: text.split('\n').length + 1 }, () => 0);
+  /** For each line, the last step in which it ran, or -1. */
+  const ranIn = Array.from({ length: text.split('\n').length + 1 }, () => -1);
+  const marked = markedLines(code);
   let step = 0;
   let lines: number[] = [];
   let wrote: Record<string, string[]> | undefined;
@@ -49,5 +52,6 @@ export function record(file: string, text: string): Recorder {
     source: `${JSON.stringify({ e: 'source', file, text, functions, flow })}\n`,
     begin: () => void ([step, lines, wrote] = [step + 1, [], undefined]),
     places: () => (lines[0] === undefined ? undefined : { in: names.get(lines[0]), ran: { [file]: lines }, wrote }),
+    unreached: () => marked.filter((line) => ranIn[line] === -1),
   };
 }

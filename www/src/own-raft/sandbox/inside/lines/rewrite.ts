@@ -57,6 +57,17 @@ function markOf(node: AnyNode, parent: AnyNode): [string, string] | undefined {
   return node.type.endsWith('Statement') && parent.type !== 'LabeledStatement' ? [`{${call};`, '}'] : undefined;
 }
 
+/** The lines that a rewritten script can tell, in order. */
+export const markedLines = (code: string): number[] =>
+  [
+    ...new Set(
+      code
+        .split(`${RAN}(`)
+        .slice(1)
+        .map((rest) => Number.parseInt(rest)),
+    ),
+  ].sort((a, b) => a - b);
+
 export function rewrite(text: string, program: AnyNode): string {
   const writers = writersOf(program);
   let [result, copied] = ['', 0];
