@@ -269,3 +269,14 @@ fn a_wrong_read_is_shown_with_the_write_that_it_contradicts_on_the_key_that_the_
         assert_eq!(found.cause.map(|it| it.sentence.to_string()), Some(expected.replace('#', key)));
     }
 }
+
+#[test]
+fn a_value_that_no_call_wrote_is_a_violation_in_a_hunt_of_nodes() {
+    for (test, count) in [("Hunt nodes=true", 1), ("TestBasic", 0)] {
+        let review = crate::written::judged(&jsonl(&format!(
+            r#"run test={test}; call client=1 call=0 return=1 op=put key=k value=long answer=OK
+            call client=1 call=2 return=3 op=get key=k answer={{"value":"lo"}}; test ok=true"#
+        )));
+        assert_eq!(review.violations.len(), count);
+    }
+}

@@ -363,7 +363,7 @@ fn long_waits_with_refusals_hint_at_the_timer() {
 /// Steps that only the trace of a node shows to be wrong.
 #[rustfmt::skip]
 const OF_NODES: [(&str, &str); 2] = [
-    ("response-term-unread", "SHORT append 0-2 2 2@2; no 3; back; <|saved s=0 term=3 vote=-1 role=follower>; state s=0 t=9"),
+    ("response-term-unread", "SHORT append 0-2 2 2@2; no 3; back; <|say t=20; saved s=0 term=3 vote=-1 role=follower>; state s=0 t=90"),
     ("stays-candidate", "saved s=2 term=2 vote=2 role=candidate; append 0-2 2 0@0; <|state s=2 role=follower>; yes 2"),
 ];
 

@@ -21,6 +21,10 @@ pub(super) fn is_declared(case: &Case<'_>, key: &str) -> bool {
 
 /// Why a contradiction among the calls on a key proves nothing; none if it does.
 pub(super) fn doubt(case: &Case<'_>, key: &str) -> Option<&'static Word> {
+    // There, the clients are our own.
+    if case.origin.is_of_nodes && case.run.is_hunt() {
+        return None;
+    }
     let all = case.run.history.calls.iter();
     let calls: Vec<&Call> = all.filter(|call| call.command.key() == key).collect();
     let deletes = calls.iter().any(|call| matches!(call.command, Command::Delete { .. }));

@@ -1,6 +1,7 @@
 //! Finds the call on whose way a service has gone wrong, and the step in which it has.
 
 use super::journey::Journey;
+use super::subject::is_unanswered;
 use super::{Inquiry, Trail, words as why};
 use crate::evidence::catalogue::Operand::{
     Channel, Error, Identity, Snapshot, Start, Store, Table, Value,
@@ -21,11 +22,6 @@ use kvraft_sim::check::linearizability::{Call, Outcome};
 /// The maximum number of calls that are followed, from the wrong one back.
 const CALLS_MAX: usize = 25;
 
-/// Whether a finding of the service is that a call does not return.
-pub(super) fn is_stall(found: &Finding) -> bool {
-    [hunted::TAP_NEVER_RETURNS, hunted::TAP_NO_SERVICE].iter().any(|it| found.headline.is(it))
-}
-
 fn is_write(call: &Call) -> bool {
     call.command.values().next().is_some()
 }
@@ -43,7 +39,7 @@ impl Inquiry<'_> {
         let (run, calls) = (self.case.run, &self.case.run.history.calls);
         if found.headline.is(hunted::TAP_LOG_SIZE) {
             return self.never_compacted(found.record);
-        } else if is_stall(found) {
+        } else if is_unanswered(found) {
             let open = calls.iter().filter(|call| call.returned.is_none());
             let journey = self.journey(open.min_by_key(|call| call.call)?);
             let is_uncommitted = !journey.proposals.is_empty() && journey.applies.is_empty();

@@ -129,7 +129,7 @@ impl Evidence {
             let subject = Subject::of(&case, &timeline, found, &earlier);
             let mut origin = leads.trace(found, &subject);
             if found.topic() == Topic::Service {
-                let is_stall = calls::is_stall(found);
+                let is_stall = subject::is_unanswered(found);
                 origin =
                     of_apply.or(of_raft.filter(|_| is_stall)).unwrap_or(Origin::Finding(found));
             } else if found.property == Some(Property::FollowersCatchUp)

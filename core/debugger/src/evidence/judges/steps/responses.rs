@@ -153,8 +153,7 @@ impl<'a> Sender<'a> {
         let found = found.in_term(term).of(scene.case, response.exchange);
         if scene.trust.handlers {
             let found = found.shown_by(response.at, label::REFUSAL);
-            let wait = if scene.trust.is_of_nodes { 0 } else { SETTLED };
-            self.doubted.get_or_insert((scene.time().saturating_add(wait), found));
+            self.doubted.get_or_insert((scene.time().saturating_add(SETTLED), found));
         }
     }
 
