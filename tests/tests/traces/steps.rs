@@ -441,3 +441,18 @@ fn a_stale_tail_has_the_wrong_step_of_its_instant_as_its_cause() {
         assert_eq!((&*found.kind, found.cause.map(|it| it.code)), ("stale-tail", expected));
     }
 }
+
+#[test]
+fn a_placeholder_may_have_any_term() {
+    // It is known as one by its time, or else only gets no index that contradicts the earlier one.
+    for commit in ["commit=0", ""] {
+        let review = judged(&written_out(&format!(
+            r#"run servers=3 first=0 messages=all; start s=0 t=0; start s=1
+            state s=0 term=1 {commit} base=0 log=[1]; state s=1 term=1 {commit} base=0 log=[1]
+            saved s=0 term=2 vote=0 role=candidate; vote 0-1 2 0@1; saved s=1 term=2 vote=0; yes 2; back
+            state s=0 role=leader; saved s=0 log=[1,"2:a"]
+            append 0-1 2 0@1 entries=["2:a"]; saved s=1 log=[1,"2:a"]; yes 2"#
+        )));
+        assert_eq!(codes(&review), Vec::<&str>::new());
+    }
+}

@@ -51,6 +51,9 @@ pub(super) struct Indexes {
     /// Whether the run has messages before the trace's first line or after its last.
     pub(super) is_partial: bool,
     counts_from_zero: bool,
+    /// Whether a request is placed, and the lone item that a list had before that: no leader has made it.
+    has_begun: bool,
+    initial: Option<EntryNumber>,
     pub(super) uses_placeholder: bool,
 }
 
@@ -94,6 +97,7 @@ impl Indexes {
     /// Sets `from` and `has_placeholder` of a change of a log.
     pub(super) fn place(&mut self, record: &mut Record, entries: &Entries) {
         self.has_compacted |= record.what.tells_of_snapshot();
+        self.has_begun |= matches!(record.what, What::Sent { from: Some(_), .. });
         if record.is_after_death {
             return;
         }
@@ -149,12 +153,22 @@ impl Indexes {
         self.has_compacted |= has_new_front
             && (drops_placeholder || list.commit.is_none_or(|commit| commit > 0))
             && change.keep + change.entries.len() < list.items.len();
+        let only_grows = change.keep > 0 && change.keep == list.items.len() && !has_moved;
         list.items.truncate(change.keep);
         list.items.extend_from_slice(&change.entries);
         list.is_shown = true;
 
         let first = list.items.first().map(|first| entries.get(*first));
-        let is_blank = first.is_some_and(|first| first.term <= Some(0) && !first.has_command())
+        if let ([item], Some(0)) = (&list.items[..], list.commit)
+            && self.has_messages
+            && !self.has_begun
+            && !self.is_partial
+        {
+            self.initial = Some(*item);
+        }
+        let is_initial = self.initial == list.items.first().copied();
+        let is_blank = first
+            .is_some_and(|first| (is_initial || first.term <= Some(0)) && !first.has_command())
             || first.is_some_and(|first| matches!(first.term, Some(..=0)));
         self.uses_placeholder |= is_blank;
         // Dead items behind `last` would move the list to lower indexes than it is known to have.
@@ -166,7 +180,10 @@ impl Indexes {
         });
         self.has_guessed |= change.from.is_none();
         list.told = change.from.or(by_last);
-        change.from = self.first_index(list, is_blank);
+        // A list that only grows cannot have moved. If it seems to, one of two guesses is wrong.
+        let fixed = list.from.filter(|_| only_grows && list.told.is_none());
+        change.from =
+            self.first_index(list, is_blank).filter(|from| fixed.is_none_or(|it| it == *from));
         self.has_unplaced |= change.from.is_none()
             && !self.is_adrift(list)
             && change.entries.iter().any(|entry| entries.get(*entry).has_command());
