@@ -119,12 +119,15 @@ func (h *hunt) describeGroup(g *group) toldFinding {
 		h.command("replay", h.traceOf(g.kept)), g.explained.Cause, g.explained.Rule, g.explained.Places, 0,
 	}
 	for _, broken := range g.verdict.violations {
-		if h.lab.target != h.lab.raft && f.Damage && countsInHunt(broken) && broken.Line <= l.number {
+		if h.lab.target != h.lab.raft && f.Damage && broken.Property != "" && among(ofEntries, broken.Property) && broken.Line <= l.number {
 			f.Layer = "raft"
 		}
 	}
 	return f
 }
+
+// No service can make up for a Raft that breaks one of these.
+const ofEntries = " committed-immutable leader-completeness log-matching state-machine-safety "
 
 var classTexts = map[string]string{
 	"network":   "The course's network can produce this run.",

@@ -144,9 +144,17 @@ fn a_report_begins_with_its_cause_and_has_its_other_symptoms_in_a_line() {
 }
 
 #[test]
-fn the_service_is_not_blamed_after_raft_has_broken_a_promise() {
-    let (_, words) = check(jsonl(&DAMAGED.replace("left-behind", "stale layer=service")), &[]);
-    assert!(words.contains("Look at your Raft") && !words.contains("your service"), "{words}");
+fn the_service_is_not_blamed_after_raft_has_mixed_up_entries() {
+    for (more, layer) in
+        [("apply s=0 index=1 text=a; apply s=1 index=1 text=b;", "Raft"), ("", "service")]
+    {
+        let trace = DAMAGED.replace(
+            "say t=900 finding=left-behind",
+            &format!("{more} say t=900 finding=stale layer=service"),
+        );
+        let (_, words) = check(jsonl(&trace), &[]);
+        assert!(words.contains(&format!("Look at your {layer}")), "{words}");
+    }
 }
 
 #[test]

@@ -23,5 +23,6 @@ mod source;
 mod steps;
 mod tracer;
 mod verdicts;
+mod waits;
 mod witness;
 mod written;

@@ -79,21 +79,27 @@ fn a_call_that_was_never_committed_is_explained_by_the_stall_of_raft() {
 }
 
 #[test]
-fn damage_of_raft_explains_a_wrong_value_only_if_it_was_applied() {
-    for (applies, is_of_raft) in
-        [("", false), ("apply s=0 index=1 text=a; apply s=1 index=1 text=b;", true)]
-    {
+fn only_damage_to_entries_is_put_before_a_finding_of_the_service() {
+    for (damage, is_of_raft) in [
+        ("state s=2 term=2 role=leader", false),
+        ("state s=0 commit=1; state s=1 commit=1; state s=1 log=[0,1]", true),
+        ("apply s=0 index=1; apply s=0 index=2; apply s=1 index=1; apply s=1 index=3", true),
+    ] {
         let run = LED.replacen("run ", "run test=Hunt ", 1);
-        let trace = jsonl(&format!(
-            "{run}; state s=0 commit=1; state s=1 commit=1; state s=1 log=[0,1]; {applies} say finding=twice damage=true text=Twice."
-        ));
+        let trace = jsonl(&format!("{run}; {damage}; say finding=twice damage=true text=Twice."));
         let all = report_of(&trace).explanations;
-        assert!(all.iter().any(|one| one.kind == "committed-immutable"), "{all:?}");
         assert_eq!(
-            all.iter().find(|it| it.kind == "twice").map(|it| it.cause.is_some()),
-            Some(is_of_raft)
+            (&*all[0].kind, all[0].cause.is_some(), all.len() > 1),
+            ("twice", is_of_raft, true)
         );
     }
+}
+
+#[test]
+fn a_refusal_without_a_hint_is_placed_where_it_returns() {
+    let found =
+        first(&stall("state s=2 base=1 from=2 log=[]", &[2, 4], &[10, 11]), &source_of(RAFT));
+    assert_eq!(places(&found)[0], ("4", "why-needs-write"));
 }
 
 #[test]
@@ -116,7 +122,7 @@ fn a_response_of_an_old_term_is_placed_at_the_lock_if_nothing_checks_the_term() 
     ));
     let all = report_of(&(trace + &source_of(RAFT))).explanations;
     let found = all.iter().find(|one| one.kind == "old-response-used").expect("it is found");
-    assert_eq!(places(found)[0], ("9", "why-needs-recheck"));
+    assert_eq!(places(found)[..2], [("9", "why-needs-recheck"), ("10", "why-needs-check")]);
 }
 
 #[test]
@@ -190,7 +196,7 @@ fn the_last_reply_to_a_call_that_never_returns_is_not_called_its_cause() {
     assert!(found.steps.iter().all(|step| !step.is_cause), "{:?}", steps(&found));
 }
 
-const SERVICE: &str = "func (rf *Raft) apply(op Op) {
+const SERVICE: &str = "func (kv *KV) apply(op Op) {
 	if op.Number != kv.latest[op.Client] { // 2: = == Op.Number KV.latest
 		kv.data[ // 3: KV.data = Op.Key Op.Value
 			op.Key, // 4: [] = Op.Key
@@ -199,17 +205,17 @@ const SERVICE: &str = "func (rf *Raft) apply(op Op) {
 		waiter.done <- true // 7: <-bool = waiter.done
 	}
 }
-func (rf *Raft) Request(op Op, reply *Reply) {
+func (kv *KV) Request(op Op, reply *Reply) {
 	if !kv.leads { // 11: = KV.leads
 		kv.rf.Start(op) // 12: = Start()
 	}
 	reply.Err = OK // 14: Reply.Err =
 }
-func (rf *Raft) Put() Err {
+func (kv *KV) Put() Err {
 	if reply.Err == ErrVersion && isLost { // 17: = == Reply.Err isLost#1
 		return ErrMaybe
 	}
-	return reply.Err // 20: Raft.Put() = Reply.Err
+	return reply.Err // 20: KV.Put() = Reply.Err
 }";
 
 #[test]

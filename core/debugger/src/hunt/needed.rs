@@ -37,6 +37,8 @@ pub fn needed_steps(file: &Evidence, run: &TestRun, steps: &[Step]) -> Vec<bool>
         touched().next()?;
         match &*event.name {
             "large-snapshots" | "long-log" | "long-value" | "many-calls" | "raft" => Some(0),
+            // Its own steps have the calls that matter.
+            "call" if own.len() > 1 => None,
             _ if end.is_some_and(is_at) => Some(0),
             "crash" | "crash-at-write" | "partition" | "one-way-cut" if is_meanwhile => Some(1),
             "leader" | "calm" | "snapshot" | "five-servers" => Some(2),

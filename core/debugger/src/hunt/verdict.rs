@@ -64,12 +64,6 @@ pub struct Finding {
     pub micros: u64,
 }
 
-/// Whether a violation is one of Raft that no service can make up for. The tap has the same list.
-fn is_of_raft(found: &evidence::Finding) -> bool {
-    let others = [Property::Linearizability, Property::StateOrder];
-    found.property.is_some_and(|it| !others.contains(&it))
-}
-
 fn has_clients(file: &Evidence, run: &TestRun) -> bool {
     file.marks(run).filter_map(|(_, mark)| mark.event()).any(|event| event.name == "call")
 }
@@ -104,7 +98,7 @@ impl Verdict {
             if verdict.like(&finding).is_none() {
                 finding.follow(file, run);
                 let is_earlier = |broken: &evidence::Finding| {
-                    is_of_raft(broken) && run.records[broken.record].line <= finding.line
+                    broken.is_of_entries() && run.records[broken.record].line <= finding.line
                 };
                 if finding.is_damage
                     && (finding.layer.is_some() || has_clients(file, run))

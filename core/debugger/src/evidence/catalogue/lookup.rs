@@ -28,6 +28,17 @@ pub(crate) fn lines_of(code: &str) -> Option<Criterion> {
 }
 
 impl Finding {
+    /// Whether Raft has lost or mixed up entries, which no service can make up for. The tap has the same list.
+    pub(crate) fn is_of_entries(&self) -> bool {
+        use kvraft_sim::check::Property::{
+            CommittedImmutable, LeaderCompleteness, LogMatching, StateMachineSafety,
+        };
+        matches!(
+            self.property,
+            Some(CommittedImmutable | LeaderCompleteness | LogMatching | StateMachineSafety)
+        )
+    }
+
     /// Its row. What a hunt has found by itself, or a program has made, gets that of a mere note.
     pub(crate) fn kind(&self) -> &'static Kind {
         Kind::of_sentence(self.headline.code).unwrap_or(&Kind::NOTE)

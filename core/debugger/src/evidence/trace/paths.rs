@@ -16,6 +16,8 @@ const ITEMS_MAX: usize = FUNCTIONS_MAX;
 
 /// The maximum number of records between a `ran` line and the one that it belongs to.
 const DISTANCE_MAX: usize = 20_000;
+/// The number of lines that may be further away, as those are that tell where a stalled run stands.
+const FAR_MAX: usize = 100;
 
 /// The members that describe a path.
 const OF_PATH: [&str; 4] = ["in", "lock", "ran", "wrote"];
@@ -27,6 +29,8 @@ pub(super) struct Paths {
     /// Those that lines describe themselves, by the text of the description.
     described: BTreeMap<String, Option<usize>>,
     count: usize,
+    /// The `ran` lines whose record was not near.
+    far: usize,
 }
 
 impl Paths {
@@ -58,7 +62,12 @@ impl Paths {
             }
             _ => false,
         };
-        if let Some(record) = records.iter().rev().take(DISTANCE_MAX).find(is_meant) {
+        let mut earlier = records.iter().rev();
+        let found = earlier.by_ref().take(DISTANCE_MAX).find(is_meant).or_else(|| {
+            self.far += usize::from(records.len() > DISTANCE_MAX);
+            (self.far <= FAR_MAX).then(|| earlier.find(is_meant))?
+        });
+        if let Some(record) = found {
             places.replace_path(record.line, path);
         }
         true

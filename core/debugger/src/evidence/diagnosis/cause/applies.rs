@@ -19,10 +19,10 @@ const SNAPSHOTS_MAX: usize = 50;
 
 /// What a server gives its service.
 #[derive(Clone, Copy)]
-struct Given {
-    record: usize,
-    index: i64,
-    is_snapshot: bool,
+pub(super) struct Given {
+    pub record: usize,
+    pub index: i64,
+    pub is_snapshot: bool,
 }
 
 /// A step that takes over the snapshot of a request.
@@ -64,7 +64,7 @@ impl<'a> Inquiry<'a> {
     }
 
     /// What a server has given its service in its life up to a record, the last first.
-    fn given(&self, server: NodeId, record: usize) -> impl Iterator<Item = Given> {
+    pub(super) fn given(&self, server: NodeId, record: usize) -> impl Iterator<Item = Given> {
         let start = self.timeline.start(server, record).unwrap_or(0);
         (start..=record).rev().filter_map(move |at| {
             let what = &self.case.run.records[at].what;

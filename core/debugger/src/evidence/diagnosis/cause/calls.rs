@@ -1,12 +1,9 @@
 //! Finds the call on whose way a service has gone wrong, and the step in which it has.
 
 use super::journey::Journey;
-use super::subject::is_unanswered;
 use super::{Inquiry, Trail, words as why};
-use crate::evidence::catalogue::Operand::{
-    Channel, Error, Identity, Snapshot, Start, Store, Table, Value,
-};
-use crate::evidence::catalogue::criterion::{check, lacks, value};
+use crate::evidence::catalogue::Operand::{Channel, Error, Identity, Start, Store, Table, Value};
+use crate::evidence::catalogue::criterion::{check, value};
 use crate::evidence::catalogue::{hunted, missing};
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::judges::calls::short;
@@ -22,6 +19,10 @@ use kvraft_sim::check::linearizability::{Call, Outcome};
 /// The maximum number of calls that are followed, from the wrong one back.
 const CALLS_MAX: usize = 25;
 
+fn is_unanswered(found: &Finding) -> bool {
+    [hunted::TAP_NEVER_RETURNS, hunted::TAP_NO_SERVICE].iter().any(|it| found.headline.is(it))
+}
+
 fn is_write(call: &Call) -> bool {
     call.command.values().next().is_some()
 }
@@ -34,17 +35,28 @@ impl Journey<'_> {
 }
 
 impl Inquiry<'_> {
+    /// Whether damage to Raft's entries may explain a finding of the service, although no service is
+    /// seen to get a wrong one.
+    pub(super) fn may_be_of_raft(&self, found: &Finding) -> bool {
+        if is_unanswered(found) {
+            return self.stalls_below_snapshot(found.record) == Some(false);
+        }
+        self.call_trail(found).is_none_or(|trail| trail.cause.is_none())
+    }
+
     /// The trail of a finding of the service.
     pub(super) fn call_trail(&self, found: &Finding) -> Option<Trail> {
         let (run, calls) = (self.case.run, &self.case.run.history.calls);
+        let is_named = |call: &Call| {
+            let client = Fact::Name(format!("C{}", call.process));
+            found.headline.sentence.facts.contains(&("client", client))
+        };
         if found.headline.is(hunted::TAP_LOG_SIZE) {
-            return self.never_compacted(found.record);
+            return self.stopped(found.record).or_else(|| self.never_compacted(found.record));
         } else if is_unanswered(found) {
             let open = calls.iter().filter(|call| call.returned.is_none());
-            let journey = self.journey(open.min_by_key(|call| call.call)?);
-            let is_uncommitted = !journey.proposals.is_empty() && journey.applies.is_empty();
-            let of_raft = self.stall_trail(found.record).filter(|_| is_uncommitted);
-            return of_raft.or_else(|| self.unanswered(&journey));
+            let call = open.min_by_key(|call| (!is_named(call), call.call))?;
+            return self.wait_trail(&self.journey(call), found.record);
         }
         // A hunt ends with the wrong call.
         let judged = run
@@ -52,13 +64,6 @@ impl Inquiry<'_> {
             .lines
             .iter()
             .position(|it| *it == u64::from(run.records[found.record].line));
-        let is_named = |call: &Call| {
-            found
-                .headline
-                .sentence
-                .facts
-                .contains(&("client", Fact::Name(format!("C{}", call.process))))
-        };
         let last = || {
             calls
                 .iter()
@@ -89,7 +94,7 @@ impl Inquiry<'_> {
     }
 
     /// A trail with the proposals of a call, more records, and its result.
-    fn told(
+    pub(super) fn told(
         &self,
         journey: &Journey<'_>,
         word: Option<&'static Word>,
@@ -152,7 +157,8 @@ impl Inquiry<'_> {
             .statements(other)
             .into_iter()
             .rfind(|at| self.program.nodes[*at].writes.has(Channel));
-        let slice = self.slice(check(&[Value, Error], &[Identity])).nodes(other, wakes, why::WAKES);
+        let slice =
+            self.service_slice(check(&[Value, Error], &[Identity])).nodes(other, wakes, why::WAKES);
         self.told(journey, Some(why::DISPLACED), &[answer, other], slice.step(answer).places())
     }
 
@@ -179,7 +185,8 @@ impl Inquiry<'_> {
                 && body.iter().any(|it| it.uses.contains(&"Encode()"))
         });
         let save = saves.take(usize::from(!journey.applies.iter().any(is_own)));
-        let slice = self.slice(check(&[], &[Table])).nodes(second, save, missing::NEEDS_TABLE);
+        let slice =
+            self.service_slice(check(&[], &[Table])).nodes(second, save, missing::NEEDS_TABLE);
         let slice = slice.nodes(second, self.stores(second), why::EXECUTES);
         self.told(journey, Some(why::EXECUTED_TWICE), &[first, second], slice.places())
     }
@@ -193,7 +200,8 @@ impl Inquiry<'_> {
         let first = *journey.applies.iter().find(|at| is_refused && self.may_store(**at))?;
         let (back, answer) =
             (last.returned?, last.answered.filter(|_| journey.proposals.len() > 1)?);
-        let slice = self.slice(check(&[], &[Error])).nodes(back, self.end_of(back), why::RETURNS);
+        let slice =
+            self.service_slice(check(&[], &[Error])).nodes(back, self.end_of(back), why::RETURNS);
         self.told(journey, Some(why::DENIED), &[first, answer], slice.places())
     }
 
@@ -214,7 +222,7 @@ impl Inquiry<'_> {
             journey,
             Some(why::SKIPPED),
             &[at],
-            self.slice(check(&[], &[])).nodes(at, skips, why::SKIPS).places(),
+            self.service_slice(check(&[], &[])).nodes(at, skips, why::SKIPS).places(),
         )
     }
 
@@ -226,7 +234,7 @@ impl Inquiry<'_> {
         let answer =
             request.answered.filter(|_| self.proposals_during(request).next().is_none())?;
         self.case.tells(|what| matches!(what, What::Proposed { .. })).then_some(())?;
-        let slice = self.slice(check(&[Value, Error], &[])).nodes(
+        let slice = self.service_slice(check(&[Value, Error], &[])).nodes(
             answer,
             self.skips(answer, Start),
             why::SKIPS,
@@ -239,43 +247,11 @@ impl Inquiry<'_> {
         let answer = journey.requests.last()?.answered?;
         let own = journey.applies.iter().copied().rfind(|at| self.actor(*at) == self.actor(answer));
         let more: Vec<_> = own.into_iter().chain([answer]).collect();
-        self.told(journey, None, &more, self.sliced(answer, value(&[Value, Error], &[])))
-    }
-
-    fn unanswered(&self, journey: &Journey<'_>) -> Option<Trail> {
-        let (last, nodes) = (journey.requests.last()?, &self.program.nodes);
-        let own = |at: &usize| {
-            journey.proposals.last().and_then(|it| self.command(*it)) == self.command(*at)
-        };
-        let apply = journey.applies.iter().copied().rfind(own);
-        let mut slice = self.slice(lacks(&[], Channel, missing::NEEDS_WRITE));
-        if let Some(at) = apply {
-            slice = slice.nodes(at, self.skips(at, Channel), why::SKIPS);
-        }
-        let record = last.answered.or(last.received)?;
-        let waits = |at: &usize| {
-            let mut all =
-                self.program.children(*at).filter(|_| nodes[*at].form == Form::Other).chain([*at]);
-            all.any(|at| nodes[at].reads.has(Channel))
-        };
-        let wait =
-            self.statements(record).into_iter().rfind(waits).filter(|_| last.answered.is_none());
-        let more: Vec<_> = apply.into_iter().chain([record]).collect();
-        slice = if wait.is_some() {
-            slice.nodes(record, wait, why::STANDS)
-        } else {
-            slice.step(record)
-        };
-        self.told(journey, None, &more, slice.places())
-    }
-
-    /// The last apply of the server with the longest log.
-    fn never_compacted(&self, record: usize) -> Option<Trail> {
-        let server = self.timeline.latest(record).min_by_key(|step| step.now.first)?.server;
-        let is_own = |at: &usize| matches!(self.case.run.records[*at].what, What::Applied { server: own, .. } if own == server);
-        let at = (0..record).rfind(is_own)?;
-        let slice = self.slice(check(&[], &[]));
-        let places = slice.nodes(at, self.skips(at, Snapshot), why::SKIPS).places();
-        Some(Trail { cause: None, blamed: at, steps: vec![(at, None)], places })
+        self.told(
+            journey,
+            None,
+            &more,
+            self.service_slice(value(&[Value, Error], &[])).step(answer).places(),
+        )
     }
 }

@@ -47,6 +47,9 @@ impl Inquiry<'_> {
         let places = match stall.why {
             StallReason::Lock => self.of_deadlock(record, &stall.at),
             StallReason::Panic if stall.text.contains("out of range") => self.of_index(record),
+            StallReason::Panic if stall.text.contains("send on closed") => {
+                self.of_close(record, &stall.at)
+            }
             StallReason::Panic | StallReason::Spin => Vec::new(),
         };
         merged(places, self.sliced(record, USUAL))
@@ -74,6 +77,15 @@ impl Inquiry<'_> {
                 .step(at)
                 .places()
         })
+    }
+
+    /// The statement that closes channels like the one of a send.
+    fn of_close(&self, record: usize, send: &str) -> Vec<Place> {
+        let (program, nodes) = (self.program, &self.program.nodes);
+        let channels = program.at(send).iter().flat_map(|at| &nodes[*at].sets);
+        let closes = channels.flat_map(|name| program.setters(name)).copied();
+        let closes = closes.filter(|at| nodes[*at].uses.contains(&"close()"));
+        self.slice(USUAL).nodes(record, closes, why::CLOSES).places().into_iter().take(1).collect()
     }
 
     fn of_deadlock(&self, record: usize, lock: &str) -> Vec<Place> {

@@ -22,13 +22,14 @@ mod story;
 mod subject;
 mod tell;
 mod timeline;
+mod waits;
 mod words;
 
 pub(super) use program::{Node, Program};
 pub use words::REPORT_WORDS;
 pub(crate) use words::{ADDS_ENTRY, LEADS};
 
-use crate::evidence::catalogue::{Harm, OF_PROGRESS, Topic};
+use crate::evidence::catalogue::{OF_PROGRESS, Topic, kinds};
 use crate::evidence::file::Evidence;
 use crate::evidence::finding::{Cause, Finding, Review, Standing, Statement};
 use crate::evidence::judges::case::Case;
@@ -121,25 +122,22 @@ impl Evidence {
         // Of two findings in one record, the lesser can only be the cause of the graver.
         sort_few(&mut order, |one, other| (all[*one].record, other) < (all[*other].record, one));
         let (mut earlier, mut explained) = (Vec::new(), vec![None::<Explanation>; all.len()]);
-        // No service can be right on a Raft that has lost or mixed up commands.
-        // Other damage does not reach it, but can stall it.
+        // The origins of the first damage to entries, and of the first that a service was given.
         let (mut of_raft, mut of_apply) = (None, None);
         for position in order {
             let found = all[position];
             let subject = Subject::of(&case, &timeline, found, &earlier);
             let mut origin = leads.trace(found, &subject);
             if found.topic() == Topic::Service {
-                let is_stall = subject::is_unanswered(found);
-                origin =
-                    of_apply.or(of_raft.filter(|_| is_stall)).unwrap_or(Origin::Finding(found));
+                let of_raft = of_raft.filter(|_| inquiry.may_be_of_raft(found));
+                origin = of_apply.or(of_raft).unwrap_or(Origin::Finding(found));
             } else if found.property == Some(Property::FollowersCatchUp)
-                && inquiry.stalls_below_snapshot(found.record)
+                && inquiry.stalls_below_snapshot(found.record) == Some(true)
             {
                 origin = Origin::Finding(found);
-            } else if found.harm() == Harm::Damage {
+            } else if found.is_of_entries() || found.headline.is(kinds::APPLIED_GAP) {
                 of_raft.get_or_insert(origin);
-                if let What::Applied { .. } | What::Restored { .. } = run.records[found.record].what
-                {
+                if let What::Applied { .. } = run.records[found.record].what {
                     of_apply.get_or_insert(origin);
                 }
             }

@@ -4,7 +4,7 @@ use super::leads::Origin;
 use super::subject::index_of;
 use super::{Inquiry, words as why};
 use crate::evidence::catalogue::criterion::{
-    OUTDATED, REFUSAL_COUNTED, SECOND_VOTE, UNSAVED, USUAL,
+    OUTDATED, REFUSAL_COUNTED, SECOND_VOTE, STAYS_IN_TERM, UNSAVED, USUAL,
 };
 use crate::evidence::catalogue::{Criterion, Topic, causes, lines_of, steps};
 use crate::evidence::finding::{Cause, Finding};
@@ -43,6 +43,10 @@ impl Inquiry<'_> {
         usual: Criterion,
     ) -> (Vec<Place>, usize) {
         let mut criterion = self.by_message(record, variable).unwrap_or(usual);
+        if criterion == STAYS_IN_TERM && self.case.written_at(record, Variable::Term).is_some() {
+            // It has taken a term, but the wrong one.
+            criterion = USUAL;
+        }
         if criterion.from.is_empty() {
             criterion.from = variable.operands();
         }

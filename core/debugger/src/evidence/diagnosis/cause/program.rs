@@ -209,6 +209,12 @@ impl<'a> Program<'a> {
         (0..self.nodes.len()).filter(move |at| self.nodes[*at].writes.has(operand))
     }
 
+    /// Whether a node is in a method of `Raft`.
+    pub fn is_of_raft(&self, at: usize) -> bool {
+        let outermost = self.around(at).last().unwrap_or(at);
+        self.nodes[outermost].sets.iter().any(|name| name.starts_with("Raft."))
+    }
+
     /// A node and those that enclose it.
     pub fn around(&self, at: usize) -> impl Iterator<Item = usize> {
         successors(Some(at), |at| self.nodes[*at].parent).take(LINKS_MAX)

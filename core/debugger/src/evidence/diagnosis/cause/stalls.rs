@@ -31,9 +31,9 @@ impl<'a> Inquiry<'a> {
         })
     }
 
-    /// Such a stall needs no earlier damage to explain it.
-    pub(super) fn stalls_below_snapshot(&self, record: usize) -> bool {
-        self.stall(record).is_some_and(|(.., stuck)| self.is_covered(stuck))
+    /// Such a stall needs no earlier damage to explain it. None if nothing repeats.
+    pub(super) fn stalls_below_snapshot(&self, record: usize) -> Option<bool> {
+        self.stall(record).map(|(.., stuck)| self.is_covered(stuck))
     }
 
     /// How often a turn of the last leader repeats, in any of its terms; the turn; and the refusal that
@@ -89,8 +89,10 @@ impl<'a> Inquiry<'a> {
             |at: &usize| self.case.response_in(*at).is_some_and(|it| it.sent == stuck.sent);
         let reaction = (back..self.case.run.records.len()).take(20).find(is_own).unwrap_or(back);
         let has_moved = self.program.writers(Operand::Next).any(|at| self.has_run(reaction, at));
+        let has_hint = self.program.writers(Operand::Hint).any(|at| self.has_run(answer, at));
         let slice = if self.is_covered(stuck) {
             self.slice(value(&[Operand::Hint, Operand::Granted], &[]))
+                .nodes(answer, self.end_of(answer).filter(|_| !has_hint), missing::NEEDS_WRITE)
                 .step(answer)
                 .writes(reaction, Operand::Next)
         } else if has_moved || self.program.nodes.is_empty() {

@@ -1,7 +1,7 @@
 //! What a finding is about: an entry, terms and servers. A cause must be about the same.
 
 use super::timeline::{Timeline, commits, creates, removes};
-use crate::evidence::catalogue::{Harm, OF_PROGRESS, Topic, hunted};
+use crate::evidence::catalogue::{Harm, OF_PROGRESS, Topic};
 use crate::evidence::finding::{Finding, Statement};
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::servers::Step;
@@ -53,11 +53,6 @@ pub(super) fn index_of(found: &Finding) -> Option<i64> {
 /// Whether a finding is about the order of applies, and not about what an entry is.
 pub(super) fn is_of_order(found: &Finding) -> bool {
     found.topic() == Topic::Apply
-}
-
-/// Whether a finding of the service is that a call does not return.
-pub(super) fn is_unanswered(found: &Finding) -> bool {
-    [hunted::TAP_NEVER_RETURNS, hunted::TAP_NO_SERVICE].iter().any(|it| found.headline.is(it))
 }
 
 /// The server that acts in a record.

@@ -51,6 +51,7 @@ words! {
     EXECUTED_TWICE "trail-executed-twice" "`{command}` of {client} was in the log twice, and {server} also executed the copy at index {index}."
     DENIED "trail-denied" "`{command}` of {client} took effect, but the Clerk reported the error that {server} gave to its retry."
     SKIPPED "trail-skipped" "`{command}` of {client} was acknowledged, but {server} did not execute it at index {index}."
+    STOPPED "trail-stopped" "The service of {server} got nothing after index {index}, although its Raft committed more."
     UNLOGGED "trail-unlogged" "{server} replied to `{command}` of {client} without putting it into the log."
 
     // Steps that may end with the fields of a message.
@@ -86,6 +87,9 @@ words! {
     WAITS_HOLDING "why-waits-holding" "It waits here for `{waits}` while it holds `{holds}`."
     SKIPS "why-skips" "This condition skipped code that was probably needed."
     WAKES "why-wakes" "This statement woke the request that was waiting."
+    BLOCKS "why-blocks" "This send probably never returned."
+    CLOSES "why-closes" "The channel was probably closed here."
+    RETRIES "why-retries" "After this condition, the Clerk sent its request again."
     EXECUTES "why-executes" "This statement executed the command."
     RETURNS "why-returns" "The Clerk returned the result here."
     ENDS "why-ends" "The step ended here."

@@ -48,6 +48,8 @@ pub(super) struct Slice<'s, 'a> {
     variable: Variable,
     /// The most likely first, each with its node if the program has that.
     seeds: Vec<(Place, Option<usize>)>,
+    /// Whether it leaves out the lines of Raft, which the paths of a service have too.
+    is_of_service: bool,
 }
 
 impl<'a> Inquiry<'a> {
@@ -58,7 +60,13 @@ impl<'a> Inquiry<'a> {
             criterion,
             variable: variable.unwrap_or(Variable::Reply),
             seeds: Vec::new(),
+            is_of_service: false,
         }
+    }
+
+    pub(super) fn service_slice(&self, criterion: Criterion) -> Slice<'_, 'a> {
+        // A node may have both in one class.
+        Slice { is_of_service: !self.file.is_of_nodes(self.case.run), ..self.slice(criterion) }
     }
 
     /// The places of one record's step.
@@ -90,7 +98,9 @@ impl<'a> Slice<'_, 'a> {
         nodes: impl IntoIterator<Item = usize>,
         word: &'static Word,
     ) -> Self {
-        for node in nodes.into_iter().take(PLACES_MAX) {
+        for node in
+            nodes.into_iter().filter(|at| self.includes(*at)).take(PLACES_MAX).collect::<Vec<_>>()
+        {
             let place = self.place(record, self.inquiry.program.nodes[node].place(), word);
             self.seeds.push((place, Some(node)));
         }
@@ -168,6 +178,10 @@ impl<'a> Slice<'_, 'a> {
         self.at(record, inquiry.case.sent_at(record).filter(|_| !is_written), word)
     }
 
+    fn includes(&self, node: usize) -> bool {
+        !self.is_of_service || !self.inquiry.program.is_of_raft(node)
+    }
+
     fn visits(&self) -> Vec<Visit> {
         let seeds = self.seeds.iter().enumerate().zip((0..).step_by(LATER_SEED));
         self.inquiry.walk(
@@ -196,10 +210,11 @@ impl<'a> Slice<'_, 'a> {
 
     /// The best lines, the most likely first.
     pub(super) fn places(self) -> Vec<Place> {
-        let visits = self.visits();
+        let mut visits = self.visits();
+        visits.retain(|it| self.includes(it.node));
         let unknown = self.seeds.iter().filter(|(_, node)| node.is_none()).map(|it| it.0.clone());
         let mut ranked: Vec<_> =
-            self.recheck(&visits).into_iter().chain(unknown).map(|it| (0, it)).collect();
+            self.recheck(&visits).into_iter().flatten().chain(unknown).map(|it| (0, it)).collect();
         let best =
             visits.iter().filter_map(|it| Some((self.rank(*it)?, it.node))).min_by_key(|it| it.0);
         let is_best = |visit: &Visit| best.is_some_and(|(_, node)| node == visit.node);
@@ -207,6 +222,9 @@ impl<'a> Slice<'_, 'a> {
             visits.iter().filter_map(|it| Some((self.rank(*it)?, self.place_of(*it, is_best(it))))),
         );
         sort_by_number(&mut ranked, |(rank, _)| (*rank).into());
+        if let Some(write) = self.earlier_entry(&visits) {
+            ranked.insert(ranked.len().min(1), (0, self.place_of(write, false)));
+        }
         let mut places = Vec::<Place>::new();
         for (_, place) in ranked {
             if places.len() < PLACES_MAX && places.iter().all(|known| known.at != place.at) {

@@ -4,6 +4,7 @@ use super::{Link, Slice, Visit};
 use crate::evidence::catalogue::criterion::Fault;
 use crate::evidence::catalogue::{Criterion, Operand, missing};
 use crate::evidence::diagnosis::cause::operands::{is_function, is_local};
+use crate::evidence::diagnosis::cause::program::Node;
 use crate::evidence::report::Place;
 use crate::evidence::source::Form;
 
@@ -72,8 +73,21 @@ impl Slice<'_, '_> {
         visit.record == self.seeds[0].0.record && self.inquiry.has_run(visit.record, visit.node)
     }
 
-    /// The place where a step takes the lock, if no condition after it asks for the same term or role.
-    pub(super) fn recheck(&self, visits: &[Visit]) -> Option<Place> {
+    /// The earlier write of a service's table that a check has read: either of the two may be wrong.
+    pub(super) fn earlier_entry(&self, visits: &[Visit]) -> Option<Visit> {
+        let first = visits
+            .first()
+            .filter(|_| self.is_of_service && self.criterion.fault == Fault::Check)?;
+        visits.iter().copied().find(|it| {
+            it.link == Link::Value
+                && it.record < first.record
+                && self.inquiry.program.nodes[it.node].writes.has(Operand::Table)
+        })
+    }
+
+    /// Where a step has taken the lock, and where it begins to act, if no condition between them asks
+    /// for the same term or role.
+    pub(super) fn recheck(&self, visits: &[Visit]) -> Option<Vec<Place>> {
         let record = visits.first().filter(|_| self.criterion.fault == Fault::Recheck)?.record;
         let asks = |visit: &Visit| {
             let reads = self.inquiry.program.nodes[visit.node].reads;
@@ -81,6 +95,23 @@ impl Slice<'_, '_> {
             self.is_in_step(*visit) && reads.has(Operand::Equality) && is_of_state
         };
         let lock = self.inquiry.case.section(record)?.lock.filter(|_| !visits.iter().any(asks))?;
-        Some(self.place(record, lock.to_owned(), missing::NEEDS_RECHECK))
+        let (program, nodes) = (self.inquiry.program, &self.inquiry.program.nodes);
+        let taken = program.at(lock).first().copied();
+        // A return before the deferred unlock would keep the lock.
+        let deferred = taken
+            .and_then(|at| nodes.get(nodes[at].end))
+            .filter(|it| it.uses.contains(&"Unlock()"));
+        let held = self.place(
+            record,
+            deferred.map_or(lock.to_owned(), Node::place),
+            missing::NEEDS_RECHECK,
+        );
+        let acts = taken.and_then(|taken| {
+            let own = visits.iter().filter(|it| matches!(it.link, Link::Seed(_) | Link::Call));
+            own.flat_map(|it| program.around(it.node))
+                .find(|at| *at > taken && nodes[*at].parent == nodes[taken].parent)
+        });
+        let acts = acts.map(|at| self.place(record, nodes[at].place(), missing::NEEDS_CHECK));
+        Some([held].into_iter().chain(acts).collect())
     }
 }
