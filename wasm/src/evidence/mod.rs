@@ -24,6 +24,7 @@ pub use self::growing::GrowingRun;
 pub use self::parts::EvidenceParts;
 pub(crate) use self::phrase::PhraseView;
 pub use self::run::RecordedRun;
+#[cfg(feature = "manual")]
 pub(crate) use self::story::CatchView;
 
 /// A number of a trace for JavaScript.
