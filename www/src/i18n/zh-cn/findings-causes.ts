@@ -108,7 +108,7 @@ export const reportFindings: Readonly<Record<string, string>> = {
   'why-wakes': '这条语句唤醒了正在等待的请求。',
   'why-skips': '这个条件跳过了一段很可能需要的代码。',
   'why-needs-write': '这一行附近很可能少了一次赋值。',
-  'why-needs-recheck': '在这里加锁。此前任期和角色可能已经改变，所以这一行之后很可能少了一个检查。',
+  'why-needs-recheck': '这里刚加了锁。此前任期和角色可能已经改变，所以这一行之后很可能少了一个检查。',
   'why-needs-term': '`{term}` 很可能应该在这里改成更高的任期。',
   'why-needs-role': '服务器很可能应该在这里变为跟随者。',
   'why-needs-vote': '选票很可能应该在这里记到 `{vote}` 里。',
