@@ -430,9 +430,11 @@ fn a_gap_is_not_blamed_on_a_snapshot_that_the_service_has_got() {
 
 #[test]
 fn a_snapshot_behind_the_service_is_placed_at_its_check() {
-    let lines = format!("apply s=2 index=2 text=b; {}; apply s=2 index=1 snapshot=true", install());
-    let found = &hunted(&lines, "rollback")[0];
-    assert_eq!((cause(found), places(found)[0]), ("trail-snapshot-old", ("43", "why-decides")));
+    for install in [install(), install().replace("lastIncludedIndex", "upTo")] {
+        let lines = format!("apply s=2 index=2 text=b; {install}; apply s=2 index=1 snapshot=true");
+        let found = &hunted(&lines, "rollback")[0];
+        assert_eq!((cause(found), places(found)[0]), ("trail-snapshot-old", ("43", "why-decides")));
+    }
 }
 
 #[test]

@@ -286,3 +286,16 @@ fn a_value_that_no_call_wrote_is_a_violation_in_a_hunt_of_nodes() {
         assert_eq!(review.violations.len(), count);
     }
 }
+
+#[test]
+fn the_encoder_of_a_service_does_not_hide_that_of_raft() {
+    let source = "func (rf *Raft) persist() {
+	e.Encode(rf.log) // 2: = Encode() Raft.log
+}
+func (kv *KV) snapshot() {
+	e.Encode(kv.data) // 5: = Encode() KV.data
+}";
+    let trace =
+        jsonl(&format!(r#"{LED} crash s=1; start s=1; state s=1 term=2 vote=-1 log=[0,"2:a"]"#));
+    assert_eq!(places(&first(&trace, &source_of(source)))[0], ("2", "why-needs-encoding"));
+}

@@ -116,6 +116,7 @@ const FREE: &[(&str, &str)] = &[
     ("a list keeps the last entry of its snapshot", "start s=2; state s=2 term=1 commit=1 from=0 log=[0,1,1,1]
         COMPACT snapshot 0-2 2 2@2; saved s=2 term=2 from=1 log=[0,2]; yes 2"),
     ("a heartbeat that matches is answered with no", "state s=0 commit=2; append 0-2 2 1@1 commit=2; saved s=2 term=2 commit=1; no 2"),
+    ("a heartbeat is marked by an entry of term -1", "append 0-2 2 2@2 entries=[-1]; saved s=2 term=2; yes 2"),
     ("a response is ignored", "SHORT append 0-2 2 2@2; no 3; back; state s=0 t=900"),
     ("a request is ignored", "append 0-2 2 0@0; no 0"),
     ("a snapshot's response does not move nextIndex", "COMPACT snapshot 0-1 2 2@2; yes 2; back; say t=2000; snapshot 0-1 2 2@2"),

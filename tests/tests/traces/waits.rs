@@ -67,3 +67,14 @@ fn a_send_on_a_closed_channel_is_placed_at_the_close_first() {
     let report = report_of(&format!("{}{panic}\n{}", jsonl("run"), source_of(SERVICE)));
     assert_eq!(places(&report.explanations[0])[..2], [("12", "why-closes"), ("3", "why-panics")]);
 }
+
+#[test]
+fn a_raft_that_waits_for_its_service_is_placed_where_that_stands() {
+    let trace = jsonl(&format!(
+        "run servers=3 first=0; apply s=0 index=1; state s=0 term=1 commit=5; ran s=0 index=1 {}
+        stall s=0 why=lock at=raft.go:21",
+        path(&[2, 3], &[])
+    ));
+    let found = report_of(&(trace + &source_of(SERVICE))).explanations.remove(0);
+    assert_eq!(places(&found)[..2], [("3", "why-blocks"), ("21", "why-stands")]);
+}

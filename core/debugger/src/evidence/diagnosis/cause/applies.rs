@@ -5,7 +5,6 @@ use super::{Inquiry, Trail, words as why};
 use crate::evidence::catalogue::Operand;
 use crate::evidence::catalogue::criterion::{OLD_SNAPSHOT, USUAL};
 use crate::evidence::finding::{Finding, Statement};
-use crate::evidence::judges::case::Exchange;
 use crate::evidence::judges::docket::say;
 use crate::evidence::judges::servers::Step;
 use crate::evidence::record::{Rpc, What};
@@ -27,15 +26,16 @@ pub(super) struct Given {
 
 /// A step that takes over the snapshot of a request.
 #[derive(Clone, Copy)]
-struct Install<'a> {
+struct Install {
     record: usize,
     index: i64,
-    request: &'a Exchange,
+    /// The record that sends it, if the request is known.
+    sent: Option<usize>,
 }
 
-impl<'a> Inquiry<'a> {
+impl Inquiry<'_> {
     /// The installs of a server in its life up to a record, the last first.
-    fn installs(&self, server: NodeId, record: usize) -> Vec<Install<'a>> {
+    fn installs(&self, server: NodeId, record: usize) -> Vec<Install> {
         let (case, start) = (self.case, self.timeline.start(server, record));
         let steps = self.timeline.of(server, record).iter().rev();
         let moves = |step: &&Step| {
@@ -43,14 +43,18 @@ impl<'a> Inquiry<'a> {
         };
         let install = |step: &Step| {
             let request = case.handling(step.now.at, server).filter(|one| one.is(Rpc::Snapshot))?;
-            Some(Install { record: step.now.at, index: request.request.index?, request })
+            Some(Install {
+                record: step.now.at,
+                index: request.request.index?,
+                sent: Some(request.sent),
+            })
         };
         let in_life = steps.take_while(|step| Some(step.now.at) > start);
         in_life.filter(moves).take(SNAPSHOTS_MAX).filter_map(install).collect()
     }
 
-    fn tell_install(&self, install: &Install<'_>) -> Statement {
-        let (server, index) = (&install.request.to, &install.index);
+    fn tell_install(&self, server: NodeId, install: &Install) -> Statement {
+        let (server, index) = (&server, &install.index);
         let name = Variable::Applied.name(&self.case.run.names);
         let What::Shown { state, .. } = &self.case.run.records[install.record].what else {
             return say(why::TAKES_SNAPSHOT, &[("server", server), ("index", index)]);
@@ -104,7 +108,16 @@ impl<'a> Inquiry<'a> {
             let mut pairs = given.iter().copied().zip(given.iter().copied().skip(1));
             let (snapshot, newer) =
                 pairs.find(|(late, newer)| late.is_snapshot && late.index < newer.index)?;
-            let install = install_of(snapshot)?;
+            // Where no request tells, it is the step between the two.
+            let last = self.timeline.of(server, snapshot.record).last().map(|step| step.now.at);
+            let between = last.filter(|at| {
+                *at > newer.record && self.case.ms(*at) == self.case.ms(snapshot.record)
+            });
+            let install = install_of(snapshot).or(between.map(|record| Install {
+                record,
+                index: snapshot.index,
+                sent: None,
+            }))?;
             let word =
                 if newer.record < install.record { why::SNAPSHOT_OLD } else { why::SNAPSHOT_LATE };
             (cause(word, snapshot.index, newer.index), Some(install), (Some(snapshot), newer))
@@ -116,7 +129,9 @@ impl<'a> Inquiry<'a> {
             None => self.of_senders(install.map_or(record, |it| it.record), pair),
         };
         let installed = install.into_iter().flat_map(|install| {
-            [(install.record, Some(self.tell_install(&install))), (install.request.sent, None)]
+            [(install.record, Some(self.tell_install(server, &install)))]
+                .into_iter()
+                .chain(install.sent.map(|at| (at, None)))
         });
         let steps = installed.chain(given.iter().map(|one| (one.record, None))).collect();
         Some(Trail { cause: Some(cause), blamed: old.unwrap_or(record), steps, places })

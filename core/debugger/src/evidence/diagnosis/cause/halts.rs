@@ -113,6 +113,9 @@ impl Inquiry<'_> {
             let word = if is_missing { missing::NEEDS_UNLOCK } else { why::STANDS };
             Place { is_missing, ..place(node.place(), say(word, &[])) }
         });
-        others.into_iter().chain(locks).filter_map(link).chain(last).collect()
+        // Without a cycle, Raft may only wait for its service.
+        let service =
+            self.stopped(record).filter(|_| cycle.is_empty()).map(|it| it.places[0].clone());
+        others.into_iter().chain(locks).filter_map(link).chain(service).chain(last).collect()
     }
 }

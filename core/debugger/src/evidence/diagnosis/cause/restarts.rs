@@ -71,7 +71,7 @@ impl Inquiry<'_> {
             self.timeline.of(server, usize::MAX).iter().find(|step| step.now.at > start)
         });
         let record = first.map_or(record, |step| step.now.at);
-        let calls = |name| (0..nodes.len()).rfind(move |at| nodes[*at].uses.contains(&name));
+        let calls = |name| (0..nodes.len()).filter(move |at| nodes[*at].uses.contains(&name));
         let lacks = |at: &usize| {
             let body = &nodes[nodes[*at].function..nodes[nodes[*at].function].end];
             body.iter().all(|node| !node.reads.has(operand) && !node.effects.has(operand))
@@ -79,8 +79,8 @@ impl Inquiry<'_> {
         };
         let writes = self.statements(record).into_iter().rev();
         (self.slice(value(variable.operands(), &[])))
-            .nodes(record, calls("Encode()").filter(lacks), missing::NEEDS_ENCODING)
-            .nodes(record, calls("Decode()").filter(lacks), missing::NEEDS_RESTORING)
+            .nodes(record, calls("Encode()").rfind(lacks), missing::NEEDS_ENCODING)
+            .nodes(record, calls("Decode()").rfind(lacks), missing::NEEDS_RESTORING)
             .nodes(record, writes.filter(|at| nodes[*at].writes.has(operand)), why::WRITES)
             .places()
     }

@@ -30,6 +30,7 @@ pub(super) fn see(scene: &Scene<'_>, event: &Event<'_>, found: &mut Found) {
         && handled.exchange.received.is_some()
         && scene.trust.logs
         && !handled.is_old()
+        && !is_marked(scene, handled.exchange)
     {
         let step = if handled.is_granted() {
             without_match(scene, handled).or_else(|| without_storing(scene, handled))
@@ -39,6 +40,12 @@ pub(super) fn see(scene: &Scene<'_>, event: &Event<'_>, found: &mut Found) {
         let step = step.map(|step| step.of(scene.case, handled.exchange));
         found.add(step.map(|step| step.shown_by(handled.last.now.at, label::ITS_STATE)));
     }
+}
+
+/// An entry of a negative term marks a request as something that Figure 2 does not describe.
+fn is_marked(scene: &Scene<'_>, exchange: &Exchange) -> bool {
+    let mut entries = exchange.request.entries.iter().flatten();
+    entries.any(|entry| scene.case.entries.get(*entry).term.is_some_and(i64::is_negative))
 }
 
 /// With `prevLogIndex` inside the snapshot, both yes and no are right.
