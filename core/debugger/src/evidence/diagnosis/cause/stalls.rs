@@ -50,7 +50,7 @@ impl<'a> Inquiry<'a> {
         let turns = self.case.run.ids().filter_map(|server| {
             let own = all().filter(|one| (one.from, one.to) == (latest.from, server));
             let own: Vec<_> = own.take(RECENT).collect();
-            self.turn(&own).filter(|(_, turn)| turn[0].request.term == latest.request.term)
+            Self::turn(&own).filter(|(_, turn)| turn[0].request.term == latest.request.term)
         });
         let (count, turn) = turns.max_by_key(|(count, _)| *count)?;
         let stuck = *turn.iter().min_by_key(|one| (!one.is_refused(), one.request.index))?;
@@ -58,7 +58,7 @@ impl<'a> Inquiry<'a> {
     }
 
     /// The last of each exchange that repeats in vain, and how often the rarest does. `recent` has the last first.
-    fn turn(&self, recent: &[&'a Exchange]) -> Option<(usize, Vec<&'a Exchange>)> {
+    fn turn(recent: &[&'a Exchange]) -> Option<(usize, Vec<&'a Exchange>)> {
         let key = |one: &Exchange| (one.request.rpc, one.request.index, one.is_refused());
         let count = |one: &Exchange| recent.iter().filter(|other| key(other) == key(one)).count();
         let mut turn = Vec::<&Exchange>::new();
