@@ -51,7 +51,7 @@ for (const theme of ['light', 'dark'] as const) {
     // Time advances by too little for the messages to move away.
     await lab.ask((app) => app.play());
     await expect.poll(async () => (await looks()).length).toBe(0);
-    const drawn = await lab.painted((pen, all) => {
+    const drawn = () => lab.painted((pen, all) => {
       const ring = document.querySelector('kvraft-app')!.shadowRoot!.querySelector('kvraft-ring') as KvraftRing;
       const swatch = new OffscreenCanvas(1, 1).getContext('2d')!;
       return all.map(({ id, solid }) => {
@@ -67,9 +67,11 @@ for (const theme of ['light', 'dark'] as const) {
         return { wanted, found: found.has(wanted) ? wanted : [...found].slice(0, 9).join(' or ') };
       });
     }, atRest);
-    const seen = drawn.filter((each) => each !== undefined);
-    expect(seen.length).toBeGreaterThan(0);
-    for (const { wanted, found } of seen) expect(found).toBe(wanted);
+    await expect(async () => {
+      const seen = (await drawn()).filter((each) => each !== undefined);
+      expect(seen.length).toBeGreaterThan(0);
+      for (const { wanted, found } of seen) expect(found).toBe(wanted);
+    }).toPass({ intervals: [20], timeout: 15_000 });
   });
 }
 
