@@ -119,7 +119,7 @@ func (h *hunt) describeGroup(g *group) toldFinding {
 		h.command("replay", h.traceOf(g.kept)), g.explained.Cause, g.explained.Rule, g.explained.Places, 0,
 	}
 	for _, broken := range g.verdict.violations {
-		if h.lab.target != h.lab.raft && f.Damage && broken.Property != "" && among(ofEntries, broken.Property) && broken.Line <= l.number {
+		if h.lab.target != h.lab.raft && f.Damage && countsInHunt(broken) && among(ofEntries, broken.Property) && broken.Line <= l.number {
 			f.Layer = "raft"
 		}
 	}
