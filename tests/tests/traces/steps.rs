@@ -457,3 +457,43 @@ fn a_placeholder_may_have_any_term() {
         assert_eq!(codes(&review), Vec::<&str>::new());
     }
 }
+
+#[test]
+fn a_program_that_counts_in_lengths_is_not_judged_by_indexes() {
+    let review = judged(&written_out(
+        r#"run servers=3 first=0 messages=all; start s=0 t=0; start s=1
+        state s=0 term=0 commit=0 log=[0]; state s=1 term=0 commit=0 log=[0]
+        saved s=0 term=1 vote=0 role=candidate; vote 0-1 1 0@0; saved s=1 term=1 vote=0; yes 1; back
+        state s=0 role=leader match=[1,1,1]; saved s=0 log=[0,"1:a"]
+        append 0-1 1 1@0 entries=["1:a"]; saved s=1 log=[0,"1:a"]; yes 1; back
+        state s=0 match=[2,2,1] commit=2"#,
+    ));
+    assert_eq!(codes(&review), Vec::<&str>::new());
+}
+
+#[test]
+fn a_candidate_that_asks_itself_has_not_voted_yet() {
+    let review = judged(&written_out(
+        "run servers=3 first=0 messages=all; start s=0 t=0; start s=1
+        saved s=0 term=1 vote=-1 role=candidate; saved s=1 term=1 vote=-1 role=candidate
+        send m=90 s=1 to=2 rpc=vote term=1; send m=91 s=1 to=1 rpc=vote term=1
+        vote 0-1 1 0@0; saved s=1 vote=0; yes 1; back; receive m=91; answer m=91 term=1 ok=false",
+    ));
+    assert_eq!(codes(&review), Vec::<&str>::new());
+}
+
+#[test]
+fn a_snapshot_is_not_held_against_the_entry_of_another_log() {
+    let review = judged(&written_out(
+        r#"run servers=3 first=0 messages=all; start s=0 t=0; start s=1; start s=2
+        saved s=2 term=1 commit=1 base=0 from=1 log=["1:a"]; saved s=2 base=1 from=2 log=[]
+        saved s=0 term=2 vote=0 role=candidate commit=0 base=0 from=1 log=[]
+        saved s=1 term=1 commit=0 base=0 from=1 log=[]
+        vote 0-1 2 0@0; saved s=1 term=2 vote=0; yes 2; back
+        state s=0 role=leader; saved s=0 from=1 log=["2:b"]
+        append 0-1 2 0@0 entries=["2:b"]; saved s=1 from=1 log=["2:b"]; yes 2; back
+        state s=0 commit=1; saved s=0 base=1 from=2 log=[]
+        send m=90 s=0 to=2 rpc=snapshot term=2 lastIncludedIndex=1 lastIncludedTerm=2"#,
+    ));
+    assert!(!codes(&review).contains(&"snapshot-misstated"), "{:?}", codes(&review));
+}

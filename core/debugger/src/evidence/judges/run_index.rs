@@ -104,6 +104,10 @@ pub(crate) struct Traits {
     pub(crate) has_logs: bool,
     pub(crate) has_indexes: bool,
     pub(crate) has_entries: bool,
+    /// Whether a log with an entry has its indexes.
+    pub(crate) has_placed_entries: bool,
+    /// Whether a candidate sends a request for a vote to itself. Then to ask is not to vote.
+    pub(crate) asks_itself: bool,
     /// Whether a request has an entry without a command.
     pub(crate) has_no_ops: bool,
     pub(crate) has_exchanges: bool,
@@ -159,6 +163,7 @@ impl RunIndex {
             entries.get(*entry).term > Some(0) && !entries.get(*entry).has_command()
         };
         self.traits.has_exchanges = true;
+        self.traits.asks_itself |= exchange.is(Rpc::Vote) && exchange.from == exchange.to;
         self.traits.has_no_ops = self.traits.has_no_ops || list.iter().flatten().any(is_no_op);
         if let Some(rpc) = rpc {
             *self.traits.have_terms[*rpc as usize].get_or_insert(true) &= term.is_some();
@@ -187,6 +192,7 @@ impl RunIndex {
                     traits.has_logs = true;
                     traits.has_indexes |= log.from.is_some();
                     traits.has_entries = traits.has_entries || log.entries.iter().any(is_entry);
+                    traits.has_placed_entries |= traits.has_entries && log.from.is_some();
                 }
                 self.introduce(*server, state.term, reach(state));
             }

@@ -39,7 +39,9 @@ impl Judge {
             let Some(vote) = shown.or_else(|| told_vote(case, at, what)) else { continue };
             docket.checked(Property::OneVote);
             let first = votes.entry((vote.server, vote.term)).or_insert(vote);
-            if !first.is_promised && started.get(&vote.server) > Some(&first.span.1) {
+            let is_void = started.get(&vote.server) > Some(&first.span.1)
+                || case.traits.asks_itself && first.candidate == first.server;
+            if !first.is_promised && is_void {
                 *first = vote;
             }
             if first.candidate == vote.candidate {

@@ -55,6 +55,9 @@ pub(super) struct Indexes {
     has_begun: bool,
     initial: Option<EntryNumber>,
     pub(super) uses_placeholder: bool,
+    /// Whether messages count the placeholder as an entry, as lengths do. The first list with an entry
+    /// of a message decides that. Such a program has two numbers for each entry, so no list is placed.
+    counts_placeholder: Option<bool>,
 }
 
 impl Indexes {
@@ -215,6 +218,12 @@ impl Indexes {
             return anchor.filter(|_| !self.is_adrift(list));
         }
         let base = list.base.unwrap_or(0).max(0);
+        if is_blank && base == 0 && anchor.is_some() {
+            self.counts_placeholder.get_or_insert(anchor == Some(1));
+        }
+        if self.counts_placeholder == Some(true) {
+            return None;
+        }
         let offsets = &mut self.offsets[usize::from(base > 0)];
         if let Some(anchor) = anchor {
             offsets.add(anchor - base);

@@ -160,7 +160,9 @@ fn misstated(scene: &Scene<'_>, exchange: &Exchange) -> Option<WrongStep> {
     let (server, request) = (exchange.from, &exchange.request);
     let (index, term) = (request.index?, request.index_term?);
     let (word, own) = match scene.held(server, request.index) {
-        _ if exchange.is(Rpc::Snapshot) => (words::BASE_MISSTATED, *scene.bases.get(&index)?),
+        _ if exchange.is(Rpc::Snapshot) => {
+            (words::BASE_MISSTATED, *scene.bases.get(&index).filter(|_| !scene.has_split_bases)?)
+        }
         // A heartbeat that leaves the term out asks for no check.
         Held::Term(own) if exchange.is(Rpc::Append) && (term > 0 || request.count > Some(0)) => {
             (words::PREV_MISSTATED, own)

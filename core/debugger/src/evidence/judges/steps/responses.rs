@@ -201,7 +201,8 @@ impl<'a> Sender<'a> {
         let (term, safe) = (now.term?, scene.committed.max(now.first? - 1));
         let mut others = scene.case.run.ids().zip(self.matched).filter(|(id, _)| *id != server);
         let (peer, index) = others.find(|(_, index)| **index > safe)?;
-        (scene.trust.append_responses && now.commit.is_some()).then(|| {
+        let is_comparable = scene.case.traits.has_placed_entries && now.commit.is_some();
+        (scene.trust.append_responses && is_comparable).then(|| {
             let facts = &[("term", &term as _), ("peer", &peer as _), ("index", index as _)];
             let found = WrongStep::new((elected, server), words::MATCH_NOT_RESET, facts);
             found.in_term(term).at_index(*index)

@@ -48,6 +48,8 @@ pub(super) struct Scene<'a> {
     pub(super) leaders: BTreeMap<i64, NodeId>,
     /// The term of each entry at which a snapshot ends.
     pub(super) bases: BTreeMap<i64, i64>,
+    /// Whether two servers have ended their snapshots at different entries of one index.
+    pub(super) has_split_bases: bool,
     /// For a server and a term, the highest index in a request that it may have accepted.
     pub(super) accepted: BTreeMap<(NodeId, i64), i64>,
     /// For a leader and its term, what each follower had accepted at its latest response. A
@@ -68,6 +70,7 @@ impl<'a> Scene<'a> {
             misplaced: SortedMap::new(),
             leaders: BTreeMap::new(),
             bases: BTreeMap::new(),
+            has_split_bases: false,
             accepted: BTreeMap::new(),
             proven: BTreeMap::new(),
             committed: 0,
@@ -179,7 +182,7 @@ impl<'a> Scene<'a> {
         if let (Some(base), Held::Term(term)) = (base, at_base)
             && Some(base) <= before.commit
         {
-            self.bases.entry(base).or_insert(term);
+            self.has_split_bases |= *self.bases.entry(base).or_insert(term) != term;
         }
         if let Some(term) = step.begins_leading() {
             self.leaders.entry(term).or_insert(server);

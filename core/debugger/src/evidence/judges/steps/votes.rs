@@ -132,7 +132,8 @@ impl Votes {
         let (server, now) = (exchange.from, scene.servers.get(exchange.from).now);
         let value = now.vote.filter(|vote| *vote != i64::from(server.0))?;
         let is_candidate = now.term == Some(term) && now.role == Some(Role::Candidate);
-        (is_candidate && scene.trust.votes && !self.cast.contains_key(&(server, term))).then(|| {
+        let is_due = is_candidate && !scene.case.traits.asks_itself;
+        (is_due && scene.trust.votes && !self.cast.contains_key(&(server, term))).then(|| {
             let name = Variable::Vote.name(&scene.case.run.names);
             WrongStep::new(
                 (now.at, server),
