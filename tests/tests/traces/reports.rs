@@ -274,6 +274,16 @@ fn a_deadlock_is_placed_where_the_lock_is_held_and_has_no_usual_causes() {
     assert!(found.suspects.is_empty());
 }
 
+#[test]
+fn a_deadlock_names_each_line_once_and_does_not_stand_where_it_took_its_lock() {
+    let cycle = json!([
+        {"at": "raft.go:24", "holds": "a", "waits": "b"},
+        {"at": "raft.go:24", "holds": "b", "waits": "a"},
+    ]);
+    let found = &explained(&format!("stall why=lock s=0 at=raft.go:2 cycle={cycle}"))[0];
+    assert_eq!(places(found), [("24", "why-waits-holding"), ("2", "why-holds")]);
+}
+
 /// The first explanation of a run without source.
 fn first(lines: &str) -> Explanation {
     report_of(&jsonl(lines)).explanations.remove(0)

@@ -76,5 +76,5 @@ fn a_raft_that_waits_for_its_service_is_placed_where_that_stands() {
         path(&[2, 3], &[])
     ));
     let found = report_of(&(trace + &source_of(SERVICE))).explanations.remove(0);
-    assert_eq!(places(&found)[..2], [("3", "why-blocks"), ("21", "why-stands")]);
+    assert_eq!(places(&found)[..2], [("3", "why-blocks"), ("21", "why-holds")]);
 }

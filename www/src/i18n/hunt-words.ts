@@ -56,7 +56,7 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'tap-changed-snapshot': '{server} 交给服务的索引 {index} 的快照有 {size} 字节，内容与服务写入的 {written} 字节不同。',
   'tap-foreign-snapshot': '{server} 交给服务的索引 {index} 的快照里是服务从未写过的字节。',
   'kind-no-leader': '选不出领导者',
-  'tap-no-election': '在没有故障的 30 s 里，没有服务器成为领导者。',
+  'tap-no-election': '在没有故障的 30 s 里，没有一台服务器的 `GetState` 说自己是领导者。',
   'tap-no-leader': '没有故障时，15 s 内一直没有领导者。',
   'tap-no-leader-in-majority': '多数派连通时，15 s 内一直没有领导者。',
   'kind-no-commit': '新命令始终没有提交',

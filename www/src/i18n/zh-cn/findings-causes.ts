@@ -85,6 +85,7 @@ export const reportFindings: Readonly<Record<string, string>> = {
   'why-resets': '`{name}` 读回之后，又被这条语句覆盖了。',
   'why-panics': '程序在这里 panic。',
   'why-stands': '运行停在了这里。',
+  'why-holds': '这里持有着锁。',
   'why-waits': '它在这里等待 `{waits}`。',
   'why-waits-holding': '它拿着 `{holds}`，在这里等待 `{waits}`。',
   'why-ends': '这一步在这里结束。',

@@ -20,7 +20,7 @@ var (
 	saysWrongIndex      = sentence{"tap-wrong-index", "{server} applies {command} at index {index}, but Start has returned index {promised} for it."}
 
 	saysStorm                = sentence{"tap-storm", "After the faults, {count} requests were sent in {seconds} s, and they have not brought the progress that is owed."}
-	saysNoElection           = sentence{"tap-no-election", "No server has become leader in 30 s without faults."}
+	saysNoElection           = sentence{"tap-no-election", "In 30 s without faults, `GetState` of no server has said that it is leader."}
 	saysNoLeader             = sentence{"tap-no-leader", "No server has been leader for 15 s without faults."}
 	saysNoLeaderInMajority   = sentence{"tap-no-leader-in-majority", "No server has been leader for 15 s while a majority was connected."}
 	saysNoCommit             = sentence{"tap-no-commit", "No new command was applied in 30 s without faults, though a leader was given one again and again."}

@@ -28,7 +28,7 @@ kinds! {
     TAP_FOREIGN_SNAPSHOT "tap-foreign-snapshot" "{server} gives its service a snapshot for index {index} that has bytes that the service has not written."
         => Kind::hunted("bad-snapshot", Topic::Snapshot).in_nodes(&[failure::WRONG_SNAPSHOT]);
     NO_LEADER "kind-no-leader" "No leader is elected"
-    TAP_NO_ELECTION "tap-no-election" "No server has become leader in 30 s without faults."
+    TAP_NO_ELECTION "tap-no-election" "In 30 s without faults, `GetState` of no server has said that it is leader."
     TAP_NO_LEADER "tap-no-leader" "No server has been leader for 15 s without faults."
     TAP_NO_LEADER_IN_MAJORITY "tap-no-leader-in-majority" "No server has been leader for 15 s while a majority was connected."
         => Kind::hunted("no-leader", Topic::Timer).endangers(&[LeaderElected]).unmet(Complaint::NoLeader)

@@ -116,6 +116,12 @@ impl Inquiry<'_> {
         // Without a cycle, Raft may only wait for its service.
         let service =
             self.stopped(record).filter(|_| cycle.is_empty()).map(|it| it.places[0].clone());
-        others.into_iter().chain(locks).filter_map(link).chain(service).chain(last).collect()
+        let mut places = Vec::<Place>::new();
+        for place in others.into_iter().chain(locks).filter_map(link).chain(service).chain(last) {
+            if places.iter().all(|known| known.at != place.at) {
+                places.push(place);
+            }
+        }
+        places
     }
 }

@@ -83,6 +83,7 @@ words! {
     APPLIES "why-applies" "The entry is applied here."
     PANICS "why-panics" "The program panicked here."
     STANDS "why-stands" "The run stands still here."
+    HOLDS "why-holds" "The lock is held here."
     WAITS "why-waits" "It waits here for `{waits}`."
     WAITS_HOLDING "why-waits-holding" "It waits here for `{waits}` while it holds `{holds}`."
     SKIPS "why-skips" "This condition skipped code that was probably needed."

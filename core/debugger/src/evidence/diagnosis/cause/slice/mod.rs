@@ -164,6 +164,7 @@ impl<'a> Slice<'_, 'a> {
             What::Applied { .. } => why::APPLIES,
             What::Restored { .. } => why::GIVES_SNAPSHOT,
             What::Stalled(stall) if stall.why == StallReason::Panic => why::PANICS,
+            What::Stalled(stall) if stall.why == StallReason::Lock => why::HOLDS,
             What::Stalled(_) => why::STANDS,
             // A response may be filled in before the checks that could have changed it.
             // The outermost function of a node only passes it on.
