@@ -32,6 +32,8 @@ pub(super) struct Origin {
     pub(super) paths: Range<usize>,
     /// Whether the servers speak the protocol of nodes.
     pub(super) is_of_nodes: bool,
+    /// Whether its logs are those that the servers have saved, not those in their memory.
+    pub(super) has_saved_logs: bool,
     /// Whether a person makes the faults, and each call is traced when it begins.
     pub(super) is_live: bool,
     /// The kinds of wrong steps that nearly all clean runs of its hunt have.

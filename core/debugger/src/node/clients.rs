@@ -58,7 +58,7 @@ impl NodeWorld<'_> {
     }
 
     /// Writes the call under way to the history. Without an answer, it has never returned.
-    fn end_call(&mut self, client: u32, answer: Option<Answer>) {
+    pub fn end_call(&mut self, client: u32, answer: Option<Answer>) {
         let caller = &mut self.callers[client as usize];
         let Some((request, time)) = caller.call.take() else { return };
         let mut line = to_json(&request);
@@ -83,7 +83,13 @@ impl NodeWorld<'_> {
             self.trace.message(self.now, "lost", earlier);
         }
         if self.ledger.is_foreign {
-            return self.tell(server, format_args!(r#""request":{}"#, to_json(request)));
+            let input = format_args!(r#""request":{}"#, to_json(request));
+            let is_only_service = self.memory(server).our_raft.is_some();
+            return if is_only_service {
+                self.tell_service(server, input)
+            } else {
+                self.tell(server, input)
+            };
         }
         let command = format!("C{client}#{number} {}", request.command);
         if self.offer(server, &command, Some(request))?.is_none() {

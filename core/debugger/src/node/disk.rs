@@ -48,6 +48,16 @@ impl Saved {
         self.log.as_deref().unwrap_or_default()
     }
 
+    /// The index of its last entry, which may be in the snapshot.
+    pub fn last(&self) -> u64 {
+        self.base() + self.entries().len() as u64
+    }
+
+    /// None also for an index in the snapshot.
+    pub fn entry(&self, index: u64) -> Option<&LogEntry<'static>> {
+        self.entries().get(usize::try_from(index.checked_sub(self.base() + 1)?).ok()?)
+    }
+
     /// Carries out a `save`. If it writes the log, returns the number of entries that keep their place in the list.
     pub fn write(&mut self, save: Member<'_, '_>, servers: u32) -> Result<Option<usize>> {
         save.only(&["term", "vote", "snapshot", "log", "from"])?;

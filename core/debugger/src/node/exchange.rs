@@ -45,6 +45,19 @@ impl Occasion<'_> {
     }
 }
 
+/// Adds the server and its lines to a failure.
+fn blame<'a>(
+    server: u32,
+    input: &'a str,
+    output: Option<&'a str>,
+) -> impl FnOnce(Failure) -> Failure + 'a {
+    move |failure| Failure {
+        input: Some(clipped(input, SHOWN)),
+        output: output.map(|output| clipped(output, SHOWN)),
+        ..failure.of(server)
+    }
+}
+
 impl NodeWorld<'_> {
     /// Begins a new life of a server that is down.
     pub fn begin_life(&mut self, server: u32) -> Result {
@@ -116,6 +129,7 @@ impl NodeWorld<'_> {
             let input = self.ledger.snapshot_input(index);
             self.exchange(server, format_args!("{input}"), Occasion::Other)?;
         }
+        self.give_applied(server)?;
         Ok(accepted)
     }
 
@@ -125,6 +139,40 @@ impl NodeWorld<'_> {
         input: fmt::Arguments<'_>,
         occasion: Occasion<'_>,
     ) -> Result<Option<u64>> {
+        let input = self.next_line(server, input, occasion)?;
+        let mut output = match &mut self.memory_mut(server).our_raft {
+            Some(ours) => ours.raft.step(&input),
+            None => self.nodes.exchange(server, &input),
+        }
+        .map_err(blame(server, &input, None))?;
+        if let Occasion::Init { offers_service } = occasion {
+            let ours = self.put_ours_beneath(server, &input, &output, offers_service);
+            output = ours.map_err(blame(server, &input, Some(&output)))?.unwrap_or(output);
+        }
+        self.carry_out(server, &output, occasion).map_err(blame(server, &input, Some(&output)))
+    }
+
+    /// Gives an input to a node that is only a service, and reads its output.
+    pub fn ask_service<T>(
+        &mut self,
+        server: u32,
+        input: fmt::Arguments<'_>,
+        read: impl FnOnce(&mut Self, Member<'_, '_>) -> Result<T>,
+    ) -> Result<T> {
+        let input = self.next_line(server, input, Occasion::Other)?;
+        let output = self.nodes.exchange(server, &input).map_err(blame(server, &input, None))?;
+        at_most(output.len(), LINE_MAX, failure::LONG_LINE)
+            .and_then(|()| read(self, Member::line(&member::parse(&output)?)))
+            .map_err(blame(server, &input, Some(&output)))
+    }
+
+    /// The whole line for an input.
+    fn next_line(
+        &mut self,
+        server: u32,
+        input: fmt::Arguments<'_>,
+        occasion: Occasion<'_>,
+    ) -> Result<String> {
         // A live run ends when its reader wants, and gives its trace away after each order.
         ensure(
             (self.lines < LINES_MAX || self.is_live()) && self.trace.text.len() <= TRACE_MAX,
@@ -138,14 +186,10 @@ impl NodeWorld<'_> {
         let (line, now, random) = (self.lines, self.now, self.random(server, occasion));
         let mut text = String::with_capacity(1000);
         let _ = write!(text, r#"{{"line":{line},"now":{now},"random":{random},{input}}}"#);
-        let input = text;
-        let blame = |failure: Failure, output: Option<&str>| Failure {
-            input: Some(clipped(&input, SHOWN)),
-            output: output.map(|output| clipped(output, SHOWN)),
-            ..failure.of(server)
-        };
-        let output = self.nodes.exchange(server, &input).map_err(|failure| blame(failure, None))?;
-        self.carry_out(server, &output, occasion).map_err(|failure| blame(failure, Some(&output)))
+        if !self.is_live() {
+            self.trace.inputs.push((self.trace.text.len(), server));
+        }
+        Ok(text)
     }
 
     /// The `random` of a line. In a hunt it depends on few other lines, so that timers stay as they
@@ -185,16 +229,13 @@ impl NodeWorld<'_> {
                 member.wrong(failure::UNASKED).with("input", &input)
             })?;
         }
-        if let Some(text) = output.say.filter(|text| !text.is_empty()) {
-            self.trace.object(now, "say", &json!({ "s": server, "text": clipped(&text, SHOWN) }));
-        }
+        self.say(server, output.say.as_deref());
         if let Some(timer) = output.timer {
             self.memory_mut(server).timer = Some(now + timer);
         }
         let is_init = matches!(occasion, Occasion::Init { .. });
         let places = self.trace.begin_output(now, output.places);
-        let has_written =
-            self.save_and_show(server, line.get("save"), output.state, &places, occasion)?;
+        let has_written = self.save_and_show(server, line, output.state, &places, occasion)?;
         // The write is durable before the messages leave, so a crash can come between them.
         let crash = (has_written && !is_init).then(|| self.roll_next(Fault::CrashAtWrite, server));
         let crash = crash.flatten();
@@ -233,27 +274,38 @@ impl NodeWorld<'_> {
         Ok(output.index)
     }
 
-    /// Carries out a `save`, and traces the variables and entries that have changed. Returns whether
+    pub fn say(&mut self, server: u32, text: Option<&str>) {
+        if let Some(text) = text.filter(|text| !text.is_empty()) {
+            let line = json!({ "s": server, "text": clipped(text, SHOWN) });
+            self.trace.object(self.now, "say", &line);
+        }
+    }
+
+    /// Carries out a `save` and a `memory`, and traces the variables and entries that have changed. Returns whether
     /// there was a `save`.
     fn save_and_show(
         &mut self,
         server: u32,
-        save: Member<'_, '_>,
+        line: Member<'_, '_>,
         shown: Option<Shown>,
         places: &str,
         occasion: Occasion<'_>,
     ) -> Result<bool> {
         let Machine { saved, memory, .. } = &mut self.machines[server as usize];
         let (base, length, vote) = (saved.base(), saved.entries().len(), (saved.term, saved.vote));
-        let written = save.optional(|save| saved.write(save, self.servers))?;
-        let kept =
-            if matches!(occasion, Occasion::Init { .. }) { Some(0) } else { written.flatten() };
+        let written = line.get("save").optional(|save| saved.write(save, self.servers))?;
+        let in_memory = (line.get("memory"))
+            .optional(|log| memory.log.get_or_insert_default().write(log, self.servers))?;
+        self.trace.shows_memory |= in_memory.is_some();
+        let kept = if memory.log.is_some() { in_memory } else { written }.flatten();
+        let kept = if matches!(occasion, Occasion::Init { .. }) { Some(0) } else { kept };
         let led = |shown: &Shown| (shown.role == "leader").then_some(shown.term);
         let before = memory.state.as_ref().and_then(led);
         let changed = shown.filter(|shown| Some(shown) != memory.state.as_ref());
         let changed = changed.map(|shown| &*memory.state.insert(shown));
         let is_elected = changed.and_then(led).is_some_and(|term| Some(term) != before);
-        self.trace.state(self.now, server, changed, saved, kept, &occasion.with(places));
+        let log = memory.log.as_ref().unwrap_or(saved);
+        self.trace.state(self.now, server, changed, log, kept, &occasion.with(places));
         if let (Occasion::Response(id, _), None, None, Some(path)) =
             (occasion, changed, kept, self.trace.path)
         {
@@ -333,7 +385,8 @@ impl NodeWorld<'_> {
 
     fn accept(&mut self, server: u32, index: u64, command: &str, request: Option<&Op>) {
         self.ledger.accept(command, request);
-        if self.mix.is_some() {
+        // A node's own service starts each retry as the same command.
+        if self.mix.is_some() && !self.ledger.is_foreign {
             self.ledger.promise(command, index);
         }
         let text = self.trace.naming.text_of(Some(command));
@@ -366,6 +419,7 @@ impl NodeWorld<'_> {
     }
 
     fn apply(&mut self, server: u32, application: Application<'_>) -> Result {
+        self.keep_for_service(server, &application);
         let applied = self.memory(server).applied;
         let disorder = |index: u64| {
             Failure::new(failure::APPLY_ORDER).with("index", &index).with("applied", &applied)

@@ -64,6 +64,8 @@ mod exchange;
 
 mod clients;
 
+mod our_raft;
+
 mod run;
 
 mod replay;
@@ -73,6 +75,9 @@ mod on_nodes;
 mod hunt;
 
 mod live;
+
+#[doc(hidden)]
+pub mod stages;
 
 pub use crate::course::{Failure, Test, failure};
 pub use hunt::Hunt;

@@ -1,4 +1,4 @@
-//! The line that a node prints, checked before any of it takes effect. `disk.rs` reads `save`.
+//! The line that a node prints, checked before any of it takes effect. `disk.rs` reads `save` and `memory`.
 
 use super::failure::{self, Failure, Result, ensure};
 use super::json::{List, OrNull};
@@ -10,9 +10,9 @@ use kvraft_engine::types::NodeId;
 use std::borrow::Cow;
 use std::fmt;
 
-const MEMBERS: [&str; 15] = [
+const MEMBERS: [&str; 16] = [
     "line", "timer", "save", "send", "response", "index", "apply", "state", "say", "service",
-    "reply", "at", "in", "wrote", "ran",
+    "reply", "at", "in", "wrote", "ran", "memory",
 ];
 
 /// What an output must fit.
@@ -81,11 +81,16 @@ pub struct ClientReply {
     pub reply: Reply,
 }
 
+/// Demands that an output has the number of its input.
+pub fn in_step(line: Member<'_, '_>, number: u64) -> Result {
+    ensure(line.get("line").as_number() == Some(number), || {
+        Failure::new(failure::OUT_OF_STEP).with("line", &number)
+    })
+}
+
 impl<'a> Output<'a> {
     pub fn read(line: Member<'a, '_>, expected: Expected) -> Result<Self> {
-        ensure(line.get("line").as_number() == Some(expected.line), || {
-            Failure::new(failure::OUT_OF_STEP).with("line", &expected.line)
-        })?;
+        in_step(line, expected.line)?;
         line.only(&MEMBERS)?;
         let servers = expected.servers;
         Ok(Self {
@@ -139,7 +144,7 @@ fn state(shown: Member<'_, '_>, servers: u32) -> Result<Shown> {
     })
 }
 
-fn reply(item: Member<'_, '_>, servers: u32) -> Result<ClientReply> {
+pub fn reply(item: Member<'_, '_>, servers: u32) -> Result<ClientReply> {
     item.only(&["client", "number", "ok", "value", "leader"])?;
     let reply = if item.get("ok").flag()? {
         let value = item.get("value").optional(Member::text)?;

@@ -22,6 +22,8 @@ pub struct Run {
     pub rpcs: u64,
     /// The situations that a run of a hunt has reached; none for a test.
     pub reached: Vec<&'static Word>,
+    /// For each input, where its output begins in the trace after the first line, and its server.
+    pub(super) inputs: Vec<(usize, u32)>,
 }
 
 /// The kind of finding of a failure; none for a demand that only a test makes.
@@ -66,6 +68,9 @@ impl NodeWorld<'_> {
         if !self.trace.has_own_kinds {
             head["messages"] = "all".into();
         }
+        if self.trace.shows_memory {
+            head["memory"] = true.into();
+        }
         head
     }
 
@@ -74,6 +79,14 @@ impl NodeWorld<'_> {
         let Self { mut trace, now, lines, traffic, reached, .. } = self;
         trace.text.insert_str(0, &format!("{head}\n"));
         let rpcs = traffic.requests as u64;
-        Run { failure, trace: trace.text, virtual_ms: now, lines, rpcs, reached }
+        Run {
+            failure,
+            trace: trace.text,
+            virtual_ms: now,
+            lines,
+            rpcs,
+            reached,
+            inputs: trace.inputs,
+        }
     }
 }

@@ -24,10 +24,10 @@ impl RpcCall {
 }
 
 impl NodeWorld<'_> {
-    /// Ends a run of the hunt before the response to a request that has come too often.
+    /// Ends a run of the hunt or of a check before the response to a request that has come too often.
     pub fn check_storm(&self, call: &RpcCall, response: &str) -> Result {
         let repeats = call.chain.repeats();
-        if repeats < REPEATS_MAX || self.mix.is_none() {
+        if repeats < REPEATS_MAX || self.mix.is_none() && !self.ends_storms {
             return Ok(());
         }
         // To poll for a vote, or with heartbeats, is wasteful, but a correct Raft may do it.

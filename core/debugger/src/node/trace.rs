@@ -24,6 +24,10 @@ pub struct Trace {
     requests: u64,
     /// Whether a message had a kind of the node's own. The judges cannot read it, so it may be a vote.
     pub has_own_kinds: bool,
+    /// Whether a node has shown the log in its memory. Otherwise all logs are the saved ones.
+    pub shows_memory: bool,
+    /// For each input, the length of `text` before its output, and its server.
+    pub inputs: Vec<(usize, u32)>,
     /// The numbers of the `path` lines.
     paths: BTreeMap<(String, Ran), usize>,
     /// That of the latest output, if it has `ran`.
@@ -128,6 +132,17 @@ impl Trace {
 
     pub fn message(&mut self, now: u64, event: &str, id: u64) {
         self.line(now, event, format_args!(r#""m":{id}"#));
+    }
+
+    /// Writes that a message stands still, or when it is due.
+    pub fn flight(&mut self, now: u64, event: &str, id: u64, is_back: bool, due: Option<u64>) {
+        self.message(now, event, id);
+        if is_back {
+            self.add(format_args!(r#""response":true"#));
+        }
+        if let Some(due) = due {
+            self.add(format_args!(r#""due":{due}"#));
+        }
     }
 
     /// Writes that a request leaves a server or a client, and returns its number.

@@ -8,6 +8,7 @@ use super::ledger::Ledger;
 use super::mix::Mix;
 use super::network::{Cargo, Flight, Network, Stop};
 use super::nodes::{Lent, Nodes};
+use super::our_raft::OurRaft;
 use super::output::Shown;
 use super::trace::Trace;
 use crate::course::cluster::Traffic;
@@ -32,6 +33,13 @@ pub struct Machine {
     pub memory: Memory,
 }
 
+impl Machine {
+    /// The log that it works with, as far as it tells.
+    pub fn shown_log(&self) -> &Saved {
+        self.memory.log.as_ref().unwrap_or(&self.saved)
+    }
+}
+
 /// The part of a machine that a crash clears.
 #[derive(Default)]
 pub struct Memory {
@@ -42,6 +50,10 @@ pub struct Memory {
     pub timer: Option<u64>,
     /// The variables as it has last shown them.
     pub state: Option<Shown>,
+    /// Its log, if it shows that apart from what it saves.
+    pub log: Option<Saved>,
+    /// Our Raft, if the node is only a service.
+    pub our_raft: Option<OurRaft>,
     /// The last index that it has applied. Never above the ledger's last.
     pub applied: u64,
     /// The index of a snapshot that the service has made, until the node is told.
@@ -100,6 +112,8 @@ pub struct NodeWorld<'a> {
     pub is_off_script: bool,
     /// The faults of a hunt; none in a test.
     pub mix: Option<Mix>,
+    /// Whether a storm of retries ends the run, although it is no hunt.
+    pub ends_storms: bool,
     /// The callers and receivers whose requests are lost, once for each fault that cuts them.
     pub cuts: Vec<(u32, u32)>,
     /// The servers at which the hunt may aim now.
@@ -154,6 +168,7 @@ impl<'a> NodeWorld<'a> {
             outages: Vec::new(),
             is_off_script: false,
             mix: None,
+            ends_storms: false,
             cuts: Vec::new(),
             exposed: Vec::new(),
             crashed_at_write: Vec::new(),

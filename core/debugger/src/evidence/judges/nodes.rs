@@ -1,5 +1,5 @@
-//! Advice for nodes. They have no locks, goroutines or channels, and their traces show the log that
-//! they have saved, not the one in their memory.
+//! Advice for nodes. They have no locks, goroutines or channels, and their traces mostly show the log
+//! that they have saved, not the one in their memory.
 
 use super::case::Case;
 use super::docket::{Docket, say};
@@ -37,7 +37,9 @@ const OF_THREADS: [&Cause; 10] = [
 
 /// Must run after all judges, whose findings it rewords.
 pub(super) fn judge(case: &Case<'_>, docket: &mut Docket) {
-    if let Some(unsaved) = unsaved_entry(case) {
+    if case.origin.has_saved_logs
+        && let Some(unsaved) = unsaved_entry(case)
+    {
         blame(case, unsaved, docket);
     }
     docket.violations.iter_mut().chain(&mut docket.notes).for_each(reword);

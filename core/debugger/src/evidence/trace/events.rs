@@ -52,6 +52,7 @@ impl OpenRun {
             first: number,
             header: number,
             is_of_nodes: is("nodes", "true"),
+            has_saved_logs: is("nodes", "true") && !is("memory", "true"),
             usual: marks::texts(line, "usual").unwrap_or_default(),
             is_live: is("live", "true"),
             is_joined: is("joined", "true"),

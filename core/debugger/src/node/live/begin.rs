@@ -1,6 +1,6 @@
-//! The order `begin`: a new cluster, or a run of the hunt or of a test up to a moment.
+//! The order `begin`: a new cluster, or a run of the hunt, of a test or of a check up to a moment.
 
-use super::orders::{CLIENTS, trace_flight};
+use super::orders::CLIENTS;
 use super::refusal::{BAD_ORDER, Done, NotDone, valid};
 use crate::course::Test;
 use crate::hunt::{self, Faults};
@@ -12,6 +12,7 @@ use crate::node::links::Links;
 use crate::node::member::Member;
 use crate::node::nodes::Nodes;
 use crate::node::run::is_always_wrong;
+use crate::node::stages::Check;
 use crate::node::world::{HANDED_OVER, NodeWorld};
 use serde_json::json;
 
@@ -43,6 +44,10 @@ enum Origin {
         only: Option<Vec<u64>>,
         from: u64,
     },
+    Check {
+        check: &'static Check,
+        from: u64,
+    },
 }
 
 /// A world that is live, and how its beginning has gone.
@@ -71,6 +76,8 @@ impl Beginning {
             let faults = valid(order.get("faults").optional(Member::text))?;
             let faults = faults.map(|list| list.parse().map_err(|_| BAD_ORDER)).transpose()?;
             Origin::Hunt { faults: faults.unwrap_or_default(), only, from }
+        } else if let Some(check) = Check::named(&name).filter(|check| check.servers() > 0) {
+            Origin::Check { check, from }
         } else {
             let test = Test::ALL.iter().find(|test| test.name == name);
             Origin::Test { test: test.ok_or(NotDone::Refused("no-such-run"))?, only, from }
@@ -83,6 +90,7 @@ impl Beginning {
             Origin::New { .. } => NAME,
             Origin::Hunt { .. } => hunt::NAME,
             Origin::Test { test, .. } => test.name,
+            Origin::Check { check, .. } => check.id,
         }
     }
 
@@ -105,6 +113,13 @@ impl Beginning {
                 world.decisions = only.as_deref().map(|only| Decisions::new(seed, Some(only)));
                 world.handover = Some(*from);
                 let result = test.play_in(&mut world, seed);
+                (world, result)
+            }
+            Origin::Check { check, from } => {
+                let mut world = NodeWorld::owning(nodes, check.servers(), seed);
+                world.handover = Some(*from);
+                let result = check.play_in(&mut world);
+                world.ends_storms = false;
                 (world, result)
             }
         };
@@ -170,7 +185,7 @@ fn take_over(world: &mut NodeWorld<'_>, goes_on: bool) {
     world.trace.object(world.now, "say", &step);
     let moving = world.network.moving().map(|(due, one)| (one.id, one.cargo.is_back(), due));
     for (id, is_back, due) in moving.collect::<Vec<_>>() {
-        trace_flight(world, "release", id, is_back, Some(due));
+        world.trace.flight(world.now, "release", id, is_back, Some(due));
     }
     for (request, time) in world.callers.iter().filter_map(|caller| caller.call.as_ref()) {
         let mut line = to_json(request);

@@ -115,35 +115,18 @@ fn at_message(world: &mut NodeWorld<'_>, verb: &str, order: Order<'_>) -> Done {
     let (left, flight) = world.network.remove(now, id).expect("it was found");
     match verb {
         "hold" => {
-            trace_flight(world, "hold", id, is_back, None);
+            world.trace.flight(now, "hold", id, is_back, None);
             world.network.stop(Stop::Held(left), flight);
         }
         "release" => {
             let due = now + left.max(1);
-            trace_flight(world, "release", id, is_back, Some(due));
+            world.trace.flight(now, "release", id, is_back, Some(due));
             world.network.send_for(due, flight);
         }
         "deliver" if world.has_receiver(&flight.cargo) => world.deliver(flight)?,
         _ => world.trace.message(now, "lost", id),
     }
     Ok(())
-}
-
-/// Writes that a message stands still, or when it is due.
-pub fn trace_flight(
-    world: &mut NodeWorld<'_>,
-    event: &str,
-    id: u64,
-    is_back: bool,
-    due: Option<u64>,
-) {
-    world.trace.message(world.now, event, id);
-    if is_back {
-        world.trace.add(format_args!(r#""response":true"#));
-    }
-    if let Some(due) = due {
-        world.trace.add(format_args!(r#""due":{due}"#));
-    }
 }
 
 fn copy(world: &mut NodeWorld<'_>, original: u64, call: RpcCall) -> Done {

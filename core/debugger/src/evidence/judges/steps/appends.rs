@@ -84,7 +84,7 @@ fn without_storing(scene: &Scene<'_>, handled: &Handled<'_>) -> Option<WrongStep
     let here = (scene.at, exchange.to);
     let may_hold =
         !scene.trust.log_writes || scene.case.written_at(scene.at, Variable::Log).is_some();
-    let found = if scene.trust.is_of_nodes && may_hold {
+    let found = if scene.case.origin.has_saved_logs && may_hold {
         WrongStep::new(here, words::NOT_IN_SAVE, &[("index", &index)])
     } else if let (Held::Term(own), Some(term)) = (last.at_end, term) {
         let facts = &[("term", &term as _), ("index", &index as _), ("own", &own as _)];

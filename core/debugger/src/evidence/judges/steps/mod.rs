@@ -49,7 +49,7 @@ pub(crate) fn wrong(case: &Case<'_>) -> Vec<WrongStep> {
         snapshots.see(&scene, &event, &mut found);
         timers.see(&scene, &event, &mut found);
         // From now on, the saved log of a node is not the one that it works with.
-        scene.trust.logs &= !(scene.trust.is_of_nodes && found.has(steps::ENTRY_UNSAVED));
+        scene.trust.logs &= !(case.origin.has_saved_logs && found.has(steps::ENTRY_UNSAVED));
     }
     timers.end(&scene, &mut found);
     found.in_order(case)

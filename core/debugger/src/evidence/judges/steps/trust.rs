@@ -13,7 +13,7 @@ use kvraft_engine::types::NodeId;
 /// What a trace is good for.
 #[expect(clippy::struct_excessive_bools, reason = "each is learned by itself")]
 pub(super) struct Trust {
-    /// Whether the servers are nodes, which show the log that they have saved.
+    /// Whether the servers are nodes, whose every input is known.
     pub(super) is_of_nodes: bool,
     /// Whether the statements that write the log of a node are traced.
     pub(super) log_writes: bool,
@@ -96,7 +96,7 @@ impl Trust {
             logs: handlers
                 && case.has_all(Rpc::Append)
                 && logs.yes > 8 * logs.no
-                && !(is_of_nodes && habits.sends_unshown_entries),
+                && !(case.origin.has_saved_logs && habits.sends_unshown_entries),
             votes: votes.yes > votes.no || case.exchanges.is_empty(),
             commits: commits.yes >= commits.no && !habits.commits_beyond_empty_log,
             vote_responses: has_responses(Rpc::Vote),

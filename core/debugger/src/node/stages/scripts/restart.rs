@@ -1,0 +1,175 @@
+//! The stage `restart`, and the checks of `snapshots` that need no service.
+
+use super::copy::WATCH;
+use super::repair::{arrives_late, held_for};
+use crate::node::message::RpcKind::{Append, Snapshot, Vote};
+use crate::node::stages::campaigns::{S0, S1, S2};
+use crate::node::stages::entries::Accepted;
+use crate::node::stages::steering::{Moment, Steered, Steering, Treatment};
+use crate::node::stages::words::sentence;
+use kvraft_engine::types::NodeId;
+
+/// The number of entries between two snapshots.
+pub const EVERY: u64 = 5;
+
+pub fn vote(run: &mut Steering<'_, '_>) -> Steered {
+    let term = run.rivals([S0, S2])?;
+    run.treat(Treatment::Lose, |one| one.kind == Some(Append));
+    let voted = run.obtain(S0, S1)?.latest().clone();
+    keeps_vote(run, S1, term, &voted)?;
+    if !run.try_alone(S0, |it| it.leads(S0))? || run.term(S0) != term {
+        return run.unreached();
+    }
+    // A candidate need not have saved its own vote before it leads.
+    let elected = run.last_of(S0);
+    run.say(&elected, sentence!(WINS, server = S0, term = term));
+    let asked = run.exchanges.iter().find(|one| one.is(Vote, S0, S1)).map(|one| one.sent.clone());
+    keeps_vote(run, S0, term, &asked.unwrap_or(elected))
+}
+
+/// Demands that a server which has voted for S0 refuses S2 after a restart.
+fn keeps_vote(run: &mut Steering<'_, '_>, server: NodeId, term: u64, voted: &Moment) -> Steered {
+    let (saved, start) = run.restart(server)?;
+    if !run.ask(S2, server)?.is_granted() {
+        return Ok(());
+    }
+    voted.ensure((saved.term, saved.vote) == (term, Some(S0.0)), || {
+        sentence!(VOTE_UNSAVED, server = server, term = term, candidate = S2)
+    })?;
+    start.fail(sentence!(VOTE_UNREAD, server = server, term = term, candidate = S2))
+}
+
+pub fn term(run: &mut Steering<'_, '_>) -> Steered {
+    run.treat(Treatment::Lose, |one| one.is(Vote, S0, S2));
+    run.elect(S0)?;
+    let entry = run.append(S0, 1)?;
+    let (stored, term) = (run.copy(&entry, S2)?, entry.term);
+    let (saved, start) = run.restart(S2)?;
+    let own = run.term(S2);
+    if own >= term {
+        return Ok(());
+    }
+    stored.ensure(saved.term >= term, || {
+        sentence!(TERM_UNSAVED, server = S2, term = term, own = own)
+    })?;
+    start.fail(sentence!(TERM_UNREAD, server = S2, term = term, own = own))
+}
+
+pub fn log(run: &mut Steering<'_, '_>) -> Steered {
+    run.elect(S0)?;
+    run.connect(&[S0, S1]);
+    let entry = run.append(S0, 1)?;
+    let stored = run.copy(&entry, S1)?;
+    run.say(&stored, sentence!(STORES, server = S1, index = entry.index));
+    keeps_index(run, S1, entry.index, &stored)?;
+    // Without S2, the leader has counted its own copy.
+    run.apply(&entry, S0)?;
+    keeps_index(run, S0, entry.index, &entry.at)
+}
+
+fn keeps_index(run: &mut Steering<'_, '_>, server: NodeId, index: u64, stored: &Moment) -> Steered {
+    let (saved, start) = run.restart(server)?;
+    if run.log(server).last() >= index {
+        return Ok(());
+    }
+    stored.ensure(saved.last() >= index, || {
+        sentence!(ENTRY_UNSAVED, server = server, index = index)
+    })?;
+    start.fail(sentence!(ENTRY_UNREAD, server = server, index = index))
+}
+
+pub fn all(run: &mut Steering<'_, '_>) -> Steered {
+    run.commit(&[S0, S1, S2], 2)?;
+    run.restart_all()?;
+    run.commit(&[S1, S0, S2], 1).map(drop)
+}
+
+/// Demands that a server saves a snapshot, now that it has applied twice as much as one needs.
+pub fn has_snapshot(run: &mut Steering<'_, '_>, server: NodeId) -> Steered {
+    let (is_saved, index) =
+        (run.wait(WATCH, |it| it.world.machine(server.0).saved.base() > 0)?, run.applied(server));
+    run.when_applied(server, EVERY)
+        .ensure(is_saved, || sentence!(NO_SNAPSHOT, server = server, index = index))
+}
+
+/// Commits one entry after the other, so that snapshots fall between them. It is one step.
+fn commit_singly(run: &mut Steering<'_, '_>, servers: &[NodeId], count: u64) -> Steered<Accepted> {
+    run.elect(servers[0])?;
+    let steps = run.steps.len();
+    for _ in 1..count {
+        run.commit(servers, 1)?;
+        run.steps.truncate(steps);
+    }
+    run.commit(servers, 1)
+}
+
+pub fn compact(run: &mut Steering<'_, '_>) -> Steered {
+    commit_singly(run, &[S0, S1, S2], 2 * EVERY + 1)?;
+    [S0, S1, S2].into_iter().try_for_each(|server| has_snapshot(run, server))?;
+    run.restart_all()?;
+    run.commit(&[S1, S0, S2], 1).map(drop)
+}
+
+/// The old leader needs a snapshot, and has entries beyond its end.
+pub fn install(run: &mut Steering<'_, '_>) -> Steered {
+    run.commit(&[S0, S1, S2], 1)?;
+    run.connect(&[S1, S2]);
+    let old = run.append(S0, 2 * EVERY)?;
+    let last = commit_singly(run, &[S1, S2], EVERY)?;
+    has_snapshot(run, S1)?;
+    run.connect(&[S0, S1, S2]);
+    if run.owed(&last, |it| it.log(S0).base() > 0)? {
+        let (at, log) = (run.last_of(S0), run.log(S0));
+        let (index, is_kept) =
+            (log.base(), log.entries().iter().any(|entry| entry.term == old.term));
+        at.ensure(!is_kept, || {
+            sentence!(TAIL_KEPT, server = S0, term = last.term, old = old.term)
+        })?;
+        run.say(&at, sentence!(INSTALLS, server = S0, index = index));
+        run.commit(&[S1, S0, S2], 1)?;
+        return keeps_index(run, S0, index, &at);
+    }
+    run.copy(&last, S0).map(drop)
+}
+
+/// A snapshot is overtaken by the entries in it, and later entries by a snapshot.
+pub fn late(run: &mut Steering<'_, '_>) -> Steered {
+    run.world.snapshot_every = None;
+    run.elect(S0)?;
+    run.settle(S0, &[S2])?;
+    run.treat(Treatment::Hold, |one| one.to == S2 && one.response.is_none());
+    let first = run.append(S0, 1)?;
+    let append = held_for(run, &first, S2, |one| one.carries(first.index))?;
+    let last = commit_singly(run, &[S0, S1], 3)?;
+    run.wait(WATCH, |it| it.exchanges.iter().any(|one| one.to == S2 && one.commit >= last.index))?;
+    take_snapshot(run, S0, last.index - 1)?;
+    run.treat(Treatment::Hold, |one| one.kind == Some(Snapshot));
+    let snapshot = held_for(run, &last, S2, |one| one.kind == Some(Snapshot))?;
+    let others = |it: &Steering<'_, '_>, kind| -> Vec<u64> {
+        let held = it.exchanges.iter().filter(|one| one.is(kind, S0, S2) && it.is_held(one));
+        held.map(|one| one.id).filter(|id| ![append, snapshot].contains(id)).collect()
+    };
+    run.wait(2 * WATCH, |it| !others(it, Snapshot).is_empty())?;
+    let copy = others(run, Snapshot).first().copied();
+    run.pass_all();
+    for id in others(run, Append) {
+        run.deliver(id)?;
+    }
+    run.say(&run.last_of(S2), sentence!(HEARS, server = S2, leader = S0));
+    if run.has(S2, &last) {
+        arrives_late(run, snapshot, &last)?;
+    }
+    let newer = run.commit(&[S0, S1, S2], 2)?;
+    take_snapshot(run, S2, newer.index - 1)?;
+    for id in copy.into_iter().chain([append]) {
+        arrives_late(run, id, &newer)?;
+    }
+    run.commit(&[S0, S1, S2], 1).map(drop)
+}
+
+fn take_snapshot(run: &mut Steering<'_, '_>, server: NodeId, index: u64) -> Steered {
+    let input = run.world.ledger.snapshot_input(index);
+    let ((), at) = run.act(|world| world.tell(server.0, format_args!("{input}")))?;
+    run.say(&at, sentence!(COMPACTS, server = server, index = index));
+    Ok(())
+}

@@ -1,0 +1,115 @@
+//! The checks in their order. `core/cli/stages/stages.json` has the texts of the same list.
+
+use super::scripts::{copy, lead, repair, restart, store, vote};
+use super::steering::{Steered, Steering};
+use crate::hunt::FIRST_BULKY_SEED;
+
+pub type Script = fn(&mut Steering<'_, '_>) -> Steered;
+
+/// One thing that a stage demands.
+#[derive(Debug)]
+pub struct Check {
+    /// The id of its stage, a hyphen, and its own name.
+    pub id: &'static str,
+    pub(super) play: Play,
+}
+
+#[derive(Debug)]
+pub(super) enum Play {
+    Steered {
+        servers: u32,
+        has_clients: bool,
+        has_snapshots: bool,
+        script: Script,
+    },
+    /// Some runs of the hunt, with every second seed from the first on. Odd ones may have all faults.
+    Hunt {
+        first: u64,
+        runs: u64,
+    },
+}
+
+const fn raft(id: &'static str, servers: u32, script: Script) -> Check {
+    Check { id, play: Play::Steered { servers, has_clients: false, has_snapshots: false, script } }
+}
+
+const fn service(id: &'static str, script: Script) -> Check {
+    Check {
+        id,
+        play: Play::Steered { servers: 3, has_clients: true, has_snapshots: false, script },
+    }
+}
+
+const fn compacting(id: &'static str, has_clients: bool, script: Script) -> Check {
+    Check { id, play: Play::Steered { servers: 3, has_clients, has_snapshots: true, script } }
+}
+
+const fn hunt(id: &'static str, first: u64, runs: u64) -> Check {
+    Check { id, play: Play::Hunt { first, runs } }
+}
+
+impl Check {
+    /// The checks of all stages.
+    pub const ALL: &[Self] = &[
+        raft("vote-ask", 3, vote::ask),
+        raft("vote-random", 5, vote::random),
+        raft("vote-grant", 3, vote::grant),
+        raft("vote-once", 3, vote::once),
+        raft("vote-stale", 3, vote::stale),
+        raft("lead-majority", 4, lead::majority),
+        raft("lead-terms", 5, lead::terms),
+        raft("lead-heartbeat", 3, lead::heartbeat),
+        raft("lead-candidate", 5, lead::candidate),
+        raft("lead-step-down", 3, lead::step_down),
+        raft("copy-accept", 3, copy::accept),
+        raft("copy-send", 3, copy::send),
+        raft("copy-progress", 3, copy::progress),
+        raft("copy-lost", 3, copy::lost),
+        raft("copy-twice", 3, copy::twice),
+        raft("commit-leader", 3, copy::leader),
+        raft("commit-followers", 3, copy::followers),
+        raft("commit-minority", 4, copy::minority),
+        raft("commit-uneven", 5, copy::uneven),
+        raft("commit-late", 3, copy::late),
+        raft("repair-refuse", 3, repair::refuse),
+        raft("repair-back", 3, repair::back),
+        raft("repair-replace", 3, repair::replace),
+        raft("repair-late", 3, repair::late),
+        raft("safe-behind", 3, repair::behind),
+        raft("safe-last-term", 3, repair::last_term),
+        raft("safe-figure-8", 3, repair::figure_8),
+        raft("safe-old-response", 5, repair::old_response),
+        raft("restart-vote", 3, restart::vote),
+        raft("restart-term", 3, restart::term),
+        raft("restart-log", 3, restart::log),
+        raft("restart-all", 3, restart::all),
+        service("store-put", store::put_get),
+        service("store-append", store::appends),
+        service("store-stale-read", store::stale_read),
+        service("store-follower", store::follower),
+        service("store-displaced", store::displaced),
+        service("once-lost-reply", store::lost_reply),
+        service("once-in-flight", store::in_flight),
+        service("once-new-leader", store::new_leader),
+        service("once-late", store::late),
+        service("once-clients", store::clients),
+        compacting("snapshots-compact", false, restart::compact),
+        compacting("snapshots-install", false, restart::install),
+        compacting("snapshots-late", false, restart::late),
+        compacting("snapshots-store", true, store::snapshot),
+        compacting("snapshots-once", true, store::snapshot_once),
+        hunt("hunt-network", 0, 100),
+        hunt("hunt-late", 201, 200),
+        hunt("hunt-long", 2 * FIRST_BULKY_SEED + 201, 40),
+    ];
+
+    /// The check with this id.
+    pub fn named(id: &str) -> Option<&'static Self> {
+        Self::ALL.iter().find(|check| check.id == id)
+    }
+
+    /// The id of its stage.
+    pub fn stage(&self) -> &'static str {
+        self.id.split_once('-').map_or(self.id, |(stage, _)| stage)
+    }
+}
