@@ -15,12 +15,16 @@ pub fn folder(name: &str) -> PathBuf {
 }
 
 /// The exit code, and all that was printed.
-pub fn node(folder: &Path, options: &str, program: &[&str]) -> (i32, String) {
-    let mut command = Command::new(LAB);
-    command.arg("node").args(options.split_whitespace()).arg("--").args(program);
-    let output = command.current_dir(folder).output().expect("it was built");
+pub fn lab(folder: &Path, arguments: &[&str]) -> (i32, String) {
+    let output =
+        Command::new(LAB).args(arguments).current_dir(folder).output().expect("it was built");
     let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
     (output.status.code().expect("it ends by itself"), printed)
+}
+
+pub fn node(folder: &Path, options: &str, program: &[&str]) -> (i32, String) {
+    let options: Vec<_> = options.split_whitespace().collect();
+    lab(folder, &[&["node"], &options[..], &["--"], program].concat())
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod live;
 mod protocol;
 mod search;
 mod service;
+mod stages;
 #[cfg(unix)]
 mod starters;
 mod story;

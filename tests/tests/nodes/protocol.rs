@@ -52,6 +52,9 @@ fn a_wrong_member_is_named_with_its_server() {
             json!({ "snapshot": { "index": 9, "term": 1, "data": "" } }),
             "snapshot of index 9",
         ),
+        ("memory", json!({ "from": 2, "log": [] }), "`memory.from` must be a whole number"),
+        ("raft", json!("mine"), "`raft` must be one of ours"),
+        ("raft", json!("ours"), "unknown field"),
         ("apply", json!([{ "index": 2 }]), "applied index 2 after index 0"),
         ("apply", json!([{ "index": 1, "command": "x" }]), "`x`, which no server has accepted"),
     ] {
@@ -123,6 +126,37 @@ fn a_node_that_saves_nothing_yet_passes_tests_without_crashes() {
     let mut nodes = changed(|_, output| output["save"] = Value::Null);
     assert_eq!(complaints(&run("Rejoin", 0, &mut nodes)), [""; 0]);
     assert_eq!(complaints(&run("Rejoin", 0, &mut AmongOurs::new(&mut nodes))), [""; 0]);
+}
+
+#[test]
+fn a_log_in_memory_is_shown_and_is_lost_in_a_crash() {
+    let unsaved = || changed(|_, output| output["memory"] = output["save"].take());
+    let agreed = run("BasicAgree", 0, &mut unsaved());
+    assert_eq!(complaints(&agreed), [""; 0]);
+    assert!(agreed.trace.contains(r#""memory":true"#) && agreed.trace.contains(r#""log":["1:"#));
+    assert_eq!(complaints(&run("Persist13C", 0, &mut unsaved())).first(), Some(&"apply-differs"));
+}
+
+#[test]
+fn a_wrong_member_of_a_service_on_our_raft_is_named() {
+    for (member, value, expected) in [
+        ("timer", json!(1), "unknown field `timer`"),
+        ("start", json!("x"), "`start` must be a list"),
+        ("snapshot", json!({ "index": 9, "data": "" }), "`snapshot.index` must be"),
+    ] {
+        let mut nodes = |_, line: &str| {
+            let input: Value = serde_json::from_str(line).expect("it is JSON");
+            let mut output = json!({ "line": input["line"] });
+            if input["init"].is_null() {
+                output[member] = value.clone();
+            } else {
+                (output["raft"], output["service"]) = (json!("ours"), json!(true));
+            }
+            Ok(output.to_string())
+        };
+        let told = sentence(&run("OnePartition", 0, &mut nodes));
+        assert!(told.contains(expected), "{expected}: {told}");
+    }
 }
 
 #[test]

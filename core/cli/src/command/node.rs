@@ -110,6 +110,10 @@ enum Language {
     Cpp,
     Java,
     Go,
+    /// JavaScript with a method for each event, as in the page's Build.
+    Stages,
+    /// The same with only the store, on our Raft.
+    Store,
 }
 
 impl Language {
@@ -121,6 +125,17 @@ impl Language {
             Self::Cpp => include_str!("../../starters/raft.cpp"),
             Self::Java => include_str!("../../starters/Raft.java"),
             Self::Go => include_str!("../../starters/raft.go"),
+            Self::Stages => concat!(
+                include_str!("../../stages/raft.txt"),
+                include_str!("../../stages/store.txt"),
+                "\n",
+                include_str!("../../stages/adapter.js")
+            ),
+            Self::Store => concat!(
+                include_str!("../../stages/store.txt"),
+                "\n",
+                include_str!("../../stages/adapter.js")
+            ),
         }
     }
 }

@@ -5,6 +5,7 @@ mod hunt_report;
 pub mod hunting;
 pub mod replay;
 mod schema;
+mod stage;
 mod subject;
 pub mod test;
 pub mod testing;

@@ -13,6 +13,7 @@ use kvraft_debugger::evidence::{self, Evidence};
 use kvraft_debugger::hunt::search::{Plan, Run};
 use kvraft_debugger::hunt::{Faults, NAME};
 use kvraft_debugger::live::Live;
+use kvraft_debugger::node::stages::Check;
 use kvraft_engine::encoding;
 use serde_json::Value;
 use std::fmt::Display;
@@ -147,6 +148,9 @@ fn replay(
             ..Plan::default()
         };
         return Ok(of_hunt(target, plan, output)?);
+    }
+    if let Some(check) = Check::named(&ticket.test) {
+        return super::stage::run(target, std::slice::from_ref(check), &seeds, output);
     }
     let tests = target.tests(&[ticket.test]).map_err(Refusal::Usage)?;
     let task =

@@ -1,9 +1,9 @@
 //! `kvraft-lab test`.
 
 use super::hunt_report::Saved;
-use super::schema;
 use super::subject::{Opened, Refusal, Subject};
 use super::testing::{self, Task};
+use super::{schema, stage};
 use crate::command::explore::seeds;
 use crate::command::live::{self, Format, Wanted};
 use crate::command::skip::Skip;
@@ -11,6 +11,7 @@ use crate::command::target::go::Tap;
 use crate::command::target::{Played, Target};
 use crate::command::{say, say_lines};
 use kvraft_debugger::hunt::search::USUAL_TRIES;
+use kvraft_debugger::node::stages::Check;
 use serde_json::Value;
 use std::fs;
 use std::ops::Range;
@@ -28,6 +29,7 @@ use std::time::Instant;
 #[command(after_help = "Examples:\n  \
     kvraft-lab test --test 3B --seeds 100\n  \
     kvraft-lab test --scenario figure-8\n  \
+    kvraft-lab test --stage repair -- node raft.mjs\n  \
     kvraft-lab test --test Hello -- python3 raft.py")]
 #[expect(clippy::struct_excessive_bools, reason = "they are flags")]
 pub struct Arguments {
@@ -38,6 +40,11 @@ pub struct Arguments {
     #[arg(long, value_name = "ID", value_parser = live::scenario, value_delimiter = ',')]
     #[arg(conflicts_with_all = ["tests", "judges", "shrink", "list", "among_ours", "jobs"])]
     scenario: Vec<String>,
+    /// Instead, run a program through the checks of the stages up to this one: vote, lead, copy,
+    /// commit, repair, safe, restart, store, once, snapshots or hunt. Or through one check of --list.
+    #[arg(long, value_name = "ID", value_parser = stage::checks_up_to)]
+    #[arg(conflicts_with_all = ["tests", "scenario", "judges", "shrink", "among_ours", "jobs", "real_time"])]
+    stage: Option<&'static [Check]>,
     /// Play N seeds, or those from A to before B; by default one.
     #[arg(long, value_name = "N|A..B", value_parser = seeds)]
     seeds: Option<Range<u64>>,
@@ -78,6 +85,18 @@ impl Arguments {
         let Self { subject, skip, .. } = self;
         let out = self.out.as_deref().unwrap_or(Path::new("raft.jsonl"));
         let output = Output { subject, skip, out, is_json: self.json };
+        let seeds = self.seeds.clone().unwrap_or(0..1);
+        match self.stage {
+            Some(checks) if self.list => {
+                stage::list(checks);
+                return Ok(0);
+            }
+            Some(_) if subject.is_folder() => return Err(subject.unfit("--stage")),
+            Some(checks) => {
+                return stage::run(&*subject.open_exact(skip)?, checks, &seeds, &output);
+            }
+            None => {}
+        }
         let target = if self.shrink || !self.scenario.is_empty() {
             subject.open_exact(skip)?
         } else {
@@ -87,7 +106,6 @@ impl Arguments {
                 Opened::Other(target) => target,
             }
         };
-        let seeds = self.seeds.clone().unwrap_or(0..1);
         if !self.scenario.is_empty() {
             let wanted = Wanted { live: None, scenario: self.scenario.clone() };
             return Ok(output.of_live(&*target, &wanted, seeds)?);

@@ -13,6 +13,7 @@ use kvraft_debugger::evidence::Statement;
 use kvraft_debugger::hunt::search::{Coverage, Order, Scope, Tally};
 use kvraft_debugger::hunt::{Faults, Finding, Shrinker};
 use kvraft_debugger::live::Live;
+use kvraft_debugger::node::stages::{Check, Checked};
 use kvraft_debugger::node::{AmongOurs, Hunt, LiveNodes, Nodes, Run, Test, failure};
 use std::ffi::OsString;
 use std::path::Path;
@@ -237,6 +238,16 @@ impl Player for NodePlayer<'_> {
             played.remarks.extend(ended.details());
         }
         Ok(played)
+    }
+
+    fn check(&mut self, check: &Check, seed: u64, part: u64) -> Option<Checked> {
+        let mut nodes = |server: u32, line: &str| {
+            let output = self.cluster.exchange(server, line);
+            // A hunt goes on after its rehearsal has failed, and needs new nodes then.
+            self.cluster.note(output.as_ref().err());
+            output
+        };
+        Some(check.run(seed, part, &mut nodes, ""))
     }
 
     fn end(&mut self) -> Vec<String> {

@@ -8,6 +8,7 @@ use kvraft_debugger::evidence::Statement;
 use kvraft_debugger::hunt::Faults;
 use kvraft_debugger::hunt::search::{Order, Scope, Tally};
 use kvraft_debugger::live::Live;
+use kvraft_debugger::node::stages::{Check, Checked};
 
 /// The variables from which secret seeds are derived, the first before the second. No program sees them.
 pub const SECRET_VARIABLES: [&str; 2] = ["KVRAFT_SEED_SECRET", "KVRAFT_SECRET"];
@@ -47,6 +48,11 @@ pub trait Player: Send {
     -> Result<Option<Played>, String>;
 
     fn live(&mut self, live: Live) -> Result<live::Played, String>;
+
+    /// Runs a part of a check of a stage; none unless it plays nodes.
+    fn check(&mut self, _check: &Check, _seed: u64, _part: u64) -> Option<Checked> {
+        None
+    }
 
     /// Ends its processes, and returns the end of each one's stderr.
     fn end(&mut self) -> Vec<String>;

@@ -1,0 +1,174 @@
+//! `kvraft-lab test --stage`: the checks of the stages on a node, up to the first that does not pass.
+
+use super::subject::Refusal;
+use super::test::Output;
+use super::testing::write;
+use crate::command::review::UNTOLD;
+use crate::command::target::{Played, Player, Target};
+use crate::command::{FOUND, say, say_lines};
+use indicatif::{ProgressBar, ProgressFinish};
+use kvraft_debugger::node::stages::{Check, Checked, Ending};
+use serde_json::{Value, json};
+use std::ops::Range;
+use std::sync::LazyLock;
+use std::time::Instant;
+
+/// The texts of the stages and of their checks.
+static TABLE: LazyLock<Vec<Value>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../../stages/stages.json")).expect("a test reads it")
+});
+
+/// The checks of a stage and of those before it; or the one check that has this id.
+pub fn checks_up_to(stage: &str) -> Result<&'static [Check], String> {
+    if let Some(check) = Check::named(stage) {
+        return Ok(std::slice::from_ref(check));
+    }
+    let last = Check::ALL.iter().rposition(|check| check.stage() == stage);
+    last.map(|last| &Check::ALL[..=last]).ok_or_else(|| {
+        let known: Vec<_> = TABLE.iter().filter_map(|stage| stage["id"].as_str()).collect();
+        format!("expected one of {}", known.join(", "))
+    })
+}
+
+fn texts_of(check: &Check) -> &'static Value {
+    let mut all = TABLE.iter().filter_map(|stage| stage["checks"].as_array()).flatten();
+    all.find(|texts| texts["id"] == check.id).expect("a test compares the two lists")
+}
+
+fn english(text: &'static Value) -> &'static str {
+    text["en"].as_str().unwrap_or_default()
+}
+
+pub fn list(checks: &[Check]) {
+    say_lines(
+        checks.iter().map(|check| format!("{:20} {}", check.id, english(&texts_of(check)["name"]))),
+    );
+}
+
+/// Returns the exit code.
+pub fn run(
+    target: &dyn Target,
+    checks: &[Check],
+    seeds: &Range<u64>,
+    output: &Output<'_>,
+) -> Result<u8, Refusal> {
+    let (start, mut player) = (Instant::now(), target.player()?);
+    let mut results = Vec::new();
+    let mut last = None;
+    for check in checks {
+        let checked = play(&mut *player, check, seeds, output.is_json)
+            .ok_or_else(|| output.subject.unfit("--stage"))?;
+        results.push((check, checked.ending));
+        print(check, &checked, output.is_json);
+        if !matches!(last.insert(checked).ending, Ending::Passed | Ending::Given) {
+            break;
+        }
+    }
+    let (last, stage) = (last.expect("a stage has checks"), checks[checks.len() - 1].stage());
+    let (passed, given) =
+        (stages_with(&results, Ending::Passed), stages_with(&results, Ending::Given));
+    let code = match last.ending {
+        Ending::Passed => 0,
+        Ending::Failed => FOUND,
+        Ending::NotReached | Ending::Given => UNTOLD,
+    };
+    write(output.out, &last.run.trace)?;
+    if output.is_json {
+        let summary = json!({
+            "type": "summary", "target": output.subject.name(), "verdict": (["clean", "failed", "none"][usize::from(code)]),
+            "stage": stage, "passed": passed, "given": given, "findings": u8::from(code == FOUND),
+            "runs": results.len(), "seconds": start.elapsed().as_secs_f64(), "trace": output.out.to_string_lossy(),
+        });
+        say(&summary.to_string());
+        return Ok(code);
+    }
+    say("");
+    match last.ending {
+        Ending::Passed if checks.len() == 1 => say("The check passes."),
+        Ending::Passed => {
+            say(&format!("The stage `{stage}` passes, and so do all before it that are yours."));
+        }
+        Ending::Given => say(&format!(
+            "No verdict: the stage `{stage}` is about Raft, and this program has ours."
+        )),
+        Ending::Failed | Ending::NotReached => {
+            let end =
+                Played { failure: last.run.failure, stderr: player.end(), ..Played::default() };
+            say_lines(end.details());
+            output.saved(output.out).print();
+        }
+    }
+    Ok(code)
+}
+
+/// The first part that does not pass, or else the last. None if the target is no node.
+fn play(
+    player: &mut dyn Player,
+    check: &Check,
+    seeds: &Range<u64>,
+    is_json: bool,
+) -> Option<Checked> {
+    let parts = seeds.clone().flat_map(|seed| (0..check.parts()).map(move |part| (seed, part)));
+    let count = (seeds.end - seeds.start).saturating_mul(check.parts());
+    let bar = if is_json || count == 1 { ProgressBar::hidden() } else { ProgressBar::new(count) };
+    let mut last = None;
+    for (seed, part) in bar.with_finish(ProgressFinish::AndClear).wrap_iter(parts) {
+        if last.insert(player.check(check, seed, part)?).ending != Ending::Passed {
+            break;
+        }
+    }
+    last
+}
+
+/// The stages of which all checks have run, none is worse than given, and the best has this ending.
+fn stages_with(results: &[(&Check, Ending)], ending: Ending) -> Vec<&'static str> {
+    let is_whole = |own: &[(&Check, Ending)]| {
+        own.len() == Check::ALL.iter().filter(|check| check.stage() == own[0].0.stage()).count()
+            && own.iter().all(|(_, it)| matches!(it, Ending::Passed | Ending::Given))
+    };
+    let best = |own: &[(&Check, Ending)]| {
+        if own.iter().any(|(_, it)| *it == Ending::Passed) { Ending::Passed } else { Ending::Given }
+    };
+    let stages = results.chunk_by(|one, next| one.0.stage() == next.0.stage());
+    stages.filter(|own| is_whole(own) && best(own) == ending).map(|own| own[0].0.stage()).collect()
+}
+
+fn print(check: &Check, checked: &Checked, is_json: bool) {
+    let texts = texts_of(check);
+    let hints: Vec<_> = texts["hints"].as_array().into_iter().flatten().map(english).collect();
+    let text = |statement: &kvraft_debugger::evidence::Statement| statement.sentence.to_string();
+    let steps = checked.steps.iter().map(|step| text(&step.statement));
+    if is_json {
+        let mut object = json!({ "type": "check", "check": check.id, "stage": check.stage(), "result": checked.ending.name() });
+        if let Some(headline) = &checked.headline {
+            object["code"] = headline.code.into();
+            object["text"] = text(headline).into();
+            object["seed"] = checked.seed.into();
+            object["steps"] = steps.collect();
+            object["hints"] = hints.into();
+        }
+        return say(&object.to_string());
+    }
+    let mark = match checked.ending {
+        Ending::Passed => "ok",
+        Ending::Failed => "FAILED",
+        Ending::NotReached => "unknown",
+        Ending::Given => "given",
+    };
+    say(&format!("{mark:8}{:20} {}", check.id, english(&texts["name"])));
+    let Some(headline) = &checked.headline else { return };
+    say_lines(["", &text(headline)]);
+    say_lines(checked.cause.iter().map(|cause| format!("Probable cause: {}", text(cause))));
+    for (at, step) in steps.enumerate() {
+        let mark = if at == checked.first { "  <- look here" } else { "" };
+        say(&format!("{:4}. {step}{mark}", at + 1));
+    }
+    // The third hint names methods of the page's starter.
+    say_lines(
+        hints
+            .iter()
+            .take(2)
+            .filter(|_| checked.ending == Ending::Failed)
+            .map(|hint| format!("Hint: {hint}")),
+    );
+}

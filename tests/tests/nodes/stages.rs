@@ -1,0 +1,161 @@
+//! The checks of the stages on our own node, and `test --stage`. `www/test/stage-checks.test.ts` has
+//! the solutions in JavaScript, and their mistakes.
+
+use crate::command::{LAB, folder, lab};
+use kvraft_core::evidence;
+use kvraft_core::node::stages::{Check, Ending};
+use kvraft_core::node::{LiveNodes, Witnesses};
+use kvraft_core::raft::{BugId, BugSet};
+use serde_json::Value;
+use std::fs;
+use std::path::Path;
+
+fn with_bug(id: &str) -> Witnesses {
+    Witnesses::new(BugSet::of(BugId::named(id)))
+}
+
+fn check(id: &str) -> &'static Check {
+    Check::named(id).expect("it is a check")
+}
+
+#[test]
+fn our_node_passes_each_check_of_raft_on_200_seeds() {
+    for check in Check::ALL.iter().filter(|check| check.stage() != "hunt") {
+        for seed in 0..200 {
+            let checked = check.run(seed, 0, &mut Witnesses::default(), "");
+            let code = checked.headline.as_ref().map(|headline| headline.code);
+            if code == Some("stage-no-service") {
+                break;
+            }
+            assert_eq!(checked.ending, Ending::Passed, "{} {seed}: {code:?}", check.id);
+            // No check makes a correct Raft look wrong.
+            if seed < 5 {
+                let read = evidence::read(&checked.run.trace).expect("it is a trace");
+                assert_eq!(
+                    evidence::review(&read.runs[0], &read.entries).violations,
+                    [],
+                    "{}",
+                    check.id
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_failure_has_its_steps_and_is_the_same_each_time() {
+    let run = || check("repair-late").run(3, 0, &mut with_bug("truncate-always"), "");
+    let checked = run();
+    assert_eq!(checked.run, run().run);
+    let wrong = &checked.steps[checked.first];
+    assert_eq!((wrong.statement.code, wrong.server), ("stage-removed", Some(2)));
+    assert!(checked.steps.is_sorted_by_key(|step| step.record) && checked.steps.len() < 10);
+}
+
+#[test]
+fn a_hunt_ends_with_a_shrunk_finding() {
+    let (check, mut nodes) = (check("hunt-network"), with_bug("vote-twice"));
+    let mut parts = (0..check.parts()).map(|part| check.run(0, part, &mut nodes, ""));
+    let checked = parts.find(|checked| checked.ending == Ending::Failed).expect("it is found");
+    assert!(checked.only.is_some() && checked.headline.is_some() && !checked.steps.is_empty());
+}
+
+#[test]
+fn a_person_can_take_a_check_over() {
+    let mut cluster = LiveNodes::new(Witnesses::default());
+    let begun = cluster.order(r#"{"do":"begin","seed":0,"test":"repair-late","from":700000}"#);
+    assert!(
+        begun.contains(r#""test":"repair-late""#) && begun.contains(r#""step":"live""#),
+        "{begun}"
+    );
+    assert!(cluster.order(r#"{"do":"run","until":3000000}"#).contains(r#""rpc":"append""#));
+    assert_eq!(cluster.failure(), None);
+}
+
+/// The exit code, and the objects of `--json`.
+fn staged(folder: &Path, stage: &str, program: &[&str]) -> (i32, Vec<Value>) {
+    let (code, printed) =
+        lab(folder, &[&["test", "--json", "--wait=600", "--stage", stage, "--"], program].concat());
+    (code, printed.lines().map(|line| serde_json::from_str(line).expect(line)).collect())
+}
+
+#[test]
+fn the_command_names_the_stages_that_pass_and_the_check_that_fails() {
+    let (folder, ours) = (folder("stages"), [LAB, "node", "--serve"]);
+    let (code, objects) = staged(&folder, "lead", &ours);
+    assert_eq!((code, objects.len()), (0, 11));
+    assert_eq!(objects[10]["passed"], serde_json::json!(["vote", "lead"]));
+
+    let guilty = [&ours[..], &["--bug", "truncate-always"]].concat();
+    let (code, objects) = staged(&folder, "hunt", &guilty);
+    let [.., failed, summary] = &objects[..] else { panic!("{objects:?}") };
+    assert_eq!(
+        (code, &failed["check"], &summary["verdict"]),
+        (1, &"repair-late".into(), &"failed".into())
+    );
+    assert_eq!(summary["passed"], serde_json::json!(["vote", "lead", "copy", "commit"]));
+
+    let (code, printed) = lab(&folder, &[&["replay", "raft.jsonl", "--"], &guilty[..]].concat());
+    assert!(code == 1 && printed.contains("acknowledged.  <- look here"), "{printed}");
+    assert_eq!(lab(&folder, &[&["replay", "raft.jsonl", "--"], &ours[..]].concat()).0, 0);
+}
+
+#[test]
+fn the_starters_run_as_they_are_and_our_raft_earns_no_stage() {
+    let folder = folder("stage-starters");
+    for starter in ["stages", "store"] {
+        let text = lab(&folder, &["node", "--starter", starter]).1;
+        // A print must not get into the protocol.
+        let text = text.replace("onStart(saved) {", "onStart(saved) { console.log('up');");
+        fs::write(folder.join(format!("{starter}.mjs")), text).expect("it is ours");
+    }
+    let (code, objects) = staged(&folder, "vote", &["node", "stages.mjs"]);
+    assert_eq!((code, &objects[0]["code"]), (1, &"stage-no-timer".into()));
+
+    let (code, objects) = staged(&folder, "restart", &["node", "store.mjs"]);
+    let summary = objects.last().expect("it has one");
+    assert_eq!(
+        (code, &summary["passed"], &summary["given"][6]),
+        (2, &serde_json::json!([]), &"restart".into())
+    );
+    let (code, objects) = staged(&folder, "store", &["node", "store.mjs"]);
+    assert_eq!((code, &objects[objects.len() - 2]["code"]), (1, &"stage-no-service".into()));
+}
+
+#[test]
+fn a_stage_needs_its_name_and_a_node() {
+    let folder = folder("stage-usage");
+    let (code, printed) = lab(&folder, &["test", "--stage", "voet", "--", "true"]);
+    assert!(code == 64 && printed.contains("expected one of vote, lead"), "{printed}");
+    let (code, printed) = lab(&folder, &["test", "--stage", "vote"]);
+    assert!(code == 64 && printed.contains("--stage does not apply"), "{printed}");
+}
+
+#[cfg(unix)]
+#[test]
+fn the_recipe_grades_a_folder_and_keeps_a_submission_from_other_files() {
+    let folder = folder("stage-class");
+    let (class, loot) = (folder.join("class"), folder.join("loot"));
+    fs::create_dir_all(&class).expect("it is ours");
+    let _ = fs::remove_file(&loot);
+    let starter = |name| lab(&folder, &["node", "--starter", name]).1;
+    let writes = format!("(await import('node:fs')).writeFileSync({loot:?}, '');");
+    for (name, text) in
+        [("a b.mjs", starter("stages")), ("eve.mjs", writes), ("张三.mjs", starter("store"))]
+    {
+        fs::write(class.join(name), text).expect("it is ours");
+    }
+    let tools = Path::new(LAB).parent().expect("it is in a folder").display();
+    let output = std::process::Command::new("sh")
+        .args([concat!(env!("CARGO_MANIFEST_DIR"), "/../core/cli/recipes/stages.sh"), "store"])
+        .arg(&class)
+        .env("PATH", format!("{tools}:{}", std::env::var("PATH").expect("it is set")))
+        .output()
+        .expect("there is a shell");
+    let table = String::from_utf8_lossy(&output.stdout);
+    let rows: Vec<_> = table.lines().skip(1).collect();
+    assert!(output.status.success() && rows.len() == 3 && !loot.exists(), "{output:?}");
+    assert!(rows[0].starts_with("failed\t0\ta b.mjs\tvote-"), "{table}");
+    assert!(rows[1].contains("\t0\teve.mjs\t") && rows[1].contains("S0 has ended"), "{table}");
+    assert!(rows[2].starts_with("failed\t0\t张三.mjs\ton our Raft; store-"), "{table}");
+}
