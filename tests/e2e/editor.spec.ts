@@ -7,15 +7,10 @@ import { expect, test } from './lab.ts';
 
 test.slow();
 
-test('the starter is edited by keyboard, tested, saved, and there after a reload @journey', async ({
-  page,
-  troubles,
-}) => {
+test('a whole node is edited by keyboard, tested, saved, and there after a reload', async ({ page, troubles }) => {
   await page.goto(`./${EDITOR}`);
   const [editor, code] = [editorOf(page), codeOf(page)];
-  await expect(code).toContainText('export default class Raft');
-  await expect(page.locator('iframe')).toHaveCount(0);
-  await page.getByTestId('editor-tests').click();
+  await run(page, STARTER);
   await expectPass(page);
 
   // The controls' own button runs the new text, too.
@@ -29,7 +24,7 @@ test('the starter is edited by keyboard, tested, saved, and there after a reload
 
   await code.press('Escape');
   await page.keyboard.press('Tab');
-  await expect(editor.getByRole('button', { name: 'Your output' })).toBeFocused();
+  await expect(editor.getByRole('region', { name: 'Protocol' })).toBeFocused();
   const [saved] = await Promise.all([page.waitForEvent('download'), code.press('ControlOrMeta+s')]);
   expect(saved.suggestedFilename()).toBe('raft.mjs');
   expect(readFileSync(await saved.path(), 'utf8')).toBe(`console.log("<b>loaded</b>");\n${STARTER}`);
@@ -49,10 +44,10 @@ test('a second tab follows, and New, Delete and a dropped file lose no text', as
 
   const editor = editorOf(page);
   await editor.getByRole('button', { name: 'New', exact: true }).click();
-  await expect(codeOf(page)).toContainText('export default class Raft');
+  await expect(codeOf(page)).toContainText('class Raft extends Server');
   await editor.getByRole('combobox').selectOption({ index: 1 });
   await editor.getByRole('button', { name: 'Delete' }).click();
-  await expect(codeOf(page)).toContainText('export default class Raft');
+  await expect(codeOf(page)).toContainText('class Raft extends Server');
   await editor.getByRole('button', { name: 'Undo' }).click();
   await expect(codeOf(page)).toHaveText('// second');
   await expect(editor.getByRole('status')).toHaveText('Kept in this browser.');

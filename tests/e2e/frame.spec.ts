@@ -82,9 +82,9 @@ test('the address names the editor again after a visit to the laboratory', async
   for (let visit = 0; visit < 3; visit++) {
     await expect(page.locator('.cm-content')).toBeVisible();
     await (visit < 2 ? page.getByTestId('own-leave').click() : page.goBack());
-    await expect(page).not.toHaveURL(/own-raft/);
-    await page.getByRole('button', { name: 'Your own Raft' }).click();
-    await expect(page).toHaveURL(/#own-raft&editor$/);
+    await expect(page).not.toHaveURL(/own-raft|build/);
+    await page.getByRole('button', { name: 'Build', exact: true }).click();
+    await expect(page).toHaveURL(/#build&stage=vote$/);
   }
 });
 

@@ -10,7 +10,7 @@ import type { Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { writeWorker } from '../../www/scripts/plugins/offline.mjs';
-import { EDITOR, expectPass } from './editor.ts';
+import { EDITOR, expectPass, run, STARTER } from './editor.ts';
 import { frames } from './frames.ts';
 import { expect, test as base } from './lab.ts';
 
@@ -154,7 +154,7 @@ test('after one visit the simulation works without a network, and all else once 
   host.down = true;
   // The editor, and the sandbox, which no service worker serves.
   await page.goto(address + EDITOR);
-  await page.getByTestId('editor-tests').click();
+  await run(page, STARTER);
   await expectPass(page);
 });
 

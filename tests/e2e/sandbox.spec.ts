@@ -109,7 +109,7 @@ test('the policy that the guides give to hosts is enough', async ({ page, serve,
     });
   });
   await page.goto(host.url + EDITOR);
-  await page.getByTestId('editor-tests').click();
+  await run(page, STARTER);
   await expectPass(page);
 });
 

@@ -36,6 +36,8 @@ pub mod server;
 pub mod session;
 #[cfg(feature = "tools")]
 pub mod shrink;
+#[cfg(feature = "tools")]
+pub mod stages;
 pub mod time;
 pub mod trace;
 pub mod view;

@@ -177,7 +177,7 @@ impl LiveNodes {
     }
 }
 
-fn nodes_of(exchange: &Function) -> impl Nodes {
+pub(crate) fn nodes_of(exchange: &Function) -> impl Nodes {
     move |server: u32, line: &str| {
         let result = exchange.call2(&JsValue::NULL, &server.into(), &line.into());
         let result = result.map_err(|thrown| failure_of(&thrown))?;

@@ -10,5 +10,8 @@ pub fn catalogue_of_findings() -> String {
     for word in node::HUNT_WORDS {
         catalogue["of_hunts"][word.code] = word.english.into();
     }
+    for word in node::stages::STAGE_WORDS {
+        catalogue["of_stages"][word.code] = word.english.into();
+    }
     catalogue.to_string()
 }

@@ -1,11 +1,11 @@
-// The editor begins with the same JavaScript starter as `kvraft-lab node --starter javascript`.
+// Gives the page the starter and the stages that the command has.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { root } from '../run.mjs';
 
-const ID = 'virtual:javascript-starter';
-const file = join(root, 'core', 'cli', 'starters', 'raft.mjs');
+const ID = 'virtual:stages';
+const FILES = { raft: 'raft.txt', store: 'store.txt', adapter: 'adapter.js', stages: 'stages.json' };
 
 /** @returns {import('vite').Plugin} */
 export function starter() {
@@ -14,8 +14,13 @@ export function starter() {
     resolveId: (id) => (id === ID ? `\0${ID}` : null),
     load(id) {
       if (id !== `\0${ID}`) return null;
-      this.addWatchFile(file);
-      return `export const starter = ${JSON.stringify(readFileSync(file, 'utf8').replaceAll('\r\n', '\n'))};`;
+      const exported = Object.entries(FILES).map(([name, file]) => {
+        const path = join(root, 'core', 'cli', 'stages', file);
+        this.addWatchFile(path);
+        const text = readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
+        return `export const ${name} = ${file.endsWith('.json') ? text : JSON.stringify(text)};`;
+      });
+      return exported.join('\n');
     },
   };
 }

@@ -327,6 +327,7 @@ function pageEntries({ language }: Circumstances, make: EntryBuilder): readonly 
   const themes: readonly Theme[] = ['auto', 'light', 'dark'];
   return [
     page(make.own('new-seed'), 'new-seed'),
+    page(make.page('header.build'), 'build'),
     page(make.page('header.own'), 'own-raft'),
     ...themes.map((theme) =>
       make.entry('group.page', [...make.page(`header.theme.${theme}`), ...make.own('theme.words')], {

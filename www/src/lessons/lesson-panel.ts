@@ -170,9 +170,10 @@ export class KvraftLesson extends readIn(own, LitElement) {
     const again = button('again', 'plain', say('again'), () => session.again());
     if (block === undefined) {
       const next = others[others.findIndex(({ id }) => id === session.id) + 1];
-      if (next === undefined) return [back, again, button('others', 'primary', say('others'), act.list)];
+      const build = button('build', 'plain', say('build'), () => location.assign('#build'));
+      if (next === undefined) return [back, again, build, button('others', 'primary', say('others'), act.list)];
       const title = next.title[this.language] ?? next.title['en'] ?? next.id;
-      return [back, again, button('next', 'primary', say('next', { title }), () => act.open('lesson', next.id))];
+      return [back, again, next.id.startsWith('lab-') ? build : nothing, button('next', 'primary', say('next', { title }), () => act.open('lesson', next.id))];
     }
     const go = button('go', 'primary', say('continue'), () => this.#forward());
     if (this.#phase === 'playing') return [back, nothing, button('skip', '', say('skip'), () => this.#forward())];

@@ -324,7 +324,7 @@ export class Intake {
   }
 }
 
-async function programOf(file: File): Promise<Program> {
+export async function programOf(file: File): Promise<Program> {
   checkSize(file);
   return { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
 }

@@ -17,7 +17,8 @@ export function logMarks(visit: Visit, speech: Speech): LogMarks {
   const { recording, explanation } = visit;
   const step = visit.steps[visit.step];
   const isAtCause = explanation?.class === 'broken-promise' && visit.isAtStep && visit.step === visit.firstStep;
-  const lost = isAtCause && step?.server !== undefined ? removed(recording, step.record, step.server) : [];
+  const lost =
+    isAtCause && step?.server !== undefined ? removedBetween(recording, step.record - 1, step.record, step.server) : [];
   const [first] = lost;
   if (first !== undefined) {
     return { marks: lost, notes: new Map([[first.server, speech.say('logs.removed')]]) };
@@ -33,17 +34,20 @@ export function logMarks(visit: Visit, speech: Speech): LogMarks {
   return { marks, notes: undefined };
 }
 
-/** The entries that a server had before a record, and that this record cuts off or replaces. */
-function removed(recording: Recording, record: number, server: number): readonly LogMark[] {
-  if (record === 0) return [];
+/** The entries that a server had at an earlier record, and that are cut off or replaced at a later one. */
+export function removedBetween(
+  recording: Recording,
+  earlier: number,
+  record: number,
+  server: number,
+): readonly LogMark[] {
+  if (earlier < 0) return [];
   const { core } = recording;
   const id = recording.idOf(server);
-  const [before, after] = [record - 1, record].map((at) => core.moment(at).servers[id - 1]?.last?.[0]);
+  const [before, after] = [earlier, record].map((at) => core.moment(at).servers[id - 1]?.last?.[0]);
   if (before === undefined || after === undefined) return [];
   const from = Math.max(0, before - LOOKED_AT + 1);
-  const [old = [], now = []] = [record - 1, record].map(
-    (at) => core.logs(at, from, before - from + 1)[id - 1]?.entries,
-  );
+  const [old = [], now = []] = [earlier, record].map((at) => core.logs(at, from, before - from + 1)[id - 1]?.entries);
   const shift = recording.shiftAt(record);
   return old.flatMap((entry, i): LogMark[] => {
     const isGone = after < from + i || (now[i] !== undefined && now[i][0] !== entry?.[0]);

@@ -61,25 +61,29 @@ export const roomStyles = css`
   .controls {
     display: contents;
   }
-  kvraft-editor {
-    flex: none;
-    height: 70dvh;
+  main.edits {
+    display: grid;
+    grid-template: 'stages' auto 'above' auto 'work' auto 'run' auto / minmax(0, 1fr);
+    align-content: start;
+    gap: var(--gap-1) var(--margin);
+    padding-top: 0;
   }
-  .idle {
-    margin: auto;
-    padding: var(--gap-5);
-    font-size: var(--size-4);
+  .edits .above {
+    grid-area: above;
   }
-  @media (min-width: 1000px) {
+  .edits .stage {
+    grid-area: run;
+  }
+  .edits .status {
+    margin-top: 0;
+  }
+  @media screen and (min-width: 1000px) and (min-height: 501px) {
     main.edits {
-      flex-direction: row;
-      gap: var(--margin);
-    }
-    kvraft-editor {
-      width: clamp(22rem, 36vw, 52rem);
-      height: auto;
-      margin-bottom: var(--gap-2);
+      grid-template: 'stages stages' auto 'above above' auto 'work run' minmax(0, 1fr) / minmax(0, 11fr) minmax(0, 10fr);
       contain: size;
+    }
+    main.edits:has(.stage:not([hidden])) {
+      grid-template-columns: clamp(22rem, 36vw, 52rem) minmax(0, 1fr);
     }
   }
   .problem {

@@ -6,8 +6,9 @@ import { shared } from '../ui/shared.styles.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './door.ts';
 import { isScript } from './dropped.ts';
+import type { KvraftEditor } from './editor/editor.ts';
 import type { HuntPanel } from './hunt/panel.ts';
-import { Intake, type Handles } from './intake.ts';
+import { Intake, programOf, type Handles } from './intake.ts';
 import { recalledShown, type Spot } from './kept.ts';
 import { LiveHost } from './live/host.ts';
 import './live/pill.ts';
@@ -40,10 +41,12 @@ export class KvraftOwnRaft extends LitElement {
   /** They lead back to the laboratory: with a scenario at a time, or with a file that is for it. */
   declare play: (scenario: string, at: number) => void;
   declare pass: Pass;
+  /** Is called when the room has changed the address. */
+  declare moved: () => void;
   readonly #intake = new Intake(this, (content, name) => this.pass(content, name));
   readonly #live = new LiveHost(this, this.#intake);
-  /** The open editor, with the dropped script that it was opened for. */
-  #editor: { readonly dropped: Program | undefined } | undefined;
+  /** The open editor, with the dropped script that it was opened for, and whether a run is beside it, or its checks. */
+  #editor: { dropped: Program | undefined; showsRun: boolean } | undefined;
   #speech = speechIn('en');
   /** What this tab showed before a reload, until the room is entered. */
   #recalled = recalledShown();
@@ -68,13 +71,15 @@ export class KvraftOwnRaft extends LitElement {
     this.#recalled = undefined;
     const [looked, before] = [intake.keeper.look(), intake.program];
     // A link asks for a program, for the editor, or for real servers.
-    if (recalled !== undefined && !location.hash.includes('&')) {
+    const isForEditor = /^#build\b|&editor\b/.test(location.hash);
+    if (location.hash === '#own-raft') this.#editor = undefined;
+    if (recalled !== undefined && !isForEditor && !location.hash.includes('&')) {
       await looked;
       const kept = intake.keeper.files.find(({ id }) => id === recalled.id);
       if (kept !== undefined && files === undefined) await intake.restore(kept, recalled.spot);
     }
     this.#isRestoring = false;
-    if (files === undefined && /&editor\b/.test(location.hash)) await this.#edit();
+    if (files === undefined && isForEditor) await this.#edit();
     await this.#live.followAddress();
     if (files !== undefined) await this.#open(files, handles);
     this.requestUpdate();
@@ -83,7 +88,8 @@ export class KvraftOwnRaft extends LitElement {
     if (intake.program !== before && !this.#live.isWanted && ticketIn(location.hash) === undefined)
       intake.program?.controls.test();
     const find = (what: string) => this.renderRoot.querySelector<HTMLElement>(what);
-    if (intake.problem === undefined)
+    if (this.#editor?.showsRun === false) find('kvraft-editor')?.focus();
+    else if (intake.problem === undefined)
       (find('kvraft-live:not([hidden]), kvraft-own-result, .found') ?? find('h2'))?.focus();
     find('.notices')?.scrollIntoView({ block: 'nearest' });
   }
@@ -92,21 +98,47 @@ export class KvraftOwnRaft extends LitElement {
   async #open(files: readonly File[] | Promise<readonly File[]>, handles?: Handles): Promise<void> {
     const before = this.#intake.program?.program;
     const given = await Promise.resolve(files).catch(() => []);
+    const [script, editor] = [given.length === 1 ? given.find(({ name }) => isScript(name)) : undefined, this.#editor];
+    if (editor !== undefined && script !== undefined) return this.#checkDropped(editor, script);
+    if (editor !== undefined && given.length > 0) editor.showsRun = true;
     const others = await this.#live.sift(given);
     if (others === given) await this.#intake.open(files, handles);
     else if (others.length > 0) await this.#intake.open(others);
     const { program } = this.#intake.program ?? {};
     // The editor must not show one text while another one runs.
-    if (this.#editor !== undefined && program !== undefined && program !== before)
-      this.#editor = isScript(program.name) ? { dropped: program } : undefined;
+    if (this.#editor !== undefined && program !== undefined && program !== before) {
+      this.#editor = isScript(program.name) ? { dropped: program, showsRun: true } : undefined;
+      if (this.#editor === undefined) this.#editorHost.showAddress('#own-raft');
+    }
     if (others.length > 0 && this.#intake.program === undefined && this.#intake.shown !== undefined) this.#live.leave();
+  }
+
+  async #checkDropped(editor: { dropped: Program | undefined }, script: File): Promise<void> {
+    try {
+      editor.dropped = await programOf(script);
+      void (await this.#editorElement())?.check();
+    } catch (error) {
+      this.#intake.problem = { name: script.name, saying: sayingOf(error) };
+    }
+  }
+
+  /** The editor, once it shows the present state. */
+  async #editorElement(): Promise<KvraftEditor | null> {
+    this.requestUpdate();
+    await this.updateComplete;
+    const editor = this.renderRoot.querySelector<KvraftEditor>('kvraft-editor');
+    await editor?.updateComplete;
+    return editor;
   }
 
   async #edit(dropped?: Program): Promise<void> {
     try {
       await import('./editor/editor.ts');
-      this.#editor ??= { dropped };
-      if (location.hash === '#own-raft') history.replaceState(history.state, '', '#own-raft&editor');
+      if (this.#editor === undefined && dropped === undefined) this.#live.hide();
+      this.#editor ??= { dropped, showsRun: dropped !== undefined };
+      const editor = await this.#editorElement();
+      editor?.followAddress();
+      editor?.focus();
     } catch (error) {
       this.#intake.problem = { name: '', saying: sayingOf(error) };
     }
@@ -114,17 +146,28 @@ export class KvraftOwnRaft extends LitElement {
   }
 
   readonly #editorHost: EditorHost = {
-    run: (program, how) => void this.#runEdited(program, how),
-    close: () =>
-      void this.#thenEnter(() => {
-        this.#editor = undefined;
-        if (/&editor\b/.test(location.hash)) history.replaceState(history.state, '', '#own-raft');
-      }),
+    run: (...order) => void this.#runEdited(...order),
+    showChecks: () => {
+      if (this.#editor?.showsRun === true && this.#intake.program !== undefined) {
+        this.#intake.close();
+        this.#live.stop();
+      }
+      if (this.#editor !== undefined) this.#editor.showsRun = false;
+      this.#intake.dismiss();
+    },
+    showAddress: (hash) => {
+      history.replaceState(history.state, '', hash);
+      this.moved();
+    },
   };
 
-  async #runEdited(program: Program, how: Parameters<EditorHost['run']>[1]): Promise<void> {
+  async #runEdited(...[program, how, from]: Parameters<EditorHost['run']>): Promise<void> {
+    if (this.#editor !== undefined) this.#editor.showsRun = true;
     await this.#intake.load(program);
-    if (how === 'live') this.#live.isWanted = true;
+    if (from !== undefined) {
+      this.#live.follow();
+      this.#live.begin({ kind: 'found', ...from });
+    } else if (how === 'live') this.#live.isWanted = true;
     else await this.#examine(how);
     this.requestUpdate();
   }
@@ -210,6 +253,7 @@ export class KvraftOwnRaft extends LitElement {
     void this.#thenEnter(() => {
       this.#intake.close();
       this.#live.stop();
+      this.#editorHost.showChecks();
     });
 
   readonly #card: CardActions = {
@@ -241,7 +285,7 @@ export class KvraftOwnRaft extends LitElement {
     const { shown, program, reading, keeper } = intake;
     const [controls, live, editor] = [program?.controls, this.#live, this.#editor];
     const { isShown: isLive } = live;
-    return html`<section class="status" aria-label=${t('header.own')}>
+    const status = html`<section class="status" aria-label=${t('header.own')}>
         <p class="muted" ?hidden=${isLive && reading === undefined}>
           <span role="status" data-testid="own-about">${this.#about()
             .filter((part) => part !== '')
@@ -251,15 +295,19 @@ export class KvraftOwnRaft extends LitElement {
         ${isLive ? html`<kvraft-live-pill .host=${live} .speech=${speech} .act=${this.#pill}></kvraft-live-pill>` : this.#wayToLive()}
         ${!isLive && (shown !== undefined || controls !== undefined) ? html`<button class="plain another" data-testid="own-another" @click=${this.#close}>${say('another')}</button>` : nothing}
         ${reading && html`<progress aria-label=${say('reading')} value=${reading.share}></progress>`}
-      </section>
+      </section>`;
+    const isChecking = editor?.showsRun === false;
+    return html`${editor === undefined ? status : nothing}
       <main class=${editor === undefined ? '' : 'edits'}>
         <input type="file" multiple hidden data-testid="own-file" @change=${this.#chosen} />
-        ${editor && html`<kvraft-editor .speech=${speech} .host=${this.#editorHost} .dropped=${editor.dropped}></kvraft-editor>`}
-        <div class="stage">
+        ${editor && html`<kvraft-editor .speech=${speech} .host=${this.#editorHost} .dropped=${editor.dropped} .showsRun=${editor.showsRun}></kvraft-editor>`}
+        ${isChecking && intake.problem ? html`<div class="above">${notices(intake, this.#kept, speech)}</div>` : nothing}
+        <div class="stage" ?hidden=${isChecking}>
+          ${editor === undefined ? nothing : status}
           <div class="controls" ?hidden=${isLive}>
             ${controls && keyed(controls, html`<kvraft-hunt .controls=${controls} .speech=${speech}></kvraft-hunt>`)} ${controls}
           </div>
-          ${notices(intake, this.#kept, speech)} ${live.screen} ${isLive ? nothing : this.#body()}
+          ${isChecking ? nothing : notices(intake, this.#kept, speech)} ${live.screen} ${isLive ? nothing : this.#body()}
         </div>
       </main>`;
   }
@@ -292,9 +340,7 @@ export class KvraftOwnRaft extends LitElement {
       const card = offered && readingCard(offered.evidence, this.#card, speech);
       const wish = this.#live.wish?.saying(speech);
       if (program !== undefined || this.#isRestoring) return card;
-      if (this.#editor === undefined)
-        return door(card, keptList(keeper.files, this.#kept, speech), this.#door, speech, wish);
-      return card ?? html`<p class="idle muted">${sayLive(speech)('live.editor.empty')}</p>`;
+      return this.#editor ? card : door(card, keptList(keeper.files, this.#kept, speech), this.#door, speech, wish);
     }
     const origin = program !== undefined ? 'program' : isWatched ? 'watched' : 'file';
     // A result that has left the page may update once more.

@@ -37,7 +37,16 @@ export interface RunSource {
 
 /** What the room does for the editor. */
 export interface EditorHost {
-  /** Runs the text in place of its earlier version. The sandbox must get this very object, to tell the editor of it. */
-  run(program: Program, how: 'live' | 'tests' | 'hunt'): void;
-  close(): void;
+  /**
+   * Runs the text in place of its earlier version and of the checks. The sandbox must get this very object, to tell the
+   * editor of it. A live run may take over another one at a time.
+   */
+  run(
+    program: Program,
+    how: 'live' | 'tests' | 'hunt',
+    from?: { readonly run: RunOfProgram; readonly time: number },
+  ): void;
+  /** Ends that run, so that the checks have their place again. */
+  showChecks(): void;
+  showAddress(hash: string): void;
 }

@@ -256,7 +256,11 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   openOwnRaft(file?: File): Promise<void> {
-    return this.#ownRaft.open(file && [file]);
+    return file === undefined ? this.#ownRaft.openPlace(false) : this.#ownRaft.open([file]);
+  }
+
+  openBuild(): Promise<void> {
+    return this.#ownRaft.openPlace(true);
   }
 
   override connectedCallback(): void {
@@ -310,10 +314,12 @@ export class KvraftApp extends LitElement implements PageState {
     `;
   }
 
-  #header(t: Translate): TemplateResult {
+  #header(t: Translate): TemplateResult | undefined {
+    const { place } = this.#ownRaft;
+    if (place === 'embedded') return undefined;
     const { language, theme, names } = this;
     const state = { ...this.#lab.start, language, theme, names, isExpert: this.#presenter.level === 'expert' };
-    return topBar({ ...state, leave: this.own ? this.#ownRaft.back : undefined }, this.#screen, this.#actions.header, t);
+    return topBar({ ...state, place, leave: this.own ? this.#ownRaft.back : undefined }, this.#screen, this.#actions.header, t);
   }
 
   #contents(t: Translate): Contents {

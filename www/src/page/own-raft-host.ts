@@ -10,10 +10,13 @@ import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
 const ADDRESS = '#own-raft';
+/** The room with its editor. */
+const BUILD = '#build';
 /** The state of the room's entry in the browser's history, if the entry before it is the laboratory's. */
 const ENTRY = 'own-raft';
 /** A link to the run of a program has more after the room's address. */
-const isRoom = (hash = location.hash): boolean => hash.split('&')[0] === ADDRESS;
+const isBuild = (hash = location.hash): boolean => hash.split('&')[0] === BUILD;
+const isRoom = (hash = location.hash): boolean => hash.split('&')[0] === ADDRESS || isBuild(hash);
 /** Files that are for the room whatever they contain: the tap's trace, programs, Go, and the actions of a live run. */
 const ITS_FILES = /^raft\.jsonl$|\.(wasm|m?js|go|live\b.*\.json)$/i;
 /** The beginning of such actions, whatever their file is named. */
@@ -50,6 +53,20 @@ export class OwnRaftHost {
 
   hostConnected(): void {
     void this.#page.ready.then(() => (this.#hasStarted = true));
+  }
+
+  /** The place in the header that is open; `embedded` has no header. */
+  get place(): 'own-raft' | 'build' | 'embedded' | undefined {
+    if (!this.#page.own) return undefined;
+    return !isBuild() ? 'own-raft' : new URLSearchParams(location.hash).has('embed') ? 'embedded' : 'build';
+  }
+
+  /** Goes to one of the room's two places, as it was left. */
+  openPlace(builds: boolean): Promise<void> {
+    const address = builds ? BUILD : ADDRESS;
+    if (!isRoom() && isBuild(this.#inside) !== builds) this.#inside = address;
+    if (isRoom() && isBuild() !== builds) history.replaceState(history.state, '', address);
+    return this.open();
   }
 
   async open(files?: readonly File[], handles?: Handles): Promise<void> {
@@ -157,10 +174,12 @@ export class OwnRaftHost {
     this.#opener.start();
   }
 
+  readonly #moved = (): void => this.#page.requestUpdate();
+
   /** The room keeps its file while it is hidden. */
   render(): TemplateResult | typeof nothing {
     if (!this.#isFetched) return nothing;
     const { own, language, theme } = this.#page;
-    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .play=${this.#play} .pass=${this.#pass}></kvraft-own-raft>`;
+    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .play=${this.#play} .pass=${this.#pass} .moved=${this.#moved}></kvraft-own-raft>`;
   }
 }

@@ -66,6 +66,7 @@ export class PageActions {
         lab.playback.invalidate();
       },
       print: () => window.print(),
+      build: () => void page.openBuild(),
       'own-raft': () => void page.openOwnRaft(),
       level: () => this.speakTo(presenter.level === 'expert' ? 'newcomer' : 'expert'),
     };

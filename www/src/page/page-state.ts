@@ -49,4 +49,5 @@ export interface PageState extends LitElement {
   own: boolean;
   /** Shows that room, with a file if one is given. */
   openOwnRaft(file?: File): Promise<void>;
+  openBuild(): Promise<void>;
 }

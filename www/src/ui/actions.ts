@@ -43,6 +43,7 @@ export const ACTIONS = {
   print: { keys: ['Ctrl P'], isNative: true },
   'new-seed': { keys: [] },
   level: { keys: [] },
+  build: { keys: [] },
   'own-raft': { keys: [] },
 } as const satisfies Readonly<Record<string, Action>>;
 

@@ -51,6 +51,7 @@ export const learn = {
   violation: 'A judge checks each promise of Raft at every step. This one is broken:',
   again: 'Start again',
   next: 'Next: {title}',
+  build: 'Now build your own',
   others: 'All lessons and challenges',
   carries: 'index {index}',
   members: 'Voters, according to the log of {s}',

@@ -78,7 +78,6 @@ export const live = {
   'live.back': 'Back to the live run',
   'live.run': 'Run it live',
   'live.play-on': 'Play on from here',
-  'live.editor.empty': 'Press “Run live”, and your code is the five servers here.',
   'live.door': 'Or watch it live',
   'live.door.note': 'Build a module and drop it here: your code is then the five servers, and you crash them by hand.',
   'live.door.guide': 'How it works',

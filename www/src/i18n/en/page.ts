@@ -12,6 +12,7 @@ export const page = {
   'header.language': '中文',
   'header.language.label': '中文 (switch to Chinese)',
   'header.help': 'Help',
+  'header.build': 'Build',
   'header.own': 'Your own Raft',
 
   'tab.logs': 'Logs',

@@ -51,6 +51,7 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   violation: '裁判在每一步检查 Raft 的各项保证。这一项被违反了：',
   again: '重新开始',
   next: '下一课：{title}',
+  build: '现在动手构建自己的',
   others: '全部课程与挑战',
   carries: '索引 {index}',
   members: '{s} 的日志里记录的投票成员',

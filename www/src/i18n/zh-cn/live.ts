@@ -77,7 +77,6 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'live.back': '回到实时运行',
   'live.run': '实时运行',
   'live.play-on': '从这里接着玩',
-  'live.editor.empty': '按下“实时运行”，你的代码就是这里的五台服务器。',
   'live.door': '或者看它实时运行',
   'live.door.note': '构建一个模块并拖到这里：你的代码就成了五台服务器，你可以亲手让它们崩溃。',
   'live.door.guide': '了解用法',

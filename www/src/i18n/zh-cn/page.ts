@@ -13,6 +13,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'header.language': 'English',
   'header.language.label': 'English（切换到英文）',
   'header.help': '帮助',
+  'header.build': '动手构建',
   'header.own': '你自己的 Raft',
 
   'tab.logs': '日志',

@@ -2,7 +2,7 @@
 import { autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
-import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { bracketMatching, foldGutter, foldKeymap, indentOnInput } from '@codemirror/language';
 import { searchKeymap } from '@codemirror/search';
 import { Compartment, EditorState, type ChangeDesc, type Extension, type Text } from '@codemirror/state';
 import {
@@ -14,9 +14,13 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 
+import type { Language } from '../../i18n/language.ts';
+import { apiHelp } from './api.ts';
 import { faultLine, setFault } from './fault-line.ts';
 import { look } from './look.ts';
-import { CODEMIRROR_PHRASES, type Say } from './texts.ts';
+import { methodsOf } from './methods.ts';
+import { ranLines, setRanLines } from './ran-lines.ts';
+import { CODEMIRROR_PHRASES, sayIn } from './texts.ts';
 import { wrapping } from './wrapping.ts';
 
 export interface CodeHost {
@@ -27,6 +31,8 @@ export interface CodeHost {
 }
 
 const words = new Compartment();
+/** The pixels above a method that is scrolled to. They show its comment. */
+const MARGIN = 30;
 
 export class Code {
   readonly view: EditorView;
@@ -64,9 +70,11 @@ export class Code {
     this.#isReplacing = false;
   }
 
-  speak(say: Say): void {
+  speak(language: Language): void {
+    const say = sayIn(language);
     const phrases = Object.entries(CODEMIRROR_PHRASES).map(([phrase, key]) => [phrase, say(key)] as const);
     this.#words = [
+      apiHelp(language),
       EditorState.phrases.of(Object.fromEntries(phrases)),
       EditorView.contentAttributes.of({ 'aria-label': say('editor.code'), 'aria-describedby': 'keys', tabindex: '0' }),
     ];
@@ -90,6 +98,37 @@ export class Code {
     this.view.dispatch({ effects });
   }
 
+  /** Marks lines of the text that was last run, each with its values. The first is the method that the step began in. */
+  showRan(lines: readonly (readonly [line: number, values: string])[], suspect?: number): void {
+    const marks = lines.flatMap(([line, values]) => {
+      const at = this.#positionOf(line);
+      return at === undefined ? [] : [{ at, values, isSuspect: line === suspect }];
+    });
+    const [first, main] = [marks[0], marks.find(({ isSuspect }) => isSuspect)];
+    const scroll =
+      first && EditorView.scrollIntoView((main ?? first).at, { y: main ? 'center' : 'start', yMargin: MARGIN });
+    this.view.dispatch({ effects: [setRanLines.of(marks), ...(scroll ? [scroll] : [])] });
+  }
+
+  emptyMethods(): readonly string[] {
+    return methodsOf(this.view.state).flatMap(({ name, isEmpty }) => (isEmpty ? [name] : []));
+  }
+
+  /** Scrolls to the first of some methods that the text has. */
+  showMethods(names: readonly string[]): void {
+    const methods = methodsOf(this.view.state);
+    const [first] = names.flatMap((name) => methods.filter((method) => method.name === name));
+    if (first !== undefined)
+      this.view.dispatch({ effects: EditorView.scrollIntoView(first.from, { y: 'start', yMargin: MARGIN }) });
+  }
+
+  goToMethod(name: string): void {
+    const anchor = methodsOf(this.view.state).find((method) => method.name === name)?.inside;
+    if (anchor !== undefined)
+      this.view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
+    this.view.focus();
+  }
+
   goTo(line: number | undefined): void {
     const anchor = this.#positionOf(line);
     if (anchor !== undefined) this.view.dispatch({ selection: { anchor }, scrollIntoView: true });
@@ -107,7 +146,7 @@ export class Code {
     return [
       [lineNumbers(), highlightActiveLine(), highlightActiveLineGutter(), highlightSpecialChars(), look, faultLine],
       [javascript(), history(), indentOnInput(), bracketMatching(), closeBrackets(), autocompletion({ icons: false })],
-      [wrapping, words.of(this.#words)],
+      [foldGutter(), ranLines, wrapping, words.of(this.#words)],
       keymap.of([
         { key: 'Mod-Enter', run: () => (run(), true) },
         { key: 'Mod-s', run: () => (save(), true) },
@@ -115,6 +154,7 @@ export class Code {
         ...defaultKeymap,
         ...searchKeymap,
         ...historyKeymap,
+        ...foldKeymap,
         indentWithTab,
       ]),
       // The page opens a file that is dropped here; it does not belong into the text.

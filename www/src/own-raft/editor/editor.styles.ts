@@ -2,18 +2,61 @@ import { css } from 'lit';
 
 export const editorStyles = css`
   :host {
+    display: contents;
+  }
+  .work {
+    grid-area: work;
     display: flex;
     flex-direction: column;
-    gap: var(--gap-2);
+    gap: var(--gap-1);
     min-width: 0;
-    min-height: min-content;
+    min-height: 0;
   }
-  /* The way to run that Ctrl+Enter repeats. */
-  .last {
-    border-color: var(--ink);
+  .task h2 {
+    font-size: var(--size-4);
+    line-height: 1.3;
   }
-  .close {
+  .task a {
+    white-space: nowrap;
+  }
+  .work > .buttons {
+    margin-top: var(--gap-1);
+  }
+  .switches {
+    display: flex;
     margin-inline-start: auto;
+  }
+  .switches button[aria-expanded='true'] {
+    background: var(--tint);
+  }
+  .hints {
+    padding: var(--gap-2) var(--gap-3);
+    border-radius: var(--round-2);
+    background: var(--tint);
+  }
+  .hints ol {
+    padding-inline-start: 1.25rem;
+  }
+  .foot {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    padding-bottom: var(--gap-1);
+  }
+  @media (pointer: fine) {
+    .files {
+      --target: 1.75rem;
+    }
+  }
+  @media (max-width: 999px), (max-height: 500px) {
+    .work .code {
+      flex: none;
+      height: 55dvh;
+    }
+    .work .pane {
+      flex: none;
+      height: 14rem;
+    }
   }
   .files {
     display: flex;
@@ -26,15 +69,12 @@ export const editorStyles = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .files button {
+  :is(.files, .switches) button {
     padding-inline: var(--gap-2);
   }
   .standing.muted,
   #keys {
     font-size: var(--size-1);
-  }
-  .standing.muted {
-    margin-top: calc(-1 * var(--gap-2));
   }
   #keys {
     flex: 1 1 10rem;
@@ -42,7 +82,7 @@ export const editorStyles = css`
   }
   .code {
     flex: 3 1 0;
-    min-height: 16rem;
+    min-height: 7rem;
     contain: size;
     overflow: hidden;
   }
@@ -87,6 +127,12 @@ export const editorStyles = css`
     grid-template-columns: 5rem minmax(0, 1fr);
     gap: var(--gap-1) var(--gap-2);
     margin-block: var(--gap-2) var(--gap-3);
+  }
+  dl.api {
+    display: block;
+  }
+  dl.api dd {
+    margin: 0 0 var(--gap-1) var(--gap-4);
   }
   dd code {
     font-size: var(--size-1);

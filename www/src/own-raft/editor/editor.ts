@@ -1,53 +1,57 @@
-/** Writing a Raft in the page: the code, the ways to run and keep it, its console, and the protocol. */
+/**
+ * Building a Raft in the page: the stages, the task and the code, and beside them the checks. Its parts are items of the
+ * room's grid, so that a run of the room can take the place of the checks.
+ */
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { live } from 'lit/directives/live.js';
-import { starter } from 'virtual:javascript-starter';
 
-import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { commonStyles } from '../common.styles.ts';
 import type { Program } from '../program.ts';
-import { authors } from '../sandbox/author.ts';
-import { textOf } from '../sandbox/file-text.ts';
-import { CONSOLE_MAX } from '../sandbox/limits.ts';
-import type { Fault } from '../sandbox/reports.ts';
-import { explain, type Reason } from '../sandbox/trouble.ts';
 import type { EditorHost } from '../source.ts';
-import type { Speech } from '../speech.ts';
-import { Code } from './code.ts';
-import { draftOf, drafts, lastDraft, OpenDraft, type Draft } from './drafts.ts';
+import { withCode, type Speech } from '../speech.ts';
+import { apiList } from './api.ts';
+import { Checking } from './checking.ts';
+import { checksStyles } from './checks.styles.ts';
+import { checksPane, ruleList, type CheckActions } from './checks.ts';
 import { editorStyles } from './editor.styles.ts';
+import { Failure } from './failure.ts';
+import { notePassed, passed, stageToGoOn } from './passed.ts';
 import { protocol } from './protocol.ts';
-import { sayIn, type Say } from './texts.ts';
+import { Sheet } from './sheet.ts';
+import { stageBar } from './stage-bar.ts';
+import { addressOf, stageIn, stageOf, STAGES, type Check, type Stage } from './stages.ts';
+import { starter, usesClasses } from './starter.ts';
+import { sayIn, withStageWords } from './texts.ts';
 
 type How = Parameters<EditorHost['run']>[1];
+type Pane = 'hints' | 'rules' | 'api' | 'console';
 
-const WAYS: readonly How[] = ['live', 'tests', 'hunt'];
-
-/** For each program that an editor has known, the id of its text, which may have changed since. */
-const draftIds = new WeakMap<Program, string>();
-
-const newDraft = (): Draft => draftOf('raft.mjs', starter);
+const PAPER = 'https://raft.github.io/raft.pdf';
 
 export class KvraftEditor extends LitElement {
-  static override properties = { speech: { attribute: false }, dropped: { attribute: false } };
-  static override styles = [shared, commonStyles, editorStyles];
+  static override properties = {
+    speech: { attribute: false },
+    dropped: { attribute: false },
+    showsRun: { attribute: false },
+  };
+  static override styles = [shared, commonStyles, editorStyles, checksStyles];
 
   declare speech: Speech;
   declare host: EditorHost;
   /** A script to edit. The text before it stays in the list. */
   declare dropped: Program | undefined;
-  #open = new OpenDraft(lastDraft() ?? newDraft());
-  #drafts = drafts();
-  /** The text that was just deleted, until the reader goes on. */
-  #deleted: Draft | undefined;
-  #code!: Code;
-  /** The last run; earlier ones are no longer heard. */
-  #program: Program | undefined;
+  /** Whether the room shows a run in place of the checks. */
+  declare showsRun: boolean;
+  #stage = stageIn(location.hash) ?? stageToGoOn();
+  #sheet!: Sheet;
+  #checking: Checking | undefined;
+  #failure: Failure | undefined;
+  #unwritten: string | undefined;
+  /** The number of hints that the reader has asked for, for each check. */
+  readonly #hints = new Map<Check, number>();
+  /** The way in which the room runs the text. */
   #how: How = 'live';
-  #printed = '';
-  #problem: Fault | Reason | undefined;
-  #pane: 'console' | 'protocol' | undefined;
+  #pane: Pane | undefined;
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -58,191 +62,232 @@ export class KvraftEditor extends LitElement {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     removeEventListener('storage', this.#follow);
+    this.#forget();
+  }
+
+  /** Opens the stage that the address names, and makes it name one. */
+  followAddress(): void {
+    const stage = stageIn(location.hash);
+    if (stage !== undefined && stage !== this.#stage) this.#open(stage);
+    else if (!/&(live|scenario)=/.test(location.hash)) this.host.showAddress(addressOf(this.#stage, location.hash));
   }
 
   override focus(): void {
     void this.updateComplete.then(() => this.renderRoot.querySelector('h2')?.focus());
   }
 
-  get #say(): Say {
-    return sayIn(this.speech.language);
-  }
+  readonly #follow = (): void => this.#sheet.follow();
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (!this.hasUpdated) {
-      const host = { changed: this.#write, run: () => this.#run(this.#how), save: this.#save };
-      this.#code = new Code(this.renderRoot as ShadowRoot, host);
-      this.#code.open(this.#open.draft.text);
+      this.#sheet = new Sheet(this.renderRoot as ShadowRoot, {
+        language: () => this.speech.language,
+        changed: () => this.requestUpdate(),
+        opened: () => this.#forget(),
+        printed: () => void (this.#pane ??= 'console'),
+        run: (how) => (how === undefined && !this.showsRun ? void this.check() : this.#run(how ?? this.#how)),
+      });
     }
-    if (changed.has('dropped') && this.dropped !== undefined) this.#edit(this.dropped);
-    if (changed.has('speech')) this.#code.speak(this.#say);
+    if (changed.has('dropped') && this.dropped !== undefined) this.#sheet.edit(this.dropped);
+    if (changed.has('speech')) this.#sheet.code.speak(this.speech.language);
+  }
+
+  protected override firstUpdated(): void {
+    if (this.#stage !== STAGES[0]) this.#sheet.code.showMethods(this.#stage.methods);
+    this.#showStage();
   }
 
   protected override updated(): void {
     const output = this.renderRoot.querySelector('pre');
     if (output?.matches(':hover, :focus') === false) output.scrollTop = output.scrollHeight;
+    this.#failure?.paint(this.renderRoot, this.speech);
   }
 
-  #edit(program: Program): void {
-    const text = textOf(program.bytes);
-    this.#show(drafts().find(({ id }) => id === draftIds.get(program)) ?? draftOf(program.name, text));
-    if (this.#open.draft.text === text) this.#code.take();
-    this.#listenTo(program);
+  #showStage(): void {
+    const [bar, button] = ['.stages', '.stages [aria-current]'].map((it) =>
+      this.renderRoot.querySelector<HTMLElement>(it),
+    );
+    if (bar && button) bar.scrollLeft = button.offsetLeft - (bar.clientWidth - button.offsetWidth) / 2;
   }
 
-  #show(draft: Draft): void {
-    this.#open = new OpenDraft(draft);
-    this.#drafts = drafts();
-    this.#code.open(draft.text);
-    this.#program = this.#problem = this.#deleted = undefined;
-    this.#printed = '';
-    this.requestUpdate();
-  }
-
-  readonly #write = (text: string): void => {
-    this.#open.write(text);
-    this.#deleted = undefined;
-    if (!this.#drafts.some(({ id }) => id === this.#open.draft.id)) this.#drafts = drafts();
-    this.requestUpdate();
-  };
-
-  readonly #follow = (): void => {
-    if (this.#open.follow()) this.#code.replace(this.#open.draft.text);
-    this.#drafts = drafts();
-    this.requestUpdate();
-  };
-
-  readonly #save = (): void => {
-    const { name, text } = this.#open.draft;
-    download(new Blob([text], { type: 'text/javascript' }), name);
-    this.#open.wasDownloaded();
-  };
-
-  readonly #delete = (): void => {
-    const { draft } = this.#open;
-    this.#open.delete();
-    this.#show(lastDraft() ?? newDraft());
-    this.#deleted = draft;
-    void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.standing button')?.focus());
-  };
-
-  #restore(draft: Draft): void {
-    this.#show(draft);
-    this.#write(draft.text);
+  readonly #open = (stage: Stage): void => {
+    this.#stage = stage;
+    this.#forget();
+    this.host.showChecks();
+    this.host.showAddress(addressOf(stage, location.hash));
+    this.#sheet.code.showMethods(stage.methods);
+    void this.updateComplete.then(() => this.#showStage());
     this.focus();
-  }
+  };
 
-  #run(how: How): void {
-    const program = { name: this.#open.draft.name, bytes: new TextEncoder().encode(this.#code.take()) };
-    this.#how = how;
-    this.#listenTo(program);
-    this.#clear();
-    this.host.run(program, how);
-  }
-
-  #listenTo(program: Program): void {
-    this.#program = program;
-    draftIds.set(program, this.#open.draft.id);
-    const ifLast = (work: () => void): void => (this.#program === program ? work() : undefined);
-    authors.set(program, {
-      runsNewer: (again) => this.isConnected && this.#code.isNewer && (this.#run(again), true),
-      begin: () => ifLast(() => this.#clear()),
-      hear: ({ printed, fault }) => ifLast(() => this.#hear(printed, fault)),
-      fail: (reason) => ifLast(() => this.#hear(reason.printed ?? '', reason)),
-    });
-  }
-
-  #clear(): void {
-    [this.#printed, this.#problem] = ['', undefined];
-    this.#code.mark(undefined);
+  /** Drops the last result. */
+  #forget(): void {
+    this.#checking?.stop();
+    this.#failure?.free();
+    this.#checking = this.#failure = this.#unwritten = undefined;
+    if (this.#pane === 'hints') this.#pane = undefined;
+    // The sheet opens its first text while it is made.
+    if (this.hasUpdated) this.#sheet.code.showRan([]);
     this.requestUpdate();
   }
 
-  #hear(printed: string, problem: Fault | Reason | undefined): void {
-    if (printed === '' && problem === undefined) return;
-    if (this.#printed === '' && printed !== '' && problem?.line === undefined) this.#pane ??= 'console';
-    this.#printed = (this.#printed + printed).slice(-CONSOLE_MAX);
-    if (problem !== undefined) {
-      this.#problem = problem;
-      this.#code.mark(problem.line, 'why' in problem ? problem.detail : problem.text);
+  async check(): Promise<void> {
+    const [sheet, before, pane] = [this.#sheet, this.#failure?.check, this.#pane];
+    this.#forget();
+    this.host.showChecks();
+    const { name, text } = sheet.draft;
+    const empty = sheet.code.emptyMethods();
+    const checking = (this.#checking = new Checking(this.#stage, sheet.take()));
+    await checking.run(() => this.requestUpdate());
+    if (this.#checking !== checking) return;
+    const { outcome, check, printed, stage } = checking;
+    if (outcome?.kind === 'trouble') sheet.hear(outcome.printed ?? '', outcome);
+    else sheet.hear(printed, outcome?.kind === 'ended' ? outcome.fault : undefined);
+    for (const each of STAGES.filter(({ checks }) => checks.some((it) => checking.done.get(it) === 'passed'))) {
+      const isWhole = each.checks.every((it) => checking.done.has(it));
+      // An earlier stage keeps the text that was written for it.
+      if (isWhole && (each === stage || passed(each.id) === undefined)) notePassed(each.id, { name, text });
+    }
+    if (outcome?.kind === 'ended' && check !== undefined) {
+      const failure = (this.#failure = new Failure(check, outcome));
+      this.#unwritten = outcome.fault ? undefined : check.methods.find((method) => empty.includes(method));
+      if (pane === 'hints' && check === before) this.#pane = pane;
+      this.#goToStep(failure.position);
+      await failure.read();
     }
     this.requestUpdate();
+    await this.updateComplete;
+    this.renderRoot.querySelector('.steps [aria-current="step"]')?.scrollIntoView({ block: 'nearest' });
+    this.renderRoot.querySelector('.verdict')?.scrollIntoView({ block: 'nearest' });
   }
+
+  readonly #goToStep = (position: number): void => {
+    const failure = this.#failure;
+    if (failure === undefined) return;
+    failure.position = position;
+    this.#sheet.code.showRan(failure.step?.lines ?? [], failure.suspect);
+    this.requestUpdate();
+  };
+
+  #run(how: How, from?: Failure['takeOver']): void {
+    this.#how = how;
+    this.#checking?.stop();
+    this.#sheet.code.showRan([]);
+    // A run is repeated by the text that has made it.
+    const program = from === undefined ? undefined : this.#checking?.program;
+    this.host.run(program ?? this.#sheet.take(), how, from);
+  }
+
+  readonly #actions: CheckActions = {
+    open: this.#open,
+    goToStep: this.#goToStep,
+    goToMethod: (name) => this.#sheet.code.goToMethod(name),
+    play: () => this.#run('live'),
+    playOn: () => this.#run('live', this.#failure?.takeOver),
+    begin: (hasRaft) => {
+      this.#sheet.openText(hasRaft ? 'raft.mjs' : 'store.mjs', starter(this.speech.language, hasRaft));
+      this.focus();
+    },
+    restore: () => {
+      const { name, text } = passed(this.#stage.id) ?? this.#sheet.draft;
+      this.#sheet.openText(name, text);
+      this.focus();
+    },
+  };
 
   protected override render(): TemplateResult {
-    const say = this.#say;
-    const way = (how: How): TemplateResult =>
-      html`<button class=${how !== this.#how ? '' : this.#program === undefined ? 'primary' : 'last'} data-testid="editor-${how}" @click=${() => this.#run(how)}>${say(`editor.${how}`)}</button>`;
-    return html`<h2 class="hidden-text" tabindex="-1">${say('editor.title')}</h2>
-      <div class="buttons">
-        ${WAYS.map(way)}
-        <button class="plain close" data-testid="editor-close" @click=${() => this.host.close()}>${say('editor.close')}</button>
-      </div>
-      ${this.#files()} ${this.#standing()}
-      <div class="code panel">${this.#code.view.dom}</div>
-      ${this.#problemLine()}
-      <div class="buttons">
-        ${this.#switch('console')} ${this.#switch('protocol')}
-        <p id="keys" class="muted">${say('editor.keys')}</p>
-      </div>
-      ${this.#below()}`;
+    const [speech, stage, sheet, checking, failure] = [
+      this.speech,
+      this.#stage,
+      this.#sheet,
+      this.#checking,
+      this.#failure,
+    ];
+    const { language } = speech;
+    const say = sayIn(language);
+    const hasRaft = !usesClasses(sheet.draft.text) || /\bclass\s+Raft\b/.test(sheet.draft.text);
+    const isRunning = checking !== undefined && checking.outcome === undefined && stage.part === 'hunt';
+    const link = (address: string, text: string): TemplateResult =>
+      html`<a href=${address} target="_blank" rel="noopener">${text}</a>`;
+    const way = (how: How, look: string): TemplateResult =>
+      html`<button class=${look} data-testid="editor-${how}" @click=${() => this.#run(how)}>${say(`editor.${how}`)}</button>`;
+    return html`${stageBar(stage, failure && stageOf(failure.check), this.#open, language)}
+      <section class="work" aria-label=${say('editor.title')}>
+        <div class="task">
+          <h2 tabindex="-1">${stage.title[language]}</h2>
+          <p>
+            <span class="muted">${withCode(stage.task[language])}</span>
+            ${link(`?lang=${language}&lesson=${stage.lesson}`, say('stage.lesson'))} ·
+            ${link(PAPER, say('stage.paper', { section: stage.paper }))}
+          </p>
+        </div>
+        <div class="files">${sheet.files()} ${way('tests', 'plain')} ${way('hunt', 'plain')}</div>
+        <div class="code panel">${sheet.code.view.dom}</div>
+        ${sheet.problemLine()} ${this.#hintList()} ${this.#below()}
+        <div class="buttons">
+          <button class="primary" data-testid="editor-check" aria-keyshortcuts="Control+Enter Meta+Enter" @click=${() => (isRunning ? checking.stop() : void this.check())}>
+            ${say(isRunning ? 'editor.stop' : 'editor.check')}
+          </button>
+          ${way('live', '')} ${this.#hintButton()}
+          <span class="switches">${this.#switch('rules')} ${this.#switch('api')} ${this.#switch('console')}</span>
+        </div>
+        <div class="foot">${sheet.standing()}<p id="keys" class="muted">${say('editor.keys')}</p></div>
+      </section>
+      ${this.showsRun ? nothing : checksPane({ stage, checking, failure, unwritten: this.#unwritten, hasRaft, speech: withStageWords(speech) }, this.#actions)}`;
   }
 
-  #files(): TemplateResult {
-    const [say, { draft, standing }] = [this.#say, this.#open];
-    const all = [draft, ...this.#drafts.filter(({ id }) => id !== draft.id)];
-    const when = new Intl.DateTimeFormat(this.speech.language, { dateStyle: 'short', timeStyle: 'short' });
-    const choose = ({ target }: Event): void =>
-      this.#show(drafts().find(({ id }) => id === (target as HTMLSelectElement).value) ?? draft);
-    const option = ({ id, name, time }: Draft): TemplateResult =>
-      html`<option value=${id} .selected=${live(id === draft.id)}>${id === draft.id ? name : `${name} · ${when.format(time)}`}</option>`;
-    return html`<div class="files">
-      ${all.length === 1 ? html`<b class="mono">${draft.name}</b>` : html`<select class="mono" aria-label=${say('editor.texts')} @change=${choose}>${all.map(option)}</select>`}
-      <button class="plain" @click=${this.#save}>${say('editor.save')}</button>
-      <button class="plain" title=${say('editor.new.note')} @click=${() => this.#show(newDraft())}>${say('editor.new')}</button>
-      <button class="plain" ?disabled=${standing === 'new'} @click=${this.#delete}>${say('editor.delete')}</button>
-    </div>`;
+  /** The check that hints are about: the one that fails, or else the first of the stage. */
+  get #hinted(): Check | undefined {
+    return this.#failure?.check ?? this.#stage.checks.find((check) => this.#checking?.done.has(check) !== true);
   }
 
-  #standing(): TemplateResult {
-    const [say, deleted, { standing, isCopy }] = [this.#say, this.#deleted, this.#open];
-    const words =
-      deleted === undefined
-        ? say(`editor.is.${isCopy && standing === 'kept' ? 'copy' : standing}`)
-        : html`${say('editor.deleted', { name: deleted.name })}
-            <button class="link" @click=${() => this.#restore(deleted)}>${say('editor.undo')}</button>`;
-    return html`<p role="status" class="standing ${standing === 'refused' ? 'problem' : 'muted'}">${words}</p>`;
+  #hintButton(): TemplateResult | typeof nothing {
+    const check = this.#hinted;
+    if (check === undefined) return nothing;
+    const [shown, count, isOpen] = [this.#hints.get(check) ?? 0, check.hints.length, this.#pane === 'hints'];
+    const number = Math.min(count, isOpen || shown === 0 ? shown + 1 : shown);
+    const click = (): void => {
+      this.#pane = isOpen && shown === count ? undefined : 'hints';
+      this.#hints.set(check, number);
+      this.requestUpdate();
+    };
+    const say = sayIn(this.speech.language);
+    return html`<button data-testid="editor-hint" @click=${click}>${isOpen && shown === count ? say('editor.hint.hide') : say('editor.hint', { number, count })}</button>`;
   }
 
-  #problemLine(): TemplateResult | typeof nothing {
-    const [say, problem] = [this.#say, this.#problem];
-    if (problem === undefined) return nothing;
-    const { line } = problem;
-    const text =
-      'why' in problem
-        ? explain({ ...problem, line: undefined }, this.#open.draft.name, this.speech.language)
-        : problem.text;
-    return html`<p role="alert" class="problem ${line === undefined ? '' : 'short'}">
-      ${line === undefined ? nothing : html`<button class="link" @click=${() => this.#code.goTo(line)}>${say('editor.at', { line: String(line) })}</button>`}
-      ${text}
-    </p>`;
-  }
-
-  #switch(pane: 'console' | 'protocol'): TemplateResult {
+  #switch(pane: Exclude<Pane, 'hints'>): TemplateResult {
     const toggle = (): void => {
       this.#pane = this.#pane === pane ? undefined : pane;
       this.requestUpdate();
     };
-    return html`<button aria-expanded=${this.#pane === pane} @click=${toggle}>${this.#say(`editor.${pane}`)}</button>`;
+    return html`<button class="plain" aria-expanded=${this.#pane === pane} @click=${toggle}>${this.#nameOf(pane)}</button>`;
+  }
+
+  #nameOf(pane: Pane): string {
+    const isProtocol = pane === 'api' && !usesClasses(this.#sheet.draft.text);
+    return sayIn(this.speech.language)(isProtocol ? 'editor.protocol' : `editor.${pane}`);
+  }
+
+  /** Its frame is always there, so that a screen reader says each new hint. */
+  #hintList(): TemplateResult {
+    const [check, { language }] = [this.#pane === 'hints' ? this.#hinted : undefined, this.speech];
+    const hints = check?.hints.slice(0, this.#hints.get(check) ?? 0) ?? [];
+    return html`<div aria-live="polite" class=${hints.length === 0 ? 'hidden-text' : 'hints'} data-testid="editor-hints">
+      ${hints.length === 0 ? nothing : html`<b>${check?.name[language]}</b><ol>${hints.map((hint) => html`<li>${withCode(hint[language])}</li>`)}</ol>`}
+    </div>`;
   }
 
   #below(): TemplateResult | typeof nothing {
-    const [say, pane] = [this.#say, this.#pane];
-    if (pane === undefined) return nothing;
-    if (pane === 'protocol') {
-      return html`<section class="pane panel scroll" tabindex="0" aria-label=${say('editor.protocol')}>${protocol(this.speech.language)}</section>`;
+    const [pane, { language }] = [this.#pane, this.speech];
+    if (pane === undefined || pane === 'hints') return nothing;
+    const name = this.#nameOf(pane);
+    if (pane === 'console') {
+      const printed = this.#sheet.printed || sayIn(language)('editor.console.empty');
+      return html`<pre class="pane panel scroll mono" role="region" tabindex="0" aria-label=${name}>${printed}</pre>`;
     }
-    return html`<pre class="pane panel scroll mono" role="region" tabindex="0" aria-label=${say('editor.console')}>${this.#printed || say('editor.console.empty')}</pre>`;
+    const api = (): unknown => (usesClasses(this.#sheet.draft.text) ? apiList(language) : protocol(language));
+    const content = pane === 'rules' ? ruleList(this.#stage, this.speech) : api();
+    return html`<div class="pane panel scroll" role=${pane === 'rules' ? 'group' : 'region'} tabindex="0" aria-label=${name}>${content}</div>`;
   }
 }
 

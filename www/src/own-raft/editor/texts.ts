@@ -1,11 +1,22 @@
 /** The editor's texts in the reader's language. */
 import { editor as en } from '../../i18n/en/editor.ts';
 import { catalog, type Language, type Say as SayOf } from '../../i18n/translate.ts';
+import { STAGE_WORDS } from '../../i18n/stage-words.ts';
 import { editor as zhCN } from '../../i18n/zh-cn/editor.ts';
+import type { Speech } from '../speech.ts';
 
 export type Say = SayOf<typeof en>;
 
 export const sayIn = (language: Language): Say => catalog<typeof en>(language, language === 'en' ? en : zhCN).say;
+
+/** Adds the sentences of the checks. */
+export function withStageWords(speech: Speech): Speech {
+  const tell: Speech['tell'] = (phrase) =>
+    speech.language !== 'en' && Object.hasOwn(STAGE_WORDS, phrase.code)
+      ? String(STAGE_WORDS[phrase.code]).replaceAll(/\{(\w+)\}/g, (_, name: string) => String(phrase.facts[name]))
+      : speech.tell(phrase);
+  return { ...speech, tell };
+}
 
 /** CodeMirror knows its own texts by their English. */
 export const CODEMIRROR_PHRASES = {
@@ -22,5 +33,9 @@ export const CODEMIRROR_PHRASES = {
   close: 'editor.find.close',
   'Go to line': 'editor.line',
   go: 'editor.go',
+  'Fold line': 'editor.fold',
+  'Unfold line': 'editor.unfold',
+  unfold: 'editor.unfold',
+  'folded code': 'editor.folded',
   Completions: 'editor.completions',
 } as const;

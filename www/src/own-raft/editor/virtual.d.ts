@@ -1,4 +1,8 @@
-/** Created by scripts/plugins/starter.mjs. */
-declare module 'virtual:javascript-starter' {
-  export const starter: string;
+/** Created by scripts/plugins/starter.mjs from core/cli/stages. */
+declare module 'virtual:stages' {
+  export const raft: string;
+  export const store: string;
+  export const adapter: string;
+  /** `stages.ts` has its type. */
+  export const stages: unknown;
 }

@@ -19,3 +19,6 @@ export const LIMITS = {
 export const CONSOLE_MAX = 20_000;
 
 export const MIB = 2 ** 20;
+
+/** The message of the error that ends an endless loop in a check. */
+export const ENDLESS = 'This loop does not end';

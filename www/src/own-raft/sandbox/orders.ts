@@ -33,10 +33,16 @@ export interface NodeTest {
   readonly wantsTrace: boolean;
 }
 
+export interface CheckPart {
+  readonly id: string;
+  readonly part: number;
+}
+
 export type Job =
   | ({ readonly job: 'node-test' } & NodeTest)
   | { readonly job: 'module-test'; readonly ticket: Ticket }
   | ({ readonly job: 'hunt' } & RunName)
+  | ({ readonly job: 'check' } & CheckPart)
   | { readonly job: 'live'; readonly text: string; readonly begins: boolean };
 
 /** `stuckAt` is the last position of an earlier sandbox that was stuck in this job. */

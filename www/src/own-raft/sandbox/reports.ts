@@ -108,6 +108,26 @@ export const played = v.object({
 });
 export type Played = v.InferOutput<typeof played>;
 
+/** A part of a check of a stage. Without steps, the trace is left out. */
+export const checked = v.object({
+  ...ended,
+  ...said,
+  ending: v.picklist(['passed', 'failed', 'not-reached', 'given']),
+  parts: v.pipe(count, v.maxValue(1000)),
+  trace: v.string(),
+  seed: count,
+  only: v.optional(v.array(count)),
+  headline: v.optional(phrase),
+  cause: v.optional(phrase),
+  /** Each has the lines that ran in it, with their values. */
+  steps: list(
+    v.object({ record: size, server: v.optional(size), text: phrase, lines: v.array(v.tuple([size, text])) }),
+  ),
+  first: size,
+  place: v.optional(text),
+});
+export type Checked = v.InferOutput<typeof checked>;
+
 /** The answer of a live cluster. `stop` tells why it has ended, if the trace does not. */
 export const answered = v.object({ ...ended, ...said, text: v.string(), stop: v.optional(stop) });
 export type Answered = v.InferOutput<typeof answered>;

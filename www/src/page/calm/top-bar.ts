@@ -1,4 +1,4 @@
-/** The top of the screen: four places, the search, and two menus. */
+/** The top of the screen: five places, the search, and two menus. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../../i18n/translate.ts';
 import { FIND, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
@@ -8,6 +8,7 @@ import { calmTexts } from '../../i18n/calm-texts.ts';
 export interface BarState extends HeaderState {
   readonly names: boolean;
   readonly isExpert: boolean;
+  readonly place: 'own-raft' | 'build' | undefined;
   /** The way back from the reader's own Raft, while that is shown. Then the choices for the simulation are hidden. */
   readonly leave: (() => void) | undefined;
 }
@@ -19,13 +20,14 @@ export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, 
   const search = say(leave ? 'calm.find' : 'calm.search');
   const opens = (sheet: string, text: string, look = ''): TemplateResult =>
     html`<button class="plain ${look}" popovertarget=${sheet}>${text}</button>`;
-  const runs = (id: 'own-raft' | 'help') => (event: Event) => {
+  const runs = (id: 'own-raft' | 'build' | 'help') => (event: Event) => {
     (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
     act.run(id);
   };
   const places = (look: string): TemplateResult =>
-    html`${opens('stories', t('story.label'), look)} ${opens('museum', t('museum.label'), look)}
-      <button class="plain own ${look}" aria-current=${leave ? 'page' : nothing} @click=${runs('own-raft')}>${t('header.own')}</button>`;
+    html`<button class="plain ${look}" data-testid="build" aria-current=${state.place === 'build' ? 'page' : nothing} @click=${runs('build')}>${t('header.build')}</button>
+      ${opens('stories', t('story.label'), look)} ${opens('museum', t('museum.label'), look)}
+      <button class="plain own ${look}" aria-current=${state.place === 'own-raft' ? 'page' : nothing} @click=${runs('own-raft')}>${t('header.own')}</button>`;
   const option = (text: string, isOn: boolean, toggle: () => unknown): TemplateResult =>
     html`<label><input type="checkbox" .checked=${isOn} @change=${toggle} />${text}</label>`;
   return html`<header class="bar">

@@ -31,7 +31,7 @@ async function onNodes(
   const run = nodeHunt.run(String(name.seed), nodes.inRun(stuckAt), name.only && wide(name.only), name.bytesMax);
   report({ kind: 'working' });
   const { findings, wrong_steps } = tools.outcomeOf(run.trace);
-  const [trace, unreached] = [run.trace + nodes.source, nodes.unreached()];
+  const [trace, unreached] = [run.trace + nodes.source, nodes.recorder?.unreached()];
   return { kind: 'ended', ...run, trace, findings, wrong_steps, unreached, ...nodes.said(run.failure?.server) };
 }
 

@@ -26,12 +26,15 @@ async function loadClass(
 ): Promise<NodeExchange> {
   const script = await loadScript(name, recorder?.code ?? textOf(bytes), print);
   const lives: NodeObject[] = [];
+  const subjectsOf = (node: NodeObject | undefined): unknown[] =>
+    Array.isArray(node?.watched) ? node.watched : [node];
   return (server, text) => {
+    let output: unknown;
     try {
       const input = JSON.parse(text) as { line: number; init?: unknown };
-      recorder?.begin();
+      recorder?.begin(input, () => subjectsOf(lives[server]));
       if (input.init !== undefined) lives[server] = new script.Raft(input.init);
-      const output = lives[server]?.step(input);
+      output = lives[server]?.step(input);
       if (typeof output !== 'object' || output instanceof Promise) return undefined;
       return JSON.stringify({ line: input.line, ...recorder?.places(), ...output });
     } catch (error) {
@@ -39,6 +42,8 @@ async function loadClass(
       print(frames);
       threw(fault);
       return { reason: fault.text };
+    } finally {
+      recorder?.end(output);
     }
   };
 }

@@ -1,9 +1,12 @@
 /** Loads the reader's JavaScript class, and finds the lines of its errors. */
 import type { Fault } from '../reports.ts';
+import { ownPart } from './lines/recorder.ts';
 import { Refusal } from './refusal.ts';
 
 export interface NodeObject {
   step(line: unknown): unknown;
+  /** The adapter names the reader's objects. */
+  readonly watched?: unknown;
 }
 
 export interface Script {
@@ -44,10 +47,11 @@ export async function loadScript(name: string, code: string, print: (text: strin
   const url = URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
   const firstLine = (stack = ''): number | undefined =>
     Number.parseInt(stack.split(`${url}:`, 2)[1] ?? '') || undefined;
+  const lastLine = ownPart(code).split('\n').length;
   const describe: Script['describe'] = (thrown) => {
     const stack = thrown instanceof Error ? String(thrown.stack).split('\n') : [];
-    const own = stack.filter((frame) => frame.includes(`${url}:`)).slice(0, 20);
-    const line = firstLine(own[0]) ?? (reportedLine(thrown, url) || undefined);
+    const own = stack.filter((frame) => (firstLine(frame) ?? Infinity) <= lastLine).slice(0, 20);
+    const line = [firstLine(own[0]) ?? reportedLine(thrown, url)].find((it = 0) => 0 < it && it <= lastLine);
     const frames = own.map((frame) => `${frame.replaceAll(url, name)}\n`).join('');
     return { text: shown(thrown).replaceAll(url, name).slice(0, 1000), line, frames };
   };

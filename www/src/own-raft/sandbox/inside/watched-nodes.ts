@@ -5,7 +5,7 @@ import { LIMITS, MIB } from '../limits.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault, Position, Said } from '../reports.ts';
 import { report } from './channel.ts';
-import { record } from './lines/recorder.ts';
+import { record, type Recorder } from './lines/recorder.ts';
 import { loadNodes } from './nodes.ts';
 
 /** The interval between two reports of the position, in ms. */
@@ -22,8 +22,8 @@ const labelled = (server: number | undefined, text: string): string =>
 export interface WatchedNodes {
   /** The `source` line for their traces. Empty unless their lines are recorded. */
   readonly source: string;
-  /** Their lines that have not run in this sandbox, if those are recorded. */
-  unreached(): number[] | undefined;
+  /** Undefined unless their lines are recorded. */
+  readonly recorder: Recorder | undefined;
   /** The nodes for a run. They are spared the line at which they are known to get stuck. */
   inRun(stuckAt: Position | undefined): NodeExchange;
   /** The nodes for something that is not repeated. They report only that they go on. */
@@ -78,7 +78,7 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
   };
   return {
     source: recorder?.source ?? '',
-    unreached: () => recorder?.unreached(),
+    recorder,
     inRun: (stuckAt) => watched(true, stuckAt),
     outsideRun: () => watched(false),
     said(wanted) {

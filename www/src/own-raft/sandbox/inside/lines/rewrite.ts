@@ -28,10 +28,11 @@ function ownField(target: AnyNode): string {
   return target.computed || keyOf(target) === 'length' ? ownField(target.object) : '';
 }
 
-/** The expressions that write each variable. The node's class is the one with `step`. */
+/** The expressions that write each variable. The node's class is the one with `step`, or the starter's `Raft`. */
 function writersOf(program: AnyNode): [variable: string, writers: Set<AnyNode>][] {
   const all = allOf(program);
-  const own = all.filter((node) => node.type === 'ClassBody' && node.body.map(keyOf).includes('step')).flatMap(allOf);
+  const isOwn = (member: AnyNode): boolean => ['step', 'onRequestVote'].includes(keyOf(member));
+  const own = all.filter((node) => node.type === 'ClassBody' && node.body.some(isOwn)).flatMap(allOf);
   const writing = (field: string): AnyNode[] => own.filter((node) => targetsOf(node).map(ownField).includes(field));
   const replies = all.filter((node) =>
     (node.type === 'ObjectExpression' ? node.properties : targetsOf(node)).some((part) => OF_REPLY.has(keyOf(part))),
@@ -86,7 +87,9 @@ export function rewrite(text: string, program: AnyNode): string {
       .filter(([, nodes]) => nodes.has(node) && !isInChain)
       .map(([variable]) => ` ${WROTE}(${line},'${variable}',`);
     insert(node.start, (mark?.[0] ?? '') + calls.join(''));
-    if (node.type === 'BlockStatement' && isFunction(parent)) insert(node.start + 1, `${RAN}(${lineOf(parent)});`);
+    // The adapter knows an unwritten method by its empty body, and a loop with such a body must still be seen.
+    if (node.type === 'BlockStatement' && (node.body.length > 0 ? isFunction(parent) : /^For|While/.test(parent.type)))
+      insert(node.start + 1, `${RAN}(${lineOf(parent)});`);
     for (const child of childrenOf(node)) visit(child, node, line);
     insert(node.end, ')'.repeat(calls.length) + (mark?.[1] ?? ''));
   };

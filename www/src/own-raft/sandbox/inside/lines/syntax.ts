@@ -1,7 +1,10 @@
 /** Questions to a syntax tree. */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 
-const MUTATORS = new Set('push pop shift unshift splice fill sort reverse set add delete clear'.split(' '));
+/** The last three are those of the starter's `Log`. */
+const MUTATORS = new Set(
+  'push pop shift unshift splice fill sort reverse set add delete clear append removeAfter compact'.split(' '),
+);
 
 export const lineOf = (node: AnyNode): number => node.loc?.start.line ?? 0;
 

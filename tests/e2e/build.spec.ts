@@ -1,0 +1,88 @@
+/** Building a Raft in stages. `www/test/stage-checks.test.ts` has what the checks find. */
+import { readFileSync } from 'node:fs';
+
+import type { Locator, Page } from '@playwright/test';
+
+import { ADAPTER, onlyStore, solution } from '../stages/solution.ts';
+import { problems } from './axe.ts';
+import { codeOf, editorOf, write } from './editor.ts';
+import { expect, test } from './lab.ts';
+
+test.slow();
+const LONG = { timeout: 45_000 };
+
+async function check(page: Page, text: string | undefined, expected: string | RegExp): Promise<Locator> {
+  if (text !== undefined) await write(page, text);
+  await codeOf(page).press('ControlOrMeta+Enter');
+  const verdict = page.getByTestId('check-verdict');
+  await expect(verdict).toContainText(expected, LONG);
+  return verdict;
+}
+
+test('a stage leads from the starter to its success, and on to the next @journey', async ({ lab, page, troubles }) => {
+  await lab.open('?lang=en');
+  await page.getByRole('button', { name: 'Build', exact: true }).click();
+  await expect(codeOf(page)).toContainText('class Raft extends Server');
+  await expect(page.locator('iframe')).toHaveCount(0);
+  await check(page, undefined, 'onStart is still empty');
+  await check(page, solution('vote'), 'Stage 1 is done');
+  expect(await problems(page)).toEqual([]);
+
+  const [saved] = await Promise.all([page.waitForEvent('download'), codeOf(page).press('ControlOrMeta+s')]);
+  expect(readFileSync(await saved.path(), 'utf8')).toBe(solution('vote') + ADAPTER);
+  await page.getByTestId('check-next').click();
+  await expect(page).toHaveURL(/#build&stage=lead$/);
+  await write(page, '// ruined');
+  await page.reload();
+  await expect(codeOf(page)).toHaveText('// ruined');
+  await page.getByTestId('stage-vote').click();
+  await page.getByRole('button', { name: 'Open the last text that passed' }).click();
+  await check(page, undefined, 'Stage 1 is done');
+  await editorOf(page).getByRole('combobox').selectOption({ index: 1 });
+  await expect(codeOf(page)).toHaveText('// ruined');
+  expect(troubles).toEqual([]);
+});
+
+test('a failure has its steps, its lines with their values, and hints, and can be played on', async ({ page }) => {
+  await page.goto('./?lang=en#build&stage=repair');
+  await check(page, solution('repair', ['if (this.log.termAt(index) === entry.term) continue;', '']), 'acknowledged');
+  const editor = editorOf(page);
+  await expect(editor.locator('.steps [aria-current="step"]')).toContainText('remove index');
+  await expect(editor.locator('.ran-line', { hasText: 'removeAfter' })).toContainText('log: [a b c] → [a]');
+  for (const count of [1, 2, 3]) {
+    await page.getByTestId('editor-hint').click();
+    await expect(page.getByTestId('editor-hints').getByRole('listitem')).toHaveCount(count);
+  }
+  expect(await problems(page)).toEqual([]);
+  await page.getByTestId('check-play-on').click();
+  await expect(page.locator('kvraft-live [data-role="leader"]').first()).toBeVisible(LONG);
+  await page.getByTestId('editor-check').click();
+  await expect(page.getByTestId('check-verdict')).toContainText('acknowledged', LONG);
+});
+
+test('a syntax error, an exception and an endless loop are shown at their line', async ({ page }) => {
+  await page.goto('./?lang=en#build&stage=vote');
+  for (const [statement, expected] of [
+    ['let = = 1;', 'cannot be loaded'],
+    ['this.sendRequestVote(7, {});', 'expected one of this.peers'],
+    ['while (true) {}', 'This loop does not end'],
+  ] as const) {
+    await check(page, solution('vote', ['onElectionTimeout() {', `onElectionTimeout() {\n${statement}`]), expected);
+    await expect(editorOf(page).locator('.fault-line')).toContainText(statement);
+  }
+});
+
+test('a store on our Raft is built in a frame of course notes, and serves the form', async ({ page }) => {
+  await page.goto('./?lang=en#build&stage=store&embed');
+  await page.getByRole('button', { name: 'Begin a new file on our Raft' }).click();
+  await expect(page.getByTestId('own-leave')).toBeHidden();
+  await expect(codeOf(page)).not.toContainText('class Raft');
+  await check(page, onlyStore(), 'Stage 8 is done');
+  await page.getByTestId('editor-live').click();
+  const live = page.locator('kvraft-live');
+  await expect(live.locator('[data-role="leader"]').first()).toBeVisible(LONG);
+  await live.getByRole('textbox', { name: 'Key' }).fill('colour');
+  await live.getByRole('textbox', { name: 'Value' }).fill('sky blue');
+  await live.getByRole('button', { name: 'Put', exact: true }).click();
+  await expect(live.getByText('sky blue', { exact: true }).first()).toBeVisible(LONG);
+});

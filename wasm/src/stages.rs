@@ -1,0 +1,82 @@
+//! Runs the checks of the stages on nodes that JavaScript provides. Only the page uses this.
+
+use crate::error::LabError;
+use crate::evidence::PhraseView;
+use crate::node::nodes_of;
+use crate::options;
+use crate::session::to_js;
+use js_sys::Function;
+use kvraft_debugger::node::stages::{Check, Checked, Step};
+use serde::Serialize;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::*;
+
+/// A part of a check that was run. See `Checked` in the core.
+#[derive(Debug, Serialize, Tsify)]
+pub struct CheckedView {
+    #[tsify(type = "'passed' | 'failed' | 'not-reached' | 'given'")]
+    ending: &'static str,
+    /// The number of parts of the check.
+    parts: u64,
+    trace: String,
+    seed: u64,
+    #[tsify(optional)]
+    only: Option<Vec<u64>>,
+    #[tsify(optional)]
+    headline: Option<PhraseView>,
+    #[tsify(optional)]
+    cause: Option<PhraseView>,
+    steps: Vec<CheckStepView>,
+    first: usize,
+    #[tsify(optional)]
+    place: Option<String>,
+}
+
+/// One step on the way to a failure.
+#[derive(Debug, Serialize, Tsify)]
+pub struct CheckStepView {
+    record: usize,
+    inputs: Vec<u64>,
+    #[tsify(optional)]
+    server: Option<u32>,
+    text: PhraseView,
+}
+
+/// The ids of all checks, in their order.
+#[wasm_bindgen]
+pub fn node_checks() -> Vec<String> {
+    Check::ALL.iter().map(|check| check.id.to_owned()).collect()
+}
+
+/// Runs a part of a check. `source` is the `source` line for its trace, or empty.
+#[wasm_bindgen]
+pub fn run_node_check(
+    id: &str,
+    seed: &str,
+    part: u32,
+    source: &str,
+    #[wasm_bindgen(unchecked_param_type = "NodeExchange")] exchange: &Function,
+) -> Result<Ts<CheckedView>, JsValue> {
+    let check = Check::named(id)
+        .ok_or_else(|| LabError::invalid("id", &"expected one of `node_checks`"))?;
+    let Checked { ending, run, seed, only, headline, cause, steps, first, place } =
+        check.run(options::seed(seed)?, part.into(), &mut nodes_of(exchange), source);
+    let step = |Step { record, inputs, server, statement }| CheckStepView {
+        record,
+        inputs: inputs.collect(),
+        server,
+        text: PhraseView::from(&statement),
+    };
+    to_js(&CheckedView {
+        ending: ending.name(),
+        parts: check.parts(),
+        trace: run.trace,
+        seed,
+        only,
+        headline: headline.as_ref().map(PhraseView::from),
+        cause: cause.as_ref().map(PhraseView::from),
+        steps: steps.into_iter().map(step).collect(),
+        first,
+        place,
+    })
+}

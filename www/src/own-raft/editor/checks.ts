@@ -1,0 +1,148 @@
+/** Beside the code: the checks of a stage, and then its rules, its failure or its success. */
+import { html, nothing, type TemplateResult } from 'lit';
+
+import { ENDLESS } from '../sandbox/limits.ts';
+import { explain } from '../sandbox/trouble.ts';
+import { withCode, type Speech } from '../speech.ts';
+import type { Checking } from './checking.ts';
+import type { Failure } from './failure.ts';
+import { passed } from './passed.ts';
+import { numberOf, stageOf, STAGES, type Check, type Stage } from './stages.ts';
+import { sayIn } from './texts.ts';
+
+export interface Shown {
+  readonly stage: Stage;
+  /** The last run of this stage's checks, and its failure. */
+  readonly checking: Checking | undefined;
+  readonly failure: Failure | undefined;
+  /** A method that the failed check needs, and that was empty. */
+  readonly unwritten: string | undefined;
+  /** Whether the text has the class `Raft`. */
+  readonly hasRaft: boolean;
+  readonly speech: Speech;
+}
+
+export interface CheckActions {
+  readonly open: (stage: Stage) => void;
+  readonly goToStep: (position: number) => void;
+  readonly goToMethod: (name: string) => void;
+  readonly play: () => void;
+  readonly playOn: () => void;
+  readonly begin: (hasRaft: boolean) => void;
+  readonly restore: () => void;
+}
+
+const MARKS = { open: '○', running: '…', passed: '✓', given: '✓', failed: '✕', unknown: '?' } as const;
+
+function markOf(check: Check, checking: Checking | undefined): keyof typeof MARKS {
+  const { outcome } = checking ?? {};
+  if (checking?.check !== check || outcome?.kind === 'stopped') return checking?.done.get(check) ?? 'open';
+  if (outcome === undefined) return 'running';
+  return outcome.kind === 'ended' && outcome.ending === 'failed' ? 'failed' : 'unknown';
+}
+
+function checkList({ stage, checking, speech: { language } }: Shown): TemplateResult {
+  const say = sayIn(language);
+  const row = (mark: keyof typeof MARKS, text: string, share?: number): TemplateResult =>
+    html`<li class=${mark}>
+      <span role="img" aria-label=${say(`check.is.${mark}`)}>${MARKS[mark]}</span>${text}
+      ${mark === 'running' && share ? html`<progress aria-label=${text} value=${share}></progress>` : nothing}
+    </li>`;
+  const earlier = STAGES.slice(0, STAGES.indexOf(stage)).flatMap(({ checks }) => checks);
+  const open = earlier.find((check) => checking?.done.has(check) !== true);
+  const mark = open === undefined ? 'passed' : markOf(open, checking);
+  const text =
+    open === undefined || mark === 'open' || mark === 'running'
+      ? say('check.earlier', { count: numberOf(stage) - 1 })
+      : say('check.of', { number: numberOf(stageOf(open)), name: open.name[language] });
+  return html`<ul class="checks" aria-label=${say('check.list')} data-testid="check-list">
+    ${earlier.length === 0 ? nothing : row(mark, text)}
+    ${stage.checks.map((check) => row(markOf(check, checking), check.name[language], checking?.share))}
+  </ul>`;
+}
+
+export function ruleList(stage: Stage, { language }: Speech): TemplateResult {
+  return html`<ul class="rules">${stage.rules.map((rule) => html`<li>${withCode(rule[language])}</li>`)}</ul>`;
+}
+
+function rules(shown: Shown, act: CheckActions): TemplateResult {
+  const { stage, speech, hasRaft } = shown;
+  const say = sayIn(speech.language);
+  const link = (text: string, click: () => void): TemplateResult =>
+    html`<button class="link" @click=${click}>${text}</button>`;
+  return html`<section class="about scroll" tabindex="0" aria-label=${say('stage.rules')}>
+    <h3>${say('stage.rules')}</h3>
+    ${ruleList(stage, speech)}
+    ${stage.id === 'store' && hasRaft && passed('restart') === undefined ? html`<p>${say('stage.skip')} ${link(say('stage.skip.do'), () => act.begin(false))}</p>` : nothing}
+    ${passed(stage.id) === undefined ? nothing : html`<p>${link(say('stage.restore'), act.restore)}</p>`}
+  </section>`;
+}
+
+/** The sentence of a result, and what follows it. */
+function verdictOf(shown: Shown, act: CheckActions): readonly [unknown, unknown] | undefined {
+  const { stage, checking, failure, unwritten, speech } = shown;
+  const say = sayIn(speech.language);
+  const outcome = checking?.outcome;
+  if (checking === undefined || outcome === undefined || outcome.kind === 'stopped') return undefined;
+  if (outcome.kind === 'trouble') {
+    if (outcome.why === 'load') return [say('check.unread'), say('check.unread.next')];
+    return [explain(outcome, checking.program.name, speech.language), ''];
+  }
+  if (outcome.kind === 'given')
+    return [
+      say('check.given'),
+      html`<button class="link" @click=${() => act.begin(true)}>${say('check.given.do')}</button>`,
+    ];
+  if (outcome.kind !== 'ended') {
+    const isLast = stage === STAGES.at(-1);
+    return [
+      html`✓ ${say(isLast ? 'check.finished' : 'check.passed', { number: numberOf(stage) })}`,
+      say(isLast ? 'check.finished.next' : 'check.passed.next'),
+    ];
+  }
+  const { fault, headline, cause } = outcome;
+  const said = headline === undefined ? '' : speech.tell(headline);
+  if (fault?.text.includes(ENDLESS) === true) return [say('check.endless'), say('check.endless.next')];
+  if (fault !== undefined) return [say('check.threw'), html`<code>${fault.text}</code>`];
+  if (unwritten !== undefined) {
+    const go = html`<button class="link" @click=${() => act.goToMethod(unwritten)}>${say('check.unwritten.do')}</button>`;
+    return [withCode(say('check.unwritten', { method: unwritten })), html`${withCode(said)} ${go}`];
+  }
+  const hasLines = (failure?.step?.lines.length ?? 0) > 0;
+  const line = failure?.suspect;
+  const parts = [
+    cause && say('check.cause', { cause: speech.tell(cause) }),
+    hasLines && (line === undefined ? say('check.lines') : say('check.suspect', { line: String(line) })),
+  ];
+  return [withCode(said), withCode(parts.filter(Boolean).join(' '))];
+}
+
+export function checksPane(shown: Shown, act: CheckActions): TemplateResult {
+  const { stage, checking, failure, unwritten, speech } = shown;
+  const say = sayIn(speech.language);
+  const [verdict, next] = [verdictOf(shown, act), STAGES[numberOf(stage)]];
+  const hasPassed = checking?.outcome?.kind === 'passed';
+  const earlier = failure === undefined || stageOf(failure.check) === stage ? undefined : stageOf(failure.check);
+  const ways = html`<p class="buttons">
+    ${next && html`<button class="primary" data-testid="check-next" @click=${() => act.open(next)}>${say('check.next', { name: next.name[speech.language] })}</button>`}
+    <button @click=${act.play}>${say('editor.live')}</button>
+  </p>`;
+  const story = (): TemplateResult | undefined =>
+    failure &&
+    html`${failure.render(speech, act.goToStep)}
+      <p class="buttons end">
+        <button data-testid="check-play-on" @click=${act.playOn}>${say('check.play-on')}</button>
+      </p>`;
+  const hasStory = failure !== undefined && unwritten === undefined && failure.checked.steps.length > 0;
+  const back =
+    earlier &&
+    html`<button class="link" @click=${() => act.open(earlier)}>${say('check.open', { number: numberOf(earlier) })}</button>`;
+  return html`<section class="result" aria-label=${say('check.title')}>
+    ${checkList(shown)}
+    <div class="verdict ${hasPassed ? 'success' : ''}" aria-live="polite" data-testid="check-verdict">
+      ${verdict && html`<h3>${verdict[0]}</h3><p class="muted">${verdict[1]} ${back}</p>`}
+    </div>
+    ${hasPassed ? ways : nothing}
+    ${hasStory ? story() : rules(shown, act)}
+  </section>`;
+}

@@ -1,0 +1,32 @@
+/** The methods of the classes in the editor. */
+import { ensureSyntaxTree } from '@codemirror/language';
+import type { EditorState } from '@codemirror/state';
+
+export interface Method {
+  readonly name: string;
+  /** The position of its name, and the end of the first line of its body. */
+  readonly from: number;
+  readonly inside: number;
+  /** Whether its body has at most comments. */
+  readonly isEmpty: boolean;
+}
+
+/** The time for parsing, in ms. */
+const PARSE_MAX = 200;
+
+export function methodsOf(state: EditorState): readonly Method[] {
+  const methods: Method[] = [];
+  ensureSyntaxTree(state, state.doc.length, PARSE_MAX)?.iterate({
+    enter({ name, node }) {
+      if (name !== 'MethodDeclaration') return true;
+      const [key, body] = [node.getChild('PropertyDefinition'), node.getChild('Block')];
+      if (key === null || body === null) return false;
+      let isEmpty = true;
+      for (let child = body.firstChild; child !== null; child = child.nextSibling)
+        isEmpty &&= /^[{}]$|Comment$/.test(child.name);
+      methods.push({ name: state.sliceDoc(key.from, key.to), from: key.from, inside: body.from + 1, isEmpty });
+      return false;
+    },
+  });
+  return methods;
+}

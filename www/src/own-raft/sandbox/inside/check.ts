@@ -1,0 +1,31 @@
+/** A part of a check of a stage. A run that fails is repeated, to see the values in the lines of its steps. */
+import { loadHuntTools, wide } from '../../../engine/hunt-tools.ts';
+import { loadNodeTools } from '../../../engine/node-tools.ts';
+import type { CheckPart } from '../orders.ts';
+import type { Checked, Position } from '../reports.ts';
+import { report } from './channel.ts';
+import { Values } from './lines/values.ts';
+import type { Loaded } from './loaded.ts';
+
+const SEED = '0';
+/** The most statements of one step. No Raft comes near that, and an endless loop reaches it at once. */
+const STATEMENTS_MAX = 1_000_000;
+
+export async function check(loaded: Loaded, { id, part }: CheckPart, stuckAt: Position | undefined): Promise<Checked> {
+  const [tools, nodes] = [await loadNodeTools(await loaded.tools()), await loaded.nodes()];
+  nodes.recorder?.limit(STATEMENTS_MAX);
+  const run = tools.check(id, SEED, part, nodes.source, nodes.inRun(stuckAt));
+  const values = new Values(new Set(run.steps.flatMap(({ inputs }) => inputs)));
+  if (run.steps.length > 0 && nodes.recorder !== undefined && stuckAt === undefined) {
+    const hunt =
+      run.parts > 1 ? new (await loadHuntTools(await loaded.tools())).NodeHunt(nodes.outsideRun()) : undefined;
+    nodes.recorder.observer = values;
+    if (hunt === undefined) tools.check(id, SEED, part, '', nodes.outsideRun());
+    else hunt.run(String(run.seed), nodes.outsideRun(), run.only && wide(run.only));
+    nodes.recorder.observer = undefined;
+    hunt?.free();
+  }
+  report({ kind: 'working' });
+  const steps = run.steps.map(({ inputs, ...step }) => ({ ...step, lines: values.of(inputs) }));
+  return { kind: 'ended', ...run, trace: steps.length === 0 ? '' : run.trace, steps, ...nodes.said() };
+}

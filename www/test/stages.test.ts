@@ -1,0 +1,162 @@
+/** The table of the stages, the starter, and what the editor makes of a text. */
+import { existsSync, readFileSync } from 'node:fs';
+import { runInThisContext } from 'node:vm';
+
+import { javascript } from '@codemirror/lang-javascript';
+import { EditorState } from '@codemirror/state';
+import { afterEach, expect, test, vi } from 'vitest';
+
+import { ADAPTER, solution } from '../../tests/stages/solution.ts';
+import { catalogue } from '../scripts/build/catalogue.mjs';
+import { loadNodeTools } from '../src/engine/node-tools.ts';
+import { API } from '../src/i18n/stage-api.ts';
+import { STAGE_WORDS, STARTER_COMMENTS } from '../src/i18n/stage-words.ts';
+import { methodsOf } from '../src/own-raft/editor/methods.ts';
+import { notePassed, passed, stageToGoOn } from '../src/own-raft/editor/passed.ts';
+import { addressOf, stageIn, STAGES } from '../src/own-raft/editor/stages.ts';
+import { starter, withAdapter, withoutAdapter } from '../src/own-raft/editor/starter.ts';
+import { record } from '../src/own-raft/sandbox/inside/lines/recorder.ts';
+import { Values } from '../src/own-raft/sandbox/inside/lines/values.ts';
+import { ENDLESS } from '../src/own-raft/sandbox/limits.ts';
+
+const tools = await loadNodeTools(
+  new WebAssembly.Module(readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url))),
+);
+const methods = (doc: string) => methodsOf(EditorState.create({ doc, extensions: javascript() }));
+const CHECKS = STAGES.flatMap(({ checks }) => checks);
+
+afterEach(() => void vi.unstubAllGlobals());
+
+test('the table has the checks of the core, each with three hints, and lessons that exist', () => {
+  expect(STAGES.map(({ id }) => id).join(' ')).toBe(
+    'vote lead copy commit repair safe restart store once snapshots hunt',
+  );
+  expect(CHECKS.map(({ id }) => id)).toEqual(tools.checks());
+  for (const { id, checks, lesson } of STAGES) {
+    expect([2, 3, 4, 5], id).toContain(checks.length);
+    expect(checks.filter((check) => !check.id.startsWith(`${id}-`) || check.hints.length !== 3)).toEqual([]);
+    expect(existsSync(new URL(`../public/lessons/en/${lesson}.md`, import.meta.url)), lesson).toBe(true);
+  }
+});
+
+test('each text of the table has a Chinese one with the same code in it', () => {
+  const code = (text: string) => [...new Set(text.match(/`[^`]*`/g))].sort();
+  const texts = STAGES.flatMap(({ name, title, task, rules }) => [name, title, task, ...rules]);
+  for (const text of [...texts, ...CHECKS.flatMap(({ name, hints }) => [name, ...hints])]) {
+    expect(text['zh-CN'], text.en).toMatch(/\p{Script=Han}/u);
+    expect(code(text['zh-CN']), text.en).toEqual(code(text.en));
+  }
+});
+
+test('each sentence of a check and each comment of the starter has its Chinese', async () => {
+  const facts = (texts: Record<string, string>) =>
+    Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, [...new Set(text.match(/\{\w+\}/g))].sort()]));
+  expect(facts(STAGE_WORDS)).toEqual(facts((await catalogue()).of_stages));
+  expect(Object.keys(STARTER_COMMENTS)).toEqual(starter('en').match(/(?<=\/\/ ).*/g));
+  expect(starter('zh-CN').replaceAll(/\/\/.*/g, '')).toBe(starter('en').replaceAll(/\/\/.*/g, ''));
+});
+
+test('the methods that the table names are empty in the starter, and written in their solution', () => {
+  const empty = (text: string) => methods(text).flatMap(({ name, isEmpty }) => (isEmpty ? [name] : []));
+  for (const stage of STAGES) {
+    const named = [...stage.methods, ...stage.checks.flatMap((check) => check.methods)];
+    expect(empty(starter('en'))).toEqual(expect.arrayContaining(named));
+    expect(empty(solution(stage.id)).filter((name) => named.includes(name))).toEqual([]);
+  }
+});
+
+/** Runs a text with the adapter as the sandbox does, and returns what a last line gives. */
+function evaluate(text: string, last: string, recorder = record('a', text + ADAPTER)): unknown {
+  const code = recorder.code.replace(/^if \(globalThis\.process\).*/ms, '').replace('export default ', '');
+  return runInThisContext(`(() => { ${code}; return ${last} })()`);
+}
+
+test('the explained names are those that the adapter has', () => {
+  const names = (group: keyof typeof API) =>
+    API[group].items.map(([signature]) => /\w+/.exec(signature)?.[0] ?? '').sort();
+  const own = (base: string) =>
+    `(node = new Node({ me: 0, servers: 3 }), [new ${base}(), ${base}.prototype].flatMap(Object.getOwnPropertyNames))`;
+  const found = (base: string) =>
+    (evaluate('', own(base)) as string[]).filter((name) => !/constructor|toString/.test(name)).sort();
+  expect([found('Server'), found('Service'), found('Log')]).toEqual([names('server'), names('service'), names('log')]);
+});
+
+test.each(['a b', '100%', '', '{ } %20', '天\n气'])('the value %j comes through the log as it is', (value) => {
+  const request = { client: 1, number: 2, op: 'put', key: value, value };
+  expect(evaluate('', `decoded(encoded(${JSON.stringify(request)}))`)).toEqual(request);
+});
+
+test('a file gets the adapter once, and loses it also with other line ends', () => {
+  const [text, node] = [starter('en'), 'export default class Raft { step() {} }'];
+  const file = withAdapter(text);
+  expect([file, withAdapter(file), withAdapter(node)]).toEqual([text + ADAPTER, file, node]);
+  expect([withoutAdapter(file), withoutAdapter(file.replaceAll('\n', '\r\n'))]).toEqual([text, text]);
+  expect(withoutAdapter(`${file}// mine`)).toBe(`${file}// mine`);
+});
+
+test('a missing brace is reported in the text, not in the adapter', () => {
+  const text = 'class Raft extends Server {\n  onStart() {\n}\n';
+  expect(() => record('a', text + ADAPTER)).toThrow(
+    expect.objectContaining({ stop: expect.objectContaining({ line: 4 }) }),
+  );
+});
+
+test('an endless loop ends at the limit, also with an empty body', () => {
+  const text = 'function spin() { while (true) {} }';
+  const recorder = record('a', text + ADAPTER);
+  recorder.limit(1000);
+  expect(() => evaluate(text, 'spin()', recorder)).toThrow(ENDLESS);
+});
+
+test('the lines of a step show what they are given, read, change and return', () => {
+  const text = `class Raft extends Server { currentTerm = 1; role = 'follower'; commitIndex = 0; log = new Log(); onStart() {}
+onRequestVote(from, request) {
+if (request.term > this.currentTerm) this.currentTerm = request.term;
+for (const command of 'ab') this.log.append({ term: 1, command });
+if (from === 7 && this.role) return this.commitIndex;
+return { term: this.currentTerm };
+} }`;
+  const [recorder, values] = [record('a', text + ADAPTER), new Values(new Set([2]))];
+  const node = evaluate(text, 'new Node({ me: 0, servers: 3 })', recorder) as {
+    step(line: object): object;
+    watched: [];
+  };
+  node.step({ now: 0, init: { saved: { log: [] } } });
+  const input = { line: 2, now: 0, from: 1, message: { kind: 'vote', to: 0, term: 3 } };
+  recorder.observer = values;
+  recorder.begin(input, () => node.watched);
+  recorder.end(node.step(input));
+  expect(values.of([2])).toEqual([
+    [2, 'from: 1, request: {term: 3}'],
+    [3, 'currentTerm: 1 → 3'],
+    [4, 'log: [] → [a b]'],
+    [5, "role: 'follower'"],
+    [6, '↩ {term: 3}'],
+  ]);
+});
+
+test('each stage has an address, which keeps an embedded page embedded', () => {
+  for (const stage of STAGES) expect(stageIn(addressOf(stage, ''))).toBe(stage);
+  expect([stageIn('#build&stage=voet'), addressOf(STAGES[0], '#build&embed')]).toEqual([
+    undefined,
+    '#build&stage=vote&embed',
+  ]);
+});
+
+test('a passing text is kept, in a full storage for as long as the tab', () => {
+  const kept = new Map([['kvraft-lab.stage.vote', '{"version":1,"name":"raft.mjs","text":"// first"}']]);
+  const storage = {
+    getItem: (key: string) => kept.get(key),
+    setItem: (key: string, value: string) => kept.set(key, value),
+  };
+  vi.stubGlobal('localStorage', storage);
+  expect([passed('vote')?.text, stageToGoOn().id]).toEqual(['// first', 'lead']);
+  notePassed('lead', { name: 'a', text: 'b' });
+  expect(kept.get('kvraft-lab.stage.lead')).toBe('{"version":1,"name":"a","text":"b"}');
+  storage.setItem = () => expect.unreachable();
+  notePassed('lead', { name: 'a', text: 'c' });
+  expect([passed('lead')?.text, kept.get('kvraft-lab.stage.lead')]).toEqual([
+    'c',
+    '{"version":1,"name":"a","text":"b"}',
+  ]);
+});
