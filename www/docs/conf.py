@@ -21,6 +21,7 @@ myst_url_schemes = {
     "https": None,
     "site": "../../{{path}}",
     "lab": "../../index.html?{{query}}" + speak,
+    "stage": "../../index.html?" + speak[1:] + "#build&stage={{path}}",
     "story": "../../index.html?scenario={{path}}" + speak,
     "rust": "../rust/kvraft_core/{{path}}#{{fragment}}",
 }
