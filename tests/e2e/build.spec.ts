@@ -56,7 +56,7 @@ test('a failure has its steps, its lines with their values, and hints, and can b
   expect(await problems(page)).toEqual([]);
   await page.getByTestId('check-play-on').click();
   await expect(page.locator('kvraft-live [data-role="leader"]').first()).toBeVisible(LONG);
-  await page.getByTestId('editor-check').click();
+  await editor.getByRole('button', { name: 'Back to the checks' }).click();
   await expect(page.getByTestId('check-verdict')).toContainText('acknowledged', LONG);
 });
 
@@ -85,4 +85,5 @@ test('a store on our Raft is built in a frame of course notes, and serves the fo
   await live.getByRole('textbox', { name: 'Value' }).fill('sky blue');
   await live.getByRole('button', { name: 'Put', exact: true }).click();
   await expect(live.getByText('sky blue', { exact: true }).first()).toBeVisible(LONG);
+  await expect(live.getByText('Get asks your own store')).toBeVisible();
 });

@@ -559,4 +559,33 @@ export const MISTAKES: readonly (readonly [string, string, string, string, ...(r
     'twice',
     ['this.last = new Map(state.last);', ''],
   ],
+  [
+    'no timer after stepping down',
+    'lead',
+    'lead-step-down',
+    'no-timer',
+    ["if (this.role === 'leader') this.resetElectionTimer();", ''],
+  ],
+  [
+    'a candidate accepts a command',
+    'copy',
+    'copy-accept',
+    'follower-accepts',
+    ["this.role !== 'leader') return null", "this.role === 'follower') return null"],
+    ['for (const peer of this.peers) this.replicate(peer); // at once', ''],
+  ],
+  [
+    'a snapshot gets the present term',
+    'snapshots',
+    'snapshots-compact',
+    'snapshot-term',
+    ['term: this.log.termAt(index), data', 'term: this.currentTerm, data'],
+  ],
+  [
+    'an installed snapshot is not saved',
+    'snapshots',
+    'snapshots-install',
+    'entry-unsaved',
+    ["this.save(); // the leader's snapshot", ''],
+  ],
 ];

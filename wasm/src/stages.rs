@@ -30,6 +30,8 @@ pub struct CheckedView {
     first: usize,
     #[tsify(optional)]
     place: Option<String>,
+    /// The id of the check whose hints fit.
+    hinting: &'static str,
 }
 
 /// One step on the way to a failure.
@@ -59,8 +61,9 @@ pub fn run_node_check(
 ) -> Result<Ts<CheckedView>, JsValue> {
     let check = Check::named(id)
         .ok_or_else(|| LabError::invalid("id", &"expected one of `node_checks`"))?;
-    let Checked { ending, run, seed, only, headline, cause, steps, first, place } =
-        check.run(options::seed(seed)?, part.into(), &mut nodes_of(exchange), source);
+    let checked = check.run(options::seed(seed)?, part.into(), &mut nodes_of(exchange), source);
+    let hinting = check.hinting(&checked).id;
+    let Checked { ending, run, seed, only, headline, cause, steps, first, place } = checked;
     let step = |Step { record, inputs, server, statement }| CheckStepView {
         record,
         inputs: inputs.collect(),
@@ -78,5 +81,6 @@ pub fn run_node_check(
         steps: steps.into_iter().map(step).collect(),
         first,
         place,
+        hinting,
     })
 }

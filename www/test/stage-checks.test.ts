@@ -87,3 +87,15 @@ test.each(MISTAKES)('%s', (_, stage, check, code, ...edits) => {
   const failure = firstFailure(nodesOf(solution(stage, ...edits) + ADAPTER), upTo(stage));
   expect([failure?.check, failure?.code?.replace('stage-', '')], failure?.text).toEqual([check, code]);
 });
+
+test('a run that fails on the rule of another check has the hints of that one', () => {
+  const hinting = (check: string, stage: string, ...edits: (readonly [string, string])[]) =>
+    tools.check(check, '0', 0, '', nodesOf(solution(stage, ...edits) + ADAPTER)).hinting;
+  expect(hinting('copy-send', 'commit', ['this.lastApplied += 1', 'this.lastApplied = index'])).toBe('commit-leader');
+  expect(hinting('repair-replace', 'safe', ['request.lastLogTerm === this.log.lastTerm && ', ''])).toBe(
+    'safe-last-term',
+  );
+  const confirmsAll = ['request.prevLogIndex + request.entries.length', 'this.log.lastIndex'] as const;
+  const lazy = ['for (const peer of this.peers) this.replicate(peer); // at once', ''] as const;
+  expect(hinting('copy-send', 'commit', confirmsAll, lazy)).toBe('commit-late');
+});

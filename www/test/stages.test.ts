@@ -77,7 +77,7 @@ test('the explained names are those that the adapter has', () => {
   const own = (base: string) =>
     `(node = new Node({ me: 0, servers: 3 }), [new ${base}(), ${base}.prototype].flatMap(Object.getOwnPropertyNames))`;
   const found = (base: string) =>
-    (evaluate('', own(base)) as string[]).filter((name) => !/constructor|toString/.test(name)).sort();
+    (evaluate('', own(base)) as string[]).filter((name) => !/constructor|toString|toJSON/.test(name)).sort();
   expect([found('Server'), found('Service'), found('Log')]).toEqual([names('server'), names('service'), names('log')]);
 });
 
@@ -159,4 +159,9 @@ test('a passing text is kept, in a full storage for as long as the tab', () => {
     'c',
     '{"version":1,"name":"a","text":"b"}',
   ]);
+});
+
+test('a printed log shows its entries', () => {
+  const filled = "{ const log = new Log(); log.append({ term: 1, command: 'a' }); return JSON.stringify(log); }";
+  expect(evaluate('', `(() => ${filled})()`)).toContain('"entries":[{"term":1,"command":"a"}]');
 });

@@ -64,6 +64,9 @@ class Log {
     });
     this.#entries.splice(0, count);
   }
+  /** For `console.log`, in the page and in Node. */
+  toJSON = () => ({ snapshot: this.#snapshot, entries: this.#entries });
+  [Symbol.for('nodejs.util.inspect.custom')] = this.toJSON;
   toString() {
     const commands = this.#entries.map(({ command }) => command ?? 'no-op');
     return `[${(this.#snapshot.index > 0 ? [`…${this.#snapshot.index}`, ...commands] : commands).join(' ')}]`;

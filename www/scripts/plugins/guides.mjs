@@ -81,8 +81,9 @@ const slug = (text) => text.toLowerCase().replaceAll(/[^\p{L}\p{N}\s_-]/gu, '').
  * and have no such link if there is no site.
  */
 function addressOf(href, speak, site) {
-  const [, scheme, path] = /^(lab|story|site|rust):(.*)$/.exec(href) ?? [];
+  const [, scheme, path] = /^(lab|stage|story|site|rust):(.*)$/.exec(href) ?? [];
   if (scheme === 'lab') return `../../index.html?${path.replace(/^\?/, '')}${speak}`;
+  if (scheme === 'stage') return `../../index.html?${speak.slice(1)}#build&stage=${path}`;
   if (scheme === 'story') return `../../index.html?scenario=${path}${speak}`;
   const published = (place) => (site === '' ? undefined : site + place);
   if (scheme === 'rust') return published(`docs/rust/kvraft_core/${path}`);

@@ -28,7 +28,7 @@ export const STAGE_WORDS: Readonly<Record<string, string>> = {
   'stage-reply-lost': '{server} 回复了 `{command}`，但回复丢失了。',
   'stage-writes': 'C{client} 又写了 {count} 次。',
 
-  'stage-not-reached': '这项检查没能让你的服务器进入它需要的情形。这并不说明你的代码对或错。',
+  'stage-not-reached': '这项检查没能让你的服务器进入它需要的情形，所以没有结论。下面的步骤显示它走到了哪里。',
   'stage-floods': '{server} 不停地发送：在途消息超过了 {most} 条。请只在有新内容或定时器到期时发送。',
   'stage-no-response': '{server} 没有对 {peer} 的请求给出响应。',
   'stage-hunted': '猎错找到了一次出错的模拟。',
@@ -97,6 +97,7 @@ export const STAGE_WORDS: Readonly<Record<string, string>> = {
   'stage-entry-unsaved': '{server} 在别人依赖索引 {index} 之前没有保存它。重启之后它不见了。',
   'stage-entry-unread': '{server} 保存了索引 {index}，重启后却没有它。',
   'stage-no-snapshot': '{server} 已经应用了索引 {index}，却没有保存任何快照。',
+  'stage-snapshot-term': '{server} 把到索引 {index} 为止的快照标为任期 {found}，但那个条目的任期是 {term}。',
   'stage-no-install': '{peer} 需要索引 {index}，它只存在于 {server} 的快照里，但 {peer} 没有收到 InstallSnapshot。',
   'stage-not-installed': '{server} 收到了直到索引 {index} 的快照，却没有用它取代自己的日志。',
   'stage-not-restored': '{server} 安装了直到索引 {index} 的快照，却没有应用它。',

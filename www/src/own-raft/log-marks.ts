@@ -40,6 +40,7 @@ export function removedBetween(
   earlier: number,
   record: number,
   server: number,
+  nameOf = (text: string): string => text,
 ): readonly LogMark[] {
   if (earlier < 0) return [];
   const { core } = recording;
@@ -57,7 +58,7 @@ export function removedBetween(
         kind: 'lost',
         server: id,
         index: from + i + shift,
-        entry: { term: entry[0], text: entry[1], client: 0, number: 0 },
+        entry: { term: entry[0], text: nameOf(entry[1]), client: 0, number: 0 },
       },
     ];
   });

@@ -55,6 +55,7 @@ export const live = {
   'live.failover.replay': 'Failover in slow motion',
   'live.past.servers': 'You are viewing the past. The servers go on.',
   'live.scenario.other': 'Choose another scenario',
+  'live.stores.derived': 'These values follow from the applied commands. Get asks your own store.',
   'live.stores.unknown': 'The stores are in your own service, and the trace does not show them. Ask it with Get.',
 
   'live.step': 'The last step',

@@ -24,6 +24,7 @@ export interface Shown {
 
 export interface CheckActions {
   readonly open: (stage: Stage) => void;
+  readonly checkStage: (stage: Stage) => void;
   readonly goToStep: (position: number) => void;
   readonly goToMethod: (name: string) => void;
   readonly play: () => void;
@@ -102,8 +103,9 @@ function verdictOf(shown: Shown, act: CheckActions): readonly [unknown, unknown]
   }
   const { fault, headline, cause } = outcome;
   const said = headline === undefined ? '' : speech.tell(headline);
+  const probable = cause === undefined ? '' : say('check.cause', { cause: speech.tell(cause) });
   if (fault?.text.includes(ENDLESS) === true) return [say('check.endless'), say('check.endless.next')];
-  if (fault !== undefined) return [say('check.threw'), html`<code>${fault.text}</code>`];
+  if (fault !== undefined) return [say('check.threw'), html`<code>${fault.text}</code> ${withCode(probable)}`];
   if (unwritten !== undefined) {
     const go = html`<button class="link" @click=${() => act.goToMethod(unwritten)}>${say('check.unwritten.do')}</button>`;
     return [withCode(say('check.unwritten', { method: unwritten })), html`${withCode(said)} ${go}`];
@@ -111,7 +113,7 @@ function verdictOf(shown: Shown, act: CheckActions): readonly [unknown, unknown]
   const hasLines = (failure?.step?.lines.length ?? 0) > 0;
   const line = failure?.suspect;
   const parts = [
-    cause && say('check.cause', { cause: speech.tell(cause) }),
+    probable,
     hasLines && (line === undefined ? say('check.lines') : say('check.suspect', { line: String(line) })),
   ];
   return [withCode(said), withCode(parts.filter(Boolean).join(' '))];
@@ -136,7 +138,7 @@ export function checksPane(shown: Shown, act: CheckActions): TemplateResult {
   const hasStory = failure !== undefined && unwritten === undefined && failure.checked.steps.length > 0;
   const back =
     earlier &&
-    html`<button class="link" @click=${() => act.open(earlier)}>${say('check.open', { number: numberOf(earlier) })}</button>`;
+    html`<button class="link" @click=${() => act.checkStage(earlier)}>${say('check.open', { number: numberOf(earlier) })}</button>`;
   return html`<section class="result" aria-label=${say('check.title')}>
     ${checkList(shown)}
     <div class="verdict ${hasPassed ? 'success' : ''}" aria-live="polite" data-testid="check-verdict">

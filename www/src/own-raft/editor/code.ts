@@ -104,10 +104,18 @@ export class Code {
       const at = this.#positionOf(line);
       return at === undefined ? [] : [{ at, values, isSuspect: line === suspect }];
     });
-    const [first, main] = [marks[0], marks.find(({ isSuspect }) => isSuspect)];
-    const scroll =
-      first && EditorView.scrollIntoView((main ?? first).at, { y: main ? 'center' : 'start', yMargin: MARGIN });
-    this.view.dispatch({ effects: [setRanLines.of(marks), ...(scroll ? [scroll] : [])] });
+    this.view.dispatch({ effects: setRanLines.of(marks) });
+  }
+
+  /** Scrolls to a main line; else to one of the methods that has run, to the first line that has, or to a method. */
+  reveal(main: number | undefined, ran: readonly (readonly [number, string])[], names: readonly string[]): void {
+    const positions = ran.flatMap(([line]) => this.#positionOf(line) ?? []);
+    const methods = methodsOf(this.view.state).filter(({ name }) => names.includes(name));
+    const method = methods.find(({ from, to }) => positions.some((at) => from <= at && at < to));
+    const center = main === undefined ? undefined : this.#positionOf(main);
+    const at = center ?? method?.from ?? positions[0] ?? methods[0]?.from;
+    const y = center === undefined ? 'start' : 'center';
+    if (at !== undefined) this.view.dispatch({ effects: EditorView.scrollIntoView(at, { y, yMargin: MARGIN }) });
   }
 
   emptyMethods(): readonly string[] {

@@ -29,6 +29,9 @@ export const editorStyles = css`
   .switches button[aria-expanded='true'] {
     background: var(--tint);
   }
+  .note {
+    margin: 0;
+  }
   .hints {
     padding: var(--gap-2) var(--gap-3);
     border-radius: var(--round-2);

@@ -132,7 +132,7 @@ export class KvraftEditor extends LitElement {
   }
 
   async check(): Promise<void> {
-    const [sheet, before, pane] = [this.#sheet, this.#failure?.check, this.#pane];
+    const [sheet, before, pane] = [this.#sheet, this.#failure?.hinting, this.#pane];
     this.#forget();
     this.host.showChecks();
     const { name, text } = sheet.draft;
@@ -151,7 +151,7 @@ export class KvraftEditor extends LitElement {
     if (outcome?.kind === 'ended' && check !== undefined) {
       const failure = (this.#failure = new Failure(check, outcome));
       this.#unwritten = outcome.fault ? undefined : check.methods.find((method) => empty.includes(method));
-      if (pane === 'hints' && check === before) this.#pane = pane;
+      if (pane === 'hints' && failure.hinting === before) this.#pane = pane;
       this.#goToStep(failure.position);
       await failure.read();
     }
@@ -165,7 +165,10 @@ export class KvraftEditor extends LitElement {
     const failure = this.#failure;
     if (failure === undefined) return;
     failure.position = position;
+    const { fault, first } = failure.checked;
+    const main = position === first ? (failure.suspect ?? fault?.line) : undefined;
     this.#sheet.code.showRan(failure.step?.lines ?? [], failure.suspect);
+    this.#sheet.code.reveal(main, failure.step?.lines ?? [], position === first ? failure.hinting.methods : []);
     this.requestUpdate();
   };
 
@@ -180,6 +183,10 @@ export class KvraftEditor extends LitElement {
 
   readonly #actions: CheckActions = {
     open: this.#open,
+    checkStage: (stage) => {
+      this.#open(stage);
+      void this.check();
+    },
     goToStep: this.#goToStep,
     goToMethod: (name) => this.#sheet.code.goToMethod(name),
     play: () => this.#run('live'),
@@ -223,7 +230,7 @@ export class KvraftEditor extends LitElement {
         </div>
         <div class="files">${sheet.files()} ${way('tests', 'plain')} ${way('hunt', 'plain')}</div>
         <div class="code panel">${sheet.code.view.dom}</div>
-        ${sheet.problemLine()} ${this.#hintList()} ${this.#below()}
+        ${sheet.problemLine()} ${this.showsRun ? this.#runNote(hasRaft) : nothing} ${this.#hintList()} ${this.#below()}
         <div class="buttons">
           <button class="primary" data-testid="editor-check" aria-keyshortcuts="Control+Enter Meta+Enter" @click=${() => (isRunning ? checking.stop() : void this.check())}>
             ${say(isRunning ? 'editor.stop' : 'editor.check')}
@@ -236,9 +243,23 @@ export class KvraftEditor extends LitElement {
       ${this.showsRun ? nothing : checksPane({ stage, checking, failure, unwritten: this.#unwritten, hasRaft, speech: withStageWords(speech) }, this.#actions)}`;
   }
 
+  /** What a run cannot do yet, and the way back. */
+  #runNote(hasRaft: boolean): TemplateResult {
+    const say = sayIn(this.speech.language);
+    const isGrowing = hasRaft && usesClasses(this.#sheet.draft.text);
+    const lacks = (id: string): boolean =>
+      isGrowing && STAGES.slice(STAGES.findIndex((it) => it.id === id)).every((it) => passed(it.id) === undefined);
+    const notes = [lacks('commit') && say('editor.lacks.commit'), lacks('restart') && say('editor.lacks.restart')];
+    const back = (): void => {
+      this.host.showChecks();
+      this.focus();
+    };
+    return html`<p class="muted note">${notes.filter(Boolean).join(' ')} <button class="link" @click=${back}>${say('editor.back')}</button></p>`;
+  }
+
   /** The check that hints are about: the one that fails, or else the first of the stage. */
   get #hinted(): Check | undefined {
-    return this.#failure?.check ?? this.#stage.checks.find((check) => this.#checking?.done.has(check) !== true);
+    return this.#failure?.hinting ?? this.#stage.checks.find((check) => this.#checking?.done.has(check) !== true);
   }
 
   #hintButton(): TemplateResult | typeof nothing {

@@ -12,7 +12,7 @@ import { Recording } from '../recording.ts';
 import type { Checked } from '../sandbox/reports.ts';
 import type { RunOfProgram } from '../source.ts';
 import { withCode, type Speech } from '../speech.ts';
-import { stageOf, type Check } from './stages.ts';
+import { stageOf, STAGES, type Check } from './stages.ts';
 import { sayIn } from './texts.ts';
 
 /** The adapter writes a request as `{put x a 0 7 1}`. */
@@ -32,6 +32,11 @@ export class Failure {
     this.check = check;
     this.checked = checked;
     this.position = checked.first;
+  }
+
+  /** The check whose hints fit. */
+  get hinting(): Check {
+    return STAGES.flatMap(({ checks }) => checks).find(({ id }) => id === this.checked.hinting) ?? this.check;
   }
 
   get step(): Checked['steps'][number] | undefined {
@@ -90,7 +95,7 @@ export class Failure {
     const { read, view, leader, partial } = recording.logs(step.record, speech, undefined, nameOf);
     const culprit = this.position === this.checked.first ? step.server : undefined;
     const before = recording.recordAt(recording.timeOf(step.record) - 1);
-    const marks = culprit === undefined ? [] : removedBetween(recording, before, step.record, culprit);
+    const marks = culprit === undefined ? [] : removedBetween(recording, before, step.record, culprit, nameOf);
     const notes = marks[0] && new Map([[marks[0].server, speech.say('logs.removed')]]);
     const hasEntries = recording.core.moment(recording.last).servers.some(({ reach = 0 }) => reach > 0);
     return html`<kvraft-ring .t=${speech.t} .acts=${false} .accused=${culprit === undefined ? [] : [`S${culprit}`]}></kvraft-ring>

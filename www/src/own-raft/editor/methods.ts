@@ -4,9 +4,10 @@ import type { EditorState } from '@codemirror/state';
 
 export interface Method {
   readonly name: string;
-  /** The position of its name, and the end of the first line of its body. */
+  /** The position of its name, that after its opening brace, and its end. */
   readonly from: number;
   readonly inside: number;
+  readonly to: number;
   /** Whether its body has at most comments. */
   readonly isEmpty: boolean;
 }
@@ -24,7 +25,13 @@ export function methodsOf(state: EditorState): readonly Method[] {
       let isEmpty = true;
       for (let child = body.firstChild; child !== null; child = child.nextSibling)
         isEmpty &&= /^[{}]$|Comment$/.test(child.name);
-      methods.push({ name: state.sliceDoc(key.from, key.to), from: key.from, inside: body.from + 1, isEmpty });
+      methods.push({
+        name: state.sliceDoc(key.from, key.to),
+        from: key.from,
+        inside: body.from + 1,
+        to: body.to,
+        isEmpty,
+      });
       return false;
     },
   });

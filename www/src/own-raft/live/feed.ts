@@ -59,6 +59,8 @@ export interface Feed {
   readonly end: number;
   /** The number of clients that the form offers. */
   readonly clients: number;
+  /** Whether the stores are in the reader's own service, so that the page only derives their values. */
+  readonly hasService?: boolean;
   /** The requests that the reader has made, oldest first. Another array after each change. */
   readonly calls: readonly FeedCall[];
   /** The requests that wait until their client has the reply to an earlier one, oldest first. */

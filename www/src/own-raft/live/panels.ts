@@ -77,7 +77,8 @@ export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): 
     case 'stores':
       return {
         view: picture.hasStores
-          ? html`<kvraft-stores .t=${t} .servers=${picture.values.servers} .view=${picture.view} .key=${actor.key} .choose=${screen.choose}></kvraft-stores>`
+          ? html`<kvraft-stores .t=${t} .servers=${picture.values.servers} .view=${picture.view} .key=${actor.key} .choose=${screen.choose}></kvraft-stores>
+              ${feed.hasService === true ? html`<p class="muted none">${sayLive(speech)('live.stores.derived')}</p>` : nothing}`
           : html`<p class="muted none">${sayLive(speech)('live.stores.unknown')}</p>`,
       };
     case 'inspect': {

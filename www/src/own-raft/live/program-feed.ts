@@ -65,8 +65,11 @@ export class ProgramFeed implements Feed, Steering {
   get end(): number {
     return this.#track?.view.now ?? 0;
   }
+  get hasService(): boolean {
+    return this.#track?.view.service === true;
+  }
   get clients(): number {
-    return Math.max(this.#track?.view.service === true ? 2 : 1, ...this.calls.map(({ client }) => client));
+    return Math.max(this.hasService ? 2 : 1, ...this.calls.map(({ client }) => client));
   }
   get calls(): Feed['calls'] {
     return this.#track?.calls.all ?? [];

@@ -135,7 +135,8 @@ fn stages_with(results: &[(&Check, Ending)], ending: Ending) -> Vec<&'static str
 
 fn print(check: &Check, checked: &Checked, is_json: bool) {
     let texts = texts_of(check);
-    let hints: Vec<_> = texts["hints"].as_array().into_iter().flatten().map(english).collect();
+    let hints = texts_of(check.hinting(checked))["hints"].as_array();
+    let hints: Vec<_> = hints.into_iter().flatten().map(english).collect();
     let text = |statement: &kvraft_debugger::evidence::Statement| statement.sentence.to_string();
     let steps = checked.steps.iter().map(|step| text(&step.statement));
     if is_json {

@@ -20,7 +20,9 @@ mod table;
 
 mod report;
 
-use super::failure::{Failure, Result};
+mod hints;
+
+use super::failure::Result;
 use super::hunt::Hunt;
 use super::nodes::Nodes;
 use super::run::Run;
@@ -116,8 +118,8 @@ fn hunt(seeds: impl Iterator<Item = u64>, nodes: &mut dyn Nodes, source: &str) -
             continue;
         };
         // A node that has ended or hangs is not asked again.
-        let is_gone = |failure: &Failure| failure.input.is_some() && failure.output.is_none();
-        let tries = if run.failure.as_ref().is_some_and(is_gone) { 0 } else { USUAL_TRIES / 4 };
+        let tries =
+            if run.failure.as_ref().is_some_and(report::is_gone) { 0 } else { USUAL_TRIES / 4 };
         let (mut shrinker, mut best) = (Shrinker::of(&goal, tries), (run, None));
         while let Some(only) = shrinker.next_try() {
             let run = hunt.run(seed, Some(&only), nodes);

@@ -173,9 +173,11 @@ impl Checked {
         let cause = if self.ending == Ending::NotReached {
             causes.next()
         } else {
+            // A server may throw on what another one has sent it.
+            let has_thrown = self.run.failure.as_ref().is_some_and(is_gone);
             causes
-                .filter(|(_, step)| step.server == shown.server)
-                .max_by_key(|(_, step)| step.record)
+                .filter(|(_, step)| step.server == shown.server || has_thrown)
+                .max_by_key(|(_, step)| (step.server == shown.server, step.record))
         };
         if let Some((explanation, step)) = cause {
             self.place = explanation.places.first().map(|place| place.at.clone());
@@ -221,6 +223,11 @@ impl Checked {
         self.headline = Some(worst.headline);
         self
     }
+}
+
+/// Whether a node has ended or hangs.
+pub fn is_gone(failure: &Failure) -> bool {
+    failure.input.is_some() && failure.output.is_none()
 }
 
 pub fn ending_of(failure: Option<&Failure>) -> Ending {

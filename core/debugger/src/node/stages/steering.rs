@@ -17,7 +17,7 @@ use std::ops::Range;
 
 /// The time for anything that a correct Raft does sooner or later, in ms.
 pub const PATIENCE: u64 = 30_000;
-/// The time after a message of its leader in which the timer of a follower runs, in ms. A Raft that
+/// The time after an `AppendEntries` of its leader in which the timer of a follower runs, in ms. A Raft that
 /// works by ticks needs that, and no election timeout is this short.
 pub const GRACE: u64 = 20;
 /// The maximum number of messages under way.
@@ -126,8 +126,8 @@ pub struct Steering<'w, 'a> {
     pub steps: Vec<(Moment, Failure)>,
     /// The numbers of the clients' last requests.
     pub numbers: BTreeMap<u32, u64>,
-    /// The position in `exchanges` of the request that has last come from each server's leader.
-    heard: BTreeMap<NodeId, usize>,
+    /// The time of the last `AppendEntries` from each server's leader.
+    heard: BTreeMap<NodeId, u64>,
     rule: Rule,
     /// The requests that were sent, and the responses.
     seen: BTreeSet<(u64, bool)>,
@@ -179,7 +179,10 @@ impl<'w, 'a> Steering<'w, 'a> {
     }
 
     pub fn say(&mut self, at: &Moment, step: Failure) {
-        self.steps.push((at.clone(), step));
+        let is_said = |(own, it): &(Moment, Failure)| own.offset == at.offset && *it == step;
+        if !self.steps.iter().any(is_said) {
+            self.steps.push((at.clone(), step));
+        }
     }
 
     pub fn say_now(&mut self, step: Failure) {
@@ -224,8 +227,8 @@ impl<'w, 'a> Steering<'w, 'a> {
         let Some(position) = self.position(id) else { return };
         let one = &mut self.exchanges[position];
         *(if is_back { &mut one.returned } else { &mut one.handled }) = Some(at.clone());
-        if !is_back && one.is_of_leader() && one.term == self.world.term(server.0) {
-            self.heard.insert(server, position);
+        if !is_back && one.kind == Some(RpcKind::Append) && one.term == self.world.term(server.0) {
+            self.heard.insert(server, at.ms);
         }
     }
 
@@ -236,11 +239,6 @@ impl<'w, 'a> Steering<'w, 'a> {
     /// The exchange of a request that was sent.
     pub fn get(&self, id: u64) -> &Exchange {
         &self.exchanges[self.position(id).expect("its number is from an exchange")]
-    }
-
-    /// The last request of its leader that a server has handled.
-    pub fn last_heard(&self, server: NodeId) -> Option<&Exchange> {
-        self.heard.get(&server).map(|position| &self.exchanges[*position])
     }
 
     fn treat_new(&mut self, at: &Moment) -> Steered {
@@ -364,10 +362,10 @@ impl<'w, 'a> Steering<'w, 'a> {
 
     fn timer_runs(&self, server: NodeId) -> bool {
         let due = self.world.memory(server.0).timer.unwrap_or(u64::MAX).max(self.world.now);
-        let heard = self.last_heard(server).and_then(|one| one.handled.as_ref());
+        let heard = self.heard.get(&server);
         self.awake.contains(&server)
             || self.world.is_leader(server.0)
-            || heard.is_some_and(|at| due <= at.ms + GRACE)
+            || heard.is_some_and(|at| due <= at + GRACE)
     }
 }
 

@@ -35,7 +35,7 @@ words! {
     WRITES "stage-writes" "C{client} makes {count} more writes."
 
     // Any check.
-    NOT_REACHED "stage-not-reached" "The check could not bring your servers into its situation. That says nothing about your code."
+    NOT_REACHED "stage-not-reached" "The check could not bring your servers into its situation, so it has no verdict. The steps show how far it came."
     FLOODS "stage-floods" "{server} sends without end: more than {most} messages are under way. Send when something is new, or when a timer expires."
     NO_RESPONSE "stage-no-response" "{server} gave no response to the request of {peer}."
     HUNTED "stage-hunted" "The hunt has found a run that goes wrong."
@@ -102,6 +102,7 @@ words! {
     ENTRY_UNSAVED "stage-entry-unsaved" "{server} did not save index {index} before others relied on it. After a restart it is gone."
     ENTRY_UNREAD "stage-entry-unread" "{server} had saved index {index}, but restarted without it."
     NO_SNAPSHOT "stage-no-snapshot" "{server} has applied index {index}, but has saved no snapshot."
+    SNAPSHOT_TERM "stage-snapshot-term" "{server} gave its snapshot up to index {index} the term {found}, but that entry has term {term}."
     NO_INSTALL "stage-no-install" "{peer} needs index {index}, which only the snapshot of {server} still has, but got no InstallSnapshot."
     NOT_INSTALLED "stage-not-installed" "{server} got a snapshot up to index {index}, but did not put it in place of its log."
     NOT_RESTORED "stage-not-restored" "{server} installed a snapshot up to index {index}, but did not apply it."

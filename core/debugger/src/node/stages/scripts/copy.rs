@@ -1,6 +1,6 @@
 //! The stages `copy` and `commit`. They have one leader, so no logs conflict.
 
-use crate::node::message::RpcKind::Append;
+use crate::node::message::RpcKind::{Append, Vote};
 use crate::node::stages::campaigns::{S0, S1, S2, S3, S4};
 use crate::node::stages::entries::Accepted;
 use crate::node::stages::steering::{Exchange, GRACE, Steered, Steering, Treatment};
@@ -13,6 +13,15 @@ pub fn accept(run: &mut Steering<'_, '_>) -> Steered {
     run.elect(S0)?;
     run.append(S0, 1)?;
     run.append(S0, 1)?;
+    refuses_command(run)?;
+    run.settle(S0, &[S1, S2])?;
+    run.connect(&[S1, S2]);
+    run.treat(Treatment::Lose, |one| one.kind == Some(Vote));
+    run.campaign(S1)?;
+    refuses_command(run)
+}
+
+fn refuses_command(run: &mut Steering<'_, '_>) -> Steered {
     let (command, index, at) = run.offer(S1)?;
     let is_kept =
         run.log(S1).entries().iter().any(|entry| entry.command.as_deref() == Some(&command));
@@ -144,7 +153,8 @@ pub fn late(run: &mut Steering<'_, '_>) -> Steered {
             .collect()
     };
     // A leader that adds up what each response confirms needs two to go wrong.
-    run.wait(WATCH / 4, |it| held(it, &first).len() > 1)?;
+    let position = run.exchanges.len();
+    run.wait(WATCH / 4, |it| it.since(position).any(|one| one.handled.is_some()))?;
     run.say_now(sentence!(HOLDS_RESPONSE, server = S1, peer = S0));
     let responses = held(run, &first);
     run.treat(Treatment::Lose, |_| true);

@@ -11,6 +11,8 @@ use kvraft_engine::types::NodeId;
 
 /// A calm cluster is watched for this many of its first election timeouts.
 const WATCHED: u64 = 8;
+/// A leader that is to step down first leads for this many of them.
+const LED: u64 = 3;
 /// The time in which a leader steps down, in ms. One that works by ticks needs some.
 const REACTION: u64 = 500;
 
@@ -107,34 +109,37 @@ pub fn heartbeat(run: &mut Steering<'_, '_>) -> Steered {
 
 pub fn step_down(run: &mut Steering<'_, '_>) -> Steered {
     run.elect(S0)?;
+    let timeout = run.now().ms;
     run.settle(S0, &[S1, S2])?;
     run.connect(&[S1, S2]);
     run.elect(S1)?;
     run.settle(S1, &[S2])?;
 
-    // The old leader learns of the new term from a response.
-    let (position, own) = (run.exchanges.len(), run.term(S2));
-    run.link(|from, to| to != S0 && (from, to) != (S0, S1));
-    let stale = |it: &Steering<'_, '_>| {
-        it.since(position).find(|one| one.is(Append, S0, S2) && one.handled.is_some()).cloned()
-    };
-    run.wait(PATIENCE, |it| stale(it).is_some() || !it.leads(S0))?;
-    if let Some(stale) = stale(run) {
-        refuses_old(run, &stale, own)?;
-        run.wait(GRACE, |it| it.get(stale.id).returned.is_some())?;
-        if let Some(returned) = run.get(stale.id).returned.clone() {
-            steps_down(run, S0, own, &returned)?;
-        }
-    }
+    // The old leader learns of the new term from a request.
+    run.link(|from, _| from != S0);
+    let heard = run.heartbeat(S1, S0)?;
+    steps_down(run, S0, heard.term, heard.latest())?;
     run.connect(&[S0, S1, S2]);
     run.settle(S1, &[S0])?;
 
-    // The next one learns of it from a request, which needs the election timer of the first.
+    // The next one learns of it from a response, long after the timer of its own election.
+    run.sleep((LED * timeout).min(PATIENCE))?;
     run.connect(&[S0, S2]);
     run.elect(S0)?;
-    run.link(|from, _| from != S1);
-    let heard = run.heartbeat(S0, S1)?;
-    steps_down(run, S1, heard.term, heard.latest())
+    run.settle(S0, &[S2])?;
+    let (position, own) = (run.exchanges.len(), run.term(S2));
+    run.link(|from, to| to != S1 && (from, to) != (S1, S0));
+    let stale = |it: &Steering<'_, '_>| {
+        it.since(position).find(|one| one.is(Append, S1, S2) && one.handled.is_some()).cloned()
+    };
+    run.wait(PATIENCE, |it| stale(it).is_some() || !it.leads(S1))?;
+    let Some(stale) = stale(run) else { return Ok(()) };
+    refuses_old(run, &stale, own)?;
+    run.wait(GRACE, |it| it.get(stale.id).returned.is_some())?;
+    let Some(returned) = run.get(stale.id).returned.clone() else { return Ok(()) };
+    steps_down(run, S1, own, &returned)?;
+    let asks = run.try_alone(S1, |it| !it.rounds(S1, position).is_empty())?;
+    returned.ensure(asks, || sentence!(NO_TIMER, server = S1))
 }
 
 fn steps_down(run: &mut Steering<'_, '_>, server: NodeId, term: u64, at: &Moment) -> Steered {

@@ -20,7 +20,8 @@ fn leave_behind(run: &mut Steering<'_, '_>, count: u64) -> Steered<Accepted> {
 
 /// S0 gets a long tail that is never committed, and S2 a shorter log with a later term. Then they are alone.
 fn diverge(run: &mut Steering<'_, '_>) -> Steered {
-    run.commit(&[S0, S1, S2], 1)?;
+    // A short request can then end before the logs part.
+    run.commit(&[S0, S1, S2], 3)?;
     run.connect(&[S1, S2]);
     run.append(S0, 5)?;
     run.commit(&[S1, S2], 1)?;

@@ -5,7 +5,7 @@ use super::repair::{arrives_late, held_for};
 use crate::node::message::RpcKind::{Append, Snapshot, Vote};
 use crate::node::stages::campaigns::{S0, S1, S2};
 use crate::node::stages::entries::Accepted;
-use crate::node::stages::steering::{Moment, Steered, Steering, Treatment};
+use crate::node::stages::steering::{Exchange, Moment, Steered, Steering, Treatment};
 use crate::node::stages::words::sentence;
 use kvraft_engine::types::NodeId;
 
@@ -30,9 +30,11 @@ pub fn vote(run: &mut Steering<'_, '_>) -> Steered {
 /// Demands that a server which has voted for S0 refuses S2 after a restart.
 fn keeps_vote(run: &mut Steering<'_, '_>, server: NodeId, term: u64, voted: &Moment) -> Steered {
     let (saved, start) = run.restart(server)?;
-    if !run.ask(S2, server)?.is_granted() {
+    let second = run.ask(S2, server)?;
+    if !second.is_granted() {
         return Ok(());
     }
+    run.say(second.latest(), sentence!(VOTES, server = server, candidate = S2, term = term));
     voted.ensure((saved.term, saved.vote) == (term, Some(S0.0)), || {
         sentence!(VOTE_UNSAVED, server = server, term = term, candidate = S2)
     })?;
@@ -104,10 +106,17 @@ fn commit_singly(run: &mut Steering<'_, '_>, servers: &[NodeId], count: u64) -> 
 }
 
 pub fn compact(run: &mut Steering<'_, '_>) -> Steered {
-    commit_singly(run, &[S0, S1, S2], 2 * EVERY + 1)?;
+    let Accepted { index, term, .. } = commit_singly(run, &[S0, S1, S2], 2 * EVERY + 1)?;
     [S0, S1, S2].into_iter().try_for_each(|server| has_snapshot(run, server))?;
     run.restart_all()?;
-    run.commit(&[S1, S0, S2], 1).map(drop)
+    run.world.snapshot_every = None;
+    run.commit(&[S1, S0, S2], 1)?;
+    take_snapshot(run, S1, index)?;
+    let snapshot = run.log(S1).snapshot.as_ref().filter(|it| it.index == index);
+    let found = snapshot.map_or(term, |it| it.term);
+    run.last_of(S1).ensure(found == term, || {
+        sentence!(SNAPSHOT_TERM, server = S1, index = index, found = found, term = term)
+    })
 }
 
 /// The old leader needs a snapshot, and has entries beyond its end.
@@ -127,9 +136,24 @@ pub fn install(run: &mut Steering<'_, '_>) -> Steered {
         })?;
         run.say(&at, sentence!(INSTALLS, server = S0, index = index));
         run.commit(&[S1, S0, S2], 1)?;
-        return keeps_index(run, S0, index, &at);
+        return keeps_installed(run);
     }
     run.copy(&last, S0).map(drop)
+}
+
+/// S0 falls behind again, and crashes directly after its response to the snapshot.
+fn keeps_installed(run: &mut Steering<'_, '_>) -> Steered {
+    run.connect(&[S1, S2]);
+    let (last, position) = (commit_singly(run, &[S1, S2], 2 * EVERY)?, run.exchanges.len());
+    run.connect(&[S0, S1, S2]);
+    let installed = |it: &Steering<'_, '_>| {
+        let is_it = |one: &&Exchange| one.is(Snapshot, S1, S0) && one.response.is_some();
+        it.since(position).find(is_it).map(|one| (one.index, one.latest().clone()))
+    };
+    run.owed(&last, |it| installed(it).is_some() || it.has(S0, &last))?;
+    let Some((index, at)) = installed(run) else { return run.copy(&last, S0).map(drop) };
+    run.say(&at, sentence!(INSTALLS, server = S0, index = index));
+    keeps_index(run, S0, index, &at)
 }
 
 /// A snapshot is overtaken by the entries in it, and later entries by a snapshot.

@@ -97,9 +97,10 @@ fn vote_of_s1(run: &mut Steering<'_, '_>, candidate: NodeId) -> Steered<Exchange
     }
     let mut due =
         run.exchanges.iter().filter(|one| one.is(Vote, candidate, S1) && Some(one.term) > before);
-    let Some((one, at)) = due.find_map(|one| Some((one, one.handled.as_ref()?))) else {
+    let Some((one, at)) = due.find_map(|one| Some((one.clone(), one.handled.clone()?))) else {
         return run.unreached();
     };
+    run.say(&one.sent, sentence!(ASKS, server = candidate, term = one.term));
     at.ensure(one.response.is_some(), || sentence!(NO_RESPONSE, server = S1, peer = candidate))?;
     at.fail(sentence!(VOTE_REFUSED, server = S1, candidate = candidate, term = one.term))
 }
