@@ -1,12 +1,11 @@
 //! A node that is only a key/value service, with our Raft beneath it. The service gets the requests
-//! of clients and what is applied; all other inputs go to a [`Witness`].
+//! of clients and what is applied; all other inputs go to a `Witness`.
 
 use super::failure::Result;
 use super::member::{self, Member};
 use super::output::{self, Application};
 use super::places::Places;
-use super::witness::Witness;
-use super::world::NodeWorld;
+use super::world::{NodeWorld, OurRaft};
 use serde_json::{Value, json};
 use std::fmt;
 
@@ -14,13 +13,6 @@ use std::fmt;
 const OF_INIT: [&str; 8] = ["line", "raft", "service", "say", "at", "in", "wrote", "ran"];
 const OF_OTHERS: [&str; 9] =
     ["line", "start", "reply", "snapshot", "say", "at", "in", "wrote", "ran"];
-
-#[derive(Default)]
-pub struct OurRaft {
-    pub raft: Witness,
-    /// The items of the service's next `apply`.
-    applied: Vec<Value>,
-}
 
 impl NodeWorld<'_> {
     /// Starts our Raft if the output for an `init` asks for it, and returns the output of that.

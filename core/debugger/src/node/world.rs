@@ -8,9 +8,9 @@ use super::ledger::Ledger;
 use super::mix::Mix;
 use super::network::{Cargo, Flight, Network, Stop};
 use super::nodes::{Lent, Nodes};
-use super::our_raft::OurRaft;
 use super::output::Shown;
 use super::trace::Trace;
+use super::witness::Witness;
 use crate::course::cluster::Traffic;
 use crate::hunt::Fault;
 use kvraft_engine::kv::{Clerk, Op, Text};
@@ -64,6 +64,14 @@ pub struct Memory {
     pub asked: BTreeMap<u32, (u64, u64)>,
     /// The term and the number of the latest AppendEntries that it has received in a hunt.
     pub latest_append: (u64, u64),
+}
+
+/// Our Raft beneath a node that is only a service.
+#[derive(Default)]
+pub struct OurRaft {
+    pub raft: Witness,
+    /// The items of the service's next `apply`.
+    pub applied: Vec<serde_json::Value>,
 }
 
 /// A partition or a crash that a course's test has asked for, until the test ends it.

@@ -3,6 +3,7 @@
 pub mod hunt;
 mod hunt_report;
 pub mod hunting;
+mod output;
 pub mod replay;
 mod schema;
 mod stage;

@@ -1,8 +1,8 @@
 //! `kvraft-lab replay` for a run of somebody's own Raft: it is played on today's code.
 
 use super::hunt::{FOLDER, replace};
+use super::output::Output;
 use super::subject::{Opened, Refusal, Subject};
-use super::test::Output;
 use super::{hunting, schema, testing};
 use crate::command::findings::{Findings, Reported, Setting};
 use crate::command::live::Wanted;

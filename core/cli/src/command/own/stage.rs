@@ -1,7 +1,7 @@
 //! `kvraft-lab test --stage`: the checks of the stages on a node, up to the first that does not pass.
 
+use super::output::Output;
 use super::subject::Refusal;
-use super::test::Output;
 use super::testing::write;
 use crate::command::review::UNTOLD;
 use crate::command::target::{Played, Player, Target};

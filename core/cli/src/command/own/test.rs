@@ -1,23 +1,19 @@
 //! `kvraft-lab test`.
 
-use super::hunt_report::Saved;
+use super::output::Output;
+use super::stage;
 use super::subject::{Opened, Refusal, Subject};
-use super::testing::{self, Task};
-use super::{schema, stage};
+use super::testing::Task;
 use crate::command::explore::seeds;
-use crate::command::live::{self, Format, Wanted};
+use crate::command::live::{self, Wanted};
+use crate::command::say_lines;
 use crate::command::skip::Skip;
 use crate::command::target::go::Tap;
-use crate::command::target::{Played, Target};
-use crate::command::{say, say_lines};
 use kvraft_debugger::hunt::search::USUAL_TRIES;
 use kvraft_debugger::node::stages::Check;
-use serde_json::Value;
-use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::process::{ExitCode, Stdio};
-use std::time::Instant;
+use std::process::ExitCode;
 
 /// Run the course's tests on your Raft in virtual time, and check every step.
 ///
@@ -127,82 +123,5 @@ impl Arguments {
             .switch("-virtual", !self.real_time);
         tap.flag("-seeds", self.seeds.as_ref().map(|seeds| format!("{seeds:?}")));
         tap.flag("-jobs", self.jobs.map(|jobs| jobs.to_string())).flag("-o", self.out.as_ref())
-    }
-}
-
-/// Plays tests or live runs, prints their result, and returns the exit code.
-pub struct Output<'a> {
-    pub subject: &'a Subject,
-    pub skip: &'a Skip,
-    pub out: &'a Path,
-    pub is_json: bool,
-}
-
-impl Output<'_> {
-    pub fn saved(&self, trace: &Path) -> Saved {
-        Saved { again: self.subject.replay(trace, self.skip), trace: Some(trace.into()) }
-    }
-
-    pub fn of_tests(&self, target: &dyn Target, task: &Task<'_>) -> Result<u8, String> {
-        let (tested, saved) = (task.run(target, |_| {})?, self.saved(self.out));
-        let (code, runs) = (tested.exit_code(), (tested.runs, tested.time));
-        if self.is_json {
-            schema::print_tests(&self.subject.name(), code, runs, &tested.last, &saved);
-        } else {
-            tested.print(&saved);
-        }
-        testing::write(self.out, tested.trace()).map(|()| code)
-    }
-
-    pub fn of_live(
-        &self,
-        target: &dyn Target,
-        wanted: &Wanted,
-        seeds: Range<u64>,
-    ) -> Result<u8, String> {
-        let (start, mut player) = (Instant::now(), target.player()?);
-        let format = if self.is_json { Format::Nothing } else { Format::Words };
-        let task = live::Task {
-            module: target.hash(),
-            seeds,
-            skip: self.skip,
-            out: Some(self.out),
-            format,
-        };
-        let (code, runs, kept) = wanted.run(&task, &mut |live| player.live(live))?;
-        if self.is_json {
-            let saved =
-                Saved { trace: Some(self.out.into()), ..self.saved(Path::new(&kept.link())) };
-            let trial = Played { trace: kept.trace, ..Played::default() }.judge(self.skip)?;
-            schema::print_tests(
-                &self.subject.name(),
-                code,
-                (runs, start.elapsed()),
-                &trial,
-                &saved,
-            );
-        }
-        Ok(code)
-    }
-
-    /// Of tests, the tap prints only summaries. The findings are read from their traces.
-    pub fn of_tap(&self, tap: &mut Tap) -> Result<u8, String> {
-        let output = if self.is_json { Stdio::piped() } else { Stdio::inherit() };
-        let (code, printed) = tap.switch("-json", self.is_json).run(output)?;
-        for object in serde_json::Deserializer::from_slice(&printed).into_iter::<Value>() {
-            let mut object = object.map_err(|error| format!("The output of the tap: {error}"))?;
-            if object["type"] == "summary" && object["findings"].is_null() {
-                let failed = object["trace"].as_str().filter(|_| object["verdict"] == "failed");
-                object["findings"] = failed.map_or(Ok(0), |it| self.print_failures(it))?.into();
-            }
-            say(&object.to_string());
-        }
-        Ok(code)
-    }
-
-    fn print_failures(&self, file: &str) -> Result<usize, String> {
-        let bytes = fs::read(file).map_err(|error| format!("{file}: {error}"))?;
-        let played = Played { trace: String::from_utf8_lossy(&bytes).into(), ..Played::default() };
-        Ok(schema::print_failures(&played.judge(self.skip)?, &self.saved(Path::new(file))))
     }
 }
