@@ -65,6 +65,8 @@ test('a syntax error, an exception and an endless loop are shown at their line',
   for (const [statement, expected] of [
     ['let = = 1;', 'cannot be loaded'],
     ['this.sendRequestVote(7, {});', 'expected one of this.peers'],
+    ['this.random（300，600）;', 'typographic sign （'],
+    ['peers.sort();', 'lack this. before'],
     ['while (true) {}', 'This loop does not end'],
   ] as const) {
     await check(page, solution('vote', ['onElectionTimeout() {', `onElectionTimeout() {\n${statement}`]), expected);

@@ -83,7 +83,7 @@ test.each([[''], ['no-op prevote'], ['single lazy'], ['no-op prevote single lazy
   },
 );
 
-test.each(MISTAKES)('%s', (_, stage, check, code, ...edits) => {
+test.for(MISTAKES)('%s', ([, stage, check, code, ...edits]) => {
   const failure = firstFailure(nodesOf(solution(stage, ...edits) + ADAPTER), upTo(stage));
   expect([failure?.check, failure?.code?.replace('stage-', '')], failure?.text).toEqual([check, code]);
 });

@@ -8,7 +8,7 @@ import { www } from '../run.mjs';
  * @typedef {Record<string, string>} Texts
  * @typedef {Record<'code' | 'family' | 'class', string> & Record<'title' | 'rule' | 'promise', string | null>
  *   & { damage: boolean, sentences: string[] }} Kind
- * @typedef {{ kinds: Kind[], advice: { code: string, headline: string }[], of_traces: Texts, of_hunts: Texts }} Catalogue
+ * @typedef {{ kinds: Kind[], advice: { code: string, headline: string }[], of_traces: Texts, of_hunts: Texts, of_stages: Texts }} Catalogue
  */
 
 /** In a guide, the place of a table's rows: those of a family of kinds, or `advice`. */

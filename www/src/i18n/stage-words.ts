@@ -67,7 +67,7 @@ export const STAGE_WORDS: Readonly<Record<string, string>> = {
     '{server} 为 `{command}` 返回了索引 {index}，但它的日志在那里没有带着这条命令、任期为 {term} 的条目。',
   'stage-not-sent': '{server} 从未把索引 {index} 的条目发给 {peer}。',
   'stage-not-sent-again': '{peer} 没有收到索引 {index} 的条目，而 {server} 没有重发。',
-  'stage-not-stored': '{server} 回答了成功，但它在索引 {index} 没有领导者的那个条目。',
+  'stage-not-stored': '{server} 返回了 `success: true`，但它在索引 {index} 没有领导者的那个条目。',
   'stage-stays-refused':
     '{peer} 拒绝了 {server} 的 {count} 个请求（最后一个的 `prevLogIndex` 是 {index}），始终没有赶上。',
   'stage-log-differs': '{server} 的日志在索引 {index} 与领导者 {leader} 的不同。',
@@ -78,7 +78,7 @@ export const STAGE_WORDS: Readonly<Record<string, string>> = {
   'stage-not-followed': '{server} 收到的 `leaderCommit` 是 {commit}，却没有提交索引 {index}。',
   'stage-minority': '{server} 应用了索引 {index}，而 {servers} 台服务器中只有 {count} 台有它。',
   'stage-confirms-more': '{server} 应用了索引 {index}，而 {peer} 的响应只确认了索引 {confirmed}。',
-  'stage-gap-accepted': '{server} 对 `prevLogIndex` {index} 回答了成功，但它的日志只到索引 {last}。',
+  'stage-gap-accepted': '{server} 对 `prevLogIndex` {index} 返回了 `success: true`，但它的日志只到索引 {last}。',
   'stage-removed': '一个迟到的请求让 {server} 删除了索引 {index}，而它已经确认过这个条目。',
   'stage-commit-back': '一个迟到的请求让 {server} 把提交索引从 {before} 减小到了 {index}。',
   'stage-stale-wins': '{server} 投票给了 {candidate}，而后者缺少索引 {index} 处已提交的条目。',
@@ -90,7 +90,7 @@ export const STAGE_WORDS: Readonly<Record<string, string>> = {
   'stage-old-response':
     '{server} 把任期 {old} 的响应计算在内，在任期 {term} 应用了索引 {index}。{peer} 并没有这个条目。',
 
-  'stage-vote-unsaved': '{server} 没有保存它在任期 {term} 的选票。重启之后它又投了一次，投给了 {candidate}。',
+  'stage-vote-unsaved': '{server} 在任期 {term} 投了票，却没有持久化。所以稍后重启时，它还能再投给 {candidate}。',
   'stage-vote-unread': '{server} 保存了它在任期 {term} 的选票，但重启之后又投了一次，投给了 {candidate}。',
   'stage-term-unsaved': '{server} 确认了任期 {term} 的条目，却没有保存这个任期，重启后处于任期 {own}。',
   'stage-term-unread': '{server} 保存了任期 {term}，重启后却处于任期 {own}。',
@@ -103,7 +103,7 @@ export const STAGE_WORDS: Readonly<Record<string, string>> = {
   'stage-not-restored': '{server} 安装了直到索引 {index} 的快照，却没有应用它。',
   'stage-snapshot-again':
     '{peer} 已经确认了直到索引 {index} 的快照，但 {server} 把它发了 {count} 次，却不发之后的内容。',
-  'stage-tail-kept': '{server} 安装了结束于任期 {term} 的快照，却保留了它之后自己任期 {old} 的条目。',
+  'stage-tail-kept': '{server} 安装了结束于任期 {term} 的快照，却没有删除与之冲突的任期 {old} 的旧条目。',
 
   'stage-no-service': '{server} 还没有键值服务：它不接受客户端的请求。',
   'stage-no-reply': '{server} 从未回复 C{client} 的 `{command}`。',
@@ -128,15 +128,17 @@ export const STARTER_COMMENTS: Readonly<Record<string, string>> = {
   'Only on a leader, for each peer.': '只在领导者上使用，每台其他服务器各一项。',
   'The server starts, at first or after a crash.': '服务器启动：第一次，或者在崩溃之后。',
   'The time of setElectionTimer has passed.': 'setElectionTimer 设定的时间到了。',
-  'A candidate asks. Return { term, voteGranted }.': '候选人请求选票。返回 { term, voteGranted }。',
+  'A candidate sends { term, lastLogIndex, lastLogTerm }. Return { term, voteGranted }.':
+    '候选人发来 { term, lastLogIndex, lastLogTerm }。返回 { term, voteGranted }。',
   'A peer has answered your RequestVote, perhaps late.': '另一台服务器回答了你的 RequestVote，可能已经很晚。',
   'The time of setHeartbeatTimer has passed.': 'setHeartbeatTimer 设定的时间到了。',
-  'A leader sends entries, or none. Return { term, success }.':
-    '领导者发来条目，也可能不带条目。返回 { term, success }。',
+  'A leader sends { term, prevLogIndex, prevLogTerm, entries, leaderCommit }. Return { term, success }.':
+    '领导者发来 { term, prevLogIndex, prevLogTerm, entries, leaderCommit }。返回 { term, success }。',
   'A peer has answered your AppendEntries, perhaps late.': '另一台服务器回答了你的 AppendEntries，可能已经很晚。',
   'A new command. A leader returns the index that it gives it.': '一条新命令。领导者返回分配给它的索引。',
   'The store has put all entries up to index into data.': '存储已经把直到 index 的所有条目写进了 data。',
-  'A leader sends its snapshot. Return { term }.': '领导者发来它的快照。返回 { term }。',
+  'A leader sends { term, lastIncludedIndex, lastIncludedTerm, data }. Return { term }.':
+    '领导者发来 { term, lastIncludedIndex, lastIncludedTerm, data }。返回 { term }。',
   'A peer has answered your InstallSnapshot, perhaps late.': '另一台服务器回答了你的 InstallSnapshot，可能已经很晚。',
   "The key/value store on top of each server's Raft.": '每台服务器的 Raft 之上的键值存储。',
   'A client sends { client, number, op, key, value }.': '客户端发来 { client, number, op, key, value }。',

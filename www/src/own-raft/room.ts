@@ -169,7 +169,9 @@ export class KvraftOwnRaft extends LitElement {
       this.#live.begin({ kind: 'found', ...from });
     } else if (how === 'live') this.#live.isWanted = true;
     else await this.#examine(how);
-    this.requestUpdate();
+    await this.#editorElement();
+    // On a narrow screen the run is below the code.
+    this.renderRoot.querySelector('.stage')?.scrollIntoView({ block: 'nearest' });
   }
 
   /** Leaves the live run for the program's tests, or its hunt. */

@@ -85,6 +85,8 @@ export const editor = {
   'check.threw': 'Your code has thrown an error.',
   'check.unread': 'Your code cannot be loaded.',
   'check.unread.next': 'Fix the marked line, and check again. A missing bracket is often in an earlier line.',
+  'check.unread.wide': 'The marked line has the typographic sign {sign}. JavaScript needs the plain one.',
+  'check.threw.name': 'Does a field or a method lack `this.` before it?',
   'check.endless': 'This loop does not end.',
   'check.endless.next': 'Each method must return, so that the next event can come. See what the marked loop waits for.',
   'check.cause': 'Probable cause: {cause}',

@@ -39,7 +39,7 @@ export const editor: Readonly<Record<keyof typeof english, string>> = {
   'editor.check': '检查',
   'editor.back': '回到检查',
   'editor.lacks.commit': '写入从第 4 关起才会生效。',
-  'editor.lacks.restart': '完成第 7 关之前，故障和课程测试可能让保证被违反。',
+  'editor.lacks.restart': '完成第 7 关之前，故障和课程测试可能违反 Raft 的保证。',
   'editor.stop': '停止',
   'editor.hint': '提示 {number}/{count}',
   'editor.hint.hide': '收起提示',
@@ -73,7 +73,7 @@ export const editor: Readonly<Record<keyof typeof english, string>> = {
   'check.open': '前往第 {number} 关',
   'check.passed': '第 {number} 关完成了。',
   'check.passed.next': '它的所有检查都通过了。这个版本的代码已经保留。',
-  'check.finished': '你构建出了一个复制的存储。',
+  'check.finished': '你写出了一个多副本键值存储。',
   'check.finished.next':
     '它通过了所有检查，猎错在这些模拟里也没有任何发现。玩一玩，保存文件，或者按“猎错”再多搜索一会儿。',
   'check.next': '下一关：{name}',
@@ -85,11 +85,13 @@ export const editor: Readonly<Record<keyof typeof english, string>> = {
   'check.threw': '你的代码抛出了错误。',
   'check.unread': '你的代码无法加载。',
   'check.unread.next': '请修正被标记的那一行，然后再检查。缺少的括号常常在更靠前的行。',
+  'check.unread.wide': '标出的行里有全角符号“{sign}”。请切换到英文输入法，改用半角符号。',
+  'check.threw.name': '字段或方法的前面是不是漏了 `this.`？',
   'check.endless': '这个循环不会结束。',
   'check.endless.next': '每个方法都必须返回，下一个事件才能到来。看看被标记的循环在等什么。',
   'check.cause': '可能的原因：{cause}',
-  'check.lines': '着色的行是在所选步骤中运行过的。',
-  'check.suspect': '着色的行是在这一步运行过的。原因可能在第 {line} 行，这只是推测。',
+  'check.lines': '高亮的是所选步骤执行过的代码。',
+  'check.suspect': '高亮的是这一步执行过的代码。原因可能在第 {line} 行，这只是推测。',
   'protocol.in':
     '每次调用 `step(line)` 都会得到时间 `now`（ms）、随机数 `random`，以及下面的某一项。不要使用其他时钟或随机数。',
   'protocol.in.init':

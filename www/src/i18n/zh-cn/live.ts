@@ -54,7 +54,7 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'live.failover.replay': '慢放故障转移',
   'live.past.servers': '你正在查看过去。服务器仍在运行。',
   'live.scenario.other': '选择另一个场景',
-  'live.stores.derived': '这些值是从已应用的命令推算的。Get 问的才是你自己的存储。',
+  'live.stores.derived': '这些值是从已应用的命令推算的。“读取”问的才是你自己的存储。',
   'live.stores.unknown': '存储在你自己的服务里，轨迹（trace）看不到。请用 Get 去问它。',
 
   'live.step': '最近一步',

@@ -33,6 +33,9 @@ export interface CheckActions {
   readonly restore: () => void;
 }
 
+/** Punctuation of an input method or a word processor. */
+const WIDE_SIGN = /[‘’“”\u3001-\u303f\uff01-\uff65]/;
+
 const MARKS = { open: '○', running: '…', passed: '✓', given: '✓', failed: '✕', unknown: '?' } as const;
 
 function markOf(check: Check, checking: Checking | undefined): keyof typeof MARKS {
@@ -86,7 +89,10 @@ function verdictOf(shown: Shown, act: CheckActions): readonly [unknown, unknown]
   const outcome = checking?.outcome;
   if (checking === undefined || outcome === undefined || outcome.kind === 'stopped') return undefined;
   if (outcome.kind === 'trouble') {
-    if (outcome.why === 'load') return [say('check.unread'), say('check.unread.next')];
+    if (outcome.why === 'load') {
+      const sign = WIDE_SIGN.exec(outcome.detail ?? '')?.[0];
+      return [say('check.unread'), sign === undefined ? say('check.unread.next') : say('check.unread.wide', { sign })];
+    }
     return [explain(outcome, checking.program.name, speech.language), ''];
   }
   if (outcome.kind === 'given')
@@ -105,7 +111,10 @@ function verdictOf(shown: Shown, act: CheckActions): readonly [unknown, unknown]
   const said = headline === undefined ? '' : speech.tell(headline);
   const probable = cause === undefined ? '' : say('check.cause', { cause: speech.tell(cause) });
   if (fault?.text.includes(ENDLESS) === true) return [say('check.endless'), say('check.endless.next')];
-  if (fault !== undefined) return [say('check.threw'), html`<code>${fault.text}</code> ${withCode(probable)}`];
+  if (fault !== undefined) {
+    const advice = fault.text.includes('ReferenceError') ? say('check.threw.name') : probable;
+    return [say('check.threw'), html`<code>${fault.text}</code> ${withCode(advice)}`];
+  }
   if (unwritten !== undefined) {
     const go = html`<button class="link" @click=${() => act.goToMethod(unwritten)}>${say('check.unwritten.do')}</button>`;
     return [withCode(say('check.unwritten', { method: unwritten })), html`${withCode(said)} ${go}`];

@@ -95,7 +95,7 @@ words! {
     OLD_RESPONSE "stage-old-response" "{server} applied index {index} in term {term} by counting a response of term {old}. {peer} does not have that entry."
 
     // Disks and snapshots.
-    VOTE_UNSAVED "stage-vote-unsaved" "{server} did not save its vote of term {term}. After a restart it voted again, for {candidate}."
+    VOTE_UNSAVED "stage-vote-unsaved" "{server} voted in term {term} without saving that. So after a later restart it could vote again, for {candidate}."
     VOTE_UNREAD "stage-vote-unread" "{server} had saved its vote of term {term}, but after a restart it voted again, for {candidate}."
     TERM_UNSAVED "stage-term-unsaved" "{server} acknowledged an entry of term {term} without saving that term, and restarted in term {own}."
     TERM_UNREAD "stage-term-unread" "{server} had saved term {term}, but restarted in term {own}."
