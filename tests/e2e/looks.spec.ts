@@ -237,9 +237,10 @@ for (const [what, host, css, culprit] of [
   });
 }
 
-/** The time line is as wide as the words beside it allow. Its place, height and colour still count. */
-function withoutLineWidth(look: Look): Look {
+/** The time line is as wide as the words beside it allow, and so are its marks. Its place, height and colour still count. */
+function withoutLineWidth(all: Look): Look {
   const name = 'kvraft-scrubber svg 1';
+  const look = Object.fromEntries(Object.entries(all).filter(([it]) => it === name || !it.startsWith('kvraft-scrubber')));
   const line = look[name];
   return line === undefined ? look : { ...look, [name]: [line[0], line[1], SIGN, line[3], line[4]] };
 }
