@@ -98,7 +98,8 @@ function brokenLinks() {
       const [path, fragment] = link.replaceAll('&amp;', '&').split('#');
       const file = path === '' ? page : resolve(dirname(page), decodeURI(path.split('?')[0]));
       if (!existsSync(file)) broken.push(`${page}: ${link}`);
-      else if (fragment && file.endsWith('.html') && !idsOf(file).has(decodeURIComponent(fragment))) broken.push(`${page}: ${link}`);
+      // In the page itself, a fragment is an address and no id.
+      else if (fragment && file !== join(dist, 'index.html') && file.endsWith('.html') && !idsOf(file).has(decodeURIComponent(fragment))) broken.push(`${page}: ${link}`);
     }
   }
   return broken;
