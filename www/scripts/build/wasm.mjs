@@ -1,5 +1,5 @@
 // Builds wasm/pkg: the core as JavaScript modules with types.
-import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
@@ -117,6 +117,8 @@ async function optimise(file) {
  */
 export async function hostProgram(name) {
   const target = join(targetFolder(), 'bind');
+  // Cargo makes a missing target folder by a rename, which would replace the one that the other cargo has just made.
+  mkdirSync(target, { recursive: true });
   const program = ['--package', 'kvraft-bind', '--bin', name, '--features', name === 'kvraft-bind' ? '' : 'runner'];
   const { ok } = await run('cargo', ['build', '--profile', 'serve', '--target-dir', target, ...program]);
   return ok ? programIn(join(target, 'serve'), name) : undefined;
