@@ -24,7 +24,7 @@ test('a whole node is edited by keyboard, tested, saved, and there after a reloa
 
   await code.press('Escape');
   await page.keyboard.press('Tab');
-  await expect(editor.getByRole('region', { name: 'Protocol' })).toBeFocused();
+  await expect(editor.getByRole('button', { name: 'Back to the checks' })).toBeFocused();
   const [saved] = await Promise.all([page.waitForEvent('download'), code.press('ControlOrMeta+s')]);
   expect(saved.suggestedFilename()).toBe('raft.mjs');
   expect(readFileSync(await saved.path(), 'utf8')).toBe(`console.log("<b>loaded</b>");\n${STARTER}`);

@@ -66,7 +66,9 @@ class Log {
   }
   /** For `console.log`, in the page and in Node. */
   toJSON = () => ({ snapshot: this.#snapshot, entries: this.#entries });
-  [Symbol.for('nodejs.util.inspect.custom')] = this.toJSON;
+  [Symbol.for('nodejs.util.inspect.custom')]() {
+    return this.toJSON();
+  }
   toString() {
     const commands = this.#entries.map(({ command }) => command ?? 'no-op');
     return `[${(this.#snapshot.index > 0 ? [`…${this.#snapshot.index}`, ...commands] : commands).join(' ')}]`;

@@ -2,7 +2,7 @@
 //! the first step on the way that is missing.
 
 use super::campaigns::listed;
-use super::steering::{Exchange, GRACE, Moment, PATIENCE, Steered, Steering};
+use super::steering::{Exchange, Moment, PATIENCE, Steered, Steering};
 use super::words::sentence;
 use crate::course::cluster::Cluster;
 use crate::node::disk::Saved;
@@ -100,13 +100,12 @@ impl Steering<'_, '_> {
 
     /// Waits for something that the leader of an entry owes. Returns false only if it still leads.
     pub fn owed(&mut self, entry: &Accepted, holds: impl Fn(&Self) -> bool) -> Steered<bool> {
-        let position = self.exchanges.len();
         let is_over = |it: &Self| !it.leads(entry.leader) || it.term(entry.leader) != entry.term;
         self.wait(PATIENCE, |it| holds(it) || is_over(it))?;
         if holds(self) || !is_over(self) {
             return Ok(holds(self));
         }
-        self.demand_quiet(position, GRACE)?;
+        // A timer that was held back may have started that election, so nobody is to blame.
         self.unreached()
     }
 

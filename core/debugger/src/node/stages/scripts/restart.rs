@@ -145,6 +145,8 @@ pub fn install(run: &mut Steering<'_, '_>) -> Steered {
 fn keeps_installed(run: &mut Steering<'_, '_>) -> Steered {
     run.connect(&[S1, S2]);
     let (last, position) = (commit_singly(run, &[S1, S2], 2 * EVERY)?, run.exchanges.len());
+    // Otherwise a Raft that works by ticks would make up for all that it has missed, and time out.
+    run.restart(S0)?;
     run.connect(&[S0, S1, S2]);
     let installed = |it: &Steering<'_, '_>| {
         let is_it = |one: &&Exchange| one.is(Snapshot, S1, S0) && one.response.is_some();
