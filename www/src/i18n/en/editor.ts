@@ -43,7 +43,6 @@ export const editor = {
   'editor.stop': 'Stop',
   'editor.hint': 'Hint {number} of {count}',
   'editor.hint.hide': 'Hide hints',
-  'editor.hints': 'Hints',
   'editor.rules': 'Rules',
   'editor.api': 'What you can call',
   'editor.fold': 'Fold',

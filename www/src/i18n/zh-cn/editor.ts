@@ -43,7 +43,6 @@ export const editor: Readonly<Record<keyof typeof english, string>> = {
   'editor.stop': '停止',
   'editor.hint': '提示 {number}/{count}',
   'editor.hint.hide': '收起提示',
-  'editor.hints': '提示',
   'editor.rules': '规则',
   'editor.api': '可用的接口',
   'editor.fold': '折叠',

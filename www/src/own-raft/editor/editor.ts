@@ -284,7 +284,7 @@ export class KvraftEditor extends LitElement {
     return html`<button class="plain" aria-expanded=${this.#pane === pane} @click=${toggle}>${this.#nameOf(pane)}</button>`;
   }
 
-  #nameOf(pane: Pane): string {
+  #nameOf(pane: Exclude<Pane, 'hints'>): string {
     const isProtocol = pane === 'api' && !usesClasses(this.#sheet.draft.text);
     return sayIn(this.speech.language)(isProtocol ? 'editor.protocol' : `editor.${pane}`);
   }
