@@ -1,4 +1,5 @@
 /** The one frame: its subject stays in a laptop's window, and the reader's own Raft has the page's header. */
+import type { Route } from '@playwright/test';
 import { expect, still, test } from './lab.ts';
 import { LivePage, NODE } from './live.ts';
 
@@ -114,4 +115,16 @@ test('the number of a term keeps clear of the name of a part on the time line', 
       expect(terms.filter((a) => parts.some((b) => a.left < b.right + 1 && b.left < a.right + 1))).toEqual([]);
     }).toPass({ timeout: 3000 });
   }
+});
+
+test('the editor takes no address of the laboratory if it arrives after the reader has left', async ({ lab, page }) => {
+  await lab.open('?lang=en');
+  const asked = new Promise<Route>((resolve) => void page.route(/\/editor-[^/]*\.js$/, resolve));
+  await page.getByRole('button', { name: 'Build', exact: true }).click();
+  const held = await asked;
+  await page.goBack();
+  await held.continue();
+  await expect(page.locator('.cm-content')).toBeAttached();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  expect(page.url()).not.toContain('#build');
 });

@@ -3,6 +3,7 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { keyed } from 'lit/directives/keyed.js';
 import type { Language } from '../i18n/language.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { showInAddress } from './address.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './door.ts';
 import { isScript } from './dropped.ts';
@@ -156,7 +157,7 @@ export class KvraftOwnRaft extends LitElement {
       this.#intake.dismiss();
     },
     showAddress: (hash) => {
-      history.replaceState(history.state, '', hash);
+      showInAddress(hash);
       this.moved();
     },
   };

@@ -1,6 +1,7 @@
 /** Shows the room for the reader's own Raft in place of the laboratory, and fetches it on first use. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { loadLanguage } from '../i18n/translate.ts';
+import { ADDRESS, BUILD, isBuild, isRoom, showInAddress } from '../own-raft/address.ts';
 import type { Handles } from '../own-raft/intake.ts';
 import type { Pass } from '../own-raft/opened.ts';
 import type { KvraftOwnRaft } from '../own-raft/room.ts';
@@ -9,14 +10,8 @@ import { openAt } from '../simulation/shared-run.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
-const ADDRESS = '#own-raft';
-/** The room with its editor. */
-const BUILD = '#build';
 /** The state of the room's entry in the browser's history, if the entry before it is the laboratory's. */
 const ENTRY = 'own-raft';
-/** A link to the run of a program has more after the room's address. */
-const isBuild = (hash = location.hash): boolean => hash.split('&')[0] === BUILD;
-const isRoom = (hash = location.hash): boolean => hash.split('&')[0] === ADDRESS || isBuild(hash);
 /** Files that are for the room whatever they contain: the tap's trace, programs, Go, and the actions of a live run. */
 const ITS_FILES = /^raft\.jsonl$|\.(wasm|m?js|go|live\b.*\.json)$/i;
 /** The beginning of such actions, whatever their file is named. */
@@ -65,7 +60,7 @@ export class OwnRaftHost {
   openPlace(builds: boolean): Promise<void> {
     const address = builds ? BUILD : ADDRESS;
     if (!isRoom() && isBuild(this.#inside) !== builds) this.#inside = address;
-    if (isRoom() && isBuild() !== builds) history.replaceState(history.state, '', address);
+    if (isBuild() !== builds) showInAddress(address);
     return this.open();
   }
 

@@ -4,6 +4,7 @@ import type { ReactiveControllerHost } from 'lit';
 import { toLabError } from '../../engine/errors.ts';
 import { loadLiveTools } from '../../engine/live-tools.ts';
 import { timeText } from '../../i18n/translate.ts';
+import { showInAddress } from '../address.ts';
 import type { Intake, Loaded } from '../intake.ts';
 import type { Saying } from '../joining.ts';
 import { textOf } from '../sandbox/file-text.ts';
@@ -178,7 +179,7 @@ export class LiveHost {
 
   /** Puts a link to the current run into the address, without following it. */
   showInAddress(link: string): void {
-    history.replaceState(history.state, '', link);
+    showInAddress(link);
     this.#hash = location.hash;
   }
 

@@ -9,6 +9,7 @@ import '../hunt/panel.ts';
 import type { Example } from '../hunt/search.ts';
 import { explain, type Reason } from '../sandbox/trouble.ts';
 import { sourceStyles } from '../source.styles.ts';
+import { showInAddress } from '../address.ts';
 import type { Program } from '../program.ts';
 import type { RunSource, SourceHost } from '../source.ts';
 import { runInSandbox } from './runner.ts';
@@ -127,7 +128,7 @@ class WasmControls extends LitElement {
   async #copy(ticket: Ticket): Promise<void> {
     const link = `${location.origin}${location.pathname}#own-raft&wasm=${ticketText(ticket)}`;
     this.#isCopied = await copyText(link);
-    if (!this.#isCopied) history.replaceState(history.state, '', link);
+    if (!this.#isCopied) showInAddress(link);
     this.requestUpdate();
   }
 

@@ -1,4 +1,5 @@
 /** The link that `kvraft-lab cluster` prints: `#own-raft&watch=PORT.SECRET`. It names no host, so it cannot send the page to one. */
+import { showInAddress } from '../address.ts';
 
 export interface Link {
   /** A port of this machine. */
@@ -20,7 +21,7 @@ export function linkOf(text: string): Link | undefined {
 export function takeLink(hash: string): Link | 'damaged' | 'missing' {
   let text = /&watch=([^&]*)/.exec(hash)?.[1];
   try {
-    history.replaceState(history.state, '', location.pathname + location.search + BARE);
+    showInAddress(BARE);
     if (text === undefined) text = sessionStorage.getItem(KEY) ?? undefined;
     else sessionStorage.setItem(KEY, text);
   } catch {
