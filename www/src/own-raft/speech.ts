@@ -7,7 +7,7 @@ import { ownFinding as findingEn } from '../i18n/en/own-finding.ts';
 import { ownRaft as roomEn } from '../i18n/en/own-raft.ts';
 import { GO_SITUATIONS, HUNT_WORDS } from '../i18n/hunt-words.ts';
 import { failureText } from '../i18n/node-failures.ts';
-import { teller } from '../i18n/teller.ts';
+import { teller, type ErrorTexts, type Tell } from '../i18n/teller.ts';
 import { catalog, errorText, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
 import { errors } from '../i18n/zh-cn/errors.ts';
 import { tellFinding } from '../i18n/zh-cn/findings.ts';
@@ -19,7 +19,9 @@ import { promiseName } from '../narration/violation-text.ts';
 
 const en = { ...roomEn, ...accountEn, ...findingEn };
 const zhCN = { ...roomZh, ...accountZh, ...findingZh };
-const tellHunt = teller({ ...errors, sentences: { ...HUNT_WORDS, ...GO_SITUATIONS } });
+/** Tells the sentences of a table in Chinese. */
+export const tellerOf = (sentences: ErrorTexts['sentences']): Tell => teller({ ...errors, sentences });
+const tellHunt = tellerOf({ ...HUNT_WORDS, ...GO_SITUATIONS });
 
 export interface Speech {
   readonly language: Language;

@@ -108,9 +108,10 @@ export class Code {
   }
 
   /** Scrolls to a main line; else to one of the methods that has run, to the first line that has, or to a method. */
-  reveal(main: number | undefined, ran: readonly (readonly [number, string])[], names: readonly string[]): void {
+  reveal(names: readonly string[], ran: readonly (readonly [number, string])[] = [], main?: number): void {
     const positions = ran.flatMap(([line]) => this.#positionOf(line) ?? []);
-    const methods = methodsOf(this.view.state).filter(({ name }) => names.includes(name));
+    const all = methodsOf(this.view.state);
+    const methods = names.flatMap((name) => all.filter((method) => method.name === name));
     const method = methods.find(({ from, to }) => positions.some((at) => from <= at && at < to));
     const center = main === undefined ? undefined : this.#positionOf(main);
     const at = center ?? method?.from ?? positions[0] ?? methods[0]?.from;
@@ -120,14 +121,6 @@ export class Code {
 
   emptyMethods(): readonly string[] {
     return methodsOf(this.view.state).flatMap(({ name, isEmpty }) => (isEmpty ? [name] : []));
-  }
-
-  /** Scrolls to the first of some methods that the text has. */
-  showMethods(names: readonly string[]): void {
-    const methods = methodsOf(this.view.state);
-    const [first] = names.flatMap((name) => methods.filter((method) => method.name === name));
-    if (first !== undefined)
-      this.view.dispatch({ effects: EditorView.scrollIntoView(first.from, { y: 'start', yMargin: MARGIN }) });
   }
 
   goToMethod(name: string): void {

@@ -67,7 +67,7 @@ export const editorStyles = css`
     align-items: center;
   }
   .files > :first-child {
-    flex: 1 1 6rem;
+    flex: 1 1 3rem;
     min-width: 0;
     overflow: hidden;
     text-overflow: ellipsis;

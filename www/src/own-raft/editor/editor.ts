@@ -93,7 +93,7 @@ export class KvraftEditor extends LitElement {
   }
 
   protected override firstUpdated(): void {
-    if (this.#stage !== STAGES[0]) this.#sheet.code.showMethods(this.#stage.methods);
+    if (this.#stage !== STAGES[0]) this.#sheet.code.reveal(this.#stage.methods);
     this.#showStage();
   }
 
@@ -115,7 +115,7 @@ export class KvraftEditor extends LitElement {
     this.#forget();
     this.host.showChecks();
     this.host.showAddress(addressOf(stage, location.hash));
-    this.#sheet.code.showMethods(stage.methods);
+    this.#sheet.code.reveal(stage.methods);
     void this.updateComplete.then(() => this.#showStage());
     this.focus();
   };
@@ -168,7 +168,7 @@ export class KvraftEditor extends LitElement {
     const { fault, first } = failure.checked;
     const main = position === first ? (failure.suspect ?? fault?.line) : undefined;
     this.#sheet.code.showRan(failure.step?.lines ?? [], failure.suspect);
-    this.#sheet.code.reveal(main, failure.step?.lines ?? [], position === first ? failure.hinting.methods : []);
+    this.#sheet.code.reveal(position === first ? failure.hinting.methods : [], failure.step?.lines, main);
     this.requestUpdate();
   };
 

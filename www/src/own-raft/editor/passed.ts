@@ -20,9 +20,16 @@ export interface Passed {
 /** Those that the browser has refused. They last as long as the tab. */
 const unkept = new Map<string, Passed>();
 
+/** What was last read for each stage. The bar of stages asks for all of them at each key. */
+const parsed = new Map<string, { readonly value: string | undefined; readonly kept: Passed | undefined }>();
+
 export function passed(stage: string): Passed | undefined {
-  const found = v.safeParse(stored, recall(`stage.${stage}`));
-  return unkept.get(stage) ?? (found.success ? found.output : undefined);
+  const value = recall(`stage.${stage}`);
+  if (parsed.get(stage)?.value !== value) {
+    const found = v.safeParse(stored, value);
+    parsed.set(stage, { value, kept: found.success ? found.output : undefined });
+  }
+  return unkept.get(stage) ?? parsed.get(stage)?.kept;
 }
 
 export function notePassed(stage: string, { name, text }: Passed): void {

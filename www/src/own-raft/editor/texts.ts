@@ -3,20 +3,17 @@ import { editor as en } from '../../i18n/en/editor.ts';
 import { catalog, type Language, type Say as SayOf } from '../../i18n/translate.ts';
 import { STAGE_WORDS } from '../../i18n/stage-words.ts';
 import { editor as zhCN } from '../../i18n/zh-cn/editor.ts';
-import type { Speech } from '../speech.ts';
+import { tellerOf, type Speech } from '../speech.ts';
 
 export type Say = SayOf<typeof en>;
 
 export const sayIn = (language: Language): Say => catalog<typeof en>(language, language === 'en' ? en : zhCN).say;
 
+const tellStage = tellerOf(STAGE_WORDS);
+
 /** Adds the sentences of the checks. */
-export function withStageWords(speech: Speech): Speech {
-  const tell: Speech['tell'] = (phrase) =>
-    speech.language !== 'en' && Object.hasOwn(STAGE_WORDS, phrase.code)
-      ? String(STAGE_WORDS[phrase.code]).replaceAll(/\{(\w+)\}/g, (_, name: string) => String(phrase.facts[name]))
-      : speech.tell(phrase);
-  return { ...speech, tell };
-}
+export const withStageWords = (speech: Speech): Speech =>
+  speech.language === 'en' ? speech : { ...speech, tell: (phrase) => tellStage(phrase) ?? speech.tell(phrase) };
 
 /** CodeMirror knows its own texts by their English. */
 export const CODEMIRROR_PHRASES = {
