@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 
 import { ADAPTER, onlyStore, solution } from '../stages/solution.ts';
 import { problems } from './axe.ts';
-import { codeOf, editorOf, write } from './editor.ts';
+import { codeOf, editorOf, STARTER, write } from './editor.ts';
 import { expect, test } from './lab.ts';
 
 test.slow();
@@ -88,4 +88,34 @@ test('a store on our Raft is built in a frame of course notes, and serves the fo
   await live.getByRole('button', { name: 'Put', exact: true }).click();
   await expect(live.getByText('sky blue', { exact: true }).first()).toBeVisible(LONG);
   await expect(live.getByText('Get asks your own store')).toBeVisible();
+});
+
+test('the editor completes and explains the names of the starter', async ({ page }) => {
+  await page.goto('./?lang=en#build&stage=vote');
+  await write(page, 'class Raft extends Server {\n  onStart() {\n    \n}}');
+  await codeOf(page).press('ArrowUp');
+  await page.keyboard.press('End');
+  await page.keyboard.type('this.sendR');
+  await page.getByRole('option', { name: /sendRequestVote/ }).click();
+  await editorOf(page)
+    .locator('.cm-line', { hasText: 'sendRequestVote' })
+    .hover({ position: { x: 130, y: 8 } });
+  await expect(editorOf(page).locator('.api-tip')).toContainText('sendRequestVote(');
+});
+
+test('a draft as 6809d73f kept it opens whole, and is checked', async ({ page }) => {
+  const draft = JSON.stringify({ version: 1, name: 'mine.mjs', text: STARTER, time: 1_798_300_000_000 });
+  await page.addInitScript((value) => localStorage.setItem('kvraft-lab.draft.1-2', value), draft);
+  await page.goto('./?lang=en#own-raft&editor');
+  await check(page, undefined, 'refused its vote');
+  const [saved] = await Promise.all([page.waitForEvent('download'), codeOf(page).press('ControlOrMeta+s')]);
+  expect([saved.suggestedFilename(), readFileSync(await saved.path(), 'utf8')]).toEqual(['mine.mjs', STARTER]);
+});
+
+test('course notes of another origin check a stage in their frame', async ({ page, baseURL }) => {
+  await page.goto(`${baseURL?.replace('127.0.0.1', 'localhost')}notes.html`);
+  await page.setContent(`<iframe src="${baseURL}?lang=en#build&stage=vote&embed" width="1200" height="650"></iframe>`);
+  const frame = page.frameLocator('iframe');
+  await frame.getByTestId('editor-check').click();
+  await expect(frame.getByTestId('check-verdict')).toContainText('onStart is still empty', LONG);
 });

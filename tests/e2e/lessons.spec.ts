@@ -191,6 +191,8 @@ for (const [language, theme, width, height] of [
       expect(await walk(page), id).toEqual([]);
     }
     await expect(page.getByTestId('lesson-others')).toBeVisible();
+    await page.getByTestId('lesson-build').click();
+    await expect(page.getByTestId('stage-vote')).toHaveAttribute('aria-current', 'step');
   });
 }
 

@@ -47,3 +47,23 @@ impl Check {
         found.or_else(|| nearest(headline)).map_or(self, |at| &Self::ALL[at])
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::{Check, TAUGHT};
+    use crate::evidence::catalogue::Kind;
+    use crate::node::stages::STAGE_WORDS;
+
+    #[test]
+    fn each_row_names_a_check_and_sentences_that_exist() {
+        for (id, codes) in TAUGHT {
+            assert!(Check::ALL.iter().any(|check| check.id == *id), "{id}");
+            for &code in *codes {
+                let is_known = STAGE_WORDS.iter().any(|word| word.code == code)
+                    || Kind::of_sentence(code).is_some()
+                    || Kind::of_hunt(code).code == code;
+                assert!(is_known, "{id}: {code}");
+            }
+        }
+    }
+}
