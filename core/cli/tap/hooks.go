@@ -38,7 +38,7 @@ func (l *lab) instrument(o *options) error {
 			f.hookStatements(o.virtual && !among(" labrpc porcupine linearizability ", p.Name), o.hunt)
 		}
 	}
-	if l.raft == nil {
+	if l.workload = l.workloadOf(); l.workload == "" {
 		return fmt.Errorf("not found in %s or its imports: a type Raft with func Make(peers []*labrpc.ClientEnd, me int, …). Nothing was run", l.target.Dir)
 	}
 	isTest := regexp.MustCompile(`^Test([^a-z.][^.]*)?$`)
@@ -48,7 +48,9 @@ func (l *lab) instrument(o *options) error {
 			l.tests = append(l.tests, fn.name)
 		}
 	}
-	hookService(l.target)
+	if hookService(l.withClerk()); l.workload == sharded {
+		l.hookShards()
+	}
 	l.describeFiles(o.withSource)
 	if err := l.canHunt(); err != nil && o.hunt {
 		return err

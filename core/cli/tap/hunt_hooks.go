@@ -16,11 +16,11 @@ import (
 const huntTest = "TestKvrafttapHunt"
 
 // The packages of the course, in which nothing pauses.
-const coursePackages = " labrpc labgob porcupine linearizability tester tester1 sockrpc demux "
+const coursePackages = " labrpc labgob porcupine linearizability tester tester1 sockrpc demux shardcfg "
 
 // canHunt returns why this package cannot be hunted, or nil.
 func (l *lab) canHunt() error {
-	if l.target != l.raft && (l.target.function("StartKVServer") == nil || l.target.function("MakeClerk") == nil) {
+	if l.raft == nil || l.target != l.raft && (l.target.function("StartKVServer") == nil || l.target.function("MakeClerk") == nil) {
 		return errors.New("the hunt runs in the folder of Raft, or of the key/value service with StartKVServer and MakeClerk; " +
 			l.target.Dir + " is neither")
 	}

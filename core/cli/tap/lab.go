@@ -16,7 +16,8 @@ type lab struct {
 	packages []*pkg
 	target   *pkg
 	labrpc   *pkg
-	raft     *pkg
+	raft     *pkg // nil in the labs with a single server
+	workload workload
 	own      []*file // the student's
 	tests    []string
 	daemons  bool // whether the tester starts servers as processes

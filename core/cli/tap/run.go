@@ -65,7 +65,8 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 		return result{}, failure
 	}
 	trace, err := os.ReadFile(name)
-	done := result{test: test, seed: seed, trace: trace[:bytes.LastIndexByte(trace, '\n')+1], output: output.String()}
+	trace, groups := cutGroups(trace[:bytes.LastIndexByte(trace, '\n')+1])
+	done := result{test: test, seed: seed, trace: trace, output: output.String()}
 	// The exit code alone proves nothing: a TestMain may hide a failure, or run no test.
 	switch last, _ := done.lastLine(); {
 	case failure != nil && r.ctx.Err() != nil:
@@ -84,10 +85,26 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 	}
 	if err == nil && !done.passed && done.open == "" {
 		done.explain(failure, r.lab)
-		err = os.WriteFile(name, done.trace, 0600)
+		err = os.WriteFile(name, append(done.trace, groups...), 0600)
 	}
-	done.trace = r.labelled(done.trace, nil)
+	done.trace = r.labelled(append(done.trace, groups...), nil)
 	return done, err
+}
+
+var resultBeforeGroups = regexp.MustCompile(`(?m)^\{"t":\d+,"e":"test",.*"groups":\d+\}\n`)
+
+// cutGroups cuts off the runs of the groups that follow the test's last result.
+func cutGroups(trace []byte) (own, groups []byte) {
+	last := bytes.LastIndex(trace, []byte(`,"groups":true`))
+	if last < 0 {
+		return trace, nil
+	}
+	found := resultBeforeGroups.FindIndex(trace[last:])
+	if found == nil {
+		return trace, nil
+	}
+	end := last + found[1]
+	return trace[:end:end], trace[end:]
 }
 
 type object = map[string]interface{}

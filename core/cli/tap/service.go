@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-var operation = regexp.MustCompile(`^Clerk\.(Get string>string(,[^,]+,[^,]+)?|(Put|Append) string,string>|` +
-	`Put string,string,[^,]+>[^,]+|PutAppend string,string,string>)$`)
+var operation = regexp.MustCompile(`^Clerk\.(Get string>string(,[^,]+,[^,]+)?|Put string,string>|Append string,string>(string)?|` +
+	`Put string,string,[^,]+>[^,]+|PutAppend string,string,string>(string)?)$`)
 
 // hookService traces the operations of the Clerk, and watches the other methods by which a test can write.
 func hookService(p *pkg) {

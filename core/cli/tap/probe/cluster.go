@@ -7,10 +7,13 @@ import (
 	"time"
 )
 
-// A cluster is the servers on one network. It is one run of the trace.
+// A cluster is the servers on one network, or one group of them. It is one run of the trace.
 type cluster struct {
-	servers     []*Life     // the latest life of each server; nil before its first
-	numbers     map[any]int // by a server's name on the network
+	part
+	groups      []*cluster
+	configs     map[string]bool // the lines `config` that it has
+	servers     []*Life         // the latest life of each server; nil before its first
+	numbers     map[any]int     // by a server's name on the network
 	ends        map[any]*end
 	cut         map[[2]int]bool // the links as the trace shows them
 	connected   bool            // whether the tester has enabled any end
@@ -32,6 +35,7 @@ type end struct {
 	owner   *Life // nil for a client's
 	target  any
 	enabled bool
+	sender  line // the members that name a caller that is no Raft, if the tester has told them
 }
 
 // A Life is a server from one call of Make to its crash.
@@ -83,7 +87,9 @@ func (life *Life) event(kind string) line {
 }
 
 func (c *cluster) write(l line) {
-	if !c.over {
+	if c.service != nil && !c.service.over {
+		c.keep(l)
+	} else if c.service == nil && !c.over {
 		write(l)
 	}
 }
@@ -125,13 +131,24 @@ func Connect(network, name, target any) {
 	}
 	mu.Lock()
 	defer mu.Unlock()
+	clusterOf(network).ends[name] = &end{target: target}
+}
+
+func newCluster() *cluster {
+	return &cluster{numbers: map[any]int{}, ends: map[any]*end{}, cut: map[[2]int]bool{}, clerks: map[any]*call{},
+		paths: map[pathKey]int{}, pathNumbers: map[string]int{}, configs: map[string]bool{}}
+}
+
+// clusterOf makes a new network the current one. The caller holds mu.
+func clusterOf(network any) *cluster {
 	if clusters[network] == nil {
-		current.writeCalls()
-		current = &cluster{numbers: map[any]int{}, ends: map[any]*end{}, cut: map[[2]int]bool{}, clerks: map[any]*call{},
-			paths: map[pathKey]int{}, pathNumbers: map[string]int{}}
+		if current.writeCalls(); ByGroups {
+			beginRun(line{}.truth("groups", true))
+		}
+		current = newCluster()
 		clusters[network] = current
 	}
-	clusters[network].ends[name] = &end{target: target}
+	return clusters[network]
 }
 
 // Enable is called by Network.Enable.
@@ -141,15 +158,16 @@ func Enable(network, name any, enabled bool) {
 	if e := current.ends[name]; e != nil && clusters[network] == current {
 		e.enabled = enabled
 		current.connected = current.connected || enabled
-		current.showLink(e)
+		e.showLink()
 	}
 }
 
-func (c *cluster) showLink(e *end) {
+func (e *end) showLink() {
 	// A person may also cut off a server that is down.
-	if !c.connected || e.owner == nil || !e.owner.alive() && schedule == nil {
+	if e.owner == nil || !e.owner.cluster.whole().connected || !e.owner.alive() && schedule == nil {
 		return
 	}
+	c := e.owner.cluster
 	link := [2]int{e.owner.server, c.numbers[e.target]}
 	if link[0] != link[1] && c.cut[link] == e.enabled {
 		c.cut[link] = !e.enabled
@@ -183,6 +201,7 @@ func (life *Life) crash() {
 		atomic.StoreInt32(&life.ended, crashed)
 		life.applying.end()
 		life.cluster.write(life.event("crash"))
+		life.tellService("crash", noMembers)
 		life.incarnation.end(life)
 	}
 }
@@ -241,12 +260,22 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 		return nil
 	}
 	life.view = newView(source, len(life.ends))
-	if c.servers == nil {
-		c.servers = make([]*Life, len(life.ends))
-		for i, e := range life.ends {
-			c.numbers[e.target] = i
+	var names []any
+	for _, e := range life.ends {
+		names = append(names, e.target)
+	}
+	header := line{}.number("servers", len(names)).text("messages", "all").object("names", life.view.names())
+	if ByGroups {
+		c = c.groupOf(names)
+		if life.cluster = c; c.lines == nil {
+			c.keep(append(runLine().number("group", c.id), header...))
 		}
-		beginRun(line{}.number("servers", len(c.servers)).text("messages", "all").object("names", life.view.names()))
+	} else if c.servers == nil {
+		c.servers = make([]*Life, len(names))
+		for i, name := range names {
+			c.numbers[name] = i
+		}
+		beginRun(header)
 	}
 	if number, known := c.numbers[life.ends[me].target]; !known || number != me {
 		note("This test has several Raft groups. Only the first is traced.")
@@ -257,19 +286,20 @@ func Begin(source Source, peers any, me int, others ...any) *Life {
 		before.crash()
 		life.number = before.number + 1
 	}
-	c.servers[me] = life
+	c.servers[me], current.servers[c.first+me] = life, life
 	presentIncarnation().begin(life)
 	c.write(life.event("start"))
+	life.tellService("start", noMembers)
 	c.beginTask(nil, nil).end() // The first state has the lines from here on.
 	for _, e := range life.ends {
 		e.owner = life
-		c.showLink(e)
+		e.showLink()
 	}
 	for _, thing := range others {
 		life.own(thing)
 		life.view.watchDisk(thing)
 		if life.number == 1 && hasBytes(thing) {
-			c.missWrites("a server begins with a Persister that is not empty", "")
+			current.missWrites("a server begins with a Persister that is not empty", "")
 		}
 	}
 	return life

@@ -193,7 +193,7 @@ func (j *jam) describe(l line, m *Mutex) line {
 	holder := m.owner
 	if g := m.guarded(); g != nil && holder != nil && holder.trail != nil && holder.trail.isLocked {
 		trail := *holder.trail // The race detector does not see this copy.
-		l = trail.path(l, g.life.cluster, trail.from, pathKey{layout: g.life.view.layout, lock: g.hold.site})
+		l = trail.path(l, g.life.cluster.whole(), trail.from, pathKey{layout: g.life.view.layout, lock: g.hold.site})
 	} else if holder != nil {
 		l = holder.trail.lines(l, current)
 	}

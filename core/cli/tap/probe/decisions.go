@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"regexp"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -128,11 +129,20 @@ func Travel(method string) Dice {
 	}
 	dice, least := Dice{rand.New(&state), m}, 250*time.Microsecond
 	// Most solutions persist their whole log for each operation, so half as many operations are a quarter of the work.
-	if !strings.HasPrefix(method, "Raft.") && !strings.Contains(trace.test, "Speed") {
+	if !strings.HasPrefix(method, "Raft.") && !isTimed(m) {
 		least = 20 * time.Millisecond
 	}
 	time.Sleep(least + time.Duration(dice.Int63n(int64(least))))
 	return dice
+}
+
+var shardingTest = regexp.MustCompile(`5[A-D]$`)
+
+// isTimed returns whether the test may hold a request against a deadline. The tests of shards do that for the controller,
+// and for short series of calls.
+func isTimed(m *Message) bool {
+	hasShards := ShardOf != nil || shardingTest.MatchString(trace.test)
+	return strings.Contains(trace.test, "Speed") || hasShards && m != nil && m.isEarly
 }
 
 func (d Dice) decide(kind int, what string, l line) bool {

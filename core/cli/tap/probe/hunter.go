@@ -23,6 +23,7 @@ type Hunter interface {
 	Took(channel, message any)
 	Installed(index int) // by CondInstallSnapshot
 	Wrote()
+	Queried(Config)
 	Printed(bytes int)
 	Exits(why string)
 	// Claims is called before each Lock, and Waits if the lock is taken. The result of Waits is called once it is free.

@@ -21,6 +21,7 @@ type Message struct {
 	answered  line     // the response as the handler left it
 	isLost    bool     // whether nobody waits for its response, and the trace needs no more word of that
 	isGranted bool     // whether its response has a field that is true
+	isEarly   bool     // whether it is among the first of its Clerk, and of its call; or of no call
 	isOfTest  bool     // whether the course's network carries it
 	// In a live run: when the request is due, and later the response.
 	Due time.Duration
@@ -44,7 +45,7 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	var from site
 	from.take(2, 3)
 	m, byClient := send(clientEnd, method, args, reply, from)
-	if byClient && !strings.HasSuffix(method, ".Get") {
+	if byClient && !strings.HasSuffix(method, ".Get") && !ofController.MatchString(method) {
 		MayWrite(method)
 	}
 	if hunter != nil {
@@ -70,7 +71,7 @@ func Call(clientEnd any, method string, args, reply any, call func(string, any, 
 	defer mu.Unlock()
 	l := m.event(kind, m.sender)
 	if ok {
-		m.cluster.replies.set(reply, m)
+		m.cluster.whole().replies.set(reply, m)
 		m.isGranted = hasTrueField(reflect.Indirect(reflect.ValueOf(reply)))
 		if r.operation != nil {
 			r.operation.subject = line{}.number("m", m.number)
@@ -128,7 +129,10 @@ func send(clientEnd any, method string, args, reply any, caller site) (m *Messag
 	if e == nil || c != current {
 		return nil, false
 	}
-	to, known := c.numbers[e.target]
+	if e.owner != nil {
+		c = e.owner.cluster
+	}
+	to, known := c.receiver(e.target)
 	if !known {
 		return nil, e.owner == nil
 	}
@@ -142,9 +146,13 @@ func send(clientEnd any, method string, args, reply any, caller site) (m *Messag
 	if m.isOfTest = hunter == nil; m.isOfTest {
 		messages[sent] = m
 	}
-	c.replies.set(reply, nil)
-	c.showLink(e)
-	c.write(ownTrail().lines(m.sendLine(fields, count).place("at", above(caller.frames(), "send").at), c))
+	current.replies.set(reply, nil)
+	e.showLink()
+	l, operation := m.sendLine(fields, count).place("at", above(caller.frames(), "send").at), ownRoutine().operation
+	if m.isEarly = operation.countRequest(); e.owner == nil && operation.hasEnded() {
+		l = append(l, e.sender...).shards(args)
+	}
+	c.write(ownTrail().lines(l, c))
 	return m, e.owner == nil
 }
 

@@ -24,6 +24,9 @@ func Start(raft, command any, index, term int, accepted bool) {
 		l := life.event("propose").number("index", index).number("term", term).command(command).place("at", life.view.source.Start)
 		mu.Lock()
 		life.cluster.write(ownTrail().lines(l, life.cluster))
+		life.tellService("propose", func(l line, c *cluster) line {
+			return ownTrail().lines(l.number("index", index).text("text", longTextOf(command)), c)
+		})
 		mu.Unlock()
 		MayWrite("Start")
 	}
@@ -35,8 +38,7 @@ func Start(raft, command any, index, term int, accepted bool) {
 // CondInstallSnapshot is called with the index and the result of that method, in the editions that have it.
 func CondInstallSnapshot(raft any, index int, accepted bool) {
 	if life := ownerOf(raft); life != nil && accepted && life.view.source.Conditional {
-		life.cluster.lockAndWrite(life.event("apply").number("index", index).truth("snapshot", true))
-		life.incarnation.apply(index, true)
+		life.tellApplied(Applied{Index: index, IsSnapshot: true}, sends{})
 	}
 	if hunter != nil && accepted {
 		hunter.Installed(index)
@@ -83,19 +85,37 @@ func Sending(channel any, place string) {
 }
 
 // received begins the reader's task for an index. It returns the place and the path of the send, if they are certain.
-func (life *Life) received(index int) line {
+func (life *Life) received(index int) (send sends) {
 	mu.Lock()
 	defer mu.Unlock()
-	var send sends
 	if life.reader = ownRoutine(); life.sends.count > 0 {
 		if life.sends.count--; life.sends.place != "" {
 			send = life.sends
 		}
 	}
-	if life.applying.end(); life.alive() {
-		life.applying = life.cluster.beginTask(send.trail, line{}.number("s", life.server).number("index", index))
+	if life.applying.end(); life.alive() && life.cluster.isShown() {
+		life.applying = life.cluster.whole().beginTask(send.trail, line{}.number("s", life.cluster.first+life.server).number("index", index))
 	}
-	return send.trail.lines(line{}.place("at", send.place), life.cluster)
+	return send
+}
+
+// tellApplied writes what a service has been given. The run of a whole service has no line `apply`, because a reader
+// that does not know of groups would hold those against each other.
+func (life *Life) tellApplied(m Applied, send sends) {
+	what := func(l line, textOf func(any) string) line {
+		if l = l.number("index", m.Index); m.IsSnapshot {
+			return l.truth("snapshot", true)
+		} else if m.Command != nil {
+			return l.text("text", textOf(m.Command))
+		}
+		return l
+	}
+	own := what(life.event("apply"), textOf).place("at", send.place)
+	mu.Lock()
+	defer mu.Unlock()
+	life.cluster.write(send.trail.lines(own, life.cluster))
+	life.tellService("execute", func(l line, _ *cluster) line { return what(l, longTextOf) })
+	life.incarnation.apply(m.Index, m.IsSnapshot)
 }
 
 // Took is called when a value was received from something that may be an apply channel. A channel of the tap's own in
@@ -109,20 +129,16 @@ func Took(channel, message any) {
 		return
 	}
 	m := ReadApplied(message)
-	origin := life.received(m.Index)
-	write := func(l line) { life.cluster.lockAndWrite(append(l, origin...)) }
-	if m.IsSnapshot && !life.view.source.Conditional {
-		write(life.event("apply").number("index", m.Index).truth("snapshot", true))
-		life.incarnation.apply(m.Index, true)
-	} else if m.IsCommand {
-		write(life.event("apply").number("index", m.Index).command(m.Command))
-		life.incarnation.apply(m.Index, false)
+	send := life.received(m.Index)
+	if m.IsSnapshot = m.IsSnapshot && !life.view.source.Conditional; m.IsSnapshot || m.IsCommand {
+		life.tellApplied(m, send)
 	}
 }
 
 // A call is an operation of a Clerk.
 type call struct {
 	client   int
+	earlier  int    // the calls of its Clerk before it
 	what     string // its operation and arguments
 	members  line
 	returned bool
@@ -146,6 +162,10 @@ func Operation(clerk any, method string, args ...any) func(results ...any) {
 	}
 	op := strings.ToLower(method)
 	inOperation, test := origin()
+	shard := 0
+	if ShardOf != nil {
+		shard = ShardOf(args[0].(string))
+	}
 	mu.Lock()
 	defer mu.Unlock()
 	c, this := current, &call{}
@@ -168,12 +188,15 @@ func Operation(clerk any, method string, args ...any) func(results ...any) {
 		c.missWrites("the test has several Raft groups", test)
 	}
 	if before != nil && before.returned {
-		this.client = before.client
+		this.client, this.earlier = before.client, before.earlier+1
 	} else {
 		c.clients++
 		this.client = c.clients
 	}
 	this.members = line{}.number("client", this.client).number("call", now()).text("op", op).text("key", args[0].(string))
+	if ShardOf != nil {
+		this.members = this.members.number("shard", shard)
+	}
 	if len(args) > 1 {
 		this.members = this.members.text("value", fmt.Sprint(args[1]))
 	}
@@ -186,7 +209,9 @@ func Operation(clerk any, method string, args ...any) func(results ...any) {
 		c.calls = append(c.calls, this)
 	}
 	r := ownRoutine()
-	r.operation = c.beginTask(nil, nil)
+	if r.operation = c.beginTask(nil, nil); r.operation != nil {
+		r.operation.earlier = this.earlier
+	}
 	return func(results ...any) {
 		answer := answerOf(op, results)
 		mu.Lock()
@@ -224,7 +249,7 @@ func answerOf(op string, results []any) (l line) {
 // writeCalls writes the whole history at once: a part of it, cut off by a panic, could show a read without its write.
 func (c *cluster) writeCalls() {
 	c.endTracing()
-	if len(c.calls) > 0 && c.servers == nil {
+	if len(c.calls) > 0 && c.servers == nil && !ByGroups {
 		beginRun(nil)
 	}
 	if len(c.calls) > 0 && c.unseen != nil {

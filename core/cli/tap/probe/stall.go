@@ -1,7 +1,6 @@
 package probe
 
 import (
-	"fmt"
 	"runtime"
 	"strings"
 	"sync/atomic"
@@ -132,13 +131,17 @@ func (g *guard) look() {
 	if at == "" {
 		at, what = taken, keepsLock
 	}
-	why := what.With("server", fmt.Sprint("S", g.life.server), "at", at, "taken", taken, "waiting", strings.Join(j.placesBefore(g.lock), ", "))
+	why := what.With("server", g.life.name(), "at", at, "taken", taken, "waiting", strings.Join(j.placesBefore(g.lock), ", "))
 	if !stalled {
 		slowHolds[taken] = true
 		noteWith(why.Text, line{}.text("topic", taken+" "+at))
 		return
 	}
-	write(j.describe(g.life.event("stall").text("why", "lock").text("at", at).statement(why), g.lock))
+	stall := event("stall")
+	if g.life.cluster.isShown() {
+		stall = g.life.inWhole("stall")
+	}
+	write(j.describe(stall.text("why", "lock").text("at", at).statement(why), g.lock))
 	abort(why)
 }
 

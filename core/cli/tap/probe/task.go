@@ -7,6 +7,8 @@ type task struct {
 	trail   *Trail
 	from    int  // the number of points from before it
 	subject line // the members that name its line; nil while there is none
+	// For a Clerk's call: the number of that Clerk's calls before it, and its own requests.
+	earlier, requests int
 }
 
 // beginTask lets the trail of this goroutine go on from another one, which may be nil.
@@ -20,7 +22,7 @@ func (c *cluster) beginTask(before *Trail, subject line) *task {
 	if *s = (Trail{}); before != nil {
 		s.ran, s.count = before.ran, before.count
 	}
-	s.task = &task{c, s, s.count, subject}
+	s.task = &task{cluster: c, trail: s, from: s.count, subject: subject}
 	c.tasks = append(c.tasks, s.task)
 	return s.task
 }
@@ -37,6 +39,20 @@ func (t *task) end() {
 			}
 		}
 	}
+}
+
+// hasEnded is true for nil, too.
+//
+//go:norace
+func (t *task) hasEnded() bool { return t == nil || t.trail.task != t }
+
+// countRequest returns whether a request is early: see Travel.
+func (t *task) countRequest() bool {
+	if t.hasEnded() {
+		return true
+	}
+	t.requests++
+	return t.earlier < 200 && t.requests <= 10
 }
 
 // endTracing writes how far the open tasks have come.

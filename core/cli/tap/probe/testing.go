@@ -83,7 +83,7 @@ func finish(ok bool) {
 	if !ok && complaint.Text != "" {
 		l = l.statement(complaint)
 	}
-	write(l)
+	current.endRun(l)
 	trace.closed = true
 }
 

@@ -133,27 +133,36 @@ func writeAlone(l line) {
 	if trace.closed {
 		return
 	}
-	whole := append(append(make(line, 0, len(l)+24).number("t", now()), l...), '}', '\n')
-	whole[0] = '{'
-	_, err := out.Write(whole)
+	_, err := out.Write(counted(l))
 	stopAt(err)
-	trace.written += len(whole)
 	if trace.isFull() && !current.over {
 		current.over = true
 		note("The trace of this test has reached 200 MB. The rest of the test is not traced.")
 	}
 }
 
-// beginRun writes a run line with these further members. The caller holds mu.
-func beginRun(members line) {
-	if trace.opened {
-		write(event("test").text("name", trace.test).truth("ok", true)) // The last run of a test tells whether it fails.
-	}
+// counted returns the text of a line, and adds it to the size of the trace.
+func counted(l line) []byte {
+	whole := append(append(make(line, 0, len(l)+24).number("t", now()), l...), '}', '\n')
+	whole[0] = '{'
+	trace.written += len(whole)
+	return whole
+}
+
+func runLine() line {
 	l := event("run").number("version", 1).text("test", trace.test).text("unit", "us").number("first", 0)
 	if Virtual {
 		l = l.number("seed", int(seed))
 	}
-	writeAlone(append(l, members...))
+	return l
+}
+
+// beginRun writes a run line with these further members. The caller holds mu.
+func beginRun(members line) {
+	if trace.opened {
+		current.endRun(event("test").text("name", trace.test).truth("ok", true)) // The last run of a test tells whether it fails.
+	}
+	writeAlone(append(runLine(), members...))
 	showSources(members)
 	trace.opened = true
 	for _, l := range append(trace.early, trace.held...) {

@@ -14,16 +14,22 @@ import (
 // The names that the tap gives to a Clerk's operations when it wraps them.
 var operationName = regexp.MustCompile(`\bClerk\)?\.(Get|Put|Append|PutAppend)_(\.|$)`)
 
-// origin returns whether this goroutine is in a traced operation, and otherwise the line of a test that it is at.
+// The controller of shards holds none of the store's keys, and its requests to the groups change no value.
+var ofController = regexp.MustCompile(`(?i)shard(ctrler|master)(\.|$)`)
+
+// origin returns whether this goroutine is in a traced operation, and otherwise the line of a test that it is at, unless
+// it works for a controller.
 func origin() (inOperation bool, test string) {
 	var stack [64]uintptr
+	isOfController := false
 	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])]), true; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
 		if strings.Contains(frame.Function, "Clerk") && operationName.MatchString(frame.Function) {
 			return true, ""
 		}
-		if name := path.Base(frame.File); test == "" && strings.HasSuffix(name, "_test.go") && !strings.HasPrefix(name, "kvrafttap") {
+		isOfController = isOfController || ShardOf != nil && ofController.MatchString(frame.Function)
+		if name := path.Base(frame.File); test == "" && !isOfController && strings.HasSuffix(name, "_test.go") && !strings.HasPrefix(name, "kvrafttap") {
 			test = name + ":" + strconv.Itoa(frame.Line)
 		}
 	}

@@ -77,13 +77,20 @@ func textOf(command any) string {
 	return shorten(describe(reflect.ValueOf(command), depthLimit))
 }
 
-func shorten(text string) string {
-	if len(text) <= textLimit {
+// longTextOf has room for the key and the value among the many fields of a command for shards.
+func longTextOf(command any) string {
+	return shortenTo(describe(reflect.ValueOf(command), depthLimit), 2*textLimit)
+}
+
+func shorten(text string) string { return shortenTo(text, textLimit) }
+
+func shortenTo(text string, limit int) string {
+	if len(text) <= limit {
 		return text
 	}
 	hash := fnv.New32a()
 	hash.Write([]byte(text))
-	return fmt.Sprintf("%s…%08x", strings.ToValidUTF8(text[:textLimit-11], ""), hash.Sum32())
+	return fmt.Sprintf("%s…%08x", strings.ToValidUTF8(text[:limit-11], ""), hash.Sum32())
 }
 
 func describe(v reflect.Value, depth int) string {

@@ -124,3 +124,5 @@ func (w *world) blameForDelay(f *finding) *finding {
 	}
 	return f
 }
+
+func (w *world) Queried(probe.Config) {}
