@@ -194,9 +194,9 @@ func (l *lab) huntingTest(imported string) string {
 import (kvrafttesting "testing"; kvrafthunt %q)
 func %s(t *kvrafttesting.T) { kvrafthunt.Main(t) }
 func init() {
-	kvrafthunt.Describe(kvrafthunt.Edition{Folder: %q, RaftFolder: %q, HasSnapshots: %v, AsksForSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
+	kvrafthunt.Describe(kvrafthunt.Edition{Workload: %q, Folder: %q, RaftFolder: %q, HasSnapshots: %v, AsksForSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
 }
-`, imported+"/hunt", huntTest, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, byTester, l.isConditional(), forgiving || !hasSnapshots,
+`, imported+"/hunt", huntTest, l.workload, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, byTester, l.isConditional(), forgiving || !hasSnapshots,
 		l.target.function("random_handles") != nil, l.needsNumbers())
 }
 

@@ -29,28 +29,27 @@ type bulk struct {
 	value     *decision // nil unless a client is still to write a long value
 }
 
-func (w *world) planBulk() {
-	long, large := longLog, largeSnapshots
-	if w.store != nil {
-		long, large = manyCalls, longValue
-	}
+// planBulk allows a run the two kinds, if it may have them, and decides on the first.
+func (w *world) planBulk(long, large kind) bool {
 	if w.Seed%bulkyShare != bulkyShare-1 || w.Kinds > 0 && w.Kinds <= int(long) || !w.may(command) {
-		return
+		return false
 	}
 	w.on |= setOf(long, large)
 	if w.burst = w.decide(long, 0, .05); w.burst != nil {
 		w.burstAt = w.burst.upTo(w.length / 2)
 	}
-	if w.store != nil && w.store.maxRaftState > 0 {
-		w.value = w.decide(longValue, 0, .5)
-	} else if d := w.decide(largeSnapshots, 0, 1); d != nil && w.may(snapshot) && lab.HasSnapshots {
+	return true
+}
+
+func (w *raftAlone) planLargeSnapshots() {
+	if d := w.decide(largeSnapshots, 0, 1); d != nil && w.may(snapshot) && lab.HasSnapshots {
 		w.padding = pick(&d.dice, 1500, 1500, 10000, 10000, paddingLimit)
 		w.tell(d, step{Bytes: w.padding}, "Each snapshot has more than %d bytes.", w.padding)
 	}
 }
 
 // giveBurst gives a leader the commands of a long log, if they are due.
-func (w *world) giveBurst(a *actor) {
+func (w *raftAlone) giveBurst(a *actor) {
 	if w.burst == nil || w.now() < w.burstAt || w.isCalm || w.live != nil {
 		return
 	}
@@ -62,7 +61,7 @@ func (w *world) giveBurst(a *actor) {
 }
 
 // callInBulk makes the calls that are due. The long value has a key of its own, so it stays in all snapshots until it is read back.
-func (w *world) callInBulk(c *client) {
+func (w *store) callInBulk(c *client) {
 	if d := w.value; d != nil && !w.isCalm && w.live == nil {
 		w.value, w.padding = nil, pick(&d.dice, 1500, 1500, 10000)
 		w.tell(d, step{Client: c.client(), Bytes: w.padding}, "%v writes a value of more than %d bytes.", c, w.padding)

@@ -21,15 +21,19 @@ const (
 	callLimit             = 20 // for each client
 )
 
-// A store is the key/value side of a run.
+// A store is the part of a workload that has Clerks.
 type store struct {
-	maxRaftState int
-	limitedBy    *decision
-	clients      []*client
-	keys         map[string]*history
-	order        []string // of the keys
-	clock        int      // counts the beginnings and ends of calls
+	*world
+	calls
 	layers
+	limitedBy    *decision
+	maxRaftState int
+}
+
+// replicated is the workload of the key/value lab.
+type replicated struct {
+	*store
+	group *group
 }
 
 type client struct {
@@ -40,31 +44,55 @@ type client struct {
 	written  int
 }
 
-func (w *world) newStore() *store {
-	s := &store{maxRaftState: -1, keys: map[string]*history{}, layers: layers{snapshots: map[string][]int{}}}
+func newStore(w *world) *store {
+	s := &store{world: w, calls: calls{keys: map[string]*history{}}, layers: layers{snapshots: map[string][]int{}}, maxRaftState: -1}
 	if s.limitedBy = w.decide(snapshot, 0, 1); s.limitedBy != nil {
 		s.maxRaftState = pick(&s.limitedBy.dice, 100, 400, courseLimit)
 	}
 	return s
 }
 
-func (w *world) openStore() {
-	if d := w.store.limitedBy; d != nil {
-		w.tell(d, step{}, "The servers have a maxraftstate of %d bytes.", w.store.maxRaftState)
+func newReplicated(w *world, servers int) workload {
+	r := &replicated{newStore(w), w.addGroup(servers, "StartKVServer")}
+	r.group.maxRaftState = r.maxRaftState
+	return r
+}
+
+func (w *store) making(*actor)   {}
+func (w *store) elected(*actor)  {}
+func (w *store) rejoined(*actor) {}
+
+func (w *replicated) advanced() {
+	if w.isSurvey() && w.activity.Service {
+		w.end()
+	}
+}
+
+func (w *replicated) open() {
+	if w.planBulk(manyCalls, longValue) && w.maxRaftState > 0 {
+		w.value = w.decide(longValue, 0, .5)
+	}
+	w.addClients(w.work, 1, 2, 3, 3, 4)
+}
+
+// addClients starts one of these numbers of clients.
+func (w *store) addClients(script func(*client), counts ...int) {
+	if d := w.limitedBy; d != nil {
+		w.tell(d, step{}, "The servers have a maxraftstate of %d bytes.", w.maxRaftState)
 	}
 	d := w.diceFor(theHunt, int(clerkCall))
-	for i := range pick(&d, 1, 2, 3, 3, 4) {
+	for i := range pick(&d, counts...) {
 		// Some Clerks take their id from the clock.
-		w.after(time.Duration(i+1)*2*ms, func() { w.join(w.work) })
+		w.after(time.Duration(i+1)*2*ms, func() { w.join(script) })
 	}
 }
 
 // join adds a client. Its script runs with mu held, which a call releases.
-func (w *world) join(script func(*client)) *client {
-	return w.joinAs(firstClient+len(w.store.clients), len(w.store.clients)+1, script)
+func (w *store) join(script func(*client)) *client {
+	return w.joinAs(firstClient+len(w.clients), len(w.clients)+1, script)
 }
 
-func (w *world) joinAs(number, asClient int, script func(*client)) *client {
+func (w *store) joinAs(number, asClient int, script func(*client)) *client {
 	c := &client{versions: map[string]int{}}
 	c.actor = w.newActor(number, 1, func(a *actor) {
 		w.resume(a)
@@ -83,7 +111,7 @@ func (w *world) joinAs(number, asClient int, script func(*client)) *client {
 	})
 	c.isClient, c.asClient = true, asClient
 	w.connect(c.actor)
-	w.store.clients = append(w.store.clients, c)
+	w.clients = append(w.clients, c)
 	return c
 }
 
@@ -94,7 +122,7 @@ func (c *client) isBusy() bool { return c.doing != nil || !c.clerk.IsValid() }
 func (c *client) ownKey() string { return strings.ToLower(c.String()) }
 
 // work makes the calls of a client while there are faults. All write to the shared key, each to its own, and all read all.
-func (w *world) work(c *client) {
+func (w *store) work(c *client) {
 	times, at := w.diceFor(c.number, int(clerkCall)), 250*ms
 	for i := 0; i < callLimit && !w.isCalm && w.live == nil; i++ {
 		at += times.upTo(max(w.load, w.length/10) * 2 * time.Duration(times.below(2)))
@@ -117,7 +145,7 @@ func (w *world) work(c *client) {
 }
 
 // call makes one call and judges it. Each value is written once, and ends with a semicolon.
-func (w *world) call(c *client, d *decision, kind, key, padding string) *operation {
+func (w *store) call(c *client, d *decision, kind, key, padding string) *operation {
 	w.stopIfLive()
 	o := &operation{client: c.actor, kind: kind, key: key}
 	if kind != "Get" {
@@ -129,7 +157,7 @@ func (w *world) call(c *client, d *decision, kind, key, padding string) *operati
 	if d != nil {
 		w.tell(d, step{Client: c.client(), Command: o.String()}, "%v calls %v, and waits.", c, o)
 	}
-	w.store.begin(o)
+	w.noteCall(o)
 	w.invoke(c, o)
 	w.stopIfLive()
 	if o.kind == "Get" {
@@ -141,7 +169,7 @@ func (w *world) call(c *client, d *decision, kind, key, padding string) *operati
 		w.tellEnd(d)
 	}
 	// The survey goes on, to see whether any Clerk ever sends a request.
-	if problem := w.store.end(o); problem != nil && (w.activity.Service || !w.isSurvey()) {
+	if problem := w.noteReturn(o); problem != nil && (w.activity.Service || !w.isSurvey()) {
 		w.harm(w.blame(problem))
 		w.stopIfDead(c.actor)
 	}
@@ -157,7 +185,7 @@ func (w *world) stopIfLive() {
 }
 
 // invoke calls a method of the Clerk, and notes its results in the operation.
-func (w *world) invoke(c *client, o *operation) {
+func (w *store) invoke(c *client, o *operation) {
 	args := []any{o.key}
 	if o.kind != "Get" {
 		args = append(args, o.value)
@@ -178,13 +206,12 @@ func (w *world) invoke(c *client, o *operation) {
 	o.read(results)
 }
 
-// closeStore waits for the calls that are open, while a new client writes. The course lets a server find out that it has
+// close waits for the calls that are open, while a new client writes. The course lets a server find out that it has
 // lost a request by another one at the same index, so those indexes are filled.
-func (w *world) closeStore() {
-	s := w.store
+func (w *replicated) close() {
 	waiting := func() *operation {
-		for _, c := range s.clients {
-			if c.doing != nil && c != s.clients[len(s.clients)-1] {
+		for _, c := range w.clients {
+			if c.doing != nil && c != w.clients[len(w.clients)-1] {
 				return c.doing
 			}
 		}
@@ -192,13 +219,13 @@ func (w *world) closeStore() {
 	}
 	isDone, served := false, 0
 	last := w.join(func(c *client) {
-		fill := w.started + 2
-		for w.rest(30*ms, nil); waiting() != nil && (w.highest <= fill || served < 3) && served < 200; served++ {
+		fill := w.group.started + 2
+		for w.rest(30*ms, nil); waiting() != nil && (w.group.highest <= fill || served < 3) && served < 200; served++ {
 			if served == 0 {
 				w.tell(nil, step{Step: "clerk"}, "A new Clerk, %v, writes to %q again and again.", c, c.ownKey())
 			}
 			w.call(c, nil, "Append", c.ownKey(), "")
-			fill = max(fill, w.started-served)
+			fill = max(fill, w.group.started-served)
 		}
 		isDone = true
 	})
@@ -213,7 +240,7 @@ func (w *world) closeStore() {
 }
 
 // awaitCalls waits for a client's script, and gives each of its calls all the patience.
-func (w *world) awaitCalls(c *client, isDone func() bool, then func()) {
+func (w *store) awaitCalls(c *client, isDone func() bool, then func()) {
 	doing := c.doing
 	w.await(func() bool { return isDone() || c.doing != doing }, func() {
 		if isDone() {
@@ -230,11 +257,11 @@ func (w *world) awaitCalls(c *client, isDone func() bool, then func()) {
 }
 
 // readBack reads every key. Some runs then write enough to hold the log against its bound.
-func (w *world) readBack() {
+func (w *store) readBack() {
 	d, isDone := w.diceFor(theHunt, int(snapshot)), false
-	fills := w.store.maxRaftState > 0 && d.chance(.1) && w.padding == 0 // The bound is for short values.
+	fills := w.maxRaftState > 0 && d.chance(.1) && w.padding == 0 // The bound is for short values.
 	reader := w.join(func(c *client) {
-		for _, key := range w.store.order {
+		for _, key := range w.usedKeys {
 			w.call(c, nil, "Get", key, "")
 		}
 		if fills {
@@ -249,7 +276,7 @@ func (w *world) readBack() {
 		tooLong := func() *finding {
 			for _, a := range w.servers {
 				if state, _ := readDisk(a.disk); fills && len(state) > logBound && w.has(snapshotSaved) {
-					return w.blameForDelay(found("log-size", saysLogSize, "server", a, "size", len(state), "limit", w.store.maxRaftState, "bound", logBound))
+					return w.blameForDelay(found("log-size", saysLogSize, "server", a, "size", len(state), "limit", w.maxRaftState, "bound", logBound))
 				}
 			}
 			return nil

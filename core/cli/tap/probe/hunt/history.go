@@ -20,7 +20,7 @@ type operation struct {
 	version          int
 	hasVersion       bool
 	err              string
-	began, ended     int        // on the store's clock; ended is 0 while it waits
+	began, ended     int        // on the clock of the calls; ended is 0 while it waits
 	floor            *operation // the key's, when it began
 }
 
@@ -82,9 +82,16 @@ func (o *operation) read(results []reflect.Value) {
 	}
 }
 
+// calls is what the clients have done.
+type calls struct {
+	keys     map[string]*history
+	usedKeys []string // the keys, in the order of their first calls
+	clock    int      // counts the beginnings and ends of calls
+}
+
 // A history is what is known of one key.
 type history struct {
-	store  *store
+	calls  *calls
 	writes []*operation       // in the order in which they began
 	floor  *operation         // the call that has returned the latest state; no later Get may see an earlier one
 	ranks  map[*operation]int // of the states that calls have returned: a length, an index of states, or a version
@@ -99,11 +106,11 @@ func (h *history) writer(value string) *operation {
 	return nil
 }
 
-func (s *store) begin(o *operation) {
+func (s *calls) noteCall(o *operation) {
 	h := s.keys[o.key]
 	if h == nil {
-		h = &history{store: s, ranks: map[*operation]int{}, states: []string{""}, makers: map[int]*operation{}}
-		s.keys[o.key], s.order = h, append(s.order, o.key)
+		h = &history{calls: s, ranks: map[*operation]int{}, states: []string{""}, makers: map[int]*operation{}}
+		s.keys[o.key], s.usedKeys = h, append(s.usedKeys, o.key)
 	}
 	s.clock++
 	o.began, o.floor = s.clock, h.floor
@@ -117,16 +124,16 @@ func (s *store) begin(o *operation) {
 	h.writes, h.states = append(h.writes, o), append(h.states, state)
 }
 
-// end returns what is wrong with a call that has returned, if anything is.
-func (s *store) end(o *operation) *finding {
+// noteReturn returns what is wrong with a call that has returned, if anything is.
+func (s *calls) noteReturn(o *operation) *finding {
 	s.clock++
 	o.ended = s.clock
 	return s.keys[o.key].judge(o)
 }
 
 // foreign is the finding for a value that was not written to its key. It names the write to another key, if there is one.
-func (s *store) foreign(o *operation, value string, alone, withSource sentence) *finding {
-	for _, key := range s.order {
+func (s *calls) foreign(o *operation, value string, alone, withSource sentence) *finding {
+	for _, key := range s.usedKeys {
 		for _, write := range s.keys[key].writes {
 			if key != o.key && (strings.HasPrefix(o.value, write.value) || strings.Contains(o.value, ";"+write.value)) {
 				return found("foreign", withSource, o.facts(write, "value", quoted(value))...)
@@ -163,7 +170,7 @@ func (h *history) judgeGet(o *operation) *finding {
 	parts := slices.DeleteFunc(strings.SplitAfter(o.value, ";"), func(part string) bool { return part == "" })
 	for i, part := range parts {
 		if h.writer(part) == nil {
-			return h.store.foreign(o, part, saysForeign, saysForeignFrom)
+			return h.calls.foreign(o, part, saysForeign, saysForeignFrom)
 		} else if slices.Contains(parts[:i], part) {
 			return found("twice", saysTwice, o.facts(h.writer(part))...)
 		}
@@ -201,7 +208,7 @@ func (h *history) judgeVersion(o *operation) *finding {
 		maker, version = nil, 0
 	case o.kind == "Get" && o.err == "OK":
 		if maker == nil || maker.version+1 != version {
-			return h.store.foreign(o, o.value, saysForeignVersion, saysForeignVersionFrom)
+			return h.calls.foreign(o, o.value, saysForeignVersion, saysForeignVersionFrom)
 		}
 	case o.kind == "Put" && o.err == "OK":
 		if version < h.ranks[o.floor] {

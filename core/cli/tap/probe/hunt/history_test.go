@@ -11,7 +11,7 @@ import (
 
 // judge reads calls such as "Append x a;" or "Put x a; 0 OK". One that ends with & stays open; "end" ends the oldest of those.
 func judge(script string) (kind, text string) {
-	s := &store{keys: map[string]*history{}}
+	s := &calls{keys: map[string]*history{}}
 	var open []func() *finding
 	for call := range strings.SplitSeq(script, ", ") {
 		words := strings.Fields(strings.TrimSuffix(call, "&"))
@@ -20,12 +20,12 @@ func judge(script string) (kind, text string) {
 			if o.hasVersion = len(words) > 3; o.hasVersion {
 				o.version, _ = strconv.Atoi(words[3])
 			}
-			s.begin(o)
+			s.noteCall(o)
 			end := func() *finding {
 				if o.hasVersion {
 					o.err = words[4]
 				}
-				return s.end(o)
+				return s.noteReturn(o)
 			}
 			if strings.HasSuffix(call, "&") {
 				open = append(open, end)
@@ -89,7 +89,7 @@ func TestAValueOfAnotherKeyNamesItsWriter(t *testing.T) {
 // Each call takes effect at a random moment between its beginning and its end.
 func TestNoLinearizableHistoryIsAccused(t *testing.T) {
 	for seed := range 3000 {
-		d, s, hasVersions := rand.New(rand.NewPCG(uint64(seed), 0)), &store{keys: map[string]*history{}}, seed%2 == 0
+		d, s, hasVersions := rand.New(rand.NewPCG(uint64(seed), 0)), &calls{keys: map[string]*history{}}, seed%2 == 0
 		values, versions := map[string]string{}, map[string]int{}
 		var doing [3]*operation
 		var results [3]func()
@@ -105,7 +105,7 @@ func TestNoLinearizableHistoryIsAccused(t *testing.T) {
 					}
 				}
 				doing[c] = o
-				s.begin(o)
+				s.noteCall(o)
 			case results[c] == nil:
 				value, version, err := values[o.key], versions[o.key], "OK"
 				switch {
@@ -128,7 +128,7 @@ func TestNoLinearizableHistoryIsAccused(t *testing.T) {
 				}
 			default:
 				results[c]()
-				if f := s.end(o); f != nil {
+				if f := s.noteReturn(o); f != nil {
 					t.Fatalf("seed %d: %s", seed, f.Text)
 				}
 				doing[c], results[c] = nil, nil

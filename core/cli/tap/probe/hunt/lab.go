@@ -16,6 +16,7 @@ import (
 
 // An Edition is what the tap has read in the source of the tester.
 type Edition struct {
+	Workload         string // a key of labKinds
 	Folder           string // the last name in the path of the hunted package
 	RaftFolder       string
 	HasSnapshots     bool // whether it has the course's Snapshot and ApplyMsg, which came in 2021
@@ -28,9 +29,9 @@ type Edition struct {
 
 type seam struct {
 	Edition
+	labKind
 	offered map[string]reflect.Value
-	start   reflect.Value // Make or StartKVServer
-	disk    reflect.Type  // the struct Persister
+	disk    reflect.Type // the struct Persister
 }
 
 var lab = seam{offered: map[string]reflect.Value{}}
@@ -44,18 +45,15 @@ func Offer(name string, function any) bool {
 // Describe is called once by the package of the tests.
 func Describe(edition Edition) { lab.Edition = edition }
 
-func (l *seam) hasService() bool { return l.offered["StartKVServer"].IsValid() }
-
 func (l *seam) prepare() error {
 	seedCrypto()
-	if l.start = l.offered["Make"]; l.hasService() {
-		l.start = l.offered["StartKVServer"]
-	}
-	if !l.start.IsValid() || !l.offered["End"].IsValid() {
+	l.labKind = labKinds[l.Workload]
+	start := l.offered[l.start]
+	if !start.IsValid() || !l.offered["End"].IsValid() {
 		return errors.New("the hunt needs func Make of Raft, or func StartKVServer")
 	}
-	for i := range l.start.Type().NumIn() {
-		switch t := l.start.Type().In(i); {
+	for i := range start.Type().NumIn() {
+		switch t := start.Type().In(i); {
 		case t.Kind() == reflect.Pointer && t.Elem().Name() == "Persister":
 			l.disk = t.Elem()
 		case t.Kind() != reflect.Slice && t.Kind() != reflect.Int && t.Kind() != reflect.Chan:

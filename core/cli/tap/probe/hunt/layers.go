@@ -14,7 +14,6 @@ import (
 )
 
 type layers struct {
-	suspicion *finding         // the first wrong thing that Raft has done
 	isBlind   bool             // whether a service has received something that the hunt cannot follow
 	snapshots map[string][]int // the indexes at which services have taken each snapshot
 	taken     []string         // its keys: to range over a map would use the runtime's dice, and change stored runs
@@ -23,46 +22,53 @@ type layers struct {
 // Snapshotting is called by Raft.Snapshot.
 func Snapshotting(index int, snapshot any) {
 	data, isBytes := probe.BytesIn(reflect.ValueOf(snapshot))
-	if w := hunted; isBytes && w != nil && w.store != nil {
+	if w := hunted; isBytes && w != nil && lab.hasClerks {
 		w.enter()
 		defer mu.Unlock()
-		s, text := w.store, string(data)
-		s.snapshots[text], s.taken = append(s.snapshots[text], index), append(s.taken, text)
+		w.workload.snapshotting(index, data)
 	}
 }
 
+func (w *store) snapshotting(index int, data []byte) {
+	text := string(data)
+	w.snapshots[text], w.taken = append(w.snapshots[text], index), append(w.taken, text)
+}
+
 func (w *world) suspect(problem *finding) {
-	if problem != nil && w.store.suspicion == nil && !w.isOver {
-		w.store.suspicion = problem
+	if problem != nil && w.suspicion == nil && !w.isOver {
+		w.suspicion = problem
 		write(step{E: "say", Step: "raft", Statement: problem.Statement}) // At once, because a panic may follow.
 	}
 }
 
 func (w *world) Took(channel, message any) {
-	if w.store == nil {
+	if own, isOwn := w.workload.(*raftAlone); isOwn {
 		if w.guest != nil && probe.PresentTeam() == nil {
-			w.replaceReader(channel, message)
+			own.replaceReader(channel, message)
 		}
 		return
 	}
 	a := w.enter()
 	defer mu.Unlock()
-	if v := reflect.ValueOf(channel); a == nil || v.Kind() != reflect.Chan || !a.applyCh.IsValid() || v.UnsafePointer() != a.applyCh.UnsafePointer() {
-		return
+	if v := reflect.ValueOf(channel); a != nil && v.Kind() == reflect.Chan && a.applyCh.IsValid() && v.UnsafePointer() == a.applyCh.UnsafePointer() {
+		w.workload.took(a, message)
 	}
+}
+
+func (w *store) took(a *actor, message any) {
 	m := probe.ReadApplied(message)
-	if !lab.HasSnapshots && w.store.maxRaftState > 0 {
+	if !lab.HasSnapshots && a.group.maxRaftState > 0 {
 		// Until 2020, each solution has its own way to hand over a snapshot, even as a command.
-		w.highest, w.store.isBlind = max(w.highest, m.Index), true
+		a.group.highest, w.isBlind = max(a.group.highest, m.Index), true
 	} else if m.IsUnknown || !m.IsCommand && !m.IsSnapshot {
-		a.applied, w.store.isBlind = -1, w.store.isBlind || w.store.maxRaftState > 0
+		a.applied, w.isBlind = -1, w.isBlind || a.group.maxRaftState > 0
 	} else if m.IsCommand {
 		w.tookCommand(a, m)
 	} else if m.IsSnapshot {
-		if at := w.store.snapshots[string(m.Data)]; at != nil && !slices.Contains(at, m.Index) {
+		if at := w.snapshots[string(m.Data)]; at != nil && !slices.Contains(at, m.Index) {
 			w.suspect(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.Index, "actual", at[0]))
 		} else if at == nil {
-			w.suspect(w.store.changed(a, m))
+			w.suspect(w.changed(a, m))
 		}
 		if !lab.Conditional && (m.Index > 0 || len(m.Data) > 0) {
 			w.suspect(w.install(a, m.Index))
@@ -83,11 +89,11 @@ func (l *layers) changed(a *actor, m probe.Applied) (problem *finding) {
 	return problem
 }
 
-func (w *world) tookCommand(a *actor, m probe.Applied) {
+func (w *store) tookCommand(a *actor, m probe.Applied) {
 	if _, data := readDisk(a.disk); a.applied < 0 && lab.HasSnapshots {
 		// This is its first command after a restart, and the service has read the snapshot on the disk.
-		if at := w.store.snapshots[string(data)]; at == nil {
-			w.store.isBlind = true
+		if at := w.snapshots[string(data)]; at == nil {
+			w.isBlind = true
 		} else if m.Index > slices.Max(at)+1 {
 			a.applied = slices.Max(at)
 		}
@@ -99,17 +105,19 @@ func (w *world) tookCommand(a *actor, m probe.Applied) {
 }
 
 func (w *world) Installed(index int) {
-	if a := w.enter(); a != nil && w.store != nil && lab.Conditional {
-		w.suspect(w.install(a, index))
+	if a := w.enter(); a != nil && lab.Conditional {
+		w.workload.installed(a, index)
 	}
 	mu.Unlock()
 }
 
+func (w *store) installed(a *actor, index int) { w.suspect(w.install(a, index)) }
+
 // blame names the layer of a wrong result, if the run tells it.
-func (w *world) blame(f *finding) *finding {
-	if w.store.suspicion != nil {
+func (w *store) blame(f *finding) *finding {
+	if w.suspicion != nil {
 		f.Layer = "raft"
-	} else if !w.store.isBlind && w.highest > 0 {
+	} else if !w.isBlind && slices.ContainsFunc(w.groups, func(g *group) bool { return g.highest > 0 }) {
 		f.Layer = "service"
 	}
 	return f
@@ -117,9 +125,9 @@ func (w *world) blame(f *finding) *finding {
 
 // blameForDelay does the same for something that does not happen. Raft has done its part only if every service has the
 // last command that Start has accepted.
-func (w *world) blameForDelay(f *finding) *finding {
-	isBehind := func(a *actor) bool { return a.applied < w.startedInCalm }
-	if w.blame(f); f.Layer == "service" && (w.startedInCalm == 0 || slices.ContainsFunc(w.servers, isBehind)) {
+func (w *store) blameForDelay(f *finding) *finding {
+	isBehind := func(a *actor) bool { return a.applied < a.group.startedInCalm }
+	if w.blame(f); f.Layer == "service" && (w.groups[0].startedInCalm == 0 || slices.ContainsFunc(w.servers, isBehind)) {
 		f.Layer = ""
 	}
 	return f

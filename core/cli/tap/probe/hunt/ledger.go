@@ -2,7 +2,7 @@
 
 package hunt
 
-// What the servers hand to their services, and whom they call leader. Both labs are held against this.
+// What the servers hand to their services, and whom they call leader. Each group of every lab is held against this.
 
 import (
 	"time"
@@ -12,8 +12,6 @@ import (
 
 type ledger struct {
 	commands      map[int]appliedBy // by index
-	promised      map[any]int       // the index that Start has returned for each command
-	offers        map[any]int       // how often each was given
 	taken         map[int]bool      // the indexes that Start has returned
 	leaders       map[int]int       // by term
 	leader        int               // of the highest term
@@ -22,9 +20,6 @@ type ledger struct {
 	highest       int           // index that was applied
 	started       int           // the highest index that Start has returned
 	startedInCalm int           // the last one, if that was after the faults
-	sparedUntil   time.Duration // no moment is answered by a fault before this
-	given         int           // the number of the last command
-	strayDraws    uint64
 }
 
 type appliedBy struct {
@@ -33,49 +28,48 @@ type appliedBy struct {
 }
 
 func newLedger() ledger {
-	return ledger{commands: map[int]appliedBy{}, promised: map[any]int{}, offers: map[any]int{}, taken: map[int]bool{}, leaders: map[int]int{}}
+	return ledger{commands: map[int]appliedBy{}, taken: map[int]bool{}, leaders: map[int]int{}}
 }
 
 // leads is called when GetState or Start says that a server leads a term.
 func (w *world) leads(a *actor, term int) {
-	w.ledAt = w.now()
-	if term < w.term {
+	g := a.group
+	g.ledAt = w.now()
+	if term < g.term {
 		w.reach(staleLeader)
 	}
-	first, known := w.leaders[term]
-	if known && first != a.number {
+	first, known := g.leaders[term]
+	if known && first != a.me() {
 		if !w.broken["two-leaders"] {
 			w.tell(nil, step{Step: "leader", S: a.id(), Term: term}, "%v becomes the leader of term %d, too.", a, term)
 		}
-		w.breaks(found("two-leaders", saysTwoLeaders, "other", w.servers[first], "server", a, "term", term))
+		w.breaks(found("two-leaders", saysTwoLeaders, "other", g.members[first], "server", a, "term", term))
 	}
 	if known {
 		return
 	}
-	if len(w.leaders) == 0 {
+	if len(g.leaders) == 0 {
 		w.seen.Tempo = tempoOf(w.now())
-	} else if a.number != w.leader {
+	} else if a.me() != g.leader {
 		w.reach(leaderChanged)
 	}
-	if w.leaders[term] = a.number; term > w.term {
-		w.leader, w.term = a.number, term
+	if g.leaders[term] = a.me(); term > g.term {
+		g.leader, g.term = a.me(), term
 	}
 	w.tell(nil, step{Step: "leader", S: a.id(), Term: term}, "%v becomes the leader of term %d.", a, term)
 	w.strike(elected, a)
-	if d := w.diceFor(theHunt, int(w.now()/slotLength)); w.store == nil && d.chance(.5) {
-		// A command that follows the election at once may be the leader's only one.
-		w.after(d.upTo(300*us), func() { w.offer(a, w.decide(command, w.nextPosition(command, theHunt, 1), 1)) })
-	}
+	w.workload.elected(a)
 }
 
 func (w *world) Started(index int) {
 	if a := w.enter(); a != nil {
-		if w.taken[index] {
+		g := a.group
+		if g.taken[index] {
 			w.reach(indexReused)
 		}
-		w.taken[index], w.started = true, max(w.started, index)
+		g.taken[index], g.started = true, max(g.started, index)
 		if w.isCalm {
-			w.startedInCalm = index
+			g.startedInCalm = index
 		}
 		w.strike(accepted, a)
 	}
@@ -84,8 +78,8 @@ func (w *world) Started(index int) {
 
 // apply notes a command that a service has received, and returns what is wrong with it, if anything is.
 func (w *world) apply(a *actor, m probe.Applied) *finding {
-	text, before := probe.TextOf(m.Command), a.applied
-	first, known := w.commands[m.Index]
+	g, text, before := a.group, probe.TextOf(m.Command), a.applied
+	first, known := g.commands[m.Index]
 	switch {
 	case known && first.command != text:
 		return found("conflict", saysConflict, "server", a, "command", text, "index", m.Index, "other", first.server, "first", first.command)
@@ -95,14 +89,12 @@ func (w *world) apply(a *actor, m probe.Applied) *finding {
 		return found("repeat", saysRepeat, "server", a, "index", m.Index, "before", before)
 	}
 	if a.applied = m.Index; !known {
-		w.commands[m.Index] = appliedBy{text, a}
+		g.commands[m.Index] = appliedBy{text, a}
 	}
-	if m.Index > w.highest {
-		w.highest, w.seen.Commands = m.Index, true
+	if m.Index > g.highest {
+		g.highest, w.seen.Commands = m.Index, true
 		w.strike(committed, a)
-		if w.isSurvey() && (w.store == nil || w.activity.Service) {
-			w.end()
-		}
+		w.workload.advanced()
 	}
 	return nil
 }

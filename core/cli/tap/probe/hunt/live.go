@@ -32,9 +32,8 @@ type live struct {
 // beginLive starts a cluster that has no faults of the hunt.
 func (w *world) beginLive() {
 	w.resume(nil)
-	if w.servers = make([]*actor, w.opening.servers); lab.hasService() {
-		w.store = w.newStore()
-		w.store.maxRaftState = courseLimit
+	if w.workload = lab.begin(w, w.opening.servers); lab.hasClerks {
+		w.groups[0].maxRaftState = courseLimit
 	}
 	w.goLive()
 	for s := range w.servers {
@@ -57,7 +56,7 @@ func (w *world) takeOver() {
 			}
 		}
 	}
-	w.cuts, w.splitBy, w.side, w.plan, w.isCalm = cuts, nil, [serverLimit]bool{}, plan{}, false
+	w.cuts, w.groups[0].splitBy, w.side, w.plan, w.isCalm = cuts, nil, [serverLimit]bool{}, plan{}, false
 	close(w.takenOver)
 	w.takenOver = nil
 	w.handOver()
@@ -79,7 +78,7 @@ func (w *world) goLive() {
 
 // conduct answers the first order, and leaves the module. The host comes back by obey, in this goroutine.
 func (w *world) conduct() {
-	answer(w.now()).number("servers", len(w.servers)).truth("service", w.store != nil).truth("snapshots", w.canCompact()).send()
+	answer(w.now()).number("servers", len(w.servers)).truth("service", lab.hasClerks).truth("snapshots", w.workload.canCompact()).send()
 	withRoom(leave)
 }
 
@@ -143,7 +142,7 @@ func (w *world) watch() {
 // until another command comes, and in a live run none may come.
 func (w *world) isWaitNeedless() bool {
 	for _, each := range w.waitsOver(w.patience() / 3) {
-		if w.store == nil || layerOf(each.holder.At) == "raft" {
+		if !lab.hasClerks || layerOf(each.holder.At) == "raft" {
 			return true
 		}
 		for at, count := range each.waiter.By.(*actor).sending {

@@ -39,7 +39,7 @@ func (w *world) do(o liveOrder) refusal {
 	case `"resume"`:
 		return w.atServer(o, w.thaw)
 	case `"compact"`:
-		return w.atServer(o, w.compact)
+		return w.atServer(o, w.workload.compact)
 	case `"cut"`:
 		return w.setCut(o, 1)
 	case `"mend"`:
@@ -62,7 +62,7 @@ func (w *world) do(o liveOrder) refusal {
 	case `"copy"`:
 		return w.atFlight(o, w.sendAgain)
 	case `"call"`:
-		return w.callByHand(o)
+		return w.workload.callByHand(o)
 	}
 	return badOrder
 }
@@ -200,12 +200,12 @@ func (w *world) endPause(a *actor) {
 	}
 }
 
-func (w *world) canCompact() bool {
+func (w *raftAlone) canCompact() bool {
 	first := w.servers[0]
-	return w.store == nil && lab.HasSnapshots && (first.peer == nil || first.bindSnapshot(0, nil) != nil)
+	return lab.HasSnapshots && (first.peer == nil || first.bindSnapshot(0, nil) != nil)
 }
 
-func (w *world) compact(a *actor) refusal {
+func (w *raftAlone) compact(a *actor) refusal {
 	hasMethod := a.bindSnapshot(0, nil) != nil
 	switch problem := a.canAct(); {
 	case !w.canCompact() || problem == done && !hasMethod:
@@ -221,17 +221,22 @@ func (w *world) compact(a *actor) refusal {
 	return done
 }
 
-func (w *world) callByHand(o liveOrder) refusal {
-	if w.store == nil {
-		return w.atServer(o, func(a *actor) refusal { return w.giveByHand(a, o) })
-	}
+// A service takes its snapshots by itself.
+func (w *store) canCompact() bool       { return false }
+func (w *store) compact(*actor) refusal { return cannot }
+
+func (w *raftAlone) callByHand(o liveOrder) refusal {
+	return w.atServer(o, func(a *actor) refusal { return w.giveByHand(a, o) })
+}
+
+func (w *store) callByHand(o liveOrder) refusal {
 	number, isGiven := o.number("client", 0, lastClient)
 	isWrite := o.is("op", `"put"`) || o.is("op", `"append"`)
 	if !isGiven || !o.hasText("key") || isWrite && !o.hasText("value") || !isWrite && !o.is("op", `"get"`) {
 		return badOrder
 	}
-	at := slices.IndexFunc(w.store.clients, func(c *client) bool { return c.client() == number })
-	if at >= 0 && w.store.clients[at].isBusy() || probe.IsCalling(number) {
+	at := slices.IndexFunc(w.clients, func(c *client) bool { return c.client() == number })
+	if at >= 0 && w.clients[at].isBusy() || probe.IsCalling(number) {
 		return "busy"
 	}
 	kind := map[string]string{"put": "Put", "append": "Append", "get": "Get"}[o.text("op")]
@@ -240,7 +245,7 @@ func (w *world) callByHand(o liveOrder) refusal {
 		w.joinAs(subjects+number, number, script)
 		return done
 	}
-	c := w.store.clients[at]
+	c := w.clients[at]
 	c.spawn(func() {
 		w.resume(c.actor)
 		script(c)
@@ -251,7 +256,7 @@ func (w *world) callByHand(o liveOrder) refusal {
 
 // scriptOf makes the calls for an operation. With versions a write needs a Get first, and there is no Append. The values
 // are a person's, so the checks of history.go do not fit; the readers of the trace judge the calls.
-func (w *world) scriptOf(wish operation) func(*client) {
+func (w *store) scriptOf(wish operation) func(*client) {
 	return func(c *client) {
 		o := wish
 		if o.kind != "Get" && c.hasVersions() {
@@ -266,7 +271,7 @@ func (w *world) scriptOf(wish operation) func(*client) {
 }
 
 // giveByHand refuses by what the trace shows, because a call of GetState would leave a mark.
-func (w *world) giveByHand(a *actor, o liveOrder) refusal {
+func (w *raftAlone) giveByHand(a *actor, o liveOrder) refusal {
 	if !o.hasText("text") {
 		return badOrder
 	} else if problem := a.canAct(); problem != done {

@@ -75,12 +75,12 @@ func takeOverTest() {
 }
 
 func (w *world) settleIn(b *probe.TestCluster) {
-	if w.servers = make([]*actor, b.Servers); lab.hasService() {
-		w.store = w.newStore()
-		w.store.isBlind = true
+	w.workload = lab.begin(w, b.Servers)
+	if service, isService := w.workload.(*replicated); isService {
+		service.isBlind = true
 	}
 	for s := range w.servers {
-		w.servers[s] = &actor{number: s, isDead: true}
+		w.servers[s] = &actor{number: s, isDead: true, server: server{group: w.groups[0]}}
 	}
 	for _, l := range b.Lives {
 		w.servers[l.Server] = w.actorFor(l)
@@ -105,6 +105,7 @@ func (w *world) settleIn(b *probe.TestCluster) {
 func (w *world) actorFor(l *probe.Incarnation) *actor {
 	a := w.actorOf(l.Team, l.Server, l.Life)
 	a.isDead, a.handlers, a.made = l.IsDead, map[string]reflect.Method{}, make(chan struct{})
+	a.group = w.groups[0]
 	close(a.made)
 	if a.disk = diskAmong(l.Arguments); l.IsDead {
 		a.disk = reflect.ValueOf(l.Disk)
@@ -118,12 +119,12 @@ func (w *world) actorFor(l *probe.Incarnation) *actor {
 			a.applyCh = v
 		}
 	}
-	if a.applied = -1; l.Applied > 0 && w.store == nil {
+	if a.applied = -1; l.Applied > 0 && !lab.hasClerks {
 		a.applied, a.hasApplied, a.hasNews = l.Applied, true, l.Applied > l.Saved
 	}
 	for _, each := range l.ServiceStart {
 		if number, isPlain := each.(int); isPlain {
-			w.store.maxRaftState = number // It is the last.
+			a.group.maxRaftState = number // It is the last.
 		}
 	}
 	return a
@@ -138,7 +139,7 @@ func (w *world) linkOf(name any) *link {
 }
 
 // replaceReader makes the goroutine in which the tester reads an apply channel the hunt's service, from this message on.
-func (w *world) replaceReader(channel, message any) {
+func (w *raftAlone) replaceReader(channel, message any) {
 	mu.Lock()
 	for _, a := range w.actors {
 		if v := reflect.ValueOf(channel); v.Kind() == reflect.Chan && a.applyCh.IsValid() && v.UnsafePointer() == a.applyCh.UnsafePointer() {

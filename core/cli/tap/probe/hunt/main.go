@@ -48,7 +48,7 @@ func Main(t *testing.T) {
 		first = readOpening()
 	}
 	if first.isAlone && lab.offered["Make"].IsValid() {
-		delete(lab.offered, "StartKVServer")
+		lab.Workload = "raft"
 	}
 	if err := lab.prepare(); err != nil {
 		fmt.Fprintln(os.Stderr, "kvraft-tap:", err)

@@ -5,7 +5,6 @@ package hunt
 // Partitions, cuts and crashes: at random times, and aimed at the moments of Raft.
 
 import (
-	"fmt"
 	"strings"
 	"time"
 )
@@ -23,32 +22,32 @@ const (
 )
 
 // disturb gives a chance for a partition, for cuts and for crashes, again and again.
-func (w *world) disturb(times dice) {
+func (w *world) disturb(g *group, times dice) {
 	w.after(ms+times.upTo(w.pace), func() {
-		if d := w.decide(partition, w.nextPosition(partition, theHunt, 0), w.rates[partition]); d != nil {
-			w.isolate(d, w.victim(d))
+		if d := w.decide(partition, w.nextPosition(partition, g.subject, 0), w.rates[partition]); d != nil {
+			w.isolate(d, w.victim(g, d))
 		}
 		blackout := times.chance(.1)
-		for i := range len(w.servers) {
-			if d := w.decide(oneWayCut, w.nextPosition(oneWayCut, theHunt, i), w.rates[oneWayCut]/2); d != nil {
-				w.cut(d)
+		for i := range len(g.members) {
+			if d := w.decide(oneWayCut, w.nextPosition(oneWayCut, g.subject, i), w.rates[oneWayCut]/2); d != nil {
+				w.cut(g, d)
 			}
-			at := w.nextPosition(crash, theHunt, i)
+			at := w.nextPosition(crash, g.subject, i)
 			if d := w.decide(crash, at, 1); d != nil && blackout {
-				w.crash(d, w.servers[i])
+				w.crash(d, g.members[i])
 			} else if d := w.decide(crash, at, w.rates[crash]/2); d != nil {
-				w.crash(d, w.victim(d))
+				w.crash(d, w.victim(g, d))
 			}
 		}
 		if !w.isCalm {
-			w.disturb(times)
+			w.disturb(g, times)
 		}
 	})
 }
 
 // victim names the server by its place beside the leader, so that a decision keeps its meaning under another leader.
-func (w *world) victim(d *decision) *actor {
-	return w.servers[(w.leader+pick(&d.dice, 0, 0, 1, 2, 1+d.below(4)))%len(w.servers)]
+func (w *world) victim(g *group, d *decision) *actor {
+	return g.members[(g.leader+pick(&d.dice, 0, 0, 1, 2, 1+d.below(4)))%len(g.members)]
 }
 
 // strike may answer a moment by isolating or crashing a server.
@@ -56,7 +55,7 @@ func (w *world) strike(at moment, a *actor) {
 	if w.aim[at] == 0 || w.isCalm || w.now() < w.sparedUntil {
 		return
 	}
-	position := w.nextPosition(partition, theHunt, 8+int(at))
+	position := w.nextPosition(partition, a.group.subject, 8+int(at))
 	// The choice depends on the seed alone, so that a run stays the same when fewer kinds are allowed.
 	choice := w.diceFor(int(position))
 	k := pick(&choice, w.strikes...)
@@ -87,46 +86,45 @@ func (w *world) stored(x *exchange) {
 func (w *world) isolate(d *decision, a *actor) {
 	w.split(d, a)
 	w.after((200*ms+d.upTo(2000*ms))*w.Written.Tempo, func() {
-		if w.splitBy != d {
-			return
-		}
-		w.heal()
-		if w.relink(); w.store == nil {
-			// An outdated leader is about to hear of a later term.
-			w.offer(w.servers[a.number], w.decide(command, w.nextPosition(command, theHunt, 2), .5))
+		if a.group.splitBy == d {
+			w.heal(a.group)
+			w.relink()
+			w.workload.rejoined(w.servers[a.number])
 		}
 	})
 }
 
 func (w *world) split(d *decision, a *actor) {
-	w.heal()
-	w.splitBy, w.side[a.number] = d, true
-	if other := (a.number + 1 + d.below(4)) % len(w.servers); d.chance(.5) && len(w.servers) > 3 {
-		w.side[other] = true
+	g := a.group
+	w.heal(g)
+	g.splitBy, w.side[a.number] = d, true
+	if other := (a.me() + 1 + d.below(4)) % len(g.members); d.chance(.5) && len(g.members) > 3 {
+		w.side[g.first+other] = true
 	}
 	var side []int
 	var names []string
-	for s := range w.servers {
-		if w.side[s] {
-			side, names = append(side, s), append(names, fmt.Sprint("S", s))
+	for _, member := range g.members {
+		if w.side[member.number] {
+			side, names = append(side, member.number), append(names, member.String())
 		}
 	}
 	w.tell(d, step{Side: side}, "%s %s cut off from the others.", strings.Join(names, " and "), []string{"is", "are"}[len(side)-1])
 	w.relink()
 }
 
-func (w *world) heal() {
-	if w.splitBy != nil {
-		w.tellEnd(w.splitBy)
+func (w *world) heal(g *group) {
+	if g.splitBy != nil {
+		w.tellEnd(g.splitBy)
 	}
-	w.splitBy, w.side = nil, [serverLimit]bool{}
+	g.splitBy = nil
+	clear(w.side[g.first:][:len(g.members)])
 }
 
-func (w *world) cut(d *decision) {
-	from := w.victim(d)
-	to := (from.number + 1 + d.below(len(w.servers)-1)) % len(w.servers)
-	if w.store != nil && len(w.store.clients) > 0 && d.chance(.3) {
-		from, to = w.store.clients[d.below(len(w.store.clients))].actor, w.leader
+func (w *world) cut(g *group, d *decision) {
+	from := w.victim(g, d)
+	to := g.first + (from.me()+1+d.below(len(g.members)-1))%len(g.members)
+	if len(w.clients) > 0 && d.chance(.3) {
+		from, to = w.clients[d.below(len(w.clients))].actor, g.first+g.leader
 	}
 	w.tell(d, step{S: from.id(), Client: from.client(), To: &to}, "The calls from %v to S%d fail.", from, to)
 	w.cuts[from.number][to]++

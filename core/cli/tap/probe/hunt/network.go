@@ -28,7 +28,6 @@ const (
 type network struct {
 	side     [serverLimit]bool // of the partition
 	cuts     [subjects][serverLimit]int
-	splitBy  *decision
 	handling []*exchange      // whose handlers have not returned
 	idle     []chan *exchange // of goroutines that can run a handler; their stacks have grown already
 	requests int
@@ -349,7 +348,7 @@ func (w *world) carryResponse(x *exchange) bool {
 	}
 	if d := w.decide(loss, at, w.rates[loss]); d != nil {
 		w.tellOfResponse(d, x, 0, "lost")
-		if w.store != nil && a.isClient {
+		if a.isClient {
 			w.reach(replyLost)
 		}
 		return false

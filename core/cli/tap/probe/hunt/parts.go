@@ -29,8 +29,8 @@ func (w *world) cannotDrive(why string) {
 // endSurvey is called after 10 s without faults in which no command was applied.
 func (w *world) endSurvey() {
 	if !w.hasOldWait() { // A deadlock may come before the first request.
-		w.seen.LacksElections = !w.activity.Elections && len(w.leaders) == 0 && !w.seen.Commands && !w.hasPersistence()
-		w.seen.LacksService = w.store != nil && !w.activity.Service
+		w.seen.LacksElections = !w.activity.Elections && len(w.groups[0].leaders) == 0 && !w.seen.Commands && !w.hasPersistence()
+		w.seen.LacksService = lab.hasClerks && !w.activity.Service
 	}
 	w.end()
 }
@@ -50,7 +50,7 @@ func (w *world) concludeParts() {
 		}
 	}
 	// If the survey was cut short, commands may be written, and the hunt will find what stopped it.
-	w.seen.Commands = w.seen.Commands || !w.isCalm || w.hasPersistence() || w.store != nil
+	w.seen.Commands = w.seen.Commands || !w.isCalm || w.hasPersistence() || lab.hasClerks
 	w.seen.Tempo = max(w.seen.Tempo, 1)
 }
 

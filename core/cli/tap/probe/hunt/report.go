@@ -21,8 +21,7 @@ type report struct {
 	givenUp   string
 	undriven  string // what the hunt cannot call or understand in this lab
 	activity  activity
-	firstCalm int // the number of the first command after the faults
-	goal      int // the index of such a command; 0 until one is applied
+	suspicion *finding // the first wrong thing that a Raft has done beneath its service
 }
 
 // A step is a decision, or another thing that the story of a run tells.
@@ -97,7 +96,7 @@ func (w *world) breaks(f *finding) {
 	if w.broken == nil {
 		w.broken = map[string]bool{}
 	}
-	if w.broken[f.Kind+f.At] = true; w.store != nil && f.Kind == "two-leaders" {
+	if w.broken[f.Kind+f.At] = true; lab.hasClerks && f.Kind == "two-leaders" {
 		f.Layer = "raft"
 		defer w.suspect(f)
 	}
@@ -141,15 +140,6 @@ const (
 	restartedFromSnapshot situation = "a server restarted with a snapshot"
 	replyLost             situation = "a reply to a Clerk was lost"
 )
-
-func situations() []situation {
-	all := []situation{leaderChanged, staleLeader, indexReused, responseOfOldTerm, requestLate, persisted, restarted,
-		snapshotSaved, snapshotInstalled, restartedFromSnapshot}
-	if lab.hasService() {
-		return append(all, replyLost)
-	}
-	return all
-}
 
 func (w *world) reach(s situation) {
 	if !w.has(s) {
@@ -207,15 +197,15 @@ func (w *world) writeResult() {
 		r.hostedParts = w.partsForHost()
 	}
 	if w.isTraced() {
-		r.Missed = slices.DeleteFunc(situations(), w.has)
+		r.Missed = slices.DeleteFunc(slices.Clone(lab.situations), w.has)
 	}
 	if w.givenUp != "" {
 		r.Text = "The run is given up: " + w.givenUp + "."
 	}
 	if w.isSurvey() {
 		asked, _ := parseFaults(w.Faults)
-		r.Survey = &survey{w.seen, networkFirst, numberOf(fiveServers, 0), described[:], situations(), [2][]string{asked.inRun(0).names(), asked.names()},
-			lab.HasSnapshots || lab.hasService()}
+		r.Survey = &survey{w.seen, networkFirst, numberOf(fiveServers, 0), described[:], lab.situations, [2][]string{asked.inRun(0).names(), asked.names()},
+			lab.HasSnapshots || lab.hasClerks}
 	}
 	switch write(r); {
 	case w.damage != nil:

@@ -11,6 +11,7 @@ import (
 
 // A server is the part of an actor that a client does not have.
 type server struct {
+	group      *group
 	disk       reflect.Value
 	peer       any // the result of Make
 	raft       raft
@@ -63,6 +64,7 @@ func (w *world) start(s int) {
 		w.reach(restarted)
 	}
 	a := w.newActor(s, life, w.boot)
+	a.group = w.groupOf(s)
 	a.disk, a.made, a.handlers, w.servers[s] = copyDisk(saved), make(chan struct{}), map[string]reflect.Method{}, a
 	if _, data := readDisk(a.disk); len(data) > 0 {
 		// The service reads its own snapshot. Until 2021 Raft may wrap it, and that of a key/value service is unreadable.
@@ -74,13 +76,10 @@ func (w *world) start(s int) {
 
 func (w *world) boot(a *actor) {
 	w.resume(a)
-	numbers := []int{a.number}
-	if w.store != nil {
-		numbers = append(numbers, w.store.maxRaftState)
-	}
-	args := arguments(lab.start, a.ends, a.disk, numbers...)
+	g := a.group
+	args := arguments(g.starter, a.ends, a.disk, a.me(), g.maxRaftState)
 	mu.Unlock()
-	results := lab.start.Call(args)
+	results := g.starter.Call(args)
 	w.resume(a)
 	defer mu.Unlock()
 	if a.raft == nil {
@@ -96,17 +95,14 @@ func (w *world) boot(a *actor) {
 	close(a.made)
 }
 
-// Making learns the apply channel. Some editions read it before Make returns, so the hunt's service does.
+// Making learns the apply channel.
 func (w *world) Making(things []any) {
 	a := w.enter()
 	defer mu.Unlock()
 	for _, thing := range things {
 		if v := reflect.ValueOf(thing); a != nil && v.Kind() == reflect.Chan {
-			if a.applyCh = v; w.store == nil {
-				probe.Fork()
-				go w.serve(a)
-				probe.Forked()
-			}
+			a.applyCh = v
+			w.workload.making(a)
 		}
 	}
 }
@@ -145,7 +141,7 @@ func (w *world) Wrote() {
 		if len(data) > 0 {
 			w.reach(snapshotSaved)
 		}
-		if w.store != nil && w.store.maxRaftState > 0 && len(state) > w.store.maxRaftState {
+		if limit := a.group.maxRaftState; limit > 0 && len(state) > limit {
 			w.activity.SnapshotWasDue = true
 		}
 		w.crashAtWrite(a, 1, "just after")
@@ -185,4 +181,18 @@ func (w *world) ask(a *actor, then func()) {
 		a.asking--
 		mu.Unlock() // Not deferred: Start may panic, and does not hold it then.
 	})
+}
+
+// dawdle lets the service be slow with the message for an index.
+func (w *world) dawdle(a *actor, index int) {
+	if !w.may(slowReader) {
+		return
+	}
+	if d := w.decide(slowReader, w.nextPosition(slowReader, a.number, 0), w.rates[slowReader]); d != nil {
+		length := ms + d.upTo(pick(&d.dice, 2*ms, 30*ms, 30*ms, 600*ms))
+		w.tell(d, step{S: a.id(), Index: index, Ms: int(length / ms)}, "The service of %v is busy with index %d.", a, index)
+		w.rest(length, nil)
+		w.stopIfDead(a)
+		w.tellEnd(d)
+	}
 }

@@ -20,11 +20,64 @@ const (
 	mark         = "state up to index "
 )
 
+// raftAlone is the workload of the first Raft lab: numbers as commands.
+type raftAlone struct {
+	*world
+	*group
+	promised  map[any]int // the index that Start has returned for each command
+	offers    map[any]int // how often each was given
+	given     int         // the number of the last command
+	firstCalm int         // the number of the first command after the faults
+	goal      int         // the index of such a command; 0 until one is applied
+}
+
+func newRaftAlone(w *world, servers int) workload {
+	return &raftAlone{world: w, group: w.addGroup(servers, "Make"), promised: map[any]int{}, offers: map[any]int{}}
+}
+
+func (w *raftAlone) open() {
+	probe.UseLetters()
+	if w.planBulk(longLog, largeSnapshots) {
+		w.planLargeSnapshots()
+	}
+	w.offerCommands(w.diceFor(theHunt, int(command)))
+}
+
+// Some editions read the apply channel before Make returns, so the hunt's service does.
+func (w *raftAlone) making(a *actor) {
+	probe.Fork()
+	go w.serve(a)
+	probe.Forked()
+}
+
+// The service is the hunt's own, so it needs no word of what that does.
+func (w *raftAlone) took(*actor, any)         {}
+func (w *raftAlone) snapshotting(int, []byte) {}
+func (w *raftAlone) installed(*actor, int)    {}
+
+// A command that follows the election at once may be the leader's only one.
+func (w *raftAlone) elected(a *actor) {
+	if d := w.diceFor(theHunt, int(w.now()/slotLength)); d.chance(.5) {
+		w.after(d.upTo(300*us), func() { w.offer(a, w.decide(command, w.nextPosition(command, theHunt, 1), 1)) })
+	}
+}
+
+// An outdated leader is about to hear of a later term.
+func (w *raftAlone) rejoined(a *actor) {
+	w.offer(a, w.decide(command, w.nextPosition(command, theHunt, 2), .5))
+}
+
+func (w *raftAlone) advanced() {
+	if w.isSurvey() {
+		w.end()
+	}
+}
+
 // The snapshots by their index and their padding. Guarded by mu.
 var snapshots = map[[2]int][]byte{}
 
 // snapshotOf has the form of the course's snapshots, because some solutions read them.
-func (w *world) snapshotOf(index int) []byte {
+func (w *raftAlone) snapshotOf(index int) []byte {
 	key := [2]int{index, w.padding}
 	if snapshots[key] == nil {
 		var data bytes.Buffer
@@ -47,7 +100,7 @@ func indexIn(data []byte) int {
 }
 
 // serve reads the apply channel. Like the course's service it calls Snapshot from the same goroutine.
-func (w *world) serve(a *actor) {
+func (w *raftAlone) serve(a *actor) {
 	for {
 		message, open := a.applyCh.Recv()
 		if !open {
@@ -60,7 +113,7 @@ func (w *world) serve(a *actor) {
 	}
 }
 
-func (w *world) serveMessage(a *actor, message reflect.Value) {
+func (w *raftAlone) serveMessage(a *actor, message reflect.Value) {
 	w.resume(a)
 	switch m := probe.ReadApplied(message.Interface()); {
 	case m.IsUnknown:
@@ -76,14 +129,14 @@ func (w *world) serveMessage(a *actor, message reflect.Value) {
 }
 
 // callRaft releases mu while a method of Raft runs.
-func (w *world) callRaft(a *actor, call func()) {
+func (w *raftAlone) callRaft(a *actor, call func()) {
 	mu.Unlock()
 	<-a.made
 	call()
 	w.resume(a)
 }
 
-func (w *world) serveSnapshot(a *actor, m probe.Applied) {
+func (w *raftAlone) serveSnapshot(a *actor, m probe.Applied) {
 	w.dawdle(a, m.Index)
 	accepts := true
 	if lab.Conditional {
@@ -115,7 +168,7 @@ func (w *world) serveSnapshot(a *actor, m probe.Applied) {
 	}
 }
 
-func (w *world) serveCommand(a *actor, m probe.Applied) {
+func (w *raftAlone) serveCommand(a *actor, m probe.Applied) {
 	if lab.Forgiving && m.Index <= a.applied {
 		if first, known := w.commands[m.Index]; !known || first.command == probe.TextOf(m.Command) {
 			return
@@ -155,22 +208,8 @@ func (w *world) serveCommand(a *actor, m probe.Applied) {
 	}
 }
 
-// dawdle lets the service be slow with the message for an index.
-func (w *world) dawdle(a *actor, index int) {
-	if !w.may(slowReader) {
-		return
-	}
-	if d := w.decide(slowReader, w.nextPosition(slowReader, a.number, 0), w.rates[slowReader]); d != nil {
-		length := ms + d.upTo(pick(&d.dice, 2*ms, 30*ms, 30*ms, 600*ms))
-		w.tell(d, step{S: a.id(), Index: index, Ms: int(length / ms)}, "The service of %v is busy with index %d.", a, index)
-		w.rest(length, nil)
-		w.stopIfDead(a)
-		w.tellEnd(d)
-	}
-}
-
 // offerCommands gives commands to all servers that lead, again and again.
-func (w *world) offerCommands(times dice) {
+func (w *raftAlone) offerCommands(times dice) {
 	w.after(ms+times.upTo(w.load), func() {
 		d := w.decide(command, w.nextPosition(command, theHunt, 0), 1)
 		for _, a := range w.servers {
@@ -183,7 +222,7 @@ func (w *world) offerCommands(times dice) {
 }
 
 // offer gives the commands of a decision to a server, if it leads. Without a decision it only looks for the leader.
-func (w *world) offer(a *actor, d *decision) {
+func (w *raftAlone) offer(a *actor, d *decision) {
 	if d == nil {
 		if w.Written != nil && !w.Written.Commands {
 			w.ask(a, nil)
@@ -204,13 +243,13 @@ func (w *world) offer(a *actor, d *decision) {
 	})
 }
 
-func (w *world) give(a *actor) {
+func (w *raftAlone) give(a *actor) {
 	w.given++
 	w.propose(a, w.given)
 }
 
 // propose returns whether Start has accepted a command.
-func (w *world) propose(a *actor, command any) (accepted bool) {
+func (w *raftAlone) propose(a *actor, command any) (accepted bool) {
 	var index, term int
 	w.offers[command]++
 	if w.callRaft(a, func() { index, term, accepted = a.raft.Start(command) }); accepted {
@@ -223,7 +262,7 @@ func (w *world) propose(a *actor, command any) (accepted bool) {
 }
 
 // promiseFor returns the index that Start has returned for a command. A person may give the same text twice.
-func (w *world) promiseFor(command any) (index int, isKnown bool) {
+func (w *raftAlone) promiseFor(command any) (index int, isKnown bool) {
 	switch command.(type) {
 	case int, string:
 		index, isKnown = w.promised[command]

@@ -102,10 +102,10 @@ func (w *world) blameLock() bool {
 	if problem.At == "" && len(a.sending) == 1 {
 		problem.At = slices.Min(slices.Collect(maps.Keys(a.sending))) // It has the lock from a sync.Cond.
 	}
-	if problem.Layer == "raft" && len(a.sending) > 0 && w.store != nil {
+	if problem.Layer == "raft" && len(a.sending) > 0 {
 		problem.Layer = "" // It may wait for a service that has stopped reading.
 	}
-	if w.store != nil && w.store.suspicion != nil {
+	if w.suspicion != nil {
 		problem.Layer = "raft"
 	}
 	if !w.isOver {
@@ -164,7 +164,7 @@ func (w *world) Exits(why string) {
 	at := w.placeOfCaller("")
 	problem := found("exit", says, "server", a, "at", at, "message", why)
 	problem.At, problem.Layer = at, layerOf(at)
-	if w.store != nil && w.store.suspicion != nil {
+	if w.suspicion != nil {
 		problem.Layer = "raft"
 	}
 	w.harm(problem)
@@ -191,7 +191,7 @@ func (w *world) placeOfCaller(outside string) string {
 // layerOf returns "raft" or "service" for a place in the key/value lab, and otherwise "".
 func layerOf(at string) string {
 	switch {
-	case at == "" || !lab.hasService():
+	case at == "" || !lab.hasClerks:
 		return ""
 	case strings.HasPrefix(at, lab.RaftFolder+"/"):
 		return "raft"

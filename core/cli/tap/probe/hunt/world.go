@@ -24,22 +24,26 @@ type world struct {
 	bulk
 	report
 	network
-	ledger
 	takenTest
-	store    *store // nil unless the key/value lab is hunted
-	isOff    func(number int) bool
-	turns    map[int]int
-	began    time.Time
-	servers  []*actor // the latest life of each
-	actors   map[*probe.Team]*actor
-	waits    map[*wait]bool
-	spinning map[string]bool
-	output   output
-	isCalm   bool
-	calmed   chan struct{} // closed when the faults end, and again when a last partition does
-	over     chan struct{} // closed when the run ends
-	isOver   bool
-	live     *live // nil while the hunt makes the faults
+	workload    workload
+	groups      []*group
+	clients     []*client
+	strayDraws  uint64
+	sparedUntil time.Duration // no moment is answered by a fault before this
+	isOff       func(number int) bool
+	turns       map[int]int
+	began       time.Time
+	servers     []*actor // the latest life of each
+	actors      map[*probe.Team]*actor
+	waits       map[*wait]bool
+	spinning    map[string]bool
+	output      output
+	isCalm      bool
+	lastSplit   *decision     // for a partition after the faults, if the workload wants one
+	calmed      chan struct{} // closed when the faults end, and again when a last partition does
+	over        chan struct{} // closed when the run ends
+	isOver      bool
+	live        *live // nil while the hunt makes the faults
 	// nil unless the run can still be taken over. The channel is closed then.
 	takenOver     chan struct{}
 	takeOverTimer *time.Timer
@@ -48,7 +52,8 @@ type world struct {
 func emptyWorld(o order) *world {
 	return &world{
 		order: o, turns: map[int]int{}, began: time.Now(), actors: map[*probe.Team]*actor{}, waits: map[*wait]bool{},
-		spinning: map[string]bool{}, calmed: make(chan struct{}), over: make(chan struct{}), ledger: newLedger(),
+		spinning: map[string]bool{}, calmed: make(chan struct{}), over: make(chan struct{}),
+		servers: make([]*actor, 0, serverLimit),
 	}
 }
 
@@ -121,14 +126,11 @@ func (w *world) begin() error {
 		w.plan = makePlan(w.diceFor(), allowed.inRun(w.Number), w.Number >= 0, *w.Written)
 	}
 	five := w.decide(fiveServers, 0, w.rates[fiveServers])
-	if w.servers = make([]*actor, 3); five != nil {
-		w.servers = make([]*actor, 5)
+	size := 3
+	if five != nil {
+		size = 5
 	}
-	if lab.hasService() {
-		w.store = w.newStore()
-	} else {
-		probe.UseLetters()
-	}
+	w.workload = lab.begin(w, size)
 	for s := range w.servers {
 		w.after(time.Duration(s)*13*us, func() { w.start(s) })
 	}
@@ -136,12 +138,10 @@ func (w *world) begin() error {
 		if five != nil {
 			w.tell(five, step{}, "The cluster has five servers.")
 		}
-		if w.planBulk(); w.store != nil {
-			w.openStore()
-		} else {
-			w.offerCommands(w.diceFor(theHunt, int(command)))
+		w.workload.open()
+		for _, g := range w.groups {
+			w.disturb(g, w.diceFor(g.subject, int(partition)))
 		}
-		w.disturb(w.diceFor(theHunt, int(partition)))
 	})
 	w.after(w.length, w.endFaults)
 	if w.UntilMs > 0 {
