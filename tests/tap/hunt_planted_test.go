@@ -28,14 +28,17 @@ func (p plant) hunt(t *testing.T, flags string) (findings []told, summary told) 
 }
 
 func TestEachSwitchIsListed(t *testing.T) {
-	inLab, listed := map[string]bool{}, strings.Fields(otherSwitches)
+	inLab, listed := map[string]bool{}, append(strings.Fields(otherSwitches), missedSwitch)
 	for _, text := range filesOf("lab") {
 		for _, match := range regexp.MustCompile(`bug\.Is\("(.*?)"\)`).FindAllStringSubmatch(text, -1) {
 			inLab[match[1]] = true
 		}
 	}
-	for _, p := range planted {
+	for _, p := range slices.Concat(planted, plantedElsewhere) {
 		listed = append(listed, strings.Split(p.switches, ",")...)
+	}
+	for _, h := range habits {
+		listed = append(listed, strings.Fields(strings.ReplaceAll(h.switches, ",", " "))...)
 	}
 	slices.Sort(listed)
 	if names := slices.Sorted(maps.Keys(inLab)); !slices.Equal(names, slices.Compact(listed)) {
@@ -47,7 +50,7 @@ func TestEachSwitchIsListed(t *testing.T) {
 func TestTheHuntFindsThePlantedBugs(t *testing.T) {
 	t.Parallel()
 	setenv(t, "PATH", goFolder())
-	for _, p := range planted {
+	for _, p := range slices.Concat(planted, plantedElsewhere) {
 		if p.due == step || p.due == harmless {
 			continue
 		}
@@ -74,7 +77,7 @@ func TestSecondsUntilFound(t *testing.T) {
 	}
 	setenv(t, "PATH", filepath.Dir(given("KVRAFT_LAB"))+string(os.PathListSeparator)+os.Getenv("PATH"))
 	fmt.Println("| bug | source | damage | broken rule | runs | Go alone |\n| --- | --- | --- | --- | ---: | --- |")
-	for _, p := range planted {
+	for _, p := range slices.Concat(planted, plantedElsewhere) {
 		t.Run(p.name(), func(t *testing.T) {
 			findings, summary := p.hunt(t, "-for 30s")
 			cells, alone := map[bool]string{}, "no"

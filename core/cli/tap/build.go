@@ -32,8 +32,8 @@ func (l *lab) addProbe(o *options) (probe string) {
 			l.added[filepath.Join(folder, name)] = strings.Replace(text, `"kvraft-tap/probe"`, strconv.Quote(imported), 1)
 		}
 	}
-	l.added[filepath.Join(folder, "settings.go")] = fmt.Sprintf("package probe\n\nconst Virtual, ByGroups, named = %v, %v, %q\n",
-		o.virtual, l.isByGroups(o), strings.Join(o.vars, ","))
+	l.added[filepath.Join(folder, "settings.go")] = fmt.Sprintf("package probe\n\nconst Virtual, ByGroups, hasService, named = %v, %v, %v, %q\n",
+		o.virtual, l.isByGroups(o), l.hasLayers(), strings.Join(o.vars, ","))
 	test := "package " + l.target.Name + "\n"
 	if l.hunts {
 		test += l.huntingTest(imported)

@@ -73,7 +73,11 @@ func (f *file) replaceArgs(in ast.Node, with string) {
 
 // programs returns the server programs that the package of the tests names, such as raft1d.
 func (l *lab) programs() (names []string) {
-	for _, f := range l.target.files {
+	files := append([]*file{}, l.target.files...)
+	if single := l.owner("StartKVServer"); single != nil && l.target.function("MakeLock") != nil {
+		files = append(files, single.files...) // The lock's tests use the tester of its server.
+	}
+	for _, f := range files {
 		ast.Inspect(f.tree, func(n ast.Node) bool {
 			if literal, ok := n.(*ast.BasicLit); ok {
 				name, _ := strconv.Unquote(literal.Value)

@@ -104,7 +104,7 @@ func (n *namer) callees(from *file, name *ast.Ident) (found []*function) {
 	isAbstract := signature.Recv() != nil && types.IsInterface(signature.Recv().Type())
 	for _, fn := range n.declared {
 		implements := isAbstract && fn.Recv != nil && fn.Name.Name == name.Name && len(fn.params) == signature.Params().Len()
-		if (fn.Name.Pos() == called.Pos() || implements) && within(n.raft.Dir, fn.path) == within(n.raft.Dir, from.path) {
+		if (fn.Name.Pos() == called.Pos() || implements) && (n.raft == nil || within(n.raft.Dir, fn.path) == within(n.raft.Dir, from.path)) {
 			found = append(found, fn)
 		}
 	}

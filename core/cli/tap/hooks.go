@@ -44,8 +44,11 @@ func (l *lab) instrument(o *options) error {
 	isTest := regexp.MustCompile(`^Test([^a-z.][^.]*)?$`)
 	for _, fn := range l.target.functions() {
 		if fn.isTest() && isTest.MatchString(fn.name) && len(fn.params) == 1 && lastName(fn.Type.Params.List[0].Type) == "T" {
-			hookTest(fn)
-			l.tests = append(l.tests, fn.name)
+			if hookTest(fn); l.raft == nil && strings.HasPrefix(fn.name, "TestMem") {
+				l.ofMemory = append(l.ofMemory, fn.name)
+			} else {
+				l.tests = append(l.tests, fn.name)
+			}
 		}
 	}
 	if hookService(l.withClerk()); l.workload == sharded {
@@ -54,7 +57,7 @@ func (l *lab) instrument(o *options) error {
 	l.describeFiles(o.withSource)
 	if err := l.canHunt(); err != nil && o.hunt {
 		return err
-	} else if l.hunts = err == nil && (o.hunt || o.wasm); l.hunts {
+	} else if l.hunts = err == nil && (o.hunt || o.wasm && (l.workload == raftAlone || l.workload == replicated)); l.hunts {
 		l.hookHunt()
 	}
 	return nil

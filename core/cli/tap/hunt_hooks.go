@@ -10,6 +10,7 @@ import (
 	"hash/fnv"
 	"path/filepath"
 	"regexp"
+	"sort"
 	"strings"
 )
 
@@ -18,13 +19,55 @@ const huntTest = "TestKvrafttapHunt"
 // The packages of the course, in which nothing pauses.
 const coursePackages = " labrpc labgob porcupine linearizability tester tester1 sockrpc demux shardcfg "
 
+// entries returns the functions that the hunt calls besides Make, by the names under which they are offered. One that the
+// lab lacks is nil.
+func (l *lab) entries() map[string]*function {
+	in := func(p *pkg, name string) *function {
+		if p == nil {
+			return nil
+		}
+		return p.function(name)
+	}
+	service, controller := l.withClerk(), l.controller()
+	switch {
+	case l.workload == raftAlone:
+		return nil
+	case l.workload == locking:
+		return map[string]*function{"StartKVServer": in(service, "StartKVServer"), "MakeClerk": in(service, "MakeClerk"), "MakeLock": in(l.target, "MakeLock")}
+	case l.workload != sharded:
+		return map[string]*function{"StartKVServer": in(service, "StartKVServer"), "MakeClerk": in(service, "MakeClerk")}
+	case l.isPolled():
+		return map[string]*function{"StartServer": in(service, "StartServer"), "MakeClerk": in(service, "MakeClerk"),
+			"StartController": in(controller, "StartServer"), "MakeController": in(controller, "MakeClerk")}
+	}
+	return map[string]*function{"StartServerShardGrp": l.find("StartServerShardGrp"), "MakeClerk": in(service, "MakeClerk"),
+		"StartKVServer": l.find("StartKVServer"), "MakeShardCtrler": in(controller, "MakeShardCtrler"), "MakeShardConfig": l.find("MakeShardConfig")}
+}
+
+func sortedNames(entries map[string]*function) (names []string) {
+	for name := range entries {
+		names = append(names, name)
+	}
+	sort.Strings(names)
+	return names
+}
+
 // canHunt returns why this package cannot be hunted, or nil.
 func (l *lab) canHunt() error {
-	if l.raft == nil || l.target != l.raft && (l.target.function("StartKVServer") == nil || l.target.function("MakeClerk") == nil) {
-		return errors.New("the hunt runs in the folder of Raft, or of the key/value service with StartKVServer and MakeClerk; " +
-			l.target.Dir + " is neither")
+	var missing []string
+	entries := l.entries()
+	for _, name := range sortedNames(entries) {
+		if entries[name] == nil {
+			missing = append(missing, name)
+		}
 	}
-	return nil
+	if missing == nil {
+		return nil
+	} else if l.workload == sharded || l.workload == locking {
+		return fmt.Errorf("not found in %s or its imports: the course's %s. Nothing was run", l.target.Dir, strings.Join(missing, ", "))
+	}
+	return errors.New("the hunt runs in the folder of Raft, of a key/value service with StartKVServer and MakeClerk, of its lock, or of shardkv; " +
+		l.target.Dir + " is none of these")
 }
 
 func (l *lab) hookHunt() {
@@ -33,13 +76,14 @@ func (l *lab) hookHunt() {
 	}
 	offer(l.labrpc.function("ClientEnd.Call"), "End", "func(name interface{}) *ClientEnd { return &ClientEnd{endname: name} }")
 	// A live run can leave the service out, unless Raft's own tester calls a method that the service does not.
-	if fn := l.raft.function("Make"); fn != nil && (l.isConditional() || !l.raft.isConditional()) {
-		offer(fn, "Make", "Make")
+	if l.raft != nil && (l.isConditional() || !l.raft.isConditional()) {
+		offer(l.raft.function("Make"), "Make", "Make")
 	}
-	if l.target != l.raft {
-		for _, name := range []string{"StartKVServer", "MakeClerk"} {
-			offer(l.target.function(name), name, name)
-		}
+	entries := l.entries()
+	for _, name := range sortedNames(entries) {
+		offer(entries[name], name, entries[name].name)
+	}
+	if l.workload == replicated {
 		l.target.function("StartKVServer").wrap("done := kvrafttap.Starting(false, ARGS); CALL; done(RESULTS)")
 	}
 	for _, p := range l.packages {
@@ -183,25 +227,40 @@ func (l *lab) huntingTest(imported string) string {
 		}
 	}
 	// Until 2020 a solution may have a Snapshot of its own design, which the tester never calls.
-	asked, byTester := l.target != l.raft, false
+	asked, byTester := l.workload != raftAlone, false
 	for _, fn := range l.target.functions() {
 		if !strings.HasPrefix(fn.name, "Raft.") && callsIn(fn.Body, "Snapshot") != nil {
 			asked, byTester = true, byTester || !fn.isStudents()
 		}
 	}
 	hasSnapshots = hasSnapshots && asked
+	workload := l.workload
+	if l.isPolled() {
+		workload += "-2024"
+	}
 	return fmt.Sprintf(`
 import (kvrafttesting "testing"; kvrafthunt %q)
 func %s(t *kvrafttesting.T) { kvrafthunt.Main(t) }
 func init() {
-	kvrafthunt.Describe(kvrafthunt.Edition{Workload: %q, Folder: %q, RaftFolder: %q, HasSnapshots: %v, AsksForSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
+	kvrafthunt.Describe(kvrafthunt.Edition{Workload: %q, Folder: %q, RaftFolder: %q, ControllerFolder: %q, HasSnapshots: %v, AsksForSnapshots: %v, Conditional: %v, Forgiving: %v, Shuffles: %v, NeedsNumbers: %v})
 }
-`, imported+"/hunt", huntTest, l.workload, filepath.Base(l.target.Dir), filepath.Base(l.raft.Dir), hasSnapshots, byTester, l.isConditional(), forgiving || !hasSnapshots,
+`, imported+"/hunt", huntTest, workload, l.target.folderName(), l.raft.folderName(), l.controller().folderName(), hasSnapshots, byTester, l.isConditional(), forgiving || !hasSnapshots,
 		l.target.function("random_handles") != nil, l.needsNumbers())
+}
+
+// folderName returns "" for nil.
+func (p *pkg) folderName() string {
+	if p == nil {
+		return ""
+	}
+	return filepath.Base(p.Dir)
 }
 
 // needsNumbers returns whether a file with methods of Raft asserts that something is an int, which may be a command.
 func (l *lab) needsNumbers() (needs bool) {
+	if l.raft == nil {
+		return false
+	}
 	for _, fn := range l.raft.functions() {
 		if fn.name == "Make" || strings.HasPrefix(fn.name, "Raft.") {
 			ast.Inspect(fn.tree, func(n ast.Node) bool {

@@ -7,8 +7,10 @@ import (
 	"strings"
 )
 
-// The parts of Raft in the order in which they are written, and then the service.
-var parts = []string{"elections", "commands", "persistence", "snapshots", "service"}
+// The parts of Raft in the order in which they are written, then the service, and those of the sharding lab.
+var parts = append([]string{"elections", "commands", "persistence", "snapshots", "service"}, shardParts...)
+
+var shardParts = []string{"moves", "recovery", "competition"}
 
 var unwrittenTexts = map[string]string{
 	"elections": "No server has sent a request in 10 s without faults, so elections seem not written yet.\n" +
@@ -18,6 +20,9 @@ var unwrittenTexts = map[string]string{
 	"snapshots":   "No snapshot was saved, so the hunt was without snapshots.",
 	"service": "No Clerk has sent a request, so the key/value service seems not written yet.\n" +
 		"Next step: let the Clerk's Get and Put call the servers, and retry until the leader replies.",
+	"moves":       "No group was asked for a shard after a change, so the configuration has stayed the same.",
+	"recovery":    "InitController sends no request, so no controller has crashed.",
+	"competition": "Without any fault, two controllers do not agree on one change, so only one was at work at a time.",
 }
 
 // The part without which a fault cannot happen.
@@ -38,6 +43,7 @@ func (w written) isSkeleton() bool { return w.LacksElections || w.LacksService }
 func (h *hunt) unwritten() []string {
 	unwritten := []string{}
 	switch {
+	case h.lab.raft == nil:
 	case h.Written.LacksElections:
 		unwritten = append(unwritten, "elections", "commands", "persistence", "snapshots")
 	case !h.Written.Commands:
@@ -51,6 +57,11 @@ func (h *hunt) unwritten() []string {
 	}
 	if h.Written.LacksService {
 		unwritten = append(unwritten, "service")
+	}
+	for i, lacks := range []bool{h.Written.LacksMoves, h.Written.LacksRecovery, h.Written.LacksCompetition} {
+		if lacks {
+			unwritten = append(unwritten, shardParts[i])
+		}
 	}
 	return unwritten
 }
@@ -70,7 +81,9 @@ func (o *options) requires(part string) bool {
 }
 
 // hasUntriedPart returns whether a required part is neither known to be written, nor known to be unwritten.
-func (h *hunt) hasUntriedPart() bool { return h.requires("snapshots") && !h.seen.Snapshots }
+func (h *hunt) hasUntriedPart() bool {
+	return h.lab.raft != nil && h.requires("snapshots") && !h.seen.Snapshots
+}
 
 // A coverage is the fields of a summary that say what was hunted.
 type coverage struct {

@@ -11,11 +11,16 @@ import (
 	"time"
 )
 
+var hunted = map[workload]string{
+	raftAlone:    "your Raft",
+	replicated:   "your key/value service and the Raft beneath it",
+	sharded:      "your groups, their controller and the Rafts beneath them",
+	singleServer: "your key/value server",
+	locking:      "your lock and the server beneath it",
+}
+
 func (h *hunt) announce() {
-	what, long := "your Raft", "for "+h.duration.String()
-	if h.lab.target != h.lab.raft {
-		what = "your key/value service and the Raft beneath it"
-	}
+	what, long := hunted[h.lab.workload], "for "+h.duration.String()
 	if h.seeds > 0 {
 		long = "in " + counted(h.seeds, "run")
 	}
@@ -118,8 +123,13 @@ func (h *hunt) describeGroup(g *group) toldFinding {
 		!g.kept.isNew, total(g.hits), total(h.counted.seenBy(l.Judge)), float64(g.firstTime.Milliseconds()) / 1000, g.best.Seed, h.traceOf(g.kept),
 		h.command("replay", h.traceOf(g.kept)), g.explained.Cause, g.explained.Rule, g.explained.Places, 0,
 	}
+	if f.Layer == "service" && g.explained.Layer != "" {
+		f.Layer = g.explained.Layer
+	}
 	for _, broken := range g.verdict.violations {
-		if h.lab.target != h.lab.raft && f.Damage && countsInHunt(broken) && among(ofEntries, broken.Property) && broken.Line <= l.number {
+		// The runs of groups follow that of the service, and end with it.
+		isEarlier := broken.Line <= l.number || h.lab.workload == sharded
+		if h.lab.hasLayers() && f.Damage && !g.best.hasFinding("changed-command") && countsInHunt(broken) && among(ofEntries, broken.Property) && isEarlier {
 			f.Layer = "raft"
 		}
 	}
@@ -137,9 +147,10 @@ var classTexts = map[string]string{
 }
 
 var layerTexts = map[string]string{
-	"raft":    "Look at your Raft first: it has gone wrong beneath the service. Hunt in its folder.",
-	"service": "Look at your service: up to here, Raft has given it the same commands on every server, in order.",
-	"":        "The run does not show whether the service or the Raft beneath it is at fault. Hunt in the folder of Raft, too.",
+	"raft":       "Look at your Raft first: it has gone wrong beneath the service. Hunt in its folder.",
+	"service":    "Look at your service: up to here, Raft has given it the same commands on every server, in order.",
+	"controller": "Look at your controller first.",
+	"":           "The run does not show whether the service or the Raft beneath it is at fault. Hunt in the folder of Raft, too.",
 }
 
 func (h *hunt) printFinding(f toldFinding, v verdict) {
@@ -164,7 +175,7 @@ func (h *hunt) printFinding(f toldFinding, v verdict) {
 	}
 	// The trace names the layer only of the hunt's own findings.
 	isLayerTold := block != "" && f.Layer != "" && f.Judge == ""
-	if h.lab.target != h.lab.raft && f.Kind != "spin" && f.Kind != "endless-output" && !isLayerTold {
+	if h.lab.hasLayers() && f.Kind != "spin" && f.Kind != "endless-output" && !isLayerTold {
 		fmt.Println(" ", layerTexts[f.Layer])
 	}
 	if f.Hits > 0 {

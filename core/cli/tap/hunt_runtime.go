@@ -47,7 +47,7 @@ const steadyHook = `package hunt
 
 import "runtime"
 
-func init() { steady = runtime.KvrafttapSteady }
+func init() { steady, isSteady = runtime.KvrafttapSteady, true }
 `
 
 // patchedRuntime returns the patched files by their paths; nil unless each patch fits exactly one place.

@@ -43,8 +43,9 @@ type order struct {
 }
 
 type written struct {
-	Commands, LacksElections, LacksService bool
-	Tempo                                  int
+	Commands, LacksElections, LacksService      bool
+	LacksMoves, LacksRecovery, LacksCompetition bool
+	Tempo                                       int
 }
 
 type survey struct {
@@ -87,6 +88,15 @@ type played struct {
 	busyAt    string // the line of the lab that ran then, if that is known
 	verdict   verdict
 	remarks   []*remark
+}
+
+func (p played) hasFinding(kind string) bool {
+	for _, l := range p.lines {
+		if l.Finding == kind {
+			return true
+		}
+	}
+	return false
 }
 
 type worker struct {
@@ -146,7 +156,7 @@ func (w *worker) play(o order) (p played) {
 	w.runs++
 	watchdog := w.startWatchdog()
 	json.NewEncoder(w.orders).Encode(o)
-	for number := 1; ; {
+	for number, runsLeft := 1, 1; ; {
 		text, err := w.lines.ReadBytes('\n')
 		if err != nil {
 			break
@@ -159,6 +169,11 @@ func (w *worker) play(o order) (p played) {
 			p.trace = append(p.trace, text...)
 		}
 		if at := bytes.IndexByte(text, ','); at > 0 && bytes.HasPrefix(text[at:], lastOfRun) {
+			var result struct{ Groups int } // whose runs follow
+			json.Unmarshal(text, &result)
+			runsLeft += result.Groups - 1
+		}
+		if runsLeft == 0 {
 			isLate := !watchdog.Stop()
 			if isLate || p.result.GivenUp != "" && o.UntilMs == 0 {
 				w.stop()
@@ -262,7 +277,7 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 
 // layerOf names the layer that is at fault for a panic in a package, if the lab has two.
 func (l *lab) layerOf(p *pkg, before []huntLine) string {
-	if l.target == l.raft {
+	if !l.hasLayers() {
 		return ""
 	}
 	for _, line := range before {
@@ -272,6 +287,8 @@ func (l *lab) layerOf(p *pkg, before []huntLine) string {
 	}
 	if p == l.raft {
 		return "raft"
+	} else if p == l.controller() {
+		return "controller"
 	}
 	return "service"
 }
@@ -300,11 +317,12 @@ func (w *worker) judged(o order) played {
 	lines := bytes.Split(p.trace, []byte("\n"))
 	sort.SliceStable(v.violations, func(i, j int) bool { return v.violations[i].Line < v.violations[j].Line })
 	for _, f := range v.violations {
-		if !countsInHunt(f) || f.Line < 1 || f.Line > len(lines) {
+		// Logs that a service has changed differ without a fault of Raft.
+		if !countsInHunt(f) || p.hasFinding("changed-command") || f.Line < 1 || f.Line > len(lines) {
 			continue
 		}
 		l := huntLine{Finding: f.Code, Judge: f.Property, statement: statement{Text: f.Text}, number: f.Line}
-		if json.Unmarshal(lines[f.Line-1], &struct{ T *int }{&l.T}); w.lab.target != w.lab.raft {
+		if json.Unmarshal(lines[f.Line-1], &struct{ T *int }{&l.T}); w.lab.hasLayers() {
 			l.Layer = "raft"
 		}
 		p.lines = append(p.lines, l)

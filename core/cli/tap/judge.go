@@ -28,10 +28,10 @@ type verdict struct {
 
 // An explanation is the part of one in kvraft-lab check --json that the tap uses.
 type explanation struct {
-	Class, Kind, Headline, Cause, Rule string
-	Line                               int
-	Places                             []toldPlace
-	CauseKeys                          causeKeys
+	Class, Kind, Headline, Cause, Rule, Layer string
+	Line                                      int
+	Places                                    []toldPlace
+	CauseKeys                                 causeKeys
 }
 
 type toldPlace struct {

@@ -20,9 +20,10 @@ type lab struct {
 	workload workload
 	own      []*file // the student's
 	tests    []string
-	daemons  bool // whether the tester starts servers as processes
-	hunts    bool // whether the program has the hunt
-	isSteady bool // whether its runtime is patched, so that a run of the hunt repeats
+	ofMemory []string // tests that are left out, because they would measure the trace
+	daemons  bool     // whether the tester starts servers as processes
+	hunts    bool     // whether the program has the hunt
+	isSteady bool     // whether its runtime is patched, so that a run of the hunt repeats
 }
 
 type pkg struct {

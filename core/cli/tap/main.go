@@ -106,10 +106,18 @@ func runLab(ctx context.Context, o *options, isLater bool) (int, error) {
 	if err := r.readLab(); err != nil {
 		return noVerdict, err
 	}
+	for _, part := range shardParts {
+		if contains(o.required, part) && r.lab.workload != sharded {
+			return noVerdict, fmt.Errorf("%s %s: %s has no shards; hunt in the folder of that lab", flagName("require"), part, o.folder)
+		}
+	}
 	if o.list != nil {
 		o.run = o.list
 		fmt.Println(strings.Join(o.choose(r.lab.tests), "\n"))
 		return allClean, nil
+	}
+	if left := o.choose(r.lab.ofMemory); left != nil && !o.hunt {
+		fmt.Printf("Left out, because tracing takes memory: %s. Run these with go test.\n", strings.Join(left, ", "))
 	}
 	tests := o.choose(r.lab.tests)
 	if len(tests) == 0 && !o.hunt {

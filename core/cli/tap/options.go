@@ -17,12 +17,13 @@ const usage = `Usage: %s [flags] [FOLDER]
 FOLDER has your tests; the default is the current one. Above that, as in src, the tap takes each lab in turn.
 None of your files changes.
 
-With -hunt, it drives your Raft or your key/value service through faults of its own, and reports
+With -hunt, it drives your Raft, key/value service, shards or lock through faults of its own, and reports
 the runs that break it (Go 1.25 or newer). It keeps them in kvraft-hunt, and plays them first the next time.
 
   -for 30s    the time of the search; or -seeds N for N new runs, or -seeds A..B for the runs from A to before B
   -faults LIST        network, schedule, late, duplicate, or single kinds; -NAME takes one away
-  -require LIST       fails if one of these is not written: elections, commands, persistence, snapshots, service, or all
+  -require LIST       fails if one of these is not written: elections, commands, persistence, snapshots, service,
+                      moves, recovery, competition, or all
   -failfast   stops the search at the first damage
   -tries N    the runs for shrinking each finding (default 1200); 0 reports the runs without shrinking
   -json       prints an object for each finding, and a summary

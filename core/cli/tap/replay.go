@@ -25,7 +25,7 @@ func (r *runner) labelled(trace []byte, run *keptRun) []byte {
 	if !isWhole {
 		return trace
 	}
-	text, _ := json.Marshal(label{filepath.Base(r.lab.folder), r.lab.target != r.lab.raft, run})
+	text, _ := json.Marshal(label{filepath.Base(r.lab.folder), r.lab.workload != raftAlone, run})
 	return bytes.Join([][]byte{first, []byte(`,"tap":`), text, []byte("}\n"), rest}, nil)
 }
 
@@ -143,7 +143,7 @@ func (run *recording) traceIn(folder string) string {
 
 func (h *hunt) replay() (int, error) {
 	run := h.replayed
-	if isService := h.lab.target != h.lab.raft; run.IsService && !isService {
+	if isService := h.lab.workload != raftAlone; run.IsService && !isService {
 		return noVerdict, errors.New(run.file + " is a run of the key/value service; replay it in that folder")
 	} else if !run.IsService && isService {
 		return noVerdict, errors.New(run.file + " is a run of Raft alone; replay it in that folder")

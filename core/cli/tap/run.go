@@ -66,6 +66,9 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 	}
 	trace, err := os.ReadFile(name)
 	trace, groups := cutGroups(trace[:bytes.LastIndexByte(trace, '\n')+1])
+	if err == nil && groups == nil {
+		groups, err = spareGroups(name, test)
+	}
 	done := result{test: test, seed: seed, trace: trace, output: output.String()}
 	// The exit code alone proves nothing: a TestMain may hide a failure, or run no test.
 	switch last, _ := done.lastLine(); {
@@ -89,22 +92,6 @@ func (r *runner) runTest(test string, seed int, name string, show io.Writer) (re
 	}
 	done.trace = r.labelled(append(done.trace, groups...), nil)
 	return done, err
-}
-
-var resultBeforeGroups = regexp.MustCompile(`(?m)^\{"t":\d+,"e":"test",.*"groups":\d+\}\n`)
-
-// cutGroups cuts off the runs of the groups that follow the test's last result.
-func cutGroups(trace []byte) (own, groups []byte) {
-	last := bytes.LastIndex(trace, []byte(`,"groups":true`))
-	if last < 0 {
-		return trace, nil
-	}
-	found := resultBeforeGroups.FindIndex(trace[last:])
-	if found == nil {
-		return trace, nil
-	}
-	end := last + found[1]
-	return trace[:end:end], trace[end:]
 }
 
 type object = map[string]interface{}

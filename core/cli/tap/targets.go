@@ -20,12 +20,15 @@ var (
 	declaresRaft    = regexp.MustCompile(`(?m)^func Make\([^)]*ClientEnd`)
 	declaresService = regexp.MustCompile(`(?m)^func StartKVServer\(`)
 	importsRaft     = regexp.MustCompile(`(?m)^(import)?\s*[\w.]*\s*"([^"\s]*/)?(raft\w*|rsm)"`)
-	declaresTest    = regexp.MustCompile(`(?m)^func (Test\w*)\(.*\bT\)`)
+	// The labs that are hunted only if their own folder is given: those with a single server, its lock, and shards.
+	declaresOther = regexp.MustCompile(`(?m)^func (StartKVServer|MakeLock|key2shard)\(|^func MakeClerk\(.*ShardCtrler`)
+	declaresTest  = regexp.MustCompile(`(?m)^func (Test\w*)\(.*\bT\)`)
 )
 
 type candidate struct {
 	folder                      string
 	isRaft, usesRaft, isService bool
+	isOther                     bool
 	tests                       []string
 }
 
@@ -40,12 +43,15 @@ func readCandidate(folder string) candidate {
 		c.isRaft = c.isRaft || declaresRaft.Match(text)
 		c.usesRaft = c.usesRaft || importsRaft.Match(text)
 		c.isService = c.isService || declaresService.Match(text)
+		c.isOther = c.isOther || declaresOther.Match(text)
 		if strings.HasSuffix(entry.Name(), "_test.go") {
 			for _, test := range declaresTest.FindAllSubmatch(text, -1) {
 				c.tests = append(c.tests, string(test[1]))
 			}
 		}
 	}
+	c.isService = c.isService && (c.isRaft || c.usesRaft)
+	c.isOther = c.isOther && !c.isService && !c.isRaft
 	return c
 }
 
@@ -59,7 +65,7 @@ func candidatesUnder(top string) (found []candidate) {
 		if entry.IsDir() && (isIgnored || strings.Count(name, "/") >= labDepth) {
 			return fs.SkipDir
 		}
-		if c := readCandidate(filepath.Join(top, name)); c.tests != nil && (c.isRaft || c.usesRaft) {
+		if c := readCandidate(filepath.Join(top, name)); c.tests != nil && (c.isRaft || c.usesRaft || c.isOther) {
 			found = append(found, c)
 		}
 		return nil
@@ -70,6 +76,8 @@ func candidatesUnder(top string) (found []candidate) {
 
 func (o *options) wants(c candidate) bool {
 	switch {
+	case c.isOther && !c.usesRaft || c.isOther && o.hunt:
+		return o.replayed != nil && filepath.Base(c.folder) == o.replayed.Lab
 	case o.hunt && o.replayed != nil:
 		return c.isService && o.replayed.IsService || c.isRaft && !o.replayed.IsService
 	case o.replayed != nil || o.has("run"):
@@ -87,11 +95,13 @@ func (o *options) targets() (targets []*options, err error) {
 	if found == nil {
 		return []*options{o}, nil
 	}
-	var folders []string
+	var folders, others []string
 	for _, c := range found {
 		folders = append(folders, c.folder)
 		if o.wants(c) {
 			targets = append(targets, o.forLab(c.folder))
+		} else if c.isOther && o.hunt && o.replayed == nil {
+			others = append(others, c.folder)
 		}
 	}
 	if o.replayed != nil && len(targets) > 1 {
@@ -104,6 +114,9 @@ func (o *options) targets() (targets []*options, err error) {
 		return nil, fmt.Errorf("no test matches %s %q in %s", flagName("run"), o.run, list)
 	case targets == nil:
 		return nil, fmt.Errorf("found no tests of Raft or of a key/value service; give the folder of a lab. Found: %s", list)
+	}
+	if others != nil {
+		fmt.Printf("To hunt another lab, give its folder: %s.\n", printable(strings.Join(others, ", ")))
 	}
 	return targets, nil
 }

@@ -74,6 +74,9 @@ func (l *lab) controller() *pkg {
 	return nil
 }
 
+// isPolled returns whether it has shards in the form that they had until 2024.
+func (l *lab) isPolled() bool { return l.workload == sharded && l.target.function("key2shard") != nil }
+
 // withClerk returns the package of the Clerk whose calls are the history.
 func (l *lab) withClerk() *pkg {
 	if l.workload == locking {
@@ -82,8 +85,11 @@ func (l *lab) withClerk() *pkg {
 	return l.target
 }
 
-// hookShards tells the probe the shards of keys, and the configurations.
+// hookShards tells the probe the shards of keys, the configurations, and which groups are new.
 func (l *lab) hookShards() {
+	if fn := l.find("Groups.MakeGroup"); fn != nil && contains(fn.params, "gid") {
+		fn.prepend("kvrafttap.MakeGroup(int(gid))")
+	}
 	fn := l.shardOfKey()
 	fn.tail += fmt.Sprintf("var _ = kvrafttap.UseShards(func(key string) int { return int(%s(key)) })\n", fn.name)
 	for _, name := range []string{"ShardCtrler.Query", "Clerk.Query"} {

@@ -11,7 +11,7 @@ import (
 type cluster struct {
 	part
 	groups      []*cluster
-	configs     map[string]bool // the lines `config` that it has
+	told        map[string]bool // the lines of writeOnce
 	servers     []*Life         // the latest life of each server; nil before its first
 	numbers     map[any]int     // by a server's name on the network
 	ends        map[any]*end
@@ -136,7 +136,7 @@ func Connect(network, name, target any) {
 
 func newCluster() *cluster {
 	return &cluster{numbers: map[any]int{}, ends: map[any]*end{}, cut: map[[2]int]bool{}, clerks: map[any]*call{},
-		paths: map[pathKey]int{}, pathNumbers: map[string]int{}, configs: map[string]bool{}}
+		paths: map[pathKey]int{}, pathNumbers: map[string]int{}, told: map[string]bool{}}
 }
 
 // clusterOf makes a new network the current one. The caller holds mu.

@@ -2,10 +2,12 @@ package probe
 
 // A lab with shards has several Raft groups, and that with a single server has none. Its trace begins with a run of the
 // whole service, whose servers are those of all groups. Each Raft group then has a run of its own, so that it is judged
-// and drawn like any other cluster. Those runs wait in memory until the first has ended.
+// and drawn like any other cluster. Those runs wait in memory until the first has ended. A test also keeps each in a file,
+// which the tap appends to the trace if a panic or a timeout ends the process.
 
 import (
 	"fmt"
+	"os"
 	"regexp"
 	"strconv"
 )
@@ -17,8 +19,10 @@ const serversInRun = 64
 type part struct {
 	service *cluster // nil for a cluster that is no group
 	id      int
-	first   int    // the number that its first server has in the service
-	lines   []byte // its run; nil until a Raft has begun
+	first   int      // the number that its first server has in the service
+	lines   []byte   // its run; nil until a Raft has begun
+	spare   *os.File // the same lines; nil in a hunt
+	isGone  bool     // whether the tester has made another group with its id
 }
 
 var groupInName = regexp.MustCompile(`^server-(\d+)-\d+$`)
@@ -46,10 +50,19 @@ func AddGroup(network any, names ...any) {
 	clusterOf(network).groupOf(names)
 }
 
+// MakeGroup is called by the tester. A group that joins again has the old names, but new disks.
+func MakeGroup(id int) {
+	mu.Lock()
+	defer mu.Unlock()
+	for _, g := range current.groups {
+		g.isGone = g.isGone || g.id == id
+	}
+}
+
 // groupOf returns the group of these servers, which is new if the first of them is. The caller holds mu.
 func (c *cluster) groupOf(names []any) *cluster {
 	for _, g := range c.groups {
-		if _, isMember := g.numbers[names[0]]; isMember {
+		if _, isMember := g.numbers[names[0]]; isMember && !g.isGone {
 			return g
 		}
 	}
@@ -107,10 +120,19 @@ func noMembers(l line, _ *cluster) line { return l }
 
 // keep adds a line to the run of a group. The caller holds mu.
 func (c *cluster) keep(l line) {
-	if !trace.closed {
-		showSources(l)
-		c.lines = append(c.lines, counted(l)...)
+	if trace.closed {
+		return
 	}
+	showSources(l)
+	text := counted(l)
+	var err error
+	if c.lines == nil && hunter == nil && out.Name() == os.Getenv("KVRAFT_TRACE") {
+		c.spare, err = os.Create(fmt.Sprintf("%s.group-%05d", out.Name(), c.first))
+	}
+	if c.lines = append(c.lines, text...); c.spare != nil {
+		_, err = c.spare.Write(text)
+	}
+	stopAt(err)
 }
 
 // endRun writes the line `test`, and then the runs of the groups. The caller holds mu.
@@ -121,6 +143,11 @@ func (c *cluster) endRun(result line) {
 		if g.lines != nil {
 			runs = append(append(runs, g.lines...), counted(event("test").text("name", trace.test).truth("ok", true))...)
 			count, g.lines = count+1, nil
+		}
+		if g.spare != nil {
+			stopAt(g.spare.Close())
+			stopAt(os.Remove(g.spare.Name()))
+			g.spare = nil
 		}
 	}
 	if count > 0 {

@@ -4,6 +4,7 @@ package probe
 // the same trace as a test.
 
 import (
+	"fmt"
 	"math/bits"
 	"sync"
 	"time"
@@ -106,6 +107,33 @@ func NameClerk(clerk any, client int) {
 	if current.clerks != nil {
 		current.clerks[clerk] = &call{client: client, returned: true}
 	}
+}
+
+// NameSender says in the trace who sends the requests of the end with this name, unless that is a Raft or a Clerk.
+func NameSender(name any, sender string) {
+	mu.Lock()
+	defer mu.Unlock()
+	current.ends[name].sender = line{}.text("by", sender)
+}
+
+// BeginPath forgets the lines that this goroutine has run. The calls of a Clerk then go on with its path.
+func BeginPath() {
+	if !untraced {
+		mu.Lock()
+		defer mu.Unlock()
+		current.beginTask(nil, nil).end()
+		ownRoutine().isAboveClerk = true
+	}
+}
+
+// PathHere returns the number of the path that this goroutine has taken, or 0.
+func PathHere() (number int) {
+	if !untraced {
+		mu.Lock()
+		defer mu.Unlock()
+		fmt.Sscanf(string(ownTrail().lines(nil, current)), `,"path":%d`, &number)
+	}
+	return number
 }
 
 // EndHunt writes the last line of a run. The damage is empty if there was none.

@@ -15,13 +15,14 @@ import (
 
 // A routine is what the probe knows of one goroutine.
 type routine struct {
-	labels    [4]uintptr // zero, except while stacksOf takes a profile
-	self      uintptr    // tells a routine from labels that the lab has set
-	team      *Team
-	parent    *routine // during the go statement that starts it
-	trail     *Trail
-	operation *task    // of the Clerk for which it works
-	calls     *Message // the request whose response it waits for
+	labels       [4]uintptr // zero, except while stacksOf takes a profile
+	self         uintptr    // tells a routine from labels that the lab has set
+	team         *Team
+	parent       *routine // during the go statement that starts it
+	trail        *Trail
+	operation    *task    // of the Clerk for which it works
+	isAboveClerk bool     // whether the lines before a Clerk's call are the student's, as in a lock
+	calls        *Message // the request whose response it waits for
 	// The server on whose apply channel it has last begun to send, and where.
 	applies   *Life
 	appliesAt string

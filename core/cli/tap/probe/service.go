@@ -130,6 +130,7 @@ func Took(channel, message any) {
 	}
 	m := ReadApplied(message)
 	send := life.received(m.Index)
+	m.IsCommand = m.IsCommand && (m.Index >= 0 || !hasService) // A service may send itself messages on that channel.
 	if m.IsSnapshot = m.IsSnapshot && !life.view.source.Conditional; m.IsSnapshot || m.IsCommand {
 		life.tellApplied(m, send)
 	}
@@ -195,7 +196,7 @@ func Operation(clerk any, method string, args ...any) func(results ...any) {
 	}
 	this.members = line{}.number("client", this.client).number("call", now()).text("op", op).text("key", args[0].(string))
 	if ShardOf != nil {
-		this.members = this.members.number("shard", shard)
+		c.writeOnce(event("key").text("key", args[0].(string)).number("shard", shard))
 	}
 	if len(args) > 1 {
 		this.members = this.members.text("value", fmt.Sprint(args[1]))
@@ -209,7 +210,11 @@ func Operation(clerk any, method string, args ...any) func(results ...any) {
 		c.calls = append(c.calls, this)
 	}
 	r := ownRoutine()
-	if r.operation = c.beginTask(nil, nil); r.operation != nil {
+	var caller *Trail
+	if r.isAboveClerk {
+		caller = r.trail.fork()
+	}
+	if r.operation = c.beginTask(caller, nil); r.operation != nil {
 		r.operation.earlier = this.earlier
 	}
 	return func(results ...any) {

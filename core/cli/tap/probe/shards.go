@@ -1,6 +1,6 @@
 package probe
 
-// What the trace tells of shards: that of each call, those that other requests name, and the configurations.
+// What the trace tells of shards: that of each key, those that other requests name, and the configurations.
 
 import (
 	"reflect"
@@ -40,16 +40,20 @@ func ReadConfig(result any) (c Config) {
 func Queried(result any) {
 	config := ReadConfig(result)
 	if config.Number > 0 && !untraced {
-		l := event("config").number("number", config.Number).numbers("shards", config.Owners)
 		mu.Lock()
-		if c := current; c.configs != nil && !c.configs[string(l)] {
-			c.configs[string(l)] = true
-			c.write(l)
-		}
+		current.writeOnce(event("config").number("number", config.Number).numbers("shards", config.Owners))
 		mu.Unlock()
 	}
 	if config.Number > 0 && hunter != nil {
 		hunter.Queried(config)
+	}
+}
+
+// writeOnce leaves out a line that the run has had. The caller holds mu.
+func (c *cluster) writeOnce(l line) {
+	if c.told != nil && !c.told[string(l)] {
+		c.told[string(l)] = true
+		c.write(l)
 	}
 }
 

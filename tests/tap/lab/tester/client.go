@@ -15,7 +15,8 @@ type IService interface{ Kill() }
 
 // A Clnt is a client's access to the network.
 type Clnt struct {
-	ends map[string]end // by the name of the server
+	ends   map[string]end // by the name of the server
+	groups *Groups        // nil unless it makes its ends as it needs them
 }
 
 type end struct {
@@ -36,5 +37,8 @@ func (g *ServerGrp) MakeClient(owner string) (clnt *Clnt, servers []string) {
 }
 
 func (clnt *Clnt) Call(server, method string, args, reply interface{}) bool {
+	if clnt.groups != nil {
+		return clnt.groups.MakeEnd(server).Call(method, args, reply)
+	}
 	return clnt.ends[server].end.Call(method, args, reply)
 }

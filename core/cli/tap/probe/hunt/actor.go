@@ -12,7 +12,9 @@ import (
 type actor struct {
 	number, life int // the hunt's clients have the numbers from firstClient on
 	isClient     bool
-	asClient     int // the number that a client has in the trace
+	asClient     int  // the number that a client has in the trace
+	asController int  // the same for a controller of shards, which is a client without such a number
+	isCutOff     bool // from all servers
 	team         *probe.Team
 	isDead       bool
 	ends         []*link
@@ -22,11 +24,16 @@ type actor struct {
 	locking      string         // the place of the Lock that is about to be called
 	sending      map[string]int // the places at which goroutines wait to send
 	tries        int            // the requests of a client's present call
+	// Takes the place of the slot of time in the positions of its requests, unless it is 0. The faults of a call or a change
+	// then stay the same when an earlier one is switched off.
+	job       int
+	laggingIn int // the job for which jobLag holds
+	jobLag    time.Duration
 	server
 }
 
-// A run of the hunt has at most five servers, and a live one seven.
-const firstClient, serverLimit = 5, 7
+// The most servers of any run, and of a live one. The clients of a live run have the numbers from firstLiveClient on.
+const serverLimit, liveServerLimit, firstLiveClient = 12, 7, 16
 
 // newActor returns an actor, and runs its first goroutine. The caller is a goroutine of the hunt, which needs no team.
 func (w *world) newActor(number, life int, first func(*actor)) *actor {

@@ -12,9 +12,9 @@ import (
 // The course allows 10 s for an agreement. The hunt accuses only after three times as long, and later for a long log.
 func (w *world) patience() time.Duration {
 	if w.IsHasty {
-		return 5 * time.Second * w.Written.Tempo
+		return 5*time.Second*w.Written.Tempo + w.morePatience/3
 	}
-	return 30 * time.Second * time.Duration(commandLimit+w.extra) / commandLimit
+	return 30*time.Second*time.Duration(commandLimit+w.extra)/commandLimit + w.morePatience
 }
 
 // Retries without a sleep and without an effect would take a hundred runs' time to wait out. They prove no damage.
@@ -24,7 +24,7 @@ func (w *world) calmDown() {
 	if w.isCalm {
 		return
 	}
-	w.lastSplit = w.decide(partition, positionAt(0, theHunt, objects-1), .25)
+	w.lastSplit = w.decide(partition, w.positionAt(0, theHunt, objects-1), .25)
 	w.isCalm = true
 	w.tell(nil, step{Step: "calm"}, "All faults so far end.")
 	if w.mend(); w.isSurvey() {
@@ -58,9 +58,9 @@ func (w *world) await(done func() bool, then func(), late func() *finding) {
 		// A goroutine may keep a lock for one peer for as long as that peer is cut off.
 		case done() && (w.isSplit() || !w.hasOldWait()):
 			then()
-		case w.requests > requests+stormLimit && w.extra > 0:
+		case w.requests > requests+stormLimit*len(w.groups) && w.extra > 0:
 			w.giveUp("its long log takes too many requests")
-		case w.requests > requests+stormLimit:
+		case w.requests > requests+stormLimit*len(w.groups):
 			w.breaks(found("storm", saysStorm, "count", w.requests-requests, "seconds", fmt.Sprintf("%.1f", (w.now()-began).Seconds())))
 			w.end()
 		case w.now() < began+w.patience():

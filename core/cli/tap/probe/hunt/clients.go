@@ -28,11 +28,15 @@ type store struct {
 	layers
 	limitedBy    *decision
 	maxRaftState int
+	// The parameters of MakeClerk, and the finding for a call of a new Clerk that does not return.
+	forClerk func(*actor) supplies
+	unserved func(*operation) *finding
 }
 
-// replicated is the workload of the key/value lab.
+// replicated is the workload of the key/value lab, and of that with a single server.
 type replicated struct {
 	*store
+	withoutShards
 	group *group
 }
 
@@ -49,11 +53,23 @@ func newStore(w *world) *store {
 	if s.limitedBy = w.decide(snapshot, 0, 1); s.limitedBy != nil {
 		s.maxRaftState = pick(&s.limitedBy.dice, 100, 400, courseLimit)
 	}
+	s.forClerk = func(a *actor) supplies {
+		first := 0
+		if lab.Shuffles {
+			first = a.number % len(a.ends)
+		}
+		return supplies{lists: [][]*link{slices.Concat(a.ends[first:], a.ends[:first])}}
+	}
+	s.unserved = func(o *operation) *finding { return s.blameForDelay(found("no-service", saysNoService, "call", o)) }
 	return s
 }
 
+func newSingleServer(w *world, _ int) workload {
+	return &replicated{store: newStore(w), group: w.addLoneServer()}
+}
+
 func newReplicated(w *world, servers int) workload {
-	r := &replicated{newStore(w), w.addGroup(servers, "StartKVServer")}
+	r := &replicated{store: newStore(w), group: w.addGroup(0, servers, "StartKVServer")}
 	r.group.maxRaftState = r.maxRaftState
 	return r
 }
@@ -69,7 +85,7 @@ func (w *replicated) advanced() {
 }
 
 func (w *replicated) open() {
-	if w.planBulk(manyCalls, longValue) && w.maxRaftState > 0 {
+	if !w.group.lacksRaft && w.planBulk(manyCalls, longValue) && w.maxRaftState > 0 {
 		w.value = w.decide(longValue, 0, .5)
 	}
 	w.addClients(w.work, 1, 2, 3, 3, 4)
@@ -78,7 +94,7 @@ func (w *replicated) open() {
 // addClients starts one of these numbers of clients.
 func (w *store) addClients(script func(*client), counts ...int) {
 	if d := w.limitedBy; d != nil {
-		w.tell(d, step{}, "The servers have a maxraftstate of %d bytes.", w.maxRaftState)
+		w.tell(d, step{Bytes: w.maxRaftState}, "The servers have a maxraftstate of %d bytes.", w.maxRaftState)
 	}
 	d := w.diceFor(theHunt, int(clerkCall))
 	for i := range pick(&d, counts...) {
@@ -89,23 +105,15 @@ func (w *store) addClients(script func(*client), counts ...int) {
 
 // join adds a client. Its script runs with mu held, which a call releases.
 func (w *store) join(script func(*client)) *client {
-	return w.joinAs(firstClient+len(w.clients), len(w.clients)+1, script)
+	return w.joinAs(w.firstClient+len(w.clients), len(w.clients)+1, script)
 }
 
 func (w *store) joinAs(number, asClient int, script func(*client)) *client {
 	c := &client{versions: map[string]int{}}
 	c.actor = w.newActor(number, 1, func(a *actor) {
 		w.resume(a)
-		first := 0
-		if lab.Shuffles {
-			first = a.number % len(a.ends)
-		}
-		args := arguments(lab.offered["MakeClerk"], slices.Concat(a.ends[first:], a.ends[:first]), reflect.Value{})
-		mu.Unlock()
-		clerk := reflect.ValueOf(lab.offered["MakeClerk"].Call(args)[0].Interface())
-		w.resume(a)
-		c.clerk = clerk
-		probe.NameClerk(clerk.Interface(), a.client())
+		c.clerk = w.construct(a, "MakeClerk", w.forClerk(a))
+		probe.NameClerk(c.clerk.Interface(), a.client())
 		script(c)
 		mu.Unlock() // Not deferred: the Clerk may panic, and does not hold it then.
 	})
@@ -129,7 +137,7 @@ func (w *store) work(c *client) {
 		w.rest(max(0, at-w.now()), nil)
 		w.stopIfDead(c.actor)
 		w.callInBulk(c)
-		d := w.decide(clerkCall, positionAt(0, c.number, i), 1)
+		d := w.decide(clerkCall, w.positionAt(0, c.number, i), 1)
 		if d == nil {
 			continue
 		}
@@ -138,9 +146,14 @@ func (w *store) work(c *client) {
 			{"Append", sharedKey}, {"Append", sharedKey}, {"Append", sharedKey}, {"Append", c.ownKey()}, {"Put", c.ownKey()},
 			{"Get", sharedKey}, {"Get", sharedKey}, {"Get", sharedKey}, {"Get", c.ownKey()}, {"Get", other},
 		}...)
-		if o := w.call(c, d, call[0], call[1], ""); o.err == "ErrVersion" || o.err == "ErrMaybe" {
-			w.call(c, nil, "Get", o.key, "") // Before the value is overwritten.
-		}
+		w.callAndLook(c, d, call[0], call[1])
+	}
+}
+
+// callAndLook reads a key after a Put that may have failed, before its value is overwritten.
+func (w *store) callAndLook(c *client, d *decision, kind, key string) {
+	if o := w.call(c, d, kind, key, ""); o.err == "ErrVersion" || o.err == "ErrMaybe" {
+		w.call(c, nil, "Get", key, "")
 	}
 }
 
@@ -150,7 +163,7 @@ func (w *store) call(c *client, d *decision, kind, key, padding string) *operati
 	o := &operation{client: c.actor, kind: kind, key: key}
 	if kind != "Get" {
 		c.written++
-		if o.value = fmt.Sprintf("%s%c%d;", padding, 'a'+c.number-firstClient, c.written); c.hasVersions() {
+		if o.value = fmt.Sprintf("%s%c%d;", padding, 'a'+c.number-w.firstClient, c.written); c.hasVersions() {
 			o.kind, o.version, o.hasVersion = "Put", c.versions[key], true
 		}
 	}
@@ -252,7 +265,7 @@ func (w *store) awaitCalls(c *client, isDone func() bool, then func()) {
 		if c.doing == nil || c.doing != doing {
 			return nil
 		}
-		return w.blameForDelay(found("no-service", saysNoService, "call", c.doing))
+		return w.unserved(c.doing)
 	})
 }
 
@@ -275,7 +288,10 @@ func (w *store) readBack() {
 	w.awaitCalls(reader, func() bool { return isDone }, func() {
 		tooLong := func() *finding {
 			for _, a := range w.servers {
-				if state, _ := readDisk(a.disk); fills && len(state) > logBound && w.has(snapshotSaved) {
+				if !fills || a.group.maxRaftState < 0 || a.group.isOff {
+					continue
+				}
+				if state, _ := readDisk(a.disk); len(state) > logBound && w.has(snapshotSaved) {
 					return w.blameForDelay(found("log-size", saysLogSize, "server", a, "size", len(state), "limit", w.maxRaftState, "bound", logBound))
 				}
 			}

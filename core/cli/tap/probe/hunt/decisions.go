@@ -43,19 +43,33 @@ type position int
 
 const (
 	slotLength = 50 * ms
-	subjects   = 16 // servers, then clients, then the hunt itself
 	objects    = 64
 	turns      = 64
-	theHunt    = subjects - 1
+	theHunt    = 15 // as a subject. Further groups have the numbers below it
 )
 
-func positionAt(at time.Duration, subject, object int) position {
-	return position(((int(at/slotLength)*subjects+subject)*objects + object%objects) * turns)
+// A numbering divides the subjects and the objects of a run. Stored runs depend on it.
+type numbering struct {
+	subjects    int
+	firstClient int
+	responseLeg int // a request has its receiver's number as its object, and a response that number plus this
+}
+
+// For one group of up to five servers, and for four groups of three.
+var oneGroup, fourGroups = numbering{16, 5, 8}, numbering{subjectLimit, 20, 16}
+
+const subjectLimit = 32
+
+func (n numbering) positionAt(at time.Duration, subject, object int) position {
+	return position(((int(at/slotLength)*n.subjects+subject)*objects + object%objects) * turns)
 }
 
 // nextPosition counts the turns for each series of chances apart.
 func (w *world) nextPosition(series kind, subject, object int) position {
-	first := positionAt(w.now(), subject, object)
+	return w.nextTurn(series, w.positionAt(w.now(), subject, object))
+}
+
+func (w *world) nextTurn(series kind, first position) position {
 	key := int(first) + int(series)
 	turn := min(w.turns[key], turns-1)
 	w.turns[key] = turn + 1

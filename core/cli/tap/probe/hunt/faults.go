@@ -33,6 +33,8 @@ const (
 	largeSnapshots
 	manyCalls
 	longValue
+	configChange
+	switchOff
 	kinds
 )
 
@@ -48,7 +50,7 @@ var described = [kinds]description{
 	{"slow-reader", "schedule"}, {"pause", "schedule"}, {"stall", "schedule"}, {"crash-at-write", "schedule"},
 	{"late-request", "late"}, {"duplicate", "duplicate"},
 	{Name: "command"}, {Name: "call"}, {Name: "five-servers"}, {Name: "long-log"}, {Name: "large-snapshots"},
-	{Name: "many-calls"}, {Name: "long-value"},
+	{Name: "many-calls"}, {Name: "long-value"}, {Name: "change"}, {Name: "switch-off"},
 }
 
 type kindSet uint64

@@ -2,10 +2,20 @@
 
 package hunt
 
-import "reflect"
+import (
+	"fmt"
+	"reflect"
 
-// A group is the servers of one Raft.
+	"kvraft-tap/probe"
+)
+
+// A group is the servers of one Raft, or a single server without one.
 type group struct {
+	id           int
+	prefix       string // of the names of its servers
+	isSpared     bool   // from crashes
+	lacksRaft    bool
+	isOff        bool     // for the rest of the run
 	members      []*actor // a part of the world's servers
 	first        int      // the number of the first of them
 	subject      int      // of the decisions about it
@@ -16,14 +26,59 @@ type group struct {
 }
 
 // addGroup does not start the servers.
-func (w *world) addGroup(size int, starter string) *group {
+func (w *world) addGroup(id, size int, starter string) *group {
 	first := len(w.servers)
 	w.servers = w.servers[:first+size]
 	g := &group{
-		members: w.servers[first:], first: first, subject: theHunt - len(w.groups), starter: lab.offered[starter],
+		id: id, members: w.servers[first:], first: first, subject: theHunt - len(w.groups), starter: lab.offered[starter],
 		maxRaftState: -1, ledger: newLedger(),
 	}
-	w.groups = append(w.groups, g)
+	w.addresses = append(w.addresses, g.addresses()...)
+	if w.groups = append(w.groups, g); w.numbering == fourGroups {
+		g.prefix = g.String() + "."
+	}
+	if probe.ByGroups && w.isTraced() {
+		var names []any
+		for _, address := range g.addresses() {
+			names = append(names, address)
+		}
+		probe.AddGroup(w, names...)
+	}
+	return g
+}
+
+func (g *group) String() string { return fmt.Sprint("G", g.id) }
+
+func (g *group) has(number int) bool {
+	return g != nil && g.first <= number && number < g.first+len(g.members)
+}
+
+// nameOf returns the name of a server in sentences.
+func (g *group) nameOf(number int) string { return fmt.Sprint(g.prefix, "S", number-g.first) }
+
+// addresses returns the names that its servers have in the course's network.
+func (g *group) addresses() (all []string) {
+	for me := range g.members {
+		all = append(all, fmt.Sprint("server-", g.id, "-", me))
+	}
+	return all
+}
+
+// endsOf returns the links of an actor to its servers.
+func (g *group) endsOf(a *actor) []*link { return a.ends[g.first:][:len(g.members)] }
+
+// inTrace returns the name by which the probe knows a server.
+func (w *world) inTrace(number int) any {
+	if probe.ByGroups {
+		return w.addresses[number]
+	}
+	return number
+}
+
+// addLoneServer adds kvsrv, which has no disk.
+func (w *world) addLoneServer() *group {
+	g := w.addGroup(0, 1, "StartKVServer")
+	g.lacksRaft, g.isSpared = true, true
 	return g
 }
 

@@ -20,14 +20,15 @@ type operation struct {
 	version          int
 	hasVersion       bool
 	err              string
+	before           *string    // the old value, if an Append returns that
 	began, ended     int        // on the clock of the calls; ended is 0 while it waits
 	floor            *operation // the key's, when it began
 }
 
 func (o *operation) String() string {
 	switch {
-	case o.kind == "Get":
-		return fmt.Sprintf("Get(%q)", o.key)
+	case o.kind != "Put" && o.kind != "Append":
+		return fmt.Sprintf("%s(%q)", o.kind, o.key)
 	case o.hasVersion:
 		return fmt.Sprintf("Put(%q, %s, %d)", o.key, quoted(o.value), o.version)
 	}
@@ -50,6 +51,8 @@ func (o *operation) result() string {
 		return cmp.Or(o.err, `""`)
 	case o.kind == "Get":
 		return quoted(o.value)
+	case o.before != nil:
+		return quoted(*o.before)
 	}
 	return ""
 }
@@ -74,6 +77,10 @@ func (o *operation) read(results []reflect.Value) {
 	if o.kind == "Get" && len(results) > 0 {
 		o.value = results[0].String()
 	}
+	if o.kind == "Append" && len(results) == 1 && results[0].Kind() == reflect.String {
+		before := results[0].String()
+		o.before = &before
+	}
 	if o.kind == "Get" && len(results) == 3 {
 		o.hasVersion, o.version = true, int(results[1].Convert(reflect.TypeFor[int]()).Int())
 	}
@@ -82,11 +89,21 @@ func (o *operation) read(results []reflect.Value) {
 	}
 }
 
+// shown returns the value that a Get has read, or that an Append has left after the one that it returns.
+func (o *operation) shown() string {
+	if o.before != nil {
+		return *o.before + o.value
+	}
+	return o.value
+}
+
 // calls is what the clients have done.
 type calls struct {
 	keys     map[string]*history
 	usedKeys []string // the keys, in the order of their first calls
-	clock    int      // counts the beginnings and ends of calls
+	// Whether a Put with ErrMaybe may have been without effect at the right version, as one for a shard that has left.
+	forgivesMaybe bool
+	clock         int // counts the beginnings and ends of calls
 }
 
 // A history is what is known of one key.
@@ -147,7 +164,7 @@ func (h *history) judge(o *operation) *finding {
 	switch {
 	case o.hasVersion:
 		return h.judgeVersion(o)
-	case o.kind == "Get":
+	case o.kind == "Get" || o.before != nil:
 		return h.judgeGet(o)
 	case o.key != sharedKey:
 		return h.reaches(o, len(h.states)-1)
@@ -167,7 +184,7 @@ func (h *history) reaches(o *operation, rank int) *finding {
 }
 
 func (h *history) judgeGet(o *operation) *finding {
-	parts := slices.DeleteFunc(strings.SplitAfter(o.value, ";"), func(part string) bool { return part == "" })
+	parts := slices.DeleteFunc(strings.SplitAfter(o.shown(), ";"), func(part string) bool { return part == "" })
 	for i, part := range parts {
 		if h.writer(part) == nil {
 			return h.calls.foreign(o, part, saysForeign, saysForeignFrom)
@@ -176,12 +193,12 @@ func (h *history) judgeGet(o *operation) *finding {
 		}
 	}
 	if o.key != sharedKey {
-		if rank := slices.Index(h.states, o.value); rank >= 0 {
+		if rank := slices.Index(h.states, o.shown()); rank >= 0 {
 			return h.reaches(o, rank)
 		}
 		return found("lost", saysNoOrder, o.facts(nil)...)
 	}
-	if seen := h.floor; seen != nil && !strings.HasPrefix(seen.value, o.value) && !strings.HasPrefix(o.value, seen.value) {
+	if seen := h.floor; seen != nil && !strings.HasPrefix(seen.shown(), o.shown()) && !strings.HasPrefix(o.shown(), seen.shown()) {
 		return found("lost", saysDiverged, o.facts(seen)...)
 	}
 	if problem := h.reaches(o, len(parts)); problem != nil {
@@ -215,6 +232,8 @@ func (h *history) judgeVersion(o *operation) *finding {
 			return o.stale()
 		}
 		version++
+	case o.kind == "Put" && o.err == "ErrNoKey" && version > 0 && o.floor != nil:
+		return o.stale()
 	case o.kind == "Put" && o.err == "ErrMaybe":
 		return nil
 	case o.kind == "Put" && o.err == "ErrVersion":
@@ -236,7 +255,7 @@ func (h *history) judgeVersion(o *operation) *finding {
 	}
 	for _, put := range h.writes {
 		// A Put with the present version succeeds, so after any result the key has another.
-		if o.kind == "Get" && put.ended > 0 && put.ended < o.began && put.version == version {
+		if o.kind == "Get" && put.ended > 0 && put.ended < o.began && put.version == version && !(put.err == "ErrMaybe" && h.calls.forgivesMaybe) {
 			return found("wrong-error", saysContradiction, put.facts(o)...)
 		}
 	}

@@ -63,6 +63,7 @@ func TestHistories(t *testing.T) {
 		"Put x a; 0 ErrMaybe, Get x - 0 ErrNoKey":           "wrong-error",
 		"Put x a; 0 OK&, Put x b; 0 ErrVersion, end":        "",
 		"Put x a; 0 OK, Get x a; 2 OK":                      "foreign",
+		"Put x a; 0 OK, Put x b; 1 ErrNoKey":                "stale",
 		"Put x a; 0 ErrWrongLeader":                         "wrong-error",
 		"Put x a; 0 OK, Put x b; 1 OK&, Get x a; 1 OK, end": "",
 	} {

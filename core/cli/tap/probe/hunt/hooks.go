@@ -7,6 +7,7 @@ package hunt
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"kvraft-tap/probe"
@@ -35,7 +36,7 @@ func (w *world) nap(a *actor, k kind, site int, before, at string) {
 		length = 30 * ms
 	}
 	length = 100*us + d.upTo(length)
-	w.tell(d, step{S: a.id(), Client: a.client(), At: at, Ms: int(length / ms)}, "A goroutine of %v pauses before %s at %s.", a, before, at)
+	w.tell(d, step{S: a.id(), Client: a.client(), Controller: a.asController, At: at, Ms: int(length / ms)}, "A goroutine of %v pauses before %s at %s.", a, before, at)
 	w.rest(length, nil)
 	w.stopIfDead(a)
 	w.tellEnd(d)
@@ -117,14 +118,8 @@ func IsOn() bool { return hunted != nil }
 // CallByName replaces the method by which a Clerk calls a server since 2025.
 func CallByName(name, method string, args, reply any) bool {
 	a := cmp.Or(hunted.enter(), hunted.guest)
-	hunted.activity.Service = true
+	hunted.activity.Service = hunted.activity.Service || a == nil || a.asController == 0
+	s := slices.Index(hunted.addresses, name)
 	mu.Unlock()
-	for s := 0; a != nil && s < len(a.ends); s++ {
-		if name == serverName(s) {
-			return a.ends[s].clientEnd.Interface().(interface{ Call(string, any, any) bool }).Call(method, args, reply)
-		}
-	}
-	return false
+	return a != nil && s >= 0 && s < len(a.ends) && a.ends[s].clientEnd.Interface().(interface{ Call(string, any, any) bool }).Call(method, args, reply)
 }
-
-func serverName(s int) string { return fmt.Sprint("server-0-", s) }

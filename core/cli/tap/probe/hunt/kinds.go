@@ -17,6 +17,7 @@ var (
 	saysForeignSnapshot = sentence{"tap-foreign-snapshot", "{server} gives its service a snapshot for index {index} that has bytes that the service has not written."}
 	saysChangedSnapshot = sentence{"tap-changed-snapshot", "{server} gives its service a snapshot for index {index} whose {size} bytes differ from the {written} that the service has written."}
 	saysNotReplayed     = sentence{"tap-not-replayed", "{server} restarts, and the first index that it applies is {index}. A service that has lost its state needs those from index {needed} on."}
+	saysChangedCommand  = sentence{"tap-changed-command", "The command at index {index} has changed after {server} applied it, so the service shares a map or a slice with the log."}
 	saysWrongIndex      = sentence{"tap-wrong-index", "{server} applies {command} at index {index}, but Start has returned index {promised} for it."}
 
 	saysStorm                = sentence{"tap-storm", "After the faults, {count} requests were sent in {seconds} s, and they have not brought the progress that is owed."}
@@ -42,6 +43,18 @@ var (
 	saysNeverReturns = sentence{"tap-never-returns", "The {call} of {client} has not returned after 30 s without faults, though another Clerk is served."}
 	saysNoService    = sentence{"tap-no-service", "The {call} of a new Clerk has not returned after 30 s without faults."}
 	saysLogSize      = sentence{"tap-log-size", "After 80 more Puts and 30 s, the Raft state of {server} has {size} bytes. maxraftstate is {limit}, and the course allows {bound}."}
+
+	saysShardStuck      = sentence{"tap-shard-stuck", "The {call} of a new Clerk has not returned after 30 s without faults. Configuration {number} gives its shard {shard} to {group}."}
+	saysControllerStuck = sentence{"tap-controller-stuck", "The {method} of {controller} has not returned after 30 s without faults, and no other controller is at work."}
+	saysConfigBack      = sentence{"tap-config-back", "The Query of {controller} returned configuration {number}, though it began after another had returned configuration {floor}."}
+	saysTwoMeanings     = sentence{"tap-two-meanings", "Query has returned two configurations with the number {number}. One gives shard {shard} to {first}, and the other to {group}."}
+	saysNoMember        = sentence{"tap-no-member", "Configuration {number} gives shard {shard} to {group}, which is none of the groups that have joined and not left."}
+	saysUnbalanced      = sentence{"tap-unbalanced", "Configuration {number} gives {count} shards to {group}, and {least} to {other}."}
+	saysNeedlessMove    = sentence{"tap-needless-move", "Configuration {number} moves shard {shard} from {first} to {group}, though neither has joined or left."}
+
+	saysTwoHolders = sentence{"tap-two-holders", "{call} of {client} returned, though {client2} holds that lock."}
+	saysLockStuck  = sentence{"tap-lock-stuck", "The {call} of {client} has not returned after 30 s without faults, though no client holds that lock."}
+	saysLockShared = sentence{"tap-lock-shared", "The {call} of {client} has not returned after 30 s without faults, while another client holds a lock with another name."}
 
 	saysStale              = sentence{"tap-stale", "{call} of {client} returned {result}, though it began after {call2} of {client2} returned {result2}."}
 	saysStaleAfterWrite    = sentence{"tap-stale-after-write", "{call} of {client} returned {result}, though it began after {call2} of {client2} returned."}

@@ -19,12 +19,13 @@ type Edition struct {
 	Workload         string // a key of labKinds
 	Folder           string // the last name in the path of the hunted package
 	RaftFolder       string
-	HasSnapshots     bool // whether it has the course's Snapshot and ApplyMsg, which came in 2021
-	AsksForSnapshots bool // whether the tester of Raft calls Snapshot, whatever its ApplyMsg has
-	Conditional      bool // whether it calls CondInstallSnapshot
-	Forgiving        bool // whether it ignores an index that it has applied before
-	Shuffles         bool // whether each Clerk gets the servers in another order; since 2025 a hint can name the leader
-	NeedsNumbers     bool // whether Raft takes a command for an int
+	ControllerFolder string // "" without shards
+	HasSnapshots     bool   // whether it has the course's Snapshot and ApplyMsg, which came in 2021
+	AsksForSnapshots bool   // whether the tester of Raft calls Snapshot, whatever its ApplyMsg has
+	Conditional      bool   // whether it calls CondInstallSnapshot
+	Forgiving        bool   // whether it ignores an index that it has applied before
+	Shuffles         bool   // whether each Clerk gets the servers in another order; since 2025 a hint can name the leader
+	NeedsNumbers     bool   // whether Raft takes a command for an int
 }
 
 type seam struct {
@@ -36,7 +37,7 @@ type seam struct {
 
 var lab = seam{offered: map[string]reflect.Value{}}
 
-// Offer is called by the lab's packages with Make, StartKVServer, MakeClerk, and End, which makes a ClientEnd.
+// Offer is called by the lab's packages with the functions that a tester calls, and with End, which makes a ClientEnd.
 func Offer(name string, function any) bool {
 	lab.offered[name] = reflect.ValueOf(function)
 	return true
@@ -47,7 +48,9 @@ func Describe(edition Edition) { lab.Edition = edition }
 
 func (l *seam) prepare() error {
 	seedCrypto()
-	l.labKind = labKinds[l.Workload]
+	if l.labKind = labKinds[l.Workload]; l.start == "" {
+		return nil
+	}
 	start := l.offered[l.start]
 	if !start.IsValid() || !l.offered["End"].IsValid() {
 		return errors.New("the hunt needs func Make of Raft, or func StartKVServer")
@@ -56,7 +59,7 @@ func (l *seam) prepare() error {
 		switch t := start.Type().In(i); {
 		case t.Kind() == reflect.Pointer && t.Elem().Name() == "Persister":
 			l.disk = t.Elem()
-		case t.Kind() != reflect.Slice && t.Kind() != reflect.Int && t.Kind() != reflect.Chan:
+		case t.Kind() != reflect.Slice && t.Kind() != reflect.Int && t.Kind() != reflect.Chan && t.Kind() != reflect.Func:
 			return fmt.Errorf("the hunt cannot start a server that needs a %v; restore the course's parameters", t)
 		}
 	}
@@ -67,37 +70,6 @@ func (l *seam) prepare() error {
 		return nil
 	}
 	return errors.New("the hunt cannot copy a Persister that has no field of type []byte; restore the course's Persister")
-}
-
-// arguments fills the parameters of a function by their types. Plain ints take the numbers in order, and a group's id is 0.
-func arguments(function reflect.Value, ends []*link, disk reflect.Value, numbers ...int) (args []reflect.Value) {
-	for i := range function.Type().NumIn() {
-		t := function.Type().In(i)
-		if function.Type().IsVariadic() && i == function.Type().NumIn()-1 {
-			break // The tester leaves it out, too.
-		}
-		value := reflect.New(t).Elem()
-		switch {
-		case t == reflect.TypeFor[[]string]():
-			for _, end := range ends {
-				value = reflect.Append(value, reflect.ValueOf(serverName(end.to)))
-			}
-		case t.Kind() == reflect.Slice:
-			for _, end := range ends {
-				value = reflect.Append(value, end.clientEnd)
-			}
-		case t == reflect.TypeFor[int]() && len(numbers) > 0:
-			value, numbers = reflect.ValueOf(numbers[0]), numbers[1:]
-		case t.Kind() == reflect.Chan:
-			value = reflect.MakeChan(reflect.ChanOf(reflect.BothDir, t.Elem()), 0)
-		case disk.IsValid() && t == disk.Type():
-			value = disk
-		case t.Kind() == reflect.Pointer:
-			value = reflect.New(t.Elem())
-		}
-		args = append(args, value)
-	}
-	return args
 }
 
 // contents returns the addresses of the bytes in a Persister, by the names of its fields.

@@ -51,6 +51,7 @@ func (w *world) Took(channel, message any) {
 	a := w.enter()
 	defer mu.Unlock()
 	if v := reflect.ValueOf(channel); a != nil && v.Kind() == reflect.Chan && a.applyCh.IsValid() && v.UnsafePointer() == a.applyCh.UnsafePointer() {
+		w.workload.observe(a)
 		w.workload.took(a, message)
 	}
 }
@@ -62,7 +63,7 @@ func (w *store) took(a *actor, message any) {
 		a.group.highest, w.isBlind = max(a.group.highest, m.Index), true
 	} else if m.IsUnknown || !m.IsCommand && !m.IsSnapshot {
 		a.applied, w.isBlind = -1, w.isBlind || a.group.maxRaftState > 0
-	} else if m.IsCommand {
+	} else if m.IsCommand && m.Index >= 0 { // A service may send itself messages on that channel.
 		w.tookCommand(a, m)
 	} else if m.IsSnapshot {
 		if at := w.snapshots[string(m.Data)]; at != nil && !slices.Contains(at, m.Index) {
@@ -98,7 +99,10 @@ func (w *store) tookCommand(a *actor, m probe.Applied) {
 			a.applied = slices.Max(at)
 		}
 	}
-	if problem := w.apply(a, m); problem == nil || problem.Kind != "repeat" || !lab.Conditional {
+	if problem := w.apply(a, m); problem != nil && problem.Kind == "changed-command" {
+		problem.Layer, a.applied = "service", m.Index
+		w.breaks(problem)
+	} else if problem == nil || problem.Kind != "repeat" || !lab.Conditional {
 		w.suspect(problem)
 		a.applied = m.Index
 	}
@@ -133,4 +137,8 @@ func (w *store) blameForDelay(f *finding) *finding {
 	return f
 }
 
-func (w *world) Queried(probe.Config) {}
+func (w *world) Queried(c probe.Config) {
+	w.enter()
+	defer mu.Unlock()
+	w.workload.queried(c)
+}

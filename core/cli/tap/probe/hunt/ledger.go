@@ -18,12 +18,14 @@ type ledger struct {
 	term          int
 	ledAt         time.Duration // when a server last said that it leads
 	highest       int           // index that was applied
+	advancedAt    time.Duration // when that was
 	started       int           // the highest index that Start has returned
 	startedInCalm int           // the last one, if that was after the faults
 }
 
 type appliedBy struct {
 	command string
+	object  any // of which that was the text
 	server  *actor
 }
 
@@ -56,7 +58,9 @@ func (w *world) leads(a *actor, term int) {
 	if g.leaders[term] = a.me(); term > g.term {
 		g.leader, g.term = a.me(), term
 	}
-	w.tell(nil, step{Step: "leader", S: a.id(), Term: term}, "%v becomes the leader of term %d.", a, term)
+	if len(w.groups) == 1 { // The elections of several groups would hide the rest of a story.
+		w.tell(nil, step{Step: "leader", S: a.id(), Term: term}, "%v becomes the leader of term %d.", a, term)
+	}
 	w.strike(elected, a)
 	w.workload.elected(a)
 }
@@ -81,6 +85,8 @@ func (w *world) apply(a *actor, m probe.Applied) *finding {
 	g, text, before := a.group, probe.TextOf(m.Command), a.applied
 	first, known := g.commands[m.Index]
 	switch {
+	case known && first.command != text && first.command != probe.TextOf(first.object):
+		return found("changed-command", saysChangedCommand, "server", first.server, "index", m.Index)
 	case known && first.command != text:
 		return found("conflict", saysConflict, "server", a, "command", text, "index", m.Index, "other", first.server, "first", first.command)
 	case before >= 0 && m.Index > before+1:
@@ -89,10 +95,10 @@ func (w *world) apply(a *actor, m probe.Applied) *finding {
 		return found("repeat", saysRepeat, "server", a, "index", m.Index, "before", before)
 	}
 	if a.applied = m.Index; !known {
-		g.commands[m.Index] = appliedBy{text, a}
+		g.commands[m.Index] = appliedBy{text, m.Command, a}
 	}
 	if m.Index > g.highest {
-		g.highest, w.seen.Commands = m.Index, true
+		g.highest, g.advancedAt, w.seen.Commands = m.Index, w.now(), true
 		w.strike(committed, a)
 		w.workload.advanced()
 	}

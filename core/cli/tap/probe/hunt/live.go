@@ -24,9 +24,9 @@ const (
 
 // live is what a run has once a person makes its faults.
 type live struct {
-	routes      [serverLimit + 1][serverLimit + 1]route // in the direction of travel; the last is that of all clients
-	flights     map[int]*flight                         // by the number of the request
-	disturbedAt time.Duration                           // when a fault was last seen
+	routes      [liveServerLimit + 1][liveServerLimit + 1]route // in the direction of travel; the last is that of all clients
+	flights     map[int]*flight                                 // by the number of the request
+	disturbedAt time.Duration                                   // when a fault was last seen
 }
 
 // beginLive starts a cluster that has no faults of the hunt.
@@ -48,7 +48,7 @@ func (w *world) beginLive() {
 func (w *world) takeOver() {
 	w.resume(nil)
 	w.pass(w.now())
-	var cuts [subjects][serverLimit]int
+	var cuts [subjectLimit][serverLimit]int
 	for from, a := range w.servers {
 		for _, l := range a.ends {
 			if w.isCut(l) {
@@ -121,7 +121,7 @@ func (w *world) tick() {
 
 // watch notes whether a fault is on. No progress is owed while one is.
 func (w *world) watch() {
-	isDisturbed := w.cuts != [subjects][serverLimit]int{}
+	isDisturbed := w.cuts != [subjectLimit][serverLimit]int{}
 	for _, a := range w.servers {
 		isDisturbed = isDisturbed || a.isDead || a.isPaused()
 	}

@@ -57,7 +57,7 @@ func readOpening() (first opening) {
 	withRoom(func() {
 		o := readOrder()
 		from, hasMoment := o.duration("from", 0, liveLimit)
-		servers, hasServers := o.number("servers", 1, serverLimit)
+		servers, hasServers := o.number("servers", 1, liveServerLimit)
 		switch first = (opening{isLive: o != nil, from: never}); {
 		case o.has("test") && hasMoment:
 			first.from = max(from, ms)

@@ -56,7 +56,7 @@ func (w *world) changeRoutes(from, to int, change func(*route)) {
 func (w *world) fateOf(l *link, message int, isResponse bool) (time.Duration, bool) {
 	from, to, leg := l.from.number, l.to, 0
 	if l.from.isClient {
-		from = serverLimit
+		from = liveServerLimit
 	}
 	if isResponse {
 		from, to, leg = to, from, 1

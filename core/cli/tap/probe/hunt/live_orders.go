@@ -242,7 +242,7 @@ func (w *store) callByHand(o liveOrder) refusal {
 	kind := map[string]string{"put": "Put", "append": "Append", "get": "Get"}[o.text("op")]
 	script := w.scriptOf(operation{kind: kind, key: o.text("key"), value: o.text("value")})
 	if at < 0 {
-		w.joinAs(subjects+number, number, script)
+		w.joinAs(firstLiveClient+number, number, script)
 		return done
 	}
 	c := w.clients[at]

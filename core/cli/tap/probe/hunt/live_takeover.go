@@ -58,8 +58,8 @@ func takeOverTest() {
 	if lab.prepare() != nil {
 		refuseToBegin(cannot)
 	}
-	b := probe.HandOver(w, serverLimit)
-	for ; b == nil; b = probe.HandOver(w, serverLimit) {
+	b := probe.HandOver(w, liveServerLimit)
+	for ; b == nil; b = probe.HandOver(w, liveServerLimit) {
 		time.Sleep(ms)
 		synctest.Wait()
 	}
@@ -86,7 +86,7 @@ func (w *world) settleIn(b *probe.TestCluster) {
 		w.servers[l.Server] = w.actorFor(l)
 	}
 	w.links = map[any]*link{}
-	w.guest = &actor{number: subjects + lastClient + 1, isClient: true, asClient: -1}
+	w.guest = &actor{number: firstLiveClient + lastClient + 1, isClient: true, asClient: -1}
 	w.connect(w.guest)
 	for _, end := range b.Ends {
 		l := &link{from: w.guest, to: end.To, name: end.Name}

@@ -111,7 +111,7 @@ func play(t *testing.T, o order) (w *world) {
 }
 
 // steady makes the scheduler depend on nothing but a seed. It needs a patched runtime.
-var steady = func(seed uint64) {}
+var steady, isSteady = func(seed uint64) {}, false
 
 // The bytes that had been allocated at the last collection.
 var collected uint64

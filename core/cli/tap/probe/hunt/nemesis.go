@@ -24,7 +24,7 @@ const (
 // disturb gives a chance for a partition, for cuts and for crashes, again and again.
 func (w *world) disturb(g *group, times dice) {
 	w.after(ms+times.upTo(w.pace), func() {
-		if d := w.decide(partition, w.nextPosition(partition, g.subject, 0), w.rates[partition]); d != nil {
+		if d := w.decide(partition, w.nextPosition(partition, g.subject, 0), w.rates[partition]); d != nil && !g.lacksRaft {
 			w.isolate(d, w.victim(g, d))
 		}
 		blackout := times.chance(.1)
@@ -39,7 +39,7 @@ func (w *world) disturb(g *group, times dice) {
 				w.crash(d, w.victim(g, d))
 			}
 		}
-		if !w.isCalm {
+		if !w.isCalm && !g.isOff {
 			w.disturb(g, times)
 		}
 	})
@@ -122,11 +122,13 @@ func (w *world) heal(g *group) {
 
 func (w *world) cut(g *group, d *decision) {
 	from := w.victim(g, d)
-	to := g.first + (from.me()+1+d.below(len(g.members)-1))%len(g.members)
-	if len(w.clients) > 0 && d.chance(.3) {
+	to := g.first + (from.me()+1+d.below(max(1, len(g.members)-1)))%len(g.members)
+	if len(w.clients) > 0 && (d.chance(.3) || g.lacksRaft) {
 		from, to = w.clients[d.below(len(w.clients))].actor, g.first+g.leader
+	} else if g.lacksRaft {
+		return
 	}
-	w.tell(d, step{S: from.id(), Client: from.client(), To: &to}, "The calls from %v to S%d fail.", from, to)
+	w.tell(d, step{S: from.id(), Client: from.client(), To: &to}, "The calls from %v to %s fail.", from, g.nameOf(to))
 	w.cuts[from.number][to]++
 	w.relink()
 	w.untilCalm(d, 100*ms+d.upTo(w.pace), func() {
@@ -136,7 +138,7 @@ func (w *world) cut(g *group, d *decision) {
 }
 
 func (w *world) crash(d *decision, a *actor) {
-	if a.isUp() && w.hasPersistence() {
+	if a.isUp() && !a.group.isSpared && w.hasPersistence() {
 		w.tell(d, step{S: a.id()}, "%v crashes, and is down.", a)
 		w.takeDown(a, d)
 	}

@@ -6,6 +6,7 @@ package hunt
 // sent, and a cut link fails the calls that its sender makes over it.
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -15,19 +16,17 @@ import (
 )
 
 const (
-	// Retries without a sleep get labrpc's longest delay, and a run in which they go on is ended early.
+	// Retries without a sleep get labrpc's longest delay, and a run in which they go on is ended early. The limits are for each group.
 	burstLimit, faultyRequests, requestLimit = 24, 4000, 40000
 	clerkBurst                               = 10 // requests for one call
 	longestDelay                             = 26 * ms
 	// The longest times after which labrpc fails a call over a cut link, without its long delays and with them.
 	shortSilence, longSilence = 100 * ms, 7000 * ms
-	// The objects of positions: a request has its receiver's number, and a response that number plus this.
-	responseLeg = 8
 )
 
 type network struct {
 	side     [serverLimit]bool // of the partition
-	cuts     [subjects][serverLimit]int
+	cuts     [subjectLimit][serverLimit]int
 	handling []*exchange      // whose handlers have not returned
 	idle     []chan *exchange // of goroutines that can run a handler; their stacks have grown already
 	requests int
@@ -65,6 +64,9 @@ type exchange struct {
 	passesCut, isCopy bool
 }
 
+// isOfRaft returns whether it is between the servers of one group.
+func (l *link) isOfRaft() bool { return l.from.group.has(l.to) }
+
 func (x *exchange) rpc() string { return x.method[strings.LastIndexByte(x.method, '.')+1:] }
 
 func (w *world) connect(a *actor) {
@@ -74,7 +76,10 @@ func (w *world) connect(a *actor) {
 		l.name = l
 		l.clientEnd = lab.offered["End"].Call([]reflect.Value{reflect.ValueOf(l)})[0]
 		if a.ends = append(a.ends, l); w.isTraced() {
-			probe.Connect(w, l, to)
+			probe.Connect(w, l, w.inTrace(to))
+			if w.numbering == fourGroups && a.client() == 0 {
+				probe.NameSender(l, a.String())
+			}
 			probe.Enable(w, l, !w.isCut(l))
 		}
 	}
@@ -82,7 +87,7 @@ func (w *world) connect(a *actor) {
 
 func (w *world) isCut(l *link) bool {
 	from := l.from.number
-	return !w.isCalm && from < subjects && w.cuts[from][l.to] > 0 || !l.from.isClient && w.side[from] != w.side[l.to]
+	return !w.isCalm && (l.from.isCutOff || from < subjectLimit && w.cuts[from][l.to] > 0) || !l.from.isClient && w.side[from] != w.side[l.to]
 }
 
 // relink is called after a link was cut or mended.
@@ -143,17 +148,14 @@ func (w *world) carry(x *exchange) (none reflect.Value) {
 
 func (w *world) depart(x *exchange) {
 	a := x.from
-	if a.isClient {
-		w.activity.Service = true
-	} else {
-		w.activity.Elections = true
-	}
-	if w.requests++; w.requests > requestLimit && w.live == nil {
-		w.giveUp("it has sent 40,000 requests")
-	} else if w.requests == faultyRequests {
+	w.activity.Service = w.activity.Service || a.isClient && a.asController == 0
+	w.activity.Elections = w.activity.Elections || x.isOfRaft()
+	if w.requests++; w.requests > requestLimit*len(w.groups) && w.live == nil {
+		w.giveUp(fmt.Sprintf("it has sent %d,000 requests", requestLimit*len(w.groups)/1000))
+	} else if w.requests == faultyRequests*len(w.groups) {
 		w.after(0, w.calmDown)
 	}
-	if !a.isClient && x.round != a.round {
+	if x.isOfRaft() && x.round != a.round {
 		if a.newRound != nil && x.term != a.round.term || a.newRound != nil && !isVote(x.method) && isVote(a.round.method) {
 			close(a.newRound)
 			a.newRound = nil
@@ -161,20 +163,35 @@ func (w *world) depart(x *exchange) {
 		a.round = x.round
 		w.ask(a, nil)
 	}
-	if a.tries++; w.live == nil {
+	if a.tries++; a.job > 0 {
+		x.position = w.nextTurn(loss, w.positionAt(time.Duration(a.job)*slotLength, a.number, x.to))
+	} else if w.live == nil {
 		x.position = w.nextPosition(loss, a.number, x.to)
 	}
+	w.workload.sending(x)
+}
+
+// isRoutine returns whether a group asks the controller.
+func (w *world) isRoutine(x *exchange) bool { return !x.from.isClient && w.groups[0].has(x.to) }
+
+// hits returns the decision that a fault happens to a message, or nil.
+func (w *world) hits(k kind, x *exchange, at position) *decision {
+	if x.isOfRaft() || w.isRoutine(x) || k == delay {
+		return w.decide(k, at, w.rates[k]*(1-w.spared))
+	}
+	return w.decide(k, at, w.rates[k])
 }
 
 func isVote(method string) bool { return strings.Contains(method, "Vote") }
 
 func (w *world) tellOfRequest(d *decision, x *exchange, after time.Duration, fate string) {
-	w.tell(d, step{S: x.from.id(), Client: x.from.client(), To: &x.to, RPC: x.rpc(), Ms: int(after / ms)}, "The %s from %v to S%d %s.", x.rpc(), x.from, x.to, fate)
+	w.tell(d, step{S: x.from.id(), Client: x.from.client(), Controller: x.from.asController, To: &x.to, RPC: x.rpc(), Ms: int(after / ms)},
+		"The %s from %v to %s %s.", x.rpc(), x.from, w.groupOf(x.to).nameOf(x.to), fate)
 }
 
 func (w *world) tellOfResponse(d *decision, x *exchange, after time.Duration, fate string) {
-	w.tell(d, step{S: x.from.id(), Client: x.from.client(), To: &x.to, RPC: x.rpc(), Reply: true, Ms: int(after / ms)},
-		"The response of S%d to the %s of %v is %s.", x.to, x.rpc(), x.from, fate)
+	w.tell(d, step{S: x.from.id(), Client: x.from.client(), Controller: x.from.asController, To: &x.to, RPC: x.rpc(), Reply: true, Ms: int(after / ms)},
+		"The response of %s to the %s of %v is %s.", w.groupOf(x.to).nameOf(x.to), x.rpc(), x.from, fate)
 }
 
 // carryRequest returns the life at which the request arrives, or nil.
@@ -211,7 +228,7 @@ func (w *world) disturbRequest(x *exchange) *actor {
 		if w.isCalm && w.isCut(x.link) {
 			w.linger(x, longSilence/2+d.upTo(longSilence/2)) // The majority must not wait for these calls.
 			return nil
-		} else if x.from.isClient || w.isCalm {
+		} else if !x.isOfRaft() || w.isCalm {
 			longest = shortSilence // The key/value tests never switch the long delays on.
 		} else if x.position.turn() >= 2 {
 			longest = longSilence // Retries without a sleep would take the hunt's time.
@@ -219,15 +236,15 @@ func (w *world) disturbRequest(x *exchange) *actor {
 		w.linger(x, ms+d.upTo(longest-ms))
 		return nil
 	}
-	if d := w.decide(loss, x.position, w.rates[loss]); d != nil {
+	if d := w.hits(loss, x, x.position); d != nil {
 		w.tellOfRequest(d, x, 0, "is lost")
 		w.linger(x, ms+d.upTo(longestDelay-ms))
 		return nil
 	}
-	if d := w.decide(duplicate, x.position, w.rates[duplicate]); d != nil {
+	if d := w.hits(duplicate, x, x.position); d != nil {
 		w.deliverLater(d, x, "is sent twice, and its copy is held back")
 	}
-	if d := w.decide(lateRequest, x.position, w.rates[lateRequest]); d != nil && d.chance(.4) {
+	if d := w.hits(lateRequest, x, x.position); d != nil && d.chance(.4) {
 		w.deliverLater(d, x, "fails for its caller, but is only held back")
 		w.linger(x, ms+d.upTo(99*ms))
 		return nil
@@ -238,13 +255,16 @@ func (w *world) disturbRequest(x *exchange) *actor {
 		w.tellEnd(d)
 		w.reach(requestLate)
 		by, takes = w.servers[x.to], 0
-	} else if d := w.decide(delay, x.position, w.rates[delay]); d != nil {
+	} else if x.from.job > 0 {
+		takes = max(takes, w.lagOf(x.from))
+		w.slowBurst(x)
+	} else if d := w.hits(delay, x, x.position); d != nil {
 		late := d.upTo(longestDelay - takes)
 		w.tellOfRequest(d, x, late, "is delayed")
 		w.linger(x, late)
 		w.tellEnd(d)
-	} else if x.position.turn() > burstLimit || x.from.isClient && x.from.tries > clerkBurst {
-		x.slowUntil = max(x.slowUntil, w.now()+longestDelay)
+	} else {
+		w.slowBurst(x)
 	}
 	if x.slowUntil > w.now() && takes > 0 {
 		// No step tells of this delay, so it must not reorder the link's requests.
@@ -253,6 +273,27 @@ func (w *world) disturbRequest(x *exchange) *actor {
 	}
 	w.linger(x, takes)
 	return by
+}
+
+func (w *world) slowBurst(x *exchange) {
+	if x.position.turn() > burstLimit || x.from.isClient && x.from.tries > clerkBurst {
+		x.slowUntil = max(x.slowUntil, w.now()+longestDelay)
+	}
+}
+
+// lagOf returns the delay of all requests of an actor's job. One decision for them keeps a story short.
+func (w *world) lagOf(a *actor) time.Duration {
+	if a.laggingIn != a.job {
+		a.laggingIn, a.jobLag = a.job, 0
+		if d := w.decide(delay, w.positionAt(time.Duration(a.job)*slotLength, a.number, objects-1), w.rates[delay]); d != nil {
+			a.jobLag = ms + d.upTo(longestDelay-ms)
+			w.tell(d, step{Client: a.client(), Controller: a.asController, Ms: int(a.jobLag / ms)}, "The next requests of %v take %d ms each.", a, a.jobLag/ms)
+		}
+	}
+	if w.isCalm {
+		return 0
+	}
+	return a.jobLag
 }
 
 func lateness(d *decision) time.Duration {
@@ -304,12 +345,15 @@ func (w *world) handle(work chan *exchange) {
 		mu.Unlock()
 		x.traced.Handle(handler.Call, in)
 		w.resume(x.by)
+		if !x.isOfRaft() {
+			w.workload.observe(x.by)
+		}
 		if at := slices.Index(w.handling, x); at >= 0 {
 			w.handling = slices.Delete(w.handling, at, at+1)
 			// The reply may share memory with the server, which goes on.
 			x.handled <- w.copyOf(in[2])
 		}
-		if x.by.writes > writes && !x.from.isClient {
+		if x.by.writes > writes && x.isOfRaft() {
 			w.stored(x)
 		}
 		w.idle = append(w.idle, work)
@@ -340,20 +384,20 @@ func (w *world) handlerFor(x *exchange) (reflect.Value, []reflect.Value) {
 
 // carryResponse returns whether the response arrives.
 func (w *world) carryResponse(x *exchange) bool {
-	at, a := x.position+responseLeg*turns, x.from
+	at, a := x.position+position(w.responseLeg*turns), x.from
 	if w.live != nil {
 		return w.launch(x, true)
 	} else if a.isDead {
 		return false
 	}
-	if d := w.decide(loss, at, w.rates[loss]); d != nil {
+	if d := w.hits(loss, x, at); d != nil {
 		w.tellOfResponse(d, x, 0, "lost")
-		if a.isClient {
+		if a.client() != 0 {
 			w.reach(replyLost)
 		}
 		return false
 	}
-	if d := w.decide(lateResponse, at, w.rates[lateResponse]); d != nil {
+	if d := w.hits(lateResponse, x, at); d != nil {
 		late := pick(&d.dice, d.upTo(300*ms), d.upTo(2000*ms), 2000*ms)
 		w.tellOfResponse(d, x, 200*ms+late, "held back")
 		x.due = w.now() + 200*ms + late

@@ -29,7 +29,7 @@ func (w *world) cannotDrive(why string) {
 // endSurvey is called after 10 s without faults in which no command was applied.
 func (w *world) endSurvey() {
 	if !w.hasOldWait() { // A deadlock may come before the first request.
-		w.seen.LacksElections = !w.activity.Elections && len(w.groups[0].leaders) == 0 && !w.seen.Commands && !w.hasPersistence()
+		w.seen.LacksElections = lab.start != "" && !w.activity.Elections && len(w.groups[0].leaders) == 0 && !w.seen.Commands && !w.hasPersistence()
 		w.seen.LacksService = lab.hasClerks && !w.activity.Service
 	}
 	w.end()
@@ -42,7 +42,7 @@ func (w *world) concludeParts() {
 		return
 	}
 	for _, a := range w.servers {
-		if a == nil || w.has(persisted) || w.damage != nil {
+		if a == nil || !a.disk.IsValid() || w.has(persisted) || w.damage != nil {
 			continue
 		}
 		if state, _ := readDisk(a.disk); len(state) > 0 {

@@ -17,12 +17,15 @@ type plan struct {
 	outage  time.Duration    // the longest time for which a server is down
 	silent  time.Duration    // the longest time until a call over a cut link fails
 	nap     time.Duration    // the longest pause
+	spared  float64          // the share by which the faults of routine messages, and single delays, are rarer
 }
 
 // What a run has to know of the lab before it begins. Whether it persists and takes snapshots, each run sees for itself.
 type traits struct {
 	Commands                     bool // whether it applies any
 	LacksElections, LacksService bool // whether no server, or no Clerk, sends a request
+	// Whether shards do not move, a new controller does nothing, and two controllers both go on with their changes.
+	LacksMoves, LacksRecovery, LacksCompetition bool
 	// 1, 2 or 4. A Raft with long timeouts needs longer runs, which cost it no more.
 	Tempo time.Duration
 }

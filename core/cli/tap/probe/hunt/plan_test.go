@@ -18,10 +18,10 @@ func TestPlansAndNumbersOfDecisionsAreFrozen(t *testing.T) {
 	if digest.Sum64() != 0x3ed8b70dbdd010a1 {
 		t.Errorf("the plans have changed: %#x", digest.Sum64())
 	}
-	if number := numberOf(command, positionAt(400*ms, 0, 0)); number != 8388621 {
+	if number := numberOf(command, oneGroup.positionAt(400*ms, 0, 0)); number != 8388621 {
 		t.Error("the numbers have changed:", number)
 	}
-	last := positionAt(24*3600*1000*ms, theHunt, objects-1)
+	last := oneGroup.positionAt(24*3600*1000*ms, theHunt, objects-1)
 	for k := kind(firstKinds); k < turns; k++ {
 		if numberOf(k, 0) <= numberOf(k-1, last) || numberOf(k, last) >= 1<<53 {
 			t.Errorf("kind %d has no range of its own", k)

@@ -26,25 +26,28 @@ type report struct {
 
 // A step is a decision, or another thing that the story of a run tells.
 type step struct {
-	E       string `json:"e"`
-	N       *int   `json:"n,omitempty"`
-	What    string `json:"what,omitempty"`
-	Step    string `json:"step,omitempty"`
-	Ends    *int   `json:"ends,omitempty"`
-	S       *int   `json:"s,omitempty"`
-	To      *int   `json:"to,omitempty"`
-	Side    []int  `json:"side,omitempty"`
-	RPC     string `json:"rpc,omitempty"`
-	Reply   bool   `json:"reply,omitempty"`
-	Term    int    `json:"term,omitempty"`
-	Client  int    `json:"client,omitempty"`
-	Command any    `json:"command,omitempty"` // the number of a command, or a call
-	Name    string `json:"name,omitempty"`    // of a command, as the other lines have it
-	Count   int    `json:"count,omitempty"`
-	Bytes   int    `json:"bytes,omitempty"`
-	Index   int    `json:"index,omitempty"`
-	Ms      int    `json:"ms,omitempty"`
-	At      string `json:"at,omitempty"`
+	E          string `json:"e"`
+	N          *int   `json:"n,omitempty"`
+	What       string `json:"what,omitempty"`
+	Step       string `json:"step,omitempty"`
+	Ends       *int   `json:"ends,omitempty"`
+	S          *int   `json:"s,omitempty"`
+	To         *int   `json:"to,omitempty"`
+	Side       []int  `json:"side,omitempty"`
+	RPC        string `json:"rpc,omitempty"`
+	Reply      bool   `json:"reply,omitempty"`
+	Term       int    `json:"term,omitempty"`
+	Client     int    `json:"client,omitempty"`
+	Controller int    `json:"controller,omitempty"`
+	Group      *int   `json:"group,omitempty"`
+	Does       string `json:"does,omitempty"`    // of a controller: start, join, leave or repeat
+	Command    any    `json:"command,omitempty"` // the number of a command, or a call
+	Name       string `json:"name,omitempty"`    // of a command, as the other lines have it
+	Count      int    `json:"count,omitempty"`
+	Bytes      int    `json:"bytes,omitempty"`
+	Index      int    `json:"index,omitempty"`
+	Ms         int    `json:"ms,omitempty"`
+	At         string `json:"at,omitempty"`
 	probe.Statement
 }
 
@@ -54,7 +57,9 @@ type finding struct {
 	Kind   string `json:"finding"`
 	Damage bool   `json:"damage"`
 	At     string `json:"at,omitempty"`
-	Layer  string `json:"layer,omitempty"` // in the key/value lab: "service", "raft", or "" if the run does not tell
+	Layer  string `json:"layer,omitempty"` // under Clerks: "service", "controller", "raft", or "" if the run does not tell
+	Shard  *int   `json:"shard,omitempty"` // that it is about, unless a call tells that
+	Path   int    `json:"path,omitempty"`  // the lines that have led to it in a client
 	probe.Statement
 }
 
@@ -96,7 +101,7 @@ func (w *world) breaks(f *finding) {
 	if w.broken == nil {
 		w.broken = map[string]bool{}
 	}
-	if w.broken[f.Kind+f.At] = true; lab.hasClerks && f.Kind == "two-leaders" {
+	if w.broken[f.Kind+f.At] = true; lab.hasLayers() && f.Kind == "two-leaders" {
 		f.Layer = "raft"
 		defer w.suspect(f)
 	}
@@ -139,6 +144,13 @@ const (
 	snapshotInstalled     situation = "a service received a snapshot"
 	restartedFromSnapshot situation = "a server restarted with a snapshot"
 	replyLost             situation = "a reply to a Clerk was lost"
+	shardMoved            situation = "a shard was given to another group"
+	shardReturned         situation = "a shard came back to a group"
+	calledInMove          situation = "a call waited while its shard moved"
+	groupRestarted        situation = "a whole group restarted"
+	controllerReplaced    situation = "a controller was replaced in a change"
+	controllersCompeted   situation = "two controllers were at work at once"
+	lockContended         situation = "a client waited for a held lock"
 )
 
 func (w *world) reach(s situation) {
@@ -184,6 +196,13 @@ func writeUnreached() {
 	}
 }
 
+func (w *world) survey() *survey {
+	asked, _ := parseFaults(w.Faults)
+	asked &^= lab.lacks
+	return &survey{w.seen, networkFirst, numberOf(fiveServers, 0), described[:], lab.situations, [2][]string{asked.inRun(0).names(), asked.names()},
+		lab.HasSnapshots || lab.hasClerks}
+}
+
 func (w *world) writeResult() {
 	w.concludeParts()
 	if w.damage == nil {
@@ -203,9 +222,7 @@ func (w *world) writeResult() {
 		r.Text = "The run is given up: " + w.givenUp + "."
 	}
 	if w.isSurvey() {
-		asked, _ := parseFaults(w.Faults)
-		r.Survey = &survey{w.seen, networkFirst, numberOf(fiveServers, 0), described[:], lab.situations, [2][]string{asked.inRun(0).names(), asked.names()},
-			lab.HasSnapshots || lab.hasClerks}
+		r.Survey = w.survey()
 	}
 	switch write(r); {
 	case w.damage != nil:

@@ -20,21 +20,24 @@ type server struct {
 	handlers   map[string]reflect.Method
 	made       chan struct{} // closed then
 	writes     int
-	asking     int           // the hunt's calls of GetState and Start that have not returned
-	round      round         // of its last request to another server
-	newRound   chan struct{} // closed when that changes; nil if nobody waits for it
-	applied    int           // the last index that its service has; -1 if that is unknown
-	hasApplied bool          // any command, in this life
-	hasNews    bool          // whether it has applied a command after its last snapshot
-	thawed     chan struct{} // closed when its pause ends; nil unless it is paused
-	inbox      int           // the messages that wait for that
+	asking     int               // the hunt's calls of GetState and Start that have not returned
+	round      round             // of its last request to another server
+	newRound   chan struct{}     // closed when that changes; nil if nobody waits for it
+	applied    int               // the last index that its service has; -1 if that is unknown
+	hasApplied bool              // any command, in this life
+	hasNews    bool              // whether it has applied a command after its last snapshot
+	thawed     chan struct{}     // closed when its pause ends; nil unless it is paused
+	held       map[string]string // what the trace last showed of each key in its service
+	inbox      int               // the messages that wait for that
 }
 
 func (a *actor) String() string {
-	if a.isClient {
+	if a.asController > 0 {
+		return "K" + strconv.Itoa(a.asController)
+	} else if a.isClient {
 		return "C" + strconv.Itoa(a.client())
 	}
-	return "S" + strconv.Itoa(a.number)
+	return a.group.nameOf(a.number)
 }
 
 // id returns the number of a server for a line of the trace; nil for a client.
@@ -57,7 +60,7 @@ func (w *world) start(s int) {
 	before, life := w.servers[s], 1
 	var saved reflect.Value
 	if before != nil {
-		if !before.isDead {
+		if !before.isDead || before.group.isOff {
 			return
 		}
 		saved, life = before.disk, before.life+1
@@ -65,11 +68,14 @@ func (w *world) start(s int) {
 	}
 	a := w.newActor(s, life, w.boot)
 	a.group = w.groupOf(s)
-	a.disk, a.made, a.handlers, w.servers[s] = copyDisk(saved), make(chan struct{}), map[string]reflect.Method{}, a
-	if _, data := readDisk(a.disk); len(data) > 0 {
-		// The service reads its own snapshot. Until 2021 Raft may wrap it, and that of a key/value service is unreadable.
-		a.applied = indexIn(data)
-		w.reach(restartedFromSnapshot)
+	a.made, a.handlers, w.servers[s] = make(chan struct{}), map[string]reflect.Method{}, a
+	if !a.group.lacksRaft {
+		a.disk = copyDisk(saved)
+		if _, data := readDisk(a.disk); len(data) > 0 {
+			// The service reads its own snapshot. Until 2021 Raft may wrap it, and that of a key/value service is unreadable.
+			a.applied = indexIn(data)
+			w.reach(restartedFromSnapshot)
+		}
 	}
 	w.connect(a)
 }
@@ -77,12 +83,12 @@ func (w *world) start(s int) {
 func (w *world) boot(a *actor) {
 	w.resume(a)
 	g := a.group
-	args := arguments(g.starter, a.ends, a.disk, a.me(), g.maxRaftState)
-	mu.Unlock()
-	results := g.starter.Call(args)
-	w.resume(a)
+	// Until 2024, a server of shards also takes its group's id as a plain int, and ends to the controller.
+	results := w.callLab(a, g.starter, supplies{
+		lists: [][]*link{g.endsOf(a), w.groups[0].endsOf(a)}, numbers: []int{a.me(), g.maxRaftState, g.id}, group: g.id, values: []reflect.Value{a.disk},
+	})
 	defer mu.Unlock()
-	if a.raft == nil {
+	if a.raft == nil && !g.lacksRaft {
 		w.cannotDrive("the server has no Raft with the course's GetState and Start")
 		return
 	}
@@ -93,6 +99,7 @@ func (w *world) boot(a *actor) {
 		}
 	}
 	close(a.made)
+	w.workload.observe(a)
 }
 
 // Making learns the apply channel.
@@ -116,9 +123,10 @@ func (w *world) Made(made any) {
 
 // kill ends a life. Kill is not called, because a crash runs no code.
 func (w *world) kill(a *actor) {
+	w.workload.observe(a)
 	a.isDead, a.disk = true, copyDisk(a.disk)
 	if w.isTraced() {
-		probe.DeleteServer(w, a.number)
+		probe.DeleteServer(w, w.inTrace(a.number))
 	}
 	w.abandonCalls()
 }
@@ -150,7 +158,7 @@ func (w *world) Wrote() {
 }
 
 func (w *world) crashAtWrite(a *actor, side int, when string) {
-	if !a.isUp() || !w.may(crashAtWrite) || !w.has(persisted) {
+	if !a.isUp() || a.group == nil || a.group.isSpared || !w.may(crashAtWrite) || !w.has(persisted) {
 		return
 	}
 	if d := w.decide(crashAtWrite, w.nextPosition(crashAtWrite, a.number, side), w.rates[crashAtWrite]); d != nil {

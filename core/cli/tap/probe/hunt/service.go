@@ -24,6 +24,7 @@ const (
 type raftAlone struct {
 	*world
 	*group
+	withoutShards
 	promised  map[any]int // the index that Start has returned for each command
 	offers    map[any]int // how often each was given
 	given     int         // the number of the last command
@@ -32,7 +33,7 @@ type raftAlone struct {
 }
 
 func newRaftAlone(w *world, servers int) workload {
-	return &raftAlone{world: w, group: w.addGroup(servers, "Make"), promised: map[any]int{}, offers: map[any]int{}}
+	return &raftAlone{world: w, group: w.addGroup(0, servers, "Make"), promised: map[any]int{}, offers: map[any]int{}}
 }
 
 func (w *raftAlone) open() {

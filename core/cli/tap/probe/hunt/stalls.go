@@ -188,13 +188,15 @@ func (w *world) placeOfCaller(outside string) string {
 	return ""
 }
 
-// layerOf returns "raft" or "service" for a place in the key/value lab, and otherwise "".
+// layerOf returns "" in a lab without layers.
 func layerOf(at string) string {
 	switch {
-	case at == "" || !lab.hasClerks:
+	case at == "" || !lab.hasLayers():
 		return ""
 	case strings.HasPrefix(at, lab.RaftFolder+"/"):
 		return "raft"
+	case strings.HasPrefix(at, lab.ControllerFolder+"/"):
+		return "controller"
 	}
 	return "service"
 }

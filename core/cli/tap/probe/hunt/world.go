@@ -3,6 +3,7 @@
 package hunt
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"sync"
@@ -20,30 +21,33 @@ var hunted *world
 // A world is one run.
 type world struct {
 	order
+	numbering
 	plan
 	bulk
 	report
 	network
 	takenTest
-	workload    workload
-	groups      []*group
-	clients     []*client
-	strayDraws  uint64
-	sparedUntil time.Duration // no moment is answered by a fault before this
-	isOff       func(number int) bool
-	turns       map[int]int
-	began       time.Time
-	servers     []*actor // the latest life of each
-	actors      map[*probe.Team]*actor
-	waits       map[*wait]bool
-	spinning    map[string]bool
-	output      output
-	isCalm      bool
-	lastSplit   *decision     // for a partition after the faults, if the workload wants one
-	calmed      chan struct{} // closed when the faults end, and again when a last partition does
-	over        chan struct{} // closed when the run ends
-	isOver      bool
-	live        *live // nil while the hunt makes the faults
+	workload     workload
+	addresses    []string // of the servers
+	groups       []*group
+	clients      []*client
+	strayDraws   uint64
+	sparedUntil  time.Duration // no moment is answered by a fault before this
+	isOff        func(number int) bool
+	turns        map[int]int
+	began        time.Time
+	servers      []*actor // the latest life of each
+	actors       map[*probe.Team]*actor
+	waits        map[*wait]bool
+	spinning     map[string]bool
+	output       output
+	morePatience time.Duration // for work that may be left from the faults
+	isCalm       bool
+	lastSplit    *decision     // for a partition after the faults, if the workload wants one
+	calmed       chan struct{} // closed when the faults end, and again when a last partition does
+	over         chan struct{} // closed when the run ends
+	isOver       bool
+	live         *live // nil while the hunt makes the faults
 	// nil unless the run can still be taken over. The channel is closed then.
 	takenOver     chan struct{}
 	takeOverTimer *time.Timer
@@ -51,7 +55,7 @@ type world struct {
 
 func emptyWorld(o order) *world {
 	return &world{
-		order: o, turns: map[int]int{}, began: time.Now(), actors: map[*probe.Team]*actor{}, waits: map[*wait]bool{},
+		order: o, numbering: oneGroup, turns: map[int]int{}, began: time.Now(), actors: map[*probe.Team]*actor{}, waits: map[*wait]bool{},
 		spinning: map[string]bool{}, calmed: make(chan struct{}), over: make(chan struct{}),
 		servers: make([]*actor, 0, serverLimit),
 	}
@@ -67,6 +71,14 @@ func newWorld(o order) *world {
 func (w *world) now() time.Duration { return time.Since(w.began) }
 
 func (w *world) isSurvey() bool { return w.Written == nil }
+
+// tempo is 1 in a survey.
+func (w *world) tempo() time.Duration {
+	if w.isSurvey() {
+		return 1
+	}
+	return w.Written.Tempo
+}
 
 // after calls a function with mu held, unless the run is over or live by then.
 func (w *world) after(d time.Duration, do func()) {
@@ -108,7 +120,7 @@ func (w *world) begin() error {
 	if err != nil {
 		return err
 	}
-	if w.Kinds > 0 {
+	if allowed &^= lab.lacks; w.Kinds > 0 {
 		allowed &= 1<<w.Kinds - 1
 	}
 	if w.UntilMs < 0 && allowed == 0 {
@@ -125,6 +137,7 @@ func (w *world) begin() error {
 	if w.plan = surveyPlan(); !w.isSurvey() {
 		w.plan = makePlan(w.diceFor(), allowed.inRun(w.Number), w.Number >= 0, *w.Written)
 	}
+	w.on &^= lab.lacks
 	five := w.decide(fiveServers, 0, w.rates[fiveServers])
 	size := 3
 	if five != nil {
@@ -144,8 +157,9 @@ func (w *world) begin() error {
 		}
 	})
 	w.after(w.length, w.endFaults)
-	if w.UntilMs > 0 {
-		w.after(time.Duration(w.UntilMs)*ms, func() { w.giveUp("its time is over") })
+	// Each timer changes the order of maps, on which controllers may depend. Stored runs of other labs lack this one.
+	if w.UntilMs > 0 || w.numbering == fourGroups {
+		w.after(cmp.Or(time.Duration(w.UntilMs)*ms, never), func() { w.giveUp("its time is over") })
 	}
 	if w.isHosted {
 		w.takenOver, w.takeOverTimer = make(chan struct{}), w.opening.setTakeOver(w.takeOver)
