@@ -15,6 +15,7 @@ mod report;
 mod review;
 mod run;
 mod scene;
+mod shards;
 mod source;
 mod story;
 

@@ -53,6 +53,8 @@ pub struct ExplanationView {
     moment: usize,
     /// What the hunt says of it, in a run of the hunt.
     caught: Option<CatchView>,
+    /// The shard that it is about.
+    shard: Option<usize>,
 }
 
 /// One step on the way to a finding.
@@ -158,8 +160,9 @@ fn explanation(
             .map(|it| SuspectView { title: (&it.title).into(), shape: it.shape })
             .collect(),
         is_separate: one.is_separate,
+        shard: one.shard,
         separate: one.is_separate.then(|| Explanation::SEPARATE.into()),
         moment: one.moment(),
-        caught: caught.map(CatchView::from),
+        caught: caught.map(|found| CatchView::explained(found, one)),
     }
 }

@@ -1,6 +1,7 @@
 //! What the judges say of a run.
 
 use super::phrase::PhraseView;
+use super::shards::GroupsView;
 use super::story::{StoryView, stories};
 use kvraft_debugger::evidence::{Evidence, Finding, Review, Standing, TestRun, What};
 use kvraft_sim::check::Property;
@@ -19,6 +20,8 @@ pub struct ReviewView {
     is_of_nodes: bool,
     /// The tester's complaint, if it can be translated.
     coded_complaint: Option<PhraseView>,
+    /// Only in a service with shards.
+    groups: Option<GroupsView>,
 }
 
 /// The answer of one judge.
@@ -96,6 +99,7 @@ impl ReviewView {
             findings: findings.map(|finding| DiagnosisView::new(file, run, finding)).collect(),
             stories: Vec::new(),
             is_of_nodes: file.is_of_nodes(run),
+            groups: GroupsView::of(file, run),
             coded_complaint: file.coded_complaint(run).as_ref().map(PhraseView::from),
         }
     }

@@ -2,7 +2,7 @@
 
 use super::milliseconds;
 use super::phrase::PhraseView;
-use kvraft_debugger::evidence::{Evidence, Review, TestRun};
+use kvraft_debugger::evidence::{Evidence, Explanation, Review, TestRun};
 use kvraft_debugger::hunt::{Class, Finding, Verdict};
 use serde::Serialize;
 use tsify::Tsify;
@@ -44,6 +44,12 @@ impl From<&Finding> for CatchView {
             rarity: Class::ALL.iter().filter(|milder| **milder < finding.class).count(),
             decisions: finding.decisions.clone(),
         }
+    }
+}
+
+impl CatchView {
+    pub(super) fn explained(finding: &Finding, explanation: &Explanation) -> Self {
+        Self { layer: finding.layer_in(explanation).map(PhraseView::from), ..finding.into() }
     }
 }
 

@@ -136,6 +136,9 @@ pub fn in_json(name: &str, evidence: &Evidence, runs: &[Reported<'_>]) -> Value 
         if let ids @ [_, ..] = evidence.ids(one.run) {
             object["ids"] = ids.into();
         }
+        if let Some(id) = evidence.group_of(one.run) {
+            object["group"] = id.into();
+        }
         if let Some(story) = &one.story {
             object["hunt"] = story.in_json();
         }

@@ -34,6 +34,10 @@ pub(super) struct Origin {
     pub(super) is_of_nodes: bool,
     /// Whether its logs are those that the servers have saved, not those in their memory.
     pub(super) has_saved_logs: bool,
+    /// Whether its servers are those of several groups, or have no Raft. Each Raft has a run of its own.
+    pub(super) has_groups: bool,
+    /// The id of the group in such a run.
+    pub(super) group: Option<u64>,
     /// Whether a person makes the faults, and each call is traced when it begins.
     pub(super) is_live: bool,
     /// The kinds of wrong steps that nearly all clean runs of its hunt have.

@@ -1,6 +1,7 @@
-//! The lines that a hunt adds to a trace.
+//! The lines that a hunt adds to a trace, and those of a service with groups.
 
 use super::finding::Statement;
+use super::shards::{Config, Group, Holding};
 use kvraft_engine::sentence::{Fact, Facts};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,6 +11,11 @@ pub(crate) enum Mark {
     Ends(u64),
     Found(Reported),
     Summary(Summary),
+    Group(Group),
+    Config(Config),
+    /// A key, and its shard.
+    Key(String, u64),
+    Holds(Holding),
 }
 
 /// A decision, or another step of a story.
@@ -44,6 +50,7 @@ pub(crate) struct Reported {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Layer {
     Service,
+    Controller,
     Raft,
 }
 

@@ -51,6 +51,8 @@ mod report;
 
 mod run;
 
+mod shards;
+
 mod source;
 
 mod spellings;
@@ -87,6 +89,8 @@ pub use report::CauseKeys;
 pub use report::{Account, Advice, Curve, Share, Span, Window};
 pub use report::{Class, CommonLine, Coverage, Explanation, Place, REPORT_LABELS, Report, Step};
 pub use run::{Clock, Names, TestResult, TestRun};
+#[doc(hidden)]
+pub use shards::Sharding;
 pub use source::{
     Excerpt, Function, Persisted, Section, SourceFile, Sources, Variable, Wait, split_place,
 };

@@ -7,6 +7,8 @@ use kvraft_engine::sorted::sort_by_number;
 
 /// A story of this length is shown whole, and the decisions of a longer one fill it up to that.
 const SHORT: usize = 10;
+/// The same with shards, where the configurations and the moves take many steps.
+const SHORT_WITH_SHARDS: usize = 18;
 /// The number of decisions that fit beside any number of other steps.
 const DECISIONS_MIN: usize = 3;
 /// Two things within this many microseconds happen at one moment.
@@ -14,7 +16,8 @@ const MOMENT: u64 = 1000;
 
 /// For each step of an explanation, whether it is one of its own, or a decision that touches those.
 pub fn needed_steps(file: &Evidence, run: &TestRun, steps: &[Step]) -> Vec<bool> {
-    if steps.len() <= SHORT {
+    let short = if file.sharding(run).configs.is_empty() { SHORT } else { SHORT_WITH_SHARDS };
+    if steps.len() <= short {
         return vec![true; steps.len()];
     }
     let marks: Vec<_> = file.marks(run).collect();
@@ -41,6 +44,7 @@ pub fn needed_steps(file: &Evidence, run: &TestRun, steps: &[Step]) -> Vec<bool>
             "call" if own.len() > 1 => None,
             _ if end.is_some_and(is_at) => Some(0),
             "crash" | "crash-at-write" | "partition" | "one-way-cut" if is_meanwhile => Some(1),
+            "change" | "switch-off" => Some(1),
             "leader" | "calm" | "snapshot" | "five-servers" => Some(2),
             _ => is_at(time(step.record)).then_some(3),
         }
@@ -49,7 +53,7 @@ pub fn needed_steps(file: &Evidence, run: &TestRun, steps: &[Step]) -> Vec<bool>
     let mut ranked: Vec<(usize, usize)> = ranked.collect();
     sort_by_number(&mut ranked, |(rank, at)| ((rank + 1) * steps.len() - at) as u64);
     let mut needed: Vec<_> = steps.iter().map(|step| event(step).is_none()).collect();
-    for (_, at) in ranked.into_iter().take(SHORT.saturating_sub(own.len()).max(DECISIONS_MIN)) {
+    for (_, at) in ranked.into_iter().take(short.saturating_sub(own.len()).max(DECISIONS_MIN)) {
         needed[at] = true;
     }
     needed

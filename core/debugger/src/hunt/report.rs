@@ -117,9 +117,11 @@ fn add_story(explanation: &mut Explanation, file: &Evidence, run: &TestRun) {
         })
     };
     explanation.steps.retain(|step| step.is_cause || !is_told(step));
-    let decisions = story.into_iter().map(|step| {
+    let sharding = file.sharding(run);
+    let decisions = story.into_iter().map(|mut step| {
         let server = fact(&step.statement, "server");
         let server = run.ids().find(|id| Some(Fact::name(id)) == server);
+        sharding.name_servers(&mut step.statement);
         evidence::Step {
             record: record_of(run, step.line),
             server,

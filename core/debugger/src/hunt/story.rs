@@ -68,6 +68,7 @@ fn are_one_row(one: &Event, next: &Event) -> bool {
 
 /// The first sentence for which an event has all the facts, or else its own text.
 fn tell(event: &Event, until: Option<u64>) -> Statement {
+    let does = |what: &str| event.fact("does") == Some(&Fact::name(&what));
     let sentences: &[&Word] = match (&*event.name, event.is_response) {
         ("five-servers", _) => &[words::FIVE_SERVERS],
         ("long-log", _) => &[words::OFFERS],
@@ -80,16 +81,29 @@ fn tell(event: &Event, until: Option<u64>) -> Statement {
         ("call", _) => &[words::CALL],
         ("loss", false) => &[words::LOSS],
         ("loss", true) => &[words::RESPONSE_LOSS],
-        ("delay" | "late-request", false) => &[words::HELD_UNTIL, words::HELD],
+        ("delay" | "late-request", false) => &[words::HELD_UNTIL, words::HELD, words::LAG],
         ("delay", true) | ("late-response", _) => {
             &[words::RESPONSE_HELD_UNTIL, words::RESPONSE_HELD]
         }
         ("duplicate", false) => &[words::TWICE_UNTIL, words::TWICE],
         ("partition", _) => &[words::PARTITION_UNTIL, words::PARTITION],
-        ("one-way-cut", _) => &[words::CUT_UNTIL, words::CUT],
-        ("crash", _) => &[words::CRASH_UNTIL, words::CRASH],
+        ("one-way-cut", _) => {
+            &[words::CUT_UNTIL, words::CUT, words::CONTROLLER_CUT_UNTIL, words::CONTROLLER_CUT]
+        }
+        ("crash", _) => &[
+            words::CRASH_UNTIL,
+            words::CRASH,
+            words::GROUP_CRASH_UNTIL,
+            words::GROUP_CRASH,
+            words::CONTROLLER_CRASH,
+        ],
+        ("change", _) if does("start") => &[words::CONTROLLER_STARTS],
+        ("change", _) if does("join") => &[words::JOINS],
+        ("change", _) if does("leave") => &[words::LEAVES],
+        ("change", _) if does("repeat") => &[words::CHANGES_AGAIN],
+        ("switch-off", _) => &[words::SWITCHED_OFF],
         ("crash-at-write", _) => &[words::WRITE_CRASH_UNTIL, words::WRITE_CRASH],
-        ("snapshot", _) => &[words::SNAPSHOT, words::SNAPSHOTS],
+        ("snapshot", _) => &[words::SNAPSHOT, words::SNAPSHOTS, words::LIMIT],
         ("slow-reader", _) => &[words::SLOW_READER],
         ("pause", _) => &[words::PAUSE],
         ("stall", _) => &[words::STALL],

@@ -4,11 +4,13 @@ use super::by_hand;
 use super::faults::{Class, Fault, Faults};
 use super::story::{self, Step};
 use super::words;
-use crate::evidence::catalogue::{Effect, Kind};
+use crate::evidence::catalogue::{Effect, Kind, hunted};
+use crate::evidence::diagnosis::{self, Part};
 pub use crate::evidence::mark::Summary;
 use crate::evidence::mark::{Layer, Mark, Reported};
 use crate::evidence::{
-    self, Evidence, Harm, ReadError, Record, Review, StallReason, Statement, TestRun, What,
+    self, Evidence, Explanation, Harm, ReadError, Record, Review, StallReason, Statement, TestRun,
+    What,
 };
 use kvraft_engine::sentence::Word;
 use kvraft_sim::check::Property;
@@ -58,6 +60,7 @@ pub struct Finding {
     pub(super) by_topic: Vec<Vec<u64>>,
     /// The kinds of faults among them.
     pub(super) faults: Faults,
+    has_shards: bool,
     /// Its line in the trace, counted from 1.
     pub line: u32,
     /// Its time since the run began.
@@ -93,14 +96,20 @@ impl Verdict {
         rules.sort_by_key(Finding::is_unmet_demand);
         let by_hand = if file.is_live(run) { by_hand::classes(file, run) } else { Vec::new() };
 
+        let has_shards = !file.sharding(run).configs.is_empty();
+        // Logs that a service has changed differ without a fault of Raft.
+        let is_changed = |found: &Finding| Kind::of_hunt(&found.kind).has(hunted::CHANGED_COMMAND);
+        let may_blame_raft = !rules.iter().any(is_changed);
         let mut verdict = Self::default();
         for mut finding in damage.into_iter().chain(rules) {
             if verdict.like(&finding).is_none() {
                 finding.follow(file, run);
+                finding.has_shards = has_shards;
                 let is_earlier = |broken: &evidence::Finding| {
                     broken.is_of_entries() && run.records[broken.record].line <= finding.line
                 };
                 if finding.is_damage
+                    && may_blame_raft
                     && (finding.layer.is_some() || has_clients(file, run))
                     && review.violations.iter().any(is_earlier)
                 {
@@ -145,7 +154,24 @@ impl Finding {
     /// The same for a finding of [`Verdict::of`].
     #[doc(hidden)]
     pub fn story_in(&self, file: &Evidence, run: &TestRun) -> Vec<Step> {
-        story::before(file, run, self.line)
+        let (mut steps, sharding) = (story::before(file, run, self.line), file.sharding(run));
+        for step in &mut steps {
+            sharding.name_servers(&mut step.statement);
+        }
+        steps
+    }
+
+    /// Its layer. Of a service with shards, its explanation may tell the part.
+    #[doc(hidden)]
+    pub fn layer_in(&self, explanation: &Explanation) -> Option<&'static Word> {
+        let cause = explanation.cause.as_ref();
+        let cause = cause.filter(|_| self.has_shards && self.layer == Some(words::IN_SERVICE));
+        match cause.and_then(diagnosis::part_of) {
+            Some(Part::Group) => Some(words::IN_GROUP),
+            Some(Part::Controller) => Some(words::IN_CONTROLLER),
+            Some(Part::Clerk) => Some(words::IN_CLERK),
+            None => self.layer,
+        }
     }
 
     /// How much harm it shows. Some damage, such as two leaders, is seen by no service: `is_damage`
@@ -191,6 +217,7 @@ impl Finding {
             decisions: Vec::new(),
             by_topic: Vec::new(),
             faults: Faults::from_iter([]),
+            has_shards: false,
             line: record.line,
             micros: record.time,
         }
@@ -208,6 +235,7 @@ impl Finding {
             is_damage: found.is_damage,
             layer: found.layer.map(|layer| match layer {
                 Layer::Service => words::IN_SERVICE,
+                Layer::Controller => words::IN_CONTROLLER,
                 Layer::Raft => words::IN_RAFT,
             }),
             ..Self::new(&found.code, headline, record)

@@ -133,7 +133,7 @@ impl Reported<'_> {
             .and(&format!(":{source} {}", place.why.sentence))
     }
 
-    fn hunted(&self, explanation: &Explanation) -> Option<&Finding> {
+    pub(super) fn hunted(&self, explanation: &Explanation) -> Option<&Finding> {
         self.story.as_ref()?.findings.iter().find(|found| found.kind == explanation.kind)
     }
 
@@ -153,7 +153,7 @@ impl Reported<'_> {
         let explanation = &self.report.explanations[position];
         if let Some(found) = self.hunted(explanation) {
             lines.push(remark("note", found.class.word().english));
-            lines.extend(found.layer.map(|layer| remark("help", layer.english)));
+            lines.extend(found.layer_in(explanation).map(|layer| remark("help", layer.english)));
             let is_harmless = |any: &Finding| !any.is_damage && !any.is_unmet_demand();
             if self.story.iter().flat_map(|story| &story.findings).all(is_harmless) {
                 lines

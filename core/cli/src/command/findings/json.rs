@@ -34,8 +34,9 @@ impl Reported<'_> {
         };
         let Explanation { finding, headline, cause, places, .. } = explanation;
         let (line, micros) = self.line_and_time(finding.record);
+        let layer = self.hunted(explanation).and_then(|found| found.layer_in(explanation));
         let suspects = explanation.suspects.iter().map(|suspect| suspect.title.english);
-        json!({
+        let mut object = json!({
             "class": explanation.class.code(), "kind": explanation.kind, "code": headline.code,
             "count": explanation.count, "headline": text(headline),
             "server": finding.server.map(|server| server.0),
@@ -48,7 +49,12 @@ impl Reported<'_> {
             "places": places.iter().map(|place| self.place_in_json(place)).collect::<Value>(),
             "excerpt": places.first().map(|place| self.excerpt_in_json(&place.at)),
             "again": self.again(), "causeKeys": explanation.cause_keys().0, "report": report,
-        })
+        });
+        if let Some(shard) = explanation.shard {
+            object["shard"] = shard.into();
+            object["layer"] = layer.map(|it| it.code.trim_start_matches("layer-")).into();
+        }
+        object
     }
 
     fn place_in_json(&self, place: &Place) -> Value {

@@ -81,7 +81,8 @@ impl<'a> Reported<'a> {
     /// Its test and its seed.
     pub fn name(&self) -> String {
         let seed = self.run.seed.map_or(String::new(), |seed| format!(", seed {seed}"));
-        format!("{}{seed}", self.test())
+        let group = self.evidence.group_of(self.run).map_or(String::new(), |id| format!(", G{id}"));
+        format!("{}{group}{seed}", self.test())
     }
 
     pub fn test(&self) -> &'a str {

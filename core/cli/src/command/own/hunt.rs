@@ -87,8 +87,13 @@ impl Seeds {
     }
 }
 
+/// The parts that only a Go folder can have.
+const SHARD_PARTS: [&str; 3] = ["moves", "recovery", "competition"];
+
 fn parts() -> PossibleValuesParser {
-    PossibleValuesParser::new(Part::ALL.map(Part::name).into_iter().chain(["all"]))
+    PossibleValuesParser::new(
+        Part::ALL.map(Part::name).into_iter().chain(SHARD_PARTS).chain(["all"]),
+    )
 }
 
 pub fn run(arguments: &Arguments) -> ExitCode {
@@ -116,6 +121,9 @@ impl Arguments {
     }
 
     fn hunt(&self, target: &mut dyn Target) -> Result<u8, String> {
+        if let Some(part) = self.require.iter().find(|it| SHARD_PARTS.contains(&it.as_str())) {
+            return Err(format!("--require {part}: only a Go folder can have shards"));
+        }
         let folder = self.out.as_deref().unwrap_or(Path::new(FOLDER));
         let is_meant = |part: Part, name: &str| {
             name == part.name() || (name == "all" && part != Part::Service)

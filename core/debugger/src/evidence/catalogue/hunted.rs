@@ -104,6 +104,31 @@ kinds! {
     LOG_SIZE "kind-log-size" "The log grows beyond its bound"
     TAP_LOG_SIZE "tap-log-size" "After 80 more Puts and 30 s, the Raft state of {server} has {size} bytes. maxraftstate is {limit}, and the course allows {bound}."
         => Kind::hunted("log-size", Topic::Service).unmet(Complaint::LargeLog);
+    CHANGED_COMMAND "kind-changed-command" "The service changes a command in the log"
+    TAP_CHANGED_COMMAND "tap-changed-command" "The command at index {index} has changed after {server} applied it, so the service shares a map or a slice with the log."
+        => Kind::hunted("changed-command", Topic::Service).harm(Harm::Danger);
+    SHARD_STUCK "kind-shard-stuck" "A shard never serves again"
+    TAP_SHARD_STUCK "tap-shard-stuck" "The {call} of a new Clerk has not returned after 30 s without faults. Configuration {number} gives its shard {shard} to {group}."
+        => Kind::hunted("shard-stuck", Topic::Service).unmet(Complaint::NoReply);
+    CONTROLLER_STUCK "kind-controller-stuck" "The controller never returns"
+    TAP_CONTROLLER_STUCK "tap-controller-stuck" "The {method} of {controller} has not returned after 30 s without faults, and no other controller is at work."
+        => Kind::hunted("controller-stuck", Topic::Service).unmet(Complaint::NoReply);
+    BAD_CONFIG "kind-bad-config" "A wrong configuration"
+    TAP_CONFIG_BACK "tap-config-back" "The Query of {controller} returned configuration {number}, though it began after another had returned configuration {floor}."
+    TAP_TWO_MEANINGS "tap-two-meanings" "Query has returned two configurations with the number {number}. One gives shard {shard} to {first}, and the other to {group}."
+    TAP_NO_MEMBER "tap-no-member" "Configuration {number} gives shard {shard} to {group}, which is none of the groups that have joined and not left."
+        => Kind::hunted("bad-config", Topic::Service);
+    UNBALANCED "kind-unbalanced" "The shards are dealt out against the rules"
+    TAP_UNBALANCED "tap-unbalanced" "Configuration {number} gives {count} shards to {group}, and {least} to {other}."
+    TAP_NEEDLESS_MOVE "tap-needless-move" "Configuration {number} moves shard {shard} from {first} to {group}, though neither has joined or left."
+        => Kind::hunted("unbalanced", Topic::Service).harm(Harm::Danger);
+    TWO_HOLDERS "kind-two-holders" "Two clients hold one lock"
+    TAP_TWO_HOLDERS "tap-two-holders" "{call} of {client} returned, though {client2} holds that lock."
+        => Kind::hunted("two-holders", Topic::Service);
+    LOCK_STUCK "kind-lock-stuck" "A free lock is never acquired"
+    TAP_LOCK_STUCK "tap-lock-stuck" "The {call} of {client} has not returned after 30 s without faults, though no client holds that lock."
+    TAP_LOCK_SHARED "tap-lock-shared" "The {call} of {client} has not returned after 30 s without faults, while another client holds a lock with another name."
+        => Kind::hunted("lock-stuck", Topic::Service).unmet(Complaint::NoReply);
     PROTOCOL "kind-protocol" "A line that the node protocol does not allow"
         => Kind::hunted("protocol", Topic::Protocol)
             .in_nodes(&[

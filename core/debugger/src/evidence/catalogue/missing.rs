@@ -16,6 +16,7 @@ words! {
     NEEDS_PERSIST "why-needs-persist" "`{name}` changes here, and probably has to be persisted after this line."
     NEEDS_APPLIED "why-needs-applied" "`{applied}` probably has to move here."
     NEEDS_TABLE "why-needs-table" "The snapshot is made here, probably without the table of executed requests."
+    NEEDS_OWNERS "why-needs-owners" "The snapshot is read here, and probably does not restore which shards the group has."
     NEEDS_WAITER "why-needs-waiter" "The command is started here without a lock, and was probably applied before its request began to wait."
     NEEDS_UNLOCK "why-needs-unlock" "The function returns here, probably with the lock held."
     NEEDS_ENCODING "why-needs-encoding" "The state is saved here, probably without `{name}`."

@@ -5,5 +5,5 @@ mod cause;
 mod failed_test;
 
 pub use cause::REPORT_WORDS;
-pub(crate) use cause::{ADDS_ENTRY, LEADS};
+pub(crate) use cause::{ADDS_ENTRY, LEADS, Part, part_of};
 pub use failed_test::ACCOUNT_WORDS;

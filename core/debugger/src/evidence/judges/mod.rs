@@ -55,9 +55,11 @@ use safety::Judges;
 /// Judges a run.
 pub fn review(run: &TestRun, entries: &Entries) -> Review {
     let (case, mut docket) = (Case::new(run, entries), Docket::default());
-    let mut judges = Judges::default();
-    judges.resume(&case, &(0..run.records.len()), &mut docket);
-    if !case.origin.is_open {
+    let (mut judges, is_of_raft) = (Judges::default(), !case.origin.has_groups);
+    if is_of_raft {
+        judges.resume(&case, &(0..run.records.len()), &mut docket);
+    }
+    if is_of_raft && !case.origin.is_open {
         judges.end(&case, &mut docket);
         // The hunt's faults may hinder any progress. It judges progress itself, once they are over.
         if !run.is_hunt() {
@@ -65,9 +67,13 @@ pub fn review(run: &TestRun, entries: &Entries) -> Review {
         }
     }
     let no_order = calls::judge(&case, &mut docket);
-    steps::judge(&case, &mut docket);
+    if is_of_raft {
+        steps::judge(&case, &mut docket);
+    }
     habits::judge(&case, &mut docket);
-    tester::judge(&case, &mut docket);
+    if is_of_raft {
+        tester::judge(&case, &mut docket);
+    }
     if case.origin.is_of_nodes {
         nodes::judge(&case, &mut docket);
     }

@@ -17,6 +17,8 @@ pub(super) fn standings(
     no_order: &'static Word,
 ) -> Vec<(Property, Standing)> {
     let standing = |(property, reason): (Property, &'static Word)| {
+        let is_elsewhere = case.origin.has_groups && property != Property::Linearizability;
+        let reason = if is_elsewhere { words::OF_SERVICE } else { reason };
         let standing = match (docket.breaches[property as usize], docket.checks[property as usize])
         {
             (0, 0) => Standing::Untold(reason),

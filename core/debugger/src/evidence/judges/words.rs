@@ -103,6 +103,7 @@ words! {
     NO_MATCH "untold-match" "no `matchIndex` is known to rise in this run"
     NO_CALM "untold-calm" "no two seconds without a fault are known in this run"
     HUNTED "untold-hunt" "the hunt judges progress itself, after its faults"
+    OF_SERVICE "untold-of-service" "this is the run of a service, not of a Raft"
     NO_CALLS "untold-calls" "calls of clients are not in this trace"
     NO_BUDGET "untold-budget" "the search for an order of the calls was too long"
     UNSEEN_WRITERS "untold-unseen" "the test can write without a traced call"

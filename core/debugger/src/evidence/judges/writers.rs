@@ -52,13 +52,15 @@ pub(super) fn doubt(case: &Case<'_>, key: &str) -> Option<&'static Word> {
             is_repeated |= *count > 0;
         }
     }
-    if has_other_command(case, key, deletes) {
+    // Groups move keys by commands of their own, and controllers send requests at any time.
+    let is_alone = !case.origin.has_groups;
+    if is_alone && has_other_command(case, key, deletes) {
         return Some(words::OTHER_COMMANDS);
     }
     // These signs have other causes, too: a Clerk may number its retries or open a session, and a
     // faulty service may damage a value. So each needs a second one.
     let (is_passed, is_stray) =
-        (case.is_passed() == Some(true), is_repeated || has_stray_request(case));
+        (case.is_passed() == Some(true), is_repeated || is_alone && has_stray_request(case));
     match foreign_text(case, &calls) {
         Some(text) if is_passed || is_stray || is_in_command(case, text) => {
             Some(words::OTHER_VALUES)

@@ -65,6 +65,9 @@ pub struct Explanation {
     pub suspects: Vec<&'static Cause>,
     /// Whether the test has failed for another reason. [`Explanation::SEPARATE`] says so.
     pub is_separate: bool,
+    /// The shard that it is about, in a service that has some.
+    #[doc(hidden)]
+    pub shard: Option<usize>,
 }
 
 /// The sorts of findings, the gravest first.

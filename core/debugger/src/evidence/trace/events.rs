@@ -7,7 +7,7 @@ use super::lives::Lives;
 use super::logs::ShownLog;
 use super::object::{Member, Object};
 use super::paths::Paths;
-use super::{cues, fields, marks};
+use super::{cues, fields, groups, marks};
 use crate::evidence::asides::{Aside, Origin};
 use crate::evidence::cue::Cue;
 use crate::evidence::entries::Entries;
@@ -54,6 +54,8 @@ impl OpenRun {
             is_of_nodes: is("nodes", "true"),
             has_saved_logs: is("nodes", "true") && !is("memory", "true"),
             usual: marks::texts(line, "usual").unwrap_or_default(),
+            has_groups: is("groups", "true"),
+            group: line.get(&["group"]).and_then(|id| id.id().ok()),
             is_live: is("live", "true"),
             is_joined: is("joined", "true"),
             has_own_clocks,
@@ -113,7 +115,11 @@ impl OpenRun {
         {
             return Ok(true);
         }
-        if let Some(mark) = marks::read(kind, line) {
+        let kind = if self.place.has_groups && kind == "execute" { "apply" } else { kind };
+        let of_groups = self.place.has_groups.then(|| groups::read(kind, line, &mut self.header));
+        let of_groups = of_groups.transpose()?.flatten();
+        let is_of_groups = of_groups.is_some();
+        if let Some(mark) = of_groups.or_else(|| marks::read(kind, line)) {
             entries.asides.add_cue(number, Cue::Mark(Box::new(mark)));
         }
         // After the result, the tester no longer says what it does to the servers.
@@ -162,7 +168,7 @@ impl OpenRun {
             _ => {
                 let server = self.server(line, &["s"]).ok().flatten();
                 self.push(What::Said { server }, false);
-                is_known = kind == "say" || kind == "decision" || cue.is_some();
+                is_known = kind == "say" || kind == "decision" || is_of_groups || cue.is_some();
             }
         }
         if let Some(cue) = cue {

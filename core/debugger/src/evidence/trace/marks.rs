@@ -59,7 +59,8 @@ fn truth(line: &Object<'_>, name: &str) -> Option<bool> {
 
 fn reported(code: String, line: &Object<'_>) -> Reported {
     let kind = Kind::of_hunt(&code);
-    let layers = [("service", Layer::Service), ("raft", Layer::Raft)];
+    let layers =
+        [("service", Layer::Service), ("controller", Layer::Controller), ("raft", Layer::Raft)];
     Reported {
         code,
         is_damage: truth(line, "damage").unwrap_or(kind.is_damage()),
@@ -90,11 +91,16 @@ fn summary(line: &Object<'_>) -> Option<Summary> {
 fn event(line: &Object<'_>) -> Event {
     let server = |name| number(line, name).map(|server| format!("S{server}"));
     let client = number(line, "client").map(|client| format!("C{client}"));
+    let controller = number(line, "controller").map(|number| format!("K{number}"));
+    let group = number(line, "group").map(|id| format!("G{id}"));
     let side = line.read(&["side"], |side| side.list(|one| Ok(format!("S{}", one.id()?))));
     let side = side.ok().flatten().filter(|side| !side.is_empty());
     let names = [
         ("server", server("s")),
-        ("from", server("s").or(client)),
+        ("from", server("s").or(client).or(controller.clone())),
+        ("controller", controller),
+        ("group", group),
+        ("does", text(line, "does")),
         ("to", server("to")),
         ("side", side.map(|side| side.join(", "))),
         ("rpc", text(line, "rpc").map(|rpc| rpc_name(&rpc).to_owned())),

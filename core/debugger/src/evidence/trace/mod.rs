@@ -10,6 +10,8 @@ mod extras;
 
 pub(super) mod fields;
 
+mod groups;
+
 mod growing;
 
 mod habits;

@@ -5,17 +5,20 @@
 //! touches it, its own records may still give a `Trail`.
 
 mod applies;
+mod callers;
 mod calls;
 mod ends;
 mod halts;
 mod hunted;
 mod journey;
 mod leads;
+mod moves;
 mod operands;
 mod places;
 mod program;
 mod restarts;
 mod service;
+mod shards;
 mod slice;
 mod stalls;
 mod story;
@@ -26,6 +29,7 @@ mod waits;
 mod words;
 
 pub(super) use program::{Node, Program};
+pub(crate) use shards::{Part, part_of};
 pub use words::REPORT_WORDS;
 pub(crate) use words::{ADDS_ENTRY, LEADS};
 
@@ -39,6 +43,7 @@ use crate::evidence::picture::Exchanges;
 use crate::evidence::record::What;
 use crate::evidence::report::{Class, Explanation, Place, Report};
 use crate::evidence::run::TestRun;
+use crate::evidence::shards::Sharding;
 use crate::evidence::source::Variable;
 use kvraft_engine::sentence::Word;
 use kvraft_engine::sorted::sort_few;
@@ -76,6 +81,7 @@ struct Inquiry<'a> {
     program: &'a Program<'a>,
     /// Unlike those of the case, these include the clients'.
     exchanges: &'a Exchanges,
+    sharding: Sharding<'a>,
 }
 
 /// How a finding has come about without a wrong step.
@@ -106,7 +112,10 @@ impl Evidence {
             return Vec::new();
         }
         let case = Case::new(run, &self.entries);
-        let (timeline, wrong) = (Timeline::new(&case), steps::wrong(&case));
+        let (timeline, wrong) = (
+            Timeline::new(&case),
+            if case.origin.has_groups { Vec::new() } else { steps::wrong(&case) },
+        );
         let (program, exchanges) =
             (&Program::new(case.sources(), self.paths(run)), &Exchanges::new(run));
         let inquiry = Inquiry {
@@ -116,6 +125,7 @@ impl Evidence {
             wrong: &wrong,
             program,
             exchanges,
+            sharding: self.sharding(run),
         };
         let mut leads = Leads::new(&case, &timeline, &wrong);
         let mut order: Vec<usize> = (0..all.len()).collect();
@@ -191,6 +201,12 @@ impl Evidence {
         let is_bare = |one: &&mut Explanation| one.places.is_empty() && one.class != Class::Note;
         for one in explanations.iter_mut().filter(is_bare).filter(|_| run.is_hunt()) {
             one.places.extend(self.last_place(run, &one.finding));
+        }
+        let sharding = self.sharding(run);
+        for one in &mut explanations {
+            let steps = one.steps.iter_mut().map(|step| &mut step.statement);
+            let all = steps.chain([&mut one.headline]).chain(&mut one.cause);
+            all.for_each(|statement| sharding.name_servers(statement));
         }
         Report { explanations, account }
     }
@@ -279,6 +295,8 @@ impl<'a> Inquiry<'a> {
         };
         let duty = found.duty().map(|duty| duty.code);
         let mut steps = self.steps(found, subject, origin, blamed, &trail);
+        let shard = self.shard_of(found).filter(|_| found.topic() == Topic::Service);
+        shard.into_iter().for_each(|shard| self.add_moves(&mut steps, shard));
         // Any reply may be right, and the fault that of the Clerk.
         // Nor is an apply the cause of itself: its entry has gone wrong earlier.
         let is_symptom =
@@ -300,6 +318,7 @@ impl<'a> Inquiry<'a> {
             places,
             suspects,
             is_separate: false,
+            shard,
         }
     }
 

@@ -16,13 +16,19 @@ use kvraft_sim::check::linearizability::Call;
 use std::fmt::Display;
 
 /// The fields that are known, as in "`prevLogIndex` 3, `leaderCommit` 2".
-fn fields<T: Display>(all: impl IntoIterator<Item = (impl Display, Option<T>)>) -> Option<String> {
+pub(super) fn fields<T: Display>(
+    all: impl IntoIterator<Item = (impl Display, Option<T>)>,
+) -> Option<String> {
     let known = all.into_iter().filter_map(|(name, value)| Some(format!("`{name}` {}", value?)));
     Some(known.collect::<Vec<_>>().join(", ")).filter(|text| !text.is_empty())
 }
 
 /// A sentence with fields in brackets at its end, if there are any.
-fn with_fields(mut statement: Statement, word: &'static Word, fields: Option<String>) -> Statement {
+pub(super) fn with_fields(
+    mut statement: Statement,
+    word: &'static Word,
+    fields: Option<String>,
+) -> Statement {
     let mut own = say(if fields.is_some() { told::WITH_FIELDS } else { told::PLAIN }, &[]);
     own.sentence.facts.push(("what", word.into()));
     own.sentence.facts.append(&mut statement.sentence.facts);

@@ -84,7 +84,7 @@ impl Evidence {
             return Some(account);
         }
         let story = Sweep::story(&case, goal(&case, kind));
-        if account.take(printed::reason(run)).is_none() {
+        if account.take(printed::reason(run)).is_none() && !case.origin.has_groups {
             self.search(&Scene::since(&case, &story, 0), kind, &mut account);
         }
         let warnings = printed::warnings(self, run, kind);
@@ -97,6 +97,7 @@ impl Evidence {
             }
         }
         account.summary.extend(summary::standstill(&case, &story, &account, kind));
+        account.summary.extend(summary::unjudged(review, kind));
         account.summary.extend(summary::promises(&case, review, &account));
         Some(account)
     }

@@ -8,8 +8,10 @@ use crate::evidence::catalogue::Complaint;
 use crate::evidence::finding::{Review, Standing, Statement};
 use crate::evidence::judges::case::Case;
 use crate::evidence::judges::docket::say;
+use crate::evidence::judges::words as judged;
 use crate::evidence::report::Account;
 use crate::evidence::run::{Clock, TestRun};
+use kvraft_sim::check::Property;
 
 /// The tester's complaint.
 pub(super) fn failure(run: &TestRun, complaint: &str) -> Statement {
@@ -67,6 +69,14 @@ pub(super) fn standstill(
         known.push(say(words::NO_COMMIT, &[]));
     }
     known
+}
+
+/// Why no judge can confirm a wrong result, although the run has calls.
+pub(super) fn unjudged(review: &Review, kind: Complaint) -> Option<Statement> {
+    let (_, standing) = review.promises.iter().find(|(it, _)| *it == Property::Linearizability)?;
+    let Standing::Untold(why) = *standing else { return None };
+    let is_wanted = matches!(kind, Complaint::Damage(_)) && why != judged::NO_CALLS;
+    Statement::filled(words::UNJUDGED, |_| is_wanted.then(|| why.into()))
 }
 
 /// What the broken promises have to do with the failure.

@@ -24,6 +24,7 @@ words! {
     LAST_LEADER "summary-last-leader" "The last leader in this file is {leader}, in term {term}."
     LATER_ELECTIONS "summary-later-elections" "The file ends with {count} elections for which it shows no winner."
     NONE_BROKEN "summary-none-broken" "No broken promise was found."
+    UNJUDGED "summary-unjudged" "The calls are not judged, because {why}."
     SEPARATE "summary-separate" "A promise was broken earlier, at {time} s; that is a separate finding."
     PERHAPS_BROKEN "summary-perhaps-broken" "A promise was broken too, which may be the reason."
 
