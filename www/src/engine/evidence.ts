@@ -6,6 +6,7 @@ export type {
   AccountView,
   AdviceView,
   ChangeView,
+  ConfigView,
   CurveView,
   DerivedStoreView,
   DiagnosisView,

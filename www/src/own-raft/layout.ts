@@ -10,10 +10,11 @@ import { findingList, judgeList, reportsOf } from './finding-list.ts';
 import { placesOf, type Panel } from './panels.ts';
 import './run-overview.ts';
 import type { Screen } from './screen.ts';
+import { isOfService } from './shard-strip.ts';
 import { sourcePane } from './source-pane.ts';
 import { currentStep, storyList } from './story.ts';
 import { timeLine } from './time-line.ts';
-import { besidePane, clusterPane, diagramPane, inspectorPane, linesPane, logs, ring } from './views.ts';
+import { besidePane, clusterPane, diagramPane, inspectorPane, linesPane, logs, ring, servicePicture } from './views.ts';
 
 /** The parts that the result gives to the screen. */
 export interface Contents {
@@ -70,12 +71,16 @@ function accountPane(screen: Screen, actions: unknown): TemplateResult {
     visit.closeSource();
     ((event.target as Element).getRootNode() as ShadowRoot).querySelector('h2')?.focus({ preventScroll: true });
   };
+  const picture = (): TemplateResult =>
+    isOfService(recording.run)
+      ? html`<div slot="source">${servicePicture(screen)}</div>`
+      : html`<div slot="cluster">${ring(screen)}</div><div slot="logs">${logs(screen)}</div>`;
   const closer = html`<button class="plain" data-testid="own-close-source" @click=${close}>${speech.say('source.close')}</button>`;
   return html`<kvraft-account .recording=${recording} .account=${account} .speech=${speech} .time=${visit.time} .seek=${seek} .open=${open}
     .separate=${explanations} .choose=${(one: ExplanationView) => choose(recording.run, explanations.indexOf(one))}>
     ${
       asked === undefined
-        ? html`<div slot="cluster">${ring(screen)}</div><div slot="logs">${logs(screen)}</div>`
+        ? picture()
         : html`<div slot="source">${sourcePane(screen, closer)}</div>`
     }
     <div slot="actions">${actions}</div>

@@ -3,6 +3,7 @@ import type { JudgedRun } from '../engine/evidence.ts';
 import type { Places } from '../ui/frame.ts';
 import type { ShownPanels } from '../ui/shown-panels.ts';
 import { HUNT } from './hunt/name.ts';
+import { isOfService } from './shard-strip.ts';
 import type { Visit } from './visit.ts';
 
 const UPPER = ['account', 'story', 'cluster', 'source'] as const;
@@ -21,10 +22,14 @@ export function switchedPanels(
   runs: readonly JudgedRun[],
   findings: number,
 ): readonly Panel[] {
+  const lacksRaft = isOfService(recording.run);
   const lacks: Partial<Record<Panel, boolean>> = {
     findings: findings === 0 && !recording.hasAccount,
     tests: runs.length === 1 && recording.run.name === HUNT,
-    whole: account !== undefined,
+    whole: account !== undefined || lacksRaft,
+    inspect: lacksRaft,
+    'space-time': lacksRaft,
+    beside: lacksRaft,
     history: recording.run.calls === 0,
   };
   return [...LISTS, ...DOCKED].filter((panel) => lacks[panel] !== true);

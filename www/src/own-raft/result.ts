@@ -26,6 +26,7 @@ import { Recording } from './recording.ts';
 import { resultStyles } from './result.styles.ts';
 import type { Found, Screen } from './screen.ts';
 import './send.ts';
+import { backToShards, shardStyles } from './shard-strip.ts';
 import { sourcePaneStyles } from './source-pane.styles.ts';
 import type { Speech } from './speech.ts';
 import { stallStyles } from './stall.ts';
@@ -69,6 +70,7 @@ export class KvraftOwnResult extends LitElement {
     inspectorStyles,
     sourcePaneStyles,
     stallStyles,
+    shardStyles,
   ];
 
   /** Set once, before the first update. */
@@ -251,7 +253,7 @@ export class KvraftOwnResult extends LitElement {
     const verdict =
       (explanation && findingVerdict(explanation, recording, this.#openPlace, speech)) ??
       (account && accountVerdict(account, this.#openPlace, speech)) ??
-      balance(evidence.runs, recording.run, speech);
+      balance(evidence.runs, recording.run, speech, backToShards(this.#screen));
     return screenLayout(this.#screen, {
       verdict,
       tests: () => this.#tests(),
@@ -274,6 +276,7 @@ export class KvraftOwnResult extends LitElement {
       moment,
       view: visit.recording.view(visit.record, speech, moment),
       correct: this.#correct,
+      runs: this.evidence.runs,
       found: this.#found,
       end: this.#end,
       isPlaying: this.#player.isPlaying,
@@ -281,6 +284,10 @@ export class KvraftOwnResult extends LitElement {
       togglePlay: () => this.#togglePlay(visit),
       seek: this.#seek,
       choose: this.#choose,
+      openAt: (run, time) => {
+        this.#choose(run);
+        if (time !== undefined) this.#seek(time);
+      },
       open: this.#openPlace,
       inspect: (server) => {
         visit.server = server;

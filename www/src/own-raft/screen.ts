@@ -19,6 +19,8 @@ export interface Screen {
   readonly view: ClusterView;
   /** Null if the run has none; undefined until it is made. */
   readonly correct: CorrectRun | null | undefined;
+  /** All runs of the file. */
+  readonly runs: readonly JudgedRun[];
   readonly found: readonly Found[];
   /** The length of the time line, in ms. */
   readonly end: number;
@@ -28,6 +30,8 @@ export interface Screen {
   readonly togglePlay: () => void;
   readonly seek: (time: number) => void;
   readonly choose: (run: JudgedRun, subject: number) => void;
+  /** Opens another run, at a time or else at its subject. */
+  readonly openAt: (run: JudgedRun, time?: number) => void;
   readonly inspect: (server: number) => void;
   readonly open: OpenPlace;
   readonly goToWrite: (server: number, variable: Variable, upTo?: number) => void;

@@ -6,6 +6,7 @@ import { rule, suspects } from './advice.ts';
 import { changeText } from './line-text.ts';
 import { placeLink, withPlaces } from './place-link.ts';
 import type { Screen } from './screen.ts';
+import { serverName } from './shard-strip.ts';
 import './source-listing.ts';
 import type { Marks } from './source-listing.ts';
 import { recentPlace, sightOf, splitPlace, type Sight } from './source-sight.ts';
@@ -87,10 +88,11 @@ function litText({ section, server, record, at }: Sight, { file }: SourceView, {
   if (server === undefined || section?.ran.some((ran) => ran.file === file) !== true) {
     return at === undefined ? say('source.lit.none') : '';
   }
+  const name = serverName(recording.run, server);
   const isOfStep = visit.isAtStep && recording.timeOf(steps[step]?.record ?? 0) === recording.timeOf(record);
   return isOfStep
-    ? say('source.lit.step', { server: `S${server}`, step: step + 1 })
-    : say('source.lit.time', { server: `S${server}`, when: recording.when(record, speech) });
+    ? say('source.lit.step', { server: name, step: step + 1 })
+    : say('source.lit.time', { server: name, when: recording.when(record, speech) });
 }
 
 export function marksOf(

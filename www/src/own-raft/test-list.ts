@@ -29,7 +29,7 @@ export function testList(runs: readonly JudgedRun[], current: JudgedRun | undefi
   const failed = runs.filter(hasFailed).length;
   const sum = 0 < failed ? say('tests.failed', { failed, count: runs.length }) : runs.every((run) => run.passed && !isBroken(run)) ? say('tests.passed') : '';
   const option = (run: JudgedRun, i: number): TemplateResult => html`<option value=${run.at} .selected=${run === current}>
-    ${run.seed === undefined ? say('run', { number: i + 1 }) : say('seed', { seed: run.seed })} ${isBroken(run) ? SIGNS.broken : ''} ${result([run], speech)}
+    ${run.seed === undefined ? say('run', { number: i + 1 }) : say('seed', { seed: run.seed })} ${run.groups?.own === undefined ? '' : `G${run.groups.own}`} ${isBroken(run) ? SIGNS.broken : ''} ${result([run], speech)}
   </option>`;
   const chosen = (event: Event): void => open(runs[Number((event.target as HTMLSelectElement).value)]);
   return html`<section data-testid="own-tests">

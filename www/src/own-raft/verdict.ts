@@ -74,7 +74,7 @@ function verdictOf(parts: { text: string; title: unknown; second: unknown; above
 }
 
 /** For a run without a subject, or for all runs: how many promises hold, and what that is worth. */
-export function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, speech: Speech): TemplateResult {
+export function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, speech: Speech, above?: unknown): TemplateResult {
   const { say } = speech;
   const promises = run?.promises ?? totals(runs);
   const [held, untold] = [standing(promises, 'holds').length, standing(promises, 'untold').length];
@@ -83,6 +83,7 @@ export function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, 
   return verdictOf({
     text,
     title: text,
+    above,
     second: held === 0 ? say('verdict.little') : `${say('verdict.held', { count: held })} ${limit}`,
   });
 }

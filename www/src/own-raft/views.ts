@@ -20,6 +20,7 @@ import { factsTable, inspector } from './facts.ts';
 import './lines.ts';
 import { logMarks } from './log-marks.ts';
 import type { Screen } from './screen.ts';
+import { hasStrip, isOfService, shardStrip } from './shard-strip.ts';
 import { stallPicture } from './stall.ts';
 
 export function ring({ visit, speech, shown, inspect }: Screen): TemplateResult {
@@ -42,6 +43,9 @@ export function logs({ visit, speech }: Screen): TemplateResult {
     .timeJumpCount=${visit.record}></kvraft-logs>`;
 }
 
+export const servicePicture = (screen: Screen): TemplateResult =>
+  hasStrip(screen.visit.recording.run) ? shardStrip(screen) : html`<div class="picture">${ring(screen)}</div>`;
+
 export function clusterPane(screen: Screen): PaneParts {
   const { visit, speech, view } = screen;
   const finding = visit.explanation?.finding;
@@ -52,6 +56,10 @@ export function clusterPane(screen: Screen): PaneParts {
   const when = visit.isAtStep
     ? speech.say('cluster.step', { step: visit.step + 1 })
     : visit.recording.when(visit.record, speech);
+  if (isOfService(visit.recording.run)) {
+    const picture = isStalled ? stallPicture(finding, speech, screen.open) : servicePicture(screen);
+    return { beside: html`<span class="about">${when}</span>`, view: picture };
+  }
   return {
     beside: html`<span class="about" data-testid="own-yours">${when} · ${leadersText(view, speech)}</span>`,
     view: html`<div class="picture ${isStalled ? 'stalled' : ''}">

@@ -16,6 +16,7 @@ export const accountFindings: Readonly<Record<string, string>> = {
   'summary-no-commit': '自始至终没有提交任何条目。',
   'summary-last-leader': '这个文件里最后一个领导者是任期 {term} 的 {leader}。',
   'summary-later-elections': '文件末尾有 {count} 次选举看不到当选者。',
+  'summary-unjudged': '调用没有被判定，因为{why}。',
   'summary-none-broken': '没有发现被违反的保证。',
   'summary-separate': '更早的第 {time} 秒有一条保证被违反；那是另一个发现。',
   'summary-perhaps-broken': '另有一条保证被违反，它可能就是原因。',

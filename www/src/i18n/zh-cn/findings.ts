@@ -172,6 +172,7 @@ export const findings: Readonly<Record<string, string>> = {
   'untold-hunt': '猎错（hunt）会在故障结束后自己判断进展',
   'untold-calls': '轨迹里没有客户端的调用',
   'untold-budget': '搜索调用的顺序耗时太长',
+  'untold-of-service': '这是服务的运行，不是某个 Raft 的运行',
   'untold-unseen': '测试可以绕过被跟踪的调用写入',
   'untold-other-requests': '有客户端发出了被跟踪的调用解释不了的请求',
   'untold-other-commands': '日志里有被跟踪的调用解释不了的命令',

@@ -1,0 +1,46 @@
+/** The run of a service with shards in Your own Raft: the strip of its configurations, and the runs of its groups. */
+import { problems } from './axe.ts';
+import { expect, test } from './lab.ts';
+
+const run = { e: 'run', version: 1, test: 'TestMoves', unit: 'ms', first: 0 };
+const result = { t: 900, e: 'test', name: 'TestMoves', ok: true };
+const raftOf = (group: number): object[] => [
+  { t: 0, ...run, group, servers: 3 },
+  { t: 0, e: 'start', s: 0 },
+  { t: 100, e: 'state', s: 0, term: 6 + group, role: 'leader' },
+  result,
+];
+const call = { t: 900, e: 'call', client: 1, key: 'a' };
+const lostWrite = [
+  { t: 0, ...run, groups: true },
+  { t: 0, e: 'group', group: 1, servers: [0, 1, 2] },
+  { t: 0, e: 'group', group: 2, servers: [3, 4, 5] },
+  { t: 10, e: 'config', number: 1, shards: [1, 1] },
+  { t: 200, e: 'key', key: 'a', shard: 1 },
+  { t: 400, e: 'config', number: 2, shards: [1, 2] },
+  { t: 500, e: 'config', number: 3, shards: [2, 2] },
+  { ...call, op: 'put', value: 'x', call: 200, return: 300 },
+  { ...call, op: 'get', call: 600, return: 700, answer: '' },
+  { ...result, groups: 2 },
+  ...raftOf(1),
+  ...raftOf(2),
+];
+
+test('a finding is shown over the groups of its shard, and a group opens in the ring', async ({ page }) => {
+  await page.goto('./?lang=en#own-raft');
+  const buffer = Buffer.from(lostWrite.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  await page.getByTestId('own-file').setInputFiles({ name: 'raft.jsonl', mimeType: 'text/plain', buffer });
+  const strip = page.getByTestId('own-shards');
+  await expect(strip.locator('.chosen').locator('th, td')).toHaveText(['Shard 1', 'G1', 'G2']);
+  await expect(strip.locator('.chosen td').last()).toHaveAttribute('colspan', '2');
+  await expect(page.getByText('Configuration 2 gives shard 1 to G2.')).toBeVisible();
+  await expect(page.getByText('gives shard 0')).toHaveCount(0);
+  expect(await problems(page)).toEqual([]);
+
+  await page.getByTestId('own-group-2').press('Enter');
+  await expect(page.getByText('Only the Raft of G2')).toBeVisible();
+  await expect(page.getByTestId('own-yours')).toContainText('term 8');
+  await page.getByTestId('own-to-shards').click();
+  await strip.locator('.chosen td').first().click();
+  await expect(page.getByText('Only the Raft of G1')).toBeVisible();
+});
