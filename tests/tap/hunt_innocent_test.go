@@ -138,6 +138,14 @@ func TestCompactionIsNoLossOfEntriesIfTheBaseIsMisread(t *testing.T) {
 	}
 }
 
+func TestAnOffsetMayBeTheIndexAfterTheSnapshot(t *testing.T) {
+	t.Parallel()
+	folder := variant(t, "lastIncludedIndex", "cut")
+	edit(t, folder, "raft.go", "\tdead  ", "\tlogOffset int\n\tdead  ")
+	edit(t, folder, "snapshot.go", "\trf.compactedInOffice =", "\trf.logOffset = index + 1\n\trf.compactedInOffice =")
+	tap(t, folder, "-virtual -run Snapshot3D").exits(0).trace().says(`"base":(\d\d+),`)
+}
+
 // Until 2020 there is no SnapshotValid.
 func TestASnapshotThatComesAsACommandIsNoMistakeOfRaft(t *testing.T) {
 	t.Parallel()

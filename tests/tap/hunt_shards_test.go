@@ -94,6 +94,13 @@ func TestAMistakeOfRaftIsNotBlamedOnAGroup(t *testing.T) {
 	huntIn(t, "lab/shardkv1", "log-not-persisted", "-seeds 30 -shrink=false -json").exits(1).says(`"layer":"raft"`).lacks(`"layer":"(service|group)"`)
 }
 
+func TestAFindingInTheRaftOfAGroupIsReplayedWithItsService(t *testing.T) {
+	t.Parallel()
+	setenv(t, "KVRAFT_BUG", "forgotten-vote,cleared-vote")
+	found := tap(t, "lab/shardkv1", "-hunt -json -seeds 20 -tries 0").exits(1).finding("two-leaders")
+	tap(t, "lab/shardkv1", "-replay "+found.Trace).exits(1)
+}
+
 func TestTheTestsOfTheseLabsPassInVirtualTimeAndEachGroupIsJudged(t *testing.T) {
 	t.Parallel()
 	tap(t, "lab/shardkv1", "-virtual").exits(0).says(`TestProgressJoin5A \(3 runs\), TestGroupAgain5A \(3 runs\)`)

@@ -55,7 +55,7 @@ func readRecordings(file string) (runs []*recording, err error) {
 			E, Test, Wasm, Layer string
 			Version, Client      int
 			Seed                 *uint64
-			N                    *int
+			N, Group             *int
 			OK                   *bool
 			Nodes, Live          bool
 			Tap                  label
@@ -71,6 +71,8 @@ func readRecordings(file string) (runs []*recording, err error) {
 			return nil, fmt.Errorf("%s is a trace of a module, of nodes or of a live run; the tap replays only its own", file)
 		case l.E == "run" && (l.Version != 1 || l.Test == ""):
 			return nil, fmt.Errorf("%s: line %d does not begin a run of the tap; expected version 1 and a test", file, i+1)
+		case l.E == "run" && l.Group != nil:
+			run = &recording{} // It is played with the run of its service, which comes before it.
 		case l.E == "run":
 			run = &recording{label: l.Tap, file: file, test: l.Test, line: i + 1, seed: l.Seed}
 			runs = append(runs, run)

@@ -242,3 +242,20 @@ fn a_snapshot_that_removes_only_the_placeholder_moves_no_entry() {
         send m=1 s=0 to=1 rpc=append term=1 prevLogIndex=0 prevLogTerm=0 entries=["1:a","1:b"]"#;
     expect(before, &[(r#"state s=0 log=["1:a","1:b"]"#, "")]);
 }
+
+#[test]
+fn a_command_that_repeats_does_not_place_a_log() {
+    let before = r#"start s=0; start s=1; state s=0 term=1 commit=0 base=0 log=[]
+        state s=0 log=["1:x","1:y","1:z","1:x","1:w"]
+        send m=1 s=0 to=1 rpc=append term=1 prevLogIndex=0 prevLogTerm=0 entries=["1:x"] count=5
+        state s=1 term=1 commit=0 base=0 log=["1:x","1:y","1:z","1:x","1:w"]"#;
+    expect(before, &[(r#"state s=0 base=3 log=["1:x","1:w"]"#, "")]);
+}
+
+#[test]
+fn the_groups_of_a_service_are_not_held_against_each_other() {
+    let before = r#"run groups=true; group group=1 servers=[0]; group group=2 servers=[1]
+        config number=1 shards=[1,2]; key key=a shard=0; execute s=0 index=1 text=x
+        holds s=0 key=a values=["x"] index=1"#;
+    expect(before, &[("execute s=1 index=1 text=y", "")]);
+}

@@ -44,9 +44,11 @@ func (v *view) learnBase(shared *learned, snapshot int) {
 		return
 	}
 	for _, field := range v.bases {
-		if snapshot > 0 && field.number(v.raft) == snapshot && v.items().length < len(v.entries) && shared.Load() == nil {
+		base := *field
+		base.ahead = field.number(v.raft) - snapshot
+		if snapshot > 0 && (base.ahead == 0 || base.ahead == 1) && v.items().length < len(v.entries) && shared.Load() == nil {
 			known := *v.layout
-			known.numbers[baseNumber], known.bases = field, nil
+			known.numbers[baseNumber], known.bases = &base, nil
 			shared.Store(&known)
 		}
 	}

@@ -21,6 +21,7 @@ type variable struct {
 	short  string   // its name without the embedded structs
 	routes []string // the ways to it from a type: Raft.log.entries, Log.entries
 	truth  bool     // whether it is true or false, whatever its type
+	ahead  int      // by which its number exceeds the one that it stands for
 }
 
 // The types of fields that hold something other than the server's present state.
@@ -112,7 +113,7 @@ const unknown = -1 << 31
 
 func (v *variable) number(owner unsafe.Pointer) int {
 	if p := v.in(owner); p != nil {
-		return numberAt(p, v.typ.Size(), 0)
+		return numberAt(p, v.typ.Size(), 0) - v.ahead
 	}
 	return unknown
 }

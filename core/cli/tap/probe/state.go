@@ -235,7 +235,7 @@ func (v *view) logChange(base int) (l line) {
 		atomic.StoreInt32(&baseBeginsBelowZero, 1)
 	}
 	// Where the base begins at -1, a base of 0 is a snapshot, which the judges would take for none.
-	isCompacted := v.live <= 1 && (base == 0 || base == -1 || base == unknown && from == 0) && hasSnapshot || base == 0 && atomic.LoadInt32(&baseBeginsBelowZero) == 1
+	isCompacted := v.live <= 1 && (base == 0 || base == -1 || base == unknown && (from == 0 || v.live == 0)) && hasSnapshot || base == 0 && atomic.LoadInt32(&baseBeginsBelowZero) == 1
 	if v.isHidden = from <= 0 && isCompacted; v.isHidden {
 		return l.number("keep", before+1)
 	}

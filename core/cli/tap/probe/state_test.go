@@ -68,3 +68,12 @@ func TestALonePlaceholderIsUnknownAfterASnapshot(t *testing.T) {
 		t.Error("it is taken for an empty log")
 	}
 }
+
+func TestALogWithoutBaseIsUnknownOnceItIsEmptied(t *testing.T) {
+	rf := &raftWithoutBase{log: []indexedItem{{Term: 1}}}
+	v := &view{layout: layoutOf(Source{Raft: rf, Locks: true}), raft: unsafe.Pointer(rf)}
+	v.change()
+	if rf.log = nil; strings.Contains(string(v.change()), `"log"`) {
+		t.Error("its entry is taken for removed")
+	}
+}

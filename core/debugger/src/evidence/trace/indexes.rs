@@ -36,6 +36,8 @@ pub(super) struct Indexes {
     lists: SortedMap<NodeId, List>,
     /// The index of each entry with a command; none for one that occurs at several.
     of_entries: BTreeMap<EntryNumber, Option<i64>>,
+    /// The same by the lists. A message may show only its first entries, and so hide that a command repeats.
+    in_lists: BTreeMap<EntryNumber, Option<i64>>,
     /// Whether messages tell the indexes of entries. Otherwise the lists tell each other.
     has_messages: bool,
     /// Whether a list was placed by its entries; and whether one with a command has got no indexes
@@ -129,6 +131,7 @@ impl Indexes {
     fn anchor(&self, items: &[EntryNumber]) -> Option<i64> {
         // A placeholder may keep the command of any entry.
         let first = items.iter().zip(0..).skip(usize::from(self.uses_placeholder)).take(ANCHORS);
+        let first = first.filter(|(item, _)| self.in_lists.get(item) != Some(&None));
         let mut found = first.filter_map(|(item, at)| Some((*self.of_entries.get(item)?)? - at));
         found.next().filter(|from| found.all(|other| other == *from))
     }
@@ -195,8 +198,12 @@ impl Indexes {
             || list
                 .base
                 .map_or(self.uses_placeholder, |base| base > 0 && change.from <= Some(base));
-        if let (false, Some(from)) = (self.has_messages, change.from) {
-            self.learn_list(from + signed(change.keep), &change.entries, entries);
+        let Some(from) = change.from.map(|from| from + signed(change.keep)) else { return };
+        if !self.has_messages {
+            self.learn_list(from, &change.entries, entries);
+        }
+        for (entry, index) in change.entries.iter().zip(from..) {
+            self.in_lists.entry(*entry).or_insert(Some(index)).take_if(|known| *known != index);
         }
     }
 

@@ -151,11 +151,17 @@ impl<'a> Inquiry<'a> {
         let (writer, written) =
             first.map(|(at, held)| (held.server, *at)).or_else(|| self.server_of(write))?;
         let group = |server| self.sharding.group_of(server);
+        // A group may serve a shard until its move begins.
+        let is_moving = |at: usize| {
+            let since = self.handover(shard, at).map_or(at, |(_, _, before)| before);
+            self.moves(shard).any(|it| (since..at).contains(&it.record))
+        };
         let owns = |journey: &Journey<'_>, server, at: usize| {
             let first = journey.requests.iter().map(|it| it.sent).min().unwrap_or(at);
             let during =
                 self.sharding.configs.iter().map(|it| it.0).filter(|it| (first..at).contains(it));
             during.chain([first]).any(|at| self.sharding.owner(shard, at) == group(server))
+                || !is_moving(at)
         };
         let is_copied = |until: usize| {
             let mut others = changes.iter().filter(|(_, held)| group(held.server) != group(reader));
