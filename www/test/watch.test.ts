@@ -27,7 +27,7 @@ test.each([
 
 test('the secret moves from the address to the tab, until the reader stops watching', () => {
   const [kept, replaceState] = [new Map<string, string>(), vi.fn<() => void>()];
-  vi.stubGlobal('location', { pathname: '/lab/', search: '?lang=en' });
+  vi.stubGlobal('location', { hash: '#own-raft&watch=7300' });
   vi.stubGlobal('history', { state: null, replaceState });
   vi.stubGlobal('sessionStorage', {
     getItem: kept.get.bind(kept),
@@ -35,7 +35,7 @@ test('the secret moves from the address to the tab, until the reader stops watch
     removeItem: kept.delete.bind(kept),
   });
   expect(takeLink(`#own-raft&watch=7300.${LINK.secret}`)).toEqual(LINK);
-  expect(replaceState).toHaveBeenCalledWith(null, '', '/lab/?lang=en#own-raft&watch');
+  expect(replaceState).toHaveBeenCalledWith(null, '', '#own-raft&watch');
   forgetLink({ ...LINK, port: 7301 });
   expect(takeLink('#own-raft&watch')).toEqual(LINK);
   forgetLink(LINK);

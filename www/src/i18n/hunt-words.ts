@@ -140,7 +140,8 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'kind-changed-command': '服务改动了日志里的命令',
   'tap-changed-command': '索引 {index} 的命令在 {server} 应用它之后变了，可见服务和日志共用了一个 map 或切片。',
   'kind-shard-stuck': '分片再也不提供服务',
-  'tap-shard-stuck': '在没有故障的 30 s 里，新 Clerk 的 {call} 没有返回。配置 {number} 把它所在的分片 {shard} 分给了 {group}。',
+  'tap-shard-stuck':
+    '在没有故障的 30 s 里，新 Clerk 的 {call} 没有返回。配置 {number} 把它所在的分片 {shard} 分给了 {group}。',
   'kind-controller-stuck': '控制器始终没有返回',
   'tap-controller-stuck': '在没有故障的 30 s 里，{controller} 的 {method} 没有返回，而且没有别的控制器在工作。',
   'kind-bad-config': '错误的配置',

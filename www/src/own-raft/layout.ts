@@ -7,10 +7,10 @@ import { frame } from '../ui/frame.ts';
 import type { PaneParts } from '../ui/panes.ts';
 import './account.ts';
 import { findingList, judgeList, reportsOf } from './finding-list.ts';
+import { isOfService } from './groups.ts';
 import { placesOf, type Panel } from './panels.ts';
 import './run-overview.ts';
 import type { Screen } from './screen.ts';
-import { isOfService } from './shard-strip.ts';
 import { sourcePane } from './source-pane.ts';
 import { currentStep, storyList } from './story.ts';
 import { timeLine } from './time-line.ts';
@@ -78,11 +78,7 @@ function accountPane(screen: Screen, actions: unknown): TemplateResult {
   const closer = html`<button class="plain" data-testid="own-close-source" @click=${close}>${speech.say('source.close')}</button>`;
   return html`<kvraft-account .recording=${recording} .account=${account} .speech=${speech} .time=${visit.time} .seek=${seek} .open=${open}
     .separate=${explanations} .choose=${(one: ExplanationView) => choose(recording.run, explanations.indexOf(one))}>
-    ${
-      asked === undefined
-        ? picture()
-        : html`<div slot="source">${sourcePane(screen, closer)}</div>`
-    }
+    ${asked === undefined ? picture() : html`<div slot="source">${sourcePane(screen, closer)}</div>`}
     <div slot="actions">${actions}</div>
   </kvraft-account>`;
 }

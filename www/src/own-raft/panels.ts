@@ -2,8 +2,8 @@
 import type { JudgedRun } from '../engine/evidence.ts';
 import type { Places } from '../ui/frame.ts';
 import type { ShownPanels } from '../ui/shown-panels.ts';
+import { isOfService } from './groups.ts';
 import { HUNT } from './hunt/name.ts';
-import { isOfService } from './shard-strip.ts';
 import type { Visit } from './visit.ts';
 
 const UPPER = ['account', 'story', 'cluster', 'source'] as const;

@@ -3,52 +3,11 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 
 import type { ConfigView, JudgedRun } from '../engine/evidence.ts';
 import { timeText } from '../i18n/translate.ts';
+import { family, staysOf, type Stay } from './groups.ts';
 import type { Screen } from './screen.ts';
 
 /** The colours of terms serve for groups. */
 const COLOURS = 8;
-
-/** Configurations in a row that give a shard to one group. */
-export interface Stay {
-  readonly group: number;
-  readonly first: number;
-  readonly count: number;
-}
-
-export function staysOf(configs: readonly ConfigView[], shard: number): readonly Stay[] {
-  const owners = configs.map((config) => config.owners[shard] ?? 0);
-  const firsts = [...owners.keys()].filter((at) => owners[at] !== owners[at - 1]);
-  return firsts.map((first, at) => ({
-    group: owners[first] ?? 0,
-    first,
-    count: (firsts[at + 1] ?? owners.length) - first,
-  }));
-}
-
-/** The runs of a service and of its groups, given any of them. Those of the groups follow the service's. */
-export function family(
-  runs: readonly JudgedRun[],
-  { at }: JudgedRun,
-): { readonly service: JudgedRun | undefined; readonly groups: readonly JudgedRun[] } {
-  const isGroup = (run: JudgedRun): boolean => run.groups?.own !== undefined;
-  const service = runs.filter((run) => run.at <= at && !isGroup(run)).at(-1);
-  const later = runs.slice((service?.at ?? -1) + 1);
-  const end = later.findIndex((run) => !isGroup(run));
-  return { service, groups: end < 0 ? later : later.slice(0, end) };
-}
-
-/** Such a run has no states and no logs. A single server is a service, too. */
-export const isOfService = ({ groups }: JudgedRun): boolean => groups !== undefined && groups.own === undefined;
-
-/** A server as the story calls it, such as `G2.S0`. */
-export function serverName({ groups }: JudgedRun, server: number): string {
-  const all = groups?.of_servers ?? [];
-  const group = all[server];
-  if (group === undefined || new Set(all).size < 2) return `S${server}`;
-  return `G${group}.S${all.slice(0, server).filter((each) => each === group).length}`;
-}
-
-export const hasStrip = ({ groups }: JudgedRun): boolean => 0 < (groups?.configs.length ?? 0);
 
 export function shardStrip({ visit, speech, runs, openAt }: Screen): TemplateResult {
   const { say } = speech;

@@ -3,10 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { ChangeView, SourceView, Variable } from '../engine/evidence.ts';
 import { rule, suspects } from './advice.ts';
+import { serverName } from './groups.ts';
 import { changeText } from './line-text.ts';
 import { placeLink, withPlaces } from './place-link.ts';
 import type { Screen } from './screen.ts';
-import { serverName } from './shard-strip.ts';
 import './source-listing.ts';
 import type { Marks } from './source-listing.ts';
 import { recentPlace, sightOf, splitPlace, type Sight } from './source-sight.ts';

@@ -74,7 +74,12 @@ function verdictOf(parts: { text: string; title: unknown; second: unknown; above
 }
 
 /** For a run without a subject, or for all runs: how many promises hold, and what that is worth. */
-export function balance(runs: readonly JudgedRun[], run: JudgedRun | undefined, speech: Speech, above?: unknown): TemplateResult {
+export function balance(
+  runs: readonly JudgedRun[],
+  run: JudgedRun | undefined,
+  speech: Speech,
+  above?: unknown,
+): TemplateResult {
   const { say } = speech;
   const promises = run?.promises ?? totals(runs);
   const [held, untold] = [standing(promises, 'holds').length, standing(promises, 'untold').length];

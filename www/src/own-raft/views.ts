@@ -17,10 +17,11 @@ import { leadersText } from './correct-run.ts';
 import './diagram.ts';
 import type { KvraftRecordedDiagram } from './diagram.ts';
 import { factsTable, inspector } from './facts.ts';
+import { hasStrip, isOfService } from './groups.ts';
 import './lines.ts';
 import { logMarks } from './log-marks.ts';
 import type { Screen } from './screen.ts';
-import { hasStrip, isOfService, shardStrip } from './shard-strip.ts';
+import { shardStrip } from './shard-strip.ts';
 import { stallPicture } from './stall.ts';
 
 export function ring({ visit, speech, shown, inspect }: Screen): TemplateResult {

@@ -1,8 +1,8 @@
 //! The lines that a hunt adds to a trace, and those of a service with groups.
 
 use super::finding::Statement;
-use super::shards::{Config, Group, Holding};
 use kvraft_engine::sentence::{Fact, Facts};
+use kvraft_engine::types::NodeId;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Mark {
@@ -87,4 +87,33 @@ impl Event {
     pub fn fact(&self, name: &str) -> Option<&Fact> {
         self.facts.iter().find(|(own, _)| *own == name).map(|(_, fact)| fact)
     }
+}
+
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Group {
+    pub id: u64,
+    /// In the order of the numbers that they have in the group.
+    pub servers: Vec<NodeId>,
+}
+
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Config {
+    pub number: u64,
+    /// The group of each shard.
+    pub owners: Vec<u64>,
+}
+
+/// What the memory of a service has for a key, after a change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Holding {
+    pub server: NodeId,
+    /// That the service was last given; none just after its start.
+    pub index: Option<i64>,
+    pub key: String,
+    /// It may have copies from several configurations.
+    pub values: Vec<String>,
+    /// The fields that lead to them, such as `KVServer.data`.
+    pub fields: Vec<String>,
 }

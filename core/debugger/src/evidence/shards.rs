@@ -2,7 +2,7 @@
 
 use super::file::Evidence;
 use super::finding::Statement;
-use super::mark::Mark;
+use super::mark::{Config, Group, Mark};
 use super::run::TestRun;
 use kvraft_engine::sentence::Fact;
 use kvraft_engine::types::NodeId;
@@ -14,35 +14,6 @@ pub struct Sharding<'a> {
     pub groups: Vec<&'a Group>,
     /// Each with the record in which a `Query` first returns it.
     pub configs: Vec<(usize, &'a Config)>,
-}
-
-#[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Group {
-    pub id: u64,
-    /// In the order of the numbers that they have in the group.
-    pub servers: Vec<NodeId>,
-}
-
-#[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Config {
-    pub number: u64,
-    /// The group of each shard.
-    pub owners: Vec<u64>,
-}
-
-/// What the memory of a service has for a key, after a change.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Holding {
-    pub server: NodeId,
-    /// That the service was last given; none just after its start.
-    pub index: Option<i64>,
-    pub key: String,
-    /// It may have copies from several configurations.
-    pub values: Vec<String>,
-    /// The fields that lead to them, such as `KVServer.data`.
-    pub fields: Vec<String>,
 }
 
 #[doc(hidden)]

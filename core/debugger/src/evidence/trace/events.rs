@@ -98,6 +98,22 @@ impl OpenRun {
         self.push(What::Said { server: None }, false);
     }
 
+    /// Keeps the mark of the present line. Returns whether only a service with groups has its kind.
+    fn mark(
+        &mut self,
+        kind: &str,
+        line: &Object<'_>,
+        entries: &mut Entries,
+    ) -> Result<bool, ReadError> {
+        let of_groups = self.place.has_groups.then(|| groups::read(kind, line, &mut self.header));
+        let of_groups = of_groups.transpose()?.flatten();
+        let is_of_groups = of_groups.is_some();
+        if let Some(mark) = of_groups.or_else(|| marks::read(kind, line)) {
+            entries.asides.add_cue(self.line, Cue::Mark(Box::new(mark)));
+        }
+        Ok(is_of_groups)
+    }
+
     /// Reads a line. Returns whether its kind is known.
     pub(super) fn event(
         &mut self,
@@ -116,12 +132,7 @@ impl OpenRun {
             return Ok(true);
         }
         let kind = if self.place.has_groups && kind == "execute" { "apply" } else { kind };
-        let of_groups = self.place.has_groups.then(|| groups::read(kind, line, &mut self.header));
-        let of_groups = of_groups.transpose()?.flatten();
-        let is_of_groups = of_groups.is_some();
-        if let Some(mark) = of_groups.or_else(|| marks::read(kind, line)) {
-            entries.asides.add_cue(number, Cue::Mark(Box::new(mark)));
-        }
+        let is_of_groups = self.mark(kind, line, entries)?;
         // After the result, the tester no longer says what it does to the servers.
         if self.has_result() && !matches!(kind, "call" | "stall" | "unseen") {
             self.text(number);

@@ -5,9 +5,8 @@ use super::marks::texts;
 use super::object::{Member, Object};
 use crate::evidence::error::ReadError;
 use crate::evidence::file::Evidence;
-use crate::evidence::mark::Mark;
+use crate::evidence::mark::{Config, Group, Holding, Mark};
 use crate::evidence::run::TestRun;
-use crate::evidence::shards::{Config, Group, Holding};
 
 pub(super) fn read(
     kind: &str,

@@ -51,6 +51,7 @@ impl Check {
 #[cfg(test)]
 mod tests {
     use super::{Check, TAUGHT};
+    use crate::course::failure::APPLY_ORDER;
     use crate::evidence::catalogue::Kind;
     use crate::node::stages::STAGE_WORDS;
 
@@ -59,9 +60,10 @@ mod tests {
         for (id, codes) in TAUGHT {
             assert!(Check::ALL.iter().any(|check| check.id == *id), "{id}");
             for &code in *codes {
-                let is_known = STAGE_WORDS.iter().any(|word| word.code == code)
-                    || Kind::of_sentence(code).is_some()
-                    || Kind::of_hunt(code).code == code;
+                let is_known =
+                    STAGE_WORDS.iter().chain([&APPLY_ORDER]).any(|word| word.code == code)
+                        || Kind::of_sentence(code).is_some()
+                        || Kind::of_hunt(code).code == code;
                 assert!(is_known, "{id}: {code}");
             }
         }

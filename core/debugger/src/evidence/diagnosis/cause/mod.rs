@@ -296,7 +296,9 @@ impl<'a> Inquiry<'a> {
         let duty = found.duty().map(|duty| duty.code);
         let mut steps = self.steps(found, subject, origin, blamed, &trail);
         let shard = self.shard_of(found).filter(|_| found.topic() == Topic::Service);
-        shard.into_iter().for_each(|shard| self.add_moves(&mut steps, shard));
+        if let Some(shard) = shard {
+            self.add_moves(&mut steps, shard);
+        }
         // Any reply may be right, and the fault that of the Clerk.
         // Nor is an apply the cause of itself: its entry has gone wrong earlier.
         let is_symptom =

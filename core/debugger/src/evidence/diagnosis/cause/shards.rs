@@ -7,11 +7,10 @@ use crate::evidence::catalogue::criterion::{Criterion, USUAL, check};
 use crate::evidence::catalogue::missing;
 use crate::evidence::finding::Statement;
 use crate::evidence::judges::docket::say;
-use crate::evidence::mark::Mark;
+use crate::evidence::mark::{Config, Holding, Mark};
 use crate::evidence::picture::Exchange;
 use crate::evidence::record::What;
 use crate::evidence::report::Place;
-use crate::evidence::shards::{Config, Holding};
 use crate::evidence::source::Form;
 use kvraft_engine::kv::Answer;
 use kvraft_engine::sentence::Word;
@@ -112,6 +111,37 @@ impl<'a> Inquiry<'a> {
         Some((server, journey.applies.iter().copied().rfind(own).unwrap_or(answer)))
     }
 
+    /// Whether a write was acknowledged, or was read, before a later call began.
+    fn is_owed(&self, write: &Call, later: &Call) -> bool {
+        let is_earlier = |call: &&Call| call.returned.is_some_and(|end| end <= later.call);
+        self.case.run.history.calls.iter().filter(is_earlier).any(|call| {
+            if let Outcome::Answered(Answer::Value(value) | Answer::Versioned { value, .. }) =
+                &call.outcome
+            {
+                write.command.values().any(|own| value.contains(&**own))
+            } else {
+                call == write && call.outcome == Outcome::Answered(Answer::Ok)
+            }
+        })
+    }
+
+    /// Whether a server's group has had a shard during a call, or no move of the shard has begun.
+    fn may_serve(
+        &self,
+        journey: &Journey<'_>,
+        server: NodeId,
+        (shard, at): (usize, usize),
+    ) -> bool {
+        let first = journey.requests.iter().map(|it| it.sent).min().unwrap_or(at);
+        let during =
+            self.sharding.configs.iter().map(|it| it.0).filter(|it| (first..at).contains(it));
+        let since = self.handover(shard, at).map_or(at, |(_, _, before)| before);
+        during
+            .chain([first])
+            .any(|at| self.sharding.owner(shard, at) == self.sharding.group_of(server))
+            || !self.moves(shard).any(|it| (since..at).contains(&it.record))
+    }
+
     /// The trail of a call that has missed a write. `writes` has those on its key, the latest first.
     pub(super) fn loss_trail(
         &self,
@@ -119,23 +149,11 @@ impl<'a> Inquiry<'a> {
         writes: &[Journey<'_>],
         shard: usize,
     ) -> Option<Trail> {
-        let is_ok = |call: &Call| call.outcome == Outcome::Answered(Answer::Ok);
-        let is_earlier = |call: &Call| call.returned.is_some_and(|end| end <= wrong.call.call);
-        let shows = |read: &Call, write: &Call| match &read.outcome {
-            Outcome::Answered(Answer::Value(value) | Answer::Versioned { value, .. }) => {
-                write.command.values().any(|own| value.contains(&**own))
-            }
-            _ => false,
-        };
-        let is_owed = |it: &Journey<'_>| {
-            let mut earlier = self.case.run.history.calls.iter().filter(|call| is_earlier(call));
-            is_ok(it.call) && is_earlier(it.call) || earlier.any(|read| shows(read, it.call))
-        };
         let (reader, read) = self.server_of(wrong)?;
         let mut changes = self.changes(wrong.call.command.key());
         changes.retain(|(at, _)| *at < read);
-        let mut own = changes.iter().rev().filter(|(_, held)| held.server == reader);
-        let (last, before) = (own.next(), own.next());
+        let mut at_reader = changes.iter().rev().filter(|(_, held)| held.server == reader);
+        let (last, before) = (at_reader.next(), at_reader.next());
         // A later Put may have replaced a value.
         let has = |held: &Holding, write: usize| {
             let is_put = |it: &&Journey<'_>| it.call.command.to_string().starts_with("put");
@@ -143,26 +161,18 @@ impl<'a> Inquiry<'a> {
             let mut values = later.chain([&writes[write]]).flat_map(|it| it.call.command.values());
             values.any(|value| held.values.iter().any(|it| it.contains(&**value)))
         };
-        let lost = (0..writes.len())
-            .find(|at| is_owed(&writes[*at]) && last.is_none_or(|(_, held)| !has(held, *at)))?;
-        let (write, has) = (&writes[lost], |held: &Holding| has(held, lost));
+        let missed = (0..writes.len()).find(|at| {
+            self.is_owed(writes[*at].call, wrong.call)
+                && last.is_none_or(|(_, held)| !has(held, *at))
+        })?;
+        let (write, has) = (&writes[missed], |held: &Holding| has(held, missed));
         // After ErrMaybe, the last request is not the one that has taken effect.
-        let first = changes.iter().find(|(_, held)| !is_ok(write.call) && has(held));
-        let (writer, written) =
+        let first = changes
+            .iter()
+            .find(|(_, held)| write.call.outcome != Outcome::Answered(Answer::Ok) && has(held));
+        let (author, written) =
             first.map(|(at, held)| (held.server, *at)).or_else(|| self.server_of(write))?;
         let group = |server| self.sharding.group_of(server);
-        // A group may serve a shard until its move begins.
-        let is_moving = |at: usize| {
-            let since = self.handover(shard, at).map_or(at, |(_, _, before)| before);
-            self.moves(shard).any(|it| (since..at).contains(&it.record))
-        };
-        let owns = |journey: &Journey<'_>, server, at: usize| {
-            let first = journey.requests.iter().map(|it| it.sent).min().unwrap_or(at);
-            let during =
-                self.sharding.configs.iter().map(|it| it.0).filter(|it| (first..at).contains(it));
-            during.chain([first]).any(|at| self.sharding.owner(shard, at) == group(server))
-                || !is_moving(at)
-        };
         let is_copied = |until: usize| {
             let mut others = changes.iter().filter(|(_, held)| group(held.server) != group(reader));
             others.any(|(at, held)| *at < until && has(held))
@@ -171,10 +181,10 @@ impl<'a> Inquiry<'a> {
         let fields: Vec<&str> = fields.map(|it| &**it).collect();
 
         let mut trail = match (last, before) {
-            _ if !owns(wrong, reader, read) => {
+            _ if !self.may_serve(wrong, reader, (shard, read)) => {
                 self.served(wrong, why::NOT_OWNER, (shard, read), &fields)
             }
-            _ if !owns(write, writer, written) => {
+            _ if !self.may_serve(write, author, (shard, written)) => {
                 self.served(write, why::NOT_OWNER, (shard, written), &fields)
             }
             (Some(&change @ (at, held)), Some((_, before)))
@@ -185,12 +195,12 @@ impl<'a> Inquiry<'a> {
                 } else {
                     why::REPLACED
                 };
-                self.changed(write, word, change, &fields)
+                Some(self.changed(write, word, change, &fields))
             }
             (Some(&change @ (at, held)), _) if !held.values.is_empty() && at > written => {
-                self.changed(write, why::OLD_COPY, change, &fields)
+                Some(self.changed(write, why::OLD_COPY, change, &fields))
             }
-            _ if group(writer) != group(reader)
+            _ if group(author) != group(reader)
                 && self.arrival(shard, read).is_some_and(|at| at < written) =>
             {
                 self.served(write, why::WRITTEN_AFTER, (shard, written), &fields)
@@ -227,7 +237,7 @@ impl<'a> Inquiry<'a> {
         word: &'static Word,
         (at, held): Change<'_>,
         fields: &[&str],
-    ) -> Option<Trail> {
+    ) -> Trail {
         let slice = self.service_slice(check(&[], &[]));
         let mut setters = self.setters_in(at, fields);
         // A decoder writes through a pointer.
@@ -246,7 +256,7 @@ impl<'a> Inquiry<'a> {
         let steps = [(at, Some(told))].into_iter().chain(request).collect();
         // What a snapshot or a restart has brought is no index's doing.
         let cause = Some(cause).filter(|_| self.command(at).is_some());
-        Some(Trail { cause, blamed: at, steps, places: slice.places() })
+        Trail { cause, blamed: at, steps, places: slice.places() }
     }
 
     /// A server has executed a call that it should have refused.
@@ -260,15 +270,15 @@ impl<'a> Inquiry<'a> {
         let (server, nodes) = (self.actor(at)?, &self.program.nodes);
         let access = self.access(at, fields);
         let is_of_group = |other| self.sharding.group_of(other) == self.sharding.group_of(server);
-        let has_restored = |record: usize| match self.case.run.records[record].what {
-            What::Restored { server: other, .. } => is_of_group(other),
-            What::Crashed { server: other } => other == server,
-            _ => false,
+        let has_restored = |record: usize| {
+            let what = &self.case.run.records[record].what;
+            matches!(*what, What::Restored { server: other, .. } if is_of_group(other))
+                || matches!(*what, What::Crashed { server: other } if other == server)
         };
         // An earlier snapshot cannot have undone the last move.
         let moves = self.moves(shard).filter(|it| it.server.is_some_and(is_of_group));
-        let moved = moves.map(|it| it.record).filter(|it| *it < at).max().unwrap_or(0);
-        let restored = (moved..at).rfind(|it| word != why::SERVED_EARLY && has_restored(*it));
+        let since = moves.map(|it| it.record).filter(|it| *it < at).max().unwrap_or(0);
+        let restored = (since..at).rfind(|it| word != why::SERVED_EARLY && has_restored(*it));
         let decodes = (0..nodes.len()).filter(|node| {
             let function = &nodes[nodes[*node].function];
             let is_restore = function
