@@ -3,6 +3,7 @@ package tests
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -20,6 +21,7 @@ func withMoreBugs(t *testing.T) string {
 		if bug.Is("bad-snapshot") { old.SnapshotIndex++ }
 		if bug.Is("bad-snapshot") || bug.Is("rollback") { applyCh <- old }
 `, "\t\tif bug.Is(\"vote-not-restored", "if bug.Is(\"not-replayed\") { rf.lastApplied = rf.last().Index }\nif bug.Is(\"vote-not-restored")
+	edit(t, folder, "../shardkv1/shardctrler/shardctrler.go", "\tpresent := sck.Query()\n", `if bug.Is("hangs") && next.Num > 2 { select {} }; present := sck.Query()`+"\n")
 	return folder
 }
 
@@ -57,6 +59,14 @@ func TestEachKindHasARun(t *testing.T) {
 		"rollback":       {more, "rollback", 0, "snapshot"},
 		"not-replayed":   {more, "not-replayed", 1, "crash"},
 		"storm":          {more, "storm", 1, "partition"},
+
+		"changed-command":  {"lab/shardkv", "shares-map-with-entry", 0, "all"},
+		"bad-config":       {"lab/shardkv", "order-of-map", 62, "all"},
+		"unbalanced":       {"lab/shardkv", "no-balance", 0, "all"},
+		"shard-stuck":      {"lab/shardkv1", "publishes-after-failure", 12, "all"},
+		"controller-stuck": {filepath.Join(more, "..", "shardkv1"), "hangs", 0, "loss"},
+		"two-holders":      {"lab/kvsrv1/lock", "maybe-is-yes", 1, "all"},
+		"lock-stuck":       {"lab/kvsrv1/lock", "ignores-name", 0, "all"},
 	}
 	rows := regexp.MustCompile(`(?m)^\t\{"([\w-]+)", `).FindAllSubmatch(must(os.ReadFile("../../core/cli/tap/kinds.go")), -1)
 	if len(rows) != len(runs) {

@@ -89,13 +89,6 @@ func TestAFindingFollowsItsShardToALayerAndALine(t *testing.T) {
 	}
 }
 
-func TestAControllerThatHangsAloneIsAFinding(t *testing.T) {
-	t.Parallel()
-	folder := filepath.Join(variant(t), "..", "shardkv1")
-	edit(t, folder, "shardctrler/shardctrler.go", "\tpresent := sck.Query()\n", "\tfor next.Num > 4 {\n\t\tselect {}\n\t}\n\tpresent := sck.Query()\n")
-	huntIn(t, folder, "", "-seeds 10 -tries 0 -json").exits(1).finding("controller-stuck")
-}
-
 func TestACommandThatTheServiceChangesIsNoMistakeOfRaft(t *testing.T) {
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "shares-map-with-entry")

@@ -44,9 +44,8 @@ const LOGGED: &[(&str, &str)] = &[
 ];
 
 /// The tests that hunt a planted bug, and expect its kind of finding.
-const HUNTS: [&str; 5] = [
+const HUNTS: [&str; 4] = [
     "tap/hunt_kinds_test.go",
-    "tap/hunt_shards_test.go",
     "tests/nodes/hunt.rs",
     "tests/nodes/hunt_command.rs",
     "tests/nodes/story.rs",

@@ -4,21 +4,25 @@ package tester
 
 import (
 	"fmt"
-	"sync/atomic"
+	"sync"
 
 	"lab/labrpc"
 )
 
 type Groups struct {
 	Net  *labrpc.Network
-	ends atomic.Int64
+	mu   sync.Mutex
+	ends int
 }
 
 func NewGroups() *Groups { return &Groups{Net: labrpc.MakeNetwork()} }
 
 // MakeEnd makes a new end to the server with this name.
 func (g *Groups) MakeEnd(server string) *labrpc.ClientEnd {
-	name := fmt.Sprint("end", g.ends.Add(1))
+	g.mu.Lock()
+	g.ends++
+	name := fmt.Sprint("end", g.ends)
+	g.mu.Unlock()
 	end := g.Net.MakeEnd(name)
 	g.Net.Connect(name, server)
 	g.Net.Enable(name, true)
@@ -34,7 +38,9 @@ func (g *Groups) MakeEnds(servers []string) (ends []*labrpc.ClientEnd) {
 
 // Isolate disables all ends that were made so far.
 func (g *Groups) Isolate() {
-	for i := g.ends.Load(); i > 0; i-- {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for i := g.ends; i > 0; i-- {
 		g.Net.Enable(fmt.Sprint("end", i), false)
 	}
 }
