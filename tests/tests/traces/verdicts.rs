@@ -244,6 +244,22 @@ fn a_snapshot_that_removes_only_the_placeholder_moves_no_entry() {
 }
 
 #[test]
+fn a_snapshot_of_the_first_entry_moves_no_entry_if_indexes_begin_at_0() {
+    let before = r#"start s=0; start s=1; state s=0 term=1 commit=-1 log=["1:a","1:b"]
+        send m=1 s=0 to=1 rpc=append term=1 prevLogIndex=-1 prevLogTerm=0 entries=["1:a","1:b"]
+        state s=1 term=1 commit=-1 log=["1:a","1:b"]; state s=0 commit=0"#;
+    expect(
+        before,
+        &[
+            (r#"state s=0 log=["1:b"]"#, ""),
+            ("state s=0 log=[]", ""),
+            (r#"crash s=0; start s=0; state s=0 term=1 commit=-1 log=["1:b"]"#, ""),
+            (r#"state s=0 log=["1:c","1:b"]"#, "entries-differ! committed-cut!"),
+        ],
+    );
+}
+
+#[test]
 fn a_command_that_repeats_does_not_place_a_log() {
     let before = r#"start s=0; start s=1; state s=0 term=1 commit=0 base=0 log=[]
         state s=0 log=["1:x","1:y","1:z","1:x","1:w"]

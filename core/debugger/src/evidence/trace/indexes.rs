@@ -79,6 +79,11 @@ impl Indexes {
         [before.winner().or(self.counts_from_zero.then_some(0)), after.winner()]
     }
 
+    /// The index of the first entry that a leader makes.
+    fn first_entry(&self) -> i64 {
+        i64::from(!self.counts_from_zero)
+    }
+
     /// Whether all items of a server's list are known.
     pub(super) fn knows_list(&self, server: NodeId) -> bool {
         self.lists.get(&server).is_some_and(|list| list.is_shown)
@@ -157,7 +162,7 @@ impl Indexes {
             && change.entries.first().is_some_and(|it| list.items.get(1) == Some(it))
             && change.keep == 0;
         self.has_compacted |= has_new_front
-            && (drops_placeholder || list.commit.is_none_or(|commit| commit > 0))
+            && (drops_placeholder || list.commit.is_none_or(|commit| commit >= self.first_entry()))
             && change.keep + change.entries.len() < list.items.len();
         let only_grows = change.keep > 0 && change.keep == list.items.len() && !has_moved;
         list.items.truncate(change.keep);
@@ -220,7 +225,7 @@ impl Indexes {
             let is_stale = list.base.is_some_and(|base| told + signed(list.items.len()) <= base);
             return Some(told).filter(|_| !is_stale);
         }
-        self.has_compacted |= anchor > Some(1);
+        self.has_compacted |= anchor > Some(self.first_entry());
         if list.base.is_none() && (self.has_snapshots || self.has_compacted) {
             return anchor.filter(|_| !self.is_adrift(list));
         }
@@ -231,11 +236,11 @@ impl Indexes {
         if self.counts_placeholder == Some(true) {
             return None;
         }
+        let usual = (base == 0).then_some(if is_blank { 0 } else { self.first_entry() });
         let offsets = &mut self.offsets[usize::from(base > 0)];
         if let Some(anchor) = anchor {
             offsets.add(anchor - base);
         }
-        let usual = (base == 0).then_some(i64::from(!is_blank && !self.counts_from_zero));
         let from = base + usual.filter(|_| is_blank).or(offsets.winner()).or(usual)?;
         Some(from).filter(|from| base == 0 || anchor.is_none_or(|anchor| anchor == *from))
     }
