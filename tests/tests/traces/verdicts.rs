@@ -88,6 +88,12 @@ fn the_first_apply_of_a_life_follows_its_snapshot() {
         from_zero,
         &[("apply s=0 index=1 text=p; test ok=false", ""), (skips, "applied-first!")],
     );
+    let restarted = "run messages=all; start s=0; state s=0 applied=-1 base=-1; apply s=0 index=1
+        apply s=0 index=2; apply s=0 index=3; apply s=0 index=4; start s=0; state s=0 applied=1 base=1";
+    expect(
+        restarted,
+        &[("apply s=0 index=3", ""), ("apply s=0 index=4", "applied-first-after-snapshot!")],
+    );
     for (lines, place) in
         [(skips.to_owned(), "r.go:7"), (skips.replace("=q", "=q at=a.go:9"), "a.go:9")]
     {

@@ -27,6 +27,17 @@ struct Service {
     /// The first `lastApplied` and the last `base` that it has shown in this life.
     resumes_at: Option<i64>,
     base: Option<i64>,
+    /// Whether its Raft counts entries from 0. It may then add 1 to each index that it tells the service.
+    counts_from_zero: bool,
+}
+
+impl Service {
+    /// Whether a snapshot may have the command that is applied with this index.
+    fn may_cover(&self, index: i64) -> bool {
+        Some(index) <= self.snapshot
+            || self.counts_from_zero
+                && Some(index.saturating_sub(1)) <= self.snapshot.max(self.base)
+    }
 }
 
 #[derive(Default)]
@@ -56,6 +67,7 @@ impl Judge {
             } else if let What::Shown { server, state } = what {
                 let service = services.get_or_default(*server);
                 service.resumes_at = service.resumes_at.or(state.applied);
+                service.counts_from_zero |= [state.commit, state.applied].contains(&Some(-1));
                 service.base = state.base.or(service.base);
                 service.snapshot = service.snapshot.max(state.base.filter(|base| *base > 0));
             } else if let What::Compacted { server, index } | What::Restored { server, index } =
@@ -77,7 +89,7 @@ impl Judge {
             let in_log =
                 command_before(case, log, index, entry).filter(|_| !case.traits.has_no_ops);
             let known = commands.range(..index).next_back().copied();
-            let is_skipped = |one: &i64| Some(*one) > service.snapshot && !case.predates(*one);
+            let is_skipped = |one: &i64| !service.may_cover(*one) && !case.predates(*one);
             let Some(skipped) = known.max(in_log).filter(is_skipped) else {
                 continue;
             };
