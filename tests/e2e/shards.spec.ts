@@ -21,20 +21,26 @@ const lostWrite = [
   { t: 500, e: 'config', number: 3, shards: [2, 2] },
   { ...call, op: 'put', value: 'x', call: 200, return: 300, answer: 'ok' },
   { ...call, op: 'get', call: 600, return: 700, answer: 'no-key' },
-  { ...result, groups: 2 },
+  { ...result, groups: 3 },
   ...raftOf(1),
   ...raftOf(2),
+  ...raftOf(1),
 ];
+const fileOf = (lines: object[]) => ({
+  name: 'raft.jsonl',
+  mimeType: 'text/plain',
+  buffer: Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join('')),
+});
 
 test('a finding is shown over the groups of its shard, and a group opens in the ring', async ({ page }) => {
   await page.goto('./?lang=en#own-raft');
-  const buffer = Buffer.from(lostWrite.map((line) => `${JSON.stringify(line)}\n`).join(''));
-  await page.getByTestId('own-file').setInputFiles({ name: 'raft.jsonl', mimeType: 'text/plain', buffer });
+  await page.getByTestId('own-file').setInputFiles(fileOf(lostWrite));
   const strip = page.getByTestId('own-shards');
   await expect(strip.locator('.chosen').locator('th, td')).toHaveText(['Shard 1', 'G1', 'G2']);
   await expect(strip.locator('.chosen td').last()).toHaveAttribute('colspan', '2');
   await expect(page.getByText('Configuration 2 gives shard 1 to G2.')).toBeVisible();
   await expect(page.getByText('gives shard 0')).toHaveCount(0);
+  await expect(strip.getByRole('button')).toHaveText(['G1', 'G2', 'G1 (2)']);
   expect(await problems(page)).toEqual([]);
 
   await page.getByTestId('own-group-2').press('Enter');
@@ -43,4 +49,23 @@ test('a finding is shown over the groups of its shard, and a group opens in the 
   await page.getByTestId('own-to-shards').click();
   await strip.locator('.chosen td').first().click();
   await expect(page.getByText('Only the Raft of G1')).toBeVisible();
+});
+
+test('the lines call a server by its group', async ({ page }) => {
+  await page.goto('./?lang=en#own-raft');
+  const executes = { t: 15, e: 'apply', s: 4, index: 1, text: 'x' };
+  await page.getByTestId('own-file').setInputFiles(fileOf([...lostWrite.slice(0, 4), executes, ...lostWrite.slice(4)]));
+  await page.getByRole('button', { name: 'Your lines' }).click();
+  await expect(page.getByTestId('own-lines')).toContainText('G2.S1');
+});
+
+test('the shard of a finding stays in view among many', async ({ page }) => {
+  await page.goto('./?lang=en#own-raft');
+  const others = Array.from({ length: 30 }, () => 1);
+  const moved = lostWrite.map((line) => {
+    if ('shards' in line) return { ...line, shards: [...others, ...(line.shards as number[])] };
+    return 'shard' in line ? { ...line, shard: 31 } : line;
+  });
+  await page.getByTestId('own-file').setInputFiles(fileOf(moved));
+  await expect(page.getByRole('rowheader', { name: 'Shard 31' })).toBeInViewport();
 });

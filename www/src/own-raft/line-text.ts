@@ -14,9 +14,15 @@ export interface LineWords {
 const ROLES = ['follower', 'candidate', 'leader'] as const;
 
 /** `step` is the sentence that a story has for the line. */
-export function lineWords(line: LineView, isText: boolean, speech: Speech, step?: PhraseView): LineWords {
+export function lineWords(
+  line: LineView,
+  isText: boolean,
+  speech: Speech,
+  step?: PhraseView,
+  nameOf = (server: number): string => `S${server}`,
+): LineWords {
   const { kind, server, peer, fields, text } = line;
-  const ends = [server, peer].flatMap((end) => (end === undefined ? [] : [`S${end}`]));
+  const ends = [server, peer].flatMap((end) => (end === undefined ? [] : [nameOf(end)]));
   const who = (kind === 'receive' || kind === 'back' ? ends.reverse() : ends).join(' → ');
   if (isText) return { line, who, what: text, whole: text };
   const parts = [

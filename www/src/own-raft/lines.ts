@@ -7,6 +7,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
 import { extentOf, rowAt, topOf, type Scroll } from '../ui/virtual-rows.ts';
 import { commonStyles } from './common.styles.ts';
+import { serverName } from './groups.ts';
 import { linesStyles } from './lines.styles.ts';
 import { aroundPlaces, placeLink, placesIn, type OpenPlace } from './place-link.ts';
 import { lastUpTo, type Recording } from './recording.ts';
@@ -80,7 +81,7 @@ export class KvraftRecordedLines extends LitElement {
           @input=${(event: Event) => (this.query = valueOf(event))} />
         <select aria-label=${say('fact.server')} @change=${(event: Event) => (this.server = valueOf(event) === '' ? undefined : Number(valueOf(event)))}>
           <option value="">${say('search.all')}</option>
-          ${Array.from({ length: servers }, (_, i) => html`<option value=${i + first} ?selected=${i + first === this.server}>S${i + first}</option>`)}
+          ${Array.from({ length: servers }, (_, i) => html`<option value=${i + first} ?selected=${i + first === this.server}>${serverName(this.recording.run, i + first)}</option>`)}
         </select>
         <span class="muted" role="status">${say('lines', { count: this.#found.length })}</span>
       </div>

@@ -9,6 +9,7 @@ import { termsOf } from '../engine/past-commit.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { ForgottenCommits } from './forgotten-commits.ts';
+import { serverName } from './groups.ts';
 import { lineWords, spelled, type LineWords } from './line-text.ts';
 import { variablesOf } from './source-text.ts';
 import type { Speech } from './speech.ts';
@@ -193,7 +194,7 @@ export class Recording {
 
   words(record: number, speech: Speech): LineWords | undefined {
     const line = this.core.line(record);
-    return line && lineWords(line, this.isText, speech, this.#told.get(record));
+    return line && lineWords(line, this.isText, speech, this.#told.get(record), (server) => serverName(this.run, server));
   }
 
   /** The id that the views have for a server of the source. */

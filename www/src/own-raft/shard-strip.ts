@@ -22,8 +22,11 @@ export function shardStrip({ visit, speech, runs, openAt }: Screen): TemplateRes
 
   const way = (group: JudgedRun): TemplateResult => {
     const id = group.groups?.own ?? 0;
+    // A test may make a group anew under the same id.
+    const earlier = groups.filter((each) => each.groups?.own === id).indexOf(group);
+    const name = (id === 0 ? say('shards.controller') : `G${id}`) + (earlier === 0 ? '' : ` (${earlier + 1})`);
     return html`<button class=${id === acting ? 'acting' : ''} data-testid="own-group-${id}" .style=${ids.includes(id) ? colour(id) : ''}
-      @click=${() => openAt(group, visit.time)}>${id === 0 ? say('shards.controller') : `G${id}`}</button>`;
+      @click=${() => openAt(group, visit.time)}>${name}</button>`;
   };
   const cell = ({ group, first, count }: Stay): TemplateResult => {
     const own = runOf(group);
@@ -115,6 +118,11 @@ export const shardStyles = css`
     border-radius: var(--round-1);
     background: color-mix(in srgb, var(--group) 22%, transparent);
     cursor: pointer;
+  }
+  .shards .chosen {
+    position: sticky;
+    inset-block: 0;
+    background: var(--paper);
   }
   .shards .chosen td {
     padding-block: var(--gap-1);

@@ -1,7 +1,8 @@
 /** A run that stands still: the places that wait for each other, or the one that holds a lock and those that want it. */
 import { css, html, nothing, type TemplateResult } from 'lit';
 
-import type { DiagnosisView, WaitView } from '../engine/evidence.ts';
+import type { DiagnosisView, JudgedRun, WaitView } from '../engine/evidence.ts';
+import { serverName } from './groups.ts';
 import { placeLink, type OpenPlace } from './place-link.ts';
 import { withCode, type Speech } from './speech.ts';
 import { groups } from './summary.ts';
@@ -9,7 +10,7 @@ import { groups } from './summary.ts';
 /** The most places that are drawn, in the cycle and beside it. */
 const PLACES_MAX = 12;
 
-export function stallPicture(finding: DiagnosisView, speech: Speech, open: OpenPlace): TemplateResult {
+export function stallPicture(finding: DiagnosisView, run: JudgedRun, speech: Speech, open: OpenPlace): TemplateResult {
   const { server, at, cycle, waiting = [] } = finding;
   const { say } = speech;
   const others = groups(
@@ -20,7 +21,7 @@ export function stallPicture(finding: DiagnosisView, speech: Speech, open: OpenP
     .slice(0, PLACES_MAX)
     .map((same) => html`<span>${placeLink(same[0], open)}${same.length === 1 ? '' : ` × ${same.length}`}</span>`);
   const holder = html`<div class="waiter holder">
-    <b>${server === undefined ? say('stall.holder') : say('stall.holds', { server: `S${server}` })}</b>
+    <b>${server === undefined ? say('stall.holder') : say('stall.holds', { server: serverName(run, server) })}</b>
     ${at === undefined ? nothing : placeLink(at, open)}
   </div>`;
   return html`<div class="stall scroll" role="group" tabindex="0" aria-label=${say('tab.stall')} data-testid="own-stall">

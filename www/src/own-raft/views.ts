@@ -58,13 +58,15 @@ export function clusterPane(screen: Screen): PaneParts {
     ? speech.say('cluster.step', { step: visit.step + 1 })
     : visit.recording.when(visit.record, speech);
   if (isOfService(visit.recording.run)) {
-    const picture = isStalled ? stallPicture(finding, speech, screen.open) : servicePicture(screen);
+    const picture = isStalled
+      ? stallPicture(finding, visit.recording.run, speech, screen.open)
+      : servicePicture(screen);
     return { beside: html`<span class="about">${when}</span>`, view: picture };
   }
   return {
     beside: html`<span class="about" data-testid="own-yours">${when} · ${leadersText(view, speech)}</span>`,
     view: html`<div class="picture ${isStalled ? 'stalled' : ''}">
-      ${isStalled ? stallPicture(finding, speech, screen.open) : ring(screen)}
+      ${isStalled ? stallPicture(finding, visit.recording.run, speech, screen.open) : ring(screen)}
       <div class="pane logs"><div class="head"><h2>${speech.t('tab.logs')}</h2></div>${logs(screen)}</div>
     </div>`,
   };
