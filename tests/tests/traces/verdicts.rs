@@ -266,6 +266,15 @@ fn a_snapshot_of_the_first_entry_moves_no_entry_if_indexes_begin_at_0() {
 }
 
 #[test]
+fn entries_that_come_with_a_snapshot_do_not_place_a_log() {
+    let before = r#"start s=0; start s=1; state s=0 term=1 commit=3 log=["1:a","1:b","1:c"]
+        send m=1 s=0 to=1 rpc=append term=1 prevLogIndex=0 prevLogTerm=0 entries=["1:a"] count=3
+        state s=1 term=1 commit=3 log=["1:a","1:b","1:c"]; state s=0 log=["1:b","1:c"]"#;
+    let send = r#"send m=2 s=0 to=2 rpc=append term=1 prevLogIndex=0 entries=["1:b","1:c"]"#;
+    expect(before, &[(&format!("{send} SnapshotValid=true"), "")]);
+}
+
+#[test]
 fn a_command_that_repeats_does_not_place_a_log() {
     let before = r#"start s=0; start s=1; state s=0 term=1 commit=0 base=0 log=[]
         state s=0 log=["1:x","1:y","1:z","1:x","1:w"]

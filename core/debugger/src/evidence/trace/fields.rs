@@ -113,9 +113,13 @@ pub(super) fn request(
     fields: &Object<'_>,
     entries: &mut Entries,
 ) -> Result<Content, ReadError> {
-    let asks_first =
-        |field: Member<'_>| field.json == "true" && field.name.to_ascii_lowercase().contains("pre");
-    let rpc = if rpc == Rpc::Vote && fields.members().any(asks_first) { Rpc::PreVote } else { rpc };
+    // One handler may serve two kinds of request, which a flag tells apart.
+    let has_flag = |word| {
+        let is_it = |field: Member<'_>| field.name.to_ascii_lowercase().contains(word);
+        fields.members().any(|field| field.json == "true" && is_it(field))
+    };
+    let rpc = if rpc == Rpc::Vote && has_flag("pre") { Rpc::PreVote } else { rpc };
+    let rpc = if rpc == Rpc::Append && has_flag("snapshot") { Rpc::Snapshot } else { rpc };
     let [term, sender, commit, index, index_term] = of_request(rpc);
     let list = fields.nullable(ENTRIES).map(|list| {
         if list.is_null() { Ok(Vec::new()) } else { list.list(|item| entry(item, entries)) }
