@@ -146,6 +146,14 @@ func TestAnOffsetMayBeTheIndexAfterTheSnapshot(t *testing.T) {
 	tap(t, folder, "-virtual -run Snapshot3D").exits(0).trace().says(`"base":(\d\d+),`)
 }
 
+func TestAMessageOfAnotherKindOnApplyChIsNoRestart(t *testing.T) {
+	t.Parallel()
+	raft := variant(t, "\tindex, op := message.", "\tif !message.CommandValid {\n\t\treturn\n\t}\n\tindex, op := message.")
+	edit(t, raft, "raft.go", "\t\trf.lastApplied = index\n", "\t\trf.lastApplied = index\n\t\tapplyCh <- ApplyMsg{}\n")
+	service := filepath.Join(raft, "..", "kvraft")
+	huntIn(t, service, "table-not-in-snapshot", "-seeds 60 -shrink=false -json").exits(1).says(`"kind":"twice"`).lacks(`"layer":"raft"`)
+}
+
 // Until 2020 there is no SnapshotValid.
 func TestASnapshotThatComesAsACommandIsNoMistakeOfRaft(t *testing.T) {
 	t.Parallel()

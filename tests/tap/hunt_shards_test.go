@@ -100,6 +100,13 @@ func TestAMistakeOfRaftIsNotBlamedOnAGroup(t *testing.T) {
 	huntIn(t, "lab/shardkv1", "log-not-persisted", "-seeds 30 -shrink=false -json").exits(1).says(`"layer":"raft"`).lacks(`"layer":"(service|group)"`)
 }
 
+// The controller never restarts, so only the Rafts of the groups lose their logs.
+func TestTheRaftOfAGroupIsNotBlamedForAConfiguration(t *testing.T) {
+	t.Parallel()
+	huntIn(t, "lab/shardkv", "no-balance,log-not-persisted", "-seeds 30 -shrink=false -json").exits(1).
+		says(`"kind":"unbalanced"`).lacks(`"kind":"unbalanced".*"layer":"raft"`)
+}
+
 func TestAFindingInTheRaftOfAGroupIsReplayedWithItsService(t *testing.T) {
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "forgotten-vote,cleared-vote")

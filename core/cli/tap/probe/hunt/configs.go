@@ -75,7 +75,8 @@ func (w *sharded) ofConfig(kind string, says sentence, shard int, c probe.Config
 }
 
 func (w *sharded) blameController(f *finding) *finding {
-	if f.Layer = "controller"; w.suspicion != nil {
+	isBeneath := func(g *group) bool { return g.id == 0 && g.isSuspect }
+	if f.Layer = "controller"; slices.ContainsFunc(w.groups, isBeneath) {
 		f.Layer = "raft"
 	}
 	return f

@@ -15,6 +15,7 @@ type group struct {
 	prefix       string // of the names of its servers
 	isSpared     bool   // from crashes
 	lacksRaft    bool
+	isSuspect    bool     // whether its Raft has done something wrong beneath its service
 	isOff        bool     // for the rest of the run
 	members      []*actor // a part of the world's servers
 	first        int      // the number of the first of them

@@ -41,6 +41,12 @@ func (w *world) suspect(problem *finding) {
 	}
 }
 
+// suspectAt does that for what a server's service has received.
+func (w *store) suspectAt(a *actor, problem *finding) {
+	a.group.isSuspect = a.group.isSuspect || problem != nil
+	w.suspect(problem)
+}
+
 func (w *world) Took(channel, message any) {
 	if own, isOwn := w.workload.(*raftAlone); isOwn {
 		if w.guest != nil && probe.PresentTeam() == nil {
@@ -67,14 +73,15 @@ func (w *store) took(a *actor, message any) {
 		w.tookCommand(a, m)
 	} else if m.IsSnapshot {
 		if at := w.snapshots[string(m.Data)]; at != nil && !slices.Contains(at, m.Index) {
-			w.suspect(found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.Index, "actual", at[0]))
+			w.suspectAt(a, found("bad-snapshot", saysBadSnapshot, "server", a, "index", m.Index, "actual", at[0]))
 		} else if at == nil {
-			w.suspect(w.changed(a, m))
+			w.suspectAt(a, w.changed(a, m))
 		}
 		if !lab.Conditional && (m.Index > 0 || len(m.Data) > 0) {
-			w.suspect(w.install(a, m.Index))
+			w.suspectAt(a, w.install(a, m.Index))
 		}
 	}
+	a.hasTaken = true
 	w.dawdle(a, m.Index)
 }
 
@@ -91,7 +98,7 @@ func (l *layers) changed(a *actor, m probe.Applied) (problem *finding) {
 }
 
 func (w *store) tookCommand(a *actor, m probe.Applied) {
-	if _, data := readDisk(a.disk); a.applied < 0 && lab.HasSnapshots {
+	if _, data := readDisk(a.disk); a.applied < 0 && !a.hasTaken && lab.HasSnapshots {
 		// This is its first command after a restart, and the service has read the snapshot on the disk.
 		if at := w.snapshots[string(data)]; at == nil {
 			w.isBlind = true
@@ -103,7 +110,7 @@ func (w *store) tookCommand(a *actor, m probe.Applied) {
 		problem.Layer, a.applied = "service", m.Index
 		w.breaks(problem)
 	} else if problem == nil || problem.Kind != "repeat" || !lab.Conditional {
-		w.suspect(problem)
+		w.suspectAt(a, problem)
 		a.applied = m.Index
 	}
 }
@@ -115,7 +122,7 @@ func (w *world) Installed(index int) {
 	mu.Unlock()
 }
 
-func (w *store) installed(a *actor, index int) { w.suspect(w.install(a, index)) }
+func (w *store) installed(a *actor, index int) { w.suspectAt(a, w.install(a, index)) }
 
 // blame names the layer of a wrong result, if the run tells it.
 func (w *store) blame(f *finding) *finding {

@@ -45,6 +45,7 @@ func (w *world) leads(a *actor, term int) {
 		if !w.broken["two-leaders"] {
 			w.tell(nil, step{Step: "leader", S: a.id(), Term: term}, "%v becomes the leader of term %d, too.", a, term)
 		}
+		g.isSuspect = true
 		w.breaks(found("two-leaders", saysTwoLeaders, "other", g.members[first], "server", a, "term", term))
 	}
 	if known {

@@ -25,6 +25,7 @@ type server struct {
 	newRound   chan struct{}     // closed when that changes; nil if nobody waits for it
 	applied    int               // the last index that its service has; -1 if that is unknown
 	hasApplied bool              // any command, in this life
+	hasTaken   bool              // any message from applyCh, in this life
 	hasNews    bool              // whether it has applied a command after its last snapshot
 	thawed     chan struct{}     // closed when its pause ends; nil unless it is paused
 	held       map[string]string // what the trace last showed of each key in its service
