@@ -160,7 +160,9 @@ function takeOver(module: Compiled, name: string, seed: number): Cluster {
   let text = '';
   runTest(module, { test: name, seed, module: '' }, (piece) => (text += piece));
   const found = linesOf(text).filter(({ e }) => e !== 'call');
-  const from = found[Math.floor(found.length * 0.75)]?.t ?? 0;
+  // A take-over waits while a server starts, which takes less than a millisecond.
+  const isNearStart = ({ t }: Line): boolean => found.some((line) => line.e === 'start' && Math.abs(line.t - t) < 1000);
+  const from = found.slice(Math.floor(found.length * 0.75)).find((line) => !isNearStart(line))?.t ?? 0;
   const cluster = new Cluster(module, { test: name, seed, from });
   const end = cluster.lines.findIndex((line) => line['step'] === 'live');
   expect(cluster.now).toBe(from);

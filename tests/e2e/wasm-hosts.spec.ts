@@ -82,16 +82,20 @@ test('the same actions give the same live run in Chromium, in Firefox and in the
   }
 });
 
-test('a failure is shrunk, and its link and its trace repeat it @platforms', async ({ page }) => {
-  const module = readFileSync(await buildModule('stale-votes'));
-  const found = command(module, '--test', 'Figure8', '--seeds', '0..200', '--shrink', '--json');
+/** The first failure from a seed on that has a needless decision. In a short run, the failure may need them all. */
+function shrunkFailure(module: Buffer, from: number): { trace: string; replay: string } {
+  const found = command(module, '--test', 'Figure8', '--seeds', `${from}..200`, '--shrink', '--json');
   expect(found.code, found.text).toBe(1);
-  const trace = found.trace();
   const { story, replay, verdict } = JSON.parse(found.text) as { story: string[]; replay: string; verdict: string };
   const [before = 0, after = 0] = story[0]?.match(/\d+/g)?.map(Number) ?? [];
   expect(verdict).toBe('broken');
-  expect(after).toBeLessThan(before);
   expect(story).toHaveLength(after + 2);
+  return after < before ? { trace: found.trace(), replay } : shrunkFailure(module, Number(replay.split('.')[1]) + 1);
+}
+
+test('a failure is shrunk, and its link and its trace repeat it @platforms', async ({ page }) => {
+  const module = readFileSync(await buildModule('stale-votes'));
+  const { trace, replay } = shrunkFailure(module, 0);
   const again = command(module, '--replay', 'raft.jsonl');
   expect([again.code, again.trace()]).toEqual([1, trace]);
   await page.goto(`./?lang=en#own-raft&wasm=${replay}`);
