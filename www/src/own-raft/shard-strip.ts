@@ -22,7 +22,7 @@ export function shardStrip({ visit, speech, runs, openAt }: Screen): TemplateRes
 
   const way = (group: JudgedRun): TemplateResult => {
     const id = group.groups?.own ?? 0;
-    // A test may make a group anew under the same id.
+    // A test may create a second group with the same id.
     const earlier = groups.filter((each) => each.groups?.own === id).indexOf(group);
     const name = (id === 0 ? say('shards.controller') : `G${id}`) + (earlier === 0 ? '' : ` (${earlier + 1})`);
     return html`<button class=${id === acting ? 'acting' : ''} data-testid="own-group-${id}" .style=${ids.includes(id) ? colour(id) : ''}
