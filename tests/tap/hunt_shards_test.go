@@ -70,6 +70,23 @@ func TestNoCorrectHabitIsAccusedAndWhatIsUnwrittenIsNoticed(t *testing.T) {
 	}
 }
 
+// The course suggests that as an extension.
+func TestAControllerMayKeepItsConfigurationsInAServiceWithRaft(t *testing.T) {
+	t.Parallel()
+	folder := filepath.Join(variant(t), "..", "shardkv1")
+	edit(t, folder, "shardctrler/shardctrler.go", `kvsrv "lab/kvsrv1"`, `kvsrv "lab/kvraft1"`,
+		"reply.Err == kvsrv.OK", `reply.Err == "OK"`, "reply.Err == kvsrv.OK", `reply.Err == "OK"`,
+		"tester.ServerName(0, 0)", "[]string{tester.ServerName(0, 0), tester.ServerName(0, 1), tester.ServerName(0, 2)}",
+		"next.String(), next.Num-1", "next.String(), kvsrv.Tversion(next.Num-1)", "next.String(), present.Num", "next.String(), kvsrv.Tversion(present.Num)")
+	o := tap(t, folder, "-hunt -json -seeds 30 -faults all").exits(0)
+	if findings, summary := o.objects(); len(findings)+len(summary.Unwritten) > 0 {
+		t.Error(o.output)
+	}
+	// Both services have a Restore.
+	setenv(t, "KVRAFT_BUG", "first-shards-return")
+	tap(t, folder, "-hunt -jobs 1 -seeds 100 -failfast -tries 60").exits(1).says(`server\.go:\d+ in KVServer\.Restore`, "servers of your groups").lacks("kvraft1/")
+}
+
 func TestAFindingFollowsItsShardToALayerAndALine(t *testing.T) {
 	t.Parallel()
 	for bug, patterns := range map[string][]string{

@@ -41,7 +41,7 @@ func (l *lab) entries() map[string]*function {
 			"StartController": in(controller, "StartServer"), "MakeController": in(controller, "MakeClerk")}
 	}
 	return map[string]*function{"StartServerShardGrp": l.find("StartServerShardGrp"), "MakeClerk": in(service, "MakeClerk"),
-		"StartKVServer": l.find("StartKVServer"), "MakeShardCtrler": in(controller, "MakeShardCtrler"), "MakeShardConfig": l.find("MakeShardConfig")}
+		"StartKVServer": in(l.configStore(), "StartKVServer"), "MakeShardCtrler": in(controller, "MakeShardCtrler"), "MakeShardConfig": l.find("MakeShardConfig")}
 }
 
 func sortedNames(entries map[string]*function) (names []string) {

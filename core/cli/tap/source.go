@@ -185,6 +185,9 @@ func (f *file) functions() (all []*function) {
 	return all
 }
 
+// imports is false for nil.
+func (p *pkg) imports(other *pkg) bool { return p != nil && contains(p.Imports, other.ImportPath) }
+
 func (p *pkg) function(name string) *function {
 	for _, fn := range p.functions() {
 		if fn.name == name {

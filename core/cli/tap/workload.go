@@ -74,6 +74,21 @@ func (l *lab) controller() *pkg {
 	return nil
 }
 
+// configStore returns the service in which a controller keeps its configurations since 2025, or nil. That is kvsrv, unless
+// the controller imports only kvraft. The Clerks of both can use kvsrv.
+func (l *lab) configStore() *pkg {
+	var store *pkg
+	for _, p := range l.packages {
+		if p.function("StartKVServer") != nil && l.controller().imports(p) && (store == nil || p.Name == "kvsrv") {
+			store = p
+		}
+	}
+	if store == nil {
+		return l.owner("StartKVServer")
+	}
+	return store
+}
+
 // isPolled returns whether it has shards in the form that they had until 2024.
 func (l *lab) isPolled() bool { return l.workload == sharded && l.target.function("key2shard") != nil }
 

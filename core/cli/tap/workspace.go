@@ -30,6 +30,7 @@ type listed struct {
 	Dir, Name, ImportPath                        string
 	Standard                                     bool
 	GoFiles, CgoFiles, TestGoFiles, XTestGoFiles []string
+	Imports                                      []string
 	Module                                       *struct {
 		Path, Dir string
 		Main      bool

@@ -2,7 +2,7 @@
 
 package hunt
 
-// The sharding lab since 2025. A controller moves the shards itself, and keeps the configurations in kvsrv.
+// The sharding lab since 2025. A controller moves the shards itself, and keeps the configurations in kvsrv or kvraft.
 
 import (
 	"reflect"
@@ -32,11 +32,20 @@ type proposal struct {
 }
 
 func newControlled(w *world, _ int) workload {
-	c := &controlled{sharded: newSharded(w, func() { w.addLoneServer() }, 1), asked: map[*group]bool{}}
+	c := &controlled{sharded: newSharded(w, w.addConfigStore, 1), asked: map[*group]bool{}}
 	c.forClerk = func(a *actor) supplies {
 		return supplies{values: []reflect.Value{w.construct(a, "MakeShardCtrler", supplies{})}}
 	}
 	return c
+}
+
+// addConfigStore knows kvraft by its last parameter, maxraftstate.
+func (w *world) addConfigStore() {
+	if start := lab.offered["StartKVServer"].Type(); start.In(start.NumIn()-1).Kind() == reflect.Int {
+		w.addGroup(0, 3, "StartKVServer").isSpared = true
+	} else {
+		w.addLoneServer()
+	}
 }
 
 func (w *controlled) open() {

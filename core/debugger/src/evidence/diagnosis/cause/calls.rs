@@ -218,7 +218,8 @@ impl Inquiry<'_> {
                 && body.iter().any(|it| it.uses.contains(&"Encode()"))
         });
         let is_in_group = index(first).map(|it| it.0) == index(second).map(|it| it.0);
-        let save = saves.take(usize::from(is_in_group && !journey.applies.iter().any(is_own)));
+        let save = (self.nearest_to(second, saves))
+            .filter(|_| is_in_group && !journey.applies.iter().any(is_own));
         let slice =
             self.service_slice(check(&[], &[Table])).nodes(second, save, missing::NEEDS_TABLE);
         let slice = slice.nodes(second, self.stores(journey, second), why::EXECUTES);

@@ -287,7 +287,7 @@ impl<'a> Inquiry<'a> {
                 .any(|it| it.to_lowercase().contains("restore") || it.contains("napshot"));
             restored.is_some() && is_restore && nodes[*node].uses.contains(&"Decode()")
         });
-        let decodes: Vec<_> = decodes.filter(|it| !self.program.is_of_raft(*it)).take(1).collect();
+        let decodes = self.nearest_to(at, decodes.filter(|it| !self.program.is_of_raft(*it)));
         let slice = self.service_slice(check(&[], &[])).nodes(at, decodes, missing::NEEDS_OWNERS);
         let places = slice.nodes(at, access, why::EXECUTES).places();
         let more: Vec<_> = restored

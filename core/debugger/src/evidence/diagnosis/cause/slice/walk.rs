@@ -43,6 +43,17 @@ impl Inquiry<'_> {
             .collect()
     }
 
+    /// The first of some nodes that is in a file which a record has run, or else the first.
+    /// A program may have several services, each with its own functions for snapshots.
+    pub(in super::super) fn nearest_to(
+        &self,
+        record: usize,
+        found: impl Iterator<Item = usize>,
+    ) -> Option<usize> {
+        let (ran, nodes) = (self.statements(record), &self.program.nodes);
+        found.min_by_key(|at| ran.iter().all(|it| nodes[*it].file != nodes[*at].file))
+    }
+
     pub(in super::super) fn has_run(&self, record: usize, at: usize) -> bool {
         let nodes = &self.program.nodes;
         let node = &nodes[nodes[at].statement];
