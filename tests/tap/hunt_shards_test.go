@@ -3,7 +3,9 @@ package tests
 // The labs with shards, with a single server, and with a lock.
 
 import (
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -85,6 +87,24 @@ func TestAControllerMayKeepItsConfigurationsInAServiceWithRaft(t *testing.T) {
 	// Both services have a Restore.
 	setenv(t, "KVRAFT_BUG", "first-shards-return")
 	tap(t, folder, "-hunt -jobs 1 -seeds 100 -failfast -tries 60").exits(1).says(`server\.go:\d+ in KVServer\.Restore`, "servers of your groups").lacks("kvraft1/")
+}
+
+func TestOnlyAClerkThatAsksAGroupAfterAMoveIsBlamedForThat(t *testing.T) {
+	t.Parallel()
+	const flags, blame = "-hunt -jobs 1 -seeds 100 -failfast -shrink=false", "to a group that no longer has its shard"
+	folder := filepath.Join(variant(t), "..", "shardkv1")
+	edit(t, folder, "client.go", "\tfor {\n", "\tfor tries := 0; ; tries++ {\n", "100 * time.Millisecond", "time.Millisecond",
+		"ck.config = ck.sck.Query()", `if next := ck.sck.Query(); next.Num > ck.config.Num && tries > 25 && bug.Is("hangs") {
+			select {}
+		} else if !bug.Is("never-queries") { ck.config = next }`)
+	setenv(t, "KVRAFT_BUG", "never-queries")
+	o := tap(t, folder, flags).exits(1).says(blame)
+	trace := string(must(os.ReadFile(must(filepath.Glob(filepath.Join(o.file, "1-*.jsonl")))[0])))
+	if send := regexp.MustCompile(`"e":"send".*"KVServer\.Get".*"Key":"\w-\d.*`).FindString(trace); !strings.Contains(send, `"at":"shardgrp/client.go:`) {
+		t.Error("the place of a request is not in the Clerk:", send)
+	}
+	setenv(t, "KVRAFT_BUG", "hangs")
+	tap(t, folder, flags).exits(1).says("has not returned").lacks(blame)
 }
 
 func TestAFindingFollowsItsShardToALayerAndALine(t *testing.T) {

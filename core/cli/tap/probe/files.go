@@ -107,6 +107,8 @@ func appendFrame(frames []frame, function, file string, line int) []frame {
 	}
 	if f.at += ":" + strconv.Itoa(line); strings.HasSuffix(lower, ".lock") || strings.HasSuffix(lower, ".unlock") {
 		f.wraps = "lock"
+	} else if f.file == nil && f.function == "Clnt.Call" {
+		f.wraps = "send" // Since 2025 a Clerk calls through the tester.
 	}
 	return append(frames, f)
 }

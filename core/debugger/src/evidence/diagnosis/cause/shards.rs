@@ -384,7 +384,11 @@ impl<'a> Inquiry<'a> {
         };
         let last: Vec<_> =
             self.exchanges.until(record).iter().rev().filter(is_own).take(STRAY_MIN).collect();
-        if last.len() == STRAY_MIN && !last.iter().any(is_of_owner) {
+        let is_stray = |one: &&Exchange| {
+            let group = one.to.and_then(|to| self.sharding.group_of(to));
+            group != owner && group != self.sharding.owner(shard, one.sent)
+        };
+        if last.len() == STRAY_MIN && last.iter().all(is_stray) {
             let (sent, to) = (last[0].sent, last[0].to?);
             let cause = journey.tell(why::ASKS_OTHER, to, 0);
             let places = self.service_slice(check(&[], &[])).step(sent).places();
