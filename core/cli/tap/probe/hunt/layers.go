@@ -98,8 +98,9 @@ func (l *layers) changed(a *actor, m probe.Applied) (problem *finding) {
 }
 
 func (w *store) tookCommand(a *actor, m probe.Applied) {
-	if _, data := readDisk(a.disk); a.applied < 0 && !a.hasTaken && lab.HasSnapshots {
+	if a.applied < 0 && !a.hasTaken && lab.HasSnapshots {
 		// This is its first command after a restart, and the service has read the snapshot on the disk.
+		_, data := readDisk(a.disk)
 		if at := w.snapshots[string(data)]; at == nil {
 			w.isBlind = true
 		} else if m.Index > slices.Max(at)+1 {
