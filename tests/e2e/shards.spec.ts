@@ -69,3 +69,14 @@ test('the shard of a finding stays in view among many', async ({ page }) => {
   await page.getByTestId('own-file').setInputFiles(fileOf(moved));
   await expect(page.getByRole('rowheader', { name: 'Shard 31' })).toBeInViewport();
 });
+
+test('the current configuration is in view among many, with the names of shards and groups', async ({ page }) => {
+  await page.goto('./?lang=en#own-raft');
+  const later = Array.from({ length: 40 }, (_, at) => ({ t: 501 + at, e: 'config', number: 4 + at, shards: [2, 2] }));
+  await page.getByTestId('own-file').setInputFiles(fileOf([...lostWrite.slice(0, 7), ...later, ...lostWrite.slice(7)]));
+  const strip = page.getByTestId('own-shards');
+  await expect(strip.locator('[aria-current]')).toContainText('43');
+  await expect(strip.locator('[aria-current]')).toBeInViewport({ ratio: 0.9 });
+  await expect(strip.getByRole('rowheader', { name: 'Shard 1' })).toBeInViewport();
+  await expect(strip.locator('.chosen').getByText('G2')).toBeInViewport();
+});

@@ -1,9 +1,10 @@
-/** Keeps the current row of the story and of the tests in sight. */
+/** Keeps the current row of the story and of the tests in sight, and the current configuration of the shards. */
 import type { LitElement, ReactiveController } from 'lit';
 
 export class CurrentRows implements ReactiveController {
   readonly #host: LitElement;
   #current: readonly Element[] = [];
+  #column: Element | null = null;
 
   constructor(host: LitElement) {
     this.#host = host;
@@ -21,5 +22,18 @@ export class CurrentRows implements ReactiveController {
       list.scrollTop += Math.min(top - box.top, (top + bottom - box.top - box.bottom) / 2);
     }
     this.#current = rows;
+    const column = this.#host.renderRoot.querySelector('.shards [aria-current]');
+    // In a slot, the strip has no size until the element around it has rendered.
+    if (column !== null && column !== this.#column) requestAnimationFrame(() => showColumn(column));
+    this.#column = column;
   }
+}
+
+/** The first column of the table stays where it is, and covers those that scroll. */
+function showColumn(column: Element): void {
+  const [list, first] = [column.closest('.scroll'), column.parentElement?.firstElementChild];
+  if (!list || !first) return;
+  const { left, right } = column.getBoundingClientRect();
+  const [from, to] = [first.getBoundingClientRect().right, list.getBoundingClientRect().left + list.clientWidth];
+  if (left < from || to < right) list.scrollLeft += (left + right - from - to) / 2;
 }

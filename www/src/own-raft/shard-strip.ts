@@ -33,7 +33,7 @@ export function shardStrip({ visit, speech, runs, openAt }: Screen): TemplateRes
     const isNow = first <= current && current < first + count;
     const open = (): void => own && openAt(own, isNow ? visit.time : (configs[first]?.time ?? 0));
     // The buttons above are the way for the keyboard.
-    return html`<td colspan=${count} .style=${colour(group)} @click=${open}>G${group}</td>`;
+    return html`<td colspan=${count} .style=${colour(group)} @click=${open}><span>G${group}</span></td>`;
   };
   const head = ({ number, time }: ConfigView, at: number): TemplateResult =>
     html`<th scope="col" aria-current=${at === current ? 'time' : nothing}>${number}<small>${timeText(time)}</small></th>`;
@@ -83,6 +83,7 @@ export const shardStyles = css`
     font-weight: 700;
   }
   .shards table {
+    --names: 5.75rem;
     width: 100%;
     border-collapse: separate;
     border-spacing: 2px;
@@ -96,8 +97,19 @@ export const shardStyles = css`
     white-space: nowrap;
   }
   .shards th:first-child {
-    width: 1%;
-    padding-inline-end: var(--gap-2);
+    position: sticky;
+    inset-inline-start: 0;
+    z-index: 1;
+    width: var(--names);
+    min-width: var(--names);
+    padding: 0;
+    background: var(--paper);
+    box-shadow: 0 0 0 2px var(--paper);
+  }
+  /* A long stay keeps its name in sight. */
+  .shards td span {
+    position: sticky;
+    inset-inline-start: calc(var(--names) + var(--gap-2));
   }
   .shards th small {
     display: block;
@@ -122,6 +134,7 @@ export const shardStyles = css`
   .shards .chosen {
     position: sticky;
     inset-block: 0;
+    z-index: 2;
     background: var(--paper);
   }
   .shards .chosen td {
