@@ -80,3 +80,14 @@ test('the current configuration is in view among many, with the names of shards 
   await expect(strip.getByRole('rowheader', { name: 'Shard 1' })).toBeInViewport();
   await expect(strip.locator('.chosen').getByText('G2')).toBeInViewport();
 });
+
+test('configurations are in the order of their numbers, though a group asks for an old one later', async ({ page }) => {
+  await page.goto('./?lang=en#own-raft');
+  const swapped = lostWrite.map((line) =>
+    'number' in line ? { ...line, number: [1, 3, 2][Number(line.number) - 1] } : line,
+  );
+  await page.getByTestId('own-file').setInputFiles(fileOf(swapped));
+  const strip = page.getByTestId('own-shards');
+  await expect(strip.getByRole('columnheader')).toHaveText(['Configuration', /^1/, /^2/, /^3/]);
+  await expect(strip.locator('[aria-current]')).toHaveText(/^3/);
+});

@@ -12,11 +12,13 @@ const COLOURS = 8;
 export function shardStrip({ visit, speech, runs, openAt }: Screen): TemplateResult {
   const { say } = speech;
   const { run } = visit.recording;
-  const [configs, { groups }] = [run.groups?.configs ?? [], family(runs, run)];
+  // Until 2024, a group that is behind asks for an old configuration after a Clerk has seen a new one.
+  const configs = [...(run.groups?.configs ?? [])].sort((one, other) => one.number - other.number);
+  const { groups } = family(runs, run);
   const ids = [...new Set(configs.flatMap(({ owners }) => owners))].sort((one, other) => one - other);
   const colour = (id: number): string => `--group: var(--term-${ids.indexOf(id) % COLOURS})`;
   const runOf = (id: number): JudgedRun | undefined => groups.find((each) => each.groups?.own === id);
-  const current = configs.filter(({ time }) => time <= visit.time).length - 1;
+  const current = configs.map(({ time }) => time <= visit.time).lastIndexOf(true);
   const acting = run.groups?.of_servers[visit.steps[visit.step]?.server ?? -1];
   const chosen = visit.explanation?.shard;
 
