@@ -19,12 +19,18 @@ import (
 	"time"
 )
 
-const (
-	// The goroutines of a run stay behind, and each collection looks at them.
-	runsInProcess = 60
-	// A run takes milliseconds. One that takes this long is given up, and accuses nobody.
-	runTimeLimit = 20 * time.Second
-)
+// The goroutines of a run stay behind, and each collection looks at them.
+const runsInProcess = 60
+
+// runTimeLimit is the time after which a run is given up, and accuses nobody. Most take milliseconds. Like the limit of
+// requests, it grows with the groups: those of shards poll through the 30 s in which a call does not return.
+func (l *lab) runTimeLimit() time.Duration {
+	const forOneGroup = 20 * time.Second
+	if l.workload == sharded {
+		return 4 * forOneGroup
+	}
+	return forOneGroup
+}
 
 // How much a run writes, as in probe.Detail.
 const (
@@ -192,8 +198,8 @@ func (w *worker) play(o order) (p played) {
 // startWatchdog ends the process when the run's time is over. On SIGQUIT, Go first prints what each goroutine does.
 func (w *worker) startWatchdog() *time.Timer {
 	process, limit := w.cmd.Process, time.Until(w.deadline)
-	if limit > runTimeLimit {
-		limit = runTimeLimit
+	if longest := w.lab.runTimeLimit(); limit > longest {
+		limit = longest
 	}
 	return time.AfterFunc(limit, func() {
 		if process.Signal(syscall.SIGQUIT) == nil {
@@ -237,7 +243,7 @@ func (w *worker) explainEnd(p *played, isLate bool) {
 	case w.ctx.Err() != nil:
 		p.result.GivenUp, p.isDropped = "interrupted", true
 	case isLate:
-		p.result.GivenUp = "it has taken more than 20 s of real time"
+		p.result.GivenUp = fmt.Sprintf("it has taken more than %.0f s of real time", w.lab.runTimeLimit().Seconds())
 		p.isLate, p.isDropped = true, !time.Now().Before(w.deadline)
 		p.busyAt = w.lab.firstPlace(runningGoroutine.FindString(output))
 	case strings.HasPrefix(last, "kvraft-tap: "):
