@@ -32,7 +32,7 @@ test('any seed opens as a recorded session', async ({ lab, page }) => {
   await page.getByTestId('explore-any').fill('-1');
   await page.getByTestId('explore-open').click();
   await expect(page.getByTestId('explore-trouble')).toContainText('This is not a seed');
-  await page.getByTestId('explore-any').fill('7');
+  await page.getByTestId('explore-any').fill('v2:7');
   await page.getByTestId('explore-any').press('Enter');
   await expect(page.locator('#explorer')).toBeHidden();
   await expect(page.getByTestId('story')).toBeVisible();

@@ -9,7 +9,7 @@ test('switching on a bug starts a new run with it, and the page says so until th
   await lab.open('?seed=42&lang=en&speed=1/4');
   await lab.dialog('museum');
   await page.getByTestId('museum-search').fill('second vote');
-  await expect(page.getByTestId('museum-found')).toHaveText('1 of 61');
+  await expect(page.getByTestId('museum-found')).toHaveText('1 of 63');
   const toggle = page.getByRole('switch', { name: 'Broken: A second vote' });
   await expect(toggle).not.toBeChecked();
   await toggle.click();

@@ -30,27 +30,31 @@ pub const SEEDS_EACH: usize = 50;
 /// The digests of the first thousand seeds: see [`kvraft_core::nemesis::digest`].
 /// `kvraft-lab digest` prints them.
 pub const DIGESTS: [u64; 20] = [
-    0xCB60_6D73_F210_8D2D,
-    0x286E_9EA8_456E_0DA3,
-    0x78AC_4116_8931_A873,
-    0x232B_3401_4B69_F5FF,
-    0xB294_4FBE_246A_3896,
-    0x5353_631E_FE0E_E676,
-    0x5965_B556_82F6_4895,
-    0x298E_359B_001D_39D1,
-    0x3141_C91A_3F1C_28C2,
-    0xEA0F_0508_278E_EFCE,
-    0x84DB_DFC4_5097_1493,
-    0x35B7_A036_B64B_7E47,
-    0x2996_D347_38B0_18D3,
-    0x83A3_3C46_C44B_4443,
-    0x05B3_757D_5A8A_5F94,
-    0xC1CB_9396_2908_6171,
-    0xD78D_28B3_5AB8_9028,
-    0x916A_6838_75E3_CF07,
-    0xD74B_5A2C_CB9D_31CC,
-    0x2A9A_2385_333C_0127,
+    0x1CE6_8626_59E8_2032,
+    0x4A4A_4C91_52C2_CC37,
+    0xCFA3_22D7_CE3B_D8F5,
+    0xBA8E_EF59_94C5_E05B,
+    0xD206_E7F6_D4F3_F26E,
+    0x8431_647E_9A38_E2E7,
+    0x6E1E_36B0_98CC_10E7,
+    0xD952_F9ED_0625_28CE,
+    0x7F03_098D_E62C_E213,
+    0x5CCE_8A12_F490_FF55,
+    0xF1AB_CA9A_F74F_14EA,
+    0xE72E_B0FC_6DA5_8283,
+    0x4DCE_FBE9_DF24_6C71,
+    0xA7A8_8876_A43F_B938,
+    0x87CB_2647_3EEA_110A,
+    0xBB5D_44A4_AC97_3E99,
+    0x7175_073A_C0B5_B0EA,
+    0x1B09_EB8A_BC32_98AE,
+    0x5F14_2F26_E9B0_3BC6,
+    0x6714_B23C_2352_F132,
 ];
+
+/// The digest of `v2:0..50`. If it changes, seeds that people have noted play other runs: a search
+/// that draws differently needs a new [`kvraft_core::nemesis::Version`].
+pub const DIGEST_V2: u64 = 0xFC70_5EF8_2488_C2CA;
 
 /// Ten seconds with an election and no calls.
 fn quiet() -> u64 {

@@ -371,8 +371,9 @@ fn store(node: &Node) -> String {
 
 fn sessions(node: &Node) -> String {
     let rows = node.server().sessions().iter();
-    let rows: Vec<String> =
-        rows.map(|(client, number, answer)| format!("{client}{number}={answer}")).collect();
+    let rows: Vec<String> = rows
+        .map(|(client, number, answer)| format!("{client}{}={answer}", number.call()))
+        .collect();
     format!("{{{}}}", rows.join(" "))
 }
 

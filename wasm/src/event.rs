@@ -48,8 +48,8 @@ pub struct EventView {
     /// The reason, as a stable word: vote refused: `old-term` `already-voted` `log-behind`; append
     /// refused: `prev-missing` `prev-conflict`; dropped: `lost` `cut` `down` `full` `hand`; cut,
     /// mended: `request` `reply` (of a client); tuned: `link` `all-links` `disk` `all-disks` `lie`
-    /// `honest` `disorder` `ordered` `full` `room` `clock` `client` `all-clients`; stepped down:
-    /// `leader` `candidate` (what it was); ignored: `misdirected` `stranger` `old-answer`
+    /// `honest` `disorder` `ordered` `full` `room` `clock` `option` `client` `all-clients`; stepped
+    /// down: `leader` `candidate` (what it was); ignored: `misdirected` `stranger` `old-answer`
     /// `rival-leader` `impossible`; membership entered: `joint` while both the old and the new one
     /// are in force; sent: the message's name, `request-vote` … `reply`.
     pub reason: Option<String>,
@@ -372,6 +372,10 @@ fn setting(view: &mut EventView, action: &Action) -> &'static str {
             let Some((from, to)) = *link else { return "all-links" };
             set_ends(view, from, to);
             "link"
+        }
+        Action::DiskLatency { .. } if let Some(server) = action.changes_option_of() => {
+            view.server = Some(server.0);
+            "option"
         }
         Action::DiskLatency { server, .. } => {
             view.server = id(*server);

@@ -5,14 +5,16 @@
 //! longer calls. To open a seed with a problem, pass [`link_of_seed`] to `Session.open_link`. A
 //! panic ends the worker: it is the finding of the last known seed `next`, or of one of the `count`
 //! seeds after it.
+//!
+//! A seed such as `v2:42` belongs to version 2 of the search, and a plain number to version 1.
 
-use crate::error::by_name;
+use crate::error::{LabError, by_name};
 use crate::frame::number;
 use crate::options;
 use crate::session::{performance, to_js};
 use kvraft_engine::raft::BugSet;
 use kvraft_engine::sentence::Sentence;
-use kvraft_sim::nemesis::{self, Finding, Nemesis};
+use kvraft_sim::nemesis::{Finding, Nemesis, Seed, Version};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -20,7 +22,7 @@ use wasm_bindgen::prelude::*;
 /// The results of one call of `explore`.
 #[derive(Debug, Serialize, Tsify)]
 pub struct ExplorationView {
-    /// The seed to continue with, in decimal.
+    /// The seed to continue with, of the same version as the first.
     pub next: String,
     /// The number of seeds that were run.
     pub seeds: u32,
@@ -35,7 +37,7 @@ pub struct ExplorationView {
 /// A seed with a problem.
 #[derive(Debug, Serialize, Tsify)]
 pub struct FindingView {
-    /// The seed, in decimal.
+    /// The seed, such as `v2:42`.
     pub seed: String,
     /// The judge that reported a violation, or another kind of problem: `no-leader`, `diverged`, …
     pub kind: &'static str,
@@ -51,10 +53,10 @@ pub struct FindingView {
     pub facts: Sentence,
 }
 
-impl From<Finding> for FindingView {
-    fn from(finding: Finding) -> Self {
+impl FindingView {
+    fn new(seed: Seed, finding: Finding) -> Self {
         Self {
-            seed: finding.seed.to_string(),
+            seed: seed.to_string(),
             kind: finding.kind.id(),
             at: number(finding.at.0),
             sentence: finding.sentence.to_string(),
@@ -64,44 +66,51 @@ impl From<Finding> for FindingView {
     }
 }
 
+fn read_seed(text: &str) -> Result<Seed, LabError> {
+    let (version, number) = Version::split(text);
+    Ok(Seed::new(version, options::seed(number)?))
+}
+
 /// Runs at most `count` seeds from `first` on, but at least one, and starts none after
 /// `milliseconds` have passed. A seed takes some ms. Throws a `LabError` if `first` is not a seed.
+/// Give one such as `v2:0`: a plain number belongs to the first version of the search.
 #[wasm_bindgen]
 pub fn explore(first: &str, count: u32, milliseconds: f64) -> Result<Ts<ExplorationView>, JsValue> {
-    let first = options::seed(first)?;
+    let Seed { version, number: first, .. } = read_seed(first)?;
     let clock = performance();
     let now = || clock.as_ref().map_or(0.0, web_sys::Performance::now);
     let end = now() + milliseconds;
     let (mut seeds, mut ticks, mut events, mut findings) = (0, 0, 0, Vec::new());
     while seeds < count && (seeds == 0 || now() < end) {
         let Some(seed) = first.checked_add(seeds.into()) else { break };
-        let outcome = nemesis::explore(seed);
+        let seed = Seed::new(version, seed);
+        let outcome = seed.explore();
         seeds += 1;
         ticks += outcome.ticks;
         events += outcome.events;
-        findings.extend(outcome.finding.map(FindingView::from));
+        findings.extend(outcome.finding.map(|finding| FindingView::new(seed, finding)));
     }
-    let next = first.saturating_add(seeds.into()).to_string();
+    let next = Seed::new(version, first.saturating_add(seeds.into())).to_string();
     to_js(&ExplorationView { next, seeds, ticks: number(ticks), events: number(events), findings })
 }
 
 /// The trace hash of a seed's run: 16 hexadecimal digits, equal on every platform.
 #[wasm_bindgen]
 pub fn trace_hash_of_seed(seed: &str) -> Result<String, JsValue> {
-    Ok(format!("{:016x}", nemesis::explore(options::seed(seed)?).hash))
+    Ok(format!("{:016x}", read_seed(seed)?.explore().hash))
 }
 
 /// The digest of `count` seeds from `first` on, as `kvraft-lab digest` prints it.
 #[wasm_bindgen]
 pub fn digest_of_seeds(first: &str, count: u32) -> Result<String, JsValue> {
-    let first = options::seed(first)?;
-    Ok(format!("{:016x}", nemesis::digest(first..first.saturating_add(count.into()))))
+    let Seed { version, number: first, .. } = read_seed(first)?;
+    Ok(format!("{:016x}", version.digest(first..first.saturating_add(count.into()))))
 }
 
 /// A link that repeats all actions of a seed's run, for `Session.open_link`.
 #[wasm_bindgen]
 pub fn link_of_seed(seed: &str) -> Result<String, JsValue> {
-    let mut nemesis = Nemesis::new(options::seed(seed)?, BugSet::NONE);
+    let mut nemesis = Nemesis::of(read_seed(seed)?, BugSet::NONE);
     nemesis.run();
     Ok(nemesis.export().to_link())
 }

@@ -186,9 +186,9 @@ fn push_message(out: &mut Vec<f64>, message: &InFlight, now: Tick) {
             };
             (kind, number(envelope.term.0), a, b)
         }
-        Packet::Request(request) => (4.0, 0.0, number(request.number.0), 0.0),
+        Packet::Request(request) => (4.0, 0.0, number(request.call().0), 0.0),
         Packet::Reply { number: of, reply } => {
-            (5.0, 0.0, number(of.0), flag(matches!(reply, Reply::Executed(_))))
+            (5.0, 0.0, number(of.call().0), flag(matches!(reply, Reply::Executed(_))))
         }
     };
     out.extend([

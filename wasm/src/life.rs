@@ -97,11 +97,11 @@ fn tell(out: &mut Vec<String>, parcel: &Packet) {
         }
         Packet::Request(request) => {
             push(out, "clientId", &request.client);
-            push(out, "requestNumber", &request.number.0);
+            push(out, "requestNumber", &request.call().0);
             push(out, "command", &command(&request.command));
         }
         Packet::Reply { number, reply } => {
-            push(out, "requestNumber", &number.0);
+            push(out, "requestNumber", &number.call().0);
             push(out, "reply", reply);
         }
     }

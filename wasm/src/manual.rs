@@ -33,7 +33,15 @@ pub struct ServerOptions {
     /// In ticks; 50 by default.
     #[tsify(optional)]
     pub heartbeat_interval: Option<u32>,
-    /// PreVote, CheckQuorum and leader stickiness; off by default.
+    /// The maximum bytes of entries, or of a snapshot, in one message. A larger entry is sent alone.
+    #[tsify(optional)]
+    pub message_bytes: Option<u32>,
+    /// A follower that lacks at most this many entries at a compaction receives those, and not the
+    /// snapshot; 0 by default.
+    #[tsify(optional)]
+    pub lag_entries: Option<u32>,
+    /// PreVote, CheckQuorum, leader stickiness and leases; off by default. For leases to be safe, all
+    /// servers need this option, and the same `election_timeout_min`.
     #[serde(default)]
     #[tsify(optional)]
     pub production: bool,
@@ -46,6 +54,7 @@ pub struct ServerOptions {
 #[serde(deny_unknown_fields)]
 pub struct DurableState {
     pub current_term: u64,
+    /// Keep any number here. A server counts its restarts by votes for ids above 2,000,000,000.
     #[tsify(optional)]
     pub voted_for: Option<u32>,
     #[tsify(optional)]

@@ -6,8 +6,10 @@ use crate::frame::number;
 use crate::manual::{self, ClientRequest, MessageEnvelope, ServerEffect, ServerOptions};
 use crate::options;
 use crate::session::to_js;
-use kvraft_engine::kv::{KvConfig, KvEffect, KvInput, KvServer};
-use kvraft_engine::raft::{self, BugSet, Change, Config, Durable, Input, Membership, WriteId};
+use kvraft_engine::kv::{KvConfig, KvEffect, KvError, KvInput, KvServer};
+use kvraft_engine::raft::{
+    self, BugSet, Change, Config, Durable, Input, Limits, Membership, WriteId,
+};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::NodeId;
@@ -29,7 +31,7 @@ pub struct Server {
 #[wasm_bindgen]
 impl Server {
     /// Starts or restarts a server with the content of `durable`. Throws a `LabError` for invalid
-    /// options.
+    /// options, and for a snapshot that cannot be decoded.
     #[wasm_bindgen(constructor)]
     pub fn new(options: &Ts<ServerOptions>) -> Result<Self, JsValue> {
         let options =
@@ -46,21 +48,26 @@ impl Server {
         let durable = options.durable.map_or_else(Durable::default, Into::into);
         let rng = Rng::new(seed).fork(options.id.into());
         let raft = raft::Server::new(id, membership, config, BugSet::NONE, durable, rng);
-        let core = KvServer::new(raft, KvConfig::default());
+        let mut limits = Limits::default();
+        limits.message_bytes = options.message_bytes.map(|bytes| bytes as usize);
+        limits.lag_entries = options.lag_entries.map_or(0, |entries| entries as usize);
+        let core = KvServer::start(raft, KvConfig::default()).map_err(stopped)?.with_limits(limits);
         Ok(Self { core, effects: Vec::new() })
     }
 
-    /// Advances its clock by `elapsed` ticks. Its timer may fire.
+    /// Advances its clock by `elapsed` ticks. Its timer may fire. Call it before any other input
+    /// when time has passed: a leader that does not know the time may trust a lease that is over.
     pub fn tick(&mut self, elapsed: u32) {
         self.step(KvInput::Raft(Input::Tick { elapsed: elapsed.into() }));
     }
 
     /// Delivers a message. Throws a `LabError` if `envelope` is not a message. A well-formed
-    /// message that makes no sense is ignored, with an event that says why.
+    /// message that makes no sense is ignored, with an event that says why. If the leader's
+    /// snapshot cannot be decoded, the server stops for good, and this throws from then on.
     pub fn receive(&mut self, envelope: &Ts<MessageEnvelope>) -> Result<(), JsValue> {
         let envelope = envelope.to_rust().map_err(|error| LabError::invalid("message", &error))?;
-        self.step(KvInput::Raft(Input::Receive(envelope.into())));
-        Ok(())
+        let input = KvInput::Raft(Input::Receive(envelope.into()));
+        Ok(self.core.try_step(input, &mut self.effects).map_err(stopped)?)
     }
 
     /// Delivers a client's request. It is proposed to Raft if this server is leader, and refused
@@ -71,7 +78,8 @@ impl Server {
         Ok(())
     }
 
-    /// Fires its election timer now. A leader has none and does nothing.
+    /// Fires its election timer now. A leader has none and does nothing. With `production`, the
+    /// election waits until no leader's lease can rely on this server.
     pub fn election_timeout(&mut self) {
         self.step(KvInput::Raft(Input::ElectionTimeout));
     }
@@ -148,6 +156,10 @@ impl Server {
     fn step(&mut self, input: KvInput) {
         self.core.step(input, &mut self.effects);
     }
+}
+
+fn stopped(error: KvError) -> LabError {
+    LabError::said("bad-snapshot", &error)
 }
 
 fn config(options: &ServerOptions) -> Result<Config, LabError> {

@@ -424,7 +424,7 @@ fn entry(entry: &Entry<Op>) -> EntryView {
             term,
             text: command(&request.command),
             client: asked(request.number).map_or(0, |_| request.client.0),
-            number: asked(request.number).unwrap_or(0),
+            number: asked(request.call()).unwrap_or(0),
         },
     }
 }
@@ -529,7 +529,7 @@ pub(crate) fn cut(text: &str, most: usize) -> String {
 /// The number of a request; none for an entry that was in the log at the start, because it has no
 /// client.
 fn asked(number: RequestNumber) -> Option<u64> {
-    Some(number.0).filter(|&number| number != u64::MAX)
+    Some(number.call().0).filter(|&number| number != u64::MAX)
 }
 
 fn small(count: usize) -> u32 {

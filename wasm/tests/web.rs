@@ -3,7 +3,7 @@
 #![expect(clippy::float_cmp, reason = "small whole numbers, exact in JavaScript")]
 
 use js_sys::{Error, Reflect};
-use kvraft_tests::pinned::{DIGESTS, RUNS, SEEDS_EACH};
+use kvraft_tests::pinned::{DIGEST_V2, DIGESTS, RUNS, SEEDS_EACH};
 use kvraft_wasm::manual::{
     ClientRequest, Command, DurableState, Id, LogEntry, MessageEnvelope, RaftMessage, ReplyOutcome,
     ServerEffect, ServerOptions,
@@ -26,6 +26,8 @@ fn options(id: u32, servers: u32) -> ServerOptions {
         election_timeout_min: None,
         election_timeout_max: None,
         heartbeat_interval: None,
+        message_bytes: None,
+        lag_entries: None,
         production: false,
         durable: None,
     }
@@ -282,6 +284,15 @@ fn what_is_not_plain_data_of_the_right_kind_is_refused_by_name() {
 }
 
 #[wasm_bindgen_test]
+fn a_snapshot_that_cannot_be_decoded_is_thrown_at_the_start() {
+    let text = r#"{"id":1,"servers":[1],"durable":{"current_term":1,"log":[],"snapshot":
+        {"last":{"index":1,"term":1},"members":{"voters":[1]},"data":[75,86]}}}"#;
+    let options = Ts::new_unchecked(js_sys::JSON::parse(text).expect("it is JSON"));
+    let error = thrown(Server::new(&options));
+    assert_eq!(fact(&error, "code"), "bad-snapshot");
+}
+
+#[wasm_bindgen_test]
 fn strange_messages_change_nothing() {
     let mut server = Server::new(&ts(&options(1, 3))).expect("the options are right");
     let vote = RaftMessage::RequestVote { last: Id { index: 9, term: 9 }, transfer: false };
@@ -354,6 +365,12 @@ fn a_thousand_seeds_have_their_native_hashes() {
         let found = kvraft_wasm::explore::digest_of_seeds(&first.to_string(), count);
         assert_eq!(found, Ok(format!("{digest:016x}")), "seeds from {first} on");
     }
+}
+
+#[wasm_bindgen_test]
+fn seeds_of_version_2_have_their_native_hashes() {
+    let found = kvraft_wasm::explore::digest_of_seeds("v2:0", 50);
+    assert_eq!(found, Ok(format!("{DIGEST_V2:016x}")));
 }
 
 #[wasm_bindgen_test]

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 import { beforeAll, describe, expect, test } from 'vitest';
 
@@ -6,7 +6,7 @@ import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync, type ViolationView } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { breachText, namedIn, type Found } from '../src/narration/violation-text.ts';
 import { loadLanguage, translator } from '../src/i18n/translate.ts';
-import { breaches } from '../src/i18n/zh-cn/breaches.ts';
+import { breaches, searchRules } from '../src/i18n/zh-cn/breaches.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
 
 beforeAll(async () => {
@@ -93,4 +93,14 @@ test('an empty list of names has a word in each language, and several names beco
 
 test('a key with the name of a server is not a server', () => {
   expect(namedIn({ key: 'S1' })).toEqual([]);
+});
+
+test('every rule of the random search has a Chinese sentence with the same facts', () => {
+  const folder = new URL('../../core/sim/src/nemesis/', import.meta.url);
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.rs'));
+  const source = files.map((name) => readFileSync(new URL(name, folder), 'utf8')).join('');
+  const facts = (text: string) => [...new Set(text.match(/\{\w+\}/g))].sort();
+  const rules = [...source.matchAll(/: Rule =\s*\(\s*Kind::\w+,\s*"([^"]+)",\s*"([^"]+)"/g)];
+  const english = Object.fromEntries(rules.map(([, code = '', text = '']) => [code, facts(text)]));
+  expect(Object.fromEntries(Object.entries(searchRules).map(([code, text]) => [code, facts(text)]))).toEqual(english);
 });

@@ -38,7 +38,9 @@ impl Hand {
     ) -> Self {
         let membership = Membership::new((1..=servers).map(NodeId));
         let rng = Rng::new(u64::from(id));
-        let server = Server::new(NodeId(id), membership, config, bugs, durable, rng);
+        // As at a first start, so that tests know the ids of its requests.
+        let server =
+            Server::new(NodeId(id), membership, config, bugs, durable, rng).with_start_id(0);
         Self { server, effects: Effects::new() }
     }
 

@@ -162,7 +162,8 @@ impl Watched {
         self.applied = durable.snapshot.as_ref().map_or(LogIndex::ZERO, |one| one.last.index);
         let (members, config) = (self.members.clone(), self.config.clone());
         let raft = Server::new(self.id, members, config, self.bugs, durable, Rng::new(7));
-        self.server = KvServer::new(raft, self.kv.clone());
+        // With a start id, every change of `voted_for` is a vote.
+        self.server = KvServer::new(raft.with_start_id(0), self.kv.clone());
     }
 
     /// Makes the server leader with the votes of all others.

@@ -158,29 +158,3 @@ fn no_bug_makes_anything_panic() {
         }
     }
 }
-
-/// Measures how well bugs hide: `cargo test --release --test judges bugs -- --ignored --nocapture`
-/// prints, as rows of a table, how many random seeds it takes until a judge reports a violation,
-/// and which judge that is.
-#[test]
-#[ignore = "a measurement, to be read"]
-fn how_many_seeds_until_a_judge_objects() {
-    const SEEDS: u64 = 20_000;
-    println!("| bug | seeds | judge |\n| --- | ---: | --- |");
-    for bug in BugSet::catalogue() {
-        let objection = (0..SEEDS).find_map(|seed| {
-            let mut nemesis = Nemesis::new(seed, only(bug));
-            // If disks lie, judges may report violations in a cluster without bugs.
-            if !nemesis.is_honest() {
-                return None;
-            }
-            let _ = nemesis.run();
-            let first = nemesis.session().report().violations().first()?;
-            Some((seed + 1, first.breach.property()))
-        });
-        match objection {
-            Some((seeds, judge)) => println!("| `{bug}` | {seeds} | {judge} |"),
-            None => println!("| `{bug}` | more than {SEEDS} | |"),
-        }
-    }
-}

@@ -4,7 +4,7 @@
 use kvraft_core::nemesis::{self, Nemesis};
 use kvraft_core::raft::BugSet;
 use kvraft_core::session::Session;
-use kvraft_tests::pinned::{DIGESTS, RUNS, SEEDS_EACH};
+use kvraft_tests::pinned::{DIGEST_V2, DIGESTS, RUNS, SEEDS_EACH};
 use std::sync::Arc;
 use std::thread;
 
@@ -38,6 +38,12 @@ fn a_thousand_seeds_have_their_digests() {
     });
     let pinned: Vec<String> = DIGESTS.iter().map(|digest| format!("{digest:016x}")).collect();
     assert_eq!(found, pinned);
+}
+
+#[test]
+fn seeds_of_version_2_have_their_digest() {
+    let found = nemesis::Version::V2.digest(0..SEEDS_EACH as u64);
+    assert_eq!(format!("{found:016x}"), format!("{DIGEST_V2:016x}"));
 }
 
 /// A replay from any keyframe has the same end as a run without interruptions.

@@ -1,8 +1,8 @@
-//! The swarm: two thousand random clusters with random faults.
+//! Two thousand random clusters of the first version of the search. `search` has the latest.
 //! `KVRAFT_SEEDS=1000..9000 cargo test --release --test random swarm` runs others;
 //! `kvraft-lab explore` runs millions.
 
-use kvraft_core::nemesis::{self, Kind, Nemesis};
+use kvraft_core::nemesis::{self, Kind, Nemesis, Seed, Version};
 use kvraft_core::raft::{Bug, BugSet};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
@@ -87,8 +87,10 @@ fn the_same_seed_gives_the_same_run() {
 /// The run of a seed can be shared as a file or as a link.
 #[test]
 fn the_run_of_a_seed_is_a_scenario() {
-    for seed in 0..100 {
-        let mut nemesis = Nemesis::new(seed, BugSet::NONE);
+    for seed in
+        (0..100).flat_map(|number| [Version::V1, Version::V2].map(|it| Seed::new(it, number)))
+    {
+        let mut nemesis = Nemesis::of(seed, BugSet::NONE);
         let outcome = nemesis.run();
         let exported = nemesis.export();
         let read = Scenario::from_json(&exported.to_json().to_string());

@@ -78,11 +78,13 @@ export const GROUPS = {
     'read-before-noop',
     'reuse-round',
     'echo-old-round',
+    'reuse-read-ids',
     'lease-too-long',
     'lease-over-transfer',
     'forget-duplicates',
     'deduplicate-where-asked',
     'answer-by-index',
+    'reopen-session',
   ],
   disks: ['send-before-persist', 'count-undurable', 'last-completion-counts'],
 } as const;

@@ -10,6 +10,8 @@ export const SLICE = 200;
 const SMALL_SLICE = 8;
 /** The number of seeds reserved for each worker; it never reaches the end. */
 export const SHARE = 10n ** 9n;
+/** What is written before a seed of the latest search. A plain number belongs to the first version. */
+export const LATEST = 'v2:';
 const SEEDS = 2n ** 64n;
 const WORKERS_MAX = 8;
 /** After this many crashes no worker is started again. */
@@ -51,7 +53,7 @@ export function explorer(tools: Tools, order: ExploreOrder): (ms: number) => Rep
   return (ms) => {
     const view = tools.explore(next, order.single ? 1 : 10_000, ms);
     // The last seed is followed by the first.
-    next = view.seeds === 0 || next === view.next ? '0' : view.next;
+    next = view.seeds === 0 || next === view.next ? `${LATEST}0` : view.next;
     return { kind: 'explored', view };
   };
 }
@@ -147,11 +149,11 @@ export class Explorer {
   #send(worker: number, first: bigint, single: boolean, hire: Hire): void {
     let next = first;
     let ended = false;
-    const order: Order = { kind: 'explore', first: String(first), single };
+    const order: Order = { kind: 'explore', first: `${LATEST}${first}`, single };
     const end = hire(order, (report) => {
       if (ended) return;
       if (report.kind === 'explored') {
-        next = BigInt(report.view.next);
+        next = numberOf(report.view.next);
         this.#add(report.view);
       } else if (report.kind === 'failed') {
         this.#ends.get(worker)?.();
@@ -199,7 +201,7 @@ export class Explorer {
       const deaths = this.#totals.deaths + 1;
       this.#totals = { ...this.#totals, deaths };
       if (single) {
-        const finding = { seed: String(next), kind: 'panic', at: 0, sentence: detail, code: '', facts: {} };
+        const finding = { seed: `${LATEST}${next}`, kind: 'panic', at: 0, sentence: detail, code: '', facts: {} };
         this.#totals = { ...this.#totals, findings: [...this.#totals.findings, finding] };
       }
       // A crash on the page's thread destroys its core, but each worker has its own. The next worker explores seeds one
@@ -229,6 +231,11 @@ export class Explorer {
     this.#told = this.#now();
     this.onchange();
   }
+}
+
+/** The number of a seed such as `v2:42`. */
+export function numberOf(seed: string): bigint {
+  return BigInt(seed.replace(LATEST, ''));
 }
 
 /** All processor cores except the one that draws the page. */

@@ -6,6 +6,7 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'live-timers': '不能对你的代码执行 `{verb}`，因为定时器由它自己掌握。把领导者隔离，定时器就会自己到期。',
   'live-members': '不能对你的代码执行 `{verb}`，因为实验的 Raft 没有相应的函数。',
   'live-disks': '不能对你的代码执行 `{verb}`，因为它的磁盘总是正常，而且不花时间。',
+  'live-options': '不能对你的代码执行 `{verb}`，因为它没有我们的这些选项。',
   'live-clocks': '不能对你的代码执行 `{verb}`，因为它的所有服务器共用一个时钟。',
   'live-steps': '你的代码只能在两步之间崩溃。请去掉 `after`。',
   'live-network': '这个网络只有 `delay MIN MAX`、`loss` 和切断链路。对单条消息可以用 `hold` 和 `copy`。',

@@ -10,7 +10,8 @@ export function tuningText({ kind, client, about = '' }: EventView, t: Translate
   const key = [`tuning.${verb}.${value}`, `tuning.${verb}`].find(isTextKey);
   if (key === undefined) return undefined;
   const who = client == null ? t('tuning.everyone') : `C${client}`;
-  const text = t(key, { who, value, range: value === most ? value : `${value}–${most}` });
+  const setting = command.split(' ').slice(2).join(' ');
+  const text = t(key, { who, value, setting, range: value === most ? value : `${value}–${most}` });
   const parties = place?.split(' ').map((party) => party.replace(/^(?=\d)/, 'S').toUpperCase());
   return parties === undefined ? text : t('tuning.place', { place: parties.join(' → '), text });
 }

@@ -42,6 +42,7 @@ export const COMMANDS: readonly (readonly [syntax: string, meaning: ReferenceKey
   ['disorder 3 on', 'help.disorder'],
   ['full 3 on · full 3 off', 'help.full'],
   ['wipe 3', 'help.wipe'],
+  ['option 3 pre_vote on', 'help.option'],
   ['clock 3 50', 'help.clock'],
   ['calm', 'help.calm'],
   ['c2 detach 3 · c2 attach 3', 'help.reach'],

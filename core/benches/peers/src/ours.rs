@@ -93,7 +93,7 @@ impl Replica for Ours {
         let rng = Rng::new(id as u64);
         let (bugs, disk) = (BugSet::default(), Durable::default());
         let raft = Server::new(node(id), membership, config(), bugs, disk, rng);
-        let server = KvServer::new(raft, KvConfig::default());
+        let server = KvServer::start(raft, KvConfig::default()).expect("its snapshot is its own");
         Self { server, done: Done::default() }
     }
 

@@ -1,8 +1,8 @@
 //! `kvraft-lab digest`: numbers for comparing two builds of the simulation.
 
-use super::explore::seeds;
+use super::explore::versioned_seeds;
 use super::say;
-use kvraft_sim::nemesis;
+use kvraft_sim::nemesis::Version;
 use serde_json::json;
 use std::ops::Range;
 use std::process::ExitCode;
@@ -11,9 +11,9 @@ use std::process::ExitCode;
 /// platforms.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The seeds, without the last one.
-    #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "0..1000")]
-    seeds: Range<u64>,
+    /// The seeds, without the last one: v2:0..1000, or 0..1000 of the first version of the search.
+    #[arg(long, value_name = "A..B", value_parser = versioned_seeds, default_value = "0..1000")]
+    seeds: (Version, Range<u64>),
     /// The number of seeds in each group.
     #[arg(long, value_name = "COUNT", default_value_t = 50, value_parser = clap::value_parser!(u64).range(1..))]
     each: u64,
@@ -24,11 +24,11 @@ pub struct Arguments {
 
 /// Prints the digests.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let Range { mut start, end } = arguments.seeds;
+    let (version, Range { mut start, end }) = arguments.seeds;
     let mut all = Vec::new();
     while start < end {
         let next = start.saturating_add(arguments.each).min(end);
-        let digest = format!("{:016x}", nemesis::digest(start..next));
+        let digest = format!("{:016x}", version.digest(start..next));
         if !arguments.json {
             say(&digest);
         }

@@ -2,14 +2,16 @@
 
 use super::results::Results;
 use super::skip::Skip;
-use super::{FOUND, complain, say, say_lines, unreadable};
+use super::{FOUND, USAGE, complain, say, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_engine::raft::{BugId, BugSet};
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
 use kvraft_sim::check::Property;
-use kvraft_sim::nemesis::{Finding, Kind, Nemesis, Outcome};
+use kvraft_sim::nemesis::{Finding, Kind, Nemesis, Outcome, Seed, Situations, Version};
+use serde_json::json;
 use std::collections::BTreeMap;
+use std::io::IsTerminal;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -26,9 +28,10 @@ use std::{fs, io, panic, process, thread};
 /// written.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The seeds, without the last one.
-    #[arg(long, value_name = "A..B", value_parser = seeds, required_unless_present = "duration")]
-    seeds: Option<Range<u64>>,
+    /// The seeds, without the last one: v2:0..1000. Seeds without `v2:` belong to the first version
+    /// of the search, which finds less.
+    #[arg(long, value_name = "A..B", value_parser = versioned_seeds, required_unless_present = "duration")]
+    seeds: Option<(Version, Range<u64>)>,
     /// How long to run: 90s, 10m, 8h. With --seeds: at most this long.
     #[arg(long = "for", value_name = "DURATION", value_parser = duration)]
     duration: Option<Duration>,
@@ -47,6 +50,10 @@ pub struct Arguments {
     /// Write the results to this file as JSON, every half minute and at the end.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    /// Also print how many messages of each kind arrived after a restart, a new term, a new
+    /// membership, the removal of a session, or a compaction.
+    #[arg(long)]
+    situations: bool,
     /// Print the results as JSON.
     #[arg(long)]
     json: bool,
@@ -64,6 +71,12 @@ pub fn seeds(text: &str) -> Result<Range<u64>, String> {
     let (start, end) = (start.trim().parse().ok(), end.trim().parse().ok());
     let (Some(start), Some(end)) = (start, end) else { return Err(wrong()) };
     if start < end { Ok(start..end) } else { Err(format!("there is no seed in {text}")) }
+}
+
+/// Parses seeds of the search, written as `v2:A..B` or `A..B`.
+pub fn versioned_seeds(text: &str) -> Result<(Version, Range<u64>), String> {
+    let (version, range) = Version::split(text);
+    Ok((version, seeds(&range.replace(&format!("..{}", version.prefix()), ".."))?))
 }
 
 /// Parses the name of a bug.
@@ -107,7 +120,15 @@ fn part(seeds: &Range<u64>, (i, n): (u64, u64)) -> Range<u64> {
 
 /// Runs the exploration.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let seeds = if let Some(seeds) = &arguments.seeds {
+    let (version, of) = arguments
+        .seeds
+        .clone()
+        .map_or((Version::LATEST, None), |(version, seeds)| (version, Some(seeds)));
+    if arguments.situations && version == Version::V1 {
+        complain("--situations needs seeds of version 2, such as --seeds v2:0..1000.");
+        return ExitCode::from(USAGE);
+    }
+    let seeds = if let Some(seeds) = &of {
         part(seeds, arguments.shard)
     } else {
         let start = (arguments.shard.0 - 1) * SHARD_SEEDS;
@@ -118,14 +139,18 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     if let Err(error) = out.map_or(Ok(()), can_be_written) {
         return unreadable(&error);
     }
+    if version == Version::V1 && io::stderr().is_terminal() {
+        complain(
+            "These seeds belong to the first version of the search. --seeds v2:A..B finds more.",
+        );
+    }
     let stop = Arc::new(AtomicBool::new(false));
     let flag = stop.clone();
     // If the signal cannot be caught, it ends the program as usual.
     let _ = ctrlc::set_handler(move || flag.store(true, Ordering::Relaxed));
     let jobs = arguments.jobs.map(usize::from);
     let jobs = jobs.or(thread::available_parallelism().ok().map(usize::from)).unwrap_or(1);
-    let results =
-        Results { of: arguments.seeds.clone(), skip: arguments.skip.clone(), ..Results::default() };
+    let results = Results { of, skip: arguments.skip.clone(), ..Results::new(version) };
     let exploration = Exploration {
         next: AtomicU64::new(seeds.start),
         working: AtomicUsize::new(jobs),
@@ -133,6 +158,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         start: Instant::now(),
         bugs: arguments.bug.unwrap_or(BugSet::NONE),
         skipped: arguments.skip.judges(),
+        version,
         seeds,
         stop,
     };
@@ -150,9 +176,17 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     });
     let _ = panic::take_hook();
     let results = exploration.results();
+    let done = exploration.done.into_inner().expect("nobody panics with it");
+    let situations = arguments.situations.then_some(&done.situations);
     if arguments.json {
-        say(&results.to_json().to_string());
+        let mut value = results.to_json();
+        if let Some(situations) = situations {
+            let cell = |(message, outlived, count)| json!({ "message": message, "outlived": outlived, "count": count });
+            value["situations"] = situations.cells().map(cell).collect();
+        }
+        say(&value.to_string());
     } else {
+        situations.inspect(|situations| say_lines(situations.to_string().lines()));
         say_lines(results.in_words());
     }
     if let Err(error) = out.map_or(Ok(()), |path| write(path, &results)) {
@@ -163,6 +197,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 
 /// The state that the threads share.
 struct Exploration {
+    version: Version,
     seeds: Range<u64>,
     bugs: BugSet,
     skipped: Vec<Property>,
@@ -181,13 +216,19 @@ struct Done {
     /// The seeds that `results` counts.
     seeds: Range<u64>,
     results: Results,
+    situations: Situations,
     /// Outcomes that wait for an earlier seed.
     ahead: BTreeMap<u64, Outcome>,
 }
 
 impl Done {
     fn new(first: u64, results: Results) -> Self {
-        Self { seeds: first..first, results, ahead: BTreeMap::new() }
+        Self {
+            seeds: first..first,
+            results,
+            situations: Situations::default(),
+            ahead: BTreeMap::new(),
+        }
     }
 
     fn add(&mut self, outcome: Outcome, bugs: BugSet) {
@@ -211,8 +252,11 @@ impl Exploration {
             if seed >= self.seeds.end {
                 break;
             }
-            let outcome = explore(seed, self.bugs, &self.skipped);
-            self.done.lock().expect("nobody panics with it").add(outcome, self.bugs);
+            let (outcome, situations) =
+                explore(Seed::new(self.version, seed), self.bugs, &self.skipped);
+            let mut done = self.done.lock().expect("nobody panics with it");
+            done.add(outcome, self.bugs);
+            done.situations.add(&situations);
         }
         self.working.fetch_sub(1, Ordering::Relaxed);
     }
@@ -258,17 +302,23 @@ impl Exploration {
 }
 
 /// Runs a seed. A panic becomes a finding, too.
-pub fn explore(seed: u64, bugs: BugSet, skipped: &[Property]) -> Outcome {
-    panic::catch_unwind(|| Nemesis::new(seed, bugs).skipping(skipped).run()).unwrap_or_else(
-        |payload| {
-            let words = payload.downcast_ref::<String>().cloned();
-            let words = words.or_else(|| payload.downcast_ref::<&str>().map(ToString::to_string));
-            let words = words.unwrap_or_else(|| "It did not say why.".to_owned());
-            let sentence = Sentence::new("{words}", vec![("words", Fact::Said(words))]);
-            let finding = Finding { seed, kind: Kind::Panic, at: Tick(0), code: "panic", sentence };
-            Outcome { seed, hash: 0, ticks: 0, events: 0, finding: Some(finding) }
-        },
-    )
+fn explore(seed: Seed, bugs: BugSet, skipped: &[Property]) -> (Outcome, Situations) {
+    let run = || {
+        let mut nemesis = Nemesis::of(seed, bugs).skipping(skipped);
+        (nemesis.run(), nemesis.situations().cloned().unwrap_or_default())
+    };
+    panic::catch_unwind(run).unwrap_or_else(|payload| {
+        let words = payload.downcast_ref::<String>().cloned();
+        let words = words.or_else(|| payload.downcast_ref::<&str>().map(ToString::to_string));
+        let words = words.unwrap_or_else(|| "It did not say why.".to_owned());
+        let (seed, sentence) =
+            (seed.number, Sentence::new("{words}", vec![("words", Fact::Said(words))]));
+        let finding = Finding { seed, kind: Kind::Panic, at: Tick(0), code: "panic", sentence };
+        (
+            Outcome { seed, hash: 0, ticks: 0, events: 0, finding: Some(finding) },
+            Situations::default(),
+        )
+    })
 }
 
 fn bar(seeds: &Range<u64>, limit: Option<Duration>) -> ProgressBar {
@@ -326,7 +376,7 @@ mod tests {
 
     #[test]
     fn results_in_between_count_exactly_the_seeds_that_they_list() {
-        let mut done = Done::new(10, Results::default());
+        let mut done = Done::new(10, Results::new(Version::V2));
         let mut finish = |seed| {
             done.add(Outcome { seed, hash: 0, ticks: 0, events: 1, finding: None }, BugSet::NONE);
             let results = done.results();

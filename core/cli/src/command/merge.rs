@@ -2,6 +2,7 @@
 
 use super::results::Results;
 use super::{FOUND, say, say_lines, unreadable};
+use kvraft_sim::nemesis::Version;
 use serde_json::json;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -24,10 +25,18 @@ pub struct Arguments {
 
 /// Combines the results.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let mut merged = Results::default();
-    for file in &arguments.files {
+    let mut merged = Results::new(Version::LATEST);
+    for (at, file) in arguments.files.iter().enumerate() {
         match Results::read(file) {
+            Ok(results) if at > 0 && results.version != merged.version => {
+                let (name, first) = (file.display(), arguments.files[0].display());
+                return unreadable(&format!(
+                    "{name}: its seeds belong to another version of the search than those of \
+                     {first}; merge each version by itself"
+                ));
+            }
             Ok(results) => {
+                merged.version = results.version;
                 // The whole range covers the ranges of all files, as far as these have one.
                 merged.of = match (merged.of.take(), &results.of) {
                     (Some(a), Some(b)) => Some(a.start.min(b.start)..a.end.max(b.end)),
@@ -53,8 +62,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         say(&value.to_string());
     } else {
         for (what, ranges) in [("were not run", &gaps), ("were run twice", &overlaps)] {
-            for Range { start, end } in ranges {
-                say(&format!("the seeds {start}..{end} {what}"));
+            for range in ranges {
+                say(&format!("the seeds {} {what}", merged.name(range)));
             }
         }
         say_lines(merged.in_words());

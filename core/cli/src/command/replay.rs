@@ -7,7 +7,7 @@ use super::run::{open, play, print_trace, save};
 use super::skip::Skip;
 use super::{FOUND, USAGE, complain, say, unreadable};
 use kvraft_engine::raft::BugSet;
-use kvraft_sim::nemesis::{Nemesis, Outcome};
+use kvraft_sim::nemesis::{Finding, Nemesis, Outcome, Seed};
 use kvraft_sim::session::Session;
 use serde_json::json;
 use std::path::PathBuf;
@@ -23,7 +23,7 @@ const SIMULATOR: &str = "For the simulator";
 #[command(after_help = "Examples:\n  \
     kvraft-lab replay kvraft-hunt/1-conflict.jsonl\n  \
     kvraft-lab replay raft.jsonl -- python3 raft.py\n  \
-    kvraft-lab replay 42 --bug vote-twice")]
+    kvraft-lab replay v2:42 --bug vote-twice")]
 pub struct Arguments {
     /// Of your Raft: a trace, or the link or the saved actions of a run in the page. Of the
     /// simulator: a seed, a scenario file, a name from the gallery, a link or `-`.
@@ -61,7 +61,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         }
         return own::replay::run(what, recorded, subject, skip, arguments.out.as_deref(), *json);
     }
-    let Ok(seed) = arguments.what.parse::<u64>() else {
+    let Ok(seed) = arguments.what.parse::<Seed>() else {
         if arguments.bug.is_some() {
             complain("--bug is only for a seed; a scenario names its own bugs.");
             return ExitCode::from(USAGE);
@@ -78,8 +78,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
             Err(error) => unreadable(&error),
         };
     };
-    let mut nemesis = Nemesis::new(seed, arguments.bug.unwrap_or(BugSet::NONE))
-        .skipping(&arguments.skip.judges());
+    let mut nemesis =
+        Nemesis::of(seed, arguments.bug.unwrap_or(BugSet::NONE)).skipping(&arguments.skip.judges());
     let outcome = nemesis.run();
     let scenario = nemesis.export();
     if arguments.trace {
@@ -103,7 +103,7 @@ fn tell(nemesis: &Nemesis, outcome: &Outcome, link: &str, arguments: &Arguments)
             .as_ref()
             .map(|one| json!({ "kind": one.kind.id(), "at": one.at.0, "sentence": one.sentence.to_string() }));
         let value = json!({
-            "seed": seed, "hash": hash, "ticks": ticks, "events": events, "finding": finding,
+            "search": nemesis.seed().version.number(), "seed": seed, "hash": hash, "ticks": ticks, "events": events, "finding": finding,
             "link": link, "skipped": arguments.skip.ids(),
         });
         say(&value.to_string());
@@ -115,8 +115,11 @@ fn tell(nemesis: &Nemesis, outcome: &Outcome, link: &str, arguments: &Arguments)
     let actions = nemesis.session().recording().len();
     say(&format!("{actions} actions, {ticks} ms, {events} events, trace hash {hash}"));
     arguments.skip.in_words().iter().for_each(|line| say(line));
+    let seed = nemesis.seed();
     match finding {
-        Some(finding) => say(&finding.to_string()),
+        Some(Finding { kind, at, sentence, .. }) => {
+            say(&format!("seed {seed}, {kind} at {at} ms: {sentence}"));
+        }
         None => say(&format!("seed {seed}: nothing is wrong with it")),
     }
     say(&format!("link: {link}"));

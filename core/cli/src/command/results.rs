@@ -4,7 +4,7 @@ use super::input;
 use super::skip::{self, Skip};
 use kvraft_engine::encoding::decode;
 use kvraft_engine::raft::BugSet;
-use kvraft_sim::nemesis::Outcome;
+use kvraft_sim::nemesis::{Outcome, Seed, Version};
 use serde_json::{Map, Value, json};
 use std::ops::Range;
 use std::path::Path;
@@ -13,8 +13,10 @@ use std::path::Path;
 const BYTES_MAX: usize = 256 << 20;
 
 /// The results of one exploration, or of several combined.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Results {
+    /// The version of the search to which the seeds belong.
+    pub version: Version,
     /// The seeds that were run, in ascending order. No two of the ranges touch.
     pub ranges: Vec<Range<u64>>,
     /// All seeds that the exploration should cover, if it has an end.
@@ -37,7 +39,7 @@ pub struct Results {
 #[derive(Clone, Debug)]
 pub struct Failure {
     /// The seed.
-    pub seed: u64,
+    pub seed: Seed,
     /// The id of the kind of problem.
     pub kind: String,
     /// When it was noticed, in ms.
@@ -59,6 +61,21 @@ impl Failure {
 }
 
 impl Results {
+    /// The results of no seed.
+    pub fn new(version: Version) -> Self {
+        Self {
+            version,
+            ranges: Vec::new(),
+            of: None,
+            virtual_ms: 0,
+            events: 0,
+            real_ms: 0,
+            digest: 0,
+            findings: Vec::new(),
+            skip: Skip::default(),
+        }
+    }
+
     /// Adds the result of a seed. Its place in `ranges` is set at the end.
     pub fn add(&mut self, outcome: &Outcome, bugs: BugSet) {
         self.virtual_ms += outcome.ticks;
@@ -66,7 +83,7 @@ impl Results {
         self.digest = self.digest.wrapping_add(outcome.digest());
         if let Some(finding) = &outcome.finding {
             self.findings.push(Failure {
-                seed: outcome.seed,
+                seed: Seed::new(self.version, outcome.seed),
                 kind: finding.kind.id().to_owned(),
                 at: finding.at.0,
                 sentence: finding.sentence.to_string(),
@@ -96,7 +113,7 @@ impl Results {
     pub fn to_json(&self) -> Value {
         let failure = |one: &Failure| {
             json!({
-                "seed": one.seed,
+                "seed": one.seed.number,
                 "kind": one.kind,
                 "at": one.at,
                 "sentence": one.sentence,
@@ -106,6 +123,7 @@ impl Results {
             })
         };
         json!({
+            "search": self.version.number(),
             "ranges": self.ranges.iter().map(pair).collect::<Vec<_>>(),
             "of": self.of.as_ref().map(pair),
             "seeds": self.seeds(),
@@ -133,14 +151,18 @@ impl Results {
     fn from_json(object: &Map<String, Value>) -> Option<Self> {
         let number = |object: &Map<String, Value>, name| object.get(name)?.as_u64();
         let text = |object: &Map<String, Value>, name| Some(object.get(name)?.as_str()?.to_owned());
+        // Files without this field are of the first version.
+        let version =
+            object.get("search").map_or(Some(Version::V1), |it| Version::numbered(it.as_u64()?))?;
         let findings = object.get("findings")?.as_array()?.iter().map(|one| {
             let one = one.as_object()?;
-            let (seed, at) = (number(one, "seed")?, number(one, "at")?);
+            let (seed, at) = (Seed::new(version, number(one, "seed")?), number(one, "at")?);
             let (kind, sentence) = (text(one, "kind")?, text(one, "sentence")?);
             Some(Failure { seed, kind, at, sentence, bug: text(one, "bug"), skip: skipped(one)? })
         });
         let of = object.get("of")?;
         Some(Self {
+            version,
             ranges: object.get("ranges")?.as_array()?.iter().map(range).collect::<Option<_>>()?,
             of: if of.is_null() { None } else { Some(range(of)?) },
             virtual_ms: number(object, "virtualMs")?,
@@ -159,8 +181,7 @@ impl Results {
             [format!("seed {seed}, {kind} at {at} ms: {sentence}"), format!("  {}", one.replay())]
         });
         let rate = (self.seeds() * 1000).checked_div(self.real_ms).unwrap_or_default();
-        let ranges: Vec<String> =
-            self.ranges.iter().map(|range| format!("{}..{}", range.start, range.end)).collect();
+        let ranges: Vec<String> = self.ranges.iter().map(|range| self.name(range)).collect();
         let ranges = if ranges.is_empty() { "none".to_owned() } else { ranges.join(", ") };
         let total = format!(
             "{} seeds ({ranges}), {} failed; {} virtual s and {} events in {} s, {rate} seeds/s, \
@@ -173,6 +194,11 @@ impl Results {
             self.digest,
         );
         failures.chain(self.skip.in_words()).chain([total]).collect()
+    }
+
+    /// A range of seeds as `--seeds` takes it.
+    pub fn name(&self, range: &Range<u64>) -> String {
+        format!("{}{}..{}", self.version.prefix(), range.start, range.end)
     }
 }
 

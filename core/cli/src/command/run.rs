@@ -54,7 +54,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 /// The whole run of a seed of `explore`, or the scenario that [`open`] finds.
 pub fn open_run(what: &str) -> Result<Scenario, String> {
     let Ok(seed) = what.parse() else { return open(what) };
-    let mut nemesis = Nemesis::new(seed, BugSet::NONE);
+    let mut nemesis = Nemesis::of(seed, BugSet::NONE);
     let _ = nemesis.run();
     Ok(nemesis.export())
 }

@@ -51,6 +51,7 @@ fn check(action: &Action) -> Result {
     let reason = match action {
         Action::Timeout(_) | Action::Heartbeat(_) => words::NO_TIMERS,
         Action::Members { .. } | Action::Transfer(_) => words::NO_MEMBERS,
+        _ if action.changes_option_of().is_some() => words::NO_OPTIONS,
         Action::DiskLatency { .. } | Action::Disk { .. } | Action::Wipe(_) => words::NO_DISKS,
         Action::Clock { .. } => words::NO_CLOCKS,
         Action::CrashAfter { .. } => words::NO_STEPS,

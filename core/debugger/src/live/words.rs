@@ -10,6 +10,7 @@ words! {
     NO_MEMBERS "live-members" "`{verb}` cannot be done to your code, because the lab's Raft has no function for it."
     NO_DISKS "live-disks" "`{verb}` cannot be done to your code, because its disk always works and takes no time."
     NO_CLOCKS "live-clocks" "`{verb}` cannot be done to your code, because all its servers share one clock."
+    NO_OPTIONS "live-options" "`{verb}` cannot be done to your code, because it has none of our options."
     NO_STEPS "live-steps" "Your code can crash only between two of its steps. Leave `after` out."
     NO_NETWORK "live-network" "This network has only `delay MIN MAX`, `loss` and cuts. Use `hold` and `copy` on single messages."
     NO_CLIENT_LINKS "live-client-links" "A link of a client cannot be changed by itself. Use `drop` or `hold` on its messages."

@@ -4,6 +4,7 @@
 
 use super::command::{Answer, Command, Reply, Request};
 use super::effects::Op;
+use super::session_id::SessionId;
 use crate::types::{ClientId, NodeId, RequestNumber};
 use std::sync::Arc;
 
@@ -84,24 +85,31 @@ pub struct Clerk {
     round: usize,
     last_number: RequestNumber,
     session: Session,
+    /// The positions of the servers that were asked since a call last got a definite reply.
+    asked: Vec<usize>,
     call: Option<Call>,
 }
 
 /// What a Clerk knows about its session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Session {
-    /// No session is known. The service may not require one. No request of this client was executed
-    /// in a session.
-    Unknown,
-    /// A session was opened, or is being opened.
-    Opened,
+    /// It has none, and its requests name none. A service with `sessions_max` never executes those.
+    Closed {
+        /// The session that it had last, which the next opening replaces.
+        last: SessionId,
+    },
+    /// Its requests name this session.
+    Open(SessionId),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Call {
     request: Op,
-    /// The request that opens a session, if that must happen before the call's own request.
-    opening: Option<Op>,
+    /// What is sent instead of `request`: the opening of a session, or the request with the id of
+    /// its session. A request that was sent in one session is never sent in another.
+    instead: Option<Op>,
+    /// The length of the Clerk's list `asked` when the call began.
+    asked_before: usize,
     /// Ticks since the call began.
     age: u64,
     /// Ticks until the next retry.
@@ -112,6 +120,19 @@ struct Call {
     attempts: u32,
     /// How many servers in a row said that they are not leader. Below the number of servers.
     refusals: usize,
+}
+
+impl Call {
+    /// The request to send.
+    fn sent(&self) -> &Op {
+        self.instead.as_ref().unwrap_or(&self.request)
+    }
+
+    /// The call's request in the session `id`.
+    fn in_session(&self, id: SessionId) -> Op {
+        let number = id.number_of(self.request.number);
+        Arc::new(Request { number, ..Request::clone(&self.request) })
+    }
 }
 
 impl Clerk {
@@ -125,7 +146,8 @@ impl Clerk {
             target: 0,
             round: 0,
             last_number: RequestNumber(0),
-            session: Session::Unknown,
+            session: Session::Closed { last: SessionId::NONE },
+            asked: Vec::new(),
             call: None,
         }
     }
@@ -176,11 +198,6 @@ impl Clerk {
         self.last_number
     }
 
-    /// The request to send for a call: its own, or first the one that opens a session.
-    fn sent(call: &Call) -> &Op {
-        call.opening.as_ref().unwrap_or(&call.request)
-    }
-
     /// How often a server was asked for the request under way; 0 if there is none.
     pub fn attempts(&self) -> u32 {
         self.call.as_ref().map_or(0, |call| call.attempts)
@@ -197,16 +214,28 @@ impl Clerk {
     fn start_call(&mut self, command: Command, effects: &mut Vec<ClerkEffect>) {
         assert!(self.call.is_none(), "a Clerk makes one call at a time");
         self.last_number.0 += 1;
+        if SessionId::is_used_up_at(self.last_number) {
+            self.last_number.0 += 1;
+            if let Session::Open(last) = self.session {
+                self.session = Session::Closed { last };
+            }
+        }
         let request = Arc::new(Request { client: self.id, number: self.last_number, command });
-        self.call = Some(Call {
+        let call = self.call.insert(Call {
             request,
-            opening: None,
+            instead: None,
+            asked_before: self.asked.len(),
             age: 0,
             retry_in: 0,
             pausing: false,
             attempts: 0,
             refusals: 0,
         });
+        if let Session::Open(id) = self.session
+            && call.request.command.uses_session()
+        {
+            call.instead = Some(call.in_session(id));
+        }
         self.ask(effects);
     }
 
@@ -216,7 +245,10 @@ impl Clerk {
         call.attempts = call.attempts.saturating_add(1);
         call.retry_in = self.config.retry_after.max(1);
         call.pausing = false;
-        effects.push(ClerkEffect::Send { to, request: Self::sent(call).clone() });
+        if !self.asked.contains(&self.target) {
+            self.asked.push(self.target);
+        }
+        effects.push(ClerkEffect::Send { to, request: call.sent().clone() });
     }
 
     #[inline(never)]
@@ -230,43 +262,42 @@ impl Clerk {
         // Replies to earlier calls may still arrive, and so may replies from servers that this call
         // no longer waits for.
         let Some(call) = &mut self.call else { return };
-        if call.opening.as_ref().unwrap_or(&call.request).number != number {
+        if call.sent().number != number {
             return;
         }
+        let is_opening = call.instead.as_ref().is_some_and(|it| it.command == Command::OpenSession);
         match reply {
-            Reply::Executed(_) | Reply::Outdated if call.opening.is_some() => {
-                call.opening = None;
+            Reply::Executed(answer) if is_opening => {
+                let id = SessionId::in_answer(&answer);
+                (self.session, call.instead) = (Session::Open(id), Some(call.in_session(id)));
                 self.prefer(from);
                 self.ask(effects);
             }
-            Reply::NoSession if self.session == Session::Unknown => {
-                // No request of this client was executed in a session, so it is safe to open one
-                // and start again.
-                let (client, command) = (self.id, Command::OpenSession);
-                call.opening =
-                    Some(Arc::new(Request { client, number: RequestNumber(0), command }));
-                self.session = Session::Opened;
-                self.prefer(from);
-                self.ask(effects);
-            }
-            Reply::NoSession => {
+            Reply::NoSession => match self.session {
+                // The request named no session, so no copy of it is ever executed.
+                Session::Closed { last } => {
+                    let (client, command) = (self.id, Command::OpenSession);
+                    let opening = Request { client, number: last.opening(), command };
+                    call.instead = Some(Arc::new(opening));
+                    self.prefer(from);
+                    self.ask(effects);
+                }
                 // The session was removed, and with it the knowledge whether this request was
                 // executed.
-                self.session = Session::Unknown;
-                self.call = None;
-                effects.push(ClerkEffect::Return { number, answer: None });
-            }
+                Session::Open(last) => {
+                    self.session = Session::Closed { last };
+                    self.finish(None, effects);
+                }
+            },
             Reply::Executed(Answer::WrongVersion { .. }) if call.attempts > 1 => {
                 // An earlier attempt may have been executed and have made this version. (This
                 // assumes that the network itself does not duplicate messages, as TCP does not.)
                 self.prefer(from);
-                self.call = None;
-                effects.push(ClerkEffect::Return { number, answer: Some(Answer::Maybe) });
+                self.finish(Some(Answer::Maybe), effects);
             }
             Reply::Executed(answer) => {
                 self.prefer(from);
-                self.call = None;
-                effects.push(ClerkEffect::Return { number, answer: Some(answer) });
+                self.finish(Some(answer), effects);
             }
             Reply::WrongLeader { hint } if from == self.servers[self.target] && !call.pausing => {
                 call.refusals += 1;
@@ -292,10 +323,33 @@ impl Clerk {
                 }
                 self.ask(effects);
             }
-            // The reply comes from a server asked earlier, or says that the answer was forgotten,
-            // which is impossible with one call at a time.
+            // The reply comes from a server asked earlier, or says that the answer was forgotten.
+            // With one call at a time, only a former leader says that, to an opening.
             Reply::WrongLeader { .. } | Reply::Outdated => {}
         }
+    }
+
+    /// Returns from a call that a server has replied to.
+    fn finish(&mut self, answer: Option<Answer>, effects: &mut Vec<ClerkEffect>) {
+        self.call = None;
+        self.asked.clear();
+        effects.push(ClerkEffect::Return { number: self.last_number, answer });
+    }
+
+    /// Returns from a call whose time is over.
+    ///
+    /// Every call may end before it gets to the leader. For example, S1 is silent, so the Clerk asks
+    /// S2, whose hint names S1. So if this call has only asked servers that earlier calls have asked
+    /// in vain, the next one begins with another server.
+    #[cold]
+    fn give_up(&mut self, effects: &mut Vec<ClerkEffect>) {
+        let Some(call) = self.call.take() else { return };
+        match (0..self.servers.len()).find(|at| !self.asked.contains(at)) {
+            None => self.asked.clear(),
+            Some(unasked) if self.asked.len() == call.asked_before => self.target = unasked,
+            Some(_) => {}
+        }
+        effects.push(ClerkEffect::Return { number: self.last_number, answer: None });
     }
 
     fn tick(&mut self, elapsed: u64, effects: &mut Vec<ClerkEffect>) {
@@ -303,9 +357,7 @@ impl Clerk {
         call.age = call.age.saturating_add(elapsed);
         call.retry_in = call.retry_in.saturating_sub(elapsed);
         if self.config.give_up_after.is_some_and(|limit| call.age >= limit) {
-            let number = call.request.number;
-            self.call = None;
-            effects.push(ClerkEffect::Return { number, answer: None });
+            self.give_up(effects);
         } else if call.retry_in == 0 {
             // A server that did not reply may be down. After a pause, the next server is already
             // chosen.
@@ -412,22 +464,45 @@ mod tests {
         assert_eq!(clerk.attempts(), 4);
     }
 
+    /// Replies to the request that the Clerk has sent last.
+    fn reply(clerk: &mut Clerk, reply: Reply) -> Vec<String> {
+        let number = clerk.call.as_ref().expect("a call is under way").sent().number;
+        step(clerk, ClerkInput::Reply { from: NodeId(1), number, reply })
+    }
+
+    fn opened(index: u64) -> Reply {
+        Reply::Executed(SessionId::at(crate::types::LogIndex(index)).answer())
+    }
+
     #[test]
     fn opens_a_session_when_it_is_told_that_it_has_none() {
         let mut clerk = clerk(None);
-        let no_session = |clerk: &mut Clerk, number| {
-            let (from, reply) = (NodeId(1), Reply::NoSession);
-            step(clerk, ClerkInput::Reply { from, number: RequestNumber(number), reply })
-        };
         call(&mut clerk);
-        assert_eq!(no_session(&mut clerk, 1), ["C1#0 open-session to S1"]);
-        assert_eq!(answered(&mut clerk, 1, 0), ["C1#1 get x to S1"]);
-        assert_eq!(answered(&mut clerk, 1, 1), ["returns ErrNoKey"]);
+        assert_eq!(reply(&mut clerk, Reply::NoSession), ["C1#0 open-session to S1"]);
+        assert_eq!(reply(&mut clerk, opened(5)), ["C1#1 get x to S1"]);
+        // A late reply to the request without a session says nothing about this one.
+        let (from, number) = (NodeId(2), RequestNumber(1));
+        assert!(
+            step(&mut clerk, ClerkInput::Reply { from, number, reply: Reply::NoSession })
+                .is_empty()
+        );
+        assert_eq!(reply(&mut clerk, Reply::Executed(Answer::NoKey)), ["returns ErrNoKey"]);
         // A session that was removed later may have been used for this very request.
         call(&mut clerk);
-        assert_eq!(no_session(&mut clerk, 2), ["gives up"]);
+        assert_eq!(reply(&mut clerk, Reply::NoSession), ["gives up"]);
         call(&mut clerk);
-        assert_eq!(no_session(&mut clerk, 3), ["C1#0 open-session to S1"]);
+        assert_eq!(reply(&mut clerk, Reply::NoSession), ["C1#0 open-session to S1"]);
+    }
+
+    #[test]
+    fn replaces_its_session_when_the_numbers_in_it_are_used_up() {
+        let mut clerk = clerk(None);
+        let id = SessionId::at(crate::types::LogIndex(5));
+        (clerk.session, clerk.last_number) = (Session::Open(id), RequestNumber((1 << 26) - 1));
+        call(&mut clerk);
+        reply(&mut clerk, Reply::NoSession);
+        assert_eq!(clerk.call.as_ref().map(|call| call.sent().number), Some(id.opening()));
+        assert_eq!(reply(&mut clerk, opened(9)), ["C1#1 get x to S1"]);
     }
 
     #[test]

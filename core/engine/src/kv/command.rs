@@ -81,6 +81,10 @@ pub enum Command {
     },
     /// Opens a session for its client; does nothing if it has one. Only a Clerk sends this, when it
     /// is told that it has no session.
+    ///
+    /// With request number 0 it opens a session without an id, and only on a server of
+    /// [`KvServer::new`](super::KvServer::new). If such a session is removed and opened again, a
+    /// late copy of a request can be executed twice.
     OpenSession,
     /// Appends to the value; sets it if the key is missing.
     Append {
@@ -222,7 +226,8 @@ impl std::error::Error for CommandError {}
 pub struct Request {
     /// The client.
     pub client: ClientId,
-    /// The client's number for it. Each new request has the next number.
+    /// The client's number for it. Each new request has the next number. Numbers from 2^52 up to
+    /// 2^53 also name a session, see [`RequestNumber::call`]; only a Clerk makes those.
     pub number: RequestNumber,
     /// The command.
     pub command: Command,
@@ -334,7 +339,7 @@ impl fmt::Display for Command {
 
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{} {}", self.client, self.number, self.command)
+        write!(f, "{}{} {}", self.client, self.call(), self.command)
     }
 }
 

@@ -28,6 +28,10 @@ pub struct KvConfig {
     /// Maximum number of sessions. The ones unused for longest are removed, and a client must open
     /// a session before it writes. None: every client that ever wrote has a session (the lab's
     /// way).
+    ///
+    /// The leader writes its limit into the entry that opens a session, so the number may differ
+    /// between servers. Change between none and a limit only while no call is under way, and only
+    /// with [`KvServer::start`](super::KvServer::start). A limit above 2^26 - 1 counts as that.
     pub sessions_max: Option<usize>,
 }
 

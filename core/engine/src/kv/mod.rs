@@ -8,6 +8,10 @@
 //! replies. If another entry takes that index, or the leader steps down, the client is told to
 //! retry immediately with the same request number. That is harmless: the [`Sessions`] remember the
 //! answer to each client's last request (paper §8), so a retry is not executed again.
+//!
+//! With [`KvConfig::sessions_max`], sessions are removed, and a Clerk must open one before it
+//! writes. Each opening has an id that the requests carry (`session_id.rs`), so a request is never
+//! executed in two sessions.
 
 mod command;
 
@@ -23,11 +27,15 @@ mod store;
 
 mod sessions;
 
+mod session_id;
+
 pub mod snapshot;
 
 mod effects;
 
 mod service;
+
+mod error;
 
 mod server;
 
@@ -45,6 +53,7 @@ pub use command::{
     Answer, Command, CommandError, KEY_MAX, ReadMode, Reply, Request, Text, VALUE_MAX, Word,
 };
 pub use effects::{Applied, Execution, KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
+pub use error::KvError;
 pub use server::KvServer;
 pub use sessions::{Seen, Sessions};
 pub use store::Store;

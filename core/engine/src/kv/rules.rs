@@ -1,8 +1,9 @@
 //! The rules of the service that decide correctness. This is the only file in `kv` that asks for
 //! bugs.
 
+use super::session_id::SessionId;
 use crate::raft::{BugId, BugSet};
-use crate::types::{EntryId, Term};
+use crate::types::{EntryId, LogIndex, Term};
 
 /// A request that was executed before is answered from the table of sessions and not executed again
 /// (paper §8). `asked_here` says whether this server received the request from the client.
@@ -26,6 +27,12 @@ pub fn confirms_reads(bugs: BugSet) -> bool {
 /// request was proposed.
 pub fn keeps_waiting(bugs: BugSet, waiting: Term, leading: Option<Term>) -> bool {
     bugs.contains(BugId::AnswerByIndex) || leading == Some(waiting)
+}
+
+/// Each session has an id of its own, which its requests carry. Otherwise a session that is opened
+/// again would accept a late copy of a request that a removed session has executed (diss. §6.3).
+pub(super) fn session_id(bugs: BugSet, opened_at: LogIndex) -> SessionId {
+    SessionId::at(if bugs.contains(BugId::ReopenSession) { LogIndex::ZERO } else { opened_at })
 }
 
 /// The table of sessions is part of the state, and so of every snapshot (paper §8, diss. §6.3).

@@ -2,13 +2,14 @@
 
 use super::command::{ReadMode, Reply, Request};
 use super::effects::{KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
+use super::error::KvError;
 use super::rules;
-use super::service::{Read, Relay, Service};
+use super::service::{Decides, Read, Relay, Service};
 use super::sessions::Sessions;
 use super::snapshot;
 use super::store::Store;
-use crate::raft::{self, Input, ReadId, ReadKind};
-use crate::types::{LogIndex, Term};
+use crate::raft::{self, Input, Limits, ReadId, ReadKind};
+use crate::types::{ClientId, LogIndex, RequestNumber, Term};
 
 /// Maximum number of reads that may wait outside the log. The server refuses more, and their
 /// clients retry.
@@ -25,19 +26,68 @@ pub struct KvServer {
 }
 
 impl KvServer {
-    /// A server around `raft`. Its store is volatile: it starts from the latest snapshot, and Raft
-    /// then applies the rest of the log again.
-    pub fn new(raft: raft::Server<Op>, config: KvConfig) -> Self {
-        let service =
-            Service::new(config, raft.bugs(), raft.snapshot().map(|snapshot| &**snapshot));
-        Self { raft, service, led: None, last_read: ReadId(0) }
+    /// Starts or restarts a server around `raft`. Its store is volatile: it starts from the latest
+    /// snapshot, and Raft then applies the rest of the log again. Fails if the snapshot cannot be
+    /// decoded, or if `config` is not valid.
+    pub fn start(raft: raft::Server<Op>, config: KvConfig) -> Result<Self, KvError> {
+        config.validate().map_err(KvError::Config)?;
+        let server = Self::start_unchecked(raft, config);
+        server.error().map_or(Ok(server), Err)
     }
 
-    /// The only way to change the server. What follows from `input` is added to `effects`.
+    /// [`KvServer::start`] for a simulation, which also shows servers that cannot work.
+    #[doc(hidden)]
+    pub fn start_unchecked(raft: raft::Server<Op>, config: KvConfig) -> Self {
+        Self::around(raft, config, Decides::Leader)
+    }
+
+    /// Like [`KvServer::start`], which is the better choice. This function has two limits.
+    ///
+    /// - It returns no error. If the snapshot cannot be decoded, the server is stopped from the
+    ///   beginning, see [`KvServer::error`].
+    /// - The server's own `sessions_max` decides whether an entry without a session is executed. So
+    ///   that option must be set on all servers and at every start, or never. If the log was written
+    ///   in this way, take a snapshot on every server before you change to `start`.
+    pub fn new(raft: raft::Server<Op>, config: KvConfig) -> Self {
+        Self::around(raft, config, Decides::EachServer)
+    }
+
+    fn around(raft: raft::Server<Op>, config: KvConfig, decides: Decides) -> Self {
+        let snapshot = raft.snapshot().map(|snapshot| &**snapshot);
+        let (service, limits) =
+            (Service::new(config, decides, raft.bugs(), snapshot), raft.limits());
+        Self { raft, service, led: None, last_read: ReadId(0) }.with_limits(limits)
+    }
+
+    /// Before the first step: sets the limits of Raft. A command counts for [`Request::size`].
+    #[must_use]
+    pub fn with_limits(self, limits: Limits) -> Self {
+        let size_of = |request: &Op| usize::try_from(request.size()).unwrap_or(usize::MAX);
+        Self { raft: self.raft.with_limits(limits, size_of), ..self }
+    }
+
+    /// Why the server has stopped; none while it works. It stops at a snapshot that it cannot
+    /// decode, its own or the leader's. From then on it refuses every request and ignores all other
+    /// inputs, so it neither votes nor writes. Its store is not to be read.
+    pub fn error(&self) -> Option<KvError> {
+        self.service.error
+    }
+
+    /// [`KvServer::step`] that returns the error if the server has stopped, now or before. The
+    /// effects until then are still to be carried out.
+    #[inline]
+    pub fn try_step(&mut self, input: KvInput, effects: &mut impl KvSink) -> Result<(), KvError> {
+        self.step(input, effects);
+        self.error().map_or(Ok(()), Err)
+    }
+
+    /// The way to change the server. What follows from `input` is added to `effects`. A driver must
+    /// also look at [`KvServer::error`], or call [`KvServer::try_step`] instead.
     #[expect(clippy::inline_always, reason = "it only chooses a function, and the input is large")]
     #[inline(always)]
     pub fn step(&mut self, input: KvInput, effects: &mut impl KvSink) {
         match input {
+            _ if self.service.error.is_some() => refuse(&input, effects),
             KvInput::Raft(Input::Tick { elapsed }) if self.pass_quietly(elapsed) => {}
             KvInput::Raft(input) => self.step_raft(input, effects),
             KvInput::Request(request) => self.handle_request(request, effects),
@@ -49,7 +99,9 @@ impl KvServer {
     #[inline]
     #[doc(hidden)]
     pub fn pass_quietly(&mut self, elapsed: u64) -> bool {
-        self.raft.pass_quietly(elapsed)
+        let now = self.raft.uptime().saturating_add(elapsed);
+        let oldest_read = self.service.reads.values().next();
+        oldest_read.is_none_or(|read| now < read.due) && self.raft.pass_quietly(elapsed)
     }
 
     /// The Raft server inside.
@@ -82,7 +134,7 @@ impl KvServer {
         }
         let reply = if self.raft.is_leader() {
             match self.service.answer_without_log(&request) {
-                Ok(()) => return self.step_raft(Input::Propose(request), effects),
+                Ok(()) => return self.propose(request, effects),
                 Err(None) => return,
                 Err(Some(reply)) => reply,
             }
@@ -90,6 +142,16 @@ impl KvServer {
             Reply::WrongLeader { hint: self.raft.leader() }
         };
         effects.push(KvEffect::Reply { client, number, reply });
+    }
+
+    #[inline]
+    fn propose(&mut self, request: Op, effects: &mut impl KvSink) {
+        let proposed = Some((request.client, request.number));
+        let entry = match self.service.config.sessions_max {
+            None => request,
+            Some(most) => self.service.entry_for(request, most),
+        };
+        self.step_raft_for(proposed, Input::Propose(entry), effects);
     }
 
     /// Handles a read that leaves no entry in the log.
@@ -110,11 +172,11 @@ impl KvServer {
         }
         self.last_read.0 += 1;
         let id = self.last_read;
-        reads.insert(id, Read { request, index: None });
+        reads.insert(id, Read { request, index: None, due: self.raft.read_deadline() });
         self.step_raft(Input::Read { id, kind }, effects);
     }
 
-    /// Steps Raft, applies what it commits, and emits everything else.
+    #[inline]
     fn step_raft(&mut self, input: Input<Op>, effects: &mut impl KvSink) {
         let proposed = match &input {
             Input::Propose(request) => Some((request.client, request.number)),
@@ -128,13 +190,24 @@ impl KvServer {
             | Input::Read { .. }
             | Input::Persisted(_) => None,
         };
+        self.step_raft_for(proposed, input, effects);
+    }
+
+    /// Steps Raft, applies what it commits, and emits everything else. `proposed` is the request
+    /// that waits for the entry, if the input proposes one.
+    fn step_raft_for(
+        &mut self,
+        proposed: Option<(ClientId, RequestNumber)>,
+        input: Input<Op>,
+        effects: &mut impl KvSink,
+    ) {
         let service = &mut self.service;
         self.raft.step(input, &mut Relay { service, proposed, effects });
         if self.service.has_displaced() {
             self.service.redirect_displaced(self.raft.leader(), effects);
         }
         if !self.service.reads.is_empty() {
-            self.service.answer_reads(self.raft.last_applied(), effects);
+            self.service.answer_reads(&self.raft, effects);
         }
         let Service { config, applied_bytes, .. } = &self.service;
         if config.max_raft_state.is_some_and(|most| *applied_bytes > most) {
@@ -159,5 +232,14 @@ impl KvServer {
             let data = snapshot::encode(&self.service.store, sessions);
             self.step_raft(Input::Compact { up_to, data }, effects);
         }
+    }
+}
+
+/// What a server that has stopped does with an input.
+#[cold]
+fn refuse(input: &KvInput, effects: &mut impl KvSink) {
+    if let KvInput::Request(request) = input {
+        let (client, number) = (request.client, request.number);
+        effects.push(KvEffect::Reply { client, number, reply: Reply::WrongLeader { hint: None } });
     }
 }

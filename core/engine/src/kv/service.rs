@@ -1,13 +1,17 @@
 //! The replicated state of the service, and the requests that wait for it.
 
-use super::command::{Command, Reply, Request};
+use super::command::{Answer, Command, Reply, Request};
 use super::effects::{Execution, KvConfig, KvEffect, KvSink, Op, Waiting};
+use super::error::KvError;
 use super::kept::Kept;
 use super::rules;
+use super::session_id::{self, SessionId};
 use super::sessions::{Seen, Sessions};
 use super::snapshot;
 use super::store::Store;
-use crate::raft::{BugSet, Effect, NotLeader, Payload, ReadId, Sink, Snapshot, Write, WriteId};
+use crate::raft::{
+    BugSet, Effect, NotLeader, Payload, ReadId, Server, Sink, Snapshot, Write, WriteId,
+};
 use crate::sorted::SortedMap;
 use crate::table::Table;
 use crate::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term};
@@ -17,6 +21,9 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug)]
 pub(super) struct Service {
     pub(super) config: KvConfig,
+    /// Whether this server's own `sessions_max` decides about entries that name no session, as it
+    /// does in a server of `KvServer::new`. Otherwise the leader has decided, and they are executed.
+    limits_locally: bool,
     bugs: BugSet,
     pub(super) store: Store,
     pub(super) sessions: Sessions,
@@ -33,6 +40,19 @@ pub(super) struct Service {
     /// Bytes of the entries applied since the last snapshot. Only counted if `max_raft_state` is
     /// set.
     pub(super) applied_bytes: u64,
+    /// The state of the leader's snapshot, from its check until it is restored in the same step.
+    decoded: Option<Box<(Store, Sessions)>>,
+    /// Why the server has stopped; none while it works.
+    pub(super) error: Option<KvError>,
+}
+
+/// Which `sessions_max` decides whether a request needs a session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Decides {
+    /// That of the leader that proposes the request.
+    Leader,
+    /// That of each server that applies it.
+    EachServer,
 }
 
 /// The requests that wait for their entry to be applied, by client and number.
@@ -71,15 +91,25 @@ pub(super) struct Read {
     pub(super) request: Op,
     /// The entry that must be applied first; none until Raft has confirmed the read.
     pub(super) index: Option<LogIndex>,
+    /// The uptime at which it is refused, if it still waits.
+    pub(super) due: u64,
 }
 
 impl Service {
-    /// The state that a snapshot holds. Empty without a snapshot, or if its bytes are not a state
-    /// of this service.
-    pub(super) fn new(config: KvConfig, bugs: BugSet, snapshot: Option<&Snapshot>) -> Self {
-        let state = snapshot.and_then(|snapshot| snapshot::decode(&snapshot.data));
-        let (store, sessions) = state.unwrap_or_default();
+    /// The state that a snapshot holds; empty without one. If the snapshot cannot be decoded, the
+    /// service has an `error`.
+    pub(super) fn new(
+        config: KvConfig,
+        decides: Decides,
+        bugs: BugSet,
+        snapshot: Option<&Snapshot>,
+    ) -> Self {
+        let ((store, sessions), error) = match snapshot.map(decode).transpose() {
+            Ok(state) => (state.unwrap_or_default(), None),
+            Err(error) => (Default::default(), Some(error)),
+        };
         Self {
+            limits_locally: decides == Decides::EachServer && config.sessions_max.is_some(),
             config,
             bugs,
             store,
@@ -89,6 +119,8 @@ impl Service {
             displaced: Vec::new(),
             reads: SortedMap::new(),
             applied_bytes: 0,
+            decoded: None,
+            error,
         }
     }
 
@@ -102,9 +134,19 @@ impl Service {
         // hear of it.
         if request.command.uses_session() && rules::answers_duplicates(self.bugs, true) {
             // An executed request is committed, so even a former leader may repeat its answer.
-            match self.sessions.look_up(client, number) {
+            let is_plain = self.config.sessions_max.is_none() && number.session().is_none();
+            let seen = if is_plain {
+                self.sessions.look_up(client, number)
+            } else {
+                self.look_up(request)
+            };
+            match seen {
                 Seen::New => {}
                 Seen::Answered(answer) => return Err(Some(Reply::Executed(answer))),
+                // `sessions_max` was switched off, and the client does not know of its session.
+                Seen::Outdated if is_plain && self.has_session_id(client) => {
+                    return Err(Some(Reply::NoSession));
+                }
                 Seen::Outdated => return Err(Some(Reply::Outdated)),
             }
             // A retry of a request that is already waiting needs no second entry. One reply will
@@ -114,6 +156,39 @@ impl Service {
             }
         }
         Ok(())
+    }
+
+    fn has_session_id(&self, client: ClientId) -> bool {
+        self.sessions.last_number(client).and_then(RequestNumber::session).is_some()
+    }
+
+    /// What is known about a request in the session that it names.
+    #[inline(never)]
+    fn look_up(&self, request: &Request) -> Seen {
+        let Request { client, number, .. } = *request;
+        let Some(last) = self.sessions.last_number(client) else { return Seen::New };
+        match number.session() {
+            Some(replaced) if request.command == Command::OpenSession => {
+                session_id::opened_instead_of(replaced, last)
+            }
+            named if named == last.session() => self.sessions.look_up(client, number),
+            _ => Seen::New,
+        }
+    }
+
+    /// The entry for a request, on a leader with `sessions_max`. It contains what that option
+    /// decides, so that every server applies the entry in the same way, whatever its own options.
+    #[cold]
+    pub(super) fn entry_for(&self, request: Op, sessions_max: usize) -> Op {
+        let is_opening = request.command == Command::OpenSession;
+        let number = match request.number.session() {
+            Some(replaced) if is_opening => replaced.opening_with_limit(sessions_max),
+            None if request.command.uses_session() && !self.limits_locally => {
+                SessionId::NONE.number_of(request.number)
+            }
+            Some(_) | None => return request,
+        };
+        Op::new(Request { number, ..Request::clone(&request) })
     }
 
     fn wait(&mut self, index: LogIndex, waiting: Waiting) {
@@ -164,13 +239,34 @@ impl Service {
         }
     }
 
-    /// Whether the client should have opened a session but has none, or has none any longer.
-    #[inline]
-    fn lacks_session(&self, request: &Request) -> bool {
-        self.config.sessions_max.is_some()
-            && request.command.uses_session()
-            && request.command != Command::OpenSession
-            && !self.sessions.contains(request.client)
+    /// Handles a request if it opens a session with an id, or if its session does not exist. Returns
+    /// none if it is to be executed in its client's session.
+    #[inline(never)]
+    fn check_session(&mut self, request: &Request, at: LogIndex) -> Option<(Execution, Reply)> {
+        let Request { client, number, ref command } = *request;
+        let current = self.sessions.last_number(client).map(RequestNumber::session);
+        let is_opening = *command == Command::OpenSession;
+        let has_session = match number.session() {
+            Some(_) if is_opening => return Some(self.open_session(request, at)),
+            None if is_opening => true,
+            named => current == Some(named),
+        };
+        (!has_session).then_some((Execution::Nothing, Reply::NoSession))
+    }
+
+    fn open_session(&mut self, request: &Request, at: LogIndex) -> (Execution, Reply) {
+        match self.look_up(request) {
+            Seen::Answered(answer) => (Execution::Duplicate, Reply::Executed(answer)),
+            Seen::Outdated => (Execution::Duplicate, Reply::Outdated),
+            Seen::New => {
+                let id = rules::session_id(self.bugs, at);
+                self.sessions.remember(request.client, id.opening(), Answer::Ok, at);
+                if let Some(most) = session_id::limit_in(request.number) {
+                    self.sessions.forget_all_but(most);
+                }
+                (Execution::Executed, Reply::Executed(id.answer()))
+            }
+        }
     }
 
     /// Executes a request, unless its session forbids that. `reply` is set at least if the client
@@ -188,9 +284,11 @@ impl Service {
             *reply = Some(Reply::Executed(self.store.execute(command)));
             return Execution::Executed;
         }
-        if self.lacks_session(request) {
-            *reply = Some(Reply::NoSession);
-            return Execution::Nothing;
+        if (self.limits_locally || number.session().is_some())
+            && let Some((outcome, answer)) = self.check_session(request, at)
+        {
+            *reply = Some(answer);
+            return outcome;
         }
         let execute = |kept: &mut Kept| self.store.execute_into(command, asked_here, kept);
         let outcome = if !rules::answers_duplicates(self.bugs, asked_here) {
@@ -207,31 +305,46 @@ impl Service {
                 Seen::Outdated | Seen::New => Reply::Outdated,
             });
         }
-        if let (Some(most), Execution::Executed) = (self.config.sessions_max, outcome) {
+        if self.limits_locally
+            && number.session().is_none()
+            && let (Some(most), Execution::Executed) = (self.config.sessions_max, outcome)
+        {
             self.sessions.forget_all_but(most);
         }
         outcome
     }
 
+    /// Decodes the leader's snapshot, before Raft installs it. If that fails, the server stops.
+    fn prepare_restore(&mut self, snapshot: &Snapshot) -> bool {
+        match decode(snapshot) {
+            Ok(state) => self.decoded = Some(Box::new(state)),
+            Err(error) => self.error = Some(error),
+        }
+        self.error.is_none()
+    }
+
     fn restore(&mut self, snapshot: &Snapshot, effects: &mut impl KvSink) {
-        (self.store, self.sessions) = snapshot::decode(&snapshot.data).unwrap_or_default();
+        (self.store, self.sessions) = *self.decoded.take().expect("Raft asks `can_restore` first");
         self.applied_bytes = 0;
         let (last, digest) = (snapshot.last, self.store.digest());
         effects.push(KvEffect::Restored { last, digest });
     }
 
-    /// Answers the reads whose entry is applied.
-    pub(super) fn answer_reads(&mut self, applied: LogIndex, effects: &mut impl KvSink) {
-        let ready = |read: &Read| read.index.is_some_and(|index| index <= applied);
+    /// Answers the reads whose entry is applied. Refuses those that have waited too long: a follower
+    /// that is cut off after the leader's response never gets that entry.
+    pub(super) fn answer_reads(&mut self, raft: &Server<Op>, effects: &mut impl KvSink) {
         let store = &mut self.store;
         self.reads.retain(|_, read| {
-            let is_ready = ready(read);
-            if is_ready {
-                let Request { client, number, ref command } = *read.request;
-                let reply = Reply::Executed(store.execute(command));
-                effects.push(KvEffect::Reply { client, number, reply });
-            }
-            !is_ready
+            let Request { client, number, ref command } = *read.request;
+            let reply = if read.index.is_some_and(|index| index <= raft.last_applied()) {
+                Reply::Executed(store.execute(command))
+            } else if read.due <= raft.uptime() {
+                Reply::WrongLeader { hint: raft.leader() }
+            } else {
+                return true;
+            };
+            effects.push(KvEffect::Reply { client, number, reply });
+            false
         });
     }
 
@@ -266,6 +379,11 @@ impl Service {
             keep
         });
     }
+}
+
+fn decode(snapshot: &Snapshot) -> Result<(Store, Sessions), KvError> {
+    let (last, bytes) = (snapshot.last, snapshot.data.len());
+    snapshot::decode(&snapshot.data).ok_or(KvError::BadSnapshot { last, bytes })
 }
 
 /// Receives Raft's effects during a step. It handles those that concern the service and passes the
@@ -328,5 +446,9 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
     #[inline]
     fn apply(&mut self, id: EntryId, payload: &Payload<Op>) {
         self.service.apply(id, payload, self.effects);
+    }
+
+    fn can_restore(&mut self, snapshot: &Snapshot) -> bool {
+        self.service.prepare_restore(snapshot)
     }
 }

@@ -63,6 +63,11 @@ impl Sessions {
         self.session(client).is_some()
     }
 
+    /// The number of the last request in a client's session; none if it has no session.
+    pub(super) fn last_number(&self, client: ClientId) -> Option<RequestNumber> {
+        self.session(client).map(|session| session.number)
+    }
+
     /// Stores the answer to a client's latest request, which was executed by entry `used`.
     pub fn remember(
         &mut self,
@@ -150,7 +155,7 @@ impl Sessions {
         self.session(client).map_or(LogIndex::ZERO, |session| session.used)
     }
 
-    /// All sessions, by client.
+    /// All sessions, by client. A number may name its session, see [`RequestNumber::call`].
     pub fn iter(&self) -> impl Iterator<Item = (ClientId, RequestNumber, &Answer)> {
         let sessions = self.last.sorted_by(|a, b| a.client.cmp(&b.client));
         sessions

@@ -233,6 +233,12 @@ ExtraBug {
     /// Keeps `votedFor` when it enters a later term, and so refuses all other candidates (Figure 2,
     /// `votedFor`). Judge: `quiet-terms`.
     KeepOldVote = "keep-old-vote",
+    /// Counts the ids of forwarded reads from 1 at every start, so the response to a read from before
+    /// a restart confirms a read after it (diss. §6.4; this project had it). Judge: `fresh-reads`.
+    ReuseReadIds = "reuse-read-ids",
+    /// Knows a session only by its client, so a session that is opened again accepts the requests of
+    /// one that was removed (diss. §6.3; this project had it). Judge: `exactly-once`.
+    ReopenSession = "reopen-session",
 }
 }
 

@@ -6,9 +6,9 @@ use super::effects::{Write, WriteId};
 use super::log::{Conflict, Entry, Incoming, Log, Payload, Snapshot};
 use super::membership::Membership;
 use super::message::{Campaign, Envelope, Message, Mismatch, ReadId};
-use super::progress::{Pace, Progress};
+use super::progress::{CatchUp, Pace, Progress};
 use super::role::{Leader, Role};
-use super::server::{Durable, Server, Unsaved};
+use super::server::{Durable, Server, Start, Unsaved};
 use crate::canon::{Canonical, Writer};
 use crate::types::NodeId;
 
@@ -32,7 +32,10 @@ impl<C: Clone + Canonical> Server<C> {
         // Time stands still, so a leader that was heard at all was heard recently.
         out.tag(self.ticks_since_leader_contact.is_some());
         out.tag(self.vote_lockout > 0);
-        out.list(&self.forwarded, |out, read| out.number(read.0));
+        out.list(&self.forwarded, |out, read| {
+            out.number(read.id.0);
+            out.number(read.sent_as.0);
+        });
         if out.has_rounds {
             out.number(self.answered_round);
         }
@@ -42,7 +45,16 @@ impl<C: Clone + Canonical> Server<C> {
             last.write(out);
             out.bytes(bytes);
         }
-        out.number(self.pre_vote_round);
+        out.number(self.pre_votes);
+        out.number(self.forwards);
+        // Until a server has sent an id, its start id only matters by being new.
+        if let (Start::Given(id), true) = (self.start, self.pre_votes + self.forwards > 0) {
+            out.number(id);
+        }
+        out.tag(self.kept.is_some());
+        if let Some(kept) = &self.kept {
+            kept.log.write(out);
+        }
         let Unsaved { hard_state, snapshot, log_from } = self.unsaved;
         out.tag(u8::from(hard_state) | u8::from(snapshot) << 1);
         log_from.write(out);
@@ -122,9 +134,15 @@ impl Canonical for Progress {
                 out.tag(3);
                 snapshot.write(out);
                 out.number(*offset);
+                let CatchUp { is_receiving, needless_copies, is_congested, .. } = self.catch_up;
+                out.tag(u8::from(is_receiving) | u8::from(is_congested) << 1);
+                out.tag(needless_copies);
+                if out.has_rounds {
+                    out.number(self.catch_up.chunk_round.unwrap_or_default());
+                }
             }
         }
-        out.tag(self.leaves);
+        out.tag(u8::from(self.leaves) | u8::from(self.catch_up.keeps_entries) << 1);
         if out.has_rounds {
             out.number(self.round);
             out.number(self.since);

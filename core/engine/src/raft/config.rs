@@ -14,7 +14,7 @@ pub struct Config {
     pub election_timeout_max: u64,
     /// Interval between heartbeats of a leader. Must be well below the election timeout.
     pub heartbeat_interval: u64,
-    /// Maximum number of entries in one AppendEntries.
+    /// Maximum number of entries in one AppendEntries. [`Limits`](super::Limits) has one in bytes.
     pub batch_max: usize,
     /// Whether new entries wait while an AppendEntries is unanswered, until the response arrives or
     /// until there are `batch_max` of them. Under load this means fewer and larger messages and
@@ -26,7 +26,8 @@ pub struct Config {
     /// by an AppendEntries without entries that gets no response. Otherwise it learns this from the
     /// next entries or the next heartbeat.
     pub commit_notice: bool,
-    /// Maximum number of bytes in one InstallSnapshot.
+    /// Maximum number of bytes in one InstallSnapshot. A link must carry that many well within an
+    /// election timeout, because heartbeats wait behind them.
     pub chunk_max: usize,
     /// Whether a server asks if it would win before it starts an election. A server that was
     /// isolated then does not come back with a higher term that makes the leader step down (diss.
@@ -41,6 +42,12 @@ pub struct Config {
     /// Enables leases, together with `leader_stickiness`. A lease lasts as long as the shortest
     /// election timeout, minus this many permille, which must cover how differently two clocks run
     /// (diss. §6.4.1). None: no leases.
+    ///
+    /// A leader cannot know the options of its followers, and relies on them. So while any server
+    /// has leases, every voter needs `leader_stickiness`, and an `election_timeout_min` that is not
+    /// shorter than the leader's. To change either, first restart all servers without leases. A
+    /// server that is given [`Input::ElectionTimeout`](super::Input::ElectionTimeout) needs this
+    /// option, too.
     pub lease_drift: Option<u32>,
     /// Whether membership changes go through C-old,new (paper §6). Otherwise they take effect
     /// directly, one voter at a time (diss. §4.1).

@@ -26,21 +26,25 @@ pub enum Input<C> {
     /// A client's command for the log. Refused unless this server is leader.
     Propose(C),
     /// Starts the election timeout's action now, as if the timer had expired. A leader ignores it,
-    /// because it has no election timer.
+    /// because it has no election timer. With [`Config::lease_drift`](super::Config::lease_drift),
+    /// the election itself waits until no leader's lease can rely on this server.
     ElectionTimeout,
     /// Makes a leader send heartbeats now. Other servers ignore it.
     Heartbeat,
     /// A snapshot of the state machine, taken after entry `up_to` was applied. The log up to there
-    /// can be removed.
+    /// can be removed. A server that started without members ignores it until `up_to` is at or
+    /// after the first entry with a membership.
     Compact {
         /// The last entry the snapshot covers. It must be applied.
         up_to: LogIndex,
         /// The state, opaque to Raft.
         data: Arc<[u8]>,
     },
-    /// A request to read the state machine without an entry in the log.
+    /// A request to read the state machine without an entry in the log. It gets one
+    /// [`Effect::ReadReady`] or one [`Effect::ReadRefused`], at the latest with the first tick after
+    /// four times `election_timeout_max`.
     Read {
-        /// An id that this server has not used for a read before.
+        /// An id that the driver has not used for a read since this server started.
         id: ReadId,
         /// How to make sure that the read is not stale.
         kind: ReadKind,
@@ -82,7 +86,8 @@ pub enum Write<C> {
     HardState {
         /// The latest term seen.
         current_term: Term,
-        /// The candidate voted for in that term.
+        /// The candidate voted for in that term. Store any id: it need not be a member, see
+        /// [`Server::with_start_id`](super::Server::with_start_id).
         voted_for: Option<NodeId>,
     },
     /// A snapshot, which replaces the previous one. It also removes the log up to its last entry
@@ -376,6 +381,13 @@ pub trait Sink<C> {
         C: Clone,
     {
         self.push(Effect::Apply { id, payload: payload.clone() });
+    }
+
+    /// Whether the state machine can decode a snapshot that has arrived from the leader. If so,
+    /// [`Effect::Restore`] follows. If not, the server neither writes nor acknowledges the snapshot.
+    #[inline]
+    fn can_restore(&mut self, _snapshot: &Snapshot) -> bool {
+        true
     }
 
     /// Takes an event.

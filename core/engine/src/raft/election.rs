@@ -1,13 +1,16 @@
 //! Leader election (paper §5.2 and §5.4.1).
 
+use super::config::Config;
 use super::effects::{Event, Ignored, Sink, VoteRefusal};
 use super::log::Payload;
+use super::membership::Membership;
 use super::message::{Campaign, Message};
 use super::progress::Progress;
 use super::role::{Leader, Role};
 use super::rules;
 use super::server::Server;
 use crate::types::{EntryId, NodeId, Term};
+use std::sync::Arc;
 
 impl<C: Clone> Server<C> {
     /// The election timer expired: no leader was heard for an election timeout.
@@ -25,6 +28,30 @@ impl<C: Clone> Server<C> {
         }
     }
 
+    /// The election timer was fired by hand. A leader's lease may still rely on this server to elect
+    /// no other leader. If so, the server may ask for pre-votes, but votes only after that time.
+    pub(super) fn time_out_early(&mut self, effects: &mut impl Sink<C>) {
+        let promised = self.lease_promise();
+        self.vote_lockout = self.vote_lockout.max(promised);
+        if promised > 0 && !self.config.pre_vote {
+            self.timer = promised;
+        } else {
+            self.time_out(effects);
+        }
+    }
+
+    /// The ticks for which a leader's lease may still rely on this server.
+    fn lease_promise(&self) -> u64 {
+        let Config { lease_drift, leader_stickiness, election_timeout_min, .. } = self.config;
+        let is_alone = |(_, membership): &(_, Arc<Membership>)| membership.is_majority(&[self.id]);
+        if lease_drift.is_none() || !leader_stickiness || self.memberships.list.iter().all(is_alone)
+        {
+            return 0;
+        }
+        let since = self.ticks_since_leader_contact.unwrap_or(u64::MAX);
+        self.vote_lockout.max(election_timeout_min.saturating_sub(since))
+    }
+
     /// Asks whether it would win an election, without disturbing the other servers (diss. §9.6).
     fn start_pre_vote(&mut self, effects: &mut impl Sink<C>) {
         assert!(!self.is_leader(), "a leader does not stand for election");
@@ -33,8 +60,7 @@ impl<C: Clone> Server<C> {
         // It gives up the leader it remembers. Otherwise two servers that both remember it would
         // refuse each other forever.
         self.ticks_since_leader_contact = None;
-        self.pre_vote_round += 1;
-        let round = self.pre_vote_round;
+        let round = self.next_pre_vote_round();
         self.role = Role::PreCandidate { round, votes: vec![self.id] };
         self.refuse_reads(orphans, effects);
         effects.event(Event::PreVoteStarted { term: self.current_term });
@@ -131,7 +157,10 @@ impl<C: Clone> Server<C> {
         if let Role::PreCandidate { votes, .. } = &self.role
             && self.membership().is_majority(votes)
         {
-            self.start_election(Campaign::Timeout, effects);
+            match self.lease_promise() {
+                0 => self.start_election(Campaign::Timeout, effects),
+                promised => self.timer = promised,
+            }
         }
     }
 
@@ -211,10 +240,10 @@ impl<C: Clone> Server<C> {
             return Some(VoteRefusal::OldTerm);
         }
         let own = self.log.last();
+        let has_vote =
+            rules::has_vote_for(self.bugs, self.voted_for, candidate) && !self.has_counted_start();
         match self.voted_for {
-            Some(voted) if !rules::has_vote_for(self.bugs, self.voted_for, candidate) => {
-                Some(VoteRefusal::AlreadyVoted(voted))
-            }
+            Some(voted) if !has_vote => Some(VoteRefusal::AlreadyVoted(voted)),
             _ if !rules::is_up_to_date(self.bugs, last, own) => {
                 Some(VoteRefusal::LogBehind { own, candidates: last })
             }

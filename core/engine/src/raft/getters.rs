@@ -2,6 +2,7 @@
 
 use super::bug::BugSet;
 use super::config::Config;
+use super::limits::Limits;
 use super::log::{Log, Snapshot};
 use super::membership::Membership;
 use super::role::Role;
@@ -35,6 +36,11 @@ impl<C: Clone> Server<C> {
     /// Its configuration.
     pub fn config(&self) -> &Config {
         &self.config
+    }
+
+    /// Its limits.
+    pub fn limits(&self) -> Limits {
+        self.limits
     }
 
     /// Its bugs.
@@ -134,8 +140,13 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    /// Ticks until the next election timeout or heartbeat. An [`Input::Tick`](super::Input::Tick)
-    /// before that only counts the time.
+    /// Ticks since its start.
+    pub(crate) fn uptime(&self) -> u64 {
+        self.uptime
+    }
+
+    /// Ticks until the next election timeout or heartbeat. The driver need not give it an
+    /// [`Input::Tick`](super::Input::Tick) before that, unless it has another input.
     pub fn timer(&self) -> u64 {
         self.timer
     }

@@ -48,9 +48,10 @@ impl<C: Clone> Server<C> {
     fn reset_recent_activity(&mut self) {
         if let Role::Leader(Leader { progress, .. }) = &mut self.role {
             for one in progress {
-                one.heard = false;
+                one.end_period();
             }
         }
+        self.trim_kept();
     }
 
     /// Starts to transfer leadership to `to`. Ignored unless this server is leader and `to` is

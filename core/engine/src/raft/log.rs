@@ -308,6 +308,14 @@ pub struct Snapshot {
     pub data: Arc<[u8]>,
 }
 
+/// Compacted entries that a leader keeps, see `kept.rs`. They end at the base of its log.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Kept<C> {
+    pub(super) log: Log<C>,
+    /// Their size. At most `Limits::kept_bytes` between steps.
+    pub(super) bytes: usize,
+}
+
 /// A snapshot of which some chunks have arrived.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Incoming {

@@ -42,13 +42,14 @@ pub enum Message<C> {
     RequestPreVote {
         /// The server's last entry.
         last: EntryId,
-        /// The number of this attempt, so that a late response does not count for a later attempt.
+        /// The id of this attempt, so that a late response does not count for a later attempt, even
+        /// after a restart. It is below 2^53.
         round: u64,
     },
     /// The response to [`Message::RequestPreVote`]. It is no promise, and nothing is written for
     /// it.
     RequestPreVoteResponse {
-        /// The number of the attempt it belongs to.
+        /// The id of the attempt it belongs to.
         round: u64,
         /// Whether the sender would vote for the receiver.
         granted: bool,
@@ -135,7 +136,8 @@ pub struct Mismatch {
     pub conflict: Conflict,
 }
 
-/// The id of a read, unique among the reads of one server.
+/// The id of a read. The driver's ids are unique since the server started. The ids in messages are
+/// also unique across restarts, so they may differ from the driver's. They are below 2^53.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReadId(pub u64);

@@ -80,11 +80,12 @@
 //!
 //! # Where to find what
 //!
-//! Types come first: `log`, `message`, `membership`, `progress`, `config`, `effects`, `role`. `rules`
-//! has the conditions that decide safety, one function each. [`Server`] and its `step` are in
-//! `server`. Then there is one file per subject: `receive` (what each message means), `election`,
-//! `replication`, `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `snapshot`
-//! and `durability`.
+//! Types come first: `log`, `message`, `membership`, `progress`, `config`, `limits`, `effects`,
+//! `role`. `rules` has the conditions that decide safety, one function each. [`Server`] and its
+//! `step` are in `server`. Then there is one file per subject: `receive` (what each message
+//! means), `election`, `replication`, `leadership` (CheckQuorum, transfer), `change` (of members),
+//! `reads`, `ids` (of requests, across restarts), `snapshot`, `kept` (compacted entries for
+//! followers) and `durability`.
 
 pub mod log;
 
@@ -101,6 +102,8 @@ mod bug;
 pub mod rules;
 
 mod config;
+
+mod limits;
 
 mod effects;
 
@@ -128,7 +131,11 @@ mod change;
 
 mod reads;
 
+mod ids;
+
 mod snapshot;
+
+mod kept;
 
 mod durability;
 
@@ -144,6 +151,7 @@ pub use effects::{
     Change, ChangeRefused, Effect, Effects, Event, Ignored, Input, NotLeader, ReadKind, Sink,
     VoteRefusal, Write, WriteId,
 };
+pub use limits::Limits;
 pub use log::{Conflict, Entries, Entry, Log, Payload, Snapshot};
 pub use membership::Membership;
 pub use message::{Campaign, Envelope, Message, Mismatch, ReadId};

@@ -29,6 +29,22 @@ impl<C: Clone> Server<C> {
         }
     }
 
+    /// Changes [`Limits::kept_bytes`](super::Limits::kept_bytes).
+    pub fn set_kept_bytes(&mut self, bytes: usize) {
+        self.limits.kept_bytes = bytes;
+    }
+
+    /// The driver no longer has the data of the snapshot that a follower receives. The leader goes on
+    /// with its latest one.
+    pub fn abandon_snapshot(&mut self, follower: NodeId) {
+        if let Role::Leader(leader) = &mut self.role
+            && let Some(at) = leader.position(follower)
+            && let Some(latest) = &self.snapshot
+        {
+            leader.progress[at].start_snapshot(latest.clone());
+        }
+    }
+
     /// A leader forgets what a follower has acknowledged, as if it were removed and added again.
     pub fn forget_progress(&mut self, follower: NodeId) {
         if let Role::Leader(leader) = &mut self.role

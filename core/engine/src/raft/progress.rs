@@ -22,8 +22,8 @@ pub enum Pace {
     /// The leader has already compacted the entry to send next, so it sends a snapshot first, chunk
     /// by chunk.
     Snapshot {
-        /// The snapshot being sent. The leader may have a newer one by now; this one is still sent
-        /// to its end.
+        /// The snapshot being sent. The leader may have a newer one by now; once the follower has
+        /// responded, this one is still sent to its end.
         snapshot: Arc<Snapshot>,
         /// How many bytes of it the follower has acknowledged.
         offset: u64,
@@ -61,6 +61,28 @@ pub struct Progress {
     /// The last index of each unanswered request with entries, oldest first. Empty except while
     /// replicating.
     pub(super) in_flight: VecDeque<LogIndex>,
+    pub(super) catch_up: CatchUp,
+}
+
+/// The number of shortest election timeouts without a response, after which the leader keeps
+/// nothing for a follower.
+const SILENT_PERIODS: u8 = 20;
+
+/// How a follower catches up that needs compacted entries.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct CatchUp {
+    /// Whether the leader keeps the compacted entries that the follower lacks.
+    pub(super) keeps_entries: bool,
+    /// Whether the follower is receiving the snapshot, so that a newer one does not replace it.
+    pub(super) is_receiving: bool,
+    /// The round in which the latest chunk was sent; none before the first.
+    pub(super) chunk_round: Option<u64>,
+    /// How often the follower has received the chunk before the current one again.
+    pub(super) needless_copies: u8,
+    /// Whether copies of chunks have queued on the link during this transfer.
+    pub(super) is_congested: bool,
+    /// For how many shortest election timeouts the follower has not responded.
+    silent_periods: u8,
 }
 
 /// What a response proves about the follower's log.
@@ -92,6 +114,7 @@ impl Progress {
             since: 0,
             commit_sent: LogIndex::ZERO,
             in_flight: VecDeque::new(),
+            catch_up: CatchUp::default(),
         }
     }
 
@@ -144,9 +167,31 @@ impl Progress {
 
     /// Starts to send this snapshot instead of entries.
     pub fn start_snapshot(&mut self, snapshot: Arc<Snapshot>) {
+        if !matches!(self.pace, Pace::Snapshot { .. }) {
+            self.catch_up = CatchUp::default();
+        }
+        self.catch_up.keeps_entries = true;
         self.in_flight.clear();
         self.next_index = snapshot.last.index.next();
         self.pace = Pace::Snapshot { snapshot, offset: 0 };
+    }
+
+    /// Whether the follower has begun to receive a snapshot.
+    pub(super) fn is_receiving(&self) -> bool {
+        self.catch_up.is_receiving && matches!(self.pace, Pace::Snapshot { .. })
+    }
+
+    /// Whether the follower has not responded for so long that it may be down.
+    pub(super) fn is_silent(&self) -> bool {
+        !self.heard && self.catch_up.silent_periods >= SILENT_PERIODS
+    }
+
+    /// A shortest election timeout has passed, and the leader counts responses from now on.
+    pub(super) fn end_period(&mut self) {
+        let periods = self.catch_up.silent_periods;
+        self.catch_up.silent_periods = if self.heard { 0 } else { periods.saturating_add(1) };
+        self.heard = false;
+        self.catch_up.keeps_entries &= !self.is_silent();
     }
 
     /// Notes that the follower's log equals the leader's up to `index`. Returns whether that was

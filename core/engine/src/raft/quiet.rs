@@ -12,6 +12,9 @@ impl<C: Clone> Server<C> {
         if elapsed >= self.timer || self.unsaved != Unsaved::default() {
             return false;
         }
+        if self.first_read_due().is_some_and(|due| due <= self.uptime.saturating_add(elapsed)) {
+            return false;
+        }
         let Role::Leader(leader) = &self.role else { return true };
         let is_before = |age: u64, deadline| age.saturating_add(elapsed) < deadline;
         let change = leader.pending_change.as_ref();
@@ -29,6 +32,7 @@ impl<C: Clone> Server<C> {
             return false;
         }
         self.timer -= elapsed;
+        self.uptime = self.uptime.saturating_add(elapsed);
         self.vote_lockout = self.vote_lockout.saturating_sub(elapsed);
         if let Some(ticks) = &mut self.ticks_since_leader_contact {
             *ticks = ticks.saturating_add(elapsed);

@@ -6,7 +6,7 @@
 
 use super::effects::{Effect, NotLeader, ReadKind, Sink};
 use super::message::{Message, ReadId};
-use super::role::{PendingRead, Role};
+use super::role::{Forwarded, PendingRead, Role};
 use super::rules;
 use super::server::Server;
 use crate::types::{LogIndex, NodeId};
@@ -14,6 +14,10 @@ use crate::types::{LogIndex, NodeId};
 /// The maximum number of forwarded reads a follower remembers. It refuses the oldest one if there
 /// are more, and the client retries.
 const FORWARDED_MAX: usize = 1024;
+
+/// The number of longest election timeouts after which a read that is not confirmed is refused. Its
+/// request or response may be lost, or the leader may be cut off from its majority.
+const READ_TIMEOUTS: u64 = 4;
 
 impl<C: Clone> Server<C> {
     /// Handles a request to read the state machine of this server.
@@ -29,10 +33,11 @@ impl<C: Clone> Server<C> {
                 let leader = *leader;
                 if self.forwarded.len() >= FORWARDED_MAX {
                     let oldest = self.forwarded.remove(0);
-                    self.refuse_read(oldest, effects);
+                    self.refuse_read(oldest.id, effects);
                 }
-                self.forwarded.push(id);
-                self.send(leader, Message::ReadIndex { id }, effects);
+                let sent_as = self.forwarded_id(id);
+                self.forwarded.push(Forwarded { id, sent_as, due: self.read_deadline() });
+                self.send(leader, Message::ReadIndex { id: sent_as }, effects);
             }
             (Role::Follower { .. } | Role::PreCandidate { .. } | Role::Candidate { .. }, _) => {
                 self.refuse_read(id, effects);
@@ -43,6 +48,37 @@ impl<C: Clone> Server<C> {
     fn refuse_read(&mut self, id: ReadId, effects: &mut impl Sink<C>) {
         let refusal = NotLeader { leader: self.leader() };
         effects.push(Effect::ReadRefused { id, refusal });
+    }
+
+    /// The uptime at which a read that arrives now is refused, unless it is answered before.
+    pub(crate) fn read_deadline(&self) -> u64 {
+        self.uptime.saturating_add(self.config.election_timeout_max.saturating_mul(READ_TIMEOUTS))
+    }
+
+    /// The uptime at which the oldest read is refused; none if no read waits.
+    #[inline]
+    pub(super) fn first_read_due(&self) -> Option<u64> {
+        match &self.role {
+            Role::Leader(leader) => leader.reads.first().map(|read| read.due),
+            Role::Follower { .. } | Role::PreCandidate { .. } | Role::Candidate { .. } => {
+                self.forwarded.first().map(|read| read.due)
+            }
+        }
+    }
+
+    /// Refuses the reads that have waited too long. A follower refuses those that it forwarded.
+    pub(super) fn refuse_overdue_reads(&mut self, effects: &mut impl Sink<C>) {
+        let now = self.uptime;
+        if self.first_read_due().is_none_or(|due| now < due) {
+            return;
+        }
+        let forwarded = self.forwarded.extract_if(.., |read| read.due <= now);
+        let mut overdue: Vec<ReadId> = forwarded.map(|read| read.id).collect();
+        if let Role::Leader(leader) = &mut self.role {
+            let reads = leader.reads.extract_if(.., |read| read.due <= now);
+            overdue.extend(reads.filter(|read| read.asker.is_none()).map(|read| read.id));
+        }
+        self.refuse_reads(overdue, effects);
     }
 
     /// A follower forwards a read. If this server is not leader, the follower will hear from the
@@ -65,8 +101,8 @@ impl<C: Clone> Server<C> {
         index: LogIndex,
         effects: &mut impl Sink<C>,
     ) {
-        if let Some(at) = self.forwarded.iter().position(|&forwarded| forwarded == id) {
-            self.forwarded.remove(at);
+        if let Some(at) = self.forwarded.iter().position(|read| read.sent_as == id) {
+            let Forwarded { id, .. } = self.forwarded.remove(at);
             effects.push(Effect::ReadReady { id, index });
         }
     }
@@ -74,11 +110,11 @@ impl<C: Clone> Server<C> {
     /// Assigns a read to the next round and begins that round, unless earlier reads still wait for
     /// theirs. In that case all reads that arrive in the meantime share the round after it.
     fn queue_read(&mut self, id: ReadId, asker: Option<NodeId>, effects: &mut impl Sink<C>) {
-        let index = self.readable_index();
+        let (index, due) = (self.readable_index(), self.read_deadline());
         let Role::Leader(leader) = &mut self.role else { return };
         let is_idle = leader.reads.is_empty();
         let round = rules::round_for_read(self.bugs, leader.round);
-        leader.reads.push(PendingRead { id, asker, round, index });
+        leader.reads.push(PendingRead { id, asker, round, index, due });
         if is_idle {
             self.send_heartbeats(effects);
             self.serve_reads(effects);
@@ -152,7 +188,8 @@ impl<C: Clone> Server<C> {
     fn holds_lease(&self) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let Some(drift) = self.config.lease_drift else { return false };
-        if !self.config.leader_stickiness || leader.gave_up_lease {
+        // Once the leader's removal is committed, the only voter that is left protects nobody.
+        if !self.config.leader_stickiness || leader.gave_up_lease || !self.may_lead() {
             return false;
         }
         let acknowledged = self.acknowledged_round();
@@ -165,7 +202,7 @@ impl<C: Clone> Server<C> {
     /// Removes and returns the reads that came to this server, because it is no longer leader or
     /// follows another one.
     pub(super) fn take_reads(&mut self) -> Vec<ReadId> {
-        let mut orphans = std::mem::take(&mut self.forwarded);
+        let mut orphans: Vec<ReadId> = self.forwarded.drain(..).map(|read| read.id).collect();
         if let Role::Leader(leader) = &mut self.role {
             let own = leader.reads.drain(..).filter(|read| read.asker.is_none());
             orphans.extend(own.map(|read| read.id));

@@ -2,7 +2,7 @@
 
 use super::config::Config;
 use super::effects::{Event, Ignored, Sink};
-use super::log::{Batch, Entries, Entry, Payload};
+use super::log::{Batch, Entries, Entry, Log, Payload};
 use super::message::{Message, Mismatch};
 use super::progress::{Pace, Progress, Proof};
 use super::role::{Leader, Role};
@@ -59,10 +59,7 @@ impl<C: Clone> Server<C> {
             let may_send = progress.may_send(self.config.in_flight_max);
             let (is_busy, matched) = (progress.is_busy(), progress.match_index);
             if self.gets_snapshot(at) && rules::repeats_chunks(self.bugs) {
-                // The unanswered chunk may be lost. Sending it again also shows that the leader is
-                // alive.
-                self.send_chunk(at, effects);
-                self.ask_for_round(at, effects);
+                self.send_heartbeat_in_transfer(at, effects);
             } else if is_busy && !rules::heartbeat_asks_for_last_sent(self.bugs) {
                 self.send_append_after(matched, at, 0, effects);
             } else {
@@ -73,12 +70,17 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    /// Chunks and their responses name no round. If a read or a lease needs one, a follower that
-    /// receives a snapshot also gets a heartbeat whose `prev` is the beginning of the log, on which
-    /// all servers agree.
-    fn ask_for_round(&mut self, at: usize, effects: &mut impl Sink<C>) {
+    /// The heartbeat for a follower that receives a snapshot is the unanswered chunk, if that is to
+    /// be repeated. Otherwise it is an AppendEntries whose `prev` is the beginning of the log, on
+    /// which all servers agree. Chunks name no round, so reads and leases always need the latter.
+    #[inline(never)]
+    fn send_heartbeat_in_transfer(&mut self, at: usize, effects: &mut impl Sink<C>) {
+        let repeats = self.must_repeat_chunk(at);
+        if repeats {
+            self.send_chunk(at, effects);
+        }
         let Role::Leader(leader) = &self.role else { return };
-        if leader.reads.is_empty() && self.config.lease_drift.is_none() {
+        if repeats && leader.reads.is_empty() && self.config.lease_drift.is_none() {
             return;
         }
         let (to, round) = (leader.progress[at].server, leader.round);
@@ -137,13 +139,9 @@ impl<C: Clone> Server<C> {
     /// so, the snapshot is started here.
     #[inline]
     fn gets_snapshot(&mut self, at: usize) -> bool {
-        let Role::Leader(leader) = &mut self.role else { return false };
-        let progress = &mut leader.progress[at];
-        if let Some(snapshot) = &self.snapshot
-            && progress.next_index <= self.log.base().index
-            && rules::starts_snapshot(self.bugs, self.log.last() == self.log.base())
-        {
-            progress.start_snapshot(snapshot.clone());
+        let Some(progress) = self.follower(at) else { return false };
+        if progress.next_index <= self.log.base().index {
+            return self.offer_snapshot(at);
         }
         matches!(progress.pace, Pace::Snapshot { .. })
     }
@@ -163,22 +161,43 @@ impl<C: Clone> Server<C> {
         count: usize,
         effects: &mut impl Sink<C>,
     ) {
+        let (prev, entries) = match self.log.id_at(prev) {
+            Some(id) if count == 0 => (id, self.batch.empty()),
+            Some(id) => {
+                let is_full = prev.plus(count) < self.log.last_index();
+                let after = rules::follows(self.bugs, prev, is_full);
+                let is_limited = self.limits.message_bytes.is_some();
+                let count = if is_limited { self.fitting(&self.log, after, count) } else { count };
+                (id, self.batch.after(&self.log, after, count))
+            }
+            None => self.entries_outside_log(prev, count),
+        };
         let Role::Leader(leader) = &mut self.role else { return };
         let (progress, round) = (&mut leader.progress[at], leader.round);
-        // A leader's log is never shorter than what it has sent, unless a bug truncated it.
-        let prev = self.log.id_at(prev).unwrap_or_else(|| self.log.last());
-        let entries = if count == 0 {
-            self.batch.empty()
-        } else {
-            let is_full = prev.index.plus(count) < self.log.last_index();
-            let after = rules::follows(self.bugs, prev.index, is_full);
-            self.batch.after(&self.log, after, count)
-        };
         let leader_commit = rules::told_commit(self.bugs, self.commit_index, entries.is_empty());
         progress.sent(prev.index.plus(entries.len()), leader_commit);
         let to = progress.server;
         let message = Message::AppendEntries { prev, entries, leader_commit, round };
         self.send_as_leader(to, message, effects);
+    }
+
+    /// How many of the `count` entries after `prev` fit into one message. The first one always does.
+    #[inline(never)]
+    pub(super) fn fitting(&self, log: &Log<C>, prev: LogIndex, count: usize) -> usize {
+        let (most, mut bytes) = (self.limits.message_bytes.unwrap_or(usize::MAX), 0usize);
+        let fits = |entry: &&Entry<C>| {
+            bytes = bytes.saturating_add(self.size_of.entry(entry));
+            bytes <= most
+        };
+        let entries = prev.up_to(prev.plus(count)).map_while(|index| log.entry(index));
+        entries.take_while(fits).count().max(1).min(count)
+    }
+
+    /// The `prev` and the entries of a request, if the log has no entry at `prev`.
+    #[cold]
+    fn entries_outside_log(&mut self, prev: LogIndex, count: usize) -> (EntryId, Entries<C>) {
+        // The entry is kept. Only a bug truncates a leader's log, or sends no snapshot.
+        self.kept_after(prev, count).unwrap_or_else(|| (self.log.last(), self.batch.empty()))
     }
 
     /// A follower responds to an AppendEntries of this term.
@@ -227,6 +246,8 @@ impl<C: Clone> Server<C> {
                 // A snapshot continues when the follower responds to its chunks.
                 let takes_snapshot = matches!(one.pace, Pace::Snapshot { .. });
                 if news {
+                    // It has installed an earlier snapshot. It must get the end of this one, too.
+                    one.catch_up.is_receiving |= takes_snapshot;
                     // One more copy of an entry below the commit index changes nothing.
                     if index > self.commit_index {
                         self.advance_commit_index(effects);

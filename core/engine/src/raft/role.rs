@@ -89,6 +89,19 @@ pub(super) struct PendingRead {
     /// own term: before that, it may not know everything its predecessor committed (diss. §6.4,
     /// step 1).
     pub(super) index: Option<LogIndex>,
+    /// The leader's uptime at which it gives the read up.
+    pub(super) due: u64,
+}
+
+/// A follower's read that waits for the leader's response.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Forwarded {
+    /// The driver's id.
+    pub(super) id: ReadId,
+    /// The id in the messages.
+    pub(super) sent_as: ReadId,
+    /// The uptime at which it is refused.
+    pub(super) due: u64,
 }
 
 /// A membership change that waits for new servers to catch up.

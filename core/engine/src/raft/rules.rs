@@ -326,6 +326,12 @@ pub fn round_for_read(bugs: BugSet, current: u64) -> u64 {
     if bugs.contains(BugId::ReuseRound) { current } else { current + 1 }
 }
 
+/// The id of a forwarded read contains the server's start id. Otherwise the response to a read from
+/// before a restart could confirm a read after it.
+pub fn start_of_read(bugs: BugSet, start_id: u64) -> u64 {
+    if bugs.contains(BugId::ReuseReadIds) { 0 } else { start_id }
+}
+
 /// The response to a request of an earlier term names no round. Each term counts its rounds from 1,
 /// and the same server may lead again: it would mistake the old number for one of its new rounds
 /// (diss. §6.4).

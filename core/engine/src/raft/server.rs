@@ -4,10 +4,10 @@
 use super::bug::BugSet;
 use super::config::{Config, ConfigError};
 use super::effects::{Effect, Event, Input, NotLeader, Sink, Write, WriteId};
-use super::log::{Batch, Entry, Incoming, Log, Payload, Snapshot};
+use super::limits::{Limits, SizeOf};
+use super::log::{Batch, Entry, Incoming, Kept, Log, Payload, Snapshot};
 use super::membership::{Membership, Memberships};
-use super::message::ReadId;
-use super::role::{Leader, Role};
+use super::role::{Forwarded, Leader, Role};
 use super::rules;
 use crate::rng::Rng;
 use crate::tape::Tape;
@@ -22,7 +22,7 @@ use std::sync::Arc;
 pub struct Durable<C> {
     /// `currentTerm`.
     pub current_term: Term,
-    /// `votedFor`.
+    /// `votedFor`. It need not be a member, see [`Server::with_start_id`].
     pub voted_for: Option<NodeId>,
     /// The latest snapshot.
     pub snapshot: Option<Arc<Snapshot>>,
@@ -82,6 +82,8 @@ pub struct Server<C> {
     pub(super) id: NodeId,
     pub(super) memberships: Memberships,
     pub(super) config: Config,
+    pub(super) limits: Limits,
+    pub(super) size_of: SizeOf<C>,
     pub(super) bugs: BugSet,
     pub(super) rng: Rng,
 
@@ -94,27 +96,34 @@ pub struct Server<C> {
     pub(super) batch: Batch<C>,
     /// The latest snapshot, which covers the log up to its base. None while nothing is compacted.
     pub(super) snapshot: Option<Arc<Snapshot>>,
+    /// Compacted entries that followers still need. None unless this server is leader.
+    pub(super) kept: Option<Box<Kept<C>>>,
 
     // Volatile state on all servers. `last_applied` never exceeds `commit_index`.
     pub(super) commit_index: LogIndex,
     pub(super) last_applied: LogIndex,
     pub(super) role: Role,
+    /// Ticks since the start.
+    pub(super) uptime: u64,
     /// Ticks until the election timeout or, for a leader, until the next heartbeat.
     pub(super) timer: u64,
     /// Ticks since this server last heard a leader, of this term or an earlier one. None if it
     /// never did, or if it has given that leader up.
     pub(super) ticks_since_leader_contact: Option<u64>,
-    /// Ticks for which a restarted server still ignores candidates: it may have heard a leader just
-    /// before the crash and promised to protect it.
+    /// Ticks for which it still ignores candidates although it knows no leader. It may have promised
+    /// to protect one just before a restart, or before its election timer was fired by hand.
     pub(super) vote_lockout: u64,
     /// Reads forwarded to the leader and not answered yet, oldest first.
-    pub(super) forwarded: Vec<ReadId>,
+    pub(super) forwarded: Vec<Forwarded>,
     /// The latest round of the current term's leader that this server has acknowledged; 0 if none.
     pub(super) answered_round: u64,
     /// A snapshot of which some chunks have arrived.
     pub(super) incoming: Option<Incoming>,
-    /// The number of this server's latest attempt at a pre-vote.
-    pub(super) pre_vote_round: u64,
+    /// What tells the ids of this start's requests from those of earlier starts.
+    pub(super) start: Start,
+    /// The numbers of attempts at a pre-vote, and of forwarded reads, since the start.
+    pub(super) pre_votes: u64,
+    pub(super) forwards: u64,
 
     // Durability: what is known about the disk.
     pub(super) unsaved: Unsaved,
@@ -139,6 +148,17 @@ pub(super) struct Unsaved {
     pub(super) hard_state: bool,
     pub(super) snapshot: bool,
     pub(super) log_from: Option<LogIndex>,
+}
+
+/// What a server knows about its start id, see `ids.rs`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Start {
+    /// The server started in this term, and has not needed a start id yet.
+    Uncounted(Term),
+    /// The server started in this term, and has written this id to its disk.
+    Counted(Term, u32),
+    /// The driver gave this id.
+    Given(u64),
 }
 
 impl<C: Clone> Server<C> {
@@ -169,6 +189,8 @@ impl<C: Clone> Server<C> {
             id,
             memberships,
             config,
+            limits: Limits::default(),
+            size_of: SizeOf::default(),
             bugs,
             rng,
             current_term: durable.current_term,
@@ -177,6 +199,7 @@ impl<C: Clone> Server<C> {
             log,
             batch: Batch::default(),
             snapshot: durable.snapshot,
+            kept: None,
             vote_lockout: 0,
             forwarded: Vec::new(),
             answered_round: 0,
@@ -184,9 +207,12 @@ impl<C: Clone> Server<C> {
             commit_index: base.index,
             last_applied: base.index,
             role: Role::Follower { leader: None },
+            uptime: 0,
             timer: 0,
             ticks_since_leader_contact: None,
-            pre_vote_round: 0,
+            start: Start::Uncounted(durable.current_term),
+            pre_votes: 0,
+            forwards: 0,
             unsaved: Unsaved::default(),
             last_write: WriteId(0),
             last_hard_state_write: WriteId(0),
@@ -202,7 +228,7 @@ impl<C: Clone> Server<C> {
 
     /// Starts or restarts a server like [`Server::new`], without teaching bugs, and only with a
     /// valid configuration. Election timeouts are drawn from `seed`, which must be different for
-    /// every server and every start: servers that time out at the same moment split their votes.
+    /// every server: servers that time out at the same moment split their votes.
     pub fn start(
         id: NodeId,
         membership: Membership,
@@ -212,6 +238,12 @@ impl<C: Clone> Server<C> {
     ) -> Result<Self, ConfigError> {
         config.validate()?;
         Ok(Self::new(id, membership, config, BugSet::NONE, durable, Rng::new(seed)))
+    }
+
+    /// Before the first step: sets the limits. `size_of` gives the bytes of a command in a message.
+    #[must_use]
+    pub fn with_limits(self, limits: Limits, size_of: fn(&C) -> usize) -> Self {
+        Self { limits, size_of: SizeOf(size_of), ..self }
     }
 
     /// The way to change a server. What follows from `input` is added to `effects`.
@@ -231,7 +263,7 @@ impl<C: Clone> Server<C> {
             }
             Input::ElectionTimeout => {
                 if !self.is_leader() {
-                    self.time_out(effects);
+                    self.time_out_early(effects);
                 }
             }
             Input::Heartbeat => {
@@ -277,6 +309,7 @@ impl<C: Clone> Server<C> {
     }
 
     fn tick(&mut self, elapsed: u64, effects: &mut impl Sink<C>) {
+        self.uptime = self.uptime.saturating_add(elapsed);
         self.vote_lockout = self.vote_lockout.saturating_sub(elapsed);
         self.ticks_since_leader_contact =
             self.ticks_since_leader_contact.map(|ticks| ticks.saturating_add(elapsed));
@@ -288,6 +321,7 @@ impl<C: Clone> Server<C> {
         } else {
             self.time_out(effects);
         }
+        self.refuse_overdue_reads(effects);
     }
 
     fn heartbeat_and_serve_reads(&mut self, effects: &mut impl Sink<C>) {
@@ -378,6 +412,7 @@ impl<C: Clone> Server<C> {
             }
         }
         if was_leader {
+            self.kept = None;
             self.restart_election_timer();
         }
         self.role = Role::Follower { leader };

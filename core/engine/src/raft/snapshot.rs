@@ -13,6 +13,12 @@ use super::server::Server;
 use crate::types::{EntryId, LogIndex, NodeId};
 use std::sync::Arc;
 
+/// A chunk of at most this many bytes costs little more than an empty heartbeat.
+const SMALL_CHUNK: usize = 256;
+
+/// The number of needless copies of one chunk which shows that they queue on the link.
+const COPIES_MAX: u8 = 3;
+
 /// A chunk that has arrived.
 pub(super) struct Part<'a> {
     pub(super) last: EntryId,
@@ -24,26 +30,73 @@ pub(super) struct Part<'a> {
 
 impl<C: Clone> Server<C> {
     /// Replaces the log up to entry `up_to` by a snapshot that the state machine took after it.
-    /// Ignored unless that entry is applied and still in the log.
+    /// Ignored unless that entry is applied and still in the log, and its membership is known.
     #[inline(never)]
     pub(super) fn compact(&mut self, up_to: LogIndex, data: Arc<[u8]>, effects: &mut impl Sink<C>) {
         if up_to <= self.log.base().index || up_to > self.last_applied {
             return;
         }
         let Some(last) = self.log.id_at(up_to) else { return };
-        self.log.compact(last);
         let membership = self.memberships.at(up_to).clone();
+        // The founders are in no entry, so a server that was added does not know the membership of
+        // the first entries.
+        if membership.voters().is_empty() {
+            return;
+        }
+        self.keep_entries(up_to);
+        self.log.compact(last);
         self.memberships.compact(up_to);
         self.keep_snapshot(Arc::new(Snapshot { last, membership, data }));
         effects.event(Event::Compacted { last });
     }
 
+    /// The next entry that this follower needs is compacted. Starts to send the latest snapshot,
+    /// unless the follower is receiving an earlier one, or the entry is kept. Returns whether the
+    /// follower gets a snapshot.
+    #[inline(never)]
+    pub(super) fn offer_snapshot(&mut self, at: usize) -> bool {
+        let Some(progress) = self.follower(at) else { return false };
+        let has_snapshot = matches!(progress.pace, Pace::Snapshot { .. });
+        let continues =
+            if has_snapshot { progress.is_receiving() } else { self.is_kept_for(progress) };
+        if !continues
+            && rules::starts_snapshot(self.bugs, self.log.last() == self.log.base())
+            && let (Role::Leader(leader), Some(snapshot)) = (&mut self.role, &self.snapshot)
+        {
+            leader.progress[at].start_snapshot(snapshot.clone());
+            return true;
+        }
+        has_snapshot
+    }
+
+    /// Whether a heartbeat sends this follower's chunk again.
+    ///
+    /// A chunk of 16 KiB may take longer than a heartbeat interval, and copies of it would fill the
+    /// link. So a chunk is repeated only when it is lost: the follower has responded to a heartbeat
+    /// that was sent after the chunk, but not to the chunk. A small chunk is repeated at once,
+    /// until its copies are seen to queue.
+    pub(super) fn must_repeat_chunk(&self, at: usize) -> bool {
+        let Some(progress) = self.follower(at) else { return false };
+        let Pace::Snapshot { snapshot, .. } = &progress.pace else { return false };
+        let is_small = snapshot.data.len().min(self.chunk_bytes()) <= SMALL_CHUNK;
+        let is_lost = progress.catch_up.chunk_round.is_none_or(|round| round < progress.round);
+        is_lost || (is_small && !progress.catch_up.is_congested)
+    }
+
+    /// The maximum bytes of a chunk.
+    fn chunk_bytes(&self) -> usize {
+        self.config.chunk_max.min(self.limits.message_bytes.unwrap_or(usize::MAX)).max(1)
+    }
+
     /// Sends this follower the first chunk of its snapshot that it has not acknowledged.
     pub(super) fn send_chunk(&mut self, at: usize, effects: &mut impl Sink<C>) {
-        let Some(progress) = self.follower(at) else { return };
+        let chunk_bytes = self.chunk_bytes();
+        let Role::Leader(leader) = &mut self.role else { return };
+        let progress = &mut leader.progress[at];
+        progress.catch_up.chunk_round = Some(leader.round);
         let Pace::Snapshot { snapshot, offset } = &progress.pace else { return };
         let start = usize::try_from(*offset).unwrap_or(usize::MAX).min(snapshot.data.len());
-        let end = start.saturating_add(self.config.chunk_max.max(1)).min(snapshot.data.len());
+        let end = start.saturating_add(chunk_bytes).min(snapshot.data.len());
         let message = Message::InstallSnapshot {
             last: snapshot.last,
             membership: snapshot.membership.clone(),
@@ -88,10 +141,11 @@ impl<C: Clone> Server<C> {
         if expected && done {
             let data = std::mem::take(&mut incoming.bytes).into();
             self.incoming = None;
-            self.install(
-                Arc::new(Snapshot { last, membership: membership.clone(), data }),
-                effects,
-            );
+            let snapshot = Arc::new(Snapshot { last, membership: membership.clone(), data });
+            if !effects.can_restore(&snapshot) {
+                return;
+            }
+            self.install(snapshot, effects);
             let answer = Message::AppendEntriesResponse { outcome: Ok(last.index), round: 0 };
             return self.send(leader, answer, effects);
         }
@@ -112,6 +166,8 @@ impl<C: Clone> Server<C> {
             self.memberships.compact(last.index);
         } else {
             self.supersede_writes(LogIndex::ZERO);
+            // With `coalesce`, a server that was leader until this step may have unwritten entries.
+            self.unsaved.log_from = None;
             self.log.reset(last);
             self.batch = Batch::default();
             if rules::takes_membership(self.bugs) {
@@ -142,14 +198,21 @@ impl<C: Clone> Server<C> {
         };
         let one = &mut leader.progress[at];
         one.heard = true;
+        let catch_up = &mut one.catch_up;
+        catch_up.is_receiving = true;
         match &mut one.pace {
             Pace::Snapshot { snapshot, offset }
                 if snapshot.last == last && next_offset <= snapshot.data.len() as u64 =>
             {
                 // The same offset again responds to a chunk that was sent twice. Any other means
                 // progress, or a follower that starts again after a restart.
-                if *offset != next_offset {
+                if *offset == next_offset {
+                    catch_up.needless_copies = catch_up.needless_copies.saturating_add(1);
+                    catch_up.is_congested |= catch_up.needless_copies >= COPIES_MAX;
+                } else {
                     *offset = next_offset;
+                    // A follower that starts again may as well receive the latest snapshot.
+                    (catch_up.is_receiving, catch_up.needless_copies) = (next_offset > 0, 0);
                     self.send_to(follower, effects);
                 }
             }

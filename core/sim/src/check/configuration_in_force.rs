@@ -20,6 +20,23 @@ pub(super) fn observe(world: &World, server: NodeId, event: &Event, report: &mut
     ) {
         judge(world, server, report);
     }
+    if let Event::Compacted { .. } = event {
+        judge_snapshot(world, server, report);
+    }
+}
+
+/// A snapshot names the members. Before the first entry with a membership, these are the founders.
+fn judge_snapshot(world: &World, server: NodeId, report: &mut Report) {
+    let snapshot = world.node(server).and_then(|node| node.raft().snapshot());
+    if snapshot.is_some_and(|snapshot| snapshot.membership.voters().is_empty()) {
+        let (expected, found) = (founders(world).to_string(), String::new());
+        report.breach(Breach::WrongConfiguration { server, expected, found });
+    }
+}
+
+fn founders(world: &World) -> Membership {
+    let setup = world.setup();
+    Membership::new((1..=setup.members.unwrap_or(setup.servers)).map(NodeId))
 }
 
 /// Compares the membership that `server` uses with the one in its log.
@@ -46,8 +63,5 @@ fn last_configuration<'a>(world: &World, node: &'a Node) -> Cow<'a, Membership> 
     if let Some(snapshot) = raft.snapshot() {
         return Cow::Borrowed(&snapshot.membership);
     }
-    let setup = world.setup();
-    let members = setup.members.unwrap_or(setup.servers);
-    let knows_them = node.id().0 <= members;
-    Cow::Owned(Membership::new((1..=members).filter(|_| knows_them).map(NodeId)))
+    Cow::Owned(Some(founders(world)).filter(|it| it.contains(node.id())).unwrap_or_default())
 }

@@ -52,7 +52,7 @@ impl FollowersCatchUp {
         (self.committed, self.last) = (raft.commit_index(), raft.log().last_index());
     }
 
-    /// Judges one server. Returns whether it lags but has come closer.
+    /// Judges one server. Returns whether it lags or lacks entries, but has come closer.
     fn judge(
         &mut self,
         node: &Node,
@@ -66,16 +66,18 @@ impl FollowersCatchUp {
         let lags = raft.last_applied() < self.committed
             || (raft.is_leader() && raft.commit_index() < self.last);
         let (before, looks) = self.servers.get_or_insert(server, (state, 0));
-        let has_moved = *before != state;
+        let has_moved = before.0 != state.0 || before.1 < state.1;
         let stands = lags && !has_moved && !is_excused;
         *looks = if stands { *looks + 1 } else { 0 };
-        *before = state;
+        // A transfer that begins again is no progress until it gets further than before.
+        *before = if has_moved { state } else { *before };
         if *looks >= PATIENCE {
             *looks = 0;
             let (applied, committed) = (raft.last_applied(), self.committed.max(self.last));
             report.breach(Breach::StuckBehind { server, applied, committed });
         }
-        lags && has_moved
+        // A leader commits entries of earlier terms only when a follower has received all of them.
+        (lags || state.0[3] < self.last) && has_moved
     }
 
     /// The cluster need not make progress now.
@@ -98,8 +100,9 @@ fn state_of(node: &Node, leader: &Leader) -> State {
         leader.progress.iter().find(|one| one.server == node.id())
     {
         (indexes[3], indexes[4]) = (*match_index, *next_index);
+        // During a transfer, the next index only says which snapshot is being sent.
         if let Pace::Snapshot { offset, .. } = pace {
-            sent = *offset;
+            (indexes[4], sent) = (LogIndex::ZERO, *offset);
         }
     }
     (indexes, sent)

@@ -18,7 +18,7 @@ pub(super) fn restored(
     report: &mut Report,
 ) {
     // If sessions can be removed to make room, a missing one proves nothing.
-    if world.setup().kv.sessions_max.is_some() {
+    if world.removes_sessions() {
         return;
     }
     let Some(node) = world.node(server) else { return };

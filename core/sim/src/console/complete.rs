@@ -2,6 +2,7 @@
 
 use super::verbs::VERBS;
 use super::words::client_of;
+use crate::sim::options::OPTIONS;
 
 /// The words that can complete `line`: verbs, then the arguments that the verb expects.
 pub fn complete(line: &str, servers: u32, clients: u32) -> Vec<String> {
@@ -22,6 +23,7 @@ pub fn complete(line: &str, servers: u32, clients: u32) -> Vec<String> {
                 Expected::Servers => servers.collect(),
                 Expected::Ends => servers.chain(callers).collect(),
                 Expected::Members => servers.chain(["learners".to_owned()]).collect(),
+                Expected::Options => OPTIONS.iter().map(|option| option.name.to_owned()).collect(),
                 Expected::Words(words) => words.iter().map(|&word| word.to_owned()).collect(),
             }
         }
@@ -37,6 +39,8 @@ enum Expected {
     Ends,
     /// Servers, voting members or learners.
     Members,
+    /// The options of a server.
+    Options,
     Words(&'static [&'static str]),
 }
 
@@ -49,8 +53,9 @@ fn expected(verb: &str, arguments: &[&str]) -> Expected {
             | "detach" | "lie" | "disorder" | "full",
             _,
         )
-        | ("clock" | "members", [])
+        | ("clock" | "members" | "option", [])
         | ("disk", [.., "on"]) => Expected::Servers,
+        ("option", [_]) => Expected::Options,
         ("members", _) => Expected::Members,
         ("cut" | "mend", [] | [_])
         | (

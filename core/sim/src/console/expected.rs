@@ -17,6 +17,8 @@ pub(super) const MS: &Word = &Word::new("ms", "a whole number of milliseconds");
 pub(super) const NEW_VALUE: &Word = &Word::new("new-value", "the new value");
 pub(super) const ONE_CLIENT: &Word = &Word::new("one-client", "one client, such as c1");
 pub(super) const ON_OFF: &Word = &Word::new("on-off", "on or off");
+pub(super) const OPTION: &Word = &Word::new("option", "an option, such as pre_vote or batch_max");
+pub(super) const OPTION_NUMBER: &Word = &Word::new("option-number", "a whole number");
 pub(super) const ORDER: &Word = &Word::new("order", "any or fifo");
 pub(super) const PERCENT_OF_TIME: &Word =
     &Word::new("percent-of-time", "a whole percentage of true time such as 50 or 200");

@@ -5,6 +5,7 @@ use super::error::{ParseError, ParseErrorKind};
 use super::expected;
 use super::verbs::{VERBS, verb_for};
 use super::words::{Token, client_of, split};
+use crate::sim::options::{OFF, OPTIONS, OptionChange, Values};
 use crate::sim::{
     Action, Address, Direction, DiskFault, MessageAction, MessageId, Order, Shape, Work,
 };
@@ -129,6 +130,7 @@ impl<'a> Reader<'a> {
         let server = self.server()?;
         Ok(match verb {
             "crash" => return self.crash(server),
+            "option" => return self.option(server),
             "restart" => Action::Restart(server),
             "wipe" => Action::Wipe(server),
             "pause" => Action::Pause(server),
@@ -139,6 +141,17 @@ impl<'a> Reader<'a> {
             "transfer" => Action::Transfer(server),
             _ => Action::Isolate(server),
         })
+    }
+
+    fn option(&mut self, server: NodeId) -> Result<Action, ParseError> {
+        let names: Vec<_> = OPTIONS.iter().map(|option| option.name).zip(0..).collect();
+        let option = self.one_of(expected::OPTION, &names)?;
+        let value = match OPTIONS[option].values {
+            Values::Switch => self.one_of(expected::ON_OFF, &[("on", 1), ("off", OFF)])?,
+            Values::NumberOrOff(..) if self.takes("off") => OFF,
+            Values::Number(..) | Values::NumberOrOff(..) => self.number(expected::OPTION_NUMBER)?,
+        };
+        Ok(OptionChange { server, option, value }.into())
     }
 
     fn crash(&mut self, server: NodeId) -> Result<Action, ParseError> {

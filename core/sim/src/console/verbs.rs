@@ -16,6 +16,7 @@ pub const VERBS: &[(&str, &str)] = &[
     ("transfer", "SERVER"),
     ("compact", "SERVER|auto"),
     ("wipe", "SERVER"),
+    ("option", "SERVER NAME VALUE"),
     ("members", "SERVERS learners SERVERS"),
     ("isolate", "SERVER"),
     ("partition", "SERVERS | SERVERS"),

@@ -17,6 +17,7 @@ pub enum Reach {
 
 const LIVENESS: &str = "it only stops progress, and here time stands still";
 const CLOCKS: &str = "it takes clocks that run, and here time stands still";
+const TOO_LONG: &str = "it takes more calls and late messages than a search of every state can try";
 /// For a bug of the engine that this file lacks. A test demands that there is none.
 pub(super) const UNLISTED: &str = "no scope is known for it";
 
@@ -81,6 +82,7 @@ pub fn reach_of(bug: BugId) -> Reach {
         // The same server becomes leader twice, and a request of its first term arrives during its
         // second.
         BugId::EchoOldRound => small(2, 2).crashes(1).read(ReadMode::Index).few_messages(),
+        BugId::ReuseReadIds | BugId::ReopenSession => return Reach::Beyond(TOO_LONG),
         BugId::LeaseOverTransfer => {
             small(2, 1).calls(1).read(ReadMode::Lease).few_messages().and(|scope| {
                 let raft = &mut scope.setup.raft;

@@ -9,6 +9,10 @@
 //! Each seed has only some of the faults (Groce et al., "Swarm Testing", 2012): states that a
 //! cluster with all faults never reaches are reached with seeds that lack some of them.
 //!
+//! There are two versions of the search, and a [`Seed`] names one. Version 2 (`swarm`, `play`) finds
+//! far more, and also demands progress under load. Version 1 (`setup`, `fault`, `trouble`) stays as it
+//! is, so that the seeds that people have noted keep their runs.
+//!
 //! The [`Session`] records every action, so that the run of a seed can be exported and examined.
 
 mod fault;
@@ -17,23 +21,32 @@ mod finding;
 
 mod rest;
 
+mod seed;
+
 mod setup;
+
+mod swarm;
+
+mod play;
 
 mod trouble;
 
 pub use fault::{Fault, LinkFault};
 pub use finding::{Finding, Kind, Objection};
+pub use seed::{Seed, SeedError, Version};
+pub use swarm::situations::Situations;
 
 use crate::check::Property;
 use crate::check::linearizability::{self, Standing, Verdict};
 use crate::scenario::{Scenario, Texts};
 use crate::session::Session;
-use crate::sim::{Action, Status};
+use crate::sim::{Action, ActionError, Status};
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::raft::BugSet;
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{ClientId, NodeId};
 use std::ops::Range;
+use swarm::Swarm;
 
 /// The random streams, by purpose. The world has its own.
 const SETUP_STREAM: u64 = 1;
@@ -63,6 +76,8 @@ pub struct Nemesis {
     values: u64,
     /// The judges whose violations do not count.
     skipped: Vec<Property>,
+    /// The state of version 2; none in version 1.
+    swarm: Option<Box<Swarm>>,
 }
 
 /// The result of a seed.
@@ -80,7 +95,7 @@ pub struct Outcome {
     pub finding: Option<Finding>,
 }
 
-/// Plays the run of a seed.
+/// Plays the run of a seed of version 1. [`Seed::explore`] takes a seed of any version.
 pub fn explore(seed: u64) -> Outcome {
     Nemesis::new(seed, BugSet::NONE).run()
 }
@@ -89,7 +104,22 @@ pub fn explore(seed: u64) -> Outcome {
 /// the sum of the seeds' own digests, so that the digest of a range is the sum of those of its
 /// parts.
 pub fn digest(seeds: Range<u64>) -> u64 {
-    seeds.fold(0, |digest, seed| digest.wrapping_add(explore(seed).digest()))
+    Version::V1.digest(seeds)
+}
+
+impl Version {
+    /// [`digest`] for seeds of this version.
+    pub fn digest(self, seeds: Range<u64>) -> u64 {
+        let outcomes = seeds.map(|number| Seed::new(self, number).explore());
+        outcomes.fold(0, |digest, outcome| digest.wrapping_add(outcome.digest()))
+    }
+}
+
+impl Seed {
+    /// Plays the run of this seed.
+    pub fn explore(self) -> Outcome {
+        Nemesis::of(self, BugSet::NONE).run()
+    }
 }
 
 impl Outcome {
@@ -101,6 +131,14 @@ impl Outcome {
 
 impl Nemesis {
     /// The cluster of a seed. Its servers have these bugs.
+    pub fn of(seed: Seed, bugs: BugSet) -> Self {
+        match seed.version {
+            Version::V1 => Self::new(seed.number, bugs),
+            Version::V2 => Self::swarm(seed.number, bugs),
+        }
+    }
+
+    /// The cluster of a seed of version 1. Its servers have these bugs.
     pub fn new(seed: u64, bugs: BugSet) -> Self {
         let root = Rng::new(seed);
         let mut rng = root.fork(SETUP_STREAM);
@@ -127,6 +165,7 @@ impl Nemesis {
             versions,
             values: 0,
             skipped: Vec::new(),
+            swarm: None,
         };
         for (client, work) in (1..).map(ClientId).zip(works) {
             nemesis.attempt(Action::Work { client: Some(client), work });
@@ -148,6 +187,17 @@ impl Nemesis {
     /// The run, to continue with. From this moment on, it can also be rewound.
     pub fn into_session(self) -> Session {
         self.session
+    }
+
+    /// The seed of this run.
+    pub fn seed(&self) -> Seed {
+        let version = if self.swarm.is_some() { Version::V2 } else { Version::V1 };
+        Seed::new(version, self.seed)
+    }
+
+    /// The situations of this run so far; none in version 1, which does not count them.
+    pub fn situations(&self) -> Option<&Situations> {
+        self.swarm.as_ref().map(|swarm| swarm.situations())
     }
 
     /// The faults of this run.
@@ -181,26 +231,31 @@ impl Nemesis {
     fn live_through(&mut self, ticks: u64) -> Result<(), Finding> {
         let end = self.session.world().now().plus(ticks);
         // What happens after a violation does not help to explain it.
-        while self.session.world().now() < end && !self.has_objection() {
+        while self.session.world().now() < end && !self.has_objection() && !self.is_spent() {
             self.inject_next();
         }
         self.judge()?;
-        if self.is_honest() {
-            self.rest()?;
-        } else {
+        if !self.is_honest() {
             self.mend()?;
-            self.session.advance(3_000, u64::MAX);
+            self.pass(3_000);
+        } else if self.swarm.is_some() {
+            // A violation on the way explains more than the demand that fails because of it.
+            self.recover().or_else(|finding| self.judge().and(Err(finding)))?;
+        } else {
+            self.rest()?;
         }
         self.judge()
     }
 
     fn has_objection(&self) -> bool {
-        self.is_honest() && self.session.report().first_except(&self.skipped).is_some()
+        self.is_honest()
+            && (self.session.report().first_except(&self.skipped).is_some()
+                || self.broken_rule().is_some())
     }
 
     /// The actions and their results as a scenario that ends with the same trace hash.
     pub fn export(&self) -> Scenario {
-        let title = format!("Seed {}", self.seed);
+        let title = format!("Seed {}", self.seed());
         Scenario { title: Texts::from([("en".to_owned(), title)]), ..self.session.export() }
     }
 
@@ -211,6 +266,9 @@ impl Nemesis {
         }
         if let Some(violation) = self.session.report().first_except(&self.skipped) {
             return Err(Finding::of_judge(self.seed, violation));
+        }
+        if let Some(finding) = self.broken_rule() {
+            return Err(finding.clone());
         }
         // The judge that watched during the run nearly always knows the answer already.
         if self.session.linearizability() == Standing::Linearizable
@@ -231,13 +289,28 @@ impl Nemesis {
         Err(Finding { seed: self.seed, kind, at, code, sentence })
     }
 
+    /// Lets `ticks` pass without a fault.
+    fn pass(&mut self, ticks: u64) {
+        match &mut self.swarm {
+            Some(swarm) => swarm.pass(&mut self.session, ticks),
+            None => _ = self.session.advance(ticks, u64::MAX),
+        }
+    }
+
+    fn act(&mut self, action: Action) -> Result<(), ActionError> {
+        match &mut self.swarm {
+            Some(swarm) => swarm.act(&mut self.session, action),
+            None => self.session.act(action).map(drop),
+        }
+    }
+
     /// Does an action that may be impossible at the moment.
     fn attempt(&mut self, action: Action) {
         let before = (self.session.world().trace_hash(), self.session.event_count());
         let line = if cfg!(debug_assertions) { action.to_string() } else { String::new() };
         // A refusal is correct here: a change while another is under way, for example, or a restart
         // of a server that runs.
-        if self.session.act(action).is_err() {
+        if self.act(action).is_err() {
             let after = (self.session.world().trace_hash(), self.session.event_count());
             debug_assert_eq!(before, after, "`{line}` was refused, and changed something");
         }
@@ -245,8 +318,8 @@ impl Nemesis {
 
     /// Does an action that must be possible.
     fn must(&mut self, action: &Action) -> Result<(), Finding> {
-        match self.session.act(action.clone()) {
-            Ok(_) => Ok(()),
+        match self.act(action.clone()) {
+            Ok(()) => Ok(()),
             Err(reason) => self.object(&Objection::Refused { line: action.to_string(), reason }),
         }
     }

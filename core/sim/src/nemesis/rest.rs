@@ -47,7 +47,7 @@ impl Nemesis {
         // the loser of that one may need another election timeout.
         let is_over = |world: &World| world.messages().all(|message| message.sent >= stop);
         self.run_until(OLD_MESSAGES, is_over);
-        self.session.advance(1_000, u64::MAX);
+        self.pass(1_000);
         self.be_at_rest(stop)
     }
 
@@ -55,7 +55,7 @@ impl Nemesis {
     fn be_at_rest(&mut self, stop: Tick) -> Result<(), Finding> {
         let term = highest_term(self.session.world());
         let before = self.session.world().counts().rpcs;
-        self.session.advance(REST, u64::MAX);
+        self.pass(REST);
         let world = self.session.world();
         if highest_term(world) != term {
             return self.object(&Objection::Restless { stop });
@@ -78,13 +78,13 @@ impl Nemesis {
 
     /// Lets time pass until `holds` returns true, for at most about `ticks`. Returns whether it
     /// did.
-    fn run_until(&mut self, ticks: u64, holds: impl Fn(&World) -> bool) -> bool {
+    pub(super) fn run_until(&mut self, ticks: u64, holds: impl Fn(&World) -> bool) -> bool {
         let end = self.session.world().now().plus(ticks);
         while !holds(self.session.world()) {
-            if self.session.world().now() >= end {
+            if self.session.world().now() >= end || self.has_run_away() {
                 return false;
             }
-            self.session.advance(LOOK, u64::MAX);
+            self.pass(LOOK);
         }
         true
     }
@@ -105,7 +105,7 @@ impl Nemesis {
         let patience = self.patience() * all.len() as u64;
         let end = self.session.world().now().plus(patience);
         while !is_done(self.session.world()) {
-            if self.session.world().now() > end {
+            if self.session.world().now() > end || self.has_run_away() {
                 return self.object(&Objection::NotMembers { patience });
             }
             let world = self.session.world();
@@ -120,7 +120,7 @@ impl Nemesis {
                 voters.extend(current);
             }
             self.attempt(Action::Members { voters, learners: Vec::new() });
-            self.session.advance(50, u64::MAX);
+            self.pass(50);
         }
         Ok(())
     }
@@ -128,20 +128,22 @@ impl Nemesis {
     fn patience(&self) -> u64 {
         let nodes = self.session.world().nodes().iter();
         let lasts = nodes.map(|node| node.raft().log().last_index().0);
-        PATIENCE + PATIENCE_PER_ENTRY * lasts.max().unwrap_or_default()
+        let entries = lasts.max().unwrap_or_default();
+        PATIENCE + PATIENCE_PER_ENTRY * entries + self.catch_up_ticks()
     }
 
-    fn greatest(&self, value: impl Fn(&Config) -> u64) -> u64 {
+    pub(super) fn greatest(&self, value: impl Fn(&Config) -> u64) -> u64 {
         let setup = self.session.world().setup();
-        setup.deviations.values().map(&value).fold(value(&setup.raft), u64::max)
+        let configs = self.session.world().nodes().iter().map(|node| node.raft().config());
+        configs.map(&value).fold(value(&setup.raft), u64::max)
     }
 }
 
 fn config(world: &World, server: NodeId) -> &Config {
-    world.setup().deviations.get(&server).unwrap_or(&world.setup().raft)
+    world.node(server).map_or(&world.setup().raft, |node| node.raft().config())
 }
 
-fn has_uncommitted_membership(raft: &Server<Op>) -> bool {
+pub(super) fn has_uncommitted_membership(raft: &Server<Op>) -> bool {
     raft.commit_index().up_to(raft.log().last_index()).any(|index| {
         let payload = raft.log().entry(index).map(|entry| &entry.payload);
         matches!(payload, Some(Payload::Membership(_)))

@@ -35,6 +35,9 @@ impl Nemesis {
 
     /// Does one action, a fault or a repair, and lets some time pass.
     pub(super) fn inject_next(&mut self) {
+        if self.swarm.is_some() {
+            return self.follow_plan();
+        }
         let action = if self.rng.chance(350) { self.remedy() } else { self.any_fault() };
         if let Some(action) = action {
             self.attempt(action);
@@ -203,7 +206,7 @@ impl Nemesis {
         (one != other).then(|| if self.rng.chance(500) { (one, other) } else { (other, one) })
     }
 
-    fn random_client(&mut self) -> ClientId {
+    pub(super) fn random_client(&mut self) -> ClientId {
         let clients: Vec<ClientId> = self.clients().collect();
         *self.rng.pick(&clients).expect("there is a client")
     }
@@ -213,7 +216,7 @@ impl Nemesis {
         Some(if self.rng.chance(600) { Action::Cut(from, to) } else { Action::Mend(from, to) })
     }
 
-    fn random_partition(&mut self) -> Option<Action> {
+    pub(super) fn random_partition(&mut self) -> Option<Action> {
         let sides = self.rng.between(2, 3);
         let mut split: Vec<Vec<NodeId>> = vec![Vec::new(), Vec::new(), Vec::new()];
         for server in self.servers() {
@@ -224,14 +227,14 @@ impl Nemesis {
         (split.len() > 1).then_some(Action::Partition(split))
     }
 
-    fn random_one_way(&mut self) -> Option<Action> {
+    pub(super) fn random_one_way(&mut self) -> Option<Action> {
         let servers = self.servers();
         let (from, to): (Vec<NodeId>, Vec<NodeId>) =
             servers.into_iter().partition(|_| self.rng.chance(400));
         (!from.is_empty() && !to.is_empty()).then_some(Action::OneWay { from, to })
     }
 
-    fn random_bridge(&mut self) -> Action {
+    pub(super) fn random_bridge(&mut self) -> Action {
         let mut servers = self.servers();
         let at = usize::try_from(self.rng.below(servers.len() as u64)).expect("few servers");
         let bridge = servers.remove(at);
@@ -243,7 +246,7 @@ impl Nemesis {
         Action::Bridge(sides.to_vec())
     }
 
-    fn random_members(&mut self) -> Action {
+    pub(super) fn random_members(&mut self) -> Action {
         let mut some = |permille| {
             let servers = self.servers();
             servers.into_iter().filter(|_| self.rng.chance(permille)).collect()
@@ -279,7 +282,7 @@ impl Nemesis {
     }
 
     /// A random call of a kind that workloads do not generate.
-    fn random_command(&mut self) -> Command {
+    pub(super) fn random_command(&mut self) -> Command {
         let keys = u64::from(self.session.world().setup().clients);
         let key: Text = format!("k{}", self.rng.between(1, keys)).into();
         self.values += 1;
@@ -306,7 +309,7 @@ impl Nemesis {
         }
     }
 
-    fn leads(&self, server: NodeId) -> bool {
+    pub(super) fn leads(&self, server: NodeId) -> bool {
         let node = self.session.world().node(server).expect("the servers are the world's");
         node.raft().is_leader()
     }

@@ -20,6 +20,8 @@ mod life;
 
 mod export;
 
+mod observed;
+
 pub use life::{EntryStage, Life, Moment, Story};
 pub use long_run::CallWindow;
 pub use reader::{Difference, Reader};
@@ -34,7 +36,7 @@ use crate::check::Report;
 use crate::check::linearizability::Standing;
 use crate::console;
 use crate::scenario::{Condition, Scenario, Scene, Script, Told, Trouble, Verdict};
-use crate::sim::{Action, ActionError, Outcome, Setup, Workload, World};
+use crate::sim::{Action, ActionError, Event, Outcome, Setup, Workload, World};
 use keyframes::Keyframes;
 use kvraft_engine::kv::Command;
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, Term, Tick};
@@ -229,7 +231,7 @@ impl Session {
                     events: events.min(self.next_keyframe),
                     backlog: self.backlog_max,
                 };
-                self.run.step_routine(limits, &mut self.events, self.events_kept);
+                self.run.step_routine(limits, &mut self.events, self.events_kept, |_| true);
             }
         } else if !self.run.take_next(recording, end) {
             return false;
@@ -265,12 +267,22 @@ impl Session {
 
     /// Does something now, and records it. In the past, this starts another branch.
     pub fn act(&mut self, action: Action) -> Result<Outcome, ActionError> {
+        self.act_observed(action, &mut |_, _| {})
+    }
+
+    /// The same, and shows the events of the action to `observe`.
+    pub(crate) fn act_observed(
+        &mut self,
+        action: Action,
+        observe: &mut dyn FnMut(&World, &[Event]),
+    ) -> Result<Outcome, ActionError> {
         if self.event_count() >= self.next_keyframe {
             self.keep_keyframe();
         }
         let before = self.run.place();
         let after = self.run.place_in_tick();
         let outcome = self.run.do_action(&action)?;
+        observe(&self.run.world, &self.run.fresh);
         if before < self.branch().end {
             self.begin_branch(before);
         }

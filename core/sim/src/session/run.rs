@@ -162,9 +162,16 @@ impl Run {
 
     /// Executes the next thing that is due in the world, and further ones until a limit is reached
     /// or a step is more than routine. The events of the last step go to `fresh`; the earlier ones
-    /// go to `latest`, which keeps at most `kept`. No script may be watching.
+    /// go to `latest`, which keeps at most `kept`. No script may be watching. `observe` sees the
+    /// world after each step, and ends the series by returning false.
     #[inline(never)]
-    pub fn step_routine(&mut self, limits: Limits, latest: &mut VecDeque<Happened>, kept: usize) {
+    pub fn step_routine(
+        &mut self,
+        limits: Limits,
+        latest: &mut VecDeque<Happened>,
+        kept: usize,
+        mut observe: impl FnMut(&World) -> bool,
+    ) {
         let violations = self.checker.report().violations().len();
         loop {
             self.world.step();
@@ -172,7 +179,8 @@ impl Run {
             self.taken += 1;
             self.taken_at = (tick, self.taken_at(tick) + 1);
             self.checker.observe(&self.world, self.world.events());
-            let goes_on = self.world.is_routine()
+            let goes_on = observe(&self.world)
+                && self.world.is_routine()
                 && self.checker.report().violations().len() == violations
                 && self.world.counts().events < limits.events
                 && self.world.backlog() < limits.backlog

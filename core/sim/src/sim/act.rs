@@ -82,9 +82,10 @@ impl World {
             }
             Action::Order { link, order } => self.tune(*link, |link| link.order = *order)?,
             Action::Bandwidth { link, bytes } => self.set_bandwidth(*link, *bytes)?,
-            Action::DiskLatency { server, min, max } => {
-                self.set_disk_latency(*server, (*min, *max))?;
-            }
+            Action::DiskLatency { server, min, max } => match action.option_change() {
+                Some(change) => self.set_option(change)?,
+                None => self.set_disk_latency(*server, (*min, *max))?,
+            },
             Action::Disk { server, fault, on } => self.set_disk_fault(*server, *fault, *on)?,
             Action::Clock { server, percent } => self.set_clock(*server, *percent)?,
         }

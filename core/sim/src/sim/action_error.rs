@@ -281,6 +281,7 @@ pub(super) mod quantity {
     pub const KEYS: &Word = &Word::new("keys", "number of keys");
     pub const DELAY: &Word = &Word::new("delay", "delay");
     pub const DISK_LATENCY: &Word = &Word::new("disk-latency", "disk latency");
+    pub const OPTION: &Word = &Word::new("option-value", "option's value");
     pub const PAUSE: &Word = &Word::new("pause", "pause between calls");
 }
 

@@ -3,6 +3,7 @@
 use super::action::{Action, Shares, Work};
 use super::link::Shape;
 use super::message::{Address, Direction};
+use super::options::{OFF, OPTIONS, OptionChange, Values};
 use kvraft_engine::kv::Word;
 use kvraft_engine::types::{ClientId, NodeId};
 use std::fmt;
@@ -73,16 +74,28 @@ impl fmt::Display for Action {
                 let bytes = bytes.map_or("unlimited".to_owned(), |bytes| bytes.to_string());
                 write!(f, "bandwidth {bytes}{}", On(*link))
             }
-            Self::DiskLatency { server, min, max } => {
-                let on = server.map_or(String::new(), |server| format!(" on {}", server.0));
-                write!(f, "disk {min} {max}{on}")
+            Self::DiskLatency { .. } if let Some(change) = self.option_change() => change.fmt(f),
+            Self::DiskLatency { server: None, min, max } => write!(f, "disk {min} {max}"),
+            Self::DiskLatency { server: Some(NodeId(id)), min, max } => {
+                write!(f, "disk {min} {max} on {id}")
             }
             Self::Disk { server, fault, on } => {
-                let switch = if *on { "on" } else { "off" };
-                write!(f, "{} {} {switch}", fault.word(), server.0)
+                write!(f, "{} {} {}", fault.word(), server.0, if *on { "on" } else { "off" })
             }
             Self::Clock { server, percent } => write!(f, "clock {} {percent}", server.0),
             Self::Message { message, deed } => write!(f, "{} {message}", deed.word()),
+        }
+    }
+}
+
+impl fmt::Display for OptionChange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let option = &OPTIONS[self.option];
+        write!(f, "option {} {} ", self.server.0, option.name)?;
+        match (option.values, self.value) {
+            (Values::Switch | Values::NumberOrOff(..), OFF) => f.write_str("off"),
+            (Values::Switch, _) => f.write_str("on"),
+            (Values::Number(..) | Values::NumberOrOff(..), value) => value.fmt(f),
         }
     }
 }

@@ -111,6 +111,7 @@ impl World {
         for node in &self.nodes {
             let (log, durable) = (node.raft().log(), node.disk.durable());
             spans.push((log.base().index, log.last_index()));
+            spans.extend(node.raft().kept_log().map(|kept| (kept.base().index, kept.last_index())));
             let base = durable.snapshot.as_ref().map_or(LogIndex::ZERO, |one| one.last.index);
             spans.push((base, base.plus(durable.log.len())));
             for write in node.disk.volatile_writes() {

@@ -40,6 +40,8 @@ pub struct Disk {
     /// How many of `pending` are queued, and how many are being written by a sync.
     queued: usize,
     syncing: usize,
+    /// Whether entries were written that begin outside the log.
+    has_misfit: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -87,6 +89,7 @@ impl Disk {
             pending: VecDeque::new(),
             queued: 0,
             syncing: 0,
+            has_misfit: false,
         }
     }
 
@@ -187,10 +190,25 @@ impl Disk {
                 self.pending.pop_front_if(|one| one.progress == Progress::Syncing(now))
         {
             (self.syncing, self.durable_write) = (0, id);
-            self.durable.apply(&write);
+            self.keep(&write);
             return Synced::Durable { first: id, last: id };
         }
         self.finish_any_sync(now)
+    }
+
+    #[inline]
+    fn keep(&mut self, write: &Write<Op>) {
+        if let Write::Log { first, .. } = write {
+            let base = self.durable.snapshot.as_ref().map_or(LogIndex::ZERO, |it| it.last.index);
+            self.has_misfit |= !(base..=self.last_index()).contains(&first.previous());
+        }
+        self.durable.apply(write);
+    }
+
+    /// Whether entries were written that begin before the log or after its end. A real disk has no
+    /// place for those.
+    pub(crate) fn has_misfit(&self) -> bool {
+        self.has_misfit
     }
 
     #[inline(never)]
@@ -210,7 +228,7 @@ impl Disk {
             if self.mode.lies {
                 self.claimed.push((id, write));
             } else {
-                self.durable.apply(&write);
+                self.keep(&write);
             }
         }
         match (first, written) {

@@ -5,7 +5,7 @@ use super::event::Event;
 use super::message::{Address, Packet};
 use super::rules;
 use super::world::World;
-use kvraft_engine::kv::{Applied, KvEffect, KvSink, Op, Reply};
+use kvraft_engine::kv::{Applied, KvEffect, KvSink, Op, Reply, Request};
 use kvraft_engine::raft::{self, Envelope, Write, WriteId};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 use std::collections::VecDeque;
@@ -95,7 +95,12 @@ impl Driver<'_> {
     }
 
     #[inline]
-    fn report_applied(&mut self, applied: Applied) {
+    fn report_applied(&mut self, mut applied: Applied) {
+        if let Some(request) = &mut applied.request
+            && request.number.call() != request.number
+        {
+            *request = without_session(request);
+        }
         if !self.has_crashed {
             self.world.journal.applied(self.world.now, self.server, applied);
         }
@@ -122,4 +127,10 @@ impl Driver<'_> {
         self.has_crashed = true;
         false
     }
+}
+
+/// The request with the number of its call, by which events, judges and the history know it.
+#[cold]
+fn without_session(request: &Request) -> Op {
+    Op::new(Request { number: request.call(), ..request.clone() })
 }

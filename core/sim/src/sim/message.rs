@@ -131,11 +131,12 @@ impl Packet {
                 }
             }
             Self::Request(request) => {
-                Summary::Request { client: request.client, number: request.number }
+                Summary::Request { client: request.client, number: request.call() }
             }
-            Self::Reply { number, reply } => {
-                Summary::Reply { number: *number, definite: matches!(reply, Reply::Executed(_)) }
-            }
+            Self::Reply { number, reply } => Summary::Reply {
+                number: number.call(),
+                definite: matches!(reply, Reply::Executed(_)),
+            },
         }
     }
 }
@@ -162,7 +163,7 @@ fn answer_size(answer: &Answer) -> u64 {
     }
 }
 
-/// A message without the content of its entries.
+/// A message without the content of its entries. Its numbers are those of calls, without a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "the fields are those of the messages themselves")]
 pub enum Summary {

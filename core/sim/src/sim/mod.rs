@@ -32,6 +32,8 @@ pub mod rules;
 
 mod setup;
 
+pub(crate) mod options;
+
 mod agenda;
 
 mod journal;

@@ -2,10 +2,12 @@
 
 use super::disk::Disk;
 use super::message::{Address, Packet};
+use super::options::Options;
 use kvraft_engine::kv::{KvServer, Op};
 use kvraft_engine::raft::{self, WriteId};
 use kvraft_engine::types::{NodeId, Tick};
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 /// Whether a server is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -23,6 +25,8 @@ pub enum Status {
 pub struct Node {
     pub(super) id: NodeId,
     pub(super) server: KvServer,
+    /// The options of its next start.
+    pub(super) options: Arc<Options>,
     pub(super) disk: Disk,
     pub(super) status: Status,
     /// The number of crashes so far. Whatever was scheduled for an earlier incarnation is ignored.
@@ -61,6 +65,11 @@ impl Node {
     /// The Raft server inside that server.
     pub fn raft(&self) -> &raft::Server<Op> {
         self.server.raft()
+    }
+
+    /// The options of its next start.
+    pub(crate) fn options(&self) -> &Options {
+        &self.options
     }
 
     /// Its disk.

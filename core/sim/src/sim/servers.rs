@@ -1,33 +1,49 @@
 //! How the world runs its servers: clocks, disks, crashes.
 
+use super::action_error::{ActionError, quantity};
 use super::disk::{Disk, Synced};
 use super::driver::Driver;
 use super::event::Event;
 use super::message::Packet;
 use super::node::{Node, Status};
+use super::options::{OFF, OPTIONS, OptionChange, Options, Values};
 use super::world::{Due, World};
 use kvraft_engine::kv::{KvInput, KvServer};
 use kvraft_engine::raft::{self, Input, Membership};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::NodeId;
+use std::sync::Arc;
 
 /// The random generators of the servers. Each incarnation of each server has its own.
 const SERVER_STREAMS: u64 = 1 << 32;
 
 impl World {
-    pub(super) fn boot(&self, id: NodeId, incarnation: u64, disk: &Disk) -> KvServer {
+    pub(super) fn boot(
+        &self,
+        id: NodeId,
+        incarnation: u64,
+        disk: &Disk,
+        options: &Options,
+    ) -> KvServer {
         let stream = SERVER_STREAMS + (u64::from(id.0) << 40) + incarnation;
         let members = self.setup.members.unwrap_or(self.setup.servers);
         let membership = Membership::new((1..=members).filter(|_| id.0 <= members).map(NodeId));
         let raft = raft::Server::new(
             id,
             membership,
-            self.setup.deviations.get(&id).unwrap_or(&self.setup.raft).clone(),
+            options.raft.clone(),
             self.setup.bugs,
             disk.durable().clone(),
             Rng::new(self.setup.seed).fork(stream),
         );
-        KvServer::new(raft, self.setup.kv.clone())
+        let raft = if options.has_start_id { raft.with_start_id(incarnation) } else { raft };
+        KvServer::start_unchecked(raft, options.kv.clone()).with_limits(options.limits)
+    }
+
+    /// Makes a server that is down what it will be right after its restart.
+    pub(super) fn reboot(&mut self, at: usize) {
+        let Node { id, incarnation, disk, options, .. } = &self.nodes[at];
+        self.nodes[at].server = self.boot(*id, *incarnation, disk, options);
     }
 
     /// Tells the server's clock the time, which may make its timer expire.
@@ -191,9 +207,7 @@ impl World {
         node.outbox.clear();
         node.inbox.clear();
         node.alarm = None;
-        let incarnation = node.incarnation;
-        let server = self.boot(id, incarnation, &self.nodes[at].disk);
-        self.nodes[at].server = server;
+        self.reboot(at);
         // Crashes count even without an action at this moment: a planned one, or one because of a
         // full disk.
         self.disturbances.0 += 1;
@@ -208,8 +222,7 @@ impl World {
     pub(super) fn replace_disk(&mut self, at: usize) {
         let node = &mut self.nodes[at];
         let (server, count) = (node.id, node.disk.wipe());
-        let incarnation = node.incarnation;
-        self.nodes[at].server = self.boot(server, incarnation, &self.nodes[at].disk);
+        self.reboot(at);
         self.emit(Event::WritesLost { server, count });
     }
 
@@ -247,5 +260,33 @@ impl World {
         if let Some((from, parcel)) = node.inbox.pop_front() {
             self.hand_to_server(at, from, parcel);
         }
+    }
+
+    /// Changes an option with which the server starts the next time.
+    pub(super) fn set_option(&mut self, change: OptionChange) -> Result<(), ActionError> {
+        let OptionChange { server, option, value } = change;
+        let (at, option, what) = (self.server_at(server)?, &OPTIONS[option], quantity::OPTION);
+        match option.values {
+            Values::NumberOrOff(..) if value == OFF => {}
+            Values::Number(min, _) | Values::NumberOrOff(min, _) if value < min => {
+                return Err(ActionError::TooSmall { what, value, min });
+            }
+            Values::Number(_, max) | Values::NumberOrOff(_, max) if value > max => {
+                return Err(ActionError::OutOfRange { what, value, max });
+            }
+            Values::Switch | Values::Number(..) | Values::NumberOrOff(..) => {}
+        }
+        let node = &mut self.nodes[at];
+        (option.set)(Arc::make_mut(&mut node.options), value);
+        self.removes_sessions |= node.options.kv.sessions_max.is_some();
+        if node.status == Status::Crashed {
+            self.reboot(at);
+        }
+        Ok(())
+    }
+
+    /// Whether any server has or had `sessions_max`.
+    pub(crate) fn removes_sessions(&self) -> bool {
+        self.removes_sessions
     }
 }

@@ -9,6 +9,7 @@ use super::journal::Journal;
 use super::message::{InFlight, MessageId};
 use super::network::{Network, client_position, position};
 use super::node::{Node, Status};
+use super::options::Options;
 use super::setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
 use kvraft_engine::kv::{Clerk, ClerkEffect};
 use kvraft_engine::raft::ChangeRefused;
@@ -16,6 +17,7 @@ use kvraft_engine::rng::Rng;
 use kvraft_engine::tape::Tape;
 use kvraft_engine::types::{ClientId, NodeId, Tick};
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 /// Maximum number of calls that may wait behind a client's current one.
 pub const QUEUE_MAX: usize = 1000;
@@ -86,6 +88,8 @@ pub struct World {
     pub(super) disturbances: (u64, Tick),
     /// The leader's response to the latest request to change the members, within one action.
     pub(super) change_outcome: Option<Result<(), ChangeRefused>>,
+    /// Whether any server has or had `sessions_max`.
+    pub(super) removes_sessions: bool,
     /// An empty list, kept from step to step to reuse its memory.
     pub(super) clerk_effects: Vec<ClerkEffect>,
 }
@@ -141,16 +145,19 @@ impl World {
             elections: 0,
             disturbances: (0, Tick(0)),
             change_outcome: None,
+            removes_sessions: setup.kv.sessions_max.is_some(),
             clerk_effects: Vec::new(),
             setup,
         };
         for id in servers {
             let durable = world.setup.disks.get(&id).cloned().unwrap_or_default();
             let disk = Disk::new(durable, world.setup.disk);
-            let server = world.boot(id, 0, &disk);
+            let options = Arc::new(Options::of(id, &world.setup));
+            let server = world.boot(id, 0, &disk, &options);
             world.nodes.push(Node {
                 id,
                 server,
+                options,
                 disk,
                 status: Status::Up,
                 incarnation: 0,

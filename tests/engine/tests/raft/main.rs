@@ -1,5 +1,6 @@
 //! Raft, with one file for each rule or mechanism. Most tests drive single servers by hand.
 
+mod catch_up;
 mod elections;
 mod instant_disk;
 mod membership;
@@ -7,8 +8,10 @@ mod paper;
 mod pre_votes;
 mod prefixes;
 mod quiet;
+mod read_limits;
 mod reads;
 mod rejoin;
+mod restarts;
 mod rounds;
 mod snapshots;
 mod transfer;

@@ -21,7 +21,7 @@ fn leases() -> Config {
 fn leader(config: Config) -> Hand {
     let mut hand = Hand::with(1, 3, durable(1, &[1]), config, BugSet::NONE);
     let embargo = hand.server().config().election_timeout_min;
-    hand.step(Input::Tick { elapsed: embargo - 1 });
+    hand.step(Input::Tick { elapsed: embargo });
     if hand.server().config().pre_vote {
         hand.step(Input::ElectionTimeout);
         let granted = Message::RequestPreVoteResponse { round: 1, granted: true };

@@ -118,6 +118,10 @@ export const museum = {
   'bug.forget-duplicates': 'A request that is retried is executed again.',
   'bug.deduplicate-where-asked':
     'Only the server that received the request recognises a retry; the others execute it.',
+  'bug.reuse-read-ids':
+    'A follower numbers its reads from 1 at every start, so the response to a read from before a restart confirms a read after it.',
+  'bug.reopen-session':
+    'A session that is removed and opened again accepts late copies of requests that were already executed.',
   'bug.answer-by-index':
     'A server replies to the client that waits at an index, whichever command was committed there.',
 

@@ -28,6 +28,7 @@ export const reference = {
   'help.timeout': 'fire its election timer now',
   'help.heartbeat': 'let a leader send heartbeats now',
   'help.transfer': 'transfer leadership to a server',
+  'help.option': 'change an option of a server; it takes effect at the next restart',
   'help.wipe': 'replace its disk by an empty one; the server crashes',
   'help.compact': 'take a snapshot, shorten the log',
   'help.members': 'change the voters and the learners',

@@ -102,6 +102,7 @@ export const story = {
   'tuning.order.any': 'Messages may now overtake each other.',
   'tuning.bandwidth': 'A link now carries {value} bytes per ms.',
   'tuning.bandwidth.unlimited': 'Bandwidth is no longer limited.',
+  'tuning.option': 'At its next start, S{value} has the option {setting}.',
   'tuning.disk': 'A write to disk now takes {range} ms.',
   'say.tuned.lie': "{s}'s disk lies from now on: it reports writes before they are safe.",
   'say.tuned.honest': "{s}'s disk no longer lies, and has written what it had only claimed.",

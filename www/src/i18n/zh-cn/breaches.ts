@@ -53,4 +53,22 @@ export const breaches: ErrorTexts['sentences'] = {
   'too-many-messages': '空闲的 {ticks} ms 内有 {requests} 条请求，而 {most} 条就够了。',
 };
 
-export const tellBreach = teller({ ...errors, sentences: { ...errors.sentences, ...breaches } });
+/** The rules that only the random search checks. */
+export const searchRules: Readonly<Record<string, string>> = {
+  'transfer-too-early': '{target} 还没有 {server} 的全部日志，{server} 就要求它发起选举。',
+  'election-without-pre-votes': '{server} 发起了选举，但它最近一次预投票没有得到多数派的同意。',
+  'message-too-large': '{server} 发送的消息 {message} 超过了它的选项所允许的大小。',
+  'write-outside-log': '{server} 写入的条目，起始位置不在它的日志范围内。',
+  'snapshot-undecodable': '{server} 无法解码快照，已经停止。',
+  'events-without-end': '这次运行已有 {events} 个事件，仍未结束。',
+  'read-left-waiting': '{server} 既没有回复也没有拒绝 {client} 的读请求。',
+  'read-not-confirmed': '{server} 回复了 {client} 的读请求，却没有证实它的领导者仍是领导者，所以读到的值可能是陈旧的。',
+  'answer-of-wrong-kind': '{client} 得到了回复 {answer}，而它的调用不可能有这样的回复。',
+  'too-many-sessions': '{server} 的会话数超过了 `sessions_max`。',
+  'wrong-conflict-hint': '{server} 拒绝了条目，却报错了自己日志开始不一致的位置。',
+  'feature-does-not-work': '在没有故障的集群里，`{feature}` 的行为与参考文档不符。',
+  'no-reply-under-load': '多数派已正常工作 {patience} ms，{client} 的调用仍没有一次得到回复。',
+  'behind-under-load': '多数派已正常工作 {patience} ms，{server} 仍没有追上领导者。',
+};
+
+export const tellBreach = teller({ ...errors, sentences: { ...errors.sentences, ...breaches, ...searchRules } });

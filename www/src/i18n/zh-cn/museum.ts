@@ -103,6 +103,8 @@ export const museum: Readonly<Record<keyof typeof english, string>> = {
   'bug.lease-over-transfer': '领导者在转移领导权期间仍凭租约回复读请求。',
   'bug.forget-duplicates': '重试的请求会再次执行。',
   'bug.deduplicate-where-asked': '只有收到请求的那台服务器识别重试，其余照样执行。',
+  'bug.reuse-read-ids': '跟随者每次启动都从 1 开始给读编号，于是重启前某次读的响应确认了重启后的读。',
+  'bug.reopen-session': '会话被删除后重新打开，又接受了已经执行过的请求的迟到副本。',
   'bug.answer-by-index': '不论某个索引提交了哪条命令，都回复在那里等待的客户端。',
 
   'bug.send-before-persist': '消息所依赖的状态落盘之前，消息就发出了。',

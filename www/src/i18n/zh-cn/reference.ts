@@ -29,6 +29,7 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'help.timeout': '立即触发选举超时',
   'help.heartbeat': '让领导者立即发送心跳',
   'help.transfer': '把领导权转移给一台服务器',
+  'help.option': '修改服务器的一个选项；下次重启时生效',
   'help.wipe': '换上一块空磁盘；服务器会崩溃',
   'help.compact': '做快照，缩短日志',
   'help.members': '变更有投票权的成员和学习者',

@@ -97,6 +97,7 @@ export const story: Readonly<Record<keyof typeof english, string>> = {
   'tuning.order.any': '消息现在可能乱序到达。',
   'tuning.bandwidth': '链路现在每 ms 传输 {value} 字节。',
   'tuning.bandwidth.unlimited': '带宽不再受限。',
+  'tuning.option': 'S{value} 下次启动时使用选项 {setting}。',
   'tuning.disk': '写入磁盘现在需要 {range} ms。',
   'say.tuned.lie': '{s} 的磁盘从现在起说谎：还没有写完就报告已写入。',
   'say.tuned.honest': '{s} 的磁盘不再说谎，并补写了谎报的内容。',

@@ -80,6 +80,9 @@ struct Client {
     answered: Option<RequestNumber>,
     /// Its last request that changed something.
     effective: Option<RequestNumber>,
+    /// Its latest calls that ended without a result and have not changed anything, oldest first.
+    /// Each may still take effect, once and at any time.
+    abandoned: VecDeque<RequestNumber>,
 }
 
 /// What is known about a doubted key.
@@ -94,8 +97,8 @@ struct Doubt {
     returned: usize,
 }
 
-/// Maximum number of earlier values remembered for a key. A read of an older one only raises a
-/// doubt.
+/// Maximum number of earlier values remembered for a key, and of abandoned calls for a client. An
+/// older one only raises a doubt.
 const REMEMBERED_MAX: usize = 1024;
 
 /// The number of steps for judging one operation of a doubted key.
@@ -189,7 +192,9 @@ impl Live {
         // have to explain that.
         let last = client.effective.max(client.answered);
         client.effective = client.effective.max(Some(request.number));
-        if last >= Some(request.number) {
+        if let Ok(at) = client.abandoned.binary_search(&request.number) {
+            client.abandoned.remove(at);
+        } else if last >= Some(request.number) {
             self.doubt(key, history, report);
         }
     }
@@ -205,7 +210,13 @@ impl Live {
     ) {
         let client = self.clients.get_or_default(client);
         let Some((call, command)) = client.open.take() else { return };
-        let Some(answer) = answer.filter(|answer| **answer != Answer::Maybe) else { return };
+        let Some(answer) = answer.filter(|answer| **answer != Answer::Maybe) else {
+            if client.effective < Some(number) && !matches!(command, Command::Get { .. }) {
+                client.abandoned.push_back(number);
+                client.abandoned.drain(..client.abandoned.len().saturating_sub(REMEMBERED_MAX));
+            }
+            return;
+        };
         client.answered = Some(number);
         let took_effect = client.effective == Some(number);
         let key = command.key();

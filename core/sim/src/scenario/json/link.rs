@@ -90,6 +90,7 @@ const WORDS: &[&str] = &[
     "heartbeat",
     "again",
     "wipe",
+    "option",
 ];
 
 const FIRST_WORD: u8 = 128;

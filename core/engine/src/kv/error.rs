@@ -1,0 +1,38 @@
+//! Why a KV server cannot start, or has stopped.
+
+use crate::raft::ConfigError;
+use crate::types::EntryId;
+use std::error::Error;
+use std::fmt;
+
+/// Why a [`KvServer`](super::KvServer) cannot start, or has stopped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum KvError {
+    /// The options are not valid.
+    Config(ConfigError),
+    /// The data of a snapshot, from the disk or from the leader, is not a state of this service.
+    #[non_exhaustive]
+    BadSnapshot {
+        /// The last entry that the snapshot covers.
+        last: EntryId,
+        /// The length of its data.
+        bytes: usize,
+    },
+}
+
+impl fmt::Display for KvError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Config(error) => error.fmt(f),
+            Self::BadSnapshot { last, bytes } => write!(
+                f,
+                "the snapshot up to entry {} cannot be decoded: its {bytes} bytes are damaged, or \
+                 are from another program",
+                last.index
+            ),
+        }
+    }
+}
+
+impl Error for KvError {}

@@ -1,0 +1,80 @@
+//! Plays a seed of version 2, by the plan that `swarm` draws.
+//!
+//! Faults come at random times (`faults`), and after events (`triggers`). For example, a seed may
+//! restart the receiver of each InstallSnapshotResponse while that message travels. Then the faults
+//! end, some servers stay away for good, and the others must make progress under `load`.
+//! At last, the `features` that the options promise must work.
+
+mod faults;
+
+mod triggers;
+
+mod load;
+
+mod features;
+
+use super::swarm::Swarm;
+use super::swarm::cluster::Cluster;
+use super::swarm::plan::Plan;
+use super::swarm::watch::{Watch, has_run_away};
+use super::{Finding, Nemesis};
+use crate::session::Session;
+use kvraft_engine::raft::BugSet;
+use kvraft_engine::rng::Rng;
+
+/// The random streams, by purpose. The world and version 1 have the lower ones.
+const CLUSTER_STREAM: u64 = 11;
+const PLAN_STREAM: u64 = 12;
+const FAULTS_STREAM: u64 = 13;
+
+impl Nemesis {
+    /// The cluster of a seed of version 2.
+    pub(super) fn swarm(seed: u64, bugs: BugSet) -> Self {
+        let root = Rng::new(seed);
+        let (cluster, setup) = Cluster::draw(seed, bugs, &mut root.fork(CLUSTER_STREAM));
+        let plan = Plan::draw(&cluster, &setup, &mut root.fork(PLAN_STREAM));
+        let watch = Watch::new(seed, &setup, &plan);
+        let mut session = Session::new(setup);
+        session.keep_events(0);
+        session.keep_memory(0);
+        let mut nemesis = Self {
+            seed,
+            session,
+            rng: root.fork(FAULTS_STREAM),
+            faults: plan.kinds(),
+            length: plan.length,
+            pause: 0,
+            versions: plan.has_versions,
+            values: 0,
+            skipped: Vec::new(),
+            swarm: None,
+        };
+        let (agenda, target) = (Vec::new(), None);
+        nemesis.swarm = Some(Box::new(Swarm { cluster, plan, watch, agenda, target }));
+        nemesis.begin();
+        nemesis
+    }
+
+    /// The first rule of the `contract` that was broken.
+    pub(super) fn broken_rule(&self) -> Option<&Finding> {
+        self.swarm.as_ref()?.watch.broken_rule()
+    }
+
+    /// Whether the faults have had their share of events. That share keeps all seeds short.
+    pub(super) fn is_spent(&self) -> bool {
+        self.swarm.as_ref().is_some_and(|swarm| self.session.event_count() >= swarm.plan.events)
+    }
+
+    /// Whether the run has far more events than any correct one, so that time no longer passes.
+    pub(super) fn has_run_away(&self) -> bool {
+        self.swarm.is_some() && has_run_away(self.session.world())
+    }
+
+    fn state(&self) -> &Swarm {
+        self.swarm.as_ref().expect("only version 2 comes here")
+    }
+
+    fn state_mut(&mut self) -> &mut Swarm {
+        self.swarm.as_mut().expect("only version 2 comes here")
+    }
+}

@@ -1,0 +1,68 @@
+//! The contract for calls and sessions.
+
+use super::rule::{Breach, Rule};
+use crate::nemesis::finding::Kind;
+use crate::sim::{Node, Setup};
+use kvraft_engine::kv::{Answer, Command, ReadMode};
+use kvraft_engine::sentence::Fact;
+use kvraft_engine::types::ClientId;
+
+const ANSWER: Rule = (
+    Kind::NotLinearizable,
+    "answer-of-wrong-kind",
+    "{client} gets the answer {answer}, which its call cannot have.",
+);
+const SESSIONS: Rule =
+    (Kind::Diverged, "too-many-sessions", "{server} has more sessions than `sessions_max`.");
+
+/// The call that a client is making.
+#[derive(Clone, Copy, Debug, Default)]
+struct Call {
+    wants_version: bool,
+    requests: u32,
+}
+
+#[derive(Clone, Debug)]
+pub struct Calls {
+    /// By the id of the client.
+    calls: Vec<Call>,
+    /// The highest `sessions_max` that a leader has had.
+    sessions_max: usize,
+}
+
+impl Calls {
+    pub fn new(setup: &Setup) -> Self {
+        Self { calls: vec![Call::default(); setup.clients as usize + 1], sessions_max: 0 }
+    }
+
+    pub fn called(&mut self, client: ClientId, command: &Command) {
+        let wants_version = command.read_mode() == ReadMode::Version;
+        self.calls[client.0 as usize] = Call { wants_version, requests: 0 };
+    }
+
+    pub fn requested(&mut self, client: ClientId) {
+        self.calls[client.0 as usize].requests += 1;
+    }
+
+    /// A value has a version if the call asked for one, and only a retry can leave a doubt.
+    pub fn answered(&self, client: ClientId, answer: &Answer) -> Option<Breach> {
+        let Call { wants_version, requests } = self.calls[client.0 as usize];
+        let is_wrong = (matches!(answer, Answer::Value(_)) && wants_version)
+            || (matches!(answer, Answer::Versioned { .. }) && !wants_version)
+            || (*answer == Answer::Maybe && requests < 2);
+        is_wrong.then(|| {
+            (ANSWER, vec![("client", Fact::name(&client)), ("answer", Fact::name(answer))])
+        })
+    }
+
+    pub fn elected(&mut self, leader: &Node) {
+        self.sessions_max =
+            self.sessions_max.max(leader.options().kv.sessions_max.unwrap_or(usize::MAX));
+    }
+
+    pub fn sessions_of(&self, node: &Node) -> Option<Breach> {
+        let is_over = self.sessions_max < self.calls.len() - 1
+            && self.sessions_max < node.server().sessions().iter().count();
+        is_over.then(|| (SESSIONS, vec![("server", Fact::name(&node.id()))]))
+    }
+}

@@ -1,0 +1,132 @@
+//! The options with which a server starts, and the action `option` that changes one of them.
+
+use super::action::Action;
+use super::setup::{SERVERS_MAX, Setup};
+use kvraft_engine::kv::KvConfig;
+use kvraft_engine::raft::{Config, Limits};
+use kvraft_engine::types::NodeId;
+
+/// The options of one server.
+#[derive(Clone, Debug)]
+pub(crate) struct Options {
+    pub raft: Config,
+    pub kv: KvConfig,
+    pub limits: Limits,
+    /// Whether the world gives the server a start id. Otherwise the server counts its starts.
+    pub has_start_id: bool,
+}
+
+impl Options {
+    pub(super) fn of(server: NodeId, setup: &Setup) -> Self {
+        let raft = setup.deviations.get(&server).unwrap_or(&setup.raft).clone();
+        Self { raft, kv: setup.kv.clone(), limits: Limits::default(), has_start_id: true }
+    }
+}
+
+/// The values that an option can have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Values {
+    /// `on` is 1, and `off` is [`OFF`].
+    Switch,
+    /// From the first number to the second.
+    Number(u64, u64),
+    /// The same, or [`OFF`].
+    NumberOrOff(u64, u64),
+}
+
+/// The value `off`.
+pub(crate) const OFF: u64 = u64::MAX;
+
+const TICKS: Values = Values::Number(1, 3_600_000);
+const SIZE_MAX: u64 = 1 << 30;
+const SIZE: Values = Values::Number(1, SIZE_MAX);
+const SIZE_OR_ZERO: Values = Values::Number(0, SIZE_MAX);
+const SIZE_OR_OFF: Values = Values::NumberOrOff(1, SIZE_MAX);
+
+/// An option that the action can change.
+pub(crate) struct ServerOption {
+    pub name: &'static str,
+    pub values: Values,
+    pub(super) set: fn(&mut Options, u64),
+}
+
+const fn option(name: &'static str, values: Values, set: fn(&mut Options, u64)) -> ServerOption {
+    ServerOption { name, values, set }
+}
+
+fn size(value: u64) -> usize {
+    usize::try_from(value).unwrap_or(usize::MAX)
+}
+
+/// All options. A new one goes at the end, because the position of an option is part of trace hashes.
+pub(crate) const OPTIONS: [ServerOption; 19] = [
+    option("election_timeout_min", TICKS, |to, value| {
+        to.raft.election_timeout_min = value;
+        to.raft.election_timeout_max = to.raft.election_timeout_max.max(value);
+    }),
+    option("election_timeout_max", TICKS, |to, value| {
+        to.raft.election_timeout_max = value;
+        to.raft.election_timeout_min = to.raft.election_timeout_min.min(value);
+    }),
+    option("heartbeat_interval", TICKS, |to, value| to.raft.heartbeat_interval = value),
+    option("batch_max", SIZE, |to, value| to.raft.batch_max = size(value)),
+    option("in_flight_max", SIZE, |to, value| to.raft.in_flight_max = size(value)),
+    option("chunk_max", SIZE, |to, value| to.raft.chunk_max = size(value)),
+    option("coalesce", Values::Switch, |to, value| to.raft.coalesce = value != OFF),
+    option("commit_notice", Values::Switch, |to, value| to.raft.commit_notice = value != OFF),
+    option("pre_vote", Values::Switch, |to, value| to.raft.pre_vote = value != OFF),
+    option("check_quorum", Values::Switch, |to, value| to.raft.check_quorum = value != OFF),
+    option("leader_stickiness", Values::Switch, |to, value| {
+        to.raft.leader_stickiness = value != OFF;
+    }),
+    option("lease_drift", Values::NumberOrOff(0, 999), |to, value| {
+        to.raft.lease_drift = u32::try_from(value).ok();
+    }),
+    option("joint_consensus", Values::Switch, |to, value| to.raft.joint_consensus = value != OFF),
+    option("max_raft_state", SIZE_OR_OFF, |to, value| {
+        to.kv.max_raft_state = (value != OFF).then_some(value);
+    }),
+    option("sessions_max", SIZE_OR_OFF, |to, value| {
+        to.kv.sessions_max = (value != OFF).then(|| size(value));
+    }),
+    option("message_bytes", SIZE_OR_OFF, |to, value| {
+        to.limits.message_bytes = (value != OFF).then(|| size(value));
+    }),
+    option("lag_entries", SIZE_OR_ZERO, |to, value| to.limits.lag_entries = size(value)),
+    option("kept_bytes", SIZE_OR_ZERO, |to, value| to.limits.kept_bytes = size(value)),
+    option("start_id", Values::Switch, |to, value| to.has_start_id = value != OFF),
+];
+
+/// An action that changes an option of a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct OptionChange {
+    pub server: NodeId,
+    /// Its position in [`OPTIONS`].
+    pub option: usize,
+    pub value: u64,
+}
+
+impl From<OptionChange> for Action {
+    /// `Action` cannot gain a variant. So this is the latency of a disk that no server has.
+    fn from(OptionChange { server, option, value }: OptionChange) -> Self {
+        let server = Some(NodeId(u32::MAX - server.0.min(SERVERS_MAX + 1)));
+        Self::DiskLatency { server, min: option as u64, max: value }
+    }
+}
+
+impl Action {
+    pub(crate) fn option_change(&self) -> Option<OptionChange> {
+        let Self::DiskLatency { server: Some(NodeId(id)), min, max: value } = *self else {
+            return None;
+        };
+        let server = Some(u32::MAX - id).filter(|&id| id <= SERVERS_MAX + 1).map(NodeId)?;
+        let option = usize::try_from(min).ok().filter(|&at| at < OPTIONS.len())?;
+        Some(OptionChange { server, option, value })
+    }
+
+    /// The server whose option this action changes, if it is a line such as `option 2 pre_vote on`.
+    /// Such an action looks like [`Action::DiskLatency`] with an id that no server has.
+    pub fn changes_option_of(&self) -> Option<NodeId> {
+        self.option_change().map(|change| change.server)
+    }
+}

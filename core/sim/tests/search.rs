@@ -1,0 +1,55 @@
+//! Version 2 of the random search finds nothing in the engine, reaches every situation, and finds
+//! the bugs of the museum. `KVRAFT_SEEDS=5000..90000 cargo test --test search clean` runs other seeds.
+
+use kvraft_engine::raft::{BugId, BugSet};
+use kvraft_sim::nemesis::{Nemesis, Seed, Situations, Version};
+use std::ops::Range;
+
+fn seeds(usual: Range<u64>) -> impl Iterator<Item = Seed> {
+    let range = std::env::var("KVRAFT_SEEDS").map_or(usual, |text| {
+        let ends = text.split_once("..").map(|(start, end)| (start.parse(), end.parse()));
+        let Some((Ok(start), Ok(end))) = ends else {
+            panic!("KVRAFT_SEEDS should be like 0..1000, not {text:?}")
+        };
+        start..end
+    });
+    range.map(|number| Seed::new(Version::V2, number))
+}
+
+/// `bench-mutants.mjs` runs this test alone, and reads the digest.
+#[test]
+fn every_seed_is_clean() {
+    let mut digest = 0u64;
+    for seed in seeds(0..3000) {
+        let outcome = seed.explore();
+        if let Some(finding) = &outcome.finding {
+            panic!("{finding}\n  run again: cargo run --release -p kvraft-lab -- replay {seed}");
+        }
+        digest = digest.wrapping_add(outcome.digest());
+    }
+    println!("digest {digest:016x}");
+}
+
+#[test]
+fn every_possible_situation_is_reached() {
+    let mut situations = Situations::default();
+    for seed in seeds(3000..5000) {
+        let mut nemesis = Nemesis::of(seed, BugSet::NONE);
+        assert_eq!(nemesis.run().finding, None, "{seed}");
+        situations.add(nemesis.situations().expect("version 2 counts them"));
+    }
+    assert_eq!(situations.cells().count(), 13 * 6 - 2);
+    assert!(situations.cells().all(|(_, _, count)| count > 0), "\n{situations}");
+}
+
+/// With `--nocapture` it prints the last two columns of the museum's table.
+#[test]
+fn every_bug_of_the_museum_is_found() {
+    for &bug in BugId::ALL {
+        let finding_of = |seed| Nemesis::of(seed, BugSet::of([bug])).run().finding;
+        let found =
+            seeds(0..20_000).zip(1..).find_map(|(seed, count)| Some((finding_of(seed)?, count)));
+        let (finding, count) = found.unwrap_or_else(|| panic!("{bug} is not found"));
+        println!("| `{bug}` | {count} | {} |", finding.kind);
+    }
+}

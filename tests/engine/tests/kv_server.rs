@@ -1,0 +1,230 @@
+//! A KV server and its Clerks, driven by hand: sessions that are removed, options that change, and
+//! snapshots that cannot be decoded.
+
+use kvraft_engine::kv::{
+    Answer, Clerk, ClerkConfig, ClerkEffect, ClerkInput, Command, KvConfig, KvEffect, KvError,
+    KvInput, KvServer, Op, Reply, Request,
+};
+use kvraft_engine::raft::{
+    Config, Durable, Envelope, Input, Membership, Message, Server, Snapshot,
+};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::types::{ClientId, NodeId, RequestNumber, Term};
+use kvraft_engine_tests::hand::id;
+use std::collections::VecDeque;
+
+fn raft(servers: u32, disk: &Durable<Op>) -> Server<Op> {
+    let members = Membership::new((1..=servers).map(NodeId));
+    Server::start(NodeId(1), members, Config::default(), disk.clone(), 1).expect("it is valid")
+}
+
+/// A cluster of one server, with its disk.
+struct Single {
+    server: KvServer,
+    disk: Durable<Op>,
+}
+
+impl Single {
+    fn start(disk: Durable<Op>, sessions_max: Option<usize>) -> Self {
+        let config = KvConfig { sessions_max, ..KvConfig::default() };
+        Self::lead(KvServer::start(raft(1, &disk), config).expect("it can start"), disk)
+    }
+
+    fn lead(server: KvServer, disk: Durable<Op>) -> Self {
+        let mut single = Self { server, disk };
+        single.step(KvInput::Raft(Input::ElectionTimeout));
+        single
+    }
+
+    /// Returns the replies, as inputs of a Clerk.
+    fn step(&mut self, input: KvInput) -> Vec<ClerkInput> {
+        let (mut inputs, mut replies) = (VecDeque::from([input]), Vec::new());
+        while let Some(input) = inputs.pop_front() {
+            let mut effects = Vec::new();
+            self.server.step(input, &mut effects);
+            for effect in effects {
+                if let KvEffect::Persist { id, write } = effect {
+                    self.disk.apply(&write);
+                    inputs.push_back(KvInput::Raft(Input::Persisted(id)));
+                } else if let KvEffect::Reply { number, reply, .. } = effect {
+                    replies.push(ClerkInput::Reply { from: NodeId(1), number, reply });
+                }
+            }
+        }
+        replies
+    }
+
+    /// Makes a call over a perfect network.
+    fn call(&mut self, clerk: &mut Clerk, command: Command) -> Option<Answer> {
+        let mut input = ClerkInput::Call(command);
+        loop {
+            match step(clerk, input).remove(0) {
+                ClerkEffect::Send { request, .. } => {
+                    input = self.step(KvInput::Request(request)).remove(0);
+                }
+                ClerkEffect::Return { answer, .. } => return answer,
+            }
+        }
+    }
+
+    fn value(&self) -> &str {
+        self.server.store().get("x").map_or("", |value| value)
+    }
+}
+
+fn clerk(client: u32) -> Clerk {
+    Clerk::new(ClientId(client), vec![NodeId(1)], ClerkConfig::default())
+}
+
+fn step(clerk: &mut Clerk, input: ClerkInput) -> Vec<ClerkEffect> {
+    let mut effects = Vec::new();
+    clerk.step(input, &mut effects);
+    effects
+}
+
+fn append(value: &str) -> Command {
+    Command::Append { key: "x".into(), value: value.into() }
+}
+
+/// Every message that was ever sent may arrive again, at any time.
+#[test]
+fn a_write_takes_effect_at_most_once_whatever_is_replayed() {
+    let (mut acknowledged, mut unknown) = (0, 0);
+    for seed in 0..200 {
+        let (mut rng, mut single) = (Rng::new(seed), Single::start(Durable::default(), Some(2)));
+        let (mut clerks, mut requests) = ([1, 2, 3].map(clerk), Vec::<Op>::new());
+        let (mut replies, mut done) = ([const { Vec::new() }; 3], Vec::new());
+        for _ in 0..600 {
+            let at = usize::try_from(rng.below(3)).expect("small");
+            let name = |number: u64| format!("{at}.{number},");
+            let recent = if rng.chance(700) { requests.len().saturating_sub(3) } else { 0 };
+            if let Some(request) = rng.pick(&requests[recent..]) {
+                let of = request.client.0 as usize - 1;
+                replies[of].extend(single.step(KvInput::Request(request.clone())));
+            }
+            let recent = if rng.chance(700) { replies[at].len().saturating_sub(1) } else { 0 };
+            let input = match (clerks[at].request(), rng.pick(&replies[at][recent..])) {
+                (None, _) => ClerkInput::Call(append(&name(clerks[at].last_number().0 + 1))),
+                (Some(_), Some(reply)) if rng.chance(800) => reply.clone(),
+                (Some(_), _) => ClerkInput::AskAgain { server: None },
+            };
+            for effect in step(&mut clerks[at], input) {
+                match effect {
+                    ClerkEffect::Send { request, .. } => requests.push(request),
+                    ClerkEffect::Return { number, answer: Some(_) } => done.push(name(number.0)),
+                    ClerkEffect::Return { answer: None, .. } => unknown += 1,
+                }
+            }
+        }
+        let all: Vec<&str> = single.value().split_inclusive(',').collect();
+        let count = |name: &str| all.iter().filter(|other| **other == name).count();
+        assert!(all.iter().all(|name| count(name) == 1), "seed {seed}: {all:?}");
+        assert!(done.iter().all(|name| count(name) == 1), "seed {seed}: {all:?} {done:?}");
+        assert!(requests.iter().all(|request| request.number.0 < 1 << 53));
+        acknowledged += done.len();
+    }
+    assert!(acknowledged > 1000 && unknown > 1000, "{acknowledged} and {unknown}");
+}
+
+#[test]
+fn the_log_means_the_same_whatever_sessions_max_a_server_restarts_with() {
+    let limits = [None, Some(1), Some(2), Some(9)];
+    for (before, after) in limits.into_iter().flat_map(|before| limits.map(|it| (before, it))) {
+        let (mut single, mut clerks) =
+            (Single::start(Durable::default(), before), [1, 2, 3].map(clerk));
+        for (at, value) in [0, 1, 2, 0, 0, 1, 2, 2].into_iter().zip('a'..) {
+            single.call(&mut clerks[at], append(&value.to_string()));
+        }
+        let mut restarted = Single::start(single.disk.clone(), after);
+        assert_eq!(restarted.value(), single.value(), "{before:?} to {after:?}");
+        assert_eq!(restarted.server.sessions(), single.server.sessions());
+        for clerk in &mut clerks {
+            // The first call may find that its session is gone.
+            restarted.call(clerk, Command::get("x"));
+            assert_eq!(restarted.call(clerk, append("z")), Some(Answer::Ok));
+        }
+    }
+}
+
+#[test]
+fn a_client_that_opens_its_session_with_number_0_still_works_with_new() {
+    let (disk, config) =
+        (Durable::default(), KvConfig { sessions_max: Some(1), max_raft_state: None });
+    let mut single = Single::lead(KvServer::new(raft(1, &disk), config), disk);
+    let mut ask = |client, number, command| {
+        let request = Request { client: ClientId(client), number: RequestNumber(number), command };
+        let input = single.step(KvInput::Request(request.into())).remove(0);
+        let ClerkInput::Reply { reply, .. } = input else { panic!() };
+        reply
+    };
+    let ok = Reply::Executed(Answer::Ok);
+    assert_eq!(ask(1, 1, append("a")), Reply::NoSession);
+    assert_eq!(ask(1, 0, Command::OpenSession), ok);
+    assert_eq!(ask(1, 1, append("a")), ok);
+    assert_eq!(ask(2, 0, Command::OpenSession), ok);
+    assert_eq!(ask(1, 2, append("b")), Reply::NoSession);
+    assert_eq!(single.call(&mut clerk(3), append("c")), Some(Answer::Ok));
+    assert_eq!(single.value(), "ac");
+}
+
+/// A disk whose snapshot lacks its last byte.
+fn damaged_disk() -> Durable<Op> {
+    let mut single = Single::start(Durable::default(), None);
+    single.call(&mut clerk(1), append("a"));
+    single.step(KvInput::Compact);
+    let whole = single.disk.snapshot.take().expect("it has compacted");
+    let data = whole.data[..whole.data.len() - 1].into();
+    Durable { snapshot: Some(Snapshot { data, ..Snapshot::clone(&whole) }.into()), ..single.disk }
+}
+
+#[test]
+fn a_server_does_not_start_from_a_snapshot_that_it_cannot_decode() {
+    let disk = damaged_disk();
+    let error = KvServer::start(raft(1, &disk), KvConfig::default()).expect_err("it is damaged");
+    assert!(error.to_string().starts_with("the snapshot up to entry 2 cannot be decoded"));
+
+    let mut single = Single::lead(KvServer::new(raft(1, &disk), KvConfig::default()), disk.clone());
+    assert_eq!(single.server.error(), Some(error));
+    let request =
+        Request { client: ClientId(1), number: RequestNumber(2), command: Command::get("x") };
+    let replies = single.step(KvInput::Request(request.into()));
+    assert!(matches!(replies[..], [ClerkInput::Reply { reply: Reply::WrongLeader { .. }, .. }]));
+    assert!(!single.server.raft().is_leader() && single.disk == disk);
+}
+
+#[test]
+fn a_follower_stops_at_a_snapshot_that_it_cannot_decode_and_neither_writes_nor_acknowledges_it() {
+    let disk = Durable { current_term: Term(1), ..Durable::default() };
+    let mut server = KvServer::start(raft(2, &disk), KvConfig::default()).expect("it can start");
+    let Snapshot { last, membership, data } =
+        Snapshot::clone(&damaged_disk().snapshot.expect("one"));
+    let message = Message::InstallSnapshot { last, membership, offset: 0, chunk: data, done: true };
+    let envelope = Envelope { from: NodeId(2), to: NodeId(1), term: Term(1), message };
+    let mut effects = Vec::new();
+    let outcome = server.try_step(KvInput::Raft(Input::Receive(envelope)), &mut effects);
+    assert!(matches!(outcome, Err(KvError::BadSnapshot { last, .. }) if last == id(2, 1)));
+    assert_eq!(server.try_step(KvInput::Raft(Input::ElectionTimeout), &mut effects), outcome);
+    assert_eq!((effects, server.raft().commit_index().0), (Vec::new(), 0));
+}
+
+/// S1 is silent, S2 names S1 as the leader, and only S5 leads.
+#[test]
+fn a_clerk_with_any_time_limit_finds_the_leader() {
+    for give_up_after in [30, 100, 150, 200, 500] {
+        let config = ClerkConfig { give_up_after: Some(give_up_after), ..ClerkConfig::default() };
+        let mut clerk = Clerk::new(ClientId(1), (1..=5).map(NodeId).collect(), config);
+        let mut input = ClerkInput::Call(append("a"));
+        loop {
+            input = match step(&mut clerk, input).pop() {
+                Some(ClerkEffect::Send { to: NodeId(5), .. }) => break,
+                Some(ClerkEffect::Send { to: from @ NodeId(2), request }) => {
+                    let reply = Reply::WrongLeader { hint: Some(NodeId(1)) };
+                    ClerkInput::Reply { from, number: request.number, reply }
+                }
+                Some(ClerkEffect::Return { .. }) => ClerkInput::Call(append("a")),
+                Some(ClerkEffect::Send { .. }) | None => ClerkInput::Tick { elapsed: 10 },
+            };
+            assert!(clerk.last_number().0 <= 10, "with a limit of {give_up_after}");
+        }
+    }
+}

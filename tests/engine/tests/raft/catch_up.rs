@@ -1,0 +1,197 @@
+//! How a follower catches up: under load, over a narrow link, and within the leader's limits.
+
+use kvraft_engine::raft::BugSet;
+use kvraft_engine::raft::{
+    Config, Durable, Effect, Entry, Input, Membership, Message, Payload, Write,
+};
+use kvraft_engine::types::{LogIndex, NodeId, Term};
+use kvraft_engine_tests::hand::{Hand, durable, id};
+use kvraft_engine_tests::script::must;
+use kvraft_sim::session::Session;
+use kvraft_sim::sim::{Address, Event, Link, Node, Setup, Summary};
+
+/// S1 leads three servers, after these lines and a restart of all.
+fn cluster(clients: u32, options: &[&str]) -> Session {
+    let link = Link { delay_min: 10, delay_max: 10, ..Link::default() };
+    let setup = Setup { servers: 3, clients, link, raft: Config::production(), ..Setup::default() };
+    let mut session = Session::new(setup);
+    session.keep_events(usize::MAX);
+    for server in 1..=3 {
+        must(&mut session, &format!("crash {server}"));
+        for option in options {
+            must(&mut session, &format!("option {server} {option}"));
+        }
+        must(&mut session, &format!("restart {server}"));
+    }
+    play(&mut session, &["timeout 1"], 200);
+    session
+}
+
+fn play(session: &mut Session, lines: &[&str], ticks: u64) {
+    for line in lines {
+        must(session, line);
+    }
+    session.advance(ticks, u64::MAX);
+    assert!(session.report().is_clean(), "{:?}", session.report().violations());
+}
+
+fn node(session: &Session, server: u32) -> &Node {
+    session.world().node(NodeId(server)).expect("it exists")
+}
+
+fn lag(session: &Session) -> u64 {
+    node(session, 1).raft().commit_index().0 - node(session, 3).raft().last_applied().0
+}
+
+fn sent_to_3(session: &Session) -> impl Iterator<Item = Summary> {
+    session.events_since(0).filter_map(|(_, happened)| {
+        let Event::Sent { to, summary, .. } = happened.event else { return None };
+        (to == Address::Server(NodeId(3))).then_some(summary)
+    })
+}
+
+fn chunks(session: &Session) -> usize {
+    sent_to_3(session).filter(|summary| matches!(summary, Summary::InstallSnapshot { .. })).count()
+}
+
+fn snapshots_installed(session: &Session) -> usize {
+    session.events_since(0).filter(|(_, it)| matches!(it.event, Event::Restored { .. })).count()
+}
+
+const LOAD: &str = "all work 0 5 keys 40 gets 0 puts 100 appends 0";
+
+#[test]
+fn a_transfer_that_outlasts_many_compactions_ends_and_the_log_follows() {
+    for chunk in ["chunk_max 50", "chunk_max 300"] {
+        let mut session = cluster(6, &[chunk, "max_raft_state 300"]);
+        play(&mut session, &["crash 3", LOAD], 3000);
+        play(&mut session, &["restart 3"], 3000);
+        assert_eq!(snapshots_installed(&session), 1, "{chunk}");
+        assert!(lag(&session) < 12, "{chunk}: {}", lag(&session));
+        assert!(node(&session, 1).raft().kept_log().is_none());
+    }
+}
+
+#[test]
+fn a_snapshot_of_one_chunk_is_enough_on_a_link_slower_than_compactions() {
+    let mut session = cluster(6, &["max_raft_state 100"]);
+    play(&mut session, &["crash 3", LOAD, "delay 60 60 on 1 3", "delay 60 60 on 3 1"], 1000);
+    play(&mut session, &["restart 3"], 4000);
+    assert!(snapshots_installed(&session) <= 5 && lag(&session) < 40, "{}", lag(&session));
+}
+
+#[test]
+fn a_leader_keeps_no_more_than_its_limit_and_nothing_for_a_follower_that_is_gone() {
+    let kept = |session: &Session| {
+        let kept = node(session, 1).raft().kept_log();
+        kept.map_or(0, |log| log.last_index().0 - log.base().index.0)
+    };
+    let mut session = cluster(6, &["chunk_max 20", "max_raft_state 300", "kept_bytes 3000"]);
+    play(&mut session, &["crash 3", LOAD], 1000);
+    play(&mut session, &["restart 3"], 200);
+    play(&mut session, &["crash 3"], 2000);
+    assert!((40..=3000 / 48).contains(&kept(&session)), "{}", kept(&session));
+    play(&mut session, &[], 2000);
+    assert_eq!(kept(&session), 0);
+}
+
+#[test]
+fn a_narrow_link_carries_each_chunk_about_once() {
+    // Each chunk takes longer than a heartbeat interval.
+    for (chunk, bandwidth, copies_max) in [(16_000, 200, 0), (200, 3, 15)] {
+        let mut session = cluster(1, &[&format!("chunk_max {chunk}")]);
+        play(&mut session, &["crash 3", &format!("put x {}", "v".repeat(20 * chunk))], 200);
+        play(&mut session, &["compact 1"], 200);
+        let before = chunks(&session);
+        play(&mut session, &[&format!("bandwidth {bandwidth} on 1 3"), "restart 3"], 5000);
+        assert_eq!(lag(&session), 0, "chunks of {chunk}");
+        assert!(chunks(&session) - before <= 21 + copies_max, "{}", chunks(&session) - before);
+    }
+}
+
+#[test]
+fn a_large_chunk_that_is_lost_is_sent_again() {
+    let mut session = cluster(1, &["chunk_max 1000"]);
+    play(&mut session, &["crash 3", &format!("put x {}", "v".repeat(20_000))], 200);
+    play(&mut session, &["compact 1", "loss 30 on 1 3", "restart 3"], 10_000);
+    assert_eq!(lag(&session), 0);
+}
+
+#[test]
+fn a_follower_that_lacks_few_entries_needs_no_snapshot() {
+    for (option, snapshots) in [("lag_entries 2", 1), ("lag_entries 3", 0)] {
+        let mut session = cluster(1, &[option]);
+        play(&mut session, &["crash 3", "put a 1", "put b 2", "put c 3"], 300);
+        play(&mut session, &["compact 1", "restart 3"], 300);
+        assert_eq!((snapshots_installed(&session), lag(&session)), (snapshots, 0), "{option}");
+    }
+}
+
+#[test]
+fn a_message_has_no_more_bytes_than_the_limit_unless_one_entry_does() {
+    let mut session = cluster(1, &["message_bytes 1000"]);
+    must(&mut session, "crash 3");
+    for bytes in [400, 400, 400, 5000, 400, 400] {
+        play(&mut session, &[&format!("put x {}", "v".repeat(bytes))], 100);
+    }
+    let before = sent_to_3(&session).count();
+    play(&mut session, &["restart 3"], 500);
+    let counts = sent_to_3(&session).skip(before).filter_map(|summary| {
+        let Summary::AppendEntries { count: count @ 1.., .. } = summary else { return None };
+        Some(count)
+    });
+    assert_eq!(counts.collect::<Vec<_>>(), [2, 1, 1, 2]);
+
+    play(&mut session, &["crash 3", &format!("put x {}", "v".repeat(2500))], 100);
+    play(&mut session, &["compact 1", "restart 3"], 500);
+    let is_large = |it: Summary| matches!(it, Summary::InstallSnapshot { bytes: 1001.., .. });
+    assert!(lag(&session) == 0 && chunks(&session) >= 3 && !sent_to_3(&session).any(is_large));
+}
+
+#[test]
+fn a_leader_is_not_called_stuck_while_it_sends_a_long_log_of_an_earlier_term() {
+    let entry = Entry { term: Term(1), payload: Payload::Noop };
+    let log = vec![entry; 300].into();
+    let disks = [(NodeId(1), Durable { current_term: Term(1), log, ..Durable::default() })].into();
+    let raft = Config { batch_max: 1, in_flight_max: 1, ..Config::default() };
+    let mut session = Session::new(Setup { servers: 2, disks, raft, ..Setup::default() });
+    play(&mut session, &["timeout 1"], 15_000);
+    assert_eq!(node(&session, 2).raft().last_applied(), LogIndex(301));
+}
+
+#[test]
+fn a_new_server_takes_no_snapshot_before_it_knows_the_members() {
+    let raft = Config { batch_max: 1, in_flight_max: 1, ..Config::default() };
+    let mut session =
+        Session::new(Setup { servers: 2, members: Some(1), raft, ..Setup::default() });
+    play(&mut session, &["timeout 1", "put a 1", "put a 2", "put a 3"], 1000);
+    must(&mut session, "members 1 2");
+    while node(&session, 2).raft().last_applied() < LogIndex(2) {
+        session.step();
+    }
+    play(&mut session, &["compact 2"], 1000);
+    assert!(node(&session, 2).raft().snapshot().is_none());
+    play(&mut session, &["compact 2"], 0);
+    let snapshot = node(&session, 2).raft().snapshot().expect("it knows them now");
+    assert_eq!(snapshot.membership.voters(), [NodeId(1), NodeId(2)]);
+}
+
+#[test]
+fn a_snapshot_replaces_entries_that_a_leader_had_not_written_yet() {
+    let config = Config { coalesce: true, ..Config::default() };
+    let mut hand = Hand::with(1, 2, durable(1, &[1; 5]), config, BugSet::NONE);
+    hand.elect(&[2]);
+    hand.receive(2, 2, Message::AppendEntriesResponse { outcome: Ok(LogIndex(1)), round: 1 });
+    hand.step(Input::Propose(7));
+    let writes = |effects: Vec<Effect<u64>>| {
+        let write =
+            |effect| if let Effect::Persist { write, .. } = effect { Some(write) } else { None };
+        effects.into_iter().filter_map(write).collect::<Vec<_>>()
+    };
+    assert_eq!(writes(hand.step(Input::Propose(8))), []);
+    let (last, membership) = (id(3, 3), Membership::new([NodeId(1), NodeId(2)]).into());
+    let chunk =
+        Message::InstallSnapshot { last, membership, offset: 0, chunk: [].into(), done: true };
+    let written = writes(hand.receive(2, 3, chunk));
+    assert!(matches!(written[..], [Write::HardState { .. }, Write::Snapshot(_)]), "{written:?}");
+}
