@@ -7,15 +7,15 @@ use crate::call::{Call, Done, Trouble};
 use crate::identity::Card;
 use crate::loss::Loss;
 use crate::members::Change;
-use crate::proposal::{Proposal, size_of_command, size_of_payload};
+use crate::proposal::{Proposal, size_of_command};
 use crate::status::Status;
-use kvraft_engine::raft::{Entry, Envelope, Message};
+use kvraft_engine::raft::Envelope;
 use kvraft_engine::types::{EntryId, NodeId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// An AppendEntries is cut after this many bytes of entries, so that each part fits into a frame.
-pub const PART_BYTES: usize = 1 << 20;
+/// The maximum bytes of the entries in an AppendEntries with several, so that it fits into a frame.
+pub const ENTRIES_BYTES: usize = 1 << 20;
 
 /// The process at the other end of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,38 +61,6 @@ impl Frame {
     pub fn is_of_format3(&self) -> bool {
         matches!(self, Self::Message(_) | Self::Ask(..) | Self::Tell(..) | Self::Card(_))
     }
-}
-
-/// Messages that together say the same as `envelope`, and of which each fits into a frame.
-pub fn parts(envelope: Envelope<Proposal>) -> impl Iterator<Item = Envelope<Proposal>> {
-    let mut rest = Some(envelope);
-    std::iter::from_fn(move || {
-        let mut first = rest.take()?;
-        let Envelope { from, to, term, ref mut message } = first;
-        if let Message::AppendEntries { prev, entries, leader_commit, round } = message
-            && let Some(count) = first_part(entries)
-        {
-            let message = Message::AppendEntries {
-                prev: EntryId::new(prev.index.plus(count), entries[count - 1].term),
-                entries: entries[count..].into(),
-                leader_commit: *leader_commit,
-                round: *round,
-            };
-            rest = Some(Envelope { from, to, term, message });
-            *entries = entries[..count].into();
-        }
-        Some(first)
-    })
-}
-
-/// The number of entries in the first part; none if they need only one.
-fn first_part(entries: &[Entry<Proposal>]) -> Option<usize> {
-    let mut bytes = 0;
-    entries.iter().position(|entry| {
-        let is_full = bytes >= PART_BYTES;
-        bytes += size_of_payload(&entry.payload);
-        is_full
-    })
 }
 
 /// What a client can ask.

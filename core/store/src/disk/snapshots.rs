@@ -76,8 +76,17 @@ impl SnapshotFile {
 
     /// Reads a chunk, and fails if it has changed.
     pub fn chunk(&self, folder: &dyn Folder, number: u64) -> io::Result<Vec<u8>> {
-        let file = folder.open(&name(self.index), Access::Read)?;
-        let chunk = Cursor(&*file, number * CHUNK).read_up_to(CHUNK)?;
+        self.chunk_of(&*self.open(folder)?, number)
+    }
+
+    /// The file can still be read after a later snapshot has replaced it.
+    pub fn open(&self, folder: &dyn Folder) -> io::Result<Box<dyn File>> {
+        folder.open(&name(self.index), Access::Read)
+    }
+
+    /// Reads a chunk of the open file, and fails if it has changed.
+    pub fn chunk_of(&self, file: &dyn File, number: u64) -> io::Result<Vec<u8>> {
+        let chunk = Cursor(file, number * CHUNK).read_up_to(CHUNK)?;
         let expected = usize::try_from(number).ok().and_then(|at| self.checksums.get(at));
         if expected == Some(&crc32fast::hash(&chunk)) {
             Ok(chunk)

@@ -6,15 +6,6 @@ use crate::wire::Frame;
 use kvraft_engine::raft::{Envelope, Input, Mismatch, Progress, Role};
 use kvraft_engine::types::{LogIndex, NodeId};
 
-/// The last times at which a follower did something.
-#[derive(Default)]
-pub struct Activity {
-    /// It accepted an AppendEntries. A server whose disk hangs accepts none.
-    accepted: Option<u64>,
-    /// It got further in the log or in a snapshot.
-    pub advanced: u64,
-}
-
 impl Driver {
     /// Empty unless this server is leader.
     pub(super) fn followers(&self) -> &[Progress] {
@@ -33,7 +24,7 @@ impl Driver {
         if id == self.options.id {
             return !self.is_disk_overdue();
         }
-        let accepted = self.activity.get(&id).and_then(|it| it.accepted);
+        let accepted = self.accepted.get(&id).copied();
         let is_recent = |at| self.now - at <= self.raft.config().election_timeout_min;
         self.peers.is_connected(id) && accepted.is_some_and(is_recent)
     }
@@ -47,13 +38,9 @@ impl Driver {
         let (from, is_current) = (response.from, response.term == self.raft.current_term());
         let known = self.followers().iter().find(|one| is_current && one.server == from);
         match (known.map(|one| (one.match_index, one.round)), outcome) {
-            (Some((matched, _)), Ok(index)) => {
-                let activity = self.activity.entry(from).or_default();
-                activity.accepted = Some(self.now);
-                if index > matched {
-                    activity.advanced = self.now;
-                }
-            }
+            // Index 0 responds to the heartbeat for a follower that receives a snapshot.
+            (Some(_), Ok(LogIndex::ZERO)) | (None, _) => {}
+            (Some(_), Ok(_)) => _ = self.accepted.insert(from, self.now),
             // A refusal of a later round was written after the acknowledgement.
             (Some((matched, answered)), Err(Mismatch { prev_index, conflict })) => {
                 let lacks = if conflict.term.is_none() { conflict.index } else { prev_index };
@@ -61,7 +48,6 @@ impl Driver {
                     return self.refill(from, matched);
                 }
             }
-            (None, _) => {}
         }
         self.step(Input::Receive(response));
     }
@@ -74,7 +60,7 @@ impl Driver {
         );
         let log = self.raft.log();
         self.peers.send(follower, &Frame::Acknowledged(log.id_at(matched).unwrap_or(log.base())));
-        self.uploads.remove(&follower);
+        self.end_uploads(|to, _| to == follower);
         self.raft.forget_progress(follower);
         self.step(Input::Heartbeat);
     }

@@ -6,7 +6,7 @@ use super::votes::election_of;
 use crate::handle::Stop;
 use crate::loss::Loss;
 use crate::proposal::Proposal;
-use crate::wire::{Frame, Origin, parts};
+use crate::wire::{Frame, Origin};
 use kvraft_engine::raft::{Envelope, Input, Message};
 use kvraft_engine::types::EntryId;
 
@@ -110,7 +110,7 @@ impl Driver {
         let is_queued = if election_of(&envelope).is_some() {
             self.peers.send(to, &self.vote_frame(envelope))
         } else {
-            parts(envelope).all(|part| self.peers.send(to, &Frame::Message(part)))
+            self.peers.send(to, &Frame::Message(envelope))
         };
         self.metrics.messages_sent += u64::from(is_queued);
         self.metrics.messages_dropped += u64::from(!is_queued);

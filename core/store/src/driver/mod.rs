@@ -58,7 +58,6 @@ use crate::watcher::{View, Watcher};
 use calls::{Asker, Calls};
 use changes::Job;
 use download::Download;
-use followers::Activity;
 use handover::Stopping;
 use kvraft_engine::raft::{Effect, Effects, Envelope, Input, Server, WriteId};
 use kvraft_engine::rng::Rng;
@@ -102,7 +101,8 @@ pub struct Driver {
     held_back: VecDeque<(WriteId, Envelope<Proposal>)>,
     peers: Peers,
     votes: Votes,
-    activity: BTreeMap<NodeId, Activity>,
+    /// When each follower last accepted an AppendEntries. A server whose disk hangs accepts none.
+    accepted: BTreeMap<NodeId, u64>,
     calls: Calls,
     reads: Reads,
     /// The change that this server carries out as leader.
@@ -209,6 +209,7 @@ impl Driver {
         self.dispatch();
         self.answer_reads();
         self.keep_log_short();
+        self.end_needless_uploads();
         if self.now >= self.next_check {
             self.next_check = self.now + CHECK_TICKS;
             self.writer.group.is_check = true;

@@ -20,7 +20,8 @@ use crate::members::ids;
 use crate::options::Options;
 use crate::proposal::{Proposal, size_of_payload};
 use crate::status::Metrics;
-use kvraft_engine::raft::{Config, Durable, Effects, Membership, Server, WriteId};
+use crate::wire::ENTRIES_BYTES;
+use kvraft_engine::raft::{Config, Durable, Effects, Limits, Membership, Server, WriteId};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::LogIndex;
 use std::collections::{BTreeMap, VecDeque};
@@ -56,7 +57,7 @@ impl Driver {
         Ok(Self {
             metrics: Metrics { log_bytes: disk.log_bytes(), ..Metrics::default() },
             calls: Calls::new(rng.draw()),
-            reads: Reads::new(rng.draw()),
+            reads: Reads::default(),
             writer: Writer::new(disk),
             options,
             host,
@@ -72,7 +73,7 @@ impl Driver {
             effects: Effects::new(),
             durable: WriteId::default(),
             held_back: VecDeque::new(),
-            activity: BTreeMap::new(),
+            accepted: BTreeMap::new(),
             job: None,
             uploads: BTreeMap::new(),
             download: None,
@@ -136,5 +137,9 @@ pub fn start_raft(
     };
     config.validate().map_err(|why| io::Error::new(io::ErrorKind::InvalidInput, why))?;
     let founders = Membership::new(ids(&identity.founders));
-    Ok(Server::new(options.id, founders, config, host.bugs(), durable, Rng::new(seed)))
+    let mut limits = Limits::default();
+    (limits.message_bytes, limits.lag_entries) = (Some(ENTRIES_BYTES), usize::MAX);
+    let raft = Server::new(options.id, founders, config, host.bugs(), durable, Rng::new(seed));
+    // The server cannot count its starts itself, because its folder may be damaged or an old copy.
+    Ok(raft.with_limits(limits, Proposal::size).with_start_id(seed))
 }

@@ -18,11 +18,6 @@ pub struct Reads {
 }
 
 impl Reads {
-    /// Ids begin at random, so that a late response from before a restart confirms no read.
-    pub fn new(random: u64) -> Self {
-        Self { last: ReadId(random >> 16), ..Self::default() }
-    }
-
     pub fn confirm(&mut self, id: ReadId, index: LogIndex) {
         self.confirmed.extend(self.unconfirmed.remove(&id).map(|tickets| (index, tickets)));
     }

@@ -5,13 +5,12 @@ use super::Driver;
 use crate::disk::snapshots::{self, CHUNK, SnapshotFile};
 use crate::host::Worker;
 use crate::inbox::Incoming;
-use kvraft_engine::raft::{Input, Progress};
+use kvraft_engine::raft::Input;
 use std::io;
 use std::sync::Arc;
 
-/// A leader keeps its log for a follower that has advanced within this many ticks, until the log
-/// has grown by this many bytes, or by more if the snapshot is larger.
-const KEPT_TICKS: u64 = 5_000;
+/// A leader keeps this many bytes of compacted entries for followers that catch up, or more if the
+/// snapshot is larger.
 const KEPT_BYTES: u64 = 64 << 20;
 
 /// The chunks that one check reads.
@@ -49,8 +48,9 @@ impl Driver {
         // The log may grow as large as the snapshot, so that a large store is not written again
         // and again for a few entries.
         let most = self.options.snapshot_bytes.max(self.snapshots.bytes());
-        let is_kept = self.is_log_needed(most.max(KEPT_BYTES.min(self.options.quota_bytes)));
-        if let Some(file) = self.snapshots.saved.take_if(|_| !is_kept) {
+        if let Some(file) = self.snapshots.saved.take() {
+            let kept = most.max(KEPT_BYTES.min(self.options.quota_bytes));
+            self.raft.set_kept_bytes(usize::try_from(kept).unwrap_or(usize::MAX));
             self.snapshots.is_under_way = false;
             // A later snapshot may have come from the leader meanwhile.
             let up_to = file.index;
@@ -66,23 +66,6 @@ impl Driver {
         if (applied_bytes > most || has_shrunk || is_damaged) && !is_under_way {
             self.begin_snapshot();
         }
-    }
-
-    /// Whether a follower that is catching up needs entries which the saved snapshot would replace.
-    /// It would have to begin again with that snapshot, and under load never finish.
-    fn is_log_needed(&self, growth_max: u64) -> bool {
-        let Snapshots { saved: Some(saved), is_damaged: false, applied_bytes, .. } =
-            &self.snapshots
-        else {
-            return false;
-        };
-        let catches_up = |one: &Progress| {
-            let advanced = self.activity.get(&one.server).map(|it| it.advanced);
-            one.match_index < saved.index
-                && self.peers.is_connected(one.server)
-                && advanced.is_some_and(|at| self.now - at <= KEPT_TICKS)
-        };
-        *applied_bytes <= growth_max && self.followers().iter().any(catches_up)
     }
 
     fn begin_snapshot(&mut self) {
@@ -110,6 +93,7 @@ impl Driver {
     }
 
     pub(super) fn note_unreadable(&mut self, file: &Arc<SnapshotFile>, error: &io::Error) {
+        self.end_uploads(|_, upload| Arc::ptr_eq(&upload.file, file));
         let is_current = self.snapshots.file.as_ref().is_some_and(|it| Arc::ptr_eq(it, file));
         if is_current && !std::mem::replace(&mut self.snapshots.is_damaged, true) {
             let path = self.options.folder.join(snapshots::name(file.index));

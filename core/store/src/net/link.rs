@@ -7,7 +7,7 @@ use super::local::Local;
 use crate::host::Link;
 use crate::identity::Card;
 use crate::inbox::Connection;
-use crate::wire::{Frame, Hello, Origin, PART_BYTES};
+use crate::wire::{ENTRIES_BYTES, Frame, Hello, Origin};
 use kvraft_engine::types::NodeId;
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -151,7 +151,7 @@ async fn write(mut writer: OwnedWriteHalf, shared: &Shared) -> io::Result<()> {
         }
         writer.write_all(&bytes).await?;
         bytes.clear();
-        bytes.shrink_to(PART_BYTES);
+        bytes.shrink_to(ENTRIES_BYTES);
         shared.has_frames.notified().await;
     }
 }

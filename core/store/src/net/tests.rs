@@ -2,7 +2,7 @@ use super::frames::{FRAME_MAX, Frames, put};
 use super::handshake::{answer, dial};
 use crate::call::{Call, Caller, Condition};
 use crate::proposal::Proposal;
-use crate::wire::{Ask, Frame, parts};
+use crate::wire::{Ask, ENTRIES_BYTES, Frame};
 use kvraft_engine::kv::{Command, KEY_MAX, VALUE_MAX};
 use kvraft_engine::raft::{Entry, Envelope, Message, Payload};
 use kvraft_engine::rng::Rng;
@@ -92,20 +92,14 @@ async fn a_damaged_or_short_stream_gives_only_frames_that_were_sent() {
 }
 
 #[test]
-fn the_parts_of_a_long_message_fit_into_frames_and_follow_each_other() {
-    let whole = append(&[9, VALUE_MAX / 2 - 2000, VALUE_MAX, VALUE_MAX, 0, 5]);
-    let (mut last, mut all) = (EntryId::new(LogIndex(7), Term(1)), Vec::new());
-    for part in parts(whole.clone()) {
+fn the_longest_messages_fit_into_frames() {
+    // The largest entry goes alone. Smaller ones share a message up to the limit.
+    let small = vec![0; ENTRIES_BYTES / Proposal::Write(call(0)).size()];
+    for sizes in [&[VALUE_MAX][..], &[ENTRIES_BYTES / 4; 2], &small] {
         let mut bytes = Vec::new();
-        put(&mut bytes, &Frame::Message(part.clone()));
+        put(&mut bytes, &Frame::Message(append(sizes)));
         assert!(bytes.len() <= FRAME_MAX, "{}", bytes.len());
-        let Message::AppendEntries { prev, entries, .. } = part.message else { panic!() };
-        assert_eq!(prev, last);
-        last = EntryId::new(prev.index.plus(entries.len()), entries[entries.len() - 1].term);
-        all.extend_from_slice(&entries);
     }
-    assert!(matches!(whole.message, Message::AppendEntries { entries, .. } if *entries == all));
-    assert_eq!(parts(append(&[])).collect::<Vec<_>>(), [append(&[])]);
 }
 
 #[tokio::test]
