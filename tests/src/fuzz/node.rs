@@ -6,7 +6,8 @@
 
 use arbitrary::{Result, Unstructured};
 use kvraft_core::kv::{
-    Command, KvConfig, KvEffect, KvInput, KvServer, KvSink, Op, ReadMode, Request,
+    Command, KvConfig, KvEffect, KvInput, KvServer, KvSink, Op, ReadMode, Request, Sessions, Store,
+    snapshot,
 };
 use kvraft_core::raft::{
     BugSet, Campaign, Change, Config, Conflict, Durable, Entry, Envelope, Input, Membership,
@@ -201,6 +202,9 @@ impl Watched {
             _ => {
                 let input = Liar { bytes, raft: self.server.raft() }.input()?;
                 self.step(input);
+                if self.server.error().is_some() {
+                    self.restart();
+                }
             }
         }
         Ok(())
@@ -423,7 +427,10 @@ impl Liar<'_, '_> {
             return Ok(snapshot.data.clone());
         }
         let length = self.bytes.int_in_range(0..=24)?;
-        Ok(self.bytes.bytes(length)?.into())
+        let garbage = self.bytes.bytes(length)?;
+        // A server stops at a snapshot that it cannot decode, so most are valid.
+        let empty = || snapshot::encode(&Store::default(), &Sessions::default());
+        Ok(if length % 4 == 3 { garbage.into() } else { empty() })
     }
 
     fn entries(&mut self) -> Result<Arc<[Entry<Op>]>> {

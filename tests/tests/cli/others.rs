@@ -208,7 +208,7 @@ fn the_table_of_the_lab_does_not_depend_on_the_threads() {
 
 #[test]
 fn explore_goes_past_a_skipped_judge_and_its_replay_does_too() {
-    let search = ["explore", "--seeds", "0..12", "--bug", "vote-twice", "--json"];
+    let search = ["explore", "--seeds", "0..14", "--bug", "vote-twice", "--json"];
     let first = object(&search)["findings"][0].clone();
     let (judge, file) = (first["kind"].as_str().expect("the bug is found"), path("skipped.json"));
     lab(&[&search[..], &["--skip-judge", judge, "--out", text(&file)]].concat());

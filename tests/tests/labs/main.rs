@@ -60,7 +60,7 @@ fn service_with_snapshots_4c() {
 fn bugs_are_caught_by_the_scripts_and_by_the_judges() {
     for (bug, name, code) in [
         (Bug::SilentHeartbeats, "BasicAgree", "no-agreement"),
-        (Bug::SnapshotSentOnce, "SnapshotInstall3D", "no-agreement"),
+        (Bug::SnapshotSentOnce, "SnapshotInstallUnreliable3D", "no-agreement"),
         (Bug::VoteTwice, "ManyElections", "violation"),
         (Bug::IgnoreCandidateLog, "Persist33C", "violation"),
     ] {

@@ -11,7 +11,7 @@ use super::output::Shown;
 use crate::evidence::SERVERS_MAX;
 use kvraft_engine::kv::Text;
 use kvraft_engine::raft::{
-    BugSet, Campaign, Config, Conflict, Durable, Effect, Effects, Entry, Envelope, Input,
+    BugSet, Campaign, Config, Conflict, Durable, Effect, Effects, Entry, Envelope, Input, Limits,
     Membership, Message, Mismatch, Payload, Progress, Role, Server, Snapshot, Write,
 };
 use kvraft_engine::rng::Rng;
@@ -138,7 +138,12 @@ impl Life {
             ..Config::default()
         };
         let rng = Rng::new(line.get("random").number()?);
-        let server = Server::new(me, (*members).clone(), config, bugs, durable, rng);
+        // As in the course's labs, a follower that needs a compacted entry gets the whole snapshot
+        // with every heartbeat.
+        let mut limits = Limits::default();
+        (limits.kept_bytes, limits.small_chunk) = (0, usize::MAX);
+        let server = Server::new(me, (*members).clone(), config, bugs, durable, rng)
+            .with_limits(limits, |command| command.len());
         Ok(Self { server, members, servers, clock: now })
     }
 

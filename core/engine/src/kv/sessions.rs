@@ -49,7 +49,8 @@ pub enum Seen {
 
 impl Sessions {
     /// What is known about request `number` of `client`.
-    #[inline]
+    #[expect(clippy::inline_always, reason = "it is short, and runs twice for each request")]
+    #[inline(always)]
     pub fn look_up(&self, client: ClientId, number: RequestNumber) -> Seen {
         match self.session(client) {
             Some(last) if last.number == number => Seen::Answered(last.kept.answer().clone()),

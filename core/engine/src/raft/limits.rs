@@ -28,11 +28,15 @@ pub struct Limits {
     /// The maximum bytes of compacted entries that a leader keeps in memory: for such a follower,
     /// and for one that receives an earlier snapshot. By default 64 MiB.
     pub kept_bytes: usize,
+    /// A chunk of at most this many bytes is repeated with every heartbeat. By default 256, which
+    /// costs little more than an empty heartbeat.
+    #[doc(hidden)]
+    pub small_chunk: usize,
 }
 
 impl Default for Limits {
     fn default() -> Self {
-        Self { message_bytes: None, lag_entries: 0, kept_bytes: 64 << 20 }
+        Self { message_bytes: None, lag_entries: 0, kept_bytes: 64 << 20, small_chunk: 256 }
     }
 }
 

@@ -75,7 +75,7 @@ pub(super) struct CatchUp {
     pub(super) keeps_entries: bool,
     /// Whether the follower is receiving the snapshot, so that a newer one does not replace it.
     pub(super) is_receiving: bool,
-    /// The round in which the latest chunk was sent; none before the first.
+    /// The round in which the latest chunk was sent; none if it is to be sent now.
     pub(super) chunk_round: Option<u64>,
     /// How often the follower has received the chunk before the current one again.
     pub(super) needless_copies: u8,

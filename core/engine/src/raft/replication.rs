@@ -255,6 +255,7 @@ impl<C: Clone> Server<C> {
                     self.advance_pending_change(effects);
                 }
                 if takes_snapshot {
+                    self.note_response_in_transfer(at, index, round);
                     return self.serve_reads(effects);
                 }
             }

@@ -13,9 +13,6 @@ use super::server::Server;
 use crate::types::{EntryId, LogIndex, NodeId};
 use std::sync::Arc;
 
-/// A chunk of at most this many bytes costs little more than an empty heartbeat.
-const SMALL_CHUNK: usize = 256;
-
 /// The number of needless copies of one chunk which shows that they queue on the link.
 const COPIES_MAX: u8 = 3;
 
@@ -78,9 +75,19 @@ impl<C: Clone> Server<C> {
     pub(super) fn must_repeat_chunk(&self, at: usize) -> bool {
         let Some(progress) = self.follower(at) else { return false };
         let Pace::Snapshot { snapshot, .. } = &progress.pace else { return false };
-        let is_small = snapshot.data.len().min(self.chunk_bytes()) <= SMALL_CHUNK;
+        let is_small = snapshot.data.len().min(self.chunk_bytes()) <= self.limits.small_chunk;
         let is_lost = progress.catch_up.chunk_round.is_none_or(|round| round < progress.round);
         is_lost || (is_small && !progress.catch_up.is_congested)
+    }
+
+    /// A follower that receives a snapshot has acknowledged `index`. The paper's messages have no
+    /// rounds, so a driver that sends those gives round 0. Then any response to an empty heartbeat
+    /// counts as one that came after the chunk.
+    #[cold]
+    pub(super) fn note_response_in_transfer(&mut self, at: usize, index: LogIndex, round: u64) {
+        if let (Role::Leader(leader), LogIndex::ZERO, 0) = (&mut self.role, index, round) {
+            leader.progress[at].catch_up.chunk_round = None;
+        }
     }
 
     /// The maximum bytes of a chunk.

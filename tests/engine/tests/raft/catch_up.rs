@@ -1,11 +1,10 @@
 //! How a follower catches up: under load, over a narrow link, and within the leader's limits.
 
-use kvraft_engine::raft::BugSet;
 use kvraft_engine::raft::{
-    Config, Durable, Effect, Entry, Input, Membership, Message, Payload, Write,
+    BugSet, Config, Durable, Effect, Entry, Input, Membership, Message, Payload, Write,
 };
 use kvraft_engine::types::{LogIndex, NodeId, Term};
-use kvraft_engine_tests::hand::{Hand, durable, id};
+use kvraft_engine_tests::hand::{Hand, durable, id, sent};
 use kvraft_engine_tests::script::must;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Address, Event, Link, Node, Setup, Summary};
@@ -73,11 +72,13 @@ fn a_transfer_that_outlasts_many_compactions_ends_and_the_log_follows() {
 }
 
 #[test]
-fn a_snapshot_of_one_chunk_is_enough_on_a_link_slower_than_compactions() {
+fn a_link_slower_than_compactions_does_not_carry_every_snapshot() {
     let mut session = cluster(6, &["max_raft_state 100"]);
     play(&mut session, &["crash 3", LOAD, "delay 60 60 on 1 3", "delay 60 60 on 3 1"], 1000);
     play(&mut session, &["restart 3"], 4000);
-    assert!(snapshots_installed(&session) <= 5 && lag(&session) < 40, "{}", lag(&session));
+    // The leader compacts more than 100 times. S3 gets most of those entries from the log.
+    assert!(snapshots_installed(&session) < 25, "{}", snapshots_installed(&session));
+    assert!(lag(&session) < 40, "{}", lag(&session));
 }
 
 #[test]
@@ -115,6 +116,23 @@ fn a_large_chunk_that_is_lost_is_sent_again() {
     play(&mut session, &["crash 3", &format!("put x {}", "v".repeat(20_000))], 200);
     play(&mut session, &["compact 1", "loss 30 on 1 3", "restart 3"], 10_000);
     assert_eq!(lag(&session), 0);
+}
+
+#[test]
+fn a_lost_chunk_is_sent_again_although_responses_name_no_round() {
+    let has_chunk = |effects: Vec<Effect<u64>>| {
+        sent(&effects).iter().any(|it| matches!(it.message, Message::InstallSnapshot { .. }))
+    };
+    let acknowledgement =
+        |index| Message::AppendEntriesResponse { outcome: Ok(LogIndex(index)), round: 0 };
+    let mut leader = Hand::new(1, 3);
+    leader.elect(&[2]);
+    leader.receive(2, 1, acknowledgement(1));
+    leader.step(Input::Compact { up_to: LogIndex(1), data: [0; 1000].into() });
+    assert!(has_chunk(leader.step(Input::Heartbeat)));
+    assert!(!has_chunk(leader.step(Input::Heartbeat)));
+    leader.receive(3, 1, acknowledgement(0));
+    assert!(has_chunk(leader.step(Input::Heartbeat)));
 }
 
 #[test]

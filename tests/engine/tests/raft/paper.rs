@@ -659,7 +659,8 @@ fn who_hears_a_leader_ignores_candidates() {
 /// cluster that they would be willing to grant the candidate their votes".
 #[test]
 fn a_pre_vote_comes_before_the_term() {
-    let mut hand = production(1, 3, durable(1, &[1]));
+    let config = Config { pre_vote: true, ..Config::default() };
+    let mut hand = Hand::with(1, 3, durable(1, &[1]), config, BugSet::NONE);
     hand.step(Input::ElectionTimeout);
     assert_eq!(hand.server().current_term(), Term(1));
     hand.receive(2, 1, Message::RequestPreVoteResponse { round: 1, granted: true });

@@ -1,8 +1,10 @@
 //! Every read is answered or refused, and a timer that is fired by hand breaks no lease.
 
-use kvraft_engine::raft::{BugSet, Config, Durable, Effect, Input, Message, ReadId, ReadKind};
-use kvraft_engine::types::{EntryId, NodeId, Term};
-use kvraft_engine_tests::hand::{Hand, append};
+use kvraft_engine::raft::{
+    BugSet, Change, Config, Durable, Effect, Input, Message, ReadId, ReadKind,
+};
+use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
+use kvraft_engine_tests::hand::{Hand, append, sent};
 use kvraft_engine_tests::script::must;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Event, Setup, Summary};
@@ -83,4 +85,34 @@ fn a_follower_whose_timer_is_fired_by_hand_waits_for_the_end_of_the_lease() {
         hand.receive(3, 1, Message::RequestPreVoteResponse { round: 2, granted: true });
         assert_eq!(hand.server().current_term(), Term(2));
     }
+}
+
+/// S2 is then the only voter, and may elect itself at any time.
+#[test]
+fn a_leader_whose_removal_is_committed_has_no_lease() {
+    let config = Config { pre_vote: false, joint_consensus: false, ..Config::production() };
+    let mut hand = Hand::with(1, 2, Durable::default(), config, BugSet::NONE);
+    let acknowledge = |hand: &mut Hand, index| {
+        let Some(Message::AppendEntries { round, .. }) =
+            sent(&hand.step(Input::Heartbeat)).pop().map(|envelope| envelope.message.clone())
+        else {
+            panic!("a leader sends heartbeats")
+        };
+        hand.receive(2, 1, Message::AppendEntriesResponse { outcome: Ok(LogIndex(index)), round });
+    };
+    let has_lease = |hand: &mut Hand, id| {
+        let effects = hand.step(Input::Read { id: ReadId(id), kind: ReadKind::Lease });
+        effects.iter().any(|effect| matches!(effect, Effect::ReadReady { .. }))
+    };
+    hand.elect(&[2]);
+    acknowledge(&mut hand, 1);
+    assert!(has_lease(&mut hand, 1));
+
+    hand.step(Input::ChangeMembership(Change { voters: vec![NodeId(2)], learners: Vec::new() }));
+    // The leader stays until S2 has this entry and can take over.
+    hand.step(Input::Propose(7));
+    hand.step(Input::TransferLeadership { to: NodeId(2) });
+    acknowledge(&mut hand, 2);
+    assert!(hand.server().is_leader() && !hand.server().may_lead());
+    assert!(!has_lease(&mut hand, 2));
 }

@@ -18,7 +18,6 @@ export const errors: ErrorTexts = {
     'stray-quote': '双引号只能在词的两端；词中请写 \\"。',
     'bad-escape': '引号内没有“{found}”这种转义；可用的有 \\" \\\\ \\n \\t \\u{1F600}。',
     'bad-seed': '“{found}”不是种子；应为 0 到 {greatest}的整数。',
-    'bad-snapshot': '无法解码快照：{reason}',
     'bad-speed': '“{found}”不是速度；应在 0.01 到 100 之间，例如 0.05 或 1/20。',
     'bad-time': ['“{found}”不是时间；应为整数，以 ms 计。', '这比已经历的 {end} ms 还要晚一小时以上。'],
 
