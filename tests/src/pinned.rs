@@ -36,13 +36,13 @@ pub const DIGESTS: [u64; 20] = [
     0xBA8E_EF59_94C5_E05B,
     0xD206_E7F6_D4F3_F26E,
     0x8431_647E_9A38_E2E7,
-    0x6E1E_36B0_98CC_10E7,
+    0xCFF3_4ED9_B2DB_00D3,
     0xD952_F9ED_0625_28CE,
-    0x7F03_098D_E62C_E213,
-    0x5CCE_8A12_F490_FF55,
+    0x80E1_0E94_AC59_60D3,
+    0x7C1E_D43E_D578_63A8,
     0xF1AB_CA9A_F74F_14EA,
     0xE72E_B0FC_6DA5_8283,
-    0x4DCE_FBE9_DF24_6C71,
+    0x0653_4772_C19F_A8AC,
     0xA7A8_8876_A43F_B938,
     0x87CB_2647_3EEA_110A,
     0xBB5D_44A4_AC97_3E99,
@@ -54,7 +54,7 @@ pub const DIGESTS: [u64; 20] = [
 
 /// The digest of `v2:0..50`. If it changes, seeds that people have noted play other runs: a search
 /// that draws differently needs a new [`kvraft_core::nemesis::Version`].
-pub const DIGEST_V2: u64 = 0xFC70_5EF8_2488_C2CA;
+pub const DIGEST_V2: u64 = 0x4CD5_48CC_2D43_B629;
 
 /// Ten seconds with an election and no calls.
 fn quiet() -> u64 {

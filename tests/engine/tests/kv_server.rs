@@ -228,3 +228,27 @@ fn a_clerk_with_any_time_limit_finds_the_leader() {
         }
     }
 }
+
+/// S7 was removed and still names S3. Only S1 leads, and all others are silent.
+#[test]
+fn a_clerk_stops_following_hints_that_lead_nowhere() {
+    let config = ClerkConfig::default();
+    let (retry_after, mut retries) = (config.retry_after, 0);
+    let mut clerk = Clerk::new(ClientId(1), (1..=9).map(NodeId).collect(), config);
+    clerk.prefer(NodeId(3));
+    let mut input = ClerkInput::Call(append("a"));
+    loop {
+        input = match step(&mut clerk, input).pop() {
+            Some(ClerkEffect::Send { to: NodeId(1), .. }) => break,
+            Some(ClerkEffect::Send { to: from @ NodeId(7), request }) => {
+                let reply = Reply::WrongLeader { hint: Some(NodeId(3)) };
+                ClerkInput::Reply { from, number: request.number, reply }
+            }
+            _ => {
+                retries += 1;
+                ClerkInput::Tick { elapsed: retry_after }
+            }
+        };
+        assert!(retries <= 64 + 9);
+    }
+}

@@ -8,6 +8,10 @@ use super::session_id::SessionId;
 use crate::types::{ClientId, NodeId, RequestNumber};
 use std::sync::Arc;
 
+/// After this many requests without a reply, a call ignores hints and asks each server in turn. A
+/// removed server names its last leader for ever, and may send the Clerk back to servers that are down.
+const SILENCES_WITH_HINTS: u8 = 64;
+
 /// The timeouts of a Clerk, in ticks.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClerkConfig {
@@ -120,6 +124,8 @@ struct Call {
     attempts: u32,
     /// How many servers in a row said that they are not leader. Below the number of servers.
     refusals: usize,
+    /// The number of requests that got no reply in time.
+    silences: u8,
 }
 
 impl Call {
@@ -230,6 +236,7 @@ impl Clerk {
             pausing: false,
             attempts: 0,
             refusals: 0,
+            silences: 0,
         });
         if let Session::Open(id) = self.session
             && call.request.command.uses_session()
@@ -315,7 +322,7 @@ impl Clerk {
                     self.target = self.round;
                     return;
                 }
-                match hint {
+                match hint.filter(|_| call.silences < SILENCES_WITH_HINTS) {
                     Some(leader) if leader != from && self.servers.contains(&leader) => {
                         self.prefer(leader);
                     }
@@ -362,6 +369,7 @@ impl Clerk {
             // A server that did not reply may be down. After a pause, the next server is already
             // chosen.
             if !call.pausing {
+                call.silences = call.silences.saturating_add(1);
                 self.rotate();
             }
             self.ask(effects);
