@@ -27,7 +27,8 @@ impl QuietTerms {
     #[inline]
     pub(super) fn observe(&mut self, world: &World, server: NodeId, event: &Event) {
         if let Event::ElectionStarted { .. } = event {
-            self.elections += 1;
+            // A server that does not know of a new voter never asks it, so both may stand many times.
+            self.elections += u32::from(agree_on_members(world));
         } else if let Event::QuorumLost { .. } = event {
             self.lost = Some((server, world.now()));
         }

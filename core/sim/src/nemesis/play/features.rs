@@ -136,11 +136,14 @@ impl Nemesis {
             return true;
         }
         let before = self.raft(pair.leader).log().base();
+        let heartbeat = self.session.world().node(pair.leader).and_then(Node::timer);
         self.call_at_once(CALLER, put(), pair.leader);
         self.pass_hops(8);
         let leader = self.raft(pair.leader);
-        // After a compaction, the follower may need a snapshot.
+        // After a compaction, the follower may need a snapshot. A heartbeat replaces the notice, and
+        // may overtake the entry.
         before != leader.log().base()
+            || heartbeat.is_some_and(|(_, due)| due <= self.session.world().now())
             || self.raft(pair.follower).last_applied() == leader.log().last_index()
     }
 
