@@ -8,13 +8,17 @@ import { join } from 'node:path';
 
 import { options, root, run, say, which } from '../run.mjs';
 
-const { sample, count, seeds, jobs, file } = options({
-  sample: { type: 'string', default: '1' },
-  count: { type: 'string', default: '200' },
-  seeds: { type: 'string', default: '3000' },
-  jobs: { type: 'string', default: '2' },
-  file: { type: 'string' },
-});
+/** @typedef {{ sample: string, count: string, seeds: string, jobs: string, file?: string }} Options */
+
+const { sample, count, seeds, jobs, file } = /** @type {Options} */ (
+  options({
+    sample: { type: 'string', default: '1' },
+    count: { type: 'string', default: '200' },
+    seeds: { type: 'string', default: '3000' },
+    jobs: { type: 'string', default: '2' },
+    file: { type: 'string' },
+  })
+);
 
 const ENGINE = 'core/engine/src';
 /** These files have no part in what a server does: texts, parsers, serde, the bugs' catalogue, the states of `exhaust`. */
@@ -35,7 +39,7 @@ const scope = [
 const listed = await run('cargo', [...scope, '--list'], { quiet: true });
 if (!listed.ok) fail(listed.output);
 const all = listed.output.split('\n').filter((line) => line.startsWith(ENGINE));
-const chosen = all.toSorted((a, b) => rank(a).localeCompare(rank(b))).slice(0, Number(count));
+const chosen = [...all].sort((a, b) => rank(a).localeCompare(rank(b))).slice(0, Number(count));
 
 const first = Number(sample) * 1_000_000_000;
 const range = `${first}..${first + Number(seeds)}`;
@@ -94,7 +98,7 @@ function report(digest) {
  */
 function list(title, outcomes) {
   const lines = outcomes.map((outcome) => `  ${nameOf(outcome)}`);
-  say(['', title, ...lines.toSorted()].join('\n'));
+  say(['', title, ...lines.sort()].join('\n'));
 }
 
 /**
