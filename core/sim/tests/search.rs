@@ -30,6 +30,14 @@ fn every_seed_is_clean() {
     println!("digest {digest:016x}");
 }
 
+/// A hint that misleads a Clerk, two false findings, and a snapshot whose members a new server ignored.
+#[test]
+fn seeds_that_had_findings_have_none() {
+    for number in [1_025_198, 1_094_159, 1_139_884, 2_618_416] {
+        assert_eq!(Seed::new(Version::V2, number).explore().finding, None);
+    }
+}
+
 #[test]
 fn every_possible_situation_is_reached() {
     let mut situations = Situations::default();

@@ -171,6 +171,10 @@ impl<C: Clone> Server<C> {
         if rules::keeps_tail(self.bugs, self.log.contains(last), is_longer) {
             self.log.compact(last);
             self.memberships.compact(last.index);
+            // A server that was added has these entries, but does not know the founders.
+            if rules::takes_membership(self.bugs) {
+                self.memberships.list[0].1 = snapshot.membership.clone();
+            }
         } else {
             self.supersede_writes(LogIndex::ZERO);
             // With `coalesce`, a server that was leader until this step may have unwritten entries.
