@@ -29,14 +29,9 @@ pub(super) fn observe(world: &World, server: NodeId, event: &Event, report: &mut
 fn judge_snapshot(world: &World, server: NodeId, report: &mut Report) {
     let snapshot = world.node(server).and_then(|node| node.raft().snapshot());
     if snapshot.is_some_and(|snapshot| snapshot.membership.voters().is_empty()) {
-        let (expected, found) = (founders(world).to_string(), String::new());
+        let (expected, found) = (world.setup().founders().to_string(), String::new());
         report.breach(Breach::WrongConfiguration { server, expected, found });
     }
-}
-
-fn founders(world: &World) -> Membership {
-    let setup = world.setup();
-    Membership::new((1..=setup.members.unwrap_or(setup.servers)).map(NodeId))
 }
 
 /// Compares the membership that `server` uses with the one in its log.
@@ -63,5 +58,5 @@ fn last_configuration<'a>(world: &World, node: &'a Node) -> Cow<'a, Membership> 
     if let Some(snapshot) = raft.snapshot() {
         return Cow::Borrowed(&snapshot.membership);
     }
-    Cow::Owned(Some(founders(world)).filter(|it| it.contains(node.id())).unwrap_or_default())
+    Cow::Owned(world.setup().first_membership(node.id()))
 }

@@ -9,7 +9,7 @@ use super::node::{Node, Status};
 use super::options::{OFF, OPTIONS, OptionChange, Options, Values};
 use super::world::{Due, World};
 use kvraft_engine::kv::{KvInput, KvServer};
-use kvraft_engine::raft::{self, Input, Membership};
+use kvraft_engine::raft::{self, Input};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::NodeId;
 use std::sync::Arc;
@@ -26,8 +26,7 @@ impl World {
         options: &Options,
     ) -> KvServer {
         let stream = SERVER_STREAMS + (u64::from(id.0) << 40) + incarnation;
-        let members = self.setup.members.unwrap_or(self.setup.servers);
-        let membership = Membership::new((1..=members).filter(|_| id.0 <= members).map(NodeId));
+        let membership = self.setup.first_membership(id);
         let raft = raft::Server::new(
             id,
             membership,

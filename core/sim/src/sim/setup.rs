@@ -2,7 +2,7 @@
 
 use super::link::Link;
 use kvraft_engine::kv::{ClerkConfig, KvConfig, Op};
-use kvraft_engine::raft::{self, BugSet, Config};
+use kvraft_engine::raft::{self, BugSet, Config, Membership};
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::NodeId;
 
@@ -40,6 +40,18 @@ pub struct Setup {
     pub disk: (u64, u64),
     /// The bugs of all servers.
     pub bugs: BugSet,
+}
+
+impl Setup {
+    /// The members of the new cluster.
+    pub(crate) fn founders(&self) -> Membership {
+        Membership::new((1..=self.members.unwrap_or(self.servers)).map(NodeId))
+    }
+
+    /// The membership with which a server starts: the founders if it is one, and otherwise none.
+    pub(crate) fn first_membership(&self, id: NodeId) -> Membership {
+        Some(self.founders()).filter(|founders| founders.contains(id)).unwrap_or_default()
+    }
 }
 
 impl Default for Setup {

@@ -104,8 +104,7 @@ impl Watch {
             armed: plan.triggers.map(|trigger| Tick(trigger.map_or(u64::MAX, |_| 0))),
             held: Vec::new(),
             cued: Vec::new(),
-            in_force: Membership::new((1..=setup.members.unwrap_or(setup.servers)).map(NodeId))
-                .into(),
+            in_force: setup.founders().into(),
             entered: Vec::new(),
             served: vec![Tick(0); clients],
         }
