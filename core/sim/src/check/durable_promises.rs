@@ -5,8 +5,11 @@
 use super::breach::Breach;
 use super::property::Property;
 use super::report::Report;
-use crate::sim::{Node, SERVERS_MAX, Summary};
+use crate::sim::{Node, Summary};
 use kvraft_engine::types::{NodeId, Term};
+
+/// A server without a start id counts its restarts in `voted_for`, from here.
+const STARTS_COUNTED_FROM: u32 = 2_000_000_000;
 
 /// `node` sent a message to the server `to`.
 #[expect(clippy::inline_always, reason = "callers know the kind of message: little is left")]
@@ -47,7 +50,7 @@ fn judge_content(node: &Node, to: NodeId, term: Term, summary: &Summary, report:
         return;
     };
     // A later write may have replaced the vote by a count of starts, which is a vote for nobody.
-    let is_kept = |voted: NodeId| voted == candidate || SERVERS_MAX < voted.0;
+    let is_kept = |voted: NodeId| voted == candidate || STARTS_COUNTED_FROM < voted.0;
     if !node.disk().durable().voted_for.is_some_and(is_kept) {
         report.breach(Breach::VoteNotDurable { server, term, candidate });
     }

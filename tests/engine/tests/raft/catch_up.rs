@@ -213,3 +213,15 @@ fn a_snapshot_replaces_entries_that_a_leader_had_not_written_yet() {
     let written = writes(hand.receive(2, 3, chunk));
     assert!(matches!(written[..], [Write::HardState { .. }, Write::Snapshot(_)]), "{written:?}");
 }
+
+#[test]
+fn a_new_server_learns_the_members_from_a_snapshot_whose_last_entry_it_has() {
+    let (config, log) = (Config::default(), durable(1, &[1, 1]));
+    let mut hand = Hand::with(2, 0, log, config, BugSet::NONE);
+    let founders = Membership::new([NodeId(1)]);
+    let (last, membership) = (id(2, 1), founders.clone().into());
+    let chunk =
+        Message::InstallSnapshot { last, membership, offset: 0, chunk: [].into(), done: true };
+    hand.receive(1, 1, chunk);
+    assert_eq!(*hand.server().membership(), founders);
+}

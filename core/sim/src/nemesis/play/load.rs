@@ -4,7 +4,6 @@
 //! The demand is fair only if a cluster can meet it. So a majority stays, the clients leave room for
 //! a follower to catch up, and they wait long enough for a reply.
 
-use crate::nemesis::rest::has_uncommitted_membership;
 use crate::nemesis::swarm::cue::Cue;
 use crate::nemesis::swarm::rule::{Rule, finding};
 use crate::nemesis::swarm::scale::Scale;
@@ -28,6 +27,8 @@ const BEHIND: Rule = (
 
 /// The number of longest election timeouts in which a leader is elected, and a client finds it.
 const ELECTION_TIMEOUTS: u64 = 60;
+/// The number of them after which an operator looks for a server that disrupts the others.
+const SLOW_ELECTION_TIMEOUTS: u64 = 10;
 /// More bytes than any entry of a workload has in a message.
 const ENTRY_BYTES: u64 = 80;
 /// The bytes of a message without content.
@@ -170,8 +171,10 @@ impl Nemesis {
         let old = arrivals.chain(syncs).max().unwrap_or(start).since(start);
         // Time for about a hundred calls of each client, which may lose its session again and again.
         let calls = 4000 * self.clients().count() as u64;
+        let longest = self.greatest(|config| config.election_timeout_max);
+        let slow = SLOW_ELECTION_TIMEOUTS * longest;
         let patience = old
-            + ELECTION_TIMEOUTS * self.greatest(|config| config.election_timeout_max)
+            + ELECTION_TIMEOUTS * longest
             + calls * self.ticks_per_entry(bandwidth)
             + self.ticks_to_catch_up(bandwidth);
         let mut behind = self.servers();
@@ -179,6 +182,9 @@ impl Nemesis {
         loop {
             self.pass(timeout);
             self.stop_removed_servers();
+            if self.session.world().now().since(start) > slow {
+                self.turn_on_pre_vote();
+            }
             let world = self.session.world();
             let leader = world.leader().and_then(|leader| world.node(leader));
             if let (Some(leader), Some(committed)) = (leader, committed) {
@@ -202,24 +208,6 @@ impl Nemesis {
             };
             let facts = vec![("patience", Fact::Number(patience)), subject];
             return Err(finding(self.seed, world, (rule, facts)));
-        }
-    }
-
-    /// Without PreVote, a server that does not know of its removal starts elections for ever (diss.
-    /// §4.2.3). An operator must switch it off.
-    fn stop_removed_servers(&mut self) {
-        let world = self.session.world();
-        let leader = world.leader().and_then(|leader| world.node(leader)).map(Node::raft);
-        let Some(leader) = leader.filter(|raft| !has_uncommitted_membership(raft)) else { return };
-        let disrupts = |node: &&Node| {
-            node.status() == Status::Up
-                && !leader.membership().contains(node.id())
-                && node.raft().membership().is_voter(node.id())
-                && !node.raft().config().pre_vote
-        };
-        let removed: Vec<NodeId> = world.nodes().iter().filter(disrupts).map(Node::id).collect();
-        for server in removed {
-            self.attempt(Action::Crash(server));
         }
     }
 

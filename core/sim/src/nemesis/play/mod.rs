@@ -9,6 +9,8 @@ mod faults;
 
 mod triggers;
 
+mod operator;
+
 mod load;
 
 mod features;
