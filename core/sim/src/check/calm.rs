@@ -4,7 +4,7 @@
 //! ends. The judges of liveness check from time to time, and report only then.
 
 use crate::sim::{Address, Link, Node, Order, Status, World};
-use kvraft_engine::raft::Config;
+use kvraft_engine::raft::{Config, Server};
 use kvraft_engine::types::{NodeId, Tick};
 
 /// The number of heartbeats between two checks.
@@ -50,6 +50,8 @@ impl Calm {
             self.since = self.is_whole.then(|| slow_until(world)).flatten().unwrap_or(when);
             self.has_looked = false;
         }
+        // A change of members that was under way may have made a voter of a server that is down.
+        self.is_whole = self.is_whole && has_majority(world);
         if world.now() < self.since {
             return None;
         }
@@ -84,17 +86,21 @@ fn is_whole(world: &World) -> bool {
         .nodes()
         .iter()
         .all(|node| ids.contains(&node.id()) || node.status() == Status::Crashed);
-    // The running server with the most complete log can win an election if a majority of its
-    // members are up, because all of them would vote for it.
-    let standing = up.iter().map(|node| node.raft()).filter(|raft| raft.may_lead());
-    let best = standing.max_by_key(|raft| raft.log().last());
-    let has_majority = best.is_some_and(|raft| raft.membership().is_majority(&ids));
     let clients = world.clients().iter().map(|client| Address::Client(client.clerk().id()));
     let ends: Vec<Address> = ids.iter().map(|&id| Address::Server(id)).chain(clients).collect();
     rest_is_down
-        && has_majority
+        && has_majority(world)
         && world.messages().all(|message| message.held.is_none())
         && up.iter().all(|node| has_time(world, node, &ends))
+}
+
+/// The running server with the most complete log can win an election if a majority of its members
+/// are up, because all of them would vote for it.
+fn has_majority(world: &World) -> bool {
+    let up = world.nodes().iter().filter(|node| is_good(node)).map(Node::raft);
+    let ids: Vec<NodeId> = up.clone().map(Server::id).collect();
+    let best = up.filter(|raft| raft.may_lead()).max_by_key(|raft| raft.log().last());
+    best.is_some_and(|raft| raft.membership().is_majority(&ids))
 }
 
 fn is_good(node: &Node) -> bool {
