@@ -4,6 +4,7 @@ use crate::nemesis::Nemesis;
 use crate::nemesis::rest::has_uncommitted_membership;
 use crate::nemesis::swarm::cluster::changes;
 use crate::sim::{Action, Node, Status};
+use kvraft_engine::raft::Server;
 use kvraft_engine::types::NodeId;
 
 impl Nemesis {
@@ -34,7 +35,7 @@ impl Nemesis {
             let last = raft.log().last();
             (last.term, last.index)
         });
-        let Some(newest) = newest.map(|raft| raft.membership()) else { return };
+        let Some(newest) = newest.map(Server::membership) else { return };
         let disrupts = |node: &&Node| {
             let members = node.raft().membership();
             members != newest && members.is_voter(node.id()) && !node.raft().config().pre_vote
