@@ -29,6 +29,8 @@ const BEHIND: Rule = (
 const ELECTION_TIMEOUTS: u64 = 60;
 /// The number of them after which an operator looks for a server that disrupts the others.
 const SLOW_ELECTION_TIMEOUTS: u64 = 10;
+/// The most retries of a call: a Clerk follows outdated hints for 64, and then asks each server.
+const RETRIES: u64 = 80;
 /// More bytes than any entry of a workload has in a message.
 const ENTRY_BYTES: u64 = 80;
 /// The bytes of a message without content.
@@ -175,6 +177,7 @@ impl Nemesis {
         let slow = SLOW_ELECTION_TIMEOUTS * longest;
         let patience = old
             + ELECTION_TIMEOUTS * longest
+            + RETRIES * self.session.world().setup().clerk.retry_after
             + calls * self.ticks_per_entry(bandwidth)
             + self.ticks_to_catch_up(bandwidth);
         let mut behind = self.servers();
