@@ -102,3 +102,18 @@ fn events_print_as_the_trace_has_them() {
         .collect();
     assert_eq!(told, ["starts election t1", "becomes leader t1", "appends 1@1", "commits 1"]);
 }
+
+#[test]
+fn a_snapshot_that_is_written_twice_keeps_the_entries_after_it() {
+    use kvraft_engine::raft::{Entry, Payload, Snapshot, Write};
+    use kvraft_engine::types::{EntryId, LogIndex, Term};
+
+    let entry = Entry::<u8> { term: Term(1), payload: Payload::Noop };
+    let mut durable = Durable { log: vec![entry; 3].into(), ..Durable::default() };
+    let (last, membership) = (EntryId::new(LogIndex(2), Term(1)), Membership::new([NodeId(1)]));
+    let snapshot = Snapshot { last, membership: membership.into(), data: [].into() };
+    let write = Write::Snapshot(snapshot.into());
+    durable.apply(&write);
+    durable.apply(&write);
+    assert_eq!(durable.last_index(), LogIndex(3));
+}

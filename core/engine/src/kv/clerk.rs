@@ -178,6 +178,13 @@ impl Clerk {
         }
     }
 
+    /// Adds a server to those that it asks, after a change of members. Does nothing if it knows it.
+    pub fn add_server(&mut self, server: NodeId) {
+        if !self.servers.contains(&server) {
+            self.servers.push(server);
+        }
+    }
+
     /// The timeouts, to be changed. A new `retry_after` or `pause` takes effect with the next
     /// attempt, a new `give_up_after` immediately.
     pub fn config_mut(&mut self) -> &mut ClerkConfig {
@@ -433,6 +440,15 @@ mod tests {
         assert_eq!(wrong_leader(&mut clerk, 1, Some(3)), ["C1#1 get x to S3"]);
         assert_eq!(answered(&mut clerk, 3, 1), ["returns ErrNoKey"]);
         assert_eq!(call(&mut clerk), ["C1#2 get x to S3"]);
+    }
+
+    #[test]
+    fn follows_a_hint_to_a_server_that_was_added() {
+        let mut clerk = clerk(None);
+        call(&mut clerk);
+        assert_eq!(wrong_leader(&mut clerk, 1, Some(4)), ["C1#1 get x to S2"]);
+        clerk.add_server(NodeId(4));
+        assert_eq!(wrong_leader(&mut clerk, 2, Some(4)), ["C1#1 get x to S4"]);
     }
 
     #[test]

@@ -53,8 +53,9 @@ impl<C: Clone> Durable<C> {
                 let covered = self.entries_up_to(snapshot.last.index);
                 let last = covered.checked_sub(1).and_then(|at| self.log.get(at));
                 // Entries after the snapshot's last one belong to the same log only if the log
-                // contains that entry.
-                let continues = last.is_some_and(|entry| entry.term == snapshot.last.term);
+                // contains that entry, or begins right after it.
+                let continues = last.is_some_and(|entry| entry.term == snapshot.last.term)
+                    || self.snapshot.as_ref().is_some_and(|held| held.last == snapshot.last);
                 self.log.drop_first(if continues { covered } else { self.log.len() });
                 self.snapshot = Some(snapshot.clone());
             }
