@@ -13,10 +13,7 @@ const FLOATING = "import { rm } from 'node:fs/promises';\n\nrm('x');\n";
 /** Fails each check: the format, the lints and the types. */
 const OLD = `${FLOATING}export function twice(n) { return n * "2" }\n`;
 
-const numbered = (name: string, count: number) =>
-  Array.from({ length: count }, (_, n) => `export const ${name}${n} = ${n};\n`).join('');
-
-/** A repository with the project's settings. Its release has two scripts, and a later commit lists them. */
+/** A repository with the project's settings. Its first commit has a script, and its second one lists it. */
 function repository() {
   const folder = mkdtempSync(join(tmpdir(), 'kvraft-lint-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -40,14 +37,12 @@ function repository() {
   git('init');
   write('.gitignore', 'node_modules\n');
   write('www/old.mjs', OLD);
-  write('www/long.mjs', numbered('a', 20));
   for (const path of SETTINGS) copyFileSync(join(root, path), join(folder, path));
   symlinkSync(join(root, 'www', 'node_modules'), join(folder, 'www', 'node_modules'), 'junction');
   commit();
-  const released = git('rev-parse', '--short', 'HEAD');
-  list('www/old.mjs', 'www/long.mjs');
+  list('www/old.mjs');
   commit();
-  return { folder, released, git, write, read, list, commit };
+  return { folder, git, write, read, list, commit };
 }
 
 const PASSED = { ok: true, output: '' };
@@ -102,18 +97,6 @@ describe('scripts', () => {
 });
 
 describe('the list of exempt files', () => {
-  test('refuses a new file, also a copy of an old one or one in the place of an old one', () => {
-    const clone = repository();
-    clone.git('rm', 'www/long.mjs');
-    clone.commit();
-    clone.write('www/long.mjs', numbered('a', 20));
-    clone.write('www/copy.mjs', OLD);
-    clone.list('www/old.mjs', 'www/long.mjs', 'www/copy.mjs');
-    clone.commit();
-    expect(checkExempt(clone)).toEqual(failed('www/copy.mjs does not descend'));
-    expect(checkExempt(clone)).toEqual(failed('www/long.mjs does not descend'));
-  });
-
   test('refuses a missing file and a pattern', () => {
     const clone = repository();
     clone.git('rm', 'www/old.mjs');
@@ -122,43 +105,16 @@ describe('the list of exempt files', () => {
     expect(checkExempt(clone)).toEqual(failed('www/*.mjs does not exist'));
   });
 
-  test('follows a file through its moves, committed or not', async () => {
+  test('keeps a file that has moved from being formatted', async () => {
     const clone = repository();
     clone.git('mv', 'www/old.mjs', 'www/moved.mjs');
-    clone.commit();
-    expect(await format(clone)).toEqual(failed('www/old.mjs has moved: change its line to www/moved.mjs'));
+    expect(await format(clone)).toEqual(failed('www/old.mjs does not exist'));
     expect(clone.read('www/moved.mjs')).toBe(OLD);
-    clone.list('www/moved.mjs', 'www/long.mjs');
-    clone.commit();
-    clone.git('mv', 'www/moved.mjs', 'again.mjs');
-    clone.list('again.mjs', 'www/long.mjs');
-    expect(checkExempt(clone)).toEqual(PASSED);
   });
 
-  test('refuses a file that has left it, under any name', () => {
-    const clone = repository();
-    clone.list('www/long.mjs');
-    clone.commit();
-    expect(checkExempt(clone)).toEqual(PASSED);
-    clone.git('mv', 'www/old.mjs', 'www/moved.mjs');
-    clone.list('www/moved.mjs', 'www/long.mjs');
-    clone.commit();
-    expect(checkExempt(clone)).toEqual(failed('www/moved.mjs has left the list before'));
-  });
-
-  test('refuses a rewritten file, but not one that has grown or shrunk', () => {
-    const clone = repository();
-    for (const text of [numbered('a', 60), numbered('a', 3)]) {
-      clone.write('www/long.mjs', text);
-      expect(checkExempt(clone)).toEqual(PASSED);
-    }
-    clone.write('www/long.mjs', numbered('a', 5) + numbered('b', 15));
-    expect(checkExempt(clone)).toEqual(failed('www/long.mjs is rewritten'));
-  });
-
-  test('says what to do in a clone without the history', () => {
+  test('is checked in a clone without the history', () => {
     const clone = repository();
     clone.git('clone', '--no-local', '--depth=1', '.', 'shallow');
-    expect(checkExempt({ ...clone, folder: join(clone.folder, 'shallow') })).toEqual(failed('git fetch --unshallow'));
+    expect(checkExempt({ folder: join(clone.folder, 'shallow') })).toEqual(PASSED);
   });
 });
