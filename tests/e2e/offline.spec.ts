@@ -29,6 +29,8 @@ class Host {
   readonly #server: Server;
   /** While true, requests fail. */
   down = false;
+  /** What it sends with every file. */
+  headers: Readonly<Record<string, string>> = {};
 
   constructor() {
     cpSync(fileURLToPath(new URL('../../www/dist/', import.meta.url)), this.folder, { recursive: true });
@@ -40,7 +42,7 @@ class Host {
         const body = readFileSync(join(this.folder, path));
         const type = TYPES[extname(path)] ?? 'application/octet-stream';
         // Hosts let browsers cache files for a while; the service worker must not serve such stale files.
-        response.writeHead(200, { 'content-type': type, 'cache-control': 'max-age=600' }).end(body);
+        response.writeHead(200, { 'content-type': type, 'cache-control': 'max-age=600', ...this.headers }).end(body);
       } catch {
         response.writeHead(404).end();
       }
@@ -107,6 +109,25 @@ const large = (page: Page): Promise<string[]> =>
     const requests = await (await caches.open((await caches.keys()).at(-1)!)).keys();
     return requests.flatMap(({ url }) => /tools_bg|editor|tap(?=\.go)/.exec(url)?.[0] ?? []).sort();
   });
+
+test("the host's policy holds at every visit, and allows the page's own scripts", async ({ page, host, address }) => {
+  const guide = readFileSync(new URL('../../www/docs/en/embed.md', import.meta.url), 'utf8');
+  host.headers = { 'content-security-policy': /^script-src .*$/m.exec(guide)?.[0] ?? '', 'x-frame-options': 'DENY', vary: '*' };
+  const refused: string[] = [];
+  page.on('console', (message) => message.text().includes('Content Security Policy') && refused.push(message.text()));
+  await open(page, address);
+  await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
+  host.down = true;
+  const response = await page.reload();
+  expect([response?.fromServiceWorker(), response?.headers()['x-frame-options']]).toEqual([true, 'DENY']);
+  await page.locator('kvraft-app').evaluate((app) => (app as KvraftApp).ready);
+  expect(refused).toEqual([]);
+  const hasRun = await page.evaluate(() => {
+    document.head.append(Object.assign(document.createElement('script'), { textContent: 'window.ran = true' }));
+    return 'ran' in window;
+  });
+  expect(hasRun).toBe(false);
+});
 
 test('large files are cached at their first use, and then by later versions too', async ({ page, host, address }) => {
   await page.goto(address + EDITOR);

@@ -7,8 +7,11 @@ const PAGE = '/index.html';
 /**
  * Runs in the document's head. A wrong guess only costs time, because the page fetches whatever it needs. Also decides
  * on the picture of src/page/first-picture.css.
+ *
+ * Its text is the same in every build, because the Content-Security-Policy in embed.md has its hash.
  */
-function preload({ english, chinese }) {
+function preload() {
+  const { english, chinese } = document.currentScript.dataset;
   const hint = (facts) => document.head.appendChild(Object.assign(document.createElement('link'), { crossOrigin: '', ...facts }));
   const query = new URLSearchParams(location.search);
   const isBare = location.search + location.hash === '' && performance.getEntriesByType('navigation')[0]?.type === 'navigate';
@@ -41,10 +44,10 @@ export function hints() {
           if (found === undefined) throw new Error(`${pattern} is not in the bundle`);
           return `./${found.fileName}`;
         };
-        const texts = { english: address(/\/english-/), chinese: address(/\/zh-cn-first-/) };
+        const texts = { 'data-english': address(/\/english-/), 'data-chinese': address(/\/zh-cn-first-/) };
         const tags = [
           { tag: 'link', attrs: { rel: 'modulepreload', href: address(/kvraft_wasm-.*\.js$/), crossorigin: true } },
-          { tag: 'script', children: `(${preload})(${JSON.stringify(texts)})` },
+          { tag: 'script', attrs: texts, children: `(${preload})()` },
           { tag: 'link', attrs: { rel: 'preload', as: 'fetch', href: address(/kvraft_wasm_bg.*\.wasm$/), crossorigin: true } },
         ];
         return {

@@ -68,6 +68,7 @@ async function fill() {
   try {
     await takeAll(Object.keys(FILES).filter((path) => !ON_DEMAND.test(path) || before.has(stemOf(path))));
   } catch (error) {
+    console.warn(`KVRaft Lab is not saved for use offline: ${error.message}`);
     await caches.delete(CACHE);
     throw error;
   }
@@ -86,7 +87,7 @@ async function take(cache, path) {
   if (await cache.match(keyOf(path))) return;
   // The browser's own cache has what the page has just loaded, but it may also have an older version.
   const response = (await checked(path, 'force-cache')) ?? (await checked(path, 'reload'));
-  if (response === undefined) throw new Error(`${path} is not the one of this version`);
+  if (response === undefined) throw new Error(`${path} differs from the file of this build. The host may be updating it, or may change it.`);
   await cache.put(keyOf(path), response);
 }
 
@@ -98,8 +99,10 @@ async function checked(path, cache) {
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', body));
   const hex = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
   if (!response.ok || hex !== FILES[path]) return undefined;
-  const type = response.headers.get('content-type');
-  return new Response(body, { headers: type === null ? {} : { 'content-type': type } });
+  // The host's headers stay, above all those for security. These describe the transfer, not the decoded body.
+  const headers = new Headers(response.headers);
+  for (const name of ['content-encoding', 'content-length', 'transfer-encoding', 'vary']) headers.delete(name);
+  return new Response(body, { headers });
 }
 
 async function removeOthers() {

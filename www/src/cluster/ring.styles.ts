@@ -50,6 +50,7 @@ export const ringStyles = css`
     font-family: var(--font);
     text-anchor: middle;
     fill: var(--ink);
+    -webkit-user-select: none;
     user-select: none;
     pointer-events: none;
   }

@@ -33,6 +33,7 @@ export const chartStyles = css`
     border-radius: var(--round-1);
     cursor: col-resize;
     touch-action: pan-y;
+    -webkit-user-select: none;
     user-select: none;
   }
   .cursor svg {

@@ -34,6 +34,7 @@ export const listingStyles = css`
     width: var(--gutter);
     padding-inline-end: var(--gap-2);
     text-align: end;
+    -webkit-user-select: none;
     user-select: none;
   }
   .number svg {
@@ -64,6 +65,7 @@ export const listingStyles = css`
     background: none;
     text-decoration: underline dotted var(--faint);
     text-underline-offset: 0.25em;
+    -webkit-user-select: text;
     user-select: text;
   }
   /* It takes room only in its own line: beside the code if it fits, or else below. */
@@ -78,6 +80,7 @@ export const listingStyles = css`
     outline-offset: -1px;
     background: var(--surface);
     overflow-wrap: anywhere;
+    -webkit-user-select: none;
     user-select: none;
   }
   .margin:empty {

@@ -153,6 +153,7 @@ export const judgesStyles = css`
   }
   .hash .mono {
     font-weight: 600;
+    -webkit-user-select: all;
     user-select: all;
   }
   small {

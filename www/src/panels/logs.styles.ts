@@ -18,6 +18,7 @@ export const logsStyles = css`
     overflow-x: hidden;
     overscroll-behavior: auto;
     touch-action: pan-y pinch-zoom;
+    -webkit-user-select: none;
     user-select: none;
     font-size: var(--text);
   }

@@ -13,6 +13,7 @@ export const scrubberStyles = css`
     border-radius: var(--round-2);
     cursor: pointer;
     touch-action: pan-y;
+    -webkit-user-select: none;
     user-select: none;
   }
   [aria-disabled='true'] {
