@@ -39,3 +39,15 @@ jobs:
           path: .
       - id: deployment
         uses: actions/deploy-pages@v5
+      # A release has the commit of the push before it, and Pages may then go on serving that push.
+      - name: The site serves this branch
+        env:
+          SITE: ${{ steps.deployment.outputs.page_url }}
+        run: |
+          is_served() { curl --fail --silent --location "${SITE%/}/$1?run=$GITHUB_RUN_ID-$try" | cmp --silent - "$1"; }
+          for try in $(seq 24); do
+            if is_served versions.json && is_served commit.txt; then exit 0; fi
+            sleep 30
+          done
+          echo "::error::$SITE does not serve the files of gh-pages. Run this workflow again after the next push to main."
+          exit 1

@@ -9,7 +9,7 @@
 //
 // --release adds the version in www/package.json. Published versions are immutable: publishing other files under the
 // same number is an error.
-import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -25,6 +25,13 @@ const HASHED = /(^|\/)assets\//;
 /** Pages are cached for minutes and stay open for days; meanwhile they need the files of their own build. */
 const DAYS_KEPT = 30;
 const DAY = 24 * 60 * 60 * 1000;
+/** The most bytes of the whole site, and of the files of earlier builds in it. GitHub Pages serves at most 1 GB. */
+const LIMITS = { site: 950e6, replaced: 200e6 };
+
+/** @param {string} folder */
+function bytesIn(folder) {
+  return filesBelow(folder).reduce((sum, path) => sum + statSync(join(folder, path)).size, 0);
+}
 
 /** A fingerprint of the names and contents of all files in a folder. */
 export function fingerprint(folder) {
@@ -33,12 +40,19 @@ export function fingerprint(folder) {
 }
 
 /**
- * @param {{ dist: string, out: string, release?: string, isNewest?: boolean, now?: number }} what `release` is a
- *   version such as "0.1.0". A build that is not the newest adds only its release
+ * @param {{ dist: string, out: string, release?: string, isNewest?: boolean, now?: number, limits?: typeof LIMITS }} what
+ *   `release` is a version such as "0.1.0". A build that is not the newest adds only its release
  */
-export function layOut({ dist, out, release, isNewest = true, now = Date.now() }) {
+export function layOut({ dist, out, release, isNewest = true, now = Date.now(), limits = LIMITS }) {
   mkdirSync(out, { recursive: true });
   const released = verified(out);
+  // The build is at the top and in latest/, and perhaps in a new release.
+  const copies = release === undefined || released.has(`v${release}`) ? 2 : 3;
+  const needed = [...released.keys()].reduce((sum, name) => sum + bytesIn(join(out, name)), copies * bytesIn(dist));
+  if (needed > limits.site) {
+    const [size, limit] = [needed, limits.site].map((bytes) => Math.round(bytes / 1e6));
+    throw new Error(`The site would have ${size} MB with its releases; the limit is ${limit} MB, below the 1 GB of GitHub Pages. Move it to a host with more space.`);
+  }
   if (release !== undefined) {
     const name = `v${release}`;
     if (!VERSION_FOLDER.test(name)) throw new Error(`${release} is no version such as 0.1.0`);
@@ -49,7 +63,7 @@ export function layOut({ dist, out, release, isNewest = true, now = Date.now() }
     if (!released.has(name)) cpSync(dist, join(out, name), { recursive: true });
     released.set(name, mark);
   }
-  if (isNewest) replaceNewest(dist, out, now);
+  if (isNewest) replaceNewest(dist, out, now, Math.min(limits.replaced, limits.site - needed));
   const versions = [...released].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
   writeFileSync(join(out, 'versions.json'), `${JSON.stringify(Object.fromEntries(versions), undefined, 2)}\n`);
   // Without this file, GitHub omits files whose names begin with an underscore, which the guides have.
@@ -60,15 +74,16 @@ export function layOut({ dist, out, release, isNewest = true, now = Date.now() }
  * @param {string} dist
  * @param {string} out
  * @param {number} now
+ * @param {number} room the most bytes of files of earlier builds
  */
-function replaceNewest(dist, out, now) {
+function replaceNewest(dist, out, now, room) {
   const earlier = hashedFiles(out);
   for (const name of readdirSync(out)) {
     if (!KEPT.has(name) && !VERSION_FOLDER.test(name)) rmSync(join(out, name), { recursive: true });
   }
   cpSync(dist, out, { recursive: true });
   cpSync(dist, join(out, 'latest'), { recursive: true });
-  bringBack(out, earlier, now);
+  bringBack(out, earlier, now, room);
 }
 
 /** The hashed files outside releases; for replaced ones, the time since which no build uses them. */
@@ -80,13 +95,18 @@ function hashedFiles(out) {
     .map((path) => ({ path, content: readFileSync(join(out, path)), since: replaced[path] }));
 }
 
-function bringBack(out, earlier, now) {
+/** Keeps the files of the latest builds, as far as they fit. A page needs all files of its build, or it is of no use. */
+function bringBack(out, earlier, now, room) {
+  const gone = earlier
+    .filter(({ path }) => !existsSync(join(out, path)))
+    .map((file) => ({ ...file, since: file.since ?? new Date(now).toISOString() }));
+  const bytesSince = (time) => gone.reduce((sum, { content, since }) => sum + (since >= time ? content.length : 0), 0);
+  const fits = (since) => now - Date.parse(since) <= DAYS_KEPT * DAY && bytesSince(since) <= room;
+  const kept = new Set([...new Set(gone.map(({ since }) => since))].filter(fits));
   const replaced = {};
-  for (const { path, content, since = new Date(now).toISOString() } of earlier) {
-    const file = join(out, path);
-    if (existsSync(file) || DAYS_KEPT * DAY < now - Date.parse(since)) continue;
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, content);
+  for (const { path, content, since } of gone.filter(({ since }) => kept.has(since))) {
+    mkdirSync(dirname(join(out, path)), { recursive: true });
+    writeFileSync(join(out, path), content);
     replaced[path] = since;
   }
   writeFileSync(join(out, 'replaced.json'), `${JSON.stringify(replaced, undefined, 2)}\n`);

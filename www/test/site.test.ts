@@ -93,6 +93,26 @@ describe('the site', () => {
     expect(() => layOut({ dist, out })).toThrow('v9.9.9 is there, and not listed');
   });
 
+  it('keeps only as many earlier builds as fit, the newest first', () => {
+    // A build has 8 bytes. It is there twice, and so is the half of it that is kept.
+    const lay = (at: number, site: number): readonly string[] => {
+      build(`no.${at}`);
+      layOut({ dist, out, now: at, limits: { site, replaced: 20 } });
+      return readdirSync(join(out, 'assets')).sort();
+    };
+    for (const at of [1, 2, 3]) lay(at, 100);
+    expect(lay(4, 100)).toEqual(['no.2.js', 'no.3.js', 'no.4.js']);
+    expect(lay(5, 30)).toEqual(['no.4.js', 'no.5.js']);
+  });
+
+  it('refuses a release that would pass the limit, and changes nothing', () => {
+    const limits = { site: 20, replaced: 0 };
+    layOut({ dist, out, release: '0.1.0', limits });
+    const before = fingerprint(out);
+    expect(() => layOut({ dist, out, release: '0.1.1', limits })).toThrow('GitHub Pages');
+    expect(fingerprint(out)).toBe(before);
+  });
+
   it('keeps the files that belong to the host', () => {
     mkdirSync(join(out, '.git'), { recursive: true });
     writeFileSync(join(out, 'CNAME'), 'raft.example.edu');
