@@ -261,3 +261,13 @@ fn the_guide_to_the_hunt_lists_each_fault_in_its_class() {
         assert_eq!(listed, all, "{language}");
     }
 }
+
+#[test]
+fn the_changelog_and_the_page_have_the_version_of_the_crates() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let read = |path| fs::read_to_string(root.join(path)).expect("it is there");
+    let version = env!("CARGO_PKG_VERSION");
+    assert!(chapters(&read("CHANGELOG.md"))[0].starts_with(&format!("{version}\n")));
+    assert!(read("www/package.json").contains(&format!(r#""version": "{version}""#)));
+    assert!(version.starts_with("0.1."), r#"manifests of users say version = "0.1.0""#);
+}

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-import { guideSources, relinked } from '../scripts/build/guide-sources.mjs';
+import { guideSources } from '../scripts/build/guide-sources.mjs';
 import { guidePages } from '../scripts/plugins/guides.mjs';
 import { root } from '../scripts/run.mjs';
 import { addressesOf, put } from '../scripts/build/site-url.mjs';
@@ -114,10 +114,8 @@ describe.each(['en', 'zh-CN'])('the guides in %s', (language) => {
   });
 });
 
-it('leads the links of rustdoc to the guides and the repository', () => {
-  const html = '<a href="../../../../www/docs/en/nodes.md">a</a> <a href="../core/examples/tcp">b</a>';
-  const place = 'rust/kvraft_core/node/index.html';
-  const guide = '<a href="../../../en/nodes.html">a</a>';
-  expect(relinked(html, place, NOWHERE)).toBe(`${guide} b (<code>core/examples/tcp</code>)`);
-  expect(relinked(html, place, PUBLISHED)).toBe(`${guide} <a href="${REPOSITORY}/blob/HEAD/core/examples/tcp">b</a>`);
+it("has no link to a file in the crates' references, which are also built outside the repository", () => {
+  const readmes = ['core', 'core/engine', 'core/sim', 'core/debugger'].map((crate) => `${crate}/README.md`);
+  const links = (path: string) => read(path).match(/\]\((\.\.\/|[\w/-]+\.md)[^)]*\)/g) ?? [];
+  expect(filesOf('core/*.rs', ...readmes).flatMap((path) => links(path).map((link) => path + link))).toEqual([]);
 });

@@ -1,5 +1,9 @@
 //! A small replicated key/value store: the Raft of `kvraft-engine` with a real clock, files and
 //! sockets. [`start`] starts a server, and its [`Handle`] takes calls.
+#![cfg_attr(
+    not(feature = "command"),
+    allow(dead_code, reason = "only the command line makes backups and restores them")
+)]
 
 mod call;
 
@@ -55,24 +59,32 @@ mod restore;
 #[doc(hidden)]
 pub mod watch;
 
+#[cfg(feature = "command")]
 mod spelling;
 
+#[cfg(feature = "command")]
 mod secret;
 
+#[cfg(feature = "command")]
 mod config;
 
+#[cfg(feature = "command")]
 mod http;
 
+#[cfg(feature = "command")]
 mod client;
 
+#[cfg(feature = "command")]
 mod hub;
 
+#[cfg(feature = "command")]
 mod command;
 
 #[cfg(test)]
 mod simulation;
 
 pub use call::{Call, Caller, Condition, Done, Trouble};
+#[cfg(feature = "command")]
 pub use command::Commands;
 pub use handle::{Handle, Stop};
 pub use members::{Change, Member};

@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { targetFolder } from '../cargo.mjs';
 import { tableFiller } from './catalogue.mjs';
 import { frame } from './guide-frame.mjs';
-import { guideSources, relinked } from './guide-sources.mjs';
+import { guideSources } from './guide-sources.mjs';
 import { redirects } from './moved-guides.mjs';
 import { filesBelow, writeMaps, writeWorker } from '../plugins/offline.mjs';
 import { pythonOf } from '../python.mjs';
@@ -68,9 +68,6 @@ async function rustReference() {
     if (!theirs && name !== 'src') cpSync(join(made, name), join(out, 'rust', name), { recursive: true });
   }
   for (const name of CRATES) cpSync(join(made, 'src', name), join(out, 'rust', 'src', name), { recursive: true });
-  for (const path of filesBelow(out).filter((each) => /^rust\/kvraft_core\/.*\.html$/.test(each))) {
-    writeFileSync(join(out, path), relinked(readFileSync(join(out, path), 'utf8'), path));
-  }
 }
 
 async function typescriptReference() {

@@ -66,17 +66,3 @@ function publishedParts(language, addresses) {
 function inRepository(path, addresses) {
   return filled(`%REPOSITORY%/blob/HEAD/${path}`, addresses);
 }
-
-/**
- * A page of rustdoc for the site: its links to guides lead to their pages, those to other files into the repository.
- * @param {string} html
- * @param {string} place the page's path below docs/
- * @param {Addresses} addresses
- */
-export function relinked(html, place, addresses = ADDRESSES) {
-  return html.replace(/<a href="(?:\.\.\/)+((?:www|core)\/[^"]*|README\.md)">(.*?)<\/a>/gs, (_, path, words) => {
-    const guide = /^www\/docs\/(.*)\.md$/.exec(path)?.[1];
-    const address = guide ? posix.relative(posix.dirname(place), `${guide}.html`) : inRepository(path, addresses);
-    return address === undefined ? `${words} (<code>${path}</code>)` : `<a href="${address}">${words}</a>`;
-  });
-}

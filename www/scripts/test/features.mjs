@@ -24,6 +24,9 @@ export async function checkFeatures() {
     const documented = await run('cargo', ['doc', '--no-deps', ...set], { env: { RUSTDOCFLAGS: '-D warnings' } });
     if (!documented.ok) return documented;
   }
+  // Without its command, the store is compiled without a parser of arguments, a line editor and HTTP.
+  const store = await run('cargo', ['clippy', '--package=kvraft-store', '--lib', '--no-default-features', '--', '-D', 'warnings']);
+  if (!store.ok) return store;
   // These tests run for less time than optimising them would take.
   const quickly = ['--config', 'profile.dev.package.kvraft-engine.opt-level=0'];
   const tested = await run('cargo', ['test', ...quickly, '--package', 'kvraft-engine', '--no-fail-fast']);

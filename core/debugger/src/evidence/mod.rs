@@ -5,7 +5,7 @@
 //! cannot be told.
 //!
 //! The format `raft.jsonl` is described in
-//! [the manual](../../../../www/docs/en/trace-format.md).
+//! `www/docs/en/trace-format.md`.
 
 mod apply_error;
 

@@ -20,7 +20,7 @@
 //! # Ok::<(), kvraft_debugger::live::LiveError>(())
 //! ```
 //!
-//! The orders are described in [the manual](../../../../www/docs/en/trace-format.md).
+//! The orders are described in `www/docs/en/trace-format.md`.
 
 mod words;
 

@@ -16,7 +16,7 @@
 //! ```
 //!
 //! The protocol is described in
-//! [the manual](../../../../www/docs/en/nodes.md).
+//! `www/docs/en/nodes.md`.
 
 mod json;
 

@@ -92,7 +92,12 @@ fn a_seed_repeats_its_run() {
 }
 
 #[test]
-#[ignore = "it takes a minute"]
 fn no_fault_loses_a_write_or_stops_the_cluster() {
-    for_seeds(0..400, |seed| drop(run(seed)));
+    for_seeds(0..20, |seed| drop(run(seed)));
+}
+
+#[test]
+#[ignore = "it takes a minute"]
+fn the_same_holds_for_many_more_seeds() {
+    for_seeds(20..400, |seed| drop(run(seed)));
 }
