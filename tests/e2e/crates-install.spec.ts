@@ -55,6 +55,8 @@ test.describe('every package compiles and the command runs', () => {
       await must('tar', ['-xzf', join(targetFolder(), 'package', `${name}-${version}.crate`), '-C', project]);
       expect(readFileSync(join(project, `${name}-${version}`, 'LICENSE-MIT'), 'utf8')).toContain('Permission');
     }
+    const manifest = readFileSync(join(project, `kvraft-core-${version}`, 'Cargo.toml'), 'utf8');
+    expect(manifest, 'the example `tcp` imports it').toContain('dev-dependencies.kvraft-store]');
     const unpacked = PACKAGES.map((name) => `${name}.path = "${name}-${version}"`);
     expect(await play([...unpacked, '[patch.crates-io]', ...unpacked])).toContain('passed');
   });
@@ -77,7 +79,8 @@ test('the line of the README runs the tests of the bindings with wasm-pack', asy
     symlinkSync(path, test.info().outputPath(name));
   }
   const PATH = [test.info().outputPath(), process.env['PATH']].join(delimiter);
-  const tests = readFileSync(join(root, 'wasm', 'tests', 'web.rs'), 'utf8').match(/^#\[wasm_bindgen_test\]/gm);
+  const sources = ['main.rs', 'store.rs'].map((name) => readFileSync(join(root, 'wasm', 'tests', 'web', name), 'utf8'));
+  const tests = sources.join('').match(/^#\[wasm_bindgen_test\]/gm);
   expect(await must('sh', ['-c', line], { env: { PATH } })).toContain(
     `test result: ok. ${tests?.length} passed; 0 failed`,
   );

@@ -612,9 +612,17 @@ fn the_core_depends_on_nothing_but_what_is_asked_for() {
 }
 
 #[test]
+fn only_the_command_of_the_store_needs_a_command_line_and_http() {
+    for name in ["clap", "rustyline", "hyper"] {
+        let has_it = |features| compiled_for("kvraft-store", features).contains(name);
+        assert_eq!(["", "command"].map(has_it), [false, true], "{name}");
+    }
+}
+
+#[test]
 fn only_the_module_of_the_tools_has_the_debugger() {
     let has_it = |features| compiled_for("kvraft-wasm", features).contains("kvraft-debugger");
-    assert_eq!(["", "manual", "tools"].map(has_it), [false, false, true]);
+    assert_eq!(["session", "manual", "tools"].map(has_it), [false, false, true]);
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! Challenges, and conditions that lessons check.
 
+use crate::convert::{number, to_js};
 use crate::error::{LabError, LabErrorFacts};
-use crate::frame::number;
-use crate::session::{Session, to_js};
+use crate::session::Session;
 use crate::time::each_by_language;
 use kvraft_engine::types::NodeId;
 use kvraft_sim::challenge::judge;

@@ -1,6 +1,6 @@
 //! The events of a run as flat arrays of numbers, for views of many thousands of events.
 
-use crate::frame::{from_number, number};
+use crate::convert::{from_number, number};
 use crate::session::Session;
 use js_sys::Float64Array;
 use kvraft_engine::raft::Event as Raft;

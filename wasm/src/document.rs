@@ -1,8 +1,7 @@
 //! Recognises documents that are dropped or pasted into the page, or named in its address.
 
+use crate::convert::{number, to_js};
 use crate::error::LabError;
-use crate::frame::number;
-use crate::session::to_js;
 use kvraft_sim::document::{self, Document, Unknown};
 use serde::Serialize;
 use tsify::{Ts, Tsify};

@@ -29,7 +29,7 @@ pub struct LabErrorFacts {
     /// The position in the line, in characters counted from 1.
     #[tsify(optional)]
     pub column: Option<u32>,
-    /// The place in the scenario file: `steps[3].do[1]`.
+    /// The place in the scenario file or in the argument: `steps[3].do[1]`.
     #[tsify(optional)]
     pub path: Option<String>,
 }
@@ -93,6 +93,13 @@ impl LabError {
     pub fn invalid(what: &str, error: &dyn std::fmt::Display) -> Self {
         let facts = vec![("what", Fact::name(&what)), ("reason", Fact::Said(error.to_string()))];
         Self::new("bad-options", Sentence::new("The {what} cannot be read: {reason}.", facts))
+    }
+
+    /// The same error, about the field at `path` of an argument.
+    #[cfg(feature = "manual")]
+    pub(crate) fn at_path(mut self, path: String) -> Self {
+        self.0.path = Some(path).filter(|path| !path.is_empty());
+        self
     }
 
     pub(crate) fn at_column(mut self, column: usize) -> Self {

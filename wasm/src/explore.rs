@@ -8,10 +8,9 @@
 //!
 //! A seed such as `v2:42` belongs to version 2 of the search, and a plain number to version 1.
 
+use crate::convert::{self, number, to_js};
 use crate::error::{LabError, by_name};
-use crate::frame::number;
-use crate::options;
-use crate::session::{performance, to_js};
+use crate::session::performance;
 use kvraft_engine::raft::BugSet;
 use kvraft_engine::sentence::Sentence;
 use kvraft_sim::nemesis::{Finding, Nemesis, Seed, Version};
@@ -68,7 +67,7 @@ impl FindingView {
 
 fn read_seed(text: &str) -> Result<Seed, LabError> {
     let (version, number) = Version::split(text);
-    Ok(Seed::new(version, options::seed(number)?))
+    Ok(Seed::new(version, convert::seed(number)?))
 }
 
 /// Runs at most `count` seeds from `first` on, but at least one, and starts none after

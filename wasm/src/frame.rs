@@ -1,6 +1,7 @@
 //! The state at one moment as a flat array of numbers, which an animation reads sixty times a
 //! second. The layout is documented at [`Session::frame`](crate::session::Session::frame).
 
+use crate::convert::number;
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::kv::Reply;
 use kvraft_engine::raft::{Membership, Message, Role};
@@ -259,15 +260,4 @@ fn flag(flag: bool) -> f64 {
 
 fn count(count: usize) -> f64 {
     number(count as u64)
-}
-
-#[expect(clippy::cast_precision_loss, reason = "ticks, terms and indexes stay below 2^53")]
-pub(crate) fn number(value: u64) -> f64 {
-    value as f64
-}
-
-/// A whole number from JavaScript. Anything else, and a negative number, counts as 0.
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "`as` saturates")]
-pub(crate) fn from_number(number: f64) -> u64 {
-    number as u64
 }

@@ -1,7 +1,7 @@
 //! The calls of clients, and whether some order explains them, in the form that the page draws.
 
-use crate::frame::{from_number, number};
-use crate::session::{Session, list, performance};
+use crate::convert::{from_number, list, number};
+use crate::session::{Session, performance};
 use crate::view::{self, OperationView};
 use kvraft_engine::kv::Command;
 use kvraft_sim::check::linearizability::{Counterexample, Ledger, Ruling};

@@ -1,9 +1,8 @@
 //! A client history from a file, drawn like that of a run: the same columns as [`crate::history`].
 
+use crate::convert::{from_number, list, number};
 use crate::error::LabError;
-use crate::frame::{from_number, number};
 use crate::history::what;
-use crate::session::list;
 use crate::view::{self, OperationView, OutcomeName};
 use kvraft_engine::kv::Answer;
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};

@@ -1,8 +1,8 @@
 //! Single steps of a hunt, for programs with a search of their own.
 
+use crate::convert::to_js;
 use crate::error::LabError;
 use crate::evidence::CatchView;
-use crate::session::to_js;
 use kvraft_debugger::hunt::{Finding, Shrinker, Verdict};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;

@@ -1,26 +1,34 @@
-//! kvraft-core for JavaScript. Two levels:
+//! kvraft-core for JavaScript. It has two levels, each behind a feature of its name:
 //!
-//! - [`Session`](session::Session): a whole cluster in virtual time, with actions and views;
-//! - [`Server`](server::Server): one server, driven completely by hand, each message delivered,
-//!   dropped or delayed by the caller.
+//! - `session`: a whole cluster in virtual time, with actions and views;
+//! - `manual`: one server or Clerk, driven completely by hand. The caller delivers, drops or delays
+//!   each message.
 //!
 //! This crate only converts values and calls the core; it has no logic of its own.
 
+#[cfg(feature = "session")]
 pub mod challenge;
+#[cfg(feature = "session")]
 pub mod chronicle;
+mod convert;
+#[cfg(feature = "session")]
 pub mod document;
 pub mod error;
+#[cfg(feature = "session")]
 pub mod event;
 #[cfg(feature = "tools")]
 pub mod evidence;
 #[cfg(feature = "tools")]
 pub mod explore;
+#[cfg(feature = "session")]
 mod frame;
+#[cfg(feature = "session")]
 pub mod history;
 #[cfg(feature = "tools")]
 pub mod history_file;
-#[cfg(all(feature = "tools", feature = "manual"))]
+#[cfg(feature = "tools")]
 pub mod hunt;
+#[cfg(feature = "session")]
 pub mod life;
 #[cfg(feature = "tools")]
 pub mod live;
@@ -28,18 +36,21 @@ pub mod live;
 pub mod manual;
 #[cfg(feature = "tools")]
 pub mod node;
+#[cfg(feature = "session")]
 mod options;
 #[cfg(feature = "tools")]
 pub mod search;
-#[cfg(feature = "manual")]
-pub mod server;
+#[cfg(feature = "session")]
 pub mod session;
 #[cfg(feature = "tools")]
 pub mod shrink;
 #[cfg(feature = "tools")]
 pub mod stages;
+#[cfg(feature = "session")]
 pub mod time;
+#[cfg(feature = "session")]
 pub mod trace;
+#[cfg(feature = "session")]
 pub mod view;
 
 use wasm_bindgen::prelude::*;
@@ -63,12 +74,14 @@ pub fn random_seed() -> Result<String, JsValue> {
 
 /// Splits a text that was typed or pasted into lines. A line of the action language is returned in
 /// its plain form: `Put(x, 1)` becomes `put x 1`.
+#[cfg(feature = "session")]
 #[wasm_bindgen]
 pub fn typed_lines(text: &str) -> Vec<String> {
     kvraft_sim::console::typed(text)
 }
 
 /// A key or value as one word of the action language, with quotes if it needs them.
+#[cfg(feature = "session")]
 #[wasm_bindgen]
 pub fn quote(word: &str) -> String {
     kvraft_sim::sim::quoted(word)

@@ -1,8 +1,8 @@
 //! The history of an entry, and the content, cause and effects of a message, for the inspector.
 
+use crate::convert::{from_number, list, number};
 use crate::event::{self, EventView};
-use crate::frame::{from_number, number};
-use crate::session::{Session, list};
+use crate::session::Session;
 use crate::view::{VALUE_SHOWN, command, cut};
 use kvraft_engine::kv::Op;
 use kvraft_engine::raft::{Entry, Envelope, Message, Payload};

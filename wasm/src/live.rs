@@ -1,10 +1,8 @@
 //! The driver of a live run of somebody else's Raft. Times are whole ms.
 
+use crate::convert::{self, from_number, to_js};
 use crate::error::LabError;
 use crate::evidence::{GrowingRun, PhraseView};
-use crate::frame::from_number;
-use crate::options;
-use crate::session::to_js;
 use kvraft_debugger::live::{self, LiveError, Scenario};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -127,7 +125,7 @@ impl Live {
     /// A run of new servers.
     #[wasm_bindgen(constructor)]
     pub fn new(seed: &str, servers: u32, module: &str) -> Result<Self, JsValue> {
-        Ok(Self(live::Live::new(options::seed(seed)?, servers, hash(module)?).map_err(thrown)?))
+        Ok(Self(live::Live::new(convert::seed(seed)?, servers, hash(module)?).map_err(thrown)?))
     }
 
     /// Plays on from a time of a run of the hunt or of a test. `only` is the list of a shrunk run,
@@ -140,13 +138,13 @@ impl Live {
         module: &str,
         faults: Option<String>,
     ) -> Result<Self, JsValue> {
-        let (run, ms) = ((test, options::seed(seed)?), from_number(ms.ceil()));
+        let (run, ms) = ((test, convert::seed(seed)?), from_number(ms.ceil()));
         Ok(Self(live::Live::from_run(run, only, faults, ms, hash(module)?).map_err(thrown)?))
     }
 
     /// A run that a scenario steers.
     pub fn scenario(id: &str, seed: &str, module: &str) -> Result<Self, JsValue> {
-        let (scenario, seed) = (Scenario::named(id).map_err(thrown)?, options::seed(seed)?);
+        let (scenario, seed) = (Scenario::named(id).map_err(thrown)?, convert::seed(seed)?);
         let mut live = live::Live::directed(scenario, seed, hash(module)?).map_err(thrown)?;
         live.run_until(0);
         Ok(Self(live))

@@ -1,10 +1,9 @@
 //! Runs the course's tests, the hunt and a live cluster on nodes that JavaScript provides, for Web Workers.
 
+use crate::convert::{self, to_js};
 use crate::error::{LabError, by_name};
 use crate::evidence::PhraseView;
-use crate::options;
 use crate::search::HuntScopeView;
-use crate::session::to_js;
 use js_sys::{Function, Reflect};
 use kvraft_debugger::evidence;
 use kvraft_debugger::hunt::{Faults, search};
@@ -76,7 +75,7 @@ pub fn run_node_test(
     let [test] = Test::named(test)[..] else {
         return Err(LabError::invalid("test", &"expected one name of `node_tests`").into());
     };
-    let seed = options::seed(seed)?;
+    let seed = convert::seed(seed)?;
     let mut nodes = nodes_of(exchange);
     let run = if among_ours {
         test.run(seed, &mut AmongOurs::new(&mut nodes))
@@ -123,7 +122,7 @@ impl NodeHunt {
         only: Option<Vec<u64>>,
         bytes_max: Option<usize>,
     ) -> Result<Ts<NodeHuntView>, JsValue> {
-        let run = search::Run { seed: options::seed(seed)?, only, faults: Faults::default() };
+        let run = search::Run { seed: convert::seed(seed)?, only, faults: Faults::default() };
         let run = self.0.run_until(&run, bytes_max, &mut nodes_of(exchange));
         let (reached, missed): (Vec<_>, Vec<_>) =
             self.0.situations().into_iter().partition(|word| run.reached.contains(word));

@@ -1,7 +1,7 @@
 //! Converts the options of sessions and servers from JavaScript, and checks every number.
 
+use crate::convert::{from_number, seed};
 use crate::error::LabError;
-use crate::frame::from_number;
 use crate::view::SessionOptions;
 use js_sys::Reflect;
 use kvraft_engine::kv::{ClerkConfig, KvConfig};
@@ -112,17 +112,6 @@ pub fn setup(options: &SessionOptions) -> Result<Setup, LabError> {
     let clerk = ClerkConfig { give_up_after: Some(timeout.into()), ..default.clerk };
     let members = Some(members);
     Ok(Setup { servers, members, clients, seed, raft, kv, clerk, ..default })
-}
-
-/// Reads a seed: a decimal unsigned 64-bit integer.
-pub fn seed(text: &str) -> Result<u64, LabError> {
-    let plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    text.parse().ok().filter(|_| plain).ok_or_else(|| {
-        let shown = text.chars().take(40).collect();
-        let facts = vec![("found", Fact::Name(shown)), ("greatest", Fact::Number(u64::MAX))];
-        let template = "`{found}` is not a seed; write a whole number from 0 to {greatest}.";
-        LabError::new("bad-seed", Sentence::new(template, facts))
-    })
 }
 
 fn check(

@@ -1,8 +1,8 @@
 //! The search of a hunt, for the page, whose sandboxes play the runs. Times are in ms.
 
+use crate::convert::to_js;
 use crate::error::LabError;
 use crate::evidence::PhraseView;
-use crate::session::to_js;
 use kvraft_debugger::evidence::{CauseKeys, Duty};
 use kvraft_debugger::hunt::search::{
     Coverage, Gone, Group, Kept, Next, Order, Outcome, Part, Plan, Scope, Search, Sighting,

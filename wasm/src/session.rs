@@ -1,8 +1,9 @@
 //! The session binding: a whole cluster, with actions and views.
 
+use crate::convert::{from_number, list, number, to_js};
 use crate::error::LabError;
 use crate::event::{self, EventView};
-use crate::frame::{self, from_number, number};
+use crate::frame;
 use crate::options;
 use crate::view::{
     self, ClientView, JudgeView, LogsView, OperationView, Outcome, ServerView, SessionOptions,
@@ -13,8 +14,7 @@ use kvraft_sim::check::Property;
 use kvraft_sim::console;
 use kvraft_sim::session::Session as Core;
 use kvraft_sim::sim::{self, Node};
-use serde::Serialize;
-use tsify::{Ts, Tsify};
+use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 /// A cluster in virtual time. One tick is one virtual millisecond.
@@ -252,14 +252,4 @@ impl Session {
 pub(crate) fn performance() -> Option<web_sys::Performance> {
     let clock = js_sys::Reflect::get(&js_sys::global(), &"performance".into()).ok()?;
     clock.dyn_into().ok()
-}
-
-pub(crate) fn list<T: Tsify + Serialize>(
-    items: impl Iterator<Item = T>,
-) -> Result<Vec<Ts<T>>, JsValue> {
-    items.map(|item| to_js(&item)).collect()
-}
-
-pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
-    value.into_ts().map_err(|error| LabError::said("internal", &error).into())
 }

@@ -1,8 +1,8 @@
 //! Shrinks a failing run in slices, on the page's own thread or in a worker.
 
+use crate::convert::{number, to_js};
 use crate::error::LabError;
-use crate::frame::number;
-use crate::session::{performance, to_js};
+use crate::session::performance;
 use kvraft_sim::scenario::Scenario;
 use kvraft_sim::shrink::Shrinker as Core;
 use serde::Serialize;

@@ -1,10 +1,9 @@
 //! Runs the checks of the stages on nodes that JavaScript provides. Only the page uses this.
 
+use crate::convert::{self, to_js};
 use crate::error::LabError;
 use crate::evidence::PhraseView;
 use crate::node::nodes_of;
-use crate::options;
-use crate::session::to_js;
 use js_sys::Function;
 use kvraft_debugger::node::stages::{Check, Checked, Step};
 use serde::Serialize;
@@ -61,7 +60,7 @@ pub fn run_node_check(
 ) -> Result<Ts<CheckedView>, JsValue> {
     let check = Check::named(id)
         .ok_or_else(|| LabError::invalid("id", &"expected one of `node_checks`"))?;
-    let checked = check.run(options::seed(seed)?, part.into(), &mut nodes_of(exchange), source);
+    let checked = check.run(convert::seed(seed)?, part.into(), &mut nodes_of(exchange), source);
     let hinting = check.hinting(&checked).id;
     let Checked { ending, run, seed, only, headline, cause, steps, first, place } = checked;
     let step = |Step { record, inputs, server, statement }| CheckStepView {

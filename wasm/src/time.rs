@@ -1,9 +1,9 @@
 //! Moving in time, branches, and scenarios in and out.
 
+use crate::convert::{from_number, list, number, to_js};
 use crate::error::{LabError, LabErrorFacts};
 use crate::event::{self, EventView};
-use crate::frame::{from_number, number};
-use crate::session::{Session, list, to_js};
+use crate::session::Session;
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
 use kvraft_sim::scenario::{Deadline, Scenario, Texts, Verdict};

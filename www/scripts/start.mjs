@@ -6,6 +6,7 @@ import { join } from 'node:path';
 
 import { options, root, say, www } from './run.mjs';
 import { FOR_CORE, setUpOrExit } from './setup.mjs';
+import { exampleOnDemand } from './build/example.mjs';
 import { buildQuickly } from './build/wasm.mjs';
 import { toolsBuild } from './plugins/tools-build.mjs';
 
@@ -28,7 +29,7 @@ const { createServer } = await import('vite');
 const tools = toolsBuild();
 const server = await createServer({
   root: www,
-  plugins: [tools.plugin],
+  plugins: [tools.plugin, exampleOnDemand()],
   server: { host, open, ...(port && { port: Number(port) }) },
 });
 await server.listen();

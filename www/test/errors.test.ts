@@ -311,8 +311,8 @@ test('every code has a text, and an example here', () => {
   const core = ['sim/action_error.rs', 'console/error.rs', 'scenario/json/error.rs', 'scenario/json/link.rs', 'challenge.rs'];
   const sources = [
     ...core.map((path) => `core/sim/src/${path}`),
-    // The errors of traces are tested in own-raft.test.ts. The class `Server` is only in the bindings.
-    ...filesIn('wasm/src', '.rs').filter((path) => !path.includes('/evidence/') && path !== 'wasm/src/server.rs'),
+    // The errors of traces are tested in own-raft.test.ts. The page uses nothing of `manual`.
+    ...filesIn('wasm/src', '.rs').filter((path) => !path.includes('/evidence/') && !path.includes('/manual/')),
     ...filesIn('www/src', '.ts').filter((path) => !path.includes('/embed/') && !path.includes('/i18n/')),
   ];
   const codes = new Set(sources.flatMap(codesOf));

@@ -1,7 +1,7 @@
 //! A recorded run in the columns of the space-time diagram.
 
 use super::signed;
-use crate::frame::number;
+use crate::convert::number;
 use kvraft_debugger::evidence::picture::{Exchange, Phase, PhaseChange, Replay};
 use kvraft_debugger::evidence::{Content, Role, Rpc, TestRun, What};
 use kvraft_engine::types::NodeId;

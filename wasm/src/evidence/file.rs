@@ -6,8 +6,8 @@ use super::report::ReportView;
 use super::review::ReviewView;
 use super::run::RecordedRun;
 use super::source::{self, SourceView};
+use crate::convert::{list, to_js};
 use crate::error::LabError;
-use crate::session::{list, to_js};
 use kvraft_debugger::evidence::{
     CauseKeys, Clock, Evidence, Explanation, ReadError, Reader, TestRun,
 };

@@ -35,5 +35,5 @@ fn signed(number: i64) -> f64 {
 }
 
 fn milliseconds(microseconds: u64) -> f64 {
-    crate::frame::number(microseconds) / 1000.0
+    crate::convert::number(microseconds) / 1000.0
 }

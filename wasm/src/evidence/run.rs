@@ -9,8 +9,8 @@ use super::source::{
     self, ChangeView, ExcerptView, SectionView, SendingView, SourceView, WriteView,
 };
 use super::{diagram, milliseconds};
+use crate::convert::{list, to_js};
 use crate::history_file::HistoryFile;
-use crate::session::{list, to_js};
 use kvraft_debugger::evidence::picture::{Picture, Replay};
 use kvraft_debugger::evidence::{
     Change, Evidence, GrowingRun, Report, TestRun, Variable, same_on_correct_raft,

@@ -2,7 +2,7 @@
 
 use super::diagram::{count, reply_kind, request_kind};
 use super::{milliseconds, signed};
-use crate::frame::number;
+use crate::convert::number;
 use kvraft_debugger::evidence::picture::Flight;
 use kvraft_debugger::evidence::{GrowingRun, Happening, SeenCall, Store, TestRun};
 use kvraft_engine::types::NodeId;

@@ -1,72 +1,43 @@
 // npm --prefix www run bindings
-// Builds wasm/pkg, the npm package `kvraft-wasm`: the core for JavaScript programs.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+// Builds wasm/pkg, the npm package `kvraft-wasm`: the core for JavaScript programs. Its archive goes to www/dist.
+import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
-import { CHROMIUM_ARGS, findHeadless } from '../browser.mjs';
-import { plain, run, say } from '../run.mjs';
+import { root, say, www } from '../run.mjs';
 import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
-import { buildBindings, pkg } from './wasm.mjs';
+import { describe, pack } from './archive.mjs';
+import { buildServer, buildWasm, pkg, toolsFile } from './wasm.mjs';
 
-const NAME = 'kvraft-wasm';
+export const ARCHIVE = join(www, 'dist', 'kvraft-wasm.tgz');
 
-/**
- * Runs the programs in the package's README, unchanged, in Node and in a page.
- * @returns {Promise<import('../test/outcome.mjs').Outcome>}
- */
-export async function tryBindings() {
-  const programs = readFileSync(join(pkg, 'README.md'), 'utf8').split('```js\n').slice(1).map((rest) => rest.split('```')[0]);
-  const failures = [];
-  for (const [at, program] of programs.entries()) {
-    const inNode = await runInNode(program);
-    const inPage = await runInPage(program);
-    say(inNode);
-    if (inNode === '' || inNode !== inPage) failures.push(`program ${at + 1} of its README\n    in Node: ${inNode}\n    in a page: ${inPage}`);
-  }
-  return { passed: programs.length - failures.length, failed: failures.length, failures };
+/** The classes have `[Symbol.dispose]`, which a project for an earlier standard does not know. */
+const LIBRARY = '/// <reference lib="esnext.disposable" />\n';
+
+/** Makes wasm/pkg the package. The modules of the tools and of the server must be built. */
+export function layOutBindings() {
+  const source = join(root, 'wasm', 'package');
+  cpSync(source, pkg, { recursive: true });
+  describe(pkg, join(source, 'package.json'));
+  // The main module is that of the tools, under the names that programs know.
+  const read = (/** @type {string} */ path) => readFileSync(join(pkg, path), 'utf8');
+  copyFileSync(toolsFile, join(pkg, 'kvraft_wasm_bg.wasm'));
+  const script = read('tools/kvraft_tools.js').replaceAll(/kvraft_tools(?=_bg\.wasm|\.d\.ts)/g, 'kvraft_wasm');
+  writeFileSync(join(pkg, 'kvraft_wasm.js'), script);
+  writeFileSync(join(pkg, 'kvraft_wasm.d.ts'), LIBRARY + read('tools/kvraft_tools.d.ts'));
+  const types = 'server/kvraft_server.d.ts';
+  writeFileSync(join(pkg, types), LIBRARY + read(types).replace(LIBRARY, ''));
 }
 
-/** Returns the output of a program in a project that has the package installed. */
-async function runInNode(program) {
-  const project = mkdtempSync(join(tmpdir(), 'kvraft-bindings-'));
-  mkdirSync(join(project, 'node_modules'));
-  symlinkSync(pkg, join(project, 'node_modules', NAME), 'junction');
-  writeFileSync(join(project, 'program.mjs'), program);
-  const { ok, output } = await run(process.execPath, ['program.mjs'], { cwd: project, quiet: true });
-  rmSync(project, { recursive: true });
-  return ok ? plain(output).trim() : `failed: ${output}`;
-}
-
-async function runInPage(program) {
-  const map = JSON.stringify({ imports: { [NAME]: './kvraft_wasm.js' } });
-  const page = `<!doctype html><script type="importmap">${map}</script><script type="module">${program}</script>`;
-  const types = { js: 'text/javascript', wasm: 'application/wasm', html: 'text/html' };
-  const server = createServer(({ url }, response) => {
-    const file = url === '/' ? undefined : /^\/(kvraft_wasm[\w.]*)$/.exec(url ?? '')?.[1];
-    const body = url === '/' ? page : file === undefined ? undefined : readFileSync(join(pkg, file));
-    response.writeHead(body === undefined ? 404 : 200, { 'content-type': types[file?.split('.').at(-1) ?? 'html'] }).end(body);
-  });
-  await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)));
-  const { chromium } = await import('@playwright/test');
-  const browser = await chromium.launch({ executablePath: findHeadless(), args: CHROMIUM_ARGS });
-  try {
-    const tab = await browser.newPage();
-    const printed = new Promise((resolve) => {
-      tab.on('console', (message) => message.type() === 'log' && resolve(message.text()));
-      tab.on('pageerror', (error) => resolve(`failed: ${error.message}`));
-    });
-    await tab.goto(`http://127.0.0.1:${server.address().port}/`);
-    return await printed;
-  } finally {
-    await browser.close();
-    server.close();
-  }
+/** Packs wasm/pkg as `layOutBindings` has left it. */
+export async function packBindings(archive = ARCHIVE) {
+  mkdirSync(dirname(archive), { recursive: true });
+  await pack(pkg, archive);
 }
 
 if (process.argv[1] === import.meta.filename) {
   await setUpOrExit(FOR_PAGE);
-  if (!(await buildBindings())) process.exit(1);
-  say(`${pkg}: the package ${NAME}; its README.md has a program to begin with`);
+  if ((await Promise.all([buildWasm(), buildServer()])).includes(false)) process.exit(1);
+  layOutBindings();
+  await packBindings();
+  say(`${ARCHIVE}: the package kvraft-wasm; its README.md has a program to begin with`);
 }

@@ -2,14 +2,15 @@
 // and as a notebook widget. The folder is also the npm package. Vite's library mode would inline the wasm into the
 // script, which makes it a third larger and is refused by strict policies.
 import { createHash } from 'node:crypto';
-import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 import { scenarioFiles } from '../plugins/exhibits.mjs';
-import { root, runNpm, say, www } from '../run.mjs';
+import { say, www } from '../run.mjs';
 import { slim } from '../plugins/slim.mjs';
+import { describe, pack } from './archive.mjs';
 import { SITE } from './site-url.mjs';
 import { wasmFile } from './wasm.mjs';
 
@@ -31,8 +32,8 @@ export async function buildEmbed() {
   writeInto('kvraft-lab.standalone.js', await standaloneScript());
   writeInto('kvraft-lab.anywidget.mjs', await inOneFile('anywidget.ts', { format: 'es' }));
   for (const [name, text] of scenarios()) writeInto(join('scenarios', name), text);
-  describe();
-  await pack();
+  addPackageFiles();
+  await pack(embedFolder, tarball);
   say(`www/dist/embed: ${readdirSync(embedFolder).join(' ')}`);
 }
 
@@ -141,24 +142,10 @@ function scenarios() {
   return [...scenarioFiles()].map(([name, text]) => [name, JSON.stringify(JSON.parse(text))]);
 }
 
-function describe() {
-  const folder = join(www, 'package');
-  const { version } = JSON.parse(readFileSync(join(www, 'package.json'), 'utf8'));
-  const description = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  writeInto('package.json', `${JSON.stringify({ ...description, version }, null, 2)}\n`);
-  for (const name of readdirSync(folder).filter((each) => each !== 'package.json')) {
-    cpSync(join(folder, name), join(embedFolder, name), { recursive: true });
-  }
+function addPackageFiles() {
+  cpSync(join(www, 'package'), embedFolder, { recursive: true });
   copyFileSync(source('api.ts'), join(embedFolder, 'kvraft-lab.d.ts'));
-  for (const name of ['CHANGELOG.md', 'LICENSE-APACHE', 'LICENSE-MIT']) copyFileSync(join(root, name), join(embedFolder, name));
-}
-
-async function pack() {
-  const { name, version } = JSON.parse(readFileSync(join(embedFolder, 'package.json'), 'utf8'));
-  const { ok, output } = await runNpm(['pack', embedFolder, '--pack-destination', dirname(tarball)], { quiet: true });
-  if (!ok) throw new Error(`npm could not pack ${embedFolder}:\n${output}`);
-  // Remove the version from the file name: the address of a release already contains it, and links stay valid.
-  renameSync(join(dirname(tarball), `${name}-${version}.tgz`), tarball);
+  describe(embedFolder, join(www, 'package', 'package.json'));
 }
 
 function writeInto(name, content) {

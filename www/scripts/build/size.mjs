@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 
 import { cachedAtOnce } from '../plugins/offline.mjs';
 import { grouped, say, www } from '../run.mjs';
-import { wasmFile } from './wasm.mjs';
+import { serverFile, wasmFile } from './wasm.mjs';
 
 // Gzipped bytes that a reader waits for. The other figures are only printed.
 const LIMITS = {
@@ -17,6 +17,8 @@ const LIMITS = {
   core: 375_000,
   // The element in one file, with its core and all scenarios.
   element: 650_000,
+  // All that a program loads for `kvraft-wasm/server`.
+  server: 150_000,
 };
 
 /** The gzipped bytes of a first visit with the texts in the file of this name. first-picture.spec.ts shows that these suffice. */
@@ -57,11 +59,13 @@ export function checkSize() {
   const total = { firstLoad: 0, firstVisit: 0, core: 0, element: 0, tools: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0 };
   total.firstLoad = Math.max(firstLoad('english'), firstLoad('zh-cn-first'));
   for (const name of ['sw.js', ...cachedAtOnce(join(www, 'dist'))]) total.firstVisit += gzipSync(readFileSync(join(www, 'dist', name)), { level: 9 }).length;
+  total.server = [serverFile, serverFile.replace('_bg.wasm', '.js')].reduce((sum, file) => sum + gzipSync(readFileSync(file)).length, 0);
   const entry = embedEntry();
   for (const { name, path } of files) {
     const bytes = readFileSync(path);
     const zipped = gzipSync(bytes).length;
     say(`${name}: ${grouped(bytes.length)} bytes, ${grouped(zipped)} gzipped`);
+    if (name.startsWith('examples')) continue;
     if (name.startsWith('embed')) {
       if (/standalone|anywidget\.mjs/.test(name)) total.element = Math.max(total.element, zipped);
       else if (name.endsWith('.wasm')) total.embedWasm += zipped;

@@ -14,14 +14,14 @@ export const TARGET = 'wasm32-unknown-unknown';
 /** @typedef {'serve' | 'small' | 'fast'} Profile of Cargo.toml */
 
 /**
- * Every visit waits for the page's module, which runs only whole sessions. The tools are fetched on demand. Only the
- * npm package binds single servers.
- * @type {Record<'page' | 'tools' | 'bindings', Module>}
+ * Every visit waits for the page's module, which runs only whole sessions. The tools have all bindings: the page fetches
+ * them on demand, and they are the main module of the npm package. `server` is that package's small module.
+ * @type {Record<'page' | 'tools' | 'server', Module>}
  */
 const MODULES = {
-  page: { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: [] },
+  page: { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: ['session'] },
   tools: { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'] },
-  bindings: { name: 'kvraft_wasm', folder: pkg, features: ['manual', 'tools'] },
+  server: { name: 'kvraft_server', folder: join(pkg, 'server'), features: ['manual'] },
 };
 /**
  * Options of wasm-opt: smallest download. Functions with similar names compress better side by side. Inlined functions
@@ -31,6 +31,7 @@ const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-
 
 export const wasmFile = fileOf(MODULES.page);
 export const toolsFile = fileOf(MODULES.tools);
+export const serverFile = fileOf(MODULES.server);
 
 /** @param {Module} module */
 function fileOf({ name, folder }) {
@@ -62,19 +63,33 @@ export async function buildBothQuickly() {
   return (await buildQuickly('page')) && buildQuickly('tools');
 }
 
+/** Builds the optimised module of `Server`, `Clerk` and `Durable`. */
+export function buildServer() {
+  return build(MODULES.server, 'small');
+}
+
 /**
- * Builds the optimised npm package `kvraft-wasm`, with everything that the crate binds, in wasm/pkg itself.
- * @returns {Promise<boolean>} whether it is up to date now
+ * The last build of each profile. Cargo writes all modules of a profile to one file, so the next build waits for it.
+ * @type {Map<Profile, Promise<boolean>>}
  */
-export function buildBindings() {
-  return build(MODULES.bindings, 'fast');
+const lastBuilds = new Map();
+
+/**
+ * @param {Module} module
+ * @param {Profile} profile
+ */
+function build(module, profile) {
+  const start = () => buildNow(module, profile);
+  const built = lastBuilds.get(profile)?.then(start, start) ?? start();
+  lastBuilds.set(profile, built);
+  return built;
 }
 
 /**
  * @param {Module} module
  * @param {Profile} profile
  */
-async function build(module, profile) {
+async function buildNow(module, profile) {
   const { name, folder, features } = module;
   // The stamp is written last, so it marks a complete folder.
   const [stamp, wanted] = [join(folder, '.built-from'), fingerprint(module, profile)];
@@ -93,7 +108,7 @@ async function build(module, profile) {
   const bound = await run(bind, [join(targetFolder(), TARGET, profile, 'kvraft_wasm.wasm'), folder, name]);
   if (!bound.ok) return false;
   // Its package.json tells Node that the files here and in the folders below are ES modules.
-  cpSync(join(root, 'wasm', 'package'), pkg, { recursive: true });
+  cpSync(join(root, 'wasm', 'package', 'package.json'), join(pkg, 'package.json'));
   if (profile !== 'serve' && !(await optimise(fileOf(module)))) return false;
   writeFileSync(stamp, wanted);
   return true;
@@ -138,7 +153,7 @@ function fingerprint({ features }, profile) {
     'wasm',
     'wasm/bind',
   ];
-  const sources = [...crates.flatMap((crate) => [`${crate}/Cargo.toml`, `${crate}/src`]), 'wasm/package'];
+  const sources = crates.flatMap((crate) => [`${crate}/Cargo.toml`, `${crate}/src`]);
   const settings = ['Cargo.toml', 'Cargo.lock', 'www/package-lock.json', 'www/scripts/build/wasm.mjs'];
   const variables = Object.entries(process.env).filter(([name]) => /RUSTFLAGS$|^CARGO_PROFILE_/.test(name));
   const files = digestOf([...sources, ...settings].map((path) => join(root, path)));

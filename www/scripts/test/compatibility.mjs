@@ -4,6 +4,7 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { layOutBindings } from '../build/bindings.mjs';
 import { buildQuickly, pkg } from '../build/wasm.mjs';
 import { must, options, root, SetupError } from '../run.mjs';
 import { RELEASED, releasedTree } from './released.mjs';
@@ -12,6 +13,8 @@ import { RELEASED, releasedTree } from './released.mjs';
 
 /** The values of attributes. The declarations of the element say that names are added to them. */
 const OPEN = ['KvraftControls', 'KvraftLoading', 'KvraftTheme'];
+/** `unknown` has replaced `failed` where that was a wrong result. */
+const OPEN_IN_BINDINGS = ['ReplyOutcome'];
 /** The lists of custom-elements.json. */
 const LISTS = ['attributes', 'members', 'events', 'slots', 'cssParts', 'cssProperties'];
 const DECLARED = join(pkg, 'kvraft_wasm.d.ts');
@@ -50,13 +53,18 @@ export async function checkBindings() {
   // TypeScript reads only files with its own endings.
   const declared = join(old, 'kvraft_wasm.d.ts');
   copyFileSync(STORED, declared);
-  return verdict([...breaks(declared, DECLARED), ...gone(entries(old, 'wasm'), entries(root, 'wasm'))]);
+  return verdict([
+    ...breaks(declared, DECLARED, OPEN_IN_BINDINGS),
+    ...gone(entries(old, 'wasm'), entries(root, 'wasm')),
+  ]);
 }
 
 /** Stores today's interfaces of the crates and of the bindings as the released ones. */
 async function store() {
   await must('cargo', ['test', '--test', 'api', '--', '--ignored'], { env: { KVRAFT_STORE_API: '1' } });
-  if (!(await buildQuickly('bindings'))) throw new SetupError('The bindings do not compile.');
+  const modules = await Promise.all([buildQuickly('tools'), buildQuickly('server')]);
+  if (modules.includes(false)) throw new SetupError('The bindings do not compile.');
+  layOutBindings();
   writeFileSync(STORED, promised(readFileSync(DECLARED, 'utf8')));
 }
 

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { buildBothQuickly, pkg } from '../build/wasm.mjs';
+import { buildBothQuickly, buildQuickly, pkg } from '../build/wasm.mjs';
 import { options, runNode, say, www } from '../run.mjs';
 import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { checkedFiles, checkExempt, OURS } from './exempt.mjs';
@@ -12,7 +12,7 @@ import { checkedFiles, checkExempt, OURS } from './exempt.mjs';
 /** @typedef {import('./exempt.mjs').Repository} Repository */
 /** @typedef {Promise<{ ok: boolean, output: string }>} Result */
 
-const TEST = /^(tests|www\/test)\/|\.(test|spec)\.\w+$/;
+const TEST = /^(tests|wasm\/tests|www\/test)\/|\.(test|spec)\.\w+$/;
 /** The page is a project of its own, which tsc checks as a whole. */
 const OF_PAGE = /^www\/src\/.*\.[cm]?tsx?$/;
 /** The linter refuses these comments only in TypeScript. */
@@ -32,7 +32,7 @@ export async function checkFormat(repository = OURS) {
  * @returns {Result}
  */
 export async function format(repository = OURS) {
-  // With a wrong list, an exempt file that has moved would be formatted.
+  // With an outdated list, an exempt file that has moved would be formatted.
   const list = checkExempt(repository);
   return list.ok ? onCheckedFiles(repository, 'oxfmt', ['--write']) : list;
 }
@@ -96,8 +96,8 @@ async function onCheckedFiles(repository, tool, args, env = {}) {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const { write } = /** @type {{ write?: boolean }} */ (options({ write: { type: 'boolean' } }));
   await setUpOrExit(write ? ['npmPackages'] : FOR_PAGE);
-  const hasTypes = existsSync(join(pkg, 'tools', 'kvraft_tools.d.ts'));
-  if (!write && !hasTypes && !(await buildBothQuickly())) process.exit(1);
+  const hasTypes = ['tools', 'server'].every((name) => existsSync(join(pkg, name, `kvraft_${name}.d.ts`)));
+  if (!write && !hasTypes && !((await buildBothQuickly()) && (await buildQuickly('server')))) process.exit(1);
   const checks = write
     ? { format }
     : { exempt: checkExempt, format: checkFormat, lints: checkLints, types: checkTypes };

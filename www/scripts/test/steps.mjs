@@ -2,13 +2,15 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { tryBindings } from '../build/bindings.mjs';
+import { layOutBindings, packBindings } from '../build/bindings.mjs';
 import { buildGuides } from '../build/docs.mjs';
 import { buildEmbed } from '../build/embed.mjs';
+import { buildExample } from '../build/example.mjs';
 import { checkSize } from '../build/size.mjs';
-import { buildBothQuickly, buildQuickly, buildWasm } from '../build/wasm.mjs';
+import { buildBothQuickly, buildQuickly, buildServer, buildWasm } from '../build/wasm.mjs';
 import { commandFile, testPrograms } from '../cargo.mjs';
 import { run, runNode, say, www } from '../run.mjs';
+import { tryBindings } from './bindings.mjs';
 import { checkBindings, checkElement } from './compatibility.mjs';
 import { compareDigests } from './determinism.mjs';
 import { checkExempt } from './exempt.mjs';
@@ -32,8 +34,11 @@ import { buildSamples } from './samples.mjs';
  * @property {(groups: string[]) => Result} run receives the chosen groups
  */
 
-/** The test programs of the first level, besides the unit tests: the paper's tests and the course's. */
-const FIRST_PROGRAMS = ['raft', 'driver', 'service', 'labs'];
+/**
+ * The test programs of the first level: the paper's tests and the course's. They need only the engine, the simulator and
+ * the debugger, each compiled once. The tests inside the crates would compile each crate again, and the command with all that it needs.
+ */
+const FIRST_PROGRAMS = ['raft', 'driver', 'service', 'kv_server', 'labs'];
 /** The tests of the checks themselves. */
 const OF_CHECKS = ['test/lint.test.ts', 'test/compatibility.test.ts'];
 /** The groups that test the optimised modules. In a run with one of them, all others do, too. */
@@ -46,7 +51,7 @@ const DOCUMENTED = ['--workspace', '--exclude=kvraft-peers', '--exclude=kvraft-b
  * @type {Step[]}
  */
 export const STEPS = [
-  { name: 'rust units', group: 'unit', locks: 'native', run: () => rustTests(['--lib', ...named(FIRST_PROGRAMS)]) },
+  { name: 'rust units', group: 'unit', locks: 'native', run: () => rustTests(named(FIRST_PROGRAMS)) },
   { name: 'wasm build', locks: 'wasm', publishes: true, run: buildModules },
   { name: 'vite build', needs: ['wasm build'], publishes: true, run: buildPage },
   { name: 'command', locks: 'native', run: () => built(builtCommand) },
@@ -79,7 +84,8 @@ export const STEPS = [
     needs: ['wasm build'],
     run: () => moduleTests(OF_CHECKS.map((file) => `--exclude=${file}`)),
   },
-  { name: 'bindings build', locks: 'wasm', run: async () => ({ ok: await buildQuickly('bindings') }) },
+  { name: 'bindings build', needs: ['wasm build'], locks: 'wasm', publishes: true, run: buildBindings },
+  { name: 'archive, example', needs: ['vite build', 'bindings build'], publishes: true, run: addBindings },
   {
     name: 'bindings',
     group: 'wasm',
@@ -90,23 +96,23 @@ export const STEPS = [
   { name: 'element API', group: 'api', run: () => printed(checkElement) },
   { name: 'tests of checks', group: 'lint', run: () => moduleTests(OF_CHECKS) },
   { name: 'tsc', group: 'lint', needs: ['wasm build'], run: checkPageTypes },
-  { name: 'script types', group: 'lint', needs: ['wasm build'], run: () => printed(checkTypes) },
-  { name: 'oxlint', group: 'lint', needs: ['wasm build'], run: () => printed(checkLints) },
+  { name: 'script types', group: 'lint', needs: ['bindings build'], run: () => printed(checkTypes) },
+  { name: 'oxlint', group: 'lint', needs: ['bindings build'], run: () => printed(checkLints) },
   { name: 'oxfmt', group: 'lint', run: () => printed(checkFormat) },
   { name: 'cargo fmt', group: 'lint', run: () => run('cargo', ['fmt', '--all', '--check']) },
   { name: 'exempt files', group: 'lint', run: () => printed(async () => checkExempt()) },
   { name: 'determinism', group: 'release', needs: ['wasm build', 'release command'], run: compareDigests },
-  { name: 'size', group: 'release', needs: ['vite build'], run: async () => ({ ok: checkSize().length === 0 }) },
+  { name: 'size', group: 'release', needs: ['archive, example'], run: async () => ({ ok: checkSize().length === 0 }) },
   // It builds www/dist again: the later steps add the guides to that build, and test it.
   inBrowser('install', 'install', ['--project=install'], 'release command'),
   inBrowser('journeys', 'journeys', ['--project=journeys']),
-  inBrowser('e2e', 'e2e', ['--project=chromium', '--project=firefox']),
+  inBrowser('e2e', 'e2e', ['--project=chromium', '--project=firefox'], 'archive, example'),
   inBrowser('details', 'details', ['--project=details']),
   inBrowser('wasm hosts', 'tap', ['--project=tap'], 'command'),
   inBrowser('platforms', 'platforms', ['--project=platforms'], 'command'),
   inBrowser('frame budget', 'release', ['--project=published']),
   inBrowser('looks', 'looks', ['--project=looks']),
-  { name: 'guides', needs: ['vite build'], isAlone: true, publishes: true, run: () => built(buildGuides) },
+  { name: 'guides', needs: ['archive, example'], isAlone: true, publishes: true, run: () => built(buildGuides) },
   inBrowser('notes', 'notes', ['--config=playwright.notes.config.ts'], 'guides', 'sample notes'),
 ];
 
@@ -129,7 +135,7 @@ function named(programs) {
 }
 
 function otherRustTests() {
-  return rustTests(named(testPrograms().filter((name) => !FIRST_PROGRAMS.includes(name))));
+  return rustTests(['--lib', ...named(testPrograms().filter((name) => !FIRST_PROGRAMS.includes(name)))]);
 }
 
 /**
@@ -159,6 +165,17 @@ async function checkPageTypes() {
 /** @param {string[]} groups */
 async function buildModules(groups) {
   return { ok: await (groups.some((group) => OPTIMISED.includes(group)) ? buildWasm() : buildBothQuickly()) };
+}
+
+/** @param {string[]} groups */
+async function buildBindings(groups) {
+  const ok = await (groups.some((group) => OPTIMISED.includes(group)) ? buildServer() : buildQuickly('server'));
+  if (ok) layOutBindings();
+  return { ok };
+}
+
+function addBindings() {
+  return built(() => Promise.all([packBindings(), buildExample()]));
 }
 
 async function buildPage() {

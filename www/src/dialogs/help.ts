@@ -111,6 +111,7 @@ export class KvraftHelp extends LitElement {
       <nav class="guides" aria-label=${t('guides.label')}>
         <strong>${t('guides.label')}</strong>
         ${GUIDES.map((name) => html`<a href=${guideOf(name)} data-testid=${`guide-${name}`}>${t(`guides.${name}`)}</a>`)}
+        <a href=${`./examples/tabs/?lang=${document.documentElement.lang}`} data-testid="example-tabs">${t('guides.tabs')}</a>
       </nav>
       <details data-testid="help-signs">
         <summary>${t('help.signs')}</summary>

@@ -120,5 +120,6 @@ export const reference = {
   'guides.teachers': 'Teach',
   'guides.students': 'Start with your Raft',
   'guides.engineers': 'The library',
+  'guides.tabs': 'Example: a real server in each tab',
   'guides.reference': 'The element and the APIs',
 } as const;

@@ -120,5 +120,6 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'guides.teachers': '教学',
   'guides.students': '从你的 Raft 开始',
   'guides.engineers': '库',
+  'guides.tabs': '示例：每个标签页一台真实的服务器',
   'guides.reference': '元素和 API',
 };

@@ -1,0 +1,74 @@
+//! The course's tests on our servers in the simulation; their scripts are in `src/course`. Each
+//! runs with twenty seeds; `KVRAFT_SEEDS=a..b` selects others.
+
+use kvraft_debugger::course::Test;
+use kvraft_engine::raft::Bug;
+use std::ops::Range;
+
+fn seeds() -> Range<u64> {
+    let chosen = std::env::var("KVRAFT_SEEDS").unwrap_or_else(|_| "0..20".to_owned());
+    let (from, to) = chosen.split_once("..").expect("KVRAFT_SEEDS is a range such as 0..20");
+    let number = |text: &str| text.parse().expect("seeds are numbers");
+    number(from)..number(to)
+}
+
+fn assert_passes(name: &str) {
+    let (tests, mut failures) = (Test::named(name), Vec::new());
+    assert!(!tests.is_empty(), "{name} names no test");
+    for test in tests {
+        for seed in seeds() {
+            let failure = test.simulate(test.setup(seed)).err();
+            failures.extend(failure.map(|why| format!("{}, seed {seed}: {why}", test.name)));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn elections_3a() {
+    assert_passes("Hello");
+    assert_passes("3A");
+}
+
+#[test]
+fn log_3b() {
+    assert_passes("3B");
+}
+
+#[test]
+fn persistence_3c() {
+    assert_passes("3C");
+}
+
+#[test]
+fn snapshots_3d() {
+    assert_passes("3D");
+}
+
+#[test]
+fn service_4b() {
+    assert_passes("4B");
+}
+
+#[test]
+fn service_with_snapshots_4c() {
+    assert_passes("4C");
+}
+
+#[test]
+fn bugs_are_caught_by_the_scripts_and_by_the_judges() {
+    for (bug, name, code) in [
+        (Bug::SilentHeartbeats, "BasicAgree", "no-agreement"),
+        (Bug::SnapshotSentOnce, "SnapshotInstallUnreliable3D", "no-agreement"),
+        (Bug::VoteTwice, "ManyElections", "violation"),
+        (Bug::IgnoreCandidateLog, "Persist33C", "violation"),
+    ] {
+        let test = Test::named(name)[0];
+        let is_caught = |seed| {
+            let mut setup = test.setup(seed);
+            setup.bugs = setup.bugs.with(bug);
+            test.simulate(setup).is_err_and(|failure| failure.code == code)
+        };
+        assert!((0..40).any(is_caught), "{bug:?}");
+    }
+}

@@ -1,0 +1,71 @@
+/** The example with a real server in each tab. */
+import { expect, test, type BrowserContext, type Page } from '@playwright/test';
+
+const SLOWLY = { timeout: 30_000 };
+
+async function openTab(context: BrowserContext, role: RegExp): Promise<Page> {
+  const tab = await context.newPage();
+  await tab.goto('./examples/tabs/?lang=en');
+  await expect(tab.locator('#role')).toHaveText(role);
+  return tab;
+}
+
+async function leaderOf(tabs: Page[]): Promise<Page> {
+  const leaders = async () => {
+    const titles = await Promise.all(tabs.map((tab) => tab.title()));
+    return tabs.filter((_, at) => titles[at]?.endsWith('leader'));
+  };
+  let found: Page[] = [];
+  await expect.poll(async () => (found = await leaders()).length, SLOWLY).toBe(1);
+  return found[0]!;
+}
+
+async function append(tab: Page, value: string): Promise<void> {
+  await tab.getByLabel('Value').fill(value);
+  await tab.getByRole('button', { name: 'Append' }).click();
+  await expect(tab.locator('#result')).toHaveText('OK', SLOWLY);
+}
+
+test("each write takes effect once although the leader's tab is closed, and survives all tabs", async ({ context }) => {
+  test.slow();
+  let tabs: Page[] = [];
+  for (const id of [1, 2, 3]) tabs.push(await openTab(context, new RegExp(`^S${id} `)));
+  const client = await openTab(context, /This tab is a client/);
+  const values = Array.from({ length: 30 }, (_, at) => `${at},`);
+  for (const [at, value] of values.entries()) {
+    const leader = at % 10 === 5 ? await leaderOf(tabs) : undefined;
+    // Closed at the moment at which the write has reached its log.
+    const hasIt = (text: string) => document.getElementById('log')?.textContent.includes(` x ${text}`);
+    const closed = leader?.waitForFunction(hasIt, value, { polling: 1, timeout: 2000 });
+    await Promise.all([append(client, value), closed?.catch(() => undefined).then(() => leader?.close())]);
+    if (leader === undefined) continue;
+    await append(client, '');
+    tabs = [...tabs.filter((tab) => tab !== leader), await openTab(context, /^S\d /)];
+  }
+  const stored = `x = ${values.join('')}`;
+  for (const tab of tabs) await expect(tab.locator('#store')).toHaveText(stored, SLOWLY);
+
+  for (const tab of tabs) await tab.close();
+  const [first] = [await openTab(context, /no leader/), await openTab(context, /^S\d /)];
+  await first.getByRole('button', { name: 'Get' }).click();
+  await expect(first.locator('#result')).toHaveText(values.join(''), SLOWLY);
+});
+
+test('a key that is too long is refused, and the next call works', async ({ context }) => {
+  const [tab] = [await openTab(context, /^S1 /), await openTab(context, /^S2 /)];
+  await tab.getByLabel('Key').fill('k'.repeat(2000));
+  await tab.getByRole('button', { name: 'Put' }).click();
+  await expect(tab.locator('#result')).toContainText('at most 1024');
+  await tab.getByLabel('Key').fill('<b>');
+  await append(tab, '1');
+  await expect(tab.locator('#store')).toHaveText('<b> = 1');
+});
+
+test("the page's help links to the example", async ({ page }) => {
+  await page.goto('./?seed=42&lang=zh-CN');
+  await page.getByRole('button', { name: '帮助', exact: true }).click();
+  await page.getByTestId('example-tabs').click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('每个标签页一台 Raft 服务器', {
+    useInnerText: true,
+  });
+});

@@ -1,0 +1,39 @@
+//! The conversions between Rust and JavaScript that all bindings share.
+
+use crate::error::LabError;
+use kvraft_engine::sentence::{Fact, Sentence};
+use serde::Serialize;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::JsValue;
+
+#[expect(clippy::cast_precision_loss, reason = "ticks, terms and indexes stay below 2^53")]
+pub(crate) fn number(value: u64) -> f64 {
+    value as f64
+}
+
+/// A whole number from JavaScript. Anything else, and a negative number, counts as 0.
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "`as` saturates")]
+pub(crate) fn from_number(number: f64) -> u64 {
+    number as u64
+}
+
+pub(crate) fn list<T: Tsify + Serialize>(
+    items: impl Iterator<Item = T>,
+) -> Result<Vec<Ts<T>>, JsValue> {
+    items.map(|item| to_js(&item)).collect()
+}
+
+pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
+    value.into_ts().map_err(|error| LabError::said("internal", &error).into())
+}
+
+/// Reads a seed: a decimal unsigned 64-bit integer.
+pub(crate) fn seed(text: &str) -> Result<u64, LabError> {
+    let plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    text.parse().ok().filter(|_| plain).ok_or_else(|| {
+        let shown = text.chars().take(40).collect();
+        let facts = vec![("found", Fact::Name(shown)), ("greatest", Fact::Number(u64::MAX))];
+        let template = "`{found}` is not a seed; write a whole number from 0 to {greatest}.";
+        LabError::new("bad-seed", Sentence::new(template, facts))
+    })
+}

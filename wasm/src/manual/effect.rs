@@ -1,0 +1,117 @@
+//! What a server asks its driver to do, as plain data.
+
+use super::data::{Id, LogEntry, SnapshotState};
+use super::message::MessageEnvelope;
+use super::read::counter;
+use super::reply::ServerReply;
+use kvraft_engine::kv::{Execution, KvEffect, Op};
+use kvraft_engine::raft::{Write, WriteId};
+use kvraft_engine::types::NodeId;
+use serde::{Deserialize, Serialize};
+use tsify::Tsify;
+
+/// An action that a server asks its driver to carry out, in order.
+#[derive(Debug, Serialize, Tsify)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+pub enum ServerEffect {
+    PersistHardState(HardStateWrite),
+    PersistLog(LogWrite),
+    PersistSnapshot(SnapshotWrite),
+    /// The store was replaced by a snapshot.
+    Restored {
+        last: Id,
+    },
+    /// Whether the requested membership change has started; if not, why.
+    ChangeAccepted {
+        accepted: bool,
+        #[tsify(optional)]
+        reason: Option<String>,
+    },
+    /// Send a message, but only when write `after` is durable.
+    Send {
+        after: u64,
+        envelope: MessageEnvelope,
+    },
+    Reply(ServerReply),
+    /// An entry was applied to the store; `executed` is false for no-ops and duplicates.
+    Applied {
+        entry: Id,
+        executed: bool,
+    },
+    /// An event, in the words of the trace.
+    Event {
+        text: String,
+    },
+}
+
+/// Make term and vote durable, and then call `persisted(id)`.
+#[derive(Debug, Deserialize, Serialize, Tsify)]
+pub struct HardStateWrite {
+    pub id: u64,
+    #[serde(deserialize_with = "counter")]
+    pub current_term: u64,
+    #[tsify(optional)]
+    pub voted_for: Option<u32>,
+}
+
+/// Replace the log from index `first` on by `entries`, make that durable, and then call
+/// `persisted(id)`.
+#[derive(Debug, Deserialize, Serialize, Tsify)]
+pub struct LogWrite {
+    pub id: u64,
+    pub first: u64,
+    pub entries: Vec<LogEntry>,
+}
+
+/// Replace the log up to the snapshot's last entry by the snapshot, or the whole log if it does not
+/// contain that entry. Make that durable, and then call `persisted(id)`.
+#[derive(Debug, Deserialize, Serialize, Tsify)]
+pub struct SnapshotWrite {
+    pub id: u64,
+    pub snapshot: SnapshotState,
+}
+
+impl ServerEffect {
+    /// An effect of the server `server`.
+    pub fn of(server: NodeId, effect: &KvEffect) -> Self {
+        match effect {
+            KvEffect::Persist { id, write } => Self::of_write(*id, write),
+            KvEffect::Restored { last, .. } => Self::Restored { last: (*last).into() },
+            KvEffect::ChangeAccepted(outcome) => Self::ChangeAccepted {
+                accepted: outcome.is_ok(),
+                reason: outcome.as_ref().err().map(ToString::to_string),
+            },
+            KvEffect::Send { after, envelope } => {
+                Self::Send { after: after.0, envelope: envelope.into() }
+            }
+            KvEffect::Reply { client, number, reply } => {
+                Self::Reply(ServerReply::new(server, *client, *number, reply))
+            }
+            KvEffect::Applied(applied) => Self::Applied {
+                entry: applied.id.into(),
+                executed: applied.outcome == Execution::Executed,
+            },
+            KvEffect::RaftEvent(event) => Self::Event { text: format!("{server} {event}") },
+        }
+    }
+
+    fn of_write(WriteId(id): WriteId, write: &Write<Op>) -> Self {
+        match write {
+            Write::HardState { current_term, voted_for } => {
+                let voted_for = voted_for.map(|server| server.0);
+                Self::PersistHardState(HardStateWrite {
+                    id,
+                    current_term: current_term.0,
+                    voted_for,
+                })
+            }
+            Write::Log { first, entries } => {
+                let entries = entries.iter().map(Into::into).collect();
+                Self::PersistLog(LogWrite { id, first: first.0, entries })
+            }
+            Write::Snapshot(snapshot) => {
+                Self::PersistSnapshot(SnapshotWrite { id, snapshot: (&**snapshot).into() })
+            }
+        }
+    }
+}

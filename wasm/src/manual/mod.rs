@@ -1,0 +1,20 @@
+//! A server, a Clerk and a disk that do nothing by themselves. The caller is their clock and their
+//! network.
+//!
+//! All that crosses is plain data, which the caller can keep, copy, reorder or drop. Every argument
+//! is `read` strictly before anything changes.
+
+mod clerk;
+mod clock;
+mod data;
+mod durable;
+mod effect;
+mod message;
+mod options;
+mod read;
+mod reply;
+mod server;
+
+pub use clerk::Clerk;
+pub use durable::Durable;
+pub use server::Server;

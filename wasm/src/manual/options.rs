@@ -1,0 +1,109 @@
+//! The options of a server, and the server that they describe.
+
+use super::data::{DurableState, distinct};
+use super::durable::check_terms;
+use crate::convert;
+use crate::error::LabError;
+use kvraft_engine::kv::{KvConfig, KvError, KvServer};
+use kvraft_engine::raft::{self, BugSet, Config, Limits, Membership};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::sentence::{Fact, Sentence};
+use kvraft_engine::types::NodeId;
+use serde::Deserialize;
+use tsify::Tsify;
+
+/// The name of the argument in errors.
+pub const WHAT: &str = "server options";
+
+/// How a server starts. `durable` is the content of its disk; leave it out for a new server.
+#[derive(Debug, Deserialize, Tsify)]
+pub struct ServerOptions {
+    pub id: u32,
+    /// The servers that found the cluster, this one included. Give the same list at every restart,
+    /// also after the members have changed. A server that is to be added later gets `[]`: then it
+    /// starts no election until the leader has made it a voter.
+    pub servers: Vec<u32>,
+    /// The seed of its random election timeouts, as a decimal string.
+    #[tsify(optional)]
+    pub seed: Option<String>,
+    /// In ticks; 150 by default.
+    #[tsify(optional)]
+    pub election_timeout_min: Option<u32>,
+    /// In ticks; 300 by default.
+    #[tsify(optional)]
+    pub election_timeout_max: Option<u32>,
+    /// In ticks; 50 by default. It must be shorter than `election_timeout_min`.
+    #[tsify(optional)]
+    pub heartbeat_interval: Option<u32>,
+    /// The maximum bytes of entries, or of a snapshot, in one message. A larger entry is sent alone.
+    #[tsify(optional)]
+    pub message_bytes: Option<u32>,
+    /// A follower that lacks at most this many entries at a compaction receives those, and not the
+    /// snapshot; 0 by default.
+    #[tsify(optional)]
+    pub lag_entries: Option<u32>,
+    /// The server compacts its log whenever it has applied this many bytes of entries. By default
+    /// only `compact()` does that.
+    #[tsify(optional)]
+    pub max_raft_state: Option<u32>,
+    /// The store remembers the last reply to this many clients; by default to all, for ever. Set it
+    /// on all servers or on none. Then writes must come from a `Clerk`, which opens a session.
+    #[tsify(optional)]
+    pub sessions_max: Option<u32>,
+    /// PreVote, CheckQuorum, leader stickiness and leases; off by default. For leases to be safe, all
+    /// servers need this option, and the same `election_timeout_min`.
+    #[serde(default)]
+    #[tsify(optional)]
+    pub production: bool,
+    #[tsify(optional)]
+    pub durable: Option<DurableState>,
+}
+
+impl ServerOptions {
+    pub fn start(self) -> Result<KvServer, LabError> {
+        let (membership, config) = (self.founders()?, self.config()?);
+        let seed = self.seed.as_deref().map_or(Ok(1), convert::seed)?;
+        let durable = self.durable.unwrap_or_default();
+        check_terms(&durable).map_err(|wrong| wrong.in_field("durable").in_argument(WHAT))?;
+        let (id, rng) = (NodeId(self.id), Rng::new(seed).fork(self.id.into()));
+        let raft = raft::Server::new(id, membership, config, BugSet::NONE, durable.into(), rng);
+        let size = |given: Option<u32>| given.map(|size| size as usize);
+        let kv = KvConfig {
+            max_raft_state: self.max_raft_state.map(u64::from),
+            sessions_max: size(self.sessions_max),
+        };
+        let mut limits = Limits::default();
+        limits.message_bytes = size(self.message_bytes);
+        limits.lag_entries = size(self.lag_entries).unwrap_or(limits.lag_entries);
+        Ok(KvServer::start(raft, kv).map_err(stopped)?.with_limits(limits))
+    }
+
+    fn founders(&self) -> Result<Membership, LabError> {
+        if !self.servers.is_empty() && !self.servers.contains(&self.id) {
+            let template = "Server {server} is not one of the servers given. To add it to a \
+                            running cluster, start it with `servers: []`.";
+            let facts = vec![("server", Fact::Number(self.id.into()))];
+            return Err(LabError::new("bad-options", Sentence::new(template, facts)));
+        }
+        Ok(Membership::new(distinct(WHAT, &self.servers)?))
+    }
+
+    fn config(&self) -> Result<Config, LabError> {
+        let default = if self.production { Config::production() } else { Config::default() };
+        let or = |given: Option<u32>, default: u64| given.map_or(default, u64::from);
+        let config = Config {
+            election_timeout_min: or(self.election_timeout_min, default.election_timeout_min),
+            election_timeout_max: or(self.election_timeout_max, default.election_timeout_max),
+            heartbeat_interval: or(self.heartbeat_interval, default.heartbeat_interval),
+            ..default
+        };
+        config.validate().map_err(|error| LabError::said("bad-options", &error))?;
+        Ok(config)
+    }
+}
+
+/// The error of a server that cannot start, or has stopped.
+pub fn stopped(error: KvError) -> LabError {
+    let code = if matches!(error, KvError::Config(_)) { "bad-options" } else { "bad-snapshot" };
+    LabError::said(code, &error)
+}

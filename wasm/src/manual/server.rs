@@ -1,0 +1,227 @@
+//! One server.
+
+use super::clock::Clock;
+use super::data::{ClientRequest, LogEntry, Members, check_lengths, distinct};
+use super::effect::ServerEffect;
+use super::message::MessageEnvelope;
+use super::options::{self, ServerOptions, stopped};
+use super::read::{Wrong, read};
+use crate::convert::{list, number, to_js};
+use kvraft_engine::kv::{KvEffect, KvInput, KvServer, Op};
+use kvraft_engine::raft::{self, Change, Input, WriteId};
+use kvraft_engine::types::{LogIndex, NodeId};
+use serde::Serialize;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::*;
+
+/// A KV server with its Raft server inside.
+///
+/// Call an input, then `take_effects()`, and carry out the effects in order. Make each write
+/// durable and then call `persisted(id)`. Send a message once write `after` is durable, by passing
+/// its envelope to `receive` of another server.
+///
+/// A wrong argument throws a `LabError` that names it, and changes nothing.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct Server {
+    core: KvServer,
+    clock: Clock,
+    /// The effects that the caller has not taken yet.
+    effects: Vec<KvEffect>,
+    /// The last write among the effects that it has taken.
+    taken_write: WriteId,
+}
+
+/// An entry of a server's log, with its index.
+#[derive(Debug, Serialize, Tsify)]
+pub struct IndexedEntry {
+    index: u64,
+    term: u64,
+    #[tsify(optional)]
+    request: Option<ClientRequest>,
+    #[tsify(optional)]
+    members: Option<Members>,
+}
+
+#[wasm_bindgen]
+impl Server {
+    /// Starts or restarts a server with the content of `durable`. Throws `bad-snapshot` for a
+    /// snapshot that cannot be decoded.
+    #[wasm_bindgen(constructor)]
+    pub fn new(options: &Ts<ServerOptions>) -> Result<Self, JsValue> {
+        let core = read::<ServerOptions>(options::WHAT, &options.js_value())?.start()?;
+        Ok(Self { core, clock: Clock::default(), effects: Vec::new(), taken_write: WriteId(0) })
+    }
+
+    /// Advances its clock by `elapsed` ticks; fractions add up. Its timer may fire. Call it before
+    /// any other input when time has passed: a leader that does not know the time may trust a lease
+    /// that is over.
+    pub fn tick(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "number")] elapsed: &JsValue,
+    ) -> Result<(), JsValue> {
+        let elapsed = self.clock.advance(elapsed)?;
+        self.step(Input::Tick { elapsed });
+        Ok(())
+    }
+
+    /// Delivers a message. A well-formed message that makes no sense is ignored, with an event that
+    /// says why. If the leader's snapshot cannot be decoded, the server stops for good, and this
+    /// throws `bad-snapshot` from then on.
+    pub fn receive(&mut self, envelope: &Ts<MessageEnvelope>) -> Result<(), JsValue> {
+        let envelope: MessageEnvelope = read("message", &envelope.js_value())?;
+        let input = KvInput::Raft(Input::Receive(envelope.into()));
+        Ok(self.core.try_step(input, &mut self.effects).map_err(stopped)?)
+    }
+
+    /// Delivers a client's request. It is proposed to Raft if this server is leader, and refused
+    /// otherwise. A key has at most 1,024 bytes, and a value at most 1 MiB.
+    pub fn propose(&mut self, request: &Ts<ClientRequest>) -> Result<(), JsValue> {
+        let request: Op = read::<ClientRequest>("request", &request.js_value())?.into();
+        check_lengths(&request.command)?;
+        self.core.step(KvInput::Request(request), &mut self.effects);
+        Ok(())
+    }
+
+    /// Fires its election timer now. A leader has none and does nothing. With `production`, the
+    /// election waits until no leader's lease can rely on this server.
+    pub fn election_timeout(&mut self) {
+        self.step(Input::ElectionTimeout);
+    }
+
+    /// Transfers leadership to `server`, and returns whether that has started. It does not start if
+    /// this server is not leader, or if `server` is not another voter.
+    pub fn transfer_leadership(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "number")] server: &JsValue,
+    ) -> Result<bool, JsValue> {
+        let (to, before) = (NodeId(read("server", server)?), self.effects.len());
+        self.step(Input::TransferLeadership { to });
+        let has_started =
+            |it| matches!(it, &KvEffect::RaftEvent(raft::Event::TransferStarted { .. }));
+        Ok(self.effects[before..].iter().any(has_started))
+    }
+
+    /// Changes the members of the cluster. The effect `change-accepted` says whether the change has
+    /// started, and `members()` shows its progress. Start each new server with `servers: []`.
+    pub fn change_membership(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "number[] | Uint32Array")] voters: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number[] | Uint32Array")] learners: &JsValue,
+    ) -> Result<(), JsValue> {
+        let lists: [Vec<u32>; 2] = [read("voters", voters)?, read("learners", learners)?];
+        let mut voters = distinct("members", &lists.concat())?;
+        let learners = voters.split_off(lists[0].len());
+        self.step(Input::ChangeMembership(Change { voters, learners }));
+        Ok(())
+    }
+
+    /// Takes a snapshot of the applied state, and removes the log up to there. With the option
+    /// `max_raft_state`, the server does that by itself.
+    pub fn compact(&mut self) {
+        self.core.step(KvInput::Compact, &mut self.effects);
+    }
+
+    /// Reports that write `id` and all writes before it are durable.
+    pub fn persisted(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "number")] id: &JsValue,
+    ) -> Result<(), JsValue> {
+        let (id, WriteId(last)) = (read("id of the write", id)?, self.last_write());
+        if last < id {
+            let wrong = Wrong::because(format!("is {id}, but this server's last write is {last}"));
+            return Err(wrong.in_argument("id of the write").into());
+        }
+        self.step(Input::Persisted(WriteId(id)));
+        Ok(())
+    }
+
+    /// The effects of all inputs since the last call, in order.
+    pub fn take_effects(&mut self) -> Result<Vec<Ts<ServerEffect>>, JsValue> {
+        let id = self.core.raft().id();
+        let taken = list(self.effects.iter().map(|effect| ServerEffect::of(id, effect)))?;
+        self.taken_write = self.last_write();
+        self.effects.clear();
+        Ok(taken)
+    }
+
+    /// Its id.
+    pub fn id(&self) -> u32 {
+        self.core.raft().id().0
+    }
+
+    /// Its role: `follower`, `pre-candidate`, `candidate` or `leader`.
+    pub fn role(&self) -> String {
+        let role = match self.core.raft().role() {
+            raft::Role::Follower { .. } => "follower",
+            raft::Role::PreCandidate { .. } => "pre-candidate",
+            raft::Role::Candidate { .. } => "candidate",
+            raft::Role::Leader(_) => "leader",
+        };
+        role.to_owned()
+    }
+
+    /// The leader of its term, if it knows one.
+    pub fn leader(&self) -> Option<u32> {
+        self.core.raft().leader().map(|leader| leader.0)
+    }
+
+    /// The members by the last such entry in its log, which may not be committed yet.
+    pub fn members(&self) -> Result<Ts<Members>, JsValue> {
+        to_js(&self.core.raft().membership().into())
+    }
+
+    /// Its current term.
+    pub fn term(&self) -> f64 {
+        number(self.core.raft().current_term().0)
+    }
+
+    /// Its commit index.
+    pub fn commit_index(&self) -> f64 {
+        number(self.core.raft().commit_index().0)
+    }
+
+    /// Ticks until its timer fires.
+    pub fn timer(&self) -> f64 {
+        number(self.core.raft().timer())
+    }
+
+    /// The entries of its log after its snapshot; with `from`, only those from that index on.
+    pub fn log(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "number")] from: &JsValue,
+    ) -> Result<Vec<Ts<IndexedEntry>>, JsValue> {
+        let (log, from) = (self.core.raft().log(), read::<Option<u64>>("index", from)?);
+        let indexes = log.first_index().0.max(from.unwrap_or(0))..=log.last_index().0;
+        list(indexes.filter_map(|index| {
+            let LogEntry { term, request, members } = log.entry(LogIndex(index))?.into();
+            Some(IndexedEntry { index, term, request, members })
+        }))
+    }
+
+    /// The keys in its own store, in order. Like `read_local`, this may be stale.
+    pub fn keys(&self) -> Vec<String> {
+        self.core.store().iter().map(|(key, _)| key.to_string()).collect()
+    }
+
+    /// The value of `key` in its own store, without asking other servers: this may be a stale read.
+    pub fn read_local(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "string")] key: &JsValue,
+    ) -> Result<Option<String>, JsValue> {
+        Ok(self.core.store().get(&read::<String>("key", key)?).map(ToString::to_string))
+    }
+}
+
+impl Server {
+    fn step(&mut self, input: Input<Op>) {
+        self.core.step(KvInput::Raft(input), &mut self.effects);
+    }
+
+    /// The last write that it has asked for.
+    fn last_write(&self) -> WriteId {
+        let id =
+            |it: &KvEffect| if let KvEffect::Persist { id, .. } = it { Some(*id) } else { None };
+        self.effects.iter().rev().find_map(id).unwrap_or(self.taken_write)
+    }
+}

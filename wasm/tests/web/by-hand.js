@@ -1,0 +1,354 @@
+// Tests `Server`, `Clerk` and `Durable` as a JavaScript program uses them, message by message. store.rs runs them.
+
+let Server, Clerk, Durable;
+const tests = [];
+const test = (title, run) => tests.push([title, run]);
+
+export function failuresByHand(classes) {
+  ({ Server, Clerk, Durable } = classes);
+  return tests.flatMap(([title, run]) => {
+    try {
+      run();
+      return [];
+    } catch (error) {
+      return [`${title}: ${error.message}`];
+    }
+  });
+}
+
+function equal(found, expected) {
+  const [a, b] = [JSON.stringify(found), JSON.stringify(expected)];
+  if (a !== b) throw new Error(`expected ${b}, found ${a}`);
+}
+
+/** The call must throw a LabError with this code, whose message has these words. */
+function throws(call, words, code = 'bad-options') {
+  try {
+    call();
+  } catch (error) {
+    equal([error.name, error.code, error.message.includes(words) || error.message], ['LabError', code, true]);
+    return error;
+  }
+  throw new Error(`nothing was thrown; expected "${words}"`);
+}
+
+const put = (key, value) => ({ put: { key, value } });
+const start = (more) => new Server({ id: 1, servers: [1, 2, 3], ...more });
+
+/** Servers whose writes are durable at once. S1 leads. */
+class Cluster {
+  servers = new Map();
+  disks = new Map();
+  replies = [];
+  reaches = () => true;
+
+  constructor(founders, options = {}) {
+    Object.assign(this, { founders, options });
+    for (const id of founders) this.start(id);
+    this.at(1).election_timeout();
+    this.settle();
+  }
+
+  at = (id) => this.servers.get(id);
+
+  start(id) {
+    if (!this.disks.has(id)) this.disks.set(id, new Durable());
+    const servers = this.founders.includes(id) ? this.founders : [];
+    this.servers.set(id, new Server({ id, servers, durable: this.disks.get(id).state(), ...this.options }));
+  }
+
+  settle() {
+    for (let isBusy = true; isBusy;) {
+      isBusy = false;
+      for (const [id, server] of this.servers) {
+        for (const effect of server.take_effects()) {
+          isBusy = true;
+          const { kind, envelope } = effect;
+          if (kind.startsWith('persist-')) server.persisted(this.disks.get(id).apply(effect));
+          if (kind === 'send' && this.reaches(envelope)) this.at(envelope.to)?.receive(envelope);
+          if (kind === 'reply') this.replies.push(effect);
+        }
+      }
+    }
+  }
+
+  wait(ticks) {
+    for (let left = ticks; left > 0; left -= 10) {
+      for (const server of this.servers.values()) server.tick(10);
+      this.settle();
+    }
+  }
+
+  /** The reply to a request, if it comes at once. */
+  ask(id, request) {
+    this.at(id).propose(request);
+    this.settle();
+    return this.replies.pop();
+  }
+
+  /** Carries out the Clerk's effects until it has none. Returns the result of its call, if it has returned. */
+  serve(clerk) {
+    for (let [effect] = clerk.take_effects(); effect !== undefined; [effect] = clerk.take_effects()) {
+      if (effect.kind === 'return') return effect;
+      const reply = this.ask(effect.to, effect.request);
+      if (reply !== undefined) clerk.receive(reply);
+    }
+    return undefined;
+  }
+
+  call(clerk, command) {
+    clerk.call(command);
+    return this.serve(clerk);
+  }
+}
+
+test('a Put commits with a majority, and a heartbeat repairs the lost message', () => {
+  const cluster = new Cluster([1, 2, 3]);
+  cluster.reaches = ({ to }) => to !== 3;
+  equal(cluster.ask(1, { client: 1, number: 1, command: put('x', '1') }).outcome, 'ok');
+  const values = () => [1, 2, 3].map((id) => cluster.at(id).read_local('x') ?? null);
+  equal(values(), ['1', null, null]);
+  cluster.reaches = () => true;
+  cluster.wait(150);
+  equal(values(), ['1', '1', '1']);
+});
+
+test('a follower refuses with a hint', () => {
+  const { outcome, text, hint } = new Cluster([1, 2, 3]).ask(2, { client: 1, number: 1, command: put('x', '1') });
+  equal([outcome, text, hint], ['retry', 'ErrWrongLeader(S1)', 1]);
+});
+
+test('a server shows its leader, members, log and keys', () => {
+  const [cluster, clerk] = [new Cluster([1, 2]), new Clerk({ id: 7, servers: [1] })];
+  for (const key of ['b', 'a']) cluster.call(clerk, put(key, '1'));
+  const [leader, follower] = cluster.servers.values();
+  equal([follower.id(), follower.leader(), start().leader()], [2, 1, undefined]);
+  equal(follower.members(), { voters: [1, 2], outgoing: [], learners: [] });
+  equal(leader.keys(), ['a', 'b']);
+  equal(leader.log(3), [{ index: 3, term: 1, request: { client: 7, number: 2, command: put('a', '1') } }]);
+  equal([leader.log().length, leader.log(9).length], [3, 0]);
+  equal([leader.transfer_leadership(9), leader.transfer_leadership(2)], [false, true]);
+});
+
+test('servers compact by themselves, and restart from what `Durable` has kept', () => {
+  const [cluster, clerk] = [new Cluster([1, 2, 3], { max_raft_state: 100 }), new Clerk({ servers: [1, 2, 3] })];
+  for (let count = 0; count < 20; count++) cluster.call(clerk, { append: { key: 'x', value: 'a' } });
+  equal([cluster.at(1).log().length < 8, cluster.disks.get(2).state().log.length < 8], [true, true]);
+  for (const id of [1, 2, 3]) cluster.start(id);
+  cluster.wait(1000);
+  equal(cluster.call(clerk, { get: { key: 'x' } }).text, 'a'.repeat(20));
+});
+
+test('new servers wait until they are added, and the Clerk finds them', () => {
+  const [cluster, clerk] = [new Cluster([1], { production: true }), new Clerk({ servers: [1] })];
+  cluster.call(clerk, put('x', 'kept'));
+  for (const id of [2, 3]) cluster.start(id);
+  cluster.wait(1000);
+  equal([cluster.at(2).term(), cluster.at(3).term()], [0, 0]);
+  cluster.at(1).change_membership([1, 2, 3], []);
+  cluster.wait(300);
+  cluster.at(1).transfer_leadership(3);
+  cluster.wait(100);
+  equal(cluster.at(3).role(), 'leader');
+  equal(cluster.call(clerk, { get: { key: 'x' } }).text, 'kept');
+  throws(() => start({ id: 4 }), 'start it with `servers: []`');
+});
+
+test('a change that is refused says why', () => {
+  const server = start();
+  server.change_membership(new Uint32Array([1, 2]), []);
+  const [{ accepted, reason }] = server.take_effects();
+  equal([accepted, /leader/.test(reason)], [false, true]);
+});
+
+test('fractions of ticks add up', () => {
+  for (const [elapsed, times] of [
+    [0.5, 200],
+    [0.1, 1000],
+    [12.5, 8],
+  ]) {
+    const server = start();
+    const before = server.timer();
+    for (let count = 0; count < times; count++) server.tick(elapsed);
+    equal(before - server.timer(), 100);
+  }
+});
+
+test('wrong options are named', () => {
+  const log = (...terms) => terms.map((term) => ({ term }));
+  for (const [options, words] of [
+    [
+      { durable: { current_term: 7, log: [], votedFor: 2 } },
+      '`durable.votedFor` is an unknown key; the nearest is `voted_for`',
+    ],
+    [{ disk: {} }, '`disk` is an unknown key; expected id, servers'],
+    [{ electionTimeoutMin: 5000 }, 'the nearest is `election_timeout_min`'],
+    [{ seed: 7 }, '`seed` must be a string, not 7'],
+    [{ id: '1' }, '`id` must be a whole number from 0 to 4294967295, not the string "1"'],
+    [{ id: undefined }, '`id` is missing'],
+    [{ servers: [1, 2, 2] }, 'server 2 is named twice'],
+    [{ servers: [1, 2.5] }, '`servers[1]` must be a whole number'],
+    [{ servers: '123' }, '`servers` must be an array'],
+    [{ production: 'false' }, '`production` must be true or false'],
+    [{ heartbeat_interval: 1000 }, '`heartbeat_interval` (1000) must be smaller'],
+    [{ sessions_max: 0 }, '`sessions_max` is 0'],
+    [{ durable: new Durable() }, '`durable` must be plain data'],
+    [{ durable: Promise.resolve() }, '`durable.current_term` is missing'],
+    [{ durable: '{}' }, '`durable` must be an object'],
+    [{ durable: { current_term: 0, log: log(1) } }, '`durable.current_term` is 0, but the last entry has term 1'],
+    [{ durable: { current_term: 2, log: log(2, 1) } }, '`durable.log[1].term` is 1, after an entry of term 2'],
+    [{ durable: { current_term: 2 ** 53 - 1, log: [] } }, '`durable.current_term` must be at most'],
+  ]) {
+    throws(() => start(options), words);
+  }
+  equal(
+    throws(() => start({ durable: { current_term: 1, log: [{ trem: 1 }] } }), '`term`').path,
+    'durable.log[0].trem',
+  );
+  throws(() => new Server(), 'it must be an object, not undefined');
+  throws(() => new Clerk({ servers: [] }), '`servers` must name at least one server');
+  throws(() => new Clerk({ servers: [1], giveUpAfter: 5 }), 'the nearest is `give_up_after`');
+  const snapshot = { last: { index: 1, term: 1 }, members: { voters: [1] }, data: [75, 86] };
+  throws(() => start({ durable: { current_term: 1, log: [], snapshot } }), 'cannot be decoded', 'bad-snapshot');
+});
+
+test('a wrong argument is named, and changes nothing', () => {
+  const cluster = new Cluster([1]);
+  const server = cluster.at(1);
+  const state = () => [server.term(), server.timer(), server.log(), server.take_effects()];
+  const propose =
+    (command, number = 1) =>
+    () =>
+      server.propose({ client: 1, number, command });
+  const receive =
+    (message, term = 9) =>
+    () =>
+      server.receive({ from: 2, to: 1, term, message });
+  const before = state();
+  for (const [call, words, code] of [
+    ...[-1, NaN, Infinity, '5', undefined].map((ticks) => [() => server.tick(ticks), 'The elapsed time']),
+    ...[-1, 0.5, undefined, 99].map((id) => [() => server.persisted(id), 'The id of the write']),
+    [() => server.transfer_leadership(1.5), 'not 1.5'],
+    [() => server.change_membership([1, -2], []), 'The voters cannot be read: `[1]` must be'],
+    [() => server.change_membership([1, 2]), 'The learners cannot be read: it must be an array'],
+    [() => server.change_membership([1, 2], [2]), 'server 2 is named twice'],
+    [() => server.read_local(1), 'The key cannot be read: it must be a string'],
+    [propose(put('x', '1'), 2n ** 60n), '`number` must be a whole number from 0 to 9007199254740991'],
+    [propose(put('x', '1'), 2 ** 60), '`number` must be a whole number'],
+    [propose({ putat: { key: 'x', value: '', version: 2n ** 60n } }), '`command.putat.version` must be'],
+    [propose(put('x', 1)), '`command.put.value` must be a string, not 1'],
+    [propose(put('k' + '😀'.slice(0, 1), '1')), '`command.put.key` has half of a surrogate pair'],
+    [propose({ get: { key: 'x', via: 'indx' } }), '`command.get.via` cannot be `indx`; the nearest is `index`'],
+    [propose({ Put: { key: 'x', value: '1' } }), 'the nearest is `put`'],
+    [propose({ ...put('x', '1'), get: { key: 'x' } }), '`command` must have one key'],
+    [propose(put('k'.repeat(1025), '')), 'at most 1024', 'key-too-long'],
+    [propose(put('x', 'v'.repeat(2 ** 20 + 1))), 'at most 1048576', 'value-too-long'],
+    [receive({ Nonsense: {} }), '`message` cannot be `Nonsense`'],
+    [receive({ TimeoutNow: {} }, -3), 'The message cannot be read: `term` must be'],
+    [receive({ TimeoutNow: {} }, 2 ** 53 - 1), '`term` must be at most'],
+    [receive({ RequestVote: { last: { index: 0, term: 0 }, trasnfer: true } }), 'the nearest is `transfer`'],
+  ]) {
+    throws(call, words, code);
+    equal(state(), before);
+  }
+  equal(cluster.ask(1, { client: 1, number: 1n, command: put('\ufffd😀', '') }).outcome, 'ok');
+});
+
+test('the highest numbers that a server accepts never make `take_effects` throw', () => {
+  const [safe, counter] = [Number.MAX_SAFE_INTEGER, 2 ** 52];
+  const last = { index: counter, term: counter };
+  for (const message of [
+    { RequestPreVote: { last, round: safe } },
+    { AppendEntries: { prev: last, entries: [], leader_commit: safe, round: safe } },
+    { AppendEntriesAccepted: { match_index: safe, round: safe } },
+    { AppendEntriesRefused: { prev_index: safe, conflict_index: safe, round: safe } },
+    { InstallSnapshot: { last, members: { voters: [1] }, offset: safe, chunk: [], done: true } },
+    { InstallSnapshotResponse: { last, next_offset: safe } },
+    { ReadIndex: { id: safe } },
+  ]) {
+    for (const term of [1, counter]) {
+      const server = new Cluster([1, 2, 3]).at(1);
+      server.receive({ from: 2, to: 1, term, message });
+      server.tick(1000);
+      equal(server.take_effects().length > 0, true);
+    }
+  }
+});
+
+test('a message that makes no sense is ignored, with an event', () => {
+  const [server, vote] = [start(), { RequestVote: { last: { index: 9, term: 9 } } }];
+  server.receive({ from: 7, to: 1, term: 0, message: { RequestVoteResponse: { granted: true } } });
+  server.receive({ from: 1, to: 1, term: 9, message: vote });
+  server.receive({ from: 2, to: 3, term: 9, message: vote });
+  equal(
+    server.take_effects().map(({ text }) => text),
+    [
+      'S1 ignores message from S7: old answer',
+      'S1 ignores message from S1: not from another member',
+      'S1 ignores message from S2: not addressed to it',
+    ],
+  );
+});
+
+test('`Durable` refuses a write that cannot follow the others', () => {
+  const disk = new Durable({ current_term: 2, log: [{ term: 2 }] });
+  const apply = (write) => () => disk.apply({ id: 1, ...write });
+  throws(apply({ kind: 'persist-log', first: 3, entries: [] }), 'expected 1 to 2', 'write-out-of-order');
+  throws(apply({ kind: 'persist-hard-state', current_term: 1 }), 'the state has term 2', 'write-out-of-order');
+  throws(apply({ kind: 'persist-hard-state', current_term: 3, votedFor: 1 }), '`votedFor` is an unknown key');
+  throws(apply({ kind: 'event', text: '' }), '`kind` must be persist-hard-state');
+  throws(() => disk.apply(), '`kind` must be persist-hard-state');
+  equal(disk.state(), { current_term: 2, log: [{ term: 2 }] });
+});
+
+test('a result has its value, version or error as fields', () => {
+  const [cluster, clerk] = [new Cluster([1]), new Clerk({ servers: [1] })];
+  const fields = (command) => Object.values(cluster.call(clerk, command)).filter((field) => field !== undefined);
+  equal(fields({ get: { key: 'x' } }), ['return', 'failed', 'ErrNoKey', 'ErrNoKey']);
+  equal(fields(put('x', 'a b')), ['return', 'ok', '']);
+  equal(fields({ get: { key: 'x', via: 'version' } }), ['return', 'value', 'a b', 1]);
+  equal(fields({ putat: { key: 'x', value: '', version: 5 } }), ['return', 'failed', 'ErrVersion(1)', 'ErrVersion', 1]);
+  equal(cluster.call(clerk, { cas: { key: 'x', expected: '', new: '' } }).actual, 'a b');
+});
+
+test('an outcome that nobody knows is `unknown`', () => {
+  const cluster = new Cluster([1, 2, 3]);
+  const outcome = ({ outcome, error }) => `${outcome} ${error}`;
+  const ask = (number) => cluster.ask(1, { client: 2, number, command: put('y', '1') });
+  equal([ask(1), ask(2), ask(1)].map(outcome).at(-1), 'unknown ErrOutdated');
+
+  // S2 and S3 store the write, but S1 does not hear of that, and loses its leadership.
+  const clerk = new Clerk({ servers: [1, 2, 3], give_up_after: 500 });
+  cluster.reaches = ({ to }) => to !== 1;
+  cluster.call(clerk, { putat: { key: 'x', value: 'mine', version: 0 } });
+  cluster.reaches = () => true;
+  cluster.at(2).election_timeout();
+  cluster.settle();
+  clerk.tick(150);
+  equal([outcome(cluster.serve(clerk)), cluster.at(2).read_local('x')], ['unknown ErrMaybe', 'mine']);
+
+  clerk.call(put('z', '1'));
+  clerk.tick(500);
+  equal(outcome(clerk.take_effects().at(-1)), 'unknown ErrTimeout');
+
+  const small = new Cluster([1], { sessions_max: 1 });
+  const [first, second] = [new Clerk({ servers: [1] }), new Clerk({ servers: [1] })];
+  const results = [first, second, first, first].map((each) => outcome(small.call(each, put('x', '1'))));
+  equal(results, ['ok undefined', 'ok undefined', 'unknown ErrNoSession', 'ok undefined']);
+});
+
+test('a Clerk has a new id, makes one call at a time, and takes only its own replies', () => {
+  const cluster = new Cluster([1]);
+  for (const value of ['before', 'after']) cluster.call(new Clerk({ servers: [1] }), put('w', value));
+  equal(cluster.at(1).read_local('w'), 'after');
+
+  const clerk = new Clerk({ id: 5, servers: [1] });
+  clerk.call(put('x', '1'));
+  throws(() => clerk.call(put('x', '2')), 'one call at a time', 'call-under-way');
+  const reply = cluster.ask(1, { client: 6, number: 1, command: put('y', '1') });
+  clerk.receive(reply);
+  throws(() => clerk.receive({ ...reply, outcome: 'failed' }), 'do not fit its `outcome`');
+  equal([clerk.is_busy(), clerk.timer(), cluster.serve(clerk).outcome], [true, 150, 'ok']);
+  cluster.call(clerk, put('x', '2'));
+  throws(() => cluster.call(new Clerk({ id: 5, servers: [1] }), put('x', '3')), 'had the id 5', 'client-id-reused');
+});

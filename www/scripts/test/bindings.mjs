@@ -1,0 +1,102 @@
+// Tries the package `kvraft-wasm` as a user would: installs its archive into a new project, and runs the programs of its
+// README, unchanged, in Node and in Vite's development server. Each must print what the README shows.
+import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { CHROMIUM_ARGS, findHeadless } from '../browser.mjs';
+import { packBindings } from '../build/bindings.mjs';
+import { plain, run, runNode, runNpm, www } from '../run.mjs';
+
+/** @returns {Promise<import('./outcome.mjs').Outcome>} */
+export async function tryBindings() {
+  const project = realpathSync(mkdtempSync(join(tmpdir(), 'kvraft-bindings-')));
+  try {
+    const checks = await checksIn(project);
+    const failures = checks.flatMap(([what, found, expected]) =>
+      found === expected ? [] : [`${what}\n    expected: ${expected}\n    found: ${found}`],
+    );
+    return { passed: checks.length - failures.length, failed: failures.length, failures };
+  } finally {
+    rmSync(project, { recursive: true });
+  }
+}
+
+/**
+ * @param {string} project an empty folder
+ * @returns {Promise<[what: string, found: string, expected: string][]>}
+ */
+async function checksIn(project) {
+  await packBindings(join(project, 'kvraft-wasm.tgz'));
+  writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
+  const settings = { cwd: project, quiet: true };
+  const { ok, output } = await runNpm(['install', '--offline', '--no-audit', './kvraft-wasm.tgz'], settings);
+  if (!ok) throw new Error(output);
+  const read = (/** @type {string} */ name) => readFileSync(join(project, 'node_modules', 'kvraft-wasm', name), 'utf8');
+  const version = (/** @type {string} */ manifest) => JSON.parse(manifest).version;
+  /** @type {[string, string, string][]} */
+  const checks = [
+    ['the version', version(read('package.json')), version(readFileSync(join(www, 'package.json'), 'utf8'))],
+    ['the licences', String(['MIT', 'APACHE'].every((name) => read(`LICENSE-${name}`).includes('icense'))), 'true'],
+    ['the types, for ES2023', await typeErrors(project), ''],
+  ];
+  for (const [at, { program, printed }] of programsIn(read('README.md')).entries()) {
+    writeFileSync(join(project, 'main.js'), `${program}console.log('THE END');\n`);
+    const inNode = plain((await run(process.execPath, ['main.js'], settings)).output);
+    checks.push([`program ${at + 1} in Node`, inNode, `${printed}THE END\n`]);
+    checks.push([`program ${at + 1} in Vite`, await printedInVite(project), `${printed}THE END\n`]);
+  }
+  return checks;
+}
+
+/**
+ * A block with an import begins a program, and the blocks after it continue that program or show its output.
+ * @param {string} readme
+ */
+function programsIn(readme) {
+  /** @type {{ program: string, printed: string }[]} */
+  const programs = [];
+  for (const [, language, text = ''] of readme.matchAll(/^```(js|text)\n(.*?)^```$/gms)) {
+    if (text.startsWith('import ')) programs.push({ program: '', printed: '' });
+    const last = programs.at(-1);
+    if (last !== undefined) last[language === 'js' ? 'program' : 'printed'] += text;
+  }
+  if (programs.length === 0) throw new Error('The README of the bindings has no program.');
+  return programs;
+}
+
+/** @param {string} project */
+async function typeErrors(project) {
+  const lines = ['kvraft-wasm', 'kvraft-wasm/server'].map((name, at) => `export * as module${at} from '${name}';\n`);
+  writeFileSync(join(project, 'types.ts'), lines.join(''));
+  const flags = ['--noEmit', '--strict', '--lib', 'es2023,dom', '--module', 'nodenext', 'types.ts'];
+  return (await runNode('typescript/bin/tsc', flags, { cwd: project, quiet: true })).output;
+}
+
+/**
+ * What main.js prints in a page, up to its last line or its first error.
+ * @param {string} project
+ * @returns {Promise<string>}
+ */
+async function printedInVite(project) {
+  writeFileSync(join(project, 'index.html'), '<!doctype html><script type="module" src="./main.js"></script>');
+  const [{ createServer }, { chromium }] = await Promise.all([import('vite'), import('@playwright/test')]);
+  const server = await createServer({ root: project, logLevel: 'warn', server: { host: '127.0.0.1', port: 0 } });
+  const browser = await chromium.launch({ executablePath: findHeadless() ?? '', args: CHROMIUM_ARGS });
+  try {
+    const [tab, { resolvedUrls }] = await Promise.all([browser.newPage(), server.listen()]);
+    let printed = '';
+    const ended = new Promise((resolve) => {
+      tab.on('console', (message) => {
+        if (message.type() === 'log') printed += `${message.text()}\n`;
+        if (printed.endsWith('THE END\n')) resolve(printed);
+      });
+      tab.on('pageerror', (error) => resolve(printed + error.message));
+      setTimeout(() => resolve(`${printed}(no end after a minute)`), 60_000).unref();
+    });
+    await tab.goto(resolvedUrls?.local[0] ?? '');
+    return await ended;
+  } finally {
+    await Promise.all([browser.close(), server.close()]);
+  }
+}
