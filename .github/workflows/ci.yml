@@ -62,7 +62,6 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # the list of exempt files is checked against the history
           persist-credentials: false
       - uses: ./.github/actions/prepare
         with: { job: 'page-${{ strategy.job-index }}' }
@@ -88,6 +87,17 @@ jobs:
       - uses: ./.github/actions/prepare
         with: { job: 'source-${{ strategy.job-index }}' }
       - run: bash .ci/run --sudo --only=${{ matrix.groups }}
+
+  # The jobs above use the oldest Rust that is promised.
+  newest-rust:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install stable --profile minimal --no-self-update
+      - run: cargo test --locked
 
   # Each other system that gets a binary. publish.yml tries the binaries themselves in the same way.
   servers:
