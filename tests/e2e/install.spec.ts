@@ -1,8 +1,9 @@
 /** Runs the README's lines that install something, as they are written, and uses what they have installed. */
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 
 import type { Page } from '@playwright/test';
 
@@ -28,17 +29,37 @@ function shell(folder: string, line: string): string {
   return stdout;
 }
 
-/** Runs every line of a chapter of the README. A hunt makes only a few runs. */
-function follow(title: string): void {
-  const chapters = readFileSync(join(root, 'README.md'), 'utf8').split('\n## ');
-  const blocks = [...(chapters.find((text) => text.startsWith(title)) ?? '').matchAll(/^```sh\n(.*?)\n```$/gms)];
+function chapter(file: string, title: string): string {
+  const chapters = readFileSync(join(root, file), 'utf8').split('\n## ');
+  return chapters.find((text) => text.startsWith(title)) ?? '';
+}
+
+/** Types the commands of a session of the README in `folder`. They must print the lines that it shows, in that order. */
+function expectSession(title: string, folder: string): void {
+  const [, block = ''] = /^```console\n(.*?)\n```$/ms.exec(chapter('README.md', title)) ?? [];
+  const lines = block.split('\n');
+  const script = lines.flatMap((line) => (line.startsWith('$ ') ? line.slice(2) : []));
+  // A hunt with a finding exits with 1.
+  const printed = shell(folder, [...script, 'true'].join('\n')).split('\n');
+  const shown = lines.filter((line) => !line.startsWith('$ '));
+  expect(shown).not.toEqual([]);
+  let at = 0;
+  for (const line of shown) {
+    at = printed.indexOf(line, at) + 1;
+    expect(at, `${line}\n\nis not in\n\n${printed.join('\n')}`).toBeGreaterThan(0);
+  }
+}
+
+/** Runs every line of a chapter. */
+function follow(file: string, title: string): void {
+  const blocks = [...chapter(file, title).matchAll(/^```sh\n(.*?)\n```$/gms)];
   expect(blocks).not.toEqual([]);
   for (const [, block = ''] of blocks) {
     let folder: string | undefined;
     for (const line of block.split('\n')) {
       if (line.startsWith('#')) folder = PLACES.find(([comment]) => line.startsWith(comment))?.[1];
       else if (folder === undefined) throw new Error(`The README does not say where to type: ${line}`);
-      else shell(folder, line.replace(' hunt ', ' hunt --seeds 20 '));
+      else shell(folder, line);
     }
   }
 }
@@ -76,13 +97,39 @@ test.afterAll(() => rmSync(home, { recursive: true, force: true }));
 const inLab = (name: string): string => join(home, 'lab', 'raft', name);
 
 test('kvraft-lab hunts and tests a lab, and the page opens the trace', async ({ lab, page }) => {
-  follow('Check your own Raft');
+  follow('README.md', 'Check your own Raft');
+  // A copy, so that the hunt leaves nothing in the clone.
+  cpSync(join(home, 'lab'), join(home, 'sample', 'tests', 'tap', 'lab'), { recursive: true });
+  expectSession('Check your own Raft', 'sample');
+  shell('lab/raft', 'kvraft-lab test --test 3B');
   await lab.open('?seed=42&lang=en#own-raft');
   await page.getByTestId('own-file').setInputFiles(inLab('raft.jsonl'));
   await expect(page.getByTestId('own-headline')).toContainText('No promise broken');
 });
 
-test('the lines for the other parts succeed', () => follow('Install a part of it'));
+test('real servers take the calls of the README', async () => {
+  const cluster = spawn('kvraft-lab', ['cluster'], { cwd: join(home, 'project'), env });
+  let printed = '';
+  for (const stream of [cluster.stdout, cluster.stderr]) stream.on('data', (text) => (printed += String(text)));
+  try {
+    await expect.poll(() => printed).toContain('kvraft-lab client');
+    expectSession('Run real servers', 'project');
+  } finally {
+    cluster.kill();
+  }
+});
+
+test('the lines for the other parts succeed', () => follow('www/docs/en/install.md', 'Install another part'));
+
+test('the bindings start a server, and both archives have the version of the command', () => {
+  const program =
+    "import init, { Server } from 'kvraft-wasm/server'; await init(); console.log(new Server({ id: 1, servers: [1] }).role())";
+  expect(shell('project', `node --input-type=module --eval "${program}"`)).toBe('follower\n');
+  for (const name of ['kvraft-lab', 'kvraft-wasm']) {
+    const version = shell('project', `node --print "require('./node_modules/${name}/package.json').version"`);
+    expect(`kvraft-lab ${version}`).toBe(shell('project', 'kvraft-lab --version'));
+  }
+});
 
 test('kvraft-lab plays a scenario and judges the trace, and both forms of the tap run', () => {
   expect(shell('project', 'command -v kvraft-lab')).toBe(`${home}/.cargo/bin/kvraft-lab\n`);
@@ -123,11 +170,12 @@ test('the element commits a Put', async ({ notes, page }) => {
   expect(await notes.ask((figure) => figure.submit('put x 1'))).toMatchObject({ result: 'OK' });
 });
 
-test('the two lines of HTML show a figure, beside a copy of its folder', async ({ notes, page }) => {
+test('the two lines of HTML show a figure in a file on disk, beside a copy of its folder', async ({ notes, page }) => {
   const [, html = ''] = /```html\n(.*?)```/s.exec(readFileSync(join(root, 'README.md'), 'utf8')) ?? [];
   cpSync(join(root, 'www', 'dist', 'embed'), join(home, 'project', 'kvraft'), { recursive: true });
-  await serve(page, html.replace('<kvraft-lab', '$& id="figure"'));
-  await notes.open('project/index.html');
+  const file = join(home, 'project', 'notes.html');
+  writeFileSync(file, `<!doctype html>${html.replace('<kvraft-lab', '$& id="figure"')}`);
+  await page.goto(pathToFileURL(file).href);
   await notes.ready();
   await expect(page.locator('kvraft-lab [part~="ring"]')).toBeVisible();
   await notes.ask((figure) => (figure.speed = '1'));
