@@ -1,4 +1,4 @@
-// node scripts/site.mjs --out FOLDER [--release]
+// node scripts/site.mjs --out FOLDER [--release] [--limit-mb=950]
 // Writes the published site from www/dist into FOLDER, which contains the previous site:
 //
 //   index.html …   the newest build, at the known address
@@ -51,7 +51,7 @@ export function layOut({ dist, out, release, isNewest = true, now = Date.now(), 
   const needed = [...released.keys()].reduce((sum, name) => sum + bytesIn(join(out, name)), copies * bytesIn(dist));
   if (needed > limits.site) {
     const [size, limit] = [needed, limits.site].map((bytes) => Math.round(bytes / 1e6));
-    throw new Error(`The site would have ${size} MB with its releases; the limit is ${limit} MB, below the 1 GB of GitHub Pages. Move it to a host with more space.`);
+    throw new Error(`The site would have ${size} MB with its releases; the limit is ${limit} MB, because GitHub Pages serves at most 1 GB. For a host with more space, run site.mjs with --limit-mb.`);
   }
   if (release !== undefined) {
     const name = `v${release}`;
@@ -95,7 +95,7 @@ function hashedFiles(out) {
     .map((path) => ({ path, content: readFileSync(join(out, path)), since: replaced[path] }));
 }
 
-/** Keeps the files of the latest builds, as far as they fit. A page needs all files of its build, or it is of no use. */
+/** Keeps the files of the latest builds, as far as they fit. A build is kept whole or not at all. */
 function bringBack(out, earlier, now, room) {
   const gone = earlier
     .filter(({ path }) => !existsSync(join(out, path)))
@@ -127,15 +127,20 @@ function verified(out) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const { out, release } = options({ out: { type: 'string' }, release: { type: 'boolean', default: false } });
+  const { out, release, 'limit-mb': megabytes } = options({
+    out: { type: 'string' },
+    release: { type: 'boolean', default: false },
+    'limit-mb': { type: 'string', default: String(LIMITS.site / 1e6) },
+  });
+  const limits = { ...LIMITS, site: Number(megabytes) * 1e6 };
   const dist = join(www, 'dist');
-  if (out === undefined || !existsSync(join(dist, 'index.html'))) {
-    console.error('site.mjs needs --out FOLDER, and a build (npm run build) in www/dist');
+  if (out === undefined || !(limits.site > 0) || !existsSync(join(dist, 'index.html'))) {
+    console.error('site.mjs needs --out FOLDER, a number if you give --limit-mb, and a build (npm run build) in www/dist');
     process.exit(2);
   }
   const { version } = JSON.parse(readFileSync(join(www, 'package.json'), 'utf8'));
   try {
-    layOut({ dist, out, ...(release ? { release: version } : {}) });
+    layOut({ dist, out, limits, ...(release ? { release: version } : {}) });
   } catch (error) {
     console.error(error.message);
     process.exit(1);

@@ -20,7 +20,8 @@ pub struct ClerkOptions {
     /// The servers to ask, at least one. The Clerk learns of others from their hints.
     pub servers: Vec<u32>,
     /// The client's id; a random one by default. No other Clerk may ever have had it in this
-    /// cluster: the servers would take a new call for a retry, and not execute it.
+    /// cluster: the servers would take a new call for a retry, and not execute it. Random ids have
+    /// 32 bits, so give the servers `sessions_max` if they will see thousands of Clerks.
     #[tsify(optional)]
     pub id: Option<u32>,
     /// How long it waits for a reply before it asks another server; 150 by default.
@@ -53,6 +54,10 @@ pub struct Clerk {
     core: kv::Clerk,
     clock: Clock,
     effects: Vec<ClerkEffect>,
+    /// The number of the request that it has sent last.
+    last_sent: RequestNumber,
+    /// Whether any of its requests has named a session.
+    has_used_session: bool,
 }
 
 #[wasm_bindgen]
@@ -74,7 +79,8 @@ impl Clerk {
             give_up_after: options.give_up_after.map(u64::from),
         };
         let core = kv::Clerk::new(id, distinct(OPTIONS, &options.servers)?, config);
-        Ok(Self { core, clock: Clock::default(), effects: Vec::new() })
+        let (clock, last_sent) = (Clock::default(), RequestNumber(0));
+        Ok(Self { core, clock, effects: Vec::new(), last_sent, has_used_session: false })
     }
 
     /// Starts a call. Throws `call-under-way` if the last one has not returned.
@@ -113,7 +119,9 @@ impl Clerk {
             return Ok(());
         }
         let (from, number) = (NodeId(given.from), RequestNumber(given.number));
-        if reply == Reply::Outdated && self.core.request().is_some_and(|it| it.number == number) {
+        // The servers know a later request than this Clerk's last one. Once it has had a session, a
+        // former leader may say that about an opening.
+        if reply == Reply::Outdated && number == self.last_sent && !self.has_used_session {
             let why = format!("Another Clerk had the id {}. Leave out the option `id`.", self.id());
             return Err(LabError::said("client-id-reused", &why).into());
         }
@@ -162,6 +170,9 @@ impl Clerk {
         self.core.step(input, &mut effects);
         self.effects.extend(effects.into_iter().map(|effect| match effect {
             kv::ClerkEffect::Send { to, request } => {
+                self.last_sent = request.number;
+                self.has_used_session |=
+                    request.number != request.call() && request.command != kv::Command::OpenSession;
                 ClerkEffect::Send { to: to.0, request: (&request).into() }
             }
             kv::ClerkEffect::Return { answer, .. } => ClerkEffect::Return(match answer {

@@ -17,7 +17,11 @@ use wasm_bindgen::prelude::*;
 /// its `state()`. Or store the writes, and apply them again before a restart.
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct Durable(raft::Durable<Op>);
+pub struct Durable {
+    state: raft::Durable<Op>,
+    /// The id of the last write that was applied to this object.
+    last_write: Option<u64>,
+}
 
 #[wasm_bindgen]
 impl Durable {
@@ -27,30 +31,42 @@ impl Durable {
         #[wasm_bindgen(unchecked_optional_param_type = "DurableState")] state: &JsValue,
     ) -> Result<Self, JsValue> {
         let state = read::<Option<DurableState>>("state", state)?.unwrap_or_default();
-        check_terms(&state).map_err(|wrong| wrong.in_argument("state"))?;
-        Ok(Self(state.into()))
+        check_state(&state).map_err(|wrong| wrong.in_argument("state"))?;
+        Ok(Self { state: state.into(), last_write: None })
     }
 
     /// Applies an effect whose kind begins with `persist-`, and returns its `id`. Throws
     /// `write-out-of-order` if the write cannot follow those before it.
     pub fn apply(&mut self, write: &Ts<ServerEffect>) -> Result<f64, JsValue> {
         let (id, write) = read_write(&write.js_value())?;
-        self.check_order(&write).map_err(|why| LabError::said("write-out-of-order", &why))?;
-        self.0.apply(&write);
+        self.check_order(id, &write).map_err(|why| LabError::said("write-out-of-order", &why))?;
+        self.state.apply(&write);
+        self.last_write = Some(id);
         Ok(number(id))
     }
 
     /// The state as plain data: for your storage, and for the option `durable` of a `Server`.
     pub fn state(&self) -> Result<Ts<DurableState>, JsValue> {
-        to_js(&(&self.0).into())
+        to_js(&(&self.state).into())
     }
 }
 
 impl Durable {
-    fn check_order(&self, write: &Write<Op>) -> Result<(), String> {
-        let base = self.0.snapshot.as_ref().map_or(LogIndex::ZERO, |held| held.last.index);
-        let (term, last) = (self.0.current_term.0, self.0.last_index());
+    fn check_order(&self, id: u64, write: &Write<Op>) -> Result<(), String> {
+        let base = self.state.snapshot.as_ref().map_or(LogIndex::ZERO, |held| held.last.index);
+        let (term, last) = (self.state.current_term.0, self.state.last_index());
         let problem = match write {
+            // A server counts its writes from 1 at every start.
+            _ if let Some(before) =
+                self.last_write.filter(|before| id != 1 && id != before + 1) =>
+            {
+                format!("Write {id} cannot follow write {before}")
+            }
+            Write::HardState { current_term: Term(written), voted_for: None }
+                if *written == term && self.state.voted_for.is_some() =>
+            {
+                format!("The write would remove the vote of term {term}")
+            }
             Write::HardState { current_term: Term(written), .. } if *written < term => {
                 format!("The write has term {written}, but the state has term {term}")
             }
@@ -93,11 +109,15 @@ fn read_write(effect: &JsValue) -> Result<(u64, Write<Op>), LabError> {
     })
 }
 
-/// The terms in a log never decrease, and are at most the current term. Otherwise the driver has
-/// lost a write, and the server could vote twice in a term.
-pub fn check_terms(state: &DurableState) -> Result<(), Wrong> {
+/// Refuses a state that no server has written. For example, if an entry has a later term than the
+/// current one, the driver has lost a write, and the server could vote twice in a term.
+pub fn check_state(state: &DurableState) -> Result<(), Wrong> {
     let mut latest = state.snapshot.as_ref().map_or(0, |snapshot| snapshot.last.term);
     for (position, entry) in state.log.iter().enumerate() {
+        if entry.request.is_some() && entry.members.is_some() {
+            let problem = "has both `request` and `members`".to_owned();
+            return Err(Wrong::because(problem).in_item(position).in_field("log"));
+        }
         if entry.term < latest {
             let problem = format!("is {}, after an entry of term {latest}", entry.term);
             return Err(Wrong::because(problem).in_field("term").in_item(position).in_field("log"));

@@ -1,7 +1,7 @@
 //! The options of a server, and the server that they describe.
 
 use super::data::{DurableState, distinct};
-use super::durable::check_terms;
+use super::durable::check_state;
 use crate::convert;
 use crate::error::LabError;
 use kvraft_engine::kv::{KvConfig, KvError, KvServer};
@@ -64,7 +64,7 @@ impl ServerOptions {
         let (membership, config) = (self.founders()?, self.config()?);
         let seed = self.seed.as_deref().map_or(Ok(1), convert::seed)?;
         let durable = self.durable.unwrap_or_default();
-        check_terms(&durable).map_err(|wrong| wrong.in_field("durable").in_argument(WHAT))?;
+        check_state(&durable).map_err(|wrong| wrong.in_field("durable").in_argument(WHAT))?;
         let (id, rng) = (NodeId(self.id), Rng::new(seed).fork(self.id.into()));
         let raft = raft::Server::new(id, membership, config, BugSet::NONE, durable.into(), rng);
         let size = |given: Option<u32>| given.map(|size| size as usize);

@@ -101,7 +101,7 @@ impl de::Error for Wrong {
     }
 
     fn unknown_variant(name: &str, known: &'static [&'static str]) -> Self {
-        Self::because(format!("cannot be `{}`; {}", shortened(name), way_out(name, known)))
+        Self::because(format!("cannot be `{}`; {}", shortened(name), expected(known)))
     }
 
     fn unknown_field(key: &str, known: &'static [&'static str]) -> Self {
@@ -109,8 +109,14 @@ impl de::Error for Wrong {
         if key == "__wbg_ptr" {
             return Self::custom("must be plain data, such as the result of `Durable.state()`");
         }
-        Self::because(format!("is an unknown key; {}", way_out(key, known)))
-            .in_field(&shortened(key))
+        if key == "kind" {
+            return Self::custom(
+                "must be the `envelope` or `request` of an effect, not the effect",
+            );
+        }
+        let meant = nearest(key, known).or_else(|| nearest(&key.to_ascii_lowercase(), known));
+        let way_out = meant.map_or_else(|| expected(known), |it| format!("the nearest is `{it}`"));
+        Self::because(format!("is an unknown key; {way_out}")).in_field(&shortened(key))
     }
 
     fn missing_field(key: &'static str) -> Self {
@@ -118,12 +124,13 @@ impl de::Error for Wrong {
     }
 }
 
-fn way_out(found: &str, known: &'static [&'static str]) -> String {
-    let known: Vec<&'static str> = known.iter().copied().filter(|it| !it.is_empty()).collect();
-    match nearest(found, &known).or_else(|| nearest(&found.to_ascii_lowercase(), &known)) {
-        Some(meant) => format!("the nearest is `{meant}`"),
-        None if known.is_empty() => "expected no key".to_owned(),
-        None => format!("expected {}", known.join(", ")),
+fn expected(known: &[&str]) -> String {
+    // The empty name is an earlier spelling of `via: 'log'`.
+    let names: Vec<&str> = known.iter().copied().filter(|name| !name.is_empty()).collect();
+    if names.is_empty() {
+        "expected no key".to_owned()
+    } else {
+        format!("expected {}", names.join(", "))
     }
 }
 
@@ -225,7 +232,7 @@ impl Reader {
         }
         match self.keys().as_deref() {
             Ok([name]) => Ok(Variant { name: name.clone(), content: self.field(name)? }),
-            Ok(_) => Err(Wrong::because(format!("must have one key; {}", way_out("", known)))),
+            Ok(_) => Err(Wrong::because(format!("must have one key; {}", expected(known)))),
             Err(_) => Err(self.wrong(&format!("one of {}", known.join(", ")))),
         }
     }

@@ -7,8 +7,8 @@ use super::message::MessageEnvelope;
 use super::options::{self, ServerOptions, stopped};
 use super::read::{Wrong, read};
 use crate::convert::{list, number, to_js};
-use kvraft_engine::kv::{KvEffect, KvInput, KvServer, Op};
-use kvraft_engine::raft::{self, Change, Input, WriteId};
+use kvraft_engine::kv::{KvEffect, KvInput, KvServer, Op, Reply};
+use kvraft_engine::raft::{self, Change, Input, Payload, WriteId};
 use kvraft_engine::types::{LogIndex, NodeId};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -79,7 +79,12 @@ impl Server {
     pub fn propose(&mut self, request: &Ts<ClientRequest>) -> Result<(), JsValue> {
         let request: Op = read::<ClientRequest>("request", &request.js_value())?.into();
         check_lengths(&request.command)?;
-        self.core.step(KvInput::Request(request), &mut self.effects);
+        if self.reuses_number(&request) {
+            let (client, number) = (request.client, request.number);
+            self.effects.push(KvEffect::Reply { client, number, reply: Reply::Outdated });
+        } else {
+            self.core.step(KvInput::Request(request), &mut self.effects);
+        }
         Ok(())
     }
 
@@ -150,7 +155,10 @@ impl Server {
         self.core.raft().id().0
     }
 
-    /// Its role: `follower`, `pre-candidate`, `candidate` or `leader`.
+    /// Its role.
+    #[wasm_bindgen(
+        unchecked_return_type = r#""follower" | "pre-candidate" | "candidate" | "leader""#
+    )]
     pub fn role(&self) -> String {
         let role = match self.core.raft().role() {
             raft::Role::Follower { .. } => "follower",
@@ -166,7 +174,7 @@ impl Server {
         self.core.raft().leader().map(|leader| leader.0)
     }
 
-    /// The members by the last such entry in its log, which may not be committed yet.
+    /// The members that it uses: those of the last change in its log, which may not be committed yet.
     pub fn members(&self) -> Result<Ts<Members>, JsValue> {
         to_js(&self.core.raft().membership().into())
     }
@@ -216,6 +224,16 @@ impl Server {
 impl Server {
     fn step(&mut self, input: Input<Op>) {
         self.core.step(KvInput::Raft(input), &mut self.effects);
+    }
+
+    /// Whether the client's last executed request is still in the log, and has this number but
+    /// another command. The store would take the new request for a retry, and reply `ok`.
+    fn reuses_number(&self, request: &Op) -> bool {
+        let last = self.core.raft().log().entry(self.core.sessions().last_used(request.client));
+        let Some(Payload::Command(last)) = last.map(|entry| &entry.payload) else { return false };
+        request.command.uses_session()
+            && (last.client, last.number) == (request.client, request.number)
+            && last.command != request.command
     }
 
     /// The last write that it has asked for.

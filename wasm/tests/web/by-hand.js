@@ -238,11 +238,15 @@ test('a wrong argument is named, and changes nothing', () => {
     [propose({ putat: { key: 'x', value: '', version: 2n ** 60n } }), '`command.putat.version` must be'],
     [propose(put('x', 1)), '`command.put.value` must be a string, not 1'],
     [propose(put('k' + '😀'.slice(0, 1), '1')), '`command.put.key` has half of a surrogate pair'],
-    [propose({ get: { key: 'x', via: 'indx' } }), '`command.get.via` cannot be `indx`; the nearest is `index`'],
-    [propose({ Put: { key: 'x', value: '1' } }), 'the nearest is `put`'],
+    [
+      propose({ get: { key: 'x', via: 'indx' } }),
+      '`command.get.via` cannot be `indx`; expected log, index, lease, version',
+    ],
+    [propose({ Put: { key: 'x', value: '1' } }), 'cannot be `Put`; expected get, put'],
     [propose({ ...put('x', '1'), get: { key: 'x' } }), '`command` must have one key'],
     [propose(put('k'.repeat(1025), '')), 'at most 1024', 'key-too-long'],
     [propose(put('x', 'v'.repeat(2 ** 20 + 1))), 'at most 1048576', 'value-too-long'],
+    [() => server.receive({ kind: 'send', envelope: {} }), 'must be the `envelope` or `request` of an effect'],
     [receive({ Nonsense: {} }), '`message` cannot be `Nonsense`'],
     [receive({ TimeoutNow: {} }, -3), 'The message cannot be read: `term` must be'],
     [receive({ TimeoutNow: {} }, 2 ** 53 - 1), '`term` must be at most'],
@@ -299,6 +303,13 @@ test('`Durable` refuses a write that cannot follow the others', () => {
   throws(apply({ kind: 'event', text: '' }), '`kind` must be persist-hard-state');
   throws(() => disk.apply(), '`kind` must be persist-hard-state');
   equal(disk.state(), { current_term: 2, log: [{ term: 2 }] });
+  apply({ kind: 'persist-hard-state', id: 5, current_term: 3, voted_for: 2 })();
+  for (const id of [4, 5, 7]) {
+    throws(apply({ kind: 'persist-log', id, first: 1, entries: [] }), 'cannot follow write 5', 'write-out-of-order');
+  }
+  throws(apply({ kind: 'persist-hard-state', current_term: 3 }), 'remove the vote', 'write-out-of-order');
+  const entry = { term: 1, members: { voters: [1] }, request: { client: 1, number: 1, command: put('x', '') } };
+  throws(() => new Durable({ current_term: 1, log: [entry] }), '`log[0]` has both');
 });
 
 test('a result has its value, version or error as fields', () => {
@@ -349,6 +360,14 @@ test('a Clerk has a new id, makes one call at a time, and takes only its own rep
   clerk.receive(reply);
   throws(() => clerk.receive({ ...reply, outcome: 'failed' }), 'do not fit its `outcome`');
   equal([clerk.is_busy(), clerk.timer(), cluster.serve(clerk).outcome], [true, 150, 'ok']);
-  cluster.call(clerk, put('x', '2'));
-  throws(() => cluster.call(new Clerk({ id: 5, servers: [1] }), put('x', '3')), 'had the id 5', 'client-id-reused');
+  // The number of the new Clerk's call is first that of the old one's last call, and then a lower one.
+  for (const value of ['2', '3']) {
+    const twin = new Clerk({ id: 5, servers: [1] });
+    throws(() => cluster.call(twin, put('x', value)), 'had the id 5', 'client-id-reused');
+    cluster.call(clerk, put('z', value));
+  }
+  const limited = new Cluster([1], { sessions_max: 10 });
+  const callOnce = () => limited.call(new Clerk({ id: 5, servers: [1] }), put('x', '1'));
+  callOnce();
+  throws(callOnce, 'had the id 5', 'client-id-reused');
 });

@@ -31,8 +31,8 @@ worker.onmessage = (/** @type {MessageEvent<{ view?: View, result?: string }>} *
     show(
       'role',
       say(
-        'Other tabs have all three servers. This tab is a client.',
-        '三台服务器都在其他标签页里。这个标签页是客户端。',
+        'Other tabs have all three servers. This tab is a client until you reload it.',
+        '三台服务器都在其他标签页里。这个标签页在重新加载之前只是客户端。',
       ),
     );
   else {
