@@ -13,8 +13,8 @@ import { guidePages } from '../scripts/plugins/guides.mjs';
 const pages = guidePages() as ReadonlyMap<string, string>;
 const gallery = galleryFiles() as ReadonlyMap<string, string>;
 const isPublic = (path: string): boolean => existsSync(fileURLToPath(new URL(`../public/${path}`, import.meta.url)));
-/** Files that embed.mjs builds after the page, and the one that tap.mjs joins. */
-const LATER = /^(embed\/|kvraft-lab\.tgz$|kvraft-tap\.go$)/;
+/** Files that are built after the page, and the one that tap.mjs joins. */
+const LATER = /^(embed\/|examples\/tabs\/index\.html$|kvraft-(lab|wasm)\.tgz$|kvraft-tap\.go$)/;
 
 describe.each([...pages.keys()])('%s', (place) => {
   const page = pages.get(place) ?? '';
