@@ -52,7 +52,9 @@ function showServer({ id, role, term, leader, committed, store, log }) {
   );
   show('store', store.map(([key, value]) => `${key} = ${value}`).join('\n'));
   const lines = log.map(({ index, term, request }) => {
-    const [verb, { key = '', value = '' }] = Object.entries(request?.command ?? {})[0] ?? ['no-op', {}];
+    /** @type {Record<string, { key?: string, value?: string }>} */
+    const command = request?.command ?? {};
+    const [verb, { key = '', value = '' }] = Object.entries(command)[0] ?? ['no-op', { key: '', value: '' }];
     return `${index <= committed ? '✓' : ' '} ${index} (${say('term', '任期')} ${term})  ${verb} ${key} ${value}`;
   });
   show('log', lines.join('\n'));
