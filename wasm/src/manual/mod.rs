@@ -15,6 +15,6 @@ mod read;
 mod reply;
 mod server;
 
-pub use clerk::Clerk;
-pub use durable::Durable;
-pub use server::Server;
+pub use self::clerk::Clerk;
+pub use self::durable::Durable;
+pub use self::server::Server;

@@ -87,7 +87,7 @@ impl CallResult {
     }
 
     pub fn of(reply: &Reply) -> Self {
-        use ReplyOutcome::{Failed, Ok, Retry, Unknown, Value};
+        use self::ReplyOutcome::{Failed, Ok, Retry, Unknown, Value};
         // Only a damaged snapshot has a higher version. It must not make `take_effects` fail.
         let safe = |version: u64| Some(version.min(SAFE_MAX));
         let error = |outcome, error| Self::new(outcome, reply.to_string(), Some(error));
@@ -123,7 +123,7 @@ impl ServerReply {
 
     /// The reply from which this was made; none if its fields contradict each other.
     pub fn reply(&self) -> Option<Reply> {
-        use ReplyOutcome::{Failed, Ok, Retry, Unknown, Value};
+        use self::ReplyOutcome::{Failed, Ok, Retry, Unknown, Value};
         let value = || self.text.as_str().into();
         Some(Reply::Executed(match (self.outcome, self.error, self.version) {
             (Ok, None, None) => Answer::Ok,
