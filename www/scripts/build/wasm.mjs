@@ -28,6 +28,8 @@ const MODULES = {
  * compress worse, and browsers inline the hot ones.
  */
 const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-function-size=10'];
+/** For the profile `small`, these rebuild the control flow and optimise again. That saves 1 % and takes longer. */
+const SHRINK = ['--flatten', '--rereloop', '-O', '-O', '--strip-producers', '--strip-target-features'];
 
 export const wasmFile = fileOf(MODULES.page);
 export const toolsFile = fileOf(MODULES.tools);
@@ -109,7 +111,7 @@ async function buildNow(module, profile) {
   if (!bound.ok) return false;
   // Its package.json tells Node that the files here and in the folders below are ES modules.
   cpSync(join(root, 'wasm', 'package', 'package.json'), join(pkg, 'package.json'));
-  if (profile !== 'serve' && !(await optimise(fileOf(module)))) return false;
+  if (profile !== 'serve' && !(await optimise(fileOf(module), profile))) return false;
   writeFileSync(stamp, wanted);
   return true;
 }
@@ -117,10 +119,12 @@ async function buildNow(module, profile) {
 /**
  * Runs wasm-opt on a file in place; returns whether it succeeded.
  * @param {string} file
+ * @param {Profile} profile
  */
-async function optimise(file) {
+async function optimise(file, profile) {
   const smaller = `${file}.smaller`;
-  const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...OPTIMISE]);
+  const passes = profile === 'small' ? [...OPTIMISE, ...SHRINK] : OPTIMISE;
+  const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...passes]);
   if (ok) renameSync(smaller, file);
   return ok;
 }

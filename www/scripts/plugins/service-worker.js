@@ -8,6 +8,9 @@
 const PREFIX = `kvraft-lab:${new URL(self.registration.scope).pathname}:`;
 const CACHE = PREFIX + VERSION;
 const PAGE = 'index.html';
+/** The module of the tools has one script for the page and one for workers. Both are cached with it. */
+const TOOL_SCRIPTS = Object.keys(FILES).filter((path) => path.startsWith('assets/kvraft_tools-'));
+const withScripts = (path) => (path.startsWith('assets/kvraft_tools_bg') ? [path, ...TOOL_SCRIPTS] : [path]);
 
 self.addEventListener('install', (event) => event.waitUntil(fill()));
 
@@ -21,7 +24,7 @@ self.addEventListener('message', (event) => {
   }
   // The earliest requests of a first visit did not pass through this worker.
   const used = event.data?.used?.map(pathOf).filter((path) => Object.hasOwn(FILES, path));
-  if (used !== undefined) event.waitUntil(takeAll(used).catch(() => undefined));
+  if (used !== undefined) event.waitUntil(takeAll(used.flatMap(withScripts)).catch(() => undefined));
 });
 
 self.addEventListener('fetch', (event) => {
@@ -46,7 +49,7 @@ function pathOf(url) {
 async function answer(path, request) {
   const cache = await caches.open(CACHE);
   // A file that is not of this version, or that finds no space, is used without being cached.
-  if (ON_DEMAND.test(path)) await take(cache, path).catch(() => undefined);
+  if (ON_DEMAND.test(path)) await takeAll(withScripts(path)).catch(() => undefined);
   // The browser may have deleted the cache to free space.
   return (await cache.match(keyOf(path))) ?? fetch(request);
 }
