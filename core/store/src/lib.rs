@@ -2,7 +2,7 @@
 //! sockets. [`start`] starts a server, and its [`Handle`] takes calls.
 #![cfg_attr(
     not(feature = "command"),
-    allow(dead_code, reason = "only the command line makes backups and restores them")
+    allow(dead_code, unused_imports, reason = "backups and traces are used by the command line")
 )]
 
 mod call;
