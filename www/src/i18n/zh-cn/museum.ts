@@ -4,7 +4,7 @@ export const museum: Readonly<Record<keyof typeof english, string>> = {
   label: '缺陷馆',
   note: '真实系统有过的缺陷。把它和正确的 Raft 并排观看，或在你自己的模拟里打开它。',
   hunt: '随机探索',
-  'hunt.label': '随机探索：在随机集群中运行我们的 Raft，并检查每一步',
+  'hunt.label': '随机探索：在带随机故障的随机集群中运行我们的 Raft，并检查每一步',
   search: '搜索',
   'search.hint': '重复执行、脑裂、etcd……',
   found: '{all} 个中的 {count} 个',
