@@ -20,7 +20,7 @@ spec:
             requests: { cpu: 2, memory: 3Gi }
             limits: { cpu: 2 }
           env:
-            - { name: REPOSITORY, value: "" } # the Git address of KVRaft Lab
+            - { name: REPOSITORY, value: "" } # the Git URL of KVRaft Lab
             - { name: SHARDS, value: "8" }
             - { name: SEEDS, value: v2:0..1000000 }
             - { name: OPTIONS, value: "" }

@@ -14,7 +14,7 @@ export const NODE_FAILURES: Readonly<Record<string, string>> = {
   'object': '{server}：`{member}` 必须是对象。',
   'choice': '{server}：`{member}` 必须是 {known} 之一。',
   'unasked': '{server} 输出了 `{member}`，但它的输入里没有 `{input}`。',
-  lacks: '检查需要读取 `this.{field}`。请保留这个字段，值的类型要和起始代码里的一样。',
+  lacks: '检查需要读取 `this.{field}`。请保留这个字段，值的类型要和起步代码里的一样。',
   'to-itself': '{server} 给自己发送了消息。请只发给其他服务器。',
   'apply-order': '{server} 在索引 {applied} 之后应用了索引 {index}。每个条目（包括 no-op）都应按顺序恰好应用一次。',
   'apply-differs': '{server} 在索引 {index} 应用了 `{found}`，而此前这里应用的是 `{expected}`。',

@@ -17,7 +17,7 @@ export const API = {
     title: { en: 'In the class `Raft`', 'zh-CN': '在 `Raft` 类里' },
     note: {
       en: 'The checks read `role`, `currentTerm`, `commitIndex` and `log`, so keep those fields as the starter has them.',
-      'zh-CN': '检查会读取 `role`、`currentTerm`、`commitIndex` 和 `log`，所以请保持这些字段和起始代码里的一样。',
+      'zh-CN': '检查会读取 `role`、`currentTerm`、`commitIndex` 和 `log`，所以请保持这些字段和起步代码里的一样。',
     },
     items: [
       ['me', 'The number of this server. Servers count from 0.', '这台服务器的编号，从 0 开始。'],
