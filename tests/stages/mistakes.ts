@@ -300,6 +300,15 @@ export const MISTAKES: readonly (readonly [string, string, string, string, ...(r
     ],
   ],
   [
+    'a follower commits beyond the end of a short request',
+    'repair',
+    'repair-replace',
+    'apply-differs',
+    ['Math.min(leaderCommit, prevLogIndex + entries.length)', 'Math.min(leaderCommit, this.log.lastIndex)'],
+    ['this.log.after(prevLogIndex),', 'this.log.after(prevLogIndex).slice(0, 1),'],
+    ['this.nextIndex[from] = request.prevLogIndex;', 'this.nextIndex[from] = 1;'],
+  ],
+  [
     'the log is always cut',
     'repair',
     'repair-late',

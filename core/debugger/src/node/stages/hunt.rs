@@ -4,19 +4,20 @@ use super::report::{self, Checked, Ending};
 use super::rules::Breaches;
 use super::table::Check;
 use crate::analysis::Analysis;
-use crate::evidence;
+use crate::evidence::{self, Statement};
 use crate::hunt::search::USUAL_TRIES;
 use crate::hunt::{Faults, Finding, Shrinker, Verdict};
 use crate::node::hunt::Hunt;
 use crate::node::nodes::Nodes;
 use crate::node::run::Run;
 
-/// The first breach of a rule in a run, and then the hunt's own findings.
-fn findings(check: &Check, run: &Run) -> Vec<Finding> {
+/// The first breach of a rule in a run, and then the hunt's own findings. Harmless breaches go to `notes`.
+fn findings(check: &Check, run: &Run, notes: &mut Vec<Statement>) -> Vec<Finding> {
     let file = evidence::read(&run.trace).unwrap_or_default();
     let Some(test) = file.runs.first() else { return Vec::new() };
     let analysis = Analysis::new(&file, test);
     let breaches = Breaches::of(&file, test, &analysis);
+    notes.extend(breaches.harmless(check).map(|it| it.finding.headline.clone()));
     let breach = breaches.first(check).map(|it| Finding::of_rule(&file, test, &it.finding));
     breach.into_iter().chain(Verdict::of(&file, test, &analysis).findings).collect()
 }
@@ -28,10 +29,10 @@ pub fn hunt(
     nodes: &mut dyn Nodes,
     source: &str,
 ) -> Checked {
-    let (hunt, mut last) = (Hunt::new(Faults::default(), nodes), None);
+    let (hunt, mut last, mut notes) = (Hunt::new(Faults::default(), nodes), None, Vec::new());
     for seed in seeds {
         let run = hunt.run(seed, None, nodes);
-        let Some(goal) = findings(check, &run).into_iter().next() else {
+        let Some(goal) = findings(check, &run, &mut notes).into_iter().next() else {
             last = Some(Checked::new(check, report::ending_of(run.failure.as_ref()), run, seed));
             continue;
         };
@@ -41,7 +42,7 @@ pub fn hunt(
         let (mut shrinker, mut best) = (Shrinker::of(&goal, tries), (run, None));
         while let Some(only) = shrinker.next_try() {
             let run = hunt.run(seed, Some(&only), nodes);
-            let found = findings(check, &run).into_iter().find(|it| it.is_like(&goal));
+            let found = findings(check, &run, &mut Vec::new()).into_iter().find(|it| it.is_like(&goal));
             if found.is_some() {
                 best = (run, Some(only));
             }
@@ -50,5 +51,5 @@ pub fn hunt(
         let checked = Checked::new(check, Ending::Failed, best.0, seed);
         return Checked { only: best.1, ..checked }.with_finding(check, source);
     }
-    last.expect("a part has runs")
+    Checked { notes, ..last.expect("a part has runs") }
 }
