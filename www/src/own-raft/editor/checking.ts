@@ -1,12 +1,24 @@
-/** Runs the checks of a stage and of those before it in the sandbox, up to the first that does not pass. */
+/**
+ * Runs the checks of a stage and of those before it, up to the first that does not pass. Several sandboxes work ahead,
+ * but the results count in the order of the checks, so the verdict does not depend on their number.
+ */
 import type { Program } from '../program/program.ts';
 import { LIMITS } from '../sandbox/limits.ts';
 import { checked, measured, type Checked, type Measured } from '../sandbox/reports.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
-import type { Trouble } from '../sandbox/trouble.ts';
+import type { Trouble, Unfinished } from '../sandbox/trouble.ts';
 import { ourSolution } from './ours.ts';
 import { STAGES, type Check, type Stage } from './stages.ts';
 import { programOf } from './starter.ts';
+
+/** A sandbox takes as long to start as some checks take, and has its own copy of our tools. */
+const CHECKS_PER_SANDBOX = 12;
+const SANDBOXES_MAX = 4;
+
+type Run = Checked | Unfinished;
+
+const hasPassed = (run: Run): run is Checked & { readonly ending: 'passed' | 'given' } =>
+  run.kind === 'ended' && (run.ending === 'passed' || run.ending === 'given');
 
 export class Checking {
   readonly stage: Stage;
@@ -36,9 +48,14 @@ export class Checking {
   }
 
   async run(changed: () => void): Promise<void> {
-    const sandbox = new Sandbox(this.program, this.#life.signal);
-    this.outcome = await this.#runAll(sandbox, changed);
-    sandbox.close();
+    const checks = STAGES.slice(0, STAGES.indexOf(this.stage) + 1).flatMap((stage) => stage.checks);
+    const count = Math.min(Math.ceil(checks.length / CHECKS_PER_SANDBOX), navigator.hardwareConcurrency || 1);
+    const end = new AbortController();
+    this.#life.signal.addEventListener('abort', () => end.abort());
+    const length = Math.min(count, SANDBOXES_MAX);
+    const sandboxes = Array.from({ length }, () => new Sandbox(this.program, end.signal));
+    this.outcome = await this.#runAll(checks, sandboxes, changed);
+    end.abort();
     changed();
     if (this.outcome.kind === 'passed') void this.#compare().then(changed);
   }
@@ -56,21 +73,49 @@ export class Checking {
     return run.kind === 'ended' ? run : undefined;
   }
 
-  async #runAll(sandbox: Sandbox, changed: () => void): Promise<NonNullable<Checking['outcome']>> {
-    for (const check of STAGES.slice(0, STAGES.indexOf(this.stage) + 1).flatMap(({ checks }) => checks)) {
-      for (let [part, parts] = [0, 1]; part < parts; part++) {
-        [this.check, this.share] = [check, part / parts];
-        changed();
-        const run = await sandbox.ask({ job: 'check', id: check.id, part }, { shape: checked, wait: LIMITS.wait });
+  async #runAll(
+    checks: readonly Check[],
+    idle: readonly Sandbox[],
+    changed: () => void,
+  ): Promise<NonNullable<Checking['outcome']>> {
+    const [open, started] = [[...checks], new Map<Check, Promise<Run[]>>()];
+    const startNext = (sandbox: Sandbox): void => {
+      const check = open.shift();
+      if (check === undefined) return;
+      const runs = this.#runParts(sandbox, check, changed).then((all) => {
+        if (!all.every(hasPassed)) open.length = 0;
+        startNext(sandbox);
+        return all;
+      });
+      started.set(check, runs);
+    };
+    for (const sandbox of idle) startNext(sandbox);
+    for (const [check, runs] of started) {
+      [this.check, this.share] = [check, 0];
+      changed();
+      let ending: 'passed' | 'given' = 'passed';
+      for (const run of await runs) {
         if (run.kind !== 'ended') return run;
         this.printed = run.printed;
         for (const note of run.notes) if (!this.notes.has(note.code)) this.notes.set(note.code, note);
-        if (run.ending !== 'passed' && run.ending !== 'given') return run;
-        parts = run.parts;
-        if (part + 1 === parts) this.done.set(check, run.ending);
+        if (!hasPassed(run)) return run;
+        ending = run.ending;
       }
+      this.done.set(check, ending);
     }
     this.check = undefined;
     return { kind: this.stage.checks.some((check) => this.done.get(check) === 'passed') ? 'passed' : 'given' };
+  }
+
+  /** The runs of a check's parts, up to the first that does not pass. */
+  async #runParts(sandbox: Sandbox, check: Check, changed: () => void): Promise<Run[]> {
+    const runs: Run[] = [];
+    for (let part = 0; ; part++) {
+      const run = await sandbox.ask({ job: 'check', id: check.id, part }, { shape: checked, wait: LIMITS.wait });
+      runs.push(run);
+      if (!hasPassed(run) || run.parts <= runs.length) return runs;
+      if (check === this.check) this.share = runs.length / run.parts;
+      changed();
+    }
   }
 }
